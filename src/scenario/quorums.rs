@@ -127,8 +127,13 @@ impl Scenario {
             Some(words!("about the nodes that decide, {nodes}", nodes = deciding))
         } else if copies < nodes {
             Some(words!("left out unless `settings.{COPIES}` is {nodes}", COPIES, nodes))
+        } else if matches!(self.quorums, Some(Quorums::System(_))) || answerable(&rule).is_ok() {
+            // The diagrams of well-known systems are small.
+            None
+        } else if rule.others().contains(&None) && self.weights.iter().any(|own| *own != self.weights[0]) {
+            Some(words!("simpler, or used with fewer different weights"))
         } else {
-            answerable(&rule).err().map(|_| words!("simpler"))
+            Some(words!("simpler"))
         }
     }
 }

@@ -67,7 +67,10 @@ impl Expr {
     pub fn is_quorum(&self, set: NodeSet) -> bool {
         match self {
             Self::Node(node) => set.contains(*node),
-            Self::Choose(least, of) => of.iter().filter(|rule| rule.is_quorum(set)).count() >= *least,
+            Self::Choose(least, of) if *least == of.len() => of.iter().all(|rule| rule.is_quorum(set)),
+            Self::Choose(least, of) => {
+                of.iter().filter(|rule| rule.is_quorum(set)).take(*least).count() == *least
+            }
         }
     }
 
@@ -78,12 +81,13 @@ impl Expr {
         match self {
             Self::Node(node) => NodeSet::only(*node),
             Self::Choose(least, of) => {
-                let mut each: Vec<NodeSet> = of.iter().map(|rule| rule.nearest(set)).collect();
-                let mut take_nearest = || {
-                    let far = |place: &usize| (each[*place].minus(set).len(), each[*place].len());
-                    (0..each.len()).min_by_key(far).map(|place| each.remove(place))
-                };
-                (0..*least).filter_map(|_| take_nearest()).fold(NodeSet::EMPTY, NodeSet::or)
+                let each = of.iter().map(|rule| rule.nearest(set));
+                if *least == of.len() {
+                    return each.fold(NodeSet::EMPTY, NodeSet::or);
+                }
+                let mut each: Vec<NodeSet> = each.collect();
+                each.sort_by_cached_key(|quorum| (quorum.minus(set).len() << 8 | quorum.len()) as u64);
+                each.into_iter().take(*least).fold(NodeSet::EMPTY, NodeSet::or)
             }
         }
     }

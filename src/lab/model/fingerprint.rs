@@ -3,7 +3,7 @@
 use std::hash::Hasher;
 
 /// A word-wise multiplicative hash, used to tell logs and traces apart. It does not resist hostile input.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Default)]
 pub struct Fingerprint(u64);
 
 impl Fingerprint {

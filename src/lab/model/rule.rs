@@ -35,7 +35,7 @@ struct Parts {
     weights: Box<[u8]>,
     thresholds: Box<[u32]>,
     /// The phases whose quorums are not decided by votes; empty if there are none.
-    others: Box<[Option<Expr>]>,
+    others: Arc<[Option<Expr>]>,
     total: Weight,
     /// The weight of every node, if all have the same one; the weight of a set is then found by counting.
     common: Option<u8>,
@@ -56,7 +56,7 @@ impl Rule {
         let thresholds = thresholds.iter().map(|&threshold| threshold.max(1)).collect();
         let total = Weight(weights.iter().copied().map(u32::from).sum());
         let common = weights.first().copied().filter(|first| weights.iter().all(|w| w == first));
-        let others = Box::default();
+        let others = Arc::default();
         Self { parts: Arc::new(Parts { weights, thresholds, others, total, common, next: None }) }
     }
 
@@ -75,7 +75,7 @@ impl Rule {
     /// ```
     #[must_use]
     pub fn with(&self, others: Vec<Option<Expr>>) -> Self {
-        let others = if others.iter().any(Option::is_some) { others.into() } else { Box::default() };
+        let others = if others.iter().any(Option::is_some) { others.into() } else { Arc::default() };
         Self { parts: Arc::new(Parts { others, ..(*self.parts).clone() }) }
     }
 

@@ -5,11 +5,12 @@
 //! thousand steps. Questions about all sets are answered by a pass over the steps (Bryant 1986; for
 //! families of sets Minato 1993).
 
-use super::minimal::sort_quorums;
+use super::minimal::{rank, sort_quorums};
 use super::{Expr, MinimalProfile};
-use crate::model::{NodeId, NodeSet};
+use crate::model::{Fingerprint, NodeId, NodeSet};
 use std::collections::HashMap;
 use std::fmt;
+use std::hash::BuildHasherDefault;
 
 /// The reason why a question has no answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -70,20 +71,36 @@ pub(super) struct Table {
     /// The nodes in the order in which they are considered.
     order: Vec<NodeId>,
     steps: Vec<Step>,
-    known: HashMap<Step, Root>,
-    done: HashMap<Work, Root>,
+    known: HashMap<Step, Root, BuildHasherDefault<Fingerprint>>,
+    done: HashMap<Work, Root, BuildHasherDefault<Fingerprint>>,
+    /// The number of look-ups in the two maps so far, which measures the time spent, and its limit.
+    effort: u64,
+    effort_max: u64,
 }
 
 impl Table {
-    /// A table that considers the nodes of `order` first, then all others.
-    pub fn new(nodes: usize, mut order: Vec<NodeId>) -> Self {
+    /// A table that considers the nodes of `order` first, then all others. It gives up after `effort_max`
+    /// look-ups.
+    pub fn new(nodes: usize, mut order: Vec<NodeId>, effort_max: u64) -> Self {
         order.extend(NodeId::all(nodes).filter(|node| !order.contains(node)).collect::<Vec<_>>());
         // The two ends are no decisions.
         let end = Step { place: u8::MAX, without: NEVER, with: NEVER };
-        Self { order, steps: vec![end; 2], known: HashMap::new(), done: HashMap::new() }
+        let (known, done) = Default::default();
+        Self { order, steps: vec![end; 2], known, done, effort: 0, effort_max }
+    }
+
+    /// The number of look-ups so far.
+    pub fn effort(&self) -> u64 {
+        self.effort
+    }
+
+    fn count_look_up(&mut self) -> Result<(), Unanswered> {
+        self.effort += 1;
+        if self.effort > self.effort_max { Err(Unanswered::TooLarge) } else { Ok(()) }
     }
 
     fn step(&mut self, place: u8, without: Root, with: Root) -> Result<Root, Unanswered> {
+        self.count_look_up()?;
         let step = Step { place, without, with };
         if let Some(root) = self.known.get(&step) {
             return Ok(*root);
@@ -127,6 +144,7 @@ impl Table {
         work: Work,
         make: impl FnOnce(&mut Self) -> Result<Root, Unanswered>,
     ) -> Result<Root, Unanswered> {
+        self.count_look_up()?;
         if let Some(root) = self.done.get(&work) {
             return Ok(*root);
         }
@@ -143,6 +161,10 @@ impl Table {
             _ if yes == no => return Ok(yes),
             _ if yes == ALWAYS && no == NEVER => return Ok(which),
             _ => {}
+        }
+        let Step { place, without, with } = self.steps[which as usize];
+        if (without, with) == (NEVER, ALWAYS) && place < self.place_of(yes).min(self.place_of(no)) {
+            return self.ask(place, no, yes);
         }
         self.once(Work::Choice(which, yes, no), |table| {
             let place =
@@ -173,9 +195,10 @@ impl Table {
         // enough[k]: at least k of the rules from this one on are satisfied.
         let mut enough = vec![NEVER; least + 1];
         enough[0] = ALWAYS;
-        for rule in of.iter().rev() {
+        for (before, rule) in of.iter().enumerate().rev() {
             let own = self.rule(rule)?;
-            for k in (1..=least).rev() {
+            // A smaller k is never needed, and a larger one cannot be reached.
+            for k in (least.saturating_sub(before).max(1)..=least.min(of.len() - before)).rev() {
                 enough[k] = self.choice(own, enough[k - 1], enough[k])?;
             }
         }
@@ -191,10 +214,18 @@ impl Table {
         // enough[s]: the nodes from this place on have at least weight s.
         let mut enough = vec![NEVER; threshold as usize + 1];
         enough[0] = ALWAYS;
+        let mut before = total as usize;
         for place in (0..self.order.len()).rev() {
             let weight = usize::from(weights[self.order[place].index()]);
-            for sum in (1..enough.len()).rev() {
-                enough[sum] = self.ask(place as u8, enough[sum], enough[sum.saturating_sub(weight)])?;
+            before -= weight;
+            // A smaller sum is never needed, and neighbouring sums often have the same step.
+            let mut last = ((NEVER, NEVER), NEVER);
+            for sum in ((threshold as usize).saturating_sub(before).max(1)..enough.len()).rev() {
+                let sides = (enough[sum], enough[sum.saturating_sub(weight)]);
+                if sides != last.0 {
+                    last = (sides, self.ask(place as u8, sides.0, sides.1)?);
+                }
+                enough[sum] = last.1;
             }
         }
         Ok(enough[threshold as usize])
@@ -300,29 +331,8 @@ impl Table {
     pub fn disjoint(&mut self, one: Root, other: Root) -> Result<Option<(NodeSet, NodeSet)>, Unanswered> {
         let left_to_other = self.mirrored(other)?;
         let apart = self.both(one, left_to_other)?;
-        let Some(first) = self.earliest(apart)? else { return Ok(None) };
-        let rest = self.without(other, first)?;
-        Ok(self.earliest(rest)?.map(|second| (first, second)))
-    }
-
-    /// The quorum with the fewest nodes, and among those the earliest ones.
-    fn earliest(&mut self, root: Root) -> Result<Option<NodeSet>, Unanswered> {
-        let Some(mut left) = self.diagram(root).fewest() else { return Ok(None) };
-        let (mut rule, mut found) = (root, NodeSet::EMPTY);
-        for node in NodeId::all(self.order.len()) {
-            if left == 0 {
-                break;
-            }
-            let place = self.order.iter().position(|own| *own == node).unwrap_or_default() as u8;
-            let with = self.given(rule, place, true)?;
-            if self.diagram(with).fewest() == Some(left - 1) {
-                found.insert(node);
-                (rule, left) = (with, left - 1);
-            } else {
-                rule = self.given(rule, place, false)?;
-            }
-        }
-        Ok(Some(found))
+        let Some(first) = self.diagram(apart).earliest(NodeSet::EMPTY) else { return Ok(None) };
+        Ok(self.diagram(other).earliest(first).map(|second| (first, second)))
     }
 
     /// A single rule or family, separate from the table.
@@ -340,10 +350,10 @@ impl Table {
             }
         }
         steps.reverse();
-        let new = |old: Root| match old {
-            NEVER | ALWAYS => old as usize,
-            _ => 2 + steps.partition_point(|(place, _)| *place < old),
-        };
+        let mut places = vec![NEVER, ALWAYS];
+        places.resize(seen.len().max(2), NEVER);
+        steps.iter().zip(2..).for_each(|((old, _), new)| places[*old as usize] = new);
+        let new = |old: Root| places[old as usize] as usize;
         let own = |(_, step): &(Root, Step)| Question {
             place: usize::from(step.place),
             node: self.order[usize::from(step.place)],
@@ -422,9 +432,13 @@ impl Diagram {
         self.first == NEVER as usize
     }
 
-    /// The number of nodes in the smallest quorum.
-    fn fewest(&self) -> Option<u32> {
-        self.value([None, Some(0u32)], |_, without, with| fewer(*without, *with))
+    /// The quorum that has none of the `absent` nodes and the fewest others, and among those the earliest ones.
+    fn earliest(&self, absent: NodeSet) -> Option<NodeSet> {
+        self.value([None, Some(NodeSet::EMPTY)], |question, without, with| {
+            let with = with.filter(|_| !absent.contains(question.node));
+            let with = with.map(|set| set.or(NodeSet::only(question.node)));
+            without.iter().copied().chain(with).min_by_key(rank)
+        })
     }
 
     /// The probability that the live nodes are a quorum, if each node is up with probability `up`.

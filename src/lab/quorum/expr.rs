@@ -335,6 +335,15 @@ mod tests {
     }
 
     #[test]
+    fn the_nearest_quorum_lacks_the_fewest_nodes_then_is_small_then_early() {
+        let rule = Expr::parse("choose(2, S1*S2*S3, S4*S5, S6, S7)", 7).expect("a rule");
+        let nearest = |set| rule.nearest(NodeSet::from_bits(set)).to_string();
+        assert_eq!(nearest(0), "{S6, S7}");
+        assert_eq!(nearest(0b11), "{S6, S7}");
+        assert_eq!(nearest(0b111), "{S1, S2, S3, S6}");
+    }
+
+    #[test]
     fn a_dual_meets_each_quorum_and_is_the_largest_that_does() {
         let ([reads, writes], _) = system("a*b + a*c*e + d*e + d*c*b", "expr", None).expect("a system");
         let everyone = NodeSet::full(5);

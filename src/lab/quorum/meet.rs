@@ -62,49 +62,44 @@ pub fn apart(one: &Rule, a: Phase, other: &Rule, b: Phase) -> Option<(NodeSet, N
         return disjoint;
     }
     let (first, second) = (one.threshold(a), other.threshold(b));
-    if first > one.total() || second > other.total() {
+    // A node is in at most one of two disjoint quorums, so it adds at most the larger of its weights.
+    let larger = |node| one.weight_of(node).max(other.weight_of(node));
+    let shared: Weight = NodeId::all(one.nodes()).map(larger).sum();
+    if first > one.total() || second > other.total() || first + second > shared {
         return None;
     }
     // most[i][s]: out of the first i nodes, some are taken, with weight s by the first rule (or at least its
     // threshold). The entry is the largest weight, by the other rule, that the remaining ones can have.
     let (width, nodes) = (first.0 as usize + 1, one.nodes());
-    const NOTHING: u32 = u32::MAX;
-    let mut most = vec![NOTHING; (nodes + 1) * width];
+    // Entries that no choice of nodes reaches stay negative.
+    let mut most = vec![i16::MIN; (nodes + 1) * width];
     most[0] = 0;
-    let step = |most: &[u32], i: usize, s: usize, taken: bool| {
-        let left = most[i * width + s];
-        let node = NodeId::at(i);
-        if taken {
-            ((s + one.weight_of(node).0 as usize).min(first.0 as usize), left)
-        } else {
-            (s, left + other.weight_of(node).0)
-        }
-    };
+    let weights = |i| (one.weight_of(NodeId::at(i)).0 as usize, other.weight_of(NodeId::at(i)).0 as i16);
+    let full = width - 1;
     for i in 0..nodes {
-        for s in (0..width).filter(|s| most[i * width + s] != NOTHING).collect::<Vec<_>>() {
-            for taken in [true, false] {
-                let (to, left) = step(&most, i, s, taken);
-                let place = &mut most[(i + 1) * width + to];
-                if *place == NOTHING || *place < left {
-                    *place = left;
-                }
-            }
+        let (taken, left) = weights(i);
+        let (row, next) = most[i * width..(i + 2) * width].split_at_mut(width);
+        next.iter_mut().zip(&*row).for_each(|(next, most)| *next = most + left);
+        for (s, most) in row.iter().enumerate() {
+            let next = &mut next[(s + taken).min(full)];
+            *next = (*next).max(*most);
         }
     }
-    let left = most[nodes * width + first.0 as usize];
-    if left == NOTHING || left < second.0 {
+    let mut left = most[nodes * width + full];
+    if i32::from(left) < second.0 as i32 {
         return None;
     }
-    let (mut sum, mut left, mut set) = (first.0 as usize, left, NodeSet::EMPTY);
+    let (mut sum, mut set) = (full, NodeSet::EMPTY);
     for i in (0..nodes).rev() {
-        let before = (0..width)
-            .flat_map(|s| [(s, true), (s, false)])
-            .find(|(s, taken)| most[i * width + s] != NOTHING && step(&most, i, *s, *taken) == (sum, left));
-        let Some((s, taken)) = before else { break };
-        if taken {
-            set.insert(NodeId::at(i));
+        let row = &most[i * width..];
+        let taken = weights(i).0;
+        match (sum.saturating_sub(taken)..=sum).find(|s| (s + taken).min(full) == sum && row[*s] == left) {
+            Some(before) => {
+                set.insert(NodeId::at(i));
+                sum = before;
+            }
+            None => left = row[sum],
         }
-        (sum, left) = (s, most[i * width + s]);
     }
     let lean = |rule: &Rule, phase: Phase, mut set: NodeSet| {
         // Removes the lightest nodes first, the last ones first if they weigh the same.

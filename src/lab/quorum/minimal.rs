@@ -127,9 +127,14 @@ pub fn minimal_quorums(rule: &Rule, phase: Phase) -> Option<Vec<NodeSet>> {
 
 /// Sorts by size, then in lexicographic order.
 pub(super) fn sort_quorums(sets: &mut [NodeSet]) {
+    sets.sort_unstable_by_key(rank);
+}
+
+/// The key that orders sets by size, then lexicographically.
+pub(super) fn rank(set: &NodeSet) -> (usize, Reverse<u128>) {
     // If two sets have the same size, the lexicographically smaller set contains the first
     // node in which they differ.
-    sets.sort_unstable_by_key(|set| (set.len(), Reverse(set.bits().reverse_bits())));
+    (set.len(), Reverse(set.bits().reverse_bits()))
 }
 
 fn heaviest_first(rule: &Rule) -> Vec<NodeId> {

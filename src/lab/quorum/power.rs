@@ -23,7 +23,7 @@ pub fn power(rule: &Rule, phase: Phase) -> Vec<f64> {
 /// together with it. Exact for up to 101 nodes, as no number exceeds 2¹⁰⁰.
 ///
 /// The numbers of sets by weight are the coefficients of the product of (1 + xʷ) over all nodes; dividing by
-/// one factor leaves the sets of the other nodes. So the work is threshold × (nodes + distinct weights).
+/// one factor leaves the sets of the other nodes. So the work is about threshold × nodes.
 ///
 /// ```
 /// use quorate_lab::quorum::{Rule, swings};
@@ -38,34 +38,33 @@ pub fn swings(rule: &Rule, phase: Phase) -> Vec<u128> {
         return vec![0; rule.nodes()];
     }
     let threshold = rule.threshold(phase).0 as usize;
-    // all[s]: the number of sets with weight s, for every s below the threshold.
-    let mut all = vec![0u128; threshold];
-    all[0] = 1;
+    // lighter[s]: the number of sets that weigh less than s, for every s up to the threshold.
+    let mut lighter = vec![1u128; threshold + 1];
+    lighter[0] = 0;
     for &weight in rule.weights() {
         let weight = usize::from(weight);
-        for sum in (weight..threshold).rev() {
-            all[sum] += all[sum - weight];
+        for sum in (weight..threshold + 1).rev() {
+            lighter[sum] += lighter[sum - weight];
         }
     }
     let mut by_weight = [None; WEIGHT_MAX as usize + 1];
     let swings_of = |&weight: &u8| {
         let known = &mut by_weight[usize::from(weight)];
-        *known.get_or_insert_with(|| swings_of_weight(&all, usize::from(weight)))
+        *known.get_or_insert_with(|| swings_of_weight(&lighter, usize::from(weight)))
     };
     rule.weights().iter().map(swings_of).collect()
 }
 
-/// The number of sets of other nodes that reach the threshold, `all.len()`, only together with
+/// The number of sets of other nodes that reach the threshold, the last index of `lighter`, only together with
 /// a node of this weight.
-fn swings_of_weight(all: &[u128], weight: usize) -> u128 {
+fn swings_of_weight(lighter: &[u128], weight: usize) -> u128 {
     if weight == 0 {
         return 0;
     }
-    let mut others = all.to_vec();
-    for sum in weight..others.len() {
-        others[sum] -= others[sum - weight];
-    }
-    others[others.len().saturating_sub(weight)..].iter().sum()
+    // The weights below the threshold are cut into ranges as wide as the node's weight. A set in one range is
+    // either a set of other nodes, or the node together with such a set from the range below.
+    let ends = ((lighter.len() - 1) % weight..lighter.len()).step_by(weight);
+    ends.fold(0, |below, end| lighter[end] - lighter[end.saturating_sub(weight)] - below)
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@ use super::spec::{COMMIT, ChangesBy, ELECT, Flaws, ReadsBy, Set};
 use crate::machines::MachineSetup;
 use crate::model::{InForce, NodeId, NodeSet, Setup, Span, SpanRange};
 use crate::quorum::{Rule, apart};
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 /// The configuration of a server.
 #[derive(Clone, Debug)]
@@ -20,8 +20,8 @@ pub struct Config {
     /// The rule during a change, for each pair of configurations: quorums of both are needed. A configuration
     /// paired with itself has its own rule.
     rules: Arc<[Rule]>,
-    /// Whether the change is made in one step, for each pair of configurations.
-    steps: Arc<[bool]>,
+    /// Whether the quorums intersect, for each pair of configurations. A pair is worked out when it is first needed.
+    near: Arc<[OnceLock<bool>]>,
     /// Whether any change may be made in one step.
     single: bool,
     /// The settings.
@@ -58,7 +58,7 @@ impl Config {
             servers: NodeSet::full(setup.rule.nodes()),
             changes: 0,
             rules: Arc::new([]),
-            steps: Arc::new([]),
+            near: Arc::new([]),
             single: set.change == ChangesBy::Single || flaws.single_step || flaws.early_change,
             reads,
             lease: if flaws.lease_drifts { Span(least.0 * DRIFT) } else { within },
@@ -79,14 +79,8 @@ impl Config {
         let pairs = || all.iter().flat_map(|now| all.iter().map(move |next| (now, next)));
         let joint =
             |(now, next): (&Rule, &Rule)| if now == next { now.clone() } else { Rule::joint(now, next) };
-        // Each quorum that elects under one configuration has to intersect the quorums of both phases under
-        // the other one.
-        let meet = |now: &Rule, next: &Rule, phase| {
-            apart(now, ELECT, next, phase).is_none() && apart(next, ELECT, now, phase).is_none()
-        };
-        let near = |(now, next): (&Rule, &Rule)| meet(now, next, ELECT) && meet(now, next, COMMIT);
         self.changes = changes.len() as u8;
-        self.steps = pairs().map(|pair| self.single && (self.flaws.single_step || near(pair))).collect();
+        self.near = pairs().map(|_| OnceLock::new()).collect();
         self.rules = pairs().map(joint).collect();
     }
 
@@ -106,7 +100,14 @@ impl Config {
     /// intersect, and that the settings allow it.
     #[must_use]
     pub fn at_once(&self, now: u8, next: u8) -> bool {
-        self.steps.get(self.place(now, next)).copied().unwrap_or(false)
+        let place = self.place(now, next);
+        let (Some(now), Some(near)) = (self.rules.get(place), self.near.get(place)) else { return false };
+        let next = now.next().unwrap_or(now);
+        // Each quorum that elects under one configuration has to intersect the quorums of both phases under
+        // the other one. Of a joint rule, `apart` reads only the old one.
+        let meet =
+            |phase| apart(now, ELECT, next, phase).is_none() && apart(next, ELECT, now, phase).is_none();
+        self.single && (self.flaws.single_step || *near.get_or_init(|| meet(ELECT) && meet(COMMIT)))
     }
 
     /// Whether servers that hear a leader ignore candidates.

@@ -56,7 +56,7 @@ fn RuleVerdict(props: &RuleProps) -> Html {
     let (lang, among) = (*lang, group.unwrap_or(NodeSet::full(rule.nodes())));
     let up = use_state(|| 5u64);
     let pairs: Vec<_> = spec.must_meet.iter().map(|pair| (pair.a, pair.b)).collect();
-    let seen = quorum::verdict(rule, &pairs);
+    let seen = use_memo((rule.clone(), pairs), |(rule, pairs)| quorum::verdict(rule, pairs));
     let impossible = seen.phases.iter().position(|phase| !phase.possible);
     let safe = seen.is_safe();
 
