@@ -34,6 +34,7 @@ mod linear_overlap;
 mod linear_random;
 mod linear_runs;
 mod long_runs;
+mod long_traces;
 mod published;
 mod quorum_properties;
 mod readme;

@@ -54,12 +54,13 @@ fn the_next_moment_at_which_a_claim_comes_true_is_after_the_one_on_show() {
     while run.advance(1_000) == Progress::Running {}
     let claim = Claim::from_json("{\"answered\": \"c1\"}", &scenario).expect("a claim");
     run.seek(Moment::Time(Time(0)));
-    let first = claim.next_true(&*run).expect("an answer");
+    let census = quorate::scenario::Census::of(&[claim], &*run);
+    let first = claim.next_true(&census, &*run).expect("an answer");
     run.seek(Moment::Time(first));
-    let second = claim.next_true(&*run).expect("another");
+    let second = claim.next_true(&census, &*run).expect("another");
     assert!(Time::ms(500) < first && first < second);
     run.seek(Moment::Time(run.end()));
-    assert_eq!(claim.next_true(&*run), None);
+    assert_eq!(claim.next_true(&census, &*run), None);
 }
 
 /// The others hear the leader, but the leader hears no one.

@@ -3,7 +3,7 @@
 
 use quorate::model::Time;
 use quorate::scenario::{
-    Beat, Scenario, Task, find, from_json, gallery, graded, replay, to_json, told, untrue,
+    Beat, Review, Scenario, Task, Words, find, from_json, gallery, graded, replay, to_json, told,
 };
 use quorate::sim::{Cluster, Moment, Progress};
 use quorate::tell::{Said, Tale};
@@ -37,6 +37,13 @@ fn tried(lesson: &Scenario, goal: usize, way: &Value) -> bool {
     let (_, own) = lesson.goals().nth(goal).expect("a goal");
     assert_eq!(lesson.fixed(own, &copy), None, "{way} is a way that the goal allows");
     graded(lesson, &copy)[goal]
+}
+
+/// The first false statement of a story, as the page finds it before it opens a file.
+fn untrue(scenario: &Scenario) -> Option<Words> {
+    let (mut review, run) = Review::quick(scenario).expect("a short run with a story");
+    while !review.advance(scenario, &*run) {}
+    review.untrue(scenario, &*run)
 }
 
 #[test]

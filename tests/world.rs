@@ -225,7 +225,9 @@ fn a_touched_message_stays_the_same_whatever_is_done_to_others() {
     let even = |scenario: &mut Scenario| scenario.network.delay = Delay::Constant(10_000);
     let calm = raft(even);
     let sent = |run: &dyn Cluster, wanted: MessageName| {
-        let place = run.trace().sendings(&BTreeSet::from([wanted.into()]), run.spec())[&wanted.into()];
+        let mut journeys = quorate::sim::Journeys::new(&[wanted.into()], run.trace(), run.spec());
+        journeys.follow(run.trace(), run.spec(), usize::MAX);
+        let place = journeys.of(wanted.into(), run.trace(), run.spec()).expect("it is sent").sent;
         run.trace().records()[place]
     };
     let (_, touched) = first_message(&*calm, Time::ms(700));
@@ -514,7 +516,9 @@ fn what_comes_to_nothing_is_known_to_do_so() {
         let run = raft(|scenario| scenario.interventions.clone_from(&interventions));
         let mut scenario = read(r#"{"version": 1, "protocol": "raft"}"#);
         scenario.interventions = interventions;
-        scenario.hits(run.trace())
+        let mut journeys = scenario.journeys(run.trace());
+        journeys.follow(run.trace(), scenario.spec(), usize::MAX);
+        scenario.hits_of(run.trace(), &journeys)
     };
     assert_eq!(hits(vec![hold(arrives + Span::ms(10))]), [None], "it has arrived by then");
     assert_eq!(hits(vec![hold(sent.at())]), [Some(sent.at())]);

@@ -1,7 +1,7 @@
 //! The outcomes of requests over time: answered, refused, stale, lost.
 
 use super::kept;
-use crate::check::guarantees::Sessions;
+use crate::check::guarantees::Staleness;
 use crate::model::{Command, Op, Outcome, Span, Time};
 use crate::sim::{ClientPlan, Cluster, Detail, Kind, Operation, Plan};
 use std::collections::BTreeMap;
@@ -79,7 +79,7 @@ impl Deeds {
             }
         }
         list.extend(waits_in_vain(run, plan).into_iter().map(|at| (at, Deed::Refused)));
-        let stale = Sessions::of(operations, end).reads.into_iter().filter(|read| read.versions > 0);
+        let stale = Staleness::of(operations, end).into_iter().filter(|read| read.versions > 0);
         let at = |place: u32| operations.get(place as usize)?.returned.map(|(at, ..)| at);
         list.extend(stale.filter_map(|read| Some((at(read.read)?, Deed::Stale))));
         let lost = kept::lost(run);

@@ -13,8 +13,23 @@ use std::collections::BTreeSet;
 struct Holdings {
     requests: BTreeSet<RequestId>,
     values: BTreeSet<Value>,
+    /// For each slot, the request that was last added for it.
+    slots: Vec<Option<RequestId>>,
     /// Whether any of them shows a place in which a write could be stored.
     shown: bool,
+}
+
+impl Holdings {
+    /// Adds the request in a slot. Most nodes have the same one there, which is added only once.
+    fn add(&mut self, slot: u32, request: RequestId) {
+        let slot = slot as usize;
+        if self.slots.len() <= slot {
+            self.slots.resize(2 * slot + 1, None);
+        }
+        if self.slots[slot].replace(request) != Some(request) {
+            self.requests.insert(request);
+        }
+    }
 }
 
 /// The acknowledged writes that were lost, by index in the history; `None` if the protocol does not show
@@ -25,20 +40,17 @@ pub(super) fn lost(run: &dyn Cluster) -> Option<Vec<u32>> {
         return None;
     }
     let operations = run.history().operations();
-    // The writes whose values are still held.
-    let present: Vec<&Operation> = operations
-        .iter()
-        .filter(|one| written(one).is_some_and(|value| held.values.contains(&value)))
-        .collect();
+    // For each key, and last for none, the latest time at which a write that is still held may have taken effect.
+    let mut latest = [None; 257];
+    let key = |one: &Operation| one.command.op.key().map_or(256, |key| usize::from(key.0));
+    for one in operations.iter().filter(|one| written(one).is_some_and(|value| held.values.contains(&value)))
+    {
+        // A write with an unknown outcome may have taken effect at any later time.
+        let known = one.returned.filter(|(_, _, outcome)| *outcome != Outcome::Unknown);
+        latest[key(one)] = latest[key(one)].max(Some(known.map_or(u64::MAX, |(at, ..)| at.0)));
+    }
     let is_kept = |write: &Operation| {
-        held.requests.contains(&write.command.request)
-            || present.iter().any(|other| {
-                // A write with an unknown outcome may have taken effect at any later time.
-                let earlier = other
-                    .returned
-                    .is_some_and(|(at, _, outcome)| at < write.called && outcome != Outcome::Unknown);
-                other.command.op.key() == write.command.op.key() && !earlier
-            })
+        latest[key(write)] >= Some(write.called.0) || held.requests.contains(&write.command.request)
     };
     let acknowledged = operations
         .iter()
@@ -88,7 +100,9 @@ fn holdings(run: &dyn Cluster) -> Holdings {
         if let Some(log) = seen.log {
             held.shown = true;
             compacted = compacted.max(log.base().index);
-            held.requests.extend(log.iter_from(log.first_index()).map(|entry| entry.command.request));
+            for (slot, entry) in (log.first_index().0..).zip(log.iter_from(log.first_index())) {
+                held.add(slot, entry.command.request);
+            }
         }
         // In a protocol with several decisions, a node shows only the last one.
         let one = seen.decided.iter().chain(seen.accepted.as_ref().map(|(_, command)| command));
@@ -111,6 +125,6 @@ fn holdings(run: &dyn Cluster) -> Holdings {
         }
     }
     let in_snapshot = decided().filter(|(slot, _)| *slot <= compacted);
-    held.requests.extend(in_snapshot.map(|(_, command)| command.request));
+    in_snapshot.for_each(|(slot, command)| held.add(slot.0, command.request));
     held
 }

@@ -15,29 +15,31 @@ const NEEDS: Text = text!("needs");
 pub fn node(mark: &NodeMark) -> Vec<Shape> {
     let seat = &mark.seat;
     let ring = |class: &str, out: f64| Shape::circle(class, (seat.x, seat.y), seat.r + out);
-    let gathers = mark.tally.is_some();
-    let mut text = Vec::new();
-    if mark.text > 0.0 {
+    let (gathers, has_name) = (mark.tally.is_some(), mark.text > 0.0);
+    // The nodes of a large cluster are small and many, so they get as few elements as possible.
+    let mut shapes = if gathers || has_name {
+        vec![ring("node-reach", 6.0), ring("node-focus", if gathers { FOCUS } else { 10.0 })]
+    } else {
+        vec![ring("node-reach node-focus", 6.0)]
+    };
+    shapes.push(ring("node-body", 0.0));
+    if has_name {
         let y = seat.y + if mark.weight.is_some() { -1.0 } else { mark.text * 0.36 };
-        text.push(Shape::words("node-name", (seat.x, y), mark.id.to_string()).at([("font-size", mark.text)]));
+        shapes
+            .push(Shape::words("node-name", (seat.x, y), mark.id.to_string()).at([("font-size", mark.text)]));
     }
-    text.extend(mark.weight.map(|weight| votes(weight, seat.x, seat.y + seat.r * 0.36, seat.r)));
-    if mark.class.contains("paused") && mark.text > 0.0 {
-        text.push(Shape::path("node-pause", pause_sign(seat.x, seat.y - seat.r)));
+    shapes.extend(mark.weight.map(|weight| votes(weight, seat.x, seat.y + seat.r * 0.36, seat.r)));
+    if mark.class.contains("paused") && has_name {
+        shapes.push(Shape::path("node-pause", pause_sign(seat.x, seat.y - seat.r)));
     }
-    let mut crowns = Vec::new();
     if mark.class.contains(" leads") {
-        crowns.push(ring("node-crown", 4.0_f64.min(seat.r * 0.3)));
-        crowns.push(Shape::path("node-sign", crown(mark.crown())));
+        shapes.push(ring("node-crown", 4.0_f64.min(seat.r * 0.3)));
+        shapes.push(Shape::path("node-sign", crown(mark.crown())));
     }
-    vec![
-        ring("node-reach", 6.0),
-        ring("node-focus", if gathers { FOCUS } else { 10.0 }),
-        ring("node-accused", 7.0),
-        Shape::group("", crowns),
-        ring("node-body", 0.0),
-        Shape::group("node-text", text),
-    ]
+    if mark.class.contains(" accused") {
+        shapes.push(ring("node-accused", 7.0));
+    }
+    shapes
 }
 
 /// Everything around a node: its role, the lines below that, and the quorum that it gathers.

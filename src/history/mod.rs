@@ -154,15 +154,20 @@ impl History {
     /// Why the history is not linearizable, or where this is undecided; `None` if it is linearizable.
     #[must_use]
     pub fn sentence(&self, checked: &Checked, lang: Lang) -> Option<String> {
+        self.sentence_with(self, checked, lang)
+    }
+
+    /// The same sentence with other names.
+    pub(crate) fn sentence_with(&self, names: &dyn Names, checked: &Checked, lang: Lang) -> Option<String> {
         match &checked.verdict {
-            Verdict::Not(failure) => Some(failure.sentence(&self.calls, self.object.model(), self, lang)),
+            Verdict::Not(failure) => Some(failure.sentence(&self.calls, self.object.model(), names, lang)),
             Verdict::Linearizable { .. } => None,
-            Verdict::Undecided => Some(self.doubted(&checked.doubts, lang)),
+            Verdict::Undecided => Some(self.doubted(&checked.doubts, names, lang)),
         }
     }
 
     /// A sentence that names undecided stretches by their keys and lines.
-    fn doubted(&self, doubts: &[Doubt], lang: Lang) -> String {
+    fn doubted(&self, doubts: &[Doubt], names: &dyn Names, lang: Lang) -> String {
         let line = |event: Event| {
             let (call, end) = self.lines[event.place as usize];
             end.filter(|_| event.is_return).unwrap_or(call)
@@ -173,7 +178,7 @@ impl History {
                 Some(until) => said!(lang, "in lines {from}–{until}", from, until),
                 None => said!(lang, "from line {from} on", from),
             };
-            match self.key(self.calls[doubt.from.place as usize].key) {
+            match names.key(self.calls[doubt.from.place as usize].key) {
                 None => lines,
                 Some(key) => said!(lang, "on {key} {lines}", key, lines),
             }

@@ -1,7 +1,7 @@
 //! Requests whose clients were sent to another node. A client that comes again had no answer there.
 
 use crate::model::{LocalTime, NodeId, NodeSet, RequestId, Span};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The time for which a request is remembered after its client last came.
 const KEPT: Span = Span::ms(60_000);
@@ -14,6 +14,8 @@ const SWEEP: usize = 256;
 pub struct SentOn<T> {
     /// When the client came last, and the note.
     known: BTreeMap<RequestId, (LocalTime, T)>,
+    /// The same requests, the oldest first.
+    by_age: BTreeSet<(LocalTime, RequestId)>,
 }
 
 impl<T: Default> SentOn<T> {
@@ -21,19 +23,28 @@ impl<T: Default> SentOn<T> {
     pub fn again(&mut self, request: RequestId, now: LocalTime) -> Option<&mut T> {
         if !self.known.contains_key(&request) {
             if self.known.len() % SWEEP == SWEEP - 1 {
-                self.known.retain(|_, (last, _)| now < *last + KEPT);
+                while let Some(&(last, old)) = self.by_age.first()
+                    && now >= last + KEPT
+                {
+                    self.forget(old);
+                }
             }
+            self.by_age.insert((now, request));
             self.known.insert(request, (now, T::default()));
             return None;
         }
         let (last, note) = self.known.get_mut(&request)?;
+        self.by_age.remove(&(*last, request));
+        self.by_age.insert((now, request));
         *last = now;
         Some(note)
     }
 
     /// The other node has the request: its client's next visit counts as the first.
     pub fn forget(&mut self, request: RequestId) {
-        self.known.remove(&request);
+        if let Some((last, _)) = self.known.remove(&request) {
+            self.by_age.remove(&(last, request));
+        }
     }
 }
 
@@ -76,6 +87,7 @@ mod tests {
             sent_on.again(request(seq), late);
         }
         assert_eq!(sent_on.known.len(), 301);
+        assert_eq!(sent_on.by_age.len(), 301);
         sent_on.forget(request(7));
         assert_eq!(sent_on.again(request(7), late), None);
     }

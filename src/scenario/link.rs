@@ -23,30 +23,37 @@ pub const LINK_MAX: usize = 2 * DOCUMENT_MAX;
 const VERSION: &str = "1.";
 /// The slowest and smallest compression of `deflate`.
 const LEVEL: u8 = 9;
+/// The largest document, in bytes, that is compressed at [`LEVEL`]. A larger one could stop a page.
+const THOROUGH_MAX: usize = 24 * 1024;
+/// The fastest compression of `deflate`.
+const LEVEL_FAST: u8 = 1;
 
 /// The fragment, with its `#`, that opens a scenario, at the moment `at` if given.
 #[must_use]
 pub fn to_link(scenario: &Scenario, at: Option<Time>) -> String {
     let document = to_json(scenario);
-    let mut link = match gallery::read(&scenario.id) {
+    let link = match gallery::read(&scenario.id) {
         Some(original) if to_json(&original) == document => format!("#scenario={}", scenario.id),
         _ => {
-            let packed = Base64UrlUnpadded::encode_string(&compress_to_vec(document.as_bytes(), LEVEL));
+            let level = if document.len() <= THOROUGH_MAX { LEVEL } else { LEVEL_FAST };
+            let packed = Base64UrlUnpadded::encode_string(&compress_to_vec(document.as_bytes(), level));
             format!("#s={VERSION}{packed}")
         }
     };
-    if let Some(at) = at {
-        link.push_str(&format!("&t={}", at.as_ms()));
-    }
-    link
+    link + &of_moment(at)
 }
 
-/// The end of a link to somebody's attempt at a goal: names the goal, by its beat, and the lesson, so that
-/// the goal is shown wherever the link is opened.
+/// The end of a link that names a moment; empty if there is none.
 #[must_use]
-pub fn of_goal(lesson: &Scenario, beat: usize) -> String {
-    let link = to_link(lesson, None);
-    let (_, value) = link.split_once('=').unwrap_or_default();
+pub fn of_moment(at: Option<Time>) -> String {
+    at.map(|at| format!("&t={}", at.as_ms())).unwrap_or_default()
+}
+
+/// The end of a link to somebody's attempt at a goal: names the goal, by its beat, and the lesson, by its
+/// link, so that the goal is shown wherever the attempt is opened.
+#[must_use]
+pub fn of_goal(lesson: &str, beat: usize) -> String {
+    let (_, value) = lesson.split_once('=').unwrap_or_default();
     format!("&goal={beat}&of={value}")
 }
 
@@ -235,13 +242,24 @@ mod tests {
     }
 
     #[test]
+    fn a_large_document_comes_back_from_its_link() {
+        let delays = ["1", "2"].repeat(500).join(",");
+        let fault = format!(r#"{{"slow": {{"by": {{"empirical": [{delays}]}}}}, "from": 1, "until": 2}}"#);
+        let faults = [fault.as_str(); 20].join(",");
+        let scenario = from_json(&format!(r#"{{"version": 1, "protocol": "raft", "faults": [{faults}]}}"#));
+        let scenario = scenario.expect("a scenario");
+        assert!(to_json(&scenario).len() > THOROUGH_MAX);
+        assert_eq!(from_link(&to_link(&scenario, None)), Ok(Some((scenario, None))));
+    }
+
+    #[test]
     fn an_answer_brings_its_lesson_along() {
         let lesson = gallery::read("raft/leader-crash").expect("a scenario of the gallery");
         let own = Scenario { id: String::new(), title: Words::new("My lesson", ""), ..lesson.clone() };
         for lesson in [lesson, own] {
             let (beat, goal) = lesson.goals().next().expect("a goal");
             let copy = lesson.solved(goal).expect("a scenario");
-            let link = to_link(&copy, None) + &of_goal(&lesson, beat);
+            let link = to_link(&copy, None) + &of_goal(&to_link(&lesson, None), beat);
             assert_eq!(
                 from_link(&link).map(|found| found.map(|(copy, _)| copy.unsaid())),
                 Ok(Some(copy.unsaid()))

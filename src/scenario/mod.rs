@@ -11,6 +11,7 @@ crate::model::translations!(crate::scenario);
 mod declare;
 
 mod beside;
+mod census;
 mod claim;
 mod client;
 mod conditions;
@@ -45,6 +46,7 @@ mod words;
 mod writer;
 
 pub use beside::{Beside, Fork};
+pub use census::Census;
 pub use claim::{Bound, Claim, Faults, What, Where};
 pub(crate) use conditions::keep_nodes;
 pub(crate) use document::seed;
@@ -54,13 +56,13 @@ pub use gallery::{find, gallery, read, read_ahead};
 pub(crate) use json::parse;
 pub use json::too_large;
 pub use limits::*;
-pub use link::{LINK_MAX, from_address, from_link, lesson_of, of_goal, to_link};
+pub use link::{LINK_MAX, from_address, from_link, lesson_of, of_goal, of_moment, to_link};
 pub use paths::Path;
 pub use published::PUBLISHED;
 pub use quorums::Quorums;
-pub(crate) use reader::{Fields, Place};
+pub(crate) use reader::{Fields, Place, clipped};
 pub use recording::{Legend, Recording};
-pub use replay::{Checked, Kept, Trouble, check_story, graded, is_short, replay, untrue};
+pub use replay::{Checked, Kept, Review, Trouble, check_story, graded, is_short, replay};
 #[cfg(not(target_arch = "wasm32"))]
 pub use schema::schema;
 pub use series::{Measure, Series};

@@ -347,7 +347,7 @@ fn shown(value: &Value) -> Words {
 }
 
 /// A text from a document, shortened and cleaned so that it can stand in a sentence.
-pub(super) fn clipped(text: &str) -> String {
+pub(crate) fn clipped(text: &str) -> String {
     let mut out: String = text.chars().filter(|c| !c.is_control() && *c != '`').take(SHOWN_MAX).collect();
     if text.chars().nth(SHOWN_MAX).is_some() {
         out.push('…');

@@ -1,16 +1,14 @@
 //! Checks claims against a run: whether each came true, and what happened instead.
 
+use super::census::{Census, Hit};
 use super::claim::{Claim, Faults, What, Where};
 use super::reader::ms_text;
 use super::story::{Cue, Goal, Task};
-use super::told::{Told, told};
+use super::told::{Told, cues, told_by};
 use super::{Scenario, TOLD_MAX, Words, fault, hand};
-use crate::model::{
-    Fate, NodeId, NodeSet, Outcome, PropertyWord, Span, Spec, Time, Undecided, Value, Witness,
-};
+use crate::model::{NodeId, PropertyWord, Span, Spec, Time, Undecided, Witness};
 use crate::scenario::words;
-use crate::sim::{Cluster, Detail, Kind, Progress, Record};
-use std::collections::BTreeMap;
+use crate::sim::{Cluster, Progress};
 
 /// The result of checking a claim.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,11 +22,8 @@ pub struct Kept {
     pub reason: Words,
 }
 
-/// Something that a claim counts: its time, its event in the run, and its node if it has one.
-pub(super) type Hit = (Time, u32, Option<NodeId>);
-
 /// Events computed per call of `advance`.
-const SLICE: u32 = 10_000;
+const SLICE: u32 = 1_000;
 
 /// Runs a scenario to its end and checks all its claims, and those of the protocol beside it against the
 /// other run. If a run is too long to be kept, an additional failed claim says so.
@@ -53,7 +48,8 @@ fn whole(scenario: &Scenario) -> (Box<dyn Cluster>, Progress) {
 
 fn replay_one(scenario: &Scenario) -> Vec<Kept> {
     let (run, progress) = whole(scenario);
-    let mut kept: Vec<Kept> = scenario.claims.iter().map(|claim| claim.check(&*run)).collect();
+    let census = Census::of(&scenario.claims, &*run);
+    let mut kept: Vec<Kept> = scenario.claims.iter().map(|claim| claim.check_by(&census, &*run)).collect();
     kept.extend(check_story(scenario, &*run).into_iter().map(|checked| checked.kept));
     if progress == Progress::TooLong {
         let at = ms_text(Span(run.computed().0));
@@ -100,6 +96,87 @@ pub struct Checked {
 /// before, and each goal must be unreached at first and reached by its solution.
 #[must_use]
 pub fn check_story(scenario: &Scenario, run: &dyn Cluster) -> Vec<Checked> {
+    let mut review = Review::new(scenario, run);
+    while !review.advance(scenario, run) {}
+    review.checked(scenario, run)
+}
+
+/// The check of a story, made in slices. All its methods must be given the same scenario and run.
+pub struct Review {
+    /// The census of the story's run, and whether it is complete.
+    census: (Census, bool),
+    /// The beats of the goals that are reached by their solutions, among the first `tried` goals.
+    solved: Vec<usize>,
+    tried: usize,
+    /// The run of the next goal's solution, and its census once it has ended.
+    attempt: Option<(Box<dyn Cluster>, Option<Census>)>,
+}
+
+impl Review {
+    /// Begins to check the story of a scenario against its run.
+    #[must_use]
+    pub fn new(scenario: &Scenario, run: &dyn Cluster) -> Self {
+        let mut claims = cues(&scenario.story);
+        claims.extend(scenario.goals().flat_map(|(_, goal)| &goal.claims));
+        Self { census: (Census::new(&claims, run), false), solved: Vec::new(), tried: 0, attempt: None }
+    }
+
+    /// Begins to check a story that is about to be opened, with its run. `None` if there is no story, or the run is
+    /// too long for somebody to wait.
+    #[must_use]
+    pub fn quick(scenario: &Scenario) -> Option<(Self, Box<dyn Cluster>)> {
+        let run = (!scenario.story.is_empty()).then(|| judged(scenario, QUICK_MAX))??;
+        Some((Self::new(scenario, &*run), run))
+    }
+
+    /// Does the next slice of the work, and returns whether the check is complete.
+    pub fn advance(&mut self, scenario: &Scenario, run: &dyn Cluster) -> bool {
+        if let (census, is_complete @ false) = &mut self.census {
+            *is_complete = census.advance(run);
+            return false;
+        }
+        let Some((beat, goal)) = scenario.goals().nth(self.tried) else { return true };
+        if let Some(is_solved) = self.try_solution(scenario, goal) {
+            self.solved.extend(is_solved.then_some(beat));
+            (self.tried, self.attempt) = (self.tried + 1, None);
+        }
+        false
+    }
+
+    /// Does a slice of the work on a goal's solution. Returns whether it reaches the goal, once that is known.
+    fn try_solution(&mut self, scenario: &Scenario, goal: &Goal) -> Option<bool> {
+        match &mut self.attempt {
+            None => {
+                self.attempt = scenario.solved(goal).map(|solved| (solved.run(), None));
+                self.attempt.is_none().then_some(false)
+            }
+            Some((run, census @ None)) => {
+                let progress = run.advance(SLICE);
+                if progress == Progress::Done {
+                    *census = Some(Census::new(&goal.claims, &**run));
+                }
+                (progress == Progress::TooLong || !is_short(&**run)).then_some(false)
+            }
+            Some((run, Some(census))) => census.advance(&**run).then(|| goal.is_reached_by(census, &**run)),
+        }
+    }
+
+    /// The results of a complete check.
+    #[must_use]
+    pub fn checked(&self, scenario: &Scenario, run: &dyn Cluster) -> Vec<Checked> {
+        checked(scenario, run, &self.census.0, &self.solved)
+    }
+
+    /// The first false statement that a complete check has found, with its place in the document: an event that
+    /// never happens, or a solution that does not reach its goal.
+    #[must_use]
+    pub fn untrue(&self, scenario: &Scenario, run: &dyn Cluster) -> Option<Words> {
+        self.checked(scenario, run).into_iter().find_map(Checked::untrue)
+    }
+}
+
+/// Everything that a story says about its run. `solved` has the beats whose goals are reached by their solutions.
+fn checked(scenario: &Scenario, run: &dyn Cluster, census: &Census, solved: &[usize]) -> Vec<Checked> {
     let line =
         |beat: Option<usize>, field: &str, trouble: Option<Trouble>, expected: Words, reason: Words| {
             let place = beat.map_or_else(|| format!("`{field}`"), |beat| format!("`story[{beat}].{field}`"));
@@ -126,7 +203,7 @@ pub fn check_story(scenario: &Scenario, run: &dyn Cluster) -> Vec<Checked> {
             words!("it is no name in the gallery, and no link to a scenario"),
         ));
     }
-    let places = told(&scenario.story, scenario.start, run);
+    let places = told_by(census, &scenario.story, scenario.start, run);
     let first_missing = places.iter().position(Option::is_none).unwrap_or(places.len());
     for ((beat, told), number) in scenario.story.iter().zip(places).zip(0..) {
         let place = Some(number);
@@ -170,15 +247,14 @@ pub fn check_story(scenario: &Scenario, run: &dyn Cluster) -> Vec<Checked> {
             checked.push(line(
                 place,
                 "goal",
-                unless(!goal.is_reached(run), Trouble::Reached),
+                unless(!goal.is_reached_by(census, run), Trouble::Reached),
                 words!("The goal is open at first."),
                 words!("it is reached before anything is changed"),
             ));
-            let solved = scenario.solved(goal).and_then(|solved| judged(&solved, TOLD_MAX));
             checked.push(line(
                 place,
                 "solution",
-                unless(solved.is_some_and(|run| goal.is_reached(&*run)), Trouble::Unsolved),
+                unless(solved.contains(&number), Trouble::Unsolved),
                 words!("The goal is reached."),
                 words!("it is not"),
             ));
@@ -240,27 +316,21 @@ fn judged(scenario: &Scenario, most: usize) -> Option<Box<dyn Cluster>> {
 /// The most records of a run that is checked while somebody waits for it to open.
 const QUICK_MAX: usize = 20_000;
 
-/// The first false statement of a story, with its place in the document: an event that never happens, or a solution
-/// that does not reach its goal. `None` if there is nothing, or the run is too long.
-#[must_use]
-pub fn untrue(scenario: &Scenario) -> Option<Words> {
-    let run = Some(scenario)
-        .filter(|scenario| !scenario.story.is_empty())
-        .and_then(|scenario| judged(scenario, QUICK_MAX))?;
-    let is_untrue = |checked: &Checked| {
-        matches!(checked.trouble, Some(Trouble::Never | Trouble::Reached | Trouble::Unsolved))
-    };
-    let Checked { beat, trouble, kept: Kept { text, reason, .. } } =
-        check_story(scenario, &*run).into_iter().find(is_untrue)?;
-    let beat = beat.unwrap_or_default();
-    Some(match trouble {
-        Some(Trouble::Unsolved) => words!("`story[{beat}].solution` does not reach the goal.", beat),
-        Some(Trouble::Reached) => words!("`story[{beat}].goal` is reached before anything is changed.", beat),
-        _ => {
-            let text = Words::each(|lang| text.get(lang).trim_end_matches(lang.marks().stop).to_owned());
-            words!("{text}, but {reason}.", text, reason)
-        }
-    })
+impl Checked {
+    /// The mistake in a sentence, if it makes the story false.
+    fn untrue(self) -> Option<Words> {
+        let Self { beat, trouble, kept: Kept { text, reason, .. } } = self;
+        let beat = beat.unwrap_or_default();
+        Some(match trouble? {
+            Trouble::Unsolved => words!("`story[{beat}].solution` does not reach the goal.", beat),
+            Trouble::Reached => words!("`story[{beat}].goal` is reached before anything is changed.", beat),
+            Trouble::Never => {
+                let text = Words::each(|lang| text.get(lang).trim_end_matches(lang.marks().stop).to_owned());
+                words!("{text}, but {reason}.", text, reason)
+            }
+            Trouble::TooLong | Trouble::Nowhere | Trouble::Elsewhere | Trouble::Open => return None,
+        })
+    }
 }
 
 /// For each goal of the lesson's story, in order: whether `copy` reaches it and changes only what the goal
@@ -278,70 +348,79 @@ impl Goal {
     /// Whether a finished run reaches the goal: all its claims are true.
     #[must_use]
     pub fn is_reached(&self, run: &dyn Cluster) -> bool {
-        self.claims.iter().all(|claim| claim.check(run).ok)
+        self.is_reached_by(&Census::of(&self.claims, run), run)
+    }
+
+    fn is_reached_by(&self, census: &Census, run: &dyn Cluster) -> bool {
+        self.claims.iter().all(|claim| claim.is_true(census, run))
     }
 }
 
 impl Claim {
-    /// All occurrences in a run that the claim counts, in order.
-    fn counted(&self, run: &dyn Cluster) -> Vec<Hit> {
-        let by = self.by.unwrap_or(run.end());
-        let mut hits = self.what.hits(run);
-        hits.retain(|(at, ..)| (self.from..=by).contains(at));
-        hits.sort_by_cached_key(|(_, event, _)| u64::from(*event));
-        hits
-    }
-
     /// The event of a run at which the claim's maximum count is exceeded; `None` if it never is.
     #[must_use]
-    pub fn exceeded(&self, run: &dyn Cluster) -> Option<u32> {
-        self.counted(run).get(self.at_most? as usize).map(|(_, event, _)| *event)
+    pub fn exceeded(&self, census: &Census, run: &dyn Cluster) -> Option<u32> {
+        census.counted(self, run).get(self.at_most? as usize).map(|(_, event, _)| *event)
     }
 
     /// The first occurrence, in the event `first` or a later one, that brings the count to its minimum.
-    pub(super) fn comes_true(&self, run: &dyn Cluster, first: u32) -> Option<Hit> {
-        let mut hits = self.counted(run);
-        hits.retain(|(_, event, _)| *event >= first);
-        let last = self.at_least.max(1) as usize - 1;
-        hits.get(last).copied()
+    pub(super) fn comes_true(&self, census: &Census, run: &dyn Cluster, first: u32) -> Option<Hit> {
+        let hits = census.counted(self, run);
+        let earlier = hits.partition_point(|(_, event, _)| *event < first);
+        hits.get(earlier + self.at_least.max(1) as usize - 1).copied()
     }
 
     /// The time and the event at which the claim next comes true, from this event on.
     #[must_use]
     pub fn true_from(&self, run: &dyn Cluster, event: u32) -> Option<(Time, u32)> {
-        self.comes_true(run, event).map(|(at, event, _)| (at, event))
+        self.comes_true(&Census::of(&[*self], run), run, event).map(|(at, event, _)| (at, event))
     }
 
-    /// The time at which the claim next comes true in a run, after the moment on show.
+    /// The time at which the claim next comes true in a run, of which a census was made, after the moment on show.
     #[must_use]
-    pub fn next_true(&self, run: &dyn Cluster) -> Option<Time> {
-        self.comes_true(run, run.moment().1 + 1).map(|(at, ..)| at)
+    pub fn next_true(&self, census: &Census, run: &dyn Cluster) -> Option<Time> {
+        self.comes_true(census, run, run.moment().1 + 1).map(|(at, ..)| at)
     }
 
     /// Checks the claim against a finished run.
     #[must_use]
     pub fn check(&self, run: &dyn Cluster) -> Kept {
-        let by = self.by.unwrap_or(run.end());
-        let hits = self.counted(run);
-        let count = hits.len() as u32;
-        let is_true = |count| count >= self.at_least && self.at_most.is_none_or(|most| count <= most);
-        let text = self.text(run.spec());
-        // If a property could not be decided for a while, there may be one more violation than was counted.
-        let doubt = self.what.doubt(run, self.from, by);
-        match doubt.filter(|_| is_true(count) != is_true(count + 1)) {
-            Some(doubt) => Kept { ok: false, text, reason: not_decided(doubt) },
-            None => {
+        self.check_by(&Census::of(&[*self], run), run)
+    }
+
+    /// Checks the claim against a finished run, of which a census was made.
+    #[must_use]
+    pub fn check_by(&self, census: &Census, run: &dyn Cluster) -> Kept {
+        let (hits, text) = (census.counted(self, run), self.text(run.spec()));
+        match self.verdict(hits, run) {
+            Err(doubt) => Kept { ok: false, text, reason: not_decided(doubt) },
+            Ok(ok) => {
                 let mut witnesses = self.what.witnesses(run).into_iter();
                 let first = witnesses.find(|(at, ..)| hits.first().is_some_and(|(first, ..)| first == at));
-                Kept { ok: is_true(count), text, reason: reason(&hits, first.map(|(.., why)| why)) }
+                Kept { ok, text, reason: reason(hits, first.map(|(.., why)| why)) }
             }
         }
+    }
+
+    /// Whether the claim certainly came true in a finished run, of which a census was made.
+    #[must_use]
+    pub fn is_true(&self, census: &Census, run: &dyn Cluster) -> bool {
+        self.verdict(census.counted(self, run), run).unwrap_or(false)
+    }
+
+    /// Whether these occurrences make the claim true, or why that cannot be said.
+    fn verdict<'a>(&self, hits: &[Hit], run: &'a dyn Cluster) -> Result<bool, &'a Undecided> {
+        let count = hits.len() as u32;
+        let is_true = |count| count >= self.at_least && self.at_most.is_none_or(|most| count <= most);
+        // If a property could not be decided for a while, there may be one more violation than was counted.
+        let doubt = self.what.doubt(run, self.from, self.by.unwrap_or(run.end()));
+        doubt.filter(|_| is_true(count) != is_true(count + 1)).map_or(Ok(is_true(count)), Err)
     }
 
     /// The reason that the claim is false in a finished run: something that happens once too often, or not often
     /// enough. `None` if it is true, or is about a rule, whose name means nothing to newcomers.
     #[must_use]
-    pub fn obstacle(&self, run: &dyn Cluster) -> Option<Words> {
+    pub fn obstacle(&self, census: &Census, run: &dyn Cluster) -> Option<Words> {
         if matches!(self.what, What::Rule { .. }) {
             return None;
         }
@@ -350,7 +429,7 @@ impl Claim {
             let what = what.text(run.spec());
             Words::each(|lang| what.get(lang).replace(['“', '”'], ""))
         };
-        let hits = self.counted(run);
+        let hits = census.counted(self, run);
         if let Some((at, _, node)) = self.at_most.and_then(|most| hits.get(most as usize)) {
             let (what, at) = (plain(self.what.at(*node)), format!("{:.0}", at.as_ms()));
             return Some(words!("Not yet: {what} at {at} ms.", what, at));
@@ -459,7 +538,7 @@ impl What {
     }
 
     /// The broken or stuck properties that are counted: time, event and witness of each.
-    fn witnesses(self, run: &dyn Cluster) -> Vec<(Time, u32, &Witness)> {
+    pub(super) fn witnesses(self, run: &dyn Cluster) -> Vec<(Time, u32, &Witness)> {
         let is_it = |wanted: Option<&PropertyWord>, word: &PropertyWord| {
             wanted.is_none_or(|wanted| wanted.id == word.id)
         };
@@ -479,88 +558,6 @@ impl What {
             | Self::Fault { .. }
             | Self::Hand(_)
             | Self::Answered { .. } => Vec::new(),
-        }
-    }
-
-    fn hits(self, run: &dyn Cluster) -> Vec<Hit> {
-        let trace = run.trace();
-        let hit = |(place, record): (usize, &Record)| (record.at(), trace.event_of(place), Some(record.node));
-        match self {
-            Self::Violated(_) | Self::Stuck(_) => {
-                self.witnesses(run).into_iter().map(|(at, event, _)| (at, event, None)).collect()
-            }
-            Self::Reached(property) => {
-                let standings = run.standings().into_iter();
-                let of_it = standings.filter(|standing| standing.word.id == property.id);
-                of_it
-                    .filter_map(|standing| match standing.fate {
-                        Fate::True { at, event, node } => Some((at, event, node)),
-                        Fate::Open | Fate::Broken(_) | Fate::Stuck(_) => None,
-                    })
-                    .collect()
-            }
-            Self::Role { role, node } => {
-                let mut before: BTreeMap<NodeId, (u8, u32)> = BTreeMap::new();
-                trace
-                    .of_kind(Kind::Role)
-                    .filter(|(_, record)| {
-                        let Detail::Role { role: taken, epoch, .. } = record.detail() else { return false };
-                        let is_new = before.insert(record.node, (taken, epoch)) != Some((taken, epoch));
-                        is_new && taken == role && node.is_none_or(|node| record.node == node)
-                    })
-                    .map(hit)
-                    .collect()
-            }
-            Self::Rule { rule, node } => {
-                // Compares names, not codes: a nested protocol may have a rule of the same name.
-                let name = |code: u8| run.spec().rules.get(usize::from(code)).map(|word| word.name);
-                let rules: Vec<bool> = (0..=u8::MAX).map(|code| name(code) == name(rule)).collect();
-                let places = trace.select(0..usize::MAX, &[], &rules).into_iter();
-                places
-                    .map(|place| (place, &trace.records()[place]))
-                    .filter(|(_, record)| node.is_none_or(|node| record.node == node))
-                    .map(hit)
-                    .collect()
-            }
-            Self::Fault { which, node } => {
-                let (faults, nodes) = (&run.plan().faults, run.rule().nodes());
-                let counts = |place: usize| {
-                    let kind = faults.get(place).map(|fault| &fault.kind);
-                    kind.is_some_and(|kind| match which {
-                        Faults::Nth(wanted) => place + 1 == wanted as usize,
-                        Faults::Kind(name) => fault::Breakage::tag(kind) == name,
-                        Faults::Any => true,
-                    } && node.is_none_or(|node| fault::hits(kind, node, nodes)))
-                };
-                trace.of_kind(Kind::Fault)
-                    .filter(|(_, record)| {
-                        matches!(record.detail(), Detail::Fault { which, opens: true } if counts(which))
-                    })
-                    .map(|(place, record)| (record.at(), trace.event_of(place), node))
-                    .collect()
-            }
-            Self::Hand(name) => {
-                let hands = run.plan().interventions.iter();
-                let counted = hands.filter(|hand| name.is_none_or(|name| hand::Hand::tag(hand) == name));
-                // Delays and duplicates have no time of their own; they are counted at the start of the run.
-                let at = counted.map(|hand| hand.at().unwrap_or_default());
-                at.map(|at| (at, trace.events_until(at), None)).collect()
-            }
-            Self::Decided { at, value } => decided(run, at, value),
-            Self::Answered { client, node: by } => {
-                let operations = run.history().operations().iter();
-                let asked = operations.filter(|operation| {
-                    client.is_none_or(|client| operation.command.request.client == client)
-                });
-                asked
-                    .filter_map(|operation| operation.returned)
-                    // A client that gave up waiting was not answered.
-                    .filter(|(_, node, outcome)| {
-                        *outcome != Outcome::Unknown && by.is_none_or(|by| *node == by)
-                    })
-                    .map(|(at, node, _)| (at, trace.events_until(at), Some(node)))
-                    .collect()
-            }
         }
     }
 
@@ -626,29 +623,4 @@ impl What {
             }
         }
     }
-}
-
-/// For each slot that counts, the first time that it was decided at `place`.
-fn decided(run: &dyn Cluster, place: Where, value: Option<Value>) -> Vec<Hit> {
-    let trace = run.trace();
-    let (wanted, needed) = match place {
-        Where::Anywhere => (None, 1),
-        Where::Everywhere => (None, run.rule().nodes()),
-        Where::Node(node) => (Some(node), 1),
-    };
-    let mut slots: BTreeMap<u32, NodeSet> = BTreeMap::new();
-    let mut hits = Vec::new();
-    for (place, record) in trace.of_kind(Kind::Decide) {
-        if let Some((slot, command)) = record.decides()
-            && (value.is_none() || command.op.value() == value)
-            && wanted.is_none_or(|node| record.node == node)
-        {
-            let nodes = slots.entry(slot.0).or_default();
-            if !nodes.contains(record.node) && nodes.len() + 1 == needed {
-                hits.push((record.at(), trace.event_of(place), Some(record.node)));
-            }
-            nodes.insert(record.node);
-        }
-    }
-    hits
 }

@@ -4,12 +4,12 @@
 use super::claim::properties;
 use super::document::{OF_RUN, write_field};
 use super::story::Solution;
-use super::{Claim, Scenario, What};
+use super::{Census, Claim, Scenario, What};
 use crate::model::{NodeId, PropertyKind, Time};
 use crate::sim::Cluster;
 use serde_json::Value;
 
-/// The most nodes for which [`Scenario::open_claims`] offers "this node comes to lead".
+/// The most nodes for which [`Scenario::goal_claims`] offers "this node comes to lead".
 const NAMED_MAX: usize = 5;
 
 impl Solution {
@@ -78,11 +78,19 @@ impl Scenario {
     }
 
     /// Claims to choose a goal from: those that `run` does not fulfil yet, for the whole run and from the
-    /// moment `from` on.
+    /// moment `from` on. `census` is that of the [`Scenario::goal_claims`] in the run.
     #[must_use]
-    pub fn open_claims(&self, run: &dyn Cluster, from: Time) -> Vec<Claim> {
+    pub fn open_claims(&self, census: &Census, run: &dyn Cluster, from: Time) -> Vec<Claim> {
+        let mut claims = self.goal_claims(from);
+        claims.retain(|claim| !claim.is_true(census, run));
+        claims
+    }
+
+    /// All claims that are offered for a goal, true or not. The events that they count do not depend on `from`.
+    #[must_use]
+    pub fn goal_claims(&self, from: Time) -> Vec<Claim> {
         let leads = |claim: &Claim| if let What::Role { role, .. } = claim.what { Some(role) } else { None };
-        let mut claims = Claim::examples(self.entry, run.end());
+        let mut claims = Claim::examples(self.entry, Time(self.duration.0));
         let role = claims.iter().find_map(leads);
         let leader = |node: NodeId| Some(Claim::once(What::Role { role: role?, node: Some(node) }));
         claims.extend(self.nodes().take(NAMED_MAX).filter_map(leader));
@@ -104,7 +112,7 @@ impl Scenario {
             let never = Claim { at_least: 0, at_most: Some(0), ..claim };
             [Claim { at_least: claim.at_least.max(1), at_most: None, ..claim }, never]
         });
-        either.filter(|claim| !claim.check(run).ok).collect()
+        either.collect()
     }
 }
 
@@ -205,7 +213,8 @@ mod tests {
     fn a_goal_asks_for_what_is_not_so_yet() {
         let mut run = lesson().run();
         while run.advance(10_000) == crate::sim::Progress::Running {}
-        let claims = lesson().open_claims(&*run, Time::ms(1_000));
+        let census = Census::of(&lesson().goal_claims(Time(0)), &*run);
+        let claims = lesson().open_claims(&census, &*run, Time::ms(1_000));
         let said: Vec<String> = claims.iter().map(|claim| claim.text(lesson().spec()).en).collect();
         assert!(claims.iter().all(|claim| !claim.check(&*run).ok), "{said:#?}");
         assert!(said.contains(&"S5 becomes “leader”: at least once.".to_owned()), "{said:#?}");

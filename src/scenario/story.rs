@@ -30,7 +30,7 @@ use crate::model::{Lang, NodeSet};
 use serde_json::{Map, Value, json};
 
 /// A step of a story.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Beat {
     /// The event at which the beat is told; `None`: directly after the beat before.
     pub cue: Option<Cue>,
@@ -56,9 +56,10 @@ pub struct Cue {
 }
 
 /// The task that a beat sets the reader.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub enum Task {
     /// Nothing but to read on.
+    #[default]
     Listen,
     /// To predict what will happen.
     Answer(Question),

@@ -1,7 +1,7 @@
 //! Finds the moments at which the beats of a story are told, and checks that their sentences are true there.
 
 use super::story::{Beat, Cue, Task};
-use super::{Claim, Faults, Scenario, What, Words, fault};
+use super::{Census, Claim, Faults, Scenario, What, fault};
 use crate::model::{NodeId, NodeSet, Notice, Time};
 use crate::sim::{Cluster, Detail, FaultKind, Kind, Record};
 
@@ -18,9 +18,19 @@ pub struct Told {
 /// the later ones depend on it.
 #[must_use]
 pub fn told(story: &[Beat], start: Time, run: &dyn Cluster) -> Vec<Option<Told>> {
+    told_by(&Census::of(&cues(story), run), story, start, run)
+}
+
+/// The claims for which the beats of a story wait.
+pub(super) fn cues(story: &[Beat]) -> Vec<Claim> {
+    story.iter().filter_map(|beat| Some(beat.cue?.when)).collect()
+}
+
+/// As [`told`], with a census that was made for the story's cues.
+pub(super) fn told_by(census: &Census, story: &[Beat], start: Time, run: &dyn Cluster) -> Vec<Option<Told>> {
     let mut last = Some(Told { at: start, event: run.trace().events_until(start) });
     let place = |beat: &Beat| {
-        last = last.and_then(|last| beat.after(last, run));
+        last = last.and_then(|last| beat.after(last, census, run));
         last
     };
     story.iter().map(place).collect()
@@ -53,9 +63,9 @@ impl Told {
 impl Beat {
     /// The moment at which the beat is told in a run, if the beat before it was told at `last`; `None` if its event
     /// does not happen or what it says is not true.
-    fn after(&self, last: Told, run: &dyn Cluster) -> Option<Told> {
+    fn after(&self, last: Told, census: &Census, run: &dyn Cluster) -> Option<Told> {
         let Some(Cue { when, before }) = self.cue else { return Some(last) };
-        let (at, event, node) = when.comes_true(run, last.event + 1)?;
+        let (at, event, node) = when.comes_true(census, run, last.event + 1)?;
         let hit = Told { at, event };
         let is_so = node.is_none_or(|node| self.is_so(run, node, last.event, event));
         is_so.then(|| if before { hit.before(run) } else { hit })
@@ -101,20 +111,15 @@ impl Beat {
             // that is easy to read.
             let at = trace.event(event).first().map_or(Time(0), |record| record.at());
             let later = Claim { from: Time(at.0 / 1_000 * 1_000), ..when };
-            let is_it =
-                |when: &Claim| when.comes_true(run, last + 1).is_some_and(|(_, first, _)| first == event);
+            let census = Census::of(&[when], run);
+            let is_it = |when: &Claim| {
+                when.comes_true(&census, run, last + 1).is_some_and(|(_, first, _)| first == event)
+            };
             [when, later].into_iter().find(is_it).map(|when| Cue { when, before: false })
         };
         let latest = |least: Notice| (last + 1..=until).rev().find_map(|event| cue(event, least));
         let cue = latest(Notice::Notable).or_else(|| latest(Notice::Step));
-        Self {
-            cue,
-            say: Words::default(),
-            more: Words::default(),
-            show: NodeSet::EMPTY,
-            heard: NodeSet::EMPTY,
-            task: Task::Listen,
-        }
+        Self { cue, ..Self::default() }
     }
 }
 

@@ -2,8 +2,9 @@
 
 use super::Scenario;
 use crate::model::{NodeId, Time};
-use crate::sim::{Detail, Intervention, Kind, Loss, MessageName, Progress, Record, Trace, Which};
-use std::collections::BTreeSet;
+use crate::sim::{
+    Detail, Intervention, Journey, Journeys, Kind, Loss, MessageName, Progress, Record, Trace, Which,
+};
 
 /// Events computed per call of `advance`.
 const SLICE: u32 = 10_000;
@@ -37,16 +38,9 @@ impl Scenario {
     #[must_use]
     pub fn with_names(&self, trace: &Trace) -> Self {
         let mut named = self.clone();
-        let numbered: BTreeSet<Which> = self
-            .interventions
-            .iter()
-            .filter(|hand| is_numbered(hand))
-            .filter_map(Intervention::message)
-            .collect();
-        let sent = trace.sendings(&numbered, self.spec());
         for hand in &mut named.interventions {
-            let place = hand.message().and_then(|which| sent.get(&which));
-            let name = place.and_then(|place| trace.message(&trace.records()[*place], self.spec()));
+            let Some(Which::Numbered(number)) = hand.message() else { continue };
+            let name = trace.numbered(number, self.spec());
             if let Some(name) = name.filter(|_| !self.takes_a_copy_along(hand)) {
                 *hand = hand.with_message(name.into());
             }
@@ -54,18 +48,21 @@ impl Scenario {
         named
     }
 
-    /// For each intervention, when its message was sent or its node was touched; `None` if there is no such
-    /// message, or if the intervention has no effect.
+    /// Begins the search for the messages of the interventions.
     #[must_use]
-    pub fn hits(&self, trace: &Trace) -> Vec<Option<Time>> {
+    pub fn journeys(&self, trace: &Trace) -> Journeys {
+        let touched: Vec<Which> = self.interventions.iter().filter_map(Intervention::message).collect();
+        Journeys::new(&touched, trace, self.spec())
+    }
+
+    /// For each intervention, when its message was sent or its node was touched; `None` if there is no such
+    /// message, or if the intervention has no effect. The search of `journeys` must be finished.
+    #[must_use]
+    pub fn hits_of(&self, trace: &Trace, journeys: &Journeys) -> Vec<Option<Time>> {
         let records = trace.records();
-        let touched: BTreeSet<Which> = self.interventions.iter().filter_map(Intervention::message).collect();
-        let sent = trace.sendings(&touched, self.spec());
         let of_message = |hand: &Intervention, which: Which| {
-            let place = *sent.get(&which)?;
-            let is_end = |record: &&Record| record.sent() == Some(place);
-            let ends = || records[place..].iter().filter(is_end);
-            let end = || ends().next();
+            let Journey { sent: place, end } = journeys.of(which, trace, self.spec())?;
+            let end = || end.map(|end| &records[end]);
             let is_held_for_good = || {
                 let holds = |other: &&Intervention| matches!(other, Intervention::Hold { until: None, .. });
                 self.interventions.iter().filter(holds).any(|other| other.message() == Some(which))
@@ -80,7 +77,7 @@ impl Scenario {
                 Intervention::Duplicate { .. } => {
                     let is_copy = matches!(which, Which::Named(MessageName { copy: true, .. }));
                     let is_lost = |end: &Record| end.kind == Kind::Vanish;
-                    is_copy || ends().any(is_lost) || self.is_doubled_anew(hand)
+                    is_copy || end().is_some_and(is_lost) || self.is_doubled_anew(hand)
                 }
                 // The receiver may be down, or paused: then it takes the message later.
                 Intervention::Deliver { at, .. } => {
@@ -129,8 +126,8 @@ impl Scenario {
         let doubles = |other: &Intervention| {
             matches!(other, Intervention::Duplicate { .. }) && other.message() == hand.message()
         };
-        let doubled = self.network.duplicate_ppm > 0 || self.interventions.iter().any(doubles);
-        doubled && matches!(hand, Intervention::Drop { .. })
+        matches!(hand, Intervention::Drop { .. })
+            && (self.network.duplicate_ppm > 0 || self.interventions.iter().any(doubles))
     }
 }
 

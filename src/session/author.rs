@@ -6,7 +6,7 @@ use super::narrator::{Lesson, Trial};
 use super::{Edit, Session};
 use crate::model::{Lang, Notice, Text};
 use crate::scenario::{
-    Beat, Goal, Question, SAY_MAX, Solution, Task, Told, Trouble, Words, check_story, told,
+    Beat, Goal, Question, Review, SAY_MAX, Scenario, Solution, Task, Told, Trouble, Words, is_short, told,
 };
 use crate::sim::Cluster;
 use crate::view::{of_record, speaks};
@@ -26,14 +26,8 @@ pub enum Step {
     Reach,
 }
 
-/// The result of checking a story against the run on show.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Standing {
-    /// The moment at which each step is told; `None` if it is not.
-    pub told: Vec<Option<Told>>,
-    /// The mistakes, each with the index of its step; `None`: the story as a whole.
-    pub troubles: Vec<(Option<usize>, Trouble)>,
-}
+/// The mistakes in a story, each with the index of its step; `None`: the story as a whole.
+pub type Troubles = Vec<(Option<usize>, Trouble)>;
 
 /// The undo and redo lists.
 pub(super) type Ways = (Vec<State>, Vec<State>);
@@ -47,14 +41,14 @@ const ON: Text = text!("It goes on as before");
 impl Session {
     /// A new step of the story for the moment on show, and its index in the story. In one language, it starts
     /// out with what the narrator says there, for the author to change. A new goal has no claims: the author
-    /// has to choose them.
+    /// has to choose them. A run that is too long to be told is not searched: the step gets no moment.
     #[must_use]
     pub fn new_step(&self, step: Step, lang: Lang) -> (usize, Beat) {
         let (scenario, run) = (&self.first.scenario, &*self.first.run);
         let story = &scenario.story;
         let words = |text: &str| Words::only(lang, text.chars().take(SAY_MAX).collect::<String>());
         let place = self.place_now(story);
-        let beat = Beat::at(scenario, run);
+        let beat = if is_short(run) { Beat::at(scenario, run) } else { Beat::default() };
         match step {
             Step::Say => {
                 let mut before = story[..place].to_vec();
@@ -69,7 +63,7 @@ impl Session {
                     records.map(|record| run.trace().notice(record, run.spec())).max()
                         == Some(Notice::Notable)
                 };
-                let end = run.trace().events_until(run.end());
+                let end = if is_short(run) { run.trace().events_until(run.end()) } else { 0 };
                 let mut news = (run.moment().1 + 1..=end).filter(|event| is_news(*event));
                 let right = news.find_map(|event| sentence(run, event, lang));
                 let right = right.unwrap_or_else(|| ON.get(lang).to_owned());
@@ -93,35 +87,55 @@ impl Session {
 
     /// The index in `story` of a new step that is told at the moment on show.
     fn place_now(&self, story: &[Beat]) -> usize {
-        let (scenario, run) = (&self.first.scenario, &*self.first.run);
+        let run = &*self.first.run;
         let is_later = |place: &Option<Told>| place.is_some_and(|place| place.at > run.moment().0);
         // Goals at the end of the story stay at the end.
         let last = || story.iter().rposition(|beat| !matches!(beat.task, Task::Reach(_)));
-        let later = told(story, scenario.start, run).iter().position(is_later);
+        let later = self.moments_of(story).iter().position(is_later);
         later.unwrap_or_else(|| last().map_or(0, |last| last + 1))
     }
 
-    /// The story with one of its steps moved to the moment on show, and the new index of that step.
+    /// The moment at which each step of a story is told in the first run. None is told if the run is too long.
+    #[must_use]
+    pub fn moments_of(&self, story: &[Beat]) -> Vec<Option<Told>> {
+        let run = &*self.first.run;
+        if is_short(run) { told(story, self.scenario.start, run) } else { vec![None; story.len()] }
+    }
+
+    /// The story with one of its steps moved to the moment on show, and the new index of that step. `None` if the
+    /// run is too long to be told.
     #[must_use]
     pub fn told_now(&self, place: usize) -> Option<(usize, Vec<Beat>)> {
         let mut scenario = (*self.first.scenario).clone();
-        let beat = (place < scenario.story.len()).then(|| scenario.story.remove(place))?;
+        let is_movable = place < scenario.story.len() && is_short(&*self.first.run);
+        let beat = is_movable.then(|| scenario.story.remove(place))?;
         let Beat { cue, heard, .. } = Beat::at(&scenario, &*self.first.run);
         let place = self.place_now(&scenario.story);
         scenario.story.insert(place, Beat { cue, heard, ..beat });
         Some((place, scenario.story))
     }
 
-    /// Checks the story against its run, as `quorate verify` does; `None` while the run is being computed.
+    /// Begins to check the story against its run, as `quorate verify` does; `None` while the run is being computed.
+    /// Each call of the result does a slice of the work, and the last one returns the mistakes. The steps are not
+    /// checked if the run is too long to be told.
     #[must_use]
-    pub fn standing(&self) -> Option<Standing> {
-        let run = &*self.first.run;
-        self.computing().is_none().then(|| Standing {
-            told: told(&self.scenario.story, self.scenario.start, run),
-            troubles: check_story(&self.scenario, run)
-                .into_iter()
-                .filter_map(|checked| Some((checked.beat, checked.trouble?)))
-                .collect(),
+    pub fn review(&self) -> Option<impl FnMut(&Self) -> Option<Troubles> + use<>> {
+        if self.computing().is_some() {
+            return None;
+        }
+        let mut scenario = Rc::clone(&self.scenario);
+        let is_long = !scenario.story.is_empty() && !is_short(&*self.first.run);
+        if is_long {
+            scenario = Rc::new(Scenario { story: Vec::new(), ..(*scenario).clone() });
+        }
+        let mut review = Review::new(&scenario, &*self.first.run);
+        Some(move |session: &Self| {
+            let run = &*session.first.run;
+            review.advance(&scenario, run).then(|| {
+                let checked = review.checked(&scenario, run).into_iter();
+                let troubles = checked.filter_map(|checked| Some((checked.beat, checked.trouble?)));
+                is_long.then_some((None, Trouble::TooLong)).into_iter().chain(troubles).collect()
+            })
         })
     }
 

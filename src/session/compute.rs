@@ -3,10 +3,44 @@
 use super::lab::Computed;
 use super::{Changed, Lab, Session, Side, parts};
 use crate::model::Time;
+use crate::scenario::Scenario;
 use crate::sim::{Moment, Progress};
 
 /// Slices computed at once after a change, enough for most runs.
 const FIRST_SLICES: u32 = 16;
+
+/// A session that is being opened. A page does this in steps, as code that runs for the first time is slow.
+pub struct Starting {
+    session: Session,
+    slices: u32,
+}
+
+impl Starting {
+    /// Begins what [`Session::new`] does.
+    #[must_use]
+    pub fn new(scenario: Scenario, at: Option<Time>) -> Self {
+        Self { session: Session::blank(scenario, at), slices: 0 }
+    }
+
+    /// Computes one of the first slices, and returns whether there was one left.
+    pub fn advance(&mut self) -> bool {
+        let is_left = self.slices < FIRST_SLICES && self.session.computing().is_some();
+        if is_left {
+            self.slices += 1;
+            self.session.compute_side(Side::First, &mut || false);
+            self.session.compute_side(Side::Second, &mut || false);
+        }
+        is_left
+    }
+
+    /// Does the rest.
+    #[must_use]
+    pub fn finish(mut self) -> Session {
+        while self.advance() {}
+        self.session.tell_anew();
+        self.session
+    }
+}
 
 impl Session {
     /// Computes all runs to their end, however long it takes. For tests and tools.
@@ -103,7 +137,7 @@ impl Session {
         }
     }
 
-    pub(super) fn begin(&mut self) {
+    fn begin(&mut self) {
         for side in [Side::First, Side::Second] {
             let mut slices = 0;
             self.compute_side(side, &mut || {

@@ -3,15 +3,12 @@
 use super::SLICE;
 use crate::model::{Notice, Time};
 use crate::scenario::Scenario;
-use crate::sim::{Cluster, Frame, Kind, Moment, Progress, Trace};
+use crate::sim::{Cluster, Frame, Kind, Moment, Progress, Record, Sieve, Trace};
+use crate::tell::replayed_max;
 use std::rc::Rc;
 
 /// The most slices that are computed to find the names of messages that a document gives by number.
 const NAMING_SLICES: u32 = 64;
-/// The most events that are replayed at once on the way to a moment, in a small cluster.
-const REPLAYED_MAX: u32 = 32_768;
-/// The number of further nodes with which an event takes about as long again.
-const SLOWING_NODES: u32 = 32;
 
 /// Identifies the first or the second lab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
@@ -164,37 +161,31 @@ impl Lab {
         self.run.frame(&mut self.frame);
     }
 
-    /// The next event after `here` with a record whose notice is `wanted`, or the previous one if not `on`.
-    /// Broken properties count as well.
-    pub(super) fn event_from(&self, here: u32, on: bool, wanted: impl Fn(Notice) -> bool) -> Option<u32> {
-        let trace = self.run.trace();
-        let (last, spec) = (trace.events(), self.run.spec());
-        let is_broken = |event| self.run.violations().iter().any(|broken| broken.event == event);
-        let mut event = here;
-        loop {
-            match (on, event) {
-                (true, event) if event >= last => return None,
-                (false, 0) => return None,
-                (true, _) => event += 1,
-                (false, _) => event -= 1,
-            }
-            let counts = |record| {
-                // A change of role is reported by the rule that caused it.
-                let notice = trace.notice(record, spec);
-                record.kind != Kind::Role && wanted(notice)
-            };
-            if event == 0 || trace.event(event).iter().any(counts) || is_broken(event) {
-                return Some(event);
-            }
+    /// The next event after `here` with a record of at least this notice, or the previous one if not `on`.
+    /// Broken properties count as well, and so does the start of the run.
+    pub(super) fn event_from(&self, here: u32, on: bool, least: Notice) -> Option<u32> {
+        let (trace, spec) = (self.run.trace(), self.run.spec());
+        let sieve = Sieve::of_notice(spec, least);
+        // A change of role is reported by the rule that caused it.
+        let counts =
+            &mut |_, record: &Record| record.kind != Kind::Role && trace.notice(record, spec) >= least;
+        let broken = self.run.violations().iter().map(|broken| broken.event);
+        if on {
+            let found = trace.first(trace.records_until(here)..usize::MAX, &sieve, counts);
+            broken.filter(|event| *event > here).chain(found.map(|place| trace.event_of(place))).min()
+        } else {
+            let found = trace.last(0..trace.records_until(here.checked_sub(1)?), &sieve, counts);
+            let found = found.map_or(0, |place| trace.event_of(place));
+            Some(broken.filter(|event| *event < here).fold(found, u32::max))
         }
     }
 
     /// The time of such an event later than `at`, or earlier if not `on`.
-    pub(super) fn time_from(&self, at: Time, on: bool, wanted: impl Fn(Notice) -> bool) -> Option<Time> {
+    pub(super) fn time_from(&self, at: Time, on: bool, least: Notice) -> Option<Time> {
         let trace = self.run.trace();
         // The events exactly at `at` are already on show.
         let here = if on { trace.events_until(at) } else { first_of(trace, at) };
-        let event = self.event_from(here, on, wanted)?;
+        let event = self.event_from(here, on, least)?;
         let time = time_of(trace, event);
         (if on { time > at } else { time < at }).then_some(time)
     }
@@ -213,8 +204,7 @@ pub(super) fn rest_before(run: &dyn Cluster, to: Moment) -> Option<Time> {
         Moment::Time(at) => trace.events_until(at),
         Moment::Event(event) => event.min(trace.events()),
     };
-    let most = REPLAYED_MAX / (1 + run.rule().nodes() as u32 / SLOWING_NODES);
-    let rest = time_of(trace, run.replays_from(to)? + most);
+    let rest = time_of(trace, run.replays_from(to)? + replayed_max(run));
     (Time(0) < rest && rest < time_of(trace, event)).then_some(rest)
 }
 

@@ -28,7 +28,8 @@ mod told;
 mod variant;
 
 pub use action::Action;
-pub use author::{Standing, Step};
+pub use author::{Step, Troubles};
+pub use compute::Starting;
 pub use edit::{Edit, Touch};
 pub use lab::{Lab, Side};
 pub use narrator::{Answer, Telling, Trial};
@@ -108,6 +109,11 @@ impl Session {
     /// Opens a scenario, paused, at the given time or at the author's start.
     #[must_use]
     pub fn new(scenario: Scenario, at: Option<Time>) -> Self {
+        Starting::new(scenario, at).finish()
+    }
+
+    /// A session in which nothing is computed or told yet.
+    fn blank(scenario: Scenario, at: Option<Time>) -> Self {
         let scenario = Rc::new(scenario);
         let (first, second) = parts(&scenario);
         let mut session = Self {
@@ -136,8 +142,6 @@ impl Session {
             scenario,
         };
         session.playback.wanted = session.within(at.unwrap_or(session.scenario.start));
-        session.begin();
-        session.tell_anew();
         session
     }
 

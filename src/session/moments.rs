@@ -120,7 +120,7 @@ impl Session {
 
     pub(super) fn step(&mut self, by: i32) {
         self.playback.playing = false;
-        self.seek_event(by, |notice| notice > Notice::Routine);
+        self.seek_event(by, Notice::Step);
     }
 
     pub(super) fn jump(&mut self, by: i32) {
@@ -129,7 +129,7 @@ impl Session {
             return;
         }
         let (before, event) = (self.frame().at, self.run().moment().1);
-        self.seek_event(by, |notice| notice == Notice::Notable);
+        self.seek_event(by, Notice::Notable);
         // Properties get stuck without an event, between two events or after the last one.
         let on = by > 0;
         let after = self.playback.wanted;
@@ -145,14 +145,14 @@ impl Session {
         }
     }
 
-    /// Goes to the `by`th event from here whose notice is `wanted`, or to the last one there is. Does nothing on the
+    /// Goes to the `by`th event from here with at least this notice, or to the last one there is. Does nothing on the
     /// way to a far moment, as it would count from the wrong event.
-    fn seek_event(&mut self, by: i32, wanted: impl Fn(Notice) -> bool + Copy) {
+    fn seek_event(&mut self, by: i32, least: Notice) {
         let on = by > 0;
         if self.second.is_some() || self.heading.is_some() {
             for _ in 0..by.unsigned_abs().min(STEPS_MAX) {
                 if self.heading.is_none() {
-                    self.seek_either(on, wanted);
+                    self.seek_either(on, least);
                 }
             }
             return;
@@ -160,7 +160,7 @@ impl Session {
         let start = self.run().moment().1;
         let mut here = start;
         for _ in 0..by.unsigned_abs().min(STEPS_MAX) {
-            match self.first.event_from(here, on, wanted) {
+            match self.first.event_from(here, on, least) {
                 Some(event) => here = event,
                 None => break,
             }
@@ -174,16 +174,16 @@ impl Session {
     }
 
     /// Goes to the next such event of either lab.
-    fn seek_either(&mut self, on: bool, wanted: impl Fn(Notice) -> bool + Copy) {
+    fn seek_either(&mut self, on: bool, least: Notice) {
         let lab = self.focused();
         let (at, here) = (lab.frame.at, lab.run.moment().1);
-        let own = lab.event_from(here, on, wanted);
+        let own = lab.event_from(here, on, least);
         let own_at = own.map(|event| time_of(lab.run.trace(), event));
         let beside = match self.focus {
             Side::First => self.second.as_ref(),
             Side::Second => Some(&self.first),
         };
-        let other = beside.and_then(|lab| lab.time_from(at, on, wanted));
+        let other = beside.and_then(|lab| lab.time_from(at, on, least));
         match (own, own_at, other) {
             (_, Some(own_at), Some(other)) if (on && other < own_at) || (!on && other > own_at) => {
                 self.go(Moment::Time(other));

@@ -5,8 +5,8 @@ use super::author::Ways;
 use super::lab::rest_before;
 use super::playback::passed;
 use crate::model::{Lang, NodeSet, Text, Time};
-use crate::scenario::{Goal, Question, Scenario, Task, Words};
-use crate::sim::{Cluster, Moment};
+use crate::scenario::{Census, Goal, Question, Scenario, Task, Words};
+use crate::sim::{Cluster, Moment, Record};
 use crate::tell::{Reader, Said, Stop, Tale, reading_ms};
 use crate::view::{Caption, TallyRing};
 use std::collections::BTreeMap;
@@ -14,6 +14,8 @@ use std::rc::Rc;
 
 /// A rough average of the time between two stops, in ms.
 const BETWEEN_MS: f64 = 1_500.0;
+/// A rough average of the time to read a sentence without technical terms, in ms.
+const PLAIN_MS: f64 = 2_500.0;
 
 const REACHED: Text = text!("Your goal is reached.");
 const NOT_REACHED: Text = text!("Your goal is not reached yet.");
@@ -155,12 +157,16 @@ impl Narrator {
             let beat = stop.said.beat().and_then(|beat| scenario.story.get(beat));
             beat.is_some_and(|beat| matches!(beat.task, Task::Reach(_)))
         };
-        let told = self
-            .tale
-            .stops()
-            .iter()
-            .filter(|stop| !is_goal(stop))
-            .map(|stop| self.reading(&stop.caption(scenario, run, lang)) + BETWEEN_MS);
+        // A plain tale may have hundreds of sentences, and they are all about as long.
+        let reading = |stop: &Stop| {
+            if matches!(stop.said, Said::Plain(_)) {
+                PLAIN_MS * self.reader.pace
+            } else {
+                self.reading(&stop.caption(scenario, run, lang))
+            }
+        };
+        let told =
+            self.tale.stops().iter().filter(|stop| !is_goal(stop)).map(|stop| reading(stop) + BETWEEN_MS);
         ((told.sum::<f64>() / 1e4).round() as u32 * 10).max(10)
     }
 
@@ -277,11 +283,13 @@ pub(super) struct Lesson {
     pub(super) shown: Option<Rc<Scenario>>,
     /// The lesson's undo and redo lists, while its author records a solution.
     pub(super) aside: Option<Ways>,
+    /// The records of the lesson's own run; empty until that was on show.
+    pub(super) records: Vec<Record>,
 }
 
 impl Lesson {
     pub(super) const fn new(scenario: Rc<Scenario>, beat: usize) -> Self {
-        Self { scenario, beat, shown: None, aside: None }
+        Self { scenario, beat, shown: None, aside: None, records: Vec::new() }
     }
 
     pub(super) fn goal(&self) -> Option<&Goal> {
@@ -337,25 +345,30 @@ fn known_as(lesson: &Scenario) -> String {
 }
 
 impl Standing {
-    pub(super) fn of(lesson: &Lesson, trial: &Trial, run: &dyn Cluster) -> Option<Self> {
-        let against = lesson.goal()?.claims.iter().filter_map(|claim| claim.exceeded(run)).collect();
+    pub(super) fn of(lesson: &Lesson, trial: &Trial, census: &Census, run: &dyn Cluster) -> Option<Self> {
+        let against = lesson.goal()?.claims.iter().filter_map(|claim| claim.exceeded(census, run)).collect();
         Some(Self { is_reached: trial.is_reached(), against })
     }
 }
 
 impl Trial {
     /// Checks a scenario's run against a goal.
-    pub(super) fn of(lesson: &Lesson, scenario: &Rc<Scenario>, run: &dyn Cluster) -> Option<Self> {
+    pub(super) fn of(
+        lesson: &Lesson,
+        scenario: &Rc<Scenario>,
+        census: &Census,
+        run: &dyn Cluster,
+    ) -> Option<Self> {
         let (story, beat) = (&lesson.scenario.story, lesson.beat);
         let claims = &lesson.goal()?.claims;
-        let kept: Vec<bool> = claims.iter().map(|claim| claim.check(run).ok).collect();
+        let kept: Vec<bool> = claims.iter().map(|claim| claim.is_true(census, run)).collect();
         let missed = claims.iter().zip(&kept).find(|(_, ok)| !**ok);
         let (said, goals) = (story.get(beat)?, || lesson.scenario.goals());
         Some(Self {
             id: known_as(&lesson.scenario),
             say: (said.say.clone(), said.more.clone()),
             beat,
-            obstacle: missed.and_then(|(claim, _)| claim.obstacle(run)),
+            obstacle: missed.and_then(|(claim, _)| claim.obstacle(census, run)),
             claims: kept,
             is_shown: lesson.shown.as_ref().is_some_and(|shown| Rc::ptr_eq(shown, scenario)),
             is_last: lesson.next().is_none(),

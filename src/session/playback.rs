@@ -1,8 +1,8 @@
 //! Turns wall time into virtual time while a run plays.
 
 use super::Lab;
-use crate::model::{Notice, Time, Tone};
-use crate::sim::{Cluster, Flight, Frame, Kind, Record};
+use crate::model::{Notice, Spec, Time, Tone};
+use crate::sim::{Cluster, Flight, Frame, Kind, Record, Sieve};
 use crate::tell::{Stop, approach, hurry};
 use crate::view::FLIGHT_S;
 
@@ -111,11 +111,22 @@ fn auto_ratio(frame: &Frame, run: &dyn Cluster) -> f64 {
     if let Some(mean) = sum.checked_div(flights) {
         return span(mean, FLIGHT_S);
     }
-    let trace = run.trace();
-    let (past, rest) = trace.records().split_at(trace.after(frame.at));
-    let of_note =
-        |record: &&Record| record.kind != Kind::Role && trace.notice(record, spec) > Notice::Routine;
+    let (trace, sieve) = (run.trace(), news(spec));
+    let now = trace.after(frame.at);
+    let of_note = &mut |_, record: &Record| trace.notice(record, spec) > Notice::Routine;
+    let at = |place: usize| trace.records()[place].at();
+    let Some(next) = trace.first(now..usize::MAX, &sieve, of_note) else { return 0.5 };
     // Uses the length of the whole stretch: with the rest of it, the speed would drop and the end never come.
-    let since = past.iter().rev().find(of_note).map_or(Time(0), Record::at);
-    rest.iter().find(of_note).map_or(0.5, |next| span((next.at() - since).0.max(2_000), IDLE_S))
+    let since = trace.last(0..now, &sieve, of_note).map_or(Time(0), at);
+    span((at(next) - since).0.max(2_000), IDLE_S)
+}
+
+/// A sieve for the records that end a stretch without events. Lost messages are left out: a quiet run may lose
+/// millions of routine ones, and the others count when they are sent.
+fn news(spec: &Spec) -> Sieve {
+    use Kind::{Boot, Call, Change, Crash, Decide, Fault, Hand, Pause, Resume, Return, Unheard};
+    let kinds = [Call, Return, Unheard, Hand, Decide, Boot, Crash, Pause, Resume, Fault, Change];
+    let messages = spec.messages.iter().zip(0..=u8::MAX).filter(|(word, _)| word.tone != Tone::Routine);
+    let sieve = Sieve::of(&kinds).and_rules(spec, Notice::Step);
+    messages.fold(sieve, |sieve, (_, code)| sieve.and(Kind::Send, code).and(Kind::Arrive, code))
 }

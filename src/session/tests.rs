@@ -16,6 +16,14 @@ fn short() -> Scenario {
     Scenario { duration: Span::ms(400), ..Scenario::plain(&PROTOCOLS[0], 3) }
 }
 
+/// For each intervention, when it takes effect.
+fn hits(session: &Session) -> Vec<Option<Time>> {
+    let (scenario, trace) = (session.scenario(), session.run().trace());
+    let mut journeys = scenario.journeys(trace);
+    journeys.follow(trace, scenario.spec(), usize::MAX);
+    scenario.hits_of(trace, &journeys)
+}
+
 fn loss(from: u64) -> Fault {
     Fault { kind: FaultKind::Loss { ppm: 1 }, from: Time::ms(from), until: Some(Time::ms(from + 5)) }
 }
@@ -562,7 +570,6 @@ fn the_list_knows_what_is_touched_now_and_what_hits_nothing_any_more() {
         edit(&mut session, change);
         session.settle();
     }
-    let hits = |session: &Session| session.scenario().hits(session.run().trace());
     let found = hits(&session);
     assert_eq!((found[0], found[1]), (Some(at), None));
     assert!(found[2].is_some() && found[3].is_some());
@@ -584,7 +591,7 @@ fn a_touch_that_changes_nothing_is_told_from_one_that_does() {
         session.apply(Action::Seek(at));
         edit(&mut session, Edit::Touch(sent[0], touch));
         session.settle();
-        *session.scenario().hits(session.run().trace()).last().expect("an intervention")
+        *hits(&session).last().expect("an intervention")
     };
     let touches = [Touch::Deliver, Touch::Delay(Span::ms(5)), Touch::Duplicate(Span::ms(5))];
     assert_eq!(touches.map(|touch| hit(&session, touch)), [Some(at); 3]);

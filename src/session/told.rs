@@ -3,8 +3,8 @@
 use super::narrator::{Answer, Lesson, Narrator, Standing, Trial};
 use super::{Lab, SLICE, Session, Side};
 use crate::model::{Span, Time};
-use crate::scenario::is_short;
-use crate::sim::{Moment, Progress};
+use crate::scenario::{Census, is_short};
+use crate::sim::{Moment, Progress, Record};
 use crate::view::Gist;
 use std::rc::Rc;
 
@@ -41,11 +41,16 @@ impl Session {
         if let Some(lab) = changed.filter(|lab| lab.progress == Progress::Done && lab.coming.is_none()) {
             self.gists.1 = Gist::of(&*lab.run);
         }
-        let is_short = is_short(&*self.first.run);
-        let task = self.task.as_ref().filter(|_| is_whole && is_short);
-        self.trial = task.and_then(|task| Trial::of(task, &self.scenario, &*self.first.run));
-        let trial = task.zip(self.trial.as_ref());
-        self.narrator.outcome = trial.and_then(|(task, trial)| Standing::of(task, trial, &*self.first.run));
+        (self.trial, self.narrator.outcome) = (None, None);
+        let run = &*self.first.run;
+        let Some(task) = self.task.as_mut().filter(|_| is_whole && is_short(run)) else { return };
+        if task.records.is_empty() && Rc::ptr_eq(&task.scenario, &self.scenario) {
+            task.records = run.trace().records().to_vec();
+        }
+        let Some(goal) = task.goal() else { return };
+        let census = Census::of(&goal.claims, run);
+        self.trial = Trial::of(task, &self.scenario, &census, run);
+        self.narrator.outcome = self.trial.as_ref().and_then(|trial| Standing::of(task, trial, &census, run));
     }
 
     /// Tells what belongs to the moment on show. An unanswered question stops the run and goes back to its
@@ -131,10 +136,22 @@ impl Session {
     pub(super) fn parting(&self) -> Time {
         let start = self.scenario.start;
         let Some(task) = &self.task else { return start };
-        let mut before = task.scenario.run();
-        while before.advance(SLICE) == Progress::Running && is_short(&*before) {}
-        let mut both = before.trace().records().iter().zip(self.first.run.trace().records());
-        let parts = both.find(|(one, other)| one != other).map_or(start, |(_, other)| other.at());
+        let now = self.first.run.trace().records();
+        let differs = |before: &[Record], from: usize| {
+            let mut both = before.iter().zip(now).skip(from);
+            both.find(|(one, other)| one != other).map(|(_, other)| other.at())
+        };
+        let mut parts = differs(&task.records, 0);
+        if task.records.is_empty() {
+            // The attempt came by a link, so the lesson is computed, up to the first difference.
+            let (mut before, mut goes_on) = (task.scenario.run(), true);
+            while goes_on && parts.is_none() {
+                let compared = before.trace().records().len();
+                goes_on = before.advance(SLICE) == Progress::Running && is_short(&*before);
+                parts = differs(before.trace().records(), compared);
+            }
+        }
+        let parts = parts.unwrap_or(start);
         Time(parts.0.saturating_sub(LEAD_IN.0)).max(start)
     }
 

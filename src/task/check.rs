@@ -1,9 +1,10 @@
 //! Checks whether a history is linearizable: whether some order of its operations explains every answer.
 
 use super::{Report, Work};
-use crate::check::linear::{Budget, Checked, Checking, Failure, Model, Names as _, Verdict, deed};
+use crate::check::linear::{Budget, Checked, Checking, Datum, Failure, Model, Names, Verdict, deed};
 use crate::history::{self, Format, History};
-use crate::scenario::Words;
+use crate::model::Lang;
+use crate::scenario::{Words, clipped};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -185,8 +186,37 @@ fn of(history: &History) -> CheckReport {
     }
 }
 
+/// The most bytes of a name or a value that is shown whole.
+const WHOLE_MAX: usize = 200;
+
+/// The names of a history, with the long ones shortened for a page.
+struct Short<'a>(&'a History);
+
+/// A text, shortened if it is long. Then its number follows, as others may begin in the same way.
+fn short(text: String, number: u32) -> String {
+    if text.len() > WHOLE_MAX { format!("{} #{number}", clipped(&text)) } else { text }
+}
+
+impl Names for Short<'_> {
+    fn process(&self, process: u32) -> String {
+        short(self.0.process(process), process)
+    }
+
+    fn key(&self, key: u32) -> Option<String> {
+        self.0.key(key).map(|name| short(name, key))
+    }
+
+    fn value(&self, value: Datum) -> String {
+        short(self.0.value(value), value.0)
+    }
+
+    fn span(&self, place: u32, lang: Lang) -> String {
+        self.0.span(place, lang)
+    }
+}
+
 fn judged(history: &History, checked: &Checked) -> CheckReport {
-    let sentence = |lang| history.sentence(checked, lang).unwrap_or_default();
+    let sentence = |lang| history.sentence_with(&Short(history), checked, lang).unwrap_or_default();
     let (answer, bars) = match &checked.verdict {
         Verdict::Linearizable { order, .. } => (Answer::Orderable, bars(history, order, None)),
         Verdict::Not(failure) => (Answer::NotOrderable, bars(history, &failure.prefix, Some(failure))),
@@ -239,9 +269,9 @@ fn bars(history: &History, order: &[u32], failure: Option<&Failure>) -> Vec<Bar>
     let bar = |place: &u32| {
         let operation = call(*place);
         let (from, until) = (axis(operation.called), operation.returned.map(|(at, _)| axis(at)));
-        let deed = |lang| deed(operation, history.object.model(), history, lang);
+        let deed = |lang| deed(operation, history.object.model(), &Short(history), lang);
         Bar {
-            process: history.process(operation.process),
+            process: Short(history).process(operation.process),
             row: row(&mut rows, operation.process, from, until.unwrap_or(end)),
             label: Words::each(deed),
             from,
@@ -300,6 +330,23 @@ mod tests {
 
     fn line(process: u32, kind: &str, f: &str, value: &str) -> String {
         format!("{{\"process\": {process}, \"type\": \"{kind}\", \"f\": \"{f}\", \"value\": {value}}}\n")
+    }
+
+    #[test]
+    fn long_values_are_shortened_and_stay_different() {
+        let [one, other] = ["1", "2"].map(|end| format!("\"{}{end}\"", "a".repeat(10_000)));
+        let text = [
+            line(0, "invoke", "write", &one),
+            line(0, "ok", "write", &one),
+            line(1, "invoke", "write", &other),
+            line(1, "ok", "write", &other),
+            line(2, "invoke", "read", "null"),
+            line(2, "ok", "read", &one),
+        ];
+        let Report::Check(report) = checked(&text.concat()) else { panic!("a result") };
+        assert!((1..1_000).contains(&report.sentence.en.len()), "{}", report.sentence.en);
+        assert!(report.bars.iter().all(|bar| bar.label.en.len() < 100));
+        assert_ne!(report.bars[0].label, report.bars[1].label);
     }
 
     #[test]

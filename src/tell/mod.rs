@@ -14,11 +14,11 @@ mod won;
 
 pub use pace::{Reader, approach, hurry, reading_ms};
 pub use why::{Topic, Why};
-pub use won::{here, won};
+pub use won::{here, replayed_max, won};
 
-use crate::model::{Lang, NodeSet, Notice, Spec, Text, Time};
+use crate::model::{Lang, NodeId, NodeSet, Notice, Spec, Text, Time};
 use crate::scenario::{Beat, Scenario, TOLD_MAX, Task, is_short, told};
-use crate::sim::{Cluster, Detail, Kind, Moment, Record, Trace};
+use crate::sim::{Cluster, Detail, Kind, Moment, Record, Sieve, Trace};
 use crate::view::{self, Caption};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -234,28 +234,11 @@ fn is_wanted(story: &[Beat], told: &[Stop], own: &Stop) -> bool {
 /// The narrator's own stops after the event `first`: notable events, violations, and properties that did not
 /// come true in time.
 fn own(run: &dyn Cluster, first: u32) -> impl Iterator<Item = Stop> {
-    let places = candidates(run, first);
-    let mut stops = events(run, &places, first, Notice::Notable, TELLINGS);
+    let mut stops = events(run, first, Notice::Notable, TELLINGS);
     if stops.len() < STOPS_LEAST {
-        stops = events(run, &places, first, Notice::Step, 1);
+        stops = events(run, first, Notice::Step, 1);
     }
     stops.into_iter().chain(breaks(run))
-}
-
-/// The indices of the records that may be told or that change the leader. Ordinary steps are only looked for soon
-/// after the event `first`, as a long run repeats them millions of times.
-fn candidates(run: &dyn Cluster, first: u32) -> Vec<usize> {
-    let trace = run.trace();
-    let kinds = [Kind::Role, Kind::Boot, Kind::Crash, Kind::Pause, Kind::Resume, Kind::Fault, Kind::Change];
-    let select = |range, least: Notice| {
-        let rules: Vec<bool> = run.spec().rules.iter().map(|rule| rule.notice >= least).collect();
-        trace.select(range, &kinds, &rules)
-    };
-    let from = trace.records_until(first);
-    let mut places = select(0..from, Notice::Notable);
-    places.append(&mut select(from..from + TOLD_MAX, Notice::Step));
-    places.append(&mut select(from + TOLD_MAX..usize::MAX, Notice::Notable));
-    places
 }
 
 /// Stops for violations and for properties that did not come true in time.
@@ -272,27 +255,25 @@ fn breaks(run: &dyn Cluster) -> impl Iterator<Item = Stop> {
 }
 
 /// Stops for events with at least this notice after the event `first`. Each kind of event is told `tellings`
-/// times.
-fn events(run: &dyn Cluster, places: &[usize], first: u32, least: Notice, tellings: u32) -> Vec<Stop> {
+/// times. Ordinary steps are only told soon after that event.
+fn events(run: &dyn Cluster, first: u32, least: Notice, tellings: u32) -> Vec<Stop> {
     let (trace, spec) = (run.trace(), run.spec());
     let mut often: BTreeMap<(u8, u8), u32> = BTreeMap::new();
-    let (mut leaders, mut is_orphaned, mut begun) = (NodeSet::EMPTY, false, BTreeSet::new());
+    let mut begun = BTreeSet::new();
     let mut stops: Vec<Stop> = Vec::new();
-    let from = trace.records_until(first);
-    for &place in places {
+    // The rules that are still looked for. A long run repeats the others millions of times.
+    let mut wanted: Vec<bool> = spec.rules.iter().map(|rule| rule.notice >= least).collect();
+    let mut from = trace.records_until(first);
+    let soon = from + TOLD_MAX;
+    loop {
+        let kinds = [Kind::Boot, Kind::Crash, Kind::Pause, Kind::Resume, Kind::Fault, Kind::Change];
+        let rules = wanted.iter().zip(0..=u8::MAX).filter(|(is_wanted, _)| **is_wanted);
+        let sieve = rules.fold(Sieve::of(&kinds), |sieve, (_, code)| sieve.and(Kind::Because, code));
+        let Some(place) = trace.first(from..usize::MAX, &sieve, &mut |_, record| view::speaks(record)) else {
+            return stops;
+        };
         let record = &trace.records()[place];
-        let loses_leader = record.kind == Kind::Crash && leaders.contains(record.node);
-        let was_orphaned = is_orphaned;
-        if record.leads() {
-            leaders.insert(record.node);
-            is_orphaned = false;
-        } else if matches!(record.kind, Kind::Role | Kind::Crash) {
-            leaders.remove(record.node);
-            is_orphaned |= loses_leader;
-        }
-        if place < from || !view::speaks(record) || trace.notice(record, spec) < least {
-            continue;
-        }
+        from = place + 1;
         if let Detail::Fault { which, opens } = record.detail() {
             // Ends of faults that began before the first moment shown are not told.
             let is_known = if opens { begun.insert(which) } else { begun.remove(&which) };
@@ -302,14 +283,16 @@ fn events(run: &dyn Cluster, places: &[usize], first: u32, least: Notice, tellin
         }
         let told = often.entry(record.sort()).or_default();
         *told += 1;
-        // Skips most records early, as finding the event of a record is a search.
-        if *told > LEADERS_MAX {
+        if *told > LEADERS_MAX || (place >= soon && trace.notice(record, spec) < Notice::Notable) {
+            if let Some(rule) = record.rule() {
+                wanted[usize::from(rule.code)] = false;
+            }
             continue;
         }
         let (at, event) = (record.at(), trace.event_of(place));
-        let finds_leader = || was_orphaned && trace.event(event).iter().any(Record::leads);
-        let most = if loses_leader || finds_leader() { LEADERS_MAX } else { tellings };
-        if *told > most || view::of_record(record, run, Lang::En).text.is_empty() {
+        let finds_leader = || trace.event(event).iter().any(Record::leads) && is_orphaned(trace, place);
+        let is_due = *told <= tellings || loses_leader(trace, place) || finds_leader();
+        if !is_due || view::of_record(record, run, Lang::En).text.is_empty() {
             continue;
         }
         // Only the first record of an event is told; its consequences can be seen.
@@ -317,7 +300,26 @@ fn events(run: &dyn Cluster, places: &[usize], first: u32, least: Notice, tellin
             stops.push(Stop { at, event, said: Said::Record(place) });
         }
     }
-    stops
+}
+
+/// The record in which a node took the role that it has before a place of the trace; `None` if it is down.
+fn role_before(trace: &Trace, node: NodeId, place: usize) -> Option<&Record> {
+    let last = trace.last(0..place, &Sieve::of(&[Kind::Role, Kind::Crash]).at(node), &mut |_, _| true)?;
+    Some(&trace.records()[last]).filter(|record| record.kind == Kind::Role)
+}
+
+/// Whether the record at a place of the trace is the crash of a leader.
+fn loses_leader(trace: &Trace, place: usize) -> bool {
+    let record = &trace.records()[place];
+    record.kind == Kind::Crash && role_before(trace, record.node, place).is_some_and(Record::leads)
+}
+
+/// Whether a leader has crashed before a place of the trace, and no node has come to lead since.
+fn is_orphaned(trace: &Trace, place: usize) -> bool {
+    let crash = trace.last(0..place, &Sieve::of(&[Kind::Crash]), &mut |place, _| loses_leader(trace, place));
+    crash.is_some_and(|crash| {
+        trace.first(crash..place, &Sieve::of(&[Kind::Role]), &mut |_, record| record.leads()).is_none()
+    })
 }
 
 /// The rank of the role that a node takes; 0 if the record says something else.

@@ -1,36 +1,39 @@
 //! Tells a run without technical terms: what breaks, which node leads, what clients are told. For readers who
 //! changed the run to reach a goal.
 
-use super::{Said, Stop, rank};
-use crate::model::{Lang, NodeSet, Outcome, Text, said};
-use crate::sim::{Cluster, Detail, Kind, Loss, Record};
+use super::{Said, Stop, rank, role_before};
+use crate::model::{Lang, NodeId, Outcome, Spec, Text, said};
+use crate::scenario::TOLD_MAX;
+use crate::sim::{Cluster, Detail, Kind, Loss, Record, Sieve};
 use crate::view::{self, names};
-use std::collections::BTreeMap;
 
 /// The lowest rank of a role that stands out most, such as a leader or the holder of a lock.
 const FIRST_RANK: u8 = 2;
+/// The most times that a node is said to take such a role.
+pub(super) const ROLES_MAX: usize = 100;
 
 /// The stops after the event `first` that can be told without technical terms, and the end. After each change
 /// only the first answer to a client is told, and of messages lost by chance or by hand only the first of
-/// each.
+/// each. Of the changes of roles, the first [`ROLES_MAX`] are told.
 pub(super) fn plain(run: &dyn Cluster, first: u32) -> Vec<Stop> {
     let trace = run.trace();
-    let (mut first_rank, mut is_heard) = (NodeSet::EMPTY, false);
+    let (mut roles, mut is_heard) = (0, false);
     let mut untold = vec![Loss::Chance, Loss::Hand];
     let mut stops: Vec<Stop> = Vec::new();
-    for (place, record) in trace.records().iter().enumerate() {
-        let is_news = match record.detail() {
-            Detail::Role { .. } if rank(run.spec(), record) >= FIRST_RANK => first_rank.insert(record.node),
+    // What happened long before does not matter for what is news.
+    let mut from = trace.records_until(first).saturating_sub(TOLD_MAX);
+    let faults = Sieve::of(&[Kind::Crash, Kind::Boot, Kind::Pause, Kind::Resume, Kind::Fault, Kind::Change]);
+    let changes = and_first_ranks(faults, run.spec());
+    loop {
+        let sieve = if roles < ROLES_MAX { changes } else { faults };
+        let sieve = if is_heard { sieve } else { sieve.and(Kind::Return, 0) };
+        let sieve = untold.iter().fold(sieve, |sieve, loss| sieve.and(Kind::Vanish, *loss as u8));
+        let is_news = &mut |place, record: &Record| match record.detail() {
             Detail::Role { .. } => {
-                first_rank.remove(record.node);
-                false
-            }
-            Detail::Crash { .. } => {
-                first_rank.remove(record.node);
-                true
+                rank(run.spec(), record) >= FIRST_RANK && held(run, record.node, place).is_none()
             }
             Detail::Boot => record.at().0 > 0,
-            Detail::Pause | Detail::Resume => true,
+            Detail::Crash { .. } | Detail::Pause | Detail::Resume => true,
             Detail::Fault { .. } | Detail::Change { .. } => {
                 !view::of_record(record, run, Lang::En).text.is_empty()
             }
@@ -52,18 +55,30 @@ pub(super) fn plain(run: &dyn Cluster, first: u32) -> Vec<Stop> {
             | Detail::Hand { .. }
             | Detail::Level { .. } => false,
         };
-        if !is_news {
-            continue;
-        }
+        let Some(place) = trace.first(from..usize::MAX, &sieve, is_news) else { break };
+        let record = &trace.records()[place];
+        from = place + 1;
         is_heard = record.kind == Kind::Return;
         let event = trace.event_of(place);
         if event > first && stops.last().is_none_or(|stop| stop.event != event) {
             stops.push(Stop { at: record.at(), event, said: Said::Plain(place) });
+            roles += usize::from(record.kind == Kind::Role);
         }
     }
     let at = run.end();
     stops.push(Stop { at, event: trace.events_until(at), said: Said::End });
     stops
+}
+
+/// Lets the records in which a node takes a role of the first rank pass a sieve as well.
+fn and_first_ranks(sieve: Sieve, spec: &Spec) -> Sieve {
+    let roles = spec.roles.iter().zip(0..=u8::MAX).filter(|(role, _)| role.rank >= FIRST_RANK);
+    roles.fold(sieve, |sieve, (_, code)| sieve.and(Kind::Role, code))
+}
+
+/// The role of the first rank that a node has before a place of the trace.
+fn held(run: &dyn Cluster, node: NodeId, place: usize) -> Option<u8> {
+    role_before(run.trace(), node, place).filter(|record| rank(run.spec(), record) >= FIRST_RANK)?.role()
 }
 
 /// Whether an outcome is an answer that can be told: a success or a refusal.
@@ -74,18 +89,16 @@ fn is_plain(outcome: Outcome) -> bool {
 /// The role that no node has any more since its holder crashed, at the record with this index; `None` if
 /// there is no such role.
 fn missing(run: &dyn Cluster, place: usize) -> Option<Text> {
+    let (trace, spec) = (run.trace(), run.spec());
+    let is_first_rank = &mut |_, record: &Record| rank(spec, record) >= FIRST_RANK;
+    let taken = trace.last(0..place, &and_first_ranks(Sieve::of(&[]), spec), is_first_rank)?;
     let mut lost = None;
-    let mut roles = BTreeMap::new();
-    for record in &run.trace().records()[..place] {
-        if let Some(role) = record.role().filter(|_| rank(run.spec(), record) >= FIRST_RANK) {
-            roles.insert(record.node, role);
-            lost = None;
-        } else if matches!(record.kind, Kind::Role | Kind::Crash) {
-            let role = roles.remove(&record.node);
-            lost = role.filter(|_| record.kind == Kind::Crash && roles.is_empty()).or(lost);
-        }
-    }
-    lost.and_then(|role| run.spec().roles.get(usize::from(role))).map(|role| role.name)
+    let crash = trace.last(taken..place, &Sieve::of(&[Kind::Crash]), &mut |place, record| {
+        lost = held(run, record.node, place);
+        lost.is_some()
+    })?;
+    let is_vacant = NodeId::all(run.rule().nodes()).all(|node| held(run, node, crash + 1).is_none());
+    spec.roles.get(usize::from(lost?)).filter(|_| is_vacant).map(|role| role.name)
 }
 
 /// The small text below such a sentence: says that a role is still vacant.

@@ -3,11 +3,11 @@
 //! Usually a single event explains it. If a node was only told an outcome, the event that first produced the
 //! outcome is explained as well.
 
-use super::won::learnt;
-use super::{rank, won};
+use super::rank;
+use super::won::{Quorum, Trip};
 use crate::model::{Index, Lang, NodeId, NodeSet, Notice, Spec, Time, said};
-use crate::sim::{Cluster, Detail, Frame, Health, Kind, MessageName, NodeFrame, Record, Trace};
-use crate::view::{TallyRing, names};
+use crate::sim::{Cluster, Detail, Frame, Health, Kind, MessageName, NodeFrame, Record, Sieve, Trace};
+use crate::view::names;
 
 /// Something whose reason can be asked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,30 +35,30 @@ struct Reason {
     /// The rules that fired, the nearest first.
     rules: Vec<Record>,
     /// The quorum behind it, with all its votes.
-    quorum: Option<TallyRing>,
+    quorum: Quorum,
 }
 
 impl Reason {
-    /// The reason for the record at a place of the trace.
-    fn of(run: &mut dyn Cluster, place: usize) -> Option<Self> {
+    /// The reason for the record at a place of the trace, whose node is in `group`.
+    fn of(run: &mut dyn Cluster, trip: &mut Trip, group: NodeSet, place: usize) -> Option<Self> {
         let (trace, spec) = (run.trace(), run.spec());
         let made = trace.records()[place];
         let is_first = made.kind == Kind::Role && made.at() == Time(0);
         if made.kind == Kind::Crash || is_first || is_at_rest(trace, spec, place) {
             return None;
         }
-        let mut reason = Self { made, rules: Vec::new(), quorum: None };
-        for place in std::iter::once(place).chain(source(trace, spec, run.inspect(made.node).group, place)) {
+        let mut reason = Self { made, rules: Vec::new(), quorum: Ok(None) };
+        for place in std::iter::once(place).chain(source(trace, spec, group, place)) {
             reason.rules.extend(rule(run.trace(), spec, place));
             let event = run.trace().event_of(place);
             if made.kind != Kind::Send {
-                reason.quorum = won(run, event).or_else(|| learnt(run, event));
+                reason.quorum = trip.quorum(run, event);
             }
-            if reason.quorum.is_some() {
+            if !matches!(reason.quorum, Ok(None)) {
                 break;
             }
         }
-        (!reason.rules.is_empty()).then_some(reason)
+        (!reason.rules.is_empty() || reason.quorum.is_err()).then_some(reason)
     }
 }
 
@@ -70,44 +70,40 @@ impl Why {
         let (at, event) = run.moment();
         let (trace, spec) = (run.trace(), run.spec());
         let until = trace.after(at);
-        let mut past = trace.records()[..until].iter().enumerate().rev();
-        let mut last = |is_it: &dyn Fn(&Record) -> bool| {
-            past.find(|(place, record)| is_it(record) && trace.event_of(*place) <= event)
-        };
+        let past = 0..until.min(trace.records_until(event));
+        let last =
+            |node, kinds: &[Kind]| trace.last(past.clone(), &Sieve::of(kinds).at(node), &mut |_, _| true);
         // In a single-decree protocol a decision is final, whatever the node does later.
         let has_decided = |node: NodeId| run.inspect(node).decided.is_some();
-        let (place, _) = match topic {
-            Topic::Node(node) if has_decided(node) => {
-                last(&|record| record.node == node && record.kind == Kind::Decide)
+        let place = match topic {
+            Topic::Node(node) if has_decided(node) => last(node, &[Kind::Decide]),
+            Topic::Node(node) => last(node, &[Kind::Role, Kind::Crash]),
+            Topic::Message(name) => {
+                trace.last(past.clone(), &Sieve::of(&[Kind::Send]).at(name.from), &mut |_, record| {
+                    record.peer == name.to && trace.message(record, spec) == Some(name)
+                })
             }
-            Topic::Node(node) => {
-                last(&|record| record.node == node && matches!(record.kind, Kind::Role | Kind::Crash))
-            }
-            Topic::Message(name) => last(&|record| {
-                record.kind == Kind::Send
-                    && record.node == name.from
-                    && trace.message(record, spec) == Some(name)
-            }),
             // A slot without a record of its own was decided together with a later one.
             Topic::Slot(node, slot) => {
-                let decided = |is_it: fn(&Index, &Index) -> bool| {
-                    trace.records()[..until].iter().enumerate().find(|(_, record)| {
-                        record.node == node
-                            && record.decides().is_some_and(|(own, _)| is_it(&own, &Index(slot)))
+                let decided = |least: u32, most: u32| {
+                    trace.first(0..until, &Sieve::of_slots(least, most).at(node), &mut |_, record| {
+                        record.decides().is_some_and(|(Index(own), _)| (least..=most).contains(&own))
                     })
                 };
-                decided(Index::eq).or_else(|| decided(Index::gt))
+                decided(slot, slot).or_else(|| decided(slot, u32::MAX))
             }
         }?;
         let latest = match topic {
             Topic::Node(node) => latest(run, node).filter(|latest| *latest > place),
             Topic::Message(_) | Topic::Slot(..) => None,
         };
-        let mut reasons: Vec<Reason> = Reason::of(run, place).into_iter().collect();
+        let (mut trip, group) = (Trip::new(run), run.inspect(trace.records()[place].node).group);
+        let mut reasons: Vec<Reason> = Reason::of(run, &mut trip, group, place).into_iter().collect();
         if run.trace().records()[place].kind != Kind::Crash {
-            let latest = latest.and_then(|latest| Reason::of(run, latest));
+            let latest = latest.and_then(|latest| Reason::of(run, &mut trip, group, latest));
             reasons.extend(latest.filter(|latest| reasons.iter().all(|known| known.rules != latest.rules)));
         }
+        trip.end(run);
         (!reasons.is_empty()).then_some(Self { topic, reasons })
     }
 
@@ -153,13 +149,16 @@ impl Why {
                 });
                 named = Some(at);
             }
-            told.extend(quorum.as_ref().map(|ring| {
+            told.extend(quorum.iter().flatten().map(|ring| {
                 // Some rules name the votes and how many are needed.
                 let sum = [ring.weight, ring.threshold];
                 let mut facts = rules.iter().filter_map(Record::rule);
                 let is_told = facts.any(|rule| rule.args.windows(2).any(|pair| pair == sum));
                 names::quorum(ring, is_told, lang)
             }));
+        }
+        if self.reasons.iter().any(|reason| reason.quorum.is_err()) {
+            told.push(said!(lang, "The run is too long to look up the votes."));
         }
         told.join(lang.marks().space)
     }
@@ -169,24 +168,25 @@ impl Why {
 /// its place in the trace.
 fn latest(run: &dyn Cluster, node: NodeId) -> Option<usize> {
     let ((at, event), trace) = (run.moment(), run.trace());
-    let past = trace.records()[..trace.after(at)].iter().enumerate().rev();
-    let mut past = past.filter(|(place, record)| record.node == node && trace.event_of(*place) <= event);
-    let is_it = |(place, record): &(usize, &Record)| match (record.kind, trace.notice(record, run.spec())) {
-        (Kind::Decide, _) | (Kind::Because, Notice::Notable) => true,
-        (Kind::Because, Notice::Step) => trace.event_of(*place) == event,
-        _ => false,
+    let (spec, until) = (run.spec(), trace.after(at).min(trace.records_until(event)));
+    let last = |from: usize, least: Notice| {
+        let sieve = Sieve::of(&[Kind::Decide]).and_rules(spec, least).at(node);
+        trace.last(from..until, &sieve, &mut |_, record| {
+            record.kind == Kind::Decide || trace.notice(record, spec) >= least
+        })
     };
-    past.find(is_it).map(|(place, _)| place)
+    let present = event.checked_sub(1).map_or(0, |before| trace.records_until(before));
+    last(present, Notice::Step).or_else(|| last(0, Notice::Notable))
 }
 
 /// Whether a record only says that an idle node has heard of another epoch, which needs no explanation.
 fn is_at_rest(trace: &Trace, spec: &Spec, place: usize) -> bool {
     let records = trace.records();
     let own = records[place];
-    let mut before = records[..place].iter().rev().filter(|record| record.node == own.node);
+    let before = || trace.last(0..place, &Sieve::of(&[Kind::Role]).at(own.node), &mut |_, _| true);
     own.kind == Kind::Role
         && rank(spec, &own) == 0
-        && before.find_map(Record::role) == own.role()
+        && before().and_then(|before| records[before].role()) == own.role()
         && !trace.event(trace.event_of(place)).iter().any(|record| record.kind == Kind::Decide)
 }
 
@@ -213,11 +213,11 @@ fn why_answered(trace: &Trace, place: usize) -> Option<Record> {
     let records = trace.records();
     let answer = records.get(place)?;
     let epoch = answer.sends()?.args[0];
-    let is_asked = |record: &Record| {
-        (record.kind, record.node, record.peer) == (Kind::Arrive, answer.node, answer.peer)
+    let is_asked = &mut |_, record: &Record| {
+        record.peer == answer.peer
             && trace.sending(record).and_then(Record::sends).is_some_and(|asked| asked.args[0] == epoch)
     };
-    let asked = records[..place].iter().rposition(is_asked)?;
+    let asked = trace.last(0..place, &Sieve::of(&[Kind::Arrive]).at(answer.node), is_asked)?;
     let event = trace.event(trace.event_of(asked));
     event.iter().rfind(|record| record.kind == Kind::Because).copied()
 }
@@ -238,15 +238,18 @@ fn source(trace: &Trace, spec: &Spec, group: NodeSet, place: usize) -> Option<us
     let is_news = own.kind == Kind::Decide;
     let decided = if is_news { Some(&own) } else { has(Kind::Decide).filter(|_| rank > 0) };
     if let Some(decided) = decided {
-        let is_same = |record: &Record| {
+        let is_same = &mut |_, record: &Record| {
             record.says_the_same(decided) && (group.is_empty() || group.contains(record.node))
         };
-        return records.iter().position(is_same).filter(|first| trace.event_of(*first) != event);
+        let (Index(slot), _) = decided.decides()?;
+        return trace
+            .first(0..usize::MAX, &Sieve::of_slots(slot, slot), is_same)
+            .filter(|first| trace.event_of(*first) != event);
     }
     let sent = has(Kind::Arrive)?.sent()?;
     let there = trace.event(trace.event_of(sent)).iter().find(|record| record.says_the_same(&own));
     match there {
-        Some(there) => records.iter().position(|record| record == there),
+        Some(there) => trace.place_of(there),
         None => (rank > 1).then_some(sent),
     }
 }

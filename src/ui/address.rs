@@ -5,9 +5,36 @@
 use super::mode::Mode;
 use super::{dom, storage};
 use quorate::model::Time;
-use quorate::scenario::{Scenario, of_goal, to_link};
+use quorate::scenario::{Scenario, of_goal, of_moment, to_link};
 use quorate::session::{Session, titled};
+use std::cell::RefCell;
 use std::rc::Rc;
+
+/// The number of links that are kept: that of the open scenario, with and without a title, and its original's.
+const LINKS_KEPT: usize = 3;
+
+/// A scenario and its original, and the link to the scenario.
+type Link = ([Rc<Scenario>; 2], String);
+
+thread_local! {
+    /// The links that were used last.
+    static LINKS: RefCell<Vec<Link>> = const { RefCell::new(Vec::new()) };
+}
+
+/// The link to a scenario that was made from `original`. It is kept, as writing a large one takes long.
+pub(crate) fn link_to(scenario: &Rc<Scenario>, original: &Rc<Scenario>) -> String {
+    LINKS.with_borrow_mut(|links| {
+        let known =
+            links.iter().position(|([one, of], _)| Rc::ptr_eq(one, scenario) && Rc::ptr_eq(of, original));
+        let link = match known {
+            Some(place) => links.remove(place).1,
+            None => to_link(&titled(scenario, original), None),
+        };
+        links.truncate(LINKS_KEPT - 1);
+        links.insert(0, ([Rc::clone(scenario), Rc::clone(original)], link.clone()));
+        link
+    })
+}
 
 /// The present state of the page, and the one last written to the address.
 pub(super) struct Address {
@@ -20,15 +47,19 @@ pub(super) struct Address {
 
 /// The end of a link that continues a goal. It includes the lesson if the scenario is a changed copy of it.
 pub(crate) fn goal(scenario: &Rc<Scenario>, lesson: &Rc<Scenario>, beat: usize) -> String {
-    if Rc::ptr_eq(scenario, lesson) { format!("&goal={beat}") } else { of_goal(lesson, beat) }
+    if Rc::ptr_eq(scenario, lesson) {
+        format!("&goal={beat}")
+    } else {
+        of_goal(&link_to(lesson, lesson), beat)
+    }
 }
 
 /// The link to the open scenario, at the moment `at` if given. An attempt at a goal includes its lesson.
 pub(crate) fn link(session: &Session, at: Option<Time>) -> String {
     let lesson = session.origin();
-    let link = to_link(&titled(session.scenario(), lesson), at);
+    let link = link_to(session.scenario(), lesson) + &of_moment(at);
     let goal = session.goal().filter(|_| !Rc::ptr_eq(lesson, session.scenario()));
-    link + &goal.map(|goal| of_goal(lesson, goal)).unwrap_or_default()
+    link + &goal.map(|goal| of_goal(&link_to(lesson, lesson), goal)).unwrap_or_default()
 }
 
 /// The state of the page, as a reload should restore it.
@@ -127,7 +158,7 @@ impl Address {
 
     fn put(&mut self, is_another: bool) {
         let Open { scenario, original, at, mode, goal, recorded, .. } = &self.open;
-        let mut link = to_link(&titled(scenario, original), (*at != scenario.start).then_some(*at));
+        let mut link = link_to(scenario, original) + &of_moment((*at != scenario.start).then_some(*at));
         if let Some(mode) = mode {
             link.push_str(&format!("&open={}", mode.name()));
         }
@@ -136,7 +167,7 @@ impl Address {
         if let Some(recorded) = recorded {
             link.push_str(&format!("&record={recorded}"));
         }
-        let made_from = is_copy.then(|| to_link(original, None));
+        let made_from = is_copy.then(|| link_to(original, original));
         // In a frame, new entries would be steps back in the surrounding page.
         let is_another = is_another && !self.holds(&link) && !dom::is_framed();
         dom::set_fragment(&link, made_from.as_deref(), is_another);

@@ -13,7 +13,7 @@ use super::inspector::Tab;
 use super::keys;
 use super::mode::Mode;
 use super::nav::Sheet;
-use super::opening::{self, Opening};
+use super::opening::{self, Opened};
 use super::searches::{Kind as Searched, Searches};
 use super::storage;
 use super::watch::{Veil, Watch};
@@ -54,32 +54,32 @@ const TOAST_MS: i32 = 7_000;
 pub fn run() {
     let Some(root) = dom::document().and_then(|document| document.get_element_by_id("app")) else { return };
     spawn_local(async move {
-        let is_light = opening::is_first_visit() && !embed::asked().embed;
-        if !is_light && rest::fetch().await.is_err() {
-            root.set_text_content(Some(words::NOT_FETCHED.get(storage::lang())));
-            // `start.js` says why, in the page and to the page around.
-            return dom::dispatch("stopped");
-        }
-        if let Some(rest) = rest::rest().filter(|_| embed::asked().embed) {
-            root.set_inner_html("");
-            return (rest.embed)(root);
-        }
-        // The run is computed in a task of its own, and drawn in the next one, so that neither is long.
-        dom::sleep(0).await;
-        let begun = Begun { opening: Rc::new(Cell::new(open())) };
-        dom::sleep(0).await;
+        let begun = loop {
+            let fragment = opening::fragment();
+            let is_light = opening::is_first_visit() && !embed::asked().embed;
+            if !is_light && rest::fetch().await.is_err() {
+                root.set_text_content(Some(words::NOT_FETCHED.get(storage::lang())));
+                // `start.js` says why, in the page and to the page around.
+                return dom::dispatch("stopped");
+            }
+            if let Some(rest) = rest::rest().filter(|_| embed::asked().embed) {
+                return (rest.embed)(root);
+            }
+            dom::sleep(0).await;
+            let opening = rest::rest().map_or_else(opening::first, |rest| (rest.opening)(first_lang()));
+            let opened = opening.expect("the catalogue has a protocol").in_slices().await;
+            // Nobody hears yet if the address changes.
+            if opening::fragment() == fragment {
+                break Begun::new(opened);
+            }
+        };
         root.set_inner_html("");
         yew::Renderer::<App>::with_root_and_props(root, begun).render();
     });
 }
 
-/// The session with which the page starts; `None` if there is no protocol.
-fn open() -> Option<Opening> {
-    rest::rest().map_or_else(opening::first, |rest| (rest.opening)(first_lang()))
-}
-
 /// The language with which the page starts.
-fn first_lang() -> Lang {
+pub(super) fn first_lang() -> Lang {
     let asked = embed::asked();
     asked.lang.unwrap_or_else(|| if asked.embed { Lang::En } else { storage::lang() })
 }
@@ -93,15 +93,20 @@ struct Toast {
 }
 
 /// A session that was opened before the page is drawn.
-#[derive(Clone, Default, Properties)]
+#[derive(Clone, Properties)]
 pub(super) struct Begun {
-    #[prop_or_default]
-    opening: Rc<Cell<Option<Opening>>>,
+    opened: Rc<Cell<Option<Opened>>>,
+}
+
+impl Begun {
+    pub(super) fn new(opened: Opened) -> Self {
+        Self { opened: Rc::new(Cell::new(Some(opened))) }
+    }
 }
 
 impl PartialEq for Begun {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.opening, &other.opening)
+        Rc::ptr_eq(&self.opened, &other.opened)
     }
 }
 
@@ -190,8 +195,10 @@ pub(super) struct App {
     stale: bool,
     /// Whether the last frame was full before everything was drawn.
     is_drawing: bool,
-    /// Whether each panel that is late waits for a frame of its own, and not only for a task.
+    /// Whether each panel that is late waits for a frame, in which the one before it is laid out and painted.
     is_paced: bool,
+    /// Whether the colours or the language have just changed, so that every element is styled again.
+    is_restyled: bool,
     shown: Option<Shown>,
     /// Whether the lesson is being written.
     writes: bool,
@@ -258,8 +265,9 @@ impl App {
             return false;
         }
         if !is_due {
-            self.is_paced = self.is_paced && self.next_panel();
-            return self.is_paced;
+            self.is_paced = self.is_paced && self.late_panel().is_some();
+            self.ask_for_panel(ctx);
+            return false;
         }
         (self.last_panels, self.panels_rest) = (now, None);
         self.update_panels(ctx, playing);
@@ -290,6 +298,15 @@ impl App {
         // the run only plays, as it hardly changes then.
         for panel in (TIMELINE..=if only_plays { SETUP } else { TIMELINE }).filter(|panel| is_kept[*panel]) {
             self.panels[panel] = Some(self.panel());
+        }
+    }
+
+    /// Schedules a task for the next panel, if one is late.
+    fn ask_for_panel(&mut self, ctx: &Context<Self>) {
+        if !self.is_panel_due && self.late_panel().is_some() {
+            self.is_panel_due = true;
+            let link = ctx.link().clone();
+            dom::after(0, move || link.send_message(Msg::Panel));
         }
     }
 
@@ -410,7 +427,7 @@ fn listeners(ctx: &Context<App>, host: &Host) -> Vec<Listener> {
     }));
     if let Ok(Some(query)) = window.match_media("(prefers-color-scheme: dark)") {
         let recoloured = host.clone();
-        list.push(Listener::new(&query, "change", move |_| recoloured.refresh()));
+        list.push(Listener::new(&query, "change", move |_| recoloured.recolour()));
     }
     if host.is_embedded() {
         return list;
@@ -450,8 +467,8 @@ impl Component for App {
         let asked = embed::asked();
         let lang = first_lang();
         let theme = asked.theme.unwrap_or_else(storage::theme);
-        let begun = ctx.props().opening.take().or_else(open);
-        let Opening { session, asked: held, complaint } = begun.expect("the catalogue has a protocol");
+        let Opened { session, asked: held, complaint } =
+            ctx.props().opened.take().expect("a session for each page");
         let mode = if asked.embed {
             asked.mode
         } else {
@@ -477,6 +494,7 @@ impl Component for App {
             stale: false,
             is_drawing: false,
             is_paced: false,
+            is_restyled: false,
             shown: None,
             writes: false,
             led: None,
@@ -521,18 +539,20 @@ impl Component for App {
             Msg::Show(None) => self.shown = None,
             Msg::Panel => {
                 self.is_panel_due = false;
-                return !self.is_paced && self.next_panel();
+                return self.next_panel();
             }
             Msg::Mode(mode) if mode != Mode::Workbench && !self.asked.embed => self.see(mode),
             Msg::Lang(lang) => {
                 self.host.set_lang(lang);
                 dom::set_root("lang", lang.tag());
                 storage::keep_lang(lang);
+                self.is_restyled = true;
             }
             Msg::Theme(theme) => {
                 self.host.set_theme(theme);
                 dom::set_root("data-theme", storage::theme_name(theme));
                 storage::keep_theme(theme);
+                self.is_restyled = true;
             }
             Msg::Key(event) => match keys::pressed(&self.host, self.mode, self.veil, &event) {
                 keys::Asked::Nothing => return false,
@@ -595,10 +615,11 @@ impl Component for App {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
-        if !self.is_panel_due && !self.is_paced && self.late_panel().is_some() {
-            self.is_panel_due = true;
-            let link = ctx.link().clone();
-            dom::after(0, move || link.send_message(Msg::Panel));
+        if std::mem::take(&mut self.is_restyled) {
+            dom::lay_out();
+        }
+        if !self.is_paced {
+            self.ask_for_panel(ctx);
         }
         if first {
             self.set_title();

@@ -189,6 +189,11 @@ pub(crate) fn scroll_within(holder: &str, inner: &str) {
     }
 }
 
+/// Lays the page out now, so that the next frame only has to paint it.
+pub(crate) fn lay_out() {
+    document().and_then(|document| document.document_element()).inspect(|root| _ = root.client_width());
+}
+
 /// Sets an attribute of the root element.
 pub(crate) fn set_root(name: &str, value: &str) {
     if let Some(root) = document().and_then(|document| document.document_element()) {

@@ -2,11 +2,11 @@
 
 mod around;
 
-use super::app::App;
+use super::app::{App, Begun, first_lang};
 use super::dom::{self, Listener};
 use super::host::Theme;
 use super::mode::{Mode, field};
-use super::opening::{self, Opening};
+use super::opening::{self, Opened, Opening};
 use super::storage;
 use super::words::{self, say};
 use around::Refused;
@@ -14,6 +14,7 @@ pub(crate) use around::{Around, open_whole};
 use quorate::model::Lang;
 use quorate::scenario::{OF_RUN, from_address};
 use std::cell::Cell;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -154,15 +155,6 @@ fn stand_on(ground: &str) {
     }
 }
 
-/// The session to open, restricted to the fields that may be edited.
-pub(crate) fn opening(lang: Lang) -> Option<Opening> {
-    let mut opening = opening::opening(lang)?;
-    if let Ok(Some(fields)) = edits() {
-        opening.session.allow(fields);
-    }
-    Some(opening)
-}
-
 /// The options in the query. The first five are suggested for a mistyped name: `embed` is there already, and
 /// `view` is the old name of `open`.
 const OPTIONS: [&str; 7] = ["controls", "edits", "theme", "lang", "ground", "embed", "view"];
@@ -207,32 +199,63 @@ fn mistyped(lang: Lang) -> Option<String> {
 /// Starts an embedded view in an element.
 pub(crate) fn begin(root: Element) {
     stand_on(&query().and_then(|query| query.get("ground")).unwrap_or_default());
-    yew::Renderer::<Embedded>::with_root(root).render();
+    spawn_local(async move {
+        dom::sleep(0).await;
+        let fragment = opening::fragment();
+        let first = match named() {
+            Ok(opening) => Ok(restricted(opening.in_slices().await)),
+            Err(why) => Err(why),
+        };
+        // The surrounding page may have asked for another run meanwhile.
+        let first = if opening::fragment() == fragment { first } else { at_once() };
+        root.set_inner_html("");
+        yew::Renderer::<Embedded>::with_root_and_props(root, EmbeddedProps { first }).render();
+    });
 }
 
 /// The run named by the address, or a sentence that says why it cannot be shown; never another run instead.
-/// The surrounding page may change the address or restart the run.
-#[component]
-fn Embedded() -> Html {
-    let begun = use_mut_ref(|| 0_u32);
-    let update = use_force_update();
-    {
-        let begun = begun.clone();
-        use_effect_with((), move |()| {
-            let heard = dom::window().map(|window| {
-                Listener::new(&window, "hashchange", move |_| {
-                    *begun.borrow_mut() += 1;
-                    update.force_update();
-                })
-            });
-            move || drop(heard)
-        });
+fn named() -> Result<Opening, String> {
+    let lang = first_lang();
+    mistyped(lang).map_or(Ok(()), Err)?;
+    let found = from_address(&opening::fragment()).map_err(|refusal| refusal.sentence(lang))?;
+    Ok(opening::opening(Ok(found), lang).expect("the catalogue has a protocol"))
+}
+
+/// Opens that run in this task, so that the next request of the surrounding page is about it.
+fn at_once() -> Result<Begun, String> {
+    named().map(Opening::at_once).map(restricted)
+}
+
+/// Restricts a session to the fields that may be edited.
+fn restricted(mut opened: Opened) -> Begun {
+    if let Ok(Some(fields)) = edits() {
+        opened.session.allow(fields);
     }
-    let lang = asked().lang.unwrap_or_default();
-    let refused = from_address(&opening::fragment()).err().map(|refusal| refusal.sentence(lang));
-    let key = *begun.borrow();
-    match mistyped(lang).or(refused) {
-        Some(why) => html! { <Refused {key} {why} /> },
-        None => html! { <App {key} /> },
+    Begun::new(opened)
+}
+
+#[derive(PartialEq, Properties)]
+struct EmbeddedProps {
+    first: Result<Begun, String>,
+}
+
+/// The run, or why there is none. The surrounding page may change the address or restart the run.
+#[component]
+fn Embedded(props: &EmbeddedProps) -> Html {
+    let shown = use_state(|| (0_u32, props.first.clone()));
+    let set = shown.setter();
+    // Not an effect, as the address could change before that runs.
+    let _heard = use_memo((), move |()| {
+        let mut key = 0;
+        dom::window().map(|window| {
+            Listener::new(&window, "hashchange", move |_| {
+                key += 1;
+                set.set((key, at_once()));
+            })
+        })
+    });
+    match (*shown).clone() {
+        (key, Err(why)) => html! { <Refused {key} {why} /> },
+        (key, Ok(begun)) => html! { <App {key} ..begun /> },
     }
 }

@@ -52,8 +52,9 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
         let host = props.panel.host.clone();
         Callback::from(move |_: MouseEvent| host.show_catalogue())
     };
-    let known = gallery().iter().map(|(_, scenario)| scenario);
-    let found: Vec<&Scenario> = known.filter(|scenario| scenario.is_about(&search)).collect();
+    let known = gallery().iter().enumerate();
+    let found: Vec<usize> =
+        known.filter(|(_, (_, scenario))| scenario.is_about(&search)).map(|(place, _)| place).collect();
     let count = match found.len() {
         0 => words::GALLERY_NONE.get(lang).to_owned(),
         n => say(words::GALLERY_FOUND_N, lang, &[("n", &n.to_string())]),
@@ -66,7 +67,7 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
         html! {
             <section key="found" class="gallery-group" aria-label={words::GALLERY_FOUND.get(lang)}>
                 <p role="status">{ count }</p>
-                { cards(props, &found) }
+                <Found key={found.len()} props={props.clone()} places={found.clone()} />
             </section>
         }
     };
@@ -167,10 +168,25 @@ fn Protocol(props: &ProtocolProps) -> Html {
     }
 }
 
-fn cards(props: &GalleryProps, scenarios: &[&Scenario]) -> Html {
-    let lang = props.panel.lang;
-    let card = |scenario: &&Scenario| card(props, scenario.title.get(lang), scenario, scenario);
-    html! { <ul class="gallery-cards">{ for scenarios.iter().map(card) }</ul> }
+/// The number of cards that are created per task.
+const CARDS: usize = 12;
+
+#[derive(Clone, PartialEq, Properties)]
+struct FoundProps {
+    props: GalleryProps,
+    /// The indices in the gallery.
+    places: Vec<usize>,
+}
+
+/// The cards that a search has found. With another key they are created anew, a few at a time.
+#[component]
+fn Found(props: &FoundProps) -> Html {
+    let FoundProps { props, places } = props;
+    let listed = use_growing(places.len(), CARDS);
+    let found = places.iter().take(listed).filter_map(|place| gallery().get(*place));
+    let cards =
+        found.map(|(_, scenario)| card(props, scenario.title.get(props.panel.lang), scenario, scenario));
+    html! { <ul class="gallery-cards">{ for cards }</ul> }
 }
 
 /// A card for the scenario `opened`, described by the texts of `shown`.

@@ -24,12 +24,12 @@ pub(crate) fn use_growing(all: usize, step: usize) -> usize {
     now
 }
 
-/// The indices of the `count` children of an element that are in sight, or were last. A short list is in sight as a
-/// whole.
+/// The indices of the `count` children of an element that are in sight, or were last; at first, `about` as many
+/// as usually are. A short list is in sight as a whole.
 #[hook]
-pub(crate) fn use_in_sight(list: &NodeRef, count: usize) -> Range<usize> {
-    let sight = use_state_eq(|| 0..ROWS + MARGIN);
-    let is_long = count > ROWS + MARGIN;
+pub(crate) fn use_in_sight(list: &NodeRef, count: usize, about: usize) -> Range<usize> {
+    let sight = use_state_eq(|| 0..about + MARGIN);
+    let is_long = count > about + MARGIN;
     let (list, set) = (list.clone(), sight.setter());
     use_effect_with(count, move |_| {
         let first = list.cast::<Element>().filter(|_| is_long).and_then(|list| list.first_element_child());

@@ -80,6 +80,7 @@ struct Inner {
     repaint: Cell<bool>,
     lang: Cell<Lang>,
     theme: Cell<Theme>,
+    colours: Cell<u32>,
     /// The reading time, relative to the usual.
     pace: Cell<f64>,
     /// Whether the reader can answer questions and try goals.
@@ -130,6 +131,7 @@ impl Host {
             repaint: Cell::new(true),
             lang: Cell::new(lang),
             theme: Cell::new(theme),
+            colours: Cell::new(0),
             pace: Cell::new(storage::pace()),
             answers: Cell::new(false),
             embedded,
@@ -236,6 +238,11 @@ impl Host {
     /// The chosen colours.
     pub(crate) fn theme(&self) -> Theme {
         self.inner.theme.get()
+    }
+
+    /// A number that changes whenever the colours do, by choice or with the system.
+    pub(crate) fn colours(&self) -> u32 {
+        self.inner.colours.get()
     }
 
     /// Whether the page is embedded in another one; it then does not touch storage or address.
@@ -345,6 +352,12 @@ impl Host {
 
     pub(super) fn set_theme(&self, theme: Theme) {
         self.inner.theme.set(theme);
+        self.recolour();
+    }
+
+    /// Tells the pictures that the colours have changed.
+    pub(super) fn recolour(&self) {
+        self.inner.colours.set(self.gesture());
         self.refresh();
     }
 

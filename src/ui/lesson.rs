@@ -18,7 +18,7 @@ use super::mode::Mode;
 use super::words::{self, lesson as texts, say};
 use claims::ClaimEditor;
 pub(crate) use claims::Claims;
-pub(crate) use doubt::{Doubt, unfinished};
+pub(crate) use doubt::{Doubt, use_findings};
 use field::Field;
 use quorate::model::Text;
 use quorate::scenario::{LINK_MAX, Scenario, TEXT_MAX, TITLE_MAX, Task, Trouble, Words, gallery};
@@ -86,16 +86,33 @@ pub(crate) fn Lesson(props: &LessonProps) -> Html {
     // The problem that was reported when somebody tried the unfinished lesson. Trying it again ignores the
     // problem.
     let doubt = use_state_eq(|| None::<(usize, Trouble)>);
-    let attempt = {
+    let findings = use_findings(host);
+    // Whether somebody wants to try the lesson. That waits until it is checked.
+    let is_tried = use_state_eq(|| false);
+    {
         let (host, on_mode, doubt) = (host.clone(), props.on_mode.clone(), doubt.clone());
-        Callback::from(move |_: MouseEvent| {
-            let found = host.read(unfinished);
-            if found.is_some() && found != *doubt {
-                return doubt.set(found);
+        let (found, tried) = (findings.unfinished(), is_tried.setter());
+        use_effect_with(*is_tried && !findings.is_checking(), move |is_due| {
+            if *is_due {
+                tried.set(false);
+                if found.is_some() && found != *doubt {
+                    doubt.set(found);
+                } else {
+                    doubt.set(None);
+                    host.act(Action::Retell);
+                    on_mode.emit(Mode::Watch);
+                }
             }
-            doubt.set(None);
-            host.act(Action::Retell);
-            on_mode.emit(Mode::Watch);
+        });
+    }
+    let attempt = Callback::from(move |_: MouseEvent| is_tried.set(true));
+    // The claims are checked only while their fold is open.
+    let shows_claims = use_state_eq(|| false);
+    let fold = {
+        let shows_claims = shows_claims.setter();
+        Callback::from(move |event: Event| {
+            let fold = event.target_dyn_into::<web_sys::Element>();
+            shows_claims.set(fold.is_some_and(|fold| fold.has_attribute("open")));
         })
     };
     let settle = {
@@ -117,15 +134,15 @@ pub(crate) fn Lesson(props: &LessonProps) -> Html {
                 { original(&props.panel, &scenario) }
                 <Field id="lesson-title" label={texts::LESSON_TITLE.get(lang)} {lang} words={scenario.title.clone()} most={TITLE_MAX} bare=true on_write={write(Edit::Title, |scenario| &scenario.title)} />
                 <p class="hint">{ texts::LESSON_LANG.get(lang) }</p>
-                <Steps panel={props.panel.clone()} open={open.clone()} />
+                <Steps panel={props.panel.clone()} open={open.clone()} {findings} />
                 <Next ..props.panel.clone() />
                 <details class="fold">
                     <summary><h2>{ texts::LESSON_TEXT.get(lang) }</h2></summary>
                     <Field id="lesson-text" label={texts::LESSON_TEXT.get(lang)} {lang} words={scenario.text.clone()} most={TEXT_MAX} lines=4 bare=true on_write={write(Edit::Text, |scenario| &scenario.text)} />
                 </details>
-                <details class="fold">
+                <details class="fold" ontoggle={fold}>
                     <summary><h2>{ words::CLAIMS.get(lang) }</h2></summary>
-                    <ClaimEditor ..props.panel.clone() />
+                    if *shows_claims { <ClaimEditor ..props.panel.clone() /> }
                 </details>
             </div>
         </>

@@ -43,6 +43,7 @@ mod search;
 mod searches;
 mod setup;
 mod share;
+mod sliced;
 mod steps;
 mod storage;
 mod sweep;

@@ -8,15 +8,18 @@ use super::dom;
 use super::embed::{Controls, View};
 use super::host::{Host, PanelProps};
 use super::icons::{Icon, icon};
-use super::lesson::{Doubt, unfinished};
+use super::lesson::{Doubt, use_findings};
 use super::mode::Mode;
 use super::parts::{self, later};
 use super::setup::Shown;
+use super::sliced::in_slices;
 use super::words::{self, say};
 use quorate::draw::{Picture, Seen, Show, Theme};
 use quorate::history::recording::is_recording;
 use quorate::model::{Lang, Text};
-use quorate::scenario::{DOCUMENT_MAX, from_json, to_json, to_json_pretty, to_link, too_large, untrue};
+use quorate::scenario::{
+    DOCUMENT_MAX, Review, Scenario, Words, from_json, to_json, to_json_pretty, too_large,
+};
 use quorate::session::{Action, Session};
 use quorate::task::is_history;
 use quorate::view::History;
@@ -95,11 +98,10 @@ fn ShareBody(props: &ShareProps) -> Html {
         })
     };
     // Warns the author if the lesson is unfinished.
-    let scenario = Shown(host.read(|session| Rc::clone(session.scenario())));
-    let doubt = {
-        let host = host.clone();
-        use_memo(scenario, move |_| host.read(unfinished))
-    };
+    let findings = use_findings(host);
+    let is_checking = host.read(|session| {
+        !session.scenario().story.is_empty() && (findings.is_checking() || session.computing().is_some())
+    });
     let answers = host.read(|session| session.goal().is_some() && session.is_edited());
     let has_address = dom::has_address();
     let lead = match (has_address, answers) {
@@ -112,7 +114,7 @@ fn ShareBody(props: &ShareProps) -> Html {
     html! {
         <div class="share">
             <p class="lead">{ lead.get(lang) }</p>
-            <Doubt panel={props.panel.clone()} found={*doubt} on_go={props.on_close.clone()} />
+            <Doubt panel={props.panel.clone()} found={findings.unfinished()} {is_checking} on_go={props.on_close.clone()} />
             if let Some(link) = link.filter(|_| has_address) {
                 <CopyBox label={words::LINK} text={format!("{}{link}", dom::base_address())} {lang} lines=3 />
                 <Toggle label={at_text} on={*at_moment} on_switch={switch} />
@@ -216,17 +218,15 @@ fn EmbedBody(props: &ShareProps) -> Html {
     let (host, lang) = (&props.panel.host, props.panel.lang);
     let view = use_state(|| 0usize);
     let controls = use_state(|| 1usize);
-    let (link, document) = host.read(|session| {
-        // For a gallery scenario its name is enough. `<` is escaped, as a document must not end the script in
-        // which it stands.
-        let link = to_link(session.scenario(), None);
-        let document = to_json(session.scenario()).replace('<', "\\u003c");
-        (link, document)
-    });
+    let scenario = host.read(|session| Rc::clone(session.scenario()));
+    let link = address::link_to(&scenario, &scenario);
+    // `<` is escaped, as a document must not end the script in which it stands.
+    let document = use_memo(Shown(scenario), |Shown(scenario)| to_json(scenario).replace('<', "\\u003c"));
     let (open, _, height) = VIEWS[*view];
     let controlled = Controls::ALL[*controls].name();
     let base = dom::base_address();
     let home = base.rsplit_once('/').map_or(base.as_str(), |(home, _)| home);
+    // For a gallery scenario its name is enough.
     let (given, inside) = match link.strip_prefix("#scenario=") {
         Some(name) => (format!(" scenario=\"{name}\""), String::new()),
         None => (String::new(), format!("<script type=\"application/json\">{document}</script>")),
@@ -346,18 +346,33 @@ fn read_whole(host: &Host, file: &web_sys::File) {
     dom::read_file(file, move |text| {
         let lang = host.lang();
         let Some(text) = text else { return host.complain(words::UNREADABLE.get(lang)) };
-        let refuse = |why: &str| host.complain(say(words::NOT_OPENED, lang, &[("why", why)]));
         match from_json(&text) {
-            Ok(scenario) => {
-                // The author of a lesson may open it unfinished.
-                let is_written = host.read(Session::is_written);
-                match untrue(&scenario).filter(|_| !is_written) {
-                    Some(why) => refuse(&say(words::lesson::MEND, lang, &[("why", why.get(lang))])),
-                    None => host.act(Action::Open(Box::new(scenario), None)),
-                }
-            }
+            Ok(scenario) => spawn_local(open_if_true(host.clone(), scenario)),
             Err(_) if is_history(&text) => host.judge(history),
-            Err(refusal) => refuse(&refusal.sentence(lang)),
+            Err(refusal) => refuse(&host, &refusal.sentence(lang)),
         }
     });
+}
+
+fn refuse(host: &Host, why: &str) {
+    host.complain(say(words::NOT_OPENED, host.lang(), &[("why", why)]));
+}
+
+/// Opens a scenario from a file, unless its story says something false.
+async fn open_if_true(host: Host, scenario: Scenario) {
+    // The author of a lesson may open it unfinished.
+    let why = if host.read(Session::is_written) { None } else { untrue(&scenario).await };
+    let lang = host.lang();
+    match why {
+        Some(why) => refuse(&host, &say(words::lesson::MEND, lang, &[("why", why.get(lang))])),
+        None => host.act(Action::Open(Box::new(scenario), None)),
+    }
+}
+
+/// The first false statement of a story, found in several tasks. `None` if there is none, or the run is too long.
+async fn untrue(scenario: &Scenario) -> Option<Words> {
+    let (mut review, run) = Review::quick(scenario)?;
+    dom::sleep(0).await;
+    in_slices(|| review.advance(scenario, &*run).then_some(())).await;
+    review.untrue(scenario, &*run)
 }

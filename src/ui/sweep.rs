@@ -6,8 +6,8 @@ mod tables;
 
 use self::bars::Bars;
 use self::curves::curves;
-use self::tables::{grid, is_grid, table};
-use super::controls::{NumberBox, Picker, input_value};
+use self::tables::{grid, sides, table};
+use super::controls::{NumberBox, Picker, Window, input_value, use_window};
 use super::dom;
 use super::host::Host;
 use super::icons::Icon;
@@ -17,7 +17,7 @@ use super::words::{self, say, sweep as texts};
 use quorate::model::{Lang, SettingKind, SettingValue, Text};
 use quorate::scenario::{PUBLISHED, Scenario, Words, from_json, to_json};
 use quorate::session::Action;
-use quorate::task::{Order, Report, SweepOrder, SweepReport, opened};
+use quorate::task::{Order, Report, SweepOrder, SweepReport, SweepRow, opened};
 use quorate::view::names;
 use serde_json::{Map, Value, json};
 use std::rc::Rc;
@@ -333,28 +333,61 @@ fn state(props: &SearchProps, search: &Search) -> Html {
             }
         })
     };
-    let is_timed = rows.iter().any(|row| row.timed > 0);
-    let is_grid = is_grid(rows);
-    let known = if let Order::Sweep(order) = &*search.order {
-        from_json(&order.document).map_or_else(|_| Vec::new(), |of| fields(&of, lang))
-    } else {
-        Vec::new()
-    };
-    // Fields are named as in the form; others by their paths.
-    let named = |path: &str| {
-        let offer = known.iter().find(|(_, offer)| offer.split('=').next() == Some(path));
-        offer.map_or_else(|| path.to_owned(), |(name, _)| name.clone())
-    };
+    let document = if let Order::Sweep(order) = &*search.order { order.document.as_str() } else { "" };
+    let document = AttrValue::from(document.to_owned());
     html! {
         <div class="search-state">
             { heard(if going { texts::RUNNING.get(lang) } else { &said }) }
             { subject(search, lang) }
             <p class="search-said" aria-hidden="true">{ said.clone() }</p>
             <div class="search-line">{ going.then(|| bar(lang, texts::SWEEP, Some(*done as f64 / (*of).max(1) as f64))) }</div>
-            if is_timed && !is_grid { { curves(rows, &open, lang) } }
-            if !is_grid && rows.iter().all(|row| row.published.is_empty()) { <Bars rows={rows.clone()} open={open.clone()} {lang} /> }
-            if is_grid { { grid(rows, &open, &named, lang) } } else { { table(rows, &open, &named, lang) } }
+            <Results rows={rows.clone()} {document} {open} {lang} />
             <p class="hint">{ texts::ELSEWHERE.get(lang) }{ " " }<button class="text-button" type="button" onclick={save}>{ texts::SAVE.get(lang) }</button></p>
         </div>
+    }
+}
+
+/// The most rows of the table and bars in the page at once; a slider reaches the others.
+const ROWS: usize = 42;
+/// The same for the cells of a grid.
+const CELLS: usize = 150;
+
+#[derive(PartialEq, Properties)]
+struct ResultsProps {
+    rows: Vec<SweepRow>,
+    /// The document of the sweep.
+    document: AttrValue,
+    /// Opens a run, given its row and its number.
+    open: Callback<(usize, u64)>,
+    lang: Lang,
+}
+
+/// The results so far: as a grid, or as curves, bars and a table.
+#[component]
+fn Results(props: &ResultsProps) -> Html {
+    let &ResultsProps { ref rows, ref document, ref open, lang } = props;
+    let known = use_memo((document.clone(), lang), |(document, lang)| {
+        from_json(document).map_or_else(|_| Vec::new(), |of| fields(&of, *lang))
+    });
+    // Fields are named as in the form; others by their paths.
+    let named = |path: &str| {
+        let offer = known.iter().find(|(_, offer)| offer.split('=').next() == Some(path));
+        offer.map_or_else(|| path.to_owned(), |(name, _)| name.clone())
+    };
+    let sides = sides(rows);
+    let (all, most) =
+        sides.as_ref().map_or((rows.len(), ROWS), |[down, across]| (down.len(), CELLS / across.len()));
+    let label = say(words::FIRST_ROW, lang, &[("table", texts::SWEEP.get(lang))]);
+    let Window { shown, slider, .. } = use_window(all, most, label, lang);
+    if let Some([down, across]) = &sides {
+        return html! { <>{ slider }{ grid(rows, [&down[shown], across], open, &named, lang) }</> };
+    }
+    html! {
+        <>
+            if rows.iter().any(|row| row.timed > 0) { { curves(rows, open, lang) } }
+            { slider }
+            if rows.iter().all(|row| row.published.is_empty()) { <Bars rows={rows.clone()} shown={shown.clone()} {open} {lang} /> }
+            { table(rows, shown, open, &named, lang) }
+        </>
     }
 }

@@ -148,7 +148,7 @@ fn of_gathering(ring: &TallyRing, frame: &Frame, spec: &Spec, rule: &Rule, lang:
         text.push_str(lang.marks().space);
         text.push_str(&said!(lang, "All nodes together have only {total}, so nobody ever can.", total));
     } else if let voters @ [_, ..] = ring.tipping(rule) {
-        let (from, is_one) = (names::nodes(voters.iter().copied(), lang), voters.len() == 1);
+        let (from, is_one) = (names::few(voters, lang), voters.len() == 1);
         text.push_str(lang.marks().space);
         text.push_str(&if is_one {
             said!(lang, "The yes on its way from {from} will be enough.", from)
@@ -164,7 +164,7 @@ fn of_gathering(ring: &TallyRing, frame: &Frame, spec: &Spec, rule: &Rule, lang:
             possible
         ));
     } else if !ring.coming.is_empty() {
-        let coming = names::nodes(ring.coming.iter().copied(), lang);
+        let coming = names::few(&ring.coming, lang);
         text.push_str(lang.marks().space);
         text.push_str(&said!(lang, "A yes is on its way from {coming}: not enough yet.", coming));
     }

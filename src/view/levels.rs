@@ -1,7 +1,8 @@
 //! The nodes' numbers over time: a line for each node over the whole run.
 
 use crate::model::{NodeId, Time};
-use crate::sim::{Detail, Kind, Trace};
+use crate::sim::{Detail, Kind, Sieve, Trace};
+use std::ops::Range;
 
 /// The most points of a line; more would not be visible.
 const POINTS_MAX: usize = 400;
@@ -32,29 +33,45 @@ impl Levels {
     /// The lines of a run, as far as it is computed.
     #[must_use]
     pub fn of(trace: &Trace, nodes: usize) -> Self {
-        let mut lines: Vec<LevelLine> =
-            NodeId::all(nodes).map(|node| LevelLine { node, points: Vec::new() }).collect();
-        for (_, record) in trace.of_kind(Kind::Level) {
+        let mut levels = Self::new(nodes);
+        levels.read(trace, 0..usize::MAX);
+        levels.finish();
+        levels
+    }
+
+    /// Empty lines. A long run is [read](Self::read) into them in slices, and then they are [finished](Self::finish).
+    #[must_use]
+    pub fn new(nodes: usize) -> Self {
+        let lines = NodeId::all(nodes).map(|node| LevelLine { node, points: Vec::new() }).collect();
+        Self { lines, least: i64::MAX, most: i64::MIN }
+    }
+
+    /// Adds the numbers in the next range of records.
+    pub fn read(&mut self, trace: &Trace, records: Range<usize>) {
+        trace.first(records, &Sieve::of(&[Kind::Level]), &mut |_, record| {
             if let Detail::Level { level } = record.detail()
-                && let Some(line) = lines.get_mut(record.node.index())
+                && let Some(line) = self.lines.get_mut(record.node.index())
             {
                 line.points.push((record.at(), level));
+                (self.least, self.most) = (self.least.min(level), self.most.max(level));
             }
+            false
+        });
+    }
+
+    /// Removes the lines without points, and the points that would not be visible.
+    pub fn finish(&mut self) {
+        let nodes = self.lines.len();
+        self.lines.retain(|line| !line.points.is_empty());
+        if self.lines.is_empty() {
+            *self = Self::default();
         }
-        lines.retain(|line| !line.points.is_empty());
-        let all = || lines.iter().flat_map(|line| &line.points).map(|(_, level)| *level);
-        let (least, most) = (all().min().unwrap_or(0), all().max().unwrap_or(0));
-        for line in &mut lines {
-            let every = line.points.len().div_ceil(POINTS_MAX.min(ALL_POINTS_MAX / nodes));
-            let last = line.points.len().saturating_sub(1);
-            let mut place = 0;
+        for LevelLine { points, .. } in &mut self.lines {
+            let every = points.len().div_ceil(POINTS_MAX.min(ALL_POINTS_MAX / nodes));
+            let last = points.len() - 1;
             // The first and the last point always stay.
-            line.points.retain(|_| {
-                place += 1;
-                (place - 1) % every == 0 || place - 1 == last
-            });
+            *points = (0..=last.div_ceil(every)).map(|nth| points[last.min(nth * every)]).collect();
         }
-        Self { lines, least, most }
     }
 
     /// A line as an SVG path within a box of this size. It is stepped: a number stays the same until it
@@ -87,5 +104,18 @@ mod tests {
         let line = LevelLine { node: NodeId(1), points: vec![(Time(0), 0), (Time(50), 10)] };
         let levels = Levels { lines: vec![line.clone()], least: 0, most: 10 };
         assert_eq!(levels.path(&line, Time(100), 200.0, 50.0), "M0.0 50.0H100.0V0.0H200.0");
+    }
+
+    #[test]
+    fn a_run_that_is_read_in_slices_has_the_same_lines() {
+        let scenario = crate::scenario::from_json(r#"{"version": 1, "protocol": "average", "nodes": 5}"#);
+        let mut run = scenario.expect("a scenario").run();
+        while run.advance(10_000) == crate::sim::Progress::Running {}
+        let mut levels = Levels::new(5);
+        for from in (0..run.trace().records().len()).step_by(100) {
+            levels.read(run.trace(), from..from + 100);
+        }
+        levels.finish();
+        assert_eq!((levels.lines.len(), &levels), (5, &Levels::of(run.trace(), 5)));
     }
 }

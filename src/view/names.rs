@@ -80,6 +80,14 @@ pub fn nodes(set: impl IntoIterator<Item = NodeId>, lang: Lang) -> String {
     listed(&set.into_iter().map(|node| node.to_string()).collect::<Vec<_>>(), lang)
 }
 
+/// A list of nodes, or only their number if they are too many to read.
+pub(super) fn few(list: &[NodeId], lang: Lang) -> String {
+    match list.len() {
+        0..=LISTED_MAX => nodes(list.iter().copied(), lang),
+        count => said!(lang, "{count} nodes", count),
+    }
+}
+
 fn listed(names: &[String], lang: Lang) -> String {
     match names.split_last() {
         None => String::new(),

@@ -56,9 +56,17 @@ test("heartbeats every 10 µs are refused in one sentence", async ({ page }) => 
   await expect(page).toHaveTitle(/^The leader crashes/);
 });
 
+/** Scrolls to the last of 101 weights, and back to the first. */
+async function expectAllWeights(page) {
+  for (const [place, name] of [[100, "Weight of S101"], [0, "Weight of S1"]]) {
+    await page.locator(".weight-row").nth(place).evaluate((row) => row.scrollIntoView({ block: "nearest" }));
+    await expect(page.getByRole("spinbutton", { name, exact: true })).toBeVisible();
+  }
+}
+
 test("the worst that is let in leaves the page interactive, and can be left", { tag: "@heavy" }, async ({ page }) => {
   await page.goto(`./${linkTo(worst)}`);
-  await expect(page.getByRole("spinbutton", { name: "Weight of S101" })).toBeAttached();
+  await expectAllWeights(page);
   await expect(page.getByRole("banner").getByRole("status")).toHaveText(/^Computing… \d+ %$/);
   await expectAnswers(page);
 
@@ -86,7 +94,7 @@ test("every click is answered while the busiest run is computed", { tag: "@heavy
 for (const [which, document] of fullest.entries()) {
   test(`a run that fills the memory stops, and the page goes on (${which + 1})`, { tag: "@heavy" }, async ({ page }) => {
     await page.goto(`./${linkTo(document)}`);
-    await expect(page.getByRole("spinbutton", { name: "Weight of S101" })).toBeAttached();
+    await expectAllWeights(page);
     await expectAnswers(page);
     await expect(page.getByRole("banner").getByRole("status")).not.toHaveText(/^Computing…/);
     await expectAnswers(page);

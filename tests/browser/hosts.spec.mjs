@@ -94,6 +94,23 @@ test("a run is steered as media are, and says what happens", async ({ page, arti
   await expect(node(frameOf(page), "S4")).toHaveCount(0);
 });
 
+test("requests that do not wait for each other are carried out in order", async ({ page, article }) => {
+  await article(`<quorate-run open="split"></quorate-run>`);
+  const at = await run(page).evaluate(async (run) => {
+    run.scenario = { version: 1, protocol: "raft", duration: 60_000, clients: [{ every: 4 }] };
+    await run.pause();
+    const isComputed = () => run.until({ role: "leader" }).then(() => true, () => false);
+    while (!(await isComputed())) await new Promise((done) => setTimeout(done, 100));
+    // This search takes several tasks.
+    const slow = run.until({ decided: "everywhere" });
+    run.restart();
+    run.currentTime = 0.05;
+    await slow;
+    return (await run.pause()).at;
+  });
+  expect(at).toBe(50);
+});
+
 test("a question to the reader holds back no script", async ({ page, article }) => {
   await article(`<quorate-run scenario="raft/leader-crash"></quorate-run>`);
   const times = await run(page).evaluate(async (run) => {

@@ -1,5 +1,5 @@
 import { expect, test } from "./page.mjs";
-import { inspector, linkTo, open } from "./steps.mjs";
+import { inspector, linkTo, open, setup, traceAfter } from "./steps.mjs";
 
 test("a large table shows some rows, and a slider reaches the others", async ({ page }) => {
   const clients = [{ every: 4, keys: 100 }];
@@ -36,4 +36,41 @@ test("the logs and lanes of a large cluster are drawn when they come into sight"
   const bottom = (selector) => page.locator(selector).evaluate((element) => element.getBoundingClientRect().bottom);
   await page.locator(".pic-scroll").evaluate((lanes) => (lanes.scrollTop = lanes.scrollHeight));
   await expect.poll(() => bottom(".pic-bars")).toBeCloseTo(await bottom(".pic-rows"), 0);
+});
+
+test("weights and the names of lanes are drawn when they come into sight, and the focus is not lost", async ({ page }) => {
+  await open(page, `./${linkTo({ version: 1, protocol: "raft", nodes: 101, duration: 100 })}`);
+  const weight = (name) => setup(page).getByRole("spinbutton", { name: `Weight of ${name}`, exact: true });
+  await weight("S3").focus();
+  await expect(weight("S60")).toHaveCount(0);
+  await setup(page).getByText("S60 ×1").scrollIntoViewIfNeeded();
+  await expect(weight("S60")).toBeVisible();
+  await expect(weight("S4")).toHaveCount(0);
+  await expect(weight("S3")).toBeFocused();
+
+  await expect(page.locator(".lane-name").last()).not.toHaveText("S101");
+  await page.locator(".pic-scroll").evaluate((lanes) => (lanes.scrollTop = lanes.scrollHeight));
+  await expect(page.locator(".lane-name").last()).toHaveText("S101");
+});
+
+test("of many clients some are shown, and a new one is among them", async ({ page }) => {
+  await open(page, `./${linkTo({ version: 1, protocol: "raft", duration: 100, clients: Array(20).fill({}) })}`);
+  await setup(page).getByRole("heading", { name: "Clients" }).click();
+  const names = setup(page).locator(".client legend");
+  await expect(names).toHaveCount(6);
+  await setup(page).getByRole("button", { name: "Add a client" }).click();
+  await expect(names.last()).toHaveText("Client c21");
+  await setup(page).getByRole("slider", { name: "First client shown" }).press("Home");
+  await expect(names.first()).toHaveText("Client c1");
+});
+
+test("a fault over many separate lanes is dragged at its lanes", async ({ page }) => {
+  const from = Array.from({ length: 10 }, (_, place) => `S${2 * place + 1}`);
+  const before = await open(page, `./${linkTo({ version: 1, protocol: "raft", nodes: 21, duration: 600, faults: [{ cut: { from }, from: 100, until: 300 }] })}`);
+  const { x, y, width } = await page.locator(".fault-hold").boundingBox();
+  await page.mouse.move(x + width / 2, y + 4);
+  await page.mouse.down();
+  await page.mouse.move(x + width, y + 4, { steps: 3 });
+  await page.mouse.up();
+  await traceAfter(page, before);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from "./page.mjs";
-import { open, traceOf } from "./steps.mjs";
+import { linkTo, open, press, traceOf, transport } from "./steps.mjs";
 
 /** How light the page's ground is, from 0 to 255. */
 function lightness(page) {
@@ -53,4 +53,13 @@ test("what is painted takes the new colours too, paused as it is", { tag: "@chro
   await expect.poll(() => painted(page)).toBe(light);
   await page.emulateMedia({ colorScheme: "dark" });
   await expect.poll(() => painted(page)).toBe(dark);
+});
+
+test("what is painted follows the system while the run plays", { tag: "@chromium" }, async ({ page }) => {
+  await open(page, `./${linkTo({ version: 1, protocol: "raft", duration: 60_000, clients: [] })}`);
+  await press(page, "Play");
+  const light = await painted(page);
+  await page.emulateMedia({ colorScheme: "dark" });
+  await expect.poll(() => painted(page)).not.toBe(light);
+  await expect(transport(page).getByRole("button", { name: "Pause", exact: true })).toBeVisible();
 });

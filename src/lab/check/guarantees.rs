@@ -102,27 +102,67 @@ struct Version {
     called: Moment,
     /// The earliest moment at which it has certainly taken effect.
     done: Option<Moment>,
-    /// The reads and writes of its client before the call.
-    context: Context,
+    /// The number of its client's [`Client::news`] before the call.
+    context: usize,
 }
 
 /// A version of a key, by its number, and the operation through which it is known.
 type Known = Option<(u32, u32)>;
 
-/// The latest version of each key that a client has read, and the latest that it has written.
-#[derive(Clone, Debug, Default)]
-struct Context {
-    wrote: BTreeMap<Key, (u32, u32)>,
-    read: BTreeMap<Key, (u32, u32)>,
+/// The way in which a client knows a version.
+#[derive(Clone, Copy, Debug)]
+enum Way {
+    Wrote,
+    Read,
 }
+
+/// For each key, the latest version that a client has written, and the latest that it has read.
+#[derive(Clone, Debug, Default)]
+struct Context(Vec<[Known; 2]>);
+
+impl Context {
+    fn get(&self, way: Way, key: Key) -> Known {
+        self.0.get(usize::from(key.0))?[way as usize]
+    }
+
+    /// Takes a version that is known through an operation, unless it or a later one is known already.
+    fn raise(&mut self, (way, key, version): News, by: u32) {
+        let key = usize::from(key.0);
+        if self.0.len() <= key {
+            self.0.resize(key + 1, [None; 2]);
+        }
+        raise(&mut self.0[key][way as usize], version, by);
+    }
+}
+
+/// Keeps the later version. Versions are numbered in the order of the calls.
+fn raise(known: &mut Known, version: u32, by: u32) {
+    if known.is_none_or(|(known, _)| known < version) {
+        *known = Some((version, by));
+    }
+}
+
+/// A version of a key that a client has written or read.
+type News = (Way, Key, u32);
 
 /// A client's context: its own reads and writes, and the contexts of the writers whose values it has read.
 #[derive(Clone, Debug, Default)]
 struct Client {
     own: Context,
+    /// Everything that was added to `own`, in order. The first few of them are an earlier context.
+    news: Vec<News>,
     others: Context,
-    /// For each writer and key, the last of the writer's versions that the client has read.
-    of_writer: BTreeMap<(ClientId, Key), (u32, u32)>,
+    /// For each writer, the number of its `news` that are in `others`.
+    taken: BTreeMap<ClientId, usize>,
+    /// For each key and writer, the last of the writer's versions that the client has read.
+    of_writer: BTreeMap<(Key, ClientId), Known>,
+}
+
+impl Client {
+    fn add(&mut self, news: News, by: u32) {
+        self.own.raise(news, by);
+        self.news.push(news);
+    }
 }
 
 /// The versions that the result of a read must not be older than, fixed when the read is called.
@@ -132,7 +172,7 @@ struct Asked {
     read: Known,
     others_wrote: Known,
     others_read: Known,
-    of_writer: BTreeMap<ClientId, (u32, u32)>,
+    of_writer: Vec<(ClientId, Known)>,
 }
 
 /// The versions of one key, in the order of the calls.
@@ -140,11 +180,18 @@ struct Asked {
 struct Register {
     versions: Vec<Version>,
     by_value: BTreeMap<Value, u32>,
+    /// The versions that have not certainly taken effect yet, in order.
+    open: Vec<u32>,
+    /// The other versions, in the order in which they took effect.
+    done: Vec<u32>,
 }
 
 impl Register {
     fn happened(&mut self, version: u32, at: Moment) {
-        self.versions[version as usize].done.get_or_insert(at);
+        if let Ok(place) = self.open.binary_search(&version) {
+            self.done.push(self.open.remove(place));
+            self.versions[version as usize].done = Some(at);
+        }
     }
 
     /// Whether a version, or the state without any, is before another version.
@@ -152,15 +199,6 @@ impl Register {
         let Some(seen) = seen else { return true };
         let called = self.versions[other as usize].called;
         self.versions[seen as usize].done.is_some_and(|done| done < called)
-    }
-
-    /// The version that was called later.
-    fn later(&self, a: Known, b: Known) -> Known {
-        let called = |known: &(u32, u32)| self.versions[known.0 as usize].called;
-        match (a, b) {
-            (Some(a), Some(b)) => Some(if called(&b) > called(&a) { b } else { a }),
-            (a, b) => a.or(b),
-        }
     }
 
     /// The staleness of a read that was called at a moment and returned this version.
@@ -171,16 +209,28 @@ impl Register {
             Some(None) => self.versions.len(),
             Some(Some(limit)) => self.versions.partition_point(|version| version.called <= limit),
         };
-        let newer =
-            self.versions[from..].iter().filter_map(|version| version.done.filter(|done| *done < called));
-        let (versions, first) = newer.fold((0, called), |(count, first), done| (count + 1, first.min(done)));
-        Staleness { read, versions, behind: Span(called.0.0 - first.0.0) }
+        // Nor are those that had not taken effect when the read was called.
+        let open = self.open.len() - self.open.partition_point(|open| (*open as usize) < from);
+        let since =
+            self.done.iter().rev().take_while(|done| self.versions[**done as usize].done > Some(called));
+        let versions =
+            self.versions.len() - from - open - since.filter(|done| **done as usize >= from).count();
+        let mut first = called;
+        for version in &self.versions[from..] {
+            if versions == 0 || version.called > first {
+                break;
+            }
+            first = version.done.map_or(first, |done| first.min(done));
+        }
+        Staleness { read, versions: versions as u32, behind: Span(called.0.0 - first.0.0) }
     }
 }
 
 /// The state of a single pass over a history.
 #[derive(Default)]
 struct Walk {
+    /// Whether only the staleness is wanted, so that nothing is recorded of what clients know.
+    is_forgetful: bool,
     registers: BTreeMap<Key, Register>,
     clients: BTreeMap<ClientId, Client>,
     /// For each read under way, its call and its bounds; for each write under way, its version.
@@ -205,13 +255,13 @@ impl Walk {
             | Op::Tree(_) => {}
             Op::Read { key } => {
                 self.registers.entry(key).or_default();
-                let of_writer = client.of_writer.iter().filter(|((_, of), _)| *of == key);
+                let of_writer = client.of_writer.range((key, ClientId(0))..=(key, ClientId(u16::MAX)));
                 let asked = Asked {
-                    wrote: client.own.wrote.get(&key).copied(),
-                    read: client.own.read.get(&key).copied(),
-                    others_wrote: client.others.wrote.get(&key).copied(),
-                    others_read: client.others.read.get(&key).copied(),
-                    of_writer: of_writer.map(|((writer, _), known)| (*writer, *known)).collect(),
+                    wrote: client.own.get(Way::Wrote, key),
+                    read: client.own.get(Way::Read, key),
+                    others_wrote: client.others.get(Way::Wrote, key),
+                    others_read: client.others.get(Way::Read, key),
+                    of_writer: of_writer.map(|((_, writer), known)| (*writer, *known)).collect(),
                 };
                 self.asked.insert(place, (called, asked));
             }
@@ -219,7 +269,8 @@ impl Walk {
                 let register = self.registers.entry(key).or_default();
                 let number = register.versions.len() as u32;
                 register.by_value.entry(value).or_insert(number);
-                let context = client.own.clone();
+                register.open.push(number);
+                let context = client.news.len();
                 register.versions.push(Version { place, client: id, called, done: None, context });
                 self.versions.insert(place, (key, number));
             }
@@ -239,9 +290,9 @@ impl Walk {
                 let (key, number) = self.versions.remove(&place)?;
                 let register = self.registers.get_mut(&key)?;
                 register.happened(number, at);
-                let wrote = &mut self.clients.entry(id).or_default().own.wrote;
-                let known = register.later(wrote.get(&key).copied(), Some((number, place)));
-                wrote.extend(known.map(|known| (key, known)));
+                if !self.is_forgetful {
+                    self.clients.entry(id).or_default().add((Way::Wrote, key, number), place);
+                }
                 None
             }
             (Op::Write { .. } | Op::Cas { .. }, Outcome::Differs | Outcome::Refused | Outcome::Value(_)) => {
@@ -291,22 +342,17 @@ impl Walk {
 
     /// Records that a client has read a version.
     fn learn(&mut self, id: ClientId, key: Key, seen: u32, place: u32) {
-        let Some(register) = self.registers.get(&key) else { return };
-        let version = &register.versions[seen as usize];
+        let Some(register) = self.registers.get(&key).filter(|_| !self.is_forgetful) else { return };
+        let Version { client: writer, context, .. } = register.versions[seen as usize];
         let client = self.clients.entry(id).or_default();
-        let known = register.later(client.own.read.get(&key).copied(), Some((seen, place)));
-        client.own.read.extend(known.map(|known| (key, known)));
-        let writer = (version.client, key);
-        let known = register.later(client.of_writer.get(&writer).copied(), Some((seen, place)));
-        client.of_writer.extend(known.map(|known| (writer, known)));
-        let Context { wrote, read } = &version.context;
-        for (theirs, mine) in [(wrote, &mut client.others.wrote), (read, &mut client.others.read)] {
-            for (key, (version, _)) in theirs {
-                let Some(register) = self.registers.get(key) else { continue };
-                let known = register.later(mine.get(key).copied(), Some((*version, place)));
-                mine.extend(known.map(|known| (*key, known)));
-            }
-        }
+        client.add((Way::Read, key, seen), place);
+        raise(client.of_writer.entry((key, writer)).or_default(), seen, place);
+        let taken = client.taken.entry(writer).or_default();
+        let new = *taken..context.max(*taken);
+        *taken = new.end;
+        let news = self.clients.get(&writer).map(|writer| writer.news[new].to_vec()).unwrap_or_default();
+        let others = &mut self.clients.entry(id).or_default().others;
+        news.into_iter().for_each(|news| others.raise(news, place));
     }
 }
 
@@ -343,8 +389,8 @@ impl Read<'_> {
         };
         add(&WRITES_FOLLOW_READS, itself(others_read));
         let again = self.seen.iter().find_map(|seen| {
-            let of_writer = of_writer.get(&register.versions[*seen as usize].client).copied();
-            older(&of_writer)
+            let client = register.versions[*seen as usize].client;
+            older(&of_writer.iter().find(|(writer, _)| *writer == client)?.1)
         });
         add(&MONOTONIC_WRITES, older(others_wrote).or(again));
         found
@@ -387,7 +433,46 @@ impl Sessions {
     /// ```
     #[must_use]
     pub fn of(operations: &[Operation], until: Time) -> Self {
-        let (mut walk, mut sessions) = (Walk::default(), Self::default());
+        Judging::new(operations, until).advance(operations, usize::MAX).unwrap_or_default()
+    }
+
+    /// The number of violations of each guarantee, in the order of [`GUARANTEES`].
+    #[must_use]
+    pub fn counts(&self) -> [usize; 4] {
+        GUARANTEES.map(|word| self.lapses.iter().filter(|lapse| *lapse.guarantee == *word).count())
+    }
+}
+
+impl Staleness {
+    /// The same as the `reads` of [`Sessions::of`], but faster.
+    #[must_use]
+    pub fn of(operations: &[Operation], until: Time) -> Vec<Self> {
+        let mut judging = Judging::new(operations, until);
+        judging.walk.is_forgetful = true;
+        judging.advance(operations, usize::MAX).unwrap_or_default().reads
+    }
+}
+
+/// The work of [`Sessions::of`], which can be done in slices.
+pub struct Judging {
+    /// The calls and answers that are still to be read, with their numbers.
+    events: std::iter::Enumerate<std::vec::IntoIter<Event>>,
+    walk: Walk,
+    sessions: Sessions,
+}
+
+impl Judging {
+    /// Begins to evaluate a history up to a moment.
+    #[must_use]
+    pub fn new(operations: &[Operation], until: Time) -> Self {
+        let mut events = events(operations);
+        events.truncate(events.partition_point(|event| event.at <= until.0));
+        Self { events: events.into_iter().enumerate(), walk: Walk::default(), sessions: Sessions::default() }
+    }
+
+    /// Reads at most `most` further calls and answers of the same history. Returns the result after the last one.
+    pub fn advance(&mut self, operations: &[Operation], most: usize) -> Option<Sessions> {
+        let Self { events, walk, sessions } = self;
         let deed = |place: u32| {
             let Operation { command, called, returned, .. } = operations[place as usize];
             Deed { command, called, returned: returned.map(|(at, _, outcome)| (at, outcome)) }
@@ -409,20 +494,13 @@ impl Sessions {
                 sessions.lapses.push(Lapse { guarantee, read: place, others, witness });
             }
         };
-        let events = events(operations).into_iter().take_while(|event| event.at <= until.0);
-        for (number, Event { at, place, is_return }) in events.enumerate() {
+        for (number, Event { at, place, is_return }) in events.by_ref().take(most) {
             let (now, operation) = ((Time(at), number), &operations[place as usize]);
             match operation.returned {
-                Some((_, _, outcome)) if is_return => answered(&mut walk, (now, place, outcome)),
+                Some((_, _, outcome)) if is_return => answered(walk, (now, place, outcome)),
                 Some(_) | None => walk.called(place, operation, now),
             }
         }
-        sessions
-    }
-
-    /// The number of violations of each guarantee, in the order of [`GUARANTEES`].
-    #[must_use]
-    pub fn counts(&self) -> [usize; 4] {
-        GUARANTEES.map(|word| self.lapses.iter().filter(|lapse| *lapse.guarantee == *word).count())
+        (events.len() == 0).then(|| std::mem::take(sessions))
     }
 }

@@ -6,6 +6,34 @@ use crate::model::{ClientId, Key, Op, Outcome, Time, Value};
 use crate::sim::Operation;
 use std::collections::{BTreeMap, BTreeSet};
 
+/// Sets of values that share their parts. A set is known by its index; 0 is the empty set, and each other one is
+/// the union of two earlier sets and perhaps one more value.
+struct Sets(Vec<(Option<Written>, [usize; 2])>);
+
+/// A value of a key.
+type Written = (Key, Value);
+
+impl Sets {
+    /// Replaces `set` by its union with a value and another set.
+    fn add(&mut self, set: &mut usize, value: Option<Written>, other: usize) {
+        self.0.push((value, [*set, other]));
+        *set = self.0.len() - 1;
+    }
+
+    /// The values of several sets.
+    fn union(&self, sets: impl Iterator<Item = usize>) -> BTreeSet<Written> {
+        let (mut values, mut is_part) = (BTreeSet::new(), vec![false; self.0.len()]);
+        sets.for_each(|set| is_part[set] = true);
+        for (set, (value, parts)) in self.0.iter().enumerate().rev() {
+            if is_part[set] {
+                values.extend(*value);
+                parts.iter().for_each(|part| is_part[*part] = true);
+            }
+        }
+        values
+    }
+}
+
 /// The writes, by their indices in the history, that were acknowledged by the time `until` and are lost. A
 /// write is lost if its value is not among the values that are still `there`, and no value that is there was
 /// written by a client that had seen it.
@@ -15,9 +43,12 @@ use std::collections::{BTreeMap, BTreeSet};
 /// vectors are not used, because this function is what they are checked against.
 #[must_use]
 pub fn lost(operations: &[Operation], until: Time, there: &BTreeSet<(Key, Value)>) -> Vec<u32> {
-    let mut seen: BTreeMap<(ClientId, Key), BTreeSet<Value>> = BTreeMap::new();
+    let mut sets = Sets(vec![(None, [0, 0])]);
+    let mut seen: BTreeMap<(ClientId, Key), usize> = BTreeMap::new();
+    // All values that writes have been called with.
+    let mut written: BTreeMap<Key, usize> = BTreeMap::new();
     // The values that the writer of each value had seen.
-    let mut past: BTreeMap<(Key, Value), BTreeSet<Value>> = BTreeMap::new();
+    let mut past: BTreeMap<(Key, Value), usize> = BTreeMap::new();
     let mut done: Vec<(u32, Key, Value)> = Vec::new();
     for Event { place, is_return, .. } in
         events(operations).into_iter().take_while(|event| event.at <= until.0)
@@ -27,7 +58,8 @@ pub fn lost(operations: &[Operation], until: Time, there: &BTreeSet<(Key, Value)
         let returned = operation.returned.filter(|_| is_return).map(|(_, _, outcome)| outcome);
         let (key, values) = if let Op::Write { key, value } = operation.command.op {
             let Some(outcome) = returned else {
-                let known = seen.get(&(client, key)).cloned().unwrap_or_default();
+                let known = seen.get(&(client, key)).copied().unwrap_or_default();
+                sets.add(written.entry(key).or_default(), Some((key, value)), 0);
                 past.entry((key, value)).or_insert(known);
                 continue;
             };
@@ -39,8 +71,8 @@ pub fn lost(operations: &[Operation], until: Time, there: &BTreeSet<(Key, Value)
         } else if let Op::Read { key } = operation.command.op {
             let Some((values, more)) = returned.and_then(Outcome::found) else { continue };
             if more > 0 {
-                let all = past.keys().filter(|(other, _)| *other == key).map(|(_, value)| *value);
-                seen.entry((client, key)).or_default().extend(all);
+                let all = written.get(&key).copied().unwrap_or_default();
+                sets.add(seen.entry((client, key)).or_default(), None, all);
             }
             (key, values)
         } else {
@@ -48,14 +80,10 @@ pub fn lost(operations: &[Operation], until: Time, there: &BTreeSet<(Key, Value)
         };
         let known = seen.entry((client, key)).or_default();
         for value in values.into_iter().flatten() {
-            known.insert(value);
-            known.extend(past.get(&(key, value)).into_iter().flatten());
+            sets.add(known, Some((key, value)), past.get(&(key, value)).copied().unwrap_or_default());
         }
     }
-    let replaced: BTreeSet<(Key, Value)> = there
-        .iter()
-        .flat_map(|(key, value)| past.get(&(*key, *value)).into_iter().flatten().map(|old| (*key, *old)))
-        .collect();
+    let replaced = sets.union(there.iter().filter_map(|value| past.get(value).copied()));
     let gone = |(_, key, value): &&(u32, Key, Value)| {
         !there.contains(&(*key, *value)) && !replaced.contains(&(*key, *value))
     };
@@ -103,5 +131,11 @@ mod tests {
         assert_eq!(gone(&[3], 100), [4], "4 was lost: the writer of 3 had seen 1 and 2 only");
         assert_eq!(gone(&[4], 100), [0, 1, 3]);
         assert_eq!(gone(&[], 4), [0; 0], "nothing is acknowledged yet");
+    }
+
+    #[test]
+    fn a_long_chain_of_writes_is_followed_to_its_start() {
+        let all: Vec<Operation> = (1..=50_000).map(|n| write(0, n, n, u64::from(n) * 10)).collect();
+        assert_eq!(lost(&all, Time(u64::MAX), &BTreeSet::from([(X, Value(49_999))])), [49_999]);
     }
 }

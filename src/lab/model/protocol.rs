@@ -86,6 +86,13 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
         None
     }
 
+    /// Whether an answer is one to the question of [`Protocol::gathering`]. The answer is of the same epoch, and its
+    /// sender is not counted yet. With `None`, the picture tries the answer on a copy of the node, so implement this
+    /// if many questions are open at once.
+    fn awaits(&self, _message: &Self::Message) -> Option<bool> {
+        None
+    }
+
     /// Appends the whole state to `out`, line by line, for the inspector.
     fn fields(&self, _config: &Self::Config, _out: &mut Vec<Field>) {}
 

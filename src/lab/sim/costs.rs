@@ -40,7 +40,7 @@ pub fn spent(
     let mut ours: Vec<(usize, u32)> = Vec::new();
     let (mut delays, mut messages, mut writes) = (0, 0, 0);
     let mut slow = false;
-    // The event in which a write was finished. A message sent in the same event has waited for that write.
+    // The record in which a write was finished. A message sent in the same event has waited for that write.
     let mut written = None;
     for (place, record) in records[..=last].iter().enumerate() {
         let node = record.node.index();
@@ -51,13 +51,13 @@ pub fn spent(
                 let far = u32::from(record.peer != record.node);
                 messages += far;
                 ours.push((place, depth.get(node).copied().unwrap_or(0) + far));
-                if written.is_some() && written == Some(trace.event_of(place)) {
+                if written.is_some_and(|written| trace.event_of(written) == trace.event_of(place)) {
                     writes += 1;
                     written = None;
                 }
             }
             Detail::Arrive { sent } => {
-                let by = ours.iter().find(|(place, _)| *place == sent);
+                let by = ours.binary_search_by_key(&sent, |(place, _)| *place).ok().map(|found| &ours[found]);
                 if let (Some((_, deep)), Some(depth)) = (by, depth.get_mut(node)) {
                     *depth = (*depth).max(*deep);
                 }
@@ -67,7 +67,7 @@ pub fn spent(
             }
             Detail::Written => {
                 slow = true;
-                written = Some(trace.event_of(place));
+                written = Some(place);
             }
             Detail::Send { .. }
             | Detail::Vanish { .. }

@@ -8,12 +8,12 @@
 //! 1216.400 S3 ⇨ leader 3
 //! ```
 
-use super::name::{MessageName, Which};
+use super::name::MessageName;
 use super::record::{Detail, Kind, Record, Vain};
+use super::sieve::{BLOCK, Sieve, Summary};
 use crate::model::{
     Arg, ArgKind, ClientId, Command, Fact, Fingerprint, Lang, Notice, Span, Spec, Time, Tone, shown,
 };
-use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::hash::Hasher as _;
 use std::ops::Range;
@@ -23,12 +23,17 @@ const LONG: usize = 200_000;
 /// The most records that are copied when a trace has to grow.
 const COPIED_MAX: usize = 1_000_000;
 
+/// The test by which a search knows its record. It gets the record's index and the record.
+type IsIt<'a> = &'a mut dyn FnMut(usize, &Record) -> bool;
+
 /// All records of a run, in order.
 #[derive(Clone, Debug, Default)]
 pub struct Trace {
     records: Vec<Record>,
     /// For each event, the index of its first record.
     starts: Vec<u32>,
+    /// For each block of records, its summary.
+    blocks: Vec<Summary>,
     digest: u64,
     bulk: u64,
 }
@@ -103,13 +108,54 @@ impl Trace {
     /// is true. In a long run this is many times faster than looking at the detail of every record.
     #[must_use]
     pub fn select(&self, range: Range<usize>, kinds: &[Kind], rules: &[bool]) -> Vec<usize> {
-        let kinds = kinds.iter().fold(0_u32, |bits, kind| bits | 1 << *kind as u8);
-        let by_code: [u32; 256] = std::array::from_fn(|code| {
-            kinds | u32::from(rules.get(code) == Some(&true)) << Kind::Because as u8
+        let codes = (0..=u8::MAX).zip(rules).filter(|(_, is_wanted)| **is_wanted);
+        let sieve = codes.fold(Sieve::of(kinds), |sieve, (code, _)| sieve.and(Kind::Because, code));
+        let mut places = Vec::new();
+        self.first(range, &sieve, &mut |place, _| {
+            places.push(place);
+            false
         });
-        let records = self.records.iter().enumerate().take(range.end).skip(range.start);
-        let is_wanted = |(kind, code): (u8, u8)| by_code[usize::from(code)] >> kind & 1 == 1;
-        records.filter(|(_, record)| is_wanted(record.sort())).map(|(place, _)| place).collect()
+        places
+    }
+
+    /// The index of the first record in a range that passes a sieve and for which `is_it` is true. The records that
+    /// pass are given to `is_it` in order, with their indices. A search for rare records takes almost no time.
+    pub fn first(&self, range: Range<usize>, sieve: &Sieve, is_it: IsIt<'_>) -> Option<usize> {
+        self.stretches(range, sieve).find_map(|mut places| places.find(|place| self.is(*place, sieve, is_it)))
+    }
+
+    /// The same as [`Trace::first`], from the end of the range backwards.
+    pub fn last(&self, range: Range<usize>, sieve: &Sieve, is_it: IsIt<'_>) -> Option<usize> {
+        let mut stretches = self.stretches(range, sieve).rev();
+        stretches.find_map(|mut places| places.rfind(|place| self.is(*place, sieve, is_it)))
+    }
+
+    /// The parts of a range in which a record may pass a sieve.
+    fn stretches(&self, range: Range<usize>, sieve: &Sieve) -> impl DoubleEndedIterator<Item = Range<usize>> {
+        let (from, until) = (range.start, range.end.min(self.records.len()));
+        let blocks =
+            (from / BLOCK..until.div_ceil(BLOCK)).filter(|block| sieve.may_pass(&self.blocks[*block]));
+        blocks.map(move |block| from.max(block * BLOCK)..until.min((block + 1) * BLOCK))
+    }
+
+    #[inline]
+    fn is(&self, place: usize, sieve: &Sieve, is_it: IsIt<'_>) -> bool {
+        let record = &self.records[place];
+        sieve.passes(record, || self.code(record)) && is_it(place, record)
+    }
+
+    /// The code by which a sieve knows a record.
+    #[inline]
+    fn code(&self, record: &Record) -> u8 {
+        let sent = if record.kind == Kind::Arrive { self.sending(record) } else { None };
+        sent.unwrap_or(record).sort().1
+    }
+
+    /// The index of the first record that is equal to this one.
+    #[must_use]
+    pub fn place_of(&self, record: &Record) -> Option<usize> {
+        let from = self.records.partition_point(|other| other.at() < record.at());
+        Some(from + self.records[from..].iter().position(|other| other == record)?)
     }
 
     /// All records of one kind, with their indices.
@@ -146,6 +192,11 @@ impl Trace {
             // Grows by a quarter and not to the double, because a long run fills most of a page's memory.
             self.records.reserve_exact((self.records.len() / 4).max(1_024));
         }
+        if self.records.len().is_multiple_of(BLOCK) {
+            self.blocks.push(Summary::new(self.blocks.last().map_or(0, |block| block.sent)));
+        }
+        let code = self.code(&record);
+        self.blocks[self.records.len() / BLOCK].add(&record, code);
         self.records.push(record);
         self.records.len() as u32 - 1
     }
@@ -240,23 +291,13 @@ impl Trace {
         name.and_then(|name| spec.messages.get(usize::from(name.kind))).map_or("?", |word| word.name)
     }
 
-    /// The indices of the records in which the wanted messages are sent. Messages that are
-    /// not sent are left out.
+    /// The name of the message with this number, from 1; `None` if fewer messages are sent.
     #[must_use]
-    pub fn sendings(&self, wanted: &BTreeSet<Which>, spec: &Spec) -> BTreeMap<Which, usize> {
-        let mut found = BTreeMap::new();
-        let mut number = 0;
-        let sent = self.records.iter().enumerate().filter(|(_, record)| record.kind == Kind::Send);
-        for (place, record) in sent {
-            number += 1;
-            let names = [Some(Which::Numbered(number)), self.message(record, spec).map(Which::Named)];
-            found
-                .extend(names.into_iter().flatten().filter(|name| wanted.contains(name)).map(|n| (n, place)));
-            if found.len() == wanted.len() {
-                break;
-            }
-        }
-        found
+    pub fn numbered(&self, number: u32, spec: &Spec) -> Option<MessageName> {
+        let block = self.blocks.partition_point(|block| block.sent < number);
+        let before = self.blocks[..block].last().map_or(0, |block| block.sent);
+        let mut sent = self.records.iter().skip(block * BLOCK).filter(|record| record.kind == Kind::Send);
+        self.message(sent.nth(number.checked_sub(before + 1)? as usize)?, spec)
     }
 
     /// The record in which the message was sent that a record is about; `None` if it is about something else.

@@ -17,10 +17,13 @@ use super::record::{Detail, Loss, Record, Vain};
 use super::recorder::Recorder;
 use super::writes::Writes;
 use crate::model::{
-    Command, Durable, Effect, Effects, Input, Inspection, NodeId, NodeSet, Op, Protocol, RequestId, Span,
-    Time, TimerKind, Tone, Turn,
+    Command, Durable, Effect, Effects, Gathering, Input, Inspection, NodeId, NodeSet, Op, Protocol,
+    RequestId, Span, Time, TimerKind, Tone, Turn,
 };
 use std::sync::Arc;
+
+/// The approximate limit of the size of the copies on which the answers of one frame are tried, in bytes.
+const COPIES_BYTES_MAX: usize = 512 << 10;
 
 /// A node and its disk.
 #[derive(Clone, Debug)]
@@ -204,23 +207,51 @@ impl<P: Protocol> World<P> {
 
     /// All messages under way, in no particular order, each with whether it counts: whether it would change the quorum
     /// that its receiver gathers if it arrived now. A late answer to an earlier question does not.
+    ///
+    /// Each answer is tried on a copy of its receiver. If these copies are too many or too large, the receiver is asked
+    /// instead ([`Protocol::awaits`]).
     pub fn in_flight(&self) -> impl Iterator<Item = (&Envelope, bool)> {
-        self.core.network.in_flight().map(|(slot, envelope)| (envelope, self.counts(slot, envelope)))
+        let gathering = |node| self.node(node).gathering(&self.config);
+        let gatherings: Vec<_> = NodeId::all(self.replicas.len()).map(gathering).collect();
+        let open = move |envelope: &Envelope| {
+            gatherings[envelope.to.index()].filter(|gathering| self.may_count(envelope, gathering))
+        };
+        // A node may keep something for each request that waits.
+        let (mut room, besides) = (COPIES_BYTES_MAX, 2_048 + 32 * self.core.pending());
+        let crowded = self.core.network.in_flight().any(|(_, envelope)| {
+            if open(envelope).is_some() {
+                room = room.saturating_sub(besides + self.replicas[envelope.to.index()].disk.weight());
+            }
+            room == 0
+        });
+        self.core.network.in_flight().map(move |(slot, envelope)| {
+            (
+                envelope,
+                open(envelope).is_some_and(|gathering| self.counts(slot, envelope, gathering, crowded)),
+            )
+        })
     }
 
-    fn counts(&self, slot: usize, envelope: &Envelope) -> bool {
-        let Envelope { from, to, brief, .. } = *envelope;
+    /// Whether a message is an answer of a gathering's epoch, from a node that is not counted yet.
+    fn may_count(&self, envelope: &Envelope, gathering: &Gathering) -> bool {
+        let Envelope { from, to, brief, .. } = envelope;
         let tone = P::SPEC.messages.get(usize::from(brief.code)).map(|word| word.tone);
-        if !matches!(tone, Some(Tone::Yes | Tone::No)) || self.health(to) == Health::Crashed {
-            return false;
-        }
+        matches!(tone, Some(Tone::Yes | Tone::No))
+            && self.health(*to) != Health::Crashed
+            && gathering.epoch == brief.args[0]
+            && !gathering.yes.or(gathering.no).contains(*from)
+    }
+
+    fn counts(&self, slot: usize, envelope: &Envelope, gathering: Gathering, crowded: bool) -> bool {
+        let Envelope { from, to, .. } = *envelope;
         let (node, now) = (self.node(to), self.core.local_now(to));
-        let Some(gathering) = node.gathering(&self.config) else { return false };
-        let is_new = gathering.epoch == brief.args[0] && !gathering.yes.or(gathering.no).contains(from);
-        let Some(message) = self.messages[slot].clone().filter(|_| is_new) else { return false };
+        let Some(message) = &self.messages[slot] else { return false };
+        if crowded && let Some(awaited) = node.awaits(message) {
+            return awaited;
+        }
         let mut later = node.clone();
         let turn = &mut Turn { me: to, config: &*self.config, now, out: &mut Effects::default() };
-        later.step(Input::Message { from, message }, turn);
+        later.step(Input::Message { from, message: message.clone() }, turn);
         later.gathering(&self.config) != Some(gathering)
     }
 

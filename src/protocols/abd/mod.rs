@@ -183,6 +183,10 @@ impl Protocol for Abd {
         self.operations.gathering()
     }
 
+    fn awaits(&self, message: &Message) -> Option<bool> {
+        self.operations.awaits(message)
+    }
+
     fn fields(&self, _config: &Config, out: &mut Vec<Field>) {
         fields! { out;
             Disk "last number written with" = self.disk.number,

@@ -73,6 +73,16 @@ impl Operations {
         Some(Gathering { phase, epoch: tag.bits(), yes: tally.yes(), no: tally.no() })
     }
 
+    /// Whether a message answers the first operation in its present phase.
+    pub(super) fn awaits(&self, message: &Message) -> Option<bool> {
+        let (first, operation) = self.under_way.first_key_value()?;
+        Some(matches!(
+            (&operation.phase, message),
+            (Phase::Query { .. }, Message::Answer(Answer { request, .. }))
+            | (Phase::Store { .. }, Message::Stored(Stored { request, .. })) if request == first
+        ))
+    }
+
     pub(super) fn count(&self) -> u32 {
         self.under_way.len() as u32
     }

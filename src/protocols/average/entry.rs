@@ -5,7 +5,7 @@ use super::{Average, Graph, Scheme, Set, chosen};
 use crate::catalogue::{About, Details, Listed, Problem, scenarios};
 use crate::check::Goals;
 use crate::model::{Arg, Figure, Mass, Protocol, Setup, Span};
-use crate::sim::{Cluster, Detail, Kind};
+use crate::sim::{Cluster, Detail, Kind, Sieve};
 
 impl Listed for Average {
     const DETAILS: Details = Details {
@@ -94,7 +94,8 @@ fn distances(run: &dyn Cluster) -> Vec<f64> {
     let nodes = run.rule().nodes();
     let mut now = vec![(0, 0_i64); nodes];
     let mut rounds: Vec<(i128, i128, usize)> = Vec::new();
-    for record in run.trace().records() {
+    for place in run.trace().select(0..usize::MAX, &[Kind::Level, Kind::Role], &[]) {
+        let record = &run.trace().records()[place];
         let Some((round, level)) = now.get_mut(record.node.index()) else { continue };
         let detail = record.detail();
         if let Detail::Level { level: changed } = detail {
@@ -135,10 +136,12 @@ fn measured(run: &dyn Cluster) -> Option<f64> {
 /// Whether a node has missed a message, or another event has happened that the theory does not consider.
 fn is_disturbed(run: &dyn Cluster) -> bool {
     let without = run.spec().rules.iter().position(|rule| rule.name == "MoveWithout");
-    run.trace().records().iter().any(|record| {
-        record.rule().is_some_and(|rule| Some(usize::from(rule.code)) == without)
-            || matches!(record.kind, Kind::Vanish | Kind::Crash | Kind::Pause | Kind::Fault | Kind::Hand)
-    })
+    let sieve = Sieve::of(&[Kind::Vanish, Kind::Crash, Kind::Pause, Kind::Fault, Kind::Hand]);
+    let sieve = without.map_or(sieve, |code| sieve.and(Kind::Because, code as u8));
+    let found = run.trace().first(0..usize::MAX, &sieve, &mut |_, record| {
+        record.rule().is_none_or(|rule| Some(usize::from(rule.code)) == without)
+    });
+    found.is_some()
 }
 
 fn figures(setup: &Setup<'_>, run: &dyn Cluster) -> Vec<Figure> {

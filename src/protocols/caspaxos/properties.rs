@@ -86,7 +86,9 @@ impl ChangeChain {
             // The state before is so old that it was dropped.
             None => return None,
         };
-        let command = step.requested.iter().rev().find(|command| command.request == held.by);
+        // A read keeps the last change, however long ago that was requested. So it is not searched for.
+        let mut requested = step.requested.iter().rev();
+        let command = if held.by == by { None } else { requested.find(|command| command.request == held.by) };
         let fits = match command.map(|command: &Command| command.op) {
             _ if held.by == by => held.value == old,
             Some(Op::Write { value, .. }) => held.value == Some(value),

@@ -8,7 +8,7 @@ use crate::check::{
     NoNeedlessAbort, NoReversal, Point, Property, Serializable, Settles, Validity,
 };
 use crate::model::{Arg, ArgKind, Ballot, Command, Figure, Index, NodeSet, Protocol, Setup, Span, Time};
-use crate::sim::{Cluster, Kind, spent};
+use crate::sim::{Cluster, Kind, Sieve, spent};
 
 impl Listed for TwoPhase {
     const DETAILS: Details = Details {
@@ -226,10 +226,9 @@ fn figures(id: &str, setup: &Setup<'_>, run: &dyn Cluster) -> Vec<Figure> {
     let spent = last.and_then(|(tx, slot)| spent(run.trace(), upto, run.spec(), nodes, tx.bits(), slot));
     // The papers state the cost of an undisturbed transaction that the first manager begins.
     let like_that = last.is_some_and(|(tx, _)| {
+        let disturbs = Sieve::of(&[Kind::Vanish, Kind::Crash, Kind::Pause, Kind::Fault, Kind::Hand]);
         config.begins_as_foretold(tx.node())
-            && !run.trace().records()[..upto].iter().any(|record| {
-                matches!(record.kind, Kind::Vanish | Kind::Crash | Kind::Pause | Kind::Fault | Kind::Hand)
-            })
+            && run.trace().first(0..upto, &disturbs, &mut |_, _| true).is_none()
     });
     let row = |name, predicted: u32, measured: Option<u32>| Figure {
         name,

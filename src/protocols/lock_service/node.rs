@@ -170,6 +170,11 @@ impl Protocol for LockService {
         self.server.as_ref().and_then(|server| server.raft.gathering(&config.raft))
     }
 
+    fn awaits(&self, message: &Message) -> Option<bool> {
+        let Message::Raft(message) = message else { return None };
+        self.server.as_ref()?.raft.awaits(message)
+    }
+
     fn fields(&self, config: &Config, out: &mut Vec<Field>) {
         if let Some(Server { raft }) = &self.server {
             raft.fields(&config.raft, out);

@@ -133,6 +133,16 @@ impl Protocol for MultiPaxos {
         })
     }
 
+    fn awaits(&self, message: &Message) -> Option<bool> {
+        Some(match (&self.role, message) {
+            (Role::Leader(role), Message::Accepted(answer)) => {
+                *role.open.iter().find(|(_, proposal)| !proposal.chosen)?.0 == answer.slot
+            }
+            (Role::Leader(_), Message::Nack(answer)) => answer.promised > answer.ballot,
+            other => matches!(other, (Role::Candidate(_), Message::Promise(_) | Message::Nack(_))),
+        })
+    }
+
     fn fields(&self, _config: &Config, out: &mut Vec<Field>) {
         fields! { out;
             Disk "promised" = self.node.promised(),

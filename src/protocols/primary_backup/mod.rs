@@ -200,6 +200,13 @@ impl Protocol for PrimaryBackup {
         }
     }
 
+    fn awaits(&self, message: &Message) -> Option<bool> {
+        let (Role::Primary(primary), Message::Shipped(answer)) = (&self.role, message) else {
+            return Some(false);
+        };
+        Some(answer.upto > primary.answered(self.store.disk.log.last_index()))
+    }
+
     fn fields(&self, _config: &Config, out: &mut Vec<Field>) {
         let last = self.store.disk.log.last_index();
         fields! { out;

@@ -128,6 +128,16 @@ impl Protocol for Raft {
         }
     }
 
+    fn awaits(&self, message: &Message) -> Option<bool> {
+        Some(match (&self.role, message) {
+            (Role::Leader(_), Message::Appended(answer)) => answer.matched > self.server.commit,
+            other => matches!(
+                other,
+                (Role::PreCandidate(_), Message::PreVoted(_)) | (Role::Candidate(_), Message::Voted(_))
+            ),
+        })
+    }
+
     fn fields(&self, config: &Config, out: &mut Vec<Field>) {
         let Server { durable: Durable { term, voted_for, log, .. }, commit, members, .. } = &self.server;
         fields! { out;

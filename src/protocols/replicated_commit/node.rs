@@ -83,6 +83,12 @@ impl Protocol for ReplicatedCommit {
         self.server.raft.gathering(config.log_of(self.server.me))
     }
 
+    fn awaits(&self, message: &Message) -> Option<bool> {
+        // Only the shard's own log gathers quorums.
+        let Message::Raft(message) = message else { return Some(false) };
+        self.server.raft.awaits(message)
+    }
+
     fn fields(&self, config: &Config, out: &mut Vec<Field>) {
         let shard = config.shard_of(self.server.me).unwrap_or(0) as u8;
         fields! { out;

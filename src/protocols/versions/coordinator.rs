@@ -105,6 +105,22 @@ impl Coordinator {
         Some(Gathering { phase: phase as u8, epoch, yes: job.tally.yes(), no: NodeSet::EMPTY })
     }
 
+    /// Whether a message answers the first request that waits. `None` for names, which count only if they suffice.
+    pub(super) fn awaits(&self, message: &Message) -> Option<bool> {
+        let job = self.jobs.iter().find(|job| !job.answered)?;
+        let is_new = |key: Key, owner| key == job.key && !job.tally.yes().contains(owner);
+        match (&job.work, message) {
+            (Work::Write(version), Message::Stored(it)) => {
+                Some(it.purpose == Purpose::Write && it.event == version.event && is_new(it.key, it.owner))
+            }
+            (Work::Read { .. }, Message::Got(it)) => {
+                Some(it.request == job.request && is_new(it.key, it.owner))
+            }
+            (Work::Read { .. }, Message::Named(it)) if it.request == job.request => None,
+            (_, _) => Some(false),
+        }
+    }
+
     /// Whether the request is under way. A request that was already answered is removed, so that it can be
     /// tried again.
     fn is_under_way(&mut self, turn: &mut Turn<'_>, request: RequestId) -> bool {

@@ -5,7 +5,7 @@ use super::properties::{
 };
 use super::{READ, Set, VersionStore, WRITE, ring};
 use crate::catalogue::{About, Details, Listed, Problem, Unpromised, scenarios};
-use crate::check::guarantees::Sessions;
+use crate::check::guarantees::Staleness;
 use crate::check::linear::Model;
 use crate::check::{Answered, Answers, Goals, Ground, StaleRead, lost};
 use crate::model::{
@@ -139,7 +139,7 @@ fn foretold(ring: &Ring) -> Option<Milli> {
 /// How current the reads of a run were, and what happened to its writes.
 fn figures(setup: &Setup<'_>, run: &dyn Cluster) -> Vec<Figure> {
     let (operations, now) = (run.history().operations(), run.moment().0);
-    let reads = Sessions::of(operations, now).reads;
+    let reads = Staleness::of(operations, now);
     let behind = reads.iter().filter(|read| read.versions > 0);
     let number = |number: usize| Some(Arg::Packed(ArgKind::Number, number as u32));
     let share = (behind.clone().count() * 1_000).checked_div(reads.len());

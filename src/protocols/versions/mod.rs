@@ -277,6 +277,10 @@ impl Protocol for VersionStore {
         self.coordinator.gathering(self.replica.newest.bits())
     }
 
+    fn awaits(&self, message: &Message) -> Option<bool> {
+        self.coordinator.awaits(message)
+    }
+
     fn fields(&self, config: &Config, out: &mut Vec<Field>) {
         let disk = &self.replica.disk;
         fields! { out;

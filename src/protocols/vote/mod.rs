@@ -257,6 +257,10 @@ impl Protocol for Vote {
         self.coordinator.gathering()
     }
 
+    fn awaits(&self, message: &Message) -> Option<bool> {
+        Some(matches!(message, Message::Answer(_)))
+    }
+
     fn fields(&self, config: &Config, out: &mut Vec<Field>) {
         let opinion = if config.objectors.contains(self.me) {
             text!("opinion.against", "no")

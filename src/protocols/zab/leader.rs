@@ -557,6 +557,11 @@ impl Leader {
         }
     }
 
+    /// Whether the transaction with this count still needs a quorum.
+    pub(super) fn awaits(&self, counter: u32, commit: Index) -> bool {
+        self.is_established() && self.initial.0.checked_add(counter).is_some_and(|index| index > commit)
+    }
+
     /// The servers that are connected, and those that serve.
     pub(super) fn connected(&self) -> (NodeSet, NodeSet) {
         let active = self.learners.iter().filter(|(_, learner)| learner.step == Step::Active);

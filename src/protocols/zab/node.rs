@@ -109,6 +109,15 @@ impl Protocol for Zab {
         Some(Gathering { phase: phase as u8, epoch: epoch.0, yes, no: NodeSet::EMPTY })
     }
 
+    fn awaits(&self, message: &Message) -> Option<bool> {
+        let (Role::Leader(leader), Message::Packet(Packet { body: Body::Ack { counter }, .. })) =
+            (&self.role, message)
+        else {
+            return None;
+        };
+        Some(leader.awaits(*counter, self.server.commit))
+    }
+
     fn fields(&self, _config: &Config, out: &mut Vec<Field>) {
         let Server { durable, commit, vote, clock, .. } = &self.server;
         let last = durable.last();

@@ -1,7 +1,7 @@
 use super::Step;
 use crate::model::{Lang, NodeId, Time};
 use crate::scenario::{
-    Beat, Claim, Scenario, Solution, Task, Trouble, What, find, from_json, replay, to_json,
+    Beat, Census, Claim, Scenario, Solution, Task, Trouble, What, find, from_json, replay, to_json,
 };
 use crate::session::tests::{digest, edit};
 use crate::session::{Action, Edit, Session, Side};
@@ -27,9 +27,15 @@ fn add(session: &mut Session, step: Step, at: u64) -> usize {
     place
 }
 
+/// The claims that the editor of a goal offers at a moment.
+fn open_claims(session: &Session, from: u64) -> Vec<Claim> {
+    let (scenario, run) = (session.scenario(), session.first().run());
+    scenario.open_claims(&Census::of(&scenario.goal_claims(Time(0)), run), run, Time::ms(from))
+}
+
 /// Adds a claim to a goal: no node comes to lead from the time `from` on.
 fn ask(session: &mut Session, goal: usize, from: u64) {
-    let claims = session.scenario().open_claims(session.first().run(), Time::ms(from));
+    let claims = open_claims(session, from);
     let never = |claim: &&Claim| {
         matches!(claim.what, What::Role { node: None, .. })
             && (claim.from, claim.at_most) == (Time::ms(from), Some(0))
@@ -42,7 +48,8 @@ fn ask(session: &mut Session, goal: usize, from: u64) {
 }
 
 fn troubles(session: &Session) -> Vec<(Option<usize>, Trouble)> {
-    session.standing().expect("a run that is whole").troubles
+    let mut review = session.review().expect("a run that is whole");
+    std::iter::repeat_with(|| review(session)).flatten().next().expect("a result")
 }
 
 #[test]
@@ -65,9 +72,9 @@ fn a_new_step_is_whole_and_stands_where_its_moment_is() {
     let Task::Answer(question) = &scenario.story[1].task else { panic!("a question") };
     assert!(question.right().en.contains("S1"), "what comes next: {question:?}");
     assert_eq!(from_json(&to_json(scenario)).as_ref(), Ok(&**scenario), "it can be shared as it is");
-    let standing = session.standing().expect("a run that is whole");
-    assert!(standing.told.iter().all(Option::is_some), "{standing:?}");
-    assert_eq!(standing.troubles, [(Some(4), Trouble::Open)], "nobody has chosen what it asks for");
+    let told = session.moments_of(&scenario.story);
+    assert!(told.iter().all(Option::is_some), "{told:?}");
+    assert_eq!(troubles(&session), [(Some(4), Trouble::Open)], "nobody has chosen what it asks for");
     ask(&mut session, 4, 1_010);
     assert_eq!(troubles(&session), [(Some(4), Trouble::Unsolved)], "nobody has shown how yet");
 }
@@ -187,7 +194,7 @@ fn a_step_can_be_told_at_another_moment() {
     let (place, story) = session.told_now(0).expect("a step");
     assert_eq!((place, &story[place].say), (1, &first.say));
     edit(&mut session, Edit::Story(story));
-    let told = session.standing().expect("a run that is whole").told;
+    let told = session.moments_of(&session.scenario().story);
     let at: Vec<Time> = told.into_iter().map(|told| told.expect("told").at).collect();
     assert!(at[0] <= Time::ms(1_000) && at[0] < at[1] && at[1] <= Time::ms(1_252) && at[1] < at[2], "{at:?}");
     assert_eq!(troubles(&session), []);
@@ -220,7 +227,7 @@ fn an_author_changes_the_run_and_keeps_the_words() {
     edit(&mut session, Edit::RemoveFault(0));
     session.settle();
     assert_eq!((&session.scenario().story, &session.scenario().title), (&scenario.story, &scenario.title));
-    assert!(troubles(&session).contains(&(Some(5), Trouble::Never)), "{:?}", session.standing());
+    assert!(troubles(&session).contains(&(Some(5), Trouble::Never)), "{:?}", troubles(&session));
     edit(&mut session, Edit::AddFault(scenario.faults[0].fault.clone()));
     assert!(!session.is_edited(), "changed back, it is what was opened");
     session.apply(Action::Write(false));
@@ -286,7 +293,7 @@ fn a_goal_is_about_the_first_protocol_whichever_is_looked_at() {
     let abd = crate::catalogue::PROTOCOLS.iter().find(|entry| entry.spec.id == "abd").expect("a protocol");
     edit(&mut session, Edit::Beside(Some(abd)));
     session.settle();
-    let open = |session: &Session| session.scenario().open_claims(session.first().run(), Time::ms(1_010));
+    let open = |session: &Session| open_claims(session, 1_010);
     let claims = open(&session);
     session.apply(Action::Look(Side::Second));
     assert_eq!(open(&session), claims);

@@ -53,7 +53,7 @@ pub(super) struct Rest {
     pub(super) view: fn(&App, &Context<App>) -> Html,
     /// Draws what lies over the page: a dialog, or the tools of a presenter.
     pub(super) over: fn(&App, &Context<App>) -> Html,
-    /// Opens the session with which the page starts, if the address or a stored scenario asks for one.
+    /// Reads the scenario with which the page starts, if the address or a stored scenario asks for one.
     pub(super) opening: fn(Lang) -> Option<Opening>,
     /// Keeps the address in step: soon after an action, less often while the run plays.
     pub(super) keep: fn(&mut App, &Context<App>, bool),
@@ -84,7 +84,7 @@ later! {
     rest: fn open() -> Rest {
         quorate::catalogue::fill();
         quorate::scenario::fill();
-        let opening = if embed::asked().embed { embed::opening } else { opening::opening };
+        let opening = |lang| opening::opening(from_address(&opening::fragment()), lang);
         if !embed::asked().embed {
             dom::after(AHEAD_MS, read_ahead);
         }

@@ -9,6 +9,7 @@ mod number;
 mod range;
 mod scale;
 mod slider;
+mod window;
 
 pub(crate) use choice::{Picker, Segments, Toggle};
 pub(crate) use filled::Filled;
@@ -18,6 +19,7 @@ pub(crate) use number::NumberBox;
 pub(crate) use range::RangeSlider;
 pub(crate) use scale::Scale;
 pub(crate) use slider::Slider;
+pub(crate) use window::{Window, use_window};
 
 use super::dom;
 use std::cell::Cell;

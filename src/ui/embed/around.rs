@@ -12,6 +12,7 @@ use crate::icons::{Icon, icon};
 use crate::mode::Mode;
 use crate::opening;
 use crate::setup::Shown;
+use crate::sliced::next_true;
 use crate::storage;
 use crate::words::{self, say};
 use js_sys::{Object, Reflect};
@@ -22,9 +23,11 @@ use quorate::view::{Check, Face};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use serde_wasm_bindgen::{Serializer, from_value};
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
+use std::collections::VecDeque;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::spawn_local;
 use web_sys::{MessageEvent, Window};
 use yew::prelude::*;
 
@@ -34,6 +37,8 @@ const VERSION: f64 = 1.0;
 const TIME_MS: f64 = 100.0;
 
 thread_local! {
+    /// Requests that wait for an earlier one.
+    static WAITING: RefCell<VecDeque<JsValue>> = const { RefCell::new(VecDeque::new()) };
     /// Messages that will be answered when the run that they ask for is ready.
     static LATER: RefCell<Vec<JsValue>> = const { RefCell::new(Vec::new()) };
 }
@@ -156,23 +161,41 @@ fn refusal(why: &str) -> Object {
     fields
 }
 
-/// Listens for requests of the surrounding page and answers them: at once, or if `act` returns `None`, when
-/// the next run is ready. Messages from other windows, or without the field `quorate`, are ignored.
-fn listen(act: impl Fn(Deed) -> Result<Option<Object>, String> + 'static) -> Option<Listener> {
+/// Listens for requests of the surrounding page and answers them in order: when `act` is done, or if it returns `None`,
+/// when the next run is ready. Messages from other windows, or without the field `quorate`, are ignored.
+fn listen(act: impl AsyncFn(Deed) -> Result<Option<Object>, String> + 'static) -> Option<Listener> {
     let around = JsValue::from(around()?);
     let window = dom::window()?;
-    Some(Listener::new(&window, "message", move |event| {
-        let Ok(event) = event.dyn_into::<MessageEvent>() else { return };
-        let data = event.data();
-        let is_asked = event.source().is_some_and(|source| JsValue::from(source) == around);
-        let get = |name: &str| Reflect::get(&data, &name.into()).unwrap_or(JsValue::UNDEFINED);
-        if !is_asked || get("quorate").is_undefined() {
+    let get = |data: &JsValue, name: &str| Reflect::get(data, &name.into()).unwrap_or(JsValue::UNDEFINED);
+    // Only the listener keeps this alive, so that a run that is gone takes no further request.
+    let state = Rc::new((act, Cell::new(false)));
+    let go_on = move || {
+        if state.1.replace(true) {
             return;
         }
-        match read(&data).and_then(&act) {
-            Ok(Some(state)) => answer(&get("id"), state),
-            Ok(None) => LATER.with_borrow_mut(|later| later.push(get("id"))),
-            Err(why) => answer(&get("id"), refusal(&why)),
+        let state = Rc::downgrade(&state);
+        spawn_local(async move {
+            while let Some(state) = state.upgrade() {
+                let (act, is_busy) = &*state;
+                let Some(data) = WAITING.with_borrow_mut(VecDeque::pop_front) else {
+                    return is_busy.set(false);
+                };
+                match async { act(read(&data)?).await }.await {
+                    Ok(Some(state)) => answer(&get(&data, "id"), state),
+                    // All further requests are for the next run.
+                    Ok(None) => return LATER.with_borrow_mut(|later| later.push(get(&data, "id"))),
+                    Err(why) => answer(&get(&data, "id"), refusal(&why)),
+                }
+            }
+        });
+    };
+    go_on();
+    Some(Listener::new(&window, "message", move |event| {
+        let Ok(event) = event.dyn_into::<MessageEvent>() else { return };
+        let is_asked = event.source().is_some_and(|source| JsValue::from(source) == around);
+        if is_asked && !get(&event.data(), "quorate").is_undefined() {
+            WAITING.with_borrow_mut(|waiting| waiting.push_back(event.data()));
+            go_on();
         }
     }))
 }
@@ -246,7 +269,7 @@ pub(super) fn Refused(props: &RefusedProps) -> Html {
     // Not an effect, for the same reason as in `Around`.
     let _heard = use_memo(props.why.clone(), |why| {
         let why = why.clone();
-        listen(move |deed| {
+        listen(async move |deed| {
             match deed {
                 Deed::Open { scenario, at } => {
                     open(&scenario, at);
@@ -314,7 +337,7 @@ pub(crate) fn Around(props: &AroundProps) -> Html {
     // Not an effect, as the next message could arrive before that runs.
     let _heard = use_memo((), |()| {
         let props = props.clone();
-        listen(move |deed| carry_out(&props, deed))
+        listen(async move |deed| carry_out(&props, deed).await)
     });
     {
         let update = update.clone();
@@ -363,14 +386,15 @@ fn whole(link: &str, at: Time, mode: Mode) -> String {
 pub(crate) fn open_whole(host: &Host, mode: Mode) {
     let address = host.read(|session| {
         let goal = session.goal().map(|goal| address::goal(session.scenario(), session.origin(), goal));
-        whole(&to_link(session.scenario(), None), session.frame().at, mode) + &goal.unwrap_or_default()
+        whole(&address::link_to(session.scenario(), session.scenario()), session.frame().at, mode)
+            + &goal.unwrap_or_default()
     });
     if let Some(window) = dom::window() {
         let _ = window.open_with_url_and_target_and_features(&address, "_blank", "noopener");
     }
 }
 
-fn carry_out(props: &AroundProps, deed: Deed) -> Result<Option<Object>, String> {
+async fn carry_out(props: &AroundProps, deed: Deed) -> Result<Option<Object>, String> {
     let host = &props.panel.host;
     match deed {
         Deed::Play {} => host.act(Action::Play),
@@ -380,7 +404,7 @@ fn carry_out(props: &AroundProps, deed: Deed) -> Result<Option<Object>, String> 
         }
         Deed::Seek { at } => return Err(format!("`at` should be a time in ms, not {at}.")),
         Deed::Until { claim } => {
-            let at = host.read(|session| next(session, &claim, host.lang()))?;
+            let at = next(host, &claim).await?;
             host.act(Action::Pause);
             host.act(Action::SeekPast(at));
         }
@@ -403,16 +427,15 @@ fn carry_out(props: &AroundProps, deed: Deed) -> Result<Option<Object>, String> 
 
 /// The next time at which a claim comes true. It is always about the scenario's own protocol, whichever lab has the
 /// focus.
-fn next(session: &Session, claim: &Value, lang: Lang) -> Result<Time, String> {
-    if session.computing().is_some() {
-        return Err(words::EMBED_COMPUTING.get(lang).to_owned());
+async fn next(host: &Host, claim: &Value) -> Result<Time, String> {
+    let (lang, scenario) = (host.lang(), host.read(|session| Rc::clone(session.scenario())));
+    let computing = || words::EMBED_COMPUTING.get(lang).to_owned();
+    if host.read(Session::computing).is_some() {
+        return Err(computing());
     }
-    let claim =
-        Claim::from_json(&claim.to_string(), session.scenario()).map_err(|refusal| refusal.sentence(lang))?;
-    claim.next_true(session.first().run()).ok_or_else(|| {
-        let text = claim.text(session.scenario().spec());
-        say(words::EMBED_NEVER, lang, &[("claim", text.get(lang))])
-    })
+    let claim = Claim::from_json(&claim.to_string(), &scenario).map_err(|refusal| refusal.sentence(lang))?;
+    let never = || say(words::EMBED_NEVER, lang, &[("claim", claim.text(scenario.spec()).get(lang))]);
+    next_true(host, claim, Session::first).await.ok_or_else(computing)?.ok_or_else(never)
 }
 
 impl Told {

@@ -2,7 +2,8 @@
 
 use super::known::use_known;
 use super::promises::Promises;
-use crate::growing::{ROWS, use_growing};
+use crate::controls::use_window;
+use crate::growing::ROWS;
 use crate::host::PanelProps;
 use crate::words::{self, say};
 use quorate::model::{Fate, Lang, Outcome, PropertyKind, Span, Time};
@@ -82,7 +83,8 @@ pub(crate) fn Clients(props: &PanelProps) -> Html {
     let zoom = use_state_eq(|| 0_i32);
     let known = use_known(&props.host);
     let seen = props.host.read(|session| seen(session, &known, 2f64.powi(*zoom), lang));
-    let there = use_growing(seen.listed.len(), ROWS);
+    let label = say(words::FIRST_ROW, lang, &[("table", words::LIST_OF_REQUESTS.get(lang))]);
+    let window = use_window(seen.listed.len(), ROWS, label, lang);
     let row = |operation: &Operation| row(props, operation, seen.at);
     let mut head = say(
         words::OPERATIONS_HEAD,
@@ -115,6 +117,7 @@ pub(crate) fn Clients(props: &PanelProps) -> Html {
                     <Promises ..props.clone() />
                     <details class="op-list" open=true>
                         <summary>{ words::LIST_OF_REQUESTS.get(lang) }</summary>
+                        { window.slider }
                         <table class="operations">
                             <thead>
                                 <tr>
@@ -125,7 +128,7 @@ pub(crate) fn Clients(props: &PanelProps) -> Html {
                                     <th scope="col">{ words::OP_LATENCY.get(lang) }</th>
                                 </tr>
                             </thead>
-                            <tbody>{ for seen.listed.iter().take(there).map(row) }</tbody>
+                            <tbody>{ for seen.listed[window.shown].iter().map(row) }</tbody>
                         </table>
                     </details>
                 </div>

@@ -1,16 +1,17 @@
 //! Faults and interventions as forms: everything that can be dragged on the timeline can be typed here.
 
 use crate::breaks::{BREAKS, Break};
-use crate::controls::{NodeChecks, NumberBox, Picker, Scale, Slider, Toggle};
+use crate::controls::{NodeChecks, NumberBox, Picker, Scale, Slider, Toggle, use_window};
 use crate::growing::{ROWS, use_growing};
 use crate::host::{Host, PanelProps};
 use crate::icons::{Icon, icon};
 use crate::setup::{DelayEditor, Shown};
+use crate::sliced::{Work, use_sliced};
 use crate::what_if::OtherTimes;
 use crate::words::{self, say};
 use quorate::model::{Lang, NodeId, NodeSet, Span, Spec, Text, Time};
 use quorate::scenario::{JUMP_MAX, Scenario};
-use quorate::session::{Action, Edit, Selection};
+use quorate::session::{Action, Edit, Selection, Session};
 use quorate::sim::{Fault, FaultKind, Intervention, Which};
 use quorate::view::names;
 use std::rc::Rc;
@@ -53,11 +54,12 @@ pub(crate) fn Faults(props: &PanelProps) -> Html {
             </li>
         }
     };
-    let is_computed = host.read(|session| session.computing().is_none());
-    let run = use_memo((Shown(Rc::clone(&scenario)), is_computed), |_| hits(props));
-    let run = &*run;
-    let named = run.as_ref().map_or(&*scenario, |(named, _)| named);
-    let hand = |place: usize| hand(props, named, place, run.as_ref().and_then(|(_, hits)| hits.get(place)));
+    let run = use_sliced(host, Shown(Rc::clone(&scenario)), hits);
+    let named = run.as_deref().map_or(&*scenario, |(named, _)| named);
+    let hand = |(place, hand): (usize, &Intervention)| {
+        let hit = run.as_deref().and_then(|(_, hits)| hits.get(place).copied());
+        html! { <Hand key={place} host={host.clone()} {lang} protocol={scenario.spec().id} {place} hand={*hand} {hit} /> }
+    };
     html! {
         <section class="part" aria-label={words::TAB_FAULTS.get(lang)}>
             <h2>{ words::FAULTS_TITLE.get(lang) }</h2>
@@ -74,29 +76,45 @@ pub(crate) fn Faults(props: &PanelProps) -> Html {
             if scenario.interventions.is_empty() {
                 <p class="hint">{ words::NO_HANDS.get(lang) }</p>
             } else {
-                <ol class="hands">{ for (0..scenario.interventions.len()).take(there).map(hand) }</ol>
+                <ol class="hands">{ for named.interventions.iter().enumerate().take(there).map(hand) }</ol>
             }
         </section>
     }
 }
 
-/// The scenario with names for numbered messages, and for each intervention what it affects in the present
-/// run; `None` while another run is being computed.
-fn hits(props: &PanelProps) -> Option<(Scenario, Vec<Option<Time>>)> {
-    props.host.read(|session| {
-        let lab = session.focused();
-        let (scenario, trace) = (lab.scenario(), lab.run().trace());
-        let known = session.computing().is_none() && !scenario.interventions.is_empty();
-        known.then(|| (scenario.with_names(trace), scenario.hits(trace)))
-    })
+/// Records that are searched for messages between two looks at the clock.
+const SEARCHED: usize = 2_000;
+
+/// Works out the scenario with names for numbered messages, and for each intervention what it affects in the run.
+fn hits(session: &Session) -> Option<Work<(Scenario, Vec<Option<Time>>)>> {
+    let scenario = Some(Rc::clone(session.focused().scenario())).filter(|it| !it.interventions.is_empty())?;
+    let mut journeys = scenario.journeys(session.run().trace());
+    Some(Box::new(move |session| {
+        let trace = session.run().trace();
+        let is_done = journeys.follow(trace, scenario.spec(), SEARCHED);
+        is_done.then(|| (scenario.with_names(trace), scenario.hits_of(trace, &journeys)))
+    }))
 }
 
-/// An intervention. `hit` is when the message or node that it affects was there; `None` outside if that is
-/// unknown, inside if it affects nothing.
-fn hand(props: &PanelProps, scenario: &Scenario, place: usize, hit: Option<&Option<Time>>) -> Html {
-    let lang = props.lang;
-    let Some(hand) = scenario.interventions.get(place) else { return html! { <li key={place} /> } };
-    let text = hand_text(hand, scenario.spec(), lang);
+#[derive(PartialEq, Properties)]
+struct HandProps {
+    host: Host,
+    lang: Lang,
+    /// The protocol whose words are used.
+    protocol: &'static str,
+    place: usize,
+    hand: Intervention,
+    /// When the message or node that it affects was there; `None` outside if that is unknown, inside if it affects
+    /// nothing.
+    #[prop_or_default]
+    hit: Option<Option<Time>>,
+}
+
+/// An intervention.
+#[component]
+fn Hand(props: &HandProps) -> Html {
+    let HandProps { lang, place, hand, hit, .. } = *props;
+    let text = props.host.read(|session| hand_text(&hand, session.focused().scenario().spec(), lang));
     let name = say(words::REMOVE_WHAT, lang, &[("what", &text)]);
     let host = props.host.clone();
     let remove =
@@ -104,12 +122,12 @@ fn hand(props: &PanelProps, scenario: &Scenario, place: usize, hit: Option<&Opti
     let note = match hit {
         Some(None) => html! { <small class="in-vain">{ words::HIT_NOTHING.get(lang) }</small> },
         Some(Some(sent)) if hand.message().is_some() => {
-            html! { <small>{ say(words::HIT_SENT, lang, &[("at", &words::moment(*sent))]) }</small> }
+            html! { <small>{ say(words::HIT_SENT, lang, &[("at", &words::moment(sent))]) }</small> }
         }
         Some(Some(_)) | None => html! { <small /> },
     };
     html! {
-        <li key={place} class="hand">
+        <li class="hand">
             <span class="hand-text"><span>{ text }</span>{ note }</span>
             <button class="btn icon-only" type="button" aria-label={name.clone()} title={name} onclick={remove}>{ icon(Icon::Trash) }</button>
         </li>
@@ -282,19 +300,8 @@ fn target(props: &FaultCardProps) -> Html {
             <div>{ node_picker(node, Rc::new(|node| FaultKind::Pause { node })) }</div>
         },
         FaultKind::Partition { groups } => {
-            let groups = Rc::new(groups);
-            let checks = (0..groups.len()).map(|place| {
-                let all = Rc::clone(&groups);
-                let make = move |nodes| {
-                    let mut groups = Vec::clone(&all);
-                    // A node belongs to only one group.
-                    groups.iter_mut().for_each(|group| *group = group.minus(nodes));
-                    groups[place] = nodes;
-                    FaultKind::Partition { groups }
-                };
-                set_picker(words::GROUP_A, groups[place], Rc::new(make))
-            });
-            html! { <div>{ for checks }</div> }
+            let on_change = Callback::from(move |groups| set(FaultKind::Partition { groups }, None));
+            html! { <Groups {groups} nodes={props.nodes} {lang} {on_change} /> }
         }
         FaultKind::Cut { from, to } => html! {
             <div>
@@ -351,4 +358,33 @@ fn target(props: &FaultCardProps) -> Html {
             }
         }
     }
+}
+
+/// The most buttons of all groups together; a slider reaches the other groups.
+const BUTTONS: usize = 210;
+
+#[derive(PartialEq, Properties)]
+struct GroupsProps {
+    groups: Vec<NodeSet>,
+    nodes: usize,
+    lang: Lang,
+    on_change: Callback<Vec<NodeSet>>,
+}
+
+/// The groups of a partition.
+#[component]
+fn Groups(props: &GroupsProps) -> Html {
+    let &GroupsProps { ref groups, nodes: count, lang, ref on_change } = props;
+    let window = use_window(groups.len(), BUTTONS / count, words::FIRST_GROUP.get(lang).to_owned(), lang);
+    let group = |place: usize| {
+        let all = groups.clone();
+        let on_change = on_change.reform(move |nodes| {
+            // A node belongs to only one group.
+            let mut groups: Vec<NodeSet> = all.iter().map(|group| group.minus(nodes)).collect();
+            groups[place] = nodes;
+            groups
+        });
+        html! { <NodeChecks label={words::GROUP_A.get(lang)} nodes={groups[place]} {count} {on_change} /> }
+    };
+    html! { <div>{ window.slider }{ for window.shown.map(group) }</div> }
 }

@@ -1,19 +1,40 @@
 //! The figures that theory predicts, beside those measured in the run.
 
+use crate::host::Host;
+use crate::setup::Shown;
 use crate::words;
 use quorate::model::{Arg, Figure, Lang, shown};
 use quorate::session::Session;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// The most records of a run that is measured: all of them are read again for every moment.
 const RECORDS_MAX: usize = 500_000;
+/// The same for the operations of the clients.
+const OPERATIONS_MAX: usize = 5_000;
+
+/// The [`tables`] if they are shown. They are made again only for another run or moment.
+#[hook]
+pub(super) fn use_tables(host: &Host, is_shown: bool, lang: Lang) -> Rc<(Html, Html)> {
+    let key = host.read(|session| {
+        let (scenario, run) = (Shown(Rc::clone(session.focused().scenario())), session.run());
+        is_shown.then(|| (scenario, run.trace().digest(), run.computed(), run.moment(), lang))
+    });
+    let host = host.clone();
+    use_memo(
+        key,
+        move |_| if is_shown { host.read(|session| tables(session, lang)) } else { Default::default() },
+    )
+}
 
 /// The table for the upper and for the lower place in the panel; at least one is empty. If all figures have a
 /// prediction, they are the point of a run and stand higher.
-pub(super) fn tables(session: &Session, lang: Lang) -> (Html, Html) {
+fn tables(session: &Session, lang: Lang) -> (Html, Html) {
     let (scenario, run) = (session.focused().scenario(), session.run());
     let nothing = || html! { <div hidden=true /> };
-    if scenario.entry.figures.is_some() && run.trace().records().len() > RECORDS_MAX {
+    let is_long =
+        run.trace().records().len() > RECORDS_MAX || run.history().operations().len() > OPERATIONS_MAX;
+    if scenario.entry.figures.is_some() && is_long {
         return (nothing(), html! { <p class="hint">{ words::FIGURES_TOO_LONG.get(lang) }</p> });
     }
     match scenario.figures(run).as_slice() {

@@ -1,6 +1,6 @@
 //! The state of the nodes apart from their logs: registers, versions, locks, transactions.
 
-use super::window::use_window;
+use crate::controls::use_window;
 use crate::host::PanelProps;
 use crate::words::{self, say};
 use quorate::model::{CellState, Lang, NodeId};
@@ -40,15 +40,16 @@ fn Table(props: &TableProps) -> Html {
     let (group, lang) = (&props.group, props.lang);
     let (title, count) = (group.title.get(lang), group.rows.first().map_or(1, |row| row.nodes.len()));
     let label = |text| say(text, lang, &[("table", title)]);
-    let (rows, row_slider) = use_window(group.rows.len(), CELLS / count, label(words::FIRST_ROW), lang);
-    let (nodes, node_slider) = use_window(count, NODES, label(words::FIRST_NODE), lang);
-    let part = |row: &HeldRow| HeldRow { name: row.name.clone(), nodes: row.nodes[nodes.clone()].to_vec() };
-    let shown = HeldGroup { title: group.title, rows: group.rows[rows].iter().map(part).collect() };
+    let rows = use_window(group.rows.len(), CELLS / count, label(words::FIRST_ROW), lang);
+    let nodes = use_window(count, NODES, label(words::FIRST_NODE), lang);
+    let part =
+        |row: &HeldRow| HeldRow { name: row.name.clone(), nodes: row.nodes[nodes.shown.clone()].to_vec() };
+    let shown = HeldGroup { title: group.title, rows: group.rows[rows.shown].iter().map(part).collect() };
     html! {
         <>
-            <div class="log-scroll held-scroll" tabindex="0" role="group" aria-label={title}>{ table(&shown, nodes, lang) }</div>
-            { row_slider }
-            { node_slider }
+            <div class="log-scroll held-scroll" tabindex="0" role="group" aria-label={title}>{ table(&shown, nodes.shown, lang) }</div>
+            { rows.slider }
+            { nodes.slider }
         </>
     }
 }

@@ -2,9 +2,10 @@
 
 use crate::host::PanelProps;
 use crate::setup::Shown;
+use crate::sliced::{Work, use_sliced};
 use crate::words::{self, say};
 use quorate::model::{Arg, NodeId, Time, shown};
-use quorate::session::Action;
+use quorate::session::{Action, Session};
 use quorate::view::{HUES, LevelLine, Levels};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -16,6 +17,31 @@ fn hue(node: NodeId) -> usize {
 
 /// The size of the plot in its own units.
 const SIZE: (f64, f64) = (320.0, 150.0);
+/// The number of records that are read at once.
+const SLICE: usize = 20_000;
+
+/// The lines, and the path of each.
+type Plot = (Levels, Vec<AttrValue>);
+
+/// Begins to plot a number of records of the run on show. A step reads a slice of them or makes one path.
+fn plot(session: &Session, records: usize) -> Work<Plot> {
+    let (mut levels, mut paths, mut read) = (Levels::new(session.run().rule().nodes()), Vec::new(), 0);
+    Box::new(move |session| {
+        let run = session.run();
+        if read <= records {
+            levels.read(run.trace(), read..records.min(read + SLICE));
+            read += SLICE;
+            if read > records {
+                levels.finish();
+            }
+        } else if let Some(line) = levels.lines.get(paths.len()) {
+            paths.push(levels.path(line, run.end(), SIZE.0, SIZE.1).into());
+        } else {
+            return Some((std::mem::take(&mut levels), std::mem::take(&mut paths)));
+        }
+        None
+    })
+}
 
 /// A line for each node with a number, and the values at the moment on show; empty if no node has one.
 #[component]
@@ -23,17 +49,21 @@ pub(crate) fn LevelPlot(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
     let lang = *lang;
     let (end, now) = host.read(|session| (session.run().end(), session.frame().at));
-    // A long run is read when it begins and when it is complete, and not in between.
+    // The beginning of a run is plotted at once. The rest follows when the run is complete.
     let run =
         host.read(|session| (Shown(Rc::clone(session.focused().scenario())), session.computing().is_none()));
     let (wide, high) = SIZE;
-    let plot = use_memo(run, |_| {
-        let levels = host.read(|session| Levels::of(session.run().trace(), session.run().rule().nodes()));
-        let paths: Vec<AttrValue> =
-            levels.lines.iter().map(|line| levels.path(line, end, wide, high).into()).collect();
-        (levels, paths)
+    let beginning = use_memo(run, |_| {
+        host.read(|session| {
+            let mut work = plot(session, SLICE);
+            std::iter::repeat_with(|| work(session)).flatten().next().unwrap_or_default()
+        })
     });
-    let (levels, paths) = &*plot;
+    let whole = use_sliced(host, end, |session| {
+        let records = session.run().trace().records().len();
+        (records > SLICE).then(|| plot(session, records))
+    });
+    let (levels, paths) = &*whole.unwrap_or(beginning);
     if levels.lines.is_empty() {
         return html! { <div hidden=true /> };
     }

@@ -138,7 +138,7 @@ pub(crate) fn Logs(props: &PanelProps) -> Html {
     let (reached, slot) = asked.unwrap_or(first);
     let there = use_growing(grid.rows.len(), ROWS).min(grid.rows.len());
     let body = use_node_ref();
-    let sight = use_in_sight(&body, there);
+    let sight = use_in_sight(&body, there, ROWS);
     let row = |row: &Row| {
         let (key, stop) = (row.node.0, (reached == row.node).then_some(slot));
         // A row that is out of sight has only its name.

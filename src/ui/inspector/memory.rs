@@ -1,7 +1,7 @@
 //! The registers as shared memory, beside the replicas that implement them.
 
 use super::known::use_known;
-use super::window::use_window;
+use crate::controls::{Window, use_window};
 use crate::growing::ROWS;
 use crate::host::PanelProps;
 use crate::words::{self, say};
@@ -28,7 +28,8 @@ pub(crate) fn Memory(props: &PanelProps) -> Html {
             Vec::new()
         }
     });
-    let (shown, slider) = use_window(cells.len(), ROWS, words::FIRST_REGISTER.get(lang).to_owned(), lang);
+    let Window { shown, slider, .. } =
+        use_window(cells.len(), ROWS, words::FIRST_REGISTER.get(lang).to_owned(), lang);
     if cells.is_empty() {
         return html! { <div hidden=true /> };
     }

@@ -15,7 +15,6 @@ mod promises;
 mod states;
 mod trace;
 mod why;
-mod window;
 
 pub(crate) use checks::ChecksPill;
 
@@ -163,9 +162,10 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
             >{ title(which) }</button>
         }
     };
+    let tables = figures::use_tables(host, tab == Tab::Logs, lang);
     let body = match tab {
         Tab::Logs => {
-            let (foretold, measured) = host.read(|session| figures::tables(session, lang));
+            let (foretold, measured) = (*tables).clone();
             html! {
                 <div key="logs" class="stack">
                     if has_logs {

@@ -3,9 +3,10 @@
 
 use crate::host::{Host, PanelProps};
 use crate::icons::{Icon, icon};
+use crate::sliced::{Work, use_sliced};
 use crate::words::{self, say};
-use quorate::check::guarantees::{GUARANTEES, Lapse, Sessions, Staleness};
-use quorate::model::{Lang, Outcome, Text, Time};
+use quorate::check::guarantees::{GUARANTEES, Judging, Lapse, Sessions, Staleness};
+use quorate::model::{Command, Lang, Outcome, Text, Time};
 use quorate::session::{Action, Session};
 use quorate::sim::Operation;
 use std::collections::BTreeSet;
@@ -13,6 +14,8 @@ use yew::prelude::*;
 
 /// The most operations for which this is computed.
 const OPERATIONS_MAX: usize = 20_000;
+/// Calls and answers between two looks at the clock.
+const SLICE: usize = 200;
 /// The most stale reads that are listed; these are the latest.
 const LISTED: usize = 12;
 
@@ -26,7 +29,7 @@ fn answered(session: &Session, read: u32) -> Option<Time> {
 #[derive(Default, PartialEq)]
 struct Given {
     lapses: Vec<(Time, Lapse)>,
-    reads: Vec<(Time, Staleness, String)>,
+    reads: Vec<(Time, Staleness, Command)>,
     /// The reason why the run cannot be judged, if there is one.
     unjudged: Option<Text>,
 }
@@ -40,24 +43,28 @@ fn repeats(operations: &[Operation]) -> bool {
 }
 
 impl Given {
-    fn of(session: &Session) -> Self {
+    fn begin(session: &Session) -> Option<Work<Self>> {
         let operations = session.run().history().operations();
-        if session.computing().is_some() || operations.len() > OPERATIONS_MAX {
-            let unjudged = (operations.len() > OPERATIONS_MAX).then_some(words::TOO_MANY_OPERATIONS);
-            return Self { unjudged, ..Self::default() };
-        }
-        if session.plays_recording() && repeats(operations) {
-            return Self { unjudged: Some(words::recording::VALUES_REPEAT), ..Self::default() };
-        }
-        let Sessions { lapses, reads } = Sessions::of(operations, session.run().end());
-        let at = |read| answered(session, read).unwrap_or(Time(0));
-        let name = |read: u32| {
-            let asked = operations.get(read as usize).map(|operation| operation.command);
-            asked.map(|command| format!("{} {}", command.request, command.op)).unwrap_or_default()
+        let unjudged = if operations.len() > OPERATIONS_MAX {
+            Some(words::TOO_MANY_OPERATIONS)
+        } else {
+            (session.plays_recording() && repeats(operations)).then_some(words::recording::VALUES_REPEAT)
         };
+        if unjudged.is_some() {
+            return Some(Box::new(move |_| Some(Self { unjudged, ..Self::default() })));
+        }
+        let mut judging = Judging::new(operations, session.run().end());
+        Some(Box::new(move |session| {
+            Some(Self::of(session, judging.advance(session.run().history().operations(), SLICE)?))
+        }))
+    }
+
+    fn of(session: &Session, Sessions { lapses, reads }: Sessions) -> Self {
+        let at = |read| answered(session, read).unwrap_or(Time(0));
+        let command = |read: u32| session.run().history().operations()[read as usize].command;
         Self {
             lapses: lapses.into_iter().map(|lapse| (at(lapse.read), lapse)).collect(),
-            reads: reads.into_iter().map(|read| (at(read.read), read, name(read.read))).collect(),
+            reads: reads.into_iter().map(|read| (at(read.read), read, command(read.read))).collect(),
             unjudged: None,
         }
     }
@@ -78,11 +85,9 @@ fn go(host: &Host, at: Time, lang: Lang, name: &str) -> Html {
 pub(crate) fn Promises(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
     let lang = *lang;
-    let (key, now) = host.read(|session| {
-        ((session.run().trace().digest(), session.computing().is_none()), session.frame().at)
-    });
-    let source = host.clone();
-    let given = use_memo(key, move |_| source.read(Given::of));
+    let now = host.read(|session| session.frame().at);
+    let given = use_sliced(host, (), Given::begin);
+    let Some(given) = given else { return html! { <p class="hint" /> } };
     if let Some(why) = given.unjudged {
         return html! { <p class="hint">{ why.get(lang) }</p> };
     }
@@ -144,7 +149,10 @@ pub(crate) fn Promises(props: &PanelProps) -> Html {
             ],
         )
     };
-    let old: Vec<_> = stale().collect();
+    let named = |(at, read, asked): &(Time, Staleness, Command)| {
+        (*at, *read, format!("{} {}", asked.request, asked.op))
+    };
+    let old: Vec<_> = stale().rev().take(LISTED).map(named).collect();
     html! {
         <section class="check-group" aria-label={words::SESSION_GUARANTEES.get(lang)}>
             <h2>{ words::SESSION_GUARANTEES.get(lang) }</h2>
@@ -160,7 +168,7 @@ pub(crate) fn Promises(props: &PanelProps) -> Html {
                             <th scope="col">{ words::OP_CALLED.get(lang) }</th>
                         </tr>
                     </thead>
-                    <tbody>{ for old.iter().rev().take(LISTED).map(|(at, read, name)| html! {
+                    <tbody>{ for old.iter().map(|(at, read, name)| html! {
                         <tr key={read.read}>
                             <th scope="row">{ name }</th>
                             <td class="no">{ read.versions }</td>

@@ -3,6 +3,7 @@
 use crate::controls::{Toggle, input_value};
 use crate::dom;
 use crate::host::{Host, PanelProps};
+use crate::sliced::next_true;
 use crate::words::{self, say};
 use quorate::ask::{Export, TraceFormat};
 use quorate::model::{Lang, Notice, Time};
@@ -165,7 +166,7 @@ fn Finder(props: &FinderProps) -> Html {
             let (host, typed, said, on_found) = (host.clone(), typed.clone(), said.clone(), on_found.clone());
             spawn_local(async move {
                 let found = if is_claim(&typed) {
-                    claimed(&host, &typed, lang)
+                    claimed(&host, &typed, lang).await
                 } else {
                     words_found(&host, &typed, on, lang).await
                 };
@@ -234,13 +235,11 @@ fn Finder(props: &FinderProps) -> Html {
 const NAMED_MAX: usize = 9;
 
 /// The moment at which a claim next comes true.
-fn claimed(host: &Host, typed: &str, lang: Lang) -> Result<Action, String> {
-    host.read(|session| {
-        let claim = Claim::from_json(typed, session.focused().scenario())
-            .map_err(|refusal| refusal.sentence(lang))?;
-        let next = claim.next_true(session.focused().run());
-        next.map(Action::Seek).ok_or_else(|| words::TRACE_NEVER.get(lang).to_owned())
-    })
+async fn claimed(host: &Host, typed: &str, lang: Lang) -> Result<Action, String> {
+    let claim = host.read(|session| Claim::from_json(typed, session.focused().scenario()));
+    let next = next_true(host, claim.map_err(|refusal| refusal.sentence(lang))?, Session::focused).await;
+    // Nothing is said about a scenario that is no longer open.
+    next.ok_or_else(String::new)?.map(Action::Seek).ok_or_else(|| words::TRACE_NEVER.get(lang).to_owned())
 }
 
 /// The next event with some words, or the one before. Long runs are searched in several tasks.

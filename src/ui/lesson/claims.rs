@@ -1,32 +1,34 @@
 //! The claims about the run: shown beside the checks, edited in the lesson.
 
 use crate::controls::input_value;
+use crate::growing::{ROWS, use_growing};
 use crate::host::PanelProps;
 use crate::icons::{Icon, icon};
 use crate::setup::Shown;
+use crate::sliced::{run_key, use_sliced};
 use crate::words::{self, lesson, say};
 use quorate::model::{Lang, Text};
-use quorate::scenario::{Claim, Kept};
+use quorate::scenario::{Census, Claim, Kept};
 use quorate::session::{Action, Edit, Session};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The result of each claim about the run with the focus; `None` while it is being computed.
-fn judged(session: &Session) -> Option<Vec<Kept>> {
-    let claims = &session.focused().scenario().claims;
-    session.computing().is_none().then(|| claims.iter().map(|claim| claim.check(session.run())).collect())
-}
-
-/// The claims with their results, which are recomputed only if the run or the claims have changed.
+/// The scenario with the focus, the number of its claims to list now, and their results, once these are known.
+/// The claims are checked again only if they or the run have changed.
 #[hook]
-fn use_claims(props: &PanelProps) -> (Shown, Rc<Option<Vec<Kept>>>) {
-    let (scenario, digest, known) = props.host.read(|session| {
-        let scenario = Shown(Rc::clone(session.focused().scenario()));
-        (scenario, session.run().trace().digest(), session.computing().is_none())
+fn use_claims(props: &PanelProps) -> (Shown, usize, Option<Rc<Vec<Kept>>>) {
+    let (scenario, run) =
+        props.host.read(|session| (Rc::clone(session.focused().scenario()), run_key(session, session.run())));
+    let kept: Option<Rc<Vec<Kept>>> = use_sliced(&props.host, (scenario.claims.clone(), run), |session| {
+        let claims = session.focused().scenario().claims.clone();
+        let mut census = Census::new(&claims, session.run());
+        Some(Box::new(move |session: &Session| {
+            let run = session.run();
+            census.advance(run).then(|| claims.iter().map(|claim| claim.check_by(&census, run)).collect())
+        }))
     });
-    let host = props.host.clone();
-    let kept = use_memo((scenario.clone(), digest, known), move |_| host.read(judged));
-    (scenario, kept)
+    let listed = use_growing(scenario.claims.len(), ROWS);
+    (Shown(scenario), listed, kept)
 }
 
 /// A claim in words, with its result.
@@ -53,9 +55,9 @@ fn line(claim: &Claim, kept: Option<&Kept>, scenario: &Shown, lang: Lang, button
 #[component]
 pub(crate) fn Claims(props: &PanelProps) -> Html {
     let lang = props.lang;
-    let (scenario, kept) = use_claims(props);
-    let lines = scenario.0.claims.iter().enumerate().map(|(place, claim)| {
-        let kept = (*kept).as_ref().and_then(|kept| kept.get(place));
+    let (scenario, listed, kept) = use_claims(props);
+    let lines = scenario.0.claims.iter().take(listed).enumerate().map(|(place, claim)| {
+        let kept = kept.as_ref().and_then(|kept| kept.get(place));
         line(claim, kept, &scenario, lang, html! { <span /> })
     });
     let show = {
@@ -78,7 +80,7 @@ pub(crate) fn Claims(props: &PanelProps) -> Html {
 pub(super) fn ClaimEditor(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
     let lang = *lang;
-    let (scenario, kept) = use_claims(props);
+    let (scenario, listed, kept) = use_claims(props);
     // The text being typed, the index of the claim that it will replace, and why it is invalid.
     let typed = use_state(String::new);
     let place = use_state(|| None::<usize>);
@@ -91,7 +93,7 @@ pub(super) fn ClaimEditor(props: &PanelProps) -> Html {
         let name = format!("{}: {of}", name.get(lang));
         html! { <button class="btn icon-only" type="button" aria-label={name.clone()} title={name} {onclick}>{ icon(mark) }</button> }
     };
-    let lines = scenario.0.claims.iter().enumerate().map(|(at, claim)| {
+    let lines = scenario.0.claims.iter().take(listed).enumerate().map(|(at, claim)| {
         let text = claim.text(scenario.0.spec()).get(lang).to_owned();
         let change = {
             let (typed, place, complaint) = (typed.setter(), place.setter(), complaint.setter());
@@ -115,7 +117,7 @@ pub(super) fn ClaimEditor(props: &PanelProps) -> Html {
                 { button(words::CLAIM_REMOVE, &text, Icon::Trash, remove) }
             </span>
         };
-        line(claim, (*kept).as_ref().and_then(|kept| kept.get(at)), &scenario, lang, buttons)
+        line(claim, kept.as_ref().and_then(|kept| kept.get(at)), &scenario, lang, buttons)
     });
     let oninput = {
         let typed = typed.clone();

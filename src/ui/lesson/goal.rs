@@ -5,16 +5,18 @@ use super::record;
 use super::steps::rewrite;
 use crate::controls::{NumberBox, Picker, Segments, Toggle};
 use crate::dom;
+use crate::growing::use_growing;
 use crate::host::{Host, PanelProps};
 use crate::icons::{Icon, icon};
 use crate::setup::Shown;
+use crate::sliced::{run_key, use_sliced};
 use crate::watch::field_text;
 use crate::words::{self, lesson as texts, say};
 use quorate::model::{Lang, Spec, Text, Time};
 use quorate::scenario::{
-    Bound, CLAIMS_MAX, Claim, Goal, OF_RUN, SAY_MAX, Scenario, Task, What, Where, Words,
+    Bound, CLAIMS_MAX, Census, Claim, Goal, OF_RUN, SAY_MAX, Scenario, Task, What, Where, Words,
 };
-use quorate::session::Action;
+use quorate::session::{Action, Session};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -22,6 +24,11 @@ use yew::prelude::*;
 /// them.
 const FIELDS: [&str; 8] =
     ["weights", "thresholds", "faults", "by_hand", "settings", "flaws", "network", "clients"];
+
+/// The most rows of claims that all have their options. If there are more, only the row in use has them.
+const FULL_MAX: usize = 3;
+/// The number of rows of claims that are created per task.
+const ROWS: usize = 8;
 
 /// The id of the input for the first claim.
 pub(super) const CONDITION: &str = "lesson-condition";
@@ -138,75 +145,32 @@ struct ConditionsProps {
 fn Conditions(props: &ConditionsProps) -> Html {
     let ConditionsProps { panel: PanelProps { host, lang, .. }, place, goal } = props;
     let (lang, place) = (*lang, *place);
-    let known = host.read(|session| {
-        let (run, at) = (session.first().run().trace().digest(), session.frame().at);
-        (run, at, session.computing().is_none())
+    let key = host.read(|session| run_key(session, session.first().run()));
+    let census: Option<Rc<Census>> = use_sliced(host, key, |session| {
+        let claims = session.scenario().goal_claims(Time(0));
+        let mut census = Some(Census::new(&claims, session.first().run()));
+        Some(Box::new(move |session: &Session| {
+            census.take_if(|census| census.advance(session.first().run()))
+        }))
     });
-    let open = {
-        let host = host.clone();
-        use_memo(known, move |(_, at, _)| {
-            host.read(|session| session.scenario().open_claims(session.first().run(), *at))
-        })
-    };
-    let (spec, nodes) = host.read(|session| {
-        let scenario = session.scenario();
-        (scenario.spec(), scenario.weights.len())
+    let (open, nodes) = host.read(|session| {
+        let (scenario, run) = (session.scenario(), session.first().run());
+        let open = census.as_ref().map(|census| scenario.open_claims(census, run, session.frame().at));
+        (open.unwrap_or_default(), scenario.weights.len())
     });
-    let text = |claim: &Claim| AttrValue::from(words::capital(claim.text(spec).get(lang)));
     let others: Rc<[Claim]> = open.iter().filter(|other| !goal.claims.contains(other)).copied().collect();
     // "Nothing is violated" is true from the start, but useful as an additional claim.
     let clean = Some(Claim::CLEAN).filter(|clean| !goal.claims.contains(clean) && !open.contains(clean));
     let further: Rc<[Claim]> = others.iter().copied().chain(clean).collect();
     // An additional row adds a claim.
-    let rows = (0..=goal.claims.len()).filter(|row| *row < CLAIMS_MAX).map(|row| {
-        let claim = goal.claims.get(row);
-        let n = (row + 1).to_string();
-        let named = |text: Text| say(text, lang, &[("n", &n)]);
-        let first = match claim {
-            Some(claim) => text(claim),
-            None if row == 0 => texts::TASK_CHOOSE.get(lang).into(),
-            None => texts::TASK_AND.get(lang).into(),
-        };
-        let others = if row == 0 { &others } else { &further };
-        let options = std::iter::once(first.clone()).chain(others.iter().map(text)).collect::<Vec<_>>();
-        let put = {
-            let host = host.clone();
-            Callback::from(move |claim: Option<Claim>| {
-                change(&host, place, None, |goal| {
-                    let rest = goal.claims.split_off(row.min(goal.claims.len()));
-                    goal.claims.extend(claim.into_iter().chain(rest.into_iter().skip(1)));
-                });
-            })
-        };
-        let on_pick = {
-            let (put, others) = (put.clone(), Rc::clone(others));
-            Callback::from(move |option: usize| {
-                if let Some(other) = option.checked_sub(1).and_then(|option| others.get(option)) {
-                    put.emit(Some(*other));
-                }
-            })
-        };
-        let own = claim.map(|claim| {
-            let (remove, name) = (put.clone(), named(texts::TASK_AND_REMOVE));
-            let remove = Callback::from(move |_: MouseEvent| remove.emit(None));
-            (
-                html! { <button class="btn icon-only" type="button" aria-label={name.clone()} title={name} onclick={remove}>{ icon(Icon::Trash) }</button> },
-                html! { <Bounds claim={*claim} {nodes} {lang} name={named(texts::TASK_CLAIM)} on_change={put.reform(Some)} /> },
-            )
-        });
-        let (remove, bounds) = own.unzip();
-        html! {
-            <li key={row}>
-                <div class="lesson-answer">
-                    <div class={classes!("condition", claim.is_none().then_some("unchosen"))}>
-                        <span aria-hidden="true">{ first }</span>
-                        <Picker id={(row == 0).then_some(CONDITION)} label={named(texts::TASK_CLAIM)} {options} chosen=0 {on_pick} />
-                    </div>
-                    { for remove }
-                </div>
-                { for bounds }
-            </li>
-        }
+    let count = CLAIMS_MAX.min(goal.claims.len() + 1);
+    let listed = use_growing(count, ROWS);
+    let used = use_state_eq(|| None::<usize>);
+    let rows = (0..count.min(listed)).map(|row| {
+        let is_full = count <= FULL_MAX || *used == Some(row);
+        let others = is_full.then(|| Rc::clone(if row == 0 { &others } else { &further }));
+        let claim = goal.claims.get(row).copied();
+        html! { <Condition key={row} host={host.clone()} {lang} {place} {row} {claim} {others} is_checking={census.is_none()} {nodes} used={used.setter()} /> }
     });
     html! {
         <fieldset class="lesson-group">
@@ -218,10 +182,93 @@ fn Conditions(props: &ConditionsProps) -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
+struct ConditionProps {
+    host: Host,
+    lang: Lang,
+    /// The index of the step.
+    place: usize,
+    /// The index of the claim in the goal.
+    row: usize,
+    /// The claim; `None` in the row that adds one.
+    claim: Option<Claim>,
+    /// The claims that can be chosen instead; `None` if the row goes without its options.
+    others: Option<Rc<[Claim]>>,
+    /// Whether these claims are still being looked for.
+    is_checking: bool,
+    /// The number of nodes.
+    nodes: usize,
+    /// Is set to the row when somebody begins to use it.
+    used: UseStateSetter<Option<usize>>,
+}
+
+/// The row of a claim.
+#[component]
+fn Condition(props: &ConditionProps) -> Html {
+    let ConditionProps { host, lang, place, row, claim, others, is_checking, nodes, used } = props;
+    let (lang, place, row, nodes, claim) = (*lang, *place, *row, *nodes, claim.as_ref());
+    let (is_full, others) = (others.is_some(), others.clone().unwrap_or_default());
+    let spec = host.read(|session| session.scenario().spec());
+    let text = |claim: &Claim| AttrValue::from(words::capital(claim.text(spec).get(lang)));
+    let n = (row + 1).to_string();
+    let named = |text: Text| say(text, lang, &[("n", &n)]);
+    let first = match claim {
+        Some(claim) => text(claim),
+        None if *is_checking => texts::DOUBT_CHECKING.get(lang).into(),
+        None if row == 0 => texts::TASK_CHOOSE.get(lang).into(),
+        None => texts::TASK_AND.get(lang).into(),
+    };
+    let options = std::iter::once(first.clone()).chain(others.iter().map(text)).collect::<Vec<_>>();
+    let put = {
+        let host = host.clone();
+        Callback::from(move |claim: Option<Claim>| {
+            change(&host, place, None, |goal| {
+                let rest = goal.claims.split_off(row.min(goal.claims.len()));
+                goal.claims.extend(claim.into_iter().chain(rest.into_iter().skip(1)));
+            });
+        })
+    };
+    let on_pick = {
+        let put = put.clone();
+        Callback::from(move |option: usize| {
+            if let Some(other) = option.checked_sub(1).and_then(|option| others.get(option)) {
+                put.emit(Some(*other));
+            }
+        })
+    };
+    let own = claim.map(|claim| {
+        let (remove, name) = (put.clone(), named(texts::TASK_AND_REMOVE));
+        let remove = Callback::from(move |_: MouseEvent| remove.emit(None));
+        (
+            html! { <button class="btn icon-only" type="button" aria-label={name.clone()} title={name} onclick={remove}>{ icon(Icon::Trash) }</button> },
+            html! { <Bounds claim={*claim} {nodes} {is_full} {lang} name={named(texts::TASK_CLAIM)} on_change={put.reform(Some)} /> },
+        )
+    });
+    let (remove, bounds) = own.unzip();
+    let enter = {
+        let used = used.clone();
+        Callback::from(move |()| used.set(Some(row)))
+    };
+    html! {
+        <li onfocusin={enter.reform(|_: FocusEvent| ())} onpointerdown={enter.reform(|_: PointerEvent| ())}>
+            <div class="lesson-answer">
+                <div class={classes!("condition", claim.is_none().then_some("unchosen"))}>
+                    <span aria-hidden="true">{ first }</span>
+                    <Picker id={(row == 0).then_some(CONDITION)} label={named(texts::TASK_CLAIM)} {options} chosen=0 {on_pick} />
+                </div>
+                { for remove }
+            </div>
+            { for bounds }
+        </li>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
 struct BoundsProps {
     claim: Claim,
     /// The number of nodes.
     nodes: usize,
+    /// Whether all places are listed, and not only the chosen one.
+    is_full: bool,
     lang: Lang,
     /// The name of the claim for screen readers.
     name: AttrValue,
@@ -231,7 +278,7 @@ struct BoundsProps {
 /// Inputs for the place, the count and the time window of a claim.
 #[component]
 fn Bounds(props: &BoundsProps) -> Html {
-    let BoundsProps { claim, nodes, lang, name, on_change } = props;
+    let BoundsProps { claim, nodes, is_full, lang, name, on_change } = props;
     let (claim, lang) = (*claim, *lang);
     let number = |text: Text, value: Option<f64>, bound: fn(Option<f64>) -> Bound, empty: Text| {
         let on_change = on_change.clone();
@@ -244,7 +291,8 @@ fn Bounds(props: &BoundsProps) -> Html {
             </>
         }
     };
-    let places = claim.what.places(*nodes);
+    let mut places = claim.what.places(*nodes);
+    places.retain(|what| *is_full || *what == claim.what);
     let place = places.iter().position(|what| *what == claim.what).map(|chosen| {
         let options: Vec<AttrValue> = places.iter().map(|what| place_text(*what, lang).into()).collect();
         let (on_change, places) = (on_change.clone(), places.clone());

@@ -1,6 +1,7 @@
 //! The list of the lesson's steps: when each is told, its problems, and the inputs of the open one.
 
 use super::answers::Answers;
+use super::doubt::Findings;
 use super::field::Field;
 use super::goal::GoalFields;
 use crate::controls::NodeChecks;
@@ -9,8 +10,8 @@ use crate::host::{Host, PanelProps};
 use crate::icons::{Icon, icon};
 use crate::words::{self, lesson as texts, say};
 use quorate::model::{Lang, Text, Time};
-use quorate::scenario::{BEATS_MAX, Beat, GOALS_MAX, SAY_MAX, Task, Told, Trouble, Words};
-use quorate::session::{Action, Edit, Session, Standing, Step};
+use quorate::scenario::{BEATS_MAX, Beat, GOALS_MAX, SAY_MAX, Task, Told, Trouble, Words, is_short};
+use quorate::session::{Action, Edit, Session, Step};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -18,7 +19,7 @@ use yew::prelude::*;
 const SAID: &str = "lesson-say";
 
 /// A beat without the texts that no check reads, so that typing them does not repeat the checks.
-fn unworded(beat: &Beat) -> Beat {
+pub(super) fn unworded(beat: &Beat) -> Beat {
     let mut beat = beat.clone();
     let is_counted = !beat.heard.is_empty();
     beat.more = Words::default();
@@ -55,25 +56,19 @@ pub(super) struct StepsProps {
     pub(super) panel: PanelProps,
     /// The step that is being edited.
     pub(super) open: UseStateHandle<Option<usize>>,
+    pub(super) findings: Findings,
 }
 
 #[component]
 pub(super) fn Steps(props: &StepsProps) -> Html {
-    let StepsProps { panel, open } = props;
+    let StepsProps { panel, open, findings } = props;
     let PanelProps { host, lang, .. } = panel;
     let lang = *lang;
     let scenario = host.read(|session| Rc::clone(session.scenario()));
     // Says why a new step is not told exactly at the moment on show.
     let note = use_state_eq(String::new);
-    let standing = {
-        let story: Vec<Beat> = scenario.story.iter().map(unworded).collect();
-        let run =
-            host.read(|session| (session.first().run().trace().digest(), session.computing().is_none()));
-        let host = host.clone();
-        use_memo((story, scenario.next.clone(), run), move |_| host.read(Session::standing))
-    };
     let now = host.read(|session| session.frame().at);
-    let current = (*standing).as_ref().and_then(|standing| current(standing, now, **open));
+    let current = current(findings, scenario.story.len(), now, **open);
     let turn = {
         let (host, scenario, open) = (host.clone(), Rc::clone(&scenario), open.setter());
         Callback::from(move |(from, to, focus): (usize, usize, &'static str)| {
@@ -98,12 +93,12 @@ pub(super) fn Steps(props: &StepsProps) -> Html {
             dom::focus_soon(HEAD.to_owned());
         })
     };
+    let whole = findings.trouble(None);
     let lines = scenario.story.iter().enumerate().map(|(place, beat)| {
-        let standing = (*standing).as_ref();
+        let told = findings.told(place);
         let is_open = **open == Some(place);
         let go = {
             let (host, open) = (host.clone(), open.clone());
-            let told = standing.and_then(|standing| *standing.told.get(place)?);
             Callback::from(move |_: MouseEvent| {
                 if let Some(told) = told {
                     host.act(Action::Seek(told.at));
@@ -129,11 +124,13 @@ pub(super) fn Steps(props: &StepsProps) -> Html {
                 }
             })
         };
-        let trouble = standing.and_then(|standing| trouble(standing, Some(place)));
-        let (class, state) = match (trouble, standing) {
-            (Some(trouble), _) => (Some("wrong"), trouble_text(trouble).get(lang).to_owned()),
-            (None, Some(standing)) => (None, host.read(|session| when(session, standing, place, lang))),
-            (None, None) => (None, words::CLAIM_OPEN.get(lang).to_owned()),
+        // The check of a goal, and the reason that a step is not told, come later than its moment.
+        let is_known = findings.troubles.is_some() || (told.is_some() && !matches!(beat.task, Task::Reach(_)));
+        let (class, state) = match findings.trouble(Some(place)) {
+            Some(trouble) => (Some("wrong"), trouble_text(trouble).get(lang).to_owned()),
+            None if whole == Some(Trouble::TooLong) => (None, String::new()),
+            None if is_known => (None, host.read(|session| when(session, told, place, lang))),
+            None => (None, words::CLAIM_OPEN.get(lang).to_owned()),
         };
         let kind = match beat.task {
             Task::Listen => None,
@@ -157,7 +154,7 @@ pub(super) fn Steps(props: &StepsProps) -> Html {
                         <small>{ state }</small>
                     </span>
                 </button>
-                if is_open { <Fields panel={panel.clone()} {place} told={standing.and_then(|standing| *standing.told.get(place)?)} turn={turn.clone()} on_removed={on_removed.clone()} on_moved={on_moved.clone()} /> }
+                if is_open { <Fields panel={panel.clone()} {place} {told} turn={turn.clone()} on_removed={on_removed.clone()} on_moved={on_moved.clone()} /> }
             </li>
         }
     });
@@ -181,7 +178,6 @@ pub(super) fn Steps(props: &StepsProps) -> Html {
         html! { <button key={name.en} class="btn small" type="button" disabled={is_full} {onclick}>{ icon(Icon::Plus) }{ name.get(lang) }</button> }
     };
     let here = say(texts::STEP_HERE, lang, &[("at", &words::moment(now))]);
-    let whole = (*standing).as_ref().and_then(|standing| trouble(standing, None));
     html! {
         <section class="part" aria-label={texts::STEPS.get(lang)}>
             <h2>{ texts::STEPS.get(lang) }</h2>
@@ -204,21 +200,16 @@ pub(super) fn Steps(props: &StepsProps) -> Html {
 /// The id of the heading of the open step.
 pub(super) const HEAD: &str = "lesson-step";
 
-/// The problem of a step, or with `None` of the story as a whole.
-fn trouble(standing: &Standing, place: Option<usize>) -> Option<Trouble> {
-    standing.troubles.iter().find(|(step, _)| *step == place).map(|(_, trouble)| *trouble)
-}
-
 /// The last step that is told by a moment. If several are told there, the open one.
-fn current(standing: &Standing, now: Time, open: Option<usize>) -> Option<usize> {
-    let told = |place: usize| standing.told.get(place).copied().flatten().map(|told| told.at);
-    let last = (0..standing.told.len()).rev().find(|place| told(*place).is_some_and(|at| at <= now))?;
+fn current(findings: &Findings, steps: usize, now: Time, open: Option<usize>) -> Option<usize> {
+    let told = |place: usize| findings.told(place).map(|told| told.at);
+    let last = (0..steps).rev().find(|place| told(*place).is_some_and(|at| at <= now))?;
     open.filter(|open| told(*open) == told(last)).or(Some(last))
 }
 
 /// The moment at which a step is told, in words.
-fn when(session: &Session, standing: &Standing, place: usize, lang: Lang) -> String {
-    let Some(told) = standing.told.get(place).copied().flatten() else {
+fn when(session: &Session, told: Option<Told>, place: usize, lang: Lang) -> String {
+    let Some(told) = told else {
         return texts::STEP_UNTOLD.get(lang).to_owned();
     };
     let at = words::moment(told.at);
@@ -236,7 +227,7 @@ fn when(session: &Session, standing: &Standing, place: usize, lang: Lang) -> Str
 /// otherwise.
 fn nearest(session: &Session, place: usize, lang: Lang) -> String {
     let now = session.frame().at;
-    let told = session.standing().and_then(|standing| *standing.told.get(place)?);
+    let told = session.moments_of(&session.scenario().story).get(place).copied().flatten();
     match told.filter(|told| words::moment(told.at) != words::moment(now)) {
         Some(told) => {
             let (now, at) = (words::moment(now), words::moment(told.at));
@@ -331,8 +322,9 @@ fn Fields(props: &FieldsProps) -> Html {
         let host = host.clone();
         Callback::from(move |nodes| rewrite(&host, place, None, |beat| beat.show = nodes))
     };
-    // Goals are not tied to a moment.
-    let is_movable = !matches!(beat.task, Task::Reach(_));
+    // Goals are not tied to a moment, and a long run is not told.
+    let is_movable =
+        !matches!(beat.task, Task::Reach(_)) && host.read(|session| is_short(session.first().run()));
     let is_here = props.told.is_some_and(|told| words::moment(told.at) == words::moment(now));
     let tell_now = (is_movable && !is_here).then(|| {
         let (host, on_moved) = (host.clone(), props.on_moved.clone());

@@ -5,7 +5,7 @@ use super::shapes::element;
 use super::words;
 use crate::controls::Gestures;
 use crate::host::Host;
-use quorate::draw::{pane_label, round};
+use quorate::draw::{self, pane_label, round};
 use quorate::model::{Lang, Span, Time, said};
 use quorate::scenario::{Planned, Scenario};
 use quorate::session::{Action, Edit, Selection};
@@ -26,6 +26,8 @@ const BODY: f64 = 6.0;
 /// The most faults whose windows all have a label and edges to drag. In a longer list only the selected window has them,
 /// as a change of colours or language restyles every element.
 const DETAILED_MAX: usize = 40;
+/// The most boxes of a detailed window that are elements of their own, with round corners.
+const ROUND_MAX: usize = 4;
 
 /// The part of a window that is being dragged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -181,6 +183,10 @@ pub(super) fn Window(props: &WindowProps) -> Html {
         })
     };
     let is_detailed = *chosen || planned.0.faults.len() <= DETAILED_MAX;
+    let panes = mark.panes.as_slice();
+    // A fault that hits no node has no box, but can still be reached by keyboard.
+    let first = panes.first().unwrap_or(&Pane { x: 0.0, y: 0.0, width: 0.0, height: 0.0 });
+    let handles = handles(first).into_iter().filter(|(part, ..)| is_detailed || *part == Part::Body);
     let class = classes!(mark.class.clone(), chosen.then_some("chosen"));
     let from = fault.as_ref().map_or(0, |planned| planned.fault.from.0 / 1_000);
     html! {
@@ -199,28 +205,30 @@ pub(super) fn Window(props: &WindowProps) -> Html {
             onpointerup={drop.clone()}
             onpointercancel={drop}
         >
-            <title>{ &mark.name }</title>
-            { for mark.panes.iter().enumerate().map(|(number, pane)| html! {
-                <key={number}>
-                    <rect
-                        class="fault-body"
-                        x={round(pane.x)}
-                        y={round(pane.y)}
-                        width={round(pane.width)}
-                        height={round(pane.height)}
-                        rx={if mark.solid { "4" } else { "6" }}
-                    />
-                    if is_detailed {
-                        { text(mark, pane, (number, place == 0 && props.planned.0.recording.is_none()), lanes.scale, *lang) }
-                    }
-                    { for handles(pane).into_iter().filter(|(part, ..)| is_detailed || *part == Part::Body).map(|(part, class, x, width)| html! {
-                        <rect key={class} {class} x={round(x)} y={round(pane.y)} width={round(width)} height={round(pane.height)} onpointerdown={hold(part)} />
-                    }) }
-                    if is_detailed { <path class="fault-grips" d={grips(pane)} /> }
-                </>
-            }) }
+            if is_detailed { <title>{ &mark.name }</title> }
+            if panes.len() <= if is_detailed { ROUND_MAX } else { 1 } {
+                { for panes.iter().map(|pane| element(draw::pane(mark, pane))) }
+            } else {
+                <path class="fault-body" d={boxes(panes, first.x, first.width)} />
+            }
+            if is_detailed {
+                { text(mark, first, place == 0 && planned.0.recording.is_none(), lanes.scale, *lang) }
+                <path class="fault-grips" d={panes.iter().map(grips).collect::<String>()} />
+            }
+            <>{ for handles.map(|(part, class, x, width)| html! {
+                <path key={class} {class} d={boxes(panes, x, width)} onpointerdown={hold(part)} />
+            }) }</>
         </g>
     }
+}
+
+/// The path of a box at the height of each pane.
+fn boxes(panes: &[Pane], x: f64, width: f64) -> String {
+    let (x, width) = (round(x), round(width));
+    let one = |pane: &Pane| {
+        ["M", &x, " ", &round(pane.y), "h", &width, "v", &round(pane.height), "H", &x, "z"].concat()
+    };
+    panes.iter().map(one).collect()
 }
 
 /// The handles of a window with their position and width: one at each edge, and one for the whole window,
@@ -246,10 +254,10 @@ fn grips(pane: &Pane) -> String {
 }
 
 /// The label, as far as it fits. The first window also explains how to change it.
-fn text(mark: &WindowMark, pane: &Pane, (number, first): (usize, bool), scale: f64, lang: Lang) -> Html {
+fn text(mark: &WindowMark, pane: &Pane, first: bool, scale: f64, lang: Lang) -> Html {
     let hint = text!("drag to move, edges to resize").get(lang);
     let long = (first && mark.solid).then(|| format!("{} · {hint}", mark.label));
-    let texts = long.as_deref().into_iter().chain(mark.labels()).filter(|_| number == 0);
+    let texts = long.as_deref().into_iter().chain(mark.labels());
     element(pane_label(pane, scale, texts))
 }
 
@@ -327,7 +335,7 @@ pub(super) fn stuck_name(name: &str, at: Time, lang: Lang) -> String {
 }
 
 /// The windows of all faults of a scenario.
-pub(super) fn marks(scenario: &Scenario, lanes: &Lanes, end: Time, lang: Lang) -> Vec<WindowMark> {
+pub(super) fn marks(scenario: &Scenario, lanes: &Lanes, lang: Lang) -> Vec<WindowMark> {
     let faults = scenario.faults.iter().map(|planned| (&planned.fault, planned.enabled));
-    quorate::view::windows(faults, lanes, end, lang)
+    quorate::view::windows(faults, lanes, Time(scenario.duration.0), lang)
 }

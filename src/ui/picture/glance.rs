@@ -3,7 +3,7 @@
 
 use super::faults::{PlannedFault, Window, times};
 use super::shapes::element;
-use super::surface::{letters, use_size};
+use super::surface::{Size, use_size};
 use super::words;
 use crate::dom;
 use crate::host::PanelProps;
@@ -36,11 +36,10 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
     let GlanceProps { panel: PanelProps { host, lang, .. }, known, movable } = props;
     let lang = *lang;
     let (field, head) = (use_node_ref(), use_node_ref());
-    let (width, _) = use_size(&field);
+    let Size { width, letters: scale, .. } = use_size(&field);
     let history = use_mut_ref(History::default);
-    let scale = use_memo(width.to_bits(), |_| letters());
     let end = host.read(|session| session.run().end());
-    let plain = Lanes::new(width, 1.0, 1, (0.0, end.0.max(1) as f64), *scale);
+    let plain = Lanes::new(width, 1.0, 1, (0.0, end.0.max(1) as f64), scale);
     let lanes = Lanes { left: 12.0, right: 12.0, ..plain };
     {
         // The playhead is moved once per animation frame, outside Yew.
@@ -55,7 +54,7 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
             move || drop(guard)
         });
     }
-    let row = 22.0 * *scale;
+    let row = 22.0 * scale;
     let (bars, windows, height) = host.read(|session| {
         let run = session.run();
         let mut history = history.borrow_mut();
@@ -93,7 +92,7 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
             let pane = Pane { width: last.x + last.width - first.x, ..*first };
             let node = reign.node.to_string();
             let name = format!("{node} {}", leads(reign.role));
-            let text = pane_label(&pane, *scale, [name.as_str(), node.as_str()].into_iter());
+            let text = pane_label(&pane, scale, [name.as_str(), node.as_str()].into_iter());
             Some(element(Shape { class: "reign-name".into(), ..text }))
         });
         let bars: Vec<Html> = bars.chain(names).collect();
@@ -114,7 +113,7 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
             <g key={place} class={mark.class.clone()}>
                 <title>{ mark.name.clone() }</title>
                 { body("fault-body", &pane) }
-                { element(pane_label(&pane, *scale, mark.labels())) }
+                { element(pane_label(&pane, scale, mark.labels())) }
             </g>
         }
     });

@@ -34,7 +34,7 @@ pub(super) struct Live {
     pub(super) canvas: NodeRef,
     pub(super) probe: NodeRef,
     pub(super) size: (f64, f64),
-    /// The size of the page's letters, relative to a desktop screen; 0 until it is known.
+    /// The size of the page's letters, relative to a desktop screen.
     pub(super) scale: f64,
     pub(super) lang: Lang,
     /// Whether reduced motion is preferred.
@@ -76,7 +76,7 @@ impl Live {
         let frame = self.lab(session).frame();
         let (width, height) = self.size;
         let top = self.room_above(session);
-        let scale = if width < NARROW || self.scale == 0.0 { 1.0 } else { self.scale };
+        let scale = if width < NARROW { 1.0 } else { self.scale };
         // The lower edge is covered by the legend and, above it, the effect of the last change. Neither
         // exists in a low picture, or while a story is told.
         let is_bare = self.told || height < SHORT;
@@ -105,7 +105,7 @@ impl Live {
         let (width, height) = self.size;
         if self.told {
             // Leaves room for the crown of a leader.
-            return 40.0 * self.scale.max(1.0);
+            return 40.0 * self.scale;
         }
         if width < NARROW {
             return 8.0;
@@ -113,7 +113,7 @@ impl Live {
         let text = session.opened().text.get(self.lang);
         // Latin letters are about half as wide as Chinese characters, which take three bytes.
         let wide = text.len() as f64 * if self.lang == Lang::Zh { 13.0 / 3.0 } else { 6.7 };
-        let scale = if self.scale == 0.0 { 1.0 } else { self.scale };
+        let scale = self.scale;
         let lines = (wide * scale / (width - 60.0).min(650.0 * scale)).ceil().clamp(2.0, 5.0);
         ((62.0 + lines * 19.0) * scale).clamp(70.0, (height * 0.29).max(70.0))
     }

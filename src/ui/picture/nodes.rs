@@ -4,7 +4,7 @@ use super::shapes::{element, elements};
 use super::words;
 use crate::growing::use_growing;
 use quorate::draw;
-use quorate::model::{Lang, NodeId, NodeSet};
+use quorate::model::{Lang, NodeId};
 use quorate::view::{NodeMark, Ring};
 use wasm_bindgen::JsCast as _;
 use yew::prelude::*;
@@ -29,8 +29,6 @@ pub(super) struct NodesProps {
     pub(super) ring: Ring,
     pub(super) marks: Vec<NodeMark>,
     pub(super) chosen: Option<NodeId>,
-    /// The nodes that the selected violation is about.
-    pub(super) accused: NodeSet,
     pub(super) lang: Lang,
     pub(super) ask: Callback<Asked>,
     /// Called with whether the node gets one vote more or one fewer.
@@ -40,7 +38,7 @@ pub(super) struct NodesProps {
 /// All nodes of the ring.
 #[component]
 pub(super) fn Nodes(props: &NodesProps) -> Html {
-    let NodesProps { ring, marks, chosen, accused, lang, ask, weigh } = props;
+    let NodesProps { ring, marks, chosen, lang, ask, weigh } = props;
     let marks = &marks[..use_growing(marks.len(), AT_ONCE).min(marks.len())];
     let many = marks.len() > STOPS_MAX;
     let stop = chosen.unwrap_or(NodeId(0));
@@ -57,7 +55,6 @@ pub(super) fn Nodes(props: &NodesProps) -> Html {
                     key={mark.id.index()}
                     mark={mark.clone()}
                     chosen={*chosen == Some(mark.id)}
-                    accused={accused.contains(mark.id)}
                     stop={!many || mark.id == stop}
                     {ask}
                     {weigh}
@@ -71,7 +68,6 @@ pub(super) fn Nodes(props: &NodesProps) -> Html {
 struct NodeProps {
     mark: NodeMark,
     chosen: bool,
-    accused: bool,
     stop: bool,
     ask: Callback<Asked>,
     weigh: Callback<(NodeId, bool)>,
@@ -79,7 +75,7 @@ struct NodeProps {
 
 #[component]
 fn Node(props: &NodeProps) -> Html {
-    let NodeProps { mark, chosen, accused, stop, ask, weigh } = props;
+    let NodeProps { mark, chosen, stop, ask, weigh } = props;
     let node = mark.id;
     let onkeydown = {
         let (ask, weigh) = (ask.clone(), weigh.clone());
@@ -104,7 +100,7 @@ fn Node(props: &NodeProps) -> Html {
             ask.emit(Asked { node, by_key: false });
         })
     };
-    let class = classes!(mark.class.clone(), chosen.then_some("chosen"), accused.then_some("accused"));
+    let class = classes!(mark.class.clone(), chosen.then_some("chosen"));
     html! {
         <g
             {class}

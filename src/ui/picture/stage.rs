@@ -5,7 +5,7 @@ use super::links::Links;
 use super::live::Live;
 use super::nodes::{Asked, Nodes};
 use super::popover::Place;
-use super::surface::{letters, use_size};
+use super::surface::{Size, use_size};
 use super::words;
 use crate::dom;
 use crate::host::{Host, PanelProps};
@@ -35,7 +35,6 @@ struct Scene {
     caption: Caption,
     legend: Vec<legend::Entry>,
     chosen: Option<NodeId>,
-    accused: NodeSet,
     fresh: bool,
     /// The position of the node or message whose box is open.
     asked: Option<(f64, f64)>,
@@ -68,7 +67,8 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         live
     });
     let field = use_node_ref();
-    let size = use_size(&field);
+    let Size { width, height, letters } = use_size(&field);
+    let size = (width, height);
     let open = use_state_eq(|| None::<Open>);
     let again = use_force_update();
 
@@ -87,11 +87,10 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         });
     }
     {
-        let (live, host, theme) = (live.clone(), host.clone(), host.theme());
-        use_effect_with((size, lang, theme), move |_| {
+        let (live, host, colours) = (live.clone(), host.clone(), host.colours());
+        use_effect_with((size, lang, colours), move |_| {
             let mut live = live.borrow_mut();
             live.still = dom::reduced_motion();
-            live.scale = letters();
             live.palette.expire();
             drop(live);
             host.repaint();
@@ -114,7 +113,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
             live.lang = lang;
             live.retell();
         }
-        live.size = size;
+        (live.size, live.scale) = (size, letters);
         live.place(session);
         scene(&mut live, session, *open, lang, props)
     });
@@ -177,7 +176,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         })
     };
     let reply = host.read(|session| session.reply(side, lang)).unwrap_or_default();
-    let Scene { ring, marks, cuts, neighbours, caption, legend, chosen, accused, fresh, asked } = scene;
+    let Scene { ring, marks, cuts, neighbours, caption, legend, chosen, fresh, asked } = scene;
     let asked = asked.zip(*open).map(|(at, Open { about, by_key })| {
         host.answer(&Place { topic: about, side, at, size, by_key, close: close.clone() })
     });
@@ -203,7 +202,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
             <div class="pic-field" ref={field} onclick={pick.clone()} oncontextmenu={pick}>
                 if laid_out { <Links ring={ring.clone()} {cuts} {neighbours} /> }
                 <canvas class="pic-flights" ref={canvas} aria-hidden="true"></canvas>
-                if laid_out { <Nodes {ring} {marks} {chosen} {accused} {lang} {ask} {weigh} /> }
+                if laid_out { <Nodes {ring} {marks} {chosen} {lang} {ask} {weigh} /> }
                 <span class="pic-probe" ref={probe} aria-hidden="true"></span>
                 <div class="pic-over">
                     if fresh && side == Side::First && !props.told {
@@ -284,6 +283,10 @@ fn scene(live: &mut Live, session: &Session, open: Option<Open>, lang: Lang, pro
         Topic::Node(_) | Topic::Message(_) | Topic::Slot(..) => None,
     });
     let mut marks = view::node_marks(frame, run, &live.ring, lang, props.told);
+    let accused = accused(run, selection);
+    for mark in marks.iter_mut().filter(|mark| accused.contains(mark.id)) {
+        mark.class.push_str(" accused");
+    }
     // A quorum that was just completed is shown whole, until its consequences are shown.
     let telling = if props.told { session.telling(lang) } else { None };
     if let Some(telling) = telling.filter(|telling| telling.stop.event == frame.event) {
@@ -303,7 +306,6 @@ fn scene(live: &mut Live, session: &Session, open: Option<Open>, lang: Lang, pro
         caption: live.caption(session),
         legend: legend::entries(frame, spec, lang),
         chosen,
-        accused: accused(run, selection),
         fresh: live.is_fresh(session) && !session.playback().playing,
         asked,
         ring: live.ring.clone(),

@@ -68,8 +68,7 @@ pub(super) fn ratio() -> f64 {
     dom::window().map_or(1.0, |window| window.device_pixel_ratio()).clamp(1.0, RATIO_MAX)
 }
 
-/// The size of the page's letters relative to the 13 px of a desktop screen; larger on a projector.
-pub(super) fn letters() -> f64 {
+fn letters() -> f64 {
     let root = dom::document().and_then(|document| document.document_element());
     let style = root.and_then(|root| dom::window()?.get_computed_style(&root).ok().flatten());
     let size = style.and_then(|style| style.get_property_value("font-size").ok());
@@ -78,19 +77,28 @@ pub(super) fn letters() -> f64 {
 }
 
 /// The size of an element in CSS pixels; zero until it is known.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) struct Size {
+    pub(super) width: f64,
+    pub(super) height: f64,
+    /// The size of the page's letters relative to the 13 px of a desktop screen; larger on a projector.
+    pub(super) letters: f64,
+}
+
+/// Follows the size of an element. It is read only when the page is laid out anyway.
 #[hook]
-pub(super) fn use_size(node: &NodeRef) -> (f64, f64) {
-    let size = use_state_eq(|| (0.0, 0.0));
+pub(super) fn use_size(node: &NodeRef) -> Size {
+    let size = use_state_eq(|| Size { width: 0.0, height: 0.0, letters: 1.0 });
     let set = size.setter();
     let node = node.clone();
     use_effect_with((), move |()| {
         let watch = node.cast::<Element>().and_then(|element| {
             let seen = element.clone();
-            // The observer calls it a first time before the next picture, when the page is laid out anyway.
+            // The observer calls it a first time before the next picture.
             let mut is_first = true;
             let closure: Closure<dyn FnMut()> = Closure::new(move || {
-                let (set, size) =
-                    (set.clone(), (f64::from(seen.client_width()), f64::from(seen.client_height())));
+                let (width, height) = (seen.client_width().into(), seen.client_height().into());
+                let (set, size) = (set.clone(), Size { width, height, letters: letters() });
                 if std::mem::take(&mut is_first) {
                     return set.set(size);
                 }

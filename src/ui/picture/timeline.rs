@@ -7,7 +7,7 @@ use super::overview::{Back, Overview, OverviewProps};
 use super::scrub::{Hold, Scrub, use_wheel};
 use super::shapes::{element, elements};
 use super::strip::Strip;
-use super::surface::{letters, use_size};
+use super::surface::{Size, use_size};
 use super::transport::{Transport, Zoom};
 use super::words;
 use crate::dom;
@@ -17,7 +17,8 @@ use crate::setup::Shown;
 use quorate::draw::{self, round};
 use quorate::model::{Lang, NodeId, Time};
 use quorate::session::{Action, Selection, Session};
-use quorate::view::Lanes;
+use quorate::view::{Lanes, WindowMark};
+use std::ops::Range;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -25,8 +26,10 @@ use yew::prelude::*;
 const ZOOM_STEP: f64 = 0.5;
 /// The most violations that get a flag.
 const FLAGS_MAX: usize = 12;
-/// The number of names, and of windows of faults, that are created per task.
+/// The number of windows of faults that are created per task.
 const AT_ONCE: usize = 30;
+/// Only lanes that are in sight, or this near to it, have a name in the page, in px.
+const NAMES_STEP: f64 = 120.0;
 
 #[component]
 pub(crate) fn Timeline(props: &PanelProps) -> Html {
@@ -34,7 +37,9 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
     let lang = *lang;
     let strip = use_mut_ref(Strip::default);
     let (field, scroll, tip) = (use_node_ref(), use_node_ref(), use_node_ref());
-    let (width, height) = use_size(&scroll);
+    let Size { width, height, letters } = use_size(&scroll);
+    // The distance by which the lanes are scrolled, in steps of `NAMES_STEP`.
+    let steps = use_state_eq(|| 0.0);
     let window = use_state_eq(|| None::<(f64, f64)>);
 
     let (whole, nodes, opened) = host.read(|session| {
@@ -44,7 +49,7 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
     });
     let (faults, fault) =
         host.read(|session| (session.focused().scenario().faults.len(), session.selection().fault()));
-    let there = use_growing(faults.max(nodes), AT_ONCE);
+    let there = use_growing(faults, AT_ONCE);
     {
         // Another scenario is shown as a whole at first.
         let window = window.setter();
@@ -53,8 +58,12 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
     // The window may come from a longer run and lie beyond the end of this one.
     let shown = (*window).filter(|(_, until)| *until <= whole).unwrap_or((0.0, whole));
     let parted = use_parting(host).flatten();
-    let scale = use_memo((width.to_bits(), height.to_bits()), |_| letters());
-    let lanes = Lanes::new(width, height, nodes, shown, *scale);
+    let lanes = Lanes::new(width, height, nodes, shown, letters);
+    let scenario = host.read(|session| Shown(Rc::clone(session.focused().scenario())));
+    let marks = use_memo((scenario, lanes, lang), |(Shown(scenario), lanes, lang)| {
+        faults::marks(scenario, lanes, *lang)
+    });
+    let named = (*steps - 1.0) * NAMES_STEP..(*steps + 1.0) * NAMES_STEP + height;
 
     {
         let (strip, window, host) = (strip.clone(), window.setter(), host.clone());
@@ -74,9 +83,9 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
         });
     }
     {
-        let (strip, host, theme) = (strip.clone(), host.clone(), host.theme());
+        let (strip, host, colours) = (strip.clone(), host.clone(), host.colours());
         let zoomed = window.filter(|(_, until)| *until <= whole);
-        use_effect_with((lanes, height, lang, theme), move |(lanes, height, lang, _)| {
+        use_effect_with((lanes, height, lang, colours), move |(lanes, height, lang, _)| {
             let mut strip = strip.borrow_mut();
             strip.sight.1 = *height;
             strip.lanes = (lanes.width > 0.0).then_some(*lanes);
@@ -141,6 +150,7 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
         Callback::from(move |_: Event| {
             let scrolled = scroll.cast::<web_sys::Element>().map_or(0, |scroll| scroll.scroll_top());
             strip.borrow_mut().sight.0 = f64::from(scrolled);
+            steps.set((f64::from(scrolled) / NAMES_STEP).round());
             host.repaint();
         })
     };
@@ -169,7 +179,7 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
                     <div class="pic-rows">
                         <canvas class="pic-bars" ref={canvas} aria-hidden="true"></canvas>
                         <div class="pic-clip"><div class="pic-future" ref={future}></div></div>
-                        { rows(host, &lanes, there, parted, lang) }
+                        { rows(host, &lanes, named, (&marks, there), parted, lang) }
                     </div>
                 </div>
                 { playhead(host, &head, lang) }
@@ -250,8 +260,15 @@ fn axis(host: &Host, lanes: &Lanes, lang: Lang) -> Html {
     }
 }
 
-/// The names of the lanes, and the faults.
-fn rows(host: &Host, lanes: &Lanes, there: usize, parted: Option<Time>, lang: Lang) -> Html {
+/// The names of the lanes at the heights `named`, and the windows of the first faults.
+fn rows(
+    host: &Host,
+    lanes: &Lanes,
+    named: Range<f64>,
+    (marks, there): (&[WindowMark], usize),
+    parted: Option<Time>,
+    lang: Lang,
+) -> Html {
     let (scenario, weights_now, end, selection, breaks) = host.read(|session| {
         let run = session.run();
         let broken = run.violations().iter().take(FLAGS_MAX).map(|broken| (lanes.x(broken.at), false));
@@ -263,7 +280,6 @@ fn rows(host: &Host, lanes: &Lanes, there: usize, parted: Option<Time>, lang: La
         let end = Time(scenario.duration.0);
         (scenario, weights, end, session.selection(), breaks)
     });
-    let marks = faults::marks(&scenario, lanes, end, lang);
     let chosen = selection.fault();
     let node = match selection {
         Selection::Node(node) => Some(node),
@@ -285,7 +301,7 @@ fn rows(host: &Host, lanes: &Lanes, there: usize, parted: Option<Time>, lang: La
                     </clipPath>
                 </defs>
                 <g class="pic-names" font-size={round(draw::name_size(lanes))} aria-hidden="true">
-                    { for weights_now.iter().zip(NodeId::all(lanes.nodes)).take(there).map(|(weight, id)| html! {
+                    { for weights_now.iter().zip(NodeId::all(lanes.nodes)).filter(|(_, id)| named.contains(&lanes.y(*id))).map(|(weight, id)| html! {
                         <Name key={id.index()} lanes={*lanes} node={id} weight={*weight} is_chosen={node == Some(id)} />
                     }) }
                 </g>
@@ -296,13 +312,13 @@ fn rows(host: &Host, lanes: &Lanes, there: usize, parted: Option<Time>, lang: La
                     }
                 </g>
                 <g clip-path="url(#pic-lanes-clip)" role="group" aria-label={words::FAULTS.get(lang)}>
-                    { for marks.into_iter().take(there).map(|mark| {
+                    { for marks.iter().take(there).map(|mark| {
                         let place = mark.place;
                         html! {
                             <Window
                                 key={place}
                                 host={host.clone()}
-                                {mark}
+                                mark={mark.clone()}
                                 planned={PlannedFault(scenario.clone(), place)}
                                 lanes={*lanes}
                                 {end}

@@ -2,7 +2,8 @@
 //! log.
 
 use super::{PartProps, fold};
-use crate::controls::{NumberBox, Segments};
+use crate::controls::{NumberBox, Segments, use_window};
+use crate::growing::use_growing;
 use crate::icons::{Icon, icon};
 use crate::words::{self, say};
 use quorate::model::{NodeId, Time};
@@ -11,6 +12,11 @@ use quorate::scenario::CHANGES_MAX;
 use quorate::session::{Action, Edit};
 use quorate::sim::{Change, Way};
 use yew::prelude::*;
+
+/// The most weights of a change in the page at once; a slider reaches the others.
+const WEIGHTS: usize = 9;
+/// The number of changes that are created per task.
+const AT_ONCE: usize = 2;
 
 #[component]
 pub(super) fn Changes(props: &PartProps) -> Html {
@@ -28,10 +34,12 @@ pub(super) fn Changes(props: &PartProps) -> Html {
         })
     };
     let full = count >= CHANGES_MAX;
+    let there = use_growing(count, AT_ONCE).min(count);
+    let change = |place| html! { <ChangeForm key={place} part={props.clone()} {place} {reconfigures} /> };
     let body = html! {
         <div>
             <p class="hint">{ words::CHANGES_HELP.get(lang) }</p>
-            <div>{ for (0..count).map(|place| change(props, place, reconfigures)) }</div>
+            <div>{ for (0..there).map(change) }</div>
             <div class="buttons">
                 <button class="btn small" type="button" disabled={full} onclick={add(Way::Hand)}>
                     { icon(Icon::Plus) }{ words::CHANGE_BY_HAND.get(lang) }
@@ -48,10 +56,22 @@ pub(super) fn Changes(props: &PartProps) -> Html {
     fold(words::CHANGES.get(lang), count > 0, extra, body)
 }
 
-fn change(props: &PartProps, place: usize, reconfigures: bool) -> Html {
+#[derive(PartialEq, Properties)]
+struct ChangeProps {
+    part: PartProps,
+    place: usize,
+    /// Whether the protocol can change its rule through the log.
+    reconfigures: bool,
+}
+
+#[component]
+fn ChangeForm(props: &ChangeProps) -> Html {
+    let &ChangeProps { part: ref props, place, reconfigures } = props;
     let (host, scenario, lang) = (&props.host, &props.scenario.0, props.lang);
-    let Some(change) = scenario.changes.get(place) else { return html! { <div /> } };
     let name = say(words::CHANGE_N, lang, &[("n", &(place + 1).to_string())]);
+    let label = say(words::FIRST_NODE, lang, &[("table", &name)]);
+    let nodes = use_window(scenario.weights.len(), WEIGHTS, label, lang);
+    let Some(change) = scenario.changes.get(place) else { return html! { <div /> } };
     let set = {
         let host = host.clone();
         move |change: Change| host.act(Action::Edit(Edit::SetChange(place, change), None))
@@ -98,7 +118,7 @@ fn change(props: &PartProps, place: usize, reconfigures: bool) -> Html {
         [words::BY_HAND_NOW, words::THROUGH_LOG].map(|word| word.get(lang).into()).to_vec();
     let by_hand = change.by == Way::Hand;
     html! {
-        <fieldset key={place} class="change">
+        <fieldset class="change">
             <legend>{ name.clone() }</legend>
             <div class="row">
                 <span class="row-label">{ words::CHANGE_AT.get(lang) }</span>
@@ -115,7 +135,8 @@ fn change(props: &PartProps, place: usize, reconfigures: bool) -> Html {
             if reconfigures || !by_hand {
                 <Segments label={name.clone()} options={ways} chosen={Some(usize::from(!by_hand))} on_pick={way} />
             }
-            <div class="change-weights">{ for scenario.nodes().map(weight) }</div>
+            <div class="change-weights">{ for nodes.shown.map(NodeId::at).map(weight) }</div>
+            { nodes.slider }
             <button class="text-button" type="button" onclick={remove}>{ words::REMOVE_CHANGE.get(lang) }</button>
         </fieldset>
     }

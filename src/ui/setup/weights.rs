@@ -5,7 +5,7 @@ use super::systems::{Drawn, Systems, back_to_votes};
 use super::verdict::Verdict;
 use crate::controls::{NumberBox, Scale, Slider};
 use crate::dom;
-use crate::growing::{ROWS, use_growing};
+use crate::growing::use_in_sight;
 use crate::host::Host;
 use crate::what_if::{OtherValues, ValuesSaid, WhatIf};
 use crate::words::{self, say};
@@ -16,20 +16,18 @@ use quorate::session::{Action, Edit};
 use quorate::task::Varied;
 use yew::prelude::*;
 
+/// The number of rows that are in sight in a long list.
+const ROWS: usize = 10;
+
 #[component]
 pub(super) fn Weights(props: &PartProps) -> Html {
     let PartProps { host, scenario: shown, lang, .. } = props;
     let (scenario, lang) = (&shown.0, *lang);
     let rule = scenario.rule();
-    // If groups decide separately, a node's power is that within its group.
     let rules = scenario.rules();
-    let power = |phase: usize| {
-        let each = rules.iter().map(|rule| quorum::power(rule, phase));
-        each.reduce(|sum, power| sum.iter().zip(power).map(|(one, other)| one + other).collect())
-    };
     // Without votes, no weight is shown.
     let phases = if scenario.quorums.is_some() { 0 } else { rule.phases() };
-    let powers: Vec<Vec<f64>> = (0..phases).filter_map(power).collect();
+    let powers = use_memo((rules.clone(), phases), |(rules, phases)| powers(rules, *phases));
     let most = slider_most(scenario);
     // In a protocol without quorums, weights decide nothing.
     let decides = rule.phases() > 0;
@@ -39,15 +37,31 @@ pub(super) fn Weights(props: &PartProps) -> Html {
         (None, false) => words::WEIGHTS_ONLY,
     };
     let title = title.get(lang);
-    let there = use_growing(scenario.weights.len(), ROWS);
+    let (list, focused) = (use_node_ref(), use_state_eq(|| None));
+    let sight =
+        use_in_sight(&list, if scenario.quorums.is_some() { 0 } else { scenario.weights.len() }, ROWS);
     let what_if = use_context::<WhatIf>();
     let node_row = |node: NodeId| {
+        let weight = scenario.weights.get(node.index()).copied().unwrap_or(0);
+        // The Tab key enters the list at one of its ends.
+        let is_end = node.index() == 0 || node.index() + 1 == scenario.weights.len();
+        if !(sight.contains(&node.index()) || is_end || *focused == Some(node)) {
+            return html! { <div key={node.0} class="row weight-row">{ format!("{node} ×{weight}") }</div> };
+        }
         let power = decides.then(|| PowerProps {
             text: power_text(&node.to_string(), node, &powers, scenario, lang).into(),
             share: strictest(&powers, node, scenario),
         });
-        let weight = scenario.weights.get(node.index()).copied().unwrap_or(0);
-        html! { <Weight key={node.0} host={host.clone()} {lang} {node} {weight} {most} {power} /> }
+        let (focused, held) = (focused.setter(), hold(what_if.as_ref(), Varied::Weight(node), (0, most)));
+        let onfocusin = Callback::from(move |event: FocusEvent| {
+            focused.set(Some(node));
+            held.iter().for_each(|held| held.emit(event.clone()));
+        });
+        html! {
+            <div key={node.0} class="row weight-row" {onfocusin} onfocusout={let_go(what_if.as_ref())}>
+                <Weight host={host.clone()} {lang} {node} {weight} {most} {power} />
+            </div>
+        }
     };
     let many = scenario.weights.len() > 9;
     let majorities = {
@@ -97,8 +111,8 @@ pub(super) fn Weights(props: &PartProps) -> Html {
             if scenario.quorums.is_some() {
                 <Drawn ..props.clone() />
             } else {
-                <div class={classes!("weight-list", many.then_some("many"))} tabindex={many.then_some("0")} role="group" aria-label={title}>
-                    { for scenario.nodes().take(there).map(node_row) }
+                <div ref={list} class={classes!("weight-list", many.then_some("many"))} tabindex={many.then_some("0")} role="group" aria-label={title}>
+                    { for scenario.nodes().map(node_row) }
                 </div>
                 <div class="thresholds">{ for scenario.spec().phases.iter().enumerate().map(phase_row) }</div>
                 <ValuesSaid {lang} />
@@ -125,7 +139,6 @@ struct WeightProps {
 #[component]
 fn Weight(props: &WeightProps) -> Html {
     let WeightProps { host, lang, node, weight, most, power } = props.clone();
-    let what_if = use_context::<WhatIf>();
     let slide = {
         let host = host.clone();
         Callback::from(move |(weight, gesture): (u64, u32)| {
@@ -142,7 +155,7 @@ fn Weight(props: &WeightProps) -> Html {
     let label = say(words::WEIGHT_OF, lang, &[("node", &name)]);
     let (varied, ends) = (Varied::Weight(node), (0, most));
     html! {
-        <div class="row weight-row" onfocusin={hold(what_if.as_ref(), varied, ends)} onfocusout={let_go(what_if.as_ref())}>
+        <>
             <span class="node-chip">{ name }</span>
             <span class="slider-room">
                 <OtherValues {varied} {ends} />
@@ -162,7 +175,7 @@ fn Weight(props: &WeightProps) -> Html {
                 on_change={typed}
             />
             if let Some(power) = power { <Power ..power /> }
-        </div>
+        </>
     }
 }
 
@@ -194,6 +207,15 @@ fn slider_most(scenario: &Scenario) -> u64 {
     let greatest = scenario.weights.iter().copied().max().unwrap_or(1);
     let ends = [10, 20, 50, WEIGHT_MAX];
     u64::from(ends.into_iter().find(|end| greatest <= *end).unwrap_or(WEIGHT_MAX))
+}
+
+/// The power of each node in each phase. If groups decide separately, a node's power is that within its group.
+fn powers(rules: &[Rule], phases: usize) -> Vec<Vec<f64>> {
+    let power = |phase: usize| {
+        let each = rules.iter().map(|rule| quorum::power(rule, phase));
+        each.reduce(|sum, power| sum.iter().zip(power).map(|(one, other)| one + other).collect())
+    };
+    (0..phases).filter_map(power).collect()
 }
 
 /// The power of a node in the phase with the highest threshold, relative to the most powerful node.

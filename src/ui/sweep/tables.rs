@@ -7,6 +7,7 @@ use crate::words::{self, say, sweep as texts};
 use quorate::model::Lang;
 use quorate::sweep::Outcome;
 use quorate::task::{Repeated, SweepRow};
+use std::ops::Range;
 use yew::prelude::*;
 
 /// The outcomes of the runs of a row, in words: `198 fine, 2 stuck`.
@@ -55,8 +56,10 @@ fn quantile(row: &SweepRow, percent: u64) -> Option<(f64, u64)> {
         .then(|| row.times.get((place as usize * row.times.len()) / row.timed.max(1) as usize).copied())?
 }
 
+/// The rows that are `shown`, as a table.
 pub(super) fn table(
     rows: &[SweepRow],
+    shown: Range<usize>,
     open: &Callback<(usize, u64)>,
     named: &dyn Fn(&str) -> String,
     lang: Lang,
@@ -103,7 +106,7 @@ pub(super) fn table(
                     if is_timed { <th scope="col">{ texts::COL_MEDIAN.get(lang) }</th><th scope="col">{ texts::COL_NINETY.get(lang) }</th> }
                     if is_published { <th scope="col">{ texts::COL_THEIRS.get(lang) }</th> }
                 </tr></thead>
-                <tbody>{ for rows.iter().enumerate().map(row) }</tbody>
+                <tbody>{ for shown.clone().zip(&rows[shown]).map(row) }</tbody>
             </table>
         </div>
     }
@@ -115,27 +118,11 @@ fn value(row: &SweepRow, field: &str) -> String {
     known.map(|(_, value)| value.clone()).unwrap_or_default()
 }
 
-/// Whether there is a row for each combination of the values of two fields, and no published figure beside it.
-pub(super) fn is_grid(rows: &[SweepRow]) -> bool {
-    let of = |field: usize| {
-        let mut values: Vec<&str> =
-            rows.iter().filter_map(|row| Some(row.vary.get(field)?.1.as_str())).collect();
-        values.sort_unstable();
-        values.dedup();
-        values.len()
-    };
-    rows.iter().all(|row| row.vary.len() == 2 && row.published.is_empty())
-        && rows.len() > 2
-        && rows.len() == of(0) * of(1)
-}
-
-/// Two varied fields as a grid: each cell is a combination, and opens its worst run.
-pub(super) fn grid(
-    rows: &[SweepRow],
-    open: &Callback<(usize, u64)>,
-    named: &dyn Fn(&str) -> String,
-    lang: Lang,
-) -> Html {
+/// The values of two fields, down and across, if there is a row for each combination and no published figure beside it.
+pub(super) fn sides(rows: &[SweepRow]) -> Option<[Vec<&str>; 2]> {
+    if rows.len() <= 2 || rows.iter().any(|row| row.vary.len() != 2 || !row.published.is_empty()) {
+        return None;
+    }
     let side = |field: usize| {
         let mut values: Vec<&str> = Vec::new();
         for row in rows {
@@ -146,7 +133,17 @@ pub(super) fn grid(
         }
         values
     };
-    let (down, across) = (side(0), side(1));
+    Some([side(0), side(1)]).filter(|[down, across]| rows.len() == down.len() * across.len())
+}
+
+/// Two varied fields as a grid: each cell is a combination, and opens its worst run.
+pub(super) fn grid(
+    rows: &[SweepRow],
+    [down, across]: [&[&str]; 2],
+    open: &Callback<(usize, u64)>,
+    named: &dyn Fn(&str) -> String,
+    lang: Lang,
+) -> Html {
     let is_timed = rows.iter().any(|row| row.timed > 0);
     let cell = |one: &str, other: &str| {
         let Some((place, row)) =

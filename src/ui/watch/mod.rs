@@ -213,16 +213,20 @@ fn client(asker: &Asker, lang: Lang) -> Html {
     }
 }
 
-/// The position in the tale, as a row of steps.
+/// The most steps that fit into the row.
+const STEPS_MAX: usize = 50;
+
+/// The position in the tale, as a row of steps. In a long tale a step stands for several stops.
 fn steps(seen: &Seen, lang: Lang) -> Html {
     let Some(Telling { place, stops, .. }) = seen.telling.as_ref().filter(|_| seen.goal.is_none()) else {
         return html! { <div class="watch-steps"></div> };
     };
     let (place, stops) = (*place, *stops);
     let name = say(words::WATCH_STEP, lang, &[("n", &(place + 1).to_string()), ("all", &stops.to_string())]);
+    let steps = stops.min(STEPS_MAX);
     html! {
         <div class="watch-steps" role="img" aria-label={name}>
-            { for (0..stops).map(|stop| html! { <i key={stop} class={(stop <= place).then_some("on")}></i> }) }
+            { for (0..steps).map(|step| html! { <i key={step} class={(step * stops / steps <= place).then_some("on")}></i> }) }
         </div>
     }
 }

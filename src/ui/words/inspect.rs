@@ -27,6 +27,8 @@ super::words! {
     FIRST_ROW: "{table}: first row shown";
     FIRST_NODE: "{table}: first node shown";
     FIRST_REGISTER: "First register shown";
+    FIRST_GROUP: "First group shown";
+    FIRST_CLIENT: "First client shown";
     SHOWN_WINDOW: "{from}–{to} of {n}";
     NODE_HEAD: "Node";
     PROMISED: "Promised";

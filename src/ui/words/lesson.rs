@@ -86,6 +86,7 @@ super::words! {
     TROUBLE_UNSOLVED: "No solution reaches this goal yet. Record one.";
     DOUBT: "Step {n}: {why}";
     DOUBT_GO: "Go there";
+    DOUBT_CHECKING: "Checking the lesson…";
     CLAIMS_WRITE: "Change them in the lesson";
     KEY_LESSON: "write a lesson, or close it";
 }

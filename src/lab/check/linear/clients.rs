@@ -148,13 +148,13 @@ impl Clients {
     /// No client has made a request yet.
     #[must_use]
     pub fn new(model: Model) -> Self {
-        Self { run: Lineariser::new(Object::new(model)), deeds: Vec::new() }
+        Self { run: Lineariser::new(Object::new(model)), deeds: Vec::with_capacity(super::DEEDS) }
     }
 
     /// A checker without a limit on its work, however many operations overlap; for short histories.
     #[must_use]
     pub fn thorough(model: Model) -> Self {
-        Self { run: Lineariser::with(Object::new(model), u64::MAX), deeds: Vec::new() }
+        Self { run: Lineariser::with(Object::new(model), u64::MAX), deeds: Vec::with_capacity(super::DEEDS) }
     }
 
     /// Checks the operations of a history up to a moment, in the order of their times. If calls and returns

@@ -54,6 +54,12 @@ pub use words::{Names, deed};
 
 use crate::model::TreeOp;
 
+// The first capacities of the lists that grow with every operation. They differ, so that the lists of a long run are not
+// all copied in the same event, which would stop a page.
+const DEEDS: usize = 5;
+const CALLS: usize = 6;
+const CLUSTERS: usize = 7;
+
 /// A value as a number: the number of a text in an object's [`Texts`], or just a number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Datum(pub u32);

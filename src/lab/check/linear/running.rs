@@ -119,7 +119,7 @@ impl Lineariser {
             keys: BTreeMap::new(),
             joined: BTreeMap::new(),
             registers: BTreeMap::new(),
-            calls: Vec::new(),
+            calls: Vec::with_capacity(super::CALLS),
             moments: Vec::new(),
             numbers: Vec::new(),
             void: Vec::new(),

@@ -132,13 +132,15 @@ impl Zones {
             object.model(),
             Model::Register | Model::CasRegister | Model::Kv | Model::Store | Model::Once
         );
+        let mut clusters = Vec::with_capacity(super::CLUSTERS);
+        clusters.push(Cluster { chain: 0, first: START, ..Cluster::new(START, Needs::Nothing) });
         is_register.then(|| Self {
             is_once: object.model() == Model::Once,
             first: object.initial(),
             known: BTreeMap::from([(object.initial(), 0)]),
             appends: None,
             compares: false,
-            clusters: vec![Cluster { chain: 0, first: START, ..Cluster::new(START, Needs::Nothing) }],
+            clusters,
             chains: vec![Chain { head: 0, first: START, last: START }],
             lasting: BTreeMap::new(),
             brief: BTreeMap::from([(0, 0)]),

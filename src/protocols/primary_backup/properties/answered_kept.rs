@@ -60,8 +60,9 @@ impl Property for AnsweredKept {
             });
         }
         if now.commit > upto && log.get(now.commit).is_some_and(is_request) {
-            self.kept = log.clone();
-            self.kept.truncate(now.commit);
+            log.iter_from(upto + 1)
+                .take((now.commit - upto) as usize)
+                .for_each(|entry| self.kept.push(*entry));
         }
         None
     }

@@ -14,7 +14,11 @@ use std::collections::BTreeMap;
 pub struct Converges {
     ring: Ring,
     /// The versions that some keeper lacks, the oldest first.
-    open: Vec<Open>,
+    open: BTreeMap<u32, Open>,
+    /// The number of the next entry of `open`.
+    next: u32,
+    /// For each node, the numbers of the open versions that it lacks.
+    lacking: Vec<Vec<u32>>,
     /// All versions seen so far, by key.
     known: BTreeMap<Key, VersionVector>,
     had: Vec<Vec<(Key, Ballot)>>,
@@ -41,19 +45,43 @@ impl Converges {
     /// For keys that are distributed by this ring.
     #[must_use]
     pub const fn new(ring: Ring) -> Self {
-        Self { ring, open: Vec::new(), known: BTreeMap::new(), had: Vec::new() }
+        Self {
+            ring,
+            open: BTreeMap::new(),
+            next: 0,
+            lacking: Vec::new(),
+            known: BTreeMap::new(),
+            had: Vec::new(),
+        }
+    }
+
+    /// Waits for a version to reach the nodes that lack it. Returns its number.
+    fn wait_for(&mut self, open: Open) -> u32 {
+        let number = self.next;
+        self.next += 1;
+        for node in open.missing.iter() {
+            self.lacking[node.index()].push(number);
+        }
+        self.open.insert(number, open);
+        number
     }
 
     fn arrived(&mut self, node: NodeId, now: &Inspection<'_>) {
-        for open in self.open.iter_mut().filter(|open| open.missing.contains(node)) {
-            let there = |version: &Version| {
-                version.key == open.key && (version.event == open.event || version.past.includes(open.event))
-            };
-            if now.versions.iter().any(there) {
-                open.missing.remove(node);
+        let mut own: Vec<&Version> = now.versions.iter().collect();
+        own.sort_unstable_by_key(|version| version.key);
+        self.lacking[node.index()].retain(|number| {
+            let Some(open) = self.open.get_mut(number) else { return false };
+            let of_key = own[own.partition_point(|version| version.key < open.key)..].iter();
+            let mut of_key = of_key.take_while(|version| version.key == open.key);
+            if !of_key.any(|version| version.event == open.event || version.past.includes(open.event)) {
+                return true;
             }
-        }
-        self.open.retain(|open| !open.missing.is_empty());
+            open.missing.remove(node);
+            if open.missing.is_empty() {
+                self.open.remove(number);
+            }
+            false
+        });
     }
 }
 
@@ -64,6 +92,7 @@ impl Eventually for Converges {
 
     fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>, _calm: bool) -> bool {
         self.had.resize(nodes.count(), Vec::new());
+        self.lacking.resize(nodes.count(), Vec::new());
         let now = nodes.inspect(step.node);
         let held = now.hints.iter().map(|(_, version)| version);
         let versions = now.versions.iter().chain(held);
@@ -76,26 +105,24 @@ impl Eventually for Converges {
         for (key, event) in names {
             if self.known.entry(key).or_default().insert(event) {
                 let missing = self.ring.of(key).keepers.iter().copied().collect();
-                self.open.push(Open { key, event, since: step.at, missing });
+                self.wait_for(Open { key, event, since: step.at, missing });
             }
         }
         if step.booted {
             // Versions that were not on disk yet were lost in the crash, and have to be sent again.
+            let mut numbers = BTreeMap::new();
+            for (number, open) in &self.open {
+                numbers.entry((open.key, open.event)).or_insert(*number);
+            }
             for other in NodeId::all(nodes.count()) {
-                for version in nodes.inspect(other).versions {
-                    let keeps = self.ring.of(version.key).keepers.contains(&step.node);
-                    let names = (version.key, version.event);
-                    let open = self.open.iter_mut().find(|open| (open.key, open.event) == names);
-                    match open {
-                        Some(open) if keeps => {
-                            open.missing.insert(step.node);
-                        }
-                        None if keeps => {
-                            let (key, event) = names;
-                            let missing = NodeSet::only(step.node);
-                            self.open.push(Open { key, event, since: step.at, missing });
-                        }
-                        Some(_) | None => {}
+                for &Version { key, event, .. } in nodes.inspect(other).versions {
+                    if !self.ring.of(key).keepers.contains(&step.node) {
+                        continue;
+                    }
+                    let new = Open { key, event, since: step.at, missing: NodeSet::EMPTY };
+                    let number = *numbers.entry((key, event)).or_insert_with(|| self.wait_for(new));
+                    if self.open.get_mut(&number).is_some_and(|open| open.missing.insert(step.node)) {
+                        self.lacking[step.node.index()].push(number);
                     }
                 }
             }
@@ -105,11 +132,11 @@ impl Eventually for Converges {
     }
 
     fn wait(&self) -> Wait {
-        self.open.first().map_or(Wait::Nothing, |open| Wait::Since(open.since))
+        self.open.values().next().map_or(Wait::Nothing, |open| Wait::Since(open.since))
     }
 
     fn lacks(&mut self, nodes: &dyn Nodes) -> Option<Witness> {
-        let Open { key, event, since, missing } = self.open.first()?.clone();
+        let Open { key, event, since, missing } = self.open.values().next()?.clone();
         let has = |node: NodeId| {
             let now = nodes.inspect(node);
             let held = now.hints.iter().map(|(_, version)| version);
@@ -120,7 +147,7 @@ impl Eventually for Converges {
         // A node that is down, or cut off from all holders of the version, is not waited for. A version
         // without holders is not either.
         let Some(node) = missing.and(nodes.up()).iter().find(reached) else {
-            self.open.remove(0);
+            self.open.pop_first();
             return None;
         };
         let text = text!(

@@ -33,9 +33,19 @@ impl Property for Integrity {
 
     fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
         self.broadcasts.read(nodes, step);
+        // The broadcasts after the one that was found last. The next delivery is usually the first of them.
+        let mut rest: &[u64] = &[];
         let (slot, epoch, command) = delivered(step).find(|(_, epoch, command)| {
             let it = transaction(*epoch, command);
-            !self.broadcasts.of(*epoch).any(|(_, sent)| sent.contains(&it))
+            if rest.first() != Some(&it) {
+                let mut primaries = self.broadcasts.of(*epoch);
+                let found =
+                    primaries.find_map(|(_, sent)| sent.get(sent.iter().rposition(|known| *known == it)?..));
+                let Some(found) = found else { return true };
+                rest = found;
+            }
+            rest = &rest[1..];
+            false
         })?;
         Some(Witness {
             text: text!(
@@ -78,5 +88,18 @@ mod tests {
             property.observe(&stage, &stage.step(1, &[(Index(2), entry(2, 2))])).expect("out of the air");
         assert_eq!(witness.cells, [(NodeId(1), Index(2))]);
         assert!(!witness.sentence(crate::model::Lang::Zh).contains('{'));
+    }
+
+    #[test]
+    fn broadcasts_are_found_in_any_order_within_a_step() {
+        let mut stage = Stage::new(&[1; 3], &[2, 2]);
+        let mut property = Integrity::new();
+        stage.leads(0, 1);
+        stage.entries(0, &[(1, 1), (1, 2), (1, 3)]);
+        assert_eq!(property.observe(&stage, &stage.step(0, &[])), None);
+        let decided: Vec<_> = Index(1).onward().zip([2, 3, 1, 3, 4].map(|value| entry(1, value))).collect();
+        assert_eq!(property.observe(&stage, &stage.step(1, &decided[..4])), None);
+        let witness = property.observe(&stage, &stage.step(1, &decided)).expect("the last is stray");
+        assert_eq!(witness.cells, [(NodeId(1), Index(5))]);
     }
 }

@@ -3,7 +3,7 @@
 
 use super::broadcasts::{Broadcasts, delivered, transaction};
 use crate::check::Property;
-use crate::model::{Arg, Index, NodeId, NodeSet, PropertyWord, Witness};
+use crate::model::{Arg, Index, NodeSet, PropertyWord, Witness};
 use crate::sim::{Nodes, Step};
 
 /// The names of the property (Zab, §III-A).
@@ -45,15 +45,23 @@ impl Property for LocalPrimaryOrder {
             at = (Index(0), 0, 0);
         }
         let mut broken = None;
+        // The broadcasts of the primary whose transaction was delivered last.
+        let mut followed: &[u64] = &[];
         for (slot, epoch, command) in delivered(step) {
             let it = transaction(epoch, &command);
             let place = |sent: &[u64]| sent.iter().position(|known| *known == it);
             let behind_snapshot = slot != at.0 + 1;
             let count = if at.1 == epoch && !behind_snapshot { at.2 } else { 0 };
-            let next = |(_, sent): &(NodeId, &[u64])| sent.get(count as usize) == Some(&it);
-            let found = self.broadcasts.of(epoch).find_map(|(by, sent)| Some((by, place(sent)? as u32)));
-            match found {
-                _ if self.broadcasts.of(epoch).any(|primary| next(&primary)) => at = (slot, epoch, count + 1),
+            let is_next = |sent: &[u64]| sent.get(count as usize) == Some(&it);
+            if !is_next(followed) {
+                followed =
+                    self.broadcasts.of(epoch).find(|(_, sent)| is_next(sent)).map_or(&[], |(_, sent)| sent);
+            }
+            if is_next(followed) {
+                at = (slot, epoch, count + 1);
+                continue;
+            }
+            match self.broadcasts.of(epoch).find_map(|(by, sent)| Some((by, place(sent)? as u32))) {
                 Some((_, place)) if behind_snapshot => at = (slot, epoch, place + 1),
                 Some((by, place)) => {
                     broken = broken.or(Some((slot, epoch, command, by, place, count)));

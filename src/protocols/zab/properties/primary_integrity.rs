@@ -88,15 +88,18 @@ impl Property for PrimaryIntegrity {
             }
         }
         let mut broken = None;
+        // An epoch, and the last slot that all later primaries had delivered when they began.
+        let mut safe = (0, Index(0));
         for (slot, epoch, _) in delivered(step) {
             let index = slot.before().0 as usize;
             if index >= self.order.len() {
                 self.order.resize(index + 1, None);
             }
             self.order[index].get_or_insert((epoch, step.node));
-            let mut later = self.begun.range((epoch.saturating_add(1), NodeId(0))..);
-            if let Some((primary, _)) = later.find(|(_, reached)| **reached < slot) {
-                broken = broken.or(Some((slot, *primary)));
+            if broken.is_none() && (epoch != safe.0 || slot > safe.1) {
+                let mut later = self.begun.range((epoch.saturating_add(1), NodeId(0))..);
+                safe = (epoch, later.clone().fold(Index::MAX, |least, (_, reached)| least.min(*reached)));
+                broken = later.find(|(_, reached)| **reached < slot).map(|(primary, _)| (slot, *primary));
             }
         }
         let (slot, primary) = broken?;

@@ -38,10 +38,10 @@ impl TotalOrder {
     fn known(&self, place: usize, it: u64) -> Option<(u64, NodeId)> {
         match self.order.get(place).copied().flatten() {
             Some((known, before, by)) if known == it => Some((before, by)),
-            Some(_) => {
+            Some(_) => self.further.get(&it).copied().or_else(|| {
                 let elsewhere = self.order.iter().flatten().find(|(known, _, _)| *known == it);
-                elsewhere.map(|(_, before, by)| (*before, *by)).or_else(|| self.further.get(&it).copied())
-            }
+                elsewhere.map(|(_, before, by)| (*before, *by))
+            }),
             None => self.further.get(&it).copied(),
         }
     }

@@ -1,16 +1,26 @@
-//! Shows a part of a long table, so that drawing it takes no long task.
+//! Shows a part of a long table or form, so that drawing it takes no long task.
 
-use crate::controls::{Scale, Slider};
+use super::{Scale, Slider};
 use crate::words::{self, say};
 use quorate::model::Lang;
 use std::ops::Range;
 use yew::prelude::*;
 
-/// At most `most` of `all` items, and a slider that reaches the others if there are any.
+/// The items of a list that are in the page.
+pub(crate) struct Window {
+    pub(crate) shown: Range<usize>,
+    /// Reaches the other items, if there are any.
+    pub(crate) slider: Option<Html>,
+    /// Moves the window so that it starts at an item, or as near to it as it can.
+    pub(crate) start_at: UseStateSetter<usize>,
+}
+
+/// At most `most` of `all` items, but at least one. `label` names the slider.
 #[hook]
-pub(super) fn use_window(all: usize, most: usize, label: String, lang: Lang) -> (Range<usize>, Option<Html>) {
+pub(crate) fn use_window(all: usize, most: usize, label: String, lang: Lang) -> Window {
+    let most = most.max(1);
     let (wanted, hidden) = (use_state_eq(|| 0), all.saturating_sub(most));
-    let first = hidden.min(*wanted);
+    let (first, start_at) = (hidden.min(*wanted), wanted.setter());
     let shown = first..first + most.min(all);
     let [from, to, n] = [first + 1, shown.end, all].map(|n| n.to_string());
     let text = say(words::SHOWN_WINDOW, lang, &[("from", &from), ("to", &to), ("n", &n)]);
@@ -28,5 +38,5 @@ pub(super) fn use_window(all: usize, most: usize, label: String, lang: Lang) -> 
             </div>
         }
     });
-    (shown, slider)
+    Window { shown, slider, start_at }
 }

@@ -1,0 +1,96 @@
+//! The fast searches in a trace and the sliced checks give the same answers as plain ones.
+
+use quorate::catalogue::PROTOCOLS;
+use quorate::check::guarantees::{Judging, Sessions, Staleness};
+use quorate::model::{NodeId, Notice, Span, SpanRange, Time};
+use quorate::scenario::Scenario;
+use quorate::sim::{
+    ClientPlan, Cluster, Frame, Journey, Journeys, Kind, Moment, Pace, Progress, Record, Sieve, Which,
+};
+
+/// A run of each protocol, on a network that loses and duplicates messages.
+fn runs() -> impl Iterator<Item = Box<dyn Cluster>> {
+    PROTOCOLS.iter().map(|entry| {
+        let mut scenario = Scenario { duration: Span::ms(5_000), ..Scenario::plain(entry, 5) };
+        scenario.clients = vec![ClientPlan::default()];
+        (scenario.network.loss_ppm, scenario.network.duplicate_ppm) = (50_000, 50_000);
+        let mut run = scenario.run();
+        while run.advance(10_000) == Progress::Running {}
+        run
+    })
+}
+
+#[test]
+fn a_sieve_misses_nothing() {
+    for run in runs() {
+        let (trace, spec) = (run.trace(), run.spec());
+        let range = trace.records().len() / 7..trace.records().len() * 6 / 7;
+        let agrees = |sieve: Sieve, is_it: &dyn Fn(&Record) -> bool| {
+            let plain: Vec<usize> = range.clone().filter(|place| is_it(&trace.records()[*place])).collect();
+            let mut found = Vec::new();
+            trace.first(range.clone(), &sieve, &mut |place, record| {
+                found.extend(is_it(record).then_some(place));
+                false
+            });
+            assert_eq!(found, plain, "{}", spec.id);
+            assert_eq!(
+                trace.last(range.clone(), &sieve, &mut |_, record| is_it(record)),
+                plain.last().copied()
+            );
+        };
+        for least in [Notice::Routine, Notice::Step, Notice::Notable] {
+            agrees(Sieve::of_notice(spec, least), &|record| trace.notice(record, spec) >= least);
+        }
+        agrees(Sieve::of_slots(3, 5).at(NodeId(1)), &|record| {
+            record.node == NodeId(1) && record.decides().is_some_and(|(slot, _)| (3..=5).contains(&slot.0))
+        });
+    }
+}
+
+#[test]
+fn messages_are_found_by_number_in_slices() {
+    for run in runs() {
+        let (trace, spec) = (run.trace(), run.spec());
+        let sent: Vec<usize> = trace.of_kind(Kind::Send).map(|(place, _)| place).collect();
+        let numbers = || (0..sent.len() as u32 + 100).step_by(47);
+        let mut journeys = Journeys::new(&numbers().map(Which::Numbered).collect::<Vec<_>>(), trace, spec);
+        while !journeys.follow(trace, spec, 100) {}
+        for number in numbers() {
+            let plain = number.checked_sub(1).and_then(|place| sent.get(place as usize)).map(|&sent| {
+                Journey { sent, end: trace.records().iter().position(|record| record.sent() == Some(sent)) }
+            });
+            assert_eq!(journeys.of(Which::Numbered(number), trace, spec), plain, "{} {number}", spec.id);
+        }
+    }
+}
+
+#[test]
+fn sessions_are_the_same_in_slices() {
+    for run in runs() {
+        let (operations, end) = (run.history().operations(), run.end());
+        let (whole, mut judging) = (Sessions::of(operations, end), Judging::new(operations, end));
+        assert_eq!(Staleness::of(operations, end), whole.reads);
+        assert_eq!(std::iter::repeat_with(|| judging.advance(operations, 3)).flatten().next(), Some(whole));
+    }
+}
+
+#[test]
+fn in_a_crowded_frame_only_answers_for_the_first_open_slot_count() {
+    let entry = PROTOCOLS.iter().find(|entry| entry.spec.id == "multi-paxos").expect("in the catalogue");
+    let mut scenario = Scenario { duration: Span::ms(3_000), ..Scenario::plain(entry, 5) };
+    let pace = Pace::Open { every: SpanRange::exactly(Span(100)) };
+    scenario.clients =
+        vec![ClientPlan { start: Time(1_000_000), pace, retry: Span::ms(600_000), ..ClientPlan::default() }];
+    let mut run = scenario.run();
+    while run.advance(10_000) == Progress::Running {}
+    let (mut frame, mut counted) = (Frame::default(), 0);
+    for at in (2_900_000..3_000_000).step_by(500) {
+        run.seek(Moment::Time(Time(at)));
+        run.frame(&mut frame);
+        for flight in frame.flights.iter().filter(|flight| flight.counts) {
+            assert_eq!(flight.brief.args[1], frame.nodes[flight.to.index()].commit + 1);
+            counted += 1;
+        }
+    }
+    assert!(counted > 0);
+}
