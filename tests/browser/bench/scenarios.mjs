@@ -9,6 +9,8 @@ export const HOME = `http://127.0.0.1:${PORT}${SUB_PATH}`;
 const link = (scenario) => HOME + linkTo({ version: 1, ...scenario });
 const list = (length, item) => Array.from({ length }, (_, place) => item(place));
 
+export const embedded = (address) => address.replace("#", "?embed#");
+
 export const SEVEN = link({
   protocol: "raft", nodes: 7, duration: 20_000, clients: [{ every: 50 }],
   faults: [{ crash: "S1", from: 1_000, until: 1_800 }],
@@ -28,9 +30,12 @@ export const HOSTILE = link({
   clients: list(32, () => ({ every: 0.1 })),
 });
 // It stops at the limit of 1,500,000 events.
-export const LONGEST = link({ protocol: "raft", nodes: 5, duration: 600_000, clients: [{ every: 4 }] });
+const LONG = { protocol: "raft", nodes: 5, duration: 600_000, clients: [{ every: 4 }] };
+export const LONGEST = link(LONG);
+const WEIGHTS = list(101, (place) => 1 + (place % 100));
+const names = (length, step = 1) => list(length, (place) => `S${1 + step * place}`);
 export const WIDEST = link({
-  protocol: "raft", weights: list(101, (place) => 1 + (place % 100)), duration: 900, start: 800,
+  protocol: "raft", weights: WEIGHTS, duration: 900, start: 800,
   clients: [{ every: 4, keys: 100 }], faults: [{ crash: "S1", from: 300, until: 500 }],
 });
 export const MOST_FAULTS = link({
@@ -47,3 +52,53 @@ const OTHERS = [
 ];
 const wide = (protocol) => link({ protocol, nodes: 101, duration: 800, start: 800, clients: list(4, () => ({ every: 20, keys: 100 })) });
 export const WIDE = Object.fromEntries(OTHERS.map((protocol) => [protocol, wide(protocol)]));
+
+// Documents in which one list or rule is as large as is allowed.
+export const HANDS = link({ ...LONG, by_hand: list(500, (place) => ({ duplicate: place + 1, by: 1 })) });
+export const CLAIMS = link({ ...LONG, claims: list(64, (from) => ({ decided: "everywhere", from })) });
+export const STORY = `${link({ ...LONG, story: list(32, () => ({ when: { answered: "anyone" }, say: "An answer." })) })}&open=workbench`;
+const goal = (seed, goal = [{ violated: "anything" }]) => ({ say: "Break it.", goal, solution: { seed } });
+export const GOALS = `${link({ protocol: "raft", duration: 60_000, clients: [{ every: 20 }], story: list(6, (place) => goal(place + 2)) })}&open=workbench`;
+export const LONG_GOAL = `${link({ ...LONG, story: [goal(2)] })}&goal=0&open=watch`;
+export const WIDE_GOAL = `${link({ protocol: "raft", nodes: 101, story: [goal(2, list(64, (from) => ({ role: "leader", from })))] })}&open=workbench`;
+export const CHANGES = link({
+  protocol: "raft", weights: WEIGHTS, duration: 1_000, settings: { change: "single" },
+  changes: list(8, (place) => ({ at: 100 * (place + 1), weights: WEIGHTS.with(place, 50) })),
+});
+export const CLIENTS = link({ protocol: "raft", nodes: 101, duration: 500, clients: list(32, () => ({})) });
+export const KEYS = link({ protocol: "raft", nodes: 3, duration: 36_000, clients: list(8, () => ({ every: 20, reads: 50, keys: 100 })) });
+export const VERSIONS = link({ protocol: "version-store", nodes: 3, duration: 200_000, start: 200_000, clients: [{ every: 50, reads: 0, keys: 1 }] });
+export const GROUPS = link({ protocol: "raft", nodes: 101, duration: 500, faults: [{ partition: names(101).map((name) => [name]), from: 100 }] });
+export const CUTS = link({
+  protocol: "raft", nodes: 101, duration: 500,
+  faults: list(40, (place) => ({ cut: { from: names(51, 2) }, from: 10 * place, until: 10 * place + 50 })),
+});
+export const OWN_RULE = link({
+  protocol: "raft", nodes: 20,
+  quorums: { commit: "dual", elect: [names(10).join("*"), ...list(10, (place) => `S${place + 1}*S${place + 11}`)].join("+") },
+});
+export const DELAYS = link({
+  protocol: "raft",
+  faults: list(115, (from) => ({ slow: { by: { empirical: list(1_000, (place) => 1 + Number(Math.sin(place * place + from) > 0)) } }, from, until: from + 1 })),
+});
+
+// Runs in which a single event, frame or picture could grow with the length of the run.
+const flood = { every: 0.1, start: 1_000, retry: 600_000 };
+export const WINDOW = link({
+  protocol: "multi-paxos", duration: 3_000, start: 2_500, settings: { window: 1_024 }, network: { delay: { uniform: [40, 60] } }, clients: [flood, flood],
+});
+const restart = (protocol, every, from) => link({ protocol, nodes: 3, duration: from + 2_000, clients: [{ every }], faults: [{ crash: "S2", from, until: from + 100 }] });
+export const RAFT_RESTART = restart("raft", 2, 300_000);
+export const PAXOS_RESTART = restart("multi-paxos", 2, 200_000);
+export const ZAB_RESTART = restart("zab", 4, 200_000);
+export const QUIET = link({ protocol: "raft", duration: 150_000, start: 5_000, settings: { heartbeat: 1 }, clients: [] });
+export const STOPS = `${link({
+  protocol: "raft", nodes: 3, duration: 200_000, network: { delay: 1 }, settings: { heartbeat: 50, election: [10, 30] }, clients: [], story: [goal(2)],
+})}&goal=0&open=watch`;
+const late = (protocol) => link({
+  protocol, duration: 200_000, clients: [{ every: 4, keys: 100 }, { every: 8, target: "S5" }],
+  faults: [{ partition: [["S5"]], from: 1_000, until: 40_000 }, { crash: "S2", from: 50_000, until: 50_100 }],
+});
+/** Every other protocol in a long run, in which a node with a client is cut off for a long time. */
+export const LATE = Object.fromEntries([...OTHERS, "abd"].map((protocol) => [protocol, late(protocol)]));
+export const LEVELS = link({ protocol: "average", nodes: 101, duration: 600_000 });

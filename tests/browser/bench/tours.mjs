@@ -6,7 +6,7 @@ import { join } from "node:path";
 import * as runs from "./scenarios.mjs";
 import { click, computed, find, focus, key } from "./visit.mjs";
 
-const go = (address) => (page) => page.goto(address);
+const go = (address) => (page) => page.goto("about:blank").then(() => page.goto(address));
 const rest = (page) => page.waitForTimeout(3_000);
 const tab = (name) => (page) => click(page, "", `#tab-${name}`);
 
@@ -19,12 +19,6 @@ const dialog = (name, use = computed) => async (page) => {
 };
 
 const download = (name) => (page) => Promise.all([page.waitForEvent("download"), click(page, name)]);
-
-const searchTrace = (text) => async (page) => {
-  await focus(page, ".claim-form input");
-  await page.keyboard.insertText(text);
-  await page.keyboard.press("Enter");
-};
 
 const search = (kind) => dialog("Find a failure", async (page) => {
   await click(page, kind, "dialog button");
@@ -90,6 +84,26 @@ const picture = dialog("Share link", download("Save picture"));
 const undo = (page) => key(page, "Control+z");
 const node = (page) => find(page, ".node").then((node) => node.dispatchEvent("click"));
 
+const share = dialog("Share link");
+const lesson = (page) => key(page, "l").then(() => find(page, "#lesson-title")).then(() => rest(page));
+
+/** Types a text into a field, and confirms it. */
+const type = (selector, text) => async (page) => {
+  await focus(page, selector);
+  await page.keyboard.insertText(text);
+  await page.keyboard.press("Enter");
+};
+const searchTrace = (text) => type(".claim-form input", text);
+
+const manyValues = dialog("Find a failure", async (page) => {
+  await click(page, "Many runs", "dialog button");
+  await type(".sweep-row input[type=text]", "faults[0]=0..2000/400")(page);
+  await type(".sweep-row input[type=number]", "5")(page);
+  await click(page, "Start");
+  await find(page, ".sweep-table");
+  await rest(page);
+});
+
 /** Steps after which everything is drawn anew. The last one returns to English. */
 const LOOKS = {
   colours: (page) => click(page, "Colours: as the system").then(() => click(page, "Colours: light")),
@@ -99,7 +113,7 @@ const LOOKS = {
 
 /** Opens each protocol in a new page, and looks at its messages and clients. */
 const PROTOCOLS = Object.entries(runs.WIDE).flatMap(([protocol, address]) => [
-  [protocol, (page) => page.goto("about:blank").then(() => page.goto(address))],
+  [protocol, go(address)],
   [`${protocol}, tabs`, (page) => tab("messages")(page).then(() => computed(page)).then(() => tab("clients")(page))],
 ]);
 
@@ -108,8 +122,9 @@ export const TOURS = {
     open: (page) => page.goto(runs.HOME).then(() => rest(page)),
     workbench: (page) => key(page, "2"),
     gallery: dialog("Scenarios"),
+    "search the gallery": dialog("Scenarios", type(".gallery-search input", "e")),
     catalogue: dialog("Protocols"),
-    share: dialog("Share link"),
+    share,
     fault,
     fork,
     ...LOOKS,
@@ -129,14 +144,16 @@ export const TOURS = {
     undo,
     fault,
     "quorum systems": (page) => click(page, "Other quorum systems"),
+    "own rule": type("input.quorum-rule", "S1*S2"),
     "choose a system": (page) => click(page, "", ".systems tr:last-child button"),
     fork,
     ...LOOKS,
     watch,
   },
   protocols: Object.fromEntries(PROTOCOLS),
+  "long-protocols": Object.fromEntries(Object.entries(runs.LATE).flatMap(([protocol, address]) => [[protocol, go(address)], [`${protocol}, end`, end]])),
   recording: { workbench: go(runs.SEVEN), open: dialog("Share link", openRecording), end, ...TABS, watch },
-  "200-faults": { open: go(runs.MOST_FAULTS), fault, play, ...LOOKS },
+  "200-faults": { open: go(runs.MOST_FAULTS), fault, play, ...LOOKS, watch },
   registers: { open: go(runs.REGISTERS), ...LOOKS, ...TABS },
   average: { open: go(runs.AVERAGE), play, end },
   elections: { open: go(runs.ELECTIONS), end, picture, watch },
@@ -144,13 +161,36 @@ export const TOURS = {
   "million-events": {
     open: go(runs.LONGEST),
     end,
+    "a node": node,
+    "notable event": (page) => key(page, "p"),
     ...TABS,
     "search for words": searchTrace("becomeleader"),
-    "search for a claim": searchTrace('{"role": "leader"}'),
+    "search for a claim": searchTrace('{"decided": "everywhere"}'),
     picture,
     weight,
     undo,
     watch,
   },
-  hostile: { open: go(runs.HOSTILE), keys: dialog("Keyboard shortcuts"), end, ...TABS, picture, weight, watch },
+  hostile: { open: go(runs.HOSTILE), keys: dialog("Keyboard shortcuts"), end, "a node": node, ...TABS, picture, weight, watch },
+  embed: { "5 nodes": go(runs.embedded(runs.DRAGGED)), "101 nodes": go(runs.embedded(runs.WIDEST)) },
+  "400-values": { open: go(runs.DRAGGED), "many runs": manyValues },
+  "500-interventions": { open: go(runs.HANDS), faults: tab("faults") },
+  "64-claims": { open: go(runs.CLAIMS), checks: tab("checks"), lesson, title: type("#lesson-title", "A title") },
+  "32-sentences": { open: go(runs.STORY), share, lesson, goal: (page) => click(page, "Goal"), end },
+  "6-goals": { open: go(runs.GOALS), share, lesson },
+  "long-goal": { open: go(runs.LONG_GOAL) },
+  "wide-goal": { open: go(runs.WIDE_GOAL), lesson, form: (page) => click(page, "", ".lesson-line") },
+  "8-changes": { open: go(runs.CHANGES), weight },
+  "32-clients": { open: go(runs.CLIENTS), clients: (page) => click(page, "Clients", "summary h2"), weight },
+  "100-keys": { open: go(runs.KEYS), end, checks: tab("checks"), clients: tab("clients"), fork },
+  versions: { open: go(runs.VERSIONS), step: (page) => key(page, "ArrowLeft"), fork },
+  "101-groups": { open: go(runs.GROUPS), faults: tab("faults"), form: (page) => click(page, "", ".fault-name") },
+  "40-cuts": { open: go(runs.CUTS), fault, watch },
+  "own-rule": { open: go(runs.OWN_RULE), availability: nudge(".verdict-block input") },
+  "full-window": { open: go(runs.WINDOW), play },
+  restarts: { raft: go(runs.RAFT_RESTART), end, "multi-paxos": go(runs.PAXOS_RESTART), zab: go(runs.ZAB_RESTART) },
+  quiet: { open: go(runs.QUIET), play },
+  "many-stops": { open: go(runs.STOPS) },
+  levels: { open: go(runs.LEVELS), checks: tab("checks"), logs: tab("logs") },
+  "long-link": { open: go(runs.DELAYS), end, share },
 };

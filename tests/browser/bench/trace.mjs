@@ -13,9 +13,9 @@ export function mainThread(trace) {
     if (event.name === "FireAnimationFrame") frames.set(thread(event), (frames.get(thread(event)) ?? 0) + 1);
   }
   const [busiest] = [...frames].sort((a, b) => b[1] - a[1])[0] ?? [];
-  const events = traceEvents.filter((event) => event.ph === "X" && thread(event) === busiest);
+  const events = traceEvents.filter((event) => (event.ph === "X" || event.name === "TimeStamp") && thread(event) === busiest);
   const timed = events.map(({ name, args, ts, dur = 0, tts = ts, tdur = dur }) => {
-    return { name, type: args?.data?.type, at: ts / 1e3, start: tts / 1e3, end: (tts + tdur) / 1e3 };
+    return { name, type: args?.data?.type ?? args?.data?.message, at: ts / 1e3, start: tts / 1e3, end: (tts + tdur) / 1e3 };
   });
   return timed.sort((a, b) => a.start - b.start);
 }

@@ -1,0 +1,48 @@
+// Looks for long tasks that no tour has thought of: the monkey presses everything, in one large scenario after the other.
+
+import { LOOKS, act, dice } from "../monkey.mjs";
+import { say } from "./report.mjs";
+import * as runs from "./scenarios.mjs";
+import { cause, named, tasks } from "./trace.mjs";
+import { open, traced, visit } from "./visit.mjs";
+
+/** The number of things that are done in a scenario. */
+const ACTIONS = 40;
+/** The time that the page gets for each of them, in ms. */
+const PAUSE = 250;
+const SCENARIOS = Object.entries({ ...runs, ...runs.WIDE }).filter(([, address]) => String(address).startsWith(`${runs.HOME}#`));
+
+/** The lengths of the page's tasks in a round. Those over 50 ms are printed, with what was done before them. */
+async function round(seed) {
+  const [[name, address], chance] = [SCENARIOS[seed % SCENARIOS.length], dice(seed)];
+  const { page } = await visit();
+  await open(page, address);
+  const done = [];
+  const events = await traced(page, async () => {
+    for (let count = 0; count < ACTIONS; count += 1) {
+      await page.evaluate(() => console.timeStamp("next"));
+      done.push(await act(page, chance));
+      await page.waitForTimeout(PAUSE);
+    }
+  });
+  await page.close();
+  const marks = (type) => named(events, (name) => name === "TimeStamp").filter((mark) => mark.type === type);
+  const [looks, begins] = [marks(LOOKS), marks("next")];
+  const own = tasks(events).filter((task) => !looks.some(({ start }) => task.start <= start && start <= task.end));
+  for (const task of own.filter(({ start, end }) => end - start > 50)) {
+    const count = begins.filter(({ start }) => start <= task.end).length;
+    const after = done.slice(Math.max(0, count - 2), count).join("; ");
+    console.log(`${(task.end - task.start).toFixed(0).padStart(5)} ms  seed ${seed}, ${name}, action ${count}: ${after} (${cause(events, task)})`);
+  }
+  return own.map(({ start, end }) => end - start);
+}
+
+export async function hunt({ minutes, seed }) {
+  let [rounds, lengths] = [0, []];
+  for (const end = Date.now() + minutes * 60_000; rounds === 0 || Date.now() < end; rounds += 1) {
+    lengths = lengths.concat(await round(seed + rounds));
+  }
+  say("hunt: things done", rounds * ACTIONS, "");
+  for (const ms of [50, 100]) say(`hunt: tasks over ${ms} ms`, lengths.filter((length) => length > ms).length, "", 0);
+  say("hunt: longest task", lengths.reduce((one, other) => Math.max(one, other)), "ms", 50);
+}
