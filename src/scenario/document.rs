@@ -172,10 +172,14 @@ pub fn to_json(scenario: &Scenario) -> String {
     Json::from(write_fields(FIELDS, scenario)).compact()
 }
 
-/// Writes a document laid out for people to read and edit, for files.
+/// Writes a document laid out for people to read and edit, for files. A very large one is written on one line, so that
+/// it is not too large to be read again.
 #[must_use]
 pub fn to_json_pretty(scenario: &Scenario) -> String {
-    Json::from(write_fields(FIELDS, scenario)).pretty()
+    let json = Json::from(write_fields(FIELDS, scenario));
+    let compact = json.compact();
+    let pretty = (compact.len() <= super::DOCUMENT_MAX / 2).then(|| json.pretty());
+    pretty.filter(|pretty| pretty.len() <= super::DOCUMENT_MAX).unwrap_or(compact)
 }
 
 /// Writes these fields, except for those that have their default.

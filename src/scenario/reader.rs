@@ -131,7 +131,9 @@ impl<'a> Place<'a> {
             let found = Found::Value(words!("one of {len}", len));
             return Err(Refusal { path: self.path.clone(), expected: bounds(), found });
         }
-        let place = |(i, value)| Self { path: format!("{}[{i}]", self.path), value: Some(value) };
+        // Lists of delays are long, and `format!` would take several times as long.
+        let path = |i: usize| [self.path.as_str(), "[", &i.to_string(), "]"].concat();
+        let place = |(i, value)| Self { path: path(i), value: Some(value) };
         Ok(items.iter().enumerate().map(place).collect())
     }
 

@@ -3,6 +3,7 @@
 use crate::model::{NodeId, Span, SpanRange};
 use serde_json::Value;
 use std::borrow::Cow;
+use std::fmt::Write as _;
 
 /// A JSON value to write.
 #[derive(Clone, Debug)]
@@ -89,6 +90,8 @@ impl Json {
 
     fn inline(&self, out: &mut String, comma: &str, colon: &str) {
         match self {
+            // Lists of delays are long.
+            Self::Leaf(Value::Number(number)) => _ = write!(out, "{number}"),
             Self::Leaf(value) => out.push_str(&value.to_string()),
             Self::List(items) => {
                 out.push('[');

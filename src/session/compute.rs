@@ -5,8 +5,9 @@ use super::{Changed, Lab, Session, Side, parts};
 use crate::model::Time;
 use crate::scenario::Scenario;
 use crate::sim::{Moment, Progress};
+use crate::tell::slowness;
 
-/// Slices computed at once after a change, enough for most runs.
+/// Slices computed at once after a change in a small cluster, enough for most runs.
 const FIRST_SLICES: u32 = 16;
 
 /// A session that is being opened. A page does this in steps, as code that runs for the first time is slow.
@@ -138,11 +139,12 @@ impl Session {
     }
 
     fn begin(&mut self) {
+        let most = FIRST_SLICES / slowness(self.run());
         for side in [Side::First, Side::Second] {
             let mut slices = 0;
             self.compute_side(side, &mut || {
                 slices += 1;
-                slices < FIRST_SLICES
+                slices < most
             });
         }
     }

@@ -11,7 +11,7 @@ use crate::quorum::WEIGHT_MAX;
 use crate::scenario::{
     BEATS_MAX, Beat, CHANGES_MAX, CLAIMS_MAX, CLIENTS_MAX, Claim, DOCUMENT_MAX, DURATION_LEAST, DURATION_MAX,
     FAULTS_MAX, GOALS_MAX, INTERVENTIONS_MAX, LINK_MAX, NODES_MIN, Planned, Quorums, Scenario, TEXT_MAX,
-    TITLE_MAX, Task, Words, keep_nodes, to_json_pretty,
+    TITLE_MAX, Task, Words, keep_nodes, to_json,
 };
 use crate::sim::{
     Change, ClientPlan, Delay, Fault, FaultKind, Flight, Intervention, MessageName, Network, storm,
@@ -204,7 +204,7 @@ impl Edit {
             let story = std::mem::take(&mut scenario.story);
             scenario.story = story.into_iter().filter(|beat| scenario.has_room_for(beat)).collect();
         }
-        let length = |scenario: &Scenario| to_json_pretty(scenario).len();
+        let length = |scenario: &Scenario| to_json(scenario).len();
         let after = length(&scenario);
         // A document that is too large already may still become smaller.
         (after <= DOCUMENT_MAX || after < length(before)).then_some(scenario)

@@ -14,9 +14,14 @@ const SLOWING_NODES: u32 = 32;
 /// The most records that are searched for the votes that a node has heard.
 const HEARD_MAX: usize = 1_000_000;
 
+/// How many times as long an event of a run takes as in a small cluster.
+pub fn slowness(run: &dyn Cluster) -> u32 {
+    1 + run.rule().nodes() as u32 / SLOWING_NODES
+}
+
 /// The most events of a run that are replayed at once.
 pub fn replayed_max(run: &dyn Cluster) -> u32 {
-    REPLAYED_MAX / (1 + run.rule().nodes() as u32 / SLOWING_NODES)
+    REPLAYED_MAX / slowness(run)
 }
 
 /// An event is too far away to find out whether it completed a quorum.

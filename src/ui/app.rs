@@ -372,6 +372,10 @@ impl App {
         if mode != Mode::Workbench {
             self.panels = Default::default();
         }
+        if (mode == Mode::Workbench) != (self.mode == Mode::Workbench) {
+            // To remove an element with the focus, the browser would first lay out the old view in the new letters.
+            dom::leave_focus();
+        }
         (self.mode, self.veil) = (mode, Veil::None);
         dom::set_root("data-open", mode.name());
         storage::keep_mode(mode.name());

@@ -138,12 +138,11 @@ pub(crate) fn after(ms: i32, run: impl FnOnce() + 'static) {
     }
 }
 
-/// Removes the focus from an element of a picture.
+/// Takes the focus from the element that has it.
 pub(crate) fn leave_focus() {
+    // Elements of pictures have the same method.
     let focused = document().and_then(|document| document.active_element());
-    if let Some(part) = focused.and_then(|element| element.dyn_into::<web_sys::SvgElement>().ok()) {
-        let _ = part.blur();
-    }
+    focused.inspect(|element| _ = element.unchecked_ref::<web_sys::HtmlElement>().blur());
 }
 
 /// Enters or leaves full screen. If the browser refuses, nothing happens.

@@ -1,6 +1,7 @@
 //! The state of the nodes apart from their logs: registers, versions, locks, transactions.
 
 use crate::controls::use_window;
+use crate::growing::ROWS;
 use crate::host::PanelProps;
 use crate::words::{self, say};
 use quorate::model::{CellState, Lang, NodeId};
@@ -40,7 +41,7 @@ fn Table(props: &TableProps) -> Html {
     let (group, lang) = (&props.group, props.lang);
     let (title, count) = (group.title.get(lang), group.rows.first().map_or(1, |row| row.nodes.len()));
     let label = |text| say(text, lang, &[("table", title)]);
-    let rows = use_window(group.rows.len(), CELLS / count, label(words::FIRST_ROW), lang);
+    let rows = use_window(group.rows.len(), (CELLS / count).min(ROWS), label(words::FIRST_ROW), lang);
     let nodes = use_window(count, NODES, label(words::FIRST_NODE), lang);
     let part =
         |row: &HeldRow| HeldRow { name: row.name.clone(), nodes: row.nodes[nodes.shown.clone()].to_vec() };
