@@ -3,7 +3,7 @@
 /** Marks, in a trace, a task in which the monkey looks at the page. */
 export const LOOKS = "the monkey looks";
 const SIZES = [[320, 568], [390, 844], [768, 1024], [1024, 600], [1440, 900], [1920, 1080], [2560, 1440]];
-const KEYS = [
+export const KEYS = [
   "Space", "ArrowRight", "ArrowLeft", "ArrowUp", "ArrowDown", "PageUp", "PageDown", "Home", "End", "Enter", "Escape", "Tab", "Shift+Tab",
   "Delete", "n", "p", "c", "r", "+", "-", "?", "Control+z", "Control+Shift+z",
 ];

@@ -4,7 +4,7 @@
 // an hour by hand: MONKEY_ROUNDS=60 MONKEY_SEED=7 npx playwright test monkey
 
 import { held, rememberMemories } from "./held.mjs";
-import { act, closeDialogs, dice } from "./monkey.mjs";
+import { KEYS, act, closeDialogs, dice } from "./monkey.mjs";
 import { expect, test } from "./page.mjs";
 import { expectTrace, linkTo, open, overflows, settled, traceOf } from "./steps.mjs";
 

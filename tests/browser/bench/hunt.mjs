@@ -10,7 +10,8 @@ import { open, traced, visit } from "./visit.mjs";
 const ACTIONS = 40;
 /** The time that the page gets for each of them, in ms. */
 const PAUSE = 250;
-const SCENARIOS = Object.entries({ ...runs, ...runs.WIDE }).filter(([, address]) => String(address).startsWith(`${runs.HOME}#`));
+const each = (kind) => Object.entries(runs[kind]).map(([protocol, address]) => [`${kind} ${protocol}`, address]);
+const SCENARIOS = [...Object.entries(runs), ...each("WIDE"), ...each("LATE")].filter(([, address]) => String(address).startsWith(`${runs.HOME}#`));
 
 /** The lengths of the page's tasks in a round. Those over 50 ms are printed, with what was done before them. */
 async function round(seed) {

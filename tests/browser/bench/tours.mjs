@@ -39,12 +39,14 @@ async function play(page) {
   await key(page, " ");
 }
 
-async function fork(page) {
-  await (await find(page, "option", "itself, as a fork")).evaluate((option) => void setTimeout(() => {
+/** Chooses the option with this text in the first list that has it. */
+const choose = (text) => async (page) => {
+  await (await find(page, "option", text)).evaluate((option) => void setTimeout(() => {
     option.selected = true;
     option.closest("select").dispatchEvent(new Event("change", { bubbles: true }));
   }));
-}
+};
+const fork = choose("itself, as a fork");
 
 /** Opens a file with these lines from the dialog for sharing, and waits for an element. */
 async function openFile(page, lines, selector) {
@@ -151,6 +153,9 @@ export const TOURS = {
     watch,
   },
   protocols: Object.fromEntries(PROTOCOLS),
+  "other-protocol": { open: go(runs.WIDE["two-phase-commit"]), paxos: choose("Paxos Commit"), raft: choose("Raft"), undo },
+  "fewer-nodes": { open: go(runs.WIDE.caspaxos), three: (page) => click(page, "3") },
+  "by-hand": { open: go(runs.WIDE["version-store"]), "a node": node, "put off": (page) => click(page, "Put off: hand over") },
   "long-protocols": Object.fromEntries(Object.entries(runs.LATE).flatMap(([protocol, address]) => [[protocol, go(address)], [`${protocol}, end`, end]])),
   recording: { workbench: go(runs.SEVEN), open: dialog("Share link", openRecording), end, ...TABS, watch },
   "200-faults": { open: go(runs.MOST_FAULTS), fault, play, ...LOOKS, watch },
@@ -182,7 +187,7 @@ export const TOURS = {
   "wide-goal": { open: go(runs.WIDE_GOAL), lesson, form: (page) => click(page, "", ".lesson-line") },
   "8-changes": { open: go(runs.CHANGES), weight },
   "32-clients": { open: go(runs.CLIENTS), clients: (page) => click(page, "Clients", "summary h2"), weight },
-  "100-keys": { open: go(runs.KEYS), end, checks: tab("checks"), clients: tab("clients"), fork },
+  "100-keys": { open: go(runs.KEYS), end, checks: tab("checks"), clients: tab("clients"), lesson, "try it": (page) => click(page, "Try it") },
   versions: { open: go(runs.VERSIONS), step: (page) => key(page, "ArrowLeft"), fork },
   "101-groups": { open: go(runs.GROUPS), faults: tab("faults"), form: (page) => click(page, "", ".fault-name") },
   "40-cuts": { open: go(runs.CUTS), fault, watch },
@@ -192,5 +197,5 @@ export const TOURS = {
   quiet: { open: go(runs.QUIET), play },
   "many-stops": { open: go(runs.STOPS) },
   levels: { open: go(runs.LEVELS), checks: tab("checks"), logs: tab("logs") },
-  "long-link": { open: go(runs.DELAYS), end, share },
+  "long-link": { open: go(runs.DELAYS), end, share, weight, undo },
 };
