@@ -258,6 +258,14 @@ impl<P: Protocol> Protocol for Guarded<P> {
         self.with(config).and_then(|(node, config)| node.gathering(config))
     }
 
+    fn awaits(&self, message: &P::Message) -> Option<bool> {
+        self.node()?.awaits(message)
+    }
+
+    fn is_overgrown(&self) -> bool {
+        self.node().is_some_and(P::is_overgrown)
+    }
+
     fn fields(&self, config: &Config<P>, out: &mut Vec<Field>) {
         if let Some((node, config)) = self.with(config) {
             node.fields(config, out);

@@ -93,6 +93,11 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
         None
     }
 
+    /// Whether the state has grown so large that further steps would take too long. The run then stops as too long.
+    fn is_overgrown(&self) -> bool {
+        false
+    }
+
     /// Appends the whole state to `out`, line by line, for the inspector.
     fn fields(&self, _config: &Self::Config, _out: &mut Vec<Field>) {}
 

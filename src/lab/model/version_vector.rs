@@ -42,7 +42,7 @@ impl VersionVector {
     /// The number of a node's events that were seen without a gap, from the first on.
     #[must_use]
     pub fn count(&self, node: NodeId) -> u32 {
-        self.counts.iter().find(|(known, _)| *known == node).map_or(0, |(_, count)| *count)
+        self.counts.binary_search_by_key(&node, |(known, _)| *known).map_or(0, |place| self.counts[place].1)
     }
 
     /// The counts of events without a gap, ordered by node.
@@ -74,15 +74,9 @@ impl VersionVector {
         if event.round() == 0 || self.includes(event) {
             return false;
         }
-        self.insert_beyond(event);
+        self.beyond.insert(self.beyond.partition_point(|other| *other < event), event);
         self.close_gaps();
         true
-    }
-
-    fn insert_beyond(&mut self, event: Ballot) {
-        if let Err(place) = self.beyond.binary_search(&event) {
-            self.beyond.insert(place, event);
-        }
     }
 
     /// Adds all events of another vector. Returns whether any of them was new.
@@ -93,9 +87,12 @@ impl VersionVector {
         for (node, count) in &other.counts {
             self.raise(*node, *count);
         }
+        let mut own = std::mem::take(&mut self.beyond).into_iter().peekable();
         for event in &other.beyond {
-            self.insert_beyond(*event);
+            self.beyond.extend(std::iter::from_fn(|| own.next_if(|own| own < event)));
+            self.beyond.push(own.next_if_eq(event).unwrap_or(*event));
         }
+        self.beyond.extend(own);
         self.close_gaps();
         true
     }
@@ -117,14 +114,15 @@ impl VersionVector {
     /// Moves events that directly follow their node's count into the count. `beyond` is sorted, so one pass
     /// is enough.
     fn close_gaps(&mut self) {
-        for event in std::mem::take(&mut self.beyond) {
-            let count = self.count(event.node());
-            if event.round() == count + 1 {
-                self.raise(event.node(), count + 1);
-            } else if event.round() > count {
-                self.beyond.push(event);
+        let mut beyond = std::mem::take(&mut self.beyond);
+        beyond.retain(|event| {
+            let next = self.count(event.node()) + 1;
+            if event.round() == next {
+                self.raise(event.node(), next);
             }
-        }
+            event.round() > next
+        });
+        self.beyond = beyond;
     }
 }
 

@@ -106,6 +106,8 @@ impl Link {
 pub(super) struct Network {
     nodes: usize,
     links: Vec<Link>,
+    /// A time from which on no link is held by hand.
+    pub(super) held_until: Time,
     /// The kind of each message, by its code.
     kinds: Arc<[u8]>,
     /// The delays that kinds of messages have for themselves, by kind.
@@ -138,6 +140,7 @@ impl Network {
         Self {
             nodes,
             links,
+            held_until: Time(0),
             kinds,
             own,
             sent,
@@ -211,6 +214,7 @@ impl Network {
         for envelope in [Some(&mut envelope), twin.as_mut()].into_iter().flatten() {
             if network.fifo {
                 link.line_up(envelope);
+                self.held_until = self.held_until.max(link.held_until);
             }
             if matches!(envelope.lost, Some(Loss::Chance | Loss::Cut)) {
                 // The message is drawn leaving, and disappears on its way.

@@ -281,6 +281,11 @@ impl Protocol for VersionStore {
         self.coordinator.awaits(message)
     }
 
+    fn is_overgrown(&self) -> bool {
+        let Durable { copies, held, .. } = &self.replica.disk;
+        shelf::is_overgrown(copies.iter().chain(held.iter().map(|(_, version)| version)))
+    }
+
     fn fields(&self, config: &Config, out: &mut Vec<Field>) {
         let disk = &self.replica.disk;
         fields! { out;

@@ -1,7 +1,15 @@
-//! A set of versions: those that a node keeps, or those that a reader has gathered.
+//! A set of versions: those that a node keeps, or those that a reader has gathered. It is ordered by key, then by
+//! event.
 
 use crate::model::{Ballot, Fingerprint, Key, Version};
 use std::hash::{Hash, Hasher};
+use std::ops::Range;
+
+/// The most siblings of a key with which a run goes on. Real stores have such a limit too: each write is compared
+/// with all siblings, and each read fetches them all.
+const SIBLINGS_MAX: usize = 256;
+/// The same for the events that a node's versions have seen out of order, which their vectors list one by one.
+const BEYOND_MAX: usize = 65_536;
 
 /// The relation of an arriving version to the present ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,9 +39,25 @@ fn stamp(version: &Version) -> (u64, Ballot) {
     (version.at, version.event)
 }
 
+/// The places of the versions of one key.
+fn places(shelf: &[Version], key: Key) -> Range<usize> {
+    shelf.partition_point(|version| version.key < key)..shelf.partition_point(|version| version.key <= key)
+}
+
 /// The versions of one key.
-pub(super) fn of(shelf: &[Version], key: Key) -> impl Iterator<Item = &Version> {
-    shelf.iter().filter(move |version| version.key == key)
+pub(super) fn of(shelf: &[Version], key: Key) -> std::slice::Iter<'_, Version> {
+    shelf[places(shelf, key)].iter()
+}
+
+/// Whether the versions at a node are too many to go on with.
+pub(super) fn is_overgrown<'a>(versions: impl IntoIterator<Item = &'a Version>) -> bool {
+    let (mut siblings, mut beyond) = ([0; 256], 0);
+    versions.into_iter().any(|version| {
+        let siblings = &mut siblings[usize::from(version.key.0)];
+        *siblings += 1;
+        beyond += version.past.beyond().len();
+        *siblings > SIBLINGS_MAX || beyond > BEYOND_MAX
+    })
 }
 
 /// The relation of a version to a set.
@@ -79,27 +103,23 @@ fn by_stamp(other: &Version, version: &Version) -> Standing {
 /// With last-writer-wins, the winner also takes over the vector of the loser, and stands for both from then
 /// on.
 pub(super) fn merge(shelf: &mut Vec<Version>, version: &Version, by_clock: bool) {
-    let mut version = version.clone();
-    let mut of_key: Vec<Version> = Vec::new();
-    shelf.retain(|other| {
-        if other.key == version.key {
-            of_key.push(other.clone());
-        }
-        other.key != version.key
-    });
-    if by_clock && let Some(winner) = of_key.first_mut() {
+    let of_key = places(shelf, version.key);
+    let present = &mut shelf[of_key.clone()];
+    if by_clock && let Some(winner) = present.first_mut() {
         // With last-writer-wins there is at most one version of a key.
+        let mut version = version.clone();
         if stamp(&version) > stamp(winner) {
             std::mem::swap(winner, &mut version);
         }
         let seen = if winner.event == version.event { version.past } else { version.clock() };
         winner.past.join(&seen);
-    } else if !of_key.iter().any(|other| other.event == version.event || version.is_covered_by(other)) {
-        of_key.retain(|other| !other.is_covered_by(&version));
-        of_key.push(version);
+    } else if present.binary_search_by_key(&version.event, |other| other.event).is_err()
+        && !present.iter().any(|other| version.is_covered_by(other))
+    {
+        shelf.extract_if(of_key, |other| other.is_covered_by(version)).for_each(drop);
+        let place = shelf.partition_point(|other| (other.key, other.event) < (version.key, version.event));
+        shelf.insert(place, version.clone());
     }
-    shelf.append(&mut of_key);
-    shelf.sort_unstable_by_key(|version| (version.key, version.event));
 }
 
 /// A checksum of the versions of a key: equal versions have equal checksums.
@@ -177,5 +197,20 @@ mod tests {
             }
             assert_eq!(shelves[0], shelves[1], "seed {seed}");
         }
+    }
+
+    #[test]
+    fn a_shelf_is_overgrown_by_the_siblings_of_one_key_or_by_gaps() {
+        let first = history(0).swap_remove(0);
+        let blind =
+            |key, round| Version { key: Key(key), event: Ballot::new(round, NodeId(0)), ..first.clone() };
+        let mut shelf: Vec<Version> =
+            (0..2).flat_map(|key| (1..=256).map(move |round| blind(key, round))).collect();
+        assert!(!is_overgrown(&shelf));
+        merge(&mut shelf, &blind(0, 257), false);
+        assert!(is_overgrown(&shelf));
+        let mut gaps = blind(0, 1);
+        (2..=1_025).for_each(|round| _ = gaps.past.insert(Ballot::new(round, NodeId(1))));
+        assert!(!is_overgrown(&vec![gaps.clone(); 64]) && is_overgrown(&vec![gaps; 65]));
     }
 }

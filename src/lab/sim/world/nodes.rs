@@ -69,7 +69,7 @@ impl<P: Protocol> Nodes for World<P> {
         // Only a message that is held by hand blocks a link, so most runs need not look at each.
         let is_open = |node: NodeId| self.reached_by(node).len() == self.count();
         let all = || NodeId::all(self.count());
-        all().all(is_heard) && (self.core.plan.interventions.is_empty() || all().all(is_open))
+        all().all(is_heard) && (self.core.network.held_until <= self.now() || all().all(is_open))
     }
 
     fn reached_by(&self, node: NodeId) -> NodeSet {

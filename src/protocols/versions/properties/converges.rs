@@ -1,5 +1,6 @@
 //! The copies of a key become equal again.
 
+use super::changes::{Changes, all};
 use crate::check::{Eventually, Sometimes, Wait};
 use crate::model::{
     Arg, ArgKind, Ballot, Inspection, Key, NodeId, NodeSet, Packed, PropertyWord, Time, Version,
@@ -21,7 +22,7 @@ pub struct Converges {
     lacking: Vec<Vec<u32>>,
     /// All versions seen so far, by key.
     known: BTreeMap<Key, VersionVector>,
-    had: Vec<Vec<(Key, Ballot)>>,
+    changes: Changes,
 }
 
 #[derive(Clone, Debug)]
@@ -44,14 +45,14 @@ static WORD: PropertyWord = PropertyWord {
 impl Converges {
     /// For keys that are distributed by this ring.
     #[must_use]
-    pub const fn new(ring: Ring) -> Self {
+    pub fn new(ring: Ring) -> Self {
         Self {
             ring,
             open: BTreeMap::new(),
             next: 0,
             lacking: Vec::new(),
             known: BTreeMap::new(),
-            had: Vec::new(),
+            changes: Changes::default(),
         }
     }
 
@@ -91,18 +92,13 @@ impl Eventually for Converges {
     }
 
     fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>, _calm: bool) -> bool {
-        self.had.resize(nodes.count(), Vec::new());
         self.lacking.resize(nodes.count(), Vec::new());
         let now = nodes.inspect(step.node);
-        let held = now.hints.iter().map(|(_, version)| version);
-        let versions = now.versions.iter().chain(held);
-        let names = versions.map(|version| (version.key, version.event));
-        let Some(had) = self.had.get_mut(step.node.index()) else { return false };
-        if !step.booted && names.clone().eq(had.iter().copied()) {
+        let keys = self.changes.keys(nodes.count(), step, all(&now));
+        if keys.is_empty() && !step.booted {
             return false;
         }
-        *had = names.clone().collect();
-        for (key, event) in names {
+        for &Version { key, event, .. } in all(&now).filter(|version| keys.contains(&version.key)) {
             if self.known.entry(key).or_default().insert(event) {
                 let missing = self.ring.of(key).keepers.iter().copied().collect();
                 self.wait_for(Open { key, event, since: step.at, missing });
@@ -137,11 +133,7 @@ impl Eventually for Converges {
 
     fn lacks(&mut self, nodes: &dyn Nodes) -> Option<Witness> {
         let Open { key, event, since, missing } = self.open.values().next()?.clone();
-        let has = |node: NodeId| {
-            let now = nodes.inspect(node);
-            let held = now.hints.iter().map(|(_, version)| version);
-            now.versions.iter().chain(held).any(|version| (version.key, version.event) == (key, event))
-        };
+        let has = |node: NodeId| all(&nodes.inspect(node)).any(|it| (it.key, it.event) == (key, event));
         let holders: Vec<NodeId> = nodes.up().iter().filter(|node| has(*node)).collect();
         let reached = |node: &NodeId| holders.iter().any(|holder| nodes.in_touch(*holder).contains(*node));
         // A node that is down, or cut off from all holders of the version, is not waited for. A version

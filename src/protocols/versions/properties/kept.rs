@@ -1,5 +1,6 @@
 //! Acknowledged writes are not lost.
 
+use super::changes::{Changes, all};
 use crate::check::Property;
 use crate::model::{
     Arg, ArgKind, Ballot, Entry, Index, Key, NodeId, NodeSet, Op, Packed, PropertyWord, RequestId, Time,
@@ -17,8 +18,7 @@ use crate::sim::{Nodes, Step};
 pub struct Kept {
     /// The acknowledged writes that no acknowledged later write replaces.
     open: Vec<Open>,
-    /// The versions that each node had after its last step.
-    had: Vec<Vec<(Key, Ballot)>>,
+    changes: Changes,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -63,37 +63,28 @@ impl Kept {
     }
 }
 
-/// All versions at a node, including those that it holds for others.
-fn at(nodes: &dyn Nodes, node: NodeId) -> impl Iterator<Item = &Version> {
-    let now = nodes.inspect(node);
-    now.versions.iter().chain(now.hints.iter().map(|(_, version)| version))
-}
-
 impl Property for Kept {
     fn word(&self) -> &'static PropertyWord {
         &ACKNOWLEDGED_KEPT
     }
 
     fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
-        self.had.resize(nodes.count(), Vec::new());
-        let had = self.had.get_mut(step.node.index())?;
-        let names = |version: &Version| (version.key, version.event);
-        let changed = !at(nodes, step.node).map(names).eq(had.iter().copied());
-        if !changed && step.decided.is_empty() {
-            return None;
-        }
-        if changed {
-            *had = at(nodes, step.node).map(names).collect();
-        }
+        let mut keys = self.changes.keys(nodes.count(), step, all(&nodes.inspect(step.node)));
         for (slot, Entry { command, .. }) in step.decided {
             if let Op::Write { key, value } = command.op {
                 let event = Self::event(*slot, nodes.count());
                 self.open.push(Open { key, event, request: command.request, value, at: step.at });
+                keys.push(key);
             }
         }
-        let all: Vec<&Version> = NodeId::all(nodes.count()).flat_map(|node| at(nodes, node)).collect();
-        let kept = |open: &Open| all.iter().any(|other| open.is(other) || open.is_covered_by(other));
-        let lost = self.open.iter().find(|open| !kept(open));
+        if keys.is_empty() {
+            return None;
+        }
+        let everywhere = NodeId::all(nodes.count()).flat_map(|node| all(&nodes.inspect(node)));
+        let present: Vec<&Version> = everywhere.filter(|version| keys.contains(&version.key)).collect();
+        let touched: Vec<&Open> = self.open.iter().filter(|open| keys.contains(&open.key)).collect();
+        let kept = |open: &Open| present.iter().any(|other| open.is(other) || open.is_covered_by(other));
+        let lost = touched.iter().find(|open| !kept(open));
         if let Some(Open { key, value, at, .. }) = lost {
             let text = text!(
                 "{value} was written to {key}, and acknowledged at {at} ms. Now nobody has it, nor any \
@@ -108,8 +99,10 @@ impl Property for Kept {
         }
         // A write that is replaced by another acknowledged one need not be followed any more.
         let acknowledged: Vec<&Version> =
-            all.into_iter().filter(|version| self.open.iter().any(|open| open.is(version))).collect();
-        self.open.retain(|open| !acknowledged.iter().any(|other| open.is_covered_by(other)));
+            present.into_iter().filter(|version| touched.iter().any(|open| open.is(version))).collect();
+        self.open.retain(|open| {
+            !keys.contains(&open.key) || !acknowledged.iter().any(|other| open.is_covered_by(other))
+        });
         None
     }
 }

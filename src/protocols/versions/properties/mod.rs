@@ -1,5 +1,6 @@
 //! The properties that only this protocol has. [`crate::check`] has those that it shares with others.
 
+mod changes;
 mod converges;
 mod kept;
 mod points;

@@ -1,9 +1,8 @@
 //! The version vectors of a node never lose an event.
 
+use super::changes::Changes;
 use crate::check::Property;
-use crate::model::{
-    Arg, ArgKind, Ballot, Inspection, Key, NodeId, NodeSet, Packed, PropertyWord, VersionVector, Witness,
-};
+use crate::model::{Arg, ArgKind, Key, NodeId, NodeSet, Packed, PropertyWord, VersionVector, Witness};
 use crate::sim::{Nodes, Step};
 use std::collections::BTreeMap;
 
@@ -13,7 +12,7 @@ use std::collections::BTreeMap;
 /// the writes themselves.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct VectorsGrow {
-    had: Vec<Vec<(Key, Ballot)>>,
+    changes: Changes,
     vectors: BTreeMap<(NodeId, Key), VersionVector>,
 }
 
@@ -32,34 +31,20 @@ impl VectorsGrow {
     }
 }
 
-fn vectors(now: &Inspection<'_>) -> BTreeMap<Key, VersionVector> {
-    let mut vectors: BTreeMap<Key, VersionVector> = BTreeMap::new();
-    for version in now.versions {
-        vectors.entry(version.key).or_default().join(&version.clock());
-    }
-    vectors
-}
-
 impl Property for VectorsGrow {
     fn word(&self) -> &'static PropertyWord {
         &VECTORS_GROW
     }
 
     fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
-        self.had.resize(nodes.count(), Vec::new());
-        let had = self.had.get_mut(step.node.index())?;
-        let now = nodes.inspect(step.node);
-        let names = now.versions.iter().map(|version| (version.key, version.event));
-        if !step.booted && names.clone().eq(had.iter().copied()) {
-            return None;
-        }
-        *had = names.collect();
-        let mut vectors = vectors(&now);
-        let (first, last) = ((step.node, Key(0)), (step.node, Key(u8::MAX)));
-        let before: Vec<Key> = self.vectors.range(first..=last).map(|((_, key), _)| *key).collect();
-        for key in before {
-            let Some(old) = self.vectors.remove(&(step.node, key)) else { continue };
-            let new = vectors.entry(key).or_default();
+        let versions = nodes.inspect(step.node).versions;
+        for key in self.changes.keys(nodes.count(), step, versions.iter()) {
+            let mut new = VersionVector::new();
+            for version in versions.iter().filter(|version| version.key == key) {
+                new.join(&version.past);
+                new.insert(version.event);
+            }
+            let old = self.vectors.remove(&(step.node, key)).unwrap_or_default();
             if !step.booted && !new.covers(&old) {
                 let text =
                     text!("{node} had seen {old} of {key}, and has versions that have seen {new} only.");
@@ -67,12 +52,12 @@ impl Property for VectorsGrow {
                     ("node", Arg::from(step.node)),
                     ("key", Arg::Packed(ArgKind::Key, key.pack())),
                     ("old", Arg::vector(&old)),
-                    ("new", Arg::vector(new)),
+                    ("new", Arg::vector(&new)),
                 ];
                 return Some(Witness { args, nodes: NodeSet::only(step.node), ..Witness::plain(text) });
             }
+            self.vectors.insert((step.node, key), new);
         }
-        self.vectors.extend(vectors.into_iter().map(|(key, vector)| ((step.node, key), vector)));
         None
     }
 }
@@ -102,5 +87,10 @@ mod tests {
         // The crash has lost events that were not on disk.
         let booted = Step { booted: true, ..nodes.step(0, 2, &[]) };
         assert_eq!(sound.observe(&nodes, &booted), None);
+        // With last-writer-wins a version takes over the past of another, and keeps its name.
+        nodes.kept[0][0].past = a.clock();
+        assert_eq!(look(&nodes, &mut sound), None);
+        nodes.kept[0][0].past = VersionVector::new();
+        assert!(look(&nodes, &mut sound).is_some());
     }
 }

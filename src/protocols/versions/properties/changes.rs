@@ -1,0 +1,73 @@
+//! Finds the keys whose versions a step has changed, so that a property need not look at the others.
+
+use crate::model::{Ballot, Inspection, Key, Version, VersionVector};
+use crate::sim::Step;
+
+/// The versions that each node had after its last step: their names, and the sizes of their pasts, which change with
+/// last-writer-wins.
+#[derive(Clone, Debug, Default, Hash)]
+pub(super) struct Changes {
+    had: Vec<Vec<(Key, Ballot, u32)>>,
+}
+
+impl Changes {
+    /// Takes the versions that a node has after its step. Returns the keys that may have changed, in order: after a
+    /// start, all that the node had or has.
+    pub(super) fn keys<'a>(
+        &mut self,
+        nodes: usize,
+        step: &Step<'_>,
+        versions: impl Iterator<Item = &'a Version> + Clone,
+    ) -> Vec<Key> {
+        self.had.resize(nodes, Vec::new());
+        let had = &mut self.had[step.node.index()];
+        let names = versions.map(|it| (it.key, it.event, size(&it.past)));
+        if !step.booted && names.clone().eq(had.iter().copied()) {
+            return Vec::new();
+        }
+        let before = std::mem::replace(had, names.collect());
+        let (mut old, mut new) = (&before[..], &had[..]);
+        while !step.booted && !old.is_empty() && old.first() == new.first() {
+            (old, new) = (&old[1..], &new[1..]);
+        }
+        while !step.booted && !old.is_empty() && old.last() == new.last() {
+            (old, new) = (&old[..old.len() - 1], &new[..new.len() - 1]);
+        }
+        let mut keys: Vec<Key> = old.iter().chain(new).map(|(key, ..)| *key).collect();
+        keys.sort_unstable();
+        keys.dedup();
+        keys
+    }
+}
+
+/// The number of events in a vector.
+fn size(vector: &VersionVector) -> u32 {
+    vector.counts().iter().map(|(_, count)| count).sum::<u32>() + vector.beyond().len() as u32
+}
+
+/// All versions at a node, including those that it holds for others.
+pub(super) fn all<'a>(now: &Inspection<'a>) -> impl Iterator<Item = &'a Version> + Clone + use<'a> {
+    now.versions.iter().chain(now.hints.iter().map(|(_, version)| version))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::versions::properties::shelves::{Shelves, version};
+
+    #[test]
+    fn only_the_keys_of_versions_that_came_or_went_have_changed() {
+        let (nodes, mut changes) = (Shelves::new(1), Changes::default());
+        let mut look = |booted, names: &[(u8, u32)]| {
+            let of = |(key, round): &(u8, u32)| Version { key: Key(*key), ..version(1, (*round, 0), &[]) };
+            let versions: Vec<Version> = names.iter().map(of).collect();
+            let keys = changes.keys(1, &Step { booted, ..nodes.step(0, 1, &[]) }, versions.iter());
+            keys.iter().map(|key| key.0).collect::<Vec<u8>>()
+        };
+        assert_eq!(look(false, &[(0, 1), (1, 1), (2, 1)]), [0, 1, 2]);
+        assert_eq!(look(false, &[(0, 1), (1, 1), (2, 1)]), [0; 0]);
+        assert_eq!(look(false, &[(0, 1), (1, 1), (1, 2), (2, 1)]), [1]);
+        assert_eq!(look(false, &[(0, 1), (1, 1), (1, 2)]), [2]);
+        assert_eq!(look(true, &[(0, 1)]), [0, 1]);
+    }
+}
