@@ -97,7 +97,7 @@ pub fn scenario(text: &str) -> Result<Scenario, Wrong> {
 pub struct Run {
     /// The computed run.
     pub cluster: Box<dyn Cluster>,
-    /// Whether it stopped before its end because it had too many events.
+    /// Whether it stopped before its end because it grew too large.
     pub cut_short: bool,
 }
 

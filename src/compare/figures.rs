@@ -47,7 +47,7 @@ pub struct Figures {
     pub unavailable_us: u64,
     /// The names of the violated properties, in the order in which they broke.
     pub violations: Vec<String>,
-    /// Whether the run stopped before its end because it had too many events.
+    /// Whether the run stopped before its end because it grew too large.
     pub cut_short: bool,
 }
 

@@ -29,7 +29,7 @@ export interface RunOptions {
 export interface Run {
   /** A fingerprint of the trace. */
   digest: string;
-  /** Whether it stopped before its end, because it had too many events. */
+  /** Whether it stopped before its end, because it grew too large. */
   cut_short: boolean;
   trace: Event[];
 }

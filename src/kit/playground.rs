@@ -78,7 +78,7 @@ impl Playground {
     ///
     /// # Panics
     /// If a promised property breaks without a flaw, a flaw does not break the property that it names, or a schedule
-    /// has too many events to be checked.
+    /// is too large to be checked.
     #[track_caller]
     pub fn assert_safe(&self, schedules: u64) {
         for entry in self.entries() {

@@ -11,6 +11,9 @@ use std::rc::Rc;
 /// The length of the undo list.
 pub(super) const UNDO_MAX: usize = 200;
 
+/// The most slices that are computed to find the names of messages that a document gives by number.
+const NAMING_SLICES: u32 = 1_024;
+
 /// An entry of the undo list: a scenario, and the opened original that it belongs to.
 #[derive(Clone)]
 pub(super) struct State {
@@ -109,8 +112,11 @@ impl Session {
     /// The scenario with numbered messages replaced by named ones; `None` if there are none. A change could
     /// make a number mean another message.
     pub(super) fn with_names(&mut self) -> Option<Scenario> {
+        if self.labs().any(Lab::has_numbers) {
+            self.compute_at_once(NAMING_SLICES);
+        }
         let first = self.first.with_names();
-        let second = self.second.as_mut().and_then(Lab::with_names);
+        let second = self.second.as_ref().and_then(Lab::with_names);
         if first.is_none() && second.is_none() {
             return None;
         }

@@ -1,14 +1,15 @@
 //! Computes runs in slices, so that the page never blocks.
 
 use super::lab::Computed;
-use super::{Changed, Lab, Session, Side, parts};
+use super::stopwatch::{STOPPED, at_once};
+use super::{Changed, Clock, Lab, Session, Side, parts};
 use crate::model::Time;
 use crate::scenario::Scenario;
 use crate::sim::{Moment, Progress};
-use crate::tell::slowness;
+use crate::tell::here;
 
-/// Slices computed at once after a change in a small cluster, enough for most runs.
-const FIRST_SLICES: u32 = 16;
+/// The most slices that are computed at once after a change, enough for most runs.
+const FIRST_SLICES: u32 = 256;
 
 /// A session that is being opened. A page does this in steps, as code that runs for the first time is slow.
 pub struct Starting {
@@ -17,10 +18,10 @@ pub struct Starting {
 }
 
 impl Starting {
-    /// Begins what [`Session::new`] does.
+    /// Begins what [`Session::new`] does. The session uses the clock to keep its actions short.
     #[must_use]
-    pub fn new(scenario: Scenario, at: Option<Time>) -> Self {
-        Self { session: Session::blank(scenario, at), slices: 0 }
+    pub fn new(scenario: Scenario, at: Option<Time>, clock: Clock) -> Self {
+        Self { session: Session::blank(scenario, at, clock), slices: 0 }
     }
 
     /// Computes one of the first slices, and returns whether there was one left.
@@ -34,10 +35,11 @@ impl Starting {
         is_left
     }
 
-    /// Does the rest.
+    /// Computes what else fits into this task, and begins to tell the run.
     #[must_use]
     pub fn finish(mut self) -> Session {
-        while self.advance() {}
+        let in_time = at_once(self.session.first.clock);
+        while self.advance() && in_time() {}
         self.session.tell_anew();
         self.session
     }
@@ -46,17 +48,38 @@ impl Starting {
 impl Session {
     /// Computes all runs to their end, however long it takes. For tests and tools.
     pub fn settle(&mut self) {
-        while self.computing().is_some() || self.heading.is_some() {
+        while self.has_work() {
             self.compute(&mut || true);
         }
     }
 
+    /// Whether there is anything to compute, to replay or to free.
+    pub(super) fn has_work(&self) -> bool {
+        let is_due = self.heading.is_some() || !self.later.is_empty();
+        is_due || self.computing().is_some() || self.labs().any(|lab| !lab.left.is_empty())
+    }
+
+    /// Carries out an action now, or as soon as the runs are computed. It is dropped if the scenario changes before
+    /// that, or somebody goes to another moment.
+    pub(super) fn when_computed(&mut self, action: impl FnOnce(&mut Self) + 'static) {
+        if self.computing().is_some() { self.later.push(Box::new(action)) } else { action(self) }
+    }
+
     pub(super) fn compute(&mut self, in_time: &mut impl FnMut() -> bool) {
+        self.free(in_time);
         if let Some(heading) = self.heading {
             return self.go_on(heading);
         }
         self.compute_side(Side::First, in_time);
         self.compute_side(Side::Second, in_time);
+        if self.computing().is_none() {
+            std::mem::take(&mut self.later).into_iter().for_each(|action| action(self));
+        }
+    }
+
+    fn free(&mut self, in_time: &mut impl FnMut() -> bool) {
+        self.first.free(in_time);
+        self.second.iter_mut().for_each(|lab| lab.free(in_time));
     }
 
     fn compute_side(&mut self, side: Side, in_time: &mut impl FnMut() -> bool) {
@@ -106,14 +129,15 @@ impl Session {
         let (first, second) = parts(&self.scenario);
         // The explanation was about the previous run.
         self.why = None;
+        self.later.clear();
         let mut shown = false;
         if !(may_stay && self.first.keeps(&first)) {
             shown |= self.first.take(first, may_stay);
         }
         match (second, &mut self.second) {
-            (None, second) => *second = None,
+            (None, second) => second.take().into_iter().for_each(|closed| self.first.inherit(closed)),
             (Some(scenario), second @ None) => {
-                *second = Some(Lab::new(scenario));
+                *second = Some(Lab::new(scenario, self.first.clock));
                 shown = true;
             }
             (Some(scenario), Some(lab)) => {
@@ -132,20 +156,39 @@ impl Session {
         }
         self.changed = Changed { moment: true, run: true, progress: true };
         self.untold = true;
-        self.begin();
+        self.compute_at_once(FIRST_SLICES);
         if self.untold {
             self.tell_anew();
         }
     }
 
-    fn begin(&mut self) {
-        let most = FIRST_SLICES / slowness(self.run());
+    /// Computes up to `most` slices of each run, as far as there is time during an action.
+    pub(super) fn compute_at_once(&mut self, most: u32) {
+        let mut in_time = at_once(self.first.clock);
         for side in [Side::First, Side::Second] {
             let mut slices = 0;
             self.compute_side(side, &mut || {
                 slices += 1;
-                slices < most
+                slices < most && in_time()
             });
+        }
+        // Changes may follow each other without a tick between them.
+        self.free(&mut in_time);
+    }
+
+    /// Computes the same run again, and stays at the same event.
+    pub(super) fn check(&mut self) {
+        let here = here(self.run());
+        // The run is the same, so the answer to the last question still applies.
+        let asked = (self.selection, self.why.take());
+        // The picture would go back for a moment if the clock cut this short. Only the first lesson is checked late.
+        let clock = std::mem::replace(&mut self.first.clock, STOPPED);
+        self.recompute(false);
+        self.first.clock = clock;
+        (self.selection, self.why) = asked;
+        if !self.is_awaited() {
+            self.go(here);
+            self.tell_anew();
         }
     }
 

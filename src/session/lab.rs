@@ -1,14 +1,13 @@
 //! A run of a scenario, and the moment of it that is on show. A session has one lab, or two side by side.
 
-use super::SLICE;
+use super::stopwatch::Cost;
+use super::{Clock, SLICE};
 use crate::model::{Notice, Time};
 use crate::scenario::Scenario;
 use crate::sim::{Cluster, Frame, Kind, Moment, Progress, Record, Sieve, Trace};
-use crate::tell::replayed_max;
+use crate::tell::{replayed_max, won};
+use crate::view::TallyRing;
 use std::rc::Rc;
-
-/// The most slices that are computed to find the names of messages that a document gives by number.
-const NAMING_SLICES: u32 = 64;
 
 /// Identifies the first or the second lab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
@@ -27,6 +26,13 @@ pub struct Lab {
     pub(super) progress: Progress,
     pub(super) coming: Option<Box<dyn Cluster>>,
     pub(super) frame: Frame,
+    pub(super) clock: Clock,
+    /// The cost of the run on show.
+    cost: Cost,
+    /// The cost of the run that will replace it.
+    coming_cost: Cost,
+    /// Runs that were replaced, and are not freed yet.
+    pub(super) left: Vec<Box<dyn Cluster>>,
 }
 
 /// The result of computing a slice.
@@ -43,10 +49,18 @@ pub(super) enum Computed {
 }
 
 impl Lab {
-    pub(super) fn new(scenario: Rc<Scenario>) -> Self {
-        let run = scenario.run();
-        let mut lab =
-            Self { scenario, run, progress: Progress::Running, coming: None, frame: Frame::default() };
+    pub(super) fn new(scenario: Rc<Scenario>, clock: Clock) -> Self {
+        let mut lab = Self {
+            run: scenario.run(),
+            scenario,
+            progress: Progress::Running,
+            coming: None,
+            frame: Frame::default(),
+            clock,
+            cost: Cost::default(),
+            coming_cost: Cost::default(),
+            left: Vec::new(),
+        };
         lab.look();
         lab
     }
@@ -81,15 +95,17 @@ impl Lab {
 
     /// Computes one slice, and more while `in_time` returns true.
     pub(super) fn compute(&mut self, in_time: &mut impl FnMut() -> bool) -> Computed {
-        let run = match &mut self.coming {
-            Some(coming) => coming,
-            None if self.progress == Progress::Running => &mut self.run,
+        let (run, cost) = match &mut self.coming {
+            Some(coming) => (coming, &mut self.coming_cost),
+            None if self.progress == Progress::Running => (&mut self.run, &mut self.cost),
             None => return Computed::Nothing,
         };
+        let start = (self.clock)();
         let mut progress = run.advance(SLICE);
         while progress == Progress::Running && in_time() {
             progress = run.advance(SLICE);
         }
+        cost.add((self.clock)() - start, run.trace().events());
         if progress == Progress::Running {
             return Computed::More;
         }
@@ -97,7 +113,7 @@ impl Lab {
         match self.coming.take() {
             None => Computed::Whole,
             Some(coming) => {
-                self.run = coming;
+                self.show(coming, self.coming_cost);
                 Computed::Another
             }
         }
@@ -120,15 +136,37 @@ impl Lab {
         let run = scenario.run();
         let alike = run.spec().id == self.run.spec().id && run.rule().nodes() == self.run.rule().nodes();
         self.scenario = scenario;
+        self.left.extend(self.coming.take());
         if may_stay && alike {
-            self.coming = Some(run);
+            (self.coming, self.coming_cost) = (Some(run), Cost::default());
             return false;
         }
-        self.coming = None;
-        self.run = run;
+        self.show(run, Cost::default());
         self.progress = Progress::Running;
         self.look();
         true
+    }
+
+    fn show(&mut self, run: Box<dyn Cluster>, cost: Cost) {
+        self.left.push(std::mem::replace(&mut self.run, run));
+        self.cost = cost;
+    }
+
+    /// Takes over the runs of a lab that is closed, in order to free them.
+    pub(super) fn inherit(&mut self, closed: Self) {
+        self.left.extend(closed.left.into_iter().chain(closed.coming).chain([closed.run]));
+    }
+
+    /// Frees a part of the runs that were replaced, and more while `in_time` returns true.
+    pub(super) fn free(&mut self, in_time: &mut impl FnMut() -> bool) {
+        while let Some(run) = self.left.last_mut() {
+            if !run.shed() {
+                self.left.pop();
+            }
+            if !in_time() {
+                return;
+            }
+        }
     }
 
     /// Whether any event happens exactly at this time.
@@ -137,24 +175,45 @@ impl Lab {
         trace.events_until(at) >= first_of(trace, at)
     }
 
-    /// The scenario with numbered messages replaced by named ones; `None` if there are none, or while a new
-    /// run is being computed.
-    pub(super) fn with_names(&mut self) -> Option<Scenario> {
-        if !self.scenario.has_numbers() || self.coming.is_some() {
-            return None;
-        }
-        let mut slices = 0;
-        self.compute(&mut || {
-            slices += 1;
-            slices < NAMING_SLICES
-        });
-        Some(self.scenario.with_names(self.run.trace()))
+    /// Whether the scenario gives messages of the run on show by number.
+    pub(super) fn has_numbers(&self) -> bool {
+        self.scenario.has_numbers() && self.coming.is_none()
     }
 
-    /// Goes to a moment of the run on show.
-    pub(super) fn go(&mut self, to: Moment) {
-        self.run.seek(to);
+    /// The scenario with numbered messages replaced by named ones; `None` unless it [has numbers](Self::has_numbers).
+    pub(super) fn with_names(&self) -> Option<Scenario> {
+        self.has_numbers().then(|| self.scenario.with_names(self.run.trace()))
+    }
+
+    /// Goes to a moment of the run on show, or as near to it as is possible at once. Returns whether it is reached.
+    pub(super) fn go(&mut self, to: Moment) -> bool {
+        let rest = self.rest_before(to);
+        self.run.seek(rest.unwrap_or(to));
         self.look();
+        rest.is_none()
+    }
+
+    /// The most events of the run on show that are replayed at once.
+    pub(super) fn replayed_max(&self) -> u32 {
+        replayed_max(&*self.run).min(self.cost.events_at_once())
+    }
+
+    /// The event at which to rest on the way to a moment; `None` if the moment is near enough to be reached at once.
+    /// A run with large states has few checkpoints, so that most of it may have to be replayed.
+    pub(super) fn rest_before(&self, to: Moment) -> Option<Moment> {
+        let trace = self.run.trace();
+        let event = match to {
+            Moment::Time(at) => trace.events_until(at),
+            Moment::Event(event) => event.min(trace.events()),
+        };
+        let farthest = self.run.replays_from(to)? + self.replayed_max();
+        (farthest < event).then_some(Moment::Event(farthest))
+    }
+
+    /// The quorum that an event completed; `None` if it completed none, or if the way there and back is too far.
+    pub(super) fn won(&mut self, event: u32) -> Option<TallyRing> {
+        let is_near = |event: u32| self.rest_before(Moment::Event(event.saturating_sub(1))).is_none();
+        if is_near(event) && is_near(self.run.moment().1) { won(&mut *self.run, event) } else { None }
     }
 
     pub(super) fn look(&mut self) {
@@ -194,18 +253,6 @@ impl Lab {
 /// The time of an event; 0 before the first.
 pub(super) fn time_of(trace: &Trace, event: u32) -> Time {
     trace.event(event).first().map_or(Time(0), |record| record.at())
-}
-
-/// The time at which to rest on the way to a moment; `None` if the moment is near enough to be reached at once.
-/// A run with large states has few checkpoints, so that most of it may have to be replayed.
-pub(super) fn rest_before(run: &dyn Cluster, to: Moment) -> Option<Time> {
-    let trace = run.trace();
-    let event = match to {
-        Moment::Time(at) => trace.events_until(at),
-        Moment::Event(event) => event.min(trace.events()),
-    };
-    let rest = time_of(trace, run.replays_from(to)? + replayed_max(run));
-    (Time(0) < rest && rest < time_of(trace, event)).then_some(rest)
 }
 
 /// The number of the first event at a time or later, counted from 1.

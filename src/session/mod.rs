@@ -22,6 +22,7 @@ mod moments;
 mod narrator;
 mod playback;
 mod selection;
+mod stopwatch;
 #[cfg(test)]
 mod tests;
 mod told;
@@ -35,19 +36,20 @@ pub use lab::{Lab, Side};
 pub use narrator::{Answer, Telling, Trial};
 pub use playback::{Playback, Speed};
 pub use selection::Selection;
+pub use stopwatch::Clock;
 pub use variant::titled;
 
 use crate::model::{Lang, Time};
 use crate::scenario::{Goal, Scenario};
 use crate::sim::{Cluster, Frame, Moment, Progress};
-use crate::tell::{Topic, Why, here};
+use crate::tell::{Topic, Why};
 use crate::view::Gist;
 use changes::State;
 use narrator::{Lesson, Narrator};
 use std::rc::Rc;
 
 /// The amount of work between two looks at the wall clock: see [`Cluster::advance`].
-const SLICE: u32 = 512;
+const SLICE: u32 = 32;
 
 /// The parts of a session that have changed since the last tick.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
@@ -68,6 +70,9 @@ impl Changed {
     }
 }
 
+/// An action that waits.
+type Later = Box<dyn FnOnce(&mut Session)>;
+
 /// An open scenario.
 pub struct Session {
     scenario: Rc<Scenario>,
@@ -81,6 +86,8 @@ pub struct Session {
     playback: Playback,
     /// The moment to go to, while it is too far to be reached at once.
     heading: Option<moments::Heading>,
+    /// The actions that wait until the runs are computed.
+    later: Vec<Later>,
     narrator: Narrator,
     /// The goal that is being tried or recorded, with its lesson.
     task: Option<Lesson>,
@@ -106,14 +113,15 @@ pub struct Session {
 }
 
 impl Session {
-    /// Opens a scenario, paused, at the given time or at the author's start.
+    /// Opens a scenario, paused, at the given time or at the author's start. Such a session has no clock, so only
+    /// counts of events limit the work of an action.
     #[must_use]
     pub fn new(scenario: Scenario, at: Option<Time>) -> Self {
-        Starting::new(scenario, at).finish()
+        Starting::new(scenario, at, stopwatch::STOPPED).finish()
     }
 
     /// A session in which nothing is computed or told yet.
-    fn blank(scenario: Scenario, at: Option<Time>) -> Self {
+    fn blank(scenario: Scenario, at: Option<Time>, clock: Clock) -> Self {
         let scenario = Rc::new(scenario);
         let (first, second) = parts(&scenario);
         let mut session = Self {
@@ -121,11 +129,12 @@ impl Session {
             undo: Vec::new(),
             redo: Vec::new(),
             gesture: None,
-            first: Lab::new(first),
-            second: second.map(Lab::new),
+            first: Lab::new(first, clock),
+            second: second.map(|second| Lab::new(second, clock)),
             focus: Side::First,
             playback: Playback::default(),
             heading: None,
+            later: Vec::new(),
             narrator: Narrator::default(),
             task: None,
             is_written: false,
@@ -347,7 +356,7 @@ impl Session {
         self.labs().filter_map(Lab::computing).min_by(f64::total_cmp)
     }
 
-    /// Whether the run on show stops before its end because it has too many events.
+    /// Whether the run on show stops before its end because it grows too large.
     #[must_use]
     pub fn is_cut_short(&self) -> bool {
         self.focused().progress == Progress::TooLong
@@ -415,11 +424,13 @@ impl Session {
             Action::LeaveGoal if self.task.is_some() => {
                 self.playback.playing = false;
                 self.leave_goal();
-                let (narrator, lab) = self.narration();
-                if let Some(to) = narrator.go(0, &lab.scenario, &mut *lab.run) {
-                    narrator.left_ms = 0.0;
-                    self.go(to);
-                }
+                self.when_computed(|session| {
+                    let (narrator, lab) = session.narration();
+                    if let Some(to) = narrator.go(0, lab) {
+                        narrator.left_ms = 0.0;
+                        session.go(to);
+                    }
+                });
             }
             Action::LeaveGoal => {}
             Action::Answer(choice) => {
@@ -451,18 +462,7 @@ impl Session {
             | Action::MadeFrom(_)
             | Action::Try(_)
             | Action::Solve => return Some(action),
-            Action::Check => {
-                let here = here(self.run());
-                // The run is the same, so the answer to the last question still applies.
-                let asked = (self.selection, self.why.take());
-                self.recompute(false);
-                (self.selection, self.why) = asked;
-                if !self.is_awaited() {
-                    // Returns to the same event, not only to the same moment.
-                    self.go(here);
-                    self.tell_anew();
-                }
-            }
+            Action::Check => self.check(),
             Action::Select(selection) => self.select(selection),
             Action::Look(side) => self.look(side),
         }
@@ -472,8 +472,10 @@ impl Session {
     /// Lets wall time pass: computes while `in_time` returns true, and plays. Returns what has changed since
     /// the last call, by this or by actions.
     pub fn tick(&mut self, wall_ms: f64, mut in_time: impl FnMut() -> bool) -> Changed {
+        // A tick has time for one replay.
+        let replays = self.heading.is_some();
         self.compute(&mut in_time);
-        if self.playback.playing && !self.is_awaited() {
+        if self.playback.playing && !replays && !self.is_awaited() {
             match self.playback.speed {
                 Speed::Auto => self.tell_on(wall_ms),
                 Speed::Ratio(ratio) => {
@@ -490,8 +492,7 @@ impl Session {
     /// yet drawn.
     #[must_use]
     pub fn is_busy(&self) -> bool {
-        let has_work = self.computing().is_some() || self.heading.is_some();
-        self.playback.playing || has_work || self.changed.any()
+        self.playback.playing || self.has_work() || self.changed.any()
     }
 
     fn select(&mut self, selection: Selection) {
@@ -508,7 +509,8 @@ impl Session {
     /// Looks for the reason of something on show.
     fn ask(&mut self, topic: Topic) {
         let (_, lab) = self.narration();
-        self.why = Why::of(&mut *lab.run, topic);
+        let most = lab.replayed_max();
+        self.why = Why::within(&mut *lab.run, topic, most);
     }
 }
 

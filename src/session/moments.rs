@@ -1,6 +1,6 @@
 //! Goes from one moment of the run to another.
 
-use super::lab::{rest_before, time_of};
+use super::lab::time_of;
 use super::{Changed, Session, Side, Speed};
 use crate::model::{Notice, Time};
 use crate::sim::{Moment, Progress};
@@ -13,7 +13,7 @@ const STEPS_MAX: u32 = 1_000;
 pub(super) struct Heading {
     to: Moment,
     /// The action that waits for the arrival.
-    then: Option<fn(&mut Session)>,
+    pub(super) then: Option<fn(&mut Session)>,
 }
 
 impl Session {
@@ -38,7 +38,8 @@ impl Session {
         }
     }
 
-    /// Shows a moment. If it is far away, an earlier one is shown, from which the next ticks go on.
+    /// Shows a moment in the lab with the focus, and the same time in the other one. A lab for which it is far away
+    /// shows an earlier one, from which the next ticks go on.
     pub(super) fn go(&mut self, to: Moment) {
         let at = match to {
             Moment::Time(at) => at,
@@ -46,13 +47,12 @@ impl Session {
         };
         // The other lab follows only as far as the one with the focus is computed.
         let reached = Moment::Time(at.min(self.run().computed()));
-        let own = |lab| if std::ptr::eq(lab, self.focused()) { to } else { reached };
-        let rest = self.labs().filter_map(|lab| rest_before(lab.run(), own(lab))).min();
-        self.heading = rest.map(|_| Heading { to, then: None });
-        self.show_moment(rest.map_or(to, Moment::Time));
-        if rest.is_some() {
-            self.playback.wanted = self.within(at);
-        }
+        let (first, second) = if self.focus == Side::First { (to, reached) } else { (reached, to) };
+        let is_there = self.first.go(first) & self.second.as_mut().is_none_or(|lab| lab.go(second));
+        self.heading = (!is_there).then_some(Heading { to, then: None });
+        self.playback.at = self.frame().at.0 as f64;
+        self.playback.wanted = if is_there { self.frame().at } else { self.within(at) };
+        self.changed.moment = true;
     }
 
     /// Goes on towards a moment that was too far away.
@@ -69,24 +69,6 @@ impl Session {
     /// Puts an action off until the moment that the session heads for is reached. Returns whether there is one.
     pub(super) fn puts_off(&mut self, action: fn(&mut Self)) -> bool {
         self.heading.as_mut().map(|heading| heading.then = Some(action)).is_some()
-    }
-
-    /// Shows a moment in the lab with the focus, and the same time in the other one.
-    fn show_moment(&mut self, to: Moment) {
-        match (self.focus, &mut self.second) {
-            (Side::First, None) | (Side::Second, None) => self.first.go(to),
-            (Side::First, Some(second)) => {
-                self.first.go(to);
-                second.go(Moment::Time(self.first.frame.at));
-            }
-            (Side::Second, Some(second)) => {
-                second.go(to);
-                self.first.go(Moment::Time(second.frame.at));
-            }
-        }
-        self.playback.wanted = self.frame().at;
-        self.playback.at = self.playback.wanted.0 as f64;
-        self.changed.moment = true;
     }
 
     /// Limits a time to the length of the run.

@@ -2,7 +2,7 @@
 //! their goal.
 
 use super::author::Ways;
-use super::lab::rest_before;
+use super::lab::Lab;
 use super::playback::passed;
 use crate::model::{Lang, NodeSet, Text, Time};
 use crate::scenario::{Census, Goal, Question, Scenario, Task, Words};
@@ -57,8 +57,8 @@ pub enum Answer {
 impl Narrator {
     /// Makes the tale of a new or extended run: the story if `is_told`, else a plain account. If the present
     /// stop occurs in the new tale as well, it stays.
-    pub(super) fn take(&mut self, scenario: &Scenario, is_told: bool, run: &mut dyn Cluster) {
-        let last = self.stop().copied();
+    pub(super) fn take(&mut self, lab: &mut Lab, is_told: bool) {
+        let (last, scenario, run) = (self.stop().copied(), &*lab.scenario, &mut *lab.run);
         self.tale = if is_told {
             Tale::of(scenario, &scenario.story, self.reader.answers, run)
         } else {
@@ -68,9 +68,9 @@ impl Narrator {
         match self.tale.stops().iter().position(|stop| Some(*stop) == last) {
             Some(place) if event == self.tale.stops()[place].event => {
                 self.place = place;
-                self.won = won(run, event);
+                self.won = lab.won(event);
             }
-            Some(_) | None => self.land(run),
+            Some(_) | None => self.land(lab),
         }
     }
 
@@ -81,11 +81,11 @@ impl Narrator {
     }
 
     /// Updates the present stop after somebody went to another moment.
-    pub(super) fn land(&mut self, run: &mut dyn Cluster) {
-        let event = run.moment().1;
+    pub(super) fn land(&mut self, lab: &mut Lab) {
+        let event = lab.run.moment().1;
         self.place = self.tale.at(event).unwrap_or(0);
         self.left_ms = 0.0;
-        self.won = self.stop().filter(|stop| stop.event == event).and_then(|_| won(run, event));
+        self.won = self.stop().filter(|stop| stop.event == event).and_then(|_| lab.won(event));
     }
 
     /// The present stop.
@@ -115,13 +115,13 @@ impl Narrator {
 
     /// Goes `by` stops forward, or back if negative, and returns the moment to show; `None` if there is no
     /// such stop.
-    pub(super) fn go(&mut self, by: i32, scenario: &Scenario, run: &mut dyn Cluster) -> Option<Moment> {
+    pub(super) fn go(&mut self, by: i32, lab: &mut Lab) -> Option<Moment> {
         let place = self.place.checked_add_signed(by as isize)?;
         let stop = *self.tale.stops().get(place)?;
         self.place = place;
-        self.won = won(run, stop.event);
-        self.left_ms = self.reading(&self.caption(&stop, scenario, run, self.reader.lang));
-        Some(stop.moment(run))
+        self.won = lab.won(stop.event);
+        self.left_ms = self.reading(&self.caption(&stop, &lab.scenario, lab.run(), self.reader.lang));
+        Some(stop.moment(lab.run()))
     }
 
     /// Lets the present sentence stay as long as it takes to read.
@@ -243,12 +243,6 @@ impl Narrator {
         let (place, won, is_goal) = (self.place, self.won.clone(), self.goal(scenario).is_some());
         Some(Telling { stop, caption, ask, answer, show, won, place, stops, is_goal })
     }
-}
-
-/// The quorum that an event completed; `None` if it completed none, or if the way there and back is too far.
-fn won(run: &mut dyn Cluster, event: u32) -> Option<TallyRing> {
-    let is_near = |event: u32| rest_before(run, Moment::Event(event.saturating_sub(1))).is_none();
-    if is_near(event) && is_near(run.moment().1) { crate::tell::won(run, event) } else { None }
 }
 
 /// The narrator's sentence at a moment, with everything that is shown beside it.

@@ -1,6 +1,7 @@
 //! Keeps the narrator and the reader's goals in step with the run.
 
 use super::narrator::{Answer, Lesson, Narrator, Standing, Trial};
+use super::stopwatch::at_once;
 use super::{Lab, SLICE, Session, Side};
 use crate::model::{Span, Time};
 use crate::scenario::{Census, is_short};
@@ -30,7 +31,10 @@ impl Session {
         // The story does not describe a run that was changed for a goal.
         let is_told = self.task.is_none();
         let (narrator, lab) = self.narration();
-        narrator.take(&lab.scenario, is_told, &mut *lab.run);
+        narrator.take(lab, is_told);
+        if let Some(heading) = &mut self.heading {
+            heading.then.get_or_insert(Self::arrive);
+        }
         self.judge();
     }
 
@@ -56,6 +60,7 @@ impl Session {
     /// Tells what belongs to the moment on show. An unanswered question stops the run and goes back to its
     /// moment.
     pub(super) fn land(&mut self) {
+        self.later.clear();
         if self.puts_off(Self::land) {
             return;
         }
@@ -72,7 +77,7 @@ impl Session {
             return;
         }
         let (narrator, lab) = self.narration();
-        narrator.land(&mut *lab.run);
+        narrator.land(lab);
         self.playback.playing &= !self.is_asked();
     }
 
@@ -85,6 +90,10 @@ impl Session {
     /// Goes to another stop of the tale at a person's request. A goal is left only if it is reached or
     /// nothing was tried for it.
     pub(super) fn turn(&mut self, by: i32) {
+        if !self.later.is_empty() {
+            // The turn before this one still waits for the run.
+            return;
+        }
         if self.recording().is_some() {
             // While a solution is being recorded, the tale is only a way to look at the run.
             self.tell(by);
@@ -103,16 +112,25 @@ impl Session {
                 return;
             }
             self.leave_goal();
-            // The workbench shows no goals in its tale, but somebody who was at a goal continues with the
-            // next one.
-            let tells = self.narrator.reader.answers;
-            let goal = next.filter(|next| self.scenario.goals().any(|(beat, _)| beat == *next));
-            if let Some(goal) = goal.filter(|_| by > 0 && !tells) {
+            return self.when_computed(move |session| session.turn_from_goal(by, next));
+        }
+        self.turn_in_story(by);
+    }
+
+    /// Goes on from a goal that was just left; `next` is the beat after it.
+    fn turn_from_goal(&mut self, by: i32, next: Option<usize>) {
+        // The workbench shows no goals in its tale, but somebody who was at a goal continues with the next one.
+        let goal = next.filter(|next| self.scenario.goals().any(|(beat, _)| beat == *next));
+        match goal.filter(|_| by > 0 && !self.narrator.reader.answers) {
+            Some(goal) => {
                 self.playback.playing = false;
                 self.begin_goal(goal);
-                return;
             }
+            None => self.turn_in_story(by),
         }
+    }
+
+    fn turn_in_story(&mut self, by: i32) {
         if by > 0 && self.is_asked() {
             // For somebody who presents, the next step shows the answer.
             let (narrator, lab) = self.narration();
@@ -128,7 +146,8 @@ impl Session {
         self.forget_changes();
         if let Some(Lesson { beat, .. }) = self.task.take() {
             self.tell_anew();
-            self.narrator.return_to(beat);
+            // Until then the run on show may be the attempt, in which the story has other stops.
+            self.when_computed(move |session| session.narrator.return_to(beat));
         }
     }
 
@@ -143,9 +162,11 @@ impl Session {
         };
         let mut parts = differs(&task.records, 0);
         if task.records.is_empty() {
-            // The attempt came by a link, so the lesson is computed, up to the first difference.
+            // The attempt came by a link, so the lesson is computed, up to the first difference or as far as
+            // there is time.
             let (mut before, mut goes_on) = (task.scenario.run(), true);
-            while goes_on && parts.is_none() {
+            let in_time = at_once(self.first.clock);
+            while goes_on && parts.is_none() && in_time() {
                 let compared = before.trace().records().len();
                 goes_on = before.advance(SLICE) == Progress::Running && is_short(&*before);
                 parts = differs(before.trace().records(), compared);
@@ -166,7 +187,7 @@ impl Session {
     /// Goes `by` stops forward in the tale, or back if negative.
     fn tell(&mut self, by: i32) {
         let (narrator, lab) = self.narration();
-        let Some(to) = narrator.go(by, &lab.scenario, &mut *lab.run) else {
+        let Some(to) = narrator.go(by, lab) else {
             if by > 0 {
                 // After the last stop, the run goes to its end.
                 self.playback.playing = false;

@@ -14,7 +14,7 @@ mod won;
 
 pub use pace::{Reader, approach, hurry, reading_ms};
 pub use why::{Topic, Why};
-pub use won::{here, replayed_max, slowness, won};
+pub use won::{here, replayed_max, won};
 
 use crate::model::{Lang, NodeId, NodeSet, Notice, Spec, Text, Time};
 use crate::scenario::{Beat, Scenario, TOLD_MAX, Task, is_short, told};

@@ -4,7 +4,7 @@
 //! outcome is explained as well.
 
 use super::rank;
-use super::won::{Quorum, Trip};
+use super::won::{Quorum, Trip, replayed_max};
 use crate::model::{Index, Lang, NodeId, NodeSet, Notice, Spec, Time, said};
 use crate::sim::{Cluster, Detail, Frame, Health, Kind, MessageName, NodeFrame, Record, Sieve, Trace};
 use crate::view::names;
@@ -67,6 +67,13 @@ impl Why {
     /// that for the last notable thing it has done since it took its role.
     #[must_use]
     pub fn of(run: &mut dyn Cluster, topic: Topic) -> Option<Self> {
+        let most = replayed_max(run);
+        Self::within(run, topic, most)
+    }
+
+    /// Like [`Self::of`], but replays no more than `most` events to find the votes.
+    #[must_use]
+    pub fn within(run: &mut dyn Cluster, topic: Topic, most: u32) -> Option<Self> {
         let (at, event) = run.moment();
         let (trace, spec) = (run.trace(), run.spec());
         let until = trace.after(at);
@@ -97,7 +104,7 @@ impl Why {
             Topic::Node(node) => latest(run, node).filter(|latest| *latest > place),
             Topic::Message(_) | Topic::Slot(..) => None,
         };
-        let (mut trip, group) = (Trip::new(run), run.inspect(trace.records()[place].node).group);
+        let (mut trip, group) = (Trip::new(run, most), run.inspect(trace.records()[place].node).group);
         let mut reasons: Vec<Reason> = Reason::of(run, &mut trip, group, place).into_iter().collect();
         if run.trace().records()[place].kind != Kind::Crash {
             let latest = latest.and_then(|latest| Reason::of(run, &mut trip, group, latest));

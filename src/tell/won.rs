@@ -14,14 +14,9 @@ const SLOWING_NODES: u32 = 32;
 /// The most records that are searched for the votes that a node has heard.
 const HEARD_MAX: usize = 1_000_000;
 
-/// How many times as long an event of a run takes as in a small cluster.
-pub fn slowness(run: &dyn Cluster) -> u32 {
-    1 + run.rule().nodes() as u32 / SLOWING_NODES
-}
-
 /// The most events of a run that are replayed at once.
 pub fn replayed_max(run: &dyn Cluster) -> u32 {
-    REPLAYED_MAX / slowness(run)
+    REPLAYED_MAX / (1 + run.rule().nodes() as u32 / SLOWING_NODES)
 }
 
 /// An event is too far away to find out whether it completed a quorum.
@@ -31,7 +26,7 @@ pub(super) struct TooFar;
 /// The quorum that an event completed; `None` if it completed none.
 pub(super) type Quorum = Result<Option<TallyRing>, TooFar>;
 
-/// A trip to the events whose quorums are wanted, and back. It replays no more than [`replayed_max`] events.
+/// A trip to the events whose quorums are wanted, and back.
 pub(super) struct Trip {
     home: Moment,
     /// The number of events that may still be replayed, besides the way back; `None` if that alone is too far.
@@ -39,8 +34,9 @@ pub(super) struct Trip {
 }
 
 impl Trip {
-    pub(super) fn new(run: &dyn Cluster) -> Self {
-        Self { home: here(run), left: replayed_max(run).checked_sub(way_before(run, run.moment().1)) }
+    /// A trip that replays no more than `most` events.
+    pub(super) fn new(run: &dyn Cluster, most: u32) -> Self {
+        Self { home: here(run), left: most.checked_sub(way_before(run, run.moment().1)) }
     }
 
     /// Goes to an event and finds its quorum.
@@ -144,8 +140,8 @@ mod tests {
         let mut run = crate::scenario::find("raft/leader-crash").expect("a scenario").run();
         while run.advance(10_000) == crate::sim::Progress::Running {}
         let event = (1..=run.trace().events()).find(|event| won(&mut *run, *event).is_some()).expect("a win");
-        assert_eq!(Trip::new(&*run).quorum(&mut *run, event), Ok(won(&mut *run, event)));
-        let mut spent = Trip { left: None, ..Trip::new(&*run) };
+        assert_eq!(Trip::new(&*run, REPLAYED_MAX).quorum(&mut *run, event), Ok(won(&mut *run, event)));
+        let mut spent = Trip { left: None, ..Trip::new(&*run, REPLAYED_MAX) };
         assert_eq!(spent.quorum(&mut *run, event), Err(TooFar));
         assert_eq!(spent.quorum(&mut *run, 1), Ok(None), "no vote arrives in it");
     }

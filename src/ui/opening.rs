@@ -60,7 +60,7 @@ impl Opening {
             }
             Opened { session, asked, complaint }
         };
-        (Starting::new(scenario, at), finish)
+        (Starting::new(scenario, at, dom::now_ms), finish)
     }
 }
 

@@ -4,8 +4,8 @@
 //! The cursor stands at the moment being viewed. To move it, the nearest checkpoint is copied and
 //! replayed from there. There are never more than [`CHECKPOINTS_MAX`] checkpoints, nor more than fit
 //! into [`CHECKPOINT_BYTES_MAX`]. When this limit is reached, every other one is removed and their
-//! distance doubles. So a long run takes no more memory than a short one, and every seek replays
-//! only a small part of it.
+//! distance doubles; the removed ones are freed while the run goes on. So a long run takes little more
+//! memory than a short one, and every seek replays only a small part of it.
 
 use super::clients::History;
 use super::frame::{Flight, Frame, NodeFrame};
@@ -85,6 +85,11 @@ pub trait Cluster {
     fn undecided(&self) -> &[Undecided];
     /// All properties and what became of them, as far as the run is computed.
     fn standings(&self) -> Vec<Standing>;
+    /// Frees a part of a run that is no longer needed, and returns whether there was one. To free a large run at once
+    /// takes long.
+    fn shed(&mut self) -> bool {
+        false
+    }
     /// Moves the cursor to a position, or to the last one computed if that is earlier.
     fn seek(&mut self, to: Moment);
     /// The number of events that the cursor would start from, to replay the rest up to a position; `None` if
@@ -122,6 +127,8 @@ pub struct Timeline<P: Protocol> {
     trace: Trace,
     end: Time,
     checkpoints: Vec<World<P>>,
+    /// Checkpoints that were removed, and are freed one by one.
+    removed: Vec<World<P>>,
     /// The approximate size of each checkpoint in bytes.
     weights: Vec<usize>,
     /// The number of events between two checkpoints.
@@ -160,6 +167,7 @@ impl<P: Protocol> Timeline<P> {
         let head = World::new(plan, config, Some(&mut recorder)).with_changes(later);
         Self {
             checkpoints: vec![head.clone()],
+            removed: Vec::new(),
             weights: vec![head.weight()],
             cursor: head.clone(),
             head,
@@ -175,7 +183,7 @@ impl<P: Protocol> Timeline<P> {
     fn checkpoint(&mut self) -> u32 {
         let weight = self.head.weight();
         while self.is_due() && !self.has_room(weight) && self.checkpoints.len() > 1 {
-            every_other(&mut self.checkpoints);
+            self.removed.append(&mut every_other(&mut self.checkpoints));
             every_other(&mut self.weights);
             self.spacing *= 2;
         }
@@ -207,8 +215,9 @@ impl<P: Protocol> Timeline<P> {
         head.events() >= EVENTS_MAX
             || self.trace().records().len() >= RECORDS_MAX
             || head.scheduled() > PENDING_MAX
-            // This count takes longer, so it is made only now and then; it grows little in between.
-            || head.events().is_multiple_of(FIRST_SPACING) && head.pending() > PENDING_MAX
+            // These take longer, so they are looked at only now and then; they grow little in between.
+            || head.events().is_multiple_of(FIRST_SPACING)
+                && (head.pending() > PENDING_MAX || NodeId::all(head.count()).any(|node| head.node(node).is_overgrown()))
     }
 
     /// The last checkpoint that satisfies a condition; the condition must hold for early checkpoints
@@ -238,12 +247,14 @@ fn expected(trace: &Trace, now: Time, end: Time) -> usize {
     ((trace.records().len() as f64 / done) as usize).min(RECORDS_MAX)
 }
 
-fn every_other<T>(list: &mut Vec<T>) {
-    let mut place = 0;
-    list.retain(|_| {
-        place += 1;
-        place % 2 == 1
-    });
+/// Removes every other item, but not the first, and returns these.
+fn every_other<T>(list: &mut Vec<T>) -> Vec<T> {
+    let mut stays = false;
+    let goes = |_: &mut T| {
+        stays = !stays;
+        !stays
+    };
+    list.extract_if(.., goes).collect()
 }
 
 impl<P: Protocol> Cluster for Timeline<P> {
@@ -273,6 +284,7 @@ impl<P: Protocol> Cluster for Timeline<P> {
             work += 1 + (self.trace().records().len() - before) as u32;
             work += self.effort().saturating_sub(effort) as u32;
             if self.head.events().is_multiple_of(FIRST_SPACING) {
+                work += self.removed.pop().map_or(0, |world| (world.weight() / BYTES_PER_EVENT) as u32);
                 work += self.checkpoint();
                 if let Some(trace) = &mut self.recorder.trace {
                     trace.expect(expected(trace, self.head.now(), self.end), RECORDS_MAX);
@@ -315,6 +327,13 @@ impl<P: Protocol> Cluster for Timeline<P> {
 
     fn standings(&self) -> Vec<Standing> {
         self.recorder.observer.as_deref().map(Observer::standings).unwrap_or_default()
+    }
+
+    fn shed(&mut self) -> bool {
+        // The first checkpoint stays, so that the run can still be used.
+        let kept = self.checkpoints.len().max(2) - 1;
+        self.weights.truncate(kept);
+        self.checkpoints.drain(kept..).next().or_else(|| self.removed.pop()).is_some()
     }
 
     fn replays_from(&self, to: Moment) -> Option<u32> {

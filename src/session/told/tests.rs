@@ -1,6 +1,6 @@
 use crate::model::{Lang, NodeId, Time};
 use crate::session::Side;
-use crate::session::tests::{digest, edit};
+use crate::session::tests::{digest, edit, slowly};
 use crate::session::{Action, Answer, Edit, Session};
 use crate::tell::Reader;
 
@@ -161,4 +161,27 @@ fn who_starts_late_in_a_story_is_not_led_back() {
         last = session.frame().at;
     }
     assert!(last > Time::ms(1_800));
+}
+
+#[test]
+fn every_lesson_is_told_alike_on_a_slow_machine() {
+    let seen = |session: &Session| {
+        let caption = session.telling(Lang::En).map(|telling| telling.caption.text);
+        (caption, session.frame().at, session.trial().map(|(_, trial)| trial.clone()))
+    };
+    for (id, _) in crate::catalogue::PROTOCOLS.iter().filter_map(|entry| entry.scenarios.first()) {
+        let lesson = crate::scenario::find(id).expect("a scenario");
+        let mut both = [Session::new(lesson.clone(), None), slowly(lesson.clone(), None)];
+        for turn in 0..lesson.story.len() + 2 {
+            // Each goal is solved, and then left by going on or, every third time, by giving up.
+            let leaves = if turn % 3 == 0 { Action::LeaveGoal } else { Action::Pause };
+            for action in [Action::Solve, leaves, Action::Tell(1)] {
+                for session in &mut both {
+                    session.apply(action.clone());
+                    session.settle();
+                }
+                assert_eq!(seen(&both[0]), seen(&both[1]), "{id}, turn {turn}: {action:?}");
+            }
+        }
+    }
 }

@@ -394,6 +394,9 @@ pub(crate) fn open_whole(host: &Host, mode: Mode) {
     }
 }
 
+/// The usual time between two frames, in ms.
+const FRAME_MS: i32 = 16;
+
 async fn carry_out(props: &AroundProps, deed: Deed) -> Result<Option<Object>, String> {
     let host = &props.panel.host;
     match deed {
@@ -422,6 +425,10 @@ async fn carry_out(props: &AroundProps, deed: Deed) -> Result<Option<Object>, St
             lang.into_iter().for_each(|lang| props.on_lang.emit(lang));
         }
     }
+    while host.read(|session| session.is_awaited() && session.computing().is_none()) {
+        // A moment far from a checkpoint is reached in several frames.
+        dom::sleep(FRAME_MS).await;
+    }
     Ok(Some(host.read(|session| object(&State::of(session)))))
 }
 
@@ -441,7 +448,7 @@ async fn next(host: &Host, claim: &Value) -> Result<Time, String> {
 impl Told {
     /// Reports all changes since the last call. Nothing is reported before the run is complete.
     fn tell(&mut self, session: &Session, lang: Lang, update: &UseForceUpdateHandle) {
-        if session.computing().is_some() {
+        if session.computing().is_some() || self.run.is_none() && session.is_awaited() {
             return;
         }
         let (now, scenario) = (State::of(session), session.scenario());

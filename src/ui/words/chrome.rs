@@ -42,7 +42,7 @@ super::words! {
     MORE: "More";
     KEYS_HELP: "Keyboard shortcuts";
     COMPUTING: "Computing… {n} %";
-    CUT_SHORT: "Too many events: this run stops at {at}.";
+    CUT_SHORT: "Too large: this run stops at {at}.";
     CLOSE: "Close";
     SKIP: "Skip to the timeline";
     SETUP: "Setup";

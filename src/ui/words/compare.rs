@@ -37,7 +37,7 @@ words! {
     HELP_BYTES: "an estimate: 16 for each message between nodes, 4 for each fact that it names, and what it carries (commands, log entries, versions, snapshots)";
     HELP_AWAY: "time in which a client was waiting for an answer that took longer than its patience";
     COMPARE_NOTE: "How it is counted";
-    CUT_SHORT_ROW: "stopped early: too many events";
+    CUT_SHORT_ROW: "stopped early: too large";
     NOTHING_BROKE: "nothing";
 
     BESIDE: "Beside it";

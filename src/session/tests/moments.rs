@@ -1,0 +1,177 @@
+//! Computing, playing, and going from one moment to another.
+
+use super::*;
+
+#[test]
+fn a_change_keeps_the_moment() {
+    let mut session = settled(long(), 1_000);
+    edit(&mut session, Edit::Seed(7));
+    session.settle();
+    assert_eq!(session.frame().at, Time::ms(1_000));
+    edit(&mut session, Edit::Nodes(7));
+    session.settle();
+    assert_eq!(session.frame().at, Time::ms(1_000));
+    assert_eq!(session.frame().nodes.len(), 7);
+}
+
+#[test]
+fn the_old_run_stays_on_show_while_the_new_one_is_computed() {
+    let mut session = settled(long(), 1_000);
+    let before = digest(&session);
+    edit(&mut session, Edit::Seed(7));
+    assert!(session.computing().is_some());
+    session.tick(16.0, || false);
+    assert_eq!((digest(&session), session.frame().at), (before, Time::ms(1_000)));
+    session.settle();
+    assert_ne!(digest(&session), before);
+    assert_eq!(digest(&session), digest(&settled(Scenario { seed: 7, ..long() }, 0)));
+}
+
+#[test]
+fn what_is_played_meanwhile_is_kept() {
+    let mut session = settled(long(), 1_000);
+    session.apply(Action::SetSpeed(Speed::Ratio(1.0)));
+    session.apply(Action::Play);
+    edit(&mut session, Edit::Seed(7));
+    while session.frame().at < Time::ms(1_400) {
+        session.tick(50.0, || false);
+        assert!(session.computing().is_some());
+    }
+    let at = session.frame().at;
+    session.settle();
+    assert_eq!(session.frame().at, at);
+    assert!(session.playback().playing);
+}
+
+#[test]
+fn a_step_meanwhile_is_kept_and_so_is_a_seek() {
+    let mut session = settled(long(), 1_000);
+    edit(&mut session, Edit::Seed(7));
+    session.apply(Action::Jump(3));
+    let at = session.frame().at;
+    assert!(at > Time::ms(1_000));
+    edit(&mut session, Edit::Seed(8));
+    session.apply(Action::Seek(Time::ms(2_000)));
+    session.settle();
+    assert_eq!(session.frame().at, Time::ms(2_000));
+}
+
+#[test]
+fn a_seek_beyond_what_is_computed_lands_there() {
+    let mut session = Session::new(long(), None);
+    assert!(session.run().computed() < Time::ms(50_000), "computed at once");
+    session.apply(Action::Seek(Time::ms(50_000)));
+    session.settle();
+    assert_eq!(session.frame().at, Time::ms(50_000));
+    // The same while a longer run is being computed, and is then played from there.
+    edit(&mut session, Edit::Duration(Span::ms(90_000)));
+    session.apply(Action::Seek(Time::ms(80_000)));
+    session.apply(Action::Play);
+    session.tick(16.0, || false);
+    session.settle();
+    assert_eq!(session.frame().at, Time::ms(80_000));
+    session.tick(16.0, || false);
+    assert!(session.frame().at > Time::ms(80_000));
+}
+
+#[test]
+fn a_moment_is_shown_as_soon_as_it_is_computed() {
+    let mut session = Session::new(Scenario { duration: Span::ms(600_000), ..long() }, None);
+    let beyond = session.run().computed() + Span::ms(200);
+    session.apply(Action::Seek(beyond));
+    while session.frame().at < beyond {
+        session.tick(16.0, || false);
+    }
+    assert!(session.computing().is_some());
+    assert_eq!(session.frame().at, beyond);
+}
+
+#[test]
+fn play_at_the_end_starts_again_whether_or_not_the_run_was_cut_short() {
+    let mut session = settled(short(), 400);
+    // Both ways in which a computation can end.
+    for progress in [Progress::Done, Progress::TooLong] {
+        session.first.progress = progress;
+        session.apply(Action::Seek(Time::ms(400)));
+        session.apply(Action::Play);
+        assert_eq!(session.frame().at, Time(0));
+        session.apply(Action::Pause);
+    }
+    session.apply(Action::SetSpeed(Speed::Ratio(f64::INFINITY)));
+    session.apply(Action::Play);
+    session.tick(100.0, || true);
+    assert!(session.frame().at == Time::ms(400) && !session.playback().playing);
+}
+
+#[test]
+fn playing_waits_at_the_end_for_a_longer_run() {
+    let mut session = settled(Scenario { duration: Span::ms(20_000), ..long() }, 20_000);
+    edit(&mut session, Edit::Duration(Span::ms(60_000)));
+    session.apply(Action::Play);
+    session.tick(16.0, || false);
+    assert!(session.computing().is_some() && session.playback().playing);
+    assert_eq!(session.frame().at, Time::ms(20_000));
+}
+
+#[test]
+fn a_step_forward_never_goes_back() {
+    let mut session = settled(short(), 400);
+    session.apply(Action::Step(1));
+    assert_eq!(session.frame().at, Time::ms(400));
+    session.apply(Action::Step(-1));
+    assert!(session.frame().at < Time::ms(400));
+}
+
+#[test]
+fn a_moment_far_from_a_checkpoint_is_reached_in_several_ticks() {
+    let text = r#"{"version": 1, "protocol": "paxos-commit", "nodes": 101, "duration": 400, "clients": [{"every": 5, "keys": 100}]}"#;
+    let mut session = settled(from_json(text).expect("a scenario"), 0);
+    let mut times = (300..400).rev().map(Time::ms);
+    let far =
+        times.find(|at| session.first.rest_before(Moment::Time(*at)).is_some()).expect("few checkpoints");
+    session.apply(Action::Seek(far));
+    assert!(session.frame().at < far && session.is_awaited());
+    assert_eq!(session.wanted(), far);
+    while session.is_busy() {
+        session.tick(16.0, || false);
+    }
+    let event = session.run().trace().events_until(far);
+    assert_eq!((session.frame().at, session.frame().event), (far, event));
+
+    // A step back starts from the checkpoint again, and ends at its event.
+    session.apply(Action::SeekRecord(session.run().trace().records_until(event - 2)));
+    assert!(session.is_awaited());
+    // A step on the way there must not count from the place where the session rests.
+    session.apply(Action::Step(-1));
+    session.settle();
+    assert_eq!(session.frame().event, event - 1);
+}
+
+#[test]
+fn on_a_slow_machine_actions_do_less_at_once_and_end_at_the_same_moment() {
+    let (mut quick, mut slow) = (settled(two(3_000), 3_000), slowly(two(3_000), Some(Time::ms(3_000))));
+    let before = quick.run().trace().records_until(255) - 1;
+    for action in [Action::SeekRecord(before), Action::Edit(Edit::Duration(Span::ms(1_000)), None)] {
+        quick.apply(action.clone());
+        slow.apply(action);
+        assert!(!quick.is_awaited() && quick.computing().is_none());
+        assert!(slow.is_awaited() || slow.computing().is_some());
+        slow.settle();
+        for side in [Side::First, Side::Second] {
+            let shown = |session: &Session| session.lab(side).map(|lab| lab.run.moment());
+            assert_eq!(shown(&slow), shown(&quick));
+        }
+    }
+}
+
+#[test]
+fn the_way_to_a_moment_leads_over_events_without_records() {
+    let text = r#"{"version": 1, "protocol": "raft", "duration": 3000, "clients": [{"every": 5}],
+        "faults": [{"pause": "S2", "from": 100, "until": 2900}]}"#;
+    let mut session = slowly(from_json(text).expect("a scenario"), None);
+    for at in (300..2_900).step_by(97).map(Time::ms) {
+        session.apply(Action::Seek(at));
+        (0..256).for_each(|_| _ = session.tick(16.0, || false));
+        assert_eq!((session.frame().at, session.is_awaited()), (at, false));
+    }
+}
