@@ -100,6 +100,21 @@ impl Open {
     fn is_made_from_that_of(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.opened, &other.opened)
     }
+
+    /// The link to this state, and the link to the original if the scenario was changed.
+    fn links(&self) -> (String, Option<String>) {
+        let Self { scenario, original, at, mode, goal, recorded, .. } = self;
+        let mut link = link_to(scenario, original) + &of_moment((*at != scenario.start).then_some(*at));
+        if let Some(mode) = mode {
+            link.push_str(&format!("&open={}", mode.name()));
+        }
+        let is_copy = !Rc::ptr_eq(scenario, original);
+        link.extend(goal.map(|beat| self::goal(scenario, original, beat)));
+        if let Some(recorded) = recorded {
+            link.push_str(&format!("&record={recorded}"));
+        }
+        (link, is_copy.then(|| link_to(original, original)))
+    }
 }
 
 impl Address {
@@ -156,26 +171,32 @@ impl Address {
         self.put(false);
     }
 
+    /// Stores a change that is not written yet. The address already names something else, so it stays as it is.
+    pub(super) fn leave(&mut self, session: &Session, mode: Mode) {
+        if !session.plays_recording() {
+            self.open = Open::of(session, mode);
+        }
+        if self.is_behind() {
+            let (link, made_from) = self.open.links();
+            store(&link, made_from.as_deref());
+        }
+    }
+
     fn put(&mut self, is_another: bool) {
-        let Open { scenario, original, at, mode, goal, recorded, .. } = &self.open;
-        let mut link = link_to(scenario, original) + &of_moment((*at != scenario.start).then_some(*at));
-        if let Some(mode) = mode {
-            link.push_str(&format!("&open={}", mode.name()));
-        }
-        let is_copy = !Rc::ptr_eq(scenario, original);
-        link.extend(goal.map(|beat| self::goal(scenario, original, beat)));
-        if let Some(recorded) = recorded {
-            link.push_str(&format!("&record={recorded}"));
-        }
-        let made_from = is_copy.then(|| link_to(original, original));
+        let (link, made_from) = self.open.links();
         // In a frame, new entries would be steps back in the surrounding page.
         let is_another = is_another && !self.holds(&link) && !dom::is_framed();
         dom::set_fragment(&link, made_from.as_deref(), is_another);
-        // A scenario that is only looked at must not replace stored changes, as these may be somebody's work.
-        if is_copy || !storage::has_changes() {
-            storage::keep_session(&link, made_from.as_deref().unwrap_or_default());
-        }
+        store(&link, made_from.as_deref());
         self.written = Some((link, self.open.clone()));
         self.at_ms = dom::now_ms();
+    }
+}
+
+/// Stores a link for the next visit, with that of the original if the scenario was changed.
+fn store(link: &str, made_from: Option<&str>) {
+    // A scenario that is only looked at must not replace stored changes, as these may be somebody's work.
+    if made_from.is_some() || !storage::has_changes() {
+        storage::keep_session(link, made_from.unwrap_or_default());
     }
 }

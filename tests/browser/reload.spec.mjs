@@ -1,6 +1,6 @@
 import { expect, test } from "./page.mjs";
 import {
-  alert, expectTrace, gallery, open, playhead, seek, setup, traceAfter, traceOf, weigh,
+  alert, expectTrace, gallery, open, playhead, seek, settled, setup, traceAfter, traceOf, weigh,
 } from "./steps.mjs";
 
 /** Waits until the address holds what was changed. */
@@ -88,6 +88,20 @@ test("who comes back without an address finds what was changed last", async ({ p
   await open(page, "./#scenario=paxos/duel");
   const later = await context.newPage();
   expect(await open(later, "./")).toBe(trace);
+});
+
+test("a change made just before the address changes is kept, and the new address stays", async ({ page, context }) => {
+  await open(page, "./#scenario=raft/leader-crash");
+  await kept(page, () => weigh(page, "S5", 6));
+  // The address was just written, so this change has to wait.
+  await weigh(page, "S4", 7);
+  await settled(page);
+  await page.evaluate(() => { location.hash = "#scenario=raft/two-leaders"; });
+  await expect(page).toHaveTitle(/^Half is not a majority/);
+  await expect(page).toHaveURL(/#scenario=raft\/two-leaders$/);
+  const later = await context.newPage();
+  await open(later, "./");
+  await expect(setup(later).getByRole("spinbutton", { name: "Weight of S4" })).toHaveValue("7");
 });
 
 test("a browser that keeps nothing is no obstacle", async ({ page }) => {

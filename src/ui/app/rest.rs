@@ -165,6 +165,7 @@ fn on_address(app: &mut App) {
     let fragment = opening::fragment();
     match from_address(&fragment) {
         Ok(Some((scenario, at))) => {
+            app.host.read(|session| app.address.leave(session, app.mode));
             app.host.act(Action::Open(Box::new(scenario), at));
             if let Some(original) = opening::original() {
                 app.host.act(Action::MadeFrom(original));
