@@ -6,6 +6,7 @@ use crate::sim::Trace;
 use crate::view::{
     Arrow, Doing, History, Ink, Lanes, Mark, PART, Stretch, Traffic, arrows, hue, names, traffic,
 };
+use std::ops::Range;
 
 /// The most stretches that are drawn one by one, in all lanes together.
 const SINGLE_MAX: usize = 800;
@@ -22,6 +23,8 @@ const MARK_ROOM: f64 = 6.0;
 pub struct Bars<'a> {
     /// The geometry.
     pub lanes: &'a Lanes,
+    /// The heights that are drawn; lanes outside them are left out.
+    pub band: Range<f64>,
     /// The state of each node over time.
     pub history: &'a History,
     /// The trace, for the messages.
@@ -36,7 +39,7 @@ impl Bars<'_> {
     /// Draws the lanes, and leaves the drawn messages in `found`.
     pub fn draw(&self, pen: &mut impl Pen, found: &mut Vec<Arrow>) {
         self.grid(pen);
-        for node in NodeId::all(self.lanes.nodes) {
+        for node in self.nodes() {
             self.lane(pen, node);
         }
         arrows(self.trace.records(), self.spec, self.lanes, found);
@@ -44,12 +47,18 @@ impl Bars<'_> {
             self.traffic(pen);
         }
         self.arrows(pen, found);
-        for node in NodeId::all(self.lanes.nodes) {
+        for node in self.nodes() {
             for stretch in self.stretches(node) {
                 self.label(pen, node, &stretch);
             }
         }
         self.marks(pen);
+    }
+
+    /// The nodes whose lanes reach into the band.
+    fn nodes(&self) -> impl Iterator<Item = NodeId> {
+        let near = self.band.start - self.lanes.pitch..self.band.end + self.lanes.pitch;
+        NodeId::all(self.lanes.nodes).filter(move |node| near.contains(&self.lanes.y(*node)))
     }
 
     /// The stretches of a node in the window. Where they are too many to tell apart, each also covers the short

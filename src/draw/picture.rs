@@ -307,8 +307,14 @@ impl Picture {
         let lanes = Lanes::new(self.width, room, count, shown, 1.0);
         history.follow(*run);
         let mut strokes = Strokes::default();
-        let bars =
-            Bars { lanes: &lanes, history: &history, trace: run.trace(), spec: run.spec(), lang: self.lang };
+        let bars = Bars {
+            lanes: &lanes,
+            band: 0.0..lanes.height(),
+            history: &history,
+            trace: run.trace(),
+            spec: run.spec(),
+            lang: self.lang,
+        };
         bars.draw(&mut strokes, &mut Vec::new());
         let (high, now) = (lanes.height(), lanes.x(frame.at));
         // The veil over the future, and the line at the present moment.

@@ -3,7 +3,7 @@
 use super::known::use_known;
 use super::promises::Promises;
 use crate::controls::use_window;
-use crate::growing::ROWS;
+use crate::growing::{ROWS, use_growing};
 use crate::host::PanelProps;
 use crate::words::{self, say};
 use quorate::model::{Fate, Lang, Outcome, PropertyKind, Span, Time};
@@ -17,6 +17,8 @@ use yew::prelude::*;
 
 /// The most operations that are listed; these are the latest.
 const LISTED: usize = 200;
+/// The number of bars that are created per task.
+const AT_ONCE: usize = 40;
 /// The distance between two rows, in px.
 const ROW: f64 = 22.0;
 /// The height of a bar, in px.
@@ -85,6 +87,7 @@ pub(crate) fn Clients(props: &PanelProps) -> Html {
     let seen = props.host.read(|session| seen(session, &known, 2f64.powi(*zoom), lang));
     let label = say(words::FIRST_ROW, lang, &[("table", words::LIST_OF_REQUESTS.get(lang))]);
     let window = use_window(seen.listed.len(), ROWS, label, lang);
+    let there = use_growing(seen.lanes.bars.len(), AT_ONCE);
     let row = |operation: &Operation| row(props, operation, seen.at);
     let mut head = say(
         words::OPERATIONS_HEAD,
@@ -112,7 +115,7 @@ pub(crate) fn Clients(props: &PanelProps) -> Html {
                         { step(-1, words::SHOW_SHORTER, "+") }
                     </div>
                     { verdict(props, &seen) }
-                    { lanes(props, &seen.lanes) }
+                    { lanes(props, &seen.lanes, there) }
                     { legend(&seen.lanes, &known, lang) }
                     <Promises ..props.clone() />
                     <details class="op-list" open=true>
@@ -179,7 +182,8 @@ fn px(length: f64) -> String {
     format!("{length:.1}")
 }
 
-fn lanes(props: &PanelProps, lanes: &OperationLanes) -> Html {
+/// The lanes, with the first `there` of their bars.
+fn lanes(props: &PanelProps, lanes: &OperationLanes, there: usize) -> Html {
     let lang = props.lang;
     let rows: u16 = lanes.lanes.iter().map(|lane| lane.rows).sum();
     let height = px(top(lanes, rows.saturating_sub(1)) + ROW + 2.0);
@@ -206,8 +210,8 @@ fn lanes(props: &PanelProps, lanes: &OperationLanes) -> Html {
                 }) }</g>
                 <text class="op-time" x="0" y="11">{ words::moment(lanes.from) }</text>
                 <text class="op-time" x="100%" y="11" text-anchor="end">{ words::moment(lanes.until) }</text>
-                <g>{ for lanes.bars.iter().map(|one| bar(props, lanes, one)) }</g>
-                <g>{ for lanes.bars.iter().map(|one| point(lanes, one)) }</g>
+                <g>{ for lanes.bars.iter().take(there).map(|one| bar(props, lanes, one)) }</g>
+                <g>{ for lanes.bars.iter().take(there).map(|one| point(lanes, one)) }</g>
                 <line class="op-now" x1={percent(lanes.now)} x2={percent(lanes.now)} y1="14" y2="100%" />
             </svg>
         </div>

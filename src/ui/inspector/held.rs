@@ -1,7 +1,7 @@
 //! The state of the nodes apart from their logs: registers, versions, locks, transactions.
 
 use crate::controls::use_window;
-use crate::growing::ROWS;
+use crate::growing::{ROWS, use_growing};
 use crate::host::PanelProps;
 use crate::words::{self, say};
 use quorate::model::{CellState, Lang, NodeId};
@@ -13,6 +13,10 @@ use yew::prelude::*;
 const LETTERS: usize = 46;
 /// The most cells of a table in the page at once; a slider reaches the other rows.
 const CELLS: usize = 510;
+/// The number of cells that are created per task.
+const AT_ONCE: usize = 60;
+/// The most versions of an item that are shown for one node.
+const SIBLINGS: usize = 8;
 /// The most nodes of a table in the page at once; another slider reaches the others.
 const NODES: usize = 15;
 
@@ -41,21 +45,25 @@ fn Table(props: &TableProps) -> Html {
     let (group, lang) = (&props.group, props.lang);
     let (title, count) = (group.title.get(lang), group.rows.first().map_or(1, |row| row.nodes.len()));
     let label = |text| say(text, lang, &[("table", title)]);
-    let rows = use_window(group.rows.len(), (CELLS / count).min(ROWS), label(words::FIRST_ROW), lang);
+    let cells = |row: &HeldRow| row.nodes.iter().map(|held| held.cells.len().clamp(1, SIBLINGS)).sum();
+    let widest = group.rows.iter().map(cells).fold(1, usize::max);
+    let rows = use_window(group.rows.len(), (CELLS / widest).min(ROWS), label(words::FIRST_ROW), lang);
     let nodes = use_window(count, NODES, label(words::FIRST_NODE), lang);
+    let there = use_growing(rows.shown.len(), (AT_ONCE * count.div_ceil(NODES)).div_ceil(widest));
     let part =
         |row: &HeldRow| HeldRow { name: row.name.clone(), nodes: row.nodes[nodes.shown.clone()].to_vec() };
     let shown = HeldGroup { title: group.title, rows: group.rows[rows.shown].iter().map(part).collect() };
     html! {
         <>
-            <div class="log-scroll held-scroll" tabindex="0" role="group" aria-label={title}>{ table(&shown, nodes.shown, lang) }</div>
+            <div class="log-scroll held-scroll" tabindex="0" role="group" aria-label={title}>{ table(&shown, there, nodes.shown, lang) }</div>
             { rows.slider }
             { nodes.slider }
         </>
     }
 }
 
-fn table(group: &HeldGroup, nodes: Range<usize>, lang: Lang) -> Html {
+/// The table of some nodes, with the first `there` of its items.
+fn table(group: &HeldGroup, there: usize, nodes: Range<usize>, lang: Lang) -> Html {
     let nodes: Vec<String> = nodes.map(|place| NodeId::at(place).to_string()).collect();
     let version =
         |cell: &HeldCell| cell.version.as_ref().map(|version| html! { <small>{ version.clone() }</small> });
@@ -69,12 +77,14 @@ fn table(group: &HeldGroup, nodes: Range<usize>, lang: Lang) -> Html {
         html! { <span class={classes!("held", class)}>{ cell.value.clone() }{ version(cell) }{ state }</span> }
     };
     let place = |(node, held): (usize, &Held)| {
+        let more = held.cells.len().saturating_sub(SIBLINGS);
         let differs =
             held.differs.then(|| html! { <span class="unseen">{ words::DISAGREES.get(lang) }</span> });
         html! {
             <td key={node} class={classes!(held.differs.then_some("differs"))}>
                 if held.cells.is_empty() { <span class="faint">{ "–" }</span> }
-                { for held.cells.iter().map(cell) }
+                { for held.cells.iter().take(SIBLINGS).map(cell) }
+                if more > 0 { <span class="held faint">{ say(words::AND_MORE, lang, &[("n", &more.to_string())]) }</span> }
                 { differs }
             </td>
         }
@@ -91,11 +101,11 @@ fn table(group: &HeldGroup, nodes: Range<usize>, lang: Lang) -> Html {
     };
     let title = group.title.get(lang);
     let stands = nodes.len() <= LABELLED_MAX && group.stands(LETTERS);
+    let rows = &group.rows[..there.min(group.rows.len())];
     let (head, lines): (_, Vec<Html>) = if stands {
-        let names = group.rows.iter().map(|row| row.name.clone()).collect();
-        let of = |place: usize| -> Vec<&Held> {
-            group.rows.iter().filter_map(|row| row.nodes.get(place)).collect()
-        };
+        let names = rows.iter().map(|row| row.name.clone()).collect();
+        let of =
+            |place: usize| -> Vec<&Held> { rows.iter().filter_map(|row| row.nodes.get(place)).collect() };
         // If at most half of the nodes hold anything, the others are left out.
         let holds = |place: usize| of(place).iter().any(|held| !held.cells.is_empty());
         let few = (0..nodes.len()).filter(|place| holds(*place)).count() * 2 <= nodes.len();
@@ -103,7 +113,7 @@ fn table(group: &HeldGroup, nodes: Range<usize>, lang: Lang) -> Html {
         let lines = lines.map(|(place, node)| line(node, of(place)));
         (heads(names, title), lines.collect())
     } else {
-        let lines = group.rows.iter().map(|row| line(&row.name, row.nodes.iter().collect()));
+        let lines = rows.iter().map(|row| line(&row.name, row.nodes.iter().collect()));
         (heads(nodes.clone(), title), lines.collect())
     };
     html! { <table class="states held-table">{ head }<tbody>{ for lines }</tbody></table> }

@@ -86,6 +86,7 @@ impl Strip {
         {
             let bars = Bars {
                 lanes: &lanes,
+                band: top..top + height,
                 history: &self.history,
                 trace: run.trace(),
                 spec: run.spec(),

@@ -4,22 +4,26 @@ import { LOOKS, act, dice } from "../monkey.mjs";
 import { say } from "./report.mjs";
 import * as runs from "./scenarios.mjs";
 import { cause, named, tasks } from "./trace.mjs";
-import { open, traced, visit } from "./visit.mjs";
+import { computed, traced, visit } from "./visit.mjs";
 
 /** The number of things that are done in a scenario. */
 const ACTIONS = 40;
 /** The time that the page gets for each of them, in ms. */
 const PAUSE = 250;
+/** The time that it gets for computing a run before the first of them, in ms. */
+const PATIENCE = 10_000;
 const each = (kind) => Object.entries(runs[kind]).map(([protocol, address]) => [`${kind} ${protocol}`, address]);
-const SCENARIOS = [...Object.entries(runs), ...each("WIDE"), ...each("LATE")].filter(([, address]) => String(address).startsWith(`${runs.HOME}#`));
+export const SCENARIOS = [...Object.entries(runs), ...["WIDE", "LATE", "FLOOD", "CROWD"].flatMap(each)].filter(([, address]) => String(address).startsWith(`${runs.HOME}#`));
 
 /** The lengths of the page's tasks in a round. Those over 50 ms are printed, with what was done before them. */
 async function round(seed) {
   const [[name, address], chance] = [SCENARIOS[seed % SCENARIOS.length], dice(seed)];
   const { page } = await visit();
-  await open(page, address);
   const done = [];
   const events = await traced(page, async () => {
+    await page.goto(address);
+    // The monkey does not wait for the longest runs.
+    await Promise.race([computed(page).catch(() => {}), page.waitForTimeout(PATIENCE)]);
     for (let count = 0; count < ACTIONS; count += 1) {
       await page.evaluate(() => console.timeStamp("next"));
       done.push(await act(page, chance));
@@ -32,7 +36,7 @@ async function round(seed) {
   const own = tasks(events).filter((task) => !looks.some(({ start }) => task.start <= start && start <= task.end));
   for (const task of own.filter(({ start, end }) => end - start > 50)) {
     const count = begins.filter(({ start }) => start <= task.end).length;
-    const after = done.slice(Math.max(0, count - 2), count).join("; ");
+    const after = done.slice(Math.max(0, count - 2), count).join("; ") || "opens it";
     console.log(`${(task.end - task.start).toFixed(0).padStart(5)} ms  seed ${seed}, ${name}, action ${count}: ${after} (${cause(events, task)})`);
   }
   return own.map(({ start, end }) => end - start);

@@ -102,3 +102,12 @@ const late = (protocol) => link({
 /** Every other protocol in a long run, in which a node with a client is cut off for a long time. */
 export const LATE = Object.fromEntries([...OTHERS, "abd"].map((protocol) => [protocol, late(protocol)]));
 export const LEVELS = link({ protocol: "average", nodes: 101, duration: 600_000 });
+
+const forEach = (scenario) => Object.fromEntries(["raft", "abd", ...OTHERS].map((protocol) => [protocol, link({ protocol, ...scenario })]));
+/** Every protocol with thousands of requests under way. */
+export const FLOOD = forEach({ duration: 3_000, start: 1_500, network: { delay: { uniform: [40, 60] } }, clients: [flood, { ...flood, reads: 50 }] });
+/** Every protocol with as many clients and keys as are allowed, and with faults. */
+export const CROWD = forEach({
+  nodes: 9, duration: 4_000, start: 3_000, clients: list(32, () => ({ every: 20, reads: 0, keys: 100 })),
+  faults: [{ partition: [["S1", "S2"]], from: 500, until: 2_000 }, { crash: "S3", from: 1_000, until: 2_500 }],
+});
