@@ -128,12 +128,12 @@ fn progress(session: &Session, lang: Lang) -> Html {
     match session.computing() {
         Some(part) if part < 1.0 => {
             let percent = format!("{:.0}", part * 100.0);
-            html! { <span class="computing">{ say(words::COMPUTING, lang, &[("n", &percent)]) }</span> }
+            html! { <span class="pill computing">{ say(words::COMPUTING, lang, &[("n", &percent)]) }</span> }
         }
         None if session.is_cut_short() => {
             let at = words::moment(session.run().computed());
             let text = say(words::CUT_SHORT, lang, &[("at", &at)]);
-            html! { <span class="pill later cut-short" title={text.clone()}>{ text }</span> }
+            html! { <span class="pill later">{ text }</span> }
         }
         Some(_) | None => html! { <span /> },
     }

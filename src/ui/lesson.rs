@@ -87,12 +87,12 @@ pub(crate) fn Lesson(props: &LessonProps) -> Html {
     // problem.
     let doubt = use_state_eq(|| None::<(usize, Trouble)>);
     let findings = use_findings(host);
-    // Whether somebody wants to try the lesson. That waits until it is checked.
+    // Whether somebody wants to try the lesson. That waits for its check, but not for its run.
     let is_tried = use_state_eq(|| false);
     {
         let (host, on_mode, doubt) = (host.clone(), props.on_mode.clone(), doubt.clone());
         let (found, tried) = (findings.unfinished(), is_tried.setter());
-        use_effect_with(*is_tried && !findings.is_checking(), move |is_due| {
+        use_effect_with(*is_tried && !(findings.is_computed() && findings.is_checking()), move |is_due| {
             if *is_due {
                 tried.set(false);
                 if found.is_some() && found != *doubt {

@@ -99,9 +99,6 @@ fn ShareBody(props: &ShareProps) -> Html {
     };
     // Warns the author if the lesson is unfinished.
     let findings = use_findings(host);
-    let is_checking = host.read(|session| {
-        !session.scenario().story.is_empty() && (findings.is_checking() || session.computing().is_some())
-    });
     let answers = host.read(|session| session.goal().is_some() && session.is_edited());
     let has_address = dom::has_address();
     let lead = match (has_address, answers) {
@@ -114,7 +111,7 @@ fn ShareBody(props: &ShareProps) -> Html {
     html! {
         <div class="share">
             <p class="lead">{ lead.get(lang) }</p>
-            <Doubt panel={props.panel.clone()} found={findings.unfinished()} {is_checking} on_go={props.on_close.clone()} />
+            <Doubt panel={props.panel.clone()} found={findings.unfinished()} is_checking={findings.is_checking()} on_go={props.on_close.clone()} />
             if let Some(link) = link.filter(|_| has_address) {
                 <CopyBox label={words::LINK} text={format!("{}{link}", dom::base_address())} {lang} lines=3 />
                 <Toggle label={at_text} on={*at_moment} on_switch={switch} />

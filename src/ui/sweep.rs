@@ -385,8 +385,11 @@ fn Results(props: &ResultsProps) -> Html {
     html! {
         <>
             if rows.iter().any(|row| row.timed > 0) { { curves(rows, open, lang) } }
-            { slider }
-            if rows.iter().all(|row| row.published.is_empty()) { <Bars rows={rows.clone()} shown={shown.clone()} {open} {lang} /> }
+            if rows.iter().all(|row| row.published.is_empty()) {
+                <Bars rows={rows.clone()} shown={shown.clone()} {slider} {open} {lang} />
+            } else {
+                { slider }
+            }
             { table(rows, shown, open, &named, lang) }
         </>
     }

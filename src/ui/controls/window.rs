@@ -15,7 +15,7 @@ pub(crate) struct Window {
     pub(crate) start_at: UseStateSetter<usize>,
 }
 
-/// At most `most` of `all` items, but at least one. `label` names the slider.
+/// At most `most` of `all` items, but at least one. `label` names the slider, and is shown above it.
 #[hook]
 pub(crate) fn use_window(all: usize, most: usize, label: String, lang: Lang) -> Window {
     let most = most.max(1);
@@ -27,6 +27,7 @@ pub(crate) fn use_window(all: usize, most: usize, label: String, lang: Lang) -> 
     let slider = (hidden > 0).then(|| {
         html! {
             <div class="log-window">
+                <span class="window-label">{ label.clone() }</span>
                 <Slider
                     {label}
                     value={first as u64}

@@ -216,7 +216,7 @@ fn FaultCard(props: &FaultCardProps) -> Html {
     html! {
         <div class={classes!("card", "fault-card", chosen.then_some("chosen"), (!enabled).then_some("off"))}>
             <div class="fault-head">
-                <button type="button" class="plain fault-name" aria-expanded={chosen.to_string()} onclick={select}>{ name.clone() }</button>
+                <button type="button" class="plain fault-name" aria-expanded={chosen.to_string()} onclick={select}><span>{ name.clone() }</span></button>
                 <span class="bare-toggle"><Toggle label={say(words::FAULT_ENABLED, lang, &[("what", &name)])} on={*enabled} on_switch={enable} /></span>
                 <button class="btn icon-only" type="button" aria-label={remove_name.clone()} title={remove_name} onclick={remove}>{ icon(Icon::Trash) }</button>
             </div>

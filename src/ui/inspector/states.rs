@@ -59,7 +59,7 @@ pub(crate) fn States(props: &PanelProps) -> Html {
     if !(promises || accepts || decides) {
         let role =
             |row: &Row| html! { <li key={row.node.0}><b>{ name(row.node) }</b>{ " " }{ row.role }</li> };
-        return html! { <div><ul class="role-list" aria-label={words::STATE.get(lang)}>{ for rows.iter().map(role) }</ul>{ slider }</div> };
+        return html! { <div>{ slider }<ul class="role-list" aria-label={words::STATE.get(lang)}>{ for rows.iter().map(role) }</ul></div> };
     }
     let row = |row: &Row| {
         html! {
@@ -100,7 +100,7 @@ pub(crate) fn States(props: &PanelProps) -> Html {
             </table>
         </div>
     };
-    html! { <div>{ table }{ slider }</div> }
+    html! { <div>{ slider }{ table }</div> }
 }
 
 fn rows(session: &Session, lang: Lang) -> Vec<Row> {

@@ -17,6 +17,7 @@ pub(crate) struct Findings {
     pub(super) told: Rc<Option<Vec<Option<Told>>>>,
     /// The mistakes, each with the index of its step; `None` until the story is checked.
     pub(super) troubles: Option<Rc<Troubles>>,
+    has_steps: bool,
 }
 
 impl Findings {
@@ -30,9 +31,14 @@ impl Findings {
         self.troubles.as_ref()?.iter().find(|(step, _)| *step == place).map(|(_, trouble)| *trouble)
     }
 
-    /// Whether the run is computed and the check of the story is under way.
+    /// Whether the run is computed. The check of the story begins only then.
+    pub(super) fn is_computed(&self) -> bool {
+        self.told.is_some()
+    }
+
+    /// Whether there is a story, and its check is not finished.
     pub(crate) fn is_checking(&self) -> bool {
-        self.told.is_some() && self.troubles.is_none()
+        self.has_steps && self.troubles.is_none()
     }
 
     /// The first step that viewers will not see as intended, and why.
@@ -60,7 +66,8 @@ pub(crate) fn use_findings(host: &Host) -> Findings {
         })
     });
     let troubles: Option<Rc<Troubles>> = use_sliced(host, key, |session| Some(Box::new(session.review()?)));
-    Findings { told, troubles }
+    let has_steps = host.read(|session| !session.scenario().story.is_empty());
+    Findings { told, troubles, has_steps }
 }
 
 #[derive(Clone, PartialEq, Properties)]

@@ -130,6 +130,7 @@ pub(super) fn Steps(props: &StepsProps) -> Html {
             Some(trouble) => (Some("wrong"), trouble_text(trouble).get(lang).to_owned()),
             None if whole == Some(Trouble::TooLong) => (None, String::new()),
             None if is_known => (None, host.read(|session| when(session, told, place, lang))),
+            None if findings.is_computed() => (None, texts::DOUBT_CHECKING.get(lang).to_owned()),
             None => (None, words::CLAIM_OPEN.get(lang).to_owned()),
         };
         let kind = match beat.task {

@@ -1,6 +1,6 @@
 //! The results of a sweep as bars: the shares of the outcomes, or the mean of a figure. Each bar opens a run.
 
-use super::tables::counted;
+use super::tables::{counted, rounded};
 use crate::controls::{Filled, Picker};
 use crate::what_if::class;
 use crate::words::{self, compare, say, sweep as texts};
@@ -58,6 +58,8 @@ pub(super) struct BarsProps {
     pub(super) rows: Vec<SweepRow>,
     /// The rows that get a bar.
     pub(super) shown: Range<usize>,
+    /// Reaches the other rows, if there are any.
+    pub(super) slider: Option<Html>,
     /// Opens a run, given its row and its number.
     pub(super) open: Callback<(usize, u64)>,
     pub(super) lang: Lang,
@@ -72,7 +74,7 @@ pub(super) fn Bars(props: &BarsProps) -> Html {
         rows.iter().filter_map(|row| Some(row.figures[figure? as usize]?.0)).fold(f64::EPSILON, f64::max);
     let bar = |(place, row): (usize, &SweepRow)| {
         let pieces = pieces(row, figure, most, lang);
-        let values = row.vary.iter().map(|(_, value)| value.as_str()).collect::<Vec<_>>().join(" · ");
+        let values = row.vary.iter().map(|(_, value)| rounded(value)).collect::<Vec<_>>().join(" · ");
         let said =
             pieces.iter().map(|piece| piece.text.as_str()).collect::<Vec<_>>().join(lang.marks().comma);
         let button = |Piece { share, class, text, run }| {
@@ -101,6 +103,7 @@ pub(super) fn Bars(props: &BarsProps) -> Html {
                 <span class="row-label">{ texts::BARS.get(lang) }</span>
                 <Picker label={texts::BARS.get(lang)} {options} chosen={*chosen} {on_pick} />
             </div>
+            { props.slider.clone() }
             <ul class="sweep-bars" aria-label={texts::BARS.get(lang)}>{ for props.shown.clone().zip(&rows[props.shown.clone()]).map(bar) }</ul>
         </>
     }

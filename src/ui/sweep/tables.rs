@@ -115,7 +115,17 @@ pub(super) fn table(
 /// The value of a field in a row; empty if the row does not vary it.
 fn value(row: &SweepRow, field: &str) -> String {
     let known = row.vary.iter().find(|(path, _)| path == field);
-    known.map(|(_, value)| value.clone()).unwrap_or_default()
+    known.map(|(_, value)| rounded(value)).unwrap_or_default()
+}
+
+/// A varied value as a label. A fraction keeps three decimals, or three significant digits if it is small.
+pub(super) fn rounded(value: &str) -> String {
+    match value.parse::<f64>() {
+        Ok(number) if number.fract() != 0.0 => {
+            words::number(number, (2.0 - number.abs().log10().floor()).max(3.0) as usize)
+        }
+        Ok(_) | Err(_) => value.to_owned(),
+    }
 }
 
 /// The values of two fields, down and across, if there is a row for each combination and no published figure beside it.
@@ -169,8 +179,8 @@ pub(super) fn grid(
         <div class="compare-scroll" tabindex="0" role="group" aria-label={texts::SWEEP.get(lang)}>
             <table class="compare sweep-grid">
                 <caption>{ say(if is_timed { texts::GRID_TIME } else { texts::GRID }, lang, &[("down", &first), ("across", &second)]) }</caption>
-                <thead><tr><td />{ for across.iter().map(|value| html! { <th key={(*value).to_owned()} scope="col">{ (*value).to_owned() }</th> }) }</tr></thead>
-                <tbody>{ for down.iter().map(|one| html! { <tr key={(*one).to_owned()}><th scope="row">{ (*one).to_owned() }</th>{ for across.iter().map(|other| cell(one, other)) }</tr> }) }</tbody>
+                <thead><tr><td />{ for across.iter().map(|value| html! { <th key={(*value).to_owned()} scope="col">{ rounded(value) }</th> }) }</tr></thead>
+                <tbody>{ for down.iter().map(|one| html! { <tr key={(*one).to_owned()}><th scope="row">{ rounded(one) }</th>{ for across.iter().map(|other| cell(one, other)) }</tr> }) }</tbody>
             </table>
         </div>
     }
