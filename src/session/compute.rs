@@ -62,7 +62,11 @@ impl Session {
     /// Carries out an action now, or as soon as the runs are computed. It is dropped if the scenario changes before
     /// that, or somebody goes to another moment.
     pub(super) fn when_computed(&mut self, action: impl FnOnce(&mut Self) + 'static) {
-        if self.computing().is_some() { self.later.push(Box::new(action)) } else { action(self) }
+        if self.computing().is_some() || !self.later.is_empty() {
+            self.later.push(Box::new(action))
+        } else {
+            action(self)
+        }
     }
 
     pub(super) fn compute(&mut self, in_time: &mut impl FnMut() -> bool) {

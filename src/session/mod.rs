@@ -253,7 +253,7 @@ impl Session {
         self.narrator.seconds(&lab.scenario, &*lab.run, lang)
     }
 
-    /// The goal that the reader is trying to reach, and how close the run is; `None` until the run is
+    /// The goal that the reader is trying to reach, and how close the run on show is; `None` until that is
     /// computed.
     #[must_use]
     pub fn trial(&self) -> Option<(&Goal, &Trial)> {

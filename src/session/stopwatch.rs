@@ -11,7 +11,7 @@ pub(super) const STOPPED: Clock = || 0.0;
 const AT_ONCE_MS: f64 = 24.0;
 /// The time for one replay, in ms. An action may need several.
 const REPLAY_MS: f64 = 12.0;
-/// The time over which the cost of events is averaged, in ms. It is long, as code is slow when it first runs.
+/// The time over which the cost of events is averaged, in ms.
 const STRETCH_MS: f64 = 100.0;
 /// The most time that counts for one piece of work, in ms: the machine may have slept meanwhile.
 const PIECE_MS_MAX: f64 = 50.0;
@@ -41,6 +41,8 @@ impl Cost {
         self.spent_ms += ms.min(PIECE_MS_MAX);
         if self.spent_ms >= STRETCH_MS {
             let event_ms = self.spent_ms / f64::from((events - self.before).max(1));
+            // The first stretch does not count, as code is slow when it first runs.
+            let event_ms = if self.before == 0 { 0.0 } else { event_ms };
             *self = Self { spent_ms: 0.0, before: events, event_ms: event_ms.max(self.event_ms) };
         }
     }
@@ -56,13 +58,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_slowest_stretch_limits_a_replay_and_a_single_delay_does_not() {
+    fn the_slowest_stretch_after_the_first_limits_a_replay() {
         let mut cost = Cost::default();
-        cost.add(60_000.0, 10);
+        for events in [10, 100, 110] {
+            cost.add(60_000.0, events);
+        }
         assert_eq!(cost.events_at_once(), u32::MAX);
-        cost.add(50.0, 12_800);
+        cost.add(50.0, 12_900);
         assert_eq!(cost.events_at_once(), 1_536);
-        for events in [12_900, 13_000, 50_000, 90_000] {
+        for events in [13_000, 13_100, 50_000, 90_000] {
             cost.add(50.0, events);
         }
         assert_eq!(cost.events_at_once(), 24);

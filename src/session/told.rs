@@ -45,6 +45,11 @@ impl Session {
         if let Some(lab) = changed.filter(|lab| lab.progress == Progress::Done && lab.coming.is_none()) {
             self.gists.1 = Gist::of(&*lab.run);
         }
+        let beat = self.task.as_ref().map(|task| task.beat);
+        if self.first.coming.is_some() && beat == self.trial.as_ref().map(|trial| trial.beat) {
+            // The old run stays on show, and so does its result.
+            return;
+        }
         (self.trial, self.narrator.outcome) = (None, None);
         let run = &*self.first.run;
         let Some(task) = self.task.as_mut().filter(|_| is_whole && is_short(run)) else { return };
@@ -61,7 +66,11 @@ impl Session {
     /// moment.
     pub(super) fn land(&mut self) {
         self.later.clear();
-        if self.puts_off(Self::land) {
+        self.land_at_barrier();
+    }
+
+    fn land_at_barrier(&mut self) {
+        if self.puts_off(Self::land_at_barrier) {
             return;
         }
         let lab = self.focused();
@@ -90,9 +99,9 @@ impl Session {
     /// Goes to another stop of the tale at a person's request. A goal is left only if it is reached or
     /// nothing was tried for it.
     pub(super) fn turn(&mut self, by: i32) {
-        if !self.later.is_empty() {
-            // The turn before this one still waits for the run.
-            return;
+        if !self.later.is_empty() || self.task.is_some() && self.first.coming.is_some() {
+            // The tale, or whether the goal is reached, is not known yet.
+            return self.when_computed(move |session| session.turn(by));
         }
         if self.recording().is_some() {
             // While a solution is being recorded, the tale is only a way to look at the run.

@@ -185,3 +185,19 @@ fn every_lesson_is_told_alike_on_a_slow_machine() {
         }
     }
 }
+
+#[test]
+fn on_a_slow_machine_a_goal_stays_on_show_and_no_key_is_lost() {
+    let scenario = crate::scenario::find("raft/leader-crash").expect("a scenario").clone();
+    let mut session = slowly(scenario, None);
+    watched(&mut session);
+    edit(&mut session, Edit::Weight(NodeId(4), 2));
+    assert!(session.computing().is_some() && session.trial().is_some());
+    session.settle();
+    // A presenter goes on without having reached the goal.
+    session.apply(Action::LeaveGoal);
+    session.apply(Action::Tell(1));
+    assert!(session.computing().is_some());
+    session.settle();
+    assert_eq!(session.trial().expect("the next goal").1.number, (1, 2));
+}

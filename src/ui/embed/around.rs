@@ -394,8 +394,16 @@ pub(crate) fn open_whole(host: &Host, mode: Mode) {
     }
 }
 
-/// The usual time between two frames, in ms.
-const FRAME_MS: i32 = 16;
+/// Goes to a moment. One that is far from a checkpoint is reached in several tasks, as a hidden frame gets no
+/// animation frames.
+async fn seek(host: &Host, at: Time) {
+    host.act(Action::SeekPast(at));
+    while host.read(|session| session.is_awaited() && session.computing().is_none()) {
+        dom::sleep(0).await;
+        host.tick(0.0, || false);
+        host.refresh();
+    }
+}
 
 async fn carry_out(props: &AroundProps, deed: Deed) -> Result<Option<Object>, String> {
     let host = &props.panel.host;
@@ -403,13 +411,13 @@ async fn carry_out(props: &AroundProps, deed: Deed) -> Result<Option<Object>, St
         Deed::Play {} => host.act(Action::Play),
         Deed::Pause {} => host.act(Action::Pause),
         Deed::Seek { at } if at.is_finite() && at >= 0.0 => {
-            host.act(Action::SeekPast(Time((at * 1e3).round() as u64)));
+            seek(host, Time((at * 1e3).round() as u64)).await;
         }
         Deed::Seek { at } => return Err(format!("`at` should be a time in ms, not {at}.")),
         Deed::Until { claim } => {
             let at = next(host, &claim).await?;
             host.act(Action::Pause);
-            host.act(Action::SeekPast(at));
+            seek(host, at).await;
         }
         Deed::Open { scenario, at } => {
             open(&scenario, at);
@@ -424,10 +432,6 @@ async fn carry_out(props: &AroundProps, deed: Deed) -> Result<Option<Object>, St
             theme.into_iter().for_each(|theme| props.on_theme.emit(theme));
             lang.into_iter().for_each(|lang| props.on_lang.emit(lang));
         }
-    }
-    while host.read(|session| session.is_awaited() && session.computing().is_none()) {
-        // A moment far from a checkpoint is reached in several frames.
-        dom::sleep(FRAME_MS).await;
     }
     Ok(Some(host.read(|session| object(&State::of(session)))))
 }
