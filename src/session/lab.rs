@@ -1,6 +1,6 @@
 //! A run of a scenario, and the moment of it that is on show. A session has one lab, or two side by side.
 
-use super::stopwatch::Cost;
+use super::stopwatch::{Cost, replay};
 use super::{Clock, SLICE};
 use crate::model::{Notice, Time};
 use crate::scenario::Scenario;
@@ -187,13 +187,21 @@ impl Lab {
 
     /// Goes to a moment of the run on show, or as near to it as is possible at once. Returns whether it is reached.
     pub(super) fn go(&mut self, to: Moment) -> bool {
-        let rest = self.rest_before(to);
-        self.run.seek(rest.unwrap_or(to));
+        // The cost of events includes their checks, so there is often time for several stretches.
+        let (in_time, mut left) = (replay(self.clock), replayed_max(&*self.run));
+        let is_there = loop {
+            let rest = self.rest_before(to);
+            self.run.seek(rest.unwrap_or(to));
+            left = left.saturating_sub(self.replayed_max());
+            if rest.is_none() || left == 0 || !in_time() {
+                break rest.is_none();
+            }
+        };
         self.look();
-        rest.is_none()
+        is_there
     }
 
-    /// The most events of the run on show that are replayed at once.
+    /// The most events of the run on show that are replayed without a look at the clock.
     pub(super) fn replayed_max(&self) -> u32 {
         replayed_max(&*self.run).min(self.cost.events_at_once())
     }

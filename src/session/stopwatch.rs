@@ -18,10 +18,19 @@ const PIECE_MS_MAX: f64 = 50.0;
 /// The fewest events that are replayed at once.
 const EVENTS_MIN: u32 = 8;
 
-/// A function that says whether the work that begins now may go on.
+/// A function that says whether the computation that begins now may go on.
 pub(super) fn at_once(clock: Clock) -> impl Fn() -> bool {
+    within(clock, AT_ONCE_MS)
+}
+
+/// The same for a replay.
+pub(super) fn replay(clock: Clock) -> impl Fn() -> bool {
+    within(clock, REPLAY_MS)
+}
+
+fn within(clock: Clock, ms: f64) -> impl Fn() -> bool {
     let start = clock();
-    move || clock() - start < AT_ONCE_MS
+    move || clock() - start < ms
 }
 
 /// The time that the events of a run took when they were computed. Replaying them takes less.
