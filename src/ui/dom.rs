@@ -228,16 +228,21 @@ pub(crate) fn has_address() -> bool {
     base_address().starts_with("http")
 }
 
-/// The whole page as one file that opens with the given fragment; `None` if it could not be fetched.
-pub(crate) async fn one_file(fragment: &str) -> Option<String> {
+/// The pieces of the whole page as one file that opens with the given fragment; `None` if it could not be fetched.
+pub(crate) async fn one_file(fragment: &str) -> Option<js_sys::Array> {
+    const HEAD: &str = "<head>";
     let answer = JsFuture::from(window()?.fetch_with_str("quorate.html")).await.ok()?;
     let answer: web_sys::Response = answer.dyn_into().ok()?;
-    let page = JsFuture::from(answer.text().ok()?).await.ok()?.as_string().filter(|_| answer.ok())?;
+    // The page has several MB, so only its beginning is read.
+    let page = JsFuture::from(answer.blob().ok()?).await.ok().filter(|_| answer.ok())?;
+    let page: web_sys::Blob = page.dyn_into().ok()?;
+    let start = JsFuture::from(page.slice_with_i32_and_i32(0, 1_024).ok()?.text()).await.ok()?.as_string()?;
+    let before = &start[..start.find(HEAD)? + HEAD.len()];
     let home = base_address();
     let begins = format!(
-        "<head><script>location.hash ||= {fragment:?}; document.documentElement.dataset.home = {home:?}</script>"
+        "{before}<script>location.hash ||= {fragment:?}; document.documentElement.dataset.home = {home:?}</script>"
     );
-    Some(page.replacen("<head>", &begins, 1))
+    Some(js_sys::Array::of2(&begins.into(), &page.slice_with_i32(before.len() as i32).ok()?.into()))
 }
 
 /// Whether `quorate.html` was published beside this page. `cargo xtask serve` does not build it.

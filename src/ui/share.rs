@@ -83,7 +83,7 @@ fn ShareBody(props: &ShareProps) -> Html {
                 let Some(page) = dom::one_file(&fragment).await else {
                     return host.complain(words::NO_PAGE.get(host.lang()));
                 };
-                let _ = dom::save_file(&format!("quorate-{name}.html"), "text/html", &page);
+                let _ = dom::save_pieces(&format!("quorate-{name}.html"), "text/html", &page);
             });
         })
     };

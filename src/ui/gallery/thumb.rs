@@ -1,11 +1,13 @@
 //! A small picture of a run: leaders and faults over time. It is computed when the card becomes visible.
 
 use crate::dom;
+use crate::sliced::in_slices;
 use quorate::scenario::Scenario;
 use quorate::sim::{FaultKind, Progress};
 use quorate::view::{History, reigns};
 use std::cell::Cell;
 use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -45,7 +47,7 @@ pub(super) fn Thumb(props: &ThumbProps) -> Html {
                     WAITING.set(turn + 1);
                     dom::after(turn * GAP_MS, move || {
                         WAITING.set(WAITING.get() - 1);
-                        bars.set(drawn(&scenario));
+                        spawn_local(async move { bars.set(drawn(&scenario).await) });
                     });
                 })
             });
@@ -90,13 +92,9 @@ fn in_sight(element: &Element, seen: impl FnOnce() + 'static) -> Option<Sight> {
 }
 
 /// The bars of a picture: leaders on the upper lines, faults on the last one.
-fn drawn(scenario: &Scenario) -> Vec<Bar> {
-    let mut run = scenario.run();
-    for _ in 0..SLICES {
-        if run.advance(512) != Progress::Running {
-            break;
-        }
-    }
+async fn drawn(scenario: &Scenario) -> Vec<Bar> {
+    let (mut run, mut slices) = (scenario.run(), 0..SLICES);
+    in_slices(|| (slices.next().is_none() || run.advance(512) != Progress::Running).then_some(())).await;
     let mut history = History::default();
     history.follow(&*run);
     let end = scenario.duration.0.max(1) as f64;

@@ -146,8 +146,9 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
         Callback::from(move |_: PointerEvent| dom::set_property(&tip, "opacity", "0"))
     };
     let onscroll = {
-        let (strip, host, scroll) = (strip.clone(), host.clone(), scroll.clone());
+        let (strip, host, scroll, tip) = (strip.clone(), host.clone(), scroll.clone(), tip.clone());
         Callback::from(move |_: Event| {
+            dom::set_property(&tip, "opacity", "0");
             let scrolled = scroll.cast::<web_sys::Element>().map_or(0, |scroll| scroll.scroll_top());
             strip.borrow_mut().sight.0 = f64::from(scrolled);
             steps.set((f64::from(scrolled) / NAMES_STEP).round());

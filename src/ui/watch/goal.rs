@@ -108,7 +108,12 @@ fn GoalCard(props: &GoalCardProps) -> Html {
     });
     let hint = goal.hint.get(lang).to_owned();
     let solve = (goal.solution.is_recorded() && !goal.secret).then(|| {
-        html! { <button class="text-button" type="button" onclick={act(Action::Solve)}>{ words::GOAL_SOLVE.get(lang) }</button> }
+        // This button goes when the goal is reached.
+        let onclick = act(Action::Solve).reform(|event| {
+            crate::dom::focus_soon("go-on".to_owned());
+            event
+        });
+        html! { <button class="text-button" type="button" {onclick}>{ words::GOAL_SOLVE.get(lang) }</button> }
     });
     html! {
         <div class={classes!("goal", reached.then_some("reached"))} role="group" aria-label={head.clone()}>

@@ -127,6 +127,7 @@ export const TOURS = {
     "search the gallery": dialog("Scenarios", type(".gallery-search input", "e")),
     catalogue: dialog("Protocols"),
     share,
+    "save the page": dialog("Share link", download("Save as a web page")),
     fault,
     fork,
     ...LOOKS,
