@@ -10,6 +10,8 @@ use std::ops::Range;
 
 /// The most stretches that are drawn one by one, in all lanes together.
 const SINGLE_MAX: usize = 800;
+/// The most stretches in one shape. Without a GPU, a shape takes time by the square of its parts in a row.
+const SHAPE_MAX: usize = 32;
 /// The most stretches that are drawn at all.
 const STRETCHES_MAX: usize = 8_000;
 /// The most arrows that all get a head.
@@ -94,7 +96,7 @@ impl Bars<'_> {
         (left, right.max(left + 1.5))
     }
 
-    /// Draws the stretches of a node. If they are many, all that look alike become one shape.
+    /// Draws the stretches of a node. If they are many, those that look alike share shapes.
     fn lane(&self, pen: &mut impl Pen, node: NodeId) {
         let mut stretches: Vec<Stretch> = self.stretches(node).collect();
         let is_crowded = stretches.len() > SINGLE_MAX / self.lanes.nodes;
@@ -108,7 +110,7 @@ impl Bars<'_> {
             stretches.sort_by_cached_key(look);
         }
         for alike in stretches.chunk_by(|one, other| is_crowded && look(one) == look(other)) {
-            self.alike(pen, node, alike);
+            alike.chunks(SHAPE_MAX).for_each(|some| self.alike(pen, node, some));
         }
     }
 
