@@ -180,22 +180,25 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     let asked = asked.zip(*open).map(|(at, Open { about, by_key })| {
         host.answer(&Place { topic: about, side, at, size, by_key, close: close.clone() })
     });
+    // Nodes and the button are drawn once, when there is a place for them.
+    let laid_out = size.0 > 0.0;
     // The button stands in the middle of the ring, which is empty before the first event.
     let (x, y) = ring.middle;
     let start = use_node_ref();
     {
         let start = start.clone();
-        use_effect_with((fresh, format!("{x:.0}px"), format!("{y:.0}px")), move |(_, left, top)| {
-            dom::set_property(&start, "left", left);
-            dom::set_property(&start, "top", top);
-        });
+        use_effect_with(
+            (fresh && laid_out, format!("{x:.0}px"), format!("{y:.0}px")),
+            move |(_, left, top)| {
+                dom::set_property(&start, "left", left);
+                dom::set_property(&start, "top", top);
+            },
+        );
     }
     let (canvas, probe) = {
         let live = live.borrow();
         (live.canvas.clone(), live.probe.clone())
     };
-    // Nodes are drawn once, when there is a place for them.
-    let laid_out = size.0 > 0.0;
     html! {
         <div class={classes!("pic-stage", props.told.then_some("told"))}>
             if !props.told { { sentence(&caption, fresh, lang) } }
@@ -205,7 +208,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                 if laid_out { <Nodes {ring} {marks} {chosen} {lang} {ask} {weigh} /> }
                 <span class="pic-probe" ref={probe} aria-hidden="true"></span>
                 <div class="pic-over">
-                    if fresh && side == Side::First && !props.told {
+                    if fresh && laid_out && side == Side::First && !props.told {
                         <button class="pic-play" ref={start} onclick={play}>
                             <svg viewBox="0 0 14 14" aria-hidden="true"><path d="M3 1l9 6-9 6z" /></svg>
                             { words::PLAY_FIRST.get(lang) }
