@@ -13,7 +13,9 @@ const SINGLE_MAX: usize = 800;
 /// The most stretches in one shape. Without a GPU, a shape takes time by the square of its parts in a row.
 const SHAPE_MAX: usize = 32;
 /// The most stretches that are drawn at all.
-const STRETCHES_MAX: usize = 8_000;
+const STRETCHES_MAX: usize = 4_000;
+/// The same for one lane.
+const LANE_MAX: usize = 500;
 /// The most arrows that all get a head.
 const HEADS_MAX: usize = 260;
 /// The most arrows that all get a label.
@@ -67,7 +69,8 @@ impl Bars<'_> {
     /// ones that follow it.
     fn stretches(&self, node: NodeId) -> impl Iterator<Item = Stretch> {
         let mut rest = self.history.lane(node, self.lanes.begin(), self.lanes.end());
-        let room = (STRETCHES_MAX / self.lanes.nodes).min(self.lanes.span() as usize).max(1);
+        let room =
+            (STRETCHES_MAX / self.nodes().count().max(1)).min(self.lanes.span() as usize).clamp(1, LANE_MAX);
         let gap = if rest.len() > room { (self.lanes.end() - self.lanes.begin()).0 / room as u64 } else { 0 };
         std::iter::from_fn(move || {
             let (first, later) = rest.split_first()?;
