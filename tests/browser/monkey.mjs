@@ -81,7 +81,10 @@ async function named(page, selector, name) {
 }
 
 async function press(page, name) {
-  await (await named(page, "button", name))?.evaluate((button) => button.click());
+  const button = await named(page, "button", name);
+  await button?.evaluate((button) => button.click());
+  // A handle would keep the element alive, with all of the view that it stood in.
+  await button?.dispose();
 }
 
 async function pick(page, name, of) {
@@ -92,6 +95,7 @@ async function pick(page, name, of) {
     list.value = value;
     list.dispatchEvent(new Event("change", { bubbles: true }));
   }, of(values));
+  await list.dispose();
 }
 
 /** One thing that somebody does; what it was, in words. */
