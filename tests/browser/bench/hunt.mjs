@@ -13,7 +13,7 @@ const PAUSE = 250;
 /** The time that it gets for computing a run before the first of them, in ms. */
 const PATIENCE = 10_000;
 const each = (kind) => Object.entries(runs[kind]).map(([protocol, address]) => [`${kind} ${protocol}`, address]);
-export const SCENARIOS = [...Object.entries(runs), ...["WIDE", "LATE", "FLOOD", "CROWD"].flatMap(each)].filter(([, address]) => String(address).startsWith(`${runs.HOME}#`));
+const SCENARIOS = [...Object.entries(runs), ...["WIDE", "LATE", "FLOOD", "CROWD"].flatMap(each)].filter(([, address]) => String(address).startsWith(`${runs.HOME}#`));
 
 /** The lengths of the page's tasks in a round. Those over 50 ms are printed, with what was done before them. */
 async function round(seed) {
