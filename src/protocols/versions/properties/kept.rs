@@ -7,6 +7,7 @@ use crate::model::{
     Value, Version, Witness,
 };
 use crate::sim::{Nodes, Step};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Every acknowledged write is still stored at some node, or a version is whose writer had seen it.
 ///
@@ -30,13 +31,16 @@ struct Open {
     at: Time,
 }
 
-impl Open {
-    fn is(&self, version: &Version) -> bool {
-        (version.key, version.event, version.request) == (self.key, self.event, self.request)
-    }
+/// Identifies a write.
+type Name = (Key, Ballot, RequestId);
 
-    fn is_covered_by(&self, version: &Version) -> bool {
-        version.key == self.key && version.past.includes(self.event)
+const fn name(version: &Version) -> Name {
+    (version.key, version.event, version.request)
+}
+
+impl Open {
+    const fn name(&self) -> Name {
+        (self.key, self.event, self.request)
     }
 }
 
@@ -80,11 +84,16 @@ impl Property for Kept {
         if keys.is_empty() {
             return None;
         }
-        let everywhere = NodeId::all(nodes.count()).flat_map(|node| all(&nodes.inspect(node)));
-        let present: Vec<&Version> = everywhere.filter(|version| keys.contains(&version.key)).collect();
-        let touched: Vec<&Open> = self.open.iter().filter(|open| keys.contains(&open.key)).collect();
-        let kept = |open: &Open| present.iter().any(|other| open.is(other) || open.is_covered_by(other));
-        let lost = touched.iter().find(|open| !kept(open));
+        // After a start all keys count, so each write must be compared with the versions of its own key only.
+        let mut present: BTreeMap<Key, Vec<&Version>> =
+            keys.into_iter().map(|key| (key, Vec::new())).collect();
+        for version in NodeId::all(nodes.count()).flat_map(|node| all(&nodes.inspect(node))) {
+            present.entry(version.key).and_modify(|versions| versions.push(version));
+        }
+        let lost = self.open.iter().find(|open| {
+            let keeps = |other: &&Version| open.name() == name(other) || other.past.includes(open.event);
+            present.get(&open.key).is_some_and(|versions| !versions.iter().any(keeps))
+        });
         if let Some(Open { key, value, at, .. }) = lost {
             let text = text!(
                 "{value} was written to {key}, and acknowledged at {at} ms. Now nobody has it, nor any \
@@ -98,10 +107,12 @@ impl Property for Kept {
             return Some(Witness { args, nodes: NodeSet::only(step.node), ..Witness::plain(text) });
         }
         // A write that is replaced by another acknowledged one need not be followed any more.
-        let acknowledged: Vec<&Version> =
-            present.into_iter().filter(|version| touched.iter().any(|open| open.is(version))).collect();
+        let touched = self.open.iter().filter(|open| present.contains_key(&open.key));
+        let acknowledged: BTreeSet<Name> = touched.map(Open::name).collect();
+        present.values_mut().for_each(|versions| versions.retain(|it| acknowledged.contains(&name(it))));
         self.open.retain(|open| {
-            !keys.contains(&open.key) || !acknowledged.iter().any(|other| open.is_covered_by(other))
+            let replaces = |other: &&Version| other.past.includes(open.event);
+            !present.get(&open.key).is_some_and(|versions| versions.iter().any(replaces))
         });
         None
     }
