@@ -24,13 +24,12 @@ pub struct Lab {
     pub(super) scenario: Rc<Scenario>,
     pub(super) run: Box<dyn Cluster>,
     pub(super) progress: Progress,
-    pub(super) coming: Option<Box<dyn Cluster>>,
+    /// The run that will replace the one on show, with its cost.
+    pub(super) coming: Option<(Box<dyn Cluster>, Cost)>,
     pub(super) frame: Frame,
     pub(super) clock: Clock,
     /// The cost of the run on show.
     cost: Cost,
-    /// The cost of the run that will replace it.
-    coming_cost: Cost,
     /// Runs that were replaced, and are not freed yet.
     pub(super) left: Vec<Box<dyn Cluster>>,
 }
@@ -58,7 +57,6 @@ impl Lab {
             frame: Frame::default(),
             clock,
             cost: Cost::default(),
-            coming_cost: Cost::default(),
             left: Vec::new(),
         };
         lab.look();
@@ -87,7 +85,7 @@ impl Lab {
     pub(super) fn computing(&self) -> Option<f64> {
         let part = |run: &dyn Cluster| run.computed().0 as f64 / run.end().0.max(1) as f64;
         match &self.coming {
-            Some(coming) => Some(part(&**coming)),
+            Some((coming, _)) => Some(part(&**coming)),
             None if self.progress == Progress::Running => Some(part(&*self.run)),
             None => None,
         }
@@ -96,7 +94,7 @@ impl Lab {
     /// Computes one slice, and more while `in_time` returns true.
     pub(super) fn compute(&mut self, in_time: &mut impl FnMut() -> bool) -> Computed {
         let (run, cost) = match &mut self.coming {
-            Some(coming) => (coming, &mut self.coming_cost),
+            Some((coming, cost)) => (coming, cost),
             None if self.progress == Progress::Running => (&mut self.run, &mut self.cost),
             None => return Computed::Nothing,
         };
@@ -112,8 +110,8 @@ impl Lab {
         self.progress = progress;
         match self.coming.take() {
             None => Computed::Whole,
-            Some(coming) => {
-                self.show(coming, self.coming_cost);
+            Some((coming, cost)) => {
+                self.show(coming, cost);
                 Computed::Another
             }
         }
@@ -136,9 +134,9 @@ impl Lab {
         let run = scenario.run();
         let alike = run.spec().id == self.run.spec().id && run.rule().nodes() == self.run.rule().nodes();
         self.scenario = scenario;
-        self.left.extend(self.coming.take());
+        self.left.extend(self.coming.take().map(|(coming, _)| coming));
         if may_stay && alike {
-            (self.coming, self.coming_cost) = (Some(run), Cost::default());
+            self.coming = Some((run, Cost::default()));
             return false;
         }
         self.show(run, Cost::default());
@@ -154,7 +152,8 @@ impl Lab {
 
     /// Takes over the runs of a lab that is closed, in order to free them.
     pub(super) fn inherit(&mut self, closed: Self) {
-        self.left.extend(closed.left.into_iter().chain(closed.coming).chain([closed.run]));
+        let coming = closed.coming.map(|(coming, _)| coming);
+        self.left.extend(closed.left.into_iter().chain(coming).chain([closed.run]));
     }
 
     /// Frees a part of the runs that were replaced, and more while `in_time` returns true.
