@@ -474,7 +474,9 @@ impl Session {
     pub fn tick(&mut self, wall_ms: f64, mut in_time: impl FnMut() -> bool) -> Changed {
         // A tick has time for one replay.
         let replays = self.heading.is_some();
-        self.compute(&mut in_time);
+        // An action that changed the run has had its time for computing, and a drag shares its task with the tick.
+        let has_computed = self.changed.run;
+        self.compute(&mut || !has_computed && in_time());
         if self.playback.playing && !replays && !self.is_awaited() {
             match self.playback.speed {
                 Speed::Auto => self.tell_on(wall_ms),
