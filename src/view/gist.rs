@@ -42,6 +42,7 @@ const UNANSWERED: Text =
 const OTHERWISE: Text = text!("As many requests succeed, but clients get other answers.");
 const AT_OTHER_TIMES: Text = text!("Clients get the same answers, at other times.");
 const SAME: Text = text!("Clients notice no difference.");
+const NO_CLIENTS: Text = text!("No client asks anything, so none notices a difference.");
 const LEVELS: Text = text!("{before}: the nodes ended at {was}. {after}: {now}.");
 const SAME_LEVELS: Text = text!("The nodes end with the same numbers.");
 
@@ -155,6 +156,7 @@ impl Gist {
             () if waited.0 != waited.1 => (WAITED, waited),
             () if !is_told_alike => (OTHERWISE, waited),
             () if self.answers != before.answers => (AT_OTHER_TIMES, waited),
+            () if self.answers.is_empty() => (NO_CLIENTS, waited),
             () => (SAME, waited),
         };
         text.get(lang).replace("{was}", &was).replace("{now}", &now)
@@ -217,6 +219,7 @@ mod tests {
         ] {
             assert_eq!(now.since(&before, Lang::En), said);
         }
+        assert_eq!(gist(&[]).since(&gist(&[]), Lang::En), NO_CLIENTS.en);
     }
 
     /// In two-phase commit, Paxos and votes no node leads for long, and none should.
