@@ -3,6 +3,9 @@
 use crate::model::Spec;
 use crate::sim::{Record, Trace};
 
+/// The most typed characters that count. Each word is looked for in thousands of lines.
+const TYPED_MAX: usize = 200;
+
 /// The words that the line of an event must have: names of nodes, messages, rules and timers, parts of these, kinds
 /// of events, or sections of papers.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -12,7 +15,10 @@ impl Sought {
     /// Reads what was typed; `None` if it is empty.
     #[must_use]
     pub fn read(typed: &str) -> Option<Self> {
-        let words: Vec<String> = typed.split_whitespace().map(str::to_lowercase).collect();
+        let typed: String = typed.trim_start().chars().take(TYPED_MAX).collect();
+        let mut words: Vec<String> = typed.split_whitespace().map(str::to_lowercase).collect();
+        words.sort_unstable();
+        words.dedup();
         (!words.is_empty()).then_some(Self(words))
     }
 
@@ -90,6 +96,7 @@ mod tests {
         assert!(lines("term=1").iter().all(|line| !line.contains("term=10")));
         assert_eq!(lines("no such thing"), Vec::<String>::new());
         assert_eq!(Sought::read("  "), None);
+        assert_eq!(Sought::read(&"e ".repeat(2_500)), Sought::read("e"));
     }
 
     #[test]
