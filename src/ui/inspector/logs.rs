@@ -16,9 +16,9 @@ use wasm_bindgen::JsCast as _;
 use yew::prelude::*;
 
 /// The most columns in the page at once if there are few nodes; a slider reaches the others.
-const COLUMNS: u32 = 40;
+const COLUMNS: u32 = 20;
 /// The most cells in the page at once.
-const CELLS: usize = 600;
+const CELLS: usize = 400;
 
 #[derive(Clone, PartialEq)]
 struct Row {
