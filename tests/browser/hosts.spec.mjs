@@ -219,6 +219,8 @@ test("only the page around is listened to, and only in the words that are known"
     const { contentWindow } = run.shadowRoot.querySelector("iframe");
     const answers = [];
     addEventListener("message", ({ data }) => "id" in data && answers.push(data));
+    const endless = {};
+    endless.title = endless;
     const messages = [
       "play",
       { do: "play", id: "no quorate" },
@@ -228,6 +230,7 @@ test("only the page around is listened to, and only in the words that are known"
       { quorate: 1, id: 4, do: "seek", at: "soon" },
       { quorate: 1, id: 5, do: "seek", at: 600, by: 7 },
       { quorate: 1, id: 6, do: "look", theme: "pink" },
+      { quorate: 1, id: "endless", do: "open", scenario: endless },
       { quorate: 1, id: 7, do: "seek", at: 600 },
     ];
     // Another window of the same page is not the page.
@@ -243,6 +246,7 @@ test("only the page around is listened to, and only in the words that are known"
     [4, "`seek` takes only `at`, a time in ms."],
     [5, "`seek` takes only `at`, a time in ms."],
     [6, expect.stringContaining("auto, light, dark")],
+    ["endless", expect.stringContaining("`open` takes only `scenario`")],
     [7, "done"],
   ]);
   await expect.poll(() => timeOf(frame)).toBe(600);

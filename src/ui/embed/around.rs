@@ -15,14 +15,14 @@ use crate::setup::Shown;
 use crate::sliced::next_true;
 use crate::storage;
 use crate::words::{self, say};
-use js_sys::{Object, Reflect};
+use js_sys::{JSON, Object, Reflect};
 use quorate::model::{Lang, PropertyKind, Time};
-use quorate::scenario::{Claim, Scenario, to_json, to_link};
+use quorate::scenario::{Claim, LINK_MAX, Scenario, to_json, to_link, too_large};
 use quorate::session::{Action, Session};
 use quorate::view::{Check, Face};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use serde_wasm_bindgen::{Serializer, from_value};
+use serde_wasm_bindgen::Serializer;
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -211,9 +211,16 @@ fn read(message: &JsValue) -> Result<Deed, String> {
         let _ = Reflect::delete_property(&deed, &name.into());
     }
     let asked = Reflect::get(&deed, &"do".into()).ok().and_then(|name| name.as_string()).unwrap_or_default();
-    from_value(deed.into()).map_err(|_| match DEEDS.iter().find(|(name, _)| *name == asked) {
-        Some((name, takes)) => format!("`{name}` takes {takes}."),
-        None => odd("do", &DEEDS.map(|(name, _)| name).join(", "), &asked),
+    // A message may be nested without end, or contain itself. As a text it has limits.
+    let text = JSON::stringify(&deed).unwrap_or_else(|_| "".into());
+    if text.length() as usize > LINK_MAX {
+        return Err(too_large(text.length() as usize).sentence(Lang::En));
+    }
+    serde_json::from_str(&String::from(text)).map_err(|_| {
+        match DEEDS.iter().find(|(name, _)| *name == asked) {
+            Some((name, takes)) => format!("`{name}` takes {takes}."),
+            None => odd("do", &DEEDS.map(|(name, _)| name).join(", "), &asked),
+        }
     })
 }
 
