@@ -310,6 +310,14 @@ pub(crate) fn copy(text: &str, done: impl Fn(bool) + 'static) {
     }
 }
 
+/// Makes a `copy` event copy this text, whatever is selected.
+pub(crate) fn copy_instead(event: &web_sys::Event, text: &str) {
+    let data = event.dyn_ref::<web_sys::ClipboardEvent>().and_then(web_sys::ClipboardEvent::clipboard_data);
+    if data.is_some_and(|data| data.set_data("text/plain", text).is_ok()) {
+        event.prevent_default();
+    }
+}
+
 /// Saves a text as a file, as a download.
 pub(crate) fn save_file(name: &str, kind: &str, text: &str) -> Option<()> {
     save_pieces(name, kind, &js_sys::Array::of1(&text.into()))

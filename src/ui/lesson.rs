@@ -10,7 +10,7 @@ mod record;
 mod steps;
 
 use super::app::Shown as Dialogs;
-use super::controls::Picker;
+use super::controls::{LETTERS_MAX, Picker};
 use super::dom;
 use super::host::PanelProps;
 use super::icons::{Icon, icon};
@@ -224,7 +224,9 @@ fn Next(props: &PanelProps) -> Html {
         <section class="part" aria-label={texts::NEXT.get(lang)}>
             <h2>{ texts::NEXT.get(lang) }</h2>
             <Picker label={texts::NEXT.get(lang)} {options} {chosen} {on_pick} class="wide" />
-            if is_linked {
+            if is_linked && !*by_link && next.len() > LETTERS_MAX {
+                <p class="hint">{ texts::NEXT_LONG.get(lang) }</p>
+            } else if is_linked {
                 <Field id="lesson-next" label={texts::NEXT_ADDRESS.get(lang)} {lang} words={Words::new(next.clone(), next)} most={LINK_MAX} {on_write} />
             }
         </section>

@@ -2,7 +2,7 @@
 
 use super::address;
 use super::checkup::is_too_large;
-use super::controls::{Segments, Toggle};
+use super::controls::{LETTERS_MAX, Segments, Toggle};
 use super::dialog::Dialog;
 use super::dom;
 use super::embed::{Controls, View};
@@ -277,17 +277,25 @@ fn CopyBox(props: &CopyBoxProps) -> Html {
         let outcome = outcome.clone();
         use_effect_with(props.text.clone(), move |_| outcome.set(None));
     }
-    let area = use_node_ref();
+    let cut = words::cut(&props.text, LETTERS_MAX);
+    let (area, is_cut) = (use_node_ref(), cut.is_some());
     let copy = {
         let (outcome, text, area) = (outcome.clone(), props.text.clone(), area.clone());
         Callback::from(move |_: MouseEvent| {
             let outcome = outcome.clone();
             dom::copy(&text, move |done| outcome.set(Some(done)));
-            if let Some(area) = area.cast::<web_sys::HtmlTextAreaElement>() {
+            // Some systems paste a selection without a `copy` event.
+            if let Some(area) = area.cast::<web_sys::HtmlTextAreaElement>().filter(|_| !is_cut) {
                 area.select();
             }
         })
     };
+    let shown = cut.map_or_else(|| props.text.clone(), AttrValue::from);
+    let oncopy = is_cut.then(|| {
+        let text = props.text.clone();
+        Callback::from(move |event: Event| dom::copy_instead(&event, &text))
+    });
+    let ondragstart = is_cut.then(|| Callback::from(|event: DragEvent| event.prevent_default()));
     let label = props.label.get(lang);
     let (mark, word) = match *outcome {
         Some(true) => (Icon::Check, words::COPIED),
@@ -304,7 +312,10 @@ fn CopyBox(props: &CopyBoxProps) -> Html {
                 <h3>{ label }</h3>
                 <button class="btn primary" type="button" onclick={copy}>{ icon(mark) }{ word.get(lang) }</button>
             </div>
-            <textarea ref={area} readonly=true aria-label={label} rows={props.lines.to_string()} value={props.text.clone()} spellcheck="false" />
+            <textarea ref={area} readonly=true aria-label={label} rows={props.lines.to_string()} value={shown} spellcheck="false" {oncopy} {ondragstart} />
+            if is_cut {
+                <p class="hint">{ words::COPY_CUT.get(lang) }</p>
+            }
             <p class={if *outcome == Some(false) { "hint" } else { "unseen" }} role="status">{ said }</p>
         </div>
     }

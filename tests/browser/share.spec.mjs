@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "./page.mjs";
-import { open, playhead, press, seek, timeOf, traceAfter, traceOf, weigh } from "./steps.mjs";
+import { linkTo, open, playhead, press, seek, timeOf, traceAfter, traceOf, weigh } from "./steps.mjs";
 
 async function linkOf(page, { atMoment = false } = {}) {
   await page.getByRole("button", { name: "Share link" }).click();
@@ -54,6 +54,25 @@ test("Copy copies, and says so", async ({ visitor }) => {
   await page.getByRole("dialog").getByRole("button", { name: "Copy" }).click();
   await expect(page.getByRole("dialog").getByRole("status").filter({ hasText: "Copied" })).toHaveCount(1);
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(link);
+});
+
+test("a very long text is shown in part, and copied whole", async ({ visitor }) => {
+  const page = await visitor({ permissions: ["clipboard-read", "clipboard-write"] });
+  const next = `${"x".repeat(30_000)}END`;
+  await open(page, `./${linkTo({ version: 1, protocol: "raft", next })}`);
+  await press(page, "Embed");
+  const box = page.getByRole("dialog").locator(".copy-box").first();
+  await expect(box.getByRole("textbox")).toHaveValue(/x…$/);
+  await expect(box).toContainText("only the beginning");
+  const byKeys = async () => {
+    await box.getByRole("textbox").press("Control+a");
+    await page.keyboard.press("Control+c");
+  };
+  for (const copy of [() => box.getByRole("button", { name: "Copy" }).click(), byKeys]) {
+    await page.evaluate(() => navigator.clipboard.writeText(""));
+    await copy();
+    await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/xEND"}<\/script><\/quorate-run>$/);
+  }
 });
 
 test("the moment is saved as a picture, and what draws it is fetched only then", async ({ page }) => {

@@ -25,6 +25,8 @@ use super::dom;
 use std::cell::Cell;
 use std::rc::Rc;
 
+/// The most characters that a text field is filled with, as the browser takes long to lay out more.
+pub(crate) const LETTERS_MAX: usize = 20_000;
 /// Changes closer together than this, in ms, belong to the same gesture.
 const PAUSE_MS: f64 = 800.0;
 

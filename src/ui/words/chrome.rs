@@ -83,6 +83,7 @@ super::words! {
     AT_MOMENT: "Open at {at}";
     COPY: "Copy";
     COPIED: "Copied";
+    COPY_CUT: "This is only the beginning of a long text. Copying takes all of it.";
     COPY_FAILED: "Copying was refused; select the text and copy it by hand.";
     ELEMENT: "For your page";
     IFRAME: "Where no scripts are allowed";

@@ -76,6 +76,7 @@ super::words! {
     NEXT_NONE: "Nothing: it ends here";
     NEXT_LINK: "A lesson of yours, by its link";
     NEXT_ADDRESS: "Its link";
+    NEXT_LONG: "Its link is too long to show. To replace it, first choose another entry above.";
     TROUBLE_LONG: "The run is too long to be told. Make it shorter in the setup.";
     TROUBLE_NOWHERE: "This is no link to a lesson.";
     MEND: "{why} To mend it in the page, click Lesson before you open the file.";

@@ -84,6 +84,11 @@ pub(crate) fn number(value: f64, decimals: usize) -> String {
     if text.contains('.') { text.trim_end_matches('0').trim_end_matches('.').to_owned() } else { text }
 }
 
+/// The first `most` characters of a text, and an ellipsis; `None` if the text is no longer than that.
+pub(crate) fn cut(text: &str, most: usize) -> Option<String> {
+    text.char_indices().nth(most).map(|(end, _)| format!("{}…", &text[..end]))
+}
+
 /// A length of time in a suitable unit: `850 µs`, `12.5 ms`, `1.5 s`.
 pub(crate) fn span(us: u64) -> String {
     let (value, unit) = in_unit(us, us);
