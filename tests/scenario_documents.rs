@@ -7,8 +7,9 @@ use proptest::prelude::*;
 use quorate::catalogue::{self, PROTOCOLS};
 use quorate::model::{Lang, Time};
 use quorate::scenario::{
-    LINK_MAX, Scenario, from_json, from_link, gallery, to_json, to_json_pretty, to_link,
+    LINK_MAX, Review, Scenario, from_json, from_link, gallery, to_json, to_json_pretty, to_link,
 };
+use quorate::sim::Progress;
 use serde_json::{Map, Value, json};
 
 /// A minimal document with these fields added.
@@ -172,6 +173,42 @@ fn hostile_links_are_refused_in_a_sentence() {
         assert!(refusal.starts_with(sentence), "{refusal}");
     }
     assert!(bomb.len() * 4 / 3 < LINK_MAX, "the bomb is looked at");
+}
+
+#[test]
+fn documents_that_would_take_long_to_read_or_show_are_refused() {
+    let keys = |count: usize, name: &str| -> Map<String, Value> {
+        (1..=count).map(|number| (format!("{name}{number}"), json!(1))).collect()
+    };
+    let paths = "should be an object with at most 128 paths of at most 128 characters";
+    for (fields, place, expected) in [
+        (json!({ "sweep": { "vary": { "x".repeat(100_000): vec![0; 70_000] } } }), "sweep.vary", paths),
+        (json!({ "sweep": { "cases": [keys(20_000, "k")] } }), "sweep.cases[0]", paths),
+        (json!({ "sweep": { "published": [keys(33, "by")] } }), "sweep.published[0]", "at most 32 numbers"),
+    ] {
+        let refusal = from_json(&with(fields)).expect_err(place).to_string();
+        assert!(refusal.starts_with(&format!("`{place}` ")) && refusal.contains(expected), "{refusal}");
+    }
+}
+
+#[test]
+fn an_invalid_solution_is_refused_at_once_or_found_by_the_review_of_a_large_lesson() {
+    let lesson = |faults: usize| {
+        let slow = json!({ "slow": { "by": { "empirical": vec![1; 1_000] } }, "from": 1 });
+        let goal =
+            json!({ "say": "Break it.", "goal": [{ "violated": "anything" }], "solution": { "seed": "x" } });
+        from_json(&with(
+            json!({ "duration": 100, "faults": vec![slow; faults], "story": [{ "say": "Look." }, goal] }),
+        ))
+    };
+    assert_eq!(lesson(1).expect_err("an invalid seed").path, "story[1].solution.seed");
+    let large = lesson(10).expect("its solution is not read yet");
+    let mut run = large.run();
+    while run.advance(10_000) == Progress::Running {}
+    let mut review = Review::new(&large, &*run);
+    while !review.advance(&large, &*run) {}
+    let untrue = review.untrue(&large, &*run).expect("a mistake");
+    assert!(untrue.en.contains("story[1].solution"), "{}", untrue.en);
 }
 
 #[test]

@@ -18,7 +18,7 @@ use super::quorums::QuorumsForm;
 use super::schema::{Shapes, with, with_default};
 use super::series::Sweep;
 use super::settings::{Flaws, SettingsForm};
-use super::story::{Solution, Story};
+use super::story::{Beat, Invalid, Story};
 use super::votes::{ChangeForm, EqualWeights, Thresholds, WEIGHTS};
 use super::{
     Beside, CHANGES_MAX, CLIENTS_MAX, DURATION_LEAST, DURATION_MAX, ID_MAX, INTERVENTIONS_MAX, LINK_MAX,
@@ -231,15 +231,15 @@ pub(super) struct Late {
     story: fn(&Fields<'_>, &mut Scenario) -> Result<(), Refusal>,
     /// Reads the document in a link.
     pub unpack: fn(&str) -> Result<Scenario, Refusal>,
-    /// Applies the solution of a goal, by writing the scenario and reading it again.
-    pub apply: fn(&Solution, &Scenario) -> Result<Scenario, Refusal>,
+    /// Checks the solutions of a story, by writing the scenario and reading it again.
+    pub invalid: fn(&Scenario, &[Beat]) -> Vec<Invalid>,
 }
 
 static LATE: Late = Late {
     rare: read_stage::<RARE>,
     story: read_stage::<LAST>,
     unpack: super::link::unpack,
-    apply: Solution::applied,
+    invalid: Scenario::invalid_solutions,
 };
 static KNOWN: OnceLock<&Late> = OnceLock::new();
 

@@ -35,6 +35,12 @@ pub const INTERVENTIONS_MAX: usize = 500;
 pub const CLAIMS_MAX: usize = 64;
 /// The most values of a field that a series of runs varies, or the most characters that give them.
 pub const VALUES_MAX: usize = 100_000;
+/// The most fields that a series varies or draws, or that one of its cases sets.
+pub const PATHS_MAX: usize = 128;
+/// The longest path of such a field, in characters.
+pub const PATH_MAX: usize = 128;
+/// The most published figures for one combination of values.
+pub const FIGURES_MAX: usize = 32;
 /// The most runs of a series for each combination of values.
 pub const SEEDS_MAX: u32 = 100_000_000;
 /// The most combinations of values for which published figures are given.
@@ -43,6 +49,8 @@ pub const PUBLISHED_MAX: usize = 1_000;
 pub const BEATS_MAX: usize = 32;
 /// The most goals of a story. Reading a goal also reads its solution as a whole scenario.
 pub const GOALS_MAX: usize = 6;
+/// The most bytes of a scenario, without its words, for which that is done on reading and after each edit.
+pub const SOLVED_MAX: usize = 12 * 1024;
 /// The longest sentence of a story, in characters.
 pub const SAY_MAX: usize = 240;
 /// The most records of a run that can be told by a story, or checked against a goal while somebody edits.

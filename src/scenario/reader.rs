@@ -9,11 +9,15 @@ use super::error::{Found, Refusal};
 use crate::model::{NodeId, NodeSet, Span, SpanRange, said};
 use crate::scenario::words;
 use serde_json::{Map, Value};
+use std::rc::Rc;
 
 /// A value in a document, or a missing one, with its path.
 #[derive(Clone, Debug)]
 pub(crate) struct Place<'a> {
-    path: String,
+    /// The path of the value, or that of its list. Lists may be long, so their items share it.
+    path: Rc<str>,
+    /// The index of the value in that list.
+    item: Option<usize>,
     value: Option<&'a Value>,
 }
 
@@ -50,23 +54,27 @@ const NEAR: usize = 4;
 
 impl<'a> Place<'a> {
     /// The whole document.
-    pub(super) const fn root(value: &'a Value) -> Self {
-        Self { path: String::new(), value: Some(value) }
+    pub(super) fn root(value: &'a Value) -> Self {
+        Self::named("", value)
     }
 
     /// A value outside a document, under the name that refusals give it.
     pub(crate) fn named(name: &str, value: &'a Value) -> Self {
-        Self { path: name.to_owned(), value: Some(value) }
+        Self { path: name.into(), item: None, value: Some(value) }
+    }
+
+    fn path(&self) -> String {
+        self.item.map_or_else(|| self.path.to_string(), |item| format!("{}[{item}]", self.path))
     }
 
     pub(super) fn refuse(&self, expected: Words) -> Refusal {
         let found = self.value.map_or(Found::Nothing, |value| Found::Value(shown(value)));
-        Refusal { path: self.path.clone(), expected, found }
+        Refusal { path: self.path(), expected, found }
     }
 
     /// Prefixes the path of a refusal with this place, for a document nested here.
     pub(super) fn within(&self, refusal: Refusal) -> Refusal {
-        Refusal { path: joined(&self.path, &refusal.path), ..refusal }
+        Refusal { path: joined(&self.path(), &refusal.path), ..refusal }
     }
 
     pub(super) const fn value(&self) -> Option<&'a Value> {
@@ -105,7 +113,7 @@ impl<'a> Place<'a> {
                 said!(lang, "an object with {list}", list = list(known, lang.marks().list))
             })));
         };
-        let fields = Fields { path: self.path.clone(), map };
+        let fields = Fields { path: self.path(), map };
         match map.keys().find(|key| !known.contains(&key.as_str())) {
             None => Ok(fields),
             Some(key) => Err(Refusal {
@@ -129,11 +137,10 @@ impl<'a> Place<'a> {
         if items.len() < least || items.len() > most {
             let len = items.len();
             let found = Found::Value(words!("one of {len}", len));
-            return Err(Refusal { path: self.path.clone(), expected: bounds(), found });
+            return Err(Refusal { path: self.path(), expected: bounds(), found });
         }
-        // Lists of delays are long, and `format!` would take several times as long.
-        let path = |i: usize| [self.path.as_str(), "[", &i.to_string(), "]"].concat();
-        let place = |(i, value)| Self { path: path(i), value: Some(value) };
+        let path: Rc<str> = self.path().into();
+        let place = |(item, value)| Self { path: Rc::clone(&path), item: Some(item), value: Some(value) };
         Ok(items.iter().enumerate().map(place).collect())
     }
 
@@ -265,12 +272,12 @@ impl<'a> Place<'a> {
 impl<'a> Fields<'a> {
     /// The field, if it is present.
     pub(crate) fn get(&self, name: &str) -> Option<Place<'a>> {
-        self.map.get(name).map(|value| Place { path: self.path_of(name), value: Some(value) })
+        self.has(name).then(|| self.need(name))
     }
 
     /// The field, present or not: reading a missing one refuses it.
     pub(super) fn need(&self, name: &str) -> Place<'a> {
-        Place { path: self.path_of(name), value: self.map.get(name) }
+        Place { path: self.path_of(name).into(), item: None, value: self.map.get(name) }
     }
 
     pub(super) fn has(&self, name: &str) -> bool {
@@ -284,9 +291,7 @@ impl<'a> Fields<'a> {
 
     /// The fields, sorted by name.
     pub(super) fn iter(&self) -> impl Iterator<Item = (&'a str, Place<'a>)> + '_ {
-        self.map
-            .iter()
-            .map(|(name, value)| (name.as_str(), Place { path: self.path_of(name), value: Some(value) }))
+        self.map.keys().map(|name| (name.as_str(), self.need(name)))
     }
 
     /// The only field present among `names`; two or none are refused.

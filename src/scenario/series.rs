@@ -12,7 +12,7 @@
 use super::beside::kinds_of;
 use super::claim::ClaimForm;
 use super::form::*;
-use super::{Claim, PUBLISHED_MAX, SEEDS_MAX, VALUES_MAX};
+use super::{Claim, FIGURES_MAX, PATH_MAX, PATHS_MAX, PUBLISHED_MAX, SEEDS_MAX, VALUES_MAX};
 use serde_json::{Map, Value};
 use std::fmt;
 
@@ -241,6 +241,13 @@ fn paths(
             place.refuse(words!("an object with the paths of fields, such as {\"network.loss\": [0, 0.1]}"))
         );
     };
+    if paths.len() > PATHS_MAX || paths.keys().any(|path| path.chars().nth(PATH_MAX).is_some()) {
+        return Err(place.refuse(words!(
+            "an object with at most {PATHS_MAX} paths of at most {PATH_MAX} characters",
+            PATHS_MAX,
+            PATH_MAX
+        )));
+    }
     let names: Vec<&str> = paths.keys().map(String::as_str).collect();
     place.fields(&names)?.iter().try_for_each(|(_, place)| check(&place))?;
     Ok(paths.clone())
@@ -249,6 +256,9 @@ fn paths(
 fn row(place: &Place<'_>) -> Result<Vec<(Measure, f64)>, Refusal> {
     let expected = || words!("numbers by measure, such as {\"mean\": 180.7, \"q99.9\": 603.3}");
     let Some(Value::Object(numbers)) = place.value() else { return Err(place.refuse(expected())) };
+    if numbers.len() > FIGURES_MAX {
+        return Err(place.refuse(words!("an object with at most {FIGURES_MAX} numbers", FIGURES_MAX)));
+    }
     let number = |(name, value): (&String, &Value)| {
         // Only the shortest name of a measure, so that none is there twice.
         let measure = Measure::parse(name).filter(|measure| measure.to_string() == *name)?;

@@ -50,7 +50,7 @@ impl Solution {
     /// solution itself changes stays allowed.
     #[must_use]
     pub fn allowing(mut self, field: &'static str, is_allowed: bool, lesson: &Scenario) -> Self {
-        if !is_allowed && self.needs(field, lesson) {
+        if !is_allowed && self.needed(lesson).contains(&field) {
             return self;
         }
         if is_allowed {
@@ -61,11 +61,16 @@ impl Solution {
         self
     }
 
-    /// Whether `field` cannot be removed: the solution changes it, or it is the only one.
+    /// The fields that cannot be removed: those that the solution changes, or the only one.
     #[must_use]
-    pub fn needs(&self, field: &str, lesson: &Scenario) -> bool {
-        let changes = |solved: Scenario| lesson.changed_fields(&solved).contains(&field);
-        self.0.contains_key(field) && (self.0.len() == 1 || self.applied(lesson).is_ok_and(changes))
+    pub fn needed(&self, lesson: &Scenario) -> Vec<&'static str> {
+        let mut own: Vec<_> = OF_RUN.into_iter().filter(|field| self.0.contains_key(*field)).collect();
+        if own.len() > 1 {
+            let changed =
+                self.applied(lesson).map(|solved| lesson.changed_fields(&solved)).unwrap_or_default();
+            own.retain(|field| changed.contains(field));
+        }
+        own
     }
 }
 
@@ -193,7 +198,7 @@ mod tests {
         calm.faults.clear();
         let solved = calm.solved(&Goal { solution: wider.clone(), ..goal() }).expect("a scenario");
         assert!(solved.faults.is_empty(), "a fault that the author removes later does not come back");
-        assert!(!wider.needs("faults", &calm));
+        assert!(!wider.needed(&calm).contains(&"faults"));
         let other = Solution::untouched("seed").allowing_all_of(&wider);
         assert_eq!(fields(&other), ["faults", "seed", "weights"]);
         assert_eq!(lesson().changed_fields(&other.applied(lesson()).expect("a scenario")), [""; 0]);
@@ -205,7 +210,7 @@ mod tests {
         });
         assert_eq!(from_json(&to_json(&written)).as_ref(), Ok(&written), "a document keeps that");
         assert_eq!(wider.allowing("faults", false, lesson()), solution);
-        assert!(Solution::untouched("weights").needs("weights", lesson()));
+        assert_eq!(Solution::untouched("weights").needed(lesson()), ["weights"]);
         assert!(solution.is_recorded() && !Solution::untouched("weights").is_recorded());
     }
 

@@ -25,7 +25,7 @@
 use super::claim::{CLAIMS, ClaimForm};
 use super::document::{self, OF_RUN, to_json};
 use super::form::*;
-use super::{ANSWERS_MAX, BEATS_MAX, Claim, Found, GOALS_MAX, GRADE_MAX, SAY_MAX};
+use super::{ANSWERS_MAX, BEATS_MAX, Claim, Found, GOALS_MAX, GRADE_MAX, SAY_MAX, SOLVED_MAX};
 use crate::model::{Lang, NodeSet};
 use serde_json::{Map, Value, json};
 
@@ -139,6 +139,9 @@ impl Solution {
     }
 }
 
+/// A solution that is not valid: the index of its beat, and the reason.
+pub(super) type Invalid = (usize, Refusal);
+
 impl Scenario {
     /// This scenario with a goal's solution applied; `None` if the solution is no longer valid for it.
     #[must_use]
@@ -146,18 +149,39 @@ impl Scenario {
         goal.solution.applied(self).ok()
     }
 
-    /// Whether the nodes and clients that a beat mentions exist in this scenario.
+    /// The solutions of a story that are not valid for this scenario.
+    ///
+    /// Each solution is checked on a copy of the scenario. That takes too long if the scenario is very large or has
+    /// quorums to analyse; then only a [`Review`](super::Review) finds that the solution does not reach its goal.
+    pub(super) fn invalid_solutions(&self, story: &[Beat]) -> Vec<Invalid> {
+        let solutions = story.iter().enumerate().filter_map(|(place, beat)| match &beat.task {
+            Task::Reach(Goal { solution, .. }) => Some((place, solution)),
+            Task::Listen | Task::Answer(_) => None,
+        });
+        let mut solutions =
+            solutions.filter(|(_, it)| it.0.get("quorums").is_none_or(Value::is_null)).peekable();
+        let has_quorums =
+            self.quorums.is_some() || self.beside.as_ref().is_some_and(|it| it.quorums.is_some());
+        if solutions.peek().is_none() || has_quorums || to_json(&self.unsaid()).len() > SOLVED_MAX {
+            return Vec::new();
+        }
+        let field = Place::named("solution", &Value::Null);
+        solutions.filter_map(|(place, it)| Some((place, field.within(it.applied(self).err()?)))).collect()
+    }
+
+    /// The beats that fit this scenario: their nodes and clients exist, and their solutions are valid.
     #[must_use]
-    pub fn has_room_for(&self, beat: &Beat) -> bool {
+    pub fn fitting(&self, story: &[Beat]) -> Vec<Beat> {
         let (nodes, clients) = (self.weights.len(), self.clients.len());
-        let goes = match &beat.task {
-            Task::Listen | Task::Answer(_) => true,
-            Task::Reach(goal) => {
-                goal.claims.iter().all(|claim| claim.fits(nodes, clients)) && self.solved(goal).is_some()
-            }
+        let invalid = self.invalid_solutions(story);
+        let fits = |(place, beat): &(usize, &Beat)| {
+            let claims = if let Task::Reach(goal) = &beat.task { &goal.claims[..] } else { &[] };
+            claims.iter().all(|claim| claim.fits(nodes, clients))
+                && invalid.iter().all(|(other, _)| other != place)
+                && beat.cue.is_none_or(|cue| cue.when.fits(nodes, clients))
+                && beat.show.or(beat.heard).minus(NodeSet::full(nodes)).is_empty()
         };
-        goes && beat.cue.is_none_or(|cue| cue.when.fits(nodes, clients))
-            && beat.show.or(beat.heard).minus(NodeSet::full(nodes)).is_empty()
+        story.iter().enumerate().filter(fits).map(|(_, beat)| beat.clone()).collect()
     }
 
     /// The goals of the story that have claims, in order, each with the index of its beat.
@@ -296,9 +320,15 @@ forms! {
     pub(super) struct Story: Vec<Beat> {
         read(place, run) => {
             let is_goal = |beat: &&Place<'_>| beat.is(|beat| beat.get("goal").is_some());
-            match place.items(0, BEATS_MAX)?.iter().filter(is_goal).nth(GOALS_MAX) {
+            let beats = place.items(0, BEATS_MAX)?;
+            match beats.iter().filter(is_goal).nth(GOALS_MAX) {
                 Some(extra) => Err(extra.refuse(words!("one of at most {GOALS_MAX} goals", GOALS_MAX))),
-                None => BEATS.read(place, run),
+                None => {
+                    let story = BEATS.read(place, run)?;
+                    // The story of the first picture is known to be valid, so the page needs no writer to read it.
+                    let invalid = document::late().and_then(|late| (late.invalid)(run, &story).into_iter().next());
+                    invalid.map_or(Ok(story), |(beat, refusal)| Err(beats[beat].within(refusal)))
+                }
             }
         };
         write(story, run) => BEATS.write(story, run);
@@ -323,17 +353,13 @@ forms! {
         }));
     }
 
-    /// New values for fields of the document, with which it is still valid.
+    /// New values for fields of the document. [`Story`] checks that it is still valid with them.
     struct SolutionForm: Solution {
-        read(place, run) => {
+        read(place, _) => {
             place.fields(&OF_RUN)?;
             let solution = Solution(place.value().and_then(Value::as_object).cloned().unwrap_or_default());
             if solution.0.is_empty() {
                 return Err(place.refuse(words!("an object that changes something")));
-            }
-            // The story of the first picture is known to be valid, so the page needs no writer to read it.
-            if let Some(late) = document::late() {
-                (late.apply)(&solution, run).map_err(|refusal| place.within(refusal))?;
             }
             Ok(solution)
         };

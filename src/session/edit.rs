@@ -201,8 +201,7 @@ impl Edit {
         }
         if !scenario.story.is_empty() && !self.is_of_words() {
             // A beat that no longer fits would make the document unreadable.
-            let story = std::mem::take(&mut scenario.story);
-            scenario.story = story.into_iter().filter(|beat| scenario.has_room_for(beat)).collect();
+            scenario.story = scenario.fitting(&scenario.story);
         }
         let length = |scenario: &Scenario| to_json(scenario).len();
         let after = length(&scenario);
@@ -348,9 +347,10 @@ impl Edit {
                 let mut goals = 0;
                 let fits = |beat: &&Beat| {
                     goals += usize::from(matches!(beat.task, Task::Reach(_)));
-                    goals <= GOALS_MAX && scenario.has_room_for(beat)
+                    goals <= GOALS_MAX
                 };
-                let story = story.iter().take(BEATS_MAX).filter(fits).cloned().collect();
+                let story: Vec<Beat> = story.iter().take(BEATS_MAX).filter(fits).cloned().collect();
+                let story = scenario.fitting(&story);
                 replace(&mut scenario.story, story)
             }
             Self::Next(next) => next.len() <= LINK_MAX && replace(&mut scenario.next, next.clone()),

@@ -74,7 +74,8 @@ pub(super) fn GoalFields(props: &GoalProps) -> Html {
         let is_other =
             |field: &&str| !FIELDS.contains(field) && goal.solution.fields().any(|own| own == *field);
         let fields = FIELDS.into_iter().chain(OF_RUN.into_iter().filter(is_other));
-        fields.map(|field| (field, goal.solution.needs(field, scenario))).collect()
+        let needed = goal.solution.needed(scenario);
+        fields.map(|field| (field, needed.contains(&field))).collect()
     });
     let Some(goal) = goal else { return html! { <div /> } };
     let hint = {
