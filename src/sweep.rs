@@ -26,7 +26,8 @@ pub use group::{Group, grouped};
 use crate::compare::{Figures, lost_values};
 use crate::model::{Op, Time};
 use crate::scenario::{
-    Claim, Found, NODES_USUAL, Refusal, Scenario, Series, VALUES_MAX, Words, from_json, to_json, words,
+    Claim, Found, NODES_USUAL, Refusal, Scenario, Series, VALUES_MAX, Words, clipped, from_json, to_json,
+    words,
 };
 use crate::sim::{Cluster, Force, Kind, Progress, Record, Stream};
 use serde::{Deserialize, Serialize};
@@ -96,7 +97,7 @@ impl Axis {
         Err(Refusal {
             path: if self.path.is_empty() { "sweep.cases".to_owned() } else { self.path.clone() },
             expected: words!("varied over different values"),
-            found: Found::Value(words!("{value} twice", value)),
+            found: Found::Value(words!("{value} twice", value = clipped(&value))),
         })
     }
 
@@ -176,6 +177,11 @@ impl Drawn {
             Some(values) => Self { axis: Axis { values, ..axis }, unit: Some(1e-3) },
             None => Self { axis, unit: None },
         })
+    }
+
+    /// The value in the run of this number, if the field has this place among those that are drawn.
+    fn in_run(&self, number: u64, place: u32) -> Value {
+        self.at(Stream::of(number, Force::Sweep, place, 0).unit())
     }
 
     /// The value for a random number from 0 to 1.
@@ -348,6 +354,11 @@ impl Sweep {
     /// As for [`Sweep::new`] and [`Sweep::drawing`], and if there are published figures for more combinations
     /// of values than there are.
     pub fn of(scenario: &Scenario, series: &Series) -> Result<Self, Refusal> {
+        Self::of_runs(scenario, series, None)
+    }
+
+    /// The same, but if the number of a run is given, a list to draw from is cut to the value that this run draws.
+    pub(crate) fn of_runs(scenario: &Scenario, series: &Series, only: Option<u64>) -> Result<Self, Refusal> {
         let axis = |name| move |(path, values): (&String, &Value)| Axis::written(name, path, values);
         let mut axes: Vec<Axis> = series.vary.iter().map(axis("vary")).collect::<Result<_, _>>()?;
         axes.extend(Axis::joint(&series.cases));
@@ -355,7 +366,12 @@ impl Sweep {
             Some(text) => Drawn::parse(&format!("{path}={text}")).map_err(|_| unwritten("draw", path)),
             None => Ok(Drawn { axis: Axis::written("draw", path, values)?, unit: None }),
         });
-        let drawn = drawn.collect::<Result<_, _>>()?;
+        let mut drawn: Vec<Drawn> = drawn.collect::<Result<_, _>>()?;
+        for (place, field) in (0..).zip(&mut drawn).filter(|(_, field)| field.unit.is_none()) {
+            if let Some(number) = only {
+                field.axis.values = vec![field.in_run(number, place)];
+            }
+        }
         let clock = series.to.map(|to| Clock { from: series.from, to });
         let sweep = Self::new(scenario, axes, series.seeds, clock)?.drawing(drawn)?;
         let sweep = Self { uncounted: series.uncounted.clone(), ..sweep };
@@ -470,6 +486,12 @@ impl Sweep {
         values.fold(self.seeds, u64::saturating_mul)
     }
 
+    /// The most bytes that the varied values of a run take as JSON.
+    pub(crate) fn varied_bytes(&self) -> usize {
+        let longest = |axis: &Axis| axis.values.iter().map(|value| value.to_string().len()).max();
+        self.axes.iter().filter_map(longest).sum()
+    }
+
     /// The varied fields and the scenario of a run.
     ///
     /// # Errors
@@ -512,8 +534,7 @@ impl Sweep {
             }
         }
         for (place, field) in (0..).zip(&self.drawn) {
-            let share = Stream::of(number, Force::Sweep, place, 0).unit();
-            field.axis.set(&mut document, &field.at(share))?;
+            field.axis.set(&mut document, &field.in_run(number, place))?;
         }
         Ok((vary, from_json(&document.to_string())?))
     }

@@ -1,10 +1,11 @@
 //! The sweep that a document asks for, in slices.
 
 use super::{Report, Work, said};
-use crate::scenario::{Measure, Scenario, Series, Words, from_json, words};
+use crate::scenario::{DOCUMENT_MAX, Measure, PATHS_MAX, Scenario, Series, Words, from_json, words};
 use crate::sweep::{Figure, Outcome, Sample, Sweep, grouped};
 use serde::{Deserialize, Serialize};
 use serde_json::Map;
+use std::collections::BTreeSet;
 
 /// A sweep to carry out.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -68,6 +69,10 @@ pub struct Repeated {
 const RUNS_MAX: u64 = 20_000;
 /// The most combinations of values of a sweep in the page.
 const ROWS_MAX: u64 = 400;
+/// The most varied values and published figures of all rows together.
+const CELLS_MAX: usize = 4_000;
+/// The most bytes of the varied values of one row.
+const VARIED_MAX: usize = 4_000;
 /// The most measured times in a row of a report.
 const TIMES_MAX: usize = 200;
 
@@ -101,8 +106,23 @@ pub(super) fn begin(order: &SweepOrder) -> Result<Box<dyn Work>, Words> {
             ROWS_MAX
         ));
     }
+    let cases = series.cases.iter().flat_map(Map::keys);
+    let fields = series.vary.keys().chain(cases).collect::<BTreeSet<_>>().len();
+    let figures: usize = series.published.iter().map(Vec::len).sum();
+    let is_wide = fields > PATHS_MAX || combinations as usize * fields + figures > CELLS_MAX;
+    if is_wide || sweep.varied_bytes() > VARIED_MAX || read_to_open(order, &series) > DOCUMENT_MAX {
+        return Err(words!(
+            "The scenario is too large for many runs in the page, or too much of it is varied. The command \
+             `quorate sweep` has no such limit."
+        ));
+    }
     let samples = vec![Vec::new(); combinations as usize];
     Ok(Box::new(Running { sweep, series, done: 0, samples, refused: None }))
+}
+
+/// About how many bytes [`opened`] reads and writes: four copies of the document, and three for each drawn field.
+fn read_to_open(order: &SweepOrder, series: &Series) -> usize {
+    order.document.len() * (4 + 3 * series.draw.len())
 }
 
 impl Running {
@@ -177,7 +197,8 @@ pub fn opened(order: &SweepOrder, row: &SweepRow, run: u64) -> Option<Scenario> 
         published: Vec::new(),
         ..series.clone()
     };
-    let (_, opened) = Sweep::of(&scenario, &series).ok()?.scenario(run % series.seeds.max(1)).ok()?;
+    let number = run % series.seeds.max(1);
+    let (_, opened) = Sweep::of_runs(&scenario, &series, Some(number)).ok()?.scenario(number).ok()?;
     Some(opened)
 }
 
@@ -255,7 +276,30 @@ mod tests {
             r#"{"vary": {"disk": [1, 2, 1]}}"#,
             "`disk` should be varied over different values, not 1 twice",
         );
+        refused(&format!(r#"{{"vary": {{"next": ["{}"]}}}}"#, "x".repeat(VARIED_MAX)), "too large");
+        refused(&format!(r#"{{"draw": {{"seed": {:?}}}}}"#, Vec::from_iter(0..10_000)), "too large");
         // Each value fits alone.
         refused(r#"{"vary": {"faults[0].from": [100, 1000], "faults[0].until": [500, 1900]}}"#, "faults[0]");
+    }
+
+    #[test]
+    fn the_page_carries_out_the_published_sweeps() {
+        for document in crate::scenario::PUBLISHED {
+            let mut document: serde_json::Value = serde_json::from_str(document).expect("JSON");
+            document["sweep"]["seeds"] = 1.into();
+            assert_eq!(begin(&SweepOrder { document: document.to_string() }).err(), None);
+        }
+    }
+
+    #[test]
+    fn an_opened_run_has_the_value_that_it_drew_from_a_list() {
+        let order =
+            order(r#"{"seeds": 5, "draw": {"duration": "2000..2099/100", "network.loss": [0, 0.01, 0.02]}}"#);
+        let Report::Sweep(report) = whole(&order) else { panic!("refused") };
+        let scenario = from_json(&order.document).expect("a scenario");
+        let sweep = Sweep::of(&scenario, scenario.sweep.as_deref().expect("a series")).expect("a sweep");
+        for run in 0..5 {
+            assert_eq!(opened(&order, &report.rows[0], run), sweep.scenario(run).ok().map(|(_, it)| it));
+        }
     }
 }

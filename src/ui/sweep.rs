@@ -349,6 +349,8 @@ fn state(props: &SearchProps, search: &Search) -> Html {
 
 /// The most rows of the table and bars in the page at once; a slider reaches the others.
 const ROWS: usize = 42;
+/// The most varied values and published figures in these rows together.
+const VALUES: usize = 300;
 /// The same for the cells of a grid.
 const CELLS: usize = 150;
 
@@ -375,8 +377,10 @@ fn Results(props: &ResultsProps) -> Html {
         offer.map_or_else(|| path.to_owned(), |(name, _)| name.clone())
     };
     let sides = sides(rows);
-    let (all, most) =
-        sides.as_ref().map_or((rows.len(), ROWS), |[down, across]| (down.len(), CELLS / across.len()));
+    let (all, most) = match &sides {
+        Some([down, across]) => (down.len(), CELLS / across.len()),
+        None => (rows.len(), ROWS.min(VALUES / tables::width(rows).max(1))),
+    };
     let label = say(words::FIRST_ROW, lang, &[("table", texts::SWEEP.get(lang))]);
     let Window { shown, slider, .. } = use_window(all, most, label, lang);
     if let Some([down, across]) = &sides {

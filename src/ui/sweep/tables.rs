@@ -10,6 +10,9 @@ use quorate::task::{Repeated, SweepRow};
 use std::ops::Range;
 use yew::prelude::*;
 
+/// The most characters of a varied value that are shown.
+const VALUE_MAX: usize = 120;
+
 /// The outcomes of the runs of a row, in words: `198 fine, 2 stuck`.
 fn outcomes(row: &SweepRow, lang: Lang) -> String {
     let each = row.outcomes.iter().rev().map(|(outcome, runs, _)| counted(*outcome, *runs, lang));
@@ -56,6 +59,20 @@ fn quantile(row: &SweepRow, percent: u64) -> Option<(f64, u64)> {
         .then(|| row.times.get((place as usize * row.times.len()) / row.timed.max(1) as usize).copied())?
 }
 
+/// The paths of all varied fields. Cases need not all set the same ones.
+fn varied(rows: &[SweepRow]) -> Vec<&str> {
+    let mut fields: Vec<&str> =
+        rows.iter().flat_map(|row| &row.vary).map(|(path, _)| path.as_str()).collect();
+    fields.sort_unstable();
+    fields.dedup();
+    fields
+}
+
+/// The most values and published figures in a row of the table.
+pub(super) fn width(rows: &[SweepRow]) -> usize {
+    varied(rows).len() + rows.iter().map(|row| row.published.len()).max().unwrap_or(0)
+}
+
 /// The rows that are `shown`, as a table.
 pub(super) fn table(
     rows: &[SweepRow],
@@ -64,11 +81,7 @@ pub(super) fn table(
     named: &dyn Fn(&str) -> String,
     lang: Lang,
 ) -> Html {
-    // Cases need not all set the same fields.
-    let mut fields: Vec<&str> =
-        rows.iter().flat_map(|row| &row.vary).map(|(path, _)| path.as_str()).collect();
-    fields.sort_unstable();
-    fields.dedup();
+    let fields = varied(rows);
     let is_timed = rows.iter().any(|row| row.timed > 0);
     let is_published = rows.iter().any(|row| !row.published.is_empty());
     let opens = |place: usize, run: u64, text: String, class: &'static str| {
@@ -124,7 +137,7 @@ pub(super) fn rounded(value: &str) -> String {
         Ok(number) if number.fract() != 0.0 => {
             words::number(number, (2.0 - number.abs().log10().floor()).max(3.0) as usize)
         }
-        Ok(_) | Err(_) => value.to_owned(),
+        Ok(_) | Err(_) => words::cut(value, VALUE_MAX).unwrap_or_else(|| value.to_owned()),
     }
 }
 
