@@ -8,7 +8,8 @@ export const KEYS = [
   "Delete", "n", "p", "c", "r", "+", "-", "?", "Control+z", "Control+Shift+z",
 ];
 const TEXTS = [
-  "", "0", "-1", "7", "1e9", "1e-9", "NaN", "0.5", "99999999999999999999", "٣", "<img src=x onerror=alert(1)>", "S1", "{{a1},{a2}}", "x".repeat(5_000), "宽👩‍👩‍👧",
+  "", "0", "-1", "7", "1e9", "1e-9", "NaN", "0.5", "99999999999999999999", "٣", "<img src=x onerror=alert(1)>", "S1", "{{a1},{a2}}", "x".repeat(5_000), `${"e ".repeat(2_500)}x`,
+  "宽👩‍👩‍👧",
 ];
 const FILES = [
   ["any.json", JSON.stringify({ version: 1, protocol: "paxos", nodes: 3, duration: 700 })],
@@ -111,6 +112,8 @@ export async function act(page, chance) {
   if (what < 0.04) {
     const [width, height] = of(SIZES);
     await page.setViewportSize({ width, height });
+    // A person sees the new size in the next frame. Before it, `vw` may still be that of the old one.
+    await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done))));
     return `is ${width} × ${height}`;
   }
   if (what < 0.06) {
@@ -156,7 +159,7 @@ export async function act(page, chance) {
     return `asks for the menu of ${place}`;
   }
   await page.mouse.click(at.x, at.y);
-  if (!["number", "text", "textarea"].includes(at.kind)) return `clicks ${place}`;
+  if (!["number", "search", "text", "textarea"].includes(at.kind)) return `clicks ${place}`;
   const text = of(TEXTS);
   await page.keyboard.press("Control+a");
   await page.keyboard.insertText(text);

@@ -77,9 +77,22 @@ export const OWN_RULE = link({
   protocol: "raft", nodes: 20,
   quorums: { commit: "dual", elect: [names(10).join("*"), ...list(10, (place) => `S${place + 1}*S${place + 11}`)].join("+") },
 });
-export const DELAYS = link({
-  protocol: "raft",
-  faults: list(115, (from) => ({ slow: { by: { empirical: list(1_000, (place) => 1 + Number(Math.sin(place * place + from) > 0)) } }, from, until: from + 1 })),
+const delays = (faults) => list(faults, (from) => {
+  return { slow: { by: { empirical: list(1_000, (place) => 1 + Number(Math.sin(place * place + from) > 0)) } }, from, until: from + 1 };
+});
+export const DELAYS = link({ protocol: "raft", faults: delays(115) });
+const goals = list(6, (place) => goal(place + 2));
+export const LARGE_GOALS = `${link({ protocol: "raft", faults: delays(115), story: goals })}&open=workbench`;
+// The largest scenario whose solutions are all checked after each edit.
+export const CHECKED_GOALS = `${link({ protocol: "raft", faults: delays(5), story: goals })}&open=workbench`;
+export const NEXT = link({ protocol: "raft", next: "宽".repeat(85_000) });
+export const VARIED = link({
+  protocol: "raft", nodes: 101, duration: 20,
+  sweep: { vary: Object.fromEntries([...list(101, (place) => [`weights[${place}]`, [2]]), ["text", list(36, (place) => `${place}`.padEnd(500, "宽"))]]) },
+});
+export const FIGURES = link({
+  protocol: "raft", duration: 500,
+  sweep: { vary: { seed: "1..42/42" }, to: { role: "leader" }, published: list(42, () => Object.fromEntries(list(32, (place) => [`by${place + 1}`, 1]))) },
 });
 
 // Runs in which a single event, frame or picture could grow with the length of the run.

@@ -106,6 +106,13 @@ const manyValues = dialog("Find a failure", async (page) => {
   await rest(page);
 });
 
+const ownSweep = dialog("Find a failure", async (page) => {
+  await click(page, "Many runs", "dialog button");
+  await click(page, "Start");
+  await find(page, ".sweep-table");
+  await page.waitForTimeout(3_000);
+});
+
 /** Steps after which everything is drawn anew. The last one returns to English. */
 const LOOKS = {
   colours: (page) => click(page, "Colours: as the system").then(() => click(page, "Colours: light")),
@@ -171,6 +178,7 @@ export const TOURS = {
     "notable event": (page) => key(page, "p"),
     ...TABS,
     "search for words": searchTrace("becomeleader"),
+    "search for a long text": searchTrace(`${"e ".repeat(2_500)}x`),
     "search for a claim": searchTrace('{"decided": "everywhere"}'),
     picture,
     weight,
@@ -198,5 +206,9 @@ export const TOURS = {
   quiet: { open: go(runs.QUIET), play },
   "many-stops": { open: go(runs.STOPS) },
   levels: { open: go(runs.LEVELS), checks: tab("checks"), logs: tab("logs") },
-  "long-link": { open: go(runs.DELAYS), end, share, weight, undo },
+  "long-link": { open: go(runs.DELAYS), end, share, embed: dialog("Embed"), weight, undo },
+  "large-goals": { open: go(runs.LARGE_GOALS), share, weight, undo, lesson, form: (page) => click(page, "", ".lesson-line") },
+  "checked-goals": { open: go(runs.CHECKED_GOALS), weight, undo, lesson },
+  "long-next": { open: go(runs.NEXT), lesson },
+  "wide-sweeps": { values: go(runs.VARIED), "run them": ownSweep, figures: go(runs.FIGURES), "run these": ownSweep },
 };
