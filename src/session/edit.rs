@@ -188,7 +188,11 @@ impl Edit {
             return None;
         }
         // Votes decide again where the quorums no longer can.
-        let differs = || scenario.settings != before.settings || scenario.rule() != before.rule();
+        let differs = || {
+            scenario.settings != before.settings
+                || scenario.rule() != before.rule()
+                || scenario.changes != before.changes
+        };
         if scenario.quorums.is_some() && differs() && scenario.no_quorums().is_some() {
             scenario.quorums = None;
         }
