@@ -113,6 +113,12 @@ impl Solution {
         self.0.keys().map(String::as_str)
     }
 
+    /// Whether the solution is quick to read, as in [`Scenario::is_quick`].
+    pub(super) fn is_quick(&self) -> bool {
+        let bytes = || self.0.values().map(|value| value.to_string().len()).sum::<usize>();
+        self.0.get("quorums").is_none_or(Value::is_null) && bytes() <= SOLVED_MAX
+    }
+
     /// `scenario` with the solution applied, without its story and everything else that is said about it.
     pub(super) fn applied(&self, scenario: &Scenario) -> Result<Scenario, Refusal> {
         // Reading cannot fail: the text was written a moment ago.
@@ -151,22 +157,32 @@ impl Scenario {
 
     /// The solutions of a story that are not valid for this scenario.
     ///
-    /// Each solution is checked on a copy of the scenario. That takes too long if the scenario is very large or has
-    /// quorums to analyse; then only a [`Review`](super::Review) finds that the solution does not reach its goal.
+    /// Each is checked on a copy of the scenario. Where that would take long, only a [`Review`](super::Review) finds
+    /// that the solution does not reach its goal.
     pub(super) fn invalid_solutions(&self, story: &[Beat]) -> Vec<Invalid> {
         let solutions = story.iter().enumerate().filter_map(|(place, beat)| match &beat.task {
-            Task::Reach(Goal { solution, .. }) => Some((place, solution)),
+            Task::Reach(Goal { solution, .. }) => solution.is_quick().then_some((place, solution)),
             Task::Listen | Task::Answer(_) => None,
         });
-        let mut solutions =
-            solutions.filter(|(_, it)| it.0.get("quorums").is_none_or(Value::is_null)).peekable();
-        let has_quorums =
-            self.quorums.is_some() || self.beside.as_ref().is_some_and(|it| it.quorums.is_some());
-        if solutions.peek().is_none() || has_quorums || to_json(&self.unsaid()).len() > SOLVED_MAX {
+        let mut solutions = solutions.peekable();
+        if solutions.peek().is_none() || !self.is_quick() {
             return Vec::new();
         }
         let field = Place::named("solution", &Value::Null);
         solutions.filter_map(|(place, it)| Some((place, field.within(it.applied(self).err()?)))).collect()
+    }
+
+    /// Whether a copy is quick to write and read: it is small, and has no quorums to analyse.
+    pub(super) fn is_quick(&self) -> bool {
+        let has_quorums =
+            self.quorums.is_some() || self.beside.as_ref().is_some_and(|it| it.quorums.is_some());
+        !has_quorums && to_json(&self.unsaid()).len() <= SOLVED_MAX
+    }
+
+    /// The scenario without its story and the next lesson, for work that is about its run only.
+    #[must_use]
+    pub fn untold(&self) -> Self {
+        Self { story: Vec::new(), next: String::new(), ..self.clone() }
     }
 
     /// The beats that fit this scenario: their nodes and clients exist, and their solutions are valid.

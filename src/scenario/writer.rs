@@ -22,6 +22,8 @@ pub(super) struct Object(Vec<(Cow<'static, str>, Json)>);
 
 /// The greatest width of a line in a file, in characters.
 const WIDTH: usize = 100;
+/// The deepest indentation. What is nested further stays on one line.
+const INDENT_MAX: usize = 24;
 
 impl Object {
     /// Adds a field.
@@ -120,6 +122,8 @@ impl Json {
         self.inline(&mut line, ", ", ": ");
         let deeper = indent + 2;
         match self {
+            // Each level writes its content once more, and a solution that is not checked may be nested very deeply.
+            _ if deeper > INDENT_MAX => out.push_str(&line),
             Self::List(items) if indent == 0 || taken + line.chars().count() > WIDTH => {
                 out.push('[');
                 for (i, item) in items.iter().enumerate() {
