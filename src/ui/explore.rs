@@ -111,7 +111,7 @@ pub(crate) fn Explore(props: &SearchProps) -> Html {
     let start = {
         let (searches, host, form) = (props.searches.clone(), props.panel.host.clone(), form.clone());
         Callback::from(move |_: MouseEvent| {
-            let order = form.order(|| host.read(|session| to_json(session.focused().scenario())));
+            let order = form.order(|| host.read(|session| to_json(&session.focused().scenario().untold())));
             let subject = Words::each(|lang| about(&host, &order, lang));
             searches.start(Kind::Explore, Order::Explore(order), subject);
         })

@@ -32,16 +32,13 @@ pub(crate) fn Find(props: &SearchProps) -> Html {
     let search = props.searches.look(Kind::Find);
     let start = {
         let (searches, host, limit) = (props.searches.clone(), props.panel.host.clone(), *limit);
-        let seed = following(
-            search.as_ref(),
-            &props.panel.host.read(|session| to_json(session.focused().scenario())),
-        );
+        let last = search.as_ref().map(|search| Rc::clone(&search.order));
         Callback::from(move |_: MouseEvent| {
             let (document, subject) = host.read(|session| {
                 let title = |lang| super::header::title(session, lang);
-                (to_json(session.focused().scenario()), Words::each(title))
+                (to_json(&session.focused().scenario().untold()), Words::each(title))
             });
-            let schedules = LIMITS[limit];
+            let (seed, schedules) = (following(last.as_deref(), &document), LIMITS[limit]);
             searches.start(Kind::Find, Order::Find(FindOrder { document, seed, schedules }), subject);
         })
     };
@@ -72,8 +69,8 @@ pub(crate) fn Find(props: &SearchProps) -> Html {
 }
 
 /// The seed of the next search. Another search around the same scenario tries other schedules.
-fn following(search: Option<&Search>, document: &str) -> u64 {
-    if let Some(Order::Find(order)) = search.map(|search| &*search.order)
+fn following(last: Option<&Order>, document: &str) -> u64 {
+    if let Some(Order::Find(order)) = last
         && order.document == document
     {
         return order.seed + 1;
@@ -230,32 +227,31 @@ fn sizes(report: &FindReport, found: &Found, lang: Lang) -> Html {
 /// Buttons to open the failure and to save it.
 fn take_away(props: &SearchProps, found: &Found) -> Html {
     let lang = props.panel.lang;
-    let Ok(scenario) = from_json(&found.document) else { return html! { <span /> } };
-    let scenario = Rc::new(scenario);
     let at = Time(found.at_us.saturating_sub(BEFORE.0));
+    // The document is read when a button is pressed, as that takes long for a large one.
+    let document = found.document.clone();
+    let scenario = Callback::from(move |()| from_json(&document).ok());
     let open = {
-        let (host, on_close, scenario) =
-            (props.panel.host.clone(), props.on_close.clone(), Rc::clone(&scenario));
+        let (host, on_close, scenario) = (props.panel.host.clone(), props.on_close.clone(), scenario.clone());
         Callback::from(move |_: MouseEvent| {
-            host.act(Action::Open(Box::new((*scenario).clone()), Some(at)));
+            let Some(scenario) = scenario.emit(()) else { return };
+            host.act(Action::Open(Box::new(scenario), Some(at)));
             on_close.emit(());
         })
     };
     let save = {
-        let scenario = Rc::clone(&scenario);
-        let name = format!("quorate-{}-{}.json", scenario.spec().id, found.property);
+        let (scenario, property) = (scenario.clone(), found.property.clone());
         Callback::from(move |_: MouseEvent| {
+            let Some(scenario) = scenario.emit(()) else { return };
+            let name = format!("quorate-{}-{property}.json", scenario.spec().id);
             let _ = dom::save_file(&name, "application/json", &to_json_pretty(&scenario));
         })
     };
     let link = {
-        let scenario = Rc::clone(&scenario);
-        Callback::from(move |()| format!("{}{}", dom::base_address(), to_link(&scenario, Some(at))))
+        let (scenario, link) = (scenario.clone(), move |it| dom::base_address() + &to_link(&it, Some(at)));
+        Callback::from(move |()| scenario.emit(()).map(link).unwrap_or_default())
     };
-    let test = {
-        let scenario = Rc::clone(&scenario);
-        Callback::from(move |()| as_test(&scenario))
-    };
+    let test = Callback::from(move |()| scenario.emit(()).map(|it| as_test(&it)).unwrap_or_default());
     html! {
         <div class="buttons take-away">
             { button(lang, texts::OPEN_FOUND, Icon::Play, true, open) }

@@ -216,7 +216,7 @@ const OWN_RUNS: u64 = 1_000;
 
 /// The scenario with its own sweep limited to `OWN_RUNS` seeds.
 fn fewer(scenario: &Scenario) -> Scenario {
-    let mut fewer = scenario.clone();
+    let mut fewer = scenario.untold();
     if let Some(series) = &mut fewer.sweep {
         series.seeds = series.seeds.min(OWN_RUNS);
     }
