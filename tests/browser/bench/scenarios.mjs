@@ -81,10 +81,14 @@ const delays = (faults) => list(faults, (from) => {
   return { slow: { by: { empirical: list(1_000, (place) => 1 + Number(Math.sin(place * place + from) > 0)) } }, from, until: from + 1 };
 });
 export const DELAYS = link({ protocol: "raft", faults: delays(115) });
-const goals = list(6, (place) => goal(place + 2));
+const goals = list(6, (place) => ({ ...goal(), solution: { seed: place + 2, weights: null } }));
 export const LARGE_GOALS = `${link({ protocol: "raft", faults: delays(115), story: goals })}&open=workbench`;
 // The largest scenario whose solutions are all checked after each edit.
-export const CHECKED_GOALS = `${link({ protocol: "raft", faults: delays(5), story: goals })}&open=workbench`;
+export const CHECKED_GOALS = `${link({ protocol: "raft", faults: delays(5), story: goals.map((beat) => ({ ...beat, solution: { faults: delays(4) } })) })}&open=workbench`;
+export const RULE_CHANGES = link({
+  protocol: "raft", nodes: 101, duration: 2_000, settings: { change: "single" }, quorums: { elect: `majority(${names(101)})` },
+  changes: list(8, (change) => ({ at: 400 + 150 * change, weights: list(101, (place) => 1 + ((place + change) % 2)) })),
+});
 export const NEXT = link({ protocol: "raft", next: "宽".repeat(85_000) });
 export const VARIED = link({
   protocol: "raft", nodes: 101, duration: 20,
