@@ -128,7 +128,7 @@ impl Scenario {
             Some(words!("about the nodes that decide, {nodes}", nodes = deciding))
         } else if copies < nodes {
             Some(words!("left out unless `settings.{COPIES}` is {nodes}", COPIES, nodes))
-        } else if !self.changes.iter().all(|change| self.can_change_to(&change.rule)) {
+        } else if !self.can_make_changes() {
             Some(words!("simpler, or used with fewer different weights"))
         } else if matches!(self.quorums, Some(Quorums::System(_))) || answerable(&rule).is_ok() {
             // The diagrams of well-known systems are small.
@@ -138,6 +138,11 @@ impl Scenario {
         } else {
             Some(words!("simpler"))
         }
+    }
+
+    /// Whether the run [can change](Self::can_change_to) to the weights of all its changes.
+    pub(crate) fn can_make_changes(&self) -> bool {
+        self.changes.iter().all(|change| self.can_change_to(&change.rule))
     }
 
     /// Whether the run can change to other weights. If one phase has a written rule and another has votes, the run

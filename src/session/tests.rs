@@ -274,6 +274,26 @@ fn an_edit_never_leaves_quorums_that_cannot_decide() {
     assert!(from_json(&to_json(session.scenario())).is_ok());
 }
 
+#[test]
+fn a_weight_that_the_changes_of_either_protocol_do_not_allow_is_refused() {
+    let own =
+        format!(r#""quorums": {{"elect": "S1*S2"}}, "changes": [{{"at": 5, "weights": {:?}}}]"#, [1; 101]);
+    for fields in
+        [format!(r#"{own}, "beside": "zab""#), format!(r#""beside": {{"protocol": "raft", {own}}}"#)]
+    {
+        let text = format!(r#"{{"version": 1, "protocol": "raft", "nodes": 101, "duration": 10, {fields}}}"#);
+        for side in [Side::First, Side::Second] {
+            let mut session = Session::new(from_json(&text).expect("a scenario"), None);
+            session.apply(Action::Look(side));
+            edit(&mut session, Edit::Weight(NodeId(0), 100));
+            assert!(!session.is_edited());
+            edit(&mut session, Edit::Weight(NodeId(0), 2));
+            assert!(session.is_edited());
+            assert_eq!(from_json(&to_json(session.scenario())).as_ref(), Ok(&**session.scenario()));
+        }
+    }
+}
+
 fn brief(protocol: &str, nodes: usize) -> Scenario {
     Scenario {
         duration: Span::ms(100),
