@@ -22,6 +22,12 @@ test("a wide table shows some nodes, and a slider reaches the others", async ({ 
   await expect(names.last()).toHaveText("S25");
 });
 
+test("the slider of long logs brings their first entry into sight", async ({ page }) => {
+  await open(page, `./${linkTo({ version: 1, protocol: "raft", duration: 1_000, start: 1_000, clients: [{ every: 10 }] })}`);
+  await inspector(page).getByRole("slider", { name: /^Shown from index/ }).press("Home");
+  await expect(inspector(page).locator(".log").getByRole("columnheader", { name: "1", exact: true })).toBeInViewport({ ratio: 0.9 });
+});
+
 test("the logs and lanes of a large cluster are drawn when they come into sight", async ({ page }) => {
   await open(page, `./${linkTo({ version: 1, protocol: "raft", nodes: 101, duration: 800, start: 800 })}`);
   const rows = inspector(page).locator(".log tbody tr");

@@ -167,7 +167,7 @@ pub(crate) fn Logs(props: &PanelProps) -> Html {
     );
     html! {
         <div class="logs">
-            <div class="log-scroll" tabindex="0" role="group" aria-label={words::LOG_OF_ALL.get(lang)}>
+            <div class={classes!("log-scroll", (long && wanted.is_some()).then_some("from-first"))} tabindex="0" role="group" aria-label={words::LOG_OF_ALL.get(lang)}>
                 <table class="log" onclick={ask} onkeydown={go}>
                     <thead><tr>{ for head }</tr></thead>
                     <tbody ref={body}>{ for grid.rows.iter().take(there).map(row) }</tbody>
