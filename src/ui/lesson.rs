@@ -224,7 +224,7 @@ fn Next(props: &PanelProps) -> Html {
         <section class="part" aria-label={texts::NEXT.get(lang)}>
             <h2>{ texts::NEXT.get(lang) }</h2>
             <Picker label={texts::NEXT.get(lang)} {options} {chosen} {on_pick} class="wide" />
-            if is_linked && !*by_link && next.len() > LETTERS_MAX {
+            if is_linked && next.len() > LETTERS_MAX {
                 <p class="hint">{ texts::NEXT_LONG.get(lang) }</p>
             } else if is_linked {
                 <Field id="lesson-next" label={texts::NEXT_ADDRESS.get(lang)} {lang} words={Words::new(next.clone(), next)} most={LINK_MAX} {on_write} />

@@ -246,11 +246,11 @@ fn EmbedBody(props: &ShareProps) -> Html {
     html! {
         <div class="share">
             <p class="lead">{ words::EMBED_LEAD.get(lang) }</p>
-            <div class="row">
+            <div class="row wrap">
                 <span class="row-label">{ words::VIEW.get(lang) }</span>
                 <Segments label={words::VIEW.get(lang)} options={options(&VIEWS.map(|(_, text, _)| text))} chosen={Some(*view)} on_pick={set(&view)} />
             </div>
-            <div class="row">
+            <div class="row wrap">
                 <span class="row-label">{ words::CONTROLS.get(lang) }</span>
                 <Segments label={words::CONTROLS.get(lang)} options={options(&[words::CONTROLS_FULL, words::CONTROLS_PLAY, words::CONTROLS_NONE])} chosen={Some(*controls)} on_pick={set(&controls)} />
             </div>

@@ -112,8 +112,6 @@ export async function act(page, chance) {
   if (what < 0.04) {
     const [width, height] = of(SIZES);
     await page.setViewportSize({ width, height });
-    // A person sees the new size in the next frame. Before it, `vw` may still be that of the old one.
-    await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done))));
     return `is ${width} × ${height}`;
   }
   if (what < 0.06) {

@@ -60,7 +60,7 @@ test("a very long text is shown in part, and copied whole", async ({ visitor }) 
   const page = await visitor({ permissions: ["clipboard-read", "clipboard-write"] });
   const next = `${"x".repeat(30_000)}END`;
   await open(page, `./${linkTo({ version: 1, protocol: "raft", next })}`);
-  await press(page, "Embed");
+  await page.getByRole("button", { name: "Embed" }).click();
   const box = page.getByRole("dialog").locator(".copy-box").first();
   await expect(box.getByRole("textbox")).toHaveValue(/x…$/);
   await expect(box).toContainText("only the beginning");
