@@ -28,6 +28,18 @@ test("the slider of long logs brings their first entry into sight", async ({ pag
   await expect(inspector(page).locator(".log").getByRole("columnheader", { name: "1", exact: true })).toBeInViewport({ ratio: 0.9 });
 });
 
+test("a long list of interventions shows some, and a slider reaches the last one", async ({ page }) => {
+  const by_hand = Array.from({ length: 40 }, (_, place) => ({ duplicate: place + 1, by: place + 1 }));
+  await open(page, `./${linkTo({ version: 1, protocol: "raft", duration: 1_000, by_hand })}`);
+  await inspector(page).getByRole("tab", { name: "Faults" }).click();
+  const hands = inspector(page).locator(".hand");
+  await expect(hands).toHaveCount(30);
+  await inspector(page).getByRole("slider", { name: "Done by hand: first row shown" }).press("End");
+  await expect(hands.last()).toContainText("40 ms later");
+  await hands.last().getByRole("button").click();
+  await expect(hands.last()).toContainText("39 ms later");
+});
+
 test("the logs and lanes of a large cluster are drawn when they come into sight", async ({ page }) => {
   await open(page, `./${linkTo({ version: 1, protocol: "raft", nodes: 101, duration: 800, start: 800 })}`);
   const rows = inspector(page).locator(".log tbody tr");

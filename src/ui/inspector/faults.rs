@@ -17,13 +17,18 @@ use quorate::view::names;
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// The most interventions in the page at once; a slider reaches the others.
+const HANDS: usize = 30;
+
 #[component]
 pub(crate) fn Faults(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
     let lang = *lang;
     let (scenario, selected) =
         host.read(|session| (Rc::clone(session.focused().scenario()), session.selection()));
-    let there = use_growing(scenario.faults.len().max(scenario.interventions.len()), ROWS);
+    let there = use_growing(scenario.faults.len(), ROWS);
+    let label = say(words::FIRST_ROW, lang, &[("table", words::HANDS_TITLE.get(lang))]);
+    let hands = use_window(scenario.interventions.len(), HANDS, label, lang);
     let count = scenario.weights.len();
     let button = |name: Text, help: Text, click: Callback<MouseEvent>| {
         let label = say(words::ADD_WHAT, lang, &[("what", name.get(lang))]);
@@ -76,7 +81,8 @@ pub(crate) fn Faults(props: &PanelProps) -> Html {
             if scenario.interventions.is_empty() {
                 <p class="hint">{ words::NO_HANDS.get(lang) }</p>
             } else {
-                <ol class="hands">{ for named.interventions.iter().enumerate().take(there).map(hand) }</ol>
+                { hands.slider }
+                <ol class="hands">{ for hands.shown.clone().zip(named.interventions.iter().skip(hands.shown.start)).map(hand) }</ol>
             }
         </section>
     }
