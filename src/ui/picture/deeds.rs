@@ -8,6 +8,7 @@ use quorate::compare::{Bucket, Deeds};
 use quorate::draw::round;
 use quorate::model::{Lang, Span, Text, Time};
 use quorate::session::{Lab, Session, Side};
+use quorate::sim::Kind;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -17,6 +18,8 @@ const BARS_MAX: u64 = 60;
 const LENGTHS_MS: [u64; 12] = [10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 60_000];
 /// The most requests that are counted, as more would take too long.
 const REQUESTS_MAX: usize = 15_000;
+/// The same for their calls: a client that gets no answer repeats its request again and again.
+const CALLS_MAX: usize = 60_000;
 /// The height of a full bar, in its own units.
 const HIGH: f64 = 24.0;
 
@@ -34,7 +37,8 @@ const COUNTS: [Count; 4] = [
 #[derive(Clone)]
 struct Counted {
     trace: u64,
-    deeds: Rc<Deeds>,
+    /// `None` if there are too many calls.
+    deeds: Option<Rc<Deeds>>,
     bars: Rc<Vec<Bucket>>,
 }
 
@@ -99,9 +103,10 @@ fn is_outdated(session: &Session, side: Side, counted: Option<&Counted>) -> bool
 }
 
 fn count(lab: &Lab, length: Span, end: Time) -> Counted {
-    let deeds = Deeds::of(lab.run());
-    let bars = Rc::new(deeds.buckets(length, end));
-    Counted { trace: lab.run().trace().digest(), deeds: Rc::new(deeds), bars }
+    let trace = lab.run().trace();
+    let deeds = trace.of_kind(Kind::Call).nth(CALLS_MAX).is_none().then(|| Rc::new(Deeds::of(lab.run())));
+    let bars = deeds.as_ref().map(|deeds| deeds.buckets(length, end)).unwrap_or_default();
+    Counted { trace: trace.digest(), deeds, bars: Rc::new(bars) }
 }
 
 fn is_many(lab: &Lab) -> bool {
@@ -118,8 +123,8 @@ fn row(
 ) -> Html {
     let name = host.read(|session| name(session, side, lang));
     let many = host.read(|session| session.lab(side).is_some_and(is_many));
-    let Some(Counted { deeds, bars, .. }) = counted.filter(|_| !many) else {
-        let why = if many { texts::STRIP_MANY } else { texts::STRIP_WAITS };
+    let Some(Counted { deeds: Some(deeds), bars, .. }) = counted.filter(|_| !many) else {
+        let why = if many || counted.is_some() { texts::STRIP_MANY } else { texts::STRIP_WAITS };
         return html! { <div class="deeds-row"><b>{ name }</b><span class="faint">{ why.get(lang) }</span></div> };
     };
     let sums = deeds.until(now);

@@ -24,6 +24,8 @@ export const DRAGGED = link({
   faults: [{ crash: "S1", from: 2_000, until: 2_800 }],
 });
 export const MINUTE = link({ protocol: "raft", nodes: 5, duration: 60_000, clients: [{ every: 20 }, { every: 20 }] });
+// The clients of the second protocol repeat their requests until the run reaches its limit of events.
+export const REPEATED = link({ protocol: "raft", beside: "two-phase-commit", duration: 60_000, clients: [{ every: 20 }, { every: 20 }] });
 export const HOSTILE = link({
   protocol: "raft", nodes: 101, duration: 600_000,
   settings: { heartbeat: 1, election: [10, 10] },

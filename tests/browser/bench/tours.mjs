@@ -209,6 +209,7 @@ export const TOURS = {
   "long-link": { open: go(runs.DELAYS), end, share, embed: dialog("Embed"), weight, undo },
   "large-goals": { open: go(runs.LARGE_GOALS), share, weight, undo, lesson, form: (page) => click(page, "", ".lesson-line") },
   "checked-goals": { open: go(runs.CHECKED_GOALS), weight, undo, lesson },
+  "repeated-requests": { open: go(runs.REPEATED), second: (page) => click(page, "", ".lab-name[aria-pressed=false]"), end, ...TABS },
   "rule-changes": { open: go(runs.RULE_CHANGES), end },
   "long-next": { open: go(runs.NEXT), lesson },
   "wide-sweeps": { values: go(runs.VARIED), "run them": ownSweep, figures: go(runs.FIGURES), "run these": ownSweep },
