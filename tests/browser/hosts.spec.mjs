@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { brotliCompressSync } from "node:zlib";
 import { EXAMPLES, serveHost } from "./hosts.mjs";
 import { expect, test as base } from "./page.mjs";
-import { leaders, node, playhead, timeOf, traceOf, transport } from "./steps.mjs";
+import { leaders, node, playhead, settled, timeOf, traceOf, transport } from "./steps.mjs";
 
 const test = base.extend({
   /** Opens somebody's page with this in its body; `host.address` is where it lies. */
@@ -205,6 +205,8 @@ test("time is told ten times a second at the most, whatever moves", async ({ pag
     run.addEventListener("timeupdate", () => window.times.push(performance.now()));
   });
   for (let press = 0; press < 60; press += 1) await playhead(frameOf(page)).press("ArrowRight");
+  // The playhead shows the last press a frame later.
+  await settled(playhead(frameOf(page)));
   const at = await timeOf(frameOf(page));
   await expect.poll(() => run(page).evaluate((run) => Math.floor(run.currentTime * 1000)), "the last moment is told").toBe(at);
   const times = await page.evaluate(() => window.times);
