@@ -29,8 +29,6 @@ pub const UNTIL_MAX: Span = Span(DURATION_MAX.0 + 1_000_000);
 /// The most changes of weights and thresholds in a scenario. Every pair of them has a joint rule, so the cost
 /// grows quadratically.
 pub const CHANGES_MAX: usize = 8;
-/// The most nodes times their total weight, if weights change while only some phases have a written rule.
-pub const CHANGED_VOTES_MAX: usize = 16_000;
 /// The most interventions of a scenario.
 pub const INTERVENTIONS_MAX: usize = 500;
 /// The most claims of a scenario.

@@ -9,11 +9,10 @@
 //! has a rule in the notation of quoracle (see [`crate::quorum::spec`]), and a phase without a rule has votes. `dual`
 //! stands for all sets that meet every quorum of the first rule.
 
-use super::CHANGED_VOTES_MAX;
 use super::error::Found;
 use super::form::*;
 use crate::model::{COPIES, NODES_MAX, NodeSet, PhaseWord, SettingValue, Setup, Spec};
-use crate::quorum::{Expr, Part, Rule, System, answerable, rules as rules_of};
+use crate::quorum::{Expr, Part, System, answerable, rules as rules_of};
 use serde_json::{Map, Value};
 
 /// The longest text of a rule, in characters.
@@ -128,8 +127,6 @@ impl Scenario {
             Some(words!("about the nodes that decide, {nodes}", nodes = deciding))
         } else if copies < nodes {
             Some(words!("left out unless `settings.{COPIES}` is {nodes}", COPIES, nodes))
-        } else if !self.can_make_changes() {
-            Some(words!("simpler, or used with fewer different weights"))
         } else if matches!(self.quorums, Some(Quorums::System(_))) || answerable(&rule).is_ok() {
             // The diagrams of well-known systems are small.
             None
@@ -138,21 +135,6 @@ impl Scenario {
         } else {
             Some(words!("simpler"))
         }
-    }
-
-    /// Whether the run [can change](Self::can_change_to) to the weights of all its changes.
-    pub(crate) fn can_make_changes(&self) -> bool {
-        self.changes.iter().all(|change| self.can_change_to(&change.rule))
-    }
-
-    /// Whether the run can change to other weights. If one phase has a written rule and another has votes, the run
-    /// compares their diagrams, and those of votes grow with the number of nodes times their total weight.
-    pub(super) fn can_change_to(&self, next: &Rule) -> bool {
-        let deciding = self.spec().phases.iter().filter(|phase| !phase.is_unanimous()).count();
-        let is_mixed = matches!(&self.quorums, Some(Quorums::Rules(own)) if own.len() < deciding);
-        let size =
-            |weights: &[u8]| weights.len() * weights.iter().map(|own| usize::from(*own)).sum::<usize>();
-        !is_mixed || size(&self.weights).max(size(next.weights())) <= CHANGED_VOTES_MAX
     }
 }
 
@@ -419,21 +401,5 @@ mod tests {
             refusal,
             "`quorums` should be about the nodes that decide, {S1, S2, S3, S4}, not these rules."
         );
-    }
-
-    #[test]
-    fn a_change_to_large_weights_is_refused_beside_a_written_rule() {
-        let document = |nodes: usize, weight: u8, quorums: &str| {
-            let change = format!(r#"{{"at": 100, "weights": {:?}}}"#, vec![weight; nodes]);
-            from_json(&format!(
-                r#"{{"version": 1, "protocol": "raft", "nodes": {nodes}, "quorums": {quorums}, "changes": [{change}]}}"#
-            ))
-        };
-        let (one, both) = (r#"{"elect": "S1*S2"}"#, r#"{"elect": "S1*S2", "commit": "dual"}"#);
-        assert_eq!(document(101, 50, one).expect_err("too large").path, "changes[0].weights");
-        assert!(document(12, 100, one).is_ok() && document(101, 50, both).is_ok());
-        let mut edited = document(101, 1, one).expect("equal votes");
-        edited.changes[0].rule = Rule::new(&[50; 101], &[2_526; 2]);
-        assert!(edited.no_quorums().is_some());
     }
 }

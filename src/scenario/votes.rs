@@ -1,7 +1,7 @@
 //! Weights and thresholds in documents, and their changes during a run.
 
+use super::NODES_MIN;
 use super::form::*;
-use super::{Found, NODES_MIN};
 use crate::model::NODES_MAX;
 use crate::quorum::spec::THRESHOLD_MAX;
 use crate::quorum::{Rule, WEIGHT_MAX};
@@ -27,10 +27,6 @@ object! {
             get rule.thresholds();
 
         let rule = Rule::new(&weights, &thresholds);
-        if !run.can_change_to(&rule) {
-            let expected = words!("left out, or all weights smaller, as a phase has a written rule");
-            return Err(Refusal { found: Found::Value(words!("these weights")), ..fields.need("weights").refuse(expected) });
-        }
     }
 }
 

@@ -255,9 +255,6 @@ impl Schedules {
                 1 | 3 if asked => extras::cut_off(&mut scenario, seed, self.unit),
                 _ => extras::add(&mut scenario, seed, changes),
             }
-            if !scenario.can_make_changes() {
-                scenario.changes.clear();
-            }
         }
         scenario
     }
@@ -578,19 +575,6 @@ mod tests {
                 let read = from_json(&to_json(&drawn)).unwrap_or_else(|refusal| panic!("{id}: {refusal}"));
                 assert_eq!(read, drawn, "{id}: schedule {number}");
             }
-        }
-    }
-
-    #[test]
-    fn no_change_of_weights_is_added_that_a_document_could_not_have() {
-        let weights = format!("{:?}", [100; 13]);
-        let text = format!(
-            r#"{{"version": 1, "protocol": "raft", "duration": 300, "weights": {weights}, "quorums": {{"elect": "S1*S2"}}}}"#
-        );
-        let scenario = from_json(&text).expect("a scenario");
-        let schedules = Schedules::new(&scenario, 3);
-        for number in 0..60 {
-            from_json(&to_json(&schedules.nth(number))).expect("a document");
         }
     }
 

@@ -190,10 +190,6 @@ impl Edit {
         // The protocol beside it has the same weights, and may have quorums too.
         let has_quorums = scenario.beside.as_ref().is_some_and(|beside| beside.quorums.is_some());
         let other = if has_quorums { scenario.swapped() } else { None };
-        let is_of_weights = matches!(self, Self::Weight(..) | Self::AddChange(_) | Self::SetChange(..));
-        if is_of_weights && !other.iter().chain([&scenario]).all(Scenario::can_make_changes) {
-            return None;
-        }
         // Votes decide again where the quorums no longer can.
         let differs = || scenario.settings != before.settings || scenario.rule() != before.rule();
         if scenario.quorums.is_some() && differs() && scenario.no_quorums().is_some() {

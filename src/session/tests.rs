@@ -275,7 +275,7 @@ fn an_edit_never_leaves_quorums_that_cannot_decide() {
 }
 
 #[test]
-fn a_weight_that_the_changes_of_either_protocol_do_not_allow_is_refused() {
+fn large_weights_can_be_set_beside_changes_and_a_written_rule() {
     let own =
         format!(r#""quorums": {{"elect": "S1*S2"}}, "changes": [{{"at": 5, "weights": {:?}}}]"#, [1; 101]);
     for fields in
@@ -286,8 +286,6 @@ fn a_weight_that_the_changes_of_either_protocol_do_not_allow_is_refused() {
             let mut session = Session::new(from_json(&text).expect("a scenario"), None);
             session.apply(Action::Look(side));
             edit(&mut session, Edit::Weight(NodeId(0), 100));
-            assert!(!session.is_edited());
-            edit(&mut session, Edit::Weight(NodeId(0), 2));
             assert!(session.is_edited());
             assert_eq!(from_json(&to_json(session.scenario())).as_ref(), Ok(&**session.scenario()));
         }

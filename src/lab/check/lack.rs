@@ -25,7 +25,9 @@ pub(super) fn apart(
     (b, by_b): (Phase, NodeId),
 ) -> Option<(NodeSet, NodeSet)> {
     let rules = nodes.rules();
-    let own = rules.iter().find_map(|rule| meeting(rule, a, b).disjoint);
+    // Choosing the smallest and earliest quorums takes much longer than finding that there are some.
+    let own = rules.iter().find(|rule| quorum::apart(rule, a, rule, b).is_some());
+    let own = own.and_then(|rule| meeting(rule, a, b).disjoint);
     own.or_else(|| {
         let pairs = rules.iter().flat_map(|one| rules.iter().map(move |other| (one, other)));
         let mut pairs: Vec<(&Rule, &Rule)> = pairs.filter(|(one, other)| one != other).collect();

@@ -16,7 +16,8 @@ pub struct Meeting {
     pub meets: bool,
     /// If they do not meet: a quorum of the first phase and one of the second that share no node. Both are
     /// minimal with respect to inclusion. The first has the fewest nodes possible, and among those the
-    /// earliest ones; the second is chosen in the same way among the quorums disjoint from the first.
+    /// earliest ones; the second is chosen in the same way among the quorums disjoint from the first. A rule
+    /// that is not [`answerable`](super::answerable) may give another pair.
     pub disjoint: Option<(NodeSet, NodeSet)>,
 }
 
@@ -36,7 +37,7 @@ pub struct Meeting {
 /// ```
 #[must_use]
 pub fn meeting(rule: &Rule, a: Phase, b: Phase) -> Meeting {
-    if let Some(disjoint) = others::apart((rule, a), (rule, b)) {
+    if let Some(disjoint) = others::meeting(rule, a, b) {
         return Meeting { rule_holds: false, meets: disjoint.is_none(), disjoint };
     }
     let (first, second) = (rule.threshold(a), rule.threshold(b));
@@ -101,21 +102,23 @@ pub fn apart(one: &Rule, a: Phase, other: &Rule, b: Phase) -> Option<(NodeSet, N
             None => left = row[sum],
         }
     }
-    let lean = |rule: &Rule, phase: Phase, mut set: NodeSet| {
-        // Removes the lightest nodes first, the last ones first if they weigh the same.
-        let mut order: Vec<NodeId> = set.iter().collect();
-        order.reverse();
-        order.sort_by_cached_key(|node| u64::from(rule.weight_of(*node).0));
-        for node in order {
-            let without = set.minus(NodeSet::only(node));
-            if rule.weight(without) >= rule.threshold(phase) {
-                set = without;
-            }
-        }
-        set
-    };
     let rest = NodeSet::full(nodes).minus(set);
     Some((lean(one, a, set), lean(other, b, rest)))
+}
+
+/// A minimal quorum within a set that has enough votes. The lightest nodes are removed first, and the last ones
+/// first if they weigh the same.
+pub(super) fn lean(rule: &Rule, phase: Phase, mut set: NodeSet) -> NodeSet {
+    let mut order: Vec<NodeId> = set.iter().collect();
+    order.reverse();
+    order.sort_by_cached_key(|node| u64::from(rule.weight_of(*node).0));
+    for node in order {
+        let without = set.minus(NodeSet::only(node));
+        if rule.weight(without) >= rule.threshold(phase) {
+            set = without;
+        }
+    }
+    set
 }
 
 /// Two disjoint sets that reach the two thresholds. The sum of the thresholds must not exceed the total.
@@ -177,6 +180,7 @@ fn earliest(rule: &Rule, among: NodeSet, Weight(least): Weight, Weight(most): We
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::model::Expr;
 
     /// "Votes 2,2,2 with r = w = 3 break the rule although every two quorums meet."
     #[test]
@@ -214,7 +218,7 @@ mod tests {
         assert_eq!(seen, Some(("{S2}".into(), "{S4, S5}".into())));
     }
 
-    /// Compares the result with all pairs of sets, for small clusters with random weights.
+    /// Compares the result with all pairs of sets, for small clusters with random weights or expressions.
     #[test]
     fn quorums_of_two_rules_are_apart_just_where_they_are() {
         let mut state = 5u32;
@@ -223,11 +227,14 @@ mod tests {
             (state >> 16) % below
         };
         let mut found = 0;
-        for _ in 0..400 {
+        for _ in 0..1_600 {
             let nodes = 1 + draw(5) as usize;
             let mut rule = || {
                 let weights: Vec<u8> = (0..nodes).map(|_| draw(4) as u8).collect();
-                Rule::new(&weights, &[1 + draw(7)])
+                let (rule, is_written) = (Rule::new(&weights, &[1 + draw(7)]), draw(2) == 0);
+                let [a, b, c, d, e] = [(); 5].map(|()| NodeId::at(draw(nodes as u32) as usize));
+                let written = Expr::parse(&format!("{a}*{b} + {c}*({d} + {e})"), nodes).expect("a rule");
+                rule.with(vec![is_written.then_some(written)])
             };
             let (one, other) = (rule(), rule());
             let mut pairs = (0..1u128 << nodes).map(NodeSet::from_bits).filter(|set| one.is_quorum(0, *set));
@@ -241,7 +248,7 @@ mod tests {
                 assert!(b.iter().all(|node| !other.is_quorum(0, b.minus(NodeSet::only(node)))));
             }
         }
-        assert!((50..350).contains(&found), "{found}");
+        assert!((200..1_400).contains(&found), "{found}");
     }
 
     /// Ongaro's table of which changes may be made in one step (the litmus raft-reconfig-overlap).

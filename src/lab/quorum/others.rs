@@ -1,8 +1,9 @@
 //! Answers about quorum rules other than weighted votes, computed from their decision diagrams.
 
 use super::diagram::{ALWAYS, Diagram, Root, Table};
+use super::meet::lean;
 use super::{Phase, Rule, System, Unanswered};
-use crate::model::{Expr, NodeSet};
+use crate::model::{Expr, NODES_MAX, NodeId, NodeSet};
 use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::OnceLock;
@@ -17,6 +18,7 @@ const KEPT_MAX: usize = 4;
 /// this code comes with a later part.
 struct Answers {
     apart: fn((&Rule, Phase), (&Rule, Phase)) -> Apart,
+    meeting: fn(&Rule, Phase, Phase) -> Apart,
     answerable: fn(&Rule) -> Result<(), Unanswered>,
     rules: fn(&System) -> [Expr; 3],
 }
@@ -25,7 +27,8 @@ struct Answers {
 type Apart = Option<(NodeSet, NodeSet)>;
 
 static LATER: OnceLock<&Answers> = OnceLock::new();
-static ANSWERS: Answers = Answers { apart: find_apart, answerable: try_all, rules: all_rules };
+static ANSWERS: Answers =
+    Answers { apart: find_apart, meeting: find_meeting, answerable: try_all, rules: all_rules };
 
 fn answers() -> Option<&'static Answers> {
     if cfg!(feature = "parts") { LATER.get().copied() } else { Some(&ANSWERS) }
@@ -130,6 +133,16 @@ impl Analysis {
             outcome.ok().filter(|analysis| analysis.effort <= effort_max)
         })
     }
+
+    /// The analysis of a rule's expressions alone, which is the same for all weights. Its other phases have no quorum.
+    fn of_expressions(rule: &Rule) -> Option<Rc<Self>> {
+        let weightless = Rule::new(&vec![0; rule.nodes()], &vec![1; rule.phases()]);
+        Self::of(&weightless.with(rule.others().to_vec()), u64::MAX)
+    }
+
+    fn apart(&self, a: Phase, b: Phase) -> Option<Apart> {
+        self.apart.get(a)?.get(b).copied()
+    }
 }
 
 /// Whether the [`verdict`](super::verdict()) on a rule is found quickly enough for a page. The other functions here
@@ -180,24 +193,55 @@ pub(super) fn apart(one: (&Rule, Phase), other: (&Rule, Phase)) -> Option<Apart>
     Some(answers().map_or(UNKNOWN, |answers| (answers.apart)(one, other)))
 }
 
+/// Like [`apart`], for two phases of one rule. If the rule is [`answerable`], the quorums are the smallest and earliest.
+pub(super) fn meeting(rule: &Rule, a: Phase, b: Phase) -> Option<Apart> {
+    rule.other(a).or_else(|| rule.other(b))?;
+    Some(answers().map_or(UNKNOWN, |answers| (answers.meeting)(rule, a, b)))
+}
+
 const UNKNOWN: Apart = Some((NodeSet::EMPTY, NodeSet::EMPTY));
 
+fn find_meeting(rule: &Rule, a: Phase, b: Phase) -> Apart {
+    let has_votes = rule.other(a).is_none() || rule.other(b).is_none();
+    let known = has_votes.then(|| Analysis::of(rule, EFFORT_MAX)?.apart(a, b)).flatten();
+    known.unwrap_or_else(|| find_apart((rule, a), (rule, b)))
+}
+
+/// Builds no diagram of votes, which would grow with the number of nodes times their total weight.
 fn find_apart(one: (&Rule, Phase), other: (&Rule, Phase)) -> Apart {
+    if other.0.other(other.1).is_none() {
+        return apart_from_votes(one, other);
+    }
+    if one.0.other(one.1).is_none() {
+        return apart_from_votes(other, one).map(|(second, first)| (first, second));
+    }
     // A change of weights keeps the expressions, so the first rule often has both phases.
     if same((one.0, other.1), other)
-        && let Some(analysis) = Analysis::of(one.0, u64::MAX)
-        && let Some(known) = analysis.apart.get(one.1).and_then(|row| row.get(other.1))
+        && let Some(known) =
+            Analysis::of_expressions(one.0).and_then(|analysis| analysis.apart(one.1, other.1))
     {
-        return *known;
+        return known;
     }
     let found = diagrams(&[one, other]).and_then(|(mut table, roots)| table.disjoint(roots[0], roots[1]));
     found.unwrap_or(UNKNOWN)
 }
 
+/// A quorum of an expression leaves enough votes to the other nodes exactly if the lightest one does.
+fn apart_from_votes((written, a): (&Rule, Phase), (votes, b): (&Rule, Phase)) -> Apart {
+    let Some(quorums) = Analysis::of_expressions(written).and_then(|analysis| analysis.each.get(a)?.clone())
+    else {
+        return UNKNOWN;
+    };
+    // Of equally light quorums the smallest is the cheapest, so it is minimal.
+    let price = |node| f64::from(votes.weight_of(node).0) * (NODES_MAX + 1) as f64 + 1.0;
+    let (_, lightest) = quorums.cheapest(&NodeId::all(written.nodes()).map(price).collect::<Vec<_>>())?;
+    let rest = NodeSet::full(votes.nodes()).minus(lightest);
+    (votes.weight(rest) >= votes.threshold(b)).then(|| (lightest, lean(votes, b, rest)))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::model::NodeId;
     use crate::quorum::{availability, meeting, swings, verdict};
 
     fn written(weights: &[u8], threshold: u32, text: &str) -> Rule {
@@ -216,6 +260,20 @@ mod tests {
             assert_eq!(swings(&rule, 0), swings(&votes, 0));
             assert!((availability(&rule, &[0, 1], 0.7) - availability(&votes, &[0, 1], 0.7)).abs() < 1e-12);
         }
+    }
+
+    #[test]
+    fn a_change_to_large_weights_builds_no_diagram_of_votes() {
+        let weights: Vec<u8> = (0..101).map(|node| 1 + node % 100).collect();
+        let now = written(&[1; 101], 100, "S1*S2");
+        for (threshold, are_apart) in [(5_048, true), (5_049, false), (2_526, true)] {
+            let next = written(&weights, threshold, "S1*S2");
+            assert_eq!(crate::quorum::apart(&now, 0, &next, 1).is_some(), are_apart);
+            assert_eq!(crate::quorum::apart(&next, 0, &now, 0), None);
+        }
+        let effort =
+            |(_, outcome): &(Rule, Outcome)| outcome.as_ref().map_or(u64::MAX, |analysis| analysis.effort);
+        assert!(KEPT.with_borrow(|kept| kept.iter().all(|kept| effort(kept) < 100)));
     }
 
     #[test]

@@ -89,7 +89,7 @@ export const LARGE_GOALS = `${link({ protocol: "raft", faults: delays(115), stor
 export const CHECKED_GOALS = `${link({ protocol: "raft", faults: delays(5), story: goals.map((beat) => ({ ...beat, solution: { faults: delays(4) } })) })}&open=workbench`;
 export const RULE_CHANGES = link({
   protocol: "raft", nodes: 101, duration: 2_000, settings: { change: "single" }, quorums: { elect: `majority(${names(101)})` },
-  changes: list(8, (change) => ({ at: 400 + 150 * change, weights: list(101, (place) => 1 + ((place + change) % 2)) })),
+  changes: list(8, (change) => ({ at: 400 + 150 * change, weights: list(101, (place) => 1 + ((place + change) % 100)) })),
 });
 export const NEXT = link({ protocol: "raft", next: "宽".repeat(85_000) });
 export const VARIED = link({
