@@ -11,6 +11,7 @@ use super::host::{Host, PanelProps, Theme, Wish};
 use super::icons::{Icon, icon};
 use super::inspector::Tab;
 use super::keys;
+use super::letters;
 use super::mode::Mode;
 use super::nav::Sheet;
 use super::opening::{self, Opened};
@@ -422,7 +423,10 @@ fn listeners(ctx: &Context<App>, host: &Host) -> Vec<Listener> {
     let mut list = Vec::new();
     let Some(window) = dom::window() else { return list };
     let resized = host.clone();
-    list.push(Listener::new(&window, "resize", move |_| resized.repaint()));
+    list.push(Listener::new(&window, "resize", move |_| {
+        resized.repaint();
+        letters::follow();
+    }));
     let link = ctx.link().clone();
     list.push(Listener::new(&window, "keydown", move |event| {
         if let Ok(event) = event.dyn_into() {
@@ -482,6 +486,7 @@ impl Component for App {
         };
         let address = Address::of(&session, mode, held.then(opening::fragment));
         let host = Host::new(session, lang, theme, asked.embed, ctx.link().callback(Msg::Wish));
+        letters::fit();
         dom::set_root("lang", lang.tag());
         dom::set_root("data-theme", storage::theme_name(theme));
         if let Some(complaint) = complaint {

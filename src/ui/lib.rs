@@ -32,6 +32,7 @@ mod icons;
 mod inspector;
 mod keys;
 mod lesson;
+mod letters;
 mod menu;
 mod mode;
 mod nav;

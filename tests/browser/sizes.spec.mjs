@@ -43,6 +43,27 @@ for (const width of [320, 800, 1024, 1440, 1920]) {
   });
 }
 
+test("the letters follow the window, and the side panels keep their focus and scroll position", async ({ page }) => {
+  await open(page, "./#scenario=raft/leader-crash&t=1300");
+  const [tab, weight] = [page.getByRole("tab", { name: "Logs" }), page.getByRole("spinbutton", { name: "Weight of S1" })];
+  await page.locator(".setup").evaluate((setup) => void (setup.scrollTop = 40));
+  await tab.focus();
+  const resize = async (width, letters) => {
+    await page.setViewportSize({ width, height: 700 });
+    await expect(page.locator("html")).toHaveCSS("font-size", letters);
+  };
+  for (const [width, letters] of [[2560, "18.88px"], [1920, "15px"], [1440, "13px"]]) {
+    await resize(width, letters);
+    await expect(weight).toBeVisible();
+    await expect(tab).toBeFocused();
+    expect(await page.locator(".setup").evaluate((setup) => setup.scrollTop)).toBeGreaterThan(0);
+  }
+  await resize(390, "14px");
+  await resize(1024, "13px");
+  await expect(weight).toBeVisible();
+  await expect(tab).toBeVisible();
+});
+
 for (const [width, height] of [[320, 568], [390, 844], [1024, 768]]) {
   test(`a lesson is written without anything beyond the edge, at ${width} × ${height}`, async ({ visitor }) => {
     const page = await visitor({ viewport: { width, height } });

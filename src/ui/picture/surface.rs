@@ -98,12 +98,10 @@ pub(super) fn use_size(node: &NodeRef) -> Size {
             let mut is_first = true;
             let closure: Closure<dyn FnMut()> = Closure::new(move || {
                 let (width, height) = (seen.client_width().into(), seen.client_height().into());
-                let (set, size) = (set.clone(), Size { width, height, letters: letters() });
-                if std::mem::take(&mut is_first) {
-                    return set.set(size);
-                }
-                // The task in which the whole page takes another size is long enough.
-                dom::after(0, move || set.set(size));
+                let set = set.clone();
+                let measured = move || set.set(Size { width, height, letters: letters() });
+                // The task in which the whole page takes another size is long enough. The letters follow after it.
+                if std::mem::take(&mut is_first) { measured() } else { dom::after(0, measured) }
             });
             let observer = ResizeObserver::new(closure.as_ref().unchecked_ref()).ok()?;
             observer.observe(&element);
