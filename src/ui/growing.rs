@@ -11,14 +11,21 @@ pub(crate) const ROWS: usize = 20;
 /// The number of rows before and after those in sight that count as in sight, so that they are there in time.
 const MARGIN: usize = 4;
 
-/// The number of rows to show now: `step` at first, and `step` more in each later task, up to `all`.
+/// The number of rows to show now: `step` at first, and `step` more in each later task, up to `all`. A list that has
+/// become short grows in the same way again.
 #[hook]
 pub(crate) fn use_growing(all: usize, step: usize) -> usize {
-    let shown = use_state_eq(|| step);
-    let now = *shown;
+    let (shown, update) = (use_mut_ref(|| step), use_force_update());
+    let now = (*shown.borrow()).min(all + step);
+    shown.replace(now);
     use_effect_with((now, all), move |(now, all)| {
         let more = now + step;
-        let wait = (now < all).then(|| Timeout::new(0, move || shown.set(more)));
+        let wait = (now < all).then(|| {
+            Timeout::new(0, move || {
+                shown.replace(more);
+                update.force_update();
+            })
+        });
         || drop(wait)
     });
     now

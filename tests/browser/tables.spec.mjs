@@ -40,6 +40,30 @@ test("a long list of interventions shows some, and a slider reaches the last one
   await expect(hands.last()).toContainText("39 ms later");
 });
 
+test("many changes of weights are shown a few at a time, and a new one comes into sight", async ({ page }) => {
+  const changes = [100, 200, 300].map((at) => ({ at, weights: Array(9).fill(1) }));
+  await open(page, `./${linkTo({ version: 1, protocol: "raft", nodes: 9, duration: 1_000, start: 500, changes })}`);
+  const names = setup(page).locator(".change legend");
+  await expect(names).toHaveText(["Change 1", "Change 2"]);
+  await setup(page).getByRole("button", { name: "Through the log, now" }).click();
+  await expect(names).toHaveText(["Change 3", "Change 4"]);
+  await setup(page).getByRole("slider", { name: "First change shown" }).press("Home");
+  await expect(names).toHaveText(["Change 1", "Change 2"]);
+});
+
+test("a long list of messages shows some, and keeps the chosen one wherever its slider is", async ({ page }) => {
+  await open(page, `./${linkTo({ version: 1, protocol: "raft", nodes: 25, duration: 800, start: 700, clients: [{ every: 2 }] })}`);
+  await inspector(page).getByRole("tab", { name: "Messages" }).click();
+  const [messages, chosen] = [inspector(page).locator(".message"), inspector(page).locator(".message.chosen .message-head")];
+  await expect(messages).toHaveCount(40);
+  await messages.first().getByRole("button").click();
+  const name = await chosen.textContent();
+  await inspector(page).getByRole("slider", { name: "Messages: first row shown" }).press("End");
+  await expect(messages).toHaveCount(41);
+  await expect(chosen).toHaveText(name);
+  await expect(chosen).toBeInViewport();
+});
+
 test("the logs and lanes of a large cluster are drawn when they come into sight", async ({ page }) => {
   await open(page, `./${linkTo({ version: 1, protocol: "raft", nodes: 101, duration: 800, start: 800 })}`);
   const rows = inspector(page).locator(".log tbody tr");

@@ -182,7 +182,8 @@ fn px(length: f64) -> String {
     format!("{length:.1}")
 }
 
-/// The lanes, with the first `there` of their bars.
+/// The lanes, with the first `there` of their bars. Their keys are their places: under a high load each update has
+/// other requests, and changing the elements is much quicker than replacing them.
 fn lanes(props: &PanelProps, lanes: &OperationLanes, there: usize) -> Html {
     let lang = props.lang;
     let rows: u16 = lanes.lanes.iter().map(|lane| lane.rows).sum();
@@ -210,15 +211,15 @@ fn lanes(props: &PanelProps, lanes: &OperationLanes, there: usize) -> Html {
                 }) }</g>
                 <text class="op-time" x="0" y="11">{ words::moment(lanes.from) }</text>
                 <text class="op-time" x="100%" y="11" text-anchor="end">{ words::moment(lanes.until) }</text>
-                <g>{ for lanes.bars.iter().take(there).map(|one| bar(props, lanes, one)) }</g>
-                <g>{ for lanes.bars.iter().take(there).map(|one| point(lanes, one)) }</g>
+                <g>{ for lanes.bars.iter().take(there).enumerate().map(|(key, one)| bar(props, lanes, key, one)) }</g>
+                <g>{ for lanes.bars.iter().take(there).enumerate().map(|(key, one)| point(lanes, key, one)) }</g>
                 <line class="op-now" x1={percent(lanes.now)} x2={percent(lanes.now)} y1="14" y2="100%" />
             </svg>
         </div>
     }
 }
 
-fn bar(props: &PanelProps, lanes: &OperationLanes, bar: &OperationBar) -> Html {
+fn bar(props: &PanelProps, lanes: &OperationLanes, key: usize, bar: &OperationBar) -> Html {
     let state = match bar.state {
         OperationState::Coming => "coming",
         OperationState::Waiting => "waiting",
@@ -240,7 +241,7 @@ fn bar(props: &PanelProps, lanes: &OperationLanes, bar: &OperationBar) -> Html {
         host.act(Action::Seek(at));
     });
     html! {
-        <svg key={bar.place} {class} x={percent(from)} y={px(top(lanes, bar.row))} width={percent(room)} height={px(BAR)} {onclick}>
+        <svg {key} {class} x={percent(from)} y={px(top(lanes, bar.row))} width={percent(room)} height={px(BAR)} {onclick}>
             <title>{ &bar.name }</title>
             <rect x="0.75" y="0.75" width={percent(width / room)} height={px(BAR - 1.5)} rx="3" />
             <svg x={inset} overflow="visible"><text x="4" y="12">{ label }</text></svg>
@@ -249,14 +250,14 @@ fn bar(props: &PanelProps, lanes: &OperationLanes, bar: &OperationBar) -> Html {
 }
 
 /// A diamond where an operation takes effect.
-fn point(lanes: &OperationLanes, bar: &OperationBar) -> Html {
+fn point(lanes: &OperationLanes, key: usize, bar: &OperationBar) -> Html {
     let shown = !matches!(bar.state, OperationState::Coming | OperationState::Waiting);
     let Some(at) = bar.point.filter(|at| shown && (0.0..=1.0).contains(at)) else {
-        return html! { <g key={bar.place} /> };
+        return html! { <g {key} /> };
     };
     let y = top(lanes, bar.row);
     html! {
-        <g key={bar.place} class="op-point">
+        <g {key} class="op-point">
             <line x1={percent(at)} x2={percent(at)} y1={px(y - 2.0)} y2={px(y + BAR + 2.0)} />
             <svg x={percent(at)} y={px(y - 2.0)} overflow="visible"><path d="M0-4L4 0 0 4-4 0z" /></svg>
         </g>

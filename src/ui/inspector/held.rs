@@ -89,9 +89,10 @@ fn table(group: &HeldGroup, there: usize, nodes: Range<usize>, lang: Lang) -> Ht
             </td>
         }
     };
-    let line = |name: &str, places: Vec<&Held>| {
+    // A row's key is its place, so that a jump to other items changes the cells instead of replacing them.
+    let line = |key: usize, name: &str, places: Vec<&Held>| {
         let head = std::iter::once(html! { <th key="name" scope="row">{ name.to_owned() }</th> });
-        html! { <tr key={name.to_owned()}>{ for head.chain(places.into_iter().enumerate().map(place)) }</tr> }
+        html! { <tr {key}>{ for head.chain(places.into_iter().enumerate().map(place)) }</tr> }
     };
     let heads = |names: Vec<String>, title: &'static str| {
         let head = std::iter::once(html! { <th key="name" scope="col">{ title }</th> });
@@ -110,10 +111,11 @@ fn table(group: &HeldGroup, there: usize, nodes: Range<usize>, lang: Lang) -> Ht
         let holds = |place: usize| of(place).iter().any(|held| !held.cells.is_empty());
         let few = (0..nodes.len()).filter(|place| holds(*place)).count() * 2 <= nodes.len();
         let lines = nodes.iter().enumerate().filter(|(place, _)| !few || holds(*place));
-        let lines = lines.map(|(place, node)| line(node, of(place)));
+        let lines = lines.map(|(place, node)| line(place, node, of(place)));
         (heads(names, title), lines.collect())
     } else {
-        let lines = rows.iter().map(|row| line(&row.name, row.nodes.iter().collect()));
+        let lines =
+            rows.iter().enumerate().map(|(place, row)| line(place, &row.name, row.nodes.iter().collect()));
         (heads(nodes.clone(), title), lines.collect())
     };
     html! { <table class="states held-table">{ head }<tbody>{ for lines }</tbody></table> }

@@ -1,8 +1,7 @@
 //! The messages in flight as a list, because a screen reader cannot read the canvas.
 
 use super::hue_class;
-use crate::controls::Toggle;
-use crate::growing::{ROWS, use_growing};
+use crate::controls::{Toggle, use_window};
 use crate::host::PanelProps;
 use crate::words::{self, say};
 use quorate::model::{Arg, Spec, Time, Tone, shown};
@@ -12,8 +11,8 @@ use quorate::sim::Flight;
 use quorate::view::names;
 use yew::prelude::*;
 
-/// The most messages that are listed.
-const LISTED: usize = 150;
+/// The most messages in the page at once; a slider reaches the others.
+const LISTED: usize = 40;
 
 #[component]
 pub(crate) fn Messages(props: &PanelProps) -> Html {
@@ -32,10 +31,17 @@ pub(crate) fn Messages(props: &PanelProps) -> Html {
     };
     let all = flights.len();
     let listed: Vec<&Flight> = flights.iter().filter(|flight| !routine(flight)).collect();
-    let more = listed.len().saturating_sub(LISTED);
-    let there = use_growing(listed.len().min(LISTED), ROWS).min(LISTED);
-    let item =
-        |flight: &&Flight| item(props, spec, flight, at, selected == Selection::Message(flight.name()));
+    let label = say(words::FIRST_ROW, lang, &[("table", words::TAB_MESSAGES.get(lang))]);
+    let window = use_window(listed.len(), LISTED, label, lang);
+    let is_chosen = |flight: &Flight| selected == Selection::Message(flight.name());
+    // The chosen message comes first if the window does not have it.
+    let shown = &listed[window.shown];
+    let outside = listed
+        .iter()
+        .find(|flight| is_chosen(flight))
+        .filter(|_| !shown.iter().any(|flight| is_chosen(flight)));
+    let items =
+        outside.into_iter().chain(shown).map(|flight| item(props, spec, flight, at, is_chosen(flight)));
     let switch = {
         let fold = fold.clone();
         Callback::from(move |on| fold.set(on))
@@ -46,12 +52,12 @@ pub(crate) fn Messages(props: &PanelProps) -> Html {
                 <h2>{ say(words::IN_FLIGHT, lang, &[("n", &all.to_string())]) }</h2>
                 <Toggle label={words::FOLD_ROUTINE.get(lang)} on={*fold} on_switch={switch} />
             </div>
+            <div>{ window.slider }</div>
             if listed.is_empty() {
                 <p class="hint">{ words::NO_MESSAGES.get(lang) }</p>
             } else {
-                <ul class="messages">{ for listed.iter().take(there).map(item) }</ul>
+                <ul class="messages">{ for items }</ul>
             }
-            <p class="hint">{ if more > 0 { say(words::AND_MORE, lang, &[("n", &more.to_string())]) } else { String::new() } }</p>
         </section>
     }
 }

@@ -80,7 +80,7 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
             })
             .collect();
         let bars = shown.iter().map(|(reign, pane)| {
-            html! { <g key={format!("{}-{}", reign.node, reign.from.0)} class={format!("reign hue-{}", reign.hue)}>{ body("", pane) }</g> }
+            html! { <g class={format!("reign hue-{}", reign.hue)}>{ body("", pane) }</g> }
         });
         // Consecutive periods of the same leader share a label.
         let names = shown.chunk_by(|(one, pane), (next, after)| {

@@ -3,7 +3,6 @@
 
 use super::{PartProps, fold};
 use crate::controls::{NumberBox, Segments, use_window};
-use crate::growing::use_growing;
 use crate::icons::{Icon, icon};
 use crate::words::{self, say};
 use quorate::model::{NodeId, Time};
@@ -15,31 +14,34 @@ use yew::prelude::*;
 
 /// The most weights of a change in the page at once; a slider reaches the others.
 const WEIGHTS: usize = 9;
-/// The number of changes that are created per task.
-const AT_ONCE: usize = 2;
+/// The most weights of all changes in the page at once; another slider reaches the other changes.
+const ALL_WEIGHTS: usize = 24;
 
 #[component]
 pub(super) fn Changes(props: &PartProps) -> Html {
     let (host, scenario, lang) = (&props.host, &props.scenario.0, props.lang);
     let reconfigures = host.read(|session| session.run().reconfigures());
     let count = scenario.changes.len();
+    let most = ALL_WEIGHTS / scenario.weights.len().clamp(1, WEIGHTS);
+    let window = use_window(count, most, words::FIRST_CHANGE.get(lang).to_owned(), lang);
     let add = |by: Way| {
-        let host = host.clone();
+        let (host, start_at) = (host.clone(), window.start_at.clone());
         // A new change starts with the rule of the last one.
         let last = scenario.changes.last().map_or_else(|| scenario.rule(), |change| change.rule.clone());
         Callback::from(move |_: MouseEvent| {
             let at = host.read(|session| session.frame().at);
             let change = Change { at, by, rule: last.clone() };
+            start_at.set(count);
             host.act(Action::Edit(Edit::AddChange(change), None));
         })
     };
     let full = count >= CHANGES_MAX;
-    let there = use_growing(count, AT_ONCE).min(count);
     let change = |place| html! { <ChangeForm key={place} part={props.clone()} {place} {reconfigures} /> };
     let body = html! {
         <div>
             <p class="hint">{ words::CHANGES_HELP.get(lang) }</p>
-            <div>{ for (0..there).map(change) }</div>
+            { window.slider }
+            <div>{ for window.shown.map(change) }</div>
             <div class="buttons">
                 <button class="btn small" type="button" disabled={full} onclick={add(Way::Hand)}>
                     { icon(Icon::Plus) }{ words::CHANGE_BY_HAND.get(lang) }

@@ -29,6 +29,7 @@ super::words! {
     FIRST_REGISTER: "First register shown";
     FIRST_GROUP: "First group shown";
     FIRST_CLIENT: "First client shown";
+    FIRST_CHANGE: "First change shown";
     SHOWN_WINDOW: "{from}–{to} of {n}";
     NODE_HEAD: "Node";
     PROMISED: "Promised";
