@@ -201,7 +201,7 @@ export const TOURS = {
   "101-groups": { open: go(runs.GROUPS), faults: tab("faults"), form: (page) => click(page, "", ".fault-name") },
   "40-cuts": { open: go(runs.CUTS), fault, watch },
   "own-rule": { open: go(runs.OWN_RULE), availability: nudge(".verdict-block input") },
-  "full-window": { open: go(runs.WINDOW), play },
+  "full-window": { open: go(runs.WINDOW), play, clients: tab("clients"), "play them": play, messages: tab("messages"), "play these": play, end },
   restarts: { raft: go(runs.RAFT_RESTART), end, "multi-paxos": go(runs.PAXOS_RESTART), zab: go(runs.ZAB_RESTART) },
   quiet: { open: go(runs.QUIET), play },
   "many-stops": { open: go(runs.STOPS) },

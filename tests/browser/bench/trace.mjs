@@ -41,12 +41,20 @@ export function quantile(values, part) {
   return sorted[Math.min(sorted.length - 1, Math.floor(part * sorted.length))] ?? NaN;
 }
 
-/** What a task went into most: `EventDispatch click 34 ms`. */
+/** What a task went into most, and the browser's own share of it: `EventDispatch click 34 ms; layout 21`. */
 export function cause(events, task) {
   const inside = events.filter(({ name, start, end }) => name !== "RunTask" && start >= task.start && end <= task.end);
   const [most] = inside.filter(({ name }) => !PLUMBING.test(name)).sort((a, b) => b.end - b.start - (a.end - a.start));
-  return most ? [most.name, most.type, `${(most.end - most.start).toFixed(0)} ms`].filter(Boolean).join(" ") : "nothing named";
+  if (!most) return "nothing named";
+  const shares = Object.entries(SHARES).flatMap(([share, names]) => {
+    const ms = covered(named(inside, (name) => names.test(name)), task.start, task.end);
+    return ms >= 5 ? [`${share} ${ms.toFixed(0)}`] : [];
+  });
+  return [[most.name, most.type, `${(most.end - most.start).toFixed(0)} ms`].filter(Boolean).join(" "), ...shares].join("; ");
 }
+
+/** The events of the browser's own work, which a script can cause in its task. */
+const SHARES = { style: /^UpdateLayoutTree$/, layout: /^Layout$/, garbage: /GC/ };
 
 /** Events that every task has, and that say nothing of what it is for. */
 const PLUMBING = /^(ThreadController|BlinkScheduler|SimpleWatcher|Receive mojo|RunMicrotasks$)/;
