@@ -62,6 +62,9 @@ test("a long list of messages shows some, and keeps the chosen one wherever its 
   await expect(messages).toHaveCount(41);
   await expect(chosen).toHaveText(name);
   await expect(chosen).toBeInViewport();
+  await chosen.press("Enter");
+  await expect(chosen).toHaveCount(0);
+  await expect(messages.first().getByRole("button")).toBeFocused();
 });
 
 test("the logs and lanes of a large cluster are drawn when they come into sight", async ({ page }) => {

@@ -11,7 +11,7 @@ use quorate::sim::Flight;
 use quorate::view::names;
 use yew::prelude::*;
 
-/// The most messages in the page at once; a slider reaches the others.
+/// The number of messages in the list's window; a slider reaches the others.
 const LISTED: usize = 40;
 
 #[component]
@@ -34,12 +34,16 @@ pub(crate) fn Messages(props: &PanelProps) -> Html {
     let label = say(words::FIRST_ROW, lang, &[("table", words::TAB_MESSAGES.get(lang))]);
     let window = use_window(listed.len(), LISTED, label, lang);
     let is_chosen = |flight: &Flight| selected == Selection::Message(flight.name());
-    // The chosen message comes first if the window does not have it.
+    // The message that was chosen last comes first if the window does not have it. It stays when it is closed, as it
+    // has the focus.
+    let last = use_mut_ref(|| None);
+    if let Selection::Message(message) = selected {
+        last.replace(Some(message));
+    }
+    let is_last = |flight: &&&Flight| *last.borrow() == Some(flight.name());
     let shown = &listed[window.shown];
-    let outside = listed
-        .iter()
-        .find(|flight| is_chosen(flight))
-        .filter(|_| !shown.iter().any(|flight| is_chosen(flight)));
+    let outside =
+        listed.iter().find(is_last).filter(|flight| !shown.iter().any(|own| own.name() == flight.name()));
     let items =
         outside.into_iter().chain(shown).map(|flight| item(props, spec, flight, at, is_chosen(flight)));
     let switch = {
