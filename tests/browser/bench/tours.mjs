@@ -33,6 +33,14 @@ const nudge = (selector) => async (page) => {
   await rest(page);
 };
 
+/** Drags a selection from the setup to the timeline. */
+async function select(page) {
+  await (await find(page, ".setup dfn")).hover();
+  await page.mouse.down();
+  await page.mouse.move(700, 780, { steps: 4 });
+  await page.mouse.up();
+}
+
 async function play(page) {
   await key(page, " ");
   await rest(page);
@@ -211,6 +219,7 @@ export const TOURS = {
   "checked-goals": { open: go(runs.CHECKED_GOALS), weight, undo, lesson },
   "repeated-requests": { open: go(runs.REPEATED), second: (page) => click(page, "", ".lab-name[aria-pressed=false]"), end, ...TABS },
   "rule-changes": { open: go(runs.RULE_CHANGES), end },
+  selection: { open: go(runs.CROWD.raft), "drag over all panels": select },
   "long-next": { open: go(runs.NEXT), lesson },
   "wide-sweeps": { values: go(runs.VARIED), "run them": ownSweep, figures: go(runs.FIGURES), "run these": ownSweep },
 };
