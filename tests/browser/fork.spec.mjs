@@ -1,7 +1,7 @@
 // What is open is put beside itself, changed there, and compared.
 
 import { expect, test } from "./page.mjs";
-import { faults, open, setup, stage, timeOf, traceOf } from "./steps.mjs";
+import { faults, kept, open, setup, stage, timeOf, traceOf } from "./steps.mjs";
 
 test("a fork is changed alone, says when it parts, goes into the link, and is thrown away", async ({ page, visitor }) => {
   await open(page, "./#scenario=raft/leader-crash&t=900");
@@ -22,7 +22,8 @@ test("a fork is changed alone, says when it parts, goes into the link, and is th
   await stage(page).getByRole("button", { name: "Raft", exact: true }).click();
   await expect(crash).toHaveAttribute("aria-valuenow", "1010");
   const trace = await traceOf(page);
-  await expect.poll(() => page.url()).toContain("#s=");
+  // The address is written together with the stored scenario. An earlier one may lack the name.
+  await expect.poll(async () => JSON.stringify((await kept(page)) ?? {})).toContain('"later"');
   const other = await visitor();
   await other.goto(page.url());
   await expect(other.getByRole("region", { name: "Stage of later" })).toBeVisible();
