@@ -24,6 +24,7 @@
 
 use super::claim::{CLAIMS, ClaimForm};
 use super::document::{self, OF_RUN, to_json};
+use super::fault::FaultForm;
 use super::form::*;
 use super::{ANSWERS_MAX, BEATS_MAX, Claim, Found, GOALS_MAX, GRADE_MAX, SAY_MAX, SOLVED_MAX};
 use crate::model::{Lang, NodeSet};
@@ -176,7 +177,11 @@ impl Scenario {
     pub(super) fn is_quick(&self) -> bool {
         let has_quorums =
             self.quorums.is_some() || self.beside.as_ref().is_some_and(|it| it.quorums.is_some());
-        !has_quorums && to_json(&self.unsaid()).len() <= SOLVED_MAX
+        // Faults with lists of delays can fill a document, so they are measured only until they are too many.
+        let mut faults = self.faults.iter().map(|fault| FaultForm.write(fault, self).compact().len());
+        !has_quorums
+            && faults.try_fold(SOLVED_MAX, usize::checked_sub).is_some()
+            && to_json(&self.unsaid()).len() <= SOLVED_MAX
     }
 
     /// The scenario without its story and the next lesson, for work that is about its run only.
