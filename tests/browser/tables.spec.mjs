@@ -1,17 +1,33 @@
 import { expect, test } from "./page.mjs";
-import { inspector, linkTo, open, setup, traceAfter } from "./steps.mjs";
+import { inspector, linkTo, node, open, settled, setup, traceAfter } from "./steps.mjs";
 
 test("a large table shows some rows, and a slider reaches the others", async ({ page }) => {
   const clients = [{ every: 4, keys: 100 }];
   await open(page, `./${linkTo({ version: 1, protocol: "abd", nodes: 25, duration: 250, start: 250, clients })}`);
   const names = inspector(page).locator(".held-table").first().locator("tbody th");
-  await expect(names).toHaveCount(20);
+  await expect(names).toHaveCount(15);
   const second = await names.nth(1).textContent();
   const slider = inspector(page).getByRole("slider", { name: /first row shown$/ }).first();
   await slider.press("ArrowRight");
   await expect(names.first()).toHaveText(second);
   await slider.press("End");
   await expect(slider).toHaveAttribute("aria-valuetext", /–(\d+) of \1$/);
+});
+
+test("several crowded tables share the room, and a node with many fields shows some", async ({ page }) => {
+  const clients = Array(32).fill({ every: 20, reads: 0, keys: 100 });
+  await open(page, `./${linkTo({ version: 1, protocol: "paxos-commit", nodes: 9, duration: 1_000, start: 1_000, clients })}`);
+  await expect(inspector(page).getByRole("slider", { name: /first row shown$/ }).nth(1)).toBeAttached();
+  await settled(page);
+  expect(await inspector(page).locator(".held-table *").count()).toBeLessThan(1_000);
+
+  await open(page, `./${linkTo({ version: 1, protocol: "version-store", duration: 1_000, start: 1_000, clients })}`);
+  await node(page, "S1").click();
+  const fields = inspector(page).locator(".field");
+  await expect(fields).toHaveCount(30);
+  const second = await fields.nth(1).textContent();
+  await inspector(page).getByRole("slider", { name: "First field shown" }).press("ArrowRight");
+  await expect(fields.first()).toHaveText(second);
 });
 
 test("a wide table shows some nodes, and a slider reaches the others", async ({ page }) => {

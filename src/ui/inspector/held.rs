@@ -11,10 +11,14 @@ use yew::prelude::*;
 
 /// The width of the table, in characters.
 const LETTERS: usize = 46;
-/// The most cells of a table in the page at once; a slider reaches the other rows.
-const CELLS: usize = 510;
-/// The number of cells that are created per task.
-const AT_ONCE: usize = 60;
+/// About the most elements of all tables together; a slider reaches the other rows of each.
+const ELEMENTS: usize = 850;
+/// About the number of elements that a node has elsewhere in the page. They count against [`ELEMENTS`].
+const PER_NODE: usize = 6;
+/// The number of rows that a table shows in any case.
+const FEWEST: usize = 3;
+/// The number of elements that are created per task.
+const AT_ONCE: usize = 180;
 /// The most versions of an item that are shown for one node.
 const SIBLINGS: usize = 8;
 /// The most nodes of a table in the page at once; another slider reaches the others.
@@ -25,17 +29,34 @@ const NODES: usize = 15;
 pub(crate) fn HeldTable(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
     let lang = *lang;
-    let groups = host.read(|session| held(session.run(), lang));
+    let (groups, nodes) = host.read(|session| (held(session.run(), lang), session.frame().nodes.len()));
+    let sizes: Vec<_> = groups.iter().map(|group| (group.rows.len(), widest(group))).collect();
+    let elements = |most: usize| sizes.iter().map(|(rows, widest)| most.min(*rows) * widest).sum::<usize>();
+    let most = (FEWEST..=ROWS).rfind(|most| elements(*most) + nodes * PER_NODE <= ELEMENTS).unwrap_or(FEWEST);
     let table = |group: HeldGroup| {
         let key = group.title.en;
-        html! { <Table {key} {group} {lang} /> }
+        html! { <Table {key} {group} {most} {lang} /> }
     };
     html! { <div class="held-groups">{ for groups.into_iter().map(table) }</div> }
+}
+
+/// About the most elements that [`table`] makes for one item.
+fn widest(group: &HeldGroup) -> usize {
+    let spans = |cell: &HeldCell| {
+        1 + usize::from(cell.version.is_some()) + usize::from(cell.state != CellState::Settled)
+    };
+    let elements = |held: &Held| {
+        1 + usize::from(held.differs) + held.cells.iter().take(SIBLINGS).map(spans).sum::<usize>()
+    };
+    let parts = group.rows.iter().flat_map(|row| row.nodes.chunks(NODES));
+    parts.map(|nodes| 2 + nodes.iter().map(elements).sum::<usize>()).fold(1, usize::max)
 }
 
 #[derive(PartialEq, Properties)]
 struct TableProps {
     group: HeldGroup,
+    /// The most items in the page at once.
+    most: usize,
     lang: Lang,
 }
 
@@ -45,11 +66,9 @@ fn Table(props: &TableProps) -> Html {
     let (group, lang) = (&props.group, props.lang);
     let (title, count) = (group.title.get(lang), group.rows.first().map_or(1, |row| row.nodes.len()));
     let label = |text| say(text, lang, &[("table", title)]);
-    let cells = |row: &HeldRow| row.nodes.iter().map(|held| held.cells.len().clamp(1, SIBLINGS)).sum();
-    let widest = group.rows.iter().map(cells).fold(1, usize::max);
-    let rows = use_window(group.rows.len(), (CELLS / widest).min(ROWS), label(words::FIRST_ROW), lang);
+    let rows = use_window(group.rows.len(), props.most, label(words::FIRST_ROW), lang);
     let nodes = use_window(count, NODES, label(words::FIRST_NODE), lang);
-    let there = use_growing(rows.shown.len(), (AT_ONCE * count.div_ceil(NODES)).div_ceil(widest));
+    let there = use_growing(rows.shown.len(), AT_ONCE.div_ceil(widest(group)));
     let part =
         |row: &HeldRow| HeldRow { name: row.name.clone(), nodes: row.nodes[nodes.shown.clone()].to_vec() };
     let shown = HeldGroup { title: group.title, rows: group.rows[rows.shown].iter().map(part).collect() };
@@ -81,8 +100,8 @@ fn table(group: &HeldGroup, there: usize, nodes: Range<usize>, lang: Lang) -> Ht
         let differs =
             held.differs.then(|| html! { <span class="unseen">{ words::DISAGREES.get(lang) }</span> });
         html! {
-            <td key={node} class={classes!(held.differs.then_some("differs"))}>
-                if held.cells.is_empty() { <span class="faint">{ "–" }</span> }
+            <td key={node} class={classes!(held.differs.then_some("differs"), held.cells.is_empty().then_some("faint"))}>
+                if held.cells.is_empty() { { "–" } }
                 { for held.cells.iter().take(SIBLINGS).map(cell) }
                 if more > 0 { <span class="held faint">{ say(words::AND_MORE, lang, &[("n", &more.to_string())]) }</span> }
                 { differs }

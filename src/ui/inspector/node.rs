@@ -1,7 +1,7 @@
 //! The selected node: its complete state, and what can be done to it.
 
 use super::hue_class;
-use crate::controls::Picker;
+use crate::controls::{Picker, Window, use_window};
 use crate::host::{Host, PanelProps};
 use crate::icons::{Icon, icon};
 use crate::words::{self, listed, say};
@@ -16,6 +16,8 @@ const PUT_OFF: Span = Span::ms(100);
 /// The numbers of keys and values to choose from.
 const KEYS: u8 = 10;
 const VALUES: u32 = 26;
+/// The most fields in the page at once; a slider reaches the others.
+const FIELDS: usize = 30;
 
 struct Seen {
     spec: &'static Spec,
@@ -53,9 +55,11 @@ pub(crate) fn Node(props: &PanelProps) -> Html {
     let mut options = vec![AttrValue::from("–")];
     options.extend(NodeId::all(count).map(|node| AttrValue::from(node.to_string())));
     let chosen = seen.as_ref().map_or(0, |seen| seen.node.id.index() + 1);
+    let fields = seen.as_ref().map_or(0, |seen| seen.fields.len());
+    let window = use_window(fields, FIELDS, words::FIRST_FIELD.get(lang).to_owned(), lang);
     let body = match &seen {
         None => html! { <p class="hint">{ words::NO_NODE.get(lang) }</p> },
-        Some(seen) => details(props, seen),
+        Some(seen) => details(props, seen, window),
     };
     html! {
         <section class="part" aria-label={words::TAB_NODE.get(lang)}>
@@ -68,7 +72,7 @@ pub(crate) fn Node(props: &PanelProps) -> Html {
     }
 }
 
-fn details(props: &PanelProps, seen: &Seen) -> Html {
+fn details(props: &PanelProps, seen: &Seen, window: Window) -> Html {
     let lang = props.lang;
     let Seen { spec, node, fields, .. } = seen;
     let field = |(place, field): (usize, &Field)| {
@@ -126,7 +130,8 @@ fn details(props: &PanelProps, seen: &Seen) -> Html {
                 { actions(props, seen) }
             }
             <h3>{ words::STATE.get(lang) }</h3>
-            <dl class="fields">{ for fields.iter().enumerate().map(field) }</dl>
+            <dl class="fields">{ for fields[window.shown].iter().enumerate().map(field) }</dl>
+            { window.slider }
         </div>
     }
 }

@@ -27,6 +27,7 @@ super::words! {
     FIRST_ROW: "{table}: first row shown";
     FIRST_NODE: "{table}: first node shown";
     FIRST_REGISTER: "First register shown";
+    FIRST_FIELD: "First field shown";
     FIRST_GROUP: "First group shown";
     FIRST_CLIENT: "First client shown";
     FIRST_CHANGE: "First change shown";
