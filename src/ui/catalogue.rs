@@ -2,6 +2,7 @@
 
 use super::dialog::Dialog;
 use super::dom;
+use super::gallery::use_gallery;
 use super::growing::use_growing;
 use super::host::PanelProps;
 use super::icons::{Icon, icon};
@@ -9,7 +10,7 @@ use super::searches::Kind;
 use super::words::{self, compare as texts, say};
 use quorate::catalogue::{Entry, PROBLEMS, PROTOCOLS};
 use quorate::model::{Lang, MeetRule, Text};
-use quorate::scenario::gallery;
+use quorate::scenario::Scenario;
 use quorate::session::Action;
 use yew::prelude::*;
 
@@ -25,7 +26,7 @@ const CARDS: usize = 2;
 #[component]
 pub(crate) fn Catalogue(props: &CatalogueProps) -> Html {
     let lang = props.panel.lang;
-    let there = use_growing(PROTOCOLS.len(), CARDS);
+    let (there, gallery) = (use_growing(PROTOCOLS.len(), CARDS), use_gallery().unwrap_or_default());
     let compare = {
         let host = props.panel.host.clone();
         Callback::from(move |_: MouseEvent| host.search(Kind::Compare))
@@ -38,7 +39,7 @@ pub(crate) fn Catalogue(props: &CatalogueProps) -> Html {
                 <button class="btn small" type="button" onclick={compare}>{ texts::CATALOGUE_COMPARE.get(lang) }</button>
             </div>
             { matrix(lang) }
-            <div class="catalogue">{ for PROTOCOLS.iter().take(there).map(|entry| card(props, entry)) }</div>
+            <div class="catalogue">{ for PROTOCOLS.iter().take(there).map(|entry| card(props, entry, gallery)) }</div>
         </Dialog>
     }
 }
@@ -76,7 +77,7 @@ fn matrix(lang: Lang) -> Html {
     }
 }
 
-fn card(props: &CatalogueProps, entry: &'static Entry) -> Html {
+fn card(props: &CatalogueProps, entry: &'static Entry, gallery: &'static [(&str, Scenario)]) -> Html {
     let lang = props.panel.lang;
     let (spec, about) = (entry.spec, &entry.about);
     let line = |name: Text, value: Html| {
@@ -117,7 +118,7 @@ fn card(props: &CatalogueProps, entry: &'static Entry) -> Html {
     });
     let (scenarios, flaws) = (entry.scenarios.len().to_string(), spec.flaws.len().to_string());
     let counts = say(texts::ABOUT_COUNTS, lang, &[("scenarios", &scenarios), ("flaws", &flaws)]);
-    let first = entry.scenarios.first().and_then(|(id, _)| gallery().iter().find(|(known, _)| known == id));
+    let first = entry.scenarios.first().and_then(|(id, _)| gallery.iter().find(|(known, _)| known == id));
     let open = first.map(|(_, scenario)| {
         let (host, on_close) = (props.panel.host.clone(), props.on_close.clone());
         let click = Callback::from(move |_: MouseEvent| {

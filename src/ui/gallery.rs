@@ -5,15 +5,17 @@ use super::book;
 use super::dialog::Dialog;
 use super::growing::use_growing;
 use super::host::PanelProps;
+use super::sliced::in_slices;
 use super::storage;
 use super::watch::in_a_minute;
 use super::words::{self, say};
 use quorate::catalogue::{Entry, PROTOCOLS};
 use quorate::model::{Lang, Text};
-use quorate::scenario::{Path, Scenario, Words, gallery};
+use quorate::scenario::{Path, Scenario, Words, gallery, read_ahead};
 use quorate::session::Action;
 use quorate::tell::first_sentence;
 use wasm_bindgen::JsCast as _;
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 mod thumb;
@@ -35,12 +37,26 @@ const fn words_of(path: Path) -> (Text, Text) {
     }
 }
 
+/// The scenarios of the gallery, once they are read. Those that were not read ahead are read in slices.
+#[hook]
+pub(crate) fn use_gallery() -> Option<&'static [(&'static str, Scenario)]> {
+    let is_read = use_state_eq(|| !read_ahead());
+    let told = is_read.setter();
+    use_effect_with((), |()| {
+        spawn_local(async move {
+            in_slices(|| (!read_ahead()).then_some(())).await;
+            told.set(true);
+        });
+    });
+    is_read.then(gallery)
+}
+
 #[component]
 pub(crate) fn Gallery(props: &GalleryProps) -> Html {
     let lang = props.panel.lang;
+    let (search, known) = (use_state_eq(String::new), use_gallery());
     // Draws one selection per task, then the protocols.
-    let there = use_growing(Path::ALL.len() + 1, 1);
-    let search = use_state_eq(String::new);
+    let there = use_growing(known.map_or(0, |_| Path::ALL.len() + 1), 1);
     let oninput = {
         let search = search.setter();
         Callback::from(move |event: InputEvent| {
@@ -52,14 +68,16 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
         let host = props.panel.host.clone();
         Callback::from(move |_: MouseEvent| host.show_catalogue())
     };
-    let known = gallery().iter().enumerate();
+    let all = known.unwrap_or_default().iter().enumerate();
     let found: Vec<usize> =
-        known.filter(|(_, (_, scenario))| scenario.is_about(&search)).map(|(place, _)| place).collect();
+        all.filter(|(_, (_, scenario))| scenario.is_about(&search)).map(|(place, _)| place).collect();
     let count = match found.len() {
         0 => words::GALLERY_NONE.get(lang).to_owned(),
         n => say(words::GALLERY_FOUND_N, lang, &[("n", &n.to_string())]),
     };
-    let shown = if search.trim().is_empty() {
+    let shown = if known.is_none() {
+        html! { <p key="reading" class="hint" role="status">{ words::FETCHING.get(lang) }</p> }
+    } else if search.trim().is_empty() {
         let ways = Path::ALL.into_iter().take(there).map(|path| way(props, path));
         let all = (there > Path::ALL.len()).then(|| protocols(props));
         html! { <div key="paths">{ for ways }{ for all }</div> }

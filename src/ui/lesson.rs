@@ -12,6 +12,7 @@ mod steps;
 use super::app::Shown as Dialogs;
 use super::controls::{LETTERS_MAX, Picker};
 use super::dom;
+use super::gallery::use_gallery;
 use super::host::PanelProps;
 use super::icons::{Icon, icon};
 use super::mode::Mode;
@@ -21,7 +22,7 @@ pub(crate) use claims::Claims;
 pub(crate) use doubt::{Doubt, use_findings};
 use field::Field;
 use quorate::model::Text;
-use quorate::scenario::{LINK_MAX, Scenario, TEXT_MAX, TITLE_MAX, Task, Trouble, Words, gallery};
+use quorate::scenario::{LINK_MAX, Scenario, TEXT_MAX, TITLE_MAX, Task, Trouble, Words};
 use quorate::session::{Action, Edit};
 pub(crate) use record::Recorder;
 use std::rc::Rc;
@@ -197,10 +198,11 @@ fn Next(props: &PanelProps) -> Html {
     let next = host.read(|session| session.scenario().next.clone());
     // Whether "by link" was chosen, as long as no link has been entered.
     let by_link = use_state_eq(|| false);
-    let place = gallery().iter().position(|(id, _)| *id == next);
+    let Some(gallery) = use_gallery() else { return html! { <section class="part" /> } };
+    let place = gallery.iter().position(|(id, _)| *id == next);
     let is_linked = place.is_none() && (*by_link || !next.is_empty());
     let own = [texts::NEXT_NONE, texts::NEXT_LINK].map(|text: Text| text.get(lang).to_owned());
-    let known = gallery()
+    let known = gallery
         .iter()
         .map(|(_, scenario)| format!("{}: {}", scenario.spec().name.get(lang), scenario.title.get(lang)));
     let options: Vec<AttrValue> = own.into_iter().chain(known).map(AttrValue::from).collect();
@@ -209,7 +211,7 @@ fn Next(props: &PanelProps) -> Html {
         let (host, by_link) = (host.clone(), by_link.setter());
         Callback::from(move |place: usize| {
             by_link.set(place == 1);
-            let id = place.checked_sub(2).and_then(|place| gallery().get(place)).map_or("", |(id, _)| id);
+            let id = place.checked_sub(2).and_then(|place| gallery.get(place)).map_or("", |(id, _)| id);
             host.act(Action::Edit(Edit::Next(id.to_owned()), None));
         })
     };
