@@ -108,6 +108,7 @@ pub(crate) fn focus_soon(id: String) {
     let focus = move || {
         let element = document().and_then(|document| document.get_element_by_id(&id));
         if let Some(element) = element.and_then(|element| element.dyn_into::<web_sys::HtmlElement>().ok()) {
+            wake(&element);
             let _ = element.focus();
         }
     };
@@ -140,9 +141,12 @@ pub(crate) fn after(ms: i32, run: impl FnOnce() + 'static) {
 
 /// Takes the focus from the element that has it.
 pub(crate) fn leave_focus() {
-    // Elements of pictures have the same method.
-    let focused = document().and_then(|document| document.active_element());
-    focused.inspect(|element| _ = element.unchecked_ref::<web_sys::HtmlElement>().blur());
+    focused().inspect(|element| _ = element.blur());
+}
+
+/// The element with the focus. It may be a part of a picture, which has the same methods for the focus.
+pub(crate) fn focused() -> Option<web_sys::HtmlElement> {
+    Some(document()?.active_element()?.unchecked_into())
 }
 
 /// Enters or leaves full screen. If the browser refuses, nothing happens.
@@ -252,7 +256,24 @@ pub(crate) fn has_one_file() -> bool {
 
 /// Whether an element of the page matches the selector.
 pub(crate) fn has(selector: &str) -> bool {
-    document().is_some_and(|document| document.query_selector(selector).is_ok_and(|it| it.is_some()))
+    find(selector).is_some()
+}
+
+/// Whether a dialog is open.
+pub(crate) fn has_dialog() -> bool {
+    has("dialog[open]")
+}
+
+/// Lets an element take the focus at once, if it is still inert because a dialog has just closed.
+pub(crate) fn wake(element: &web_sys::Element) {
+    while let Some(part) = element.closest("[inert]").ok().flatten().filter(|_| !has_dialog()) {
+        _ = part.remove_attribute("inert");
+    }
+}
+
+/// The first element that matches a selector.
+pub(crate) fn find(selector: &str) -> Option<web_sys::Element> {
+    document()?.query_selector(selector).ok()?
 }
 
 /// The address of the licences of all that the page contains. Only a published page has them.

@@ -40,8 +40,7 @@ pub(crate) fn pressed(host: &Host, mode: Mode, veil: Veil, event: &KeyboardEvent
     };
     let key = event.key();
     // The focused element may be gone, so open dialogs are checked as well.
-    let open = dom::document().and_then(|document| document.query_selector("dialog[open]").ok().flatten());
-    if open.is_some_and(|dialog| dialog.matches(":modal").unwrap_or(true)) || within("dialog") {
+    if dom::has_dialog() || within("dialog") {
         return Asked::Nothing;
     }
     if event.ctrl_key() || event.meta_key() {

@@ -34,7 +34,7 @@ function controlAt(page, part) {
   return page.evaluate(([part, mark]) => {
     console.timeStamp(mark);
     const controls = [...document.querySelectorAll("button, input, select, textarea, summary, [tabindex], [role=slider], canvas")];
-    const within = document.querySelector("dialog:modal") ?? document;
+    const within = document.querySelector("dialog[open]") ?? document;
     const reached = controls.flatMap((control) => {
       const { left, top, width, height } = control.getBoundingClientRect();
       const [x, y] = [left + width / 2, top + height / 2];
