@@ -15,6 +15,7 @@ use super::letters;
 use super::mode::Mode;
 use super::nav::Sheet;
 use super::opening::{self, Opened};
+use super::picture;
 use super::searches::{Kind as Searched, Searches};
 use super::storage;
 use super::watch::{Veil, Watch};
@@ -181,6 +182,12 @@ impl Calls {
     }
 }
 
+/// What a panel of the workbench shows.
+struct Panel {
+    props: PanelProps,
+    theme: Theme,
+}
+
 pub(super) struct App {
     host: Host,
     asked: Asked,
@@ -207,6 +214,8 @@ pub(super) struct App {
     led: Option<(usize, u32)>,
     searches: Searches,
     tab: Tab,
+    /// The tab of a new selection. It opens with the inspector's next update, which has a task of its own.
+    next_tab: Option<Tab>,
     sheet: Sheet,
     mode: Mode,
     veil: Veil,
@@ -217,9 +226,9 @@ pub(super) struct App {
     keep: Option<Timeout>,
     /// Whether the run was computed before all properties could be checked.
     is_unchecked: bool,
-    /// The properties that each panel of the workbench shows, `None` before it appears. After the stage, each panel
+    /// What each panel of the workbench shows, `None` before it appears. After the stage, each panel
     /// is added and updated in its own task.
-    panels: [Option<PanelProps>; PANELS],
+    panels: [Option<Panel>; PANELS],
     calls: Calls,
     /// Whether the task for the next panel is scheduled.
     is_panel_due: bool,
@@ -251,7 +260,8 @@ impl App {
             if was_drawing { Changed::default() } else { self.host.tick(wall_ms, || within(COMPUTE_MS)) };
         let (playing, busy) = self.host.read(|session| (session.playback().playing, session.is_busy()));
         // A run that only plays is painted whole in each frame, so that its pictures move together.
-        let has_room = || playing && !changed.run && !was_drawing || within(FRAME_MS);
+        let is_whole = playing && !changed.run && !was_drawing;
+        let has_room = || !picture::is_resized_since(start) && (is_whole || within(FRAME_MS));
         let is_painted = self.host.paint(has_room);
         self.stale |= self.host.take_stale();
         self.behind |= changed.any();
@@ -286,10 +296,10 @@ impl App {
             (rest.keep)(self, ctx, stale);
         }
         self.version = self.version.wrapping_add(1);
-        // A panel that is new, or takes another language, is laid out as a whole, which fills a frame.
-        let lang = self.host.lang();
-        let is_kept =
-            self.panels.each_ref().map(|shown| shown.as_ref().is_some_and(|shown| shown.lang == lang));
+        // A panel that is new, or takes another language or other colours, is styled as a whole, which fills a frame.
+        let look = (self.host.lang(), self.host.theme());
+        let looks_so = |shown: &Panel| (shown.props.lang, shown.theme) == look;
+        let is_kept = self.panels.each_ref().map(|shown| shown.as_ref().is_some_and(looks_so));
         let only_plays = playing && !stale;
         self.is_paced = self.mode == Mode::Workbench && (only_plays || is_kept.contains(&false));
         if self.is_paced {
@@ -298,7 +308,15 @@ impl App {
         // The timeline is updated at once, so that a dragged fault stays under the pointer. So is the setup while
         // the run only plays, as it hardly changes then.
         for panel in (TIMELINE..=if only_plays { SETUP } else { TIMELINE }).filter(|panel| is_kept[*panel]) {
-            self.panels[panel] = Some(self.panel());
+            self.update_panel(panel);
+        }
+    }
+
+    /// Lets a panel show the present state.
+    fn update_panel(&mut self, panel: usize) {
+        self.panels[panel] = Some(Panel { props: self.panel(), theme: self.host.theme() });
+        if panel == INSPECTOR {
+            self.tab = self.next_tab.take().unwrap_or(self.tab);
         }
     }
 
@@ -315,16 +333,15 @@ impl App {
     fn next_panel(&mut self) -> bool {
         let late = self.late_panel();
         if let Some(panel) = late {
-            self.panels[panel] = Some(self.panel());
+            self.update_panel(panel);
         }
         late.is_some()
     }
 
     /// The next panel to add or update: one that has not appeared yet, or the one with the oldest version.
     fn late_panel(&self) -> Option<usize> {
-        let late = |panel: &usize| {
-            self.panels[*panel].as_ref().map_or(u32::MAX, |shown| self.version.wrapping_sub(shown.version))
-        };
+        let behind = |shown: &Panel| self.version.wrapping_sub(shown.props.version);
+        let late = |panel: &usize| self.panels[*panel].as_ref().map_or(u32::MAX, behind);
         let panels = (0..PANELS).rev().filter(|panel| self.mode == Mode::Workbench && late(panel) > 0);
         panels.max_by_key(late)
     }
@@ -334,7 +351,7 @@ impl App {
         let selection = self.host.read(Session::selection);
         if selection != self.selection {
             self.selection = selection;
-            self.tab = Tab::of(selection).unwrap_or(self.tab);
+            self.next_tab = Tab::of(selection).or(self.next_tab);
         }
         let open = self.host.read(|session| Rc::clone(session.scenario()));
         self.toasts.retain(|toast| toast.refused.as_ref().is_none_or(|refused| Rc::ptr_eq(refused, &open)));
@@ -509,6 +526,7 @@ impl Component for App {
             led: None,
             searches: Searches::default(),
             tab: Tab::Logs,
+            next_tab: None,
             sheet: Sheet::Stage,
             mode,
             veil: Veil::None,

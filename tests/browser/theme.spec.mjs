@@ -1,11 +1,11 @@
 import { expect, test } from "./page.mjs";
 import { linkTo, open, press, traceOf, transport } from "./steps.mjs";
 
-/** How light the page's ground is, from 0 to 255. */
-function lightness(page) {
-  return page.evaluate(() => {
+/** How light the ground of the page, or of a part of it, is: from 0 to 255. */
+function lightness(page, part = "body") {
+  return page.locator(part).evaluate((element) => {
     const pen = new OffscreenCanvas(1, 1).getContext("2d");
-    pen.fillStyle = getComputedStyle(document.body).backgroundColor;
+    pen.fillStyle = getComputedStyle(element).backgroundColor;
     pen.fillRect(0, 0, 1, 1);
     const [red, green, blue] = pen.getImageData(0, 0, 1, 1).data;
     return Math.round((red + green + blue) / 3);
@@ -40,6 +40,13 @@ test("the colours follow the system, and the button overrules it for good", asyn
   await page.reload();
   await traceOf(page);
   expect(await lightness(page)).toBeLessThan(60);
+});
+
+test("the side panels follow each change of colours", async ({ quorate: page }) => {
+  for (const [theme, isLight] of [["as the system", true], ["light", false], ["dark", true]]) {
+    await page.getByRole("button", { name: `Colours: ${theme}` }).click();
+    for (const panel of [".page-setup", ".page-inspect"]) await expect.poll(async () => (await lightness(page, panel)) > 128).toBe(isLight);
+  }
 });
 
 test("what is painted takes the new colours too, paused as it is", { tag: "@chromium" }, async ({ quorate: page }) => {

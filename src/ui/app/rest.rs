@@ -10,7 +10,7 @@ use crate::embed::{self, Around, Controls, View};
 use crate::gallery::Gallery;
 use crate::header::{Header, HeaderProps};
 use crate::host::{PanelProps, Rest as Hosted, Wish};
-use crate::inspector::{Inspector, keeps_logs};
+use crate::inspector::{Inspector, Tab, keeps_logs};
 use crate::keys::KeysHelp;
 use crate::lesson::{Lesson, Recorder};
 use crate::menu::Menu;
@@ -23,6 +23,7 @@ use crate::search::SearchDialog;
 use crate::searches::Kind;
 use crate::setup::Setup;
 use crate::share::{Share, open_file};
+use crate::storage;
 use crate::terms::Meaning;
 use crate::watch::{Code, fields_words, goal, tools};
 use crate::what_if::Foresight;
@@ -121,10 +122,10 @@ fn update(app: &mut App, msg: Msg) {
             }
         }
         Msg::Show(shown) => show(app, shown),
-        Msg::Tab(tab) => app.tab = tab,
+        Msg::Tab(tab) => app.choose(tab),
         Msg::Go(sheet, tab) => {
             app.sheet = sheet;
-            app.tab = tab.unwrap_or(app.tab);
+            tab.inspect(|tab| app.choose(*tab));
             set_writes(app, app.writes && tab.is_none());
             app.host.repaint();
         }
@@ -239,7 +240,8 @@ fn leave_goal(app: &App) {
 fn on_wish(app: &mut App, wish: Wish) {
     match wish {
         Wish::Reveal(tab) => {
-            (app.tab, app.sheet) = (tab, Sheet::Inspector);
+            app.choose(tab);
+            app.sheet = Sheet::Inspector;
             set_writes(app, false);
         }
         Wish::Stage => {
@@ -290,7 +292,21 @@ fn view(app: &App, ctx: &Context<App>) -> Html {
 impl App {
     /// The language that a panel shows. Each takes a new one in its own task, as all its text is laid out again.
     fn lang_of(&self, panel: usize) -> Option<&'static str> {
-        self.panels[panel].as_ref().map(|shown| shown.lang.tag())
+        self.props_of(panel).map(|shown| shown.lang.tag())
+    }
+
+    /// The colours of a side panel. It takes new ones in its own task, too.
+    fn theme_of(&self, panel: usize) -> Option<&'static str> {
+        self.panels[panel].as_ref().map(|shown| storage::theme_name(shown.theme))
+    }
+
+    fn props_of(&self, panel: usize) -> Option<PanelProps> {
+        self.panels[panel].as_ref().map(|shown| shown.props.clone())
+    }
+
+    /// Opens a tab that somebody chose, rather than that of an earlier selection.
+    fn choose(&mut self, tab: Tab) {
+        (self.tab, self.next_tab) = (tab, None);
     }
 }
 
@@ -312,13 +328,13 @@ fn view_bench(app: &App, ctx: &Context<App>, top: Html) -> Html {
             { top }
             <main class="page-main">
                 <Foresight panel={panel.clone()}>
-                    <section class="panel page-setup" lang={app.lang_of(SETUP)} aria-label={words::SETUP.get(lang)} tabindex="-1">
-                        if let Some(shown) = app.panels[SETUP].clone() { <Setup ..shown /> }
+                    <section class="panel page-setup" lang={app.lang_of(SETUP)} data-theme={app.theme_of(SETUP)} aria-label={words::SETUP.get(lang)} tabindex="-1">
+                        if let Some(shown) = app.props_of(SETUP) { <Setup ..shown /> }
                     </section>
                     <section class="page-stage" aria-label={words::STAGE.get(lang)}><Labs ..panel.clone() /></section>
                     { beside(app) }
                     <section class="page-time" id="timeline" lang={app.lang_of(TIMELINE)} tabindex="-1" aria-label={words::TIMELINE.get(lang)}>
-                        if let Some(shown) = app.panels[TIMELINE].clone() { <Timeline ..shown /> }
+                        if let Some(shown) = app.props_of(TIMELINE) { <Timeline ..shown /> }
                     </section>
                 </Foresight>
             </main>
@@ -337,8 +353,8 @@ fn beside(app: &App) -> Html {
     let writes = app.writes && !app.host.read(Session::plays_recording);
     let inspector = (!writes || records).then(|| {
         html! {
-            <section key="inspector" class="panel page-inspect" lang={app.lang_of(INSPECTOR)} aria-label={words::INSPECTOR.get(lang)}>
-                if let Some(PanelProps { host, version, lang }) = app.panels[INSPECTOR].clone() {
+            <section key="inspector" class="panel page-inspect" lang={app.lang_of(INSPECTOR)} data-theme={app.theme_of(INSPECTOR)} aria-label={words::INSPECTOR.get(lang)}>
+                if let Some(PanelProps { host, version, lang }) = app.props_of(INSPECTOR) {
                     <Inspector {host} {version} {lang} tab={app.tab} on_tab={&app.calls.tab} />
                 }
             </section>

@@ -30,4 +30,5 @@ pub(crate) use glance::Glance;
 pub(crate) use labs::Labs;
 pub(crate) use popover::{Place, answer};
 pub(crate) use stage::Stage;
+pub(crate) use surface::is_resized_since;
 pub(crate) use timeline::Timeline;

@@ -1,6 +1,7 @@
 //! Canvases with the resolution of the screen, and the size of elements.
 
 use crate::dom;
+use std::cell::Cell;
 use wasm_bindgen::prelude::*;
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, ResizeObserver};
 use yew::prelude::*;
@@ -9,6 +10,18 @@ use yew::prelude::*;
 const RATIO_MAX: f64 = 2.0;
 /// The longest side of a canvas, in device pixels.
 const SIDE_MAX: f64 = 8_192.0;
+/// The number of device pixels from which a canvas is large.
+const LARGE: f64 = 600_000.0;
+
+thread_local! {
+    static RESIZED: Cell<f64> = const { Cell::new(f64::NEG_INFINITY) };
+}
+
+/// Whether a large canvas took another size at this time or later. The browser then spends as long on its new
+/// bitmap as a whole frame may take.
+pub(crate) fn is_resized_since(ms: f64) -> bool {
+    RESIZED.get() >= ms
+}
 
 /// A canvas with its context.
 #[derive(Clone)]
@@ -57,6 +70,9 @@ impl Surface {
             self.size = (width, height, ratio);
             self.canvas.set_width((width * ratio).round() as u32);
             self.canvas.set_height((height * ratio).round() as u32);
+            if width * height * ratio * ratio >= LARGE {
+                RESIZED.set(dom::now_ms());
+            }
         }
         let _ = self.pen.set_transform(ratio, 0.0, 0.0, ratio, 0.0, 0.0);
         self.pen.clear_rect(0.0, 0.0, width, height);
