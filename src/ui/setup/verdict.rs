@@ -226,9 +226,11 @@ fn idle_text(seen: &quorum::Verdict, among: NodeSet, lang: Lang) -> Option<Strin
 }
 
 fn alive_text(alive: f64, lang: Lang) -> String {
-    let percent = if (0.9999..1.0).contains(&alive) {
+    let percent = if (1.0 - 1e-12..1.0).contains(&alive) {
+        "> 99.9999999999 %".to_owned()
+    } else if (0.9999..1.0).contains(&alive) {
         // Shows as many decimals as there are nines, and one more.
-        let nines = (-(1.0 - alive).log10()).floor().clamp(2.0, 12.0) as usize;
+        let nines = (-(1.0 - alive).log10()).floor() as usize;
         format!("{:.*} %", nines - 1, alive * 100.0)
     } else {
         format!("{} %", words::number(alive * 100.0, 2))
