@@ -5,9 +5,9 @@ test("a large table shows some rows, and a slider reaches the others", async ({ 
   const clients = [{ every: 4, keys: 100 }];
   await open(page, `./${linkTo({ version: 1, protocol: "abd", nodes: 25, duration: 250, start: 250, clients })}`);
   const names = inspector(page).locator(".held-table").first().locator("tbody th");
-  await expect(names).toHaveCount(15);
+  await expect(names).toHaveCount(14);
   const second = await names.nth(1).textContent();
-  const slider = inspector(page).getByRole("slider", { name: /first row shown$/ }).first();
+  const slider = inspector(page).getByRole("slider", { name: /first item shown$/ }).first();
   await slider.press("ArrowRight");
   await expect(names.first()).toHaveText(second);
   await slider.press("End");
@@ -17,7 +17,7 @@ test("a large table shows some rows, and a slider reaches the others", async ({ 
 test("several crowded tables share the room, and a node with many fields shows some", async ({ page }) => {
   const clients = Array(32).fill({ every: 20, reads: 0, keys: 100 });
   await open(page, `./${linkTo({ version: 1, protocol: "paxos-commit", nodes: 9, duration: 1_000, start: 1_000, clients })}`);
-  await expect(inspector(page).getByRole("slider", { name: /first row shown$/ }).nth(1)).toBeAttached();
+  await expect(inspector(page).getByRole("slider", { name: /first item shown$/ }).nth(1)).toBeAttached();
   await settled(page);
   expect(await inspector(page).locator(".held-table *").count()).toBeLessThan(1_000);
 

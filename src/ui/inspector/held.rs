@@ -11,11 +11,11 @@ use yew::prelude::*;
 
 /// The width of the table, in characters.
 const LETTERS: usize = 46;
-/// About the most elements of all tables together; a slider reaches the other rows of each.
+/// About the most elements of all tables together; a slider reaches the other items of each.
 const ELEMENTS: usize = 850;
 /// About the number of elements that a node has elsewhere in the page. They count against [`ELEMENTS`].
 const PER_NODE: usize = 6;
-/// The number of rows that a table shows in any case.
+/// The number of items that a table shows in any case.
 const FEWEST: usize = 3;
 /// The number of elements that are created per task.
 const AT_ONCE: usize = 180;
@@ -66,7 +66,7 @@ fn Table(props: &TableProps) -> Html {
     let (group, lang) = (&props.group, props.lang);
     let (title, count) = (group.title.get(lang), group.rows.first().map_or(1, |row| row.nodes.len()));
     let label = |text| say(text, lang, &[("table", title)]);
-    let rows = use_window(group.rows.len(), props.most, label(words::FIRST_ROW), lang);
+    let rows = use_window(group.rows.len(), props.most, label(words::FIRST_ITEM), lang);
     let nodes = use_window(count, NODES, label(words::FIRST_NODE), lang);
     let there = use_growing(rows.shown.len(), AT_ONCE.div_ceil(widest(group)));
     let part =

@@ -25,6 +25,7 @@ super::words! {
     EMPTY_LOGS: "No log has an entry yet.";
     FROM_INDEX: "Shown from index {n}";
     FIRST_ROW: "{table}: first row shown";
+    FIRST_ITEM: "{table}: first item shown";
     FIRST_NODE: "{table}: first node shown";
     FIRST_REGISTER: "First register shown";
     FIRST_FIELD: "First field shown";
