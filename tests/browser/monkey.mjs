@@ -35,13 +35,15 @@ function controlAt(page, part) {
     console.timeStamp(mark);
     const controls = [...document.querySelectorAll("button, input, select, textarea, summary, [tabindex], [role=slider], canvas")];
     const within = document.querySelector("dialog[open]") ?? document;
-    const reached = controls.flatMap((control) => {
+    // To ask for the box of a control that the browser skips would lay it out here, and not when a person gets there.
+    const reached = controls.filter((control) => control.checkVisibility({ contentVisibilityAuto: true })).flatMap((control) => {
       const { left, top, width, height } = control.getBoundingClientRect();
       const [x, y] = [left + width / 2, top + height / 2];
       const hit = document.elementFromPoint(x, y);
       const free = within.contains(control) && !control.disabled && hit && (control.contains(hit) || hit.contains(control));
       return free ? [{ x, y, width, height, kind: control.type ?? control.tagName.toLowerCase(), name: control.ariaLabel ?? control.textContent.slice(0, 40) }] : [];
     });
+    if (within !== document) reached.push({ x: 3, y: 3, width: 6, height: 6, kind: "backdrop", name: within.ariaLabel });
     return reached[Math.floor(part * reached.length)];
   }, [part, LOOKS]);
 }

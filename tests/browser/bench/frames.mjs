@@ -1,22 +1,15 @@
 // The work for each frame while a run plays or a fault is dragged. A frame lasts from one frame callback to the next.
 
-import { say, slowed } from "./report.mjs";
+import { say, saySpread, slowed } from "./report.mjs";
 import { DRAGGED, FIFTY_ONE, SEVEN } from "./scenarios.mjs";
 import { sayLongest } from "./tasks.mjs";
-import { covered, named, quantile, scripts, tasks } from "./trace.mjs";
+import { covered, named, scripts, tasks } from "./trace.mjs";
 import { key, open, traced, visit } from "./visit.mjs";
 
 /** The time for a frame at 60 frames a second, in ms. */
 const FRAME = 1e3 / 60;
 
 const framesOf = (events) => named(events, (name) => name === "FireAnimationFrame");
-
-/** Prints the median, the 95th percentile with its budget, and the maximum. */
-function saySpread(name, values, budget) {
-  say(`${name}, p50`, quantile(values, 0.5), "ms");
-  say(`${name}, p95`, quantile(values, 0.95), "ms", budget);
-  say(`${name}, max`, quantile(values, 1), "ms");
-}
 
 async function play(title, address, { times, seconds }, budgets) {
   const { page } = await visit(times);
@@ -30,14 +23,15 @@ async function play(title, address, { times, seconds }, budgets) {
   await page.close();
   const [name, frames] = [slowed(title, times), framesOf(events)];
   const per = (some) => frames.slice(1).map(({ start }, before) => covered(some, frames[before].start, start));
-  say(`${name}: frames a second, of 60`, (1e3 * (frames.length - 1)) / (frames.at(-1).at - frames[0].at), "");
+  const rate = Math.round((1e3 * (frames.length - 1)) / (frames.at(-1).at - frames[0].at));
+  say(`${name}: frames a second`, rate, "", budgets.frames, true);
   saySpread(`${name}: script a frame`, per(scripts(events)), times > 1 ? undefined : budgets.script);
   saySpread(`${name}: all work a frame`, per(tasks(events)), budgets.work);
   sayLongest(title, events, times);
 }
 
 export async function playing(options) {
-  await play("7 nodes", SEVEN, options, { script: 4, work: FRAME });
+  await play("7 nodes", SEVEN, options, { frames: 60, script: 4, work: FRAME });
   await play("51 nodes, 1,000 messages", FIFTY_ONE, options, { script: 8 });
 }
 

@@ -1,7 +1,7 @@
 // Looks for long tasks that no tour has thought of: the monkey presses everything, in one large scenario after the other.
 
 import { LOOKS, act, dice } from "../monkey.mjs";
-import { say } from "./report.mjs";
+import { say, saySpread } from "./report.mjs";
 import * as runs from "./scenarios.mjs";
 import { cause, named, tasks } from "./trace.mjs";
 import { computed, traced, visit } from "./visit.mjs";
@@ -15,7 +15,7 @@ const PATIENCE = 10_000;
 const each = (kind) => Object.entries(runs[kind]).map(([protocol, address]) => [`${kind} ${protocol}`, address]);
 const SCENARIOS = [...Object.entries(runs), ...["WIDE", "LATE", "FLOOD", "CROWD"].flatMap(each)].filter(([, address]) => String(address).startsWith(`${runs.HOME}#`));
 
-/** The lengths of the page's tasks in a round. Those over 50 ms are printed, with what was done before them. */
+/** The lengths of the page's tasks in a round, for its opening and for each action. Those over 50 ms are printed. */
 async function round(seed) {
   const [[name, address], chance] = [SCENARIOS[seed % SCENARIOS.length], dice(seed)];
   const { page } = await visit();
@@ -34,12 +34,15 @@ async function round(seed) {
   const marks = (type) => named(events, (name) => name === "TimeStamp").filter((mark) => mark.type === type);
   const [looks, begins] = [marks(LOOKS), marks("next")];
   const own = tasks(events).filter((task) => !looks.some(({ start }) => task.start <= start && start <= task.end));
+  const actionOf = (task) => begins.filter(({ start }) => start <= task.end).length;
   for (const task of own.filter(({ start, end }) => end - start > 50)) {
-    const count = begins.filter(({ start }) => start <= task.end).length;
+    const count = actionOf(task);
     const after = done.slice(Math.max(0, count - 2), count).join("; ") || "opens it";
     console.log(`${(task.end - task.start).toFixed(0).padStart(5)} ms  seed ${seed}, ${name}, action ${count}: ${after} (${cause(events, task)})`);
   }
-  return own.map(({ start, end }) => end - start);
+  const lengths = Array.from({ length: ACTIONS + 1 }, () => []);
+  for (const task of own) lengths[actionOf(task)].push(task.end - task.start);
+  return lengths;
 }
 
 export async function hunt({ minutes, seed }) {
@@ -48,6 +51,6 @@ export async function hunt({ minutes, seed }) {
     lengths = lengths.concat(await round(seed + rounds));
   }
   say("hunt: things done", rounds * ACTIONS, "");
-  for (const ms of [50, 100]) say(`hunt: tasks over ${ms} ms`, lengths.filter((length) => length > ms).length, "", 0);
-  say("hunt: longest task", lengths.reduce((one, other) => Math.max(one, other)), "ms", 50);
+  for (const ms of [50, 100]) say(`hunt: tasks over ${ms} ms`, lengths.flat().filter((length) => length > ms).length, "", 0);
+  saySpread("hunt: longest task of an action", lengths.map((some) => Math.max(0, ...some)));
 }

@@ -80,14 +80,17 @@ export async function hour({ minutes }) {
   await page.addInitScript(rememberMemories);
   await open(page, SEVEN);
   await page.evaluate(accelerate);
+  const sizes = [];
   for (const third of [1, 2, 3]) {
     await page.evaluate((ms) => window.playFor(ms), minutes * 20_000);
     const after = `after ${(minutes * third) / 3} accelerated minutes of play`;
     const { heap, nodes, wasm } = await held(page, devtools);
-    say(`${after}: the process`, await resident(devtools), "MB");
+    sizes.push(await resident(devtools));
+    say(`${after}: the process`, sizes.at(-1), "MB");
     say(`${after}: wasm`, wasm, "MB");
     say(`${after}: JavaScript objects`, heap, "MB");
     say(`${after}: DOM nodes`, nodes, "");
   }
+  say("growth of the process after the first third", sizes[2] - sizes[0], "MB", 0);
   await page.close();
 }

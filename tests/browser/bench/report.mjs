@@ -1,14 +1,25 @@
 // Prints figures beside their budgets.
 
+import { quantile } from "./trace.mjs";
+
 /** Every figure so far, as a line of JSON. */
 export const lines = [];
 
-export function say(figure, value, unit, budget) {
+/** Prints a figure. Its budget is the most that it may be, or with `isLeast` the least. */
+export function say(figure, value, unit, budget, isLeast = false) {
   const shown = (number) => (["ms", "MB"].includes(unit) ? number.toFixed(1) : Math.round(number).toLocaleString("en"));
   const limit = budget === undefined ? "" : `budget ${shown(budget)} ${unit}`;
-  const missed = value > budget ? `, missed by ${shown(value - budget)} ${unit}` : "";
+  const over = isLeast ? budget - value : value - budget;
+  const missed = over > 0 ? `, missed by ${shown(over)} ${unit}` : "";
   console.log(`${figure.padEnd(76)} ${shown(value).padStart(9)} ${unit}  ${limit}${missed}`);
   lines.push(JSON.stringify({ figure, value: Math.round(value * 1000) / 1000, unit, budget }));
+}
+
+/** Prints the median, the 95th percentile with its budget, and the maximum. */
+export function saySpread(name, values, budget) {
+  say(`${name}, p50`, quantile(values, 0.5), "ms");
+  say(`${name}, p95`, quantile(values, 0.95), "ms", budget);
+  say(`${name}, max`, quantile(values, 1), "ms");
 }
 
 /** The name of a figure, with the speed of the processor if that is not the usual one. */
