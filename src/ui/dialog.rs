@@ -68,7 +68,7 @@ fn open(dialog: HtmlDialogElement, window: &Window, on_close: Callback<()>) -> i
         // The browser closes the dialog on the back button of a phone.
         Listener::new(&dialog, "close", move |_| closed.emit(())),
         Listener::new(window, "keydown", move |event| {
-            if event.dyn_ref().is_some_and(closes) {
+            if event.dyn_ref().is_some_and(is_escape) {
                 event.prevent_default();
                 on_close.emit(());
             }
@@ -89,18 +89,18 @@ fn open(dialog: HtmlDialogElement, window: &Window, on_close: Callback<()>) -> i
     }
 }
 
-/// Whether a key closes a dialog: Escape, unless it cancels a composition or empties a search field.
-fn closes(event: &KeyboardEvent) -> bool {
+/// Whether a key is an Escape that neither cancels a composition nor was used by a control.
+pub(crate) fn is_escape(event: &KeyboardEvent) -> bool {
     // Safari marks the last key of a composition only by this code.
     let is_composing = event.is_composing() || event.key_code() == 229;
-    event.key() == "Escape" && !is_composing && !dom::has("[type=search]:focus:not(:placeholder-shown)")
+    event.key() == "Escape" && !is_composing && !event.default_prevented()
 }
 
 /// Makes the rest of the page inert if a dialog is open, and usable again if none is.
 fn settle() {
     let start = dom::now_ms();
     let late = if dom::has_dialog() { format!("{BEHIND}:not([inert])") } else { "[inert]".to_owned() };
-    while let Some(part) = dom::find(&format!("{late}:not(.panel)")) {
+    while let Some(part) = dom::find(&format!("{late}:not(.panel, .side)")) {
         _ = part.toggle_attribute("inert");
     }
     // The side panels have most of the elements, so they wait for another task if this one is full.

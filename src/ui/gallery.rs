@@ -2,7 +2,7 @@
 //! all of them.
 
 use super::book;
-use super::dialog::Dialog;
+use super::dialog::{Dialog, is_escape};
 use super::growing::use_growing;
 use super::host::PanelProps;
 use super::sliced::in_slices;
@@ -64,6 +64,16 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
             search.set(input.map(|input| input.value()).unwrap_or_default());
         })
     };
+    // Escape empties the field before it closes the dialog.
+    let onkeydown = {
+        let search = search.clone();
+        Callback::from(move |event: KeyboardEvent| {
+            if is_escape(&event) && !search.is_empty() {
+                event.prevent_default();
+                search.set(String::new());
+            }
+        })
+    };
     let catalogue = {
         let host = props.panel.host.clone();
         Callback::from(move |_: MouseEvent| host.show_catalogue())
@@ -76,7 +86,7 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
         n => say(words::GALLERY_FOUND_N, lang, &[("n", &n.to_string())]),
     };
     let shown = if known.is_none() {
-        html! { <p key="reading" class="hint" role="status">{ words::FETCHING.get(lang) }</p> }
+        html! { <div key="reading" aria-busy="true" /> }
     } else if search.trim().is_empty() {
         let ways = Path::ALL.into_iter().take(there).map(|path| way(props, path));
         let all = (there > Path::ALL.len()).then(|| protocols(props));
@@ -99,6 +109,7 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
                     placeholder={words::GALLERY_SEARCH.get(lang)}
                     value={(*search).clone()}
                     {oninput}
+                    {onkeydown}
                 />
                 <button class="text-button" type="button" onclick={catalogue}>{ words::compare::CATALOGUE_MATRIX.get(lang) }</button>
                 { book::link("btn", lang) }
