@@ -6,7 +6,9 @@ use crate::host::PanelProps;
 use crate::words::{self, say};
 use quorate::model::{CellState, Lang, NodeId};
 use quorate::view::{Held, HeldCell, HeldGroup, HeldRow, LABELLED_MAX, held};
+use std::cell::Cell;
 use std::ops::Range;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// The width of the table, in characters.
@@ -32,7 +34,11 @@ pub(crate) fn HeldTable(props: &PanelProps) -> Html {
     let (groups, nodes) = host.read(|session| (held(session.run(), lang), session.frame().nodes.len()));
     let sizes: Vec<_> = groups.iter().map(|group| (group.rows.len(), widest(group))).collect();
     let elements = |most: usize| sizes.iter().map(|(rows, widest)| most.min(*rows) * widest).sum::<usize>();
-    let most = (FEWEST..=ROWS).rfind(|most| elements(*most) + nodes * PER_NODE <= ELEMENTS).unwrap_or(FEWEST);
+    let fits = (FEWEST..=ROWS).rfind(|most| elements(*most) + nodes * PER_NODE <= ELEMENTS).unwrap_or(FEWEST);
+    // Within a scenario the number only falls, so that the tables do not change their height back and forth.
+    let least = use_memo(host.read(|session| Rc::as_ptr(session.scenario()).addr()), |_| Cell::new(ROWS));
+    let most = fits.min(least.get());
+    least.set(most);
     let table = |group: HeldGroup| {
         let key = group.title.en;
         html! { <Table {key} {group} {most} {lang} /> }
