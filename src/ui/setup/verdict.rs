@@ -226,9 +226,10 @@ fn idle_text(seen: &quorum::Verdict, among: NodeSet, lang: Lang) -> Option<Strin
 }
 
 fn alive_text(alive: f64, lang: Lang) -> String {
-    let percent = if (1.0 - 1e-12..1.0).contains(&alive) {
+    let percent = if alive >= 1.0 - 1e-12 {
+        // No node is always up, but further nines are lost in rounding.
         "> 99.9999999999 %".to_owned()
-    } else if (0.9999..1.0).contains(&alive) {
+    } else if alive >= 0.9999 {
         // Shows as many decimals as there are nines, and one more.
         let nines = (-(1.0 - alive).log10()).floor() as usize;
         format!("{:.*} %", nines - 1, alive * 100.0)
