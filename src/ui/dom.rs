@@ -103,7 +103,7 @@ pub(crate) fn random_seed() -> u64 {
     if drawn { u64::from(u32::from_le_bytes(bytes)) } else { now_ms() as u64 }
 }
 
-/// Gives an element the focus in the next task, when it has been rendered.
+/// Gives an element the focus after a moment, when it has been rendered.
 pub(crate) fn focus_soon(id: String) {
     let focus = move || {
         let element = document().and_then(|document| document.get_element_by_id(&id));

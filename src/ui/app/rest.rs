@@ -304,7 +304,7 @@ impl App {
         self.panels[panel].as_ref().map(|shown| shown.props.clone())
     }
 
-    /// Opens a tab that somebody chose, rather than that of an earlier selection.
+    /// Opens a tab, and forgets the one that a selection asked for.
     fn choose(&mut self, tab: Tab) {
         (self.tab, self.next_tab) = (tab, None);
     }

@@ -17,8 +17,7 @@ thread_local! {
     static RESIZED: Cell<f64> = const { Cell::new(f64::NEG_INFINITY) };
 }
 
-/// Whether a large canvas took another size at this time or later. The browser then spends as long on its new
-/// bitmap as a whole frame may take.
+/// Whether a large canvas was resized at or after `ms`. Its new bitmap can cost the browser a whole frame.
 pub(crate) fn is_resized_since(ms: f64) -> bool {
     RESIZED.get() >= ms
 }
