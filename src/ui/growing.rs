@@ -31,6 +31,34 @@ pub(crate) fn use_growing(all: usize, step: usize) -> usize {
     now
 }
 
+/// The items to show now. At most `step` of them are added or changed in a task, and the others in later ones.
+#[hook]
+pub(crate) fn use_following<T>(wanted: &[T], step: usize) -> Vec<T>
+where
+    T: Clone + PartialEq + 'static,
+{
+    let (state, update) = (use_mut_ref(|| (Vec::<T>::new(), 0)), use_force_update());
+    let (shown, next) = &mut *state.borrow_mut();
+    shown.truncate(wanted.len());
+    // Goes on where the last task stopped, so that no item waits for ever.
+    let first = shown.len().min(*next);
+    let places = (first..wanted.len()).chain(0..first);
+    let late: Vec<usize> = places.filter(|place| shown.get(*place) != wanted.get(*place)).collect();
+    for &place in late.iter().take(step) {
+        match shown.get_mut(place) {
+            Some(item) => item.clone_from(&wanted[place]),
+            None => shown.push(wanted[place].clone()),
+        }
+    }
+    let rest = late.get(step).copied();
+    *next = rest.unwrap_or(0);
+    use_effect(move || {
+        let wait = rest.map(|_| Timeout::new(0, move || update.force_update()));
+        || drop(wait)
+    });
+    shown.clone()
+}
+
 /// The indices of the `count` children of an element that are in sight, or were last; at first, `about` as many
 /// as usually are. A short list is in sight as a whole.
 #[hook]

@@ -2,7 +2,7 @@
 
 use super::shapes::{element, elements};
 use super::words;
-use crate::growing::use_growing;
+use crate::growing::use_following;
 use quorate::draw;
 use quorate::model::{Lang, NodeId};
 use quorate::view::{NodeMark, Ring};
@@ -13,7 +13,7 @@ use yew::prelude::*;
 /// reach the others.
 const STOPS_MAX: usize = 12;
 
-/// The number of nodes that are created per task.
+/// The number of nodes that are created or changed per task.
 const AT_ONCE: usize = 26;
 
 /// A click on a node, or the same by keyboard.
@@ -39,7 +39,7 @@ pub(super) struct NodesProps {
 #[component]
 pub(super) fn Nodes(props: &NodesProps) -> Html {
     let NodesProps { ring, marks, chosen, lang, ask, weigh } = props;
-    let marks = &marks[..use_growing(marks.len(), AT_ONCE).min(marks.len())];
+    let marks = use_following(marks, AT_ONCE);
     let many = marks.len() > STOPS_MAX;
     let stop = chosen.unwrap_or(NodeId(0));
     // In a large cluster most nodes have nothing around them.
