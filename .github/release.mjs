@@ -5,7 +5,7 @@
 import { execFileSync, execSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
-import { GALLERY } from "../tests/browser/digests.mjs";
+import { GALLERY } from "../tests/browser/support/digests.mjs";
 import { writeLicences } from "../xtask/licences.mjs";
 
 const OUT = "target/out";

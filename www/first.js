@@ -1,5 +1,5 @@
 // The first picture until the wasm is there to draw it: the words are in index.html, and the nodes are placed as
-// src/view/ring.rs places them. tests/browser/first.spec.mjs holds all of it against the real one.
+// src/quorate/view/ring.rs places them. tests/browser/specs/shell/first.spec.mjs holds all of it against the real one.
 
 const WEIGHTS = [3, 2, 1, 1, 1];
 const TURN = (2 * Math.PI) / WEIGHTS.length;

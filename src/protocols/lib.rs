@@ -13,39 +13,18 @@ mod papers;
 pub(crate) mod rig;
 mod sent_on;
 
-// The protocols, in the order of the menus: `build.rs` makes the catalogue from these lines. The first one is part of
-// the page's first download. Empty lines keep rustfmt from sorting them.
-
-// One log for all.
-pub mod raft;
-
-pub mod multi_paxos;
-
-pub mod zab;
-
-// One value, or one register.
-pub mod paxos;
-
-pub mod caspaxos;
-
+// The protocols. The list in `catalogue/mod.rs` puts them into the menus.
 pub mod abd;
-
-// Available whatever happens.
-pub mod versions;
-
-pub mod primary_backup;
-
-// Yes or no.
-pub mod vote;
-
-pub mod commit;
-
-pub mod replicated_commit;
-
-// Locks.
-pub mod lock_service;
-
-pub mod majority_lock;
-
-// A number.
 pub mod average;
+pub mod caspaxos;
+pub mod commit;
+pub mod lock_service;
+pub mod majority_lock;
+pub mod multi_paxos;
+pub mod paxos;
+pub mod primary_backup;
+pub mod raft;
+pub mod replicated_commit;
+pub mod versions;
+pub mod vote;
+pub mod zab;

@@ -2,7 +2,7 @@
 // By hand: CHROMIUM_PATH=/usr/bin/chromium npx playwright test
 
 import { defineConfig } from "@playwright/test";
-import { SUB_PATH } from "./server.mjs";
+import { SUB_PATH } from "./support/server.mjs";
 
 const port = Number(process.env.QUORATE_PORT ?? 8079);
 const baseURL = `http://127.0.0.1:${port}${SUB_PATH}`;
@@ -11,7 +11,7 @@ const HEAVY = /@heavy/;
 const isRoot = process.getuid?.() === 0;
 
 export default defineConfig({
-  testDir: ".",
+  testDir: "specs",
   testMatch: "*.spec.mjs",
   outputDir: "test-results",
   fullyParallel: true,
@@ -51,7 +51,7 @@ export default defineConfig({
     },
   },
   webServer: {
-    command: `"${process.execPath}" server.mjs ${port}`,
+    command: `"${process.execPath}" support/server.mjs ${port}`,
     url: baseURL,
     reuseExistingServer: false,
     timeout: 5 * MINUTE,

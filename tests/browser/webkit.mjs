@@ -6,8 +6,8 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { expect as base } from "@playwright/test";
-import { GALLERY } from "./digests.mjs";
-import { SUB_PATH, serve } from "./server.mjs";
+import { GALLERY } from "./support/digests.mjs";
+import { SUB_PATH, serve } from "./support/server.mjs";
 
 const expect = base.configure({ timeout: 60_000 });
 const port = process.env.QUORATE_PORT ?? 8079;

@@ -31,20 +31,20 @@ pub const NODE: Need = Need {
     },
 };
 
-/// Playwright and axe, in the versions of `tests/browser/package-lock.json`.
+/// Playwright and axe, in the versions of `package-lock.json`.
 pub const NODE_PACKAGES: Need = Need {
     name: "test packages",
     way: "npm (a few seconds)",
     found: |project| {
-        let changed = |inside: &str| modified(&folder(project).join(inside));
+        let changed = |inside: &str| modified(&project.path(inside));
         let installed = changed("node_modules/.package-lock.json")?;
         let wanted = changed("package-lock.json")?;
-        let place = project.shown(&folder(project).join("node_modules"));
+        let place = project.shown(&project.path("node_modules"));
         (installed >= wanted).then_some(place)
     },
     get: |project| {
         let mut npm = Command::new(NPM);
-        run(npm.args(["ci", "--no-audit", "--no-fund"]).current_dir(folder(project)))
+        run(npm.args(["ci", "--no-audit", "--no-fund"]).current_dir(project.path("")))
     },
 };
 
@@ -89,10 +89,10 @@ pub fn tests(project: &Project) -> Outcome<Command> {
     Ok(npx)
 }
 
-/// Runs the browser benchmarks; `bench.mjs` explains the arguments.
+/// Runs the browser benchmarks; `benches/page/main.mjs` explains the arguments.
 pub fn bench(project: &Project, arguments: &[String]) -> Outcome {
     let mut node = Command::new("node");
-    node.arg("bench.mjs").args(arguments).current_dir(folder(project));
+    node.arg("main.mjs").args(arguments).current_dir(project.path("benches/page"));
     with_chromium(&mut node, project).env("QUORATE_PORT", free_port()?.to_string());
     run(&mut node)
 }

@@ -146,7 +146,7 @@ fn wasm(project: &Project) -> Outcome {
     // Debug information takes time to write, and wasm-bindgen drops it.
     test.env("CARGO_PROFILE_TEST_DEBUG", "false");
     test.env("PATH", tools::path(project));
-    run(test.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", "node tests/wasm.mjs"))
+    run(test.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", "node tests/determinism/wasm.mjs"))
 }
 
 fn cargo(project: &Project, task: &str) -> Command {

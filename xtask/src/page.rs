@@ -49,7 +49,7 @@ pub fn build(project: &Project, effort: Effort) -> Outcome {
     );
     list(&project.path("dist"));
     if effort == Effort::Full {
-        run(Command::new("node").arg("tests/browser/weight.mjs").current_dir(project.path("")))?;
+        run(Command::new("node").arg("tests/browser/support/weight.mjs").current_dir(project.path("")))?;
     }
     Ok(())
 }

@@ -136,7 +136,31 @@ macro_rules! scenarios {
 }
 pub use scenarios;
 
-include!(concat!(env!("OUT_DIR"), "/entries.rs"));
+// The built-in protocols, in the order of the menus. The first one is part of the page's first download.
+entry::entries! {
+    // One log for all.
+    raft::Raft,
+    multi_paxos::MultiPaxos,
+    zab::Zab,
+    // One value, or one register.
+    paxos::Paxos,
+    caspaxos::CasPaxos,
+    abd::Abd,
+    // Available whatever happens.
+    versions::VersionStore,
+    primary_backup::PrimaryBackup,
+    // Yes or no.
+    vote::Vote,
+    commit::TwoPhase,
+    commit::ThreePhase,
+    commit::PaxosCommit,
+    replicated_commit::ReplicatedCommit,
+    // Locks.
+    lock_service::LockService,
+    majority_lock::MajorityLock,
+    // A number.
+    average::Average,
+}
 
 impl Entry {
     /// The object that clients see in a run up to `end`. A history does not show when a lease ends, so locks get

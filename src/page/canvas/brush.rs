@@ -1,0 +1,109 @@
+//! Draws pictures on a canvas, in the colours of the page.
+
+use super::palette::Palette;
+use super::sprites::Sprites;
+use quorate::draw::{Colour, Label, Letters, Line, Pen};
+use std::f64::consts::{FRAC_PI_2, TAU};
+use web_sys::CanvasRenderingContext2d;
+
+/// The context of a canvas, with colours and labels.
+pub(crate) struct Brush<'a> {
+    pub(crate) canvas: &'a CanvasRenderingContext2d,
+    pub(crate) palette: &'a Palette,
+    /// Labels that were drawn before; `None` if every label has to be drawn anew.
+    pub(crate) sprites: Option<&'a mut Sprites>,
+}
+
+impl Brush<'_> {
+    fn letters(&self, size: f64) {
+        self.canvas.set_font(&format!("600 {size}px {}", self.palette.sans));
+    }
+}
+
+impl Pen for Brush<'_> {
+    fn begin(&mut self) {
+        self.canvas.begin_path();
+    }
+
+    fn move_to(&mut self, (x, y): (f64, f64)) {
+        self.canvas.move_to(x, y);
+    }
+
+    fn line_to(&mut self, (x, y): (f64, f64)) {
+        self.canvas.line_to(x, y);
+    }
+
+    fn bend_to(&mut self, control: (f64, f64), to: (f64, f64)) {
+        self.canvas.quadratic_curve_to(control.0, control.1, to.0, to.1);
+    }
+
+    fn arc(&mut self, (x, y): (f64, f64), radius: f64, turn: f64) {
+        self.canvas.move_to(x, y - radius);
+        let _ = self.canvas.arc(x, y, radius, -FRAC_PI_2, TAU.mul_add(turn, -FRAC_PI_2));
+    }
+
+    fn tile(&mut self, (x, y): (f64, f64), (width, height): (f64, f64), round: f64) {
+        if round > 0.0 {
+            let _ = self.canvas.round_rect_with_f64(x, y, width, height, round);
+        } else {
+            self.canvas.rect(x, y, width, height);
+        }
+    }
+
+    fn fill(&mut self, colour: Colour, seen: f64) {
+        self.canvas.set_fill_style_str(self.palette.colour(colour));
+        if seen < 1.0 {
+            self.canvas.set_global_alpha(seen);
+        }
+        self.canvas.fill();
+        if seen < 1.0 {
+            self.canvas.set_global_alpha(1.0);
+        }
+    }
+
+    fn stroke(&mut self, Line(colour, width, seen, round): Line) {
+        self.canvas.set_stroke_style_str(self.palette.colour(colour));
+        self.canvas.set_line_width(width);
+        self.canvas.set_line_cap(if round { "round" } else { "butt" });
+        self.canvas.set_global_alpha(seen);
+        self.canvas.stroke();
+        self.canvas.set_global_alpha(1.0);
+    }
+
+    fn width(&mut self, text: &str, size: f64) -> f64 {
+        self.letters(size);
+        self.canvas.measure_text(text).map_or(size * text.len() as f64, |metrics| metrics.width())
+    }
+
+    fn write(&mut self, text: &str, (x, y): (f64, f64), letters: Letters) {
+        self.letters(letters.size);
+        self.canvas.set_text_align(if letters.centred { "center" } else { "left" });
+        self.canvas.set_text_baseline("middle");
+        if letters.rimmed {
+            self.canvas.set_line_width(3.0);
+            self.canvas.set_line_join("round");
+            self.canvas.set_stroke_style_str(self.palette.colour(Colour::PANEL));
+            let _ = self.canvas.stroke_text(text, x, y);
+        }
+        self.canvas.set_fill_style_str(self.palette.colour(letters.colour));
+        let _ = self.canvas.fill_text(text, x, y);
+    }
+
+    fn fade(&mut self, seen: f64) {
+        self.canvas.set_global_alpha(seen);
+    }
+
+    fn label_size(&mut self, label: &Label) -> (f64, f64) {
+        match &mut self.sprites {
+            Some(sprites) => sprites.size(self.palette, label),
+            None => label.size(self),
+        }
+    }
+
+    fn label(&mut self, label: &Label, at: (f64, f64)) -> (f64, f64) {
+        match &mut self.sprites {
+            Some(sprites) => sprites.draw(self.canvas, self.palette, label, at),
+            None => label.draw(self, at),
+        }
+    }
+}

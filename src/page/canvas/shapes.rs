@@ -1,0 +1,26 @@
+//! Turns the shapes of a picture into elements of the page.
+
+use quorate::draw::Shape;
+use yew::prelude::*;
+use yew::virtual_dom::{VTag, VText};
+
+/// A shape as an element, with everything inside it.
+pub(crate) fn element(shape: Shape) -> Html {
+    let mut tag = VTag::new(shape.tag);
+    if !shape.class.is_empty() {
+        tag.add_attribute("class", shape.class);
+    }
+    for (name, value) in shape.attributes {
+        tag.add_attribute(name, value);
+    }
+    if !shape.text.is_empty() {
+        tag.add_child(VText::new(shape.text).into());
+    }
+    tag.add_children(shape.inside.into_iter().map(element));
+    tag.into()
+}
+
+/// A list of shapes as elements.
+pub(crate) fn elements(shapes: Vec<Shape>) -> Html {
+    shapes.into_iter().map(element).collect()
+}

@@ -1,0 +1,163 @@
+//! Canvases with the resolution of the screen, and the size of elements.
+
+use crate::platform::dom;
+use std::cell::Cell;
+use wasm_bindgen::prelude::*;
+use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, ResizeObserver};
+use yew::prelude::*;
+
+/// The greatest number of device pixels per CSS pixel; more would be slow and invisible.
+const RATIO_MAX: f64 = 2.0;
+/// The longest side of a canvas, in device pixels.
+const SIDE_MAX: f64 = 8_192.0;
+/// The number of device pixels from which a canvas is large.
+const LARGE: f64 = 600_000.0;
+
+thread_local! {
+    static RESIZED: Cell<f64> = const { Cell::new(f64::NEG_INFINITY) };
+}
+
+/// Whether a large canvas was resized at or after `ms`. Its new bitmap can cost the browser a whole frame.
+pub(crate) fn is_resized_since(ms: f64) -> bool {
+    RESIZED.get() >= ms
+}
+
+/// A canvas with its context.
+#[derive(Clone)]
+pub(crate) struct Surface {
+    canvas: HtmlCanvasElement,
+    pub(crate) pen: CanvasRenderingContext2d,
+    size: (f64, f64, f64),
+}
+
+impl Surface {
+    /// The canvas element of a node reference; `None` if it is not one.
+    pub(crate) fn of(node: &NodeRef) -> Option<Self> {
+        let canvas = node.cast::<HtmlCanvasElement>()?;
+        Self::on(canvas)
+    }
+
+    /// A canvas that is not part of the page.
+    pub(crate) fn hidden() -> Option<Self> {
+        let canvas = dom::document()?.create_element("canvas").ok()?;
+        Self::on(canvas.dyn_into().ok()?)
+    }
+
+    fn on(canvas: HtmlCanvasElement) -> Option<Self> {
+        let pen = canvas.get_context("2d").ok()??.dyn_into().ok()?;
+        Some(Self { canvas, pen, size: (0.0, 0.0, 0.0) })
+    }
+
+    pub(crate) fn canvas(&self) -> &HtmlCanvasElement {
+        &self.canvas
+    }
+
+    /// Whether this is the canvas of that element.
+    pub(crate) fn is(&self, node: &NodeRef) -> bool {
+        node.cast::<HtmlCanvasElement>().is_some_and(|canvas| canvas == self.canvas)
+    }
+
+    /// The number of device pixels per CSS pixel.
+    pub(crate) fn ratio(&self) -> f64 {
+        self.size.2
+    }
+
+    /// Sets the size in CSS pixels, and clears the canvas.
+    pub(crate) fn clear(&mut self, width: f64, height: f64) {
+        let ratio = ratio().min(SIDE_MAX / width.max(height).max(1.0));
+        if self.size != (width, height, ratio) {
+            self.size = (width, height, ratio);
+            self.canvas.set_width((width * ratio).round() as u32);
+            self.canvas.set_height((height * ratio).round() as u32);
+            if width * height * ratio * ratio >= LARGE {
+                RESIZED.set(dom::now_ms());
+            }
+        }
+        let _ = self.pen.set_transform(ratio, 0.0, 0.0, ratio, 0.0, 0.0);
+        self.pen.clear_rect(0.0, 0.0, width, height);
+    }
+}
+
+/// The screen's number of device pixels per CSS pixel, at most [`RATIO_MAX`].
+pub(crate) fn ratio() -> f64 {
+    dom::window().map_or(1.0, |window| window.device_pixel_ratio()).clamp(1.0, RATIO_MAX)
+}
+
+fn letters() -> f64 {
+    let root = dom::document().and_then(|document| document.document_element());
+    let style = root.and_then(|root| dom::window()?.get_computed_style(&root).ok().flatten());
+    let size = style.and_then(|style| style.get_property_value("font-size").ok());
+    let px = size.and_then(|size| size.trim_end_matches("px").parse::<f64>().ok()).unwrap_or(13.0);
+    (px / 13.0).clamp(1.0, 2.0)
+}
+
+/// The size of an element in CSS pixels; zero until it is known.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) struct Size {
+    pub(crate) width: f64,
+    pub(crate) height: f64,
+    /// The size of the page's letters relative to the 13 px of a desktop screen; larger on a projector.
+    pub(crate) letters: f64,
+}
+
+/// Follows the size of an element. It is read only when the page is laid out anyway.
+#[hook]
+pub(crate) fn use_size(node: &NodeRef) -> Size {
+    let size = use_state_eq(|| Size { width: 0.0, height: 0.0, letters: 1.0 });
+    let set = size.setter();
+    let node = node.clone();
+    use_effect_with((), move |()| {
+        let watch = node.cast::<Element>().and_then(|element| {
+            let seen = element.clone();
+            // The observer calls it a first time before the next picture.
+            let mut is_first = true;
+            let closure: Closure<dyn FnMut()> = Closure::new(move || {
+                let (width, height) = (seen.client_width().into(), seen.client_height().into());
+                let set = set.clone();
+                let measured = move || set.set(Size { width, height, letters: letters() });
+                // The task in which the whole page takes another size is long enough. The letters follow after it.
+                if std::mem::take(&mut is_first) { measured() } else { dom::after(0, measured) }
+            });
+            let observer = ResizeObserver::new(closure.as_ref().unchecked_ref()).ok()?;
+            observer.observe(&element);
+            Some((observer, closure))
+        });
+        move || {
+            if let Some((observer, _closure)) = watch {
+                observer.disconnect();
+            }
+        }
+    });
+    *size
+}
+
+/// An event listener that may prevent the browser's default action. It is removed when dropped.
+pub(crate) struct Grip {
+    element: Element,
+    name: &'static str,
+    closure: Closure<dyn FnMut(web_sys::Event)>,
+}
+
+impl Grip {
+    pub(crate) fn new(
+        element: &Element,
+        name: &'static str,
+        heard: impl FnMut(web_sys::Event) + 'static,
+    ) -> Self {
+        let closure = Closure::new(heard);
+        let options = web_sys::AddEventListenerOptions::new();
+        options.set_passive(false);
+        let function = closure.as_ref().unchecked_ref();
+        let _ =
+            element.add_event_listener_with_callback_and_add_event_listener_options(name, function, &options);
+        Self { element: element.clone(), name, closure }
+    }
+}
+
+impl Drop for Grip {
+    fn drop(&mut self) {
+        let _ = self
+            .element
+            .remove_event_listener_with_callback(self.name, self.closure.as_ref().unchecked_ref());
+    }
+}

@@ -1,0 +1,16 @@
+//! The link to the book.
+
+use crate::platform::dom;
+use crate::words;
+use quorate::model::Lang;
+use yew::prelude::*;
+
+/// A link to the book in this language; nothing unless `cargo xtask book` has put it beside the page.
+pub(crate) fn link(class: &'static str, lang: Lang) -> Html {
+    let href = if lang == Lang::En { "book/".to_owned() } else { format!("book/{}/", lang.code()) };
+    html! {
+        if dom::has("[data-book]") {
+            <a {class} {href} target="_blank" title={words::BOOK_HELP.get(lang)}>{ words::BOOK.get(lang) }</a>
+        }
+    }
+}

@@ -1,0 +1,95 @@
+//! A box for typing a number. The value is taken when typing has ended, not at every digit. If it is not
+//! allowed, the box says what is.
+
+use super::input_value;
+use crate::platform::dom::Timeout;
+use crate::words::number;
+use yew::prelude::*;
+
+/// The time for which that message stays, in ms.
+const ANSWER_MS: i32 = 5_000;
+
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct NumberBoxProps {
+    pub(crate) label: AttrValue,
+    /// The value; `None`: the box is empty.
+    pub(crate) value: Option<f64>,
+    pub(crate) min: f64,
+    pub(crate) max: f64,
+    #[prop_or(1.0)]
+    pub(crate) step: f64,
+    #[prop_or_default]
+    pub(crate) placeholder: AttrValue,
+    /// Called with the new value; `None` if the box was emptied.
+    pub(crate) on_change: Callback<Option<f64>>,
+    #[prop_or_default]
+    pub(crate) class: Classes,
+    #[prop_or_default]
+    pub(crate) disabled: bool,
+}
+
+#[component]
+pub(crate) fn NumberBox(props: &NumberBoxProps) -> Html {
+    // The text being typed, kept here so that an update of the panel does not remove it.
+    let draft = use_state(|| None::<String>);
+    let is_odd = use_state(|| false);
+    {
+        let odd = is_odd.clone();
+        use_effect_with(*is_odd, move |is_odd| {
+            let timeout = is_odd.then(|| Timeout::new(ANSWER_MS, move || odd.set(false)));
+            move || drop(timeout)
+        });
+    }
+    let shown = draft
+        .as_ref()
+        .cloned()
+        .unwrap_or_else(|| props.value.map_or_else(String::new, |value| number(value, 3)));
+    let oninput = {
+        let (draft, is_odd) = (draft.clone(), is_odd.clone());
+        Callback::from(move |event: InputEvent| {
+            draft.set(Some(input_value(&event)));
+            is_odd.set(false);
+        })
+    };
+    let onchange = {
+        let (draft, on_change, was) = (draft.clone(), props.on_change.clone(), props.value);
+        let is_odd = is_odd.clone();
+        let (min, max) = (props.min, props.max);
+        Callback::from(move |event: Event| {
+            let text = input_value(&event);
+            let value = text.trim().parse::<f64>().ok().filter(|value| value.is_finite());
+            draft.set(None);
+            is_odd.set(value.is_none_or(|value| !(min..=max).contains(&value)) && !text.trim().is_empty());
+            if text.trim().is_empty() {
+                on_change.emit(None);
+            } else if let Some(value) = value.map(|value| value.clamp(min, max))
+                && Some(value) != was
+            {
+                on_change.emit(Some(value));
+            }
+        })
+    };
+    let onblur = Callback::from(move |_: FocusEvent| draft.set(None));
+    html! {
+        <>
+        <input
+            class={classes!("number", props.class.clone())}
+            type="number"
+            inputmode="decimal"
+            min={props.min.to_string()}
+            max={props.max.to_string()}
+            step={props.step.to_string()}
+            value={shown}
+            placeholder={props.placeholder.clone()}
+            aria-label={props.label.clone()}
+            disabled={props.disabled}
+            {oninput}
+            {onchange}
+            {onblur}
+        />
+        if *is_odd {
+            <small class="number-range" role="alert">{ format!("{} – {}", number(props.min, 0), number(props.max, 0)) }</small>
+        }
+        </>
+    }
+}

@@ -1,0 +1,85 @@
+//! A slider for a single value.
+
+use super::{Gestures, Scale, arrow, input_value};
+use crate::platform::dom;
+use yew::prelude::*;
+
+/// Keys closer together than this, in ms, count from each other.
+const KEYS_MS: f64 = 400.0;
+
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct SliderProps {
+    /// Accessible name.
+    pub(crate) label: AttrValue,
+    /// The value.
+    pub(crate) value: u64,
+    /// How positions map to values.
+    pub(crate) scale: Scale,
+    /// The value in words.
+    pub(crate) text: AttrValue,
+    /// Called with the new value and the number of the gesture.
+    pub(crate) on_change: Callback<(u64, u32)>,
+    #[prop_or_default]
+    pub(crate) disabled: bool,
+}
+
+#[component]
+pub(crate) fn Slider(props: &SliderProps) -> Html {
+    let node = use_node_ref();
+    let gestures = use_memo((), |()| Gestures::default());
+    let filled = (props.scale.filled(props.value) * 1e4).round() as u32;
+    {
+        let node = node.clone();
+        use_effect_with(filled, move |filled| {
+            dom::set_property(&node, "--fill", &format!("{}%", f64::from(*filled) / 100.0));
+        });
+    }
+    // The value of the last key and its time: keys can come faster than the panel is updated.
+    let typed = use_mut_ref(|| (0, f64::MIN));
+    let (least, most) = props.scale.track();
+    let oninput = {
+        let (gestures, scale, on_change) = (gestures.clone(), props.scale, props.on_change.clone());
+        Callback::from(move |event: InputEvent| {
+            if let Ok(place) = input_value(&event).parse() {
+                on_change.emit((scale.value(place), gestures.now()));
+            }
+        })
+    };
+    let onkeydown = {
+        let (gestures, scale, on_change) = (gestures.clone(), props.scale, props.on_change.clone());
+        let value = props.value;
+        Callback::from(move |event: KeyboardEvent| {
+            let Some(is_up) = arrow(&event) else { return };
+            event.prevent_default();
+            let (last, now) = (*typed.borrow(), dom::now_ms());
+            let next = scale.next(if now - last.1 < KEYS_MS { last.0 } else { value }, is_up);
+            *typed.borrow_mut() = (next, now);
+            on_change.emit((next, gestures.now()));
+        })
+    };
+    let onpointerdown = {
+        let gestures = gestures.clone();
+        Callback::from(move |_: PointerEvent| gestures.down())
+    };
+    let onpointerup = Callback::from(move |_: PointerEvent| gestures.up());
+    html! {
+        <input
+            ref={node}
+            class="slider"
+            type="range"
+            // Without it, a click in Safari gives no focus, and the strip of other values never appears.
+            tabindex="0"
+            min={least.to_string()}
+            max={most.to_string()}
+            step="1"
+            value={props.scale.place(props.value).to_string()}
+            aria-label={props.label.clone()}
+            aria-valuetext={props.text.clone()}
+            disabled={props.disabled}
+            {oninput}
+            {onkeydown}
+            {onpointerdown}
+            {onpointerup}
+        />
+    }
+}

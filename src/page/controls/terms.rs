@@ -1,0 +1,57 @@
+//! Explains technical terms on hover, focus or tap.
+
+use crate::platform::dom::{self, Listener};
+use quorate::model::Lang;
+use quorate::view;
+use wasm_bindgen::JsCast as _;
+use web_sys::{Element, Event, HtmlElement};
+use yew::prelude::*;
+
+/// A text in which technical terms can be explained.
+pub(crate) fn explained(text: &str, lang: Lang) -> Html {
+    let pieces = view::explained(text, lang).into_iter().map(|(piece, means)| match means {
+        Some(means) => html! { <dfn tabindex="0" aria-description={means}>{ piece }</dfn> },
+        None => html! { piece },
+    });
+    html! { <span>{ for pieces }</span> }
+}
+
+/// The note with the explanation. There is one for the whole page, which is moved to the term.
+#[component]
+pub(crate) fn Meaning() -> Html {
+    let note = use_node_ref();
+    {
+        let note = note.clone();
+        use_effect_with((), move |()| {
+            let hear = |name| {
+                let note = note.clone();
+                dom::document()
+                    .map(|document| Listener::new(&document, name, move |event| point(&note, &event)))
+            };
+            // A tap counts as pointing; any key except Tab closes the note.
+            let listeners = ["pointerover", "focusin", "keydown"].map(hear);
+            move || drop(listeners)
+        });
+    }
+    html! { <p ref={note} class="meaning" popover="manual" aria-hidden="true"></p> }
+}
+
+fn point(note: &NodeRef, event: &Event) {
+    let Some(shown) = note.cast::<HtmlElement>() else { return };
+    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+    let term = target.and_then(|target| target.closest("dfn").ok().flatten());
+    let Some(term) = term.filter(|_| event.type_() != "keydown") else {
+        let _ = shown.hide_popover();
+        return;
+    };
+    shown.set_text_content(term.get_attribute("aria-description").as_deref());
+    let _ = shown.show_popover();
+    let (at, size) = (term.get_bounding_client_rect(), shown.get_bounding_client_rect());
+    let wide = dom::window().and_then(|window| window.inner_width().ok()?.as_f64()).unwrap_or_default();
+    let left = (at.left() + (at.width() - size.width()) / 2.0).min(wide - size.width() - 8.0).max(8.0);
+    // Stands above the line, so that a finger does not cover it.
+    let above = at.top() - size.height() - 6.0;
+    let top = if above < 4.0 { at.bottom() + 6.0 } else { above };
+    dom::set_property(note, "left", &format!("{left:.0}px"));
+    dom::set_property(note, "top", &format!("{top:.0}px"));
+}

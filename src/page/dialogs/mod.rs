@@ -1,0 +1,13 @@
+//! The dialogs: the gallery, the catalogue, sharing, comparisons and searches.
+
+pub(crate) mod catalogue;
+pub(crate) mod checkup;
+pub(crate) mod compare;
+pub(crate) mod dialog;
+pub(crate) mod explore;
+pub(crate) mod find;
+pub(crate) mod gallery;
+pub(crate) mod search;
+pub(crate) mod share;
+pub(crate) mod steps;
+pub(crate) mod sweep;

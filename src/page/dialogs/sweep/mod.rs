@@ -1,0 +1,400 @@
+//! Many runs of the open scenario: some fields are varied, and a time may be measured. Every result opens its run.
+
+mod bars;
+mod curves;
+mod tables;
+
+use self::bars::Bars;
+use self::curves::curves;
+use self::tables::{grid, sides, table};
+use super::search::{SearchProps, bar, button, cancel_button, count, heard, subject, trouble};
+use crate::controls::icons::Icon;
+use crate::controls::{NumberBox, Picker, Window, input_value, use_window};
+use crate::host::Host;
+use crate::host::searches::{Kind, Search, Stands, use_searches};
+use crate::platform::dom;
+use crate::words::{self, say, sweep as texts};
+use quorate::model::{Lang, SettingKind, SettingValue, Text};
+use quorate::scenario::{PUBLISHED, Scenario, Words, from_json, to_json};
+use quorate::session::Action;
+use quorate::task::{Order, Report, SweepOrder, SweepReport, SweepRow, opened};
+use quorate::view::names;
+use serde_json::{Map, Value, json};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The contents of the form.
+#[derive(Clone, Debug, Default, PartialEq)]
+struct Form {
+    /// Two fields with their values, as for the command: `faults[0]=0..2000/41`.
+    vary: [String; 2],
+    seeds: u32,
+    /// Claims between which the time is measured.
+    from: String,
+    to: String,
+}
+
+/// The path of a field that is typed with its values.
+fn path(text: &str) -> &str {
+    text.split('=').next().unwrap_or_default().trim()
+}
+
+impl Form {
+    /// Whether both rows vary the same field, which a document cannot say.
+    fn is_twice(&self) -> bool {
+        let [one, other] = self.vary.each_ref().map(|text| path(text));
+        !one.is_empty() && one == other
+    }
+
+    /// The scenario with the sweep that the form describes; its own if it brings one and nothing else was asked for.
+    fn document(&self, scenario: &Scenario) -> String {
+        let mut document: Value =
+            serde_json::from_str(&to_json(&scenario.alone().unsaid())).unwrap_or_default();
+        let claim = |text: &String| serde_json::from_str(text).unwrap_or_else(|_| json!(text.trim()));
+        let mut sweep = Map::new();
+        let vary = self.vary.iter().filter(|text| !text.trim().is_empty());
+        let field = |text: &String| {
+            let (path, values) = text.split_once('=').unwrap_or((text, ""));
+            (path.trim().to_owned(), json!(values.trim()))
+        };
+        sweep.insert("vary".to_owned(), Value::Object(vary.map(field).collect()));
+        sweep.insert("seeds".to_owned(), json!(self.seeds));
+        for (name, text) in [("from", &self.from), ("to", &self.to)] {
+            if !text.trim().is_empty() {
+                sweep.insert(name.to_owned(), claim(text));
+            }
+        }
+        document["sweep"] = Value::Object(sweep);
+        document.to_string()
+    }
+}
+
+/// A suggestion for the form: its name, and what it puts there.
+type Offer<T> = (String, T);
+
+/// The fields that are worth varying, with values to begin with.
+fn fields(scenario: &Scenario, lang: Lang) -> Vec<Offer<String>> {
+    let (spec, nodes) = (scenario.spec(), scenario.weights.len());
+    let end = scenario.duration.as_ms();
+    let mut list = vec![(texts::ONLY_SEEDS.get(lang).to_owned(), String::new())];
+    for (place, planned) in scenario.faults.iter().enumerate() {
+        let name = names::fault(&planned.fault.kind, nodes, lang);
+        list.push((say(texts::WHEN, lang, &[("what", &name)]), format!("faults[{place}]=0..{end}/41")));
+    }
+    for setting in spec.settings {
+        let value = match (setting.kind, scenario.settings.get(setting.id)) {
+            (SettingKind::Span { .. }, Some(SettingValue::Span(span))) => {
+                [0.5, 1.0, 2.0, 4.0].map(|times| (span.as_ms().max(1.0) * times).to_string()).join(",")
+            }
+            (SettingKind::Range { .. }, Some(SettingValue::Range(range))) => {
+                let (least, most) = (range.least.as_ms(), range.most.as_ms());
+                [0.05, 0.25, 1.0, 2.0]
+                    .map(|times| format!("[{least},{}]", least + (most - least).max(1.0) * times))
+                    .join(",")
+            }
+            _ => continue,
+        };
+        list.push((setting.name.get(lang).to_owned(), format!("settings.{}={value}", setting.id)));
+    }
+    for (phase, threshold) in spec.phases.iter().zip(&scenario.thresholds) {
+        let most = (*threshold + 1).max(scenario.weights.iter().map(|weight| u32::from(*weight)).sum());
+        let name = say(words::NEEDS, lang, &[("phase", phase.name.get(lang))]);
+        list.push((words::capital(&name), format!("thresholds.{}=1..{most}/{most}", phase.id)));
+    }
+    for node in scenario.nodes().take(9) {
+        let name = say(words::WEIGHT_OF, lang, &[("node", &node.to_string())]);
+        list.push((name, format!("weights[{}]=0..5/6", node.index())));
+    }
+    list.push((words::DELAY.get(lang).to_owned(), "network.delay=1,5,10,20,50".to_owned()));
+    list.push((words::LOSS.get(lang).to_owned(), "network.loss=0,0.01,0.05,0.1,0.2".to_owned()));
+    list
+}
+
+/// The times that are worth measuring: the claims that start and end them.
+fn measures(scenario: &Scenario, lang: Lang) -> Vec<Offer<[String; 2]>> {
+    let from = if scenario.faults.is_empty() { String::new() } else { r#"{"fault": 1}"#.to_owned() };
+    let mut list = vec![(texts::ONLY_OUTCOME.get(lang).to_owned(), [String::new(), String::new()])];
+    if let Some(role) = scenario.spec().roles.iter().find(|role| role.is_office()) {
+        let name = say(texts::UNTIL_ROLE, lang, &[("role", role.name.get(lang))]);
+        list.push((name, [from.clone(), format!(r#"{{"role": "{}"}}"#, role.id)]));
+    }
+    list.push((
+        texts::UNTIL_ANSWER.get(lang).to_owned(),
+        [from.clone(), r#"{"answered": "anyone"}"#.to_owned()],
+    ));
+    list.push((texts::UNTIL_DECIDED.get(lang).to_owned(), [from, r#"{"decided": "everywhere"}"#.to_owned()]));
+    list
+}
+
+#[component]
+pub(crate) fn Sweep(props: &SearchProps) -> Html {
+    use_searches(&props.searches);
+    let (host, lang) = (&props.panel.host, props.panel.lang);
+    let scenario = host.read(|session| Rc::clone(session.focused().scenario()));
+    let form = use_state(|| Form { seeds: 200, ..Form::default() });
+    let is_own = use_state(|| scenario.sweep.is_some());
+    let search = props.searches.look(Kind::Sweep);
+    let going = search.as_ref().is_some_and(|search| search.stands == Stands::Going);
+    let start = {
+        let (searches, host, form, is_own) = (props.searches.clone(), host.clone(), (*form).clone(), *is_own);
+        Callback::from(move |_: MouseEvent| {
+            let (document, subject) = host.read(|session| {
+                let title = |lang| crate::shell::header::title(session, lang);
+                let scenario = session.focused().scenario();
+                let document = if is_own { to_json(&fewer(scenario)) } else { form.document(scenario) };
+                (document, Words::each(title))
+            });
+            searches.start(Kind::Sweep, Order::Sweep(SweepOrder { document }), subject);
+        })
+    };
+    let other = {
+        let is_own = is_own.setter();
+        Callback::from(move |_: MouseEvent| is_own.set(false))
+    };
+    let name = if search.is_none() { texts::START } else { texts::AGAIN };
+    html! {
+        <div class="search-body">
+            <p class="lead">{ texts::LEAD.get(lang) }</p>
+            if *is_own && scenario.sweep.is_some() {
+                <p>{ scenario.text.get(lang).to_owned() }</p>
+                <p class="hint">{ texts::OWN.get(lang) }{ " " }<button class="text-button" type="button" onclick={other}>{ texts::OTHER.get(lang) }</button></p>
+            } else {
+                { fill_in(&form, &scenario, lang) }
+            }
+            <div class="search-line">
+                // The button stays the same element, so that it keeps the focus when its meaning changes.
+                { if going { cancel_button(props, Kind::Sweep) } else if !*is_own && form.is_twice() { html! { <p class="trouble" role="alert">{ texts::SAME_FIELD.get(lang) }</p> } } else { button(lang, name, Icon::Play, search.is_none(), start) } }
+            </div>
+            <div>{ search.map(|search| state(props, &search)) }</div>
+            <Published host={host.clone()} {lang} on_open={is_own.setter()} />
+        </div>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct PublishedProps {
+    host: Host,
+    lang: Lang,
+    /// Told that the open scenario brings its own runs.
+    on_open: UseStateSetter<bool>,
+}
+
+/// A list of published experiments. Each opens its scenario, whose runs can then be started.
+#[component]
+fn Published(props: &PublishedProps) -> Html {
+    let PublishedProps { host, lang, on_open } = props.clone();
+    // Documents are read only when the list is opened.
+    let is_open = use_state_eq(|| false);
+    let list = use_memo(*is_open, |is_open| {
+        let read = PUBLISHED.iter().filter(|_| *is_open).filter_map(|text| from_json(text).ok());
+        read.map(Rc::new).collect::<Vec<_>>()
+    });
+    let show = {
+        let is_open = is_open.setter();
+        Callback::from(move |_: MouseEvent| is_open.set(true))
+    };
+    let entry = |scenario: &Rc<Scenario>| {
+        let (host, on_open, scenario) = (host.clone(), on_open.clone(), Rc::clone(scenario));
+        let title = scenario.title.get(lang).to_owned();
+        let click = Callback::from(move |_: MouseEvent| {
+            host.act(Action::Open(Box::new((*scenario).clone()), None));
+            on_open.set(true);
+        });
+        html! { <li key={title.clone()}><button class="text-button" type="button" onclick={click}>{ title }</button></li> }
+    };
+    html! {
+        <details class="fold">
+            <summary onclick={show}><h3>{ texts::PUBLISHED.get(lang) }</h3></summary>
+            <p class="hint">{ texts::PUBLISHED_LEAD.get(lang) }</p>
+            <ul class="plain-list">{ for list.iter().map(entry) }</ul>
+        </details>
+    }
+}
+
+/// The most runs for each combination of values of a published experiment.
+const OWN_RUNS: u64 = 1_000;
+
+/// The scenario with its own sweep limited to `OWN_RUNS` seeds.
+fn fewer(scenario: &Scenario) -> Scenario {
+    let mut fewer = scenario.untold();
+    if let Some(series) = &mut fewer.sweep {
+        series.seeds = series.seeds.min(OWN_RUNS);
+    }
+    fewer
+}
+
+/// The form.
+fn fill_in(form: &UseStateHandle<Form>, scenario: &Scenario, lang: Lang) -> Html {
+    let set = |change: fn(&mut Form, String)| {
+        let form = form.clone();
+        Callback::from(move |text: String| {
+            let mut next = (*form).clone();
+            change(&mut next, text);
+            form.set(next);
+        })
+    };
+    let text = |label: Text, value: &String, put: &Callback<String>| {
+        let oninput = put.reform(|event: InputEvent| input_value(&event));
+        html! { <input type="text" class="text-box" aria-label={label.get(lang)} spellcheck="false" autocomplete="off" autocapitalize="off" value={value.clone()} {oninput} /> }
+    };
+    let fields = fields(scenario, lang);
+    let names = |offers: &[Offer<String>]| {
+        offers.iter().map(|(name, _)| name.clone().into()).collect::<Vec<AttrValue>>()
+    };
+    let row = |label: Text, value: &String, put: Callback<String>| {
+        let chosen = fields.iter().position(|(_, offer)| path(offer) == path(value)).unwrap_or(0);
+        let pick = {
+            let (fields, put) = (fields.clone(), put.clone());
+            Callback::from(move |place: usize| {
+                put.emit(fields.get(place).map(|(_, offer)| offer.clone()).unwrap_or_default())
+            })
+        };
+        html! {
+            <div class="row sweep-row">
+                <span class="row-label">{ label.get(lang) }</span>
+                <Picker label={label.get(lang)} options={names(&fields)} {chosen} on_pick={pick} />
+                { text(texts::VALUES, value, &put) }
+            </div>
+        }
+    };
+    let measures = measures(scenario, lang);
+    let chosen = measures.iter().position(|(_, [_, to])| *to == form.to).unwrap_or(0);
+    let pick = {
+        let (form, measures) = (form.clone(), measures.clone());
+        Callback::from(move |place: usize| {
+            if let Some((_, [from, to])) = measures.get(place) {
+                form.set(Form { from: from.clone(), to: to.clone(), ..(*form).clone() });
+            }
+        })
+    };
+    let seeds = {
+        let form = form.clone();
+        Callback::from(move |seeds: Option<f64>| {
+            form.set(Form { seeds: seeds.map_or(1, |seeds| seeds as u32), ..(*form).clone() })
+        })
+    };
+    html! {
+        <div class="sweep-form">
+            { row(texts::VARY, &form.vary[0], set(|form, text| form.vary[0] = text)) }
+            if form.vary.iter().any(|text| !text.is_empty()) {
+                { row(texts::AND, &form.vary[1], set(|form, text| form.vary[1] = text)) }
+            }
+            <div class="row sweep-row">
+                <span class="row-label">{ texts::SEEDS.get(lang) }</span>
+                <NumberBox label={texts::SEEDS.get(lang)} value={Some(f64::from(form.seeds))} min={1.0} max={20_000.0} on_change={seeds} />
+            </div>
+            <div class="row sweep-row">
+                <span class="row-label">{ texts::MEASURE.get(lang) }</span>
+                <Picker label={texts::MEASURE.get(lang)} options={measures.iter().map(|(name, _)| name.clone().into()).collect::<Vec<AttrValue>>()} {chosen} on_pick={pick} />
+                if !form.to.is_empty() {
+                    { text(texts::FROM, &form.from, &set(|form, text| form.from = text)) }
+                    { text(texts::TO, &form.to, &set(|form, text| form.to = text)) }
+                }
+            </div>
+        </div>
+    }
+}
+
+fn state(props: &SearchProps, search: &Search) -> Html {
+    let lang = props.panel.lang;
+    if let Some(why) = trouble(search, lang) {
+        return html! { <p class="trouble" role="alert">{ why }</p> };
+    }
+    let Some(Report::Sweep(report)) = search.report.as_deref() else { return html! { <div /> } };
+    let going = search.stands == Stands::Going;
+    let SweepReport { done, of, rows } = report;
+    let left = search.elapsed_ms / 1e3 / (*done).max(1) as f64 * (of - done) as f64;
+    let said = if going {
+        say(texts::GOING, lang, &[("n", &words::number(left, 0))])
+    } else {
+        say(texts::DONE, lang, &[("n", &count(*done))])
+    };
+    let open = {
+        let (host, on_close, order) =
+            (props.panel.host.clone(), props.on_close.clone(), Rc::clone(&search.order));
+        let (rows, subject) = (rows.clone(), Rc::clone(&search.subject));
+        Callback::from(move |(row, run): (usize, u64)| {
+            let Order::Sweep(order) = &*order else { return };
+            if let Some(mut scenario) = rows.get(row).and_then(|row| opened(order, row, run)) {
+                let named = |title: &str| {
+                    if title.is_empty() { String::new() } else { format!("{title} · {}", scenario.seed) }
+                };
+                scenario.title = Words::new(named(&subject.en), named(&subject.zh));
+                host.act(Action::Open(Box::new(scenario), None));
+                on_close.emit(());
+            }
+        })
+    };
+    let save = {
+        let order = Rc::clone(&search.order);
+        Callback::from(move |_: MouseEvent| {
+            if let Order::Sweep(order) = &*order {
+                let _ = dom::save_file("sweep.json", "application/json", &order.document);
+            }
+        })
+    };
+    let document = if let Order::Sweep(order) = &*search.order { order.document.as_str() } else { "" };
+    let document = AttrValue::from(document.to_owned());
+    html! {
+        <div class="search-state">
+            { heard(if going { texts::RUNNING.get(lang) } else { &said }) }
+            { subject(search, lang) }
+            <p class="search-said" aria-hidden="true">{ said.clone() }</p>
+            <div class="search-line">{ going.then(|| bar(lang, texts::SWEEP, Some(*done as f64 / (*of).max(1) as f64))) }</div>
+            <Results rows={rows.clone()} {document} {open} {lang} />
+            <p class="hint">{ texts::ELSEWHERE.get(lang) }{ " " }<button class="text-button" type="button" onclick={save}>{ texts::SAVE.get(lang) }</button></p>
+        </div>
+    }
+}
+
+/// The most rows of the table and bars in the page at once; a slider reaches the others.
+const ROWS: usize = 42;
+/// The most varied values and published figures in these rows together.
+const VALUES: usize = 300;
+/// The same for the cells of a grid.
+const CELLS: usize = 150;
+
+#[derive(PartialEq, Properties)]
+struct ResultsProps {
+    rows: Vec<SweepRow>,
+    /// The document of the sweep.
+    document: AttrValue,
+    /// Opens a run, given its row and its number.
+    open: Callback<(usize, u64)>,
+    lang: Lang,
+}
+
+/// The results so far: as a grid, or as curves, bars and a table.
+#[component]
+fn Results(props: &ResultsProps) -> Html {
+    let &ResultsProps { ref rows, ref document, ref open, lang } = props;
+    let known = use_memo((document.clone(), lang), |(document, lang)| {
+        from_json(document).map_or_else(|_| Vec::new(), |of| fields(&of, *lang))
+    });
+    // Fields are named as in the form; others by their paths.
+    let named = |path: &str| {
+        let offer = known.iter().find(|(_, offer)| offer.split('=').next() == Some(path));
+        offer.map_or_else(|| path.to_owned(), |(name, _)| name.clone())
+    };
+    let sides = sides(rows);
+    let (all, most) = match &sides {
+        Some([down, across]) => (down.len(), CELLS / across.len()),
+        None => (rows.len(), ROWS.min(VALUES / tables::width(rows).max(1))),
+    };
+    let label = say(words::FIRST_ROW, lang, &[("table", texts::SWEEP.get(lang))]);
+    let Window { shown, slider, .. } = use_window(all, most, label, lang);
+    if let Some([down, across]) = &sides {
+        return html! { <>{ slider }{ grid(rows, [&down[shown], across], open, &named, lang) }</> };
+    }
+    html! {
+        <>
+            if rows.iter().any(|row| row.timed > 0) { { curves(rows, open, lang) } }
+            if rows.iter().all(|row| row.published.is_empty()) {
+                <Bars rows={rows.clone()} shown={shown.clone()} {slider} {open} {lang} />
+            } else {
+                { slider }
+            }
+            { table(rows, shown, open, &named, lang) }
+        </>
+    }
+}

@@ -1,0 +1,200 @@
+//! The results of a sweep as a table, or as a grid of two varied fields.
+
+use super::curves::CURVES;
+use crate::dialogs::search::count;
+use crate::timeline::what_if::tone_name;
+use crate::words::{self, say, sweep as texts};
+use quorate::model::Lang;
+use quorate::sweep::Outcome;
+use quorate::task::{Repeated, SweepRow};
+use std::ops::Range;
+use yew::prelude::*;
+
+/// The most characters of a varied value that are shown.
+const VALUE_MAX: usize = 120;
+
+/// The outcomes of the runs of a row, in words: `198 fine, 2 stuck`.
+fn outcomes(row: &SweepRow, lang: Lang) -> String {
+    let each = row.outcomes.iter().rev().map(|(outcome, runs, _)| counted(*outcome, *runs, lang));
+    each.collect::<Vec<_>>().join(lang.marks().comma)
+}
+
+/// A number of runs with an outcome: `2 stuck`.
+pub(super) fn counted(outcome: Outcome, runs: u64, lang: Lang) -> String {
+    format!("{} {}", count(runs), tone_name(outcome.into()).get(lang))
+}
+
+/// The number of runs of a row that were fine.
+fn fine(row: &SweepRow) -> u64 {
+    row.outcomes.iter().find(|(outcome, ..)| *outcome == Outcome::Fine).map_or(0, |(_, runs, _)| *runs)
+}
+
+/// The colour of a row by its worst outcome.
+fn tone(row: &SweepRow) -> &'static str {
+    match row.worst().0 {
+        Outcome::Fine => "",
+        Outcome::Stuck | Outcome::Undecided => "later",
+        Outcome::Lost | Outcome::Unsafe => "bad",
+    }
+}
+
+/// Our figure, the published one, and the confidence interval of ours.
+fn repeated(Repeated { measure, ours, interval, theirs }: &Repeated, lang: Lang) -> Html {
+    let number = |value: f64| words::number(value, if value < 100.0 { 3 } else { 1 });
+    let ours = ours.map_or_else(|| "–".to_owned(), number);
+    let interval = interval.map(|(from, to)| {
+        say(
+            texts::INTERVAL,
+            lang,
+            &[("from", &number(from)), ("to", &to.map_or_else(|| "∞".to_owned(), number))],
+        )
+    });
+    html! { <span key={measure.clone()}>{ format!("{measure} {ours} ({}) ", number(*theirs)) }<small>{ interval }</small></span> }
+}
+
+/// A time in ms that some share of the runs did not exceed, with its run.
+fn quantile(row: &SweepRow, percent: u64) -> Option<(f64, u64)> {
+    let place = (row.runs * percent).div_ceil(100).max(1) - 1;
+    (place < row.timed)
+        .then(|| row.times.get((place as usize * row.times.len()) / row.timed.max(1) as usize).copied())?
+}
+
+/// The paths of all varied fields. Cases need not all set the same ones.
+fn varied(rows: &[SweepRow]) -> Vec<&str> {
+    let mut fields: Vec<&str> =
+        rows.iter().flat_map(|row| &row.vary).map(|(path, _)| path.as_str()).collect();
+    fields.sort_unstable();
+    fields.dedup();
+    fields
+}
+
+/// The most values and published figures in a row of the table.
+pub(super) fn width(rows: &[SweepRow]) -> usize {
+    varied(rows).len() + rows.iter().map(|row| row.published.len()).max().unwrap_or(0)
+}
+
+/// The rows that are `shown`, as a table.
+pub(super) fn table(
+    rows: &[SweepRow],
+    shown: Range<usize>,
+    open: &Callback<(usize, u64)>,
+    named: &dyn Fn(&str) -> String,
+    lang: Lang,
+) -> Html {
+    let fields = varied(rows);
+    let is_timed = rows.iter().any(|row| row.timed > 0);
+    let is_published = rows.iter().any(|row| !row.published.is_empty());
+    let opens = |place: usize, run: u64, text: String, class: &'static str| {
+        let open = open.clone();
+        let label = say(texts::OPEN_RUN, lang, &[("what", &text)]);
+        html! { <button class={classes!("text-button", class)} type="button" title={label.clone()} aria-label={label} onclick={Callback::from(move |_: MouseEvent| open.emit((place, run)))}>{ text }</button> }
+    };
+    let row = |(place, row): (usize, &SweepRow)| {
+        let step = rows.len().div_ceil(CURVES).max(1);
+        let hue =
+            (is_timed && place % step == 0).then(|| format!("sweep-key hue-{}", 1 + place / step % CURVES));
+        let time = |percent: u64| match quantile(row, percent) {
+            Some((ms, run)) => opens(place, run, format!("{} ms", words::number(ms, 1)), ""),
+            // Too many runs have no time.
+            None => {
+                html! { { say(texts::ONLY, lang, &[("n", &count(row.timed)), ("m", &count(row.runs))]) } }
+            }
+        };
+        let published = row.published.iter().map(|figure| repeated(figure, lang));
+        html! {
+            <tr key={place}>
+                { for fields.iter().map(|field| html! { <th key={(*field).to_owned()} scope="row"><i class={hue.clone()} />{ value(row, field) }</th> }) }
+                <td>{ opens(place, row.worst().1, outcomes(row, lang), tone(row)) }</td>
+                if is_timed { <td>{ time(50) }</td><td>{ time(90) }</td> }
+                if is_published { <td class="sweep-theirs">{ for published }</td> }
+            </tr>
+        }
+    };
+    html! {
+        <div class="compare-scroll" tabindex="0" role="group" aria-label={texts::SWEEP.get(lang)}>
+            <table class="compare sweep-table">
+                <thead><tr>
+                    { for fields.iter().map(|field| html! { <th key={(*field).to_owned()} scope="col">{ named(field) }</th> }) }
+                    <th scope="col">{ texts::COL_OUTCOME.get(lang) }</th>
+                    if is_timed { <th scope="col">{ texts::COL_MEDIAN.get(lang) }</th><th scope="col">{ texts::COL_NINETY.get(lang) }</th> }
+                    if is_published { <th scope="col">{ texts::COL_THEIRS.get(lang) }</th> }
+                </tr></thead>
+                <tbody>{ for shown.clone().zip(&rows[shown]).map(row) }</tbody>
+            </table>
+        </div>
+    }
+}
+
+/// The value of a field in a row; empty if the row does not vary it.
+fn value(row: &SweepRow, field: &str) -> String {
+    let known = row.vary.iter().find(|(path, _)| path == field);
+    known.map(|(_, value)| rounded(value)).unwrap_or_default()
+}
+
+/// A varied value as a label. A fraction keeps three decimals, or three significant digits if it is small.
+pub(super) fn rounded(value: &str) -> String {
+    match value.parse::<f64>() {
+        Ok(number) if number.fract() != 0.0 => {
+            words::number(number, (2.0 - number.abs().log10().floor()).max(3.0) as usize)
+        }
+        Ok(_) | Err(_) => words::cut(value, VALUE_MAX).unwrap_or_else(|| value.to_owned()),
+    }
+}
+
+/// The values of two fields, down and across, if there is a row for each combination and no published figure beside it.
+pub(super) fn sides(rows: &[SweepRow]) -> Option<[Vec<&str>; 2]> {
+    if rows.len() <= 2 || rows.iter().any(|row| row.vary.len() != 2 || !row.published.is_empty()) {
+        return None;
+    }
+    let side = |field: usize| {
+        let mut values: Vec<&str> = Vec::new();
+        for row in rows {
+            let value = row.vary[field].1.as_str();
+            if !values.contains(&value) {
+                values.push(value);
+            }
+        }
+        values
+    };
+    Some([side(0), side(1)]).filter(|[down, across]| rows.len() == down.len() * across.len())
+}
+
+/// Two varied fields as a grid: each cell is a combination, and opens its worst run.
+pub(super) fn grid(
+    rows: &[SweepRow],
+    [down, across]: [&[&str]; 2],
+    open: &Callback<(usize, u64)>,
+    named: &dyn Fn(&str) -> String,
+    lang: Lang,
+) -> Html {
+    let is_timed = rows.iter().any(|row| row.timed > 0);
+    let cell = |one: &str, other: &str| {
+        let Some((place, row)) =
+            rows.iter().enumerate().find(|(_, row)| row.vary[0].1 == one && row.vary[1].1 == other)
+        else {
+            return html! { <td key={other.to_owned()} /> };
+        };
+        let text = match quantile(row, 50) {
+            Some((ms, _)) => format!("{} ms", words::number(ms, 0)),
+            None if is_timed => "–".to_owned(),
+            None => format!("{} %", fine(row) * 100 / row.runs.max(1)),
+        };
+        let (open, run, title) = (open.clone(), row.worst().1, outcomes(row, lang));
+        html! {
+            <td key={other.to_owned()} class={tone(row)}>
+                <button class={classes!("text-button", tone(row))} type="button" title={title.clone()} aria-label={format!("{text}: {title}")} onclick={Callback::from(move |_: MouseEvent| open.emit((place, run)))}>{ text }</button>
+            </td>
+        }
+    };
+    let (first, second) =
+        rows.first().map(|row| (named(&row.vary[0].0), named(&row.vary[1].0))).unwrap_or_default();
+    html! {
+        <div class="compare-scroll" tabindex="0" role="group" aria-label={texts::SWEEP.get(lang)}>
+            <table class="compare sweep-grid">
+                <caption>{ say(if is_timed { texts::GRID_TIME } else { texts::GRID }, lang, &[("down", &first), ("across", &second)]) }</caption>
+                <thead><tr><td />{ for across.iter().map(|value| html! { <th key={(*value).to_owned()} scope="col">{ rounded(value) }</th> }) }</tr></thead>
+                <tbody>{ for down.iter().map(|one| html! { <tr key={(*one).to_owned()}><th scope="row">{ rounded(one) }</th>{ for across.iter().map(|other| cell(one, other)) }</tr> }) }</tbody>
+            </table>
+        </div>
+    }
+}

@@ -1,0 +1,558 @@
+//! Communication with the surrounding page, and the bar that an embedded run shows above itself.
+//!
+//! Both sides send objects with `quorate: 1`; `docs/book/en/embedding.md` lists them. Messages from any
+//! other window are ignored.
+
+use super::{Asked, Controls, LOOK, View, asked, stand_on};
+use crate::controls::icons::{Icon, icon};
+use crate::host::mode::Mode;
+use crate::host::{Host, PanelProps, Theme};
+use crate::platform::dom::{self, Listener, Timeout};
+use crate::platform::sliced::next_true;
+use crate::platform::storage;
+use crate::setup::Shown;
+use crate::shell::address;
+use crate::shell::header::title;
+use crate::shell::opening;
+use crate::words::{self, say};
+use js_sys::{JSON, Object, Reflect};
+use quorate::model::{Lang, PropertyKind, Time};
+use quorate::scenario::{Claim, LINK_MAX, Scenario, to_json, to_link, too_large};
+use quorate::session::{Action, Session};
+use quorate::view::{Check, Face};
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use serde_wasm_bindgen::Serializer;
+use std::cell::{Cell, RefCell};
+use std::collections::VecDeque;
+use std::rc::Rc;
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::{MessageEvent, Window};
+use yew::prelude::*;
+
+/// The version of the messages.
+const VERSION: f64 = 1.0;
+/// The shortest time between two messages that only report the time, in ms.
+const TIME_MS: f64 = 100.0;
+
+thread_local! {
+    /// Requests that wait for an earlier one.
+    static WAITING: RefCell<VecDeque<JsValue>> = const { RefCell::new(VecDeque::new()) };
+    /// Messages that will be answered when the run that they ask for is ready.
+    static LATER: RefCell<Vec<JsValue>> = const { RefCell::new(Vec::new()) };
+}
+
+/// A request of the surrounding page.
+#[derive(Debug, Deserialize)]
+#[serde(tag = "do", rename_all = "lowercase", deny_unknown_fields)]
+enum Deed {
+    /// Start playing.
+    Play {},
+    /// Stop playing.
+    Pause {},
+    /// Go to a time, in ms.
+    Seek { at: f64 },
+    /// Go to the next moment at which a claim comes true.
+    Until { claim: Value },
+    /// Open a scenario: its name in the gallery, or a document.
+    Open { scenario: Value, at: Option<f64> },
+    /// Start again and undo all changes.
+    Restart {},
+    /// Change colours or language.
+    Look { theme: Option<String>, lang: Option<String>, ground: Option<String> },
+}
+
+/// The arguments of each request, for the answer to a wrong one.
+const DEEDS: [(&str, &str); 7] = [
+    ("play", "nothing else"),
+    ("pause", "nothing else"),
+    ("restart", "nothing else"),
+    ("seek", "only `at`, a time in ms"),
+    ("until", "only `claim`, an object as in a scenario's claims"),
+    ("open", "only `scenario`, a name or a document, and `at`, a time in ms"),
+    ("look", "only `theme`, `lang` and `ground`, which are texts"),
+];
+
+/// The state of the run, as it is reported.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+struct State {
+    /// The moment on show, in ms.
+    at: f64,
+    /// The length of the run, in ms.
+    duration: f64,
+    playing: bool,
+    ended: bool,
+    verdicts: Vec<Verdict>,
+}
+
+/// The status of a property at the moment on show.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+struct Verdict {
+    property: &'static str,
+    /// Whether it holds; `None` if that is not decided.
+    holds: Option<bool>,
+}
+
+impl State {
+    fn of(session: &Session) -> Self {
+        let (run, frame) = (session.run(), session.frame());
+        let verdicts =
+            run.standings().into_iter().filter(|standing| standing.kind != PropertyKind::Sometimes);
+        Self {
+            at: frame.at.as_ms(),
+            duration: run.end().as_ms(),
+            playing: session.playback().playing,
+            ended: frame.at >= run.end(),
+            verdicts: verdicts
+                .map(|standing| Verdict {
+                    property: standing.word.id,
+                    holds: match Check::of(&standing, run, frame).face() {
+                        Face::Good | Face::Later => Some(true),
+                        Face::Bad => Some(false),
+                        Face::Open | Face::Unknown => None,
+                    },
+                })
+                .collect(),
+        }
+    }
+}
+
+/// The window of the surrounding page; `None` if there is none.
+fn around() -> Option<Window> {
+    dom::window()?.parent().ok().flatten().filter(|_| dom::is_framed())
+}
+
+/// Converts a value to a JavaScript object.
+fn object(crosses: &impl Serialize) -> Object {
+    let value = crosses.serialize(&Serializer::json_compatible());
+    value.map_or_else(|_| Object::new(), JsCast::unchecked_into)
+}
+
+fn put(object: &Object, name: &str, value: &JsValue) {
+    // Setting a field of a plain object cannot fail.
+    let _ = Reflect::set(object, &name.into(), value);
+}
+
+/// Reports an event to the surrounding page.
+fn post(event: &str, fields: Object) {
+    put(&fields, "event", &event.into());
+    send(&fields);
+}
+
+/// Answers the message with this id.
+fn answer(id: &JsValue, fields: Object) {
+    put(&fields, "id", id);
+    send(&fields);
+}
+
+fn send(message: &Object) {
+    put(message, "quorate", &VERSION.into());
+    if let Some(around) = around() {
+        // Any origin may receive it: the surrounding page has chosen what this page shows.
+        let _ = around.post_message(message, "*");
+    }
+}
+
+/// An answer that says why a request was refused.
+fn refusal(why: &str) -> Object {
+    let fields = Object::new();
+    put(&fields, "error", &why.into());
+    fields
+}
+
+/// Listens for requests of the surrounding page and answers them in order: when `act` is done, or if it returns `None`,
+/// when the next run is ready. Messages from other windows, or without the field `quorate`, are ignored.
+fn listen(act: impl AsyncFn(Deed) -> Result<Option<Object>, String> + 'static) -> Option<Listener> {
+    let around = JsValue::from(around()?);
+    let window = dom::window()?;
+    let get = |data: &JsValue, name: &str| Reflect::get(data, &name.into()).unwrap_or(JsValue::UNDEFINED);
+    // Only the listener keeps this alive, so that a run that is gone takes no further request.
+    let state = Rc::new((act, Cell::new(false)));
+    let go_on = move || {
+        if state.1.replace(true) {
+            return;
+        }
+        let state = Rc::downgrade(&state);
+        spawn_local(async move {
+            while let Some(state) = state.upgrade() {
+                let (act, is_busy) = &*state;
+                let Some(data) = WAITING.with_borrow_mut(VecDeque::pop_front) else {
+                    return is_busy.set(false);
+                };
+                match async { act(read(&data)?).await }.await {
+                    Ok(Some(state)) => answer(&get(&data, "id"), state),
+                    // All further requests are for the next run.
+                    Ok(None) => return LATER.with_borrow_mut(|later| later.push(get(&data, "id"))),
+                    Err(why) => answer(&get(&data, "id"), refusal(&why)),
+                }
+            }
+        });
+    };
+    go_on();
+    Some(Listener::new(&window, "message", move |event| {
+        let Ok(event) = event.dyn_into::<MessageEvent>() else { return };
+        let is_asked = event.source().is_some_and(|source| JsValue::from(source) == around);
+        if is_asked && !get(&event.data(), "quorate").is_undefined() {
+            WAITING.with_borrow_mut(|waiting| waiting.push_back(event.data()));
+            go_on();
+        }
+    }))
+}
+
+/// The request in a message, or a sentence that says what was expected.
+fn read(message: &JsValue) -> Result<Deed, String> {
+    let deed = Object::assign(&Object::new(), message.unchecked_ref());
+    let version = Reflect::get(&deed, &"quorate".into()).ok().and_then(|version| version.as_f64());
+    if version != Some(VERSION) {
+        return Err(format!("`quorate` should be {VERSION}, the version of these messages."));
+    }
+    for name in ["quorate", "id"] {
+        let _ = Reflect::delete_property(&deed, &name.into());
+    }
+    let asked = Reflect::get(&deed, &"do".into()).ok().and_then(|name| name.as_string()).unwrap_or_default();
+    // A message may be nested without end, or contain itself. As a text it has limits.
+    let text = JSON::stringify(&deed).unwrap_or_else(|_| "".into());
+    if text.length() as usize > LINK_MAX {
+        return Err(too_large(text.length() as usize).sentence(Lang::En));
+    }
+    serde_json::from_str(&String::from(text)).map_err(|_| {
+        match DEEDS.iter().find(|(name, _)| *name == asked) {
+            Some((name, takes)) => format!("`{name}` takes {takes}."),
+            None => odd("do", &DEEDS.map(|(name, _)| name).join(", "), &asked),
+        }
+    })
+}
+
+/// Says that an option has an unknown value.
+fn odd(name: &str, values: &str, asked: &str) -> String {
+    say(words::EMBED_ODD, Lang::En, &[("name", name), ("values", values), ("asked", asked)])
+}
+
+/// Opens what a fragment asks for. The surrounding page gets no additional entry in its history.
+fn begin(fragment: &str) {
+    dom::set_fragment(fragment, None, false);
+    dom::dispatch("hashchange");
+}
+
+/// Opens a scenario in the present mode.
+fn open(scenario: &Value, at: Option<f64>) {
+    let text = scenario.as_str().map_or_else(|| scenario.to_string(), str::to_owned);
+    let field = if text.trim_start().starts_with('{') { "json" } else { "scenario" };
+    let mut fragment = format!("#{field}={}", js_sys::encode_uri_component(&text));
+    if let Some(at) = at {
+        fragment.push_str(&format!("&t={at}"));
+    }
+    let Asked { view, mode, .. } = asked();
+    fragment.push_str(&format!("&open={}", view.map_or(mode.name(), View::name)));
+    begin(&fragment);
+}
+
+/// Applies colours and language from the surrounding page, and keeps them for later runs.
+fn look(
+    theme: Option<&str>,
+    lang: Option<&str>,
+    ground: Option<&str>,
+) -> Result<(Option<Theme>, Option<Lang>), String> {
+    let theme =
+        theme.map(|name| storage::theme_of(name).ok_or_else(|| odd("theme", "auto, light, dark", name)));
+    let lang = lang.map(|tag| Lang::of(tag).ok_or_else(|| odd("lang", &Lang::CODES.join(", "), tag)));
+    let (theme, lang) = (theme.transpose()?, lang.transpose()?);
+    stand_on(ground.unwrap_or_default());
+    let before = LOOK.get();
+    LOOK.set((theme.or(before.0), lang.or(before.1)));
+    Ok((theme, lang))
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct RefusedProps {
+    pub(super) why: AttrValue,
+}
+
+/// Shows why there is no run.
+#[component]
+pub(super) fn Refused(props: &RefusedProps) -> Html {
+    let update = use_force_update();
+    // Not an effect, for the same reason as in `Around`.
+    let _heard = use_memo(props.why.clone(), |why| {
+        let why = why.clone();
+        listen(async move |deed| {
+            match deed {
+                Deed::Open { scenario, at } => {
+                    open(&scenario, at);
+                    return Ok(None);
+                }
+                Deed::Look { theme, lang, ground } => {
+                    look(theme.as_deref(), lang.as_deref(), ground.as_deref())?;
+                    update.force_update();
+                }
+                Deed::Play {}
+                | Deed::Pause {}
+                | Deed::Seek { .. }
+                | Deed::Until { .. }
+                | Deed::Restart {} => {
+                    return Err(why.to_string());
+                }
+            }
+            Ok(Some(Object::new()))
+        })
+    });
+    use_effect_with(props.why.clone(), |why| {
+        post("error", refusal(why));
+        LATER.take().iter().for_each(|id| answer(id, refusal(why)));
+        want(own(".embed-refusal p") + 40);
+    });
+    let Asked { lang, theme, .. } = asked();
+    let lang = lang.unwrap_or_default();
+    dom::set_root("lang", lang.tag());
+    dom::set_root("data-theme", storage::theme_name(theme.unwrap_or_default()));
+    html! {
+        <main class="embed-refusal">
+            <p role="alert">{ say(words::NOT_OPENED, lang, &[("why", &props.why)]) }</p>
+        </main>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct AroundProps {
+    pub(crate) panel: PanelProps,
+    pub(crate) asked: Asked,
+    pub(crate) on_theme: Callback<Theme>,
+    pub(crate) on_lang: Callback<Lang>,
+}
+
+/// The state last reported to the surrounding page.
+#[derive(Default)]
+struct Told {
+    run: Option<(State, Rc<Scenario>)>,
+    stop: usize,
+    goal: bool,
+    /// When the time was last reported.
+    at_ms: f64,
+    /// Reports the time again later, if it was too early to do so.
+    again: Option<Timeout>,
+    /// The width of the frame, and the height that was requested for it.
+    size: (i32, i32),
+}
+
+/// The bar above an embedded run: its title, a button to restart it, and a link to the whole page.
+#[component]
+pub(crate) fn Around(props: &AroundProps) -> Html {
+    let PanelProps { host, lang, .. } = &props.panel;
+    let (lang, asked) = (*lang, props.asked);
+    let update = use_force_update();
+    // Not an effect, as the next message could arrive before that runs.
+    let _heard = use_memo((), |()| {
+        let props = props.clone();
+        listen(async move |deed| carry_out(&props, deed).await)
+    });
+    {
+        let update = update.clone();
+        use_effect_with((), move |()| {
+            let resized =
+                dom::window().map(|window| Listener::new(&window, "resize", move |_| update.force_update()));
+            move || drop(resized)
+        });
+    }
+    {
+        let (told, host) = (use_mut_ref(Told::default), host.clone());
+        use_effect(move || {
+            let mut told = told.borrow_mut();
+            host.read(|session| {
+                told.tell(session, lang, &update);
+                told.want(asked, session.scenario().weights.len());
+            });
+        });
+    }
+    let (name, at, scenario) =
+        host.read(|session| (title(session, lang), session.frame().at, Shown(Rc::clone(session.scenario()))));
+    let link = use_memo(scenario, |scenario| to_link(&scenario.0, None));
+    if asked.controls == Controls::None {
+        return html! { <header class="ways"><h1 class="unseen">{ name }</h1></header> };
+    }
+    let restart = Callback::from(|_: MouseEvent| {
+        begin(&opening::fragment());
+        dom::focus_soon("restart".to_owned());
+    });
+    let text = words::EMBED_RESTART.get(lang);
+    html! {
+        <header class="ways">
+            <h1 title={name.clone()}>{ name.clone() }</h1>
+            <button id="restart" class="btn quiet" type="button" aria-label={text} title={text} onclick={restart}>{ icon(Icon::Undo) }<span>{ text }</span></button>
+            <a class="btn quiet" target="_blank" rel="noopener" href={whole(&link, at, asked.mode)}>{ words::EMBED_WHOLE.get(lang) }</a>
+        </header>
+    }
+}
+
+/// The address of the whole page with the same run at the same moment.
+fn whole(link: &str, at: Time, mode: Mode) -> String {
+    format!("{}{link}&t={}&open={}", dom::base_address(), at.as_ms(), mode.name())
+}
+
+/// Opens the whole page in a new tab, at the goal that the reader is trying.
+pub(crate) fn open_whole(host: &Host, mode: Mode) {
+    let address = host.read(|session| {
+        let goal = session.goal().map(|goal| address::goal(session.scenario(), session.origin(), goal));
+        whole(&address::link_to(session.scenario(), session.scenario()), session.frame().at, mode)
+            + &goal.unwrap_or_default()
+    });
+    if let Some(window) = dom::window() {
+        let _ = window.open_with_url_and_target_and_features(&address, "_blank", "noopener");
+    }
+}
+
+/// Goes to a moment. One that is far from a checkpoint is reached in several tasks, as a hidden frame gets no
+/// animation frames.
+async fn seek(host: &Host, at: Time) {
+    host.act(Action::SeekPast(at));
+    while host.read(|session| session.is_awaited() && session.computing().is_none()) {
+        dom::sleep(0).await;
+        host.tick(0.0, || false);
+        host.refresh();
+    }
+}
+
+async fn carry_out(props: &AroundProps, deed: Deed) -> Result<Option<Object>, String> {
+    let host = &props.panel.host;
+    match deed {
+        Deed::Play {} => host.act(Action::Play),
+        Deed::Pause {} => host.act(Action::Pause),
+        Deed::Seek { at } if at.is_finite() && at >= 0.0 => {
+            seek(host, Time((at * 1e3).round() as u64)).await;
+        }
+        Deed::Seek { at } => return Err(format!("`at` should be a time in ms, not {at}.")),
+        Deed::Until { claim } => {
+            let at = next(host, &claim).await?;
+            host.act(Action::Pause);
+            seek(host, at).await;
+        }
+        Deed::Open { scenario, at } => {
+            open(&scenario, at);
+            return Ok(None);
+        }
+        Deed::Restart {} => {
+            begin(&opening::fragment());
+            return Ok(None);
+        }
+        Deed::Look { theme, lang, ground } => {
+            let (theme, lang) = look(theme.as_deref(), lang.as_deref(), ground.as_deref())?;
+            theme.into_iter().for_each(|theme| props.on_theme.emit(theme));
+            lang.into_iter().for_each(|lang| props.on_lang.emit(lang));
+        }
+    }
+    Ok(Some(host.read(|session| object(&State::of(session)))))
+}
+
+/// The next time at which a claim comes true. It is always about the scenario's own protocol, whichever lab has the
+/// focus.
+async fn next(host: &Host, claim: &Value) -> Result<Time, String> {
+    let (lang, scenario) = (host.lang(), host.read(|session| Rc::clone(session.scenario())));
+    let computing = || words::EMBED_COMPUTING.get(lang).to_owned();
+    if host.read(Session::computing).is_some() {
+        return Err(computing());
+    }
+    let claim = Claim::from_json(&claim.to_string(), &scenario).map_err(|refusal| refusal.sentence(lang))?;
+    let never = || say(words::EMBED_NEVER, lang, &[("claim", claim.text(scenario.spec()).get(lang))]);
+    next_true(host, claim, Session::first).await.ok_or_else(computing)?.ok_or_else(never)
+}
+
+impl Told {
+    /// Reports all changes since the last call. Nothing is reported before the run is complete.
+    fn tell(&mut self, session: &Session, lang: Lang, update: &UseForceUpdateHandle) {
+        if session.computing().is_some() || self.run.is_none() && session.is_awaited() {
+            return;
+        }
+        let (now, scenario) = (State::of(session), session.scenario());
+        let say = |event: &str| post(event, object(&now));
+        let say_scenario = |event: &str| {
+            let fields = object(&now);
+            put(&fields, "scenario", &js_sys::JSON::parse(&to_json(scenario)).unwrap_or_default());
+            post(event, fields);
+        };
+        let goal = session.trial().is_some_and(|(_, trial)| trial.is_reached());
+        let stop = session.stop();
+        let Some((before, opened)) = self.run.as_mut() else {
+            say_scenario("ready");
+            LATER.take().iter().for_each(|id| answer(id, object(&now)));
+            (self.run, self.stop, self.goal) = (Some((now, Rc::clone(scenario))), stop, goal);
+            return;
+        };
+        if !Rc::ptr_eq(opened, scenario) {
+            *opened = Rc::clone(scenario);
+            say_scenario("edit");
+        }
+        if before.playing != now.playing {
+            say(if now.playing { "play" } else { "pause" });
+        }
+        let broken =
+            |state: &State| state.verdicts.iter().filter(|verdict| verdict.holds == Some(false)).count();
+        if broken(before) < broken(&now) {
+            say("violation");
+        }
+        if goal && !self.goal {
+            say("goal");
+        }
+        if stop != self.stop
+            && let Some(telling) = session.telling(lang)
+        {
+            let fields = object(&now);
+            put(&fields, "say", &telling.caption.text.into());
+            post("beat", fields);
+        }
+        (self.stop, self.goal) = (stop, goal);
+        let since = dom::now_ms() - self.at_ms;
+        if before.at == now.at {
+            *before = now;
+        } else if since >= TIME_MS {
+            say("timeupdate");
+            *before = now;
+            (self.at_ms, self.again) = (dom::now_ms(), None);
+        } else {
+            *before = State { at: before.at, ..now };
+            let update = update.clone();
+            self.again = Some(Timeout::new((TIME_MS - since) as i32 + 1, move || update.force_update()));
+        }
+    }
+
+    /// Requests a height for the frame. It only grows while the width stays the same, so that the text below
+    /// does not jump.
+    fn want(&mut self, asked: Asked, nodes: usize) {
+        let (width, height) = wanted(asked, nodes);
+        if width != self.size.0 || height > self.size.1 {
+            self.size = (width, height);
+            want(height);
+        }
+    }
+}
+
+/// Requests a height for the frame, in px.
+fn want(height: i32) {
+    let fields = Object::new();
+    put(&fields, "height", &height.into());
+    post("height", fields);
+}
+
+/// The height of an element, in px.
+fn own(selector: &str) -> i32 {
+    let found = dom::document().and_then(|document| document.query_selector(selector).ok().flatten());
+    found.map_or(0, |element| element.client_height())
+}
+
+/// The width of the frame, and the height that the run needs.
+fn wanted(asked: Asked, nodes: usize) -> (i32, i32) {
+    let root = dom::document().and_then(|document| document.document_element());
+    let width = root.map_or(0, |root| root.client_width());
+    // In a narrow frame, the sentence stands above the picture.
+    let caption = if width < 560 { 120 } else { 0 };
+    let stage = (width / 2).clamp(250, 420);
+    let lanes = 24 + 26 * nodes.min(12) as i32;
+    let transport = if asked.controls == Controls::None { 0 } else { 46 };
+    let run = match (asked.view, asked.mode) {
+        (Some(View::Stage), _) => caption + stage + transport,
+        (Some(View::Lanes), _) => lanes + transport,
+        (Some(View::Split), _) => caption + stage + lanes + transport,
+        (None, Mode::Watch | Mode::Present) => stage + own(".say") + own(".watch-time"),
+        (None, Mode::Workbench) => 2 * stage,
+    };
+    (width, own(".ways") + run)
+}

@@ -1,0 +1,261 @@
+//! Reads how the page is to be shown: on its own, or embedded in another page.
+
+mod around;
+
+use super::host::Theme;
+use super::words::{self, say};
+use crate::host::mode::{Mode, field};
+use crate::platform::dom::{self, Listener};
+use crate::platform::storage;
+use crate::shell::app::{App, Begun, first_lang};
+use crate::shell::opening::{self, Opened, Opening};
+use around::Refused;
+pub(crate) use around::{Around, open_whole};
+use quorate::model::Lang;
+use quorate::scenario::{OF_RUN, from_address};
+use std::cell::Cell;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// A part of the workbench that an embedded page shows on its own.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum View {
+    /// Stage and timeline.
+    Split,
+    /// The stage alone.
+    Stage,
+    /// The timeline alone.
+    Lanes,
+}
+
+/// The controls of an embedded page.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
+pub(crate) enum Controls {
+    /// The complete transport.
+    Full,
+    /// Play, steps and time.
+    #[default]
+    Play,
+    /// No controls.
+    None,
+}
+
+/// The options in the address:
+/// `?embed&controls=play&theme=dark&lang=zh#scenario=raft/leader-crash&open=stage`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Asked {
+    /// Whether the page is embedded in another one.
+    pub(crate) embed: bool,
+    /// The part of the workbench to show; `None`: the run in its `mode`.
+    pub(crate) view: Option<View>,
+    /// The mode in which the run is shown.
+    pub(crate) mode: Mode,
+    /// The controls.
+    pub(crate) controls: Controls,
+    /// The colours, if the address names them.
+    pub(crate) theme: Option<Theme>,
+    /// The language, if the address names one.
+    pub(crate) lang: Option<Lang>,
+}
+
+impl View {
+    /// All parts, in the order in which they are offered.
+    pub(crate) const ALL: [Self; 3] = [Self::Split, Self::Stage, Self::Lanes];
+
+    fn find(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|view| view.name() == name)
+    }
+
+    /// The name in the address.
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::Split => "split",
+            Self::Stage => "stage",
+            Self::Lanes => "lanes",
+        }
+    }
+}
+
+impl Controls {
+    /// All choices, in the order in which they are offered.
+    pub(crate) const ALL: [Self; 3] = [Self::Full, Self::Play, Self::None];
+
+    /// The name in the address.
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::Full => "full",
+            Self::Play => "play",
+            Self::None => "none",
+        }
+    }
+}
+
+thread_local! {
+    /// Colours and language that the surrounding page has set by a message.
+    static LOOK: Cell<(Option<Theme>, Option<Lang>)> = const { Cell::new((None, None)) };
+}
+
+/// The query of the address.
+fn query() -> Option<web_sys::UrlSearchParams> {
+    web_sys::UrlSearchParams::new_with_str(&dom::window()?.location().search().ok()?).ok()
+}
+
+/// The options in the address, with later changes by the surrounding page.
+pub(crate) fn asked() -> Asked {
+    let query = query();
+    let get = |name: &str| query.as_ref().and_then(|query| query.get(name)).unwrap_or_default();
+    let fragment = opening::fragment();
+    let mode = Mode::asked(&fragment);
+    let view = field(&fragment, "open").and_then(View::find).or_else(|| View::find(&get("view")));
+    let (theme, lang) = LOOK.get();
+    Asked {
+        embed: query.as_ref().is_some_and(|query| query.has("embed")),
+        view: if mode.is_some() { None } else { view.or(Some(View::Split)) },
+        mode: mode.unwrap_or(Mode::Workbench),
+        controls: Controls::ALL.into_iter().find(|kind| kind.name() == get("controls")).unwrap_or_default(),
+        theme: theme.or_else(|| storage::theme_of(&get("theme"))),
+        lang: lang.or_else(|| Lang::of(&get("lang"))),
+    }
+}
+
+/// The fields of the scenario that may be edited, from `edits=weights,faults`; `None`: all.
+///
+/// # Errors
+/// The name that is not such a field.
+fn edits() -> Result<Option<Vec<&'static str>>, String> {
+    let names = query().and_then(|query| query.get("edits")).unwrap_or_else(|| "all".to_owned());
+    let known = |name: &str| OF_RUN.into_iter().find(|known| *known == name).ok_or_else(|| name.to_owned());
+    match names.as_str() {
+        "all" => Ok(None),
+        "none" => Ok(Some(Vec::new())),
+        names => names.split(',').map(known).collect::<Result<_, _>>().map(Some),
+    }
+}
+
+/// For a dark and a light background, the range of each colour channel in which all of this page's texts are
+/// readable.
+const GROUNDS: [std::ops::RangeInclusive<u8>; 2] = [0..=45, 240..=255];
+
+/// Takes over the background of the surrounding page, `rgb(20, 22, 30)`, if all texts are readable on it.
+fn stand_on(ground: &str) {
+    let channels = ground.strip_prefix("rgb(").and_then(|rest| rest.strip_suffix(')'));
+    let channels = channels.map(|list| list.split(',').map(|channel| channel.trim().parse().ok()).collect());
+    let fits = |channels: Vec<u8>| {
+        GROUNDS
+            .iter()
+            .any(|range| channels.len() == 3 && channels.iter().all(|channel| range.contains(channel)))
+    };
+    if channels.flatten().is_some_and(fits) {
+        dom::set_root_property("--paper", ground);
+        dom::set_root_property("--panel", &format!("color-mix(in srgb, {ground} 96%, white)"));
+    } else {
+        dom::set_root_property("--paper", "");
+        dom::set_root_property("--panel", "");
+    }
+}
+
+/// The options in the query. The first five are suggested for a mistyped name: `embed` is there already, and
+/// `view` is the old name of `open`.
+const OPTIONS: [&str; 7] = ["controls", "edits", "theme", "lang", "ground", "embed", "view"];
+
+/// Reports an unknown option or value in the query, in a sentence; a mistyped name must not silently show
+/// something else.
+fn mistyped(lang: Lang) -> Option<String> {
+    let query = query()?;
+    if ["scenario", "s", "json", "open", "t"].iter().any(|name| query.has(name)) {
+        return Some(words::EMBED_AFTER_HASH.get(lang).to_owned());
+    }
+    let odd = |name: &str, values: &[&str], asked: &str| {
+        say(words::EMBED_ODD, lang, &[("name", name), ("values", &values.join(", ")), ("asked", asked)])
+    };
+    let search = dom::window()?.location().search().ok()?;
+    let mut names = search.trim_start_matches('?').split('&').filter_map(|option| option.split('=').next());
+    if let Some(name) = names.find(|name| !name.is_empty() && !OPTIONS.contains(name)) {
+        return Some(odd("?", &OPTIONS[..5], name));
+    }
+    if let Err(name) = edits() {
+        return Some(odd("edits", &[["all", "none"].as_slice(), &OF_RUN].concat(), &name));
+    }
+    let views = View::ALL.map(View::name);
+    let known: [(&str, Option<String>, &[&str]); 5] = [
+        (
+            "open",
+            field(&opening::fragment(), "open").map(str::to_owned),
+            &[&Mode::ALL.map(Mode::name), views.as_slice()].concat(),
+        ),
+        ("view", query.get("view"), &views),
+        ("controls", query.get("controls"), &Controls::ALL.map(Controls::name)),
+        ("theme", query.get("theme"), &["auto", "light", "dark"]),
+        ("lang", query.get("lang"), Lang::CODES),
+    ];
+    known.into_iter().find_map(|(name, asked, values)| {
+        let asked = asked?;
+        let fits = values.iter().any(|value| asked == *value || (name == "lang" && asked.starts_with(value)));
+        (!fits).then(|| odd(name, values, &asked))
+    })
+}
+
+/// Starts an embedded view in an element.
+pub(crate) fn begin(root: Element) {
+    stand_on(&query().and_then(|query| query.get("ground")).unwrap_or_default());
+    spawn_local(async move {
+        dom::sleep(0).await;
+        let fragment = opening::fragment();
+        let first = match named() {
+            Ok(opening) => Ok(restricted(opening.in_slices().await)),
+            Err(why) => Err(why),
+        };
+        // The surrounding page may have asked for another run meanwhile.
+        let first = if opening::fragment() == fragment { first } else { at_once() };
+        root.set_inner_html("");
+        yew::Renderer::<Embedded>::with_root_and_props(root, EmbeddedProps { first }).render();
+    });
+}
+
+/// The run named by the address, or a sentence that says why it cannot be shown; never another run instead.
+fn named() -> Result<Opening, String> {
+    let lang = first_lang();
+    mistyped(lang).map_or(Ok(()), Err)?;
+    let found = from_address(&opening::fragment()).map_err(|refusal| refusal.sentence(lang))?;
+    Ok(opening::opening(Ok(found), lang).expect("the catalogue has a protocol"))
+}
+
+/// Opens that run in this task, so that the next request of the surrounding page is about it.
+fn at_once() -> Result<Begun, String> {
+    named().map(Opening::at_once).map(restricted)
+}
+
+/// Restricts a session to the fields that may be edited.
+fn restricted(mut opened: Opened) -> Begun {
+    if let Ok(Some(fields)) = edits() {
+        opened.session.allow(fields);
+    }
+    Begun::new(opened)
+}
+
+#[derive(PartialEq, Properties)]
+struct EmbeddedProps {
+    first: Result<Begun, String>,
+}
+
+/// The run, or why there is none. The surrounding page may change the address or restart the run.
+#[component]
+fn Embedded(props: &EmbeddedProps) -> Html {
+    let shown = use_state(|| (0_u32, props.first.clone()));
+    let set = shown.setter();
+    // Not an effect, as the address could change before that runs.
+    let _heard = use_memo((), move |()| {
+        let mut key = 0;
+        dom::window().map(|window| {
+            Listener::new(&window, "hashchange", move |_| {
+                key += 1;
+                set.set((key, at_once()));
+            })
+        })
+    });
+    match (*shown).clone() {
+        (key, Err(why)) => html! { <Refused {key} {why} /> },
+        (key, Ok(begun)) => html! { <App {key} ..begun /> },
+    }
+}

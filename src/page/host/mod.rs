@@ -1,0 +1,420 @@
+//! The state shared by all panels: the open session, and the page's language and colours.
+
+pub(crate) mod mode;
+pub(crate) mod searches;
+
+use super::words::{self, number, say};
+use crate::host::mode::Mode;
+use crate::platform::storage;
+use crate::stage::popover::Place;
+use quorate::model::Lang;
+use quorate::session::{Action, Changed, Session};
+use quorate::tell::Reader;
+use std::cell::{Cell, RefCell};
+use std::rc::{Rc, Weak};
+use yew::{AttrValue, Callback, Html, Properties};
+
+/// The colours of the page.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
+pub(crate) enum Theme {
+    /// As set in the operating system.
+    #[default]
+    Auto,
+    /// Dark on light.
+    Light,
+    /// Light on dark.
+    Dark,
+}
+
+/// A request of a panel to the page that is not an action of the session.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Wish {
+    /// Request an animation frame, as something has to be computed or painted.
+    Frame,
+    /// Show a short message.
+    Toast(AttrValue),
+    /// Show why something could not be done.
+    Complaint(AttrValue),
+    /// Fetch the part of the page that can change a scenario.
+    Change,
+    /// Show a tab of the inspector; on a phone, its sheet.
+    Reveal(super::inspector::Tab),
+    /// Show the dialog of a search.
+    Search(crate::host::searches::Kind),
+    /// Show the stage of the workbench, with nothing over it.
+    Stage,
+    /// Show the catalogue of protocols.
+    Catalogue,
+    /// Show the dialog with the link.
+    Share,
+    /// Show the editor of the lesson, at this step if given.
+    Lesson(Option<usize>),
+    /// Check a history from a file.
+    History(web_sys::File),
+}
+
+/// The shortest and the longest reading time, relative to the usual.
+const PACES: (f64, f64) = (0.25, 4.0);
+
+/// A function that paints. It is called once in every animation frame in which the moment, the size or the
+/// colours have changed.
+pub(crate) type Painter = Rc<dyn Fn(&Session)>;
+
+/// The state shared by all panels. Clones are cheap and refer to the same state; two hosts are equal if they
+/// do.
+#[derive(Clone)]
+pub(crate) struct Host {
+    inner: Rc<Inner>,
+}
+
+struct Inner {
+    session: RefCell<Session>,
+    /// Actions that arrived while the session was being read.
+    waiting: RefCell<Vec<Action>>,
+    /// Changes that arrived before the part of the page that can make them.
+    later: RefCell<Vec<Action>>,
+    painters: RefCell<Vec<(u32, Painter)>>,
+    /// The painters that have not yet painted the moment on show; the last one is the next.
+    due: RefCell<Vec<u32>>,
+    next: Cell<u32>,
+    /// Whether panels may show outdated information.
+    stale: Cell<bool>,
+    /// Whether painters must be called although the moment is the same.
+    repaint: Cell<bool>,
+    lang: Cell<Lang>,
+    theme: Cell<Theme>,
+    colours: Cell<u32>,
+    /// The reading time, relative to the usual.
+    pace: Cell<f64>,
+    /// Whether the reader can answer questions and try goals.
+    answers: Cell<bool>,
+    embedded: bool,
+    wish: Callback<Wish>,
+    /// The functions of the rest of the page, once it is there.
+    rest: Cell<Option<Rest>>,
+}
+
+/// Functions of the rest of the page that the first part calls.
+#[derive(Clone, Copy)]
+pub(crate) struct Rest {
+    /// Carries out an action that changes the scenario.
+    pub(crate) change: fn(&mut Session, Action),
+    /// Draws the explanation beside a node or message.
+    pub(crate) answer: fn(&Host, &Place) -> Html,
+    /// Draws the reader's goal; in the workbench with its sentence.
+    pub(crate) goal: fn(&PanelProps, bool) -> Html,
+    /// Draws the tools for changing what the goal allows.
+    pub(crate) tools: fn(&PanelProps, &Callback<Mode>) -> Html,
+    /// Lists in words what the goal allows to be changed.
+    pub(crate) fields: fn(&Host, Lang) -> String,
+}
+
+impl PartialEq for Host {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.inner, &other.inner)
+    }
+}
+
+impl Host {
+    pub(super) fn new(
+        session: Session,
+        lang: Lang,
+        theme: Theme,
+        embedded: bool,
+        wish: Callback<Wish>,
+    ) -> Self {
+        let inner = Inner {
+            session: RefCell::new(session),
+            waiting: RefCell::default(),
+            later: RefCell::default(),
+            painters: RefCell::default(),
+            due: RefCell::default(),
+            next: Cell::new(1),
+            stale: Cell::new(true),
+            repaint: Cell::new(true),
+            lang: Cell::new(lang),
+            theme: Cell::new(theme),
+            colours: Cell::new(0),
+            pace: Cell::new(storage::pace()),
+            answers: Cell::new(false),
+            embedded,
+            wish,
+            rest: Cell::new(None),
+        };
+        let host = Self { inner: Rc::new(inner) };
+        host.say_who_reads();
+        host
+    }
+
+    /// Reads the session.
+    pub(crate) fn read<T>(&self, look: impl FnOnce(&Session) -> T) -> T {
+        let out = look(&self.inner.session.borrow());
+        self.catch_up();
+        out
+    }
+
+    /// Carries out an action. Panels and painters are updated in the next frame.
+    pub(crate) fn act(&self, action: Action) {
+        self.inner.waiting.borrow_mut().push(action);
+        self.catch_up();
+    }
+
+    /// Carries out the waiting actions. If the session is being read, they are carried out after that.
+    fn catch_up(&self) {
+        if self.inner.waiting.borrow().is_empty() {
+            return;
+        }
+        let Ok(mut session) = self.inner.session.try_borrow_mut() else { return };
+        // The lesson whose goal's solution is being recorded, if any.
+        let recorded = session.recorded().map(|_| Rc::clone(session.opened()));
+        for action in self.inner.waiting.take() {
+            match (session.steer(action), self.inner.rest.get()) {
+                (None, _) => {}
+                (Some(action), Some(rest)) => (rest.change)(&mut session, action),
+                (Some(action), None) => {
+                    self.inner.later.borrow_mut().push(action);
+                    self.inner.wish.emit(Wish::Change);
+                }
+            }
+        }
+        let (fixed, is_cut, left_out) = (session.take_fixed(), session.take_cut(), session.take_left_out());
+        let is_left = recorded.is_some_and(|opened| !Rc::ptr_eq(&opened, session.opened()));
+        drop(session);
+        self.refresh();
+        let lang = self.lang();
+        if is_cut {
+            self.notify(words::lesson::LESSON_CUT.get(lang));
+        }
+        if left_out > 0 {
+            self.notify(say(words::LEFT_OUT, lang, &[("n", &left_out.to_string())]));
+        }
+        if is_left {
+            self.notify(words::lesson::RECORD_LEFT.get(lang));
+        }
+        if fixed.is_some() {
+            let is_author = self.read(|session| session.recording().is_some());
+            let what = self.inner.rest.get().map(|rest| (rest.fields)(self, lang)).unwrap_or_default();
+            self.complain(match (is_author, what.as_str()) {
+                _ if self.read(Session::plays_recording) => {
+                    words::recording::RECORDING_FIXED.get(lang).to_owned()
+                }
+                (true, _) => words::lesson::RECORD_FIXED.get(lang).to_owned(),
+                (false, "") => words::EMBED_FIXED.get(lang).to_owned(),
+                (false, what) => say(words::GOAL_FIXED, lang, &[("what", what)]),
+            });
+        }
+    }
+
+    /// The explanation beside a node or message. Empty until the rest of the page is there, like `goal` and
+    /// `tools`.
+    pub(crate) fn answer(&self, place: &Place) -> Html {
+        self.inner.rest.get().map(|rest| (rest.answer)(self, place)).unwrap_or_default()
+    }
+
+    /// The reader's goal; in the workbench with its sentence.
+    pub(crate) fn goal(&self, panel: &PanelProps, is_bench: bool) -> Html {
+        self.inner.rest.get().map(|rest| (rest.goal)(panel, is_bench)).unwrap_or_default()
+    }
+
+    /// The tools for changing what the goal allows.
+    pub(crate) fn tools(&self, panel: &PanelProps, on_mode: &Callback<Mode>) -> Html {
+        self.inner.rest.get().map(|rest| (rest.tools)(panel, on_mode)).unwrap_or_default()
+    }
+
+    /// Takes the functions of the rest of the page, and carries out the changes that waited for it.
+    pub(crate) fn take_rest(&self, rest: Rest) {
+        self.inner.rest.set(Some(rest));
+        self.inner.waiting.borrow_mut().extend(self.inner.later.take());
+        self.catch_up();
+    }
+
+    /// Drops the waiting changes after the rest of the page could not be fetched. The person has been told.
+    pub(super) fn forget_changes(&self) {
+        self.inner.later.take();
+    }
+
+    /// The language of the page.
+    pub(crate) fn lang(&self) -> Lang {
+        self.inner.lang.get()
+    }
+
+    /// The chosen colours.
+    pub(crate) fn theme(&self) -> Theme {
+        self.inner.theme.get()
+    }
+
+    /// A number that changes whenever the colours do, by choice or with the system.
+    pub(crate) fn colours(&self) -> u32 {
+        self.inner.colours.get()
+    }
+
+    /// Whether the page is embedded in another one; it then does not touch storage or address.
+    pub(crate) fn is_embedded(&self) -> bool {
+        self.inner.embedded
+    }
+
+    /// A new number for a gesture. Edits with the same number are undone together.
+    pub(crate) fn gesture(&self) -> u32 {
+        let next = self.inner.next.get();
+        self.inner.next.set(next.wrapping_add(1));
+        next
+    }
+
+    /// Calls a painter in every frame with changes, until the guard is dropped. The first call comes in the
+    /// next frame.
+    #[must_use]
+    pub(crate) fn on_paint(&self, painter: Painter) -> PaintGuard {
+        let id = self.gesture();
+        self.inner.painters.borrow_mut().push((id, painter));
+        self.repaint();
+        PaintGuard { host: Rc::downgrade(&self.inner), id }
+    }
+
+    /// Calls all painters in the next frame, because the size or the colours have changed.
+    pub(crate) fn repaint(&self) {
+        self.inner.repaint.set(true);
+        self.inner.wish.emit(Wish::Frame);
+    }
+
+    /// Updates all panels and painters in the next frame.
+    pub(crate) fn refresh(&self) {
+        self.inner.stale.set(true);
+        self.repaint();
+    }
+
+    /// Shows a message for a few seconds.
+    pub(crate) fn notify(&self, message: impl Into<AttrValue>) {
+        self.inner.wish.emit(Wish::Toast(message.into()));
+    }
+
+    /// Shows why something could not be done; the message stays until it is closed.
+    pub(crate) fn complain(&self, message: impl Into<AttrValue>) {
+        self.inner.wish.emit(Wish::Complaint(message.into()));
+    }
+
+    /// Shows a tab of the inspector.
+    pub(crate) fn reveal(&self, tab: super::inspector::Tab) {
+        self.inner.wish.emit(Wish::Reveal(tab));
+    }
+
+    /// Shows the dialog of a search.
+    pub(crate) fn search(&self, kind: crate::host::searches::Kind) {
+        self.inner.wish.emit(Wish::Search(kind));
+    }
+
+    /// Shows the stage of the workbench, with nothing over it.
+    pub(crate) fn show_stage(&self) {
+        self.inner.wish.emit(Wish::Stage);
+    }
+
+    /// Shows the catalogue.
+    pub(crate) fn show_catalogue(&self) {
+        self.inner.wish.emit(Wish::Catalogue);
+    }
+
+    /// Shows the dialog with the link.
+    pub(crate) fn share(&self) {
+        self.inner.wish.emit(Wish::Share);
+    }
+
+    /// Shows the editor of the lesson, at this step if given.
+    pub(crate) fn write_lesson(&self, step: Option<usize>) {
+        self.inner.wish.emit(Wish::Lesson(step));
+    }
+
+    /// Checks a history in the background and shows the verdict.
+    pub(crate) fn judge(&self, file: web_sys::File) {
+        self.inner.wish.emit(Wish::History(file));
+    }
+
+    pub(super) fn set_lang(&self, lang: Lang) {
+        self.inner.lang.set(lang);
+        self.say_who_reads();
+    }
+
+    fn say_who_reads(&self) {
+        let (pace, answers) = (self.inner.pace.get(), self.inner.answers.get());
+        self.act(Action::Read(Reader { lang: self.lang(), pace, answers }));
+    }
+
+    /// Sets whether the reader can answer questions and try goals, which is so while the run is told.
+    pub(super) fn set_answers(&self, answers: bool) {
+        self.inner.answers.set(answers);
+        self.say_who_reads();
+    }
+
+    /// Multiplies the reading time by a factor.
+    pub(crate) fn set_pace(&self, factor: f64) {
+        let pace = (self.inner.pace.get() * factor).clamp(PACES.0, PACES.1);
+        self.inner.pace.set(pace);
+        storage::keep_pace(pace);
+        self.say_who_reads();
+        let n = number(1.0 / pace, 1);
+        self.notify(say(words::READING_SPEED, self.lang(), &[("n", &n)]));
+    }
+
+    pub(super) fn set_theme(&self, theme: Theme) {
+        self.inner.theme.set(theme);
+        self.recolour();
+    }
+
+    /// Tells the pictures that the colours have changed.
+    pub(super) fn recolour(&self) {
+        self.inner.colours.set(self.gesture());
+        self.refresh();
+    }
+
+    /// Lets wall time pass, and returns what has changed. If anything is to be seen of it, all painters are due.
+    pub(super) fn tick(&self, wall_ms: f64, in_time: impl FnMut() -> bool) -> Changed {
+        let Ok(mut session) = self.inner.session.try_borrow_mut() else { return Changed::default() };
+        let changed = session.tick(wall_ms, in_time);
+        if self.inner.repaint.take() || changed.moment || changed.run {
+            self.inner.due.replace(self.inner.painters.borrow().iter().rev().map(|(id, _)| *id).collect());
+        }
+        changed
+    }
+
+    /// Calls the painters that are due, while `in_time` returns true. Returns whether none is left.
+    pub(super) fn paint(&self, in_time: impl Fn() -> bool) -> bool {
+        let mut due = self.inner.due.take();
+        while let Some(id) = due.pop_if(|_| in_time()) {
+            let painter = self.inner.painters.borrow().iter().find(|(known, _)| *known == id).cloned();
+            if let Some((_, painter)) = painter {
+                self.read(|session| painter(session));
+            }
+        }
+        let is_done = due.is_empty();
+        self.inner.due.replace(due);
+        is_done
+    }
+
+    /// Whether something was done since the last call, so that the panels must be updated at once.
+    pub(super) fn take_stale(&self) -> bool {
+        self.inner.stale.take()
+    }
+}
+
+/// Keeps a painter registered until it is dropped.
+pub(crate) struct PaintGuard {
+    host: Weak<Inner>,
+    id: u32,
+}
+
+impl Drop for PaintGuard {
+    fn drop(&mut self) {
+        if let Some(inner) = self.host.upgrade() {
+            inner.painters.borrow_mut().retain(|(id, _)| *id != self.id);
+        }
+    }
+}
+
+/// The properties common to all panels.
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct PanelProps {
+    /// The session and the settings of the page.
+    pub(crate) host: Host,
+    /// Changes whenever the panel may have to be drawn again.
+    pub(crate) version: u32,
+    /// The language.
+    pub(crate) lang: Lang,
+}

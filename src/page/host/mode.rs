@@ -1,0 +1,60 @@
+//! The three modes of the page: watching a story, working on a run, presenting.
+
+use crate::words;
+use quorate::model::Text;
+use quorate::session::Session;
+
+/// How the page shows the open scenario.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Mode {
+    /// The stage, a sentence, and a single button.
+    Watch,
+    /// Everything that can be inspected and changed.
+    Workbench,
+    /// Like `Watch`, but large enough for a lecture hall.
+    Present,
+}
+
+impl Mode {
+    /// All modes, in the order of their keys: 1, 2, 3.
+    pub(crate) const ALL: [Self; 3] = [Self::Watch, Self::Workbench, Self::Present];
+
+    /// The name in the address.
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::Watch => "watch",
+            Self::Workbench => "workbench",
+            Self::Present => "present",
+        }
+    }
+
+    /// The name for people.
+    pub(crate) const fn text(self) -> Text {
+        match self {
+            Self::Watch => words::MODE_WATCH,
+            Self::Workbench => words::MODE_WORKBENCH,
+            Self::Present => words::MODE_PRESENT,
+        }
+    }
+
+    /// The mode with this name.
+    pub(crate) fn find(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|mode| mode.name() == name)
+    }
+
+    /// The mode if the address does not name one: a scenario with a story is told.
+    pub(crate) fn usual(session: &Session) -> Self {
+        if session.origin().story.is_empty() { Self::Workbench } else { Self::Watch }
+    }
+
+    /// The mode that an address names: `#scenario=raft/leader-crash&open=present`.
+    pub(crate) fn asked(fragment: &str) -> Option<Self> {
+        Self::find(field(fragment, "open")?)
+    }
+}
+
+/// The value of a field in the fragment of an address.
+pub(crate) fn field<'a>(fragment: &'a str, name: &str) -> Option<&'a str> {
+    let mut fields = fragment.trim_start_matches('#').split('&').filter_map(|field| field.split_once('='));
+    fields.find(|(known, _)| *known == name).map(|(_, value)| value)
+}

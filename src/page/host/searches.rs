@@ -1,0 +1,231 @@
+//! The background searches: at most one of each kind, with its latest state. They continue while their dialog
+//! is closed.
+
+use crate::platform::dom;
+use crate::platform::worker::{Heard, Job};
+use quorate::scenario::Words;
+use quorate::task::{CheckOrder, Order, Report};
+use std::cell::{Cell, RefCell};
+use std::rc::{Rc, Weak};
+use yew::prelude::*;
+
+/// The kinds of searches.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Kind {
+    /// Find a schedule that breaks the open scenario.
+    Find,
+    /// Explore all states of a system.
+    Explore,
+    /// Check a history.
+    Check,
+    /// Compare several protocols under the same conditions.
+    Compare,
+    /// Run the open scenario many times.
+    Sweep,
+}
+
+impl Kind {
+    /// All kinds, in the order in which they are offered.
+    pub(crate) const ALL: [Self; 5] = [Self::Find, Self::Explore, Self::Check, Self::Compare, Self::Sweep];
+}
+
+/// The state of a search.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Stands {
+    /// It is running.
+    Going,
+    /// It has finished.
+    Done,
+    /// It was stopped by a person.
+    Cancelled,
+    /// Its worker did not start, or crashed.
+    Failed,
+}
+
+/// A search with its latest state.
+#[derive(Clone)]
+pub(crate) struct Search {
+    /// The order that it carries out.
+    pub(crate) order: Rc<Order>,
+    /// Its subject, in words.
+    pub(crate) subject: Rc<Words>,
+    /// The latest report.
+    pub(crate) report: Option<Rc<Report>>,
+    /// Its state.
+    pub(crate) stands: Stands,
+    /// Wall time from its start to the latest report, in ms.
+    pub(crate) elapsed_ms: f64,
+    /// The worker's time when its count last grew, in ms, for computing a rate.
+    pub(crate) counted_ms: f64,
+    started: f64,
+}
+
+/// All searches. Clones are cheap and refer to the same state; two are equal if they do.
+#[derive(Clone, Default)]
+pub(crate) struct Searches(Rc<Inner>);
+
+#[derive(Default)]
+struct Inner {
+    slots: [Slot; 5],
+    watchers: RefCell<Vec<(u32, Callback<()>)>>,
+    next: Cell<u32>,
+}
+
+#[derive(Default)]
+struct Slot {
+    search: RefCell<Option<Search>>,
+    job: RefCell<Option<Job>>,
+    /// Whether a person has seen the result.
+    seen: Cell<bool>,
+}
+
+impl PartialEq for Searches {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl Searches {
+    fn slot(&self, kind: Kind) -> &Slot {
+        &self.0.slots[kind as usize]
+    }
+
+    /// Starts a search, which replaces the last one of its kind.
+    pub(crate) fn start(&self, kind: Kind, order: Order, subject: Words) {
+        self.start_with(kind, order, None, subject);
+    }
+
+    /// Starts to check the history in a file. Only the worker reads it, as it may be large.
+    pub(crate) fn check(&self, file: &web_sys::File, format: Option<&str>, model: Option<&str>) {
+        let (format, model) = (format.map(str::to_owned), model.map(str::to_owned));
+        let order = Order::Check(CheckOrder { text: String::new(), format, model });
+        self.start_with(Kind::Check, order, Some(file), Words::new(file.name(), ""));
+    }
+
+    fn start_with(&self, kind: Kind, order: Order, file: Option<&web_sys::File>, subject: Words) {
+        let slot = self.slot(kind);
+        let inner: Weak<Inner> = Rc::downgrade(&self.0);
+        let job = Job::start_with(&order, file, move |heard| {
+            if let Some(inner) = inner.upgrade() {
+                Self(inner).hear(kind, heard);
+            }
+        });
+        let stands = if job.is_some() { Stands::Going } else { Stands::Failed };
+        let (order, subject, started) = (Rc::new(order), Rc::new(subject), dom::now_ms());
+        *slot.search.borrow_mut() =
+            Some(Search { order, subject, report: None, stands, elapsed_ms: 0.0, counted_ms: 0.0, started });
+        slot.seen.set(false);
+        // This drops the previous worker, which stops it.
+        slot.job.replace(job);
+        self.tell();
+    }
+
+    /// Stops a search; its latest report stays.
+    pub(crate) fn cancel(&self, kind: Kind) {
+        self.end(kind, Stands::Cancelled);
+        self.slot(kind).seen.set(true);
+        self.tell();
+    }
+
+    fn end(&self, kind: Kind, stands: Stands) {
+        let slot = self.slot(kind);
+        slot.job.take();
+        if let Some(search) = slot.search.borrow_mut().as_mut().filter(|one| one.stands == Stands::Going) {
+            search.stands = stands;
+            search.elapsed_ms = dom::now_ms() - search.started;
+        }
+    }
+
+    fn hear(&self, kind: Kind, heard: Heard) {
+        match heard {
+            Heard::Failed => self.end(kind, Stands::Failed),
+            Heard::Said(said) => {
+                if let Some(search) = self.slot(kind).search.borrow_mut().as_mut() {
+                    search.elapsed_ms = dom::now_ms() - search.started;
+                    if counted(&said.report) > search.report.as_deref().map_or(0, counted) {
+                        search.counted_ms = said.ms.into();
+                    }
+                    search.report = Some(Rc::new(said.report));
+                }
+                if !said.goes_on {
+                    self.end(kind, Stands::Done);
+                } else if dom::is_hidden() {
+                    // The report is stored and shown when the page becomes visible again.
+                    return;
+                }
+            }
+        }
+        self.tell();
+    }
+
+    fn tell(&self) {
+        let watchers: Vec<_> = self.0.watchers.borrow().iter().map(|(_, watcher)| watcher.clone()).collect();
+        watchers.iter().for_each(|watcher| watcher.emit(()));
+    }
+
+    /// The latest state of a search.
+    pub(crate) fn look(&self, kind: Kind) -> Option<Search> {
+        self.slot(kind).search.borrow().clone()
+    }
+
+    /// Marks the result of a search as seen.
+    pub(crate) fn see(&self, kind: Kind) {
+        let slot = self.slot(kind);
+        let over = slot.search.borrow().as_ref().is_some_and(|search| search.stands != Stands::Going);
+        if over && !slot.seen.replace(true) {
+            self.tell();
+        }
+    }
+
+    /// The first search that is running, or has a result that nobody has seen.
+    pub(crate) fn notable(&self) -> Option<(Kind, Search)> {
+        let unseen = |kind: &Kind| !self.slot(*kind).seen.get();
+        Kind::ALL.into_iter().filter(unseen).find_map(|kind| Some((kind, self.look(kind)?)))
+    }
+
+    fn watch(&self, watcher: Callback<()>) -> Watching {
+        let id = self.0.next.get();
+        self.0.next.set(id.wrapping_add(1));
+        self.0.watchers.borrow_mut().push((id, watcher));
+        Watching { inner: Rc::downgrade(&self.0), id }
+    }
+}
+
+/// The number that a search counts.
+fn counted(report: &Report) -> u64 {
+    match report {
+        Report::Find(find) => find.tried,
+        Report::Explore(explore) => explore.generated,
+        Report::Compare(compare) => u64::from(compare.part),
+        Report::Sweep(sweep) => sweep.done,
+        Report::Check(_)
+        | Report::WhatIf(_)
+        | Report::Systems(_)
+        | Report::Strategy(_)
+        | Report::Refused(_) => 0,
+    }
+}
+
+struct Watching {
+    inner: Weak<Inner>,
+    id: u32,
+}
+
+impl Drop for Watching {
+    fn drop(&mut self) {
+        if let Some(inner) = self.inner.upgrade() {
+            inner.watchers.borrow_mut().retain(|(id, _)| *id != self.id);
+        }
+    }
+}
+
+/// Renders a component again whenever a search has news.
+#[hook]
+pub(crate) fn use_searches(searches: &Searches) {
+    let update = use_force_update();
+    let searches = searches.clone();
+    use_effect_with((), move |()| {
+        let watching = searches.watch(Callback::from(move |()| update.force_update()));
+        move || drop(watching)
+    });
+}

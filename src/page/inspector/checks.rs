@@ -1,0 +1,372 @@
+//! The status of all properties at the moment on show.
+
+use super::Tab;
+use super::promises::Promises;
+use crate::controls::icons::{Icon, icon};
+use crate::controls::terms::explained;
+use crate::host::{Host, PanelProps};
+use crate::lesson::Claims;
+use crate::words::{self, braced, say};
+use quorate::model::{Fate, Lang, NodeSet, PropertyKind, Standing as Stands, Text, Time, Witness};
+use quorate::session::{Action, Selection, Session, Side};
+use quorate::view::{Check, Face, Summary, turning_point};
+use yew::prelude::*;
+
+/// A property with its status at the moment on show.
+#[derive(Clone, PartialEq)]
+struct Seen {
+    stands: Stands,
+    check: Check,
+    /// The event that decides it: its time, and the witness if there is one.
+    turn: Option<(Time, Option<Witness>)>,
+}
+
+fn seen(session: &Session) -> Vec<Seen> {
+    let (run, frame) = (session.run(), session.frame());
+    let of = |stands: Stands| Seen {
+        check: Check::of(&stands, run, frame),
+        turn: turning_point(&stands, run).map(|(at, witness)| (at, witness.cloned())),
+        stands,
+    };
+    run.standings().into_iter().map(of).collect()
+}
+
+/// The selection that shows the deciding event of a property.
+const fn selected_by(fate: Fate) -> Selection {
+    match fate {
+        Fate::Broken(place) => Selection::Violation(place),
+        Fate::Stuck(place) => Selection::Stuck(place),
+        Fate::Open | Fate::True { .. } => Selection::Nothing,
+    }
+}
+
+fn jump(host: &Host, fate: Fate, at: Time) -> Callback<MouseEvent> {
+    let host = host.clone();
+    Callback::from(move |_| go_to(&host, fate, at))
+}
+
+/// Goes to the event that decides a property, and selects it.
+fn go_to(host: &Host, fate: Fate, at: Time) {
+    host.act(Action::Pause);
+    host.act(Action::Seek(at));
+    if let Fate::True { at: when, event, .. } = fate
+        && when == at
+    {
+        // Other events may happen at the same time, so this goes to the event itself.
+        let record = host.read(|session| {
+            let trace = session.run().trace();
+            trace.event(event).first().map(|_| trace.records_until(event - 1))
+        });
+        if let Some(record) = record {
+            host.act(Action::SeekRecord(record));
+        }
+    }
+    if selected_by(fate) != Selection::Nothing {
+        host.act(Action::Select(selected_by(fate)));
+    }
+}
+
+/// The status of the run as a small button, which leads to the checks and to a violation.
+#[component]
+pub(crate) fn ChecksPill(props: &PanelProps) -> Html {
+    let PanelProps { host, lang, .. } = props;
+    let lang = *lang;
+    let (summary, goal, computed) = host.read(|session| {
+        let (here, beside) = match session.focus() {
+            Side::First => (Side::First, Side::Second),
+            Side::Second => (Side::Second, Side::First),
+        };
+        let of = |side| Some((side, Summary::of(session.lab(side)?.run(), session.lab(side)?.frame())));
+        // If there are two runs, the run with the worse status is shown.
+        let (side, summary) = match (of(here), of(beside)) {
+            (Some(own), Some(other)) if other.1.face > own.1.face => other,
+            (Some(own), _) => own,
+            (None, _) => (here, Summary::of(session.run(), session.frame())),
+        };
+        let run = session.lab(side).map_or_else(|| session.run(), |lab| lab.run());
+        let first = summary.of.first().filter(|_| summary.face > Face::Open).map(|(stands, _)| *stands);
+        let goal = first.and_then(|stands| Some((side, stands.fate, turning_point(&stands, run)?.0)));
+        (summary, goal, session.computing().is_none())
+    });
+    let click = {
+        let host = host.clone();
+        Callback::from(move |_: MouseEvent| {
+            if let Some((side, fate, at)) = goal {
+                host.act(Action::Look(side));
+                go_to(&host, fate, at);
+            }
+            host.reveal(Tab::Checks);
+        })
+    };
+    let count = summary.of.len().to_string();
+    let text = match (summary.of.as_slice(), summary.face) {
+        ([], _) => words::HOLDS_NONE.get(lang).to_owned(),
+        ([_], Face::Good | Face::Open) => words::HOLDS_ONE.get(lang).to_owned(),
+        (_, Face::Good | Face::Open) if computed => say(words::HOLDS_MANY, lang, &[("n", &count)]),
+        (_, Face::Good | Face::Open) => say(words::HOLDS_SO_FAR, lang, &[("n", &count)]),
+        ([(stands, check), rest @ ..], Face::Bad | Face::Later | Face::Unknown) => {
+            let name = words::capital(stands.word.name.get(lang));
+            let (text, at) = brief(*check);
+            let at = at.map(words::moment).unwrap_or_default();
+            let text = say(text, lang, &[("name", &name), ("at", &at)]);
+            if rest.is_empty() {
+                text
+            } else {
+                say(words::AND_OTHERS, lang, &[("text", &text), ("n", &rest.len().to_string())])
+            }
+        }
+    };
+    let mark = match summary.face {
+        Face::Good | Face::Open => Icon::Check,
+        Face::Bad => Icon::Cross,
+        Face::Later => Icon::Clock,
+        Face::Unknown => Icon::Help,
+    };
+    html! {
+        <button class={classes!("pill", "checks-pill", class(summary.face))} type="button" aria-label={text.clone()} title={text.clone()} onclick={click}>
+            { icon(mark) }
+            <span class="not-phone">{ text }</span>
+            <span class="phone-only">{ count }</span>
+        </button>
+    }
+}
+
+/// The problem with a property, in a few words.
+const fn brief(check: Check) -> (Text, Option<Time>) {
+    match check {
+        Check::Broken(_) => (words::BROKEN, None),
+        Check::Stuck(_) => (words::STUCK, None),
+        Check::Undecided(_) | Check::Partly(_) => (words::UNDECIDED, None),
+        Check::Breaks(at) => (words::BREAKS_LATER, Some(at)),
+        Check::WillBeStuck(at) => (words::STUCK_LATER, Some(at)),
+        Check::Holds
+        | Check::Came(_)
+        | Check::Comes(_)
+        | Check::Waits(_)
+        | Check::NotJudged(_)
+        | Check::Never => (words::HOLDS_ONE, None),
+    }
+}
+
+const fn class(face: Face) -> &'static str {
+    match face {
+        Face::Good => "good",
+        Face::Bad => "bad",
+        Face::Later => "later",
+        Face::Open => "open",
+        Face::Unknown => "unknown",
+    }
+}
+
+const fn sign(check: Check) -> Icon {
+    match check {
+        Check::Holds | Check::Came(_) => Icon::Check,
+        Check::Broken(_) => Icon::Cross,
+        Check::Stuck(_) => Icon::Halt,
+        Check::Breaks(_) | Check::WillBeStuck(_) | Check::Comes(_) | Check::Waits(_) => Icon::Clock,
+        Check::NotJudged(_) | Check::Never => Icon::Dash,
+        Check::Undecided(_) | Check::Partly(_) => Icon::Help,
+    }
+}
+
+fn state(seen: &Seen, lang: Lang) -> String {
+    let (text, at) = seen.check.text(seen.stands.kind);
+    say(text, lang, &[("at", &at.map(words::moment).unwrap_or_default())])
+}
+
+/// A short list of properties for the space below the logs: those that must always hold, and those that did
+/// not come true in time.
+#[component]
+pub(crate) fn Brief(props: &PanelProps) -> Html {
+    let lang = props.lang;
+    let all = props.host.read(seen);
+    let of_note = |seen: &&Seen| match (seen.stands.kind, seen.stands.fate) {
+        (PropertyKind::Always, _) | (_, Fate::Stuck(_)) => true,
+        (_, Fate::Open | Fate::Broken(_) | Fate::True { .. }) => false,
+    };
+    let line = |seen: &Seen| {
+        let state = state(seen, lang);
+        let later = if seen.check == Check::Holds { String::new() } else { state.clone() };
+        html! {
+            <li key={seen.stands.word.id} class={classes!("check", class(seen.check.face()))} title={state.clone()}>
+                { icon(sign(seen.check)) }
+                <span>{ words::capital(seen.stands.word.name.get(lang)) }</span>
+                <span class="unseen">{ state }</span>
+                <small aria-hidden="true">{ later }</small>
+            </li>
+        }
+    };
+    html! {
+        <section class="part" aria-label={words::CHECKS_TITLE.get(lang)}>
+            <h2>{ words::CHECKS_TITLE.get(lang) }</h2>
+            <ul class="checks">{ for all.iter().filter(of_note).map(line) }</ul>
+        </section>
+    }
+}
+
+/// The groups of properties, in the order in which they are shown.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Group {
+    Always,
+    Clients,
+    Eventually,
+    Sometimes,
+}
+
+impl Group {
+    const ALL: [Self; 4] = [Self::Always, Self::Clients, Self::Eventually, Self::Sometimes];
+
+    const fn of(stands: &Stands) -> Self {
+        match stands.kind {
+            PropertyKind::Always if stands.of_clients => Self::Clients,
+            PropertyKind::Always => Self::Always,
+            PropertyKind::Eventually => Self::Eventually,
+            PropertyKind::Sometimes => Self::Sometimes,
+        }
+    }
+
+    const fn name(self) -> Text {
+        match self {
+            Self::Always => words::ALWAYS,
+            Self::Clients => words::SEEN_BY_CLIENTS,
+            Self::Eventually => words::EVENTUALLY,
+            Self::Sometimes => words::SOMETIMES,
+        }
+    }
+}
+
+/// All properties with their descriptions and status, and the witness of each violation.
+#[component]
+pub(crate) fn Checks(props: &PanelProps) -> Html {
+    let lang = props.lang;
+    let (all, computed, calm, selected) = props.host.read(|session| {
+        let run = session.run();
+        (seen(session), run.computed(), run.plan().calm_from(run.end()), session.selection())
+    });
+    let group = |group: Group| {
+        let of_it = || all.iter().filter(|seen| Group::of(&seen.stands) == group);
+        if of_it().next().is_none() && group != Group::Clients {
+            return html! { <div key={group.name().en} /> };
+        }
+        let hint = match group {
+            Group::Always => say(words::CHECKED_TO, lang, &[("at", &words::moment(computed))]),
+            Group::Clients => words::CLIENTS_HINT.get(lang).to_owned(),
+            Group::Eventually if calm == Time(0) => words::CALM_ALWAYS.get(lang).to_owned(),
+            Group::Eventually => say(words::CALM_FROM, lang, &[("at", &words::moment(calm))]),
+            Group::Sometimes => words::SOMETIMES_HINT.get(lang).to_owned(),
+        };
+        html! {
+            <section key={group.name().en} class="check-group" aria-label={group.name().get(lang)}>
+                <h2>{ group.name().get(lang) }</h2>
+                <p class="hint">{ hint }</p>
+                <ul class="cards">{ for of_it().map(|seen| card(props, seen, selected)) }</ul>
+                if group == Group::Clients {
+                    <Promises ..props.clone() />
+                }
+            </section>
+        }
+    };
+    html! {
+        <section class="part" aria-label={words::CHECKS_TITLE.get(lang)}>
+            if all.is_empty() {
+                <p class="hint">{ words::NO_CHECKS.get(lang) }</p>
+            }
+            { for Group::ALL.into_iter().map(group) }
+            if !props.host.read(Session::plays_recording) { <Claims ..props.clone() /> }
+        </section>
+    }
+}
+
+fn card(props: &PanelProps, seen: &Seen, selected: Selection) -> Html {
+    let lang = props.lang;
+    let Seen { stands, check, .. } = seen;
+    let own = selected_by(stands.fate);
+    let chosen = own != Selection::Nothing && own == selected;
+    let point = stands.kind == PropertyKind::Sometimes;
+    let classes = classes!(
+        "card",
+        "property",
+        class(check.face()),
+        chosen.then_some("chosen"),
+        point.then_some("point"),
+        (stands.kind != PropertyKind::Always).then_some("timed")
+    );
+    html! {
+        <li key={stands.word.id} class={classes}>
+            <div class="check">
+                { icon(sign(*check)) }
+                <b>{ words::capital(stands.word.name.get(lang)) }</b>
+                <span class="state">{ state(seen, lang) }</span>
+                <span class="check-jump">{ came(props, seen) }</span>
+            </div>
+            <p>{ explained(&words::capital(stands.word.statement.get(lang)), lang) }</p>
+            <p class="unpromised">{ unpromised(props, stands) }</p>
+            <div>{ witness(props, seen) }</div>
+        </li>
+    }
+}
+
+/// Why the protocol does not promise a property; empty if it does.
+fn unpromised(props: &PanelProps, stands: &Stands) -> String {
+    if stands.promised {
+        return String::new();
+    }
+    let lang = props.lang;
+    props.host.read(|session| {
+        let scenario = session.focused().scenario();
+        let Some(known) = scenario.entry.unpromised(stands.word.id) else { return String::new() };
+        let text = say(words::NOT_PROMISED, lang, &[("why", &words::capital(known.why.get(lang)))]);
+        if known.assumes.is_empty() {
+            return text;
+        }
+        let list = |texts: Vec<Text>| {
+            let texts: Vec<&str> = texts.into_iter().map(|text| text.get(lang)).collect();
+            texts.join(lang.marks().list)
+        };
+        let plan = scenario.plan();
+        let assumed = list(known.assumes.iter().map(|one| one.text()).collect());
+        let broken =
+            list(known.assumes.iter().filter_map(|one| one.broken_by(&plan, &scenario.settings)).collect());
+        let said = if broken.is_empty() { words::ASSUMED } else { words::ASSUMED_IN_VAIN };
+        say(said, lang, &[("text", &text), ("assumed", &assumed), ("broken", &broken)])
+    })
+}
+
+/// A button that goes to the moment at which a property came true.
+fn came(props: &PanelProps, seen: &Seen) -> Html {
+    let Some((at, None)) = seen.turn else { return html! { <span /> } };
+    let name = say(
+        words::GO_TO_POINT,
+        props.lang,
+        &[("name", seen.stands.word.name.get(props.lang)), ("at", &words::moment(at))],
+    );
+    html! {
+        <button class="btn small" type="button" title={name.clone()} aria-label={name} onclick={jump(&props.host, seen.stands.fate, at)}>{ words::GO.get(props.lang) }</button>
+    }
+}
+
+fn witness(props: &PanelProps, seen: &Seen) -> Html {
+    let lang = props.lang;
+    let Some((at, Some(witness))) = &seen.turn else { return html! { <span /> } };
+    let quorums = witness.quorums.map(|(one, other)| {
+        html! {
+            <p class="two-quorums">
+                { words::TWO_QUORUMS.get(lang) }{ lang.marks().colon }<b>{ braced(one) }</b>{ " · " }<b>{ braced(other) }</b>
+            </p>
+        }
+    });
+    let nodes = (witness.nodes != NodeSet::EMPTY)
+        .then(|| say(words::CONCERNS, lang, &[("nodes", &words::listed(witness.nodes, lang))]));
+    let go = match seen.stands.kind {
+        PropertyKind::Eventually => words::JUMP_TO_STUCK,
+        PropertyKind::Always | PropertyKind::Sometimes => words::JUMP_TO,
+    };
+    html! {
+        <div class="witness">
+            <p>{ witness.sentence(lang) }</p>
+            <div>{ quorums }</div>
+            <small>{ nodes }</small>
+            <div><button class="btn small" type="button" onclick={jump(&props.host, seen.stands.fate, *at)}>{ go.get(lang) }</button></div>
+        </div>
+    }
+}

@@ -1,0 +1,396 @@
+//! Faults and interventions as forms: everything that can be dragged on the timeline can be typed here.
+
+use crate::controls::growing::{ROWS, use_growing};
+use crate::controls::icons::{Icon, icon};
+use crate::controls::{NodeChecks, NumberBox, Picker, Scale, Slider, Toggle, use_window};
+use crate::host::{Host, PanelProps};
+use crate::platform::sliced::{Work, use_sliced};
+use crate::setup::{DelayEditor, Shown};
+use crate::timeline::breaks::{BREAKS, Break};
+use crate::timeline::what_if::OtherTimes;
+use crate::words::{self, say};
+use quorate::model::{Lang, NodeId, NodeSet, Span, Spec, Text, Time};
+use quorate::scenario::{JUMP_MAX, Scenario};
+use quorate::session::{Action, Edit, Selection, Session};
+use quorate::sim::{Fault, FaultKind, Intervention, Which};
+use quorate::view::names;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The most interventions in the page at once; a slider reaches the others.
+const HANDS: usize = 30;
+
+#[component]
+pub(crate) fn Faults(props: &PanelProps) -> Html {
+    let PanelProps { host, lang, .. } = props;
+    let lang = *lang;
+    let (scenario, selected) =
+        host.read(|session| (Rc::clone(session.focused().scenario()), session.selection()));
+    let there = use_growing(scenario.faults.len(), ROWS);
+    let label = say(words::FIRST_ROW, lang, &[("table", words::HANDS_TITLE.get(lang))]);
+    let hands = use_window(scenario.interventions.len(), HANDS, label, lang);
+    let count = scenario.weights.len();
+    let button = |name: Text, help: Text, click: Callback<MouseEvent>| {
+        let label = say(words::ADD_WHAT, lang, &[("what", name.get(lang))]);
+        html! {
+            <button class="btn small" type="button" title={help.get(lang)} aria-label={label} onclick={click}>
+                { icon(Icon::Plus) }{ name.get(lang) }
+            </button>
+        }
+    };
+    let add = |what: Break| {
+        let host = host.clone();
+        button(what.name, what.help, Callback::from(move |_| what.add(&host, Edit::WINDOW)))
+    };
+    let storm = {
+        let host = host.clone();
+        button(
+            words::ADD_STORM,
+            words::STORM_HELP,
+            Callback::from(move |_| host.act(Action::Edit(Edit::Storm, None))),
+        )
+    };
+    let fault = |place: usize| {
+        let chosen = selected == Selection::Fault(place);
+        let planned = &scenario.faults[place];
+        html! {
+            <li key={place}>
+                <FaultCard host={host.clone()} {lang} {place} {chosen} nodes={count} fault={planned.fault.clone()} enabled={planned.enabled} />
+            </li>
+        }
+    };
+    let run = use_sliced(host, Shown(Rc::clone(&scenario)), hits);
+    let named = run.as_deref().map_or(&*scenario, |(named, _)| named);
+    let hand = |(place, hand): (usize, &Intervention)| {
+        let hit = run.as_deref().and_then(|(_, hits)| hits.get(place).copied());
+        html! { <Hand key={place} host={host.clone()} {lang} protocol={scenario.spec().id} {place} hand={*hand} {hit} /> }
+    };
+    html! {
+        <section class="part" aria-label={words::TAB_FAULTS.get(lang)}>
+            <h2>{ words::FAULTS_TITLE.get(lang) }</h2>
+            <div class="buttons">
+                { for BREAKS.map(add) }
+                { storm }
+            </div>
+            if scenario.faults.is_empty() {
+                <p class="hint">{ words::NO_FAULTS.get(lang) }</p>
+            } else {
+                <ol class="cards">{ for (0..scenario.faults.len()).take(there).map(fault) }</ol>
+            }
+            <h2>{ words::HANDS_TITLE.get(lang) }</h2>
+            if scenario.interventions.is_empty() {
+                <p class="hint">{ words::NO_HANDS.get(lang) }</p>
+            } else {
+                { hands.slider }
+                <ol class="hands">{ for hands.shown.clone().zip(named.interventions.iter().skip(hands.shown.start)).map(hand) }</ol>
+            }
+        </section>
+    }
+}
+
+/// Records that are searched for messages between two looks at the clock.
+const SEARCHED: usize = 2_000;
+
+/// Works out the scenario with names for numbered messages, and for each intervention what it affects in the run.
+fn hits(session: &Session) -> Option<Work<(Scenario, Vec<Option<Time>>)>> {
+    let scenario = Some(Rc::clone(session.focused().scenario())).filter(|it| !it.interventions.is_empty())?;
+    let mut journeys = scenario.journeys(session.run().trace());
+    Some(Box::new(move |session| {
+        let trace = session.run().trace();
+        let is_done = journeys.follow(trace, scenario.spec(), SEARCHED);
+        is_done.then(|| (scenario.with_names(trace), scenario.hits_of(trace, &journeys)))
+    }))
+}
+
+#[derive(PartialEq, Properties)]
+struct HandProps {
+    host: Host,
+    lang: Lang,
+    /// The protocol whose words are used.
+    protocol: &'static str,
+    place: usize,
+    hand: Intervention,
+    /// When the message or node that it affects was there; `None` outside if that is unknown, inside if it affects
+    /// nothing.
+    #[prop_or_default]
+    hit: Option<Option<Time>>,
+}
+
+/// An intervention.
+#[component]
+fn Hand(props: &HandProps) -> Html {
+    let HandProps { lang, place, hand, hit, .. } = *props;
+    let text = props.host.read(|session| hand_text(&hand, session.focused().scenario().spec(), lang));
+    let name = say(words::REMOVE_WHAT, lang, &[("what", &text)]);
+    let host = props.host.clone();
+    let remove =
+        Callback::from(move |_: MouseEvent| host.act(Action::Edit(Edit::RemoveIntervention(place), None)));
+    let note = match hit {
+        Some(None) => html! { <small class="in-vain">{ words::HIT_NOTHING.get(lang) }</small> },
+        Some(Some(sent)) if hand.message().is_some() => {
+            html! { <small>{ say(words::HIT_SENT, lang, &[("at", &words::moment(sent))]) }</small> }
+        }
+        Some(Some(_)) | None => html! { <small /> },
+    };
+    html! {
+        <li class="hand">
+            <span class="hand-text"><span>{ text }</span>{ note }</span>
+            <button class="btn icon-only" type="button" aria-label={name.clone()} title={name} onclick={remove}>{ icon(Icon::Trash) }</button>
+        </li>
+    }
+}
+
+fn hand_text(hand: &Intervention, spec: &Spec, lang: Lang) -> String {
+    let at = |at: Time| words::moment(at);
+    let by = |by: Span| words::span(by.0);
+    let touched = |text: Text, message: Which, name: &str, value: String| {
+        say(text, lang, &[("message", &names::touched(spec, message, lang)), (name, &value)])
+    };
+    match *hand {
+        Intervention::Drop { message, at: when } => touched(words::HAND_DROP, message, "at", at(when)),
+        Intervention::Deliver { message, at: when } => touched(words::HAND_DELIVER, message, "at", at(when)),
+        Intervention::Hold { message, at: from, until: None } => {
+            touched(words::HAND_HOLD, message, "at", at(from))
+        }
+        Intervention::Hold { message, at: from, until: Some(until) } => say(
+            words::HAND_HOLD_UNTIL,
+            lang,
+            &[("message", &names::touched(spec, message, lang)), ("at", &at(from)), ("until", &at(until))],
+        ),
+        Intervention::Delay { message, by: length } => touched(words::HAND_DELAY, message, "by", by(length)),
+        Intervention::Duplicate { message, by: length } => {
+            touched(words::HAND_DUPLICATE, message, "by", by(length))
+        }
+        Intervention::Timeout { node, timer, at: when } => {
+            let timer = spec.timers.get(usize::from(timer)).map_or("?", |word| word.label.get(lang));
+            say(
+                words::HAND_TIMEOUT,
+                lang,
+                &[("node", &node.to_string()), ("timer", timer), ("at", &at(when))],
+            )
+        }
+        Intervention::PutOff { node, timer, by: length, at: when } => {
+            let timer = spec.timers.get(usize::from(timer)).map_or("?", |word| word.label.get(lang));
+            let values =
+                [("node", &*node.to_string()), ("timer", timer), ("by", &by(length)), ("at", &at(when))];
+            say(words::HAND_PUT_OFF, lang, &values)
+        }
+        Intervention::Propose { node, op, at: when } => say(
+            words::HAND_PROPOSE,
+            lang,
+            &[("node", &node.to_string()), ("op", &op.to_string()), ("at", &at(when))],
+        ),
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct FaultCardProps {
+    host: Host,
+    lang: Lang,
+    place: usize,
+    chosen: bool,
+    nodes: usize,
+    fault: Fault,
+    enabled: bool,
+}
+
+impl FaultCardProps {
+    fn set(&self, fault: Fault, gesture: Option<u32>) {
+        self.host.act(Action::Edit(Edit::SetFault(self.place, fault), gesture));
+    }
+}
+
+#[component]
+fn FaultCard(props: &FaultCardProps) -> Html {
+    let FaultCardProps { host, lang, place, chosen, fault, enabled, .. } = props;
+    let (place, chosen, lang) = (*place, *chosen, *lang);
+    let name = names::window(fault, props.nodes, true, lang);
+    let select = {
+        let host = host.clone();
+        let next = if chosen { Selection::Nothing } else { Selection::Fault(place) };
+        Callback::from(move |_: MouseEvent| host.act(Action::Select(next)))
+    };
+    let enable = {
+        let host = host.clone();
+        Callback::from(move |on| host.act(Action::Edit(Edit::EnableFault(place, on), None)))
+    };
+    let remove = {
+        let host = host.clone();
+        Callback::from(move |_: MouseEvent| host.act(Action::Edit(Edit::RemoveFault(place), None)))
+    };
+    let remove_name = say(words::REMOVE_WHAT, lang, &[("what", &name)]);
+    html! {
+        <div class={classes!("card", "fault-card", chosen.then_some("chosen"), (!enabled).then_some("off"))}>
+            <div class="fault-head">
+                <button type="button" class="plain fault-name" aria-expanded={chosen.to_string()} onclick={select}><span>{ name.clone() }</span></button>
+                <span class="bare-toggle"><Toggle label={say(words::FAULT_ENABLED, lang, &[("what", &name)])} on={*enabled} on_switch={enable} /></span>
+                <button class="btn icon-only" type="button" aria-label={remove_name.clone()} title={remove_name} onclick={remove}>{ icon(Icon::Trash) }</button>
+            </div>
+            <div>{ if chosen { form(props) } else { Html::default() } }</div>
+        </div>
+    }
+}
+
+fn form(props: &FaultCardProps) -> Html {
+    let (lang, fault) = (props.lang, &props.fault);
+    let set_from = {
+        let props = props.clone();
+        Callback::from(move |ms: Option<f64>| {
+            let from = Time((ms.unwrap_or(0.0) * 1e3) as u64);
+            props.set(props.fault.moved_to(from), None);
+        })
+    };
+    let set_until = {
+        let props = props.clone();
+        Callback::from(move |ms: Option<f64>| {
+            let until = ms.map(|ms| Time((ms * 1e3) as u64));
+            props.set(Fault { until, ..props.fault.clone() }, None);
+        })
+    };
+    let from = words::FROM_TIME.get(lang);
+    let until = words::UNTIL_TIME.get(lang);
+    html! {
+        <div class="fault-form">
+            <div class="row times">
+                <span class="row-label">{ from }</span>
+                <NumberBox label={from} value={Some(fault.from.as_ms())} min={0.0} max={600_000.0} on_change={set_from} />
+                <span class="row-label">{ until }</span>
+                <NumberBox label={until} value={fault.until.map(Time::as_ms)} placeholder={words::TO_THE_END.get(lang)} min={0.0} max={600_001.0} on_change={set_until} />
+                <span class="unit">{ words::MS.get(lang) }</span>
+            </div>
+            { target(props) }
+            <OtherTimes host={props.host.clone()} fault={props.place} {lang} />
+        </div>
+    }
+}
+
+/// The fields that depend on the kind of fault.
+fn target(props: &FaultCardProps) -> Html {
+    let lang = props.lang;
+    let kind = props.fault.kind.clone();
+    let set = {
+        let props = props.clone();
+        move |kind: FaultKind, gesture| props.set(Fault { kind, ..props.fault.clone() }, gesture)
+    };
+    let node_picker = |node: NodeId, make: Rc<dyn Fn(NodeId) -> FaultKind>| {
+        let set = set.clone();
+        let options =
+            NodeId::all(props.nodes).map(|node| AttrValue::from(node.to_string())).collect::<Vec<_>>();
+        let pick = Callback::from(move |place| set(make(NodeId::at(place)), None));
+        html! {
+            <div class="row">
+                <span class="row-label">{ words::CHOOSE_NODE.get(lang) }</span>
+                <Picker label={words::CHOOSE_NODE.get(lang)} {options} chosen={node.index()} on_pick={pick} />
+            </div>
+        }
+    };
+    let set_picker = |label: quorate::model::Text, nodes: NodeSet, make: Rc<dyn Fn(NodeSet) -> FaultKind>| {
+        let set = set.clone();
+        let change = Callback::from(move |nodes| set(make(nodes), None));
+        html! { <NodeChecks label={label.get(lang)} {nodes} count={props.nodes} on_change={change} /> }
+    };
+    match kind {
+        FaultKind::Crash { node, amnesia } => {
+            let switch = {
+                let set = set.clone();
+                Callback::from(move |amnesia| set(FaultKind::Crash { node, amnesia }, None))
+            };
+            html! {
+                <div>
+                    { node_picker(node, Rc::new(move |node| FaultKind::Crash { node, amnesia })) }
+                    <Toggle label={words::LOSES_DISK.get(lang)} on={amnesia} on_switch={switch} />
+                </div>
+            }
+        }
+        FaultKind::Pause { node } => html! {
+            <div>{ node_picker(node, Rc::new(|node| FaultKind::Pause { node })) }</div>
+        },
+        FaultKind::Partition { groups } => {
+            let on_change = Callback::from(move |groups| set(FaultKind::Partition { groups }, None));
+            html! { <Groups {groups} nodes={props.nodes} {lang} {on_change} /> }
+        }
+        FaultKind::Cut { from, to } => html! {
+            <div>
+                { set_picker(words::SENDERS, from, Rc::new(move |from| FaultKind::Cut { from, to })) }
+                { set_picker(words::RECEIVERS, to, Rc::new(move |to| FaultKind::Cut { from, to })) }
+            </div>
+        },
+        FaultKind::Slow { from, to, extra } => {
+            let change = {
+                let set = set.clone();
+                Callback::from(move |(extra, gesture)| set(FaultKind::Slow { from, to, extra }, gesture))
+            };
+            let (one, other) = (extra.clone(), extra.clone());
+            html! {
+                <div>
+                    { set_picker(words::SENDERS, from, Rc::new(move |from| FaultKind::Slow { from, to, extra: one.clone() })) }
+                    { set_picker(words::RECEIVERS, to, Rc::new(move |to| FaultKind::Slow { from, to, extra: other.clone() })) }
+                    <DelayEditor label={words::SLOWER_BY.get(lang)} delay={extra} {lang} on_change={change} />
+                </div>
+            }
+        }
+        FaultKind::Loss { ppm } => {
+            let text = words::percent_ppm(ppm);
+            let slide = Callback::from(move |(value, gesture): (u64, u32)| {
+                set(FaultKind::Loss { ppm: value as u32 * 10_000 }, Some(gesture));
+            });
+            html! {
+                <div class="row">
+                    <span class="row-label">{ words::LOSS.get(lang) }</span>
+                    <span class="row-value">{ text.clone() }</span>
+                    <span class="row-control">
+                        <Slider label={words::LOSS.get(lang)} value={u64::from(ppm) / 10_000} scale={Scale::Whole { least: 0, most: 100 }} {text} on_change={slide} />
+                    </span>
+                </div>
+            }
+        }
+        FaultKind::Jump { nodes, by_ms } => {
+            let change = {
+                let set = set.clone();
+                Callback::from(move |ms: Option<f64>| {
+                    set(FaultKind::Jump { nodes, by_ms: ms.unwrap_or(0.0) as i32 }, None);
+                })
+            };
+            let (label, most) = (words::JUMPS_BY.get(lang), JUMP_MAX as f64);
+            html! {
+                <div>
+                    { set_picker(words::CLOCKS_OF, nodes, Rc::new(move |nodes| FaultKind::Jump { nodes, by_ms })) }
+                    <div class="row">
+                        <span class="row-label">{ label }</span>
+                        <NumberBox {label} value={Some(f64::from(by_ms))} min={-most} max={most} on_change={change} />
+                        <span class="unit">{ words::MS.get(lang) }</span>
+                    </div>
+                </div>
+            }
+        }
+    }
+}
+
+/// The most buttons of all groups together; a slider reaches the other groups.
+const BUTTONS: usize = 210;
+
+#[derive(PartialEq, Properties)]
+struct GroupsProps {
+    groups: Vec<NodeSet>,
+    nodes: usize,
+    lang: Lang,
+    on_change: Callback<Vec<NodeSet>>,
+}
+
+/// The groups of a partition.
+#[component]
+fn Groups(props: &GroupsProps) -> Html {
+    let &GroupsProps { ref groups, nodes: count, lang, ref on_change } = props;
+    let window = use_window(groups.len(), BUTTONS / count, words::FIRST_GROUP.get(lang).to_owned(), lang);
+    let group = |place: usize| {
+        let all = groups.clone();
+        let on_change = on_change.reform(move |nodes| {
+            // A node belongs to only one group.
+            let mut groups: Vec<NodeSet> = all.iter().map(|group| group.minus(nodes)).collect();
+            groups[place] = nodes;
+            groups
+        });
+        html! { <NodeChecks label={words::GROUP_A.get(lang)} nodes={groups[place]} {count} {on_change} /> }
+    };
+    html! { <div>{ window.slider }{ for window.shown.map(group) }</div> }
+}

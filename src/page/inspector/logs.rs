@@ -1,0 +1,386 @@
+//! The logs of all nodes side by side. Committed entries are solid, others dashed; the colour shows the
+//! epoch.
+
+use super::hue_class;
+use crate::controls::growing::{ROWS, use_growing, use_in_sight};
+use crate::controls::{Scale, Slider};
+use crate::host::{Host, PanelProps};
+use crate::setup::ByName;
+use crate::words::{self, say};
+use quorate::model::{ArgKind, Entry, Index, Lang, NodeId, NodeSet, Op, Term};
+use quorate::session::{Action, Selection, Session};
+use quorate::tell::Topic;
+use quorate::view::names;
+use std::collections::BTreeSet;
+use wasm_bindgen::JsCast as _;
+use yew::prelude::*;
+
+/// The most columns in the page at once if there are few nodes; a slider reaches the others.
+const COLUMNS: u32 = 20;
+/// The most cells in the page at once.
+const CELLS: usize = 400;
+
+#[derive(Clone, PartialEq)]
+struct Row {
+    node: NodeId,
+    /// The nodes that keep the same log; empty if all nodes do.
+    group: NodeSet,
+    leads: bool,
+    /// The last entry that was removed by compaction.
+    base: u32,
+    cells: Vec<Option<Cell>>,
+}
+
+#[derive(Clone, PartialEq)]
+struct Cell {
+    entry: Entry,
+    committed: bool,
+    differs: bool,
+    broken: bool,
+}
+
+struct Grid {
+    first: u32,
+    last: u32,
+    /// The length of the longest log.
+    length: u32,
+    /// The most columns that are shown.
+    columns: u32,
+    rows: Vec<Row>,
+}
+
+impl Grid {
+    /// All committed cells on show, by node and slot.
+    fn committed(&self) -> impl Iterator<Item = (NodeId, u32)> {
+        let cells = |row: &Row| {
+            let node = row.node;
+            let committed = row.cells.iter().map(|cell| cell.as_ref().is_some_and(|cell| cell.committed));
+            committed
+                .zip(self.first..)
+                .filter(|(is_it, _)| *is_it)
+                .map(move |(_, slot)| (node, slot))
+                .collect::<Vec<_>>()
+        };
+        self.rows.iter().flat_map(cells)
+    }
+}
+
+/// The name of a cell in its `data-slot` attribute.
+fn slot_name(node: NodeId, slot: u32) -> String {
+    format!("{node}.{slot}")
+}
+
+/// The committed cell in which an event happened.
+fn slot_of(event: &web_sys::Event, cells: &[(NodeId, u32)]) -> Option<(NodeId, u32)> {
+    let target = event.target()?.dyn_into::<web_sys::Element>().ok()?;
+    let name = target.closest("[data-slot]").ok()??.get_attribute("data-slot")?;
+    cells.iter().copied().find(|(node, slot)| slot_name(*node, *slot) == name)
+}
+
+/// Gives a cell the focus, if it is on show.
+fn focus_slot(event: &web_sys::Event, name: &str) {
+    let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
+    let table = target.and_then(|target| target.closest("table").ok().flatten());
+    let cell = table.and_then(|table| table.query_selector(&format!("[data-slot='{name}']")).ok().flatten());
+    if let Some(cell) = cell.and_then(|cell| cell.dyn_into::<web_sys::HtmlElement>().ok()) {
+        let _ = cell.focus();
+    }
+}
+
+#[component]
+pub(crate) fn Logs(props: &PanelProps) -> Html {
+    let PanelProps { host, lang, .. } = props;
+    let lang = *lang;
+    // The first column to show; `None`: the end of the logs.
+    let wanted = use_state(|| None::<u32>);
+    let grid = host.read(|session| grid(session, *wanted));
+    // The corner is part of the list, as Yew does not allow elements without a key beside it.
+    let corner = std::iter::once(html! { <td key="corner" class="corner" /> });
+    let head = corner
+        .chain((grid.first..=grid.last).map(|index| html! { <th key={index} scope="col">{ index }</th> }));
+    let spec = host.read(|session| session.run().spec());
+    let why = host.read(|session| {
+        let why = session.why().filter(|why| matches!(why.topic(), Topic::Slot(..)));
+        why.map(|why| (why.topic(), why.text(spec, lang)))
+    });
+    let asked = why
+        .as_ref()
+        .and_then(|(topic, _)| grid.committed().find(|(node, slot)| Topic::Slot(*node, *slot) == *topic));
+    // Only one cell can be reached with Tab; the arrow keys move to the others.
+    let first = grid.committed().next().unwrap_or((NodeId(0), 0));
+    let ask = {
+        let (host, cells) = (host.clone(), grid.committed().collect::<Vec<_>>());
+        Callback::from(move |event: MouseEvent| {
+            if let Some((node, slot)) = slot_of(&event, &cells) {
+                host.act(Action::Ask(Topic::Slot(node, slot)));
+            }
+        })
+    };
+    let go = {
+        let cells = grid.committed().collect::<Vec<_>>();
+        Callback::from(move |event: KeyboardEvent| {
+            let Some((node, slot)) = slot_of(&event, &cells) else { return };
+            let (row, column) = match event.key().as_str() {
+                "ArrowLeft" => (0, -1),
+                "ArrowRight" => (0, 1),
+                "ArrowUp" => (-1, 0),
+                "ArrowDown" => (1, 0),
+                _ => return,
+            };
+            event.prevent_default();
+            event.stop_propagation();
+            let there = node.0.checked_add_signed(row).zip(slot.checked_add_signed(column));
+            if let Some((node, slot)) = there {
+                focus_slot(&event, &slot_name(NodeId(node), slot));
+            }
+        })
+    };
+    let (reached, slot) = asked.unwrap_or(first);
+    let there = use_growing(grid.rows.len(), ROWS).min(grid.rows.len());
+    let body = use_node_ref();
+    let sight = use_in_sight(&body, there, ROWS);
+    let row = |row: &Row| {
+        let (key, stop) = (row.node.0, (reached == row.node).then_some(slot));
+        // A row that is out of sight has only its name.
+        let is_whole = sight.contains(&row.node.index()) || stop.is_some();
+        let (row, first) = if is_whole {
+            (row.clone(), grid.first)
+        } else {
+            (Row { base: 0, cells: Vec::new(), ..*row }, 0)
+        };
+        html! { <Log {key} host={host.clone()} {lang} spec={ByName(spec)} {row} {first} {stop} /> }
+    };
+    let empty = grid.length == 0;
+    let compacted = grid.rows.iter().any(|row| row.base > 0);
+    let long = grid.length > grid.columns;
+    let slide = {
+        let (wanted, length, columns) = (wanted.clone(), grid.length, grid.columns);
+        Callback::from(move |(first, _): (u64, u32)| {
+            let last_first = length.saturating_sub(columns) + 1;
+            wanted.set(((first as u32) < last_first).then_some(first as u32));
+        })
+    };
+    let window = say(
+        words::SHOWN_WINDOW,
+        lang,
+        &[("from", &grid.first.to_string()), ("to", &grid.last.to_string()), ("n", &grid.length.to_string())],
+    );
+    html! {
+        <div class="logs">
+            <div class={classes!("log-scroll", (long && wanted.is_some()).then_some("from-first"))} tabindex="0" role="group" aria-label={words::LOG_OF_ALL.get(lang)}>
+                <table class="log" onclick={ask} onkeydown={go}>
+                    <thead><tr>{ for head }</tr></thead>
+                    <tbody ref={body}>{ for grid.rows.iter().take(there).map(row) }</tbody>
+                </table>
+            </div>
+            <div class={classes!("log-window", (!long).then_some("away"))}>
+                <Slider
+                    label={say(words::FROM_INDEX, lang, &[("n", &grid.first.to_string())])}
+                    value={u64::from(grid.first)}
+                    scale={Scale::Whole { least: 1, most: u64::from(grid.length.saturating_sub(grid.columns) + 1) }}
+                    text={window.clone()}
+                    on_change={slide}
+                    disabled={!long}
+                />
+                <span class="row-value">{ window }</span>
+            </div>
+            <p class="log-why" role="status">{ why.map(|(_, text)| text).unwrap_or_default() }</p>
+            <p class="hint log-legend">
+                if empty {
+                    <span>{ words::EMPTY_LOGS.get(lang) }</span>
+                } else {
+                    <span class="log-keys">
+                        <span><i class="swatch" />{ words::LEGEND_COMMITTED.get(lang) }</span>
+                        <span><i class="swatch dashed" />{ words::LEGEND_NOT_YET.get(lang) }</span>
+                        <span><i class="swatch differs" />{ words::LEGEND_DIFFERS.get(lang) }</span>
+                        if compacted {
+                            <span><i class="swatch gone" />{ words::LEGEND_GONE.get(lang) }</span>
+                        }
+                    </span>
+                }
+            </p>
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct LogProps {
+    host: Host,
+    lang: Lang,
+    spec: ByName,
+    row: Row,
+    /// The slot of the first cell.
+    first: u32,
+    /// The slot that can be reached with Tab, if it is in this row.
+    stop: Option<u32>,
+}
+
+/// The log of one node. It is rendered again only if it changes.
+#[component]
+fn Log(props: &LogProps) -> Html {
+    let LogProps { host, lang, spec: ByName(spec), row, first, stop } = props;
+    let lang = *lang;
+    let node = row.node;
+    let select = {
+        let host = host.clone();
+        Callback::from(move |_: MouseEvent| host.act(Action::Select(Selection::Node(node))))
+    };
+    let cells = row.cells.iter().zip(*first..).map(|(cell, index)| match cell {
+        None if index <= row.base => {
+            let title = say(words::COMPACTED, lang, &[("node", &node.to_string()), ("index", &index.to_string())]);
+            html! { <td key={index} class="cell gone" title={title.clone()}><span role="img" aria-label={title} /></td> }
+        }
+        // An empty cell stays in its column while the others move on.
+        None => html! { <td key={-1 - i64::from(index - first)} class="cell none" /> },
+        Some(cell) => {
+            let is_stop = *stop == Some(index);
+            html! { <Slot key={index} {lang} spec={ByName(spec)} {node} {index} cell={cell.clone()} {is_stop} /> }
+        }
+    });
+    let name = html! {
+        <th key="name" scope="row"><button type="button" class="plain" onclick={select}>{ node.to_string() }</button></th>
+    };
+    html! {
+        <tr class={classes!(row.leads.then_some("leads"))}>{ for std::iter::once(name).chain(cells) }</tr>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct SlotProps {
+    lang: Lang,
+    spec: ByName,
+    node: NodeId,
+    index: u32,
+    cell: Cell,
+    /// Whether it can be reached with Tab.
+    is_stop: bool,
+}
+
+/// An entry of a log. It is rendered again only if it changes.
+#[component]
+fn Slot(props: &SlotProps) -> Html {
+    let &SlotProps { lang, spec: ByName(spec), node, index, ref cell, is_stop } = props;
+    let title = AttrValue::from(cell_title(cell, node, index, spec, lang));
+    let class = classes!(
+        "cell",
+        hue_class(spec.epoch.kind, cell.entry.term.0),
+        (!cell.committed).then_some("dashed"),
+        cell.differs.then_some("differs"),
+        cell.broken.then_some("broken"),
+    );
+    // The name is an attribute, because hidden text in each cell takes longer to lay out than all the rest.
+    let (text, name) = (cell_text(cell.entry.command.op), title.clone());
+    let stop = if is_stop { "0" } else { "-1" };
+    html! {
+        <td {class} {title}>
+            if cell.committed {
+                <button type="button" class="plain" data-slot={slot_name(node, index)} tabindex={stop} aria-label={name}>{ text }</button>
+            } else {
+                <span role="img" aria-label={name}>{ text }</span>
+            }
+        </td>
+    }
+}
+
+fn grid(session: &Session, wanted: Option<u32>) -> Grid {
+    let (run, frame) = (session.run(), session.frame());
+    let length = frame.nodes.iter().map(|node| node.last).max().unwrap_or(0);
+    let columns = ((CELLS / frame.nodes.len().max(1)) as u32).clamp(7, COLUMNS);
+    let last_first = length.saturating_sub(columns) + 1;
+    let first = wanted.map_or(last_first, |first| first.clamp(1, last_first));
+    // A short log leaves room for later entries.
+    let last = (first + columns - 1).min(length.max(6));
+    let broken: BTreeSet<(NodeId, u32)> = run
+        .violations()
+        .iter()
+        .filter(|violation| violation.event <= frame.event)
+        .flat_map(|violation| violation.witness.cells.iter().map(|(node, index)| (*node, index.0)))
+        .collect();
+    let mut rows: Vec<Row> = frame
+        .nodes
+        .iter()
+        .map(|node| {
+            let seen = run.inspect(node.id);
+            let cell = |index: u32| {
+                let entry = seen.held(Index(index))?;
+                let broken = broken.contains(&(node.id, index));
+                Some(Cell { entry, committed: index <= node.commit, differs: false, broken })
+            };
+            let base = seen.log.map_or(0, |log| log.base().index.0);
+            Row {
+                node: node.id,
+                group: seen.group,
+                leads: node.leads,
+                base,
+                cells: (first..=last).map(cell).collect(),
+            }
+        })
+        .collect();
+    // A new ballot may propose the same command again, so only commands are compared there.
+    let ballots = run.spec().epoch.kind == ArgKind::Ballot;
+    let what = |entry: Entry| Entry { term: if ballots { Term(0) } else { entry.term }, ..entry };
+    // Logs are compared within their group. The members of a group are adjacent.
+    let mut groups: Vec<NodeSet> = rows.iter().map(|row| row.group).collect();
+    groups.dedup();
+    let columns_shown = 0..(last + 1 - first) as usize;
+    for (group, column) in
+        groups.into_iter().flat_map(|group| columns_shown.clone().map(move |column| (group, column)))
+    {
+        let of = || rows.iter().filter(|row| row.group == group).filter_map(|row| row.cells[column].as_ref());
+        let mut entries = of().map(|cell| what(cell.entry));
+        let Some(one) = entries.next() else { continue };
+        if entries.all(|other| other == one) {
+            continue;
+        }
+        // Committed entries are taken as right, so that others are marked as differing.
+        let right = of().find(|cell| cell.committed).map(|cell| what(cell.entry));
+        let rows = rows.iter_mut().filter(|row| row.group == group);
+        for cell in rows.filter_map(|row| row.cells[column].as_mut()) {
+            cell.differs = right != Some(what(cell.entry));
+            cell.broken |= cell.differs && cell.committed;
+        }
+    }
+    Grid { first, last, length, columns, rows }
+}
+
+/// A short text for an entry.
+fn cell_text(op: Op) -> String {
+    match op {
+        Op::Write { value, .. } => value.to_string(),
+        Op::Cas { value, .. } => format!("→{value}"),
+        Op::Noop
+        | Op::Read { .. }
+        | Op::ReadAt { .. }
+        | Op::Acquire { .. }
+        | Op::Prolong { .. }
+        | Op::Release { .. }
+        | Op::Pair { .. }
+        | Op::Reweigh { .. }
+        | Op::Clock { .. }
+        | Op::End { .. }
+        | Op::Tree(_) => op.to_string(),
+    }
+}
+
+fn cell_title(cell: &Cell, node: NodeId, index: u32, spec: &quorate::model::Spec, lang: Lang) -> String {
+    let state = if cell.committed { words::COMMITTED } else { words::NOT_YET };
+    let mut text = say(
+        words::CELL,
+        lang,
+        &[
+            ("node", &node.to_string()),
+            ("index", &index.to_string()),
+            ("op", &cell.entry.command.op.to_string()),
+            ("epoch", &names::epoch(spec, cell.entry.term.0, lang)),
+            ("state", state.get(lang)),
+        ],
+    );
+    let comma = lang.marks().comma;
+    for (wrong, word) in [(cell.differs, words::DISAGREES), (cell.broken, words::VIOLATES)] {
+        if wrong {
+            text.push_str(comma);
+            text.push_str(word.get(lang));
+        }
+    }
+    text
+}

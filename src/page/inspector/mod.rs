@@ -1,0 +1,254 @@
+//! The inspector, at the right-hand side: details of the moment on show, and explanations.
+
+mod checks;
+mod clients;
+mod faults;
+mod figures;
+mod held;
+mod known;
+mod levels;
+mod logs;
+mod memory;
+mod messages;
+mod node;
+mod promises;
+mod states;
+mod trace;
+mod why;
+
+pub(crate) use checks::ChecksPill;
+
+use super::host::{Host, PanelProps};
+use super::words::{self, search as texts};
+use crate::host::searches::Kind;
+use crate::platform::dom;
+use quorate::model::{Lang, Text};
+use quorate::session::{Selection, Session};
+use yew::prelude::*;
+
+/// The tabs of the inspector.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
+pub(crate) enum Tab {
+    /// The logs, or what each node of a single-decree protocol holds.
+    #[default]
+    Logs,
+    /// The selected node.
+    Node,
+    /// The messages in flight.
+    Messages,
+    /// The properties and their status.
+    Checks,
+    /// The requests of the clients and their answers.
+    Clients,
+    /// Faults and interventions.
+    Faults,
+    /// The trace, one line per event.
+    Trace,
+    /// The rules that fired last; a separate tab only on a phone.
+    Why,
+}
+
+impl Tab {
+    /// All tabs in their order.
+    const ALL: [Self; 8] = [
+        Self::Logs,
+        Self::Node,
+        Self::Messages,
+        Self::Checks,
+        Self::Clients,
+        Self::Faults,
+        Self::Trace,
+        Self::Why,
+    ];
+
+    const fn id(self) -> &'static str {
+        match self {
+            Self::Logs => "logs",
+            Self::Node => "node",
+            Self::Messages => "messages",
+            Self::Checks => "checks",
+            Self::Clients => "clients",
+            Self::Faults => "faults",
+            Self::Trace => "trace",
+            Self::Why => "why",
+        }
+    }
+
+    const fn name(self) -> Text {
+        match self {
+            Self::Logs => words::TAB_LOGS,
+            Self::Node => words::TAB_NODE,
+            Self::Messages => words::TAB_MESSAGES,
+            Self::Checks => words::TAB_CHECKS,
+            Self::Clients => words::TAB_CLIENTS,
+            Self::Faults => words::TAB_FAULTS,
+            Self::Trace => words::TAB_TRACE,
+            Self::Why => words::TAB_WHY,
+        }
+    }
+
+    /// The tab with details of a selection.
+    pub(crate) const fn of(selection: Selection) -> Option<Self> {
+        match selection {
+            Selection::Nothing => None,
+            Selection::Node(_) => Some(Self::Node),
+            Selection::Message(_) => Some(Self::Messages),
+            Selection::Fault(_) => Some(Self::Faults),
+            Selection::Violation(_) | Selection::Stuck(_) => Some(Self::Checks),
+        }
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct InspectorProps {
+    pub(crate) host: Host,
+    pub(crate) version: u32,
+    pub(crate) lang: Lang,
+    pub(crate) tab: Tab,
+    pub(crate) on_tab: Callback<Tab>,
+}
+
+#[component]
+pub(crate) fn Inspector(props: &InspectorProps) -> Html {
+    let InspectorProps { host, version, lang, tab, on_tab } = props;
+    let (version, lang, tab) = (*version, *lang, *tab);
+    let panel = PanelProps { host: host.clone(), version, lang };
+    let (selected, has_logs) = host.read(|session| (session.selection(), keeps_logs(session)));
+    let title = |which: Tab| match (which, selected) {
+        (Tab::Node, Selection::Node(node)) => node.to_string(),
+        (Tab::Logs, _) if !has_logs => words::TAB_STATE.get(lang).to_owned(),
+        _ => which.name().get(lang).to_owned(),
+    };
+    let onkeydown = {
+        let on_tab = on_tab.clone();
+        Callback::from(move |event: KeyboardEvent| {
+            let place = Tab::ALL.iter().position(|known| *known == tab).unwrap_or(0);
+            // The last tab exists only on a phone.
+            let last = Tab::ALL.len() - if dom::media(PHONE) { 1 } else { 2 };
+            let next = match event.key().as_str() {
+                "ArrowRight" if place == last => 0,
+                "ArrowRight" => place + 1,
+                "ArrowLeft" if place == 0 => last,
+                "ArrowLeft" => place - 1,
+                "Home" => 0,
+                "End" => last,
+                _ => return,
+            };
+            event.prevent_default();
+            event.stop_propagation();
+            on_tab.emit(Tab::ALL[next]);
+            dom::focus_soon(format!("tab-{}", Tab::ALL[next].id()));
+        })
+    };
+    // In a later task, when the new tab has been laid out.
+    use_effect_with(tab, |tab| {
+        let id = format!("tab-{}", tab.id());
+        dom::after(30, move || dom::reveal(&id));
+    });
+    let button = |which: Tab| {
+        let on_tab = on_tab.clone();
+        let chosen = which == tab;
+        html! {
+            <button
+                key={which.id()}
+                id={format!("tab-{}", which.id())}
+                class={classes!("tab", (which == Tab::Why).then_some("phone-only"))}
+                type="button"
+                role="tab"
+                aria-selected={chosen.to_string()}
+                aria-controls="inspector-panel"
+                tabindex={if chosen { "0" } else { "-1" }}
+                onclick={Callback::from(move |_: MouseEvent| on_tab.emit(which))}
+            >{ title(which) }</button>
+        }
+    };
+    let tables = figures::use_tables(host, tab == Tab::Logs, lang);
+    let body = match tab {
+        Tab::Logs => {
+            let (foretold, measured) = (*tables).clone();
+            html! {
+                <div key="logs" class="stack">
+                    if has_logs {
+                        <logs::Logs ..panel.clone() />
+                        <held::HeldTable ..panel.clone() />
+                        { foretold }
+                        <div class="not-phone"><why::Why ..panel.clone() /></div>
+                        <memory::Memory ..panel.clone() />
+                        { measured }
+                    } else {
+                        <states::States ..panel.clone() />
+                        <levels::LevelPlot ..panel.clone() />
+                        { foretold }
+                        <memory::Memory ..panel.clone() />
+                        <held::HeldTable ..panel.clone() />
+                        { measured }
+                        <div class="not-phone"><why::Why ..panel.clone() /></div>
+                    }
+                    <div class="not-phone"><checks::Brief ..panel /></div>
+                </div>
+            }
+        }
+        Tab::Node => html! { <div key="node"><node::Node ..panel /></div> },
+        Tab::Messages => html! { <div key="messages"><messages::Messages ..panel /></div> },
+        Tab::Checks => {
+            html! { <div key="checks"><checks::Checks ..panel.clone() /><TryToBreak ..panel /></div> }
+        }
+        Tab::Clients => html! { <div key="clients"><clients::Clients ..panel /></div> },
+        Tab::Faults if host.read(Session::plays_recording) => {
+            html! { <div key="recorded"><crate::setup::recording::Faults ..panel /></div> }
+        }
+        Tab::Faults => html! { <div key="faults"><faults::Faults ..panel /></div> },
+        Tab::Trace => html! { <div key="trace" class="fill"><trace::Lines ..panel /></div> },
+        Tab::Why => html! { <div key="why"><why::Why ..panel /></div> },
+    };
+    html! {
+        <div class="inspector">
+            <div class="tabs" role="tablist" aria-label={words::INSPECTOR.get(lang)} {onkeydown}>
+                { for Tab::ALL.into_iter().map(button) }
+            </div>
+            <div
+                class="tab-panel"
+                id="inspector-panel"
+                role="tabpanel"
+                aria-labelledby={format!("tab-{}", tab.id())}
+                tabindex="0"
+            >
+                { body }
+            </div>
+        </div>
+    }
+}
+
+/// The width at which a single panel is shown at a time; the style sheet uses the same.
+const PHONE: &str = "(max-width: 760px)";
+
+/// Whether the protocol keeps logs.
+pub(crate) fn keeps_logs(session: &Session) -> bool {
+    session.scenario().nodes().next().is_some_and(|node| session.run().log(node).is_some())
+}
+
+/// The class that colours something as its epoch.
+pub(crate) fn hue_class(kind: quorate::model::ArgKind, epoch: u32) -> String {
+    format!("hue-{}", quorate::view::hue(kind, epoch))
+}
+
+/// A button for an intact run, which starts a search for a failure.
+#[component]
+fn TryToBreak(props: &PanelProps) -> Html {
+    let (host, lang) = (&props.host, props.lang);
+    if host.is_embedded()
+        || host.read(|session| !session.run().violations().is_empty() || !session.run().stuck().is_empty())
+    {
+        return html! { <p class="hint" /> };
+    }
+    let click = {
+        let host = host.clone();
+        Callback::from(move |_: MouseEvent| host.search(Kind::Find))
+    };
+    html! {
+        <p class="hint try-to-break">
+            { texts::NOTHING_BROKEN.get(lang) }{ " " }
+            <button class="text-button" type="button" onclick={click}>{ texts::TRY_TO_BREAK.get(lang) }</button>
+        </p>
+    }
+}

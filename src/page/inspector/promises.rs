@@ -1,0 +1,183 @@
+//! The promises kept to clients, whether or not the history is linearizable: the session guarantees, and how
+//! outdated their reads were.
+
+use crate::controls::icons::{Icon, icon};
+use crate::host::{Host, PanelProps};
+use crate::platform::sliced::{Work, use_sliced};
+use crate::words::{self, say};
+use quorate::check::guarantees::{GUARANTEES, Judging, Lapse, Sessions, Staleness};
+use quorate::model::{Command, Lang, Outcome, Text, Time};
+use quorate::session::{Action, Session};
+use quorate::sim::Operation;
+use std::collections::BTreeSet;
+use yew::prelude::*;
+
+/// The most operations for which this is computed.
+const OPERATIONS_MAX: usize = 20_000;
+/// Calls and answers between two looks at the clock.
+const SLICE: usize = 200;
+/// The most stale reads that are listed; these are the latest.
+const LISTED: usize = 12;
+
+/// The time at which a read was answered.
+fn answered(session: &Session, read: u32) -> Option<Time> {
+    let operation = session.run().history().operations().get(read as usize)?;
+    operation.returned.map(|(at, _, _)| at)
+}
+
+/// The violated guarantees and the stale reads of a run, with their times.
+#[derive(Default, PartialEq)]
+struct Given {
+    lapses: Vec<(Time, Lapse)>,
+    reads: Vec<(Time, Staleness, Command)>,
+    /// The reason why the run cannot be judged, if there is one.
+    unjudged: Option<Text>,
+}
+
+/// Whether a key may have been given the same value twice. A read then does not show which write it saw.
+fn repeats(operations: &[Operation]) -> bool {
+    let is_void = |one: &Operation| matches!(one.returned, Some((_, _, Outcome::Refused | Outcome::Differs)));
+    let ops = operations.iter().filter(|one| !is_void(one)).map(|one| one.command.op);
+    let mut written = BTreeSet::new();
+    ops.filter_map(|op| op.key().zip(op.value())).any(|write| !written.insert(write))
+}
+
+impl Given {
+    fn begin(session: &Session) -> Option<Work<Self>> {
+        let operations = session.run().history().operations();
+        let unjudged = if operations.len() > OPERATIONS_MAX {
+            Some(words::TOO_MANY_OPERATIONS)
+        } else {
+            (session.plays_recording() && repeats(operations)).then_some(words::recording::VALUES_REPEAT)
+        };
+        if unjudged.is_some() {
+            return Some(Box::new(move |_| Some(Self { unjudged, ..Self::default() })));
+        }
+        let mut judging = Judging::new(operations, session.run().end());
+        Some(Box::new(move |session| {
+            Some(Self::of(session, judging.advance(session.run().history().operations(), SLICE)?))
+        }))
+    }
+
+    fn of(session: &Session, Sessions { lapses, reads }: Sessions) -> Self {
+        let at = |read| answered(session, read).unwrap_or(Time(0));
+        let command = |read: u32| session.run().history().operations()[read as usize].command;
+        Self {
+            lapses: lapses.into_iter().map(|lapse| (at(lapse.read), lapse)).collect(),
+            reads: reads.into_iter().map(|read| (at(read.read), read, command(read.read))).collect(),
+            unjudged: None,
+        }
+    }
+}
+
+fn go(host: &Host, at: Time, lang: Lang, name: &str) -> Html {
+    let host = host.clone();
+    let label = say(words::GO_TO_POINT, lang, &[("name", name), ("at", &words::moment(at))]);
+    let onclick = Callback::from(move |_: MouseEvent| {
+        host.act(Action::Pause);
+        host.act(Action::Seek(at));
+    });
+    html! { <button class="btn small" type="button" title={label.clone()} aria-label={label} {onclick}>{ words::GO.get(lang) }</button> }
+}
+
+/// Each guarantee with whether it has been kept so far, and the stale reads.
+#[component]
+pub(crate) fn Promises(props: &PanelProps) -> Html {
+    let PanelProps { host, lang, .. } = props;
+    let lang = *lang;
+    let now = host.read(|session| session.frame().at);
+    let given = use_sliced(host, (), Given::begin);
+    let Some(given) = given else { return html! { <p class="hint" /> } };
+    if let Some(why) = given.unjudged {
+        return html! { <p class="hint">{ why.get(lang) }</p> };
+    }
+    if given.reads.is_empty() {
+        return html! { <p class="hint">{ words::NO_READS.get(lang) }</p> };
+    }
+    let line = |word: &&'static quorate::model::PropertyWord| {
+        let lapses = || given.lapses.iter().filter(|(_, lapse)| lapse.guarantee.id == word.id);
+        let broken = lapses().filter(|(at, _)| *at <= now).count();
+        let first = lapses().next();
+        let name = word.name.get(lang);
+        let (class, sign, state) = match first {
+            None => ("good", Icon::Check, words::KEPT.get(lang).to_owned()),
+            Some((at, _)) if broken == 0 => {
+                ("later", Icon::Clock, say(words::LAPSES_LATER, lang, &[("at", &words::moment(*at))]))
+            }
+            Some((at, _)) => (
+                "bad",
+                Icon::Cross,
+                say(words::LAPSES, lang, &[("n", &broken.to_string()), ("at", &words::moment(*at))]),
+            ),
+        };
+        let why = first.map(|(at, lapse)| {
+            html! {
+                <div class="witness">
+                    <p>{ lapse.witness.sentence(lang) }</p>
+                    <div>{ go(host, *at, lang, name) }</div>
+                </div>
+            }
+        });
+        html! {
+            <li key={word.id} class={classes!("card", "property", "promise", class)}>
+                <div class="check" title={words::capital(word.statement.get(lang))}>
+                    { icon(sign) }
+                    <b>{ name }</b>
+                    <span class="state">{ state }</span>
+                </div>
+                <div>{ why }</div>
+            </li>
+        }
+    };
+    let seen = || given.reads.iter().filter(|(at, _, _)| *at <= now);
+    let stale = || seen().filter(|(_, read, _)| read.versions > 0);
+    let (versions, behind) = (
+        stale().map(|(_, read, _)| read.versions).max().unwrap_or(0),
+        stale().map(|(_, read, _)| read.behind.0).max().unwrap_or(0),
+    );
+    let head = if stale().next().is_none() {
+        say(words::NONE_STALE, lang, &[("n", &seen().count().to_string())])
+    } else {
+        say(
+            words::SOME_STALE,
+            lang,
+            &[
+                ("m", &stale().count().to_string()),
+                ("n", &seen().count().to_string()),
+                ("v", &versions.to_string()),
+                ("time", &words::span(behind)),
+            ],
+        )
+    };
+    let named = |(at, read, asked): &(Time, Staleness, Command)| {
+        (*at, *read, format!("{} {}", asked.request, asked.op))
+    };
+    let old: Vec<_> = stale().rev().take(LISTED).map(named).collect();
+    html! {
+        <section class="check-group" aria-label={words::SESSION_GUARANTEES.get(lang)}>
+            <h2>{ words::SESSION_GUARANTEES.get(lang) }</h2>
+            <ul class="cards">{ for GUARANTEES.iter().map(line) }</ul>
+            <p class="hint">{ head }</p>
+            if !old.is_empty() {
+                <table class="operations">
+                    <thead>
+                        <tr>
+                            <th scope="col">{ words::STALE_READ.get(lang) }</th>
+                            <th scope="col">{ words::STALE_VERSIONS.get(lang) }</th>
+                            <th scope="col">{ words::STALE_BEHIND.get(lang) }</th>
+                            <th scope="col">{ words::OP_CALLED.get(lang) }</th>
+                        </tr>
+                    </thead>
+                    <tbody>{ for old.iter().map(|(at, read, name)| html! {
+                        <tr key={read.read}>
+                            <th scope="row">{ name }</th>
+                            <td class="no">{ read.versions }</td>
+                            <td>{ words::span(read.behind.0) }</td>
+                            <td>{ go(host, *at, lang, name) }</td>
+                        </tr>
+                    }) }</tbody>
+                </table>
+            }
+        </section>
+    }
+}

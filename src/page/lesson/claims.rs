@@ -1,0 +1,169 @@
+//! The claims about the run: shown beside the checks, edited in the lesson.
+
+use crate::controls::growing::{ROWS, use_growing};
+use crate::controls::icons::{Icon, icon};
+use crate::controls::input_value;
+use crate::host::PanelProps;
+use crate::platform::sliced::{run_key, use_sliced};
+use crate::setup::Shown;
+use crate::words::{self, lesson, say};
+use quorate::model::{Lang, Text};
+use quorate::scenario::{Census, Claim, Kept};
+use quorate::session::{Action, Edit, Session};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The scenario with the focus, the number of its claims to list now, and their results, once these are known.
+/// The claims are checked again only if they or the run have changed.
+#[hook]
+fn use_claims(props: &PanelProps) -> (Shown, usize, Option<Rc<Vec<Kept>>>) {
+    let (scenario, run) =
+        props.host.read(|session| (Rc::clone(session.focused().scenario()), run_key(session, session.run())));
+    let kept: Option<Rc<Vec<Kept>>> = use_sliced(&props.host, (scenario.claims.clone(), run), |session| {
+        let claims = session.focused().scenario().claims.clone();
+        let mut census = Census::new(&claims, session.run());
+        Some(Box::new(move |session: &Session| {
+            let run = session.run();
+            census.advance(run).then(|| claims.iter().map(|claim| claim.check_by(&census, run)).collect())
+        }))
+    });
+    let listed = use_growing(scenario.claims.len(), ROWS);
+    (Shown(scenario), listed, kept)
+}
+
+/// A claim in words, with its result.
+fn line(claim: &Claim, kept: Option<&Kept>, scenario: &Shown, lang: Lang, buttons: Html) -> Html {
+    let (class, mark, state) = match kept {
+        None => ("open", Icon::Clock, words::CLAIM_OPEN.get(lang).to_owned()),
+        Some(Kept { ok: true, .. }) => ("good", Icon::Check, words::CLAIM_KEPT.get(lang).to_owned()),
+        Some(Kept { reason, .. }) => {
+            ("bad", Icon::Cross, say(words::CLAIM_BROKEN, lang, &[("why", reason.get(lang))]))
+        }
+    };
+    let spec = scenario.0.spec();
+    let typed = claim.to_json(&scenario.0);
+    html! {
+        <li key={typed.clone()} class={classes!("check", "claim", class)}>
+            { icon(mark) }
+            <span title={typed}>{ words::capital(claim.text(spec).get(lang)) }<small>{ state }</small></span>
+            { buttons }
+        </li>
+    }
+}
+
+/// The list of claims for the inspector.
+#[component]
+pub(crate) fn Claims(props: &PanelProps) -> Html {
+    let lang = props.lang;
+    let (scenario, listed, kept) = use_claims(props);
+    let lines = scenario.0.claims.iter().take(listed).enumerate().map(|(place, claim)| {
+        let kept = kept.as_ref().and_then(|kept| kept.get(place));
+        line(claim, kept, &scenario, lang, html! { <span /> })
+    });
+    let show = {
+        let host = props.host.clone();
+        Callback::from(move |_: MouseEvent| host.write_lesson(None))
+    };
+    html! {
+        <section class="check-group" aria-label={words::CLAIMS.get(lang)}>
+            <h2>{ words::CLAIMS.get(lang) }</h2>
+            if scenario.0.claims.is_empty() {
+                <p class="hint">{ words::CLAIMS_NONE.get(lang) }</p>
+            }
+            <ul class="checks">{ for lines }</ul>
+            <button class="text-button" type="button" onclick={show}>{ lesson::CLAIMS_WRITE.get(lang) }</button>
+        </section>
+    }
+}
+
+#[component]
+pub(super) fn ClaimEditor(props: &PanelProps) -> Html {
+    let PanelProps { host, lang, .. } = props;
+    let lang = *lang;
+    let (scenario, listed, kept) = use_claims(props);
+    // The text being typed, the index of the claim that it will replace, and why it is invalid.
+    let typed = use_state(String::new);
+    let place = use_state(|| None::<usize>);
+    let complaint = use_state(String::new);
+    let put = |claims: Vec<Claim>| {
+        let host = host.clone();
+        move || host.act(Action::Edit(Edit::Claims(claims), None))
+    };
+    let button = |name: Text, of: &str, mark: Icon, onclick: Callback<MouseEvent>| {
+        let name = format!("{}: {of}", name.get(lang));
+        html! { <button class="btn icon-only" type="button" aria-label={name.clone()} title={name} {onclick}>{ icon(mark) }</button> }
+    };
+    let lines = scenario.0.claims.iter().take(listed).enumerate().map(|(at, claim)| {
+        let text = claim.text(scenario.0.spec()).get(lang).to_owned();
+        let change = {
+            let (typed, place, complaint) = (typed.setter(), place.setter(), complaint.setter());
+            let json = claim.to_json(&scenario.0);
+            Callback::from(move |_: MouseEvent| {
+                typed.set(json.clone());
+                place.set(Some(at));
+                complaint.set(String::new());
+            })
+        };
+        let mut left = scenario.0.claims.clone();
+        left.remove(at);
+        let (remove, place) = (put(left), place.setter());
+        let remove = Callback::from(move |_: MouseEvent| {
+            place.set(None);
+            remove.clone()();
+        });
+        let buttons = html! {
+            <span class="claim-buttons">
+                { button(words::CLAIM_CHANGE, &text, Icon::Pencil, change) }
+                { button(words::CLAIM_REMOVE, &text, Icon::Trash, remove) }
+            </span>
+        };
+        line(claim, kept.as_ref().and_then(|kept| kept.get(at)), &scenario, lang, buttons)
+    });
+    let oninput = {
+        let typed = typed.clone();
+        Callback::from(move |event: InputEvent| typed.set(input_value(&event)))
+    };
+    let onsubmit = {
+        let (host, scenario) = (host.clone(), scenario.clone());
+        let (typed, place, complaint) = (typed.clone(), place.clone(), complaint.clone());
+        Callback::from(move |event: SubmitEvent| {
+            event.prevent_default();
+            let claim = match Claim::from_json(&typed, &scenario.0) {
+                Ok(claim) => claim,
+                Err(refusal) => return complaint.set(refusal.sentence(lang)),
+            };
+            let mut claims = scenario.0.claims.clone();
+            match place.and_then(|place| claims.get_mut(place)) {
+                Some(slot) => *slot = claim,
+                None => claims.push(claim),
+            }
+            host.act(Action::Edit(Edit::Claims(claims), None));
+            typed.set(String::new());
+            place.set(None);
+            complaint.set(String::new());
+        })
+    };
+    let now = host.read(|session| session.frame().at);
+    let by = if now.0 == 0 { quorate::model::Time(scenario.0.duration.0) } else { now };
+    let examples = Claim::examples(scenario.0.entry, by).into_iter().map(|claim| {
+        let json = claim.to_json(&scenario.0);
+        let (typed, shown) = (typed.setter(), json.clone());
+        let take = Callback::from(move |_: MouseEvent| typed.set(json.clone()));
+        let title = claim.text(scenario.0.spec()).get(lang).to_owned();
+        html! { <button key={shown.clone()} class="text-button" type="button" {title} onclick={take}><code>{ shown }</code></button> }
+    });
+    html! {
+        <>
+            <p class="hint">{ words::CLAIMS_HELP.get(lang) }</p>
+            <ul class="checks claims">{ for lines }</ul>
+            <form class="claim-form" {onsubmit}>
+                <input type="text" class="text-box" aria-label={words::CLAIM_NEW.get(lang)} spellcheck="false" autocomplete="off" autocapitalize="off" value={(*typed).clone()} {oninput} />
+                <button class="btn" type="submit" disabled={typed.trim().is_empty()}>
+                    { if place.is_some() { words::CLAIM_CHANGE } else { words::CLAIM_ADD }.get(lang) }
+                </button>
+            </form>
+            <p class="trouble" role="status">{ (*complaint).clone() }</p>
+            <p class="hint claim-examples">{ words::CLAIM_EXAMPLES.get(lang) }{ for examples }</p>
+        </>
+    }
+}

@@ -1,0 +1,345 @@
+//! The editor of a goal: its claims, the fields that readers may change, and its solution.
+
+use super::field::Field;
+use super::record;
+use super::steps::rewrite;
+use crate::controls::growing::use_growing;
+use crate::controls::icons::{Icon, icon};
+use crate::controls::{NumberBox, Picker, Segments, Toggle};
+use crate::host::{Host, PanelProps};
+use crate::platform::dom;
+use crate::platform::sliced::{run_key, use_sliced};
+use crate::setup::Shown;
+use crate::watch::field_text;
+use crate::words::{self, lesson as texts, say};
+use quorate::model::{Lang, Spec, Text, Time};
+use quorate::scenario::{
+    Bound, CLAIMS_MAX, Census, Claim, Goal, OF_RUN, SAY_MAX, Scenario, Task, What, Where, Words,
+};
+use quorate::session::{Action, Session};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The fields that an author can allow readers to change. Others are listed only if the solution changes
+/// them.
+const FIELDS: [&str; 8] =
+    ["weights", "thresholds", "faults", "by_hand", "settings", "flaws", "network", "clients"];
+
+/// The most rows of claims that all have their options. If there are more, only the row in use has them.
+const FULL_MAX: usize = 3;
+/// The number of rows of claims that are created per task.
+const ROWS: usize = 8;
+
+/// The id of the input for the first claim.
+pub(super) const CONDITION: &str = "lesson-condition";
+
+/// The goal at a step of the story, even if it has no claims yet; `None` if the step is something else.
+fn goal_at(scenario: &Scenario, place: usize) -> Option<&Goal> {
+    match &scenario.story.get(place)?.task {
+        Task::Reach(goal) => Some(goal),
+        Task::Listen | Task::Answer(_) => None,
+    }
+}
+
+/// The claims of a goal in words.
+pub(super) fn conditions(goal: &Goal, spec: &Spec, lang: Lang) -> Vec<String> {
+    goal.claims.iter().map(|claim| words::capital(claim.text(spec).get(lang))).collect()
+}
+
+/// Changes a goal in the story of the open scenario.
+fn change(host: &Host, place: usize, gesture: Option<u32>, change: impl FnOnce(&mut Goal)) {
+    rewrite(host, place, gesture, |beat| {
+        if let Task::Reach(goal) = &mut beat.task {
+            change(goal);
+        }
+    });
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct GoalProps {
+    pub(super) panel: PanelProps,
+    /// The index of the step.
+    pub(super) place: usize,
+}
+
+#[component]
+pub(super) fn GoalFields(props: &GoalProps) -> Html {
+    let GoalProps { panel: PanelProps { host, lang, .. }, place } = props;
+    let (lang, place) = (*lang, *place);
+    let scenario = host.read(|session| Rc::clone(session.scenario()));
+    let goal = goal_at(&scenario, place).cloned();
+    // The fields that can be ticked, and whether the solution needs each of them.
+    let needed = use_memo((Shown(Rc::clone(&scenario)), place), |(Shown(scenario), place)| {
+        let Some(goal) = goal_at(scenario, *place) else { return Vec::new() };
+        let is_other =
+            |field: &&str| !FIELDS.contains(field) && goal.solution.fields().any(|own| own == *field);
+        let fields = FIELDS.into_iter().chain(OF_RUN.into_iter().filter(is_other));
+        let needed = goal.solution.needed(scenario);
+        fields.map(|field| (field, needed.contains(&field))).collect()
+    });
+    let Some(goal) = goal else { return html! { <div /> } };
+    let hint = {
+        let host = host.clone();
+        Callback::from(move |(words, gesture): (Words, u32)| {
+            change(&host, place, Some(gesture), |goal| goal.hint = words);
+        })
+    };
+    let fields = needed.iter().map(|(field, is_needed)| {
+        let (field, is_needed) = (*field, *is_needed);
+        let is_allowed = goal.solution.fields().any(|own| own == field);
+        let (host, scenario) = (host.clone(), Rc::clone(&scenario));
+        let onchange = Callback::from(move |_: Event| {
+            change(&host, place, None, |goal| {
+                goal.solution = goal.solution.clone().allowing(field, !is_allowed, &scenario);
+            });
+        });
+        html! {
+            <li key={field}>
+                <label><input type="checkbox" checked={is_allowed} disabled={is_needed} {onchange} />{ field_text(field).get(lang) }</label>
+            </li>
+        }
+    });
+    let begin = {
+        let host = host.clone();
+        Callback::from(move |_: MouseEvent| {
+            host.act(Action::Record(place));
+            dom::focus_soon(record::PLACE.to_owned());
+        })
+    };
+    let grades = [words::GRADE_1, words::GRADE_2, words::GRADE_3].map(|text| text.get(lang).into()).to_vec();
+    let on_pick = {
+        let host = host.clone();
+        Callback::from(move |grade: usize| change(&host, place, None, |goal| goal.grade = grade as u8 + 1))
+    };
+    let on_shown = {
+        let host = host.clone();
+        Callback::from(move |shown: bool| change(&host, place, None, |goal| goal.secret = !shown))
+    };
+    let record = if goal.solution.is_recorded() { texts::TASK_RECORD_ANEW } else { texts::TASK_RECORD };
+    html! {
+        <>
+            <Conditions panel={props.panel.clone()} {place} goal={goal.clone()} />
+            <button id={record::BEGIN} class="btn" type="button" disabled={goal.claims.is_empty()} onclick={begin}>{ record.get(lang) }</button>
+            <fieldset class="lesson-group lesson-may">
+                <legend>{ texts::TASK_MAY.get(lang) }</legend>
+                <ul>{ for fields }</ul>
+            </fieldset>
+            <div class="row wrap">
+                <span class="row-label">{ texts::TASK_GRADE.get(lang) }</span>
+                <Segments label={texts::TASK_GRADE.get(lang)} options={grades} chosen={usize::from(goal.grade).checked_sub(1)} {on_pick} />
+            </div>
+            <Toggle label={texts::TASK_SHOWN.get(lang)} on={!goal.secret} on_switch={on_shown} />
+            <Field id="lesson-hint" label={texts::TASK_HINT.get(lang)} {lang} words={goal.hint.clone()} most={SAY_MAX} on_write={hint} />
+        </>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct ConditionsProps {
+    panel: PanelProps,
+    place: usize,
+    goal: Goal,
+}
+
+/// The claims of a goal. Each is chosen from those that are not true of the present run; none is preselected.
+#[component]
+fn Conditions(props: &ConditionsProps) -> Html {
+    let ConditionsProps { panel: PanelProps { host, lang, .. }, place, goal } = props;
+    let (lang, place) = (*lang, *place);
+    let key = host.read(|session| run_key(session, session.first().run()));
+    let census: Option<Rc<Census>> = use_sliced(host, key, |session| {
+        let claims = session.scenario().goal_claims(Time(0));
+        let mut census = Some(Census::new(&claims, session.first().run()));
+        Some(Box::new(move |session: &Session| {
+            census.take_if(|census| census.advance(session.first().run()))
+        }))
+    });
+    let (open, nodes) = host.read(|session| {
+        let (scenario, run) = (session.scenario(), session.first().run());
+        let open = census.as_ref().map(|census| scenario.open_claims(census, run, session.frame().at));
+        (open.unwrap_or_default(), scenario.weights.len())
+    });
+    let others: Rc<[Claim]> = open.iter().filter(|other| !goal.claims.contains(other)).copied().collect();
+    // "Nothing is violated" is true from the start, but useful as an additional claim.
+    let clean = Some(Claim::CLEAN).filter(|clean| !goal.claims.contains(clean) && !open.contains(clean));
+    let further: Rc<[Claim]> = others.iter().copied().chain(clean).collect();
+    // An additional row adds a claim.
+    let count = CLAIMS_MAX.min(goal.claims.len() + 1);
+    let listed = use_growing(count, ROWS);
+    let used = use_state_eq(|| None::<usize>);
+    let rows = (0..count.min(listed)).map(|row| {
+        let is_full = count <= FULL_MAX || *used == Some(row);
+        let others = is_full.then(|| Rc::clone(if row == 0 { &others } else { &further }));
+        let claim = goal.claims.get(row).copied();
+        html! { <Condition key={row} host={host.clone()} {lang} {place} {row} {claim} {others} is_checking={census.is_none()} {nodes} used={used.setter()} /> }
+    });
+    html! {
+        <fieldset class="lesson-group">
+            <legend>{ texts::TASK_CLAIMS.get(lang) }</legend>
+            <ul>{ for rows }</ul>
+            if goal.claims.is_empty() { <p class="hint">{ texts::TASK_FROM.get(lang) }</p> }
+        </fieldset>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct ConditionProps {
+    host: Host,
+    lang: Lang,
+    /// The index of the step.
+    place: usize,
+    /// The index of the claim in the goal.
+    row: usize,
+    /// The claim; `None` in the row that adds one.
+    claim: Option<Claim>,
+    /// The claims that can be chosen instead; `None` if the row goes without its options.
+    others: Option<Rc<[Claim]>>,
+    /// Whether these claims are still being looked for.
+    is_checking: bool,
+    /// The number of nodes.
+    nodes: usize,
+    /// Is set to the row when somebody begins to use it.
+    used: UseStateSetter<Option<usize>>,
+}
+
+/// The row of a claim.
+#[component]
+fn Condition(props: &ConditionProps) -> Html {
+    let ConditionProps { host, lang, place, row, claim, others, is_checking, nodes, used } = props;
+    let (lang, place, row, nodes, claim) = (*lang, *place, *row, *nodes, claim.as_ref());
+    let (is_full, others) = (others.is_some(), others.clone().unwrap_or_default());
+    let spec = host.read(|session| session.scenario().spec());
+    let text = |claim: &Claim| AttrValue::from(words::capital(claim.text(spec).get(lang)));
+    let n = (row + 1).to_string();
+    let named = |text: Text| say(text, lang, &[("n", &n)]);
+    let first = match claim {
+        Some(claim) => text(claim),
+        None if *is_checking => texts::DOUBT_CHECKING.get(lang).into(),
+        None if row == 0 => texts::TASK_CHOOSE.get(lang).into(),
+        None => texts::TASK_AND.get(lang).into(),
+    };
+    let options = std::iter::once(first.clone()).chain(others.iter().map(text)).collect::<Vec<_>>();
+    let put = {
+        let host = host.clone();
+        Callback::from(move |claim: Option<Claim>| {
+            change(&host, place, None, |goal| {
+                let rest = goal.claims.split_off(row.min(goal.claims.len()));
+                goal.claims.extend(claim.into_iter().chain(rest.into_iter().skip(1)));
+            });
+        })
+    };
+    let on_pick = {
+        let put = put.clone();
+        Callback::from(move |option: usize| {
+            if let Some(other) = option.checked_sub(1).and_then(|option| others.get(option)) {
+                put.emit(Some(*other));
+            }
+        })
+    };
+    let own = claim.map(|claim| {
+        let (remove, name) = (put.clone(), named(texts::TASK_AND_REMOVE));
+        let remove = Callback::from(move |_: MouseEvent| remove.emit(None));
+        (
+            html! { <button class="btn icon-only" type="button" aria-label={name.clone()} title={name} onclick={remove}>{ icon(Icon::Trash) }</button> },
+            html! { <Bounds claim={*claim} {nodes} {is_full} {lang} name={named(texts::TASK_CLAIM)} on_change={put.reform(Some)} /> },
+        )
+    });
+    let (remove, bounds) = own.unzip();
+    let enter = {
+        let used = used.clone();
+        Callback::from(move |()| used.set(Some(row)))
+    };
+    html! {
+        <li onfocusin={enter.reform(|_: FocusEvent| ())} onpointerdown={enter.reform(|_: PointerEvent| ())}>
+            <div class="lesson-answer">
+                <div class={classes!("condition", claim.is_none().then_some("unchosen"))}>
+                    <span aria-hidden="true">{ first }</span>
+                    <Picker id={(row == 0).then_some(CONDITION)} label={named(texts::TASK_CLAIM)} {options} chosen=0 {on_pick} />
+                </div>
+                { for remove }
+            </div>
+            { for bounds }
+        </li>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct BoundsProps {
+    claim: Claim,
+    /// The number of nodes.
+    nodes: usize,
+    /// Whether all places are listed, and not only the chosen one.
+    is_full: bool,
+    lang: Lang,
+    /// The name of the claim for screen readers.
+    name: AttrValue,
+    on_change: Callback<Claim>,
+}
+
+/// Inputs for the place, the count and the time window of a claim.
+#[component]
+fn Bounds(props: &BoundsProps) -> Html {
+    let BoundsProps { claim, nodes, is_full, lang, name, on_change } = props;
+    let (claim, lang) = (*claim, *lang);
+    let number = |text: Text, value: Option<f64>, bound: fn(Option<f64>) -> Bound, empty: Text| {
+        let on_change = on_change.clone();
+        let on_change = Callback::from(move |value| on_change.emit(claim.within(bound(value))));
+        let text = text.get(lang);
+        html! {
+            <>
+                <span aria-hidden="true">{ text }</span>
+                <NumberBox label={format!("{name}: {text}")} {value} min=0.0 max=1e6 placeholder={empty.get(lang)} {on_change} />
+            </>
+        }
+    };
+    let mut places = claim.what.places(*nodes);
+    places.retain(|what| *is_full || *what == claim.what);
+    let place = places.iter().position(|what| *what == claim.what).map(|chosen| {
+        let options: Vec<AttrValue> = places.iter().map(|what| place_text(*what, lang).into()).collect();
+        let (on_change, places) = (on_change.clone(), places.clone());
+        let on_pick = Callback::from(move |place: usize| {
+            if let Some(what) = places.get(place) {
+                on_change.emit(Claim { what: *what, ..claim });
+            }
+        });
+        html! { <div><Picker label={format!("{name}: {}", texts::TASK_PLACE.get(lang))} {options} {chosen} {on_pick} /></div> }
+    });
+    // A property changes its status only once, so there is no count.
+    let is_counted = !matches!(claim.what, What::Violated(_) | What::Stuck(_) | What::Reached(_));
+    html! {
+        <div class="bounds">
+            { for place }
+            if is_counted {
+                <div>
+                    { number(texts::TASK_LEAST, Some(f64::from(claim.at_least)), |least| Bound::Least(count(least).unwrap_or(0)), texts::TASK_ANY) }
+                    { number(texts::TASK_MOST, claim.at_most.map(f64::from), |most| Bound::Most(count(most)), texts::TASK_ANY) }
+                    <span>{ texts::TASK_TIMES.get(lang) }</span>
+                </div>
+            }
+            <div>
+                { number(texts::TASK_SINCE, Some(claim.from.as_ms()), |from| Bound::From(time(from).unwrap_or_default()), texts::TASK_END) }
+                { number(texts::TASK_UNTIL, claim.by.map(Time::as_ms), |by| Bound::By(time(by)), texts::TASK_END) }
+                <span>{ words::MS.get(lang) }</span>
+            </div>
+        </div>
+    }
+}
+
+/// A count from a number input.
+fn count(typed: Option<f64>) -> Option<u32> {
+    typed.map(|typed| typed as u32)
+}
+
+/// A time from a number input in ms.
+fn time(typed: Option<f64>) -> Option<Time> {
+    typed.map(|ms| Time((ms * 1e3).round() as u64))
+}
+
+/// The place of an event, in words.
+fn place_text(what: What, lang: Lang) -> String {
+    match (what, what.node()) {
+        (_, Some(node)) => node.to_string(),
+        (What::Decided { at: Where::Everywhere, .. }, None) => texts::TASK_EVERYWHERE.get(lang).to_owned(),
+        (_, None) => texts::TASK_ANYWHERE.get(lang).to_owned(),
+    }
+}

@@ -1,0 +1,236 @@
+//! The editor of the lesson: the scenario's texts and its story. It stands beside the stage and the timeline,
+//! on which the author chooses moments.
+
+mod answers;
+mod claims;
+mod doubt;
+mod field;
+mod goal;
+mod record;
+mod steps;
+
+use super::controls::{LETTERS_MAX, Picker};
+use super::host::PanelProps;
+use super::words::{self, lesson as texts, say};
+use crate::controls::icons::{Icon, icon};
+use crate::dialogs::gallery::use_gallery;
+use crate::host::mode::Mode;
+use crate::platform::dom;
+use crate::shell::app::Shown as Dialogs;
+use claims::ClaimEditor;
+pub(crate) use claims::Claims;
+pub(crate) use doubt::{Doubt, use_findings};
+use field::Field;
+use quorate::model::Text;
+use quorate::scenario::{LINK_MAX, Scenario, TEXT_MAX, TITLE_MAX, Task, Trouble, Words};
+use quorate::session::{Action, Edit};
+pub(crate) use record::Recorder;
+use std::rc::Rc;
+use steps::Steps;
+use yew::prelude::*;
+
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct LessonProps {
+    pub(crate) panel: PanelProps,
+    pub(crate) on_mode: Callback<Mode>,
+    pub(crate) on_show: Callback<Dialogs>,
+    /// The step to which the editor should scroll, and the gesture that asked for it.
+    pub(crate) led: Option<(usize, u32)>,
+}
+
+/// The input in which the problem of a step can be solved.
+fn mended_in(scenario: &Scenario, step: usize) -> &'static str {
+    let Some(beat) = scenario.story.get(step) else { return steps::HEAD };
+    match &beat.task {
+        Task::Reach(_) if beat.is_draft() => goal::CONDITION,
+        Task::Reach(_) => record::BEGIN,
+        Task::Listen | Task::Answer(_) => steps::HEAD,
+    }
+}
+
+/// A text that was rewritten in one language, without the original's text in the others: that says something
+/// else now.
+fn rewritten(words: Words, original: &Words) -> Words {
+    if words == *original {
+        return words;
+    }
+    let is_new = |lang| words.own(lang) != original.own(lang);
+    Words::each(|lang| if is_new(lang) { words.own(lang).clone() } else { String::new() })
+}
+
+#[component]
+pub(crate) fn Lesson(props: &LessonProps) -> Html {
+    let PanelProps { host, lang, .. } = &props.panel;
+    let lang = *lang;
+    let scenario = host.read(|session| Rc::clone(session.scenario()));
+    let write = |edit: fn(Words) -> Edit, of: fn(&Scenario) -> &Words| {
+        let host = host.clone();
+        Callback::from(move |(words, gesture): (Words, u32)| {
+            let words = host.read(|session| rewritten(words, of(session.opened())));
+            host.act(Action::Edit(edit(words), Some(gesture)));
+        })
+    };
+    let show = |which: Dialogs| {
+        let on_show = props.on_show.clone();
+        Callback::from(move |_: MouseEvent| on_show.emit(which))
+    };
+    let open = use_state_eq(|| None::<usize>);
+    {
+        let (host, open) = (host.clone(), open.setter());
+        use_effect_with(props.led, move |led| {
+            if let Some((step, _)) = *led {
+                open.set(Some(step));
+                dom::focus_soon(host.read(|session| mended_in(session.scenario(), step)).to_owned());
+            }
+        });
+    }
+    // The problem that was reported when somebody tried the unfinished lesson. Trying it again ignores the
+    // problem.
+    let doubt = use_state_eq(|| None::<(usize, Trouble)>);
+    let findings = use_findings(host);
+    // Whether somebody wants to try the lesson. That waits for its check, but not for its run.
+    let is_tried = use_state_eq(|| false);
+    {
+        let (host, on_mode, doubt) = (host.clone(), props.on_mode.clone(), doubt.clone());
+        let (found, tried) = (findings.unfinished(), is_tried.setter());
+        use_effect_with(*is_tried && !(findings.is_computed() && findings.is_checking()), move |is_due| {
+            if *is_due {
+                tried.set(false);
+                if found.is_some() && found != *doubt {
+                    doubt.set(found);
+                } else {
+                    doubt.set(None);
+                    host.act(Action::Retell);
+                    on_mode.emit(Mode::Watch);
+                }
+            }
+        });
+    }
+    let attempt = Callback::from(move |_: MouseEvent| is_tried.set(true));
+    // The claims are checked only while their fold is open.
+    let shows_claims = use_state_eq(|| false);
+    let fold = {
+        let shows_claims = shows_claims.setter();
+        Callback::from(move |event: Event| {
+            let fold = event.target_dyn_into::<web_sys::Element>();
+            shows_claims.set(fold.is_some_and(|fold| fold.has_attribute("open")));
+        })
+    };
+    let settle = {
+        let doubt = doubt.setter();
+        Callback::from(move |()| doubt.set(None))
+    };
+    let attempt_text = if doubt.is_some() { texts::LESSON_TRY_ON } else { texts::LESSON_TRY };
+    let close = words::CLOSE.get(lang);
+    html! {
+        <>
+            <div class="lesson-head">
+                <h2 id="lesson" tabindex="-1">{ texts::LESSON.get(lang) }</h2>
+                <button class="btn small primary" type="button" onclick={attempt}>{ icon(Icon::Play) }{ attempt_text.get(lang) }</button>
+                <button class="btn small" type="button" onclick={show(Dialogs::Share)}>{ words::SHARE.get(lang) }</button>
+                <button class="btn icon-only" type="button" aria-label={close} title={close} onclick={show(Dialogs::Lesson)}>{ icon(Icon::Close) }</button>
+            </div>
+            <Doubt panel={props.panel.clone()} found={*doubt} on_go={settle} />
+            <div class="tab-panel lesson">
+                { original(&props.panel, &scenario) }
+                <Field id="lesson-title" label={texts::LESSON_TITLE.get(lang)} {lang} words={scenario.title.clone()} most={TITLE_MAX} bare=true on_write={write(Edit::Title, |scenario| &scenario.title)} />
+                <p class="hint">{ texts::LESSON_LANG.get(lang) }</p>
+                <Steps panel={props.panel.clone()} open={open.clone()} {findings} />
+                <Next ..props.panel.clone() />
+                <details class="fold">
+                    <summary><h2>{ texts::LESSON_TEXT.get(lang) }</h2></summary>
+                    <Field id="lesson-text" label={texts::LESSON_TEXT.get(lang)} {lang} words={scenario.text.clone()} most={TEXT_MAX} lines=4 bare=true on_write={write(Edit::Text, |scenario| &scenario.text)} />
+                </details>
+                <details class="fold" ontoggle={fold}>
+                    <summary><h2>{ words::CLAIMS.get(lang) }</h2></summary>
+                    if *shows_claims { <ClaimEditor ..props.panel.clone() /> }
+                </details>
+            </div>
+        </>
+    }
+}
+
+/// A button that restores the original's texts in a changed scenario, or removes the texts of a lesson so
+/// that a new one can be written.
+fn original(panel: &PanelProps, scenario: &Scenario) -> Html {
+    let PanelProps { host, lang, .. } = panel;
+    let lang = *lang;
+    let original = host.read(|session| Rc::clone(session.opened()));
+    let is_bare = scenario.title.get(lang).is_empty() && scenario.text.get(lang).is_empty();
+    let title = original.title.get(lang).to_owned();
+    let is_of_gallery = !scenario.id.is_empty() && !scenario.story.is_empty();
+    let (said, done, words) = if is_of_gallery {
+        (texts::LESSON_GIVEN, texts::LESSON_EMPTY, Rc::new(scenario.unsaid()))
+    } else if is_bare && !title.is_empty() && scenario.unsaid() != original.unsaid() {
+        (texts::LESSON_COPY, texts::LESSON_TAKE, original)
+    } else {
+        return html! { <div /> };
+    };
+    let host = host.clone();
+    let take = Callback::from(move |_: MouseEvent| {
+        let gesture = Some(host.gesture());
+        let Scenario { title, text, claims, story, next, .. } = (*words).clone();
+        let edits = [
+            Edit::Title(title),
+            Edit::Text(text),
+            Edit::Claims(claims),
+            Edit::Story(story),
+            Edit::Next(next),
+        ];
+        edits.into_iter().for_each(|edit| host.act(Action::Edit(edit, gesture)));
+        dom::focus_soon("lesson".to_owned());
+    });
+    html! {
+        <div>
+            <p class="hint">
+                { say(said, lang, &[("title", &title)]) }{ " " }
+                <button class="text-button" type="button" onclick={take}>{ done.get(lang) }</button>
+            </p>
+        </div>
+    }
+}
+
+/// Chooses the next lesson: a gallery scenario, or another lesson by its link.
+#[component]
+fn Next(props: &PanelProps) -> Html {
+    let PanelProps { host, lang, .. } = props;
+    let lang = *lang;
+    let next = host.read(|session| session.scenario().next.clone());
+    // Whether "by link" was chosen, as long as no link has been entered.
+    let by_link = use_state_eq(|| false);
+    let Some(gallery) = use_gallery() else { return html! { <section class="part" /> } };
+    let place = gallery.iter().position(|(id, _)| *id == next);
+    let is_linked = place.is_none() && (*by_link || !next.is_empty());
+    let own = [texts::NEXT_NONE, texts::NEXT_LINK].map(|text: Text| text.get(lang).to_owned());
+    let known = gallery
+        .iter()
+        .map(|(_, scenario)| format!("{}: {}", scenario.spec().name.get(lang), scenario.title.get(lang)));
+    let options: Vec<AttrValue> = own.into_iter().chain(known).map(AttrValue::from).collect();
+    let chosen = place.map_or(usize::from(is_linked), |place| place + 2);
+    let on_pick = {
+        let (host, by_link) = (host.clone(), by_link.setter());
+        Callback::from(move |place: usize| {
+            by_link.set(place == 1);
+            let id = place.checked_sub(2).and_then(|place| gallery.get(place)).map_or("", |(id, _)| id);
+            host.act(Action::Edit(Edit::Next(id.to_owned()), None));
+        })
+    };
+    let on_write = {
+        let host = host.clone();
+        Callback::from(move |(words, gesture): (Words, u32)| {
+            let link = words.get(lang).trim().to_owned();
+            host.act(Action::Edit(Edit::Next(link), Some(gesture)));
+        })
+    };
+    html! {
+        <section class="part" aria-label={texts::NEXT.get(lang)}>
+            <h2>{ texts::NEXT.get(lang) }</h2>
+            <Picker label={texts::NEXT.get(lang)} {options} {chosen} {on_pick} class="wide" />
+            if is_linked && next.len() > LETTERS_MAX {
+                <p class="hint">{ texts::NEXT_LONG.get(lang) }</p>
+            } else if is_linked {
+                <Field id="lesson-next" label={texts::NEXT_ADDRESS.get(lang)} {lang} words={Words::new(next.clone(), next)} most={LINK_MAX} {on_write} />
+            }
+        </section>
+    }
+}

@@ -1,0 +1,56 @@
+//! Shown while an author records a goal's solution: the status of the goal, and buttons that end the
+//! recording.
+
+use super::goal::conditions;
+use crate::controls::icons::{Icon, icon};
+use crate::host::PanelProps;
+use crate::words::lesson as texts;
+use quorate::session::{Action, Session, Trial};
+use yew::prelude::*;
+
+/// The id of the element that gets the focus when a recording begins.
+pub(super) const PLACE: &str = "recorder";
+/// The id of the element that gets the focus when it has ended: the goal in the lesson.
+pub(super) const BEGIN: &str = "lesson-record";
+
+#[component]
+pub(crate) fn Recorder(props: &PanelProps) -> Html {
+    let PanelProps { host, lang, .. } = props;
+    let lang = *lang;
+    let seen = host.read(|session| {
+        let (goal, trial) = session.recording()?;
+        let kept = trial.map(|trial| trial.claims.clone());
+        let said = conditions(goal, session.scenario().spec(), lang);
+        Some((said, kept, trial.is_some_and(Trial::is_reached)))
+    });
+    let Some((said, kept, is_reached)) = seen else { return html! { <span /> } };
+    let end = |keep: bool| {
+        let host = host.clone();
+        Callback::from(move |_: MouseEvent| {
+            let goal = host.read(Session::recorded);
+            host.act(Action::KeepSolution(keep));
+            host.write_lesson(goal);
+        })
+    };
+    let line = |(place, text): (usize, String)| {
+        let ok = kept.as_ref().and_then(|kept| kept.get(place)).copied();
+        let (class, mark) = match ok {
+            None => ("open", Icon::Clock),
+            Some(true) => ("good", Icon::Check),
+            Some(false) => ("open", Icon::Dash),
+        };
+        html! { <li key={place} class={classes!("check", class)}>{ icon(mark) }<span>{ text }</span></li> }
+    };
+    html! {
+        <section class="recorder" aria-labelledby={PLACE}>
+            <h2 id={PLACE} tabindex="-1">{ texts::RECORD.get(lang) }</h2>
+            <ul class="checks">{ for said.into_iter().enumerate().map(line) }</ul>
+            <p class="hint" role="status">{ if is_reached { texts::RECORD_REACHED.get(lang) } else { "" } }</p>
+            if !is_reached { <p class="hint not-phone">{ texts::RECORD_HELP.get(lang) }</p> }
+            <div class="buttons">
+                <button class="btn primary" type="button" disabled={!is_reached} onclick={end(true)}>{ texts::RECORD_KEEP.get(lang) }</button>
+                <button class="btn" type="button" onclick={end(false)}>{ texts::RECORD_DROP.get(lang) }</button>
+            </div>
+        </section>
+    }
+}

@@ -1,0 +1,32 @@
+//! The page: Yew components and access to the browser, nothing else. It names no protocol: names, phases,
+//! roles and settings come from the tables of a `Spec`.
+//!
+//! One component owns the session and wall time. All panels read the session and act on it through a `Host`.
+//! `stage` and `timeline` draw outside the virtual DOM, once per animation frame.
+//!
+//! Long computations run in a worker, which loads the same wasm: see `platform::worker`.
+//!
+//! The page is a separate package, so that it is compiled for size and the library for speed, and so that the
+//! library cannot depend on a browser.
+
+#![cfg(target_arch = "wasm32")]
+
+mod canvas;
+mod controls;
+mod dialogs;
+mod embed;
+mod host;
+mod inspector;
+mod lesson;
+mod platform;
+mod setup;
+mod shell;
+mod stage;
+mod timeline;
+mod watch;
+mod words;
+
+/// Starts the page. In a worker there is no window; there, the same wasm carries out long computations.
+pub fn run() {
+    if platform::dom::window().is_some() { shell::app::run() } else { platform::worker::run() }
+}

@@ -1,0 +1,91 @@
+//! Does long work in slices, between frames.
+
+use super::dom;
+use crate::host::Host;
+use quorate::model::Time;
+use quorate::scenario::{Census, Claim};
+use quorate::session::{Lab, Session};
+use quorate::sim::Cluster;
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+/// Time for the work between two frames, in ms.
+const SLICE_MS: f64 = 4.0;
+
+/// A piece of work. Each call does a little of it, and the last one returns the result.
+pub(crate) type Work<T> = Box<dyn FnMut(&Session) -> Option<T>>;
+/// Begins the work for a complete run; `None` if there is nothing to do.
+pub(crate) type Begin<T> = fn(&Session) -> Option<Work<T>>;
+
+/// The digest of the run on show; `None` while a run is being computed.
+fn complete(session: &Session) -> Option<u64> {
+    session.computing().is_none().then(|| session.run().trace().digest())
+}
+
+/// A key that changes when a run is replaced or grows, and when all runs are computed.
+pub(crate) fn run_key(session: &Session, run: &dyn Cluster) -> (usize, u64, bool) {
+    // Two runs with the same trace may differ in their plans, so the address counts, too.
+    (std::ptr::from_ref(run).addr(), run.trace().digest(), session.computing().is_none())
+}
+
+/// Calls `step` until it returns a result, and lets the page go on after each slice of time.
+pub(crate) async fn in_slices<T>(mut step: impl FnMut() -> Option<T>) -> T {
+    loop {
+        let start = dom::now_ms();
+        while dom::now_ms() - start < SLICE_MS {
+            if let Some(result) = step() {
+                return result;
+            }
+        }
+        dom::sleep(0).await;
+    }
+}
+
+/// The time at which a claim next comes true in a lab. The search starts again if the run changes meanwhile, and
+/// gives `None` if the scenario does.
+pub(crate) async fn next_true(host: &Host, claim: Claim, lab: fn(&Session) -> &Lab) -> Option<Option<Time>> {
+    let (scenario, mut search) = (host.read(|session| Rc::clone(lab(session).scenario())), None);
+    let mut step = |session: &Session| {
+        if !Rc::ptr_eq(&scenario, lab(session).scenario()) {
+            return Some(None);
+        }
+        let run = lab(session).run();
+        let key = run_key(session, run);
+        search.take_if(|(known, _)| *known != key);
+        let (_, census) = search.get_or_insert_with(|| (key, Census::new(&[claim], run)));
+        census.advance(run).then(|| Some(claim.next_true(census, run)))
+    };
+    in_slices(|| host.read(&mut step)).await
+}
+
+/// The result of the work for the present run and `key`; `None` until there is one.
+#[hook]
+pub(crate) fn use_sliced<K, T>(host: &Host, key: K, begin: Begin<T>) -> Option<Rc<T>>
+where
+    K: Clone + PartialEq + 'static,
+    T: 'static,
+{
+    let key = (host.read(complete), key);
+    let result = use_state(|| None::<((Option<u64>, K), Rc<T>)>);
+    let (host, told) = (host.clone(), result.setter());
+    use_effect_with(key.clone(), move |key| {
+        let (key, wanted) = (key.clone(), Rc::new(()));
+        if let Some(mut work) = key.0.and_then(|_| host.read(begin)) {
+            let wanted = Rc::downgrade(&wanted);
+            spawn_local(async move {
+                let mut step = |session: &Session| match wanted.strong_count() {
+                    0 => Some(None),
+                    // The run may be replaced before the next rendering stops the work, and may even come back.
+                    _ if complete(session) != key.0 => None,
+                    _ => work(session).map(Some),
+                };
+                if let Some(found) = in_slices(|| host.read(&mut step)).await {
+                    told.set(Some((key, Rc::new(found))));
+                }
+            });
+        }
+        move || drop(wanted)
+    });
+    result.as_ref().filter(|(known, _)| *known == key).map(|(_, found)| Rc::clone(found))
+}

@@ -1,0 +1,163 @@
+//! Stores settings and the open scenario in the browser. Access may be denied; then nothing is stored.
+
+use super::dom;
+use crate::embed;
+use crate::host::Theme;
+use crate::host::mode::Mode;
+use crate::shell::opening;
+use quorate::model::{Lang, Time};
+use quorate::scenario::{Refusal, Scenario, from_link};
+use quorate::session::Action;
+
+const SESSION: &str = "quorate.session";
+const ORIGINAL: &str = "quorate.original";
+const LANG: &str = "quorate.lang";
+const THEME: &str = "quorate.theme";
+const MODE: &str = "quorate.open";
+const PACE: &str = "quorate.pace";
+const GOALS: &str = "quorate.goals";
+
+/// An embedded page stores nothing.
+fn store() -> Option<web_sys::Storage> {
+    if embed::asked().embed {
+        return None;
+    }
+    dom::window()?.local_storage().ok().flatten()
+}
+
+fn get(key: &str) -> Option<String> {
+    store()?.get_item(key).ok().flatten()
+}
+
+fn set(key: &str, value: &str) {
+    if let Some(store) = store() {
+        // The storage may be full or forbidden, which is ignored.
+        let _ = store.set_item(key, value);
+    }
+}
+
+/// A scenario from an earlier visit.
+pub(crate) struct Kept {
+    /// The scenario and the moment on show, or why they can no longer be read.
+    pub(crate) found: Result<(Scenario, Option<Time>), Refusal>,
+    /// The link to the original if the scenario was changed; empty otherwise.
+    pub(crate) made_from: String,
+    /// The action that continues the reader's goal, if there was one.
+    pub(crate) task: Option<Action>,
+}
+
+/// The scenario that was changed last, or else the one open last, in any tab. It is used if the address is
+/// empty; otherwise each tab restores its own from the address.
+pub(crate) fn session() -> Option<Kept> {
+    let link = get(SESSION)?;
+    let found = from_link(&link).transpose()?;
+    Some(Kept { found, made_from: get(ORIGINAL).unwrap_or_default(), task: opening::task(&link) })
+}
+
+/// Whether a scenario from an earlier visit is stored.
+pub(crate) fn has_session() -> bool {
+    get(SESSION).is_some()
+}
+
+/// Stores the links of the open scenario and its original.
+pub(crate) fn keep_session(link: &str, original: &str) {
+    set(SESSION, link);
+    set(ORIGINAL, original);
+}
+
+/// Whether the stored scenario was changed.
+pub(crate) fn has_changes() -> bool {
+    get(ORIGINAL).is_some_and(|original| !original.is_empty())
+}
+
+/// Removes the stored scenario.
+pub(crate) fn forget_session() {
+    if let Some(store) = store() {
+        let _ = store.remove_item(SESSION);
+        let _ = store.remove_item(ORIGINAL);
+    }
+}
+
+/// The language that was chosen last, or that of the browser.
+pub(crate) fn lang() -> Lang {
+    let chosen = get(LANG);
+    let browser = || dom::window().and_then(|window| window.navigator().language());
+    Lang::of(&chosen.or_else(browser).unwrap_or_default()).unwrap_or_default()
+}
+
+/// Stores the language.
+pub(crate) fn keep_lang(lang: Lang) {
+    set(LANG, lang.tag());
+}
+
+/// The reader's reading time, relative to the usual.
+pub(crate) fn pace() -> f64 {
+    get(PACE).and_then(|pace| pace.parse().ok()).filter(|pace| (0.25..=4.0).contains(pace)).unwrap_or(1.0)
+}
+
+/// Stores the reading time.
+pub(crate) fn keep_pace(pace: f64) {
+    set(PACE, &pace.to_string());
+}
+
+/// The goals that were reached in this browser, one per line: `raft/leader-crash 1` is the second goal.
+fn goals() -> String {
+    get(GOALS).unwrap_or_default()
+}
+
+/// The number of goals of a scenario that were reached.
+pub(crate) fn goals_reached(id: &str) -> usize {
+    goals().lines().filter(|line| line.split_once(' ').is_some_and(|(known, _)| known == id)).count()
+}
+
+/// Whether a goal was reached.
+pub(crate) fn has_goal(id: &str, goal: usize) -> bool {
+    let line = format!("{id} {goal}");
+    goals().lines().any(|known| known == line)
+}
+
+/// Stores that a goal was reached.
+pub(crate) fn keep_goal(id: &str, goal: usize) {
+    if !has_goal(id, goal) {
+        set(GOALS, &format!("{}{id} {goal}\n", goals()));
+    }
+}
+
+/// The mode that was used last.
+pub(crate) fn mode() -> Option<Mode> {
+    Mode::find(&get(MODE)?)
+}
+
+/// Stores the mode.
+pub(crate) fn keep_mode(name: &str) {
+    set(MODE, name);
+}
+
+/// The colours that were chosen last.
+pub(crate) fn theme() -> Theme {
+    get(THEME).as_deref().and_then(theme_of).unwrap_or_default()
+}
+
+/// The colours with this name.
+pub(crate) fn theme_of(name: &str) -> Option<Theme> {
+    match name {
+        "auto" => Some(Theme::Auto),
+        "light" => Some(Theme::Light),
+        "dark" => Some(Theme::Dark),
+        _ => None,
+    }
+}
+
+/// The name of the colours.
+pub(crate) const fn theme_name(theme: Theme) -> &'static str {
+    match theme {
+        Theme::Auto => "auto",
+        Theme::Light => "light",
+        Theme::Dark => "dark",
+    }
+}
+
+/// Stores the colours.
+pub(crate) fn keep_theme(theme: Theme) {
+    set(THEME, theme_name(theme));
+}

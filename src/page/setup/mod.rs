@@ -1,0 +1,147 @@
+//! The panel at the left-hand side: everything that determines a run.
+
+pub(crate) mod recording;
+
+mod changes;
+mod clients;
+mod delay;
+mod network;
+mod protocol;
+mod run;
+mod settings;
+mod strategy;
+mod systems;
+mod verdict;
+mod weights;
+
+pub(crate) use delay::DelayEditor;
+pub(crate) use verdict::ByName;
+
+use super::host::{Host, PanelProps};
+use crate::platform::dom;
+use quorate::model::{Lang, PropertyWord, Time};
+use quorate::scenario::{Goal, Scenario};
+use quorate::sim::Cluster;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// A scenario that is compared by address, which is fast.
+#[derive(Clone)]
+pub(crate) struct Shown(pub(crate) Rc<Scenario>);
+
+impl PartialEq for Shown {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+/// The properties of a part of the panel. It is rendered again only if the scenario changes.
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct PartProps {
+    pub(crate) host: Host,
+    pub(crate) scenario: Shown,
+    pub(crate) lang: Lang,
+    /// The first problem in the run, for the verdict on the rule.
+    #[prop_or_default]
+    pub(crate) trouble: Option<Trouble>,
+}
+
+/// A property that is violated or did not come true in time, and when.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) struct Trouble {
+    word: &'static PropertyWord,
+    at: Time,
+    is_stuck: bool,
+}
+
+impl Trouble {
+    fn of(run: &dyn Cluster) -> Option<Self> {
+        let broken = run.violations().first();
+        let broken = broken.map(|broken| Self { word: broken.property, at: broken.at, is_stuck: false });
+        let stuck = run.stuck().first();
+        broken.or(stuck.map(|stuck| Self { word: stuck.property, at: stuck.at, is_stuck: true }))
+    }
+}
+
+#[component]
+pub(crate) fn Setup(props: &PanelProps) -> Html {
+    let scenario = Shown(props.host.read(|session| Rc::clone(session.focused().scenario())));
+    let part = PartProps { host: props.host.clone(), scenario, lang: props.lang, trouble: None };
+    let trouble = props.host.read(|session| Trouble::of(session.run()));
+    // For a reader with a goal, the panel scrolls to the first part that the goal allows to be changed.
+    let goal = props.host.read(|session| {
+        let fields = |goal: &Goal| goal.solution.fields().map(str::to_owned).collect::<Vec<_>>();
+        session.trial().map(|(goal, trial)| (trial.beat, fields(goal)))
+    });
+    let fields = goal.as_ref().map(|(_, fields)| fields.clone()).unwrap_or_default();
+    use_effect_with(goal, |goal| {
+        if goal.is_some() {
+            dom::after(60, || dom::reveal(MAY_CHANGE));
+        }
+    });
+    if part.scenario.0.recording.is_some() {
+        return html! { <crate::setup::recording::About ..part /> };
+    }
+    let mut is_found = false;
+    let mut place = |own: &[&str], inside: Html| {
+        let may = fields.iter().any(|field| own.contains(&field.as_str()));
+        let id = (may && !is_found).then_some(MAY_CHANGE);
+        is_found |= may;
+        html! { <div {id} class={classes!("place", may.then_some("may"))}>{ inside }</div> }
+    };
+    html! {
+        <div class="setup">
+            { place(&[], html! { <protocol::Protocol ..part.clone() /> }) }
+            { place(&["weights", "thresholds", "quorums"], html! { <weights::Weights ..PartProps { trouble, ..part.clone() } /> }) }
+            { place(&[], html! { <changes::Changes ..part.clone() /> }) }
+            { place(&["network", "disk", "clocks"], html! { <network::Network ..part.clone() /> }) }
+            { place(&["settings"], html! { <><settings::Timing ..part.clone() /><settings::Switches ..part.clone() /></> }) }
+            { place(&["flaws"], html! { <settings::Flaws ..part.clone() /> }) }
+            { place(&["clients"], html! { <clients::Clients ..part.clone() /> }) }
+            { place(&["seed", "duration", "timers"], html! { <run::Run ..part /> }) }
+        </div>
+    }
+}
+
+/// The id of the first part that the reader's goal allows to be changed.
+const MAY_CHANGE: &str = "may-change";
+
+#[derive(Clone, PartialEq, Properties)]
+struct FoldProps {
+    title: AttrValue,
+    open: bool,
+    extra: Html,
+    children: Html,
+}
+
+/// A part that can be folded. Its content is created when it is first opened.
+#[component]
+fn Fold(props: &FoldProps) -> Html {
+    let was_opened = use_state_eq(|| props.open);
+    let onclick = {
+        let was_opened = was_opened.setter();
+        Callback::from(move |_: MouseEvent| was_opened.set(true))
+    };
+    html! {
+        <details class="fold" open={props.open}>
+            <summary {onclick}><h2>{ &props.title }</h2><span class="fold-extra">{ props.extra.clone() }</span></summary>
+            <div class="fold-body">if *was_opened || props.open { { props.children.clone() } }</div>
+        </details>
+    }
+}
+
+/// A part that can be folded; `extra` stands at the end of its heading.
+pub(crate) fn fold(title: &str, open: bool, extra: Html, body: Html) -> Html {
+    html! { <Fold title={title.to_owned()} {open} {extra}>{ body }</Fold> }
+}
+
+/// A row with a label, the value in words, and the control that sets it.
+pub(crate) fn row(label: impl Into<AttrValue>, value: impl Into<AttrValue>, control: Html) -> Html {
+    html! {
+        <div class="row">
+            <span class="row-label">{ label.into() }</span>
+            <span class="row-value">{ value.into() }</span>
+            <span class="row-control">{ control }</span>
+        </div>
+    }
+}

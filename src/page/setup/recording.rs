@@ -1,0 +1,137 @@
+//! Opens the recording of a real cluster, and describes it in place of the setup.
+
+use super::{PartProps, fold};
+use crate::host::{Host, PanelProps};
+use crate::platform::dom;
+use crate::platform::parts::{self, later};
+use crate::words::{self, recording as texts, say};
+use quorate::check::linear::Texts;
+use quorate::history::BadHistory;
+use quorate::history::recording::Reader;
+use quorate::model::{Key, Lang, NodeId, Text, Value};
+use quorate::scenario::{Planned, Scenario};
+use quorate::session::Action;
+use quorate::view::names;
+use std::rc::Rc;
+use wasm_bindgen_futures::JsFuture;
+use yew::prelude::*;
+
+/// The number of bytes that are read in one task.
+const PIECE: usize = 128 << 10;
+/// The size from which reading is announced, in bytes.
+const LARGE: f64 = 4e6;
+/// The most names of a kind that are listed, and the most characters of each.
+const LISTED: usize = 200;
+
+/// The functions of a [`Reader`].
+struct Reading {
+    feed: fn(&mut Reader, &[u8]) -> Result<(), BadHistory>,
+    finish: fn(Reader) -> Result<Scenario, BadHistory>,
+}
+
+later! {
+    recording: fn reading() -> Reading {
+        Reading { feed: Reader::feed, finish: Reader::finish }
+    }
+}
+
+/// Opens a recording, unless something else is opened while it is being read.
+pub(crate) async fn open(host: Host, file: web_sys::File) {
+    let (lang, before) = (host.lang(), host.read(|session| Rc::clone(session.opened())));
+    if file.size() > LARGE {
+        host.notify(texts::READING_RECORDING.get(lang));
+    }
+    let read = read(&file, lang).await;
+    // The first events are computed in a task of their own.
+    dom::sleep(0).await;
+    match read {
+        Ok(scenario) if host.read(|session| Rc::ptr_eq(session.opened(), &before)) => {
+            host.act(Action::Open(Box::new(scenario), None));
+            host.show_stage();
+        }
+        Ok(_) => host.notify(say(texts::RECORDING_LATE, lang, &[("file", &file.name())])),
+        Err(why) => host.complain(why),
+    }
+}
+
+async fn read(file: &web_sys::File, lang: Lang) -> Result<Scenario, String> {
+    let Reading { feed, finish } = parts::fetch(reading).await.map_err(|_| words::NOT_FETCHED.get(lang))?;
+    let refusal = |bad: BadHistory| say(words::NOT_OPENED, lang, &[("why", &bad.sentence(lang))]);
+    let mut reader = Reader::default();
+    for from in (0..file.size() as usize).step_by(PIECE) {
+        let bytes = piece(file, from).await.ok_or(words::UNREADABLE.get(lang))?;
+        feed(&mut reader, &bytes).map_err(refusal)?;
+    }
+    dom::sleep(0).await;
+    finish(reader).map_err(refusal)
+}
+
+async fn piece(file: &web_sys::File, from: usize) -> Option<Vec<u8>> {
+    let piece = file.slice_with_f64_and_f64(from as f64, (from + PIECE) as f64).ok()?;
+    Some(js_sys::Uint8Array::new(&JsFuture::from(piece.array_buffer()).await.ok()?).to_vec())
+}
+
+/// The description of the open recording, with the names in its file and a button that closes it.
+#[component]
+pub(crate) fn About(props: &PartProps) -> Html {
+    let (host, scenario, lang) = (props.host.clone(), &props.scenario.0, props.lang);
+    let Some(legend) = scenario.recording.as_ref().map(|recording| &recording.legend) else {
+        return Html::default();
+    };
+    let close = Callback::from(move |_: MouseEvent| {
+        host.act(Action::Undo);
+        dom::focus_soon("timeline".to_owned());
+    });
+    let nodes =
+        NodeId::all(legend.nodes.len()).zip(&legend.nodes).map(|(id, name)| row(id.to_string(), name));
+    html! {
+        <div class="setup">
+            <section class="part about-recording">
+                <h2>{ texts::THE_RECORDING.get(lang) }</h2>
+                <p>{ say(texts::RECORDING_LEAD, lang, &[("system", scenario.spec().name.get(lang))]) }</p>
+                <button class="btn" type="button" onclick={close}>{ texts::CLOSE_RECORDING.get(lang) }</button>
+                <p class="hint">{ texts::FILE_NAMES.get(lang) }</p>
+            </section>
+            { fold(texts::FILE_NODES.get(lang), true, Html::default(), html! { <dl class="fields">{ for nodes }</dl> }) }
+            { listed(words::TAB_CLIENTS, &legend.clients, |number| format!("c{}", number + 1), lang) }
+            { listed(texts::FILE_KEYS, &legend.keys, |number| Key(number as u8).to_string(), lang) }
+            { listed(texts::FILE_VALUES, &legend.values, |number| Value(number).to_string(), lang) }
+        </div>
+    }
+}
+
+/// The names of one kind, each beside the name that the page shows.
+fn listed(title: Text, all: &Texts, shown: fn(u32) -> String, lang: Lang) -> Html {
+    let rows = (0..LISTED as u32).map_while(|number| Some(row(shown(number), all.get(number)?)));
+    let more = all.len().saturating_sub(LISTED);
+    let body = html! {
+        <>
+            <dl class="fields">{ for rows }</dl>
+            if more > 0 { <p class="hint">{ say(words::AND_MORE, lang, &[("n", &more.to_string())]) }</p> }
+        </>
+    };
+    fold(title.get(lang), false, html! { all.len() }, body)
+}
+
+fn row(shown: String, name: &str) -> Html {
+    html! { <div class="field"><dt>{ shown }</dt><dd>{ name.chars().take(LISTED).collect::<String>() }</dd></div> }
+}
+
+/// The faults of the open recording; a click goes to the beginning of one.
+#[component]
+pub(crate) fn Faults(props: &PanelProps) -> Html {
+    let (scenario, lang) = (props.host.read(|session| Rc::clone(session.scenario())), props.lang);
+    let item = |Planned { fault, .. }: &Planned| {
+        let (host, at) = (props.host.clone(), fault.from);
+        let onclick = Callback::from(move |_: MouseEvent| host.act(Action::Seek(at)));
+        let name = names::window(fault, scenario.weights.len(), true, lang);
+        html! { <li><button class="text-button" type="button" {onclick}>{ name }</button></li> }
+    };
+    html! {
+        if scenario.faults.is_empty() {
+            <p class="hint">{ texts::NO_RECORDED_FAULTS.get(lang) }</p>
+        } else {
+            <ul class="plain-list">{ for scenario.faults.iter().map(item) }</ul>
+        }
+    }
+}

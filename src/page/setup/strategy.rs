@@ -1,0 +1,104 @@
+//! The best strategy of the run's quorums: how often each quorum is asked, and the share of each node.
+
+use super::PartProps;
+use super::systems::{arranged, bare};
+use crate::controls::{Filled, NumberBox};
+use crate::platform::worker::{Heard, Job};
+use crate::words::{self, say};
+use quorate::model::{Lang, NodeId};
+use quorate::scenario::{Quorums, Scenario, to_json};
+use quorate::task::{Best, Order, Report, StrategyOrder, Turns, asked_phases};
+use yew::prelude::*;
+
+#[component]
+pub(super) fn Strategy(props: &PartProps) -> Html {
+    let (scenario, lang) = (&props.scenario.0, props.lang);
+    let (first, failures) = (use_state_eq(|| 0.0), use_state_eq(|| 0.0));
+    let phases = asked_phases(scenario.spec());
+    let has_two = phases[0] != phases[1];
+    let order = StrategyOrder {
+        document: to_json(&Scenario { quorums: scenario.quorums.clone(), ..bare(scenario) }),
+        first: if has_two { *first / 100.0 } else { 0.0 },
+        failures: *failures as u32,
+    };
+    let answer = use_state(|| None::<(StrategyOrder, Report)>);
+    let setter = answer.setter();
+    use_effect_with(order.clone(), move |order| {
+        let order = order.clone();
+        let job = Job::start(&Order::Strategy(order.clone()), move |heard| {
+            if let Heard::Said(said) = heard {
+                setter.set(Some((order.clone(), said.report)));
+            }
+        });
+        move || drop(job)
+    });
+    let shown = match answer.as_ref().filter(|(of, _)| *of == order) {
+        Some((_, Report::Strategy(best))) => drawn(best, scenario, lang),
+        Some((_, Report::Refused(why))) => {
+            html! { <p class="hint" role="status">{ why.get(lang).to_owned() }</p> }
+        }
+        Some(_) | None => html! { <p class="hint">{ "…" }</p> },
+    };
+    let phase = scenario.spec().phases.get(phases[0]).map_or("", |phase| phase.name.get(lang));
+    html! {
+        <section class="strategy" aria-label={words::STRATEGY.get(lang)}>
+            <h3>{ words::STRATEGY.get(lang) }</h3>
+            <p class="hint">{ words::STRATEGY_LEAD.get(lang) }</p>
+            if has_two { { number(say(words::STRATEGY_SHARE, lang, &[("phase", phase)]), &first, 100.0) } }
+            { number(words::STRATEGY_FAILURES.get(lang).to_owned(), &failures, scenario.weights.len() as f64) }
+            { shown }
+        </section>
+    }
+}
+
+/// A row with a whole number from 0 to `max`.
+fn number(label: String, value: &UseStateHandle<f64>, max: f64) -> Html {
+    let setter = value.setter();
+    let on_change = Callback::from(move |value: Option<f64>| setter.set(value.unwrap_or(0.0).round()));
+    html! {
+        <div class="row">
+            <span class="row-label">{ label.clone() }</span>
+            <NumberBox {label} value={Some(**value)} min={0.0} {max} {on_change} />
+        </div>
+    }
+}
+
+fn drawn(best: &Best, scenario: &Scenario, lang: Lang) -> Html {
+    let percent = |share: f64| format!("{} %", words::number(share * 100.0, usize::from(share < 0.1)));
+    let groups = match &scenario.quorums {
+        Some(Quorums::System(system)) => system.groups(),
+        Some(Quorums::Rules(_)) | None => vec![vec![scenario.deciding()]],
+    };
+    let node = |node: NodeId| {
+        let load = best.load_of(node);
+        html! {
+            <span key={node.0} class="strategy-node">
+                <Filled class="node-chip" share={load}>{ node.to_string() }</Filled>{ " " }{ percent(load) }
+            </span>
+        }
+    };
+    let row = |turns: &Turns| {
+        html! {
+            <tr>
+                <td>{ words::added(turns.nodes.iter().copied().collect()) }</td>
+                <td>{ scenario.spec().phases.get(turns.phase).map(|phase| phase.name.get(lang)) }</td>
+                <td>{ percent(turns.share) }</td>
+            </tr>
+        }
+    };
+    let load = best.load();
+    let [capacity, asked] = [1.0 / load, best.asked()].map(|value| words::number(value, 2));
+    let heads = [words::STRATEGY_NODES, words::STRATEGY_PHASE, words::STRATEGY_OFTEN];
+    html! {
+        <>
+            <div class="quorum-rows">{ arranged(&groups, &node) }</div>
+            <p class="hint">{ say(words::STRATEGY_WORTH, lang, &[("load", &percent(load)), ("capacity", &capacity), ("asked", &asked)]) }</p>
+            <div class="strategy-turns" tabindex="0" role="group" aria-label={words::STRATEGY_NODES.get(lang)}>
+                <table class="systems">
+                    <thead><tr>{ for heads.map(|head| html! { <th>{ head.get(lang) }</th> }) }</tr></thead>
+                    <tbody>{ for best.0.iter().map(row) }</tbody>
+                </table>
+            </div>
+        </>
+    }
+}

@@ -1,0 +1,276 @@
+//! Quorum systems that are no votes: a choice of well-known ones with what they cost, and rules of one's own.
+
+use super::strategy::Strategy;
+use super::{PartProps, Shown, fold};
+use crate::controls::input_value;
+use crate::host::Host;
+use crate::platform::worker::{Heard, Job};
+use crate::words::{self, say};
+use quorate::draw::round;
+use quorate::model::{Lang, NodeId, NodeSet, Text};
+use quorate::quorum::System;
+use quorate::scenario::{Quorums, Scenario, to_json};
+use quorate::session::{Action, Edit};
+use quorate::sim::Network;
+use quorate::task::{self, Cost, Order, Report, SystemsOrder};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The name of a system; `None` stands for votes.
+fn name(system: Option<&System>, lang: Lang) -> String {
+    let sum = |list: &[usize]| list.iter().map(usize::to_string).collect::<Vec<_>>().join(" + ");
+    let (text, a, b) = match system {
+        None => (words::SYSTEM_VOTES, String::new(), String::new()),
+        Some(System::Grid { rows, columns }) => (words::SYSTEM_GRID, rows.to_string(), columns.to_string()),
+        Some(System::Tree { levels }) => (words::SYSTEM_TREE, levels.to_string(), String::new()),
+        Some(System::Hierarchy { branches }) => {
+            let nodes = branches.iter().skip(1).product::<usize>();
+            (
+                words::SYSTEM_GROUPS,
+                branches.first().map_or_else(String::new, usize::to_string),
+                nodes.to_string(),
+            )
+        }
+        Some(System::Wall { rows }) => (words::SYSTEM_WALL, sum(rows), String::new()),
+        Some(System::Wheel { .. }) => (words::SYSTEM_WHEEL, String::new(), String::new()),
+        Some(System::Plane { .. }) => (words::SYSTEM_PLANE, String::new(), String::new()),
+        Some(System::Sites { .. }) => (words::SYSTEM_SITES, String::new(), String::new()),
+    };
+    say(text, lang, &[("a", &a), ("b", &b)])
+}
+
+/// The description of a system's quorums.
+const fn rule(system: &System) -> Text {
+    match system {
+        System::Grid { .. } => words::RULE_GRID,
+        System::Tree { .. } => words::RULE_TREE,
+        System::Hierarchy { .. } => words::RULE_GROUPS,
+        System::Wall { .. } => words::RULE_WALL,
+        System::Wheel { .. } => words::RULE_WHEEL,
+        System::Plane { .. } => words::RULE_PLANE,
+        System::Sites { .. } => words::RULE_SITES,
+    }
+}
+
+/// Nodes in the rows and groups of their system.
+pub(super) fn arranged(rows: &[Vec<NodeSet>], node: &dyn Fn(NodeId) -> Html) -> Html {
+    let group = |group: &NodeSet| html! { <span class="quorum-group">{ for group.iter().map(node) }</span> };
+    rows.iter().map(|row| html! { <div class="quorum-row">{ for row.iter().map(group) }</div> }).collect()
+}
+
+/// The part of a scenario on which the costs of systems depend, so that other edits do not compute them again.
+pub(super) fn bare(scenario: &Scenario) -> Scenario {
+    let plain = Scenario::plain(scenario.entry, scenario.weights.len());
+    Scenario {
+        weights: scenario.weights.clone(),
+        thresholds: scenario.thresholds.clone(),
+        settings: scenario.settings.clone(),
+        network: Network { delay: scenario.network.delay.clone(), ..plain.network.clone() },
+        ..plain
+    }
+}
+
+/// The quorums of the run, in place of the weights that do not matter then.
+#[component]
+pub(super) fn Drawn(props: &PartProps) -> Html {
+    let (scenario, lang) = (&props.scenario.0, props.lang);
+    let node = |node: NodeId| html! { <span key={node.0} class="node-chip">{ node.to_string() }</span> };
+    match &scenario.quorums {
+        Some(Quorums::System(system)) => {
+            html! {
+                <>
+                    <div class="quorum-rows" role="img" aria-label={name(Some(system), lang)}>{ arranged(&system.groups(), &node) }</div>
+                    <p class="hint">{ rule(system).get(lang) }</p>
+                </>
+            }
+        }
+        Some(Quorums::Rules(own)) => {
+            let phases = scenario.spec().phases.iter();
+            let row = |phase: &quorate::model::PhaseWord| {
+                let rule = own.iter().find(|(id, _)| *id == phase.id).map(|(_, rule)| rule.to_string());
+                let rule = rule.unwrap_or_else(|| words::SYSTEM_VOTES.get(lang).to_owned());
+                super::row(
+                    words::capital(phase.name.get(lang)),
+                    "",
+                    html! { <code class="quorum-rule">{ rule }</code> },
+                )
+            };
+            phases.map(row).collect()
+        }
+        None => Html::default(),
+    }
+}
+
+/// The button that lets votes decide again.
+pub(super) fn back_to_votes(host: &Host, lang: Lang) -> Html {
+    let host = host.clone();
+    let onclick = Callback::from(move |_: MouseEvent| host.act(Action::Edit(Edit::Quorums(None), None)));
+    html! { <button class="text-button" type="button" {onclick}>{ words::BACK_TO_VOTES.get(lang) }</button> }
+}
+
+/// The other systems that a protocol can run on, folded; nothing if no quorum of the whole cluster decides.
+#[component]
+pub(super) fn Systems(props: &PartProps) -> Html {
+    let (scenario, lang) = (&props.scenario.0, props.lang);
+    if scenario.deciding().is_empty() {
+        return Html::default();
+    }
+    fold(words::OTHER_SYSTEMS.get(lang), false, Html::default(), html! { <Choice ..props.clone() /> })
+}
+
+/// The systems of this size, with what they cost, as a chart and as a list.
+#[component]
+fn Choice(props: &PartProps) -> Html {
+    let (scenario, lang) = (&props.scenario.0, props.lang);
+    let systems = use_memo(props.scenario.clone(), |scenario| task::systems(&scenario.0));
+    let costs = use_state(|| Rc::new(Vec::new()));
+    {
+        let costs = costs.setter();
+        let document = to_json(&bare(scenario));
+        use_effect_with(document, move |document| {
+            let document = document.clone();
+            let job = Job::start(&Order::Systems(SystemsOrder { document }), move |heard| {
+                if let Heard::Said(said) = heard
+                    && let Report::Systems(report) = said.report
+                {
+                    costs.set(Rc::new(report.costs));
+                }
+            });
+            move || drop(job)
+        });
+    }
+    let all: Vec<Option<System>> = std::iter::once(None).chain(systems.iter().cloned().map(Some)).collect();
+    let chosen = match &scenario.quorums {
+        None => Some(0),
+        Some(Quorums::System(own)) => all.iter().position(|system| system.as_ref() == Some(own)),
+        Some(Quorums::Rules(_)) => None,
+    };
+    let choose = {
+        let (host, all) = (props.host.clone(), all.clone());
+        Callback::from(move |place: usize| {
+            let system = all.get(place).cloned().flatten();
+            host.act(Action::Edit(Edit::Quorums(system.map(Quorums::System)), None));
+        })
+    };
+    let row = |(place, system): (usize, &Option<System>)| {
+        let cost = costs.get(place);
+        let choose = choose.reform(move |_: MouseEvent| place);
+        let load =
+            cost.and_then(|cost| cost.load).map(|load| format!("{} %", words::number(load * 100.0, 0)));
+        html! {
+            <tr key={place}>
+                <td><button class="text-button" type="button" aria-pressed={(chosen == Some(place)).to_string()} onclick={choose}>{ name(system.as_ref(), lang) }</button></td>
+                <td>{ load.unwrap_or_else(|| "…".into()) }</td>
+                <td>{ cost.map_or_else(|| "…".into(), |cost| format!("{} ms", words::number(cost.wait, 1))) }</td>
+                <td>{ cost.map_or_else(|| "…".into(), |cost| cost.failures.to_string()) }</td>
+            </tr>
+        }
+    };
+    html! {
+        <>
+            <p class="hint">{ words::SYSTEMS_LEAD.get(lang) }</p>
+            <Chart names={all.iter().map(|system| name(system.as_ref(), lang)).collect::<Vec<_>>()} costs={(*costs).clone()} {chosen} on_choose={choose.clone()} {lang} />
+            <table class="systems">
+                <thead><tr>
+                    <th>{ words::SYSTEM.get(lang) }</th>
+                    <th title={words::LOAD_HELP.get(lang)}>{ words::LOAD.get(lang) }</th>
+                    <th title={words::WAIT_HELP.get(lang)}>{ words::WAIT.get(lang) }</th>
+                    <th title={words::FAILURES_HELP.get(lang)}>{ words::FAILURES.get(lang) }</th>
+                </tr></thead>
+                <tbody>{ for all.iter().enumerate().map(row) }</tbody>
+            </table>
+            <Own ..props.clone() />
+            <Strategy ..props.clone() />
+        </>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct ChartProps {
+    names: Vec<String>,
+    costs: Rc<Vec<Cost>>,
+    chosen: Option<usize>,
+    on_choose: Callback<usize>,
+    lang: Lang,
+}
+
+/// The size of the chart, and the place of its axes.
+const WIDTH: f64 = 300.0;
+const HEIGHT: f64 = 150.0;
+const LEFT: f64 = 34.0;
+const BOTTOM: f64 = 128.0;
+
+/// The trade-off: how busy the busiest node is, and how long a quorum takes to answer.
+#[component]
+fn Chart(props: &ChartProps) -> Html {
+    let ChartProps { names, costs, chosen, on_choose, lang } = props;
+    let points: Vec<(usize, f64, f64)> =
+        costs.iter().enumerate().filter_map(|(place, cost)| Some((place, cost.load?, cost.wait))).collect();
+    let waits = || points.iter().map(|(.., wait)| *wait);
+    let (least, most) = (waits().fold(f64::INFINITY, f64::min), waits().fold(0.0, f64::max));
+    let room = (most - least).max(1.0) * 0.15;
+    let (least, most) = (least - room, most + room);
+    let x = |load: f64| LEFT + load * (WIDTH - LEFT - 10.0);
+    let y = |wait: f64| BOTTOM - (wait - least) / (most - least) * (BOTTOM - 12.0);
+    let dot = |(place, load, wait): &(usize, f64, f64)| {
+        let (place, is_chosen) = (*place, *chosen == Some(*place));
+        let onclick = on_choose.reform(move |_: MouseEvent| place);
+        let r = if is_chosen { "7" } else { "5" };
+        html! { <circle key={place} class={classes!("system", is_chosen.then_some("chosen"))} cx={round(x(*load))} cy={round(y(*wait))} {r} {onclick}><title>{ names.get(place).cloned() }</title></circle> }
+    };
+    // The chosen one is drawn last, so that it lies above the others.
+    let (above, below): (Vec<_>, Vec<_>) = points.iter().partition(|(place, ..)| *chosen == Some(*place));
+    html! {
+        <figure class="systems-chart">
+            <svg viewBox={format!("0 0 {WIDTH} {HEIGHT}")} role="img" aria-label={words::TRADE_OFF.get(*lang)}>
+                <path class="axis" d={format!("M{LEFT} 8V{BOTTOM}H{}", WIDTH - 6.0)} />
+                <text x={WIDTH.to_string()} y={(HEIGHT - 6.0).to_string()} text-anchor="end">{ words::LOAD_AXIS.get(*lang) }</text>
+                <text x={LEFT.to_string()} y={(HEIGHT - 6.0).to_string()}>{ "0 %" }</text>
+                if !points.is_empty() {
+                    <text x={(LEFT - 4.0).to_string()} y="16" text-anchor="end">{ words::number(most, 1) }</text>
+                    <text x={(LEFT - 4.0).to_string()} y={BOTTOM.to_string()} text-anchor="end">{ words::number(least, 1) }</text>
+                    <text x={(LEFT + 5.0).to_string()} y="16">{ words::WAIT_AXIS.get(*lang) }</text>
+                }
+                { for below.into_iter().map(dot) }
+                { for above.into_iter().map(dot) }
+            </svg>
+        </figure>
+    }
+}
+
+/// Rules of one's own: a text for each phase.
+#[component]
+fn Own(props: &PartProps) -> Html {
+    let (scenario, lang) = (&props.scenario.0, props.lang);
+    let trouble = use_state_eq(|| None::<String>);
+    let rule = scenario.rule();
+    let written = |place: usize| rule.other(place).map(ToString::to_string).unwrap_or_default();
+    let row = |(place, phase): (usize, &quorate::model::PhaseWord)| {
+        let (host, trouble, shown) = (props.host.clone(), trouble.setter(), Shown(Rc::clone(scenario)));
+        let onchange = Callback::from(move |event: Event| {
+            let text = input_value(&event);
+            match Quorums::with_rule(&shown.0, place, &text) {
+                Ok(quorums) => {
+                    trouble.set(None);
+                    host.act(Action::Edit(Edit::Quorums(quorums), None));
+                }
+                Err(refusal) => trouble.set(Some(refusal.sentence(lang))),
+            }
+        });
+        let label = words::capital(phase.name.get(lang));
+        html! {
+            <div key={phase.id} class="row">
+                <span class="row-label">{ label.clone() }</span>
+                <input type="text" class="text-box quorum-rule" aria-label={label} placeholder={words::SYSTEM_VOTES.get(lang)} spellcheck="false" autocomplete="off" autocapitalize="off" value={written(place)} {onchange} />
+            </div>
+        }
+    };
+    let phases = scenario.spec().phases.iter().enumerate().filter(|(_, phase)| !phase.is_unanimous());
+    html! {
+        <>
+            <p class="hint own-rules">{ words::OWN_RULES.get(lang) }</p>
+            { for phases.map(row) }
+            if let Some(why) = &*trouble { <p class="trouble" role="alert">{ why }</p> }
+        </>
+    }
+}

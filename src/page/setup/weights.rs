@@ -1,0 +1,261 @@
+//! The weight of each node, and the threshold of each phase.
+
+use super::PartProps;
+use super::systems::{Drawn, Systems, back_to_votes};
+use super::verdict::Verdict;
+use crate::controls::growing::use_in_sight;
+use crate::controls::{NumberBox, Scale, Slider};
+use crate::host::Host;
+use crate::platform::dom;
+use crate::timeline::what_if::{OtherValues, ValuesSaid, WhatIf};
+use crate::words::{self, say};
+use quorate::model::{Lang, NodeId};
+use quorate::quorum::{self, Rule, WEIGHT_MAX};
+use quorate::scenario::Scenario;
+use quorate::session::{Action, Edit};
+use quorate::task::Varied;
+use yew::prelude::*;
+
+/// The number of rows that are in sight in a long list.
+const ROWS: usize = 10;
+
+#[component]
+pub(super) fn Weights(props: &PartProps) -> Html {
+    let PartProps { host, scenario: shown, lang, .. } = props;
+    let (scenario, lang) = (&shown.0, *lang);
+    let rule = scenario.rule();
+    let rules = scenario.rules();
+    // Without votes, no weight is shown.
+    let phases = if scenario.quorums.is_some() { 0 } else { rule.phases() };
+    let powers = use_memo((rules.clone(), phases), |(rules, phases)| powers(rules, *phases));
+    let most = slider_most(scenario);
+    // In a protocol without quorums, weights decide nothing.
+    let decides = rule.phases() > 0;
+    let title = match (&scenario.quorums, decides) {
+        (Some(_), _) => words::QUORUMS,
+        (None, true) => words::WEIGHTS,
+        (None, false) => words::WEIGHTS_ONLY,
+    };
+    let title = title.get(lang);
+    let (list, focused) = (use_node_ref(), use_state_eq(|| None));
+    let sight =
+        use_in_sight(&list, if scenario.quorums.is_some() { 0 } else { scenario.weights.len() }, ROWS);
+    let what_if = use_context::<WhatIf>();
+    let node_row = |node: NodeId| {
+        let weight = scenario.weights.get(node.index()).copied().unwrap_or(0);
+        // The Tab key enters the list at one of its ends.
+        let is_end = node.index() == 0 || node.index() + 1 == scenario.weights.len();
+        if !(sight.contains(&node.index()) || is_end || *focused == Some(node)) {
+            return html! { <div key={node.0} class="row weight-row">{ format!("{node} ×{weight}") }</div> };
+        }
+        let power = decides.then(|| PowerProps {
+            text: power_text(&node.to_string(), node, &powers, scenario, lang).into(),
+            share: strictest(&powers, node, scenario),
+        });
+        let (focused, held) = (focused.setter(), hold(what_if.as_ref(), Varied::Weight(node), (0, most)));
+        let onfocusin = Callback::from(move |event: FocusEvent| {
+            focused.set(Some(node));
+            held.iter().for_each(|held| held.emit(event.clone()));
+        });
+        html! {
+            <div key={node.0} class="row weight-row" {onfocusin} onfocusout={let_go(what_if.as_ref())}>
+                <Weight host={host.clone()} {lang} {node} {weight} {most} {power} />
+            </div>
+        }
+    };
+    let many = scenario.weights.len() > 9;
+    let majorities = {
+        let host = host.clone();
+        Callback::from(move |_: MouseEvent| host.act(Action::Edit(Edit::Majorities, None)))
+    };
+    let phase_row = |(phase, word): (usize, &quorate::model::PhaseWord)| {
+        let (total, threshold) = (rule.total().0, rule.threshold(phase).0);
+        let host = host.clone();
+        let slide = Callback::from(move |(value, gesture): (u64, u32)| {
+            host.act(Action::Edit(Edit::Threshold(phase, value as u32), Some(gesture)));
+        });
+        let text = threshold_text(&rules, phase, lang);
+        let (varied, ends) = (Varied::Threshold(phase), (1, u64::from(total.max(threshold).max(1))));
+        let label = words::capital(&say(words::NEEDS, lang, &[("phase", word.name.get(lang))]));
+        html! {
+            <div key={phase} class="row threshold-row" onfocusin={hold(what_if.as_ref(), varied, ends)} onfocusout={let_go(what_if.as_ref())}>
+                <span class="row-label">{ words::capital(word.name.get(lang)) }</span>
+                <span class="row-value">{ text.clone() }</span>
+                <span class="row-control">if !word.is_unanimous() {
+                    <span class="slider-room">
+                        <OtherValues {varied} {ends} />
+                        <Slider
+                            {label}
+                            value={u64::from(threshold)}
+                            scale={Scale::Whole { least: ends.0, most: ends.1 }}
+                            {text}
+                            on_change={slide}
+                        />
+                    </span>
+                }</span>
+            </div>
+        }
+    };
+    html! {
+        <section class="part weights" aria-label={title}>
+            <div class="part-head">
+                <h2>{ title }</h2>
+                if scenario.quorums.is_some() {
+                    { back_to_votes(host, lang) }
+                } else if decides {
+                    <button class="text-button" type="button" title={words::MAJORITIES_HELP.get(lang)} onclick={majorities}>
+                        { words::MAJORITIES.get(lang) }
+                    </button>
+                }
+            </div>
+            if scenario.quorums.is_some() {
+                <Drawn ..props.clone() />
+            } else {
+                <div ref={list} class={classes!("weight-list", many.then_some("many"))} tabindex={many.then_some("0")} role="group" aria-label={title}>
+                    { for scenario.nodes().map(node_row) }
+                </div>
+                <div class="thresholds">{ for scenario.spec().phases.iter().enumerate().map(phase_row) }</div>
+                <ValuesSaid {lang} />
+            }
+            <Verdict ..props.clone() />
+            <Systems ..props.clone() />
+        </section>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct WeightProps {
+    host: Host,
+    lang: Lang,
+    node: NodeId,
+    weight: u8,
+    /// The end of the slider.
+    most: u64,
+    /// The node's power; `None` if weights decide nothing.
+    power: Option<PowerProps>,
+}
+
+/// The weight of a node, with its power.
+#[component]
+fn Weight(props: &WeightProps) -> Html {
+    let WeightProps { host, lang, node, weight, most, power } = props.clone();
+    let slide = {
+        let host = host.clone();
+        Callback::from(move |(weight, gesture): (u64, u32)| {
+            let weight = u8::try_from(weight).unwrap_or(WEIGHT_MAX);
+            host.act(Action::Edit(Edit::Weight(node, weight), Some(gesture)));
+        })
+    };
+    let typed = Callback::from(move |weight: Option<f64>| {
+        if let Some(weight) = weight {
+            host.act(Action::Edit(Edit::Weight(node, weight as u8), None));
+        }
+    });
+    let name = node.to_string();
+    let label = say(words::WEIGHT_OF, lang, &[("node", &name)]);
+    let (varied, ends) = (Varied::Weight(node), (0, most));
+    html! {
+        <>
+            <span class="node-chip">{ name }</span>
+            <span class="slider-room">
+                <OtherValues {varied} {ends} />
+                <Slider
+                    label={label.clone()}
+                    value={u64::from(weight)}
+                    scale={Scale::Whole { least: 0, most }}
+                    text={weight.to_string()}
+                    on_change={slide}
+                />
+            </span>
+            <NumberBox
+                {label}
+                value={Some(f64::from(weight))}
+                min={0.0}
+                max={f64::from(WEIGHT_MAX)}
+                on_change={typed}
+            />
+            if let Some(power) = power { <Power ..power /> }
+        </>
+    }
+}
+
+/// Has the other values of a slider tried while its row has the focus.
+fn hold(what_if: Option<&WhatIf>, varied: Varied, ends: (u64, u64)) -> Option<Callback<FocusEvent>> {
+    what_if.map(|what_if| what_if.hold.reform(move |_| Some((varied, ends))))
+}
+
+fn let_go(what_if: Option<&WhatIf>) -> Option<Callback<FocusEvent>> {
+    what_if.map(|what_if| what_if.hold.reform(|_| None))
+}
+
+/// The threshold of a phase: of all nodes, or of each group that decides separately.
+fn threshold_text(rules: &[Rule], phase: usize, lang: Lang) -> String {
+    let needs = |rule: &Rule| {
+        let (n, total) = (rule.threshold(phase).to_string(), rule.total().to_string());
+        say(words::OF_TOTAL, lang, &[("n", &n), ("total", &total)])
+    };
+    let mut each: Vec<String> = rules.iter().map(needs).collect();
+    each.dedup();
+    match each.as_slice() {
+        [alike] if rules.len() > 1 => say(words::IN_EACH_GROUP, lang, &[("needs", alike)]),
+        _ => each.join(", "),
+    }
+}
+
+/// The end of the weight sliders: the first of some round numbers that is not below the greatest weight.
+fn slider_most(scenario: &Scenario) -> u64 {
+    let greatest = scenario.weights.iter().copied().max().unwrap_or(1);
+    let ends = [10, 20, 50, WEIGHT_MAX];
+    u64::from(ends.into_iter().find(|end| greatest <= *end).unwrap_or(WEIGHT_MAX))
+}
+
+/// The power of each node in each phase. If groups decide separately, a node's power is that within its group.
+fn powers(rules: &[Rule], phases: usize) -> Vec<Vec<f64>> {
+    let power = |phase: usize| {
+        let each = rules.iter().map(|rule| quorum::power(rule, phase));
+        each.reduce(|sum, power| sum.iter().zip(power).map(|(one, other)| one + other).collect())
+    };
+    (0..phases).filter_map(power).collect()
+}
+
+/// The power of a node in the phase with the highest threshold, relative to the most powerful node.
+fn strictest(powers: &[Vec<f64>], node: NodeId, scenario: &Scenario) -> f64 {
+    let phase = scenario.thresholds.iter().enumerate().max_by_key(|(_, threshold)| **threshold);
+    let Some(shares) = phase.and_then(|(phase, _)| powers.get(phase)) else { return 0.0 };
+    let most = shares.iter().copied().fold(0.0, f64::max);
+    let own = shares.get(node.index()).copied().unwrap_or(0.0);
+    if most > 0.0 { own / most } else { 0.0 }
+}
+
+fn power_text(name: &str, node: NodeId, powers: &[Vec<f64>], scenario: &Scenario, lang: Lang) -> String {
+    let shares = powers.iter().zip(scenario.spec().phases).map(|(power, word)| {
+        let share = power.get(node.index()).copied().unwrap_or(0.0);
+        let percent = format!("{} %", words::number(share * 100.0, 1));
+        say(words::POWER_PART, lang, &[("percent", &percent), ("phase", &words::within(word.name.get(lang)))])
+    });
+    let between = lang.marks().comma;
+    let list = shares.collect::<Vec<_>>().join(between);
+    say(words::POWER_OF, lang, &[("node", name), ("list", &list)])
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct PowerProps {
+    text: AttrValue,
+    share: f64,
+}
+
+/// Shows how often a node's vote is decisive.
+#[component]
+fn Power(props: &PowerProps) -> Html {
+    let node = use_node_ref();
+    let percent = (props.share * 1_000.0).round() / 10.0;
+    {
+        let node = node.clone();
+        use_effect_with(percent.to_string(), move |percent| {
+            dom::set_property(&node, "--fill", &format!("{percent}%"));
+        });
+    }
+    html! {
+        <span ref={node} class={classes!("power", (props.share == 0.0).then_some("idle"))} role="img" aria-label={props.text.clone()} title={props.text.clone()} />
+    }
+}

@@ -1,0 +1,202 @@
+//! Keeps the address in step with what is open: a reload restores it, separately in each tab, and *Back*
+//! returns to what was open before. Opening another scenario adds an entry to the browser's history; changing
+//! a scenario does not.
+
+use crate::host::mode::Mode;
+use crate::platform::{dom, storage};
+use quorate::model::Time;
+use quorate::scenario::{Scenario, of_goal, of_moment, to_link};
+use quorate::session::{Session, titled};
+use std::cell::RefCell;
+use std::rc::Rc;
+
+/// The number of links that are kept: that of the open scenario, with and without a title, and its original's.
+const LINKS_KEPT: usize = 3;
+
+/// A scenario and its original, and the link to the scenario.
+type Link = ([Rc<Scenario>; 2], String);
+
+thread_local! {
+    /// The links that were used last.
+    static LINKS: RefCell<Vec<Link>> = const { RefCell::new(Vec::new()) };
+}
+
+/// The link to a scenario that was made from `original`. It is kept, as writing a large one takes long.
+pub(crate) fn link_to(scenario: &Rc<Scenario>, original: &Rc<Scenario>) -> String {
+    LINKS.with_borrow_mut(|links| {
+        let known =
+            links.iter().position(|([one, of], _)| Rc::ptr_eq(one, scenario) && Rc::ptr_eq(of, original));
+        let link = match known {
+            Some(place) => links.remove(place).1,
+            None => to_link(&titled(scenario, original), None),
+        };
+        links.truncate(LINKS_KEPT - 1);
+        links.insert(0, ([Rc::clone(scenario), Rc::clone(original)], link.clone()));
+        link
+    })
+}
+
+/// The present state of the page, and the one last written to the address.
+pub(super) struct Address {
+    open: Open,
+    /// The fragment that was written last, and the state that it describes.
+    written: Option<(String, Open)>,
+    /// The time of writing, in ms since the page was opened.
+    at_ms: f64,
+}
+
+/// The end of a link that continues a goal. It includes the lesson if the scenario is a changed copy of it.
+pub(crate) fn goal(scenario: &Rc<Scenario>, lesson: &Rc<Scenario>, beat: usize) -> String {
+    if Rc::ptr_eq(scenario, lesson) {
+        format!("&goal={beat}")
+    } else {
+        of_goal(&link_to(lesson, lesson), beat)
+    }
+}
+
+/// The link to the open scenario, at the moment `at` if given. An attempt at a goal includes its lesson.
+pub(crate) fn link(session: &Session, at: Option<Time>) -> String {
+    let lesson = session.origin();
+    let link = link_to(session.scenario(), lesson) + &of_moment(at);
+    let goal = session.goal().filter(|_| !Rc::ptr_eq(lesson, session.scenario()));
+    link + &goal.map(|goal| of_goal(&link_to(lesson, lesson), goal)).unwrap_or_default()
+}
+
+/// The state of the page, as a reload should restore it.
+#[derive(Clone)]
+struct Open {
+    scenario: Rc<Scenario>,
+    /// The original from which the scenario was made.
+    original: Rc<Scenario>,
+    /// The scenario as it was opened. Opening another one adds an entry to the history.
+    opened: Rc<Scenario>,
+    at: Time,
+    /// The mode, if it is not the usual one.
+    mode: Option<Mode>,
+    /// The beat of the goal that the reader is trying to reach.
+    goal: Option<usize>,
+    /// The beat of the goal whose solution is being recorded.
+    recorded: Option<usize>,
+}
+
+impl Open {
+    fn of(session: &Session, mode: Mode) -> Self {
+        let (scenario, original) = (Rc::clone(session.scenario()), Rc::clone(session.origin()));
+        // Elsewhere the link opens in the usual mode of the changed scenario, which may have lost its story.
+        let there = if scenario.story.is_empty() { Mode::Workbench } else { Mode::Watch };
+        let mode = Some(mode).filter(|mode| (*mode, *mode) != (Mode::usual(session), there));
+        let opened = Rc::clone(session.opened());
+        let (goal, recorded) = (session.goal(), session.recorded());
+        Self { scenario, original, opened, at: session.wanted(), mode, goal, recorded }
+    }
+
+    fn is(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.scenario, &other.scenario)
+            && self.is_made_from_that_of(other)
+            && (self.at, self.mode) == (other.at, other.mode)
+            && (self.goal, self.recorded) == (other.goal, other.recorded)
+    }
+
+    fn is_made_from_that_of(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.opened, &other.opened)
+    }
+
+    /// The link to this state, and the link to the original if the scenario was changed.
+    fn links(&self) -> (String, Option<String>) {
+        let Self { scenario, original, at, mode, goal, recorded, .. } = self;
+        let mut link = link_to(scenario, original) + &of_moment((*at != scenario.start).then_some(*at));
+        if let Some(mode) = mode {
+            link.push_str(&format!("&open={}", mode.name()));
+        }
+        let is_copy = !Rc::ptr_eq(scenario, original);
+        link.extend(goal.map(|beat| self::goal(scenario, original, beat)));
+        if let Some(recorded) = recorded {
+            link.push_str(&format!("&record={recorded}"));
+        }
+        (link, is_copy.then(|| link_to(original, original)))
+    }
+}
+
+impl Address {
+    /// The address of a session. `holds` is the fragment from which the session was opened, if any.
+    pub(super) fn of(session: &Session, mode: Mode, holds: Option<String>) -> Self {
+        let open = Open::of(session, mode);
+        Self { written: holds.map(|fragment| (fragment, open.clone())), open, at_ms: f64::MIN }
+    }
+
+    /// Whether a fragment is the one written last.
+    pub(super) fn holds(&self, fragment: &str) -> bool {
+        self.written.as_ref().is_some_and(|(written, _)| written == fragment)
+    }
+
+    /// Takes over the present state. Another scenario is written at once, as a new entry. Returns whether a
+    /// change is still to be written.
+    pub(super) fn follow(&mut self, session: &Session, mode: Mode) -> bool {
+        if session.plays_recording() {
+            // A recording has no link. The address keeps what was open before, so that a reload restores it.
+            self.write();
+            return false;
+        }
+        let open = Open::of(session, mode);
+        if !open.is_made_from_that_of(&self.open) {
+            // The entry that is left must contain its final state.
+            self.write();
+            self.open = open;
+            self.put(true);
+            return false;
+        }
+        self.open = open;
+        self.is_behind()
+    }
+
+    fn is_behind(&self) -> bool {
+        !self.written.as_ref().is_some_and(|(_, written)| written.is(&self.open))
+    }
+
+    /// The time to wait, in ms, before the address may be written again, with at least `gap_ms` between two
+    /// writes.
+    pub(super) fn wait(&self, gap_ms: f64) -> i32 {
+        (self.at_ms + gap_ms - dom::now_ms()).clamp(0.0, gap_ms) as i32
+    }
+
+    /// Writes the present state unless it is written already.
+    pub(super) fn write(&mut self) {
+        if self.is_behind() {
+            self.put(false);
+        }
+    }
+
+    /// Writes the present state even if the address was changed by somebody else.
+    pub(super) fn insist(&mut self) {
+        self.put(false);
+    }
+
+    /// Stores a change that is not written yet. The address already names something else, so it stays as it is.
+    pub(super) fn leave(&mut self, session: &Session, mode: Mode) {
+        if !session.plays_recording() {
+            self.open = Open::of(session, mode);
+        }
+        if self.is_behind() {
+            let (link, made_from) = self.open.links();
+            store(&link, made_from.as_deref());
+        }
+    }
+
+    fn put(&mut self, is_another: bool) {
+        let (link, made_from) = self.open.links();
+        // In a frame, new entries would be steps back in the surrounding page.
+        let is_another = is_another && !self.holds(&link) && !dom::is_framed();
+        dom::set_fragment(&link, made_from.as_deref(), is_another);
+        store(&link, made_from.as_deref());
+        self.written = Some((link, self.open.clone()));
+        self.at_ms = dom::now_ms();
+    }
+}
+
+/// Stores a link for the next visit, with that of the original if the scenario was changed.
+fn store(link: &str, made_from: Option<&str>) {
+    // A scenario that is only looked at must not replace stored changes, as these may be somebody's work.
+    if made_from.is_some() || !storage::has_changes() {
+        storage::keep_session(link, made_from.unwrap_or_default());
+    }
+}

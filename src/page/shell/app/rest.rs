@@ -1,0 +1,439 @@
+//! The part of the page that the first picture does not need: the workbench, the dialogs, views for other
+//! pages, and every protocol except the first. It is fetched when it is needed, or earlier while the page is
+//! idle.
+
+use super::{AHEAD_MS, App, INSPECTOR, Msg, SETUP, Shown, TIMELINE};
+use crate::controls::terms::Meaning;
+use crate::dialogs::catalogue::Catalogue;
+use crate::dialogs::gallery::Gallery;
+use crate::dialogs::search::SearchDialog;
+use crate::dialogs::share::{Share, open_file};
+use crate::embed::{self, Around, Controls, View};
+use crate::host::mode::Mode;
+use crate::host::searches::Kind;
+use crate::host::{PanelProps, Rest as Hosted, Wish};
+use crate::inspector::{Inspector, Tab, keeps_logs};
+use crate::lesson::{Lesson, Recorder};
+use crate::platform::dom::{self, Timeout};
+use crate::platform::parts::{self, Missing, later};
+use crate::platform::storage;
+use crate::setup::Setup;
+use crate::shell::address::Address;
+use crate::shell::header::{Header, HeaderProps};
+use crate::shell::keys::KeysHelp;
+use crate::shell::menu::Menu;
+use crate::shell::nav::{Nav, Sheet};
+use crate::shell::opening::{self, Opening};
+use crate::stage::labs::Labs;
+use crate::stage::popover::answer;
+use crate::timeline::Timeline;
+use crate::timeline::what_if::Foresight;
+use crate::watch::{Code, fields_words, goal, tools};
+use crate::words::{self, say};
+use quorate::model::Lang;
+use quorate::scenario::{self, from_address};
+use quorate::session::{Action, Session};
+use std::cell::OnceCell;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// The shortest time between two writes of the address, in ms; browsers refuse to write more often.
+const KEEP_MS: f64 = 400.0;
+/// The same while the run is only playing, in ms.
+const KEEP_PLAYING_MS: f64 = 2_000.0;
+
+/// The time between two documents of the gallery that are read ahead, in ms.
+const READ_MS: i32 = 20;
+
+/// The functions through which the rest of the page is called.
+#[derive(Clone, Copy)]
+pub(super) struct Rest {
+    /// The functions for panels, which need a session.
+    pub(super) host: Hosted,
+    /// Handles a message that needs the rest of the page.
+    pub(super) update: fn(&mut App, Msg),
+    /// Draws the workbench, or a view for another page.
+    pub(super) view: fn(&App, &Context<App>) -> Html,
+    /// Draws what lies over the page: a dialog, or the tools of a presenter.
+    pub(super) over: fn(&App, &Context<App>) -> Html,
+    /// Reads the scenario with which the page starts, if the address or a stored scenario asks for one.
+    pub(super) opening: fn(Lang) -> Option<Opening>,
+    /// Keeps the address in step: soon after an action, less often while the run plays.
+    pub(super) keep: fn(&mut App, &Context<App>, bool),
+    /// Starts a view for another page in an element.
+    pub(super) embed: fn(Element),
+}
+
+thread_local! {
+    static REST: OnceCell<Rest> = const { OnceCell::new() };
+}
+
+/// The rest of the page, if it is there.
+pub(super) fn rest() -> Option<Rest> {
+    REST.with(|rest| rest.get().copied())
+}
+
+/// Fetches the rest of the page, unless it is there.
+pub(super) async fn fetch() -> Result<(), Missing> {
+    let styles = dom::late_styles();
+    let rest = parts::fetch(open).await?;
+    // Continues even if a style sheet failed: a page that looks odd is better than none.
+    _ = styles.await;
+    _ = REST.with(|known| known.set(rest));
+    Ok(())
+}
+
+later! {
+    rest: fn open() -> Rest {
+        quorate::catalogue::fill();
+        quorate::scenario::fill();
+        let opening = |lang| opening::opening(from_address(&opening::fragment()), lang);
+        if !embed::asked().embed {
+            dom::after(AHEAD_MS, read_ahead);
+        }
+        let host = Hosted { change: Session::apply, answer, goal, tools, fields: fields_words };
+        Rest { host, update, view, over, opening, keep, embed: embed::begin }
+    }
+}
+
+/// Reads the documents of the gallery before a dialog needs them, one per task.
+fn read_ahead() {
+    if scenario::read_ahead() {
+        dom::after(READ_MS, read_ahead);
+    }
+}
+
+fn update(app: &mut App, msg: Msg) {
+    // The first picture does not show checks, so the run is checked only now.
+    if !matches!(msg, Msg::Keep) && std::mem::take(&mut app.is_unchecked) {
+        app.host.act(Action::Check);
+    }
+    if needs_simulation(&msg) && app.host.read(Session::plays_recording) {
+        // A dialog would cover the message.
+        app.shown = None;
+        return app.host.complain(words::recording::NEEDS_SIMULATION.get(app.host.lang()));
+    }
+    match msg {
+        Msg::Wish(wish) => on_wish(app, wish),
+        Msg::Mode(mode) if app.asked.embed => embed::open_whole(&app.host, mode),
+        Msg::Show(Some(Shown::Gallery)) if app.asked.embed => embed::open_whole(&app.host, app.mode),
+        Msg::Mode(mode) => {
+            app.see(mode);
+            if app.writes {
+                leave_goal(app);
+            }
+        }
+        Msg::Show(shown) => show(app, shown),
+        Msg::Tab(tab) => app.choose(tab),
+        Msg::Go(sheet, tab) => {
+            app.sheet = sheet;
+            tab.inspect(|tab| app.choose(*tab));
+            set_writes(app, app.writes && tab.is_none());
+            app.host.repaint();
+        }
+        Msg::Address => on_address(app),
+        Msg::Keep => {
+            app.keep = None;
+            app.address.write();
+        }
+        Msg::Drop(file) => open_file(&app.host, &file),
+        Msg::Frame(_) | Msg::Lang(_) | Msg::Theme(_) | Msg::Key(_) | Msg::Drag(_) => {}
+        Msg::Veil(_) | Msg::Panel | Msg::Ahead | Msg::Fetched | Msg::ToastOver(_) => {}
+    }
+}
+
+/// Whether a message asks for something that cannot be done with a recording.
+fn needs_simulation(msg: &Msg) -> bool {
+    if let Msg::Show(Some(Shown::Search(kind))) | Msg::Wish(Wish::Search(kind)) = msg {
+        return *kind != Kind::Check;
+    }
+    matches!(msg, Msg::Show(Some(Shown::Lesson | Shown::Embed)) | Msg::Wish(Wish::Lesson(_)))
+}
+
+fn keep(app: &mut App, ctx: &Context<App>, soon: bool) {
+    if app.host.is_embedded() {
+        return;
+    }
+    let (behind, playing) =
+        app.host.read(|session| (app.address.follow(session, app.mode), session.playback().playing));
+    if behind && (soon || app.keep.is_none()) {
+        let link = ctx.link().clone();
+        let wait = app.address.wait(if playing { KEEP_PLAYING_MS } else { KEEP_MS });
+        app.keep = Some(Timeout::new(wait, move || link.send_message(Msg::Keep)));
+    }
+}
+
+/// Handles a change of the fragment in the address.
+fn on_address(app: &mut App) {
+    let fragment = opening::fragment();
+    match from_address(&fragment) {
+        Ok(Some((scenario, at))) => {
+            app.host.read(|session| app.address.leave(session, app.mode));
+            app.host.act(Action::Open(Box::new(scenario), at));
+            if let Some(original) = opening::original() {
+                app.host.act(Action::MadeFrom(original));
+            }
+            if let Some(task) = opening::task(&fragment) {
+                app.host.act(task);
+            }
+            app.see(Mode::asked(&fragment).unwrap_or_else(|| app.host.read(Mode::usual)));
+            app.address = app.host.read(|session| Address::of(session, app.mode, Some(fragment)));
+            return;
+        }
+        Ok(None) => {
+            if let Some(mode) = Mode::asked(&fragment) {
+                app.see(mode);
+            }
+        }
+        Err(refusal) => {
+            let lang = app.host.lang();
+            app.host.complain(say(words::NOT_OPENED, lang, &[("why", &refusal.sentence(lang))]));
+            // The scenario that is open already has an entry in the history; this one would only add a
+            // useless step back.
+            return dom::go_back();
+        }
+    }
+    // The open scenario stays, so its address is restored.
+    app.address.insist();
+}
+
+/// Shows a dialog, or the editor of the lesson. Asking for the editor a second time closes it.
+fn show(app: &mut App, shown: Option<Shown>) {
+    app.shown = shown.filter(|shown| *shown != Shown::Lesson);
+    if shown == Some(Shown::Lesson) && !app.writes && app.host.read(|session| session.goal().is_some()) {
+        // A reader who tries to reach a goal returns to the story.
+        return app.see(Mode::Watch);
+    }
+    if shown == Some(Shown::Lesson) {
+        let is_seen = app.writes && app.mode == Mode::Workbench && app.sheet != Sheet::Stage;
+        write(app, !is_seen);
+    }
+}
+
+/// Opens or closes the editor of the lesson.
+fn write(app: &mut App, begins: bool) {
+    app.led = None;
+    set_writes(app, begins);
+    if begins {
+        if app.mode != Mode::Workbench {
+            app.see(Mode::Workbench);
+        }
+        leave_goal(app);
+    }
+    app.sheet = if begins { Sheet::Lesson } else { Sheet::Stage };
+    dom::focus_soon(if begins { "lesson" } else { "write-lesson" }.to_owned());
+    app.host.repaint();
+}
+
+fn set_writes(app: &mut App, writes: bool) {
+    if app.writes != writes {
+        app.writes = writes;
+        app.host.act(Action::Write(writes));
+    }
+}
+
+/// Leaves the reader's goal, as edits are meant for the lesson and not for the attempt at its goal.
+fn leave_goal(app: &App) {
+    if app.host.read(|session| session.goal().is_some()) {
+        app.host.act(Action::LeaveGoal);
+    }
+}
+
+fn on_wish(app: &mut App, wish: Wish) {
+    match wish {
+        Wish::Reveal(tab) => {
+            app.choose(tab);
+            app.sheet = Sheet::Inspector;
+            set_writes(app, false);
+        }
+        Wish::Stage => {
+            (app.shown, app.sheet) = (None, Sheet::Stage);
+            set_writes(app, false);
+            app.see(Mode::Workbench);
+        }
+        Wish::Catalogue => app.shown = Some(Shown::Catalogue),
+        Wish::Share => app.shown = Some(Shown::Share),
+        Wish::Lesson(step) => {
+            write(app, true);
+            app.led = step.map(|step| (step, app.host.gesture()));
+        }
+        Wish::Search(kind) => app.shown = Some(Shown::Search(kind)),
+        Wish::History(file) => {
+            app.searches.check(&file, None, None);
+            app.shown = Some(Shown::Search(Kind::Check));
+        }
+        Wish::Change | Wish::Frame | Wish::Toast(_) | Wish::Complaint(_) => {}
+    }
+}
+
+fn header(app: &App) -> HeaderProps {
+    HeaderProps {
+        host: app.host.clone(),
+        version: app.version,
+        lang: app.host.lang(),
+        searches: app.searches.clone(),
+        on_show: app.calls.show.clone(),
+        on_mode: app.calls.mode.clone(),
+        on_lang: app.calls.lang.clone(),
+        on_theme: app.calls.theme.clone(),
+    }
+}
+
+fn view(app: &App, ctx: &Context<App>) -> Html {
+    if !app.asked.embed {
+        return view_bench(app, ctx, html! { <Header ..header(app) /> });
+    }
+    let top = html! { <Around panel={app.panel()} asked={app.asked} on_theme={&app.calls.theme} on_lang={&app.calls.lang} /> };
+    match (app.asked.view, app.mode) {
+        (Some(view), _) => view_part(app, ctx, view, top),
+        (None, Mode::Workbench) => view_bench(app, ctx, top),
+        (None, Mode::Watch | Mode::Present) => app.view_told(ctx, Some(top)),
+    }
+}
+
+impl App {
+    /// The language that a panel shows. Each takes a new one in its own task, as all its text is laid out again.
+    fn lang_of(&self, panel: usize) -> Option<&'static str> {
+        self.props_of(panel).map(|shown| shown.lang.tag())
+    }
+
+    /// The colours of a side panel. It takes new ones in its own task, too.
+    fn theme_of(&self, panel: usize) -> Option<&'static str> {
+        self.panels[panel].as_ref().map(|shown| storage::theme_name(shown.theme))
+    }
+
+    fn props_of(&self, panel: usize) -> Option<PanelProps> {
+        self.panels[panel].as_ref().map(|shown| shown.props.clone())
+    }
+
+    /// Opens a tab, and forgets the one that a selection asked for.
+    fn choose(&mut self, tab: Tab) {
+        (self.tab, self.next_tab) = (tab, None);
+    }
+}
+
+/// The workbench, with its header.
+fn view_bench(app: &App, ctx: &Context<App>, top: Html) -> Html {
+    let panel = app.panel();
+    let lang = panel.lang;
+    let has_logs = app.host.read(keeps_logs);
+    let is_recording = app.host.read(Session::plays_recording);
+    let is_whole = app.panels.iter().all(Option::is_some);
+    // Moves the focus without changing the fragment, as that describes the open scenario.
+    let skip = Callback::from(|event: MouseEvent| {
+        event.prevent_default();
+        dom::focus_soon("timeline".to_owned());
+    });
+    html! {
+        <div class={classes!("page", app.sheet.class(), is_recording.then_some("recorded"))} data-trace={app.trace().filter(|_| is_whole)}>
+            <a class="skip" href="#timeline" onclick={skip}>{ words::SKIP.get(lang) }</a>
+            { top }
+            <main class="page-main">
+                <Foresight panel={panel.clone()}>
+                    <section class="panel page-setup" lang={app.lang_of(SETUP)} data-theme={app.theme_of(SETUP)} aria-label={words::SETUP.get(lang)} tabindex="-1">
+                        if let Some(shown) = app.props_of(SETUP) { <Setup ..shown /> }
+                    </section>
+                    <section class="page-stage" aria-label={words::STAGE.get(lang)}><Labs ..panel.clone() /></section>
+                    { beside(app) }
+                    <section class="page-time" id="timeline" lang={app.lang_of(TIMELINE)} tabindex="-1" aria-label={words::TIMELINE.get(lang)}>
+                        if let Some(shown) = app.props_of(TIMELINE) { <Timeline ..shown /> }
+                    </section>
+                </Foresight>
+            </main>
+            <Nav {lang} sheet={app.sheet} tab={app.tab} {has_logs} {is_recording} on_go={&app.calls.go} />
+            { app.view_over(ctx) }
+        </div>
+    }
+}
+
+/// The panel beside the stage: the inspector, or the editor of the lesson. While a solution is being
+/// recorded, the inspector is shown.
+fn beside(app: &App) -> Html {
+    let panel = app.panel();
+    let lang = panel.lang;
+    let records = app.host.read(|session| session.recording().is_some());
+    let writes = app.writes && !app.host.read(Session::plays_recording);
+    let inspector = (!writes || records).then(|| {
+        html! {
+            <section key="inspector" class="panel page-inspect" lang={app.lang_of(INSPECTOR)} data-theme={app.theme_of(INSPECTOR)} aria-label={words::INSPECTOR.get(lang)}>
+                if let Some(PanelProps { host, version, lang }) = app.props_of(INSPECTOR) {
+                    <Inspector {host} {version} {lang} tab={app.tab} on_tab={&app.calls.tab} />
+                }
+            </section>
+        }
+    });
+    // The editor stays mounted while hidden, as it knows which step is open.
+    let lesson = writes.then(|| {
+        html! {
+            <section key="lesson" class="panel page-inspect" aria-label={words::lesson::LESSON.get(lang)} hidden={records}>
+                <Lesson
+                    panel={panel.clone()}
+                    on_mode={&app.calls.mode}
+                    on_show={&app.calls.show}
+                    led={app.led}
+                />
+            </section>
+        }
+    });
+    if records {
+        return html! { <><div key="side" class="side"><Recorder ..panel />{ for inspector }</div>{ for lesson }</> };
+    }
+    html! { <>{ for inspector }{ for lesson }</> }
+}
+
+/// A single part of the workbench, for an embedded page.
+fn view_part(app: &App, ctx: &Context<App>, view: View, top: Html) -> Html {
+    let panel = app.panel();
+    let controls = app.asked.controls;
+    let fixed = app.host.read(|session| !session.may_change()).then_some("fixed");
+    let stage = view != View::Lanes;
+    // The transport belongs to the timeline; the style sheet hides what is not wanted.
+    let time = view != View::Stage || controls != Controls::None;
+    let class = classes!(
+        "page",
+        "embed",
+        format!("view-{}", view.name()),
+        format!("controls-{}", controls.name()),
+        fixed
+    );
+    html! {
+        <main {class} data-trace={app.trace()}>
+            { top }
+            <section class={classes!("page-stage", (!stage).then_some("away"))} aria-label={words::STAGE.get(panel.lang)}>
+                if stage { <Labs ..panel.clone() /> }
+            </section>
+            <section class={classes!("page-time", (!time).then_some("away"))} aria-label={words::TIMELINE.get(panel.lang)}>
+                if time { <Timeline ..panel.clone() /> }
+            </section>
+            { app.view_over(ctx) }
+        </main>
+    }
+}
+
+fn over(app: &App, ctx: &Context<App>) -> Html {
+    html! {
+        <>
+            <Code panel={app.panel()} veil={app.veil} on_veil={ctx.link().callback(Msg::Veil)} />
+            <div class="dialogs">{ dialog(app, ctx) }</div>
+            <Meaning key={app.host.read(Session::stop)} />
+        </>
+    }
+}
+
+fn dialog(app: &App, ctx: &Context<App>) -> Html {
+    let on_close = ctx.link().callback(|()| Msg::Show(None));
+    let panel = app.panel();
+    match app.shown {
+        None | Some(Shown::Lesson) => html! { <span /> },
+        Some(Shown::Gallery) => html! { <Gallery key="gallery" {panel} {on_close} /> },
+        Some(Shown::Catalogue) => html! { <Catalogue key="catalogue" {panel} {on_close} /> },
+        Some(Shown::Share) => html! { <Share key="share" {panel} {on_close} embed=false /> },
+        Some(Shown::Embed) => html! { <Share key="embed" {panel} {on_close} embed=true /> },
+        Some(Shown::Keys) => html! { <KeysHelp key="keys" lang={panel.lang} mode={app.mode} {on_close} /> },
+        Some(Shown::Menu) => html! { <Menu key="menu" header={header(app)} {on_close} /> },
+        Some(Shown::Search(kind)) => {
+            let on_kind = ctx.link().callback(|kind| Msg::Show(Some(Shown::Search(kind))));
+            html! { <SearchDialog key="search" {panel} {kind} {on_kind} {on_close} searches={app.searches.clone()} /> }
+        }
+    }
+}

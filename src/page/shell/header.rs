@@ -1,0 +1,181 @@
+//! The header of the page: title, status of the properties, and commands that do not concern the run.
+
+use super::app::Shown;
+use crate::controls::book;
+use crate::controls::icons::{Icon, brand, icon};
+use crate::dialogs::search::SearchChip;
+use crate::host::mode::Mode;
+use crate::host::searches::{Kind, Searches};
+use crate::host::{Host, Theme};
+use crate::inspector::ChecksPill;
+use crate::platform::dom;
+use crate::words::{self, compare, say, search as texts};
+use quorate::model::{Lang, Text};
+use quorate::session::{Action, Session, Side};
+use yew::prelude::*;
+
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct HeaderProps {
+    pub(crate) host: Host,
+    pub(crate) version: u32,
+    pub(crate) lang: Lang,
+    pub(crate) searches: Searches,
+    pub(crate) on_show: Callback<Shown>,
+    pub(crate) on_mode: Callback<Mode>,
+    pub(crate) on_lang: Callback<Lang>,
+    pub(crate) on_theme: Callback<Theme>,
+}
+
+/// The title of the scenario: its own, or that of its original, or its protocol and size.
+pub(crate) fn title(session: &Session, lang: Lang) -> String {
+    let scenario = session.scenario();
+    match (scenario.title.get(lang), session.opened().title.get(lang)) {
+        ("", original)
+            if !original.is_empty() && session.is_edited() && scenario.entry == session.opened().entry =>
+        {
+            say(words::VARIANT, lang, &[("title", original)])
+        }
+        ("", _) => say(words::UNTITLED, lang, &[("n", &scenario.weights.len().to_string())]),
+        (title, _) => title.to_owned(),
+    }
+}
+
+#[component]
+pub(crate) fn Header(props: &HeaderProps) -> Html {
+    let HeaderProps { host, lang, on_show, .. } = props;
+    let lang = *lang;
+    let (protocol, title, edited, (undo, redo), progress) = host.read(|session| {
+        let labs = [Side::First, Side::Second].into_iter().filter_map(|side| session.lab(side));
+        let protocol = labs.map(|lab| lab.run().spec().name.get(lang)).collect::<Vec<_>>().join(" | ");
+        (
+            protocol,
+            title(session, lang),
+            session.is_edited(),
+            session.can_undo_redo(),
+            progress(session, lang),
+        )
+    });
+    let act = |action: Action| {
+        let host = host.clone();
+        Callback::from(move |_: MouseEvent| host.act(action.clone()))
+    };
+    // A reader who tries to reach a goal returns to the story instead of writing a lesson.
+    let is_reader = host.read(|session| session.goal().is_some());
+    let [lesson, lesson_help] = if is_reader {
+        [words::BACK_TO_LESSON; 2]
+    } else {
+        [words::lesson::LESSON, words::lesson::LESSON_HELP]
+    }
+    .map(|text| text.get(lang));
+    let show = |which: Shown| {
+        let on_show = on_show.clone();
+        Callback::from(move |_: MouseEvent| on_show.emit(which))
+    };
+    let small = |which: Icon, name: Text, click: Callback<MouseEvent>, enabled: bool| {
+        let name = name.get(lang);
+        html! { <button class="btn icon-only" type="button" disabled={!enabled} aria-label={name} title={name} onclick={click}>{ icon(which) }</button> }
+    };
+    let see = |mode: Mode| {
+        let on_mode = props.on_mode.clone();
+        Callback::from(move |_: MouseEvent| on_mode.emit(mode))
+    };
+    let show_search = {
+        let on_show = on_show.clone();
+        Callback::from(move |kind| on_show.emit(Shown::Search(kind)))
+    };
+    let edited = edited.then(|| {
+        html! { <button class="pill edited" type="button" title={words::EDITED_HELP.get(lang)} onclick={act(Action::Revert)}>{ words::EDITED.get(lang) }</button> }
+    });
+    let (theme_icon, theme_name) = theme_words(host.theme());
+    html! {
+        <header class="header">
+            <h1 class="brand">{ brand() }<span>{ words::APP.get(lang) }</span></h1>
+            <div class="crumb">
+                <span class="crumb-protocol">{ protocol }</span>
+                <span class="crumb-between" aria-hidden="true">{ "›" }</span>
+                <b class="crumb-title" title={title.clone()}>{ title.clone() }</b>
+                <span class="crumb-edited">{ edited }</span>
+                <button class="btn small crumb-lesson" id="write-lesson" type="button" aria-label={lesson} title={lesson_help} onclick={show(Shown::Lesson)}>{ icon(Icon::Pencil) }<span>{ lesson }</span></button>
+            </div>
+            <span class="computing-slot" role="status">{ progress }</span>
+            <span class="search-slot"><SearchChip {lang} searches={props.searches.clone()} on_show={show_search} /></span>
+            <span class="checks-slot"><ChecksPill host={host.clone()} version={props.version} {lang} /></span>
+            <span class="header-tools">
+                { for [(Mode::Watch, Icon::Play), (Mode::Present, Icon::Stage)].map(|(mode, mark)| small(mark, mode.text(), see(mode), true)) }
+                { small(Icon::Undo, words::UNDO, act(Action::Undo), undo) }
+                { small(Icon::Redo, words::REDO, act(Action::Redo), redo) }
+                <button class="btn find-button" type="button" title={texts::FIND.get(lang)} onclick={show(Shown::Search(Kind::Find))}>
+                    { icon(Icon::Search) }<span class="find-text">{ texts::FIND.get(lang) }</span>
+                </button>
+                <button class="btn catalogue-button" type="button" onclick={show(Shown::Catalogue)}>{ compare::CATALOGUE.get(lang) }</button>
+                <button class="btn" type="button" onclick={show(Shown::Gallery)}>{ words::SCENARIOS.get(lang) }</button>
+                { book::link("btn book-button", lang) }
+                if dom::has_address() {
+                    <button class="btn embed-button" type="button" onclick={show(Shown::Embed)}>{ words::EMBED.get(lang) }</button>
+                }
+                <button class="btn primary" type="button" onclick={show(Shown::Share)}>{ words::SHARE.get(lang) }</button>
+                <LangButton host={host.clone()} {lang} on_lang={props.on_lang.clone()} />
+                { small(theme_icon, theme_name, theme_click(props), true) }
+                { small(Icon::Help, words::KEYS_HELP, show(Shown::Keys), true) }
+            </span>
+            <span class="header-more">{ small(Icon::More, words::MORE, show(Shown::Menu), true) }</span>
+        </header>
+    }
+}
+
+/// The progress of the computation, or a note that the run was too long.
+fn progress(session: &Session, lang: Lang) -> Html {
+    match session.computing() {
+        Some(part) if part < 1.0 => {
+            let percent = format!("{:.0}", part * 100.0);
+            html! { <span class="pill computing">{ say(words::COMPUTING, lang, &[("n", &percent)]) }</span> }
+        }
+        None if session.is_cut_short() => {
+            let at = words::moment(session.run().computed());
+            let text = say(words::CUT_SHORT, lang, &[("at", &at)]);
+            html! { <span class="pill later">{ text }</span> }
+        }
+        Some(_) | None => html! { <span /> },
+    }
+}
+
+/// The icon and the name of a theme.
+pub(crate) const fn theme_words(theme: Theme) -> (Icon, Text) {
+    match theme {
+        Theme::Auto => (Icon::Contrast, words::THEME_AUTO),
+        Theme::Light => (Icon::Sun, words::THEME_LIGHT),
+        Theme::Dark => (Icon::Moon, words::THEME_DARK),
+    }
+}
+
+/// Switches to the next theme.
+pub(crate) fn theme_click(props: &HeaderProps) -> Callback<MouseEvent> {
+    let on_theme = props.on_theme.clone();
+    let next = match props.host.theme() {
+        Theme::Auto => Theme::Light,
+        Theme::Light => Theme::Dark,
+        Theme::Dark => Theme::Auto,
+    };
+    Callback::from(move |_: MouseEvent| on_theme.emit(next))
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct LangButtonProps {
+    pub(crate) host: Host,
+    pub(crate) lang: Lang,
+    pub(crate) on_lang: Callback<Lang>,
+}
+
+/// A button for the next language, labelled in that language.
+#[component]
+pub(crate) fn LangButton(props: &LangButtonProps) -> Html {
+    let next = props.lang.next();
+    let (short, label) = next.label();
+    let on_lang = props.on_lang.clone();
+    let click = Callback::from(move |_: MouseEvent| on_lang.emit(next));
+    html! {
+        <button class="btn lang" type="button" lang={next.tag()} aria-label={label} title={label} onclick={click}>
+            { short }
+        </button>
+    }
+}

@@ -1,0 +1,227 @@
+//! Keyboard commands for the whole page. Inputs keep their own keys.
+
+use crate::dialogs::dialog::Dialog;
+use crate::host::Host;
+use crate::host::mode::Mode;
+use crate::platform::dom;
+use crate::watch::Veil;
+use crate::words;
+use quorate::model::{Lang, Text, Time};
+use quorate::session::{Action, Edit, Selection, Session, Speed};
+use wasm_bindgen::JsCast;
+use web_sys::KeyboardEvent;
+use yew::prelude::*;
+
+/// The result of a key: a request to the page, if it is not an action of the session.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Asked {
+    /// Show the list of keys.
+    Help,
+    /// Change the mode.
+    Mode(Mode),
+    /// Open the editor of the lesson.
+    Lesson,
+    /// Cover the picture while presenting.
+    Veil(Veil),
+    /// The key was handled completely.
+    Done,
+    /// The key has no meaning here.
+    Nothing,
+}
+
+/// Handles a key. `veil` is what a presenter has put over the picture.
+pub(crate) fn pressed(host: &Host, mode: Mode, veil: Veil, event: &KeyboardEvent) -> Asked {
+    if event.default_prevented() || event.is_composing() || event.alt_key() {
+        return Asked::Nothing;
+    }
+    let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
+    let within = |selector: &str| {
+        target.as_ref().is_some_and(|target| target.closest(selector).ok().flatten().is_some())
+    };
+    let key = event.key();
+    // The focused element may be gone, so open dialogs are checked as well.
+    if dom::has_dialog() || within("dialog") {
+        return Asked::Nothing;
+    }
+    if event.ctrl_key() || event.meta_key() {
+        // Text fields have an undo of their own.
+        if within("input[type=number], input[type=text], textarea") {
+            return Asked::Nothing;
+        }
+        return match (key.to_ascii_lowercase().as_str(), event.shift_key()) {
+            ("z", false) => act(host, Action::Undo),
+            ("z", true) | ("y", false) => act(host, Action::Redo),
+            _ => Asked::Nothing,
+        };
+    }
+    if within("input:not([type=checkbox]), textarea, select, [contenteditable], [role=menu]") {
+        return Asked::Nothing;
+    }
+    let steers = within("[role=tab], [role=slider], summary");
+    let clicks = within("button, a, summary, input, [role=button], [role=switch]");
+    let tells = mode != Mode::Workbench;
+    match key.as_str() {
+        // An embedded page stays in the mode that the surrounding page has chosen.
+        "1" | "2" | "3" if host.is_embedded() => Asked::Nothing,
+        "1" | "2" | "3" | "4" if tells && host.read(Session::is_asked) => {
+            answer(host, mode, usize::from(key.as_bytes()[0] - b'1'));
+            Asked::Done
+        }
+        "1" => Asked::Mode(Mode::Watch),
+        "2" => Asked::Mode(Mode::Workbench),
+        "3" => Asked::Mode(Mode::Present),
+        // The keys of a presenter's remote control. While the picture is covered, they only uncover it.
+        "PageDown" | "PageUp" | "ArrowRight" | "ArrowLeft" if veil != Veil::None => Asked::Veil(Veil::None),
+        "PageDown" | "ArrowRight" if mode == Mode::Present && !steers => go_on(host),
+        "PageUp" | "ArrowLeft" if mode == Mode::Present && !steers => {
+            host.act(Action::Select(Selection::Nothing));
+            act(host, Action::Tell(-1))
+        }
+        "PageDown" if tells => act(host, Action::Tell(1)),
+        "PageUp" if tells => act(host, Action::Tell(-1)),
+        "." | "b" if mode == Mode::Present => Asked::Veil(Veil::Black),
+        "q" if mode == Mode::Present => Asked::Veil(Veil::Code),
+        "f" if mode == Mode::Present => {
+            dom::toggle_full_screen();
+            Asked::Done
+        }
+        "ArrowRight" if tells && !steers => act(host, Action::Tell(1)),
+        "ArrowLeft" if tells && !steers => act(host, Action::Tell(-1)),
+        "+" | "=" if tells => read_faster(host, 0.8),
+        "-" | "_" if tells => read_faster(host, 1.25),
+        " " if !clicks => act(host, Action::Toggle),
+        "ArrowRight" if !steers => act(host, Action::Step(1)),
+        "ArrowLeft" if !steers => act(host, Action::Step(-1)),
+        "n" => act(host, Action::Jump(1)),
+        "p" => act(host, Action::Jump(-1)),
+        "Home" if !steers => act(host, Action::Seek(Time(0))),
+        "End" if !steers => {
+            let end = host.read(|session| session.run().end());
+            act(host, Action::Seek(end))
+        }
+        "l" if mode == Mode::Workbench => Asked::Lesson,
+        "c" => on_node(host, Edit::Crash),
+        "r" => on_node(host, Edit::Recover),
+        "+" | "=" => faster(host, 1.6),
+        "-" | "_" => faster(host, 1.0 / 1.6),
+        "Escape" if mode == Mode::Present => {
+            host.act(Action::Select(Selection::Nothing));
+            Asked::Veil(Veil::None)
+        }
+        "Escape" => act(host, Action::Select(Selection::Nothing)),
+        "?" => Asked::Help,
+        _ => Asked::Nothing,
+    }
+}
+
+/// Answers the question at which the run waits. While presenting, the run stays paused, so that the speaker
+/// decides when to continue.
+pub(crate) fn answer(host: &Host, mode: Mode, place: usize) {
+    host.act(Action::Answer(place));
+    if mode == Mode::Present {
+        host.act(Action::Pause);
+    }
+}
+
+/// Continues a presentation. Unreached goals are skipped, and after the last one the next lesson is opened.
+fn go_on(host: &Host) -> Asked {
+    // The selection belongs to the previous sentence.
+    host.act(Action::Select(Selection::Nothing));
+    let goal = host.read(|session| session.trial().map(|(_, trial)| trial.is_last));
+    let waits = !host.read(|session| session.playback().playing);
+    match goal.filter(|_| waits) {
+        Some(true) => {
+            if let Some(next) = host.read(|session| session.origin().leads_to()) {
+                host.act(Action::Open(Box::new(next), None));
+            }
+        }
+        Some(false) => {
+            host.act(Action::LeaveGoal);
+            host.act(Action::Tell(1));
+        }
+        None => host.act(Action::Tell(1)),
+    }
+    Asked::Done
+}
+
+fn act(host: &Host, action: Action) -> Asked {
+    host.act(action);
+    Asked::Done
+}
+
+fn on_node(host: &Host, edit: fn(quorate::model::NodeId) -> Edit) -> Asked {
+    match host.read(|session| session.selection()) {
+        Selection::Node(node) => act(host, Action::Edit(edit(node), None)),
+        Selection::Nothing
+        | Selection::Message(_)
+        | Selection::Fault(_)
+        | Selection::Violation(_)
+        | Selection::Stuck(_) => {
+            host.notify(words::SELECT_NODE_FIRST.get(host.lang()));
+            Asked::Done
+        }
+    }
+}
+
+fn read_faster(host: &Host, factor: f64) -> Asked {
+    host.set_pace(factor);
+    Asked::Done
+}
+
+fn faster(host: &Host, factor: f64) -> Asked {
+    let ratio = host.read(|session| session.playback().ratio) * factor;
+    act(host, Action::SetSpeed(Speed::Ratio(ratio.clamp(Speed::LEAST, Speed::MOST))))
+}
+
+/// Some keys and what they do.
+type Keys = (&'static [&'static str], Text);
+
+/// The keys of all modes.
+const KEYS: [Keys; 8] = [
+    (&["Space"], words::KEY_PLAY),
+    (&["n", "p"], words::KEY_JUMP),
+    (&["Home", "End"], words::KEY_ENDS),
+    (&["+", "−"], words::KEY_SPEED),
+    (&["Ctrl Z", "Ctrl ⇧ Z"], words::KEY_UNDO),
+    (&["Esc"], words::KEY_CLEAR),
+    (&["1", "2", "3"], words::KEY_MODES),
+    (&["?"], words::KEY_HELP),
+];
+const IN_WORKBENCH: [Keys; 4] = [
+    (&["→", "←"], words::KEY_STEP),
+    (&["c"], words::KEY_CRASH),
+    (&["r"], words::KEY_RECOVER),
+    (&["l"], words::lesson::KEY_LESSON),
+];
+const IN_WATCH: [Keys; 1] = [(&["→", "←"], words::KEY_TELL)];
+const IN_PRESENT: [Keys; 2] = [IN_WATCH[0], (&[".", "q", "f"], words::KEY_PRESENT)];
+
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct KeysHelpProps {
+    pub(crate) lang: Lang,
+    pub(crate) mode: Mode,
+    pub(crate) on_close: Callback<()>,
+}
+
+#[component]
+pub(crate) fn KeysHelp(props: &KeysHelpProps) -> Html {
+    let lang = props.lang;
+    let own: &[Keys] = match props.mode {
+        Mode::Watch => &IN_WATCH,
+        Mode::Workbench => &IN_WORKBENCH,
+        Mode::Present => &IN_PRESENT,
+    };
+    let line = |(keys, text): &Keys| {
+        let keys = keys.iter().map(|key| html! { <kbd key={*key}>{ *key }</kbd> });
+        html! { <div key={text.en}><dt>{ for keys }</dt><dd>{ text.get(lang) }</dd></div> }
+    };
+    html! {
+        <Dialog title={words::KEYS_HELP.get(lang)} {lang} on_close={props.on_close.clone()}>
+            <dl class="keys">{ for own.iter().chain(&KEYS).map(line) }</dl>
+            <p class="hint">{ words::KEYS_NOTE.get(lang) }</p>
+            if let Some(href) = dom::licences() {
+                <p class="hint"><a {href} target="_blank">{ words::LICENCES.get(lang) }</a></p>
+            }
+        </Dialog>
+    }
+}

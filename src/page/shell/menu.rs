@@ -1,0 +1,66 @@
+//! The menu with the commands that have no room in the header on a phone.
+
+use super::app::Shown;
+use super::header::{HeaderProps, LangButton, theme_click, theme_words};
+use crate::controls::book;
+use crate::controls::icons::{Icon, icon};
+use crate::dialogs::dialog::Dialog;
+use crate::host::mode::Mode;
+use crate::host::searches::Kind;
+use crate::platform::dom;
+use crate::words;
+use quorate::model::Text;
+use quorate::session::Action;
+use yew::prelude::*;
+
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct MenuProps {
+    pub(crate) header: HeaderProps,
+    pub(crate) on_close: Callback<()>,
+}
+
+#[component]
+pub(crate) fn Menu(props: &MenuProps) -> Html {
+    let MenuProps { header, on_close } = props;
+    let lang = header.lang;
+    let go = |name: Text, which: Shown| {
+        let on_show = header.on_show.clone();
+        html! { <button class="btn" type="button" onclick={Callback::from(move |_: MouseEvent| on_show.emit(which))}>{ name.get(lang) }</button> }
+    };
+    let see = |mode: Mode| {
+        let (on_mode, on_close) = (header.on_mode.clone(), on_close.clone());
+        let onclick = Callback::from(move |_: MouseEvent| {
+            on_close.emit(());
+            on_mode.emit(mode);
+        });
+        html! { <button class="btn" type="button" {onclick}>{ mode.text().get(lang) }</button> }
+    };
+    let act = |name: Text, mark: Icon, enabled: bool, action: Action| {
+        let host = header.host.clone();
+        html! { <button class="btn" type="button" disabled={!enabled} onclick={Callback::from(move |_: MouseEvent| host.act(action.clone()))}>{ icon(mark) }{ name.get(lang) }</button> }
+    };
+    let ((undo, redo), edited) = header.host.read(|session| (session.can_undo_redo(), session.is_edited()));
+    let (theme_icon, theme_name) = theme_words(header.host.theme());
+    html! {
+        <Dialog title={words::MORE.get(lang)} {lang} on_close={on_close.clone()}>
+            <div class="menu">
+                { see(Mode::Watch) }
+                { go(words::SCENARIOS, Shown::Gallery) }
+                { go(words::compare::CATALOGUE, Shown::Catalogue) }
+                { book::link("btn", lang) }
+                <div class="menu-group">{ for Kind::ALL.map(|kind| go(kind.name(), Shown::Search(kind))) }</div>
+                { go(words::lesson::LESSON, Shown::Lesson) }
+                { go(words::SHARE, Shown::Share) }
+                if dom::has_address() {
+                    { go(words::EMBED, Shown::Embed) }
+                }
+                { act(words::UNDO, Icon::Undo, undo, Action::Undo) }
+                { act(words::REDO, Icon::Redo, redo, Action::Redo) }
+                { act(words::EDITED_HELP, Icon::Close, edited, Action::Revert) }
+                <LangButton host={header.host.clone()} {lang} on_lang={header.on_lang.clone()} />
+                <button class="btn" type="button" onclick={theme_click(header)}>{ icon(theme_icon) }{ theme_name.get(lang) }</button>
+                { go(words::KEYS_HELP, Shown::Keys) }
+            </div>
+        </Dialog>
+    }
+}

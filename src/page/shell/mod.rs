@@ -1,0 +1,10 @@
+//! The frame of the page: the root component, the header and menus, the keyboard, and the address.
+
+pub(crate) mod address;
+pub(crate) mod app;
+pub(crate) mod header;
+pub(crate) mod keys;
+pub(crate) mod letters;
+pub(crate) mod menu;
+pub(crate) mod nav;
+pub(crate) mod opening;

@@ -1,0 +1,164 @@
+//! The outcomes of the requests in two labs over time: answered, refused, stale, lost.
+
+use super::labs::name;
+use crate::host::{Host, PanelProps};
+use crate::platform::dom::Timeout;
+use crate::words::{compare as texts, say, span};
+use quorate::compare::{Bucket, Deeds};
+use quorate::draw::round;
+use quorate::model::{Lang, Span, Text, Time};
+use quorate::session::{Lab, Session, Side};
+use quorate::sim::Kind;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The most bars side by side.
+const BARS_MAX: u64 = 60;
+/// The possible lengths of time for a bar, in ms.
+const LENGTHS_MS: [u64; 12] = [10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 60_000];
+/// The most requests that are counted, as more would take too long.
+const REQUESTS_MAX: usize = 15_000;
+/// The same for their calls: a client that gets no answer repeats its request again and again.
+const CALLS_MAX: usize = 60_000;
+/// The height of a full bar, in its own units.
+const HIGH: f64 = 24.0;
+
+/// An outcome: its name, its CSS class, and its number in a bucket.
+type Count = (Text, &'static str, fn(&Bucket) -> u32);
+
+const COUNTS: [Count; 4] = [
+    (texts::COL_ANSWERED, "answered", |bucket| bucket.answered),
+    (texts::COL_REFUSED, "refused", |bucket| bucket.refused),
+    (texts::COL_STALE, "stale", |bucket| bucket.stale),
+    (texts::COL_LOST, "lost", |bucket| bucket.lost),
+];
+
+/// The outcomes of a complete run. They are recomputed only for another trace.
+#[derive(Clone)]
+struct Counted {
+    trace: u64,
+    /// `None` if there are too many calls.
+    deeds: Option<Rc<Deeds>>,
+    bars: Rc<Vec<Bucket>>,
+}
+
+#[component]
+pub(crate) fn DeedStrip(props: &PanelProps) -> Html {
+    let PanelProps { host, lang, .. } = props;
+    let lang = *lang;
+    let known = use_mut_ref(|| [None::<Counted>, None]);
+    let (now, end) = host.read(|session| (session.frame().at, Time(session.scenario().duration.0.max(1))));
+    let length = length(end);
+    let outdated = host.read(|session| {
+        let is_due = |side: &Side| is_outdated(session, *side, known.borrow()[*side as usize].as_ref());
+        let side = [Side::First, Side::Second].into_iter().find(is_due)?;
+        Some((side, session.lab(side)?.run().trace().digest()))
+    });
+    {
+        // Each lab is counted in a task of its own.
+        let (host, known, again) = (host.clone(), known.clone(), use_force_update());
+        use_effect_with(outdated, move |outdated| {
+            let wait = outdated.map(|(side, _)| {
+                Timeout::new(0, move || {
+                    let counted = host.read(|session| session.lab(side).map(|lab| count(lab, length, end)));
+                    known.borrow_mut()[side as usize] = counted;
+                    again.force_update();
+                })
+            });
+            || drop(wait)
+        });
+    }
+    let known = known.borrow();
+    let most = known.iter().flatten().flat_map(|counted| counted.bars.iter()).map(tallest).max().unwrap_or(0);
+    let row =
+        |side: Side, counted: &Option<Counted>| row(host, side, counted.as_ref(), (now, end), most, lang);
+    let per = say(texts::STRIP_PER, lang, &[("length", &span(length.0))]);
+    html! {
+        <>
+            <p class="deeds-keys">
+                <b>{ texts::STRIP.get(lang) }</b>
+                { for COUNTS.iter().map(|(name, class, _)| html! { <span key={*class}><i class={classes!("deed-key", *class)} />{ name.get(lang) }</span> }) }
+                <span class="faint">{ per }</span>
+            </p>
+            { row(Side::First, &known[0]) }
+            { row(Side::Second, &known[1]) }
+        </>
+    }
+}
+
+/// The shortest length for which the bars of the run are not too many.
+fn length(end: Time) -> Span {
+    let fits = |ms: &&u64| end.0.div_ceil(**ms * 1_000) <= BARS_MAX;
+    Span::ms(LENGTHS_MS.iter().find(fits).copied().unwrap_or(60_000))
+}
+
+fn tallest(bucket: &Bucket) -> u32 {
+    bucket.answered.max(bucket.refused)
+}
+
+/// Whether the run of a lab is complete, and another one than the one that was counted.
+fn is_outdated(session: &Session, side: Side, counted: Option<&Counted>) -> bool {
+    let lab = session.lab(side).filter(|lab| session.computing().is_none() && !is_many(lab));
+    lab.is_some_and(|lab| counted.is_none_or(|counted| counted.trace != lab.run().trace().digest()))
+}
+
+fn count(lab: &Lab, length: Span, end: Time) -> Counted {
+    let trace = lab.run().trace();
+    let deeds = trace.of_kind(Kind::Call).nth(CALLS_MAX).is_none().then(|| Rc::new(Deeds::of(lab.run())));
+    let bars = deeds.as_ref().map(|deeds| deeds.buckets(length, end)).unwrap_or_default();
+    Counted { trace: trace.digest(), deeds, bars: Rc::new(bars) }
+}
+
+fn is_many(lab: &Lab) -> bool {
+    lab.run().history().operations().len() > REQUESTS_MAX
+}
+
+fn row(
+    host: &Host,
+    side: Side,
+    counted: Option<&Counted>,
+    (now, end): (Time, Time),
+    most: u32,
+    lang: Lang,
+) -> Html {
+    let name = host.read(|session| name(session, side, lang));
+    let many = host.read(|session| session.lab(side).is_some_and(is_many));
+    let Some(Counted { deeds: Some(deeds), bars, .. }) = counted.filter(|_| !many) else {
+        let why = if many || counted.is_some() { texts::STRIP_MANY } else { texts::STRIP_WAITS };
+        return html! { <div class="deeds-row"><b>{ name }</b><span class="faint">{ why.get(lang) }</span></div> };
+    };
+    let sums = deeds.until(now);
+    let shown = |count: fn(&Bucket) -> u32, class: &str| {
+        // If lost writes cannot be detected, a dash is shown instead of zero.
+        if class == "lost" && !deeds.knows_lost { "–".to_owned() } else { count(&sums).to_string() }
+    };
+    let mut values = vec![("protocol", name.clone())];
+    values.extend(COUNTS.iter().map(|(_, class, count)| (*class, shown(*count, class))));
+    let values: Vec<(&str, &str)> = values.iter().map(|(name, value)| (*name, value.as_str())).collect();
+    let label = say(texts::STRIP_NAME, lang, &values);
+    let wide = bars.len() as f64;
+    let high = |n: u32| f64::from(n) * HIGH / f64::from(most.max(1));
+    // Answers stand on the line, with stale and lost ones darker inside; refusals hang below it.
+    let path = |of: fn(&Bucket) -> u32, down: bool| {
+        let mut path = String::new();
+        for (place, bucket) in bars.iter().enumerate().filter(|(_, bucket)| of(bucket) > 0) {
+            let tall = if down { high(of(bucket)) } else { -high(of(bucket)) };
+            path.push_str(&format!("M{} {HIGH}v{}h.8v{}z", place as f64 + 0.1, round(tall), round(-tall)));
+        }
+        path
+    };
+    let x = now.0 as f64 / end.0 as f64 * wide;
+    html! {
+        <div class="deeds-row">
+            <b>{ name }</b>
+            <span class="deeds-sums" aria-hidden="true">
+                { for COUNTS.iter().map(|(name, class, count)| html! { <span key={*class} title={name.get(lang)}><i class={classes!("deed-key", *class)} />{ shown(*count, class) }</span> }) }
+            </span>
+            <svg role="img" aria-label={label} viewBox={format!("0 0 {wide} {}", 2.0 * HIGH)} preserveAspectRatio="none">
+                { for COUNTS.iter().map(|(_, class, count)| html! { <path key={*class} class={classes!("deed", *class)} d={path(*count, *class == "refused")} /> }) }
+                <path key="line" class="deed-line" d={format!("M0 {HIGH}H{wide}")} />
+                <path key="now" class="deed-now" d={format!("M{} 0V{}", round(x), 2.0 * HIGH)} />
+            </svg>
+        </div>
+    }
+}

@@ -1,0 +1,176 @@
+//! One stage, or two side by side with the outcomes of their requests below.
+
+use super::Stage;
+use super::deeds::DeedStrip;
+use crate::controls::icons::{Icon, icon};
+use crate::controls::{Picker, input_value};
+use crate::host::{Host, PanelProps};
+use crate::words::{compare as texts, moment, say};
+use quorate::catalogue::PROTOCOLS;
+use quorate::compare::lost_values;
+use quorate::model::{Lang, Time, Value};
+use quorate::scenario::TITLE_MAX;
+use quorate::session::{Action, Edit, Session, Side};
+use quorate::sim::Trace;
+use quorate::view::Gist;
+use yew::prelude::*;
+
+#[component]
+pub(crate) fn Labs(props: &PanelProps) -> Html {
+    let PanelProps { host, version, lang } = props;
+    let (version, lang) = (*version, *lang);
+    let two = host.read(|session| session.lab(Side::Second).is_some());
+    if !two {
+        return html! { <div class="labs"><Stage key="first" host={host.clone()} {version} {lang} /></div> };
+    }
+    let lab = |side: Side, key: &'static str| {
+        let (name, looked_at) = host.read(|session| (name(session, side, lang), session.focus() == side));
+        let label = say(texts::BESIDE_STAGE, lang, &[("protocol", &name)]);
+        html! {
+            <section {key} class={classes!("lab", looked_at.then_some("looked-at"))} aria-label={label}>
+                { head(props, side, &name, looked_at) }
+                <Stage host={host.clone()} {version} {lang} {side} />
+            </section>
+        }
+    };
+    html! {
+        <div class="labs two">
+            { lab(Side::First, "first") }
+            { lab(Side::Second, "second") }
+            <section class="deeds" key="deeds" aria-label={texts::STRIP.get(lang)}>
+                <Parting ..props.clone() />
+                <DeedStrip ..props.clone() />
+            </section>
+        </div>
+    }
+}
+
+/// The name of a lab: its protocol, or the name of the fork.
+pub(crate) fn name(session: &Session, side: Side, lang: Lang) -> String {
+    match session.scenario().fork().filter(|_| side == Side::Second) {
+        Some(fork) if fork.name.is_empty() => texts::FORK.get(lang).to_owned(),
+        Some(fork) => fork.name.clone(),
+        None => session.lab(side).map_or("", |lab| lab.run().spec().name.get(lang)).to_owned(),
+    }
+}
+
+/// The traces of the first run and its fork, once both are computed.
+fn forked(session: &Session) -> Option<(&Trace, &Trace)> {
+    session.scenario().fork()?;
+    let both = (session.first().run().trace(), session.lab(Side::Second)?.run().trace());
+    session.computing().is_none().then_some(both)
+}
+
+/// The time at which a fork begins to differ from the first run. `None`: there is no fork, or it is being computed;
+/// `Some(None)`: both runs are the same.
+#[hook]
+pub(crate) fn use_parting(host: &Host) -> Option<Option<Time>> {
+    let runs = host.read(|session| forked(session).map(|(first, fork)| (first.digest(), fork.digest())));
+    let host = host.clone();
+    *use_memo(runs, move |_| host.read(|session| forked(session).map(|(first, fork)| first.parts_from(fork))))
+}
+
+/// How a fork differs from the first run: until when both are the same, and what comes of it.
+#[component]
+fn Parting(props: &PanelProps) -> Html {
+    let PanelProps { host, lang, .. } = props;
+    let lang = *lang;
+    let parted = use_parting(host);
+    let runs = host.read(|session| forked(session).map(|(first, fork)| (first.digest(), fork.digest())));
+    let named = host.read(|session| name(session, Side::Second, lang));
+    let said = {
+        let host = host.clone();
+        use_memo((parted, runs, named, lang), move |(parted, _, _, lang)| {
+            parted.flatten().and_then(|_| {
+                host.read(|session| {
+                    let (first, fork) = (session.first().run(), session.lab(Side::Second)?.run());
+                    let names = [Side::First, Side::Second].map(|side| name(session, side, *lang));
+                    let told =
+                        Gist::of(fork)?.told(&Gist::of(first)?, names.each_ref().map(String::as_str), *lang);
+                    let lost = [first, fork].map(lost_values);
+                    let only = (0..2)
+                        .filter_map(|side| only_lost(&names[side], &lost[side], &lost[1 - side], *lang));
+                    Some(only.chain([told]).collect::<Vec<_>>().join(" "))
+                })
+            })
+        })
+    };
+    let Some(parted) = parted else { return html! { <p class="parting" /> } };
+    let Some(at) = parted else { return html! { <p class="parting">{ texts::FORK_SAME.get(lang) }</p> } };
+    let go = {
+        let host = host.clone();
+        Callback::from(move |_: MouseEvent| {
+            host.act(Action::Pause);
+            host.act(Action::Seek(at));
+        })
+    };
+    html! {
+        <p class="parting">
+            <span>{ texts::FORK_UNTIL.get(lang) }</span>
+            <button class="text-button" type="button" onclick={go}>{ moment(at) }</button>
+            <span>{ texts::FORK_PARTS.get(lang) }</span>
+            <span>{ (*said).clone() }</span>
+        </p>
+    }
+}
+
+/// The most lost writes that are named.
+const LOST_MAX: usize = 5;
+
+/// A sentence about the writes that one side of a fork loses and the other does not; `None` if there are none.
+fn only_lost(name: &str, own: &[Value], other: &[Value], lang: Lang) -> Option<String> {
+    let mut only = own.iter().filter(|value| !other.contains(value));
+    let mut values: Vec<String> = only.by_ref().take(LOST_MAX).map(Value::to_string).collect();
+    values.extend(only.next().map(|_| "…".to_owned()));
+    let values = values.join(lang.marks().comma);
+    (!values.is_empty()).then(|| say(texts::FORK_LOST, lang, &[("values", &values), ("name", name)]))
+}
+
+/// The heading of a lab: a button with its name, which gives it the focus; for the second lab also a menu of
+/// protocols and a button to close it.
+fn head(props: &PanelProps, side: Side, name: &str, looked_at: bool) -> Html {
+    let PanelProps { host, lang, .. } = props;
+    let lang = *lang;
+    let look = {
+        let host = host.clone();
+        Callback::from(move |_: MouseEvent| host.act(Action::Look(side)))
+    };
+    let label = say(texts::BESIDE_LOOK, lang, &[("protocol", name)]);
+    let second = (side == Side::Second && !host.is_embedded()).then(|| {
+        let (chosen, fork) = host.read(|session| {
+            let beside = session.scenario().beside.as_ref();
+            let chosen = PROTOCOLS.iter().position(|entry| beside.is_some_and(|beside| beside.entry == entry));
+            let fork = session.scenario().fork().map(|fork| fork.name.clone());
+            (chosen.unwrap_or(0), fork)
+        });
+        let options: Vec<AttrValue> = PROTOCOLS.iter().map(|entry| entry.spec.name.get(lang).into()).collect();
+        let (on_pick, close) = (host.clone(), host.clone());
+        let on_pick = Callback::from(move |place: usize| {
+            on_pick.act(Action::Edit(Edit::Beside(PROTOCOLS.get(place)), None));
+        });
+        let close = Callback::from(move |_: MouseEvent| close.act(Action::Edit(Edit::Beside(None), None)));
+        let rename = {
+            let host = host.clone();
+            Callback::from(move |event: Event| {
+                host.act(Action::Edit(Edit::ForkName(input_value(&event)), None));
+            })
+        };
+        let end = say(texts::BESIDE_CLOSE, lang, &[("protocol", name)]);
+        html! {
+            <>
+                if let Some(value) = fork {
+                    <input type="text" class="text-box fork-name" aria-label={texts::FORK_NAME.get(lang)} placeholder={texts::FORK_NAME.get(lang)} maxlength={TITLE_MAX.to_string()} autocomplete="off" {value} onchange={rename} />
+                } else {
+                    <Picker label={texts::BESIDE.get(lang)} {options} {chosen} {on_pick} class={classes!("lab-picker")} />
+                }
+                <button class="btn icon-only" type="button" aria-label={end.clone()} title={end} onclick={close}>{ icon(Icon::Close) }</button>
+            </>
+        }
+    });
+    html! {
+        <div class="lab-head">
+            <button class="lab-name" type="button" aria-pressed={looked_at.to_string()} title={label} onclick={look}>{ name.to_owned() }</button>
+            { for second }
+        </div>
+    }
+}

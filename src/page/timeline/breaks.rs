@@ -1,0 +1,101 @@
+//! The failures that can be added with a click, starting at the playhead: the same list for the timeline and
+//! the list of faults.
+
+use crate::host::Host;
+use crate::words;
+use quorate::model::{NodeId, NodeSet, Span, Text};
+use quorate::session::{Action, Edit, Selection, Session};
+use quorate::sim::{Delay, FaultKind, Health};
+
+/// A kind of failure that can be added with a click.
+#[derive(Clone, Copy)]
+pub(super) struct Break {
+    /// The text of its button.
+    pub(super) name: Text,
+    /// An explanation of its effect.
+    pub(super) help: Text,
+    /// Whether it is one of the most wanted kinds, which are shown even if there is little room.
+    pub(super) common: bool,
+    /// Creates the failure for a node in a cluster of this size.
+    kind: fn(NodeId, usize) -> FaultKind,
+}
+
+/// All kinds.
+pub(super) const BREAKS: [Break; 7] = [
+    Break {
+        name: words::ADD_CRASH,
+        help: words::CRASH_HELP,
+        common: true,
+        kind: |node, _| FaultKind::Crash { node, amnesia: false },
+    },
+    Break {
+        name: words::ADD_PAUSE,
+        help: words::PAUSE_HELP,
+        common: false,
+        kind: |node, _| FaultKind::Pause { node },
+    },
+    Break {
+        name: words::ADD_PARTITION,
+        help: words::PARTITION_HELP,
+        common: true,
+        kind: |node, count| FaultKind::Partition { groups: vec![minority(node, count)] },
+    },
+    Break {
+        name: words::ADD_CUT,
+        help: words::CUT_HELP,
+        common: false,
+        kind: |node, count| FaultKind::Cut { from: NodeSet::only(node), to: others(node, count) },
+    },
+    Break {
+        name: words::ADD_SLOW,
+        help: words::SLOW_HELP,
+        common: false,
+        kind: |node, count| FaultKind::Slow {
+            from: NodeSet::only(node),
+            to: others(node, count),
+            extra: Delay::Uniform { least: 40_000, most: 80_000 },
+        },
+    },
+    Break {
+        name: words::ADD_LOSS,
+        help: words::LOSS_HELP,
+        common: false,
+        kind: |_, _| FaultKind::Loss { ppm: 333_000 },
+    },
+    Break {
+        name: words::ADD_JUMP,
+        help: words::JUMP_HELP,
+        common: false,
+        kind: |node, _| FaultKind::Jump { nodes: NodeSet::only(node), by_ms: 500 },
+    },
+];
+
+impl Break {
+    /// Adds the failure for a length of time, at the selected node or the leader.
+    pub(super) fn add(self, host: &Host, long: Span) {
+        let kind = host.read(|session| (self.kind)(target(session), session.scenario().weights.len()));
+        host.act(Action::Edit(Edit::Break(kind, long), None));
+    }
+}
+
+/// The selected node, else the leader, else the first node that is up.
+fn target(session: &Session) -> NodeId {
+    if let Selection::Node(node) = session.selection() {
+        return node;
+    }
+    let nodes = &session.frame().nodes;
+    let up = |node: &&quorate::sim::NodeFrame| node.health == Health::Up;
+    // If several nodes believe that they lead, the one with the latest epoch counts.
+    let leads = nodes.iter().filter(up).filter(|node| node.leads).max_by_key(|node| node.epoch);
+    leads.or_else(|| nodes.iter().find(up)).map_or(NodeId(0), |node| node.id)
+}
+
+/// A node with some neighbours, together fewer than half of all nodes.
+fn minority(node: NodeId, count: usize) -> NodeSet {
+    let size = ((count.max(1) - 1) / 2).max(1);
+    (0..size).map(|off| NodeId::at((node.index() + off) % count.max(1))).collect()
+}
+
+fn others(node: NodeId, count: usize) -> NodeSet {
+    NodeSet::full(count).minus(NodeSet::only(node))
+}

@@ -1,0 +1,247 @@
+//! The whole run on one line: leaders and faults over time, with a playhead. Faults can be dragged as well if
+//! that is allowed.
+
+use super::faults::{PlannedFault, Window, times};
+use crate::canvas::shapes::element;
+use crate::canvas::surface::{Size, use_size};
+use crate::host::PanelProps;
+use crate::platform::dom;
+use crate::words::picture as words;
+use crate::words::{listed, moment};
+use quorate::draw::{Shape, pane_label, round};
+use quorate::model::{Lang, Time};
+use quorate::session::{Action, Session};
+use quorate::sim::FaultKind;
+use quorate::view::{History, Lanes, Pane, Reign, WindowMark, drawn_reigns};
+use std::rc::Rc;
+use wasm_bindgen::JsCast as _;
+use yew::prelude::*;
+
+/// The step of an arrow key, as a share of the run.
+const KEY_SHARE: f64 = 0.01;
+/// Periods of the same leader with a smaller gap than this, in px, share a label.
+const JOINED: f64 = 4.0;
+
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct GlanceProps {
+    pub(crate) panel: PanelProps,
+    /// The time up to which the run is shown; `None`: all of it.
+    pub(crate) known: Option<Time>,
+    /// Whether faults can be moved.
+    pub(crate) movable: bool,
+}
+
+#[component]
+pub(crate) fn Glance(props: &GlanceProps) -> Html {
+    let GlanceProps { panel: PanelProps { host, lang, .. }, known, movable } = props;
+    let lang = *lang;
+    let (field, head) = (use_node_ref(), use_node_ref());
+    let Size { width, letters: scale, .. } = use_size(&field);
+    let history = use_mut_ref(History::default);
+    let end = host.read(|session| session.run().end());
+    let plain = Lanes::new(width, 1.0, 1, (0.0, end.0.max(1) as f64), scale);
+    let lanes = Lanes { left: 12.0, right: 12.0, ..plain };
+    {
+        // The playhead is moved once per animation frame, outside Yew.
+        let (host, head) = (host.clone(), head.clone());
+        use_effect_with((host, lanes), move |(host, lanes)| {
+            let lanes = *lanes;
+            let painter = move |session: &Session| {
+                let x = lanes.x(session.frame().at);
+                dom::set_property(&head, "transform", &format!("translateX({x:.1}px)"));
+            };
+            let guard = host.on_paint(Rc::new(painter));
+            move || drop(guard)
+        });
+    }
+    let row = 22.0 * scale;
+    let (bars, windows, height) = host.read(|session| {
+        let run = session.run();
+        let mut history = history.borrow_mut();
+        if !history.follow_some(run, History::SLICE) {
+            host.refresh();
+        }
+        let seen = known.unwrap_or(end);
+        // The number of lines is that of the whole run from the start, so that the picture above does not
+        // move.
+        let reigns = drawn_reigns(&history, run.spec());
+        let leads = |role: u8| match run.spec().roles.get(usize::from(role)) {
+            Some(role) if !role.is_office() => role.name.get(lang),
+            Some(_) | None => words::LEADS.get(lang),
+        };
+        let lines = reigns.iter().map(|reign| reign.line + 1).max().unwrap_or(1);
+        let shown: Vec<(&Reign, Pane)> = reigns
+            .iter()
+            .filter(|reign| reign.from <= seen)
+            .map(|reign| {
+                let (x, right) = (lanes.x(reign.from), lanes.x(reign.until.min(seen)));
+                let y = f64::from(reign.line) * row + 2.0;
+                (reign, Pane { x, y, width: (right - x).max(2.0), height: row - 4.0 })
+            })
+            .collect();
+        let bars = shown.iter().map(|(reign, pane)| {
+            html! { <g class={format!("reign hue-{}", reign.hue)}>{ body("", pane) }</g> }
+        });
+        // Consecutive periods of the same leader share a label.
+        let names = shown.chunk_by(|(one, pane), (next, after)| {
+            (one.node, one.line, one.role) == (next.node, next.line, next.role)
+                && after.x - (pane.x + pane.width) < JOINED
+        });
+        let names = names.filter_map(|same| {
+            let ((reign, first), (_, last)) = (same.first()?, same.last()?);
+            let pane = Pane { width: last.x + last.width - first.x, ..*first };
+            let node = reign.node.to_string();
+            let name = format!("{node} {}", leads(reign.role));
+            let text = pane_label(&pane, scale, [name.as_str(), node.as_str()].into_iter());
+            Some(element(Shape { class: "reign-name".into(), ..text }))
+        });
+        let bars: Vec<Html> = bars.chain(names).collect();
+        let windows = |seen| windows(session, &lanes, (f64::from(lines) * row, row), seen, *movable, lang);
+        let all = windows(end).into_iter().flat_map(|mark| mark.panes);
+        let low = all.map(|pane| pane.y + pane.height + 2.0);
+        (bars, windows(seen), low.fold(row * f64::from(lines), f64::max))
+    });
+    let scenario = host.read(|session| Rc::clone(session.scenario()));
+    let faults = windows.into_iter().map(|mark| {
+        let place = mark.place;
+        if *movable {
+            let planned = PlannedFault(Rc::clone(&scenario), place);
+            return html! { <Window key={place} host={host.clone()} {mark} {planned} {lanes} {end} chosen=false {lang} /> };
+        }
+        let pane = mark.panes.first().copied().unwrap_or(Pane { x: 0.0, y: 0.0, width: 0.0, height: 0.0 });
+        html! {
+            <g key={place} class={mark.class.clone()}>
+                <title>{ mark.name.clone() }</title>
+                { body("fault-body", &pane) }
+                { element(pane_label(&pane, scale, mark.labels())) }
+            </g>
+        }
+    });
+    let go = {
+        let (host, field) = (host.clone(), field.clone());
+        move |event: &PointerEvent| {
+            let Some(field) = field.cast::<web_sys::Element>() else { return };
+            let x = f64::from(event.client_x()) - field.get_bounding_client_rect().left();
+            host.act(Action::Seek(lanes.time(x).min(end)));
+        }
+    };
+    let held = use_mut_ref(|| false);
+    let onpointerdown = {
+        let (go, held) = (go.clone(), held.clone());
+        Callback::from(move |event: PointerEvent| {
+            if event.button() == 0 {
+                // Yew handles events at the root of the page, so `current_target` is not the pressed element.
+                let pressed = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
+                if let Some(pressed) = pressed {
+                    let _ = pressed.set_pointer_capture(event.pointer_id());
+                }
+                *held.borrow_mut() = true;
+                go(&event);
+            }
+        })
+    };
+    let onpointermove = {
+        let held = held.clone();
+        Callback::from(move |event: PointerEvent| {
+            if *held.borrow() {
+                go(&event);
+            }
+        })
+    };
+    let onpointerup = Callback::from(move |_: PointerEvent| *held.borrow_mut() = false);
+    let onkeydown = {
+        let host = host.clone();
+        Callback::from(move |event: KeyboardEvent| {
+            let at = host.read(|session| session.frame().at).0 as f64;
+            let by = end.0 as f64 * KEY_SHARE;
+            let to = match event.key().as_str() {
+                "ArrowLeft" | "ArrowDown" => at - by,
+                "ArrowRight" | "ArrowUp" => at + by,
+                "Home" => 0.0,
+                "End" => end.0 as f64,
+                _ => return,
+            };
+            event.prevent_default();
+            event.stop_propagation();
+            host.act(Action::Seek(Time(to.max(0.0) as u64).min(end)));
+        })
+    };
+    let at = host.read(|session| session.frame().at);
+    html! {
+        <div class="glance" ref={field}>
+            // The draggable faults are not inside this element.
+            <div
+                class="glance-scrub"
+                role="slider"
+                tabindex="0"
+                aria-label={words::PLAYHEAD.get(lang)}
+                aria-valuemin="0"
+                aria-valuemax={(end.0 / 1_000).to_string()}
+                aria-valuenow={(at.0 / 1_000).to_string()}
+                aria-valuetext={moment(at)}
+                {onpointerdown}
+                {onpointermove}
+                onpointerup={onpointerup.clone()}
+                onpointercancel={onpointerup}
+                {onkeydown}
+            ></div>
+            <svg width="100%" height={round(height.max(row))}>
+                <g aria-hidden="true">{ for bars }</g>
+                <g>{ for faults }</g>
+            </svg>
+            <div class="glance-head" ref={head}></div>
+        </div>
+    }
+}
+
+/// A rectangle on a line.
+fn body(class: &'static str, pane: &Pane) -> Html {
+    html! { <rect {class} x={round(pane.x)} y={round(pane.y)} width={round(pane.width)} height={round(pane.height)} rx="4" /> }
+}
+
+/// The faults that have begun, on lines of their own. If they can be moved, their times are shown.
+fn windows(
+    session: &Session,
+    lanes: &Lanes,
+    (top, row): (f64, f64),
+    seen: Time,
+    movable: bool,
+    lang: Lang,
+) -> Vec<WindowMark> {
+    let scenario = session.scenario();
+    let end = session.run().end();
+    let faults = scenario.faults.iter().map(|planned| (&planned.fault, planned.enabled));
+    let all = Lanes { nodes: scenario.weights.len(), ..*lanes };
+    let marks = quorate::view::windows(faults, &all, end, lang).into_iter();
+    // Faults that overlap in time stand below each other.
+    let mut free = [0.0_f64; 3];
+    let shown = marks.filter_map(|mark| {
+        let planned = scenario.faults.get(mark.place)?;
+        let fault = Some(&planned.fault).filter(|fault| planned.enabled && fault.from <= seen)?;
+        let (left, right) =
+            (lanes.x(fault.from), lanes.x(fault.until.unwrap_or(end).min(seen).max(fault.from)));
+        let line = free.iter().position(|free| *free <= left).unwrap_or(free.len() - 1);
+        free[line] = free[line].max(right);
+        let pane = Pane {
+            x: left,
+            y: top + row * line as f64 + 2.0,
+            width: (right - left).max(3.0),
+            height: row - 4.0,
+        };
+        let label = match &fault.kind {
+            FaultKind::Crash { node, .. } => format!("{node} {}", words::IS_DOWN.get(lang)),
+            FaultKind::Pause { node } => format!("{node} {}", words::IS_PAUSED.get(lang)),
+            FaultKind::Partition { groups } => {
+                let few = groups.iter().min_by_key(|group| group.len()).copied().unwrap_or_default();
+                format!("{} {}", listed(few, lang), words::IS_CUT_OFF.get(lang))
+            }
+            FaultKind::Cut { .. }
+            | FaultKind::Slow { .. }
+            | FaultKind::Loss { .. }
+            | FaultKind::Jump { .. } => mark.label,
+        };
+        let label = if movable { format!("{label} · {}", times(fault)) } else { label };
+        Some(WindowMark { label, panes: vec![pane], ..mark })
+    });
+    shown.collect()
+}

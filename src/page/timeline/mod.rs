@@ -1,0 +1,405 @@
+//! The timeline: a lane for each node, with movable faults and a playhead.
+
+pub(crate) mod breaks;
+pub(crate) mod faults;
+pub(crate) mod glance;
+pub(crate) mod outcomes;
+pub(crate) mod overview;
+pub(crate) mod scrub;
+pub(crate) mod strip;
+pub(crate) mod transport;
+pub(crate) mod what_if;
+
+use crate::canvas::shapes::{element, elements};
+use crate::canvas::surface::{Size, use_size};
+use crate::controls::growing::use_growing;
+use crate::host::{Host, PanelProps};
+use crate::platform::dom;
+use crate::setup::Shown;
+use crate::stage::labs::use_parting;
+use crate::timeline::faults::{self, Chip, PlannedFault, Window};
+use crate::timeline::outcomes::Outcomes;
+use crate::timeline::overview::{Back, Overview, OverviewProps};
+use crate::timeline::scrub::{Hold, Scrub, use_wheel};
+use crate::timeline::strip::Strip;
+use crate::timeline::transport::{Transport, Zoom};
+use crate::words::picture as words;
+use quorate::draw::{self, round};
+use quorate::model::{Lang, NodeId, Time};
+use quorate::session::{Action, Selection, Session};
+use quorate::view::{Lanes, WindowMark};
+use std::ops::Range;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The factor by which a zoom button shortens the window.
+const ZOOM_STEP: f64 = 0.5;
+/// The most violations that get a flag.
+const FLAGS_MAX: usize = 12;
+/// The number of windows of faults that are created per task.
+const AT_ONCE: usize = 30;
+/// Only lanes that are in sight, or this near to it, have a name in the page, in px.
+const NAMES_STEP: f64 = 120.0;
+
+#[component]
+pub(crate) fn Timeline(props: &PanelProps) -> Html {
+    let PanelProps { host, lang, version } = props;
+    let lang = *lang;
+    let strip = use_mut_ref(Strip::default);
+    let (field, scroll, tip) = (use_node_ref(), use_node_ref(), use_node_ref());
+    let Size { width, height, letters } = use_size(&scroll);
+    // The distance by which the lanes are scrolled, in steps of `NAMES_STEP`.
+    let steps = use_state_eq(|| 0.0);
+    let window = use_state_eq(|| None::<(f64, f64)>);
+
+    let (whole, nodes, opened) = host.read(|session| {
+        let scenario = session.scenario();
+        let opened = Shown(Rc::clone(session.opened()));
+        (scenario.duration.0.max(1) as f64, scenario.weights.len(), opened)
+    });
+    let (faults, fault) =
+        host.read(|session| (session.focused().scenario().faults.len(), session.selection().fault()));
+    let there = use_growing(faults, AT_ONCE);
+    {
+        // Another scenario is shown as a whole at first.
+        let window = window.setter();
+        use_effect_with(opened, move |_| window.set(None));
+    }
+    // The window may come from a longer run and lie beyond the end of this one.
+    let shown = (*window).filter(|(_, until)| *until <= whole).unwrap_or((0.0, whole));
+    let parted = use_parting(host).flatten();
+    let lanes = Lanes::new(width, height, nodes, shown, letters);
+    let scenario = host.read(|session| Shown(Rc::clone(session.focused().scenario())));
+    let marks = use_memo((scenario, lanes, lang), |(Shown(scenario), lanes, lang)| {
+        faults::marks(scenario, lanes, *lang)
+    });
+    let named = (*steps - 1.0) * NAMES_STEP..(*steps + 1.0) * NAMES_STEP + height;
+
+    {
+        let (strip, window, host) = (strip.clone(), window.setter(), host.clone());
+        use_effect_with(host.clone(), move |_| {
+            let again = host.clone();
+            let painter = move |session: &Session| {
+                let page = strip.borrow_mut().paint(session);
+                if strip.borrow().is_behind {
+                    again.repaint();
+                }
+                if page.is_some() {
+                    window.set(page);
+                }
+            };
+            let guard = host.on_paint(Rc::new(painter));
+            move || drop(guard)
+        });
+    }
+    {
+        let (strip, host, colours) = (strip.clone(), host.clone(), host.colours());
+        let zoomed = window.filter(|(_, until)| *until <= whole);
+        use_effect_with((lanes, height, lang, colours), move |(lanes, height, lang, _)| {
+            let mut strip = strip.borrow_mut();
+            strip.sight.1 = *height;
+            strip.lanes = (lanes.width > 0.0).then_some(*lanes);
+            strip.window = zoomed;
+            strip.lang = *lang;
+            strip.lose_head();
+            strip.palette.expire();
+            drop(strip);
+            host.repaint();
+        });
+    }
+    let on_window = {
+        let (window, tip) = (window.setter(), tip.clone());
+        Callback::from(move |(from, until): (f64, f64)| {
+            // The tooltip no longer matches what is under the pointer.
+            dom::set_property(&tip, "opacity", "0");
+            window.set(Some((from, until)).filter(|_| until - from < whole));
+        })
+    };
+    let zoom = {
+        let (on_window, host) = (on_window.clone(), host.clone());
+        Callback::from(move |zoom: Zoom| {
+            let held = lanes.held(host.read(|session| session.frame().at.0 as f64));
+            on_window.emit(match zoom {
+                Zoom::Fit => (0.0, whole),
+                Zoom::In => lanes.zoomed(ZOOM_STEP, held, whole),
+                Zoom::Out => lanes.zoomed(1.0 / ZOOM_STEP, held, whole),
+            });
+        })
+    };
+    use_wheel(&field, lanes, whole, &on_window);
+
+    let scrub = Scrub {
+        host: host.clone(),
+        strip: strip.clone(),
+        field: field.clone(),
+        scroll: scroll.clone(),
+        hold: use_mut_ref(Hold::default),
+        on_window: on_window.clone(),
+    };
+    let onpointerdown = {
+        let scrub = scrub.clone();
+        Callback::from(move |event: PointerEvent| scrub.down(&event))
+    };
+    let onpointermove = {
+        let (scrub, tip) = (scrub.clone(), tip.clone());
+        Callback::from(move |event: PointerEvent| {
+            scrub.moves(&event);
+            scrub.tell(&event, &tip, lang);
+        })
+    };
+    let onpointerup = {
+        let scrub = scrub.clone();
+        Callback::from(move |event: PointerEvent| scrub.up(&event))
+    };
+    let onpointerleave = {
+        let tip = tip.clone();
+        Callback::from(move |_: PointerEvent| dom::set_property(&tip, "opacity", "0"))
+    };
+    let onscroll = {
+        let (strip, host, scroll, tip) = (strip.clone(), host.clone(), scroll.clone(), tip.clone());
+        Callback::from(move |_: Event| {
+            dom::set_property(&tip, "opacity", "0");
+            let scrolled = scroll.cast::<web_sys::Element>().map_or(0, |scroll| scroll.scroll_top());
+            strip.borrow_mut().sight.0 = f64::from(scrolled);
+            steps.set((f64::from(scrolled) / NAMES_STEP).round());
+            host.repaint();
+        })
+    };
+    let refs = strip.borrow();
+    let (canvas, probe) = (refs.canvas.clone(), refs.probe.clone());
+    let (head, future) = (refs.head.clone(), refs.future.clone());
+    drop(refs);
+    let overview = OverviewProps { host: host.clone(), version: *version, lang, lanes, whole, on_window };
+    html! {
+        <div class="pic-time">
+            <Transport host={host.clone()} {lang} {version} {zoom} zoomed={lanes.until - lanes.from} />
+            <div
+                class="pic-lanes"
+                ref={field}
+                {onpointerdown}
+                {onpointermove}
+                onpointerup={onpointerup.clone()}
+                onpointercancel={onpointerup}
+                {onpointerleave}
+            >
+                { axis(host, &lanes, lang) }
+                if faults > 0 && !host.read(Session::plays_recording) {
+                    <Outcomes host={host.clone()} {lanes} {fault} tip={tip.clone()} {lang} />
+                }
+                <div class="pic-scroll" ref={scroll} {onscroll}>
+                    <div class="pic-rows">
+                        <canvas class="pic-bars" ref={canvas} aria-hidden="true"></canvas>
+                        <div class="pic-clip"><div class="pic-future" ref={future}></div></div>
+                        { rows(host, &lanes, named, (&marks, there), parted, lang) }
+                    </div>
+                </div>
+                { playhead(host, &head, lang) }
+                <Back ..overview.clone() />
+                <div class="pic-tip" ref={tip} aria-hidden="true"></div>
+                <span class="pic-probe" ref={probe} aria-hidden="true"></span>
+            </div>
+            if lanes.until - lanes.from < whole {
+                <Overview ..overview />
+            }
+        </div>
+    }
+}
+
+/// A flag on the timeline where something went wrong.
+struct Flag {
+    at: Time,
+    goal: Selection,
+    name: String,
+}
+
+/// The time axis above the lanes, with a flag for each violation and a sign for each property that did not
+/// come true in time.
+fn axis(host: &Host, lanes: &Lanes, lang: Lang) -> Html {
+    let flags: Vec<Flag> = host.read(|session| {
+        let run = session.run();
+        let broken = run.violations().iter().take(FLAGS_MAX).enumerate().map(|(place, violation)| Flag {
+            at: violation.at,
+            goal: Selection::Violation(place),
+            name: faults::flag_name(violation.property.name.get(lang), violation.at, lang),
+        });
+        let stuck = run.stuck().iter().take(FLAGS_MAX).enumerate().map(|(place, stuck)| Flag {
+            at: stuck.at,
+            goal: Selection::Stuck(place),
+            name: faults::stuck_name(stuck.property.name.get(lang), stuck.at, lang),
+        });
+        broken.chain(stuck).filter(|flag| flag.at >= lanes.begin() && flag.at <= lanes.end()).collect()
+    });
+    html! {
+        <div class="pic-axis">
+            <svg class="pic-ticks" width="100%" height="20">
+                <g aria-hidden="true">
+                    { elements(draw::ticks(lanes)) }
+                </g>
+                <g>
+                    { for flags.into_iter().enumerate().map(|(place, Flag { at, goal, name })| {
+                        let (key_host, click_host) = (host.clone(), host.clone());
+                        let x = lanes.x(at);
+                        let is_stuck = matches!(goal, Selection::Stuck(_));
+                        let shape = if is_stuck { draw::sign(x) } else { draw::flag(x) };
+                        let go = move |host: &Host| {
+                            host.act(Action::Pause);
+                            host.act(Action::Seek(at));
+                            host.act(Action::Select(goal));
+                        };
+                        let onpointerdown = Callback::from(move |event: PointerEvent| {
+                            event.stop_propagation();
+                            go(&click_host);
+                        });
+                        let onkeydown = Callback::from(move |event: KeyboardEvent| {
+                            if matches!(event.key().as_str(), "Enter" | " ") {
+                                event.prevent_default();
+                                event.stop_propagation();
+                                go(&key_host);
+                            }
+                        });
+                        html! {
+                            <g key={place} class={classes!("pic-flag", is_stuck.then_some("stuck"))} role="button" tabindex="0" aria-label={name.clone()} {onpointerdown} {onkeydown}>
+                                <title>{ name }</title>
+                                <rect class="pic-reach" x={round(x - 4.0)} y="0" width="18" height="20" />
+                                <path d={shape} />
+                            </g>
+                        }
+                    }) }
+                </g>
+            </svg>
+        </div>
+    }
+}
+
+/// The names of the lanes at the heights `named`, and the windows of the first faults.
+fn rows(
+    host: &Host,
+    lanes: &Lanes,
+    named: Range<f64>,
+    (marks, there): (&[WindowMark], usize),
+    parted: Option<Time>,
+    lang: Lang,
+) -> Html {
+    let (scenario, weights_now, end, selection, breaks) = host.read(|session| {
+        let run = session.run();
+        let broken = run.violations().iter().take(FLAGS_MAX).map(|broken| (lanes.x(broken.at), false));
+        let stuck = run.stuck().iter().take(FLAGS_MAX).map(|stuck| (lanes.x(stuck.at), true));
+        let breaks: Vec<(f64, bool)> = broken.chain(stuck).collect();
+        let scenario = Rc::clone(session.focused().scenario());
+        // Weights may change during the run.
+        let weights: Vec<u8> = session.frame().nodes.iter().map(|node| node.weight).collect();
+        let end = Time(scenario.duration.0);
+        (scenario, weights, end, session.selection(), breaks)
+    });
+    let chosen = selection.fault();
+    let node = match selection {
+        Selection::Node(node) => Some(node),
+        Selection::Nothing
+        | Selection::Fault(_)
+        | Selection::Message(_)
+        | Selection::Violation(_)
+        | Selection::Stuck(_) => None,
+    };
+    let height = lanes.height();
+    let chip = chosen.and_then(|place| marks.get(place)).cloned();
+    html! {
+        <>
+            <svg class="pic-windows" width="100%" height={round(height)}>
+                <defs>
+                    { elements(draw::hatches()) }
+                    <clipPath id="pic-lanes-clip">
+                        <rect x={round(lanes.left - 1.0)} y="0" width={round(lanes.width - lanes.left + 1.0)} height={round(height)} />
+                    </clipPath>
+                </defs>
+                <g class="pic-names" font-size={round(draw::name_size(lanes))} aria-hidden="true">
+                    { for weights_now.iter().zip(NodeId::all(lanes.nodes)).filter(|(_, id)| named.contains(&lanes.y(*id))).map(|(weight, id)| html! {
+                        <Name key={id.index()} lanes={*lanes} node={id} weight={*weight} is_chosen={node == Some(id)} />
+                    }) }
+                </g>
+                <g clip-path="url(#pic-lanes-clip)" aria-hidden="true">
+                    { for breaks.iter().map(|(x, stuck)| element(draw::broken(lanes, *x, *stuck))) }
+                    if let Some(at) = parted {
+                        <path class="pic-parting" d={format!("M{} 0V{}", round(lanes.x(at)), round(height))} />
+                    }
+                </g>
+                <g clip-path="url(#pic-lanes-clip)" role="group" aria-label={words::FAULTS.get(lang)}>
+                    { for marks.iter().take(there).map(|mark| {
+                        let place = mark.place;
+                        html! {
+                            <Window
+                                key={place}
+                                host={host.clone()}
+                                mark={mark.clone()}
+                                planned={PlannedFault(scenario.clone(), place)}
+                                lanes={*lanes}
+                                {end}
+                                chosen={chosen == Some(place)}
+                                {lang}
+                            />
+                        }
+                    }) }
+                </g>
+            </svg>
+            <div class="pic-chips">
+                if let Some(mark) = chip {
+                    <Chip key={mark.place} host={host.clone()} planned={PlannedFault(scenario.clone(), mark.place)} mark={mark.clone()} {lang} />
+                }
+            </div>
+        </>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct NameProps {
+    lanes: Lanes,
+    node: NodeId,
+    weight: u8,
+    is_chosen: bool,
+}
+
+/// The name and weight in front of a lane.
+#[component]
+fn Name(props: &NameProps) -> Html {
+    let NameProps { lanes, node, weight, is_chosen } = props;
+    html! { <g class={is_chosen.then_some("chosen")}>{ elements(draw::name(lanes, *node, *weight)) }</g> }
+}
+
+/// The playhead.
+fn playhead(host: &Host, node: &NodeRef, lang: Lang) -> Html {
+    let (at, end) = host.read(|session| (session.frame().at, Time(session.scenario().duration.0)));
+    let onkeydown = {
+        let host = host.clone();
+        Callback::from(move |event: KeyboardEvent| {
+            let small = if event.shift_key() { 1_000 } else { (end.0 / 200).max(1_000) };
+            let at = host.read(|session| session.frame().at.0);
+            let to = match event.key().as_str() {
+                "ArrowLeft" | "ArrowDown" => at.saturating_sub(small),
+                "ArrowRight" | "ArrowUp" => at + small,
+                "PageDown" => at.saturating_sub(end.0 / 10),
+                "PageUp" => at + end.0 / 10,
+                "Home" => 0,
+                "End" => end.0,
+                _ => return,
+            };
+            event.prevent_default();
+            event.stop_propagation();
+            host.act(Action::Seek(Time(to.min(end.0))));
+        })
+    };
+    html! {
+        <div class="pic-clip pic-head-clip">
+            <div
+                class="pic-head"
+                ref={node}
+                role="slider"
+                tabindex="0"
+                aria-label={words::PLAYHEAD.get(lang)}
+                aria-valuemin="0"
+                aria-valuemax={(end.0 / 1_000).to_string()}
+                aria-valuenow={(at.0 / 1_000).to_string()}
+                aria-valuetext={crate::words::moment(at)}
+                {onkeydown}
+            ></div>
+        </div>
+    }
+}

@@ -1,0 +1,140 @@
+//! An overview of the whole run below the lanes, while these show only a part of it. The part can be moved by
+//! pointer, touch or keyboard; the playhead stays where it is.
+
+use crate::host::Host;
+use crate::words::picture as words;
+use crate::words::{moment, say};
+use quorate::draw::round;
+use quorate::model::{Lang, Time};
+use quorate::session::Session;
+use quorate::view::Lanes;
+use yew::prelude::*;
+
+/// The height in px.
+const HEIGHT: f64 = 18.0;
+/// The smallest width of the visible part, in px, so that it can be dragged.
+const PART_LEAST: f64 = 16.0;
+
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct OverviewProps {
+    pub(super) host: Host,
+    pub(super) version: u32,
+    pub(super) lang: Lang,
+    pub(super) lanes: Lanes,
+    /// The length of the run, in µs.
+    pub(super) whole: f64,
+    pub(super) on_window: Callback<(f64, f64)>,
+}
+
+#[component]
+pub(super) fn Overview(props: &OverviewProps) -> Html {
+    let OverviewProps { host, lang, lanes, whole, on_window, .. } = props;
+    let (lang, lanes, whole) = (*lang, *lanes, *whole);
+    // The distance between the pointer and the start of the window while it is dragged, in µs.
+    let held = use_mut_ref(|| None::<f64>);
+    let (left, span) = (lanes.left, lanes.span());
+    let x = move |at: f64| left + at / whole * span;
+    let length = lanes.until - lanes.from;
+
+    let node = use_node_ref();
+    let bar = node.clone();
+    let time_at = move |event: &PointerEvent| {
+        let bar = bar.cast::<web_sys::Element>()?;
+        let x = f64::from(event.client_x()) - bar.get_bounding_client_rect().left();
+        Some(((x - left) / span * whole, bar))
+    };
+    let onpointerdown = {
+        let (held, on_window, time_at) = (held.clone(), on_window.clone(), time_at.clone());
+        Callback::from(move |event: PointerEvent| {
+            let Some((at, bar)) = time_at(&event).filter(|_| event.button() == 0) else { return };
+            let _ = bar.set_pointer_capture(event.pointer_id());
+            // A press outside the part moves it to the pointer.
+            let from = if lanes.shows(at) { lanes.from } else { lanes.begun(at - length / 2.0, whole).0 };
+            *held.borrow_mut() = Some(at - from);
+            on_window.emit(lanes.begun(from, whole));
+        })
+    };
+    let onpointermove = {
+        let (held, on_window) = (held.clone(), on_window.clone());
+        Callback::from(move |event: PointerEvent| {
+            if let (Some(held), Some((at, _))) = (*held.borrow(), time_at(&event)) {
+                on_window.emit(lanes.begun(at - held, whole));
+            }
+        })
+    };
+    let onpointerup = Callback::from(move |_: PointerEvent| *held.borrow_mut() = None);
+    let onkeydown = {
+        let on_window = on_window.clone();
+        Callback::from(move |event: KeyboardEvent| {
+            let from = match event.key().as_str() {
+                "ArrowLeft" | "ArrowDown" => lanes.from - length / 10.0,
+                "ArrowRight" | "ArrowUp" => lanes.from + length / 10.0,
+                "PageDown" => lanes.from - length,
+                "PageUp" => lanes.from + length,
+                "Home" => 0.0,
+                "End" => whole,
+                _ => return,
+            };
+            event.prevent_default();
+            event.stop_propagation();
+            on_window.emit(lanes.begun(from, whole));
+        })
+    };
+    let at = host.read(|session| session.frame().at);
+    let wide = (x(lanes.until) - x(lanes.from)).max(PART_LEAST);
+    let begin = x(lanes.from).min(left + span - wide);
+    let said =
+        say(words::SHOWN_FROM_TO, lang, &[("from", &moment(lanes.begin())), ("to", &moment(lanes.end()))]);
+    html! {
+        <svg
+            ref={node}
+            class="pic-overview"
+            width="100%"
+            height={round(HEIGHT)}
+            role="slider"
+            tabindex="0"
+            aria-label={words::SHOWN.get(lang)}
+            aria-valuemin="0"
+            aria-valuemax={round((whole - length).max(0.0) / 1e3)}
+            aria-valuenow={round(lanes.from / 1e3)}
+            aria-valuetext={said.clone()}
+            {onpointerdown}
+            {onpointermove}
+            onpointerup={onpointerup.clone()}
+            onpointercancel={onpointerup}
+            {onkeydown}
+        >
+            <title>{ said }</title>
+            <rect class="pic-whole" x={round(left)} y="7" width={round(span)} height="4" rx="2" />
+            <rect class="pic-part" x={round(begin)} y="4" width={round(wide)} height="10" rx="5" />
+            <path class="pic-now" d={format!("M{} 2v14", round(x(at.0 as f64)))} />
+        </svg>
+    }
+}
+
+/// A button that leads back to the playhead while that is out of sight. It stands on the side where the
+/// playhead is.
+#[component]
+pub(super) fn Back(props: &OverviewProps) -> Html {
+    let OverviewProps { host, lang, lanes, whole, on_window, .. } = props;
+    let (lanes, whole) = (*lanes, *whole);
+    let at: Time = host.read(|session: &Session| session.frame().at);
+    let now = at.0 as f64;
+    if lanes.shows(now) {
+        return html! { <span /> };
+    }
+    let before = now < lanes.from;
+    let onclick = {
+        let on_window = on_window.clone();
+        Callback::from(move |_: MouseEvent| {
+            on_window.emit(lanes.begun(now - (lanes.until - lanes.from) / 2.0, whole));
+        })
+    };
+    // Otherwise the lanes would take the press as a time to go to.
+    let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
+    let name = say(words::TO_PLAYHEAD, *lang, &[("at", &moment(at))]);
+    let text = if before { format!("◂ {}", moment(at)) } else { format!("{} ▸", moment(at)) };
+    html! {
+        <button class={classes!("pic-back", before.then_some("before"))} type="button" aria-label={name.clone()} title={name} {onclick} {onpointerdown}>{ text }</button>
+    }
+}

@@ -1,0 +1,179 @@
+//! Moves through time by hand: dragging moves the playhead, the wheel and two fingers zoom and move the
+//! window.
+
+use super::strip::Strip;
+use crate::canvas::surface::Grip;
+use crate::host::Host;
+use crate::platform::dom;
+use quorate::model::{Lang, Time};
+use quorate::session::{Action, Selection};
+use quorate::view::Lanes;
+use std::cell::RefCell;
+use std::rc::Rc;
+use wasm_bindgen::JsCast as _;
+use yew::prelude::*;
+
+/// The state of a drag on the lanes.
+#[derive(Default)]
+pub(super) struct Hold {
+    /// The playhead's position before the drag began.
+    before: Option<Time>,
+    fingers: Vec<Finger>,
+}
+
+/// A finger: the id of its pointer, its position, and the time under it in µs.
+struct Finger {
+    pointer: i32,
+    x: f64,
+    time: f64,
+}
+
+/// Moves the playhead with the pointer.
+#[derive(Clone)]
+pub(super) struct Scrub {
+    pub(super) host: Host,
+    pub(super) strip: Rc<RefCell<Strip>>,
+    pub(super) field: NodeRef,
+    pub(super) scroll: NodeRef,
+    pub(super) hold: Rc<RefCell<Hold>>,
+    pub(super) on_window: Callback<(f64, f64)>,
+}
+
+impl Scrub {
+    /// The position of the pointer on the lanes, with scrolling taken into account.
+    fn point(&self, event: &PointerEvent) -> Option<(f64, f64)> {
+        let scroll = self.scroll.cast::<web_sys::Element>()?;
+        let frame = scroll.get_bounding_client_rect();
+        let x = f64::from(event.client_x()) - frame.left();
+        Some((x, f64::from(event.client_y()) - frame.top() + f64::from(scroll.scroll_top())))
+    }
+
+    pub(super) fn down(&self, event: &PointerEvent) {
+        let Some((x, y)) = self.point(event).filter(|_| event.button() == 0) else { return };
+        let left = self.strip.borrow().lanes.map_or(0.0, |lanes| lanes.left);
+        if x < left - 12.0 {
+            // A click on a lane's name selects the node.
+            let node = self.strip.borrow().lanes.and_then(|lanes| lanes.node(y));
+            if let Some(node) = node {
+                self.host.act(Action::Select(Selection::Node(node)));
+            }
+            return;
+        }
+        if let Some(field) = self.field.cast::<web_sys::Element>() {
+            let _ = field.set_pointer_capture(event.pointer_id());
+        }
+        if event.pointer_type() == "touch" && self.touch(event.pointer_id(), x) {
+            return;
+        }
+        self.hold.borrow_mut().before = Some(self.host.read(|session| session.frame().at));
+        self.host.act(Action::Pause);
+        self.seek(x, y);
+    }
+
+    /// Adds a finger. With two fingers the window is moved instead, so the playhead returns to where it was
+    /// before the first.
+    fn touch(&self, pointer: i32, x: f64) -> bool {
+        let mut hold = self.hold.borrow_mut();
+        hold.fingers.push(Finger { pointer, x, time: 0.0 });
+        if let (2.., Some(lanes)) = (hold.fingers.len(), self.strip.borrow().lanes) {
+            hold.fingers.iter_mut().for_each(|finger| finger.time = lanes.time(finger.x).0 as f64);
+        }
+        let before = if hold.fingers.len() > 1 { hold.before.take() } else { None };
+        let is_many = hold.fingers.len() > 1;
+        drop(hold);
+        if let Some(before) = before {
+            self.host.act(Action::Seek(before));
+        }
+        is_many
+    }
+
+    /// The new window after one of two fingers has moved.
+    fn pinch(&self, pointer: i32, x: f64) -> Option<(f64, f64)> {
+        let mut hold = self.hold.borrow_mut();
+        hold.fingers.iter_mut().find(|finger| finger.pointer == pointer)?.x = x;
+        let [one, other, ..] = hold.fingers.as_slice() else { return None };
+        let whole = self.host.read(|session| session.run().end().0 as f64);
+        let lanes = self.strip.borrow().lanes?;
+        Some(lanes.pinched((one.time, other.time), (one.x, other.x), whole))
+    }
+
+    fn seek(&self, x: f64, y: f64) {
+        let end = self.host.read(|session| session.run().end());
+        let at = self.strip.borrow().time_at(x, y, end);
+        self.host.act(Action::Seek(at));
+    }
+
+    pub(super) fn moves(&self, event: &PointerEvent) {
+        let Some((x, _)) = self.point(event) else { return };
+        if let Some(window) = self.pinch(event.pointer_id(), x) {
+            self.on_window.emit(window);
+        } else if self.hold.borrow().before.is_some() {
+            // While dragging, the playhead does not snap to marks: the given height is far from all of them.
+            self.seek(x, f64::MIN);
+        }
+    }
+
+    pub(super) fn up(&self, event: &PointerEvent) {
+        let mut hold = self.hold.borrow_mut();
+        hold.before = None;
+        hold.fingers.retain(|finger| finger.pointer != event.pointer_id());
+    }
+
+    /// Shows a description of what is under the pointer.
+    pub(super) fn tell(&self, event: &PointerEvent, tip: &NodeRef, lang: Lang) {
+        let Some((x, y)) = self.point(event) else { return };
+        let told = self.host.read(|session| self.strip.borrow().tell(x, y, session.run(), lang));
+        show_tip(tip, x, told.as_deref());
+    }
+}
+
+/// Shows a text beside a horizontal position on the timeline, or hides the last one.
+pub(super) fn show_tip(tip: &NodeRef, x: f64, text: Option<&str>) {
+    let (Some(element), Some(text)) = (tip.cast::<web_sys::HtmlElement>(), text) else {
+        dom::set_property(tip, "opacity", "0");
+        return;
+    };
+    element.set_text_content(Some(text));
+    let room = element.offset_parent().map_or(0.0, |parent| f64::from(parent.client_width()));
+    let wide = f64::from(element.offset_width());
+    let left = if x + wide + 22.0 > room { x - wide - 12.0 } else { x + 12.0 };
+    dom::set_property(tip, "transform", &format!("translateX({:.0}px)", left.max(0.0)));
+    dom::set_property(tip, "opacity", "1");
+}
+
+/// The height of a line in px, for wheels that report lines.
+const LINE: f64 = 16.0;
+
+/// Zooms with Ctrl and the wheel; moves the window with a horizontal wheel, or Shift and the wheel. Yew's own
+/// wheel events cannot prevent the browser from zooming the page.
+#[hook]
+pub(super) fn use_wheel(node: &NodeRef, lanes: Lanes, whole: f64, on_window: &Callback<(f64, f64)>) {
+    let (node, on_window) = (node.clone(), on_window.clone());
+    use_effect_with((lanes, whole.to_bits()), move |_| {
+        let listener = node.cast::<web_sys::Element>().map(|element| {
+            let seen = element.clone();
+            Grip::new(&element, "wheel", move |event: web_sys::Event| {
+                let Some(event) = event.dyn_ref::<web_sys::WheelEvent>() else { return };
+                let unit = if event.delta_mode() == web_sys::WheelEvent::DOM_DELTA_LINE { LINE } else { 1.0 };
+                let next = if event.ctrl_key() || event.meta_key() {
+                    let x = f64::from(event.client_x()) - seen.get_bounding_client_rect().left();
+                    let held = lanes.time(x).0 as f64;
+                    lanes.zoomed((event.delta_y() * unit * 0.004).clamp(-0.7, 0.7).exp(), held, whole)
+                } else {
+                    let sideways = if event.shift_key() && event.delta_x() == 0.0 {
+                        event.delta_y()
+                    } else {
+                        event.delta_x()
+                    };
+                    if sideways == 0.0 || lanes.until - lanes.from >= whole {
+                        return;
+                    }
+                    lanes.begun(lanes.from + sideways * unit / lanes.pixels(), whole)
+                };
+                event.prevent_default();
+                on_window.emit(next);
+            })
+        });
+        move || drop(listener)
+    });
+}

@@ -1,0 +1,210 @@
+//! The state of the timeline between two renders, for painting its frames.
+
+use crate::canvas::brush::Brush;
+use crate::canvas::palette::Palette;
+use crate::canvas::surface::Surface;
+use crate::platform::dom;
+use quorate::draw::{Bars, mark_at};
+use quorate::model::{Lang, NodeId, Time};
+use quorate::session::Session;
+use quorate::sim::Cluster;
+use quorate::view::{Arrow, Doing, History, Lanes, names};
+use yew::NodeRef;
+
+/// While playing, the window moves on when the playhead has passed this share of it.
+const PAGE_AT: f64 = 0.9;
+/// The playhead's position in the new window, as a share of it.
+const PAGE_TO: f64 = 0.12;
+/// A position at which the playhead is invisible, in px.
+const OUT_OF_SIGHT: f64 = -40.0;
+/// The height of the lanes above and below those in sight that are painted as well, in px.
+const MARGIN: f64 = 200.0;
+
+/// The state that is kept from frame to frame.
+#[derive(Default)]
+pub(super) struct Strip {
+    pub(super) canvas: NodeRef,
+    pub(super) probe: NodeRef,
+    pub(super) head: NodeRef,
+    pub(super) future: NodeRef,
+    pub(super) lang: Lang,
+    pub(super) lanes: Option<Lanes>,
+    /// The window; `None`: the whole run.
+    pub(super) window: Option<(f64, f64)>,
+    /// The distance by which the lanes are scrolled, and the height that is in sight, in px.
+    pub(super) sight: (f64, f64),
+    pub(super) palette: Palette,
+    surface: Option<Surface>,
+    history: History,
+    /// Whether the lanes need more frames to read a long run.
+    pub(super) is_behind: bool,
+    arrows: Vec<Arrow>,
+    drawn: Option<Drawn>,
+    head_x: f64,
+    followed: Followed,
+}
+
+/// The playhead and the window when it was last decided whether the window must follow.
+#[derive(Clone, Copy, Default)]
+struct Followed {
+    at: Time,
+    playing: bool,
+    window: Option<(f64, f64)>,
+    /// Whether somebody has moved the window away from the playhead.
+    away: bool,
+}
+
+/// The inputs of the layer that does not move; it is painted again if any has changed.
+#[derive(Clone, Copy, PartialEq)]
+struct Drawn {
+    lanes: Lanes,
+    band: (f64, f64),
+    digest: u64,
+    computed: Time,
+    lang: Lang,
+}
+
+impl Strip {
+    /// Paints what has changed. Returns a new window if the playhead has left the present one.
+    pub(super) fn paint(&mut self, session: &Session) -> Option<(f64, f64)> {
+        let lanes = self.lanes?;
+        let run = session.run();
+        if self.palette.refresh(&self.probe, session.playback().playing) {
+            self.drawn = None;
+        }
+        if !self.surface.as_ref().is_some_and(|surface| surface.is(&self.canvas)) {
+            self.surface = Surface::of(&self.canvas);
+            self.drawn = None;
+        }
+        let band @ (top, height) = self.band(&lanes);
+        let drawn =
+            Drawn { lanes, band, digest: run.trace().digest(), computed: run.computed(), lang: self.lang };
+        self.is_behind = self.drawn != Some(drawn) && !self.history.follow_some(run, History::SLICE);
+        if self.drawn != Some(drawn)
+            && !self.is_behind
+            && let Some(surface) = &mut self.surface
+        {
+            let bars = Bars {
+                lanes: &lanes,
+                band: top..top + height,
+                history: &self.history,
+                trace: run.trace(),
+                spec: run.spec(),
+                lang: self.lang,
+            };
+            surface.clear(lanes.width, height);
+            dom::set_property(&self.canvas, "top", &format!("{top}px"));
+            dom::set_property(&self.canvas, "height", &format!("{height}px"));
+            let canvas = &surface.pen;
+            // Clips the lanes, so that nothing covers the names.
+            canvas.save();
+            let _ = canvas.translate(0.0, -top);
+            canvas.begin_path();
+            canvas.rect(lanes.left - 1.0, 0.0, lanes.width - lanes.left + 1.0, lanes.height());
+            canvas.clip();
+            bars.draw(&mut Brush { canvas, palette: &self.palette, sprites: None }, &mut self.arrows);
+            canvas.restore();
+            self.drawn = Some(drawn);
+        }
+        self.move_head(&lanes, session.frame().at);
+        self.turn_page(session, &lanes)
+    }
+
+    /// The top and the height of the part of the lanes that is painted: what is in sight, with a margin for
+    /// scrolling. It moves in steps of that margin.
+    fn band(&self, lanes: &Lanes) -> (f64, f64) {
+        let (scrolled, height) = self.sight;
+        let step = (scrolled.min(lanes.height() - height) / MARGIN).round() * MARGIN;
+        let top = (step - MARGIN).max(0.0);
+        (top, (step + height + MARGIN).max(height).min(lanes.height()) - top)
+    }
+
+    /// Moves the playhead and the veil over the future. Outside the window the playhead is hidden, and the
+    /// veil starts at the nearer edge.
+    fn move_head(&mut self, lanes: &Lanes, at: Time) {
+        let x = lanes.x(at);
+        if (self.head_x - x).abs() < 0.02 {
+            return;
+        }
+        self.head_x = x;
+        let shift = |x: f64| format!("translateX({x:.2}px)");
+        let head = if lanes.shows(at.0 as f64) { x } else { OUT_OF_SIGHT };
+        dom::set_property(&self.head, "transform", &shift(head));
+        dom::set_property(&self.future, "transform", &shift(x.clamp(lanes.left, lanes.width)));
+    }
+
+    /// Forgets the position of the playhead, as its element was created anew.
+    pub(super) fn lose_head(&mut self) {
+        self.head_x = f64::MIN;
+    }
+
+    /// A window that contains the playhead, if the present one has lost it by playing, or because a person
+    /// moved the playhead or started playing. If a person moved the window away, nothing happens.
+    fn turn_page(&mut self, session: &Session, lanes: &Lanes) -> Option<(f64, f64)> {
+        let (at, playing) = (session.frame().at, session.playback().playing);
+        let before = self.followed;
+        self.followed = Followed { at, playing, window: self.window, ..before };
+        let (from, until) = self.window?;
+        let (now, whole) = (at.0 as f64, session.run().end().0 as f64);
+        let is_out = !lanes.shows(now);
+        let is_led = if playing { !before.playing } else { at != before.at };
+        if is_led || !is_out {
+            self.followed.away = false;
+        } else if before.window != self.window {
+            self.followed.away = true;
+        }
+        let length = until - from;
+        let is_late = playing && now > from + length * PAGE_AT;
+        // At the end of the run there is no later window.
+        if self.followed.away || !(is_out || is_late) || (now >= from && until >= whole) {
+            return None;
+        }
+        let next = lanes.begun(now - length * PAGE_TO, whole);
+        (next != (lanes.from, lanes.until)).then_some(next)
+    }
+
+    /// The time to go to for a click: that of a decision's mark at this point, or that of the point itself.
+    pub(super) fn time_at(&self, x: f64, y: f64, end: Time) -> Time {
+        let Some(lanes) = &self.lanes else { return Time(0) };
+        let near = |mark: &&quorate::view::Mark| {
+            let (at_x, at_y) = mark_at(lanes, mark);
+            (at_x - x).abs() <= 5.0 && y <= at_y + 1.0 && y >= at_y - 9.0
+        };
+        match self.history.decided(lanes.begin(), lanes.end()).iter().find(near) {
+            Some(mark) => mark.at,
+            None => lanes.time(x).min(end),
+        }
+    }
+
+    /// Describes what is at a point: `412.3 ms · S1 · leader · term 2`.
+    pub(super) fn tell(&self, x: f64, y: f64, run: &dyn Cluster, lang: Lang) -> Option<String> {
+        let lanes = self.lanes.as_ref()?;
+        if x < lanes.left {
+            return None;
+        }
+        let at = lanes.time(x).min(run.end());
+        let mut out = format!("{:.1} ms", at.as_ms());
+        if let Some(node) = lanes.node(y) {
+            out.push_str(&format!(" · {node}"));
+            if let Some(doing) = self.doing(node, at) {
+                let spec = run.spec();
+                match doing {
+                    Doing::Role { role, epoch, .. } => {
+                        let word = spec.roles.get(usize::from(role)).map_or("", |word| word.name.get(lang));
+                        out.push_str(&format!(" · {word}"));
+                        if epoch > 0 {
+                            out.push_str(&format!(" · {}", names::epoch(spec, epoch, lang)));
+                        }
+                    }
+                    Doing::Paused => out.push_str(&format!(" · {}", names::PAUSED.get(lang))),
+                    Doing::Crashed => out.push_str(&format!(" · {}", names::CRASHED.get(lang))),
+                }
+            }
+        }
+        Some(out)
+    }
+
+    fn doing(&self, node: NodeId, at: Time) -> Option<Doing> {
+        self.history.lane(node, at, at).last().map(|stretch| stretch.doing)
+    }
+}

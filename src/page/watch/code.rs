@@ -1,0 +1,76 @@
+//! A presenter's covers for the picture: a black screen, or a QR code with the link.
+
+use super::Veil;
+use crate::host::PanelProps;
+use crate::platform::dom;
+use crate::setup::Shown;
+use crate::words;
+use qrcodegen::{QrCode, QrCodeEcc};
+use quorate::scenario::to_link;
+use quorate::session::Session;
+use std::fmt::Write as _;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The light margin around the code, in modules.
+const EDGE: i32 = 3;
+
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct CodeProps {
+    pub(crate) panel: PanelProps,
+    pub(crate) veil: Veil,
+    pub(crate) on_veil: Callback<Veil>,
+}
+
+#[component]
+pub(crate) fn Code(props: &CodeProps) -> Html {
+    let PanelProps { host, lang, .. } = &props.panel;
+    let wanted = props.veil == Veil::Code;
+    // While a goal is tried, the code opens the lesson and not the attempt.
+    let scenario = host.read(|session| {
+        let is_lesson = session.goal().is_some();
+        Shown(Rc::clone(if is_lesson { session.origin() } else { session.scenario() }))
+    });
+    // Computed once per scenario, and only if it is wanted.
+    let code = use_memo((scenario, wanted), |(scenario, wanted)| {
+        let link = (*wanted && scenario.0.recording.is_none() && dom::has_address())
+            .then(|| format!("{}{}", dom::base_address(), to_link(&scenario.0, None)));
+        link.and_then(|link| QrCode::encode_text(&link, QrCodeEcc::Low).ok())
+    });
+    // A click takes it away, as any key does.
+    let onclick = props.on_veil.reform(|_: MouseEvent| Veil::None);
+    match props.veil {
+        Veil::None => html! { <div class="veil"></div> },
+        Veil::Black => html! { <div class="veil on black" {onclick}></div> },
+        Veil::Code => {
+            let drawn = (*code).as_ref().map(|code| {
+                let side = code.size() + 2 * EDGE;
+                html! {
+                    <svg viewBox={format!("0 0 {side} {side}")} role="img" aria-label={words::PRESENT_LINK.get(*lang)}>
+                        <rect class="code-ground" width="100%" height="100%" />
+                        <path class="code-ink" d={squares(code)} />
+                    </svg>
+                }
+            });
+            let text = match (&drawn, dom::has_address()) {
+                (Some(_), _) => words::PRESENT_LINK,
+                (None, _) if host.read(Session::plays_recording) => words::recording::RECORDING_NO_LINK,
+                (None, true) => words::PRESENT_LONG,
+                (None, false) => words::SHARE_FILE_LEAD,
+            };
+            html! { <div class="veil on code" {onclick}>{ for drawn }<p>{ text.get(*lang) }</p></div> }
+        }
+    }
+}
+
+/// The dark modules as a single path.
+fn squares(code: &QrCode) -> String {
+    let mut path = String::new();
+    for y in 0..code.size() {
+        for x in (0..code.size()).filter(|x| code.get_module(*x, y)) {
+            // Writing to a String cannot fail.
+            let _ = write!(path, "M{} {}h1v1h-1z", x + EDGE, y + EDGE);
+        }
+    }
+    path
+}

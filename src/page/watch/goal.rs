@@ -1,0 +1,215 @@
+//! A goal in the story: its status, and tools for changing what it allows.
+
+use crate::host::mode::Mode;
+use crate::host::{Host, PanelProps};
+use crate::platform::storage;
+use crate::words::{self, say};
+use quorate::model::{Lang, NodeId, Text};
+use quorate::quorum::WEIGHT_MAX;
+use quorate::session::{Action, Edit, Trial};
+use quorate::view::names;
+use yew::prelude::*;
+
+/// A list of what may be changed for the goal.
+pub(crate) fn fields_words(host: &Host, lang: Lang) -> String {
+    let fields = host.read(|session| {
+        let named =
+            session.trial().map(|(goal, _)| goal.solution.fields().map(field_text).collect::<Vec<Text>>());
+        named.unwrap_or_default()
+    });
+    let words: Vec<&str> = fields.iter().map(|text| text.get(lang)).collect();
+    words.join(lang.marks().list)
+}
+
+/// A field of a scenario in words.
+pub(crate) fn field_text(field: &str) -> Text {
+    match field {
+        "weights" => words::FIELD_WEIGHTS,
+        "thresholds" => words::FIELD_THRESHOLDS,
+        "faults" => words::FIELD_FAULTS,
+        "by_hand" => words::FIELD_HANDS,
+        "settings" => words::FIELD_SETTINGS,
+        "flaws" => words::FIELD_FLAWS,
+        "network" => words::FIELD_NETWORK,
+        "clients" => words::FIELD_CLIENTS,
+        "seed" => words::FIELD_SEED,
+        "duration" => words::FIELD_DURATION,
+        "disk" => words::FIELD_DISK,
+        "clocks" => words::FIELD_CLOCKS,
+        "logs" => words::FIELD_LOGS,
+        "quorums" => words::FIELD_QUORUMS,
+        _ => words::FIELD_TIMERS,
+    }
+}
+
+/// The reader's goal; in the workbench with its sentence.
+pub(crate) fn goal(panel: &PanelProps, bench: bool) -> Html {
+    html! { <GoalCard panel={panel.clone()} {bench} /> }
+}
+
+/// The tools for changing what the goal allows.
+pub(crate) fn tools(panel: &PanelProps, on_mode: &Callback<Mode>) -> Html {
+    html! { <Tools panel={panel.clone()} on_mode={on_mode.clone()} /> }
+}
+
+/// The properties of the card that shows a goal and its status.
+#[derive(Clone, PartialEq, Properties)]
+struct GoalCardProps {
+    panel: PanelProps,
+    /// Whether it stands in the workbench, where nothing else shows its sentence and buttons.
+    bench: bool,
+}
+
+#[component]
+fn GoalCard(props: &GoalCardProps) -> Html {
+    let PanelProps { host, lang, .. } = &props.panel;
+    let lang = *lang;
+    let found = host.read(|session| session.trial().map(|(goal, trial)| (goal.clone(), trial.clone())));
+    let reached =
+        found.as_ref().map(|(_, trial)| trial).filter(|trial| trial.is_reached() && !trial.is_shown);
+    use_effect_with(reached.map(|trial| (trial.id.clone(), trial.number.0)), |reached| {
+        if let Some((id, goal)) = reached {
+            storage::keep_goal(id, *goal);
+        }
+    });
+    // Whether the goal had been reached before, from the time when the card first showed it.
+    let known = found.as_ref().map(|(_, trial)| (trial.id.clone(), trial.number.0));
+    let before =
+        use_memo(known, |known| known.as_ref().is_some_and(|(id, goal)| storage::has_goal(id, *goal)));
+    let Some((goal, trial)) = found else { return html! { <div class="goal"></div> } };
+    let (number, all) = trial.number;
+    let reached = trial.is_reached();
+    let act = |action: Action| {
+        let host = host.clone();
+        Callback::from(move |_: MouseEvent| host.act(action.clone()))
+    };
+    let head = match (reached, props.bench) {
+        (false, _) => words::GOAL,
+        (true, true) => result(&trial),
+        // There the result is the sentence above.
+        (true, false) => words::GOAL_DONE,
+    };
+    let head = say(head, lang, &[("n", &(number + 1).to_string()), ("all", &all.to_string())]);
+    let grade = match goal.grade {
+        0 | 1 => words::GRADE_1,
+        2 => words::GRADE_2,
+        3.. => words::GRADE_3,
+    };
+    // While the attempt is played, its events are told where the goal stood.
+    let is_told = host.read(|session| session.playback().playing);
+    let sentence = (props.bench || is_told).then(|| html! { <p>{ trial.say.0.get(lang).to_owned() }</p> });
+    let next = (props.bench && reached && !trial.is_last).then(|| {
+        html! { <button class="btn primary" type="button" onclick={act(Action::Tell(1))}>{ words::WATCH_NEXT.get(lang) }</button> }
+    });
+    let share = (reached && !trial.is_shown && !host.is_embedded()).then(|| {
+        let host = host.clone();
+        let onclick = Callback::from(move |_: MouseEvent| host.share());
+        html! { <button class="text-button" type="button" {onclick}>{ words::GOAL_SHARE.get(lang) }</button> }
+    });
+    let hint = goal.hint.get(lang).to_owned();
+    let solve = (goal.solution.is_recorded() && !goal.secret).then(|| {
+        // This button goes when the goal is reached.
+        let onclick = act(Action::Solve).reform(|event| {
+            crate::platform::dom::focus_soon("go-on".to_owned());
+            event
+        });
+        html! { <button class="text-button" type="button" {onclick}>{ words::GOAL_SOLVE.get(lang) }</button> }
+    });
+    html! {
+        <div class={classes!("goal", reached.then_some("reached"))} role="group" aria-label={head.clone()}>
+            <b role="status">{ head }</b>
+            if !reached { <small class="goal-grade">{ grade.get(lang) }</small> }
+            if !reached && *before { <small class="goal-grade">{ words::GOAL_BEFORE.get(lang) }</small> }
+            { for sentence }
+            if !reached && hint.is_empty() { { for solve.clone() } }
+            if !hint.is_empty() {
+                <details key={trial.beat} hidden={reached}>
+                    <summary>{ words::GOAL_HINT.get(lang) }</summary>
+                    <p>{ hint }</p>
+                    { for solve }
+                </details>
+            }
+            <div class="buttons">
+                <button class="text-button" type="button" onclick={act(Action::Revert)}>{ words::GOAL_RESET.get(lang) }</button>
+                <button class="text-button" type="button" onclick={act(Action::LeaveGoal)}>{ words::GOAL_LEAVE.get(lang) }</button>
+                { for share }
+                { for next }
+            </div>
+        </div>
+    }
+}
+
+/// The sentence for a reached goal.
+pub(super) const fn result(trial: &Trial) -> Text {
+    if trial.is_shown { words::GOAL_SHOWN } else { words::GOAL_REACHED }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct ToolsProps {
+    panel: PanelProps,
+    on_mode: Callback<Mode>,
+}
+
+/// The tools for changing what the goal allows.
+#[component]
+fn Tools(props: &ToolsProps) -> Html {
+    let PanelProps { host, lang, .. } = &props.panel;
+    let lang = *lang;
+    let (fields, weights, breaks, times) = host.read(|session| {
+        let fields = session.trial().map(|(goal, _)| goal.solution.fields().map(str::to_owned).collect());
+        let scenario = session.scenario();
+        let planned = scenario.faults.iter().filter(|planned| planned.enabled);
+        let times = planned.map(|planned| names::window(&planned.fault, scenario.weights.len(), true, lang));
+        let times = times.collect::<Vec<_>>().join(lang.marks().semicolon);
+        (fields.unwrap_or_default(), scenario.weights.clone(), !scenario.faults.is_empty(), times)
+    });
+    let fields: Vec<String> = fields;
+    let has = |name: &str| fields.iter().any(|field| field == name);
+    let votes = weights.iter().enumerate().map(|(place, weight)| {
+        let node = NodeId::at(place);
+        let step = |name: Text, to: Option<u8>, sign: &'static str| {
+            let host = host.clone();
+            let onclick = Callback::from(move |_: MouseEvent| {
+                if let Some(to) = to {
+                    host.act(Action::Edit(Edit::Weight(node, to), None));
+                }
+            });
+            let name = say(name, lang, &[("node", &node.to_string())]);
+            // A disabled button would lose the focus.
+            let off = to.is_none().then_some("true");
+            html! { <button class="btn icon-only" type="button" aria-label={name} aria-disabled={off} {onclick}>{ sign }</button> }
+        };
+        let more = (*weight < WEIGHT_MAX).then_some(weight.saturating_add(1));
+        html! {
+            <div key={place} role="group" aria-label={say(words::VOTES_OF, lang, &[("node", &node.to_string())])}>
+                <b>{ node.to_string() }</b>
+                { step(words::VOTES_FEWER, weight.checked_sub(1), "−") }
+                <output>{ weight.to_string() }</output>
+                { step(words::VOTES_MORE, more, "+") }
+            </div>
+        }
+    });
+    // How the last change altered the run, and what the goal still lacks.
+    let reply = host.read(|session| {
+        let reply = session.reply(session.focus(), lang)?;
+        let obstacle = session.trial().and_then(|(_, trial)| trial.obstacle.as_ref());
+        Some(obstacle.map_or(reply.clone(), |obstacle| format!("{reply} {}", obstacle.get(lang))))
+    });
+    // Existing faults can be dragged here; others are added in the workbench, to which an embed has no other button.
+    let here = |field: &String| field == "weights" || (field == "faults" && breaks && !host.is_embedded());
+    let elsewhere = !fields.iter().all(here);
+    let bench = {
+        let on_mode = props.on_mode.clone();
+        Callback::from(move |_: MouseEvent| on_mode.emit(Mode::Workbench))
+    };
+    html! {
+        <div class="tools">
+            <p class="tools-reply" role="status">{ reply }</p>
+            if has("weights") { <div class="tools-votes">{ for votes }</div> }
+            if has("faults") && breaks { <p>{ words::GOAL_FAULTS.get(lang) }<b>{ format!(" {times}") }</b></p> }
+            if elsewhere {
+                <button class="btn" type="button" onclick={bench}>{ format!("{}{}{}", words::GOAL_BENCH.get(lang), lang.marks().colon, fields_words(host, lang)) }</button>
+            }
+        </div>
+    }
+}

@@ -1,0 +1,358 @@
+//! The mode for watching: the stage, a sentence, and a single button. Presenting is the same, but larger.
+
+mod code;
+mod goal;
+mod votes;
+
+use crate::controls::icons::{Icon, icon};
+use crate::controls::terms::explained;
+use crate::host::PanelProps;
+use crate::host::mode::Mode;
+use crate::platform::dom;
+use crate::setup;
+use crate::shell::app::Shown;
+use crate::shell::header::{LangButton, title};
+use crate::shell::keys::answer;
+use crate::stage::Stage;
+use crate::timeline::glance::Glance;
+use crate::words::{self, say};
+pub(crate) use code::Code;
+pub(crate) use goal::{field_text, fields_words, goal, tools};
+use quorate::catalogue::PROTOCOLS;
+use quorate::model::{Lang, Time};
+use quorate::scenario::{Question, Scenario};
+use quorate::session::{Action, Answer, Session, Telling, Trial};
+use quorate::view::{self, Asker, Caption};
+use std::rc::Rc;
+use votes::Votes;
+use yew::prelude::*;
+
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct WatchProps {
+    pub(crate) panel: PanelProps,
+    pub(crate) mode: Mode,
+    pub(crate) on_mode: Callback<Mode>,
+    pub(crate) on_show: Callback<Shown>,
+    pub(crate) on_lang: Callback<Lang>,
+    pub(crate) on_veil: Callback<Veil>,
+}
+
+/// A presenter's cover for the picture.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
+pub(crate) enum Veil {
+    /// Nothing.
+    #[default]
+    None,
+    /// A black screen, so that the audience looks at the speaker.
+    Black,
+    /// A QR code with the link.
+    Code,
+}
+
+/// Everything that is shown in a render.
+struct Seen {
+    telling: Option<Telling>,
+    playing: bool,
+    /// Whether the run is at its start and nobody has moved on yet.
+    fresh: bool,
+    at_end: bool,
+    /// The goal that the reader is trying to reach.
+    goal: Option<Trial>,
+    /// Whether the reader has left the goal that is being told.
+    left: bool,
+    /// If the reader has changed the run that a story tells: how the change altered it.
+    reply: Option<String>,
+    askers: Vec<Asker>,
+    title: String,
+}
+
+impl Seen {
+    fn of(session: &Session, lang: Lang) -> Self {
+        let (run, at) = (session.run(), session.frame().at);
+        let telling = session.telling(lang);
+        // A change that no goal asks for makes a variant of the lesson.
+        let is_lesson = !session.is_edited() || session.goal().is_some();
+        let own =
+            |lesson: &Scenario| Some(lesson.title.get(lang).to_owned()).filter(|title| !title.is_empty());
+        let lesson = Some(session.origin()).filter(|_| is_lesson);
+        let lesson = lesson.and_then(|lesson| in_a_minute(lesson, lang).or_else(|| own(lesson)));
+        Self {
+            playing: session.playback().playing,
+            fresh: at == session.scenario().start
+                && telling.as_ref().is_none_or(|telling| telling.place == 0),
+            at_end: at >= run.end(),
+            goal: session.trial().map(|(_, trial)| trial.clone()),
+            left: session.goal().is_none() && telling.as_ref().is_some_and(|telling| telling.is_goal),
+            reply: (!is_lesson && !session.opened().story.is_empty())
+                .then(|| session.reply(session.focus(), lang).unwrap_or_default()),
+            askers: view::askers(run.history().operations(), at, lang),
+            title: lesson.unwrap_or_else(|| title(session, lang)),
+            telling,
+        }
+    }
+}
+
+/// The title of a gallery scenario with a story; `None` for others.
+pub(crate) fn in_a_minute(scenario: &Scenario, lang: Lang) -> Option<String> {
+    let is_minute = !scenario.story.is_empty() && !scenario.id.is_empty();
+    is_minute.then(|| say(words::IN_A_MINUTE, lang, &[("protocol", scenario.spec().name.get(lang))]))
+}
+
+#[component]
+pub(crate) fn Watch(props: &WatchProps) -> Html {
+    let WatchProps { panel, mode, on_mode, on_show, .. } = props;
+    let PanelProps { host, version, lang } = panel;
+    let (lang, version) = (*lang, *version);
+    let seen = host.read(|session| Seen::of(session, lang));
+    // The part of the run that was already seen. Later parts are not revealed in advance.
+    let known = use_mut_ref(|| (None::<Rc<Scenario>>, Time(0)));
+    let known = {
+        let mut known = known.borrow_mut();
+        let (at, opened) = host.read(|session| (session.frame().at, Rc::clone(session.opened())));
+        if !known.0.as_ref().is_some_and(|known| Rc::ptr_eq(known, &opened)) {
+            *known = (Some(opened), at);
+        }
+        known.1 = known.1.max(at);
+        seen.goal.is_none().then_some(known.1)
+    };
+    // Read only once, when the last goal is reached.
+    let next = {
+        let lesson = setup::Shown(host.read(|session| Rc::clone(session.origin())));
+        let is_over = seen.goal.as_ref().is_some_and(|trial| trial.is_reached() && trial.is_last);
+        use_memo((lesson, is_over), |(lesson, is_over)| if *is_over { lesson.0.leads_to() } else { None })
+    };
+    // The element with the focus may go when a question comes or was answered: then what follows has it.
+    let focused = use_mut_ref(|| false);
+    {
+        let focused = Rc::clone(&focused);
+        let asks =
+            seen.telling.as_ref().is_some_and(|telling| telling.ask.is_some() && telling.answer.is_none());
+        use_effect_with(asks, move |asks| {
+            if *focused.borrow() {
+                dom::focus_soon(if *asks { "picks" } else { "go-on" }.to_owned());
+            }
+        });
+    }
+    let main = use_node_ref();
+    {
+        // A new sentence is read from its start, so the panel scrolls to the top.
+        let (main, told) = (
+            main.clone(),
+            (seen.telling.as_ref().map(|telling| telling.place), seen.goal.as_ref().map(|trial| trial.beat)),
+        );
+        use_effect_with(told, move |_| {
+            if let Some(main) = main.cast::<web_sys::Element>() {
+                main.set_scroll_top(0);
+            }
+        });
+    }
+    let won = seen.telling.as_ref().and_then(|telling| {
+        let shown = host.read(|session| session.frame().event == telling.stop.event);
+        telling.won.clone().filter(|_| shown)
+    });
+    let show = {
+        let on_show = on_show.clone();
+        Callback::from(move |_: MouseEvent| on_show.emit(Shown::Gallery))
+    };
+    let others = Mode::ALL.into_iter().filter(|other| other != mode).map(|other| {
+        let on_mode = on_mode.clone();
+        let onclick = Callback::from(move |_: MouseEvent| on_mode.emit(other));
+        html! { <button key={other.name()} class={classes!("btn", format!("to-{}", other.name()))} type="button" {onclick}>{ other.text().get(lang) }</button> }
+    });
+    let protocols = say(words::MORE_RUNS, lang, &[("n", &PROTOCOLS.len().to_string())]);
+    let movable = host.read(|session| {
+        session.trial().is_some_and(|(goal, _)| goal.solution.fields().any(|field| field == "faults"))
+    });
+    let onfocusin = {
+        let focused = Rc::clone(&focused);
+        Callback::from(move |_: FocusEvent| *focused.borrow_mut() = true)
+    };
+    // An element that is removed passes the focus to nothing.
+    let onfocusout = Callback::from(move |event: FocusEvent| {
+        *focused.borrow_mut() = event.related_target().is_none();
+    });
+    html! {
+        <>
+            if !host.is_embedded() {
+                <header class="watch-top">
+                    <h1>{ words::APP.get(lang) }</h1>
+                    <p>{ seen.title.clone() }</p>
+                    <button class="btn quiet" type="button" onclick={show}>{ protocols }</button>
+                    { crate::controls::book::link("btn quiet to-book", lang) }
+                    if *mode == Mode::Present {
+                        <button class="btn" type="button" onclick={props.on_veil.reform(|_| Veil::Code)}>{ words::PRESENT_CODE.get(lang) }</button>
+                    }
+                    { for others }
+                    <LangButton host={host.clone()} {lang} on_lang={props.on_lang.clone()} />
+                </header>
+            }
+            <main class="watch-main" ref={main}>
+                <section class="page-stage" aria-label={words::STAGE.get(lang)}>
+                    <Stage key={mode.name()} host={host.clone()} {version} {lang} told=true pointed={*mode == Mode::Present} />
+                    <Votes ring={won} {lang} />
+                    <ul class="askers" aria-label={words::CLIENT.get(lang)}>{ for seen.askers.iter().map(|asker| client(asker, lang)) }</ul>
+                </section>
+                <section class="say" {onfocusin} {onfocusout}>{ sentence(props, &seen, (*next).as_ref()) }</section>
+                <section class="page-time watch-time" aria-label={words::TIMELINE.get(lang)}>
+                    { steps(&seen, lang) }
+                    <Glance panel={panel.clone()} {known} {movable} />
+                </section>
+            </main>
+        </>
+    }
+}
+
+/// A client with its request and the answer.
+fn client(asker: &Asker, lang: Lang) -> Html {
+    let told = asker.told.clone();
+    html! {
+        <li key={asker.client.0} class={classes!("asker", asker.is_done.then_some("told"))}>
+            <b>{ words::CLIENT.get(lang) }</b>
+            <span>{ asker.asks.clone() }</span>
+            <small>{ told.map_or_else(|| words::CLIENT_WAITS.get(lang).to_owned(), |told| if asker.is_done { format!("✓ {told}") } else { told }) }</small>
+        </li>
+    }
+}
+
+/// The most steps that fit into the row.
+const STEPS_MAX: usize = 50;
+
+/// The position in the tale, as a row of steps. In a long tale a step stands for several stops.
+fn steps(seen: &Seen, lang: Lang) -> Html {
+    let Some(Telling { place, stops, .. }) = seen.telling.as_ref().filter(|_| seen.goal.is_none()) else {
+        return html! { <div class="watch-steps"></div> };
+    };
+    let (place, stops) = (*place, *stops);
+    let name = say(words::WATCH_STEP, lang, &[("n", &(place + 1).to_string()), ("all", &stops.to_string())]);
+    let steps = stops.min(STEPS_MAX);
+    html! {
+        <div class="watch-steps" role="img" aria-label={name}>
+            { for (0..steps).map(|step| html! { <i key={step} class={(step * stops / steps <= place).then_some("on")}></i> }) }
+        </div>
+    }
+}
+
+/// Whether an answer was right; if not, names the right one.
+fn verdict(question: &Question, answer: Answer, lang: Lang) -> String {
+    let right = [("right", question.right().get(lang))];
+    match answer {
+        Answer::Given(place) if question.answers.get(place).is_some_and(|(_, right)| *right) => {
+            words::ANSWER_RIGHT.get(lang).to_owned()
+        }
+        Answer::Given(_) => say(words::ANSWER_WRONG, lang, &right),
+        Answer::Shown => say(words::ANSWER_SHOWN, lang, &right),
+    }
+}
+
+/// The sentence with its button; `next` is the scenario in which the lesson continues.
+fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
+    let PanelProps { host, lang, .. } = &props.panel;
+    let lang = *lang;
+    let act = |action: Action| {
+        let host = host.clone();
+        Callback::from(move |_: MouseEvent| host.act(action.clone()))
+    };
+    let mut caption = seen.telling.as_ref().map(|telling| telling.caption.clone()).unwrap_or_default();
+    if let Some(trial) = seen.goal.as_ref().filter(|_| !seen.playing) {
+        let (say, more) = (trial.say.0.get(lang), trial.say.1.get(lang));
+        let (text, small) =
+            if trial.is_reached() { (goal::result(trial).get(lang), say) } else { (say, more) };
+        caption = Caption { text: text.to_owned(), small: small.to_owned(), ..Caption::default() };
+    }
+    if let Some(telling) = &seen.telling
+        && let (Some(question), Some(answer)) = (&telling.ask, telling.answer)
+    {
+        caption.small = verdict(question, answer, lang);
+    }
+    let is_last = seen.telling.as_ref().is_none_or(|telling| telling.place + 1 >= telling.stops);
+    let question = seen.telling.as_ref().filter(|telling| telling.answer.is_none());
+    let question = question.and_then(|telling| telling.ask.as_ref());
+    let answers = question.map(|question| {
+        let answers = question.answers.iter().enumerate().map(|(place, (text, _))| {
+            let (host, mode) = (host.clone(), props.mode);
+            let onclick = Callback::from(move |_: MouseEvent| answer(&host, mode, place));
+            html! { <button key={place} class="btn" type="button" {onclick}>{ text.get(lang).to_owned() }</button> }
+        });
+        html! { <div id="picks" class="picks" role="group" tabindex="-1" aria-label={caption.text.clone()}>{ for answers }</div> }
+    });
+    let button = match (seen.goal.as_ref(), question) {
+        (_, Some(_)) => None,
+        (Some(trial), None) if trial.is_reached() && trial.is_last && !seen.playing => Some(match next {
+            Some(next) => {
+                let title = in_a_minute(next, lang).unwrap_or_else(|| next.title.get(lang).to_owned());
+                (
+                    say(words::GOAL_NEXT, lang, &[("title", &title)]),
+                    act(Action::Open(Box::new(next.clone()), None)),
+                )
+            }
+            None => {
+                let on_show = props.on_show.clone();
+                let show = Callback::from(move |_: MouseEvent| on_show.emit(Shown::Gallery));
+                (words::GOAL_MORE.get(lang).to_owned(), show)
+            }
+        }),
+        (Some(trial), None) if !trial.is_reached() && !seen.playing => {
+            Some((words::GOAL_RUN.get(lang).to_owned(), act(Action::Replay)))
+        }
+        (Some(trial), None) if trial.is_reached() && !seen.playing => {
+            Some((words::GOAL_ON.get(lang).to_owned(), act(Action::Tell(1))))
+        }
+        (None, None) if seen.left => Some((words::GOAL_TRY.get(lang).to_owned(), act(Action::Tell(0)))),
+        (None, None) if seen.fresh && !seen.playing => {
+            let s = host.read(|session| session.telling_seconds(lang)).to_string();
+            Some((say(words::WATCH_START, lang, &[("n", &s)]), act(Action::Play)))
+        }
+        (None, None) if !seen.playing && seen.at_end => {
+            Some((words::WATCH_AGAIN.get(lang).to_owned(), act(Action::Play)))
+        }
+        (None, None) if !seen.playing => Some((words::WATCH_ON.get(lang).to_owned(), act(Action::Play))),
+        (_, None) => Some((words::WATCH_NEXT.get(lang).to_owned(), act(Action::Tell(1)))),
+    };
+    // The button stays the same element whatever its text, so that it keeps the focus.
+    let button = button.map(|(text, onclick)| {
+        let class = if seen.playing { "btn next" } else { "go" };
+        html! { <button key="main" id="go-on" {class} type="button" {onclick}>{ text }</button> }
+    });
+    let on = (seen.left && !is_last).then(|| {
+        html! { <button key="on" class="btn" type="button" onclick={act(Action::Tell(1))}>{ words::WATCH_NEXT.get(lang) }</button> }
+    });
+    // After reaching a goal, the reader can watch how it happens.
+    let replay = seen.goal.as_ref().filter(|trial| trial.is_reached() && !seen.playing).map(|_| {
+        html! { <button key="replay" class="btn" type="button" onclick={act(Action::Replay)}>{ words::GOAL_RUN.get(lang) }</button> }
+    });
+    // While that is played, the next event is one step away, and the rest of the lesson another.
+    let past = seen.goal.as_ref().filter(|trial| trial.is_reached() && !trial.is_last && seen.playing).map(|_| {
+        let host = host.clone();
+        let onclick = Callback::from(move |_: MouseEvent| {
+            host.act(Action::Pause);
+            host.act(Action::Tell(1));
+        });
+        html! { <button key="past" class="btn" type="button" {onclick}>{ words::GOAL_ON.get(lang) }</button> }
+    });
+    // The story does not describe a run that was changed, so it is one click away.
+    let back = seen.reply.is_some().then(|| {
+        html! { <button key="back" class="btn" type="button" onclick={act(Action::Revert)}>{ words::BACK_TO_LESSON.get(lang) }</button> }
+    });
+    let pause = seen.playing.then(|| {
+        let name = words::WATCH_PAUSE.get(lang);
+        html! { <button key="pause" class="btn icon-only" type="button" aria-label={name} title={name} onclick={act(Action::Pause)}>{ icon(Icon::Pause) }</button> }
+    });
+    let broken = (caption.mood == view::Mood::Broken).then_some("broken");
+    html! {
+        <>
+            <div class={classes!("say-words", broken)}>
+                <div role="status" aria-live="polite" aria-atomic="true">
+                    <h2>{ explained(&words::unbroken(&caption.text), lang) }</h2>
+                    <p>{ explained(&caption.small, lang) }</p>
+                </div>
+                if let Some(reply) = &seen.reply { <p class="say-reply" role="status">{ reply }</p> }
+                { for answers }
+                if seen.goal.is_some() { { host.tools(&props.panel, &props.on_mode) } }
+            </div>
+            <div class="say-do">
+                if seen.goal.is_some() { { host.goal(&props.panel, false) } }
+                <span class="going">{ for pause.into_iter().chain(past).chain(back).chain(replay).chain(on).chain(button) }</span>
+            </div>
+        </>
+    }
+}

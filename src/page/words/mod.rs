@@ -1,0 +1,153 @@
+//! All texts of the page. The translations are in files beside this one; a missing line does not compile.
+
+quorate::model::translations!(crate::words);
+
+mod chrome;
+pub(crate) mod compare;
+mod inspect;
+pub(crate) mod lesson;
+pub(crate) mod picture;
+pub(crate) mod recording;
+pub(crate) mod search;
+mod setup;
+pub(crate) mod sweep;
+mod watch;
+
+pub(crate) use chrome::*;
+pub(crate) use inspect::*;
+pub(crate) use setup::*;
+pub(crate) use watch::*;
+
+use quorate::model::{Lang, NodeSet, Span, Text, Time, fill};
+pub(crate) use quorate::view::names::within;
+
+/// Declares texts: name, English.
+macro_rules! words {
+    ($($name:ident: $en:literal;)*) => {
+        $(pub(crate) const $name: quorate::model::Text = text!(stringify!($name), $en);)*
+    };
+}
+pub(crate) use words;
+
+/// Replaces each `{name}` in a text by its value.
+pub(crate) fn say(text: Text, lang: Lang, values: &[(&str, &str)]) -> String {
+    let value = |name: &str| values.iter().find(|(known, _)| *known == name).map_or("", |(_, value)| value);
+    let mut out = String::new();
+    fill(&mut out, text.get(lang), lang, &|out, name| out.push_str(value(name)));
+    out
+}
+
+/// Replaces spaces by non-breaking ones within sums, and between a number and its unit: `3 + 2 = 5 votes`.
+pub(crate) fn unbroken(text: &str) -> String {
+    let is_sign = |word: &str| matches!(word, "+" | "=" | "/");
+    let is_number = |word: &str| word.bytes().all(|byte| byte.is_ascii_digit());
+    let mut out = String::with_capacity(text.len());
+    let mut last = "";
+    for word in text.split(' ') {
+        if !out.is_empty() {
+            out.push(if is_sign(word) || is_sign(last) || is_number(last) { '\u{a0}' } else { ' ' });
+        }
+        out.push_str(word);
+        last = word;
+    }
+    out
+}
+
+/// A list of nodes: `S3, S4, S5` or `S3、S4、S5`. Long lists are cut.
+pub(crate) fn listed(nodes: NodeSet, lang: Lang) -> String {
+    joined(nodes, lang.marks().list)
+}
+
+/// A sum of nodes: `S1 + S2`. Long ones are cut.
+pub(crate) fn added(nodes: NodeSet) -> String {
+    joined(nodes, " + ")
+}
+
+/// A set of nodes: `{S1, S2}`. Long ones are cut.
+pub(crate) fn braced(nodes: NodeSet) -> String {
+    format!("{{{}}}", joined(nodes, ", "))
+}
+
+/// The most nodes that are named.
+const NAMED_MAX: usize = 12;
+
+fn joined(nodes: NodeSet, between: &str) -> String {
+    let mut out = nodes.iter().take(NAMED_MAX).map(|node| node.to_string()).collect::<Vec<_>>().join(between);
+    if nodes.len() > NAMED_MAX {
+        out.push_str(&format!(" … (+{})", nodes.len() - NAMED_MAX));
+    }
+    out
+}
+
+/// A number with at most this many decimals, without trailing zeros.
+pub(crate) fn number(value: f64, decimals: usize) -> String {
+    let text = format!("{value:.decimals$}");
+    if text.contains('.') { text.trim_end_matches('0').trim_end_matches('.').to_owned() } else { text }
+}
+
+/// The first `most` characters of a text, and an ellipsis; `None` if the text is no longer than that.
+pub(crate) fn cut(text: &str, most: usize) -> Option<String> {
+    text.char_indices().nth(most).map(|(end, _)| format!("{}…", &text[..end]))
+}
+
+/// A length of time in a suitable unit: `850 µs`, `12.5 ms`, `1.5 s`.
+pub(crate) fn span(us: u64) -> String {
+    let (value, unit) = in_unit(us, us);
+    format!("{} {}", number(value, 2), UNITS[usize::from(unit)])
+}
+
+/// A range of times: `8–14 ms`.
+pub(crate) fn span_range(least: u64, most: u64) -> String {
+    let (low, unit) = in_unit(least, most);
+    let (high, _) = in_unit(most, most);
+    if least == most {
+        return span(most);
+    }
+    format!("{}–{} {}", number(low, 2), number(high, 2), UNITS[usize::from(unit)])
+}
+
+fn in_unit(us: u64, size: u64) -> (f64, u8) {
+    let us = us as f64;
+    match size {
+        0 | 1_000..1_000_000 => (us / 1e3, 1),
+        1..1_000 => (us, 0),
+        _ => (us / 1e6, 2),
+    }
+}
+
+/// Unit symbols are the same in both languages.
+const UNITS: [&str; 3] = ["µs", "ms", "s"];
+
+/// A moment, with thin spaces between thousands: `1 216.4 ms`.
+pub(crate) fn moment(at: Time) -> String {
+    let tenths = at.0 / 100;
+    let (whole, tenth) = (tenths / 10, tenths % 10);
+    let mut digits = whole.to_string();
+    let mut place = digits.len();
+    while place > 3 {
+        place -= 3;
+        digits.insert(place, '\u{202f}');
+    }
+    format!("{digits}.{tenth} {}", UNITS[1])
+}
+
+/// A latency in ms.
+pub(crate) fn latency(length: Span) -> String {
+    let ms = length.as_ms();
+    format!("{} {}", number(ms, if ms < 100.0 { 1 } else { 0 }), UNITS[1])
+}
+
+/// Parts per million as a percentage: `2.5 %`.
+pub(crate) fn percent_ppm(ppm: u32) -> String {
+    format!("{} %", number(f64::from(ppm) / 1e4, 2))
+}
+
+/// The text with its first letter in upper case.
+pub(crate) fn capital(text: &str) -> String {
+    // A single letter stays as it is: a register is called `x`, not `X`.
+    if text.chars().nth(1).is_none() {
+        return text.to_owned();
+    }
+    let mut chars = text.chars();
+    chars.next().map_or_else(String::new, |first| first.to_uppercase().chain(chars).collect())
+}

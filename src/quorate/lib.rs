@@ -1,0 +1,33 @@
+//! Quorate: see agreement happen.
+//!
+//! Simulates a cluster that runs a consensus protocol with weighted quorums and timed failures. The
+//! simulation is deterministic, every step has a reason, and every property is checked after every event.
+//!
+//! The lower layers are separate packages, which are exported here again: `quorate-lab` ([`model`],
+//! [`quorum`], [`machines`], [`sim`], [`check`], [`explore`]) and `quorate-protocols` ([`protocols`], and the
+//! [`catalogue`] that lists them).
+//!
+//! The layers in this package, each of which only imports earlier ones: [`scenario`] (documents and links),
+//! [`history`] (histories of other systems), [`search`] (finding and simplifying failures), [`compare`]
+//! (several protocols under one scenario), [`sweep`] (one scenario with many values of its
+//! fields), [`task`] (long computations in slices), [`ask`] (questions of
+//! programs, answered as JSON), [`view`] (pictures), [`tell`] (the narrator), [`draw`] (drawing for the page
+//! and for files), [`session`] (the actions of a person). Two more packages use the library: `src/page`, the
+//! page, and `src/js`, the core for JavaScript.
+
+pub mod ask;
+#[cfg(feature = "cli")]
+pub mod cli;
+pub mod compare;
+pub mod draw;
+pub mod history;
+pub mod scenario;
+pub mod search;
+pub mod session;
+pub mod sweep;
+pub mod task;
+pub mod tell;
+pub mod view;
+
+pub use quorate_lab::{check, explore, machines, model, quorum, sim};
+pub use quorate_protocols::{self as protocols, catalogue};

@@ -1,0 +1,325 @@
+//! A second protocol that runs beside the first: two simulations with one clock, the same faults and the same
+//! clients.
+//!
+//! [`Beside`] holds what belongs to the second protocol alone: thresholds, quorums, settings, interventions and
+//! claims. Everything else comes from the scenario and is the same for both. A [`Fork`] also has weights and faults of
+//! its own, so that two futures of one cluster can be compared.
+
+use super::format::document::{self, OF_PROTOCOL, PROTOCOL, Protocol};
+use super::format::fault::FAULTS;
+use super::format::form::*;
+use super::format::votes::OtherWeights;
+use super::{Claim, Planned, Quorums, TITLE_MAX};
+use crate::catalogue::Entry;
+use crate::model::Settings;
+use crate::quorum::Rule;
+use crate::sim::{Change, Intervention, Network};
+use serde_json::Value;
+
+/// The part of a scenario that belongs to the second protocol alone.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Beside {
+    /// The protocol; it may be the same as the first, with other settings.
+    pub entry: &'static Entry,
+    /// A threshold for each phase of the protocol.
+    pub thresholds: Vec<u32>,
+    /// The quorums, if votes do not decide all of them.
+    pub quorums: Option<Quorums>,
+    /// Its settings, switches and flaws.
+    pub settings: Settings,
+    /// Whether timeouts happen only when triggered by hand.
+    pub timers_by_hand: bool,
+    /// Changes of weights and thresholds during the run.
+    pub changes: Vec<Change>,
+    /// Interventions in the second run.
+    pub interventions: Vec<Intervention>,
+    /// Claims about the second run.
+    pub claims: Vec<Claim>,
+    /// Weights and faults of its own; `None`: the same as for the first.
+    pub fork: Option<Fork>,
+}
+
+/// The name, weights and faults of a second run that does not share those of the first.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Fork {
+    /// Its name; may be empty.
+    pub name: String,
+    /// The weight of each node.
+    pub weights: Vec<u8>,
+    /// The faults, enabled or not.
+    pub faults: Vec<Planned>,
+}
+
+impl Beside {
+    /// Takes the fields of a scenario that belong to its protocol.
+    #[must_use]
+    pub(super) fn of(scenario: Scenario) -> Self {
+        let Scenario { entry, thresholds, quorums, settings, timers_by_hand, changes, .. } = scenario;
+        let Scenario { interventions, claims, .. } = scenario;
+        Self {
+            entry,
+            thresholds,
+            quorums,
+            settings,
+            timers_by_hand,
+            changes,
+            interventions,
+            claims,
+            fork: None,
+        }
+    }
+}
+
+impl Scenario {
+    /// Another protocol under the same conditions: the same nodes, weights, links, disks, clocks, clients,
+    /// faults and seed. A phase with the same name keeps its threshold; the others get their usual one.
+    ///
+    /// Interventions on messages and timers are dropped, as another protocol has others; requests proposed by
+    /// hand are kept. Timers run on their own. Claims are dropped, as they are about the first protocol. A
+    /// protocol that needs ordered links gets them.
+    #[must_use]
+    pub fn under(&self, entry: &'static Entry) -> Self {
+        let plain = Self::plain(entry, 0);
+        let known = |id| self.spec().phases.iter().position(|phase| phase.id == id);
+        let threshold = |id| known(id).and_then(|place| self.thresholds.get(place)).copied();
+        let phases = entry.spec.phases.iter().zip(entry.spec.usual(&self.weights));
+        let change = |change: &Change| {
+            let weights = change.rule.weights();
+            Change { rule: Rule::new(weights, &entry.spec.usual(weights)), ..change.clone() }
+        };
+        let quorums = self.quorums.clone().and_then(|quorums| quorums.under(entry.spec));
+        let by_asking = |hand: &&Intervention| matches!(hand, Intervention::Propose { .. });
+        let other = Self {
+            quorums,
+            weights: self.weights.clone(),
+            thresholds: phases.map(|(phase, usual)| threshold(phase.id).unwrap_or(usual)).collect(),
+            seed: self.seed,
+            duration: self.duration,
+            network: self.network_for(&[entry]),
+            disk: self.disk.clone(),
+            clocks: self.clocks.clone(),
+            logs: self.logs.clone(),
+            clients: self.clients.clone(),
+            faults: self.faults.clone(),
+            changes: self.changes.iter().map(change).collect(),
+            interventions: self.interventions.iter().filter(by_asking).copied().collect(),
+            ..plain
+        };
+        // Votes decide where its quorums cannot.
+        if other.no_quorums().is_some() { Self { quorums: None, ..other } } else { other }
+    }
+
+    /// Whether a protocol of this scenario can start with a log.
+    pub(super) fn takes_logs(&self) -> bool {
+        self.entry.takes_logs || self.beside.as_ref().is_some_and(|beside| beside.entry.takes_logs)
+    }
+
+    /// Whether a protocol of this scenario sends messages of this name.
+    pub(crate) fn sends(&self, kind: &str) -> bool {
+        self.message_kinds().contains(&kind)
+    }
+
+    /// The names of the messages of both protocols.
+    pub(super) fn message_kinds(&self) -> Vec<&'static str> {
+        let second = self.beside.as_ref().map(|beside| beside.entry);
+        kinds_of(&[Some(self.entry), second].into_iter().flatten().collect::<Vec<_>>())
+    }
+
+    /// The links for these protocols: in order if one of them needs that, and without delays for messages that
+    /// none of them sends.
+    pub(crate) fn network_for(&self, entries: &[&Entry]) -> Network {
+        let mut network = self.network.clone();
+        network.fifo |= entries.iter().any(|entry| entry.fifo);
+        let kinds = kinds_of(entries);
+        network.own.retain(|(kind, _)| kinds.contains(kind));
+        network
+    }
+
+    /// Adds another protocol beside this one, under the same conditions. If either needs ordered links, both
+    /// get them.
+    #[must_use]
+    pub fn with_beside(&self, entry: &'static Entry) -> Self {
+        let beside = Beside::of(self.under(entry));
+        let network = self.network_for(&[self.entry, entry]);
+        Self { beside: Some(Box::new(beside)), network, ..self.clone() }
+    }
+
+    /// Puts the scenario beside itself. The second run can then get other weights, faults and settings.
+    #[must_use]
+    pub fn forked(&self) -> Self {
+        let fork = Fork { name: String::new(), weights: self.weights.clone(), faults: self.faults.clone() };
+        let beside = Beside { claims: Vec::new(), fork: Some(fork), ..Beside::of(self.clone()) };
+        Self { beside: Some(Box::new(beside)), network: self.network_for(&[self.entry]), ..self.clone() }
+    }
+
+    /// The fork of this scenario, if a second run of the same protocol has conditions of its own.
+    #[must_use]
+    pub fn fork(&self) -> Option<&Fork> {
+        let beside = self.beside.as_ref().filter(|beside| beside.entry == self.entry)?;
+        beside.fork.as_ref()
+    }
+
+    /// The same scenario with the two protocols exchanged; `None` if there is no second one.
+    #[must_use]
+    pub fn swapped(&self) -> Option<Self> {
+        let Beside {
+            entry,
+            thresholds,
+            quorums,
+            settings,
+            timers_by_hand,
+            changes,
+            interventions,
+            claims,
+            fork,
+        } = (**self.beside.as_ref()?).clone();
+        let own = |Fork { name, weights, faults }| {
+            let fork = Fork { name, weights: self.weights.clone(), faults: self.faults.clone() };
+            (weights, faults, Some(fork))
+        };
+        let (weights, faults, fork) =
+            fork.map_or_else(|| (self.weights.clone(), self.faults.clone(), None), own);
+        let mut other = Self {
+            weights,
+            faults,
+            entry,
+            thresholds,
+            quorums,
+            settings,
+            timers_by_hand,
+            changes,
+            interventions,
+            claims,
+            ..self.clone()
+        };
+        other.beside = Some(Box::new(Beside { fork, ..Beside::of(self.clone()) }));
+        Some(other)
+    }
+
+    /// The scenario without the second protocol.
+    #[must_use]
+    pub fn alone(&self) -> Self {
+        Self { beside: None, network: self.network_for(&[self.entry]), ..self.clone() }
+    }
+}
+
+/// The names of the messages that protocols send.
+pub(super) fn kinds_of(entries: &[&Entry]) -> Vec<&'static str> {
+    let kinds = entries.iter().flat_map(|entry| entry.spec.message_kinds().map(|(_, name)| name));
+    let mut each: Vec<&'static str> = Vec::new();
+    kinds.for_each(|kind| {
+        if !each.contains(&kind) {
+            each.push(kind);
+        }
+    });
+    each
+}
+
+/// The only field of `beside` that a document does not have itself.
+const FORK: &str = "fork";
+
+forms! {
+    /// A protocol's name, or an object with the fields of a document that belong to a protocol.
+    pub(super) struct Second: Box<Beside> {
+        read(place, run) => {
+            let (mut second, mut fork) = (plain_second(place, run)?, None);
+            if place.is(Value::is_object) {
+                let fields = own_fields(place)?;
+                fork = ForkForm.optional().take(&fields, FORK, run)?;
+                second.weights.clone_from(fork.as_ref().map_or(&run.weights, |fork| &fork.weights));
+                second.clients.clone_from(&run.clients);
+                document::read_fields(&fields, &mut second)?;
+            }
+            Ok(Box::new(Beside { fork, ..Beside::of(second) }))
+        };
+        write(beside, run) => {
+            let mut out = run.swapped().map(|second| document::write_fields(&OF_PROTOCOL, &second)).unwrap_or_default();
+            ForkForm.optional().put(&mut out, FORK, &beside.fork, run);
+            if out.len() == 1 { Protocol.write(&beside.entry, run) } else { out.into() }
+        };
+        schema(run) => {
+            let mut shapes = document::describe_fields(&OF_PROTOCOL, run);
+            shapes.field(FORK, "Weights and faults that only the second run has.", &ForkForm.optional(), run);
+            let object = schema::with(shapes.schema(), json!({ "allOf": [schema::reference("own")] }));
+            json!({ "anyOf": [Protocol.schema(run), object] })
+        };
+    }
+}
+
+object! {
+    /// A fork.
+    struct ForkForm: Fork, |fields, run|
+    [Fork { name, weights, faults }] => {
+        /// The name of the second run.
+        name: Plain(TITLE_MAX).or(String::new());
+        /// The weight of each node; by default as in the first run.
+        weights: OtherWeights.or_usual(run.weights.clone());
+        /// The faults; by default those of the first run.
+        faults: FAULTS.or_usual(run.faults.clone());
+    }
+}
+
+fn own_fields<'a>(place: &Place<'a>) -> Result<Fields<'a>, Refusal> {
+    place.fields(&[&OF_PROTOCOL[..], &[FORK]].concat())
+}
+
+/// Reads only the name of the second protocol, and gives its plain scenario with the usual thresholds for `run`.
+pub(super) fn plain_second(place: &Place<'_>, run: &Scenario) -> Result<Scenario, Refusal> {
+    let name = if place.is(Value::is_object) { &own_fields(place)?.need(PROTOCOL) } else { place };
+    let mut second = Scenario::plain(Protocol.read(name, run)?, run.weights.len());
+    second.thresholds = second.spec().usual(&run.weights);
+    Ok(second)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::catalogue::PROTOCOLS;
+    use crate::model::{NodeId, Op, Time};
+    use crate::sim::Which;
+
+    #[test]
+    fn the_conditions_are_kept_and_what_is_a_protocols_own_is_not() {
+        let (first, other) = (&PROTOCOLS[0], &PROTOCOLS[1]);
+        let mut scenario = Scenario::plain(first, 5);
+        scenario.weights = vec![3, 1, 1, 1, 1];
+        let ask = Intervention::Propose { node: NodeId(0), op: Op::Noop, at: Time(1) };
+        scenario.interventions = vec![Intervention::Drop { message: Which::Numbered(1), at: Time(1) }, ask];
+        scenario.timers_by_hand = true;
+        scenario.claims = vec![Claim::CLEAN];
+        let carried = scenario.under(other);
+        assert_eq!((carried.entry, &carried.weights), (other, &scenario.weights));
+        assert!(carried.thresholds.iter().all(|threshold| *threshold == 4), "{:?}", carried.thresholds);
+        assert_eq!(carried.interventions, [ask]);
+        assert!(!carried.timers_by_hand && carried.claims.is_empty());
+        scenario.thresholds[0] = 6;
+        assert_eq!(scenario.under(first).thresholds[0], 6, "a phase of the same name");
+    }
+
+    #[test]
+    fn swapping_twice_changes_nothing() {
+        let scenario = Scenario::plain(&PROTOCOLS[0], 5);
+        assert_eq!(scenario.swapped(), None);
+        let two = scenario.with_beside(&PROTOCOLS[1]);
+        let swapped = two.swapped().expect("there are two");
+        assert_eq!(swapped.entry, &PROTOCOLS[1]);
+        assert_eq!(swapped.swapped(), Some(two.clone()));
+        assert_eq!(two.alone(), scenario);
+    }
+
+    #[test]
+    fn a_fork_has_its_own_weights_and_faults() {
+        let scenario = crate::scenario::find("raft/leader-crash").expect("a scenario");
+        let forked = scenario.forked();
+        assert_eq!(forked.swapped().expect("two").alone().unsaid(), forked.alone().unsaid());
+        let mut other = forked.swapped().expect("two");
+        other.weights[0] = 7;
+        other.faults.clear();
+        let back = other.swapped().expect("two");
+        assert_eq!(back.alone(), forked.alone());
+        assert_eq!(back.swapped(), Some(other));
+        let text = crate::scenario::to_json(&back);
+        assert!(text.contains(r#""fork":{"weights":[7,2,1,1,1],"faults":[]}"#), "{text}");
+        assert_eq!(crate::scenario::from_json(&text), Ok(back));
+    }
+}

@@ -1,0 +1,148 @@
+//! Links, clocks and first logs in documents.
+
+use super::form::*;
+use super::law::Law;
+use crate::model::Term;
+use crate::scenario::{DRIFT_MAX, Found, LOG_MAX, OFFSET_MAX, TERM_MAX};
+use crate::sim::{Clock, Delay, Network};
+use std::collections::BTreeMap;
+
+object! {
+    /// The links.
+    pub(in crate::scenario) struct NetworkForm: Network, |fields, run|
+    [Network { delay, own: delays, clients, loss_ppm: loss, duplicate_ppm: duplicates, fifo }] => {
+        /// The time that a message takes from one node to another.
+        delay: Law.or(Network::default().delay);
+        /// Kinds of messages, by their names in the trace, that have a delay of their own.
+        delays: Delays.or(Vec::new());
+        /// The time that a request or an answer takes between a client and a node near it.
+        clients: Law.or(Network::default().clients);
+        /// The share of messages that are lost.
+        loss: Share.or(0);
+        /// The share of messages that arrive twice.
+        duplicates: Share.or(0);
+        /// Links like TCP: in order, nothing lost, broken by a crash. By default only if the protocol needs them.
+        fifo: Flag.or_usual(run.entry.fifo);
+    }
+}
+
+object! {
+    /// A clock.
+    pub(in crate::scenario) struct ClockForm: Clock, |fields, run|
+    [Clock { offset, drift_ppm }] => {
+        /// The time that the clock shows at the start.
+        offset: Micros(OFFSET_MAX).or(0);
+        /// The error of its rate, in parts per million; above 0 it is fast.
+        drift_ppm: Whole(-DRIFT_MAX as i32, DRIFT_MAX as i32).or(0);
+    }
+}
+
+forms! {
+    /// Delays by the names of messages.
+    struct Delays: Vec<(&'static str, Delay)> {
+        read(place, run) => {
+            let (kinds, mut delays) = (run.message_kinds(), Vec::new());
+            for (name, place) in place.fields(&kinds)?.iter() {
+                if let Some(kind) = kinds.iter().find(|kind| **kind == name) {
+                    delays.push((*kind, Law.read(&place, run)?));
+                }
+            }
+            Ok(delays)
+        };
+        write(delays, run) => {
+            let mut out = Object::default();
+            delays.iter().for_each(|(kind, delay)| Law.put(&mut out, kind, delay, run));
+            out.into()
+        };
+        schema(run) => json!({ "type": "object", "additionalProperties": Law.schema(run) });
+    }
+
+    /// The logs that nodes start with, by node.
+    pub(in crate::scenario) struct Logs: Vec<Vec<Term>> {
+        read(place, run) => {
+            if !run.takes_logs() {
+                return Err(refuse(place, words!("left out, as this protocol keeps no log"), words!("these logs")));
+            }
+            let logs = ByNode(Terms).read(place, run)?;
+            // All entries of a term come from the log of its leader. This implies Log Matching.
+            let mut before = BTreeMap::new();
+            for (node, log) in run.nodes().zip(&logs) {
+                for (start, term) in log.iter().enumerate().filter(|(start, term)| !log[..*start].ends_with(&[**term])) {
+                    let (earlier, other) = *before.entry(term).or_insert((&log[..start], node));
+                    if *earlier != log[..start] {
+                        let found = words!("those of {other} and {node}, which differ before term {term}", other, node, term);
+                        return Err(refuse(place, words!("logs that are equal before each term that both have"), found));
+                    }
+                }
+            }
+            Ok(logs)
+        };
+        write(logs, run) => ByNode(Terms).write(logs, run);
+        schema(run) => ByNode(Terms).schema(run);
+    }
+
+    /// A log, as the term of each entry.
+    struct Terms: Vec<Term> {
+        read(place, run) => {
+            let terms: Vec<Term> = TERMS.read(place, run)?.into_iter().map(Term).collect();
+            match terms.windows(2).find(|pair| pair[0] > pair[1]) {
+                Some(&[first, next]) => {
+                    Err(refuse(place, words!("terms that never fall"), words!("{next} after {first}", next, first)))
+                }
+                Some(_) | None => Ok(terms),
+            }
+        };
+        write(terms, run) => TERMS.write(&terms.iter().map(|term| term.0).collect(), run);
+        schema(run) => TERMS.schema(run);
+    }
+}
+
+fn refuse(place: &Place<'_>, expected: Words, found: Words) -> Refusal {
+    Refusal { found: Found::Value(found), ..place.refuse(expected) }
+}
+
+const TERMS: List<Whole<u32>> = List(Whole(1, TERM_MAX), 0, LOG_MAX);
+
+/// The clocks that are not exact, by node.
+pub(in crate::scenario) const CLOCKS: ByNode<ClockForm> = ByNode(ClockForm);
+
+/// An object with a value for some nodes. As a list, it ends with the last value that is not the default.
+pub(in crate::scenario) struct ByNode<F>(F);
+
+impl<F: Form<Value: Default + PartialEq>> Form for ByNode<F> {
+    type Value = Vec<F::Value>;
+
+    fn read(&self, place: &Place<'_>, run: &Scenario) -> Result<Self::Value, Refusal> {
+        let names: Vec<String> = run.nodes().map(|node| node.to_string()).collect();
+        let fields = place.fields(&names.iter().map(String::as_str).collect::<Vec<_>>())?;
+        let mut values = Vec::new();
+        for name in &names {
+            values.push(fields.get(name).map_or(Ok(F::Value::default()), |place| self.0.read(&place, run))?);
+        }
+        keep_nodes(&mut values, names.len());
+        Ok(values)
+    }
+
+    fn write(&self, values: &Self::Value, run: &Scenario) -> Json {
+        let mut out = Object::default();
+        for (node, value) in run.nodes().zip(values).filter(|(_, value)| **value != F::Value::default()) {
+            out.put(node.to_string(), self.0.write(value, run));
+        }
+        out.into()
+    }
+
+    #[cfg(not(target_arch = "wasm32"))]
+    fn schema(&self, run: &Scenario) -> serde_json::Value {
+        serde_json::json!({ "type": "object", "propertyNames": Node.schema(run), "additionalProperties": self.0.schema(run) })
+    }
+}
+
+/// Cuts a list with a value for each node to a number of nodes, and removes the defaults at its end.
+pub(crate) fn keep_nodes<T: Default + PartialEq>(values: &mut Vec<T>, nodes: usize) {
+    values.truncate(nodes);
+    while values.pop_if(|value| *value == T::default()).is_some() {}
+}
+
+pub(in crate::scenario) fn is_wrong(clock: &Clock) -> bool {
+    *clock != Clock::default()
+}

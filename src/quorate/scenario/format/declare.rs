@@ -1,0 +1,308 @@
+//! The macros that declare the parts of a document. The reader, the writer and the schema all follow from one
+//! declaration, as three separate functions: a program contains only those that it calls.
+//!
+//! `object!` and `variants!` take a Rust value in brackets, and a list of fields. The reader builds that value from
+//! the fields; the writer uses it as a pattern to take the value apart. Doc comments become the descriptions in the
+//! schema. Fields are read and written in the order of the list, which may contain:
+//!
+//! | entry | meaning |
+//! |---|---|
+//! | `name: form;` | a field; it is required unless its [`Form`](super::form::Form) ends in `.or(…)` or `.optional()` |
+//! | `name(earlier: Type): form;` | a field whose form depends on an earlier field |
+//! | `name { … }` | a field that is an object with these fields |
+//! | `..name: Variants;` | the fields of one of these variants |
+//! | `let part = …;` | at the end: a part of the value that the reader computes from the fields |
+//!
+//! These clauses may follow a form, in this order:
+//!
+//! | clause | meaning |
+//! |---|---|
+//! | `in part: [Pattern]` | the writer finds the field in this part, and leaves it out if the pattern does not match |
+//! | `get expression` | the writer computes the field |
+//! | `absent if condition => words` | the reader refuses the field, whatever its value |
+//! | `wrong if condition => words` | the reader refuses the value that it has just read |
+
+/// Declares forms by their three functions. `as "name"` makes a form a definition of the schema, which its doc
+/// comment describes.
+macro_rules! forms {
+    ($(
+        $(#[doc = $doc:literal])+
+        $vis:vis struct $form:ident $(($($part:ident: $part_type:ty),+))?: $type:ty $(as $def:literal)? {
+            read($place:pat, $reading:pat) => $read:expr;
+            write($value:pat, $writing:pat) => $write:expr;
+            schema($describing:pat) => $schema:expr;
+        }
+    )+) => {$(
+        $(#[doc = $doc])+
+        #[derive(Clone)]
+        $vis struct $form $(($(pub $part_type),+))?;
+
+        #[allow(unused_variables, unused_imports, reason = "each function needs only a part of the declaration")]
+        impl Form for $form {
+            type Value = $type;
+
+            fn read(&self, $place: &Place<'_>, $reading: &Scenario) -> Result<$type, Refusal> {
+                $(let Self($($part),+) = self.clone();)?
+                $read
+            }
+
+            fn write(&self, $value: &$type, $writing: &Scenario) -> Json {
+                $(let Self($($part),+) = self.clone();)?
+                $write
+            }
+
+            #[cfg(not(target_arch = "wasm32"))]
+            fn schema(&self, $describing: &Scenario) -> serde_json::Value {
+                use {serde_json::json, $crate::scenario::format::schema};
+                $(let Self($($part),+) = self.clone();)?
+                let (made, doc) = ($schema, concat!($($doc),+));
+                $(let made = schema::defined($def, schema::described(made, doc));)?
+                made
+            }
+        }
+    )+};
+}
+
+/// Declares the form of an object. A last line `schema(name) => …;` adds rules about several fields to its schema.
+macro_rules! object {
+    (
+        $(#[doc = $doc:literal])+
+        $vis:vis struct $form:ident: $type:ty $(as $def:literal)?, |$fields:ident, $run:ident|
+        [$($value:tt)+] => { $($list:tt)+ }
+        $(schema($schema:ident) => $amend:expr;)?
+    ) => {
+        forms! {
+            $(#[doc = $doc])+
+            $vis struct $form: $type $(as $def)? {
+                read(place, $run) => {
+                    let $fields = place.object(each!(names [] $($list)+))?;
+                    each!((read $fields $run) [] $($list)+);
+                    Ok($($value)+)
+                };
+                write($($value)+, $run) => written!($run $($list)+);
+                schema($run) => {
+                    let made = described!($run $($list)+).schema();
+                    $(let mut $schema = made; $amend; let made = $schema;)?
+                    made
+                };
+            }
+        }
+    };
+}
+
+/// Declares the form of an enum: an object whose first field, the tag, tells the variant. A last line
+/// `else Pattern => …;` writes the values that have no tag. `said` gives a variant words for use in sentences.
+macro_rules! variants {
+    (
+        $(#[doc = $doc:literal])+
+        $vis:vis struct $form:ident: $type:ty $(as $def:literal)?, |$run:ident|
+        $([$($value:tt)+] $(said $said:expr)? => { $(#[doc = $about:literal])+ $tag:ident $($list:tt)+ })+
+        $(else $other:pat => $write:expr;)?
+    ) => {
+        #[allow(dead_code, unused_variables, reason = "not every enum needs all of this")]
+        impl $form {
+            /// The tags of all variants.
+            $vis const TAGS: &[&str] = &[$(stringify!($tag)),+];
+            $vis const NAMES: Name = Name::OneOf(Self::TAGS, &[$(each!(names [] $(#[doc = $about])+ $tag $($list)+)),+]);
+
+            /// The tag of a value's variant.
+            $vis const fn tag(value: &$type) -> &'static str {
+                match value { $($($value)+ => stringify!($tag),)+ $($other => "")? }
+            }
+
+            /// The words for the variant with this tag, if it has any.
+            $vis fn said(tag: &str) -> Option<$crate::model::Text> {
+                $($(if tag == stringify!($tag) { return Some($said); })?)+
+                None
+            }
+
+            $vis fn read_among(fields: &Fields<'_>, $run: &Scenario) -> Result<$type, Refusal> {
+                match fields.one_of(Self::TAGS)? {
+                    $(stringify!($tag) => {
+                        each!((read fields $run) [] $(#[doc = $about])+ $tag $($list)+);
+                        Ok($($value)+)
+                    })+
+                    _ => unreachable!("every tag has an arm"),
+                }
+            }
+        }
+
+        forms! {
+            $(#[doc = $doc])+
+            $vis struct $form: $type $(as $def)? {
+                read(place, run) => Self::read_among(&place.object(&[Self::NAMES])?, run);
+                write(value, $run) => match value {
+                    $($($value)+ => written!($run $(#[doc = $about])+ $tag $($list)+),)+
+                    $($other => $write)?
+                };
+                schema($run) => schema::either([$(described!($run $(#[doc = $about])+ $tag $($list)+).schema()),+]);
+            }
+        }
+    };
+}
+
+/// Declares the fields at the top of a document: `"name" [MARKS]: form => member of the scenario`. Their defaults
+/// are those of `Scenario::plain`. `equal if` replaces `==` for a field that is only a part of its member, and
+/// `written if` replaces the comparison with the default.
+macro_rules! document {
+    (|$run:ident| $(
+        $(#[doc = $doc:literal])+ $name:literal $([$($mark:ident)+])?: $form:expr
+        $(=> $member:ident $(, equal if |$a:ident, $b:ident| $equal:expr)? $(, written if $written:expr)?)?;
+    )+) => {
+        /// The fields in the order in which they are written, and the marks of each.
+        const FIELDS: &[&str] = &[$($name),+];
+        const MARKS: &[u8] = &[$(0 $($(| $mark)+)?),+];
+
+        /// The number of fields with a mark.
+        const fn count(mark: u8) -> usize {
+            0 $($($(+ (mark == $mark) as usize)+)?)+
+        }
+
+        /// The names of the fields with a mark.
+        const fn marked<const N: usize>(mark: u8) -> [&'static str; N] {
+            let (mut names, mut found, mut field) = ([""; N], 0, 0);
+            while found < N {
+                names[found] = FIELDS[field];
+                found += (MARKS[field] & mark != 0) as usize;
+                field += 1;
+            }
+            names
+        }
+
+        /// Reads the fields of a stage: 0, `RARE` or `LAST`. Each stage is compiled without the readers of the others.
+        fn read_stage<const STAGE: u8>(fields: &Fields<'_>, $run: &mut Scenario) -> Result<(), Refusal> {
+            $(if const { STAGE == 0 $($(| $mark & (RARE | LAST))+)? } {
+                if fields.has($name) {
+                    $($run.$member =)? $form.take(fields, $name, $run)?;
+                }
+            })+
+            Ok(())
+        }
+
+        /// Whether a field differs between two scenarios.
+        pub(in crate::scenario) fn differs(name: &str, one: &Scenario, other: &Scenario) -> bool {
+            match name {
+                $($($name => !$crate::model::declare::first!(
+                    $({ let ($a, $b) = (&one.$member, &other.$member); $equal },)? one.$member == other.$member
+                ),)?)+
+                _ => false,
+            }
+        }
+
+        fn is_written(name: &str, $run: &Scenario, plain: &Scenario) -> bool {
+            match name {
+                $($($($name => $written,)?)?)+
+                _ => differs(name, $run, plain),
+            }
+        }
+
+        /// Writes a field, even if it has its default.
+        pub(in crate::scenario) fn write_field(name: &str, $run: &Scenario) -> Json {
+            match name {
+                $($name => $form.write(&($($run.$member)?), $run),)+
+                _ => Json::Leaf(Value::Null),
+            }
+        }
+
+        #[cfg(not(target_arch = "wasm32"))]
+        fn describe_field(name: &str, $run: &Scenario) -> (&'static str, Value) {
+            match name {
+                $($name => (concat!($($doc),+), $form.schema($run)),)+
+                _ => ("", Value::Null),
+            }
+        }
+    };
+}
+
+/// The JSON of a list of fields.
+macro_rules! written {
+    ($run:ident $($list:tt)+) => {{
+        let mut out = Object::default();
+        each!((write out $run) [] $($list)+);
+        Json::from(out)
+    }};
+}
+
+/// The [`Shapes`](super::schema::Shapes) of a list of fields.
+#[cfg(not(target_arch = "wasm32"))]
+macro_rules! described {
+    ($run:ident $($list:tt)+) => {{
+        let mut shapes = schema::Shapes::new();
+        each!((describe shapes $run) [] $($list)+);
+        shapes
+    }};
+}
+
+/// Parses a list of fields, collecting them in the brackets, and then does a job for each with `field!`.
+macro_rules! each {
+    ($job:tt [$($done:tt)*] ..$name:ident: $variants:ident; $($rest:tt)*) => {
+        each! { $job [$($done)* ($name ..$variants)] $($rest)* }
+    };
+    ($job:tt [$($done:tt)*] $(#[doc = $doc:literal])+ $name:ident { $($inner:tt)+ } $($rest:tt)*) => {
+        each! { $job [$($done)* ($name [$($doc)+] { $($inner)+ })] $($rest)* }
+    };
+    (
+        $job:tt [$($done:tt)*] $(#[doc = $doc:literal])+ $name:ident $(($earlier:ident: $type:ty))?: $form:expr
+        $(, in $part:ident: [$pattern:pat])? $(, get $get:expr)?
+        $(, absent if $absent:expr => $why:expr)? $(, wrong if $wrong:expr => $expected:expr)?; $($rest:tt)*
+    ) => {
+        each! { $job [$($done)* (
+            $name [$($doc)+] ($form $(, $earlier: $type)?) ($(in $part $pattern)? $(get $get)?)
+            ($($absent => $why)?; $($wrong => $expected)?)
+        )] $($rest)* }
+    };
+    (names [$($field:tt)+] $(let $($lets:tt)+)?) => { &[$(field!(name $field)),+] };
+    ((read $fields:ident $run:ident) [$($field:tt)+] $(let $($lets:tt)+)?) => {
+        $(field!(read $fields $run $field);)+
+        $(let $($lets)+)?
+    };
+    (($job:ident $out:ident $run:ident) [$($field:tt)+] $(let $($lets:tt)+)?) => { $(field!($job $out $run $field);)+ };
+}
+
+/// Names, reads, writes or describes a parsed field: variants, a nested object, or a value.
+macro_rules! field {
+    (name ($name:ident ..$variants:ident)) => { $variants::NAMES };
+    (name ($name:ident $($rest:tt)+)) => { Name::Field(stringify!($name)) };
+
+    (read $fields:ident $run:ident ($name:ident ..$variants:ident)) => {
+        let $name = $variants::read_among(&$fields, $run)?;
+    };
+    (read $fields:ident $run:ident ($name:ident $doc:tt { $($inner:tt)+ })) => {
+        let inner = $fields.need(stringify!($name)).object(each!(names [] $($inner)+))?;
+        each!((read inner $run) [] $($inner)+);
+    };
+    (read $fields:ident $run:ident (
+        $name:ident $doc:tt ($form:expr $(, $earlier:ident: $type:ty)?) $source:tt
+        ($($absent:expr => $why:expr)?; $($wrong:expr => $expected:expr)?)
+    )) => {
+        $(if $absent { $fields.forbid(stringify!($name), $why)?; })?
+        let $name = $form.take(&$fields, stringify!($name), $run)?;
+        $(if $wrong { $fields.forbid(stringify!($name), $expected)?; })?
+    };
+
+    (write $out:ident $run:ident ($name:ident ..$variants:ident)) => { $out.append($variants.write($name, $run)) };
+    (write $out:ident $run:ident ($name:ident $doc:tt { $($inner:tt)+ })) => {
+        $out.put(stringify!($name), written!($run $($inner)+))
+    };
+    (write $out:ident $run:ident ($name:ident $doc:tt ($form:expr) (in $part:ident $pattern:pat) $checks:tt)) => {
+        if let $pattern = $part { $form.put_given(&mut $out, stringify!($name), $name, $run) }
+    };
+    (write $out:ident $run:ident (
+        $name:ident $doc:tt ($form:expr $(, $earlier:ident: $type:ty)?) ($(get $get:expr)?) $checks:tt
+    )) => {
+        $(let $name = &$get;)?
+        $(let $earlier = <$type>::clone($earlier);)?
+        $form.put(&mut $out, stringify!($name), $name, $run);
+    };
+
+    (describe $shapes:ident $run:ident ($name:ident ..$variants:ident)) => { $shapes.branch($variants.schema($run)) };
+    (describe $shapes:ident $run:ident ($name:ident [$($doc:tt)+] { $($inner:tt)+ })) => {
+        $shapes.add(stringify!($name), concat!($($doc),+), described!($run $($inner)+).schema(), true)
+    };
+    (describe $shapes:ident $run:ident (
+        $name:ident [$($doc:tt)+] ($form:expr $(, $earlier:ident: $type:ty)?) $source:tt $checks:tt
+    )) => {
+        $(let $earlier = <$type>::default();)?
+        $shapes.field(stringify!($name), concat!($($doc),+), &$form, $run);
+    };
+}

@@ -1,0 +1,341 @@
+//! The scenario document: JSON that a person can write by hand.
+//!
+//! Times are in milliseconds with up to three decimals, nodes are named `S1`, `S2`…, and a field that is left
+//! out has its default, so a document contains only what is special about its scenario. Documents are
+//! untrusted: every number has a range, every list a maximum length, every name a table, and an unknown field
+//! is refused by name.
+
+use super::client::ClientForm;
+use super::conditions::{CLOCKS, Logs, NetworkForm, is_wrong};
+use super::fault::FAULTS;
+use super::form::*;
+use super::hand::Hand;
+use super::law::Law;
+use super::quorums::QuorumsForm;
+#[cfg(not(target_arch = "wasm32"))]
+use super::schema::{Shapes, with, with_default};
+use super::settings::{Flaws, SettingsForm};
+use super::votes::{ChangeForm, EqualWeights, Thresholds, WEIGHTS};
+use crate::catalogue::{self, Entry, PROTOCOLS};
+use crate::scenario::beside::{Second, plain_second};
+use crate::scenario::claims::claim::CLAIMS;
+use crate::scenario::series::Sweep;
+use crate::scenario::story::{Beat, Invalid, Story};
+use crate::scenario::{
+    Beside, CHANGES_MAX, CLIENTS_MAX, DURATION_LEAST, DURATION_MAX, ID_MAX, INTERVENTIONS_MAX, LINK_MAX,
+    TEXT_MAX, TITLE_MAX,
+};
+use serde_json::Value;
+use std::sync::OnceLock;
+
+/// The document version that is written and accepted.
+const VERSION: u32 = 1;
+/// The greatest seed that every JSON reader keeps exact as a number; greater ones are written as strings.
+const SEED_NUMBER_MAX: u64 = 1 << 53;
+/// The number of nodes if a document gives neither `nodes` nor `weights`.
+pub const NODES_USUAL: usize = 5;
+/// The field that is read before all others, as their defaults depend on it.
+pub(in crate::scenario) const PROTOCOL: &str = "protocol";
+
+/// Marks a field that every document has.
+const REQUIRED: u8 = 1;
+/// Marks a field that a goal's solution may change.
+const RUN: u8 = 2;
+/// Marks a field that a second protocol has for itself.
+const OWN: u8 = 4;
+/// Marks a field that the first picture of the page does without. It is read after the unmarked ones.
+const RARE: u8 = 8;
+/// Marks a field that is read last, as it refers to the complete run.
+const LAST: u8 = 16;
+
+document! {
+    |run|
+    /// The address of this schema, for editors. It is not kept.
+    "$schema": Ignored;
+    /// The version of the format.
+    "version" [REQUIRED]: Version;
+    /// Its name in the gallery.
+    "id": Id => id;
+    /// The title, in one line.
+    "title": Translated(TITLE_MAX) => title;
+    /// A paragraph that says what to look at.
+    "text": Translated(TEXT_MAX) => text;
+    /// The protocol that the nodes run.
+    "protocol" [REQUIRED OWN]: Protocol => entry;
+    /// The number of nodes, each with weight 1.
+    "nodes": EqualWeights => weights,
+        written if run.weights.len() != NODES_USUAL && run.weights.iter().all(|weight| *weight == 1);
+    /// The weight of each node.
+    "weights" [RUN]: WEIGHTS => weights;
+    /// The weight that a quorum of each phase needs; by default more than half of the total, or of the usual number
+    /// of copies if that is less.
+    "thresholds" [RUN OWN]: Thresholds(usual_thresholds(run)) => thresholds,
+        written if run.thresholds != usual_thresholds(run);
+    /// Quorums that votes do not decide.
+    "quorums" [RUN OWN RARE]: QuorumsForm => quorums;
+    /// The protocol's settings.
+    "settings" [RUN OWN]: SettingsForm => settings, equal if |a, b| a.has_values_of(b);
+    /// The flaws of the protocol that are switched on.
+    "flaws" [RUN OWN]: Flaws => settings, equal if |a, b| a.flaws().eq(b.flaws());
+    /// The seed of all random numbers.
+    "seed" [RUN]: Seed => seed;
+    /// The length of the run.
+    "duration" [RUN]: Length(DURATION_LEAST, DURATION_MAX) => duration;
+    /// The moment shown when the scenario opens.
+    "start": MOMENT => start;
+    /// The links between nodes, and between clients and nodes.
+    "network" [RUN]: NetworkForm => network;
+    /// The time that a write to disk takes.
+    "disk" [RUN]: Law => disk;
+    /// Clocks that are wrong, by node.
+    "clocks" [RUN RARE]: CLOCKS => clocks, written if run.clocks.iter().any(is_wrong);
+    /// The logs that nodes start with, by node: the term, round or epoch of each entry. The entries change no value,
+    /// and none is known to be committed. Every node starts in the highest of these terms. The explorer starts
+    /// without them.
+    "logs" [RUN RARE]: Logs => logs, written if run.takes_logs() && run.logs.iter().any(|log| !log.is_empty());
+    /// Whether timers run out and clients ask again on their own, or only by hand.
+    "timers" [RUN OWN]: Choice([("run", false), ("by-hand", true)]) => timers_by_hand;
+    /// The clients; by default a single usual one.
+    "clients" [RUN]: List(ClientForm, 0, CLIENTS_MAX) => clients;
+    /// The faults.
+    "faults" [RUN]: FAULTS => faults;
+    /// Changes of weights and thresholds during the run.
+    "changes" [OWN RARE]: List(ChangeForm, 0, CHANGES_MAX) => changes;
+    /// Interventions on single messages and nodes.
+    "by_hand" [RUN OWN RARE]: List(Hand, 0, INTERVENTIONS_MAX) => interventions;
+    /// Claims about the run, which tests check.
+    "claims" [OWN]: CLAIMS => claims;
+    /// A second protocol under the same conditions: its name, or an object with its own fields.
+    "beside" [RARE]: Second.optional() => beside;
+    /// The story of the run, step by step.
+    "story" [LAST]: Story => story;
+    /// Runs that differ in some fields and in their seeds, as `quorate sweep` carries them out.
+    "sweep" [RARE]: Sweep.optional() => sweep;
+    /// The next lesson: the name of a gallery scenario, or a link.
+    "next": Plain(LINK_MAX) => next;
+}
+
+/// The fields of a document that determine the run, and that a solution may change.
+pub const OF_RUN: [&str; count(RUN)] = marked(RUN);
+/// The fields of a document that a second protocol has for itself.
+pub(in crate::scenario) const OF_PROTOCOL: [&str; count(OWN)] = marked(OWN);
+
+/// Reads a document.
+///
+/// # Errors
+/// Names the place and what belongs there, if the text is not JSON or not a valid scenario. Never panics.
+pub fn from_json(text: &str) -> Result<Scenario, Refusal> {
+    read(&crate::scenario::parse(text)?)
+}
+
+/// Reads a document from parsed JSON.
+pub(in crate::scenario) fn read(value: &Value) -> Result<Scenario, Refusal> {
+    let fields = Place::root(value).fields(FIELDS)?;
+    version(&fields.need("version"))?;
+    let mut run = Scenario::plain(entry(&fields.need(PROTOCOL))?, NODES_USUAL);
+    if fields.has("weights") {
+        fields.forbid("nodes", words!("left out, as `weights` has one for each node"))?;
+    }
+    // `network` may name messages of the second protocol, which is read in full later.
+    let second = fields.get("beside").and_then(|place| plain_second(&place, &run).ok());
+    run.beside = second.map(|second| Box::new(Beside::of(second)));
+    read_fields(&fields, &mut run)?;
+    Ok(run)
+}
+
+/// Reads the fields that are present into a plain scenario.
+pub(in crate::scenario) fn read_fields(fields: &Fields<'_>, run: &mut Scenario) -> Result<(), Refusal> {
+    read_stage::<0>(fields, run)?;
+    if !fields.has("thresholds") {
+        run.thresholds = usual_thresholds(run);
+    }
+    let first = |mark: u8| {
+        FIELDS
+            .iter()
+            .zip(MARKS)
+            .filter(|(_, marks)| *marks & mark != 0)
+            .find_map(|(name, _)| fields.get(name))
+    };
+    if let Some(place) = first(RARE) {
+        (needed(&place)?.rare)(fields, run)?;
+    }
+    if let Some(place) = first(LAST) {
+        let read = if cfg!(feature = "story") { read_stage::<LAST> } else { needed(&place)?.story };
+        read(fields, run)?;
+    }
+    Ok(())
+}
+
+/// Writes a document as compactly as possible, for links.
+#[must_use]
+pub fn to_json(scenario: &Scenario) -> String {
+    Json::from(write_fields(FIELDS, scenario)).compact()
+}
+
+/// Writes a document laid out for people to read and edit, for files. A very large one is written on one line, so that
+/// it is not too large to be read again.
+#[must_use]
+pub fn to_json_pretty(scenario: &Scenario) -> String {
+    let json = Json::from(write_fields(FIELDS, scenario));
+    let compact = json.compact();
+    let pretty = (compact.len() <= crate::scenario::DOCUMENT_MAX / 2).then(|| json.pretty());
+    pretty.filter(|pretty| pretty.len() <= crate::scenario::DOCUMENT_MAX).unwrap_or(compact)
+}
+
+/// Writes these fields, except for those that have their default.
+pub(in crate::scenario) fn write_fields(names: &[&'static str], run: &Scenario) -> Object {
+    let (plain, mut out) = (Scenario::plain(run.entry, run.weights.len()), Object::default());
+    for name in names.iter().filter(|name| is_required(name) || is_written(name, run, &plain)) {
+        out.put(*name, write_field(name, run));
+    }
+    out
+}
+
+/// The schema of a document.
+#[cfg(not(target_arch = "wasm32"))]
+pub(in crate::scenario) fn schema(run: &Scenario) -> Value {
+    let whole = serde_json::json!({
+        "title": "Quorate scenario",
+        "description": "A simulated cluster: its quorums, its faults, and the claims of its author. Times are in milliseconds, to the microsecond.",
+        "dependentSchemas": { "weights": { "properties": { "nodes": false } } },
+    });
+    with(describe_fields(FIELDS, run).schema(), whole)
+}
+
+/// Describes an object with these fields.
+#[cfg(not(target_arch = "wasm32"))]
+pub(in crate::scenario) fn describe_fields(names: &[&str], run: &Scenario) -> Shapes {
+    let (plain, mut shapes) = (Scenario::plain(run.entry, NODES_USUAL), Shapes::new());
+    for name in names {
+        let (description, schema) = describe_field(name, run);
+        let schema =
+            if is_required(name) { schema } else { with_default(schema, &write_field(name, &plain)) };
+        shapes.add(name, description, schema, is_required(name));
+    }
+    shapes
+}
+
+fn is_required(name: &str) -> bool {
+    const { marked::<{ count(REQUIRED) }>(REQUIRED) }.contains(&name)
+}
+
+fn usual_thresholds(run: &Scenario) -> Vec<u32> {
+    run.spec().usual(&run.weights)
+}
+
+/// The readers that the first picture of the page does without.
+pub(in crate::scenario) struct Late {
+    /// Reads the [`RARE`] fields into a scenario.
+    rare: fn(&Fields<'_>, &mut Scenario) -> Result<(), Refusal>,
+    /// Reads the story into a scenario.
+    story: fn(&Fields<'_>, &mut Scenario) -> Result<(), Refusal>,
+    /// Reads the document in a link.
+    pub unpack: fn(&str) -> Result<Scenario, Refusal>,
+    /// Checks the solutions of a story, by writing the scenario and reading it again.
+    pub invalid: fn(&Scenario, &[Beat]) -> Vec<Invalid>,
+}
+
+static LATE: Late = Late {
+    rare: read_stage::<RARE>,
+    story: read_stage::<LAST>,
+    unpack: super::link::unpack,
+    invalid: Scenario::invalid_solutions,
+};
+static KNOWN: OnceLock<&Late> = OnceLock::new();
+
+/// The late readers. In a page with parts they come with [`fill`], and their code with the part that calls that.
+pub(in crate::scenario) fn late() -> Option<&'static Late> {
+    if cfg!(feature = "parts") { KNOWN.get().copied() } else { Some(&LATE) }
+}
+
+/// The late readers, or the refusal of a field that needs them.
+fn needed(place: &Place<'_>) -> Result<&'static Late, Refusal> {
+    late().ok_or_else(|| place.refuse(words!("left out until the page is loaded")))
+}
+
+/// Makes all documents readable in a page that is split into parts.
+pub fn fill() {
+    _ = KNOWN.set(&LATE);
+    crate::quorum::fill();
+}
+
+forms! {
+    /// A value that is not kept.
+    struct Ignored: () {
+        read(_, _) => Ok(());
+        write(_, _) => "".into();
+        schema(_) => json!({ "type": "string" });
+    }
+
+    /// The version of the format.
+    struct Version: () {
+        read(place, _) => version(place);
+        write(_, _) => VERSION.into();
+        schema(_) => json!({ "const": VERSION });
+    }
+
+    /// A name in the gallery.
+    struct Id: String {
+        read(place, _) => name(place);
+        write(id, _) => id.as_str().into();
+        schema(_) => schema::pattern(&format!("^[a-z0-9/-]{{0,{ID_MAX}}}$"));
+    }
+
+    /// The name of a protocol.
+    pub(in crate::scenario) struct Protocol: &'static Entry {
+        read(place, _) => entry(place);
+        write(entry, _) => entry.spec.id.into();
+        schema(_) => schema::names(&protocol_names());
+    }
+
+    /// A seed: a number, or its digits as a text.
+    struct Seed: u64 {
+        read(place, _) => seed(place);
+        write(seed, _) => if *seed <= SEED_NUMBER_MAX { (*seed).into() } else { seed.to_string().into() };
+        schema(run) => json!({ "anyOf": [Whole(0, SEED_NUMBER_MAX as i64).schema(run), schema::pattern("^[0-9]{1,20}$")] });
+    }
+}
+
+fn version(place: &Place<'_>) -> Result<(), Refusal> {
+    let is_known = place.is(|version| version.as_u64() == Some(VERSION.into()));
+    if is_known { Ok(()) } else { Err(place.refuse(words!("1, the version that is read here"))) }
+}
+
+fn protocol_names() -> Vec<&'static str> {
+    PROTOCOLS.iter().map(|entry| entry.id).collect()
+}
+
+fn entry(place: &Place<'_>) -> Result<&'static Entry, Refusal> {
+    let names = protocol_names();
+    let found = place.choice(&names)?;
+    let entry = catalogue::find(names[found]).filter(|entry| entry.details().is_some());
+    entry.ok_or_else(|| place.refuse(words!("a protocol that is loaded")))
+}
+
+fn name(place: &Place<'_>) -> Result<String, Refusal> {
+    let fits = |id: &&str| {
+        id.len() <= ID_MAX && id.bytes().all(|c| matches!(c, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'/'))
+    };
+    place
+        .value()
+        .and_then(Value::as_str)
+        .filter(fits)
+        .map(str::to_owned)
+        .ok_or_else(|| place.refuse(words!("a name of at most {ID_MAX} of a–z, 0–9, - and /", ID_MAX)))
+}
+
+pub(crate) fn seed(place: &Place<'_>) -> Result<u64, Refusal> {
+    let number = match place.value() {
+        Some(Value::Number(number)) => number.as_u64().filter(|seed| *seed <= SEED_NUMBER_MAX),
+        // Digits only: `parse` would also accept a sign.
+        Some(Value::String(text)) if text.len() <= 20 && text.bytes().all(|digit| digit.is_ascii_digit()) => {
+            text.parse().ok()
+        }
+        None | Some(Value::String(_) | Value::Null | Value::Bool(_) | Value::Array(_) | Value::Object(_)) => {
+            None
+        }
+    };
+    number.ok_or_else(|| {
+        place.refuse(words!("a whole number from 0 to 2⁵³, or one up to {max} as a text", max = u64::MAX))
+    })
+}

@@ -1,0 +1,135 @@
+//! Faults in documents: what breaks, and from when until when.
+
+use super::form::*;
+use super::law::Law;
+use super::reader::ms_text;
+use crate::model::{NodeId, NodeSet, Span, Time};
+use crate::scenario::{FAULTS_MAX, JUMP_MAX, Planned, UNTIL_MAX};
+use crate::sim::{Fault, FaultKind};
+
+/// The faults of a run.
+pub(in crate::scenario) const FAULTS: List<FaultForm> = List(FaultForm, 0, FAULTS_MAX);
+
+object! {
+    /// A fault, and the window of time in which it lasts.
+    pub(in crate::scenario) struct FaultForm: Planned as "fault", |fields, run|
+    [Planned { fault: Fault { kind, from, until }, enabled }] => {
+        ..kind: Breakage;
+        /// The start.
+        from: MOMENT;
+        /// The end; by default never.
+        until: Moment(Time(0), UNTIL_MAX).optional(), wrong if until.is_some_and(|until| until <= from)
+            => words!("a time after `from` ({from} ms)", from = ms_text(Span(from.0)));
+        /// Whether the node loses its disk as well.
+        amnesia: Flag.or(false), in kind: [FaultKind::Crash { amnesia, .. }],
+            absent if !matches!(kind, FaultKind::Crash { .. }) => words!("left out, as only a `crash` has it");
+        /// Whether the fault happens. If not, it only stays in the list.
+        enabled: Flag.or(true);
+
+        let kind = if let FaultKind::Crash { node, .. } = kind { FaultKind::Crash { node, amnesia } } else { kind };
+    }
+    schema(fault) => for shape in fault["oneOf"].as_array_mut().into_iter().flatten() {
+        if let Some(fields) = shape["properties"].as_object_mut().filter(|fields| !fields.contains_key("crash")) {
+            fields.remove("amnesia");
+        }
+    };
+}
+
+variants! {
+    /// The kind of a fault, and the nodes or links that it hits.
+    pub(in crate::scenario) struct Breakage: FaultKind, |run|
+    [FaultKind::Crash { node: crash, amnesia }] said text!("a crash") => {
+        /// The node stops, loses everything that is not on disk, and starts again.
+        crash: Node;
+        // Documents have it after the window, so `FaultForm` reads it.
+        let amnesia = false;
+    }
+    [FaultKind::Pause { node: pause }] said text!("a pause") => {
+        /// The node stands still, keeps everything, and continues.
+        pause: Node;
+    }
+    [FaultKind::Partition { groups: partition }] said text!("a partition") => {
+        /// Groups of nodes that cannot reach each other; all nodes that are in none form another one.
+        partition: Groups;
+    }
+    [FaultKind::Cut { from, to }] said text!("a cut link") => {
+        /// Messages in one direction are lost.
+        cut {
+            /// The senders; by default all nodes.
+            from: some_or_all(run);
+            /// The receivers; by default all nodes.
+            to: some_or_all(run);
+        }
+    }
+    [FaultKind::Slow { from, to, extra: by }] said text!("a slow link") => {
+        /// Messages take longer.
+        slow {
+            /// The senders; by default all nodes.
+            from: some_or_all(run);
+            /// The receivers; by default all nodes.
+            to: some_or_all(run);
+            /// The additional delay.
+            by: Law;
+        }
+    }
+    [FaultKind::Loss { ppm: loss }] said text!("a loss of messages") => {
+        /// The share of messages that are lost, on every link.
+        loss: Share;
+    }
+    [FaultKind::Jump { nodes, by_ms: by }] said text!("a clock jump") => {
+        /// Clocks jump, and return at the end.
+        jump {
+            /// The nodes whose clocks jump; by default all.
+            nodes: some_or_all(run);
+            /// The size of the jump in ms: forward, or (below 0) back.
+            by: Whole(-JUMP_MAX as i32, JUMP_MAX as i32);
+        }
+    }
+}
+
+fn some_or_all(run: &Scenario) -> Or<Nodes> {
+    Nodes.or_usual(NodeSet::full(run.weights.len()))
+}
+
+forms! {
+    /// Groups that have no node in common.
+    struct Groups: Vec<NodeSet> {
+        read(place, run) => {
+            let (nodes, mut groups) = (run.weights.len(), Vec::new());
+            for group in place.items(1, nodes)? {
+                let set = group.node_set(1, nodes)?;
+                if groups.iter().any(|other| !set.and(*other).is_empty()) {
+                    return Err(group.refuse(words!("nodes that are in no other group")));
+                }
+                groups.push(set);
+            }
+            Ok(groups)
+        };
+        write(groups, run) => List(Nodes, 1, run.weights.len()).write(groups, run);
+        schema(run) => List(Nodes, 1, run.weights.len()).schema(run);
+    }
+}
+
+/// The faults that hit one node rather than links.
+pub(in crate::scenario) const AT_NODES: [&str; 2] = ["crash", "pause"];
+
+/// A kind of fault, as it stands in a sentence: "…hits S1", "S1 发生…".
+pub(in crate::scenario) fn said(name: &str) -> Words {
+    Words::from(Breakage::said(name).unwrap_or(text!("a fault")))
+}
+
+/// Whether the fault hits `node` itself or one of its links, in a cluster of `nodes` nodes.
+pub(in crate::scenario) fn hits(kind: &FaultKind, node: NodeId, nodes: usize) -> bool {
+    match kind {
+        FaultKind::Crash { node: own, .. } | FaultKind::Pause { node: own } => *own == node,
+        FaultKind::Partition { groups } => {
+            let grouped = groups.iter().fold(NodeSet::EMPTY, |all, group| all.or(*group));
+            let rest = NodeSet::full(nodes).minus(grouped);
+            let own = groups.iter().find(|group| group.contains(node)).copied().unwrap_or(rest);
+            own.len() < nodes
+        }
+        FaultKind::Cut { from, to } | FaultKind::Slow { from, to, .. } => from.or(*to).contains(node),
+        FaultKind::Loss { .. } => true,
+        FaultKind::Jump { nodes, .. } => nodes.contains(node),
+    }
+}

@@ -1,0 +1,338 @@
+//! Forms: the ways in which values stand in documents. This file has the general ones, and exports all that the
+//! macros of [`super::declare`] need.
+
+pub(in crate::scenario) use super::reader::{Fields, Name, Place};
+pub(in crate::scenario) use super::writer::{Json, Object};
+pub(in crate::scenario) use crate::scenario::{Refusal, Scenario, Words, words};
+
+use crate::model::{Lang, NodeId, NodeSet, Span, SpanRange, Spec, Time};
+use crate::scenario::DURATION_MAX;
+use serde_json::Value;
+#[cfg(not(target_arch = "wasm32"))]
+use {super::schema, serde_json::json};
+
+/// A kind of value with its range. `run` is the scenario that the value belongs to, as far as it has been read.
+pub(in crate::scenario) trait Form: Sized {
+    /// The value in Rust.
+    type Value;
+
+    /// Whether a field of this form must be present.
+    #[cfg(not(target_arch = "wasm32"))]
+    const REQUIRED: bool = true;
+
+    fn read(&self, place: &Place<'_>, run: &Scenario) -> Result<Self::Value, Refusal>;
+
+    fn write(&self, value: &Self::Value, run: &Scenario) -> Json;
+
+    /// The JSON Schema. Here `run` has the greatest number of nodes.
+    #[cfg(not(target_arch = "wasm32"))]
+    fn schema(&self, run: &Scenario) -> Value;
+
+    /// Reads a field of an object.
+    fn take(&self, fields: &Fields<'_>, name: &str, run: &Scenario) -> Result<Self::Value, Refusal> {
+        self.read(&fields.need(name), run)
+    }
+
+    /// Writes a field of an object, unless it can be left out.
+    fn put(&self, out: &mut Object, name: &'static str, value: &Self::Value, run: &Scenario) {
+        out.put(name, self.write(value, run));
+    }
+
+    /// Gives a field a default.
+    fn or(self, default: Self::Value) -> Or<Self> {
+        Or(self, default, Shown::InSchema)
+    }
+
+    /// Gives a field a default that depends on the scenario, so that the schema cannot state it.
+    fn or_usual(self, default: Self::Value) -> Or<Self> {
+        Or(self, default, Shown::Nowhere)
+    }
+
+    /// Gives a field a default that the writer does not leave out.
+    fn or_written(self, default: Self::Value) -> Or<Self> {
+        Or(self, default, Shown::Everywhere)
+    }
+
+    /// Makes a field `None` if it is left out.
+    fn optional(self) -> Optional<Self> {
+        Optional(self)
+    }
+}
+
+/// A form with a default.
+pub(in crate::scenario) struct Or<F: Form>(F, F::Value, Shown);
+
+/// The places that spell out a default.
+#[derive(PartialEq)]
+enum Shown {
+    Nowhere,
+    InSchema,
+    Everywhere,
+}
+
+impl<F: Form<Value: Clone + PartialEq>> Or<F> {
+    /// Writes a field that an `in` clause has found.
+    pub(in crate::scenario) fn put_given(
+        &self,
+        out: &mut Object,
+        name: &'static str,
+        value: &F::Value,
+        run: &Scenario,
+    ) {
+        self.put(out, name, value, run);
+    }
+}
+
+impl<F: Form<Value: Clone + PartialEq>> Form for Or<F> {
+    type Value = F::Value;
+    #[cfg(not(target_arch = "wasm32"))]
+    const REQUIRED: bool = false;
+
+    fn read(&self, place: &Place<'_>, run: &Scenario) -> Result<F::Value, Refusal> {
+        if place.value().is_some() { self.0.read(place, run) } else { Ok(self.1.clone()) }
+    }
+
+    fn write(&self, value: &F::Value, run: &Scenario) -> Json {
+        self.0.write(value, run)
+    }
+
+    fn put(&self, out: &mut Object, name: &'static str, value: &F::Value, run: &Scenario) {
+        if *value != self.1 || self.2 == Shown::Everywhere {
+            self.0.put(out, name, value, run);
+        }
+    }
+
+    #[cfg(not(target_arch = "wasm32"))]
+    fn schema(&self, run: &Scenario) -> Value {
+        let schema = self.0.schema(run);
+        if self.2 == Shown::Nowhere {
+            schema
+        } else {
+            schema::with_default(schema, &self.write(&self.1, run))
+        }
+    }
+}
+
+/// A form whose value may be missing.
+pub(in crate::scenario) struct Optional<F>(F);
+
+impl<F: Form> Optional<F> {
+    /// Writes a field that is not missing.
+    pub(in crate::scenario) fn put_given(
+        &self,
+        out: &mut Object,
+        name: &'static str,
+        value: &F::Value,
+        run: &Scenario,
+    ) {
+        self.0.put(out, name, value, run);
+    }
+}
+
+impl<F: Form> Form for Optional<F> {
+    type Value = Option<F::Value>;
+    #[cfg(not(target_arch = "wasm32"))]
+    const REQUIRED: bool = false;
+
+    fn read(&self, place: &Place<'_>, run: &Scenario) -> Result<Self::Value, Refusal> {
+        if place.value().is_some() { self.0.read(place, run).map(Some) } else { Ok(None) }
+    }
+
+    fn write(&self, value: &Self::Value, run: &Scenario) -> Json {
+        value.as_ref().map_or(Json::Leaf(Value::Null), |value| self.0.write(value, run))
+    }
+
+    fn put(&self, out: &mut Object, name: &'static str, value: &Self::Value, run: &Scenario) {
+        if let Some(value) = value {
+            self.put_given(out, name, value, run);
+        }
+    }
+
+    #[cfg(not(target_arch = "wasm32"))]
+    fn schema(&self, run: &Scenario) -> Value {
+        self.0.schema(run)
+    }
+}
+
+/// A list: the form of its items, and their least and greatest number.
+pub(in crate::scenario) struct List<F>(pub F, pub usize, pub usize);
+
+// Plain loops: `collect` would add several functions to the page for each kind of item.
+impl<F: Form> Form for List<F> {
+    type Value = Vec<F::Value>;
+
+    fn read(&self, place: &Place<'_>, run: &Scenario) -> Result<Self::Value, Refusal> {
+        let mut values = Vec::new();
+        for item in &place.items(self.1, self.2)? {
+            values.push(self.0.read(item, run)?);
+        }
+        Ok(values)
+    }
+
+    fn write(&self, values: &Self::Value, run: &Scenario) -> Json {
+        let mut items = Vec::new();
+        for value in values {
+            items.push(self.0.write(value, run));
+        }
+        Json::List(items)
+    }
+
+    #[cfg(not(target_arch = "wasm32"))]
+    fn schema(&self, run: &Scenario) -> Value {
+        json!({ "type": "array", "items": self.0.schema(run), "minItems": self.1, "maxItems": self.2 })
+    }
+}
+
+/// A whole number from the first to the second.
+pub(in crate::scenario) struct Whole<T>(pub T, pub T);
+
+impl<T: Copy + Into<i64> + TryFrom<i64>> Form for Whole<T> {
+    type Value = T;
+
+    fn read(&self, place: &Place<'_>, _: &Scenario) -> Result<T, Refusal> {
+        // A number between the bounds fits their type.
+        Ok(place.whole(self.0.into(), self.1.into())?.try_into().unwrap_or(self.0))
+    }
+
+    fn write(&self, value: &T, _: &Scenario) -> Json {
+        Json::from(T::into(*value))
+    }
+
+    #[cfg(not(target_arch = "wasm32"))]
+    fn schema(&self, _: &Scenario) -> Value {
+        json!({ "type": "integer", "minimum": self.0.into(), "maximum": self.1.into() })
+    }
+}
+
+/// One of several names, each with the value that it stands for.
+pub(in crate::scenario) struct Choice<T, const N: usize>(pub [(&'static str, T); N]);
+
+impl<T: Copy + PartialEq, const N: usize> Form for Choice<T, N> {
+    type Value = T;
+
+    fn read(&self, place: &Place<'_>, _: &Scenario) -> Result<T, Refusal> {
+        Ok(self.0[place.choice(&self.0.map(|(name, _)| name))?].1)
+    }
+
+    fn write(&self, value: &T, _: &Scenario) -> Json {
+        self.0.iter().find(|(_, known)| known == value).map_or("?", |(name, _)| name).into()
+    }
+
+    #[cfg(not(target_arch = "wasm32"))]
+    fn schema(&self, _: &Scenario) -> Value {
+        schema::names(&self.0.map(|(name, _)| name))
+    }
+}
+
+/// Any moment of the longest run.
+pub(in crate::scenario) const MOMENT: Moment = Moment(Time(0), DURATION_MAX);
+
+forms! {
+    /// `true` or `false`.
+    pub(in crate::scenario) struct Flag: bool {
+        read(place, _) => place.flag();
+        write(flag, _) => (*flag).into();
+        schema(_) => json!({ "type": "boolean" });
+    }
+
+    /// A number with up to six decimals.
+    pub(in crate::scenario) struct Decimal(least: f64, most: f64): f64 {
+        read(place, _) => place.decimal(least, most);
+        write(number, _) => Json::decimal(*number);
+        schema(_) => json!({
+            "type": "number", "minimum": Json::decimal(least).value(), "maximum": Json::decimal(most).value(),
+        });
+    }
+
+    /// A share from 0 to 1, exact to one part in a million.
+    pub(in crate::scenario) struct Share: u32 as "share" {
+        read(place, _) => place.decimal(0.0, 1.0).map(|share| (share * 1e6).round() as u32);
+        write(ppm, _) => Json::decimal(f64::from(*ppm) / 1e6);
+        schema(run) => Decimal(0.0, 1.0).schema(run);
+    }
+
+    /// A length of time, in ms.
+    pub(in crate::scenario) struct Length(least: Span, most: Span): Span {
+        read(place, _) => place.span(least, most);
+        write(span, _) => Json::ms(*span);
+        schema(run) => Decimal(least.as_ms(), most.as_ms()).schema(run);
+    }
+
+    /// A length of time in ms that is kept as a number of µs.
+    pub(in crate::scenario) struct Micros(most: Span): u64 {
+        read(place, _) => place.span(Span(0), most).map(|span| span.0);
+        write(us, _) => Json::ms(Span(*us));
+        schema(run) => Length(Span(0), most).schema(run);
+    }
+
+    /// A moment, in ms since the start of the run.
+    pub(in crate::scenario) struct Moment(first: Time, last: Span): Time {
+        read(place, _) => place.span(Span(first.0), last).map(|span| Time(span.0));
+        write(time, _) => Json::ms(Span(time.0));
+        schema(run) => Length(Span(first.0), last).schema(run);
+    }
+
+    /// A length of time, or the two ends of a range.
+    pub(in crate::scenario) struct Range(least: Span, most: Span): SpanRange {
+        read(place, _) => place.range(least, most);
+        write(range, _) => Json::range(*range);
+        schema(run) => json!({ "anyOf": [Length(least, most).schema(run), List(Length(least, most), 2, 2).schema(run)] });
+    }
+
+    /// A text of at most `most` characters.
+    pub(in crate::scenario) struct Plain(most: usize): String {
+        read(place, _) => place.text(most).map(str::to_owned);
+        write(text, _) => text.as_str().into();
+        schema(_) => json!({ "type": "string", "maxLength": most });
+    }
+
+    /// A text in English, or an object with a text for each language.
+    pub(in crate::scenario) struct Translated(most: usize): Words {
+        read(place, run) => {
+            if !place.is(Value::is_object) {
+                return place.text(most).map(|text| Words::new(text, ""));
+            }
+            let (fields, mut words) = (place.fields(Lang::CODES)?, Words::default());
+            for lang in Lang::ALL {
+                *words.own_mut(*lang) = Plain(most).or(String::new()).take(&fields, lang.code(), run)?;
+            }
+            Ok(words)
+        };
+        write(words, run) => {
+            if *words == Words::only(Lang::En, words.en.as_str()) {
+                return words.en.as_str().into();
+            }
+            let mut out = Object::default();
+            for lang in Lang::ALL {
+                Plain(most).or(String::new()).put(&mut out, lang.code(), words.own(*lang), run);
+            }
+            out.into()
+        };
+        schema(run) => {
+            let text = Plain(most).schema(run);
+            let each = Lang::CODES.iter().map(|code| (*code, format!("The text in the language `{code}`."), text.clone()));
+            json!({ "anyOf": [text, schema::object(each, false)] })
+        };
+    }
+
+    /// A node: `S1`, `S2`…
+    pub(in crate::scenario) struct Node: NodeId as "node" {
+        read(place, run) => place.node(run.weights.len());
+        write(node, _) => (*node).into();
+        schema(_) => schema::pattern("^S([1-9][0-9]?|10[01])$");
+    }
+
+    /// A list of different nodes.
+    pub(in crate::scenario) struct Nodes: NodeSet as "nodes" {
+        read(place, run) => place.node_set(0, run.weights.len());
+        write(set, _) => Json::list(set.iter());
+        schema(run) => json!({ "type": "array", "items": Node.schema(run), "uniqueItems": true, "maxItems": run.weights.len() });
+    }
+
+    /// A name from one of the protocol's tables, kept as its index there.
+    pub(in crate::scenario) struct Listed(names: fn(&Spec) -> Vec<&'static str>): u8 {
+        read(place, run) => place.choice(&names(run.spec())).map(|index| index as u8);
+        write(index, run) => names(run.spec()).get(usize::from(*index)).copied().unwrap_or("?").into();
+        schema(run) => schema::own_names(&names(run.spec()));
+    }
+}

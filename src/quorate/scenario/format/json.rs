@@ -1,0 +1,123 @@
+//! Parses JSON, and refuses an object that has a field twice: its author would lose one of the two.
+
+use crate::scenario::DOCUMENT_MAX;
+use crate::scenario::error::{Found, Refusal};
+use crate::scenario::words;
+use serde::de::{Deserialize, Deserializer, Error, MapAccess, SeqAccess, Visitor};
+use serde_json::{Map, Number, Value};
+use std::fmt;
+
+pub(crate) fn parse(text: &str) -> Result<Value, Refusal> {
+    if text.len() > DOCUMENT_MAX {
+        return Err(too_large(text.len()));
+    }
+    serde_json::from_str(text).map(|Single(value)| value).map_err(|error| {
+        let (line, column) = (error.line(), error.column());
+        let what = match error.classify() {
+            serde_json::error::Category::Eof => text!("text that ends too early,"),
+            // The only mistake that is not one of syntax.
+            serde_json::error::Category::Data => {
+                text!("text that has the same field twice,")
+            }
+            serde_json::error::Category::Syntax | serde_json::error::Category::Io => {
+                text!("text that is broken")
+            }
+        };
+        let found = words!("{what} at line {line}, column {column}", what, line, column);
+        Refusal { path: String::new(), expected: words!("JSON"), found: Found::Value(found) }
+    })
+}
+
+/// The refusal of a document of `bytes` bytes, more than [`DOCUMENT_MAX`].
+#[must_use]
+pub fn too_large(bytes: usize) -> Refusal {
+    let (most, kb) = (DOCUMENT_MAX / 1024, bytes.div_ceil(1024));
+    let expected = words!("at most {most} KB of JSON", most);
+    let found = Found::Value(words!("{kb} KB", kb));
+    Refusal { path: String::new(), expected, found }
+}
+
+/// A value in which no object has a field twice.
+struct Single(Value);
+
+impl<'de> Deserialize<'de> for Single {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_any(Reader).map(Self)
+    }
+}
+
+struct Reader;
+
+impl<'de> Visitor<'de> for Reader {
+    type Value = Value;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("JSON")
+    }
+
+    fn visit_unit<E>(self) -> Result<Value, E> {
+        Ok(Value::Null)
+    }
+
+    fn visit_bool<E>(self, value: bool) -> Result<Value, E> {
+        Ok(value.into())
+    }
+
+    fn visit_i64<E>(self, value: i64) -> Result<Value, E> {
+        Ok(value.into())
+    }
+
+    fn visit_u64<E>(self, value: u64) -> Result<Value, E> {
+        Ok(value.into())
+    }
+
+    fn visit_f64<E>(self, value: f64) -> Result<Value, E> {
+        Ok(Number::from_f64(value).map_or(Value::Null, Value::Number))
+    }
+
+    fn visit_str<E>(self, value: &str) -> Result<Value, E> {
+        Ok(value.into())
+    }
+
+    fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<Value, A::Error> {
+        let mut list = Vec::new();
+        while let Some(Single(item)) = items.next_element()? {
+            list.push(item);
+        }
+        Ok(Value::Array(list))
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, mut fields: A) -> Result<Value, A::Error> {
+        let mut object = Map::new();
+        while let Some(name) = fields.next_key::<String>()? {
+            let Single(value) = fields.next_value()?;
+            if object.insert(name, value).is_some() {
+                return Err(A::Error::custom("the same field twice"));
+            }
+        }
+        Ok(Value::Object(object))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::model::Lang;
+
+    #[test]
+    fn what_is_read_is_what_serde_json_reads_or_refused_with_its_place() {
+        let text = r#"{"a": [null, true, -1, 18446744073709551615, 1.5, "é\n"], "b": {"a": {}}}"#;
+        assert_eq!(parse(text).ok(), serde_json::from_str(text).ok());
+        for (text, said) in [
+            (
+                r#"{"a": {"b": 1, "c": 2, "b": 3}}"#,
+                "text that has the same field twice, at line 1, column 30",
+            ),
+            (r#"{"a": "#, "text that ends too early, at line 1, column 6"),
+            ("{\n 'a'}", "text that is broken at line 2, column 2"),
+        ] {
+            let refusal = parse(text).expect_err("a mistake").sentence(Lang::En);
+            assert_eq!(refusal, format!("The document should be JSON, not {said}."));
+        }
+    }
+}

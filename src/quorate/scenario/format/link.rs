@@ -1,0 +1,271 @@
+//! Share links: the fragment of the address contains the whole scenario, so no server stores anything.
+//!
+//! ```text
+//! #scenario=raft/leader-crash&t=1200      one of the gallery, unmodified, at 1,200 ms
+//! #s=1.XY1NC8IwDIb_yshZB27uY7…&t=1200     any other: base64url(raw deflate(document))
+//! #json={"version":1,"protocol":"raft"}   the same as it is, for programs that put links together
+//! #s=1.XY1…&goal=8&of=raft/leader-crash   what somebody tries for a goal, and the lesson that the goal is of
+//! ```
+
+use super::document::late;
+use super::reader::clipped;
+use crate::model::{Span, Time, said};
+use crate::scenario::error::{Found, Refusal};
+use crate::scenario::words;
+use crate::scenario::{DOCUMENT_MAX, DURATION_MAX, ID_MAX, Scenario, Words, from_json, gallery, to_json};
+use base64ct::{Base64UrlUnpadded, Encoding as _};
+use miniz_oxide::deflate::compress_to_vec;
+use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
+
+/// The longest link that is read; no document of [`DOCUMENT_MAX`] bytes gives a longer one.
+pub const LINK_MAX: usize = 2 * DOCUMENT_MAX;
+
+const VERSION: &str = "1.";
+/// The slowest and smallest compression of `deflate`.
+const LEVEL: u8 = 9;
+/// The largest document, in bytes, that is compressed at [`LEVEL`]. A larger one could stop a page.
+const THOROUGH_MAX: usize = 24 * 1024;
+/// The fastest compression of `deflate`.
+const LEVEL_FAST: u8 = 1;
+
+/// The fragment, with its `#`, that opens a scenario, at the moment `at` if given.
+#[must_use]
+pub fn to_link(scenario: &Scenario, at: Option<Time>) -> String {
+    let document = to_json(scenario);
+    let link = match gallery::read(&scenario.id) {
+        Some(original) if to_json(&original) == document => format!("#scenario={}", scenario.id),
+        _ => {
+            let level = if document.len() <= THOROUGH_MAX { LEVEL } else { LEVEL_FAST };
+            let packed = Base64UrlUnpadded::encode_string(&compress_to_vec(document.as_bytes(), level));
+            format!("#s={VERSION}{packed}")
+        }
+    };
+    link + &of_moment(at)
+}
+
+/// The end of a link that names a moment; empty if there is none.
+#[must_use]
+pub fn of_moment(at: Option<Time>) -> String {
+    at.map(|at| format!("&t={}", at.as_ms())).unwrap_or_default()
+}
+
+/// The end of a link to somebody's attempt at a goal: names the goal, by its beat, and the lesson, by its
+/// link, so that the goal is shown wherever the attempt is opened.
+#[must_use]
+pub fn of_goal(lesson: &str, beat: usize) -> String {
+    let (_, value) = lesson.split_once('=').unwrap_or_default();
+    format!("&goal={beat}&of={value}")
+}
+
+/// The lesson whose goal a fragment names; `None` if it names none, or one that cannot be read.
+#[must_use]
+pub fn lesson_of(fragment: &str) -> Option<Scenario> {
+    let value = field(fragment, "of")?;
+    if value.starts_with(VERSION) { unpacked(&value).ok() } else { gallery::read(&value) }
+}
+
+/// The value of a field of a fragment.
+fn field(fragment: &str, name: &str) -> Option<String> {
+    let mut fields = fragment.trim_start_matches('#').split('&').filter_map(|field| field.split_once('='));
+    fields.find(|(known, _)| *known == name).map(|(_, value)| decoded(value))
+}
+
+/// The scenario of a fragment (with or without its `#`), and the moment if the fragment names one. `None` if
+/// it names no scenario. Unknown fields are ignored: they may belong to the embedding page.
+///
+/// # Errors
+/// If the link is damaged or too large, or its scenario is unknown or invalid.
+pub fn from_link(fragment: &str) -> Result<Option<(Scenario, Option<Time>)>, Refusal> {
+    let fragment = fragment.strip_prefix('#').unwrap_or(fragment);
+    if fragment.len() > LINK_MAX {
+        let (kb, most) = (fragment.len() / 1024, LINK_MAX / 1024);
+        return Err(refuse("#", words!("at most {most} KB long", most), words!("{kb} KB", kb)));
+    }
+    let field = |name: &str| field(fragment, name);
+    let scenario = match (field("s"), field("json"), field("scenario")) {
+        (Some(packed), ..) => unpacked(&packed)?,
+        (None, Some(document), _) => from_json(&document)?,
+        (None, None, Some(id)) => gallery::read(&id).ok_or_else(|| unknown(&id))?,
+        (None, None, None) => return Ok(None),
+    };
+    let at = field("t").map(|text| moment(&text, &scenario)).transpose()?;
+    Ok(Some((scenario, at)))
+}
+
+impl Scenario {
+    /// The scenario in which the lesson continues; `None` if it ends here, or if `next` names nothing.
+    #[must_use]
+    pub fn leads_to(&self) -> Option<Self> {
+        let fragment = self.next.split_once('#').map(|(_, fragment)| fragment);
+        match fragment {
+            Some(fragment) => from_link(fragment).ok().flatten().map(|(scenario, _)| scenario),
+            None => gallery::read(&self.next),
+        }
+    }
+}
+
+/// The scenario that an address asks for by its fragment. `None` only if the fragment is empty, or only says
+/// how to show what is open (`#open=present`).
+///
+/// # Errors
+/// As [`from_link`], and if the fragment asks for something else: with a mistyped field name, silently
+/// opening the default scenario would mislead.
+pub fn from_address(fragment: &str) -> Result<Option<(Scenario, Option<Time>)>, Refusal> {
+    let found = from_link(fragment)?;
+    let asked = fragment.strip_prefix('#').unwrap_or(fragment);
+    if found.is_some() || asked.is_empty() || (asked.starts_with("open=") && !asked.contains('&')) {
+        return Ok(found);
+    }
+    let expected = words!("`scenario=` and a name, or `s=` and a document");
+    Err(refuse("#", expected, quoted(asked)))
+}
+
+fn unpacked(packed: &str) -> Result<Scenario, Refusal> {
+    let missing = || refuse("#s", words!("left out until the page is loaded"), words!("a document"));
+    (late().ok_or_else(missing)?.unpack)(packed)
+}
+
+pub(in crate::scenario) fn unpack(packed: &str) -> Result<Scenario, Refusal> {
+    let damaged = || {
+        let expected = words!("a whole link of Quorate, copied to its last letter");
+        refuse("#s", expected, words!("a damaged one"))
+    };
+    let Some(body) = packed.strip_prefix(VERSION) else {
+        let start = quoted(packed.split('.').next().unwrap_or_default());
+        return Err(refuse("#s", words!("a link of version 1 (\"1.…\")"), start));
+    };
+    let bytes = Base64UrlUnpadded::decode_vec(body.trim_end_matches('=')).map_err(|_| damaged())?;
+    let text = decompress_to_vec_with_limit(&bytes, DOCUMENT_MAX).map_err(|error| {
+        if error.status != TINFLStatus::HasMoreOutput {
+            return damaged();
+        }
+        let most = DOCUMENT_MAX / 1024;
+        refuse(
+            "#s",
+            words!("a link that unpacks to at most {most} KB", most),
+            words!("one that unpacks to more"),
+        )
+    })?;
+    from_json(std::str::from_utf8(&text).map_err(|_| damaged())?)
+}
+
+/// Reads a moment in ms; one after the end of the run becomes the end.
+fn moment(text: &str, scenario: &Scenario) -> Result<Time, Refusal> {
+    let ms: Option<f64> = text.parse().ok().filter(|ms: &f64| ms.is_finite() && *ms >= 0.0);
+    let us = ms.map(|ms| (ms * 1e3).round().min(DURATION_MAX.0 as f64) as u64);
+    let us = us.ok_or_else(|| refuse("#t", words!("a time in ms"), quoted(text)))?;
+    Ok(Time(Span(us).min(scenario.duration).0))
+}
+
+/// The most existing names that are suggested for an unknown one.
+const NAMED_MAX: usize = 4;
+
+fn unknown(id: &str) -> Refusal {
+    let mut names: Vec<&str> = gallery::documents().map(|(known, _)| known).collect();
+    names.sort_by_cached_key(|known| mistakes(known, id) as u64);
+    names.truncate(NAMED_MAX);
+    refuse(
+        "#scenario",
+        Words::each(|lang| {
+            said!(
+                lang,
+                "the name of a scenario of the gallery, such as {list}",
+                list = names.join(lang.marks().list)
+            )
+        }),
+        quoted(id),
+    )
+}
+
+/// The edit distance between two names (Levenshtein): letters left out, inserted or replaced.
+fn mistakes(meant: &str, typed: &str) -> usize {
+    let mut row: Vec<usize> = (0..=typed.len().min(ID_MAX)).collect();
+    for (line, meant) in meant.bytes().enumerate() {
+        let mut before = std::mem::replace(&mut row[0], line + 1);
+        for (place, typed) in typed.bytes().take(ID_MAX).enumerate() {
+            let either = row[place].min(row[place + 1]) + 1;
+            let same = before + usize::from(meant != typed);
+            before = std::mem::replace(&mut row[place + 1], either.min(same));
+        }
+    }
+    row.last().copied().unwrap_or_default()
+}
+
+fn quoted(text: &str) -> Words {
+    Words::each(|_| format!("\"{}\"", clipped(text)))
+}
+
+fn refuse(path: &str, expected: Words, found: Words) -> Refusal {
+    Refusal { path: path.into(), expected, found: Found::Value(found) }
+}
+
+/// Decodes percent escapes: some programs write `%2F` for `/` when they pass on a link.
+fn decoded(text: &str) -> String {
+    let bytes = text.as_bytes();
+    let mut out = Vec::with_capacity(bytes.len());
+    let mut place = 0;
+    let digit = |place: usize| bytes.get(place).and_then(|byte| char::from(*byte).to_digit(16));
+    while let Some(byte) = bytes.get(place) {
+        match (byte, digit(place + 1), digit(place + 2)) {
+            (b'%', Some(high), Some(low)) => {
+                out.push((high << 4 | low) as u8);
+                place += 3;
+            }
+            _ => {
+                out.push(*byte);
+                place += 1;
+            }
+        }
+    }
+    String::from_utf8_lossy(&out).into_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_mistyped_name_is_answered_by_the_nearest() {
+        let refusal = from_address("#scenario=raft/leeder-crsh").expect_err("there is none").to_string();
+        assert!(refusal.contains("such as raft/leader-crash,"), "{refusal}");
+        assert_eq!((mistakes("kitten", "sitting"), mistakes("", "abc"), mistakes("abc", "")), (3, 3, 3));
+        for typed in ["", "é", &"a".repeat(9_000)] {
+            assert!(from_address(&format!("#scenario={typed}")).is_err());
+        }
+    }
+
+    #[test]
+    fn an_address_that_asks_for_something_else_is_refused() {
+        assert_eq!((from_address(""), from_address("#")), (Ok(None), Ok(None)));
+        assert!(from_address("#scenrio=raft/leader-crash").is_err());
+        assert!(from_address("#scenario=raft/leader-crash&utm=1").is_ok_and(|found| found.is_some()));
+    }
+
+    #[test]
+    fn a_large_document_comes_back_from_its_link() {
+        let delays = ["1", "2"].repeat(500).join(",");
+        let fault = format!(r#"{{"slow": {{"by": {{"empirical": [{delays}]}}}}, "from": 1, "until": 2}}"#);
+        let faults = [fault.as_str(); 20].join(",");
+        let scenario = from_json(&format!(r#"{{"version": 1, "protocol": "raft", "faults": [{faults}]}}"#));
+        let scenario = scenario.expect("a scenario");
+        assert!(to_json(&scenario).len() > THOROUGH_MAX);
+        assert_eq!(from_link(&to_link(&scenario, None)), Ok(Some((scenario, None))));
+    }
+
+    #[test]
+    fn an_answer_brings_its_lesson_along() {
+        let lesson = gallery::read("raft/leader-crash").expect("a scenario of the gallery");
+        let own = Scenario { id: String::new(), title: Words::new("My lesson", ""), ..lesson.clone() };
+        for lesson in [lesson, own] {
+            let (beat, goal) = lesson.goals().next().expect("a goal");
+            let copy = lesson.solved(goal).expect("a scenario");
+            let link = to_link(&copy, None) + &of_goal(&to_link(&lesson, None), beat);
+            assert_eq!(
+                from_link(&link).map(|found| found.map(|(copy, _)| copy.unsaid())),
+                Ok(Some(copy.unsaid()))
+            );
+            assert_eq!(lesson_of(&link).as_ref(), Some(&lesson));
+        }
+        assert_eq!((lesson_of("#s=1.x&of=nothing"), lesson_of("#goal=3")), (None, None));
+    }
+}

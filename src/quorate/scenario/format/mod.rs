@@ -1,0 +1,22 @@
+//! Documents and links: how each part of a scenario is read, written and described in the schema.
+
+#[macro_use]
+mod declare;
+
+pub(super) mod client;
+pub(super) mod conditions;
+pub(super) mod document;
+pub(super) mod fault;
+pub(super) mod form;
+pub(super) mod hand;
+pub(super) mod json;
+pub(super) mod law;
+pub(super) mod link;
+pub(super) mod operation;
+pub(super) mod quorums;
+pub(super) mod reader;
+#[cfg(not(target_arch = "wasm32"))]
+pub(super) mod schema;
+pub(super) mod settings;
+pub(super) mod votes;
+pub(super) mod writer;

@@ -1,0 +1,164 @@
+//! Operations in documents: the requests that can be proposed by hand.
+
+use super::form::*;
+use crate::model::{Key, Op, Path, TreeOp, Value};
+
+variants! {
+    /// An operation.
+    pub(in crate::scenario) struct Operation: Op, |run|
+    [Op::Write { key, value }] => {
+        /// Sets a register.
+        write {
+            /// The register.
+            key: KeyName.or(Key(0));
+            /// The new value.
+            value: ValueName;
+        }
+    }
+    [Op::Read { key }] => {
+        /// Reads a register.
+        read {
+            /// The register.
+            key: KeyName.or(Key(0));
+        }
+    }
+    [Op::Cas { key, expect, value }] => {
+        /// Sets a register if it holds the expected value.
+        cas {
+            /// The register.
+            key: KeyName.or(Key(0));
+            /// The value that it must hold.
+            expect: ValueName;
+            /// The new value.
+            value: ValueName;
+        }
+    }
+    [Op::Noop] => {
+        /// Does nothing.
+        noop: True, get ();
+    }
+    [Op::ReadAt { key, version }] => {
+        /// Reads a register in an earlier version of the whole store.
+        read_at {
+            /// The register.
+            key: KeyName.or(Key(0));
+            /// The number of commands that had changed the store.
+            version: Whole(0, u32::MAX);
+        }
+    }
+    [Op::Acquire { key }] => {
+        /// Acquires a lock.
+        acquire {
+            /// The lock.
+            key: KeyName.or(Key(0));
+        }
+    }
+    [Op::Release { key, token }] => {
+        /// Releases a lock.
+        release {
+            /// The lock.
+            key: KeyName.or(Key(0));
+            /// The fencing token of the grant.
+            token: Whole(0, u32::MAX);
+        }
+    }
+    [Op::Pair { a, b, value }] => {
+        /// Sets two registers in one transaction.
+        pair {
+            /// The first register.
+            a: KeyName;
+            /// The second register.
+            b: KeyName;
+            /// The new value of both.
+            value: ValueName;
+        }
+    }
+    [Op::Tree(TreeOp::Make(path))] => {
+        /// Creates an empty file.
+        make {
+            /// The new file.
+            path: PathName;
+        }
+    }
+    [Op::Tree(TreeOp::MakeDir(path))] => {
+        /// Creates a directory.
+        mkdir {
+            /// The new directory.
+            path: PathName;
+        }
+    }
+    [Op::Tree(TreeOp::Put(path, value))] => {
+        /// Writes a value into an existing file.
+        put {
+            /// The file.
+            path: PathName;
+            /// The new value.
+            value: ValueName;
+        }
+    }
+    [Op::Tree(TreeOp::Move(from, to))] => {
+        /// Moves a file, or a directory with its contents.
+        move {
+            /// The old path.
+            from: PathName;
+            /// The new path.
+            to: PathName;
+        }
+    }
+    [Op::Tree(TreeOp::Remove(path))] => {
+        /// Removes a file or an empty directory.
+        remove {
+            /// The file or directory.
+            path: PathName;
+        }
+    }
+    [Op::Tree(TreeOp::List(path))] => {
+        /// Lists the names in a directory.
+        list {
+            /// The directory.
+            path: PathName;
+        }
+    }
+    // None of these can be proposed by hand.
+    else Op::Reweigh { .. } | Op::Prolong { .. } | Op::Clock { .. } | Op::End { .. } => Self.write(&Op::Noop, run);
+}
+
+forms! {
+    /// A key: `x`, `y`, `z`, `k3`…
+    pub(in crate::scenario) struct KeyName: Key {
+        read(place, _) => (0..=u8::MAX).map(Key).find(|key| key.to_string() == place.word())
+            .ok_or_else(|| place.refuse(words!("a key: x, y, z, k3, k4… k255")));
+        write(key, _) => key.to_string().into();
+        schema(_) => schema::pattern("^([xyz]|k[1-9][0-9]{0,2})$");
+    }
+
+    /// A value: `a` to `z`, `aa`…
+    pub(in crate::scenario) struct ValueName: Value {
+        read(place, _) => value(place.word())
+            .ok_or_else(|| place.refuse(words!("a value in small letters: a, b… z, aa, ab…")));
+        write(value, _) => value.to_string().into();
+        schema(_) => schema::pattern("^[a-z]{1,7}$");
+    }
+
+    /// A path: `/`, `/a`, `/a/b`…
+    struct PathName: Path {
+        read(place, _) => Path::parse(place.word())
+            .ok_or_else(|| place.refuse(words!("a path of up to four names from `a` to `o`: /, /a, /a/b…")));
+        write(path, _) => path.to_string().into();
+        schema(_) => schema::pattern("^/([a-o](/[a-o]){0,3})?$");
+    }
+
+    /// The value of a tag that needs no other.
+    struct True: () {
+        read(place, _) => if place.flag()? { Ok(()) } else { Err(place.refuse(words!("true"))) };
+        write(_, _) => true.into();
+        schema(_) => json!({ "const": true });
+    }
+}
+
+fn value(letters: &str) -> Option<Value> {
+    let digit = |letter: u8| letter.is_ascii_lowercase().then(|| u64::from(letter - b'a') + 1);
+    let letters = Some(letters).filter(|letters| (1..=7).contains(&letters.len()))?;
+    let number = letters.bytes().try_fold(0u64, |sum, letter| Some(sum * 26 + digit(letter)?))?;
+    u32::try_from(number - 1).ok().map(Value)
+}

@@ -1,0 +1,405 @@
+//! Quorums that votes do not decide.
+//!
+//! ```json
+//! {"grid": {"rows": 2, "columns": 3}}
+//! {"prepare": "S1*S2*S3 + S4*S5*S6", "accept": "dual"}
+//! ```
+//!
+//! A well-known system is for all phases, such that quorums meet where the protocol needs it. Otherwise, each phase
+//! has a rule in the notation of quoracle (see [`crate::quorum::spec`]), and a phase without a rule has votes. `dual`
+//! stands for all sets that meet every quorum of the first rule.
+
+use super::form::*;
+use crate::model::{COPIES, NODES_MAX, NodeSet, PhaseWord, SettingValue, Setup, Spec};
+use crate::quorum::{Expr, Part, System, answerable, rules as rules_of};
+use crate::scenario::error::Found;
+use serde_json::{Map, Value};
+
+/// The longest text of a rule, in characters.
+const RULE_MAX: usize = 2_000;
+
+/// The rule that follows from the first one.
+const DUAL: &str = "dual";
+
+/// The quorums of a run, if votes do not decide all of them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Quorums {
+    /// A well-known system, for all phases.
+    System(System),
+    /// The rules of some phases, by the ids of the phases.
+    Rules(Vec<(&'static str, Expr)>),
+}
+
+impl Quorums {
+    /// The same quorums for another protocol: a rule stays with the phase of the same name. `None` if there is
+    /// no such phase.
+    #[must_use]
+    pub fn under(self, spec: &'static Spec) -> Option<Self> {
+        let Self::Rules(mut own) = self else { return Some(self) };
+        own.retain(|(id, _)| spec.phases.iter().any(|phase| phase.id == *id));
+        (!own.is_empty()).then_some(Self::Rules(own))
+    }
+
+    /// The quorums of a scenario with another rule for one phase, in its notation; without a text, votes decide
+    /// it.
+    ///
+    /// # Errors
+    /// If the text is not a rule about the scenario's nodes, or such quorums cannot decide in its protocol.
+    pub fn with_rule(scenario: &Scenario, phase: usize, text: &str) -> Result<Option<Self>, Refusal> {
+        let (spec, rule) = (scenario.spec(), scenario.rule());
+        let texts = spec.phases.iter().enumerate().map(|(place, word)| {
+            let own = rule.other(place).map(ToString::to_string).unwrap_or_default();
+            (word.id, if place == phase { text.trim().to_owned() } else { own })
+        });
+        let texts = texts.filter(|(_, text)| !text.is_empty());
+        let texts =
+            Value::from(texts.map(|(id, text)| (id.to_owned(), Value::from(text))).collect::<Map<_, _>>());
+        QuorumsForm.read(&Place::named("quorums", &texts), scenario)
+    }
+
+    /// The rule of each phase of a protocol; `None`: votes decide, or all nodes are needed.
+    #[must_use]
+    pub fn of_phases(&self, spec: &Spec) -> Vec<Option<Expr>> {
+        let own = match self {
+            Self::System(system) => return of_system(system, spec),
+            Self::Rules(own) => own,
+        };
+        let rule = |id: &str| own.iter().find(|(phase, _)| *phase == id).map(|(_, rule)| rule.clone());
+        spec.phases.iter().map(|phase| rule(phase.id).filter(|_| !phase.is_unanimous())).collect()
+    }
+}
+
+/// A phase whose quorums must meet each other gets sets that meet all others. If the quorums of two different phases
+/// must meet, one phase gets the rule for reads and the other the rule for writes.
+fn of_system(system: &System, spec: &Spec) -> Vec<Option<Expr>> {
+    let Some([reads, writes, both]) = rules_of(system) else { return Vec::new() };
+    let mut sides: Vec<Option<bool>> = Vec::new();
+    for phase in 0..spec.phases.len() {
+        let near = |other: usize| {
+            spec.must_meet.iter().any(|pair| [(pair.a, pair.b), (pair.b, pair.a)].contains(&(phase, other)))
+        };
+        let free = |side: bool| !(0..phase).any(|other| near(other) && sides[other] == Some(side));
+        // For all of several phases that must meet each other, two sides do not suffice.
+        sides.push(if near(phase) { None } else { [false, true].into_iter().find(|side| free(*side)) });
+    }
+    let rule = |side: Option<bool>| match side {
+        None => both.clone(),
+        Some(false) => reads.clone(),
+        Some(true) => writes.clone(),
+    };
+    sides
+        .into_iter()
+        .zip(spec.phases)
+        .map(|(side, phase)| (!phase.is_unanimous()).then(|| rule(side)))
+        .collect()
+}
+
+impl Scenario {
+    /// The nodes whose quorums can decide: all, unless the protocol has nodes of another kind. None if it needs
+    /// every node or none, or if groups decide.
+    #[must_use]
+    pub fn deciding(&self) -> NodeSet {
+        if self.spec().phases.iter().all(PhaseWord::is_unanimous) {
+            return NodeSet::EMPTY;
+        }
+        let groups = self.entry.groups(&Setup::new(&self.votes(), &self.settings));
+        match groups.as_slice() {
+            [] => NodeSet::full(self.weights.len()),
+            [only] => only.voters(),
+            _ => NodeSet::EMPTY,
+        }
+    }
+
+    /// The reason that the quorums cannot decide in this run, worded to follow "should be" and 应为; `None` if they
+    /// can.
+    #[must_use]
+    pub fn no_quorums(&self) -> Option<Words> {
+        self.quorums.as_ref()?;
+        let (rule, nodes, deciding) = (self.rule(), self.weights.len(), self.deciding());
+        let copies = match self.settings.get(COPIES) {
+            Some(SettingValue::Number(copies)) => copies as usize,
+            Some(_) | None => nodes,
+        };
+        let named = rule.others().iter().flatten().fold(NodeSet::EMPTY, |nodes, rule| nodes.or(rule.nodes()));
+        if named.is_empty() || deciding.is_empty() {
+            Some(words!("left out, as in this protocol no quorum of the whole cluster decides"))
+        } else if !named.minus(deciding).is_empty() {
+            Some(words!("about the nodes that decide, {nodes}", nodes = deciding))
+        } else if copies < nodes {
+            Some(words!("left out unless `settings.{COPIES}` is {nodes}", COPIES, nodes))
+        } else if matches!(self.quorums, Some(Quorums::System(_))) || answerable(&rule).is_ok() {
+            // The diagrams of well-known systems are small.
+            None
+        } else if rule.others().contains(&None) && self.weights.iter().any(|own| *own != self.weights[0]) {
+            Some(words!("simpler, or used with fewer different weights"))
+        } else {
+            Some(words!("simpler"))
+        }
+    }
+}
+
+forms! {
+    /// A well-known quorum system for all phases, or a rule for each phase.
+    pub(in crate::scenario) struct QuorumsForm: Option<Quorums> as "quorums" {
+        read(place, run) => {
+            let changed = Scenario { quorums: read(place, run.weights.len(), run.spec())?, ..run.clone() };
+            changed.no_quorums().map_or(Ok(changed.quorums), |expected| Err(refuse(place, expected)))
+        };
+        write(quorums, _) => quorums.as_ref().map_or(Object::default().into(), write);
+        schema(run) => {
+            let systems = System::KINDS.map(|(name, parts)| {
+                let parts = parts.iter().map(|part| {
+                    let number = Whole(part.range.0, part.range.1);
+                    let schema = if part.is_list { List(number, 1, NODES_MAX).schema(run) } else { number.schema(run) };
+                    (part.name, description(&[name, part.name]), schema)
+                });
+                schema::object([(name, description(&[name]), schema::object(parts, true))], true)
+            });
+            schema::either(systems.into_iter().chain([json!({
+                "type": "object",
+                "description": "A rule for each phase, such as S1*S2 + S3*S4, or dual; a phase without one has votes.",
+                "propertyNames": { "not": { "enum": System::KINDS.map(|(name, _)| name) } },
+                "additionalProperties": Plain(RULE_MAX).schema(run),
+            })]))
+        };
+    }
+}
+
+/// The description of a system or of one of its parts. It is not in [`System::KINDS`], as the page downloads that
+/// table. A test of the schema finds missing descriptions.
+#[cfg(not(target_arch = "wasm32"))]
+fn description(path: &[&str]) -> &'static str {
+    match path {
+        ["grid"] => "Nodes in rows and columns.",
+        ["grid", "rows"] => "The number of rows.",
+        ["grid", "columns"] => "The number of columns.",
+        ["tree"] => {
+            "A binary tree: a path from the root to a leaf. Paths from both children can replace a node."
+        }
+        ["tree", "levels"] => "The number of levels.",
+        ["hierarchy"] => "Groups of groups: a majority of the groups, and a majority within each of them.",
+        ["hierarchy", "branches"] => "The number of groups on each level, down to the nodes.",
+        ["wall"] => "Rows of any widths: a complete row, and one node of each row below it.",
+        ["wall", "rows"] => "The number of nodes in each row.",
+        ["wheel"] => "The hub S1 and one other node, or all others.",
+        ["wheel", "n"] => "The number of nodes.",
+        ["plane"] => "A line of a projective plane; any two lines meet in one point.",
+        ["plane", "order"] => "The number of points on a line, less one.",
+        ["sites"] => {
+            "Two sites and a witness: two of these three; a site counts with a majority of its nodes."
+        }
+        ["sites", "n"] => "The number of nodes in each site.",
+        _ => "",
+    }
+}
+
+/// Refuses rules that cannot decide, whatever their notation.
+fn refuse(place: &Place<'_>, expected: Words) -> Refusal {
+    Refusal { found: Found::Value(words!("these rules")), ..place.refuse(expected) }
+}
+
+/// Reads quorums for a cluster of this size; `None` if votes decide every phase.
+fn read(place: &Place<'_>, nodes: usize, spec: &Spec) -> Result<Option<Quorums>, Refusal> {
+    let phases = spec.phases.iter().map(|phase| phase.id);
+    let systems = System::KINDS.map(|(name, _)| name);
+    let known: Vec<&str> = systems.into_iter().chain(phases).collect();
+    let fields = place.fields(&known)?;
+    match systems.iter().enumerate().find_map(|(kind, name)| Some((kind, fields.get(name)?))) {
+        Some((kind, own)) => {
+            // A system decides every phase.
+            place.fields(&systems)?.one_of(&systems)?;
+            let system = system(kind, &own)?;
+            let n = system.nodes();
+            let expected = words!("a system of at most {nodes} nodes", nodes);
+            let found = Found::Value(words!("one of {n}", n));
+            if n <= nodes {
+                Ok(Some(Quorums::System(system)))
+            } else {
+                Err(Refusal { found, ..own.refuse(expected) })
+            }
+        }
+        None => rules(&fields, nodes, spec),
+    }
+}
+
+fn rules(fields: &Fields<'_>, nodes: usize, spec: &Spec) -> Result<Option<Quorums>, Refusal> {
+    let mut own: Vec<(&'static str, Expr)> = Vec::new();
+    for phase in spec.phases {
+        let Some(place) = fields.get(phase.id) else { continue };
+        let text = place.text(RULE_MAX)?;
+        let rule = match own.first() {
+            Some((_, first)) if text.trim() == DUAL => first.dual(),
+            None if text.trim() == DUAL => {
+                return Err(place.refuse(words!("a rule, as `dual` refers to the one of an earlier phase")));
+            }
+            Some(_) | None => Expr::parse(text, nodes).map_err(|why| {
+                let expected = words!("a rule such as S1*S2 + S3*S4, with {what}", what = why.expected);
+                Refusal { found: Found::Value(Words::each(|_| why.found.clone())), ..place.refuse(expected) }
+            })?,
+        };
+        if rule.to_string().len() > RULE_MAX {
+            return Err(refuse(&place, words!("simpler")));
+        }
+        own.push((phase.id, rule));
+    }
+    Ok((!own.is_empty()).then_some(Quorums::Rules(own)))
+}
+
+fn system(kind: usize, place: &Place<'_>) -> Result<System, Refusal> {
+    let known = System::KINDS[kind].1;
+    let fields = place.fields(&known.iter().map(|part| part.name).collect::<Vec<_>>())?;
+    let part = |part: &Part| {
+        let (place, (least, most)) = (fields.need(part.name), part.range);
+        let numbers = if part.is_list { place.items(1, NODES_MAX)? } else { vec![place] };
+        numbers.iter().map(|place| Ok(place.count(least, most)? as usize)).collect()
+    };
+    Ok(System::of(kind, &known.iter().map(part).collect::<Result<Vec<_>, Refusal>>()?))
+}
+
+/// Writes quorums.
+fn write(quorums: &Quorums) -> Json {
+    let mut out = Object::default();
+    match quorums {
+        Quorums::Rules(own) => own.iter().for_each(|(phase, rule)| out.put(*phase, rule.to_string())),
+        Quorums::System(system) => {
+            let (kind, parts) = system.parts();
+            let (name, known) = System::KINDS[kind];
+            let mut own = Object::default();
+            for (part, numbers) in known.iter().zip(parts) {
+                let mut numbers = numbers.into_iter().map(|n| Json::from(n as u32));
+                let only = if part.is_list { None } else { numbers.next() };
+                own.put(part.name, only.unwrap_or_else(|| Json::list(numbers)));
+            }
+            out.put(name, own);
+        }
+    }
+    out.into()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::catalogue::PROTOCOLS;
+    use crate::quorum::verdict;
+    use crate::scenario::{from_json, to_json};
+    use crate::sim::Progress;
+
+    fn document(protocol: &str, nodes: usize, quorums: &str) -> String {
+        format!(r#"{{"version": 1, "protocol": "{protocol}", "nodes": {nodes}, "quorums": {quorums}}}"#)
+    }
+
+    /// Every well-known system is safe in every protocol that a quorum of the whole cluster decides, and requests
+    /// are answered.
+    #[test]
+    fn every_protocol_runs_on_every_system() {
+        let mut decided = Vec::new();
+        for entry in PROTOCOLS.iter() {
+            for nodes in [6, 7, 9] {
+                for system in System::of_size(nodes) {
+                    let plain = Scenario::plain(entry, nodes);
+                    let mut settings = plain.settings.clone();
+                    if settings.get(COPIES).is_some() {
+                        settings.set(COPIES, SettingValue::Number(nodes as u32));
+                    }
+                    let quorums = Some(Quorums::System(system.clone()));
+                    let scenario = Scenario { settings, quorums, ..plain };
+                    if scenario.no_quorums().is_some() {
+                        continue;
+                    }
+                    let name = format!("{} on {system:?}", entry.spec.id);
+                    let pairs: Vec<_> = entry.spec.must_meet.iter().map(|pair| (pair.a, pair.b)).collect();
+                    assert!(verdict(&scenario.rule(), &pairs).is_safe(), "{name}");
+                    assert_eq!(from_json(&to_json(&scenario)).expect("readable"), scenario, "{name}");
+                    let mut run = scenario.run();
+                    while run.advance(100_000) == Progress::Running {}
+                    assert!(
+                        run.violations().is_empty() && run.stuck().is_empty(),
+                        "{name}: {:?}",
+                        run.stuck()
+                    );
+                    decided.push(entry.spec.id);
+                }
+            }
+        }
+        decided.dedup();
+        let expected = [
+            "raft",
+            "multi-paxos",
+            "zab",
+            "paxos",
+            "caspaxos",
+            "abd",
+            "version-store",
+            "primary-backup",
+            "vote",
+            "paxos-commit",
+            "lock-service",
+            "majority-lock",
+        ];
+        assert!(expected.iter().all(|id| decided.contains(id)), "{decided:?}");
+        // These need every node, none, or those of a group.
+        let others = ["two-phase-commit", "three-phase-commit", "replicated-commit", "average"];
+        assert!(!others.iter().any(|id| decided.contains(id)), "{decided:?}");
+    }
+
+    #[test]
+    fn refusals_name_the_place() {
+        for (protocol, quorums, sentence) in [
+            (
+                "paxos",
+                r#"{"grid": {"rows": 3, "columns": 3}}"#,
+                "`quorums.grid` should be a system of at most 6 nodes, not one of 9.",
+            ),
+            ("paxos", r#"{"grid": {"rows": 2}}"#, "`quorums.grid.columns` "),
+            (
+                "paxos",
+                r#"{"prepare": "S1*"}"#,
+                "`quorums.prepare` should be a rule such as S1*S2 + S3*S4, with a node",
+            ),
+            (
+                "paxos",
+                r#"{"prepare": "S7"}"#,
+                "`quorums.prepare` should be a rule such as S1*S2 + S3*S4, with one of the nodes S1",
+            ),
+            ("paxos", r#"{"square": 3}"#, "`quorums"),
+            ("paxos", r#"{"accept": "dual"}"#, "`quorums.accept` should be a rule, as `dual` refers to"),
+            ("paxos", r#"{"wheel": {"n": 6}, "prepare": "S1"}"#, "`quorums.prepare` is not a known field"),
+            (
+                "two-phase-commit",
+                r#"{"grid": {"rows": 2, "columns": 3}}"#,
+                "`quorums` should be left out, as in this protocol",
+            ),
+        ] {
+            let refusal = from_json(&document(protocol, 6, quorums)).expect_err(quorums).to_string();
+            assert!(refusal.starts_with(sentence), "{refusal}");
+        }
+        assert_eq!(from_json(&document("paxos", 6, "{}")).expect("votes").quorums, None);
+    }
+
+    /// Weights that change by hand, or through the log, leave the rules that are no votes.
+    #[test]
+    fn a_change_of_weights_keeps_other_rules() {
+        let change = r#"{"at": 100, "by": "hand", "weights": [1, 1, 1, 1, 1, 1]}"#;
+        let text = format!(
+            r#"{{"version": 1, "protocol": "caspaxos", "nodes": 6, "quorums": {{"wheel": {{"n": 6}}}}, "changes": [{change}]}}"#
+        );
+        let plan = from_json(&text).expect("a scenario").plan();
+        assert_eq!(plan.changes[0].rule, plan.rule);
+    }
+
+    /// Clients and the storage of a lock service grant no lock.
+    #[test]
+    fn only_nodes_that_decide_are_in_a_system() {
+        let document = |n: u32| {
+            format!(
+                r#"{{"version": 1, "protocol": "lock-service", "weights": [1, 1, 1, 1, 0, 0], "quorums": {{"wheel": {{"n": {n}}}}}}}"#
+            )
+        };
+        assert!(from_json(&document(4)).is_ok());
+        let refusal = from_json(&document(6)).expect_err("clients").to_string();
+        assert_eq!(
+            refusal,
+            "`quorums` should be about the nodes that decide, {S1, S2, S3, S4}, not these rules."
+        );
+    }
+}

@@ -1,0 +1,363 @@
+//! A place in a document: reads a value of one kind within its bounds, or refuses it and says what belongs
+//! there.
+//!
+//! Documents are not read with serde's derived readers, because a refusal must name the place and say in
+//! two languages what is expected there.
+
+use crate::model::{NodeId, NodeSet, Span, SpanRange, said};
+use crate::scenario::Words;
+use crate::scenario::error::{Found, Refusal};
+use crate::scenario::words;
+use serde_json::{Map, Value};
+use std::rc::Rc;
+
+/// A value in a document, or a missing one, with its path.
+#[derive(Clone, Debug)]
+pub(crate) struct Place<'a> {
+    /// The path of the value, or that of its list. Lists may be long, so their items share it.
+    path: Rc<str>,
+    /// The index of the value in that list.
+    item: Option<usize>,
+    value: Option<&'a Value>,
+}
+
+/// The fields of an object, all with known names.
+#[derive(Clone, Debug)]
+pub(crate) struct Fields<'a> {
+    path: String,
+    map: &'a Map<String, Value>,
+}
+
+/// An entry in the list of an object's fields.
+pub(in crate::scenario) enum Name {
+    Field(&'static str),
+    /// The fields of one of several variants: their tags, and the list of each.
+    OneOf(&'static [&'static str], &'static [&'static [Name]]),
+}
+
+impl Name {
+    /// Adds the field, or the tags, unless they are known already.
+    fn add_to(&self, known: &mut Vec<&'static str>) {
+        match self {
+            Self::Field(name) if known.contains(name) => {}
+            Self::Field(name) => known.push(name),
+            Self::OneOf(tags, _) => known.extend_from_slice(tags),
+        }
+    }
+}
+
+/// The most characters of a wrong value that a refusal quotes.
+const SHOWN_MAX: usize = 40;
+/// The most names that a refusal lists. A longer list is cut to the `NEAR` names that begin most like the wrong one.
+const NAMES_MAX: usize = 24;
+const NEAR: usize = 4;
+
+impl<'a> Place<'a> {
+    /// The whole document.
+    pub(in crate::scenario) fn root(value: &'a Value) -> Self {
+        Self::named("", value)
+    }
+
+    /// A value outside a document, under the name that refusals give it.
+    pub(crate) fn named(name: &str, value: &'a Value) -> Self {
+        Self { path: name.into(), item: None, value: Some(value) }
+    }
+
+    fn path(&self) -> String {
+        self.item.map_or_else(|| self.path.to_string(), |item| format!("{}[{item}]", self.path))
+    }
+
+    pub(in crate::scenario) fn refuse(&self, expected: Words) -> Refusal {
+        let found = self.value.map_or(Found::Nothing, |value| Found::Value(shown(value)));
+        Refusal { path: self.path(), expected, found }
+    }
+
+    /// Prefixes the path of a refusal with this place, for a document nested here.
+    pub(in crate::scenario) fn within(&self, refusal: Refusal) -> Refusal {
+        Refusal { path: joined(&self.path(), &refusal.path), ..refusal }
+    }
+
+    pub(in crate::scenario) const fn value(&self) -> Option<&'a Value> {
+        self.value
+    }
+
+    /// Whether there is a value that passes a test, such as [`Value::is_object`].
+    pub(in crate::scenario) fn is(&self, test: fn(&Value) -> bool) -> bool {
+        self.value.is_some_and(test)
+    }
+
+    /// The value if it is a text, or else an empty text.
+    pub(in crate::scenario) fn word(&self) -> &'a str {
+        self.value.and_then(Value::as_str).unwrap_or_default()
+    }
+
+    /// Reads a declared object. If it begins with variants, it may only have the fields of one of them.
+    pub(in crate::scenario) fn object(&self, names: &[Name]) -> Result<Fields<'a>, Refusal> {
+        let mut known = Vec::new();
+        let add = |names: &[Name], known: &mut Vec<_>| names.iter().for_each(|name| name.add_to(known));
+        add(names, &mut known);
+        if let [Name::OneOf(tags, variants), common @ ..] = names {
+            variants.iter().for_each(|variant| add(variant, &mut known));
+            let tag = self.fields(&known)?.one_of(tags)?;
+            known.clear();
+            add(variants[tags.iter().take_while(|other| **other != tag).count()], &mut known);
+            add(common, &mut known);
+        }
+        self.fields(&known)
+    }
+
+    /// Reads an object whose fields are all among `known`.
+    pub(crate) fn fields(&self, known: &[&str]) -> Result<Fields<'a>, Refusal> {
+        let Some(Value::Object(map)) = self.value else {
+            return Err(self.refuse(Words::each(|lang| {
+                said!(lang, "an object with {list}", list = list(known, lang.marks().list))
+            })));
+        };
+        let fields = Fields { path: self.path(), map };
+        match map.keys().find(|key| !known.contains(&key.as_str())) {
+            None => Ok(fields),
+            Some(key) => Err(Refusal {
+                path: fields.path_of(&clipped(key)),
+                expected: Words::each(|lang| list(known, lang.marks().list)),
+                found: Found::UnknownField,
+            }),
+        }
+    }
+
+    /// Reads a list of `least` to `most` items.
+    pub(crate) fn items(&self, least: usize, most: usize) -> Result<Vec<Self>, Refusal> {
+        let bounds = || match (least == most, least) {
+            (true, _) => words!("a list of {most}", most),
+            (false, 0) => words!("a list of at most {most}", most),
+            (false, _) => {
+                words!("a list of {least} to {most}", least, most)
+            }
+        };
+        let Some(Value::Array(items)) = self.value else { return Err(self.refuse(bounds())) };
+        if items.len() < least || items.len() > most {
+            let len = items.len();
+            let found = Found::Value(words!("one of {len}", len));
+            return Err(Refusal { path: self.path(), expected: bounds(), found });
+        }
+        let path: Rc<str> = self.path().into();
+        let place = |(item, value)| Self { path: Rc::clone(&path), item: Some(item), value: Some(value) };
+        Ok(items.iter().enumerate().map(place).collect())
+    }
+
+    /// Reads a whole number from `least` to `most`.
+    pub(in crate::scenario) fn whole(&self, least: i64, most: i64) -> Result<i64, Refusal> {
+        self.number()
+            .filter(|number| number.fract() == 0.0)
+            .map(|number| number as i64)
+            .filter(|whole| (least..=most).contains(whole))
+            .ok_or_else(|| self.refuse(words!("a whole number from {least} to {most}", least, most)))
+    }
+
+    /// Reads a whole number that is not negative.
+    pub(in crate::scenario) fn count(&self, least: u32, most: u32) -> Result<u32, Refusal> {
+        self.whole(least.into(), most.into()).map(|number| number as u32)
+    }
+
+    /// Reads a length of time or a moment, given in ms, exact to the µs.
+    pub(crate) fn span(&self, least: Span, most: Span) -> Result<Span, Refusal> {
+        self.number()
+            .filter(|ms| (least.as_ms()..=most.as_ms()).contains(ms))
+            .map(|ms| Span((ms * 1e3).round() as u64))
+            .ok_or_else(|| {
+                let (least, most) = (ms_text(least), ms_text(most));
+                self.refuse(words!("a time from {least} to {most} ms", least, most))
+            })
+    }
+
+    /// Reads a length of time, or a range as a list of its two ends.
+    pub(in crate::scenario) fn range(&self, least: Span, most: Span) -> Result<SpanRange, Refusal> {
+        if self.is(Value::is_array) {
+            return self.ends(least, most);
+        }
+        if self.number().is_some() {
+            return self.span(least, most).map(SpanRange::exactly);
+        }
+        let (least, most) = (ms_text(least), ms_text(most));
+        Err(self.refuse(words!("a time, or the two ends of a range, from {least} to {most} ms", least, most)))
+    }
+
+    /// Reads the two ends of a range of times.
+    pub(in crate::scenario) fn ends(&self, least: Span, most: Span) -> Result<SpanRange, Refusal> {
+        let items = self.items(2, 2)?;
+        let least = items[0].span(least, most)?;
+        Ok(SpanRange { least, most: items[1].span(least, most)? })
+    }
+
+    /// Reads a number, rounded to six decimals.
+    pub(in crate::scenario) fn decimal(&self, least: f64, most: f64) -> Result<f64, Refusal> {
+        self.number()
+            .filter(|number| (least..=most).contains(number))
+            .map(|number| (number * 1e6).round() / 1e6)
+            .ok_or_else(|| self.refuse(words!("a number from {least} to {most}", least, most)))
+    }
+
+    /// Reads `true` or `false`.
+    pub(in crate::scenario) fn flag(&self) -> Result<bool, Refusal> {
+        self.value.and_then(Value::as_bool).ok_or_else(|| self.refuse(words!("true or false")))
+    }
+
+    /// Reads a text of at most `most` characters.
+    pub(in crate::scenario) fn text(&self, most: usize) -> Result<&'a str, Refusal> {
+        self.value
+            .and_then(Value::as_str)
+            .filter(|text| text.chars().count() <= most)
+            .ok_or_else(|| self.refuse(words!("a text of at most {most} characters", most)))
+    }
+
+    /// Reads one of `names` and gives its index among them.
+    pub(crate) fn choice(&self, names: &[&str]) -> Result<usize, Refusal> {
+        let name = self.value.and_then(Value::as_str);
+        name.and_then(|name| names.iter().position(|known| *known == name)).ok_or_else(|| {
+            if names.is_empty() {
+                return self.refuse(words!("left out, as there is none to name"));
+            }
+            let quoted =
+                |names: &[&str]| -> Vec<String> { names.iter().map(|name| format!("\"{name}\"")).collect() };
+            if names.len() > NAMES_MAX {
+                // The names that begin like the wrong one.
+                let wrong = name.unwrap_or_default();
+                let alike = |name: &&str| name.chars().zip(wrong.chars()).take_while(|(a, b)| a == b).count();
+                let mut names = names.to_vec();
+                names.sort_by_cached_key(|name| u64::MAX - alike(name) as u64);
+                let (near, all) = (quoted(&names[..NEAR]), names.len());
+                return self.refuse(Words::each(|lang| {
+                    said!(
+                        lang,
+                        "one of {all} names, such as {list}",
+                        all,
+                        list = near.join(lang.marks().list)
+                    )
+                }));
+            }
+            match quoted(names).as_slice() {
+                [only] => self.refuse(Words::each(|_| only.clone())),
+                all => self.refuse(Words::each(|lang| {
+                    said!(lang, "one of {list}", list = all.join(lang.marks().list))
+                })),
+            }
+        })
+    }
+
+    /// Reads a node of a cluster of `nodes` nodes.
+    pub(in crate::scenario) fn node(&self, nodes: usize) -> Result<NodeId, Refusal> {
+        let name = self.word();
+        // Only the canonical name: not `S01`, not `S+1`.
+        NodeId::parse(name)
+            .filter(|node| node.index() < nodes && node.to_string() == name)
+            .ok_or_else(|| self.refuse(words!("a node, \"S1\" to \"S{nodes}\"", nodes)))
+    }
+
+    /// Reads a list of at least `least` different nodes.
+    pub(in crate::scenario) fn node_set(&self, least: usize, nodes: usize) -> Result<NodeSet, Refusal> {
+        let mut set = NodeSet::EMPTY;
+        for item in self.items(least, nodes)? {
+            if !set.insert(item.node(nodes)?) {
+                return Err(item.refuse(words!("a node that is not yet in the list")));
+            }
+        }
+        Ok(set)
+    }
+
+    /// The value as a finite number.
+    fn number(&self) -> Option<f64> {
+        self.value.and_then(Value::as_f64).filter(|number| number.is_finite())
+    }
+}
+
+impl<'a> Fields<'a> {
+    /// The field, if it is present.
+    pub(crate) fn get(&self, name: &str) -> Option<Place<'a>> {
+        self.has(name).then(|| self.need(name))
+    }
+
+    /// The field, present or not: reading a missing one refuses it.
+    pub(in crate::scenario) fn need(&self, name: &str) -> Place<'a> {
+        Place { path: self.path_of(name).into(), item: None, value: self.map.get(name) }
+    }
+
+    pub(in crate::scenario) fn has(&self, name: &str) -> bool {
+        self.map.contains_key(name)
+    }
+
+    /// Refuses the field if it is present.
+    pub(in crate::scenario) fn forbid(&self, name: &str, expected: Words) -> Result<(), Refusal> {
+        self.get(name).map_or(Ok(()), |place| Err(place.refuse(expected)))
+    }
+
+    /// The fields, sorted by name.
+    pub(in crate::scenario) fn iter(&self) -> impl Iterator<Item = (&'a str, Place<'a>)> + '_ {
+        self.map.keys().map(|name| (name.as_str(), self.need(name)))
+    }
+
+    /// The only field present among `names`; two or none are refused.
+    pub(in crate::scenario) fn one_of<'n>(&self, names: &[&'n str]) -> Result<&'n str, Refusal> {
+        let mut there = names.iter().filter(|name| self.map.contains_key(**name));
+        match (there.next(), there.next()) {
+            (Some(name), None) => Ok(name),
+            (Some(_), Some(second)) => Err(self.need(second).refuse(Words::each(|lang| {
+                said!(
+                    lang,
+                    "left out, as there can be only one of {list}",
+                    list = list(names, lang.marks().list)
+                )
+            }))),
+            (None, _) => {
+                let found = words!("one without");
+                Err(Refusal {
+                    path: self.path.clone(),
+                    expected: Words::each(|lang| {
+                        said!(lang, "an object with one of {list}", list = list(names, lang.marks().list))
+                    }),
+                    found: Found::Value(found),
+                })
+            }
+        }
+    }
+
+    fn path_of(&self, name: &str) -> String {
+        joined(&self.path, name)
+    }
+}
+
+fn joined(path: &str, name: &str) -> String {
+    match (path, name) {
+        (path, "") => path.to_owned(),
+        ("", name) => name.to_owned(),
+        (path, name) => format!("{path}.{name}"),
+    }
+}
+
+/// The names as a refusal lists them: `` `a`, `b` ``.
+fn list(names: &[&str], comma: &str) -> String {
+    let quoted: Vec<String> = names.iter().map(|name| format!("`{name}`")).collect();
+    quoted.join(comma)
+}
+
+/// A time in ms, as documents write it: `1216.4`.
+pub(in crate::scenario) fn ms_text(span: Span) -> String {
+    span.as_ms().to_string()
+}
+
+fn shown(value: &Value) -> Words {
+    match value {
+        Value::Array(_) => words!("a list"),
+        Value::Object(_) => words!("an object"),
+        Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {
+            Words::each(|_| clipped(&value.to_string()))
+        }
+    }
+}
+
+/// A text from a document, shortened and cleaned so that it can stand in a sentence.
+pub(crate) fn clipped(text: &str) -> String {
+    let mut out: String = text.chars().filter(|c| !c.is_control() && *c != '`').take(SHOWN_MAX).collect();
+    if text.chars().nth(SHOWN_MAX).is_some() {
+        out.push('…');
+    }
+    out
+}

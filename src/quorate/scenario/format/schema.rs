@@ -1,0 +1,186 @@
+//! The JSON Schema of scenario documents, for completion and checks in editors. It is put together from the forms
+//! of the fields, and published as `www/scenario.schema.json`; a test compares the two.
+//!
+//! The schema accepts every document that [`crate::scenario::from_json`] accepts. It also accepts some that the reader
+//! refuses, as no schema can express that a node exists or that `until` comes after `from`.
+
+use super::document;
+use super::form::{Form, Json, Scenario};
+use crate::catalogue::PROTOCOLS;
+use crate::model::NODES_MAX;
+use crate::scenario::beside::Second;
+use serde_json::{Value, json};
+
+/// A temporary key beside a `$ref`, for the definition that it refers to.
+const DEFINITION: &str = "$definition";
+/// A temporary key for the part of a schema that depends on the protocol.
+const OWN: &str = "$own";
+const DEFS: &str = "#/$defs/";
+
+/// The schema as text, laid out as it is published.
+#[must_use]
+pub fn schema() -> String {
+    let runs: Vec<_> = PROTOCOLS.iter().map(|entry| Scenario::plain(entry, NODES_MAX)).collect();
+    // `beside` has exactly the fields that belong to a protocol.
+    let of_protocol = |run: &Scenario| {
+        let is_it = json!({ "properties": { "protocol": { "const": run.spec().id } } });
+        json!({ "if": is_it, "then": own_part(&Second.schema(run)["anyOf"][1]) })
+    };
+    let own = json!({ "allOf": runs.iter().map(of_protocol).collect::<Value>() });
+    let (mut schema, mut defs) = (document::schema(&runs[0]), json!({}));
+    schema["allOf"] = json!([defined("own", own)]);
+    finish(&mut schema, &mut defs);
+    schema["$schema"] = "https://json-schema.org/draft/2020-12/schema".into();
+    schema["$defs"] = defs;
+    format!("{schema:#}\n")
+}
+
+/// Moves all definitions to `defs`, and removes the parts that depend on the protocol.
+fn finish(schema: &mut Value, defs: &mut Value) {
+    if let Value::Array(items) = schema {
+        items.iter_mut().for_each(|item| finish(item, defs));
+    } else if let Value::Object(keys) = schema {
+        keys.remove(OWN);
+        keys.values_mut().for_each(|inner| finish(inner, defs));
+        if let (Some(definition), Some(Value::String(path))) = (keys.remove(DEFINITION), keys.get("$ref")) {
+            defs[path.trim_start_matches(DEFS)] = definition;
+        }
+    }
+}
+
+/// Only the parts of a schema that depend on the protocol, each at its place; `null` if there are none.
+fn own_part(schema: &Value) -> Value {
+    let mut part = schema[OWN].clone();
+    let found = |inner: &Value| Some(own_part(inner)).filter(|part| !part.is_null());
+    let same_place = schema["oneOf"].as_array().into_iter().flatten().chain(schema.get(DEFINITION));
+    same_place.filter_map(found).for_each(|inner| merge(&mut part, inner));
+    if let Some(inner) = schema.get("items").and_then(found) {
+        part["items"] = inner;
+    }
+    for (name, field) in schema["properties"].as_object().into_iter().flatten() {
+        if let Some(inner) = found(field) {
+            part["properties"][name] = inner;
+        }
+    }
+    part
+}
+
+/// Adds the keys of objects and the items of lists, at every depth.
+fn merge(schema: &mut Value, more: Value) {
+    match (schema, more) {
+        (schema, more) if *schema == more => {}
+        (Value::Array(items), Value::Array(more)) => items.extend(more),
+        (schema @ Value::Object(_), Value::Object(more)) => {
+            more.into_iter().for_each(|(key, inner)| merge(&mut schema[key], inner));
+        }
+        (schema, more) => *schema = more,
+    }
+}
+
+/// A schema with more keywords.
+pub(in crate::scenario) fn with(mut schema: Value, more: Value) -> Value {
+    merge(&mut schema, more);
+    schema
+}
+
+/// The schemas of an object while its fields are added: one for each of its variants.
+pub(in crate::scenario) struct Shapes(Vec<Value>);
+
+impl Shapes {
+    pub(in crate::scenario) fn new() -> Self {
+        Self(vec![json!({ "type": "object", "properties": {}, "additionalProperties": false })])
+    }
+
+    pub(in crate::scenario) fn field<F: Form>(
+        &mut self,
+        name: &str,
+        description: &str,
+        form: &F,
+        run: &Scenario,
+    ) {
+        self.add(name, description, form.schema(run), F::REQUIRED);
+    }
+
+    pub(in crate::scenario) fn add(
+        &mut self,
+        name: &str,
+        description: &str,
+        schema: Value,
+        is_required: bool,
+    ) {
+        let field = json!({ "properties": { name: described(schema, description) } });
+        self.branch(if is_required { with(field, json!({ "required": [name] })) } else { field });
+    }
+
+    /// Combines each shape with each alternative of a schema.
+    pub(in crate::scenario) fn branch(&mut self, schema: Value) {
+        let all = alternatives(schema);
+        let shapes = self.0.iter().flat_map(|shape| all.iter().map(|one| with(shape.clone(), one.clone())));
+        self.0 = shapes.collect();
+    }
+
+    pub(in crate::scenario) fn schema(mut self) -> Value {
+        if self.0.len() == 1 { self.0.remove(0) } else { either(self.0) }
+    }
+}
+
+fn alternatives(schema: Value) -> Vec<Value> {
+    schema["oneOf"].as_array().cloned().unwrap_or_else(|| vec![schema])
+}
+
+/// Accepts a value that fits exactly one of the schemas.
+pub(in crate::scenario) fn either(schemas: impl IntoIterator<Item = Value>) -> Value {
+    json!({ "oneOf": schemas.into_iter().flat_map(alternatives).collect::<Value>() })
+}
+
+/// An object whose fields come from a table, each with its name, description and schema.
+pub(in crate::scenario) fn object<'a>(
+    fields: impl IntoIterator<Item = (&'a str, impl AsRef<str>, Value)>,
+    are_required: bool,
+) -> Value {
+    let mut shapes = Shapes::new();
+    fields
+        .into_iter()
+        .for_each(|(name, about, schema)| shapes.add(name, about.as_ref(), schema, are_required));
+    shapes.schema()
+}
+
+/// A reference to a definition.
+pub(in crate::scenario) fn reference(name: &str) -> Value {
+    json!({ "$ref": format!("{DEFS}{name}") })
+}
+
+/// Defines a schema under a name, and refers to it.
+pub(in crate::scenario) fn defined(name: &str, schema: Value) -> Value {
+    with(reference(name), json!({ DEFINITION: schema }))
+}
+
+/// A value of a JSON type, which this protocol restricts to `schema`.
+pub(in crate::scenario) fn own(json_type: &str, schema: Value) -> Value {
+    json!({ "type": json_type, OWN: schema })
+}
+
+/// A text, which this protocol restricts to these names.
+pub(in crate::scenario) fn own_names(known: &[&str]) -> Value {
+    own("string", names(known))
+}
+
+/// Accepts one of the names; nothing if there are none.
+pub(in crate::scenario) fn names(known: &[&str]) -> Value {
+    if known.is_empty() { json!(false) } else { json!({ "enum": known }) }
+}
+
+/// A text that matches a regular expression.
+pub(in crate::scenario) fn pattern(pattern: &str) -> Value {
+    json!({ "type": "string", "pattern": pattern })
+}
+
+pub(in crate::scenario) fn described(schema: Value, description: &str) -> Value {
+    with(schema, json!({ "description": description.trim() }))
+}
+
+/// States a default, unless it is empty.
+pub(in crate::scenario) fn with_default(schema: Value, default: &Json) -> Value {
+    let is_empty = [json!(null), json!(""), json!([]), json!({})].contains(&default.value());
+    if is_empty { schema } else { with(schema, json!({ "default": default.value() })) }
+}

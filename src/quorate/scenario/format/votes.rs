@@ -1,0 +1,70 @@
+//! Weights and thresholds in documents, and their changes during a run.
+
+use super::form::*;
+use crate::model::NODES_MAX;
+use crate::quorum::spec::THRESHOLD_MAX;
+use crate::quorum::{Rule, WEIGHT_MAX};
+use crate::scenario::NODES_MIN;
+use crate::sim::{Change, Way};
+
+/// The weights of a cluster of any size.
+pub(in crate::scenario) const WEIGHTS: List<Whole<u8>> = List(Whole(0, WEIGHT_MAX), NODES_MIN, NODES_MAX);
+const SIZE: Whole<u32> = Whole(NODES_MIN as u32, NODES_MAX as u32);
+const THRESHOLD: Whole<u32> = Whole(1, THRESHOLD_MAX);
+
+object! {
+    /// A change of weights and thresholds.
+    pub(in crate::scenario) struct ChangeForm: Change as "change", |fields, run|
+    [Change { at, by, rule }] => {
+        /// The time of the change.
+        at: MOMENT;
+        /// Through the log, by the protocol itself, or by hand in all configuration files at once.
+        by: Choice([("log", Way::Log), ("hand", Way::Hand)]).or_written(Way::Log);
+        /// The new weight of each node.
+        weights: OtherWeights, get rule.weights().to_vec();
+        /// The new weight that a quorum of each phase needs; by default the usual one for the new weights.
+        thresholds(weights: Vec<u8>): Thresholds(run.spec().usual(&weights)).or_usual(run.spec().usual(&weights)),
+            get rule.thresholds();
+
+        let rule = Rule::new(&weights, &thresholds);
+    }
+}
+
+forms! {
+    /// Weights of 1, given by their number.
+    pub(in crate::scenario) struct EqualWeights: Vec<u8> {
+        read(place, run) => Ok(vec![1; SIZE.read(place, run)? as usize]);
+        write(weights, run) => SIZE.write(&(weights.len() as u32), run);
+        schema(run) => SIZE.schema(run);
+    }
+
+    /// Another weight for each node of the scenario.
+    pub(in crate::scenario) struct OtherWeights: Vec<u8> {
+        read(place, run) => List(WEIGHTS.0, run.weights.len(), run.weights.len()).read(place, run);
+        write(weights, run) => WEIGHTS.write(weights, run);
+        schema(run) => WEIGHTS.schema(run);
+    }
+
+    /// The thresholds that differ from the usual ones, by phase.
+    pub(in crate::scenario) struct Thresholds(usual: Vec<u32>): Vec<u32> {
+        read(place, run) => {
+            let phases: Vec<&str> = run.spec().phases.iter().map(|phase| phase.id).collect();
+            let (fields, mut thresholds) = (place.fields(&phases)?, usual);
+            for (threshold, phase) in thresholds.iter_mut().zip(phases) {
+                *threshold = THRESHOLD.or(*threshold).take(&fields, phase, run)?;
+            }
+            Ok(thresholds)
+        };
+        write(thresholds, run) => {
+            let mut out = Object::default();
+            for ((phase, threshold), usual) in run.spec().phases.iter().zip(thresholds).zip(usual) {
+                THRESHOLD.or(usual).put(&mut out, phase.id, threshold, run);
+            }
+            out.into()
+        };
+        schema(run) => {
+            let phases = run.spec().phases.iter().map(|phase| (phase.id, phase.name.en, THRESHOLD.schema(run)));
+            schema::own("object", schema::object(phases, false))
+        };
+    }
+}

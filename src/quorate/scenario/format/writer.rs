@@ -1,0 +1,194 @@
+//! JSON with its fields in a chosen, readable order: compact for links, laid out for files.
+
+use crate::model::{NodeId, Span, SpanRange};
+use serde_json::Value;
+use std::borrow::Cow;
+use std::fmt::Write as _;
+
+/// A JSON value to write.
+#[derive(Clone, Debug)]
+pub(in crate::scenario) enum Json {
+    /// A number, string, flag or null.
+    Leaf(Value),
+    /// A list.
+    List(Vec<Json>),
+    /// An object whose fields keep their order.
+    Object(Object),
+}
+
+/// The fields of an object in the order in which they are written.
+#[derive(Clone, Debug, Default)]
+pub(in crate::scenario) struct Object(Vec<(Cow<'static, str>, Json)>);
+
+/// The greatest width of a line in a file, in characters.
+const WIDTH: usize = 100;
+/// The deepest indentation. What is nested further stays on one line.
+const INDENT_MAX: usize = 24;
+
+impl Object {
+    /// Adds a field.
+    pub(in crate::scenario) fn put(&mut self, name: impl Into<Cow<'static, str>>, value: impl Into<Json>) {
+        self.0.push((name.into(), value.into()));
+    }
+
+    /// Adds the fields of another object.
+    pub(in crate::scenario) fn append(&mut self, other: Json) {
+        if let Json::Object(mut other) = other {
+            self.0.append(&mut other.0);
+        }
+    }
+
+    pub(in crate::scenario) const fn len(&self) -> usize {
+        self.0.len()
+    }
+}
+
+impl Json {
+    /// A list.
+    pub(in crate::scenario) fn list<T: Into<Self>>(items: impl IntoIterator<Item = T>) -> Self {
+        Self::List(items.into_iter().map(Into::into).collect())
+    }
+
+    /// A length of time, in ms.
+    pub(in crate::scenario) fn ms(span: Span) -> Self {
+        if span.0.is_multiple_of(1_000) { (span.0 / 1_000).into() } else { Self::decimal(span.as_ms()) }
+    }
+
+    /// A range of times as a list of its two ends, or one time if they are equal.
+    pub(in crate::scenario) fn range(range: SpanRange) -> Self {
+        if range.least == range.most {
+            Self::ms(range.least)
+        } else {
+            Self::list([range.least, range.most].map(Self::ms))
+        }
+    }
+
+    /// A number with up to six decimals, or as an integer if it is whole.
+    pub(in crate::scenario) fn decimal(number: f64) -> Self {
+        let rounded = (number * 1e6).round() / 1e6;
+        if rounded.fract() == 0.0 { Self::Leaf((rounded as i64).into()) } else { Self::Leaf(rounded.into()) }
+    }
+
+    /// The value as a reader gets it.
+    pub(in crate::scenario) fn value(&self) -> Value {
+        // Parsing cannot fail: the text has just been written.
+        serde_json::from_str(&self.compact()).unwrap_or_default()
+    }
+
+    /// The value on one line, without spaces.
+    pub(in crate::scenario) fn compact(&self) -> String {
+        let mut out = String::new();
+        self.inline(&mut out, ",", ":");
+        out
+    }
+
+    /// The value laid out over several lines, ending with a line break.
+    pub(in crate::scenario) fn pretty(&self) -> String {
+        let mut out = String::new();
+        self.lay_out(&mut out, 0, 0);
+        out.push('\n');
+        out
+    }
+
+    fn inline(&self, out: &mut String, comma: &str, colon: &str) {
+        match self {
+            // Lists of delays are long.
+            Self::Leaf(Value::Number(number)) => _ = write!(out, "{number}"),
+            Self::Leaf(value) => out.push_str(&value.to_string()),
+            Self::List(items) => {
+                out.push('[');
+                for (i, item) in items.iter().enumerate() {
+                    out.push_str(if i == 0 { "" } else { comma });
+                    item.inline(out, comma, colon);
+                }
+                out.push(']');
+            }
+            Self::Object(Object(fields)) => {
+                out.push('{');
+                for (i, (name, value)) in fields.iter().enumerate() {
+                    out.push_str(if i == 0 { "" } else { comma });
+                    out.push_str(&quoted(name));
+                    out.push_str(colon);
+                    value.inline(out, comma, colon);
+                }
+                out.push('}');
+            }
+        }
+    }
+
+    /// Writes the value laid out. `taken` is how many columns of the current line are in use.
+    fn lay_out(&self, out: &mut String, indent: usize, taken: usize) {
+        let mut line = String::new();
+        self.inline(&mut line, ", ", ": ");
+        let deeper = indent + 2;
+        match self {
+            // Each level writes its content once more, and a solution that is not checked may be nested very deeply.
+            _ if deeper > INDENT_MAX => out.push_str(&line),
+            Self::List(items) if indent == 0 || taken + line.chars().count() > WIDTH => {
+                out.push('[');
+                for (i, item) in items.iter().enumerate() {
+                    new_line(out, i > 0, deeper);
+                    item.lay_out(out, deeper, deeper);
+                }
+                new_line(out, false, indent);
+                out.push(']');
+            }
+            Self::Object(Object(fields)) if indent == 0 || taken + line.chars().count() > WIDTH => {
+                out.push('{');
+                for (i, (name, value)) in fields.iter().enumerate() {
+                    new_line(out, i > 0, deeper);
+                    let name = format!("{}: ", quoted(name));
+                    out.push_str(&name);
+                    value.lay_out(out, deeper, deeper + name.len());
+                }
+                new_line(out, false, indent);
+                out.push('}');
+            }
+            Self::Leaf(_) | Self::List(_) | Self::Object(_) => out.push_str(&line),
+        }
+    }
+}
+
+fn new_line(out: &mut String, comma: bool, indent: usize) {
+    out.push_str(if comma { ",\n" } else { "\n" });
+    out.extend(std::iter::repeat_n(' ', indent));
+}
+
+fn quoted(text: &str) -> String {
+    Value::from(text).to_string()
+}
+
+impl From<Object> for Json {
+    fn from(object: Object) -> Self {
+        Self::Object(object)
+    }
+}
+
+impl From<NodeId> for Json {
+    fn from(node: NodeId) -> Self {
+        node.to_string().into()
+    }
+}
+
+impl From<Value> for Json {
+    fn from(value: Value) -> Self {
+        match value {
+            Value::Array(items) => Self::list(items),
+            Value::Object(fields) => Self::Object(Object(
+                fields.into_iter().map(|(name, value)| (name.into(), value.into())).collect(),
+            )),
+            Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => Self::Leaf(value),
+        }
+    }
+}
+
+macro_rules! leaves {
+    ($($kind:ty),*) => { $(
+        impl From<$kind> for Json {
+            fn from(value: $kind) -> Self {
+                Self::Leaf(value.into())
+            }
+        }
+    )* };
+}
+leaves!(u32, u64, i64, bool, &str, String);

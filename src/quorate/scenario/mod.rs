@@ -1,0 +1,243 @@
+//! The scenario: everything that a session can change, save, share and replay.
+//!
+//! Problem: a run must be the same for the reader of a link as for its author, and no file or link,
+//! however odd, may do harm. Idea: a [`Scenario`] is typed and always valid; documents, links and
+//! gallery entries are read into one or refused in a sentence that names the path and what was
+//! expected there.
+
+crate::model::translations!(crate::scenario);
+
+#[macro_use]
+mod format;
+
+mod beside;
+mod claims;
+mod error;
+mod gallery;
+mod limits;
+mod paths;
+mod published;
+mod recording;
+mod series;
+mod story;
+mod words;
+
+pub use beside::{Beside, Fork};
+pub use claims::census::Census;
+pub use claims::claim::{Bound, Claim, Faults, What, Where};
+pub use claims::replay::{Checked, Kept, Review, Trouble, check_story, graded, is_short, replay};
+pub use error::{Found, Refusal};
+pub(crate) use format::conditions::keep_nodes;
+pub(crate) use format::document::seed;
+pub use format::document::{NODES_USUAL, OF_RUN, fill, from_json, to_json, to_json_pretty};
+pub(crate) use format::json::parse;
+pub use format::json::too_large;
+pub use format::link::{LINK_MAX, from_address, from_link, lesson_of, of_goal, of_moment, to_link};
+pub use format::quorums::Quorums;
+pub(crate) use format::reader::{Fields, Place, clipped};
+#[cfg(not(target_arch = "wasm32"))]
+pub use format::schema::schema;
+pub use gallery::{find, gallery, read, read_ahead};
+pub use limits::*;
+pub use paths::Path;
+pub use published::PUBLISHED;
+pub use recording::{Legend, Recording};
+pub use series::{Measure, Series};
+pub use story::told::{Told, told};
+pub use story::{Beat, Cue, Goal, Question, Solution, Task};
+pub use words::Words;
+pub(crate) use words::words;
+
+use crate::catalogue::{self, Entry};
+use crate::model::{Figure, NodeId, PhaseWord, Settings, Setup, Span, Spec, Term, Time};
+use crate::quorum::Rule;
+use crate::sim::{Change, ClientPlan, Clock, Cluster, Delay, Fault, Intervention, Network, Plan};
+use std::sync::Arc;
+
+/// A fault and its switch: a disabled fault stays in the scenario but does not happen.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Planned {
+    /// The fault, with its window of time.
+    pub fault: Fault,
+    /// Whether the fault happens in the run.
+    pub enabled: bool,
+}
+
+/// Everything that determines a run, and what its author says about it. Always valid.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Scenario {
+    /// The name in the gallery, such as `raft/leader-crash`; empty if the scenario does not come from there.
+    pub id: String,
+    /// The title, in one line.
+    pub title: Words,
+    /// A paragraph that says what to look at.
+    pub text: Words,
+    /// The protocol.
+    pub entry: &'static Entry,
+    /// A weight for each node; its length is the number of nodes.
+    pub weights: Vec<u8>,
+    /// A threshold for each phase of the protocol.
+    pub thresholds: Vec<u32>,
+    /// The quorums, if votes do not decide all of them.
+    pub quorums: Option<Quorums>,
+    /// The protocol's settings, switches and flaws.
+    pub settings: Settings,
+    /// Seed of the random numbers.
+    pub seed: u64,
+    /// Length of the run.
+    pub duration: Span,
+    /// The position of the playhead when the scenario is opened.
+    pub start: Time,
+    /// The delay, loss, duplication and order of messages.
+    pub network: Network,
+    /// The time that a write to disk takes.
+    pub disk: Delay,
+    /// The clock of each node. Nodes beyond the end of the list have an exact one.
+    pub clocks: Vec<Clock>,
+    /// The terms of the entries that each node starts with. Nodes beyond the end of the list start with none.
+    pub logs: Vec<Vec<Term>>,
+    /// Whether timeouts and clients' retries happen only when triggered by hand.
+    pub timers_by_hand: bool,
+    /// The clients and the requests that they send.
+    pub clients: Vec<ClientPlan>,
+    /// The faults, enabled or not.
+    pub faults: Vec<Planned>,
+    /// Changes of weights and thresholds during the run.
+    pub changes: Vec<Change>,
+    /// Interventions: what was done by hand to messages and nodes.
+    pub interventions: Vec<Intervention>,
+    /// The author's claims about the run; tests replay them.
+    pub claims: Vec<Claim>,
+    /// A second protocol that runs under the same conditions.
+    pub beside: Option<Box<Beside>>,
+    /// The story: how the run is told, beat by beat.
+    pub story: Vec<Beat>,
+    /// Runs that differ in some fields, and what is measured in them.
+    pub sweep: Option<Box<Series>>,
+    /// The next lesson: the name of a gallery scenario, or a link. Empty if it ends here.
+    pub next: String,
+    /// The run of a real cluster, which is played instead of a simulation. A scenario that has one cannot be
+    /// changed, searched, or written as a document or link.
+    pub recording: Option<Arc<Recording>>,
+}
+
+impl Scenario {
+    /// A protocol under ideal conditions: `nodes` of weight 1, the usual thresholds, one client.
+    #[must_use]
+    pub fn plain(entry: &'static Entry, nodes: usize) -> Self {
+        let weights = vec![1; nodes];
+        Self {
+            id: String::new(),
+            title: Words::default(),
+            text: Words::default(),
+            entry,
+            thresholds: entry.spec.usual(&weights),
+            weights,
+            quorums: None,
+            settings: Settings::defaults(entry.spec.settings),
+            seed: 1,
+            duration: Span::ms(3_000),
+            start: Time(0),
+            network: Network { fifo: entry.fifo, ..Network::default() },
+            disk: Delay::NONE,
+            clocks: Vec::new(),
+            logs: Vec::new(),
+            timers_by_hand: false,
+            clients: vec![ClientPlan::default()],
+            faults: Vec::new(),
+            changes: Vec::new(),
+            interventions: Vec::new(),
+            claims: Vec::new(),
+            beside: None,
+            story: Vec::new(),
+            sweep: None,
+            next: String::new(),
+            recording: None,
+        }
+    }
+
+    /// The protocol's description.
+    #[must_use]
+    pub fn spec(&self) -> &'static Spec {
+        self.entry.spec
+    }
+
+    /// Every node.
+    pub fn nodes(&self) -> impl DoubleEndedIterator<Item = NodeId> + ExactSizeIterator + Clone + use<> {
+        NodeId::all(self.weights.len())
+    }
+
+    /// The rule that decides what a quorum is.
+    #[must_use]
+    pub fn rule(&self) -> Rule {
+        let votes = self.votes();
+        match &self.quorums {
+            Some(quorums) => votes.with(quorums.of_phases(self.spec())),
+            None => votes,
+        }
+    }
+
+    /// The weights and thresholds. A unanimous phase needs the total weight.
+    #[must_use]
+    pub fn votes(&self) -> Rule {
+        let total = self.weights.iter().copied().map(u32::from).sum();
+        let needed = |(phase, threshold): (&PhaseWord, &u32)| {
+            if phase.is_unanimous() { total } else { *threshold }
+        };
+        let thresholds: Vec<u32> = self.spec().phases.iter().zip(&self.thresholds).map(needed).collect();
+        Rule::new(&self.weights, &thresholds)
+    }
+
+    /// The conditions of the run. Disabled faults are left out.
+    #[must_use]
+    pub fn plan(&self) -> Plan {
+        let rule = self.rule();
+        // A change of weights and thresholds keeps the rules that are no votes.
+        let kept =
+            |change: &Change| Change { rule: change.rule.with(rule.others().to_vec()), ..change.clone() };
+        Plan {
+            network: self.network.clone(),
+            disk: self.disk.clone(),
+            clocks: self.clocks.clone(),
+            logs: self.logs.clone(),
+            faults: self.faults.iter().filter(|planned| planned.enabled).map(|p| p.fault.clone()).collect(),
+            interventions: self.interventions.clone(),
+            changes: self.changes.iter().map(kept).collect(),
+            timers_by_hand: self.timers_by_hand,
+            clients: self.clients.clone(),
+            ..Plan::calm(rule.clone(), self.seed)
+        }
+    }
+
+    /// Whether the protocol promises a property under these conditions.
+    #[must_use]
+    pub fn promises(&self, property: &str) -> bool {
+        self.entry.promises(property, &self.plan(), &self.settings)
+    }
+
+    /// The quorum rules of the run: a single one for all nodes, or one per group, in which nodes outside the
+    /// group have no weight.
+    #[must_use]
+    pub fn rules(&self) -> Vec<Rule> {
+        let rule = self.rule();
+        let groups = self.entry.groups(&Setup::new(&rule, &self.settings));
+        if groups.is_empty() { vec![rule] } else { groups }
+    }
+
+    /// The run, checked against the protocol's properties and computed up to its first event.
+    #[must_use]
+    pub fn run(&self) -> Box<dyn Cluster> {
+        if let Some(recording) = &self.recording {
+            return (recording.play)(self);
+        }
+        catalogue::open(self.entry, self.plan(), &self.settings, Time(self.duration.0))
+    }
+
+    /// The figures that theory predicts for this set-up, next to those that `run` has measured so far.
+    #[must_use]
+    pub fn figures(&self, run: &dyn Cluster) -> Vec<Figure> {
+        let rule = self.rule();
+        let setup = Setup::new(&rule, &self.settings);
+        self.entry.figures.map_or_else(Vec::new, |of| of(&setup, run))
+    }
+}

@@ -1,0 +1,415 @@
+//! Stories: how a run is told.
+//!
+//! A story is a list of beats. A beat says a sentence when something happens, asks a question, or sets a goal
+//! that a reader reaches by changing the scenario:
+//!
+//! ```json
+//! {"say": "Five servers keep one list. Who may write the next line?"}
+//! {"when": {"rule": "Campaign", "node": "S1"}, "say": "S1 runs out of patience first.", "show": ["S1"]}
+//! {"before": {"fault": "crash", "node": "S1"}, "say": "S1 is about to crash. What becomes of q?",
+//!  "answers": [{"say": "It is lost"}, {"say": "It survives", "right": true}],
+//!  "then": "Every server that can win next already has it."}
+//! {"say": "Leave them without a leader.", "goal": [{"role": "leader", "from": 1010, "by": 1600, "at_most": 0}],
+//!  "hint": "The other four have exactly 5 votes.", "solution": {"weights": [4, 1, 1, 1, 1]}}
+//! ```
+//!
+//! A beat is tied to an event, not to a time: `when` and `before` are claims, counted from the beat before,
+//! and the beat is told at the event that makes its claim true. So a story still works with another seed, or
+//! if a crash is moved.
+//!
+//! A story never says what is not true of the run. It stops before a beat whose event does not happen, or is
+//! brought about by other answers than those of `heard`, or whose voters have other weights than the sentence
+//! counts (`3 + 2 = 5`, `3 of 5`). The later beats depend on it, so from there on the narrator continues
+//! alone.
+
+pub(super) mod said;
+pub(super) mod solution;
+pub(super) mod told;
+
+use super::claims::claim::{CLAIMS, ClaimForm};
+use super::format::document::{self, OF_RUN, to_json};
+use super::format::fault::FaultForm;
+use super::format::form::*;
+use super::{ANSWERS_MAX, BEATS_MAX, Claim, Found, GOALS_MAX, GRADE_MAX, SAY_MAX, SOLVED_MAX};
+use crate::model::{Lang, NodeSet};
+use serde_json::{Map, Value, json};
+
+/// A step of a story.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Beat {
+    /// The event at which the beat is told; `None`: directly after the beat before.
+    pub cue: Option<Cue>,
+    /// The sentence.
+    pub say: Words,
+    /// Additional text, shown smaller below the sentence.
+    pub more: Words,
+    /// The nodes that the beat is about.
+    pub show: NodeSet,
+    /// The nodes whose answers must bring the event about; empty if it does not matter.
+    pub heard: NodeSet,
+    /// The reader's task.
+    pub task: Task,
+}
+
+/// The event at which a beat is told.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Cue {
+    /// The claim that the event makes true.
+    pub when: Claim,
+    /// Whether the run stops just before the event instead of after it.
+    pub before: bool,
+}
+
+/// The task that a beat sets the reader.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub enum Task {
+    /// Nothing but to read on.
+    #[default]
+    Listen,
+    /// To predict what will happen.
+    Answer(Question),
+    /// To change the scenario until a goal is reached.
+    Reach(Goal),
+}
+
+/// A question: the run waits for the answer.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Question {
+    /// The possible answers, and whether each is right.
+    pub answers: Vec<(Words, bool)>,
+    /// The explanation after the answer.
+    pub then: Words,
+}
+
+impl Question {
+    /// The right answer.
+    #[must_use]
+    pub fn right(&self) -> &Words {
+        // The reader refuses questions without a right answer.
+        self.answers.iter().find(|(_, right)| *right).map_or(&self.then, |(say, _)| say)
+    }
+}
+
+/// Something that the reader is to bring about by changing the scenario.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Goal {
+    /// Claims that must all be true of the run. Empty while the author has not chosen any; the goal is not
+    /// told until then.
+    pub claims: Vec<Claim>,
+    /// The difficulty, from 1 to 3.
+    pub grade: u8,
+    /// A hint for the reader.
+    pub hint: Words,
+    /// Whether the solution is hidden from readers.
+    pub secret: bool,
+    /// A way to reach the goal: new values for fields of the document. The reader may change these fields and no
+    /// others.
+    pub solution: Solution,
+}
+
+/// Fields of a document with new values. A field that is `null` may be changed by a reader, but the solution
+/// leaves it as it is.
+#[derive(Clone, Debug, PartialEq, Default)]
+pub struct Solution(pub(super) Map<String, Value>);
+
+impl Solution {
+    /// The fields that a reader may change.
+    pub fn fields(&self) -> impl Iterator<Item = &str> {
+        self.0.keys().map(String::as_str)
+    }
+
+    /// Whether the solution is quick to read, as in [`Scenario::is_quick`].
+    pub(super) fn is_quick(&self) -> bool {
+        let bytes = || self.0.values().map(|value| value.to_string().len()).sum::<usize>();
+        self.0.get("quorums").is_none_or(Value::is_null) && bytes() <= SOLVED_MAX
+    }
+
+    /// `scenario` with the solution applied, without its story and everything else that is said about it.
+    pub(super) fn applied(&self, scenario: &Scenario) -> Result<Scenario, Refusal> {
+        // Reading cannot fail: the text was written a moment ago.
+        let mut document = serde_json::from_str(&to_json(&scenario.unsaid())).unwrap_or_default();
+        if let Value::Object(fields) = &mut document {
+            let changed = self.0.iter().filter(|(_, value)| !value.is_null());
+            for (name, value) in changed {
+                // A document may not have both `weights` and `nodes`.
+                if name == "weights" {
+                    fields.remove("nodes");
+                }
+                fields.insert(name.clone(), value.clone());
+            }
+        }
+        let mut solved = document::read(&document)?;
+        if self.0.get("thresholds").is_none_or(Value::is_null)
+            && solved.thresholds.len() == scenario.thresholds.len()
+        {
+            // Changing a weight leaves the thresholds as they are; otherwise they would be recomputed from
+            // the new weights.
+            solved.thresholds.clone_from(&scenario.thresholds);
+        }
+        Ok(solved)
+    }
+}
+
+/// A solution that is not valid: the index of its beat, and the reason.
+pub(super) type Invalid = (usize, Refusal);
+
+impl Scenario {
+    /// This scenario with a goal's solution applied; `None` if the solution is no longer valid for it.
+    #[must_use]
+    pub fn solved(&self, goal: &Goal) -> Option<Self> {
+        goal.solution.applied(self).ok()
+    }
+
+    /// The solutions of a story that are not valid for this scenario.
+    ///
+    /// Each is checked on a copy of the scenario. Where that would take long, only a [`Review`](super::Review) finds
+    /// that the solution does not reach its goal.
+    pub(super) fn invalid_solutions(&self, story: &[Beat]) -> Vec<Invalid> {
+        let solutions = story.iter().enumerate().filter_map(|(place, beat)| match &beat.task {
+            Task::Reach(Goal { solution, .. }) => solution.is_quick().then_some((place, solution)),
+            Task::Listen | Task::Answer(_) => None,
+        });
+        let mut solutions = solutions.peekable();
+        if solutions.peek().is_none() || !self.is_quick() {
+            return Vec::new();
+        }
+        let field = Place::named("solution", &Value::Null);
+        solutions.filter_map(|(place, it)| Some((place, field.within(it.applied(self).err()?)))).collect()
+    }
+
+    /// Whether a copy is quick to write and read: it is small, and has no quorums to analyse.
+    pub(super) fn is_quick(&self) -> bool {
+        let has_quorums =
+            self.quorums.is_some() || self.beside.as_ref().is_some_and(|it| it.quorums.is_some());
+        // Faults with lists of delays can fill a document, so they are measured only until they are too many.
+        let mut faults = self.faults.iter().map(|fault| FaultForm.write(fault, self).compact().len());
+        !has_quorums
+            && faults.try_fold(SOLVED_MAX, usize::checked_sub).is_some()
+            && to_json(&self.unsaid()).len() <= SOLVED_MAX
+    }
+
+    /// The scenario without its story and the next lesson, for work that is about its run only.
+    #[must_use]
+    pub fn untold(&self) -> Self {
+        Self { story: Vec::new(), next: String::new(), ..self.clone() }
+    }
+
+    /// The beats that fit this scenario: their nodes and clients exist, and their solutions are valid.
+    #[must_use]
+    pub fn fitting(&self, story: &[Beat]) -> Vec<Beat> {
+        let (nodes, clients) = (self.weights.len(), self.clients.len());
+        let invalid = self.invalid_solutions(story);
+        let fits = |(place, beat): &(usize, &Beat)| {
+            let claims = if let Task::Reach(goal) = &beat.task { &goal.claims[..] } else { &[] };
+            claims.iter().all(|claim| claim.fits(nodes, clients))
+                && invalid.iter().all(|(other, _)| other != place)
+                && beat.cue.is_none_or(|cue| cue.when.fits(nodes, clients))
+                && beat.show.or(beat.heard).minus(NodeSet::full(nodes)).is_empty()
+        };
+        story.iter().enumerate().filter(fits).map(|(_, beat)| beat.clone()).collect()
+    }
+
+    /// The goals of the story that have claims, in order, each with the index of its beat.
+    pub fn goals(&self) -> impl Iterator<Item = (usize, &Goal)> {
+        self.story.iter().enumerate().filter_map(|(place, beat)| match &beat.task {
+            Task::Reach(goal) if !goal.claims.is_empty() => Some((place, goal)),
+            Task::Reach(_) | Task::Listen | Task::Answer(_) => None,
+        })
+    }
+
+    /// The first field that differs in `copy` and that the goal does not allow to be changed; `None` if there
+    /// is none.
+    #[must_use]
+    pub fn fixed(&self, goal: &Goal, copy: &Self) -> Option<&'static str> {
+        self.changed_beside(&goal.solution.fields().collect::<Vec<_>>(), copy)
+    }
+
+    /// The first field that differs in `copy` and is not in `may`.
+    #[must_use]
+    pub fn changed_beside(&self, may: &[&str], copy: &Self) -> Option<&'static str> {
+        self.changed_fields(copy).into_iter().find(|field| !may.contains(field))
+    }
+
+    /// The fields in which two scenarios make different runs.
+    pub(super) fn changed_fields(&self, other: &Self) -> Vec<&'static str> {
+        let mut fields: Vec<&'static str> =
+            OF_RUN.into_iter().filter(|name| document::differs(name, self, other)).collect();
+        if self.entry != other.entry || self.beside != other.beside {
+            fields.push("protocol");
+        }
+        if self.changes != other.changes {
+            fields.push("changes");
+        }
+        fields
+    }
+}
+
+impl Beat {
+    /// Whether the beat is a goal without claims: its author is still writing it, so it is not told.
+    #[must_use]
+    pub fn is_draft(&self) -> bool {
+        matches!(&self.task, Task::Reach(goal) if goal.claims.is_empty())
+    }
+
+    /// Reads a beat for the story of `about`, as documents write it.
+    ///
+    /// # Errors
+    /// If the text is not a beat, or mentions something that the scenario does not have.
+    pub fn from_json(text: &str, about: &Scenario) -> Result<Self, Refusal> {
+        // Text without braces is taken as the sentence of a new beat.
+        let is_document = text.trim_start().starts_with('{');
+        let value = if is_document { super::parse(text)? } else { json!({ "say": text.trim() }) };
+        BeatForm.read(&Place::named("story", &value), about)
+    }
+
+    /// The beat as documents write it.
+    #[must_use]
+    pub fn to_json(&self, about: &Scenario) -> String {
+        BeatForm.write(self, about).compact()
+    }
+}
+
+const BEATS: List<BeatForm> = List(BeatForm, 0, BEATS_MAX);
+const ANSWERS: List<Answer> = List(Answer, 2, ANSWERS_MAX);
+const SAY: Translated = Translated(SAY_MAX);
+
+object! {
+    /// A step of a story.
+    struct BeatForm: Beat as "beat", |fields, run|
+    [Beat { cue, say, more, show, heard, task }] => {
+        /// The claim whose event brings this step, counted from the step before.
+        when: ClaimForm.optional(), in cue: [Some(Cue { when, before: false })],
+            wrong if when.is_some_and(has_no_event) => an_event();
+        /// Like `when`, but the run stops before that event.
+        before: ClaimForm.optional(), in cue: [Some(Cue { when: before, before: true })],
+            absent if when.is_some() => words!("left out, as there is a `when`"),
+            wrong if before.is_some_and(has_no_event) => an_event();
+        /// The sentence.
+        say: SAY, wrong if is_blank(&say) => words!("a sentence");
+        /// A smaller text below the sentence.
+        more: SAY.or(Words::default());
+        /// The nodes that the sentence is about.
+        show: Nodes.or(NodeSet::EMPTY);
+        /// The nodes whose answers cause the event. If it is caused by others, or if the votes of these nodes differ
+        /// from those in the sentence (3 + 2 = 5, 3 of 5), the story ends before this step.
+        heard: Nodes.or(NodeSet::EMPTY);
+        /// A question: its possible answers, one of which is right. The run waits for an answer.
+        answers: Answers.optional(), in task: [Task::Answer(Question { answers, .. })];
+        /// The text that is shown after an answer.
+        then: SAY.or(Words::default()), in task: [Task::Answer(Question { then, .. })],
+            absent if answers.is_none() => only_with("answers");
+        /// The claims that the reader has to make true by changing the scenario. While there are none, the step is
+        /// left out.
+        goal: CLAIMS.optional(), in task: [Task::Reach(Goal { claims: goal, .. })],
+            absent if answers.is_some() => words!("left out, as there are `answers`");
+        /// The difficulty of the goal.
+        grade: Whole(1, GRADE_MAX).or(1), in task: [Task::Reach(Goal { grade, .. })],
+            absent if goal.is_none() => only_with("goal");
+        /// A hint.
+        hint: SAY.or(Words::default()), in task: [Task::Reach(Goal { hint, .. })],
+            absent if goal.is_none() => only_with("goal");
+        /// Whether the solution is hidden from readers who try to reach the goal.
+        secret: Flag.or(false), in task: [Task::Reach(Goal { secret, .. })],
+            absent if goal.is_none() => only_with("goal");
+        /// The fields of this document, with values that reach the goal. The reader may change only these. The
+        /// solution leaves a field that is `null` as it is.
+        solution: SolutionForm.optional(), in task: [Task::Reach(Goal { solution, .. })],
+            absent if goal.is_none() => only_with("goal");
+
+        let cue = when.or(before).map(|when| Cue { when, before: before.is_some() });
+        let task = match (answers, goal) {
+            (Some(answers), _) => Task::Answer(Question { answers, then }),
+            (None, Some(claims)) => {
+                // A goal requires its solution.
+                let solution = solution.map_or_else(|| SolutionForm.take(&fields, "solution", run), Ok)?;
+                Task::Reach(Goal { claims, grade, hint, secret, solution })
+            }
+            (None, None) => Task::Listen,
+        };
+    }
+}
+
+object! {
+    /// A possible answer to a question.
+    struct Answer: (Words, bool), |fields, run|
+    [(say, right)] => {
+        /// The answer.
+        say: SAY, wrong if is_blank(&say) => words!("a sentence");
+        /// Whether it is the right one.
+        right: Flag.or(false);
+    }
+}
+
+forms! {
+    /// The story of a scenario whose other fields have been read.
+    pub(super) struct Story: Vec<Beat> {
+        read(place, run) => {
+            let is_goal = |beat: &&Place<'_>| beat.is(|beat| beat.get("goal").is_some());
+            let beats = place.items(0, BEATS_MAX)?;
+            match beats.iter().filter(is_goal).nth(GOALS_MAX) {
+                Some(extra) => Err(extra.refuse(words!("one of at most {GOALS_MAX} goals", GOALS_MAX))),
+                None => {
+                    let story = BEATS.read(place, run)?;
+                    // The story of the first picture is known to be valid, so the page needs no writer to read it.
+                    let invalid = document::late().and_then(|late| (late.invalid)(run, &story).into_iter().next());
+                    invalid.map_or(Ok(story), |(beat, refusal)| Err(beats[beat].within(refusal)))
+                }
+            }
+        };
+        write(story, run) => BEATS.write(story, run);
+        schema(run) => BEATS.schema(run);
+    }
+
+    /// Answers of which exactly one is right.
+    struct Answers: Vec<(Words, bool)> {
+        read(place, run) => {
+            let answers = ANSWERS.read(place, run)?;
+            match answers.iter().filter(|(_, right)| *right).count() {
+                1 => Ok(answers),
+                right => Err(Refusal {
+                    found: Found::Value(words!("one with {right}", right)),
+                    ..place.refuse(words!("a list with one answer that is `right`"))
+                }),
+            }
+        };
+        write(answers, run) => ANSWERS.write(answers, run);
+        schema(run) => schema::with(ANSWERS.schema(run), json!({
+            "contains": { "required": ["right"], "properties": { "right": { "const": true } } }, "maxContains": 1,
+        }));
+    }
+
+    /// New values for fields of the document. [`Story`] checks that it is still valid with them.
+    struct SolutionForm: Solution {
+        read(place, _) => {
+            place.fields(&OF_RUN)?;
+            let solution = Solution(place.value().and_then(Value::as_object).cloned().unwrap_or_default());
+            if solution.0.is_empty() {
+                return Err(place.refuse(words!("an object that changes something")));
+            }
+            Ok(solution)
+        };
+        write(solution, _) => {
+            let mut out = Object::default();
+            let fields = OF_RUN.iter().filter_map(|name| Some((*name, solution.0.get(*name)?)));
+            fields.for_each(|(name, value)| out.put(name, Json::from(value.clone())));
+            out.into()
+        };
+        schema(_) => schema::object(OF_RUN.map(|name| (name, format!("The new `{name}`, or `null`."), json!({}))), false);
+    }
+}
+
+fn has_no_event(claim: Claim) -> bool {
+    claim.at_least == 0 || claim.at_most.is_some()
+}
+
+fn an_event() -> Words {
+    words!("a claim that an event makes true, without `at_most`")
+}
+
+fn is_blank(sentence: &Words) -> bool {
+    sentence.get(Lang::En).trim().is_empty()
+}
+
+fn only_with(owner: &str) -> Words {
+    words!("left out without `{owner}`", owner)
+}

@@ -1,0 +1,123 @@
+//! The words of a scenario (id, title, text, claims, story), as opposed to its conditions.
+//!
+//! Such words are true of the run they were written for. A modified copy is another run, so it drops the
+//! words of its original and keeps those that were written for the copy itself.
+
+use crate::model::Time;
+use crate::scenario::{Beside, Claim, Fork, Scenario, Words};
+
+impl Scenario {
+    /// The conditions alone: the scenario without anything that is said about it.
+    #[must_use]
+    pub fn unsaid(&self) -> Self {
+        let fork = |fork: &Fork| Fork { name: String::new(), ..fork.clone() };
+        let beside = |beside: &Beside| {
+            Box::new(Beside { claims: Vec::new(), fork: beside.fork.as_ref().map(fork), ..beside.clone() })
+        };
+        Self {
+            id: String::new(),
+            title: Words::default(),
+            text: Words::default(),
+            claims: Vec::new(),
+            story: Vec::new(),
+            sweep: None,
+            next: String::new(),
+            start: Time(0),
+            beside: self.beside.as_deref().map(beside),
+            ..self.clone()
+        }
+    }
+
+    /// Adjusts what is said after an edit turned `before` into this scenario. When the conditions first
+    /// differ from `original`, the words of the original are dropped; when they are equal again, these words
+    /// come back.
+    #[must_use]
+    pub fn said_anew(mut self, before: &Self, original: &Self) -> Self {
+        let conditions = original.unsaid();
+        let now = self.unsaid();
+        let (was_apart, is_apart) = (before.unsaid() != conditions, now != conditions);
+        if was_apart && !is_apart && (Self { start: Time(0), ..self.clone() }) == now {
+            return original.clone();
+        }
+        if is_apart && !was_apart {
+            let drop = |words: &mut Words, known: &Words| {
+                if words == known {
+                    *words = Words::default();
+                }
+            };
+            drop(&mut self.title, &original.title);
+            drop(&mut self.text, &original.text);
+            let claims = std::iter::once(&mut self.claims);
+            for claims in claims.chain(self.beside.iter_mut().map(|beside| &mut beside.claims)) {
+                claims.retain(|claim| !original.claims().any(|known| known == claim));
+            }
+            self.story.retain(|beat| !original.story.contains(beat));
+            if self.sweep == original.sweep {
+                self.sweep = None;
+            }
+            if self.next == original.next {
+                self.next.clear();
+            }
+        }
+        self.named_after(original)
+    }
+
+    /// Keeps the original's name if the two scenarios are equal in everything else, and clears it otherwise.
+    #[must_use]
+    pub fn named_after(mut self, original: &Self) -> Self {
+        self.id.clone_from(&original.id);
+        if self != *original {
+            self.id.clear();
+        }
+        self
+    }
+
+    /// The claims about the run, and about the run beside it.
+    fn claims(&self) -> impl Iterator<Item = &Claim> {
+        self.claims.iter().chain(self.beside.iter().flat_map(|beside| &beside.claims))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::model::Lang;
+    use crate::scenario::{What, find};
+
+    fn original() -> &'static Scenario {
+        find("raft/leader-crash").expect("a scenario of the gallery")
+    }
+
+    #[test]
+    fn a_changed_copy_bears_nothing_of_its_original() {
+        let changed = Scenario { seed: 77, ..original().clone() }.said_anew(original(), original());
+        assert_eq!(
+            (changed.id.as_str(), changed.title.get(Lang::En), changed.text.get(Lang::Zh)),
+            ("", "", "")
+        );
+        assert!(changed.claims.is_empty() && !original().claims.is_empty());
+        let back = Scenario { seed: original().seed, ..changed.clone() }.said_anew(&changed, original());
+        assert_eq!(&back, original(), "changed back, it is the original");
+    }
+
+    #[test]
+    fn what_was_said_of_the_copy_stays() {
+        let own = Claim::once(What::Stuck(None));
+        let mut named = Scenario { title: Words::new("Mine", ""), ..original().clone() };
+        named.claims.push(own);
+        let named = named.said_anew(original(), original());
+        assert_eq!((named.id.as_str(), &named.text), ("", &original().text), "it is the same run still");
+        let copy = Scenario { seed: 77, ..named.clone() }.said_anew(&named, original());
+        assert_eq!((copy.title.get(Lang::En), copy.claims.as_slice()), ("Mine", [own].as_slice()));
+        let told = Scenario { text: original().text.clone(), ..copy.clone() }.said_anew(&copy, original());
+        assert_eq!(told.text, original().text, "who wants the original's words may have them");
+        let back = Scenario { seed: original().seed, ..copy.clone() }.said_anew(&copy, original());
+        assert_eq!(back.title, copy.title);
+    }
+
+    #[test]
+    fn words_that_are_taken_out_do_not_come_back() {
+        let mute = Scenario { start: original().start, ..original().unsaid() };
+        assert_eq!(mute.clone().said_anew(original(), original()), mute);
+    }
+}

@@ -1,0 +1,232 @@
+//! The solution of a goal, recorded by changing the scenario, and the fields that a reader may change for the
+//! goal.
+
+use super::Solution;
+use crate::model::{NodeId, PropertyKind, Time};
+use crate::scenario::claims::claim::properties;
+use crate::scenario::format::document::{OF_RUN, write_field};
+use crate::scenario::{Census, Claim, Scenario, What};
+use crate::sim::Cluster;
+use serde_json::Value;
+
+/// The most nodes for which [`Scenario::goal_claims`] offers "this node comes to lead".
+const NAMED_MAX: usize = 5;
+
+impl Solution {
+    /// The changes that turn `lesson` into `copy`. `None` if both make the same run, or if they differ in a
+    /// field that no solution can change.
+    #[must_use]
+    pub fn between(lesson: &Scenario, copy: &Scenario) -> Option<Self> {
+        let changed = lesson.changed_fields(copy);
+        let can = changed.iter().all(|field| OF_RUN.contains(field));
+        let fields =
+            changed.into_iter().map(|field| (field.to_owned(), write_field(field, &copy.unsaid()).value()));
+        let solution = Self(fields.collect());
+        (can && solution.fields().next().is_some()).then_some(solution)
+    }
+
+    /// A solution that changes nothing yet and allows the reader to change `field`.
+    #[must_use]
+    pub fn untouched(field: &str) -> Self {
+        Self(std::iter::once((field.to_owned(), Value::Null)).collect())
+    }
+
+    /// Whether the solution changes anything, so that it can be shown.
+    #[must_use]
+    pub fn is_recorded(&self) -> bool {
+        self.0.values().any(|value| !value.is_null())
+    }
+
+    /// The same solution, with the fields that `other` allows to be changed allowed, too.
+    #[must_use]
+    pub fn allowing_all_of(mut self, other: &Self) -> Self {
+        for field in other.fields() {
+            self.0.entry(field).or_insert(Value::Null);
+        }
+        self
+    }
+
+    /// The same solution, with a reader's permission to change `field` added or removed. A field that the
+    /// solution itself changes stays allowed.
+    #[must_use]
+    pub fn allowing(mut self, field: &'static str, is_allowed: bool, lesson: &Scenario) -> Self {
+        if !is_allowed && self.needed(lesson).contains(&field) {
+            return self;
+        }
+        if is_allowed {
+            self.0.entry(field).or_insert(Value::Null);
+        } else {
+            self.0.remove(field);
+        }
+        self
+    }
+
+    /// The fields that cannot be removed: those that the solution changes, or the only one. If it would take long to
+    /// find out, every field with a value counts as changed.
+    #[must_use]
+    pub fn needed(&self, lesson: &Scenario) -> Vec<&'static str> {
+        let mut own: Vec<_> = OF_RUN.into_iter().filter(|field| self.0.contains_key(*field)).collect();
+        if own.len() > 1 && self.is_quick() && lesson.is_quick() {
+            let changed = self.applied(lesson).map(|solved| lesson.changed_fields(&solved));
+            own.retain(|field| changed.as_ref().is_ok_and(|changed| changed.contains(field)));
+        } else if own.len() > 1 {
+            own.retain(|field| !self.0[*field].is_null());
+        }
+        own
+    }
+}
+
+impl Scenario {
+    /// The first field that differs in `copy` and that no goal's solution can change; `None` if there is
+    /// none.
+    #[must_use]
+    pub fn fixed_for_all(&self, copy: &Self) -> Option<&'static str> {
+        self.changed_fields(copy).into_iter().find(|field| !OF_RUN.contains(field))
+    }
+
+    /// Claims to choose a goal from: those that `run` does not fulfil yet, for the whole run and from the
+    /// moment `from` on. `census` is that of the [`Scenario::goal_claims`] in the run.
+    #[must_use]
+    pub fn open_claims(&self, census: &Census, run: &dyn Cluster, from: Time) -> Vec<Claim> {
+        let mut claims = self.goal_claims(from);
+        claims.retain(|claim| !claim.is_true(census, run));
+        claims
+    }
+
+    /// All claims that are offered for a goal, true or not. The events that they count do not depend on `from`.
+    #[must_use]
+    pub fn goal_claims(&self, from: Time) -> Vec<Claim> {
+        let leads = |claim: &Claim| if let What::Role { role, .. } = claim.what { Some(role) } else { None };
+        let mut claims = Claim::examples(self.entry, Time(self.duration.0));
+        let role = claims.iter().find_map(leads);
+        let leader = |node: NodeId| Some(Claim::once(What::Role { role: role?, node: Some(node) }));
+        claims.extend(self.nodes().take(NAMED_MAX).filter_map(leader));
+        // The examples contain the first of these already.
+        let points = properties(self.entry, PropertyKind::Sometimes).into_iter().skip(1);
+        claims.extend(points.map(|point| Claim::once(What::Reached(point))));
+        // Events at nodes come before properties of the run.
+        claims
+            .sort_by_key(|claim| matches!(claim.what, What::Violated(_) | What::Stuck(_) | What::Reached(_)));
+        // A whole ms is easier to read. Claims about properties or about a single node are offered for the
+        // whole run only; an author can type any other time.
+        let from = Time(from.0 / 1_000 * 1_000);
+        let is_anywhere = |what: What| what.node().is_none() && !what.places(0).is_empty();
+        let later = claims.iter().filter(|claim| from > Time(0) && is_anywhere(claim.what));
+        let later = later.map(|claim| Claim { from, ..*claim }).collect::<Vec<_>>();
+        let whole = claims.into_iter().map(|claim| Claim { from: Time(0), ..claim });
+        let either = whole.chain(later).flat_map(|claim| {
+            let claim = Claim { by: None, ..claim };
+            let never = Claim { at_least: 0, at_most: Some(0), ..claim };
+            [Claim { at_least: claim.at_least.max(1), at_most: None, ..claim }, never]
+        });
+        either.collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::model::{NodeId, Span};
+    use crate::quorum::System;
+    use crate::scenario::Quorums;
+    use crate::scenario::{Goal, Task, find, from_json, to_json};
+    use crate::sim::{Clock, Delay, Intervention};
+
+    fn lesson() -> &'static Scenario {
+        find("raft/leader-crash").expect("a scenario of the gallery")
+    }
+
+    fn goal() -> Goal {
+        let (_, goal) = lesson().goals().next().expect("a goal");
+        goal.clone()
+    }
+
+    /// Changes each field from its default and back.
+    #[test]
+    fn a_solution_makes_the_copy_that_it_was_made_of() {
+        let changed: [fn(&mut Scenario); 13] = [
+            |copy| copy.weights = vec![1; 5],
+            |copy| copy.thresholds[0] += 1,
+            |copy| copy.quorums = Some(Quorums::System(System::Wheel { n: 5 })),
+            |copy| copy.settings.set_flaw(copy.entry.spec.flaws[0].id, true),
+            |copy| copy.seed = 1,
+            |copy| copy.duration = Span::ms(2_500),
+            |copy| copy.network.fifo = !copy.network.fifo,
+            |copy| copy.disk = Delay::Constant(700),
+            |copy| copy.clocks = vec![Clock { offset: 5, ..Clock::default() }],
+            |copy| copy.timers_by_hand = true,
+            |copy| copy.clients.clear(),
+            |copy| copy.faults.clear(),
+            |copy| {
+                copy.interventions.push(Intervention::Timeout { node: NodeId(0), timer: 0, at: Time::ms(3) });
+            },
+        ];
+        let all = |copy: &mut Scenario| changed.iter().for_each(|change| change(copy));
+        let mut ends = vec![lesson().clone()];
+        for change in changed {
+            let mut copy = lesson().clone();
+            change(&mut copy);
+            ends.push(copy);
+        }
+        let mut copy = lesson().clone();
+        all(&mut copy);
+        ends.push(copy);
+        let mut made = 0;
+        for (from, to) in ends.iter().flat_map(|one| ends.iter().map(move |other| (one, other))) {
+            let Some(solution) = Solution::between(from, to) else {
+                assert_eq!(from.unsaid(), to.unsaid());
+                continue;
+            };
+            let solved = solution.applied(from).unwrap_or_else(|refusal| panic!("{refusal}"));
+            assert_eq!(solved.unsaid(), to.unsaid());
+            made += 1;
+        }
+        assert!(made > 150, "{made}");
+    }
+
+    #[test]
+    fn what_a_solution_changes_may_be_changed_and_more_where_the_author_says_so() {
+        let mut copy = lesson().clone();
+        copy.weights[4] = 3;
+        let solution = Solution::between(lesson(), &copy).expect("a solution");
+        let fields = |solution: &Solution| solution.fields().map(str::to_owned).collect::<Vec<_>>();
+        assert_eq!(fields(&solution), ["weights"]);
+        let wider = solution.clone().allowing("faults", true, lesson());
+        assert_eq!(fields(&wider), ["faults", "weights"]);
+        let solved = lesson().solved(&Goal { solution: wider.clone(), ..goal() }).expect("a scenario");
+        assert_eq!(solved.unsaid(), copy.unsaid(), "it leaves the faults as they are");
+        assert_eq!(wider.clone().allowing("weights", false, lesson()), wider, "it does not go without them");
+        let mut calm = lesson().clone();
+        calm.faults.clear();
+        let solved = calm.solved(&Goal { solution: wider.clone(), ..goal() }).expect("a scenario");
+        assert!(solved.faults.is_empty(), "a fault that the author removes later does not come back");
+        assert!(!wider.needed(&calm).contains(&"faults"));
+        let other = Solution::untouched("seed").allowing_all_of(&wider);
+        assert_eq!(fields(&other), ["faults", "seed", "weights"]);
+        assert_eq!(lesson().changed_fields(&other.applied(lesson()).expect("a scenario")), [""; 0]);
+        let mut written = lesson().clone();
+        written.story.iter_mut().for_each(|beat| {
+            if let Task::Reach(goal) = &mut beat.task {
+                goal.solution = wider.clone();
+            }
+        });
+        assert_eq!(from_json(&to_json(&written)).as_ref(), Ok(&written), "a document keeps that");
+        assert_eq!(wider.allowing("faults", false, lesson()), solution);
+        assert_eq!(Solution::untouched("weights").needed(lesson()), ["weights"]);
+        assert!(solution.is_recorded() && !Solution::untouched("weights").is_recorded());
+    }
+
+    #[test]
+    fn a_goal_asks_for_what_is_not_so_yet() {
+        let mut run = lesson().run();
+        while run.advance(10_000) == crate::sim::Progress::Running {}
+        let census = Census::of(&lesson().goal_claims(Time(0)), &*run);
+        let claims = lesson().open_claims(&census, &*run, Time::ms(1_000));
+        let said: Vec<String> = claims.iter().map(|claim| claim.text(lesson().spec()).en).collect();
+        assert!(claims.iter().all(|claim| !claim.check(&*run).ok), "{said:#?}");
+        assert!(said.contains(&"S5 becomes “leader”: at least once.".to_owned()), "{said:#?}");
+        for window in ["", " from 1000 ms on"] {
+            assert!(said.contains(&format!("some node becomes “leader”: never{window}.")), "{said:#?}");
+        }
+    }
+}

@@ -1,0 +1,179 @@
+//! Finds the moments at which the beats of a story are told, and checks that their sentences are true there.
+
+use super::{Beat, Cue, Task};
+use crate::model::{NodeId, NodeSet, Notice, Time};
+use crate::scenario::format::fault;
+use crate::scenario::{Census, Claim, Faults, Scenario, What};
+use crate::sim::{Cluster, Detail, FaultKind, Kind, Record};
+
+/// The moment at which a beat is told in a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Told {
+    /// The time on show.
+    pub at: Time,
+    /// The last event on show, by its index in the run.
+    pub event: u32,
+}
+
+/// The moment at which each beat of a story is told in a run. `None` from the first beat on that is not true, as
+/// the later ones depend on it.
+#[must_use]
+pub fn told(story: &[Beat], start: Time, run: &dyn Cluster) -> Vec<Option<Told>> {
+    told_by(&Census::of(&cues(story), run), story, start, run)
+}
+
+/// The claims for which the beats of a story wait.
+pub(in crate::scenario) fn cues(story: &[Beat]) -> Vec<Claim> {
+    story.iter().filter_map(|beat| Some(beat.cue?.when)).collect()
+}
+
+/// As [`told`], with a census that was made for the story's cues.
+pub(in crate::scenario) fn told_by(
+    census: &Census,
+    story: &[Beat],
+    start: Time,
+    run: &dyn Cluster,
+) -> Vec<Option<Told>> {
+    let mut last = Some(Told { at: start, event: run.trace().events_until(start) });
+    let place = |beat: &Beat| {
+        last = last.and_then(|last| beat.after(last, census, run));
+        last
+    };
+    story.iter().map(place).collect()
+}
+
+/// Whether `event` is the arrival at `node` of a message from one of `voters`, and messages of the same kind
+/// have arrived from all the other voters since the event `after`.
+fn comes_with(voters: NodeSet, run: &dyn Cluster, node: NodeId, after: u32, event: u32) -> bool {
+    let trace = run.trace();
+    let arrival = |event: u32| {
+        let record =
+            trace.event(event).iter().find(|record| record.kind == Kind::Arrive && record.node == node)?;
+        Some((record.peer, trace.sending(record)?.sends()?.code))
+    };
+    let Some((last, kind)) = arrival(event) else { return false };
+    let alike = (after + 1..=event).filter_map(arrival).filter(|(_, other)| *other == kind);
+    let heard = alike.fold(NodeSet::only(node), |heard, (peer, _)| heard.or(NodeSet::only(peer)));
+    voters.contains(last) && voters.minus(heard).is_empty()
+}
+
+impl Told {
+    /// The moment just before the event.
+    fn before(self, run: &dyn Cluster) -> Self {
+        let event = self.event.saturating_sub(1);
+        let at = run.trace().event(event).first().map_or(Time(0), |record| record.at());
+        Self { at: Time(self.at.0.saturating_sub(1)).max(at), event }
+    }
+}
+
+impl Beat {
+    /// The moment at which the beat is told in a run, if the beat before it was told at `last`; `None` if its event
+    /// does not happen or what it says is not true.
+    fn after(&self, last: Told, census: &Census, run: &dyn Cluster) -> Option<Told> {
+        let Some(Cue { when, before }) = self.cue else { return Some(last) };
+        let (at, event, node) = when.comes_true(census, run, last.event + 1)?;
+        let hit = Told { at, event };
+        let is_so = node.is_none_or(|node| self.is_so(run, node, last.event, event));
+        is_so.then(|| if before { hit.before(run) } else { hit })
+    }
+
+    /// Whether the event at `node` was brought about by answers of the nodes in `heard`, and the votes that
+    /// the beat's sentences count are those nodes' votes.
+    fn is_so(&self, run: &dyn Cluster, node: NodeId, after: u32, event: u32) -> bool {
+        if self.heard.is_empty() {
+            return true;
+        }
+        let (rule, voters) = (run.rule(), self.heard.or(NodeSet::only(node)));
+        let votes = |of: NodeSet| {
+            let mut votes: Vec<_> = of.iter().map(|node| rule.weight_of(node).0).collect();
+            votes.sort_unstable();
+            votes
+        };
+        let then = match &self.task {
+            Task::Answer(question) => question.then.en.as_str(),
+            Task::Listen | Task::Reach(_) => "",
+        };
+        comes_with(voters, run, node, after, event)
+            && [self.say.en.as_str(), then].into_iter().all(|text| {
+                sums(text).all(|sum| sum == votes(voters) || sum == votes(self.heard))
+                    && shares(text).all(|share| share == (rule.weight(voters).0, rule.total().0))
+            })
+    }
+
+    /// A beat without words for the latest noteworthy event at the current moment of `run`. If a beat is told
+    /// there already, the new one has no cue and follows it directly.
+    #[must_use]
+    pub fn at(scenario: &Scenario, run: &dyn Cluster) -> Self {
+        let (now, until) = run.moment();
+        let trace = run.trace();
+        let until = until.min(trace.events_until(now));
+        let told = told(&scenario.story, scenario.start, run).into_iter().flatten();
+        let first = trace.events_until(scenario.start);
+        let last = told.map(|told| told.event).filter(|event| *event <= until).fold(first, u32::max);
+        let cue = |event: u32, least: Notice| {
+            let of_note = trace.event(event).iter().filter_map(|record| of_note(record, run, least));
+            let when = Claim::once(of_note.max_by_key(|(rank, _)| *rank)?.1);
+            // If the same happened before, the claim counts only from the whole ms before this event on, as
+            // that is easy to read.
+            let at = trace.event(event).first().map_or(Time(0), |record| record.at());
+            let later = Claim { from: Time(at.0 / 1_000 * 1_000), ..when };
+            let census = Census::of(&[when], run);
+            let is_it = |when: &Claim| {
+                when.comes_true(&census, run, last + 1).is_some_and(|(_, first, _)| first == event)
+            };
+            [when, later].into_iter().find(is_it).map(|when| Cue { when, before: false })
+        };
+        let latest = |least: Notice| (last + 1..=until).rev().find_map(|event| cue(event, least));
+        let cue = latest(Notice::Notable).or_else(|| latest(Notice::Step));
+        Self { cue, ..Self::default() }
+    }
+}
+
+/// The event that a beat could wait for in a record, with its rank (the higher, the more noteworthy). Rules count
+/// from the notice `least` on.
+fn of_note(record: &Record, run: &dyn Cluster, least: Notice) -> Option<(u8, What)> {
+    let (detail, node) = (record.detail(), Some(record.node));
+    if let Detail::Fault { which, opens: true } = detail {
+        let fault = &run.plan().faults.get(which)?.kind;
+        let node = match fault {
+            FaultKind::Crash { node, .. } | FaultKind::Pause { node } => Some(*node),
+            FaultKind::Partition { .. }
+            | FaultKind::Cut { .. }
+            | FaultKind::Slow { .. }
+            | FaultKind::Loss { .. }
+            | FaultKind::Jump { .. } => None,
+        };
+        Some((3, What::Fault { which: Faults::Kind(fault::Breakage::tag(fault)), node }))
+    } else if let Detail::Return { request, .. } = detail {
+        Some((2, What::Answered { client: Some(request.client), node }))
+    } else if let Detail::Role { role, leads: true, .. } = detail {
+        Some((1, What::Role { role, node }))
+    } else {
+        let rule = record.rule().filter(|_| run.trace().notice(record, run.spec()) >= least)?;
+        Some((0, What::Rule { rule: rule.code, node }))
+    }
+}
+
+/// The terms of each sum in a text: 3 and 2 in `S1 has 3 + 2 = 5 votes`.
+fn sums(text: &str) -> impl Iterator<Item = Vec<u32>> {
+    let sum = |(end, _): (usize, &str)| {
+        let mut words = text[..end].rsplit(' ');
+        let mut sum = vec![words.next()?.parse().ok()?];
+        while words.next() == Some("+") {
+            sum.push(words.next()?.parse().ok()?);
+        }
+        sum.sort_unstable();
+        (sum.len() > 1).then_some(sum)
+    };
+    text.match_indices(" = ").filter_map(sum)
+}
+
+/// Part and whole of each share in a text: 3 and 5 in `3 of 5 are enough`.
+fn shares(text: &str) -> impl Iterator<Item = (u32, u32)> {
+    let share = |(at, of): (usize, &str)| {
+        let part = text[..at].rsplit(' ').next()?;
+        let whole = text[at + of.len()..].split(|c: char| !c.is_ascii_digit()).next()?;
+        Some((part.parse().ok()?, whole.parse().ok()?))
+    };
+    text.match_indices(" of ").filter_map(share)
+}

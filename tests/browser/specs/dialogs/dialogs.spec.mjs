@@ -1,0 +1,67 @@
+// The page makes its dialogs modal by itself: see `src/ui/dialog.rs`.
+
+import { expect, test } from "../../support/page.mjs";
+import { linkTo, open, setup } from "../../support/steps.mjs";
+
+const LARGE = `./${linkTo({ version: 1, protocol: "raft", nodes: 101, duration: 300 })}`;
+const dialog = (page) => page.locator("dialog[open]");
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+
+/** The number of controls outside the dialog that take the focus. */
+function usable(page) {
+  return page.evaluate(() => {
+    const before = document.activeElement;
+    const takes = (control) => (control.focus({ preventScroll: true }), document.activeElement === control);
+    const count = [...document.querySelectorAll(":is(a, button, input, select, [tabindex]):not(dialog *)")].filter(takes).length;
+    before.focus();
+    return count;
+  });
+}
+
+for (const mode of ["workbench", "watch", "present"]) {
+  test(`the page behind a dialog cannot be used, and can again when it has closed: ${mode}`, async ({ page }) => {
+    await open(page, `${LARGE}&open=${mode}`);
+    await page.keyboard.press("?");
+    await expect(dialog(page)).toBeVisible();
+    await expect.poll(() => usable(page)).toBe(0);
+    await page.mouse.click(3, 3);
+    await expect(dialog(page)).toHaveCount(0);
+    await expect(page.locator("[inert]")).toHaveCount(0);
+    expect(await usable(page)).toBeGreaterThan(0);
+  });
+}
+
+test("the focus returns to a side panel, which stays where it was scrolled to", async ({ page }) => {
+  await open(page, LARGE);
+  const [compare, scroller] = [setup(page).getByRole("button", { name: "Compare several…" }), page.locator(".setup")];
+  await compare.focus();
+  await scroller.evaluate((element) => element.scrollTo(0, 400));
+  await page.keyboard.press("?");
+  await expect(setup(page)).toHaveAttribute("inert");
+  await page.keyboard.press("Escape");
+  await expect(compare).toBeFocused();
+  expect(await scroller.evaluate((element) => element.scrollTop)).toBe(400);
+});
+
+test("Escape first empties the search; a dialog that replaces another returns the focus as well", async ({ quorate: page }) => {
+  await button(page, "Scenarios").click();
+  await dialog(page).getByRole("searchbox").fill("zab");
+  await page.keyboard.press("Escape");
+  await expect(dialog(page).getByRole("searchbox")).toHaveValue("");
+  await button(page, "What solves what").click();
+  await expect(dialog(page)).toHaveAccessibleName("All protocols");
+  await expect.poll(() => usable(page)).toBe(0);
+  await page.keyboard.press("Escape");
+  await expect(button(page, "Scenarios")).toBeFocused();
+  await expect(page.locator("[inert]")).toHaveCount(0);
+});
+
+test("on a phone, the table of protocols leads to a card that was not laid out yet", async ({ quorate: page }) => {
+  await button(page, "Protocols").click();
+  await page.setViewportSize({ width: 390, height: 844 });
+  const heading = dialog(page).getByRole("heading", { name: "Majority lock" });
+  await expect(heading).toBeAttached();
+  await button(dialog(page), "Majority lock").click();
+  await expect(heading).toBeFocused();
+  await expect(heading).toBeInViewport();
+});

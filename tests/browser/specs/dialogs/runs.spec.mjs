@@ -1,0 +1,58 @@
+// Many runs of a scenario are measured, and every result opens its run.
+
+import { expect, test } from "../../support/page.mjs";
+import { open, traceAfter } from "../../support/steps.mjs";
+
+const dialog = (page) => page.getByRole("dialog");
+
+async function manyRuns(page) {
+  await page.getByRole("button", { name: "Find a failure" }).first().click();
+  await dialog(page).getByRole("button", { name: "Many runs" }).click();
+}
+
+test("a field is varied, the time is measured, and a result opens its run", async ({ page }) => {
+  const before = await open(page, "./#scenario=raft/leader-crash");
+  await manyRuns(page);
+  await dialog(page).getByRole("combobox", { name: "Vary" }).selectOption("Election time-out");
+  await dialog(page).getByRole("combobox", { name: "Measure" }).selectOption("time until there is a new leader");
+  await dialog(page).getByRole("spinbutton", { name: "Runs each" }).fill("20");
+  await page.keyboard.press("Tab");
+  await dialog(page).getByRole("button", { name: "Start" }).click();
+  await expect(dialog(page)).toContainText("Runs: 80");
+  const rows = dialog(page).getByRole("table").getByRole("row");
+  await expect(rows).toHaveCount(5);
+  await rows.nth(1).getByRole("button", { name: /^Open a run: .* ms$/ }).first().click();
+  await expect(dialog(page)).toHaveCount(0);
+  await traceAfter(page, before);
+});
+
+test("what cannot be varied is said before anything is run", async ({ page }) => {
+  await open(page, "./#scenario=raft/leader-crash");
+  await manyRuns(page);
+  await dialog(page).getByRole("textbox", { name: "Field and values" }).fill("faults[9]=1,2");
+  await dialog(page).getByRole("button", { name: "Start" }).click();
+  await expect(dialog(page).getByRole("alert")).toContainText("`faults[9]` is missing");
+});
+
+test("a published experiment is run again, with its figures beside ours", async ({ page }) => {
+  await open(page);
+  await manyRuns(page);
+  await dialog(page).getByText("Published experiments").click();
+  await dialog(page).getByRole("button", { name: "Two-phase commit", exact: true }).click();
+  await dialog(page).getByRole("button", { name: "Start" }).click();
+  await expect(dialog(page).getByRole("table")).toContainText("messages 5 (5)");
+});
+
+test("bars show outcomes or a mean, and each opens its run", async ({ page }) => {
+  const before = await open(page, "./#scenario=primary-backup/split-brain");
+  await manyRuns(page);
+  await dialog(page).getByRole("textbox", { name: "Field and values" }).fill("faults[0]=0,90000");
+  await dialog(page).getByRole("spinbutton", { name: "Runs each" }).fill("1");
+  await page.keyboard.press("Tab");
+  await dialog(page).getByRole("button", { name: "Start" }).click();
+  const bars = dialog(page).getByRole("list", { name: "Bars" });
+  await expect(bars.getByRole("listitem")).toHaveText([/1 lost/, /1 fine/]);
+  await dialog(page).getByRole("combobox", { name: "Bars" }).selectOption("Lost, mean per run");
+  await bars.getByRole("button", { name: /^Open a run: [1-9]\d*$/ }).click();
+  await traceAfter(page, before);
+});

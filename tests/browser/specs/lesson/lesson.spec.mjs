@@ -1,0 +1,345 @@
+// A lesson is written in the page, by somebody who knows no JSON.
+
+import { expect, test } from "../../support/page.mjs";
+import { caption, expectTrace, faults, gallery, inspector, open, seek, setup, stage, tab, timeOf, traceAfter, traceOf, weigh } from "../../support/steps.mjs";
+
+const lesson = (page) => page.getByRole("region", { name: "Lesson", exact: true });
+const steps = (page) => lesson(page).getByRole("region", { name: "Steps" }).getByRole("list").first().locator("> li");
+const write = (page) => page.locator("header").getByRole("button", { name: "Lesson", exact: true }).click();
+/** Adds a step. What is typed next goes into its text, which has the focus by then. */
+const add = async (page, what) => {
+  await lesson(page).getByRole("group", { name: /^Add at/ }).getByRole("button", { name: what }).click();
+  await expect(lesson(page).locator(":is(textarea, input):focus")).toBeVisible();
+};
+const field = (page, name) => lesson(page).getByRole("textbox", { name, exact: true });
+/** A run without a story: S4 comes to lead. */
+const PLAIN = "./#scenario=raft/first-election";
+
+test("a changed copy does not bear its original's words until it is the original again", async ({ page }) => {
+  const before = await open(page, "./#scenario=raft/leader-crash");
+  const told = await caption(page).getByRole("paragraph").innerText();
+  await weigh(page, "S5", 9);
+  await traceAfter(page, before);
+  await expect(page).toHaveTitle(/^The leader crashes.* \(your variant\)/);
+  await expect(stage(page)).not.toContainText(told);
+  await tab(page, "Checks").click();
+  await expect(inspector(page).getByRole("region", { name: "Claims" })).toContainText("Nothing is claimed of this run.");
+  await page.keyboard.press("Control+z");
+  await expectTrace(page, before);
+  await expect(page).toHaveTitle(/^The leader crashes mid-replication ·/);
+  await expect(inspector(page).getByRole("region", { name: "Claims" }).getByRole("listitem")).not.toHaveCount(0);
+});
+
+test("title, text and claims are written in the page, and a link carries them", async ({ page, visitor }) => {
+  const trace = await open(page, "./#scenario=raft/leader-crash");
+  await weigh(page, "S5", 9);
+  const changed = await traceAfter(page, trace);
+  await write(page);
+  await field(page, "Title").fill("Nine votes for S5");
+  await lesson(page).getByText("What to look at").first().click();
+  await field(page, "What to look at").fill("S5 decides alone.");
+  await lesson(page).getByRole("heading", { name: "Claims" }).click();
+  const claim = field(page, "A claim");
+  const claims = lesson(page).locator(".claims").getByRole("listitem");
+  for (const [typed, said] of [
+    ["clean", "Nothing is ever violated.came true"],
+    ['{"role": "leader", "at_most": 0}', /never.*not so: it happened/],
+  ]) {
+    await claim.fill(typed);
+    await claim.press("Enter");
+    await expect(claims.last()).toContainText(said);
+  }
+  await claim.fill('{"role": "queen"}');
+  await claim.press("Enter");
+  await expect(lesson(page).getByText("`claim.role` should be one of")).toBeVisible();
+  await expect(claims).toHaveCount(2);
+  await lesson(page).getByRole("button", { name: "Close" }).click();
+  await expect(page).toHaveTitle(/^Nine votes for S5/);
+  expect(await traceOf(page), "words change no run").toBe(changed);
+
+  await expect.poll(() => page.evaluate(() => location.hash)).toContain("#s=1.");
+  await tab(page, "Checks").click();
+  await expect(inspector(page).getByRole("region", { name: "Claims" }).getByRole("listitem")).toHaveCount(2);
+  await page.reload();
+  await expect(page).toHaveTitle(/^Nine votes for S5/);
+  const other = await visitor();
+  expect(await open(other, page.url())).toBe(changed);
+  await expect(other).toHaveTitle(/^Nine votes for S5/);
+});
+
+test("who wants the original's words for a copy can have them", async ({ page }) => {
+  const before = await open(page, "./#scenario=raft/leader-crash");
+  await weigh(page, "S5", 2);
+  await traceAfter(page, before);
+  await write(page);
+  await lesson(page).getByRole("button", { name: "Keep its words" }).click();
+  await expect(field(page, "Title")).toHaveValue(/^The leader crashes/);
+  await lesson(page).getByRole("button", { name: "Close" }).click();
+  await page.keyboard.press("Control+z");
+  await expect(page).toHaveTitle(/\(your variant\)/);
+});
+
+test("a teacher writes a lesson beside the run, tries it and shares it", async ({ page, visitor }) => {
+  const trace = await open(page, PLAIN);
+  await write(page);
+  await field(page, "Title").fill("Who leads?");
+
+  // The timeline is in reach: a sentence is added where it stands.
+  await add(page, "Sentence");
+  await expect(field(page, "What is said")).toBeFocused();
+  await page.keyboard.type("Five servers, and nobody leads.");
+  await seek(page, 210);
+  await add(page, "Sentence");
+  await expect(field(page, "What is said")).toHaveValue(/^S4/);
+  await page.keyboard.type("S4 has won.");
+  await expect(steps(page).nth(1)).toContainText(/S4 has won\..*At \d+\.\d ms, when .*S4/);
+  await expect(lesson(page).getByRole("status").filter({ hasText: "Nothing new happens at 210.0 ms, so this is told at" })).toBeVisible();
+
+  await add(page, "Question");
+  await page.keyboard.type("Can S1 lead, too?");
+  await field(page, "Answer 1").fill("Yes");
+  await field(page, "Answer 2").fill("Not in this term");
+  await lesson(page).getByRole("radio", { name: "Answer 2 is right" }).check();
+  await field(page, "What is said after the answer").fill("One vote each, and S4 has most of them.");
+
+  await add(page, "Goal");
+  await page.keyboard.type("Let nobody lead.");
+  const goal = steps(page).last();
+  await goal.getByRole("combobox", { name: "Condition 1", exact: true }).selectOption({ label: "Some node becomes “leader”: never." });
+  await expect(goal.getByRole("combobox", { name: "Condition 1", exact: true })).toHaveValue("0");
+  await expect(goal).toContainText("No solution reaches this goal yet.");
+
+  // The solution is what the teacher does to the cluster.
+  await goal.getByRole("button", { name: "Record the solution" }).click();
+  const recorder = page.getByRole("region", { name: "Show how it is reached" });
+  await expect(recorder.getByRole("button", { name: "Keep as solution" })).toBeDisabled();
+  await setup(page).getByRole("spinbutton", { name: "Weight of S1" }).fill("0");
+  await page.keyboard.press("Enter");
+  for (const name of ["S2", "S3"]) await weigh(page, name, 0);
+  await expect(recorder).toContainText("Reached. Keep it?");
+  await recorder.getByRole("button", { name: "Keep as solution" }).click();
+  await expectTrace(page, trace);
+  await expect(goal).not.toContainText("No solution");
+  await expect(goal.getByRole("checkbox", { name: "who has how many votes" })).toBeChecked();
+  await expect(goal.getByRole("checkbox", { name: "who has how many votes" })).toBeDisabled();
+  await goal.getByRole("checkbox", { name: "what breaks, and when" }).check();
+
+  // All of it can be taken back, and made again.
+  const undo = page.locator("header").getByRole("button", { name: "Undo" });
+  await undo.click();
+  await undo.click();
+  await expect(goal).toContainText("No solution");
+  const redo = page.locator("header").getByRole("button", { name: "Redo" });
+  await redo.click();
+  await redo.click();
+  await expect(goal).not.toContainText("No solution");
+
+  await lesson(page).getByRole("combobox", { name: "Goes on with" }).selectOption({ label: "Raft: The leader crashes mid-replication" });
+  await lesson(page).getByRole("button", { name: "Try it" }).click();
+  await expect(page.getByRole("heading", { name: "Five servers, and nobody leads." })).toBeVisible();
+
+  // Whoever gets the link is told the same, and asked.
+  const pupil = await visitor();
+  // The address follows a moment later.
+  await expect(page).not.toHaveURL(/open=workbench/);
+  await pupil.goto(page.url());
+  await expect(pupil).toHaveTitle(/^Who leads\?/);
+  await expect(pupil.getByRole("heading", { name: "Five servers, and nobody leads." })).toBeVisible();
+  for (const said of ["S4 has won.", "Can S1 lead, too?"]) {
+    await pupil.keyboard.press("PageDown");
+    await expect(pupil.getByRole("heading", { name: said })).toBeVisible();
+  }
+  await pupil.getByRole("button", { name: "Not in this term" }).click();
+  await expect(pupil.getByText("That is right.")).toBeVisible();
+  await pupil.keyboard.press("PageDown");
+  await expect(pupil.getByRole("heading", { name: "Let nobody lead." })).toBeVisible();
+  for (const name of ["S1", "S2", "S3"]) await pupil.getByRole("button", { name: `${name}: one vote fewer` }).click();
+  await pupil.getByRole("button", { name: "Next: Raft in a minute" }).click();
+  await expect(pupil).toHaveTitle(/^The leader crashes/);
+});
+
+test("what a goal asks for is its author's choice; until then it is kept, and viewers are not told of it", async ({ page, visitor }) => {
+  await open(page, PLAIN);
+  await write(page);
+  await add(page, "Sentence");
+  await page.keyboard.type("Nobody leads yet.");
+  await add(page, "Goal");
+  await page.keyboard.type("Have S1 lead.");
+  const goal = steps(page).last();
+  const condition = goal.getByRole("combobox", { name: "Condition 1", exact: true });
+  await expect(condition).toHaveText(/^Choose what has to happen/);
+  await expect(goal.getByRole("button", { name: "Record the solution" })).toBeDisabled();
+
+  // It is said before the lesson is tried or shared, and leads to the field.
+  const said = /Step 2: This goal has no condition yet/;
+  await lesson(page).getByRole("button", { name: "Try it" }).click();
+  await expect(lesson(page).getByRole("status").filter({ hasText: said })).toBeVisible();
+  await lesson(page).getByRole("button", { name: "Go there" }).click();
+  await expect(condition).toBeFocused();
+  await lesson(page).getByRole("button", { name: "Share link" }).click();
+  const share = page.getByRole("dialog", { name: "Share" });
+  await expect(share).toContainText(said);
+  const link = await share.getByRole("textbox", { name: "Link" }).inputValue();
+  await share.getByRole("button", { name: "Go there" }).click();
+  await expect(condition).toBeFocused();
+
+  const pupil = await visitor();
+  await pupil.goto(link);
+  await expect(pupil.getByRole("heading", { name: "Nobody leads yet." })).toBeVisible();
+  await expect(pupil.getByRole("img", { name: "Step 1 of 1" })).toBeVisible();
+  await page.reload();
+  await page.locator("header").getByRole("button", { name: "Lesson", exact: true }).click();
+  await steps(page).last().getByRole("button", { name: /Have S1 lead/ }).click();
+  await expect(condition).toHaveText(/^Choose what has to happen/);
+
+  // Chosen as a whole sentence, then changed number by number.
+  await condition.selectOption({ label: "S1 becomes “leader”: at least once." });
+  const number = async (name, value) => {
+    await goal.getByRole("spinbutton", { name: `Condition 1: ${name}` }).fill(String(value));
+    await page.keyboard.press("Enter");
+  };
+  await number("at least", 2);
+  await number("from", 100);
+  await number("to", 900);
+  await expect(condition).toContainText("S1 becomes “leader”: at least 2 times from 100 to 900 ms.");
+  await number("at most", 1);
+  await expect(condition).toContainText("S1 becomes “leader”: at most once from 100 to 900 ms.");
+  await expect(goal).toContainText("This goal is reached before anybody does anything.");
+  await goal.getByRole("combobox", { name: "Condition 1: where" }).selectOption("S4");
+  await expect(condition).toContainText("S4 becomes");
+  await goal.getByRole("button", { name: "Remove condition 1" }).click();
+  await expect(condition).toHaveText(/^Choose what has to happen/);
+});
+
+test("a step points at nodes, and can be told at another moment", async ({ page }) => {
+  await open(page, PLAIN);
+  await write(page);
+  await add(page, "Sentence");
+  await page.keyboard.type("Nobody leads yet.");
+  await seek(page, 170);
+  await add(page, "Sentence");
+  await page.keyboard.type("Look at these two.");
+  const step = steps(page).last();
+  await expect(step).toContainText(/At \d+\.\d ms, when S4 has waited too long for a leader/);
+  const told = await step.locator("small").first().innerText();
+  const pointed = step.getByRole("group", { name: "Points at" });
+  for (const name of ["S2", "S4"]) await pointed.getByRole("button", { name }).click();
+  await page.keyboard.press("Escape");
+  await seek(page, 450);
+  await step.getByRole("button", { name: "Tell it at 450.0 ms" }).click();
+  await expect(step).not.toContainText(told);
+  await expect(step.getByRole("button", { name: /Look at these two/ })).toBeFocused();
+  await lesson(page).getByRole("button", { name: "Try it" }).click();
+  await page.keyboard.press("PageDown");
+  await expect(page.getByRole("heading", { name: "Look at these two." })).toBeVisible();
+  await expect(page.locator(".node.shown")).toHaveCount(2);
+});
+
+test("who opens another scenario while recording finds their attempt again", async ({ page }) => {
+  await open(page, PLAIN);
+  await write(page);
+  await add(page, "Goal");
+  const goal = steps(page).last();
+  await goal.getByRole("combobox", { name: "Condition 1", exact: true }).selectOption({ label: "Some node becomes “leader”: never." });
+  await goal.getByRole("button", { name: "Record the solution" }).click();
+  const recorder = page.getByRole("region", { name: "Show how it is reached" });
+  const before = await traceOf(page);
+  await weigh(page, "S4", 0);
+  const tried = await traceAfter(page, before);
+  await gallery(page, "Raft in a minute");
+  await expect(recorder).toHaveCount(0);
+  await expect(page.getByText("The solution that you were recording is kept.")).toBeVisible();
+  await page.locator("header").getByRole("button", { name: "Undo" }).click();
+  await expectTrace(page, tried);
+  await expect(recorder).toBeVisible();
+  await recorder.getByRole("button", { name: "Cancel" }).click();
+  await expectTrace(page, before);
+  await expect(steps(page)).toHaveCount(1);
+});
+
+test("who opened a lesson can begin one of their own", async ({ page }) => {
+  await open(page, "./#scenario=two-phase-commit/both-or-neither");
+  await write(page);
+  const before = await steps(page).count();
+  expect(before).toBeGreaterThan(4);
+  await lesson(page).getByRole("button", { name: "Begin with none" }).click();
+  await expect(steps(page)).toHaveCount(0);
+  await expect(field(page, "Title")).toHaveValue("");
+  await page.locator("header").getByRole("button", { name: "Undo" }).click();
+  await expect(steps(page)).toHaveCount(before);
+});
+
+test("on a phone, too, whoever keeps a solution is back at its goal", async ({ visitor }) => {
+  const page = await visitor({ viewport: { width: 390, height: 800 }, hasTouch: true });
+  await open(page, PLAIN);
+  await page.locator("header").getByRole("button").last().click();
+  await page.getByRole("dialog").getByRole("button", { name: "Lesson", exact: true }).click();
+  await add(page, "Goal");
+  const goal = steps(page).last();
+  await goal.getByRole("combobox", { name: "Condition 1", exact: true }).selectOption({ label: "Some node becomes “leader”: never." });
+  await goal.getByRole("button", { name: "Record the solution" }).click();
+  await page.getByRole("navigation").getByRole("button", { name: "Weights" }).click();
+  for (const name of ["S1", "S2", "S3"]) await weigh(page, name, 0);
+  await page.getByRole("button", { name: "Keep as solution" }).click();
+  await expect(goal.getByRole("button", { name: "Record another solution" })).toBeFocused();
+  await expect(goal).not.toContainText("No solution");
+});
+
+test("a lesson is written with the keyboard alone", async ({ page }) => {
+  await open(page, PLAIN);
+  await page.keyboard.press("l");
+  await expect(lesson(page).getByRole("heading", { name: "Lesson" })).toBeFocused();
+  const tabTo = async (element) => {
+    for (let presses = 0; presses < 40; presses += 1) {
+      if (await element.evaluate((element) => element === document.activeElement)) return;
+      await page.keyboard.press("Tab");
+    }
+    await expect(element).toBeFocused();
+  };
+  const button = (name) => lesson(page).getByRole("group", { name: /^Add at/ }).getByRole("button", { name });
+  for (const said of ["One.", "Two."]) {
+    await page.keyboard.press("Escape");
+    await tabTo(button("Sentence"));
+    await page.keyboard.press("Enter");
+    await expect(field(page, "What is said")).toBeFocused();
+    await page.keyboard.type(said);
+    await expect(steps(page).last()).toContainText(said);
+  }
+  await page.keyboard.press("Alt+ArrowUp");
+  await expect(steps(page).first()).toContainText("Two.");
+  await expect(steps(page).first().getByRole("button", { name: /Two\./ })).toBeFocused();
+  await page.keyboard.press("Alt+ArrowDown");
+  await expect(steps(page).first()).toContainText("One.");
+
+  // A step that was emptied says what it said.
+  await tabTo(field(page, "What is said"));
+  await page.keyboard.press("Control+a");
+  await page.keyboard.press("Delete");
+  await expect(lesson(page).getByText("Nothing is written yet, so the old text stays.")).toBeVisible();
+  await tabTo(lesson(page).getByRole("button", { name: "Remove this step" }));
+  await expect(steps(page).last()).toContainText("Two.");
+  await page.keyboard.press("Enter");
+  await expect(steps(page)).toHaveCount(1);
+  await page.keyboard.press("Control+z");
+  await expect(steps(page)).toHaveCount(2);
+  await page.keyboard.press("l");
+  await expect(lesson(page)).toHaveCount(0);
+  await expect(page.locator("header").getByRole("button", { name: "Lesson", exact: true })).toBeFocused();
+});
+
+test("each step leads to its moment, and says what is wrong with it", async ({ page }) => {
+  await open(page, "./#scenario=raft/leader-crash");
+  await write(page);
+  const crash = steps(page).filter({ hasText: "Question:" });
+  await crash.getByRole("button").first().click();
+  await expect(crash.getByRole("button").first()).toHaveAttribute("aria-current", "step");
+  expect(await timeOf(page), "just before the crash").toBeGreaterThan(900);
+
+  // Without its crash the run has no such moment. The lesson stays, and says so.
+  await faults(page).first().press("Delete");
+  await expect(crash).toContainText("This never happens after the step before, so the lesson ends here.");
+  await expect(steps(page).last()).toContainText("Not told, as a step before it never happens");
+  await page.keyboard.press("Control+z");
+  await expect(crash).toContainText("before");
+  await expect(lesson(page)).not.toContainText("never happens");
+});

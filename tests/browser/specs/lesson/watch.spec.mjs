@@ -1,0 +1,148 @@
+import { expect, test } from "../../support/page.mjs";
+import { overflows, playhead, traceOf } from "../../support/steps.mjs";
+
+const sentence = (page) => page.getByRole("heading", { level: 2 });
+const said = async (page) => (await sentence(page).innerText()).trim();
+
+test("a first visit sees five servers, one sentence and one thing to do", async ({ page }) => {
+  await page.goto("./");
+  await traceOf(page);
+  await expect(sentence(page)).toHaveText(/^Five servers keep one list/);
+  const press = page.locator("button, a[href], [role=button], [role=slider], summary, input, select");
+  const seen = await press.evaluateAll((all) => all.filter((one) => one.checkVisibility({ opacityProperty: true })).length);
+  expect(seen, "things to press").toBeLessThanOrEqual(12);
+  const words = (await page.locator("body").innerText()).split(/\s+/).filter((word) => /\p{L}/u.test(word));
+  expect(words.length, words.join(" ")).toBeLessThanOrEqual(40);
+});
+
+/** The timers of Playwright's clock have numbers beyond the 32 bits that a browser's have, and that the page keeps. */
+function smallTimers() {
+  for (const [start, stop] of [["setTimeout", "clearTimeout"], ["requestAnimationFrame", "cancelAnimationFrame"]]) {
+    const [started, stopped, known] = [window[start].bind(window), window[stop].bind(window), []];
+    window[start] = (...args) => known.push(started(...args));
+    window[stop] = (number) => stopped(known[number - 1]);
+  }
+}
+
+test("the first minute is told whole, every sentence can be read, and then the reader has the word", async ({ page }) => {
+  // Somebody who reads four times as fast as most.
+  const PACE = 0.25;
+  const STEP = 50;
+  await page.addInitScript((pace) => location.host && localStorage.setItem("quorate.pace", String(pace)), PACE);
+  // The page's own clock, which stands still while this machine is busy.
+  await page.clock.install();
+  await page.addInitScript(smallTimers);
+  await page.goto("./");
+  await traceOf(page);
+  await page.clock.pauseAt(Date.now() + 60_000);
+  await page.getByRole("button", { name: /^Watch/ }).click();
+  // What the page says, and for how many ms each sentence stands.
+  const told = new Map();
+  const answer = page.getByRole("button", { name: "It survives" });
+  while (!(await answer.isVisible())) {
+    await page.clock.runFor(STEP);
+    const now = await said(page);
+    told.set(now, (told.get(now) ?? 0) + STEP);
+    expect(told.size).toBeLessThan(20);
+  }
+  await answer.click();
+  await page.clock.resume();
+  await expect(page.getByText("That is right.")).toBeVisible();
+  await expect(page.getByText("Your turn: 1 of 2")).toBeVisible();
+  // The first one stood there before, and the last one stands until it is answered.
+  const whole = [...told].slice(1, -1);
+  expect(whole.length).toBeGreaterThanOrEqual(4);
+  const reading = (text) => 1_200 + 250 * text.split(/\s+/).filter((word) => /[\p{L}\p{N}]/u.test(word)).length;
+  for (const [text, ms] of whole) {
+    // Panels follow the run by an eighth of a second.
+    expect(ms, text).toBeGreaterThanOrEqual(reading(text) * PACE - 125 - 2 * STEP);
+  }
+
+  // Somebody takes a vote from S2, and nobody can be elected.
+  await page.getByRole("button", { name: "S2: one vote fewer" }).click();
+  await expect(page.getByText("Reached!")).toBeVisible();
+});
+
+test("a goal outlives a reload, and what it does not allow stays", async ({ page }) => {
+  await page.goto("./");
+  await traceOf(page);
+  // Goals come with the rest of the page, from when on the address follows what is open.
+  await expect(page).toHaveURL(/#/);
+  const goal = page.getByRole("group", { name: "Your turn: 1 of 2" });
+  // One sentence after another: a key pressed too early would go past the goal.
+  while (!(await goal.isVisible())) {
+    const before = await said(page);
+    await page.keyboard.press("PageDown");
+    await expect(sentence(page)).not.toHaveText(before);
+  }
+  await expect(page).toHaveURL(/&goal=\d+/);
+  const before = page.url();
+  await page.getByRole("button", { name: "S5: one vote more" }).click();
+  await expect(page).not.toHaveURL(before);
+  await page.reload();
+  await traceOf(page);
+  await expect(goal).toBeVisible();
+  await expect(page.getByRole("group", { name: "Votes of S5" })).toContainText("2");
+  await page.keyboard.press("2");
+  await expect(goal, "in the workbench too").toBeVisible();
+  await page.getByRole("button", { name: /^seed/ }).click();
+  await expect(page.getByRole("alert")).toContainText("who has how many votes");
+});
+
+test("a change is answered, and the lesson is one click away", async ({ page }) => {
+  await page.goto("./");
+  await traceOf(page);
+  await page.keyboard.press("PageDown");
+  await expect(sentence(page)).toHaveText(/asks for votes/);
+  const told = await said(page);
+  await page.getByRole("button", { name: /^S2/ }).click();
+  const box = page.getByRole("dialog", { name: "S2" });
+  await box.getByRole("button", { name: "S2: one vote more" }).click();
+  await box.getByRole("button", { name: "Close" }).click();
+  await expect(page.getByText(/^(Before: |Clients )/)).toBeVisible();
+  await page.getByRole("button", { name: "Back to the lesson" }).click();
+  await expect(sentence(page)).toHaveText(told);
+  await expect(page.getByRole("button", { name: "Back to the lesson" })).toHaveCount(0);
+});
+
+test("one key leads from each way of seeing to the others, at the same moment", async ({ page }) => {
+  await page.goto("./#scenario=raft/leader-crash&t=700");
+  await traceOf(page);
+  for (const [key, there] of [["2", "Setup"], ["3", null], ["1", null], ["2", "Setup"]]) {
+    await page.keyboard.press(key);
+    const setup = page.getByRole("region", { name: "Setup" });
+    if (there) await expect(setup).toBeVisible();
+    else await expect(setup).toHaveCount(0);
+    await expect(playhead(page)).toHaveAttribute("aria-valuenow", "700");
+  }
+});
+
+test("a clicker's keys tell the next sentence, and darken the room", async ({ page }) => {
+  await page.goto("./#open=present");
+  await traceOf(page);
+  const first = await said(page);
+  await page.keyboard.press("PageDown");
+  await expect(sentence(page)).not.toHaveText(first);
+  await page.keyboard.press("PageUp");
+  await expect(sentence(page)).toHaveText(first);
+  await page.keyboard.press(".");
+  await expect(page.locator(".veil.black")).toBeVisible();
+  await page.keyboard.press("q");
+  await expect(page.getByText(/This run/)).toBeVisible();
+  await page.keyboard.press("Escape");
+  await expect(page.locator(".veil.on")).toHaveCount(0);
+});
+
+for (const [width, height] of [[320, 640], [390, 844], [1024, 700], [1280, 720], [1920, 1080]]) {
+  test(`nothing reaches beyond the edges at ${width} px`, async ({ visitor }) => {
+    for (const locale of ["en", "zh-CN"]) {
+      const page = await visitor({ viewport: { width, height }, locale });
+      await page.goto("./");
+      await traceOf(page);
+      for (let told = 0; told < 10; told += 1) {
+        expect(await overflows(page), `${locale}, sentence ${told + 1}`).toEqual([]);
+        await page.keyboard.press("PageDown");
+      }
+    }
+  });
+}

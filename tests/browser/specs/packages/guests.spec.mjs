@@ -1,0 +1,63 @@
+// The page that tests/guests builds around its outside protocols.
+
+import { execFileSync } from "node:child_process";
+import { once } from "node:events";
+import { fileURLToPath } from "node:url";
+import { expect, test as base } from "../../support/page.mjs";
+import { SUB_PATH, serve } from "../../support/server.mjs";
+import { alert, inspector, leaders, linkTo, node, open, playhead, tab } from "../../support/steps.mjs";
+
+const built = (path) => fileURLToPath(new URL(`../../../../target/${path}`, import.meta.url));
+
+const test = base.extend({
+  baseURL: async ({}, use) => {
+    const server = serve(0, new Map(), built("guests"));
+    await once(server, "listening");
+    await use(`http://127.0.0.1:${server.address().port}${SUB_PATH}`);
+    server.close();
+  },
+});
+
+test("the page opens with the story of the outside protocol, and another page embeds it", async ({ page }) => {
+  await page.goto("./");
+  await expect(page.getByRole("heading", { name: /^Three servers must agree/ })).toBeVisible();
+  const body = `<script src="embed.js"></script><quorate-run scenario="ring-election/first"></quorate-run>`;
+  await page.route("**/docs.html", (route) => route.fulfill({ contentType: "text/html", body }));
+  await page.goto("./docs.html");
+  await page.locator("quorate-run").evaluate((run) => (run.currentTime = 0));
+  await expect(page.frameLocator("iframe").getByText(/^Four nodes stand in a ring/).first()).toBeVisible();
+});
+
+test("TiKV's crate gives the same run as natively, and can be rewound", async ({ page }) => {
+  const native = execFileSync(built("debug/guests"), ["run", "tikv-raft/leader-crash", "--digest"], { encoding: "utf8" });
+  expect(await open(page, "./#scenario=tikv-raft/leader-crash")).toBe(native.trim());
+  await playhead(page).press("End");
+  await expect(leaders(page)).toHaveCount(1);
+  await playhead(page).press("Home");
+  await expect(leaders(page)).toHaveCount(0);
+});
+
+test("a defect is named, and the page goes on", async ({ page }) => {
+  for (const [vice, sentence] of Object.entries({
+    panics: /S2 \(Act\) panicked: unruly.rs:\d+: <b>S2 is upset<\/b>/,
+    loops: "S2 (Act) does not return",
+    // A full stack is an InternalError in Firefox.
+    recurses: /S2 \(Act\) panicked: (Range|Runtime|Internal)Error/,
+    draws: "S2 (Act) gave two results",
+  })) {
+    await open(page, `./${linkTo({ version: 1, protocol: "unruly", nodes: 3, settings: { vice }, clients: [], title: vice })}`);
+    await expect(page).toHaveTitle(`${vice} · Quorate`);
+    await tab(page, "Checks").click();
+    await playhead(page).press("End");
+    await expect(inspector(page)).toContainText(sentence);
+    await expect(node(page, "S3")).toHaveAccessibleName(/after/);
+    await expect(alert(page)).toBeEmpty();
+  }
+});
+
+test("the worker searches an outside protocol", async ({ page }) => {
+  await open(page, "./#scenario=ring-election/crash");
+  await page.getByRole("button", { name: "Find a failure" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "Start", exact: true }).click();
+  await expect(page.getByRole("region", { name: "The failure" })).toContainText("lead at the same time");
+});

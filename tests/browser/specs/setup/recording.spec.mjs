@@ -1,0 +1,65 @@
+import { readFile } from "node:fs/promises";
+import { expect, test } from "../../support/page.mjs";
+import { alert, expectTrace, faults, inspector, leaders, node, open, press, setup, stage, tab, traceAfter, traceOf, weigh } from "../../support/steps.mjs";
+
+const etcd = await readFile(new URL("../../../../examples/etcd/leader-killed.jsonl", import.meta.url), "utf8");
+
+async function choose(page, text) {
+  await page.getByRole("button", { name: "Share link" }).click();
+  await page.getByLabel("Open a file…").setInputFiles({ name: "etcd.jsonl", mimeType: "text/plain", buffer: Buffer.from(text) });
+}
+
+test("a dropped recording of etcd plays, cannot be changed, and keeps the work before", async ({ page }) => {
+  const first = await open(page, "./#scenario=raft/first-election");
+  await weigh(page, "S5", 4);
+  const work = await traceAfter(page, first);
+  const dataTransfer = await page.evaluateHandle((text) => {
+    const data = new DataTransfer();
+    data.items.add(new File([text], "etcd.jsonl"));
+    return data;
+  }, etcd);
+  await stage(page).dispatchEvent("drop", { dataTransfer });
+  const recorded = await traceAfter(page, work);
+  await expect(page).toHaveTitle("The leader is killed · Quorate");
+  await expect(leaders(page)).toHaveAccessibleName(/^S1, leader, term 2/);
+
+  await press(page, "Next notable event");
+  await expect(node(page, "S1")).toHaveAccessibleName(/crashed/);
+  await press(page, "Next notable event");
+  await expect(stage(page)).toContainText("S3 is now candidate (term 3).");
+  await press(page, "Step forward");
+  await tab(page, "Messages").click();
+  await expect(inspector(page).getByRole("button", { name: /^MsgVote.*S3.*S2/ })).toBeVisible();
+  await tab(page, "Clients").click();
+  await expect(inspector(page)).toContainText("Linearizable: holds");
+
+  await expect(setup(page).getByRole("spinbutton")).toHaveCount(0);
+  await expect(page.getByRole("button", { name: /^(Find a failure|Embed|Lesson)/ })).toHaveCount(0);
+  await faults(page).press("Delete");
+  await expect(alert(page)).toContainText("A recording cannot be changed.");
+  await page.getByRole("button", { name: "Share link" }).click();
+  await expect(page.getByRole("dialog")).toContainText("A recording has no link.");
+  await page.keyboard.press("Escape");
+
+  await page.getByRole("button", { name: "Close the recording" }).click();
+  await expectTrace(page, work);
+  await page.getByRole("button", { name: /^Redo/ }).click();
+  await expectTrace(page, recorded);
+  await page.reload();
+  await expectTrace(page, work);
+});
+
+test("a chosen recording is refused at its broken line, and a stale read in one is flagged", async ({ quorate: page }) => {
+  const before = await traceOf(page);
+  await choose(page, etcd.replace('"to":"S3"', '"to":"S4"'));
+  await expect(alert(page)).toContainText("Not opened. Line 5: `to` should be one of the `nodes` of the first line");
+  expect(await traceOf(page)).toBe(before);
+
+  // With the spaces, the file is larger than any scenario and is read in several pieces.
+  const stale = etcd.replace('"f":"read","key":"x","value":"a"', '"f":"read","key":"x","value":null').replaceAll('"value":"b"', '"value":"a"');
+  await choose(page, stale.replaceAll("\n", `${" ".repeat(1000)}\n`));
+  await traceAfter(page, before);
+  await tab(page, "Clients").click();
+  await expect(inspector(page)).toContainText("No order of the operations explains c2 x? → nil");
+  await expect(inspector(page)).toContainText("Session guarantees are not checked");
+});

@@ -1,0 +1,74 @@
+// What is seen before the wasm is there, how much the first picture takes, and how the rest follows.
+
+import { brotliCompressSync } from "node:zlib";
+import { expect, test } from "../../support/page.mjs";
+
+/** What the first picture takes, compressed with brotli, in KB. Whoever changes that on purpose says so here. */
+const FIRST_LOAD_KB = 441;
+
+/** Where things are that stand in both pictures, and what they say. */
+function look() {
+  const list = ["h1", ".watch-top p", ".node-body", ".say h2", ".say p", ".go", ".watch-steps i", ".glance"];
+  return list.flatMap((selector) =>
+    [...document.querySelectorAll(selector)].map((element) => {
+      const { left, top, height } = element.getBoundingClientRect();
+      const text = element.matches("h1, h2, p, button") ? element.textContent : "";
+      return { selector, text, left, top, height };
+    }),
+  );
+}
+
+for (const locale of ["en-GB", "zh-CN"]) {
+  for (const [width, height] of [[320, 568], [390, 844], [844, 390], [1280, 800], [1920, 1080]]) {
+    test(`the first picture is there before the wasm, and does not jump: ${locale}, ${width} × ${height}`, async ({ visitor }) => {
+      const page = await visitor({ locale, viewport: { width, height } });
+      let release;
+      const released = new Promise((resolve) => (release = resolve));
+      await page.route("**/*.wasm", async (route) => {
+        await released;
+        await route.continue();
+      });
+      await page.goto("./", { waitUntil: "commit" });
+      await expect(page.locator(".node-body")).toHaveCount(5);
+      const before = await page.evaluate(look);
+      release();
+      await expect(page.locator("[data-trace] .node-name")).toHaveCount(5);
+      const after = await page.evaluate(look);
+      expect(after.map(({ selector, text }) => [selector, text])).toEqual(before.map(({ selector, text }) => [selector, text]));
+      for (const [place, { selector, text, ...was }] of before.entries()) {
+        for (const [side, value] of Object.entries(was)) {
+          expect(Math.abs(after[place][side] - value), `${selector} ${text} ${side}`).toBeLessThan(1.5);
+        }
+      }
+    });
+  }
+}
+
+test("the first picture takes no more than is said", async ({ page }) => {
+  const answers = [];
+  page.on("response", (response) => answers.push(response));
+  // What the page fetches ahead is none of it: the picture comes without.
+  await page.route("**/snippets/**/*.wasm", () => {});
+  await page.goto("./");
+  await expect(page.locator("[data-trace] .node-name")).toHaveCount(5);
+  const sizes = await Promise.all(
+    answers.map(async (answer) => [new URL(answer.url()).pathname.split("/").pop(), brotliCompressSync(await answer.body()).length / 1000]),
+  );
+  const sum = sizes.reduce((sum, [, size]) => sum + size, 0);
+  const list = sizes.map(([name, size]) => `${name} ${size.toFixed(1)}`).join(", ");
+  expect(sum, list).toBeLessThan(1.03 * FIRST_LOAD_KB);
+});
+
+test("what the first picture does without is fetched again until it is there, and asked for again", async ({ visitor, complaints }) => {
+  const page = await visitor();
+  await page.route("**/snippets/**/*.wasm", (route) => route.abort());
+  await page.goto("./");
+  await page.getByRole("button", { name: "Workbench" }).click();
+  await expect(page.getByRole("alert")).toContainText("Fetching the rest");
+  await expect(page.getByRole("alert")).toContainText("could not be fetched");
+  await page.unroute("**/snippets/**/*.wasm");
+  await page.getByRole("button", { name: "Workbench" }).click();
+  await expect(page.getByRole("region", { name: "Timeline" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Workbench" })).toBeHidden();
+  complaints.length = 0;
+});

@@ -1,0 +1,127 @@
+// The page without a network: as one file from a disk, and where it was visited before.
+
+import { cpSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync, unlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { keepOffline } from "../../../../xtask/publish.mjs";
+import { expect, test as base } from "../../support/page.mjs";
+import { DIST, SUB_PATH, serve } from "../../support/server.mjs";
+import { gallery, open, stage, traceOf } from "../../support/steps.mjs";
+
+const test = base.extend({
+  /** A site of its own, whose page can be replaced by its next version. */
+  site: async ({}, use) => {
+    const folder = mkdtempSync(join(tmpdir(), "quorate-site-"));
+    const [now, live] = [join(folder, "now"), join(folder, "live")];
+    cpSync(DIST, now, { recursive: true });
+    symlinkSync(now, live);
+    const server = serve(0, new Map(), live);
+    await new Promise((done) => server.once("listening", done));
+    const update = () => {
+      const next = join(folder, "next");
+      cpSync(now, next, { recursive: true });
+      changed(next);
+      unlinkSync(live);
+      symlinkSync(next, live);
+    };
+    await use({ address: `http://127.0.0.1:${server.address().port}${SUB_PATH}`, update });
+    server.close();
+    rmSync(folder, { recursive: true });
+  },
+});
+
+/** Makes another version of a page: whatever is named after its contents has another name, and the title says so. */
+function changed(dist) {
+  const names = (text) => text.replace(/(split-|quorate-page-)([0-9a-f]+)/g, (_, before, hash) => before + [...hash].reverse().join(""));
+  for (const folder of [dist, join(dist, "snippets")]) {
+    for (const name of readdirSync(folder)) renameSync(join(folder, name), join(folder, names(name)));
+  }
+  // The wasm names its scripts as well.
+  for (const name of readdirSync(dist).filter((name) => /^(index|quorate-page-)/.test(name))) {
+    const text = names(readFileSync(join(dist, name), "latin1"));
+    writeFileSync(join(dist, name), text.replace(`<html lang="en">`, `<html lang="en" data-version="next">`), "latin1");
+  }
+  keepOffline(dist);
+}
+
+/** Has a worker visit every state of two-phase commit. */
+async function explore(page) {
+  await page.getByRole("button", { name: "Find a failure" }).click();
+  const dialog = page.getByRole("dialog");
+  await dialog.getByRole("button", { name: "Explore every state" }).click();
+  await dialog.getByRole("combobox", { name: "What to explore" }).selectOption({ label: "Two-phase commit" });
+  await dialog.getByRole("button", { name: "Start", exact: true }).click();
+  await expect(dialog).toContainText("Every state that can be reached was visited.");
+  await page.keyboard.press("Escape");
+}
+
+/** Has the moment drawn as a file, which takes a part of the page that comes only then. */
+async function save(page) {
+  await page.getByRole("button", { name: "Share link" }).click();
+  const saved = page.waitForEvent("download");
+  await page.getByRole("button", { name: "Save picture" }).click();
+  await saved;
+  await page.keyboard.press("Escape");
+}
+
+/** Waits until so many versions of the page are kept. */
+const keeps = (page, versions) => expect.poll(() => page.evaluate(async () => (await caches.keys()).length)).toBe(versions);
+
+test("the one file opens from a disk: the minute is told, the workbench works", async ({ page }) => {
+  const file = pathToFileURL(join(DIST, "quorate.html")).href;
+  await page.goto(file);
+  await page.getByRole("button", { name: /^Watch/ }).click();
+  await expect(page.getByRole("heading", { level: 2 })).not.toHaveText(/^Five servers keep one list/);
+  await page.getByRole("button", { name: "Workbench" }).click();
+  await explore(page);
+  // No address leads here: a run is saved as a file.
+  await expect(page.getByRole("button", { name: "Embed" })).toHaveCount(0);
+  await page.getByRole("button", { name: "Share link" }).click();
+  await expect(page.getByRole("dialog")).toContainText("Save the run as a file instead");
+  await expect(page.getByRole("dialog").getByRole("textbox")).toHaveCount(0);
+  await page.keyboard.press("Escape");
+  await save(page);
+  await open(page, `${file}#scenario=paxos/two-proposers`);
+  await expect(page).toHaveTitle(/Quorate$/);
+});
+
+test("who was there once finds all of it without a network", async ({ visitor, site }) => {
+  const page = await visitor({ serviceWorkers: "allow" });
+  await page.goto(site.address);
+  await page.evaluate(() => navigator.serviceWorker.ready);
+  await page.context().setOffline(true);
+  await page.reload();
+  await traceOf(page);
+  await open(page, `${site.address}?lang=en#scenario=paxos/two-proposers`);
+  await gallery(page, "Half is not a majority");
+  await explore(page);
+  await save(page);
+});
+
+test("an update leaves what is open whole, and is there at the next visit, also without a network", async ({ visitor, site }) => {
+  const page = await visitor({ serviceWorkers: "allow" });
+  const version = (page) => page.locator("html").getAttribute("data-version");
+  await open(page, site.address);
+  await page.evaluate(() => navigator.serviceWorker.ready);
+  site.update();
+  const next = await page.context().newPage();
+  await open(next, site.address);
+  expect(await version(next)).toBe("next");
+  await keeps(next, 2);
+  // The server has none of its files any more.
+  await explore(page);
+  await save(page);
+  await expect(stage(page)).toBeVisible();
+  expect(await version(page)).toBe(null);
+
+  await page.close();
+  await next.context().setOffline(true);
+  await next.reload();
+  await traceOf(next);
+  expect(await version(next)).toBe("next");
+  await next.goto("about:blank");
+  await next.goto(site.address);
+  await keeps(next, 1);
+  await traceOf(next);
+});

@@ -1,0 +1,118 @@
+import { expect, test } from "../../support/page.mjs";
+import {
+  alert, expectTrace, gallery, open, playhead, seek, settled, setup, traceAfter, traceOf, weigh,
+} from "../../support/steps.mjs";
+
+/** Waits until the address holds what was changed. */
+async function kept(page, change) {
+  const before = page.url();
+  await change();
+  await expect.poll(() => page.url()).not.toBe(before);
+}
+
+test("a reload keeps what is open, and where, and what it was made from", async ({ quorate: page }) => {
+  const before = await traceOf(page);
+  await kept(page, () => weigh(page, "S5", 6));
+  const trace = await traceAfter(page, before);
+  await kept(page, () => seek(page, 740));
+  await expect(page).toHaveURL(/&t=740(&open=workbench)?$/);
+  await page.reload();
+  expect(await traceOf(page)).toBe(trace);
+  await expect(playhead(page)).toHaveAttribute("aria-valuenow", "740");
+  await expect(setup(page).getByRole("spinbutton", { name: "Weight of S5" })).toHaveValue("6");
+  await expect(page).toHaveTitle(/^The leader crashes.* \(your variant\)/);
+  await page.getByRole("banner").getByRole("button", { name: "edited" }).click();
+  await expectTrace(page, before);
+});
+
+test("the address names what is open from the start, and a changed link does not come back", async ({ page }) => {
+  await open(page);
+  await expect(page).toHaveURL(/#scenario=raft\/leader-crash(&open=workbench)?$/);
+  const before = await open(page, "./#scenario=raft/two-leaders");
+  await kept(page, () => weigh(page, "S5", 6));
+  const trace = await traceAfter(page, before);
+  await page.reload();
+  expect(await traceOf(page)).toBe(trace);
+});
+
+test("Back goes to what was open before, as it was left, and many changes are one entry", async ({ page }) => {
+  const first = await open(page, "./#scenario=raft/leader-crash");
+  const entries = await page.evaluate(() => history.length);
+  await kept(page, () => weigh(page, "S5", 6));
+  const changed = await traceAfter(page, first);
+  await kept(page, () => weigh(page, "S4", 6));
+  const left = await traceAfter(page, changed);
+  expect(await page.evaluate(() => history.length)).toBe(entries);
+  await gallery(page, "Half is not a majority");
+  const other = await traceAfter(page, left);
+  await expect(page).toHaveURL(/#scenario=raft\/two-leaders$/);
+  expect(await page.evaluate(() => history.length)).toBe(entries + 1);
+  await page.goBack();
+  await expectTrace(page, left);
+  await expect(page).toHaveTitle(/^The leader crashes.* \(your variant\)/);
+  await page.goForward();
+  await expectTrace(page, other);
+  await expect(page).toHaveTitle(/^Half is not a majority/);
+});
+
+test("a link that is refused is no step on the way back", async ({ page }) => {
+  const first = await open(page, "./#scenario=raft/leader-crash");
+  await page.evaluate(() => { location.hash = "#scenario=raft/two-leaders"; });
+  const second = await traceAfter(page, first);
+  await page.evaluate(() => { location.hash = "#scenario=raft/no-such-run"; });
+  await expect(page.getByRole("alert")).toContainText("no-such-run");
+  await expect(page).toHaveURL(/#scenario=raft\/two-leaders$/);
+  expect(await traceOf(page)).toBe(second);
+  await page.goBack();
+  await expectTrace(page, first);
+});
+
+test("two tabs keep each their own", async ({ page, context }) => {
+  const before = await open(page);
+  await kept(page, () => weigh(page, "S5", 6));
+  const one = await traceAfter(page, before);
+  const second = await context.newPage();
+  const start = await open(second, "./#scenario=paxos/duel");
+  await kept(second, () => weigh(second, "S1", 3));
+  const two = await traceAfter(second, start);
+  await page.reload();
+  expect(await traceOf(page)).toBe(one);
+  await second.reload();
+  expect(await traceOf(second)).toBe(two);
+});
+
+test("who comes back without an address finds what was changed last", async ({ page, context }) => {
+  const before = await open(page);
+  await kept(page, () => weigh(page, "S5", 6));
+  const trace = await traceAfter(page, before);
+  await open(page, "./#scenario=paxos/duel");
+  const later = await context.newPage();
+  expect(await open(later, "./")).toBe(trace);
+});
+
+test("a change made just before the address changes is kept, and the new address stays", async ({ page, context }) => {
+  await open(page, "./#scenario=raft/leader-crash");
+  await kept(page, () => weigh(page, "S5", 6));
+  // The address was just written, so this change has to wait.
+  await weigh(page, "S4", 7);
+  await settled(page);
+  await page.evaluate(() => { location.hash = "#scenario=raft/two-leaders"; });
+  await expect(page).toHaveTitle(/^Half is not a majority/);
+  await expect(page).toHaveURL(/#scenario=raft\/two-leaders$/);
+  const later = await context.newPage();
+  await open(later, "./");
+  await expect(setup(later).getByRole("spinbutton", { name: "Weight of S4" })).toHaveValue("7");
+});
+
+test("a browser that keeps nothing is no obstacle", async ({ page }) => {
+  await page.addInitScript(() => {
+    const denied = () => { throw new DOMException("denied", "SecurityError"); };
+    Object.defineProperty(window, "localStorage", { get: denied });
+  });
+  const before = await open(page);
+  await weigh(page, "S5", 6);
+  await traceAfter(page, before);
+  await page.getByRole("button", { name: /^语言：/ }).click();
+  await expect(page.locator("html")).toHaveAttribute("lang", "zh-Hans");
+  await expect(alert(page)).toBeEmpty();
+});

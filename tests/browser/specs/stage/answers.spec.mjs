@@ -1,0 +1,109 @@
+// What is seen answers: why it is so, one click away, and what a change has come to.
+
+import { expect, test } from "../../support/page.mjs";
+import { expectTrace, inspector, node, open, stage, tab, traceAfter, traceOf } from "../../support/steps.mjs";
+
+const asked = (page, name) => page.getByRole("dialog", { name, exact: true });
+
+/** Clicks on the messages between two nodes until the list of one of that kind is open. */
+async function clickMessage(page, from, to, kind) {
+  const middle = ({ x, y, width, height }) => [x + width / 2, y + height / 2];
+  const [x, y] = middle(await node(page, from).boundingBox());
+  const [u, v] = middle(await node(page, to).boundingBox());
+  // Messages keep to one side of the link.
+  const [aside, down] = [(v - y) * 0.09, (x - u) * 0.09];
+  for (let part = 0.15; part < 0.9; part += 0.03) {
+    await page.mouse.click(x + (u - x) * part + aside, y + (v - y) * part + down);
+    // What is told of a message comes with the next frames.
+    await page.waitForTimeout(100);
+    if (await asked(page, kind).isVisible()) return;
+    // Another message lies there: what is told of it would be in the way.
+    const shut = page.getByRole("dialog").getByRole("button", { name: "Close" });
+    if (await shut.isVisible()) await shut.click();
+  }
+  throw new Error(`no ${kind} between ${from} and ${to}`);
+}
+
+for (const [what, address, name, role, why] of [
+  ["holds the lock", "majority-lock/two-clients&t=60", "S6", "holder · grant 1", "S2, S3 and S5 said yes: 3 of 5 votes, and 3 are enough."],
+  ["knows what is chosen", "paxos/two-proposers&t=71", "S5", "has learned · ballot 2.S5", "S2, S3 and S5 said yes: 3 of 5 votes, and 3 are enough."],
+  ["has committed", "two-phase-commit/both-or-neither&t=55", "S1", "committed · transaction 1.S2", "S1 commits 1.S2 and tells all: everybody is prepared."],
+  ["leads", "raft/leader-crash&t=190", "S1", "leader · term 1", "it has 5 votes, and 5 are needed. S1 (3) and S2 (2) said yes."],
+]) {
+  test(`one click on a node says why it ${what}, and whose yes it took`, async ({ page }) => {
+    await open(page, `./#scenario=${address}`);
+    await node(page, name).click();
+    await expect(asked(page, name)).toContainText(role);
+    await expect(asked(page, name)).toContainText(why);
+  });
+}
+
+test("a refusal says why, where it is seen", async ({ page }) => {
+  await open(page, "./#scenario=raft/split-vote&t=214");
+  await clickMessage(page, "S1", "S2", "VoteRefused");
+  await expect(asked(page, "VoteRefused")).toContainText(/S1 refuses S2: its vote in term 1 went to (S\d|itself)\./);
+});
+
+test("a committed entry says who made it so, by mouse and by keyboard", async ({ page }) => {
+  await open(page, "./#scenario=raft/leader-crash&t=900");
+  await tab(page, "Logs").click();
+  const why = inspector(page).getByRole("status").filter({ hasText: "said yes" });
+  await inspector(page).getByRole("button", { name: /^.*S1.* 3.*committed/ }).first().click();
+  await expect(why).toContainText(/^At \d+ ms: S1 commits up to index \d+/);
+  await page.keyboard.press("ArrowDown");
+  await page.keyboard.press("Enter");
+  await expect(why).toContainText(/^At \d+ ms: S2 learns from S1 that entries up to index \d+ are committed\. At \d+ ms: S1 commits/);
+});
+
+test("votes are changed on the node, and the answer is that of the new run", async ({ page }) => {
+  const before = await open(page, "./#scenario=raft/leader-crash&t=190");
+  await node(page, "S1").click();
+  const votes = asked(page, "S1").getByRole("group", { name: "Votes of S1" });
+  await expect(votes).toContainText("3");
+  await votes.getByRole("button", { name: "S1: one vote more" }).click();
+  await traceAfter(page, before);
+  await expect(votes).toContainText("4");
+  await expect(asked(page, "S1")).toContainText("S1 (4)");
+  await votes.getByRole("button", { name: "S1: one vote fewer" }).click();
+  await expectTrace(page, before);
+});
+
+test("where nobody votes, nobody's votes are changed", async ({ page }) => {
+  await open(page, "./#scenario=average/five-numbers&t=100");
+  await node(page, "S1").click();
+  await expect(asked(page, "S1").getByRole("button", { name: "Crash", exact: true })).toBeVisible();
+  await expect(asked(page, "S1").getByRole("group")).toHaveCount(0);
+});
+
+test("a change is answered in the protocol's own words", async ({ page }) => {
+  const before = await open(page, "./#scenario=two-phase-commit/both-or-neither&t=100");
+  await node(page, "S1").click();
+  await asked(page, "S1").getByRole("button", { name: "Crash", exact: true }).click();
+  await traceAfter(page, before);
+  const reply = stage(page).getByRole("status").filter({ hasText: /^(Before: |Clients notice no difference)/ });
+  await expect(reply).toBeVisible();
+  await expect(reply).not.toContainText(/leader|led/);
+});
+
+test("on a first visit, the picture answers as soon as it can, within its box", async ({ page }) => {
+  await page.goto("./#scenario=raft/leader-crash&t=160");
+  await traceOf(page);
+  await node(page, "S1").click();
+  await expect(asked(page, "S1")).toContainText("S1 has waited too long for a leader");
+  const box = await asked(page, "S1").boundingBox();
+  for (const button of await asked(page, "S1").getByRole("button").all()) {
+    const { x, width } = await button.boundingBox();
+    expect(x).toBeGreaterThanOrEqual(box.x);
+    expect(x + width).toBeLessThanOrEqual(box.x + box.width);
+  }
+});
+
+test.describe("in Chinese", () => {
+  test.use({ locale: "zh-CN" });
+
+  test("one click says why, and whose yes it took", async ({ page }) => {
+    await open(page, "./#scenario=paxos/two-proposers&t=71");
+    await node(page, "S5").click();
+    await expect(asked(page, "S5")).toContainText("S2、S3 和 S5 赞成：共 5 票中的 3 票，3 票即够。");
+  });
+});

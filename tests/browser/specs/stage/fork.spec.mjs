@@ -1,0 +1,34 @@
+// What is open is put beside itself, changed there, and compared.
+
+import { expect, test } from "../../support/page.mjs";
+import { faults, kept, open, setup, stage, timeOf, traceOf } from "../../support/steps.mjs";
+
+test("a fork is changed alone, says when it parts, goes into the link, and is thrown away", async ({ page, visitor }) => {
+  await open(page, "./#scenario=raft/leader-crash&t=900");
+  await setup(page).getByRole("combobox", { name: "Beside it" }).selectOption("itself, as a fork");
+  await expect(stage(page)).toContainText("Both runs are the same.");
+  const crash = faults(page).first();
+  for (let step = 0; step < 12; step += 1) await crash.press("ArrowRight");
+  const parting = stage(page).getByRole("button", { name: /010\.0 ms/ });
+  await expect(parting).toBeVisible();
+  await expect(stage(page)).toContainText("Raft: S1 and S3 led. Fork: S1 and S2.");
+  await parting.click();
+  await expect.poll(() => timeOf(page)).toBe(1_010);
+  await stage(page).getByRole("textbox", { name: "Name of the fork" }).fill("later");
+  await page.keyboard.press("Tab");
+  await expect(stage(page).getByRole("region", { name: "Stage of later" })).toBeVisible();
+
+  // The first run still crashes when it did.
+  await stage(page).getByRole("button", { name: "Raft", exact: true }).click();
+  await expect(crash).toHaveAttribute("aria-valuenow", "1010");
+  const trace = await traceOf(page);
+  // The address is written together with the stored scenario. An earlier one may lack the name.
+  await expect.poll(async () => JSON.stringify((await kept(page)) ?? {})).toContain('"later"');
+  const other = await visitor();
+  await other.goto(page.url());
+  await expect(other.getByRole("region", { name: "Stage of later" })).toBeVisible();
+  expect(await traceOf(other)).toBe(trace);
+
+  await stage(page).getByRole("button", { name: "Close later beside it" }).click();
+  await expect(stage(page).getByRole("textbox")).toHaveCount(0);
+});

@@ -1,0 +1,76 @@
+// Whatever is written in the picture can be read: no label of a message, and no words beside a server, cover anything.
+
+import { expect, test } from "../../support/page.mjs";
+import { settled, traceOf } from "../../support/steps.mjs";
+
+/** Notes where the labels of messages are drawn: they are images on a canvas. */
+function note() {
+  const { clearRect, drawImage } = CanvasRenderingContext2D.prototype;
+  const drawn = new WeakMap();
+  CanvasRenderingContext2D.prototype.clearRect = function (...args) {
+    drawn.set(this.canvas, []);
+    clearRect.apply(this, args);
+  };
+  CanvasRenderingContext2D.prototype.drawImage = function (...args) {
+    const [left, top, width, height] = args.slice(-4);
+    drawn.get(this.canvas)?.push({ text: "a label", left, right: left + width, top, bottom: top + height });
+    drawImage.apply(this, args);
+  };
+  window.labels = () => drawn.get(document.querySelector(".pic-flights"));
+}
+
+/** What covers something, in words, and the number of labels. */
+function look() {
+  const field = document.querySelector(".pic-flights").getBoundingClientRect();
+  const box = (element) => {
+    // Not getBoundingClientRect: in Firefox, that includes the outline around the letters.
+    const { x, y, width, height } = element.getBBox();
+    const corner = (x, y) => new DOMPoint(x, y).matrixTransform(element.getScreenCTM());
+    const [{ x: left, y: top }, { x: right, y: bottom }] = [corner(x, y), corner(x + width, y + height)];
+    return { text: element.textContent, left: left - field.left, right: right - field.left, top: top - field.top, bottom: bottom - field.top };
+  };
+  const words = [...document.querySelectorAll(".node-words text")].map(box);
+  const nodes = [...document.querySelectorAll(".node-body")].map(box);
+  const labels = window.labels();
+  // The box of a text is higher than its letters, and a label may touch something.
+  const SLACK = 4;
+  const meet = (one, other) =>
+    Math.min(one.right, other.right) - Math.max(one.left, other.left) > SLACK &&
+    Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > SLACK;
+  const liesOn = (one, node) => {
+    const [x, y, r] = [(node.left + node.right) / 2, (node.top + node.bottom) / 2, (node.right - node.left) / 2];
+    return r - Math.hypot(Math.max(one.left - x, 0, x - one.right), Math.max(one.top - y, 0, y - one.bottom)) > SLACK;
+  };
+  const written = [...labels, ...words];
+  const wrong = written.flatMap((one, place) => [
+    ...written.slice(place + 1).filter((other) => meet(one, other)).map((other) => `${one.text} and ${other.text}`),
+    ...nodes.filter((node) => liesOn(one, node)).map(() => `${one.text} on a server`),
+    ...(one.left < -1 || one.right > field.width + 1 ? [`${one.text} is cut off`] : []),
+  ]);
+  return { wrong, count: labels.length };
+}
+
+for (const [width, height] of [[320, 640], [1280, 720]]) {
+  test(`labels neither pile up nor cover anything: ${width} × ${height}`, async ({ visitor }) => {
+    const page = await visitor({ viewport: { width, height } });
+    await page.addInitScript(note);
+    const sentence = page.getByRole("heading", { level: 2 });
+    for (const id of ["raft/leader-crash", "paxos/two-proposers", "zab/primary-order"]) {
+      await page.goto("about:blank");
+      await page.goto(`./#scenario=${id}&open=watch`);
+      await traceOf(page);
+      let labels = 0;
+      const last = page.getByRole("group", { name: /^Your turn/ });
+      while (!(await last.isVisible())) {
+        const before = await sentence.innerText();
+        await page.keyboard.press("PageDown");
+        await expect(sentence).not.toHaveText(before);
+        await settled(page);
+        const { wrong, count } = await page.evaluate(look);
+        expect(wrong, `${id}: ${await sentence.innerText()}`).toEqual([]);
+        labels += count;
+      }
+      expect(labels, id).toBeGreaterThan(5);
+    }
+  });
+}

@@ -1,0 +1,115 @@
+import { expect, test } from "../../support/page.mjs";
+import { expectTrace, inspector, linkTo, node, open, tab, traceAfter, traceOf } from "../../support/steps.mjs";
+
+/** Just after S1's first requests for votes have set out. */
+const ASKING = "./#scenario=raft/leader-crash&t=230";
+
+/** The first message of a kind that is under way, opened in its list. */
+async function firstMessage(page, name) {
+  await tab(page, "Messages").click();
+  const message = inspector(page).getByRole("button", { name });
+  await message.first().click();
+  await expect(inspector(page).getByRole("button", { expanded: true })).toHaveCount(1);
+}
+
+const changes = {
+  "Drop": /^S\d → S\d \w+ #\d+ is dropped at 230/,
+  "Deliver now": /^S\d → S\d \w+ #\d+ is delivered at 230/,
+  "Hold": /^S\d → S\d \w+ #\d+ is held from 230/,
+  "Delay 50 ms": /^S\d → S\d \w+ #\d+ takes 50 ms longer/,
+  "Duplicate": /^S\d → S\d \w+ #\d+ arrives again 50 ms later/,
+};
+
+for (const [name, told] of Object.entries(changes)) {
+  test(`${name}: a message that is touched changes the run, and that is noted and taken back`, async ({ page }) => {
+    const before = await open(page, ASKING);
+    await firstMessage(page, /^\w+ S\d to S\d, term \d, \d+ % of the way$/);
+    await inspector(page).getByRole("button", { name, exact: true }).click();
+    await traceAfter(page, before);
+    await tab(page, "Faults").click();
+    const hand = inspector(page).getByRole("listitem").filter({ hasText: told });
+    await expect(hand).toHaveCount(1);
+    await hand.getByRole("button", { name: /^Remove S/ }).click();
+    await expectTrace(page, before);
+  });
+}
+
+test("a message is touched on the stage, with either button", async ({ page }) => {
+  const before = await open(page, ASKING);
+  // Along the line between two nodes there is a message somewhere.
+  const [from, to] = [await node(page, "S1").boundingBox(), await node(page, "S2").boundingBox()];
+  const middle = (box) => [box.x + box.width / 2, box.y + box.height / 2];
+  const [[x, y], [u, v]] = [middle(from), middle(to)];
+  const list = page.getByRole("dialog");
+  await expect(async () => {
+    for (let part = 0.2; part < 0.85; part += 0.05) {
+      await page.mouse.click(x + (u - x) * part, y + (v - y) * part, { button: "right" });
+      if (await list.isVisible()) break;
+    }
+    await expect(list.getByRole("button", { name: "Drop" })).toBeVisible({ timeout: 500 });
+  }).toPass();
+  await list.getByRole("button", { name: "Drop" }).click();
+  await traceAfter(page, before);
+  await expect(list).toHaveCount(0);
+});
+
+test("a message that is held stays until it is let go", async ({ page }) => {
+  await open(page, ASKING);
+  await firstMessage(page, /^\w+ S\d to S\d, term \d, \d+ % of the way$/);
+  await inspector(page).getByRole("button", { name: "Hold", exact: true }).click();
+  await tab(page, "Faults").click();
+  await expect(inspector(page).getByRole("listitem").filter({ hasText: "is held from 230" })).toContainText("sent at");
+  await tab(page, "Messages").click();
+  await inspector(page).getByRole("button", { name: /^\w+ S\d to S\d/ }).first().click();
+  await inspector(page).getByRole("button", { name: "Let go", exact: true }).click();
+  await tab(page, "Faults").click();
+  await expect(inspector(page).getByRole("listitem").filter({ hasText: /is held from 230.* until 230/ })).toHaveCount(1);
+});
+
+test("an empty cluster is asked by hand, and every timer is fired by hand", async ({ page }) => {
+  await open(page, "./");
+  await page.getByRole("button", { name: /Scenarios|Gallery/ }).first().click();
+  await page.getByRole("dialog").getByRole("button", { name: /^Raft\s*\d+$/ }).click();
+  await page.getByRole("dialog").getByRole("button", { name: /^Raft, empty/ }).click();
+  await page.getByRole("switch", { name: "I fire every timer" }).click();
+  await node(page, "S1").click();
+  await tab(page, "S1").click();
+  await inspector(page).getByRole("button", { name: /^Time out: election/ }).click();
+  await inspector(page).getByRole("combobox", { name: "Key" }).selectOption("y");
+  await inspector(page).getByRole("button", { name: "Read", exact: true }).click();
+  await tab(page, "Faults").click();
+  await expect(inspector(page).getByRole("listitem").filter({ hasText: "S1 is asked for" })).toContainText("y");
+});
+
+test("a message that an old link touches by its number is shown by its name", async ({ page }) => {
+  const old = { version: 1, protocol: "raft", nodes: 3, duration: 700, by_hand: [{ drop: 2, at: 0 }] };
+  await open(page, `./${linkTo(old)}`);
+  await tab(page, "Faults").click();
+  await expect(inspector(page).getByRole("listitem").filter({ hasText: /^S\d → S\d \w+ #1 is dropped/ })).toHaveCount(1);
+});
+
+test("in a run that is told, a message is touched where it is seen", async ({ page }) => {
+  await page.goto("./");
+  await traceOf(page);
+  await page.keyboard.press("ArrowRight");
+  await expect(page.locator(".say h2")).toContainText("asks for votes");
+  // The widest stroke of one colour on the canvas is the middle of a label.
+  const label = () =>
+    page.evaluate(() => {
+      const canvas = document.querySelector(".pic-flights");
+      const { left, top, width } = canvas.getBoundingClientRect();
+      const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext("2d", { willReadFrequently: true });
+      copy.drawImage(canvas, 0, 0);
+      const { data } = copy.getImageData(0, 0, canvas.width, canvas.height);
+      let [best, run] = [{ length: 0 }, 0];
+      for (let pixel = 0; pixel < data.length / 4; pixel += 1) {
+        run = data[4 * pixel + 3] === 255 && pixel % canvas.width ? run + 1 : 0;
+        if (run > best.length) best = { length: run, x: (pixel % canvas.width) - run / 2, y: Math.floor(pixel / canvas.width) };
+      }
+      const ratio = canvas.width / width;
+      return best.length > 25 * ratio ? [left + best.x / ratio, top + best.y / ratio] : null;
+    });
+  await expect.poll(label).not.toBeNull();
+  await page.mouse.click(...(await label()));
+  await expect(page.getByRole("dialog").getByRole("button", { name: "Drop" })).toBeVisible();
+});

@@ -1,0 +1,8 @@
+//! The command, run as from a shell.
+
+mod commands;
+mod compare;
+mod find;
+mod pages;
+mod render;
+mod sweep;

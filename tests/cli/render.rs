@@ -1,0 +1,203 @@
+//! `quorate render`, run as from a shell. Its pictures are parsed as XML.
+//!
+//! `QUORATE_BLESS=1 cargo test --test all cli_render::` updates the pictures of the README and the examples.
+#![cfg(feature = "cli")]
+
+use roxmltree::{Document, Node};
+use std::fs;
+use std::path::PathBuf;
+use std::process::{Command, Stdio};
+
+fn rendered(args: &[&str]) -> String {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_quorate"));
+    let output = command.arg("render").args(args).stdin(Stdio::null()).output().expect("the command runs");
+    assert!(output.status.success(), "{args:?}: {}", String::from_utf8_lossy(&output.stderr));
+    String::from_utf8(output.stdout).expect("UTF-8")
+}
+
+/// The texts of all elements with this name.
+fn texts(picture: &Document, name: &str) -> Vec<String> {
+    let elements =
+        picture.descendants().filter(|node| node.has_tag_name(("http://www.w3.org/2000/svg", name)));
+    elements.map(|node| node.text().unwrap_or_default().to_owned()).collect()
+}
+
+/// Writes a scenario file for this test.
+fn file(name: &str, text: &str) -> String {
+    let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
+    fs::write(&path, text).expect("the file is written");
+    path.display().to_string()
+}
+
+#[test]
+fn every_node_is_named_whatever_is_shown() {
+    let weights = format!("[{}1]", "1, ".repeat(50));
+    let many =
+        file("render-51.json", &format!(r#"{{"version": 1, "protocol": "raft", "weights": {weights}}}"#));
+    for (scenario, nodes) in [("raft/leader-crash", 5), ("average/five-numbers", 5), (&many, 51)] {
+        for show in ["watch", "stage", "lanes", "both"] {
+            for lang in ["en", "zh"] {
+                let text = rendered(&[scenario, "--at", "170", "--show", show, "--lang", lang]);
+                let picture = Document::parse(&text).expect("well-formed XML");
+                assert_eq!(picture.root_element().attribute("lang"), Some(lang));
+                let (written, words) = (texts(&picture, "text"), texts(&picture, "desc").concat());
+                for node in 1..=nodes {
+                    let name = format!("S{node}");
+                    assert!(
+                        written.contains(&name),
+                        "{scenario} {show} {lang}: {name} is not in the picture"
+                    );
+                    assert!(words.contains(&name), "{scenario} {show} {lang}: {name} is not in the words");
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn what_the_page_says_is_its_description() {
+    let text = rendered(&["raft/leader-crash", "--at", "1250.482"]);
+    let picture = Document::parse(&text).expect("well-formed XML");
+    assert_eq!(texts(&picture, "title"), ["The leader crashes mid-replication · 1250.5 ms"]);
+    let words = texts(&picture, "desc").concat();
+    assert!(
+        words.starts_with("S3 needed all four that are left: 1 + 2 + 1 + 1 = 5. Now S3 leads."),
+        "{words}"
+    );
+    assert!(words.contains("S3, leader, term 2, 1 vote"), "{words}");
+    let text = rendered(&["raft/leader-crash", "--at", "1240"]);
+    let picture = Document::parse(&text).expect("well-formed XML");
+    let words = texts(&picture, "desc").concat();
+    assert!(words.lines().all(|line| line.ends_with('.')), "{words}");
+}
+
+#[test]
+fn a_title_is_text_and_nothing_else() {
+    let title = "</title><script>alert(1)</script> & \\\"it\\\" \\u0007]]>";
+    let scenario = format!(r#"{{"version": 1, "protocol": "raft", "title": "{title}", "text": "{title}"}}"#);
+    let text = rendered(&[&file("render-title.json", &scenario)]);
+    let picture = Document::parse(&text).expect("well-formed XML");
+    assert_eq!(texts(&picture, "script"), [""; 0]);
+    assert_eq!(texts(&picture, "title"), ["</title><script>alert(1)</script> & \"it\" ]]> · 0 ms"]);
+}
+
+/// The CSS rules of a picture.
+fn rules(theme: &str) -> String {
+    let text = rendered(&["raft/leader-crash", "--at", "1500", "--theme", theme]);
+    let picture = Document::parse(&text).expect("well-formed XML");
+    let has_colour = |node: Node| node.attribute("fill").is_some_and(|fill| fill.starts_with('#'));
+    assert!(!picture.descendants().any(has_colour), "a colour that no rule can change");
+    texts(&picture, "style").concat()
+}
+
+#[test]
+fn colours_are_those_of_the_page() {
+    // The page's background in light and in dark colours.
+    let page = include_str!("../../www/base.css");
+    let (light, dark) = ("#fbfaf7", "#14171a");
+    assert!(page.contains(&format!("--paper: light-dark({light}, {dark})")));
+    let has = |theme: &str| [light, dark].map(|colour| rules(theme).contains(colour));
+    assert_eq!([has("light"), has("dark"), has("auto")], [[true, false], [false, true], [true, true]]);
+    assert!(rules("auto").contains("prefers-color-scheme:dark"));
+    assert!(!rules("auto").contains("var("), "other programs than browsers know no variables");
+}
+
+/// The number of animated elements. Each must have exactly one rule for its animation.
+fn moving(picture: &Document) -> usize {
+    let rules = texts(picture, "style").concat();
+    let names = picture.descendants().filter_map(|node| node.attribute("style"));
+    let names: Vec<&str> = names.filter_map(|style| style.split([':', ';']).nth(1)).collect();
+    for name in &names {
+        assert_eq!(rules.matches(&format!("@keyframes {name}{{")).count(), 1, "{name}");
+    }
+    names.len()
+}
+
+#[test]
+fn a_stretch_of_time_moves_for_those_who_want_it() {
+    let stretch = ["raft/leader-crash", "--from", "1225", "--to", "1260"];
+    for show in ["watch", "stage", "lanes", "both"] {
+        let text = rendered(&[&stretch[..], &["--show", show]].concat());
+        let picture = Document::parse(&text).expect("well-formed XML");
+        assert!(moving(&picture) >= 2, "{show}");
+        let rules = texts(&picture, "style").concat();
+        assert!(rules.contains("prefers-reduced-motion:no-preference"), "{show}");
+        assert_eq!(rules.matches("infinite").count(), 1, "{show}: nothing moves for the others");
+    }
+    let text = rendered(&stretch);
+    let picture = Document::parse(&text).expect("well-formed XML");
+    // S3 sends a request to the three other nodes that are up and to S1; three answer with yes.
+    let written = texts(&picture, "text");
+    assert_eq!(["Vote?", "yes"].map(|word| written.iter().filter(|text| *text == word).count()), [4, 3]);
+    assert!(texts(&picture, "desc").concat().contains("Now S3 leads."));
+}
+
+#[test]
+fn a_moment_that_is_none_is_refused() {
+    for at in ["-3", "99999"] {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_quorate"));
+        let output =
+            command.args(["render", "raft/leader-crash", "--at", at]).output().expect("the command runs");
+        let errors = String::from_utf8_lossy(&output.stderr);
+        assert_eq!(output.status.code(), Some(2));
+        assert!(errors.contains("--at should be a time from 0 to "), "{errors}");
+    }
+}
+
+#[test]
+fn a_picture_without_a_ground_covers_nothing() {
+    for show in ["watch", "both"] {
+        let of = |ground: &str| rendered(&["raft/leader-crash", "--show", show, "--ground", ground]);
+        let [own, none] = ["own", "none"].map(of);
+        let covers = |text: &str| {
+            let picture = Document::parse(text).expect("well-formed XML");
+            let is_whole = |node: &Node| {
+                node.has_tag_name(("http://www.w3.org/2000/svg", "rect"))
+                    && node.attribute("width") == Some("800")
+            };
+            picture.root_element().children().flat_map(|node| node.descendants()).filter(is_whole).count()
+        };
+        assert!(covers(&own) > covers(&none), "{show}");
+    }
+}
+
+/// The pictures in the README and in `examples/`, with the arguments that draw them.
+const POSTERS: [(&str, &[&str]); 2] = [
+    (
+        "docs/election.svg",
+        &["raft/leader-crash", "--from", "1225", "--to", "1262", "--width", "720", "--ground", "none"],
+    ),
+    ("examples/plain/leader-crash.svg", &["raft/leader-crash", "--at", "1250.482", "--width", "480"]),
+];
+
+#[test]
+fn posters_are_those_that_are_checked_in() {
+    for (file, args) in POSTERS {
+        let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(file);
+        let now = rendered(args);
+        if std::env::var_os("QUORATE_BLESS").is_some() {
+            fs::write(&path, now).expect("a writable poster");
+            continue;
+        }
+        let then = fs::read_to_string(&path).expect("a poster");
+        assert!(now == then, "{file} is outdated: QUORATE_BLESS=1 draws it again");
+    }
+}
+
+#[test]
+fn pixels_are_written_or_refused_in_a_sentence() {
+    let file = std::env::temp_dir().join(format!("quorate-{}.png", std::process::id()));
+    let path = file.to_str().expect("a path");
+    let command = Command::new(env!("CARGO_BIN_EXE_quorate"))
+        .args(["render", "raft/first-election", "-o", path])
+        .output()
+        .expect("the command runs");
+    let said = String::from_utf8_lossy(&command.stderr);
+    let written = std::fs::read(&file);
+    if cfg!(feature = "png") {
+        assert!(written.expect("a picture").starts_with(b"\x89PNG"));
+        std::fs::remove_file(file).expect("it is removed");
+    } else {
+        assert!(written.is_err() && said.contains("--features png"), "{said}");
+    }
+}

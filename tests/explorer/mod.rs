@@ -1,0 +1,4 @@
+//! The exhaustive search of small systems.
+
+mod bounded;
+mod oracle;

@@ -1,0 +1,6 @@
+//! The repository itself: its layers, translations and READMEs.
+
+mod complete;
+mod languages;
+mod layers;
+mod readme;

@@ -1,0 +1,5 @@
+//! The search for failures.
+
+mod find;
+mod find_any;
+mod taken_away;

@@ -1,0 +1,4 @@
+//! Generators and data that several groups of tests use.
+
+pub mod any_scenario;
+pub mod folders;
