@@ -80,7 +80,7 @@ pub fn run() {
 }
 
 /// The language with which the page starts.
-pub(super) fn first_lang() -> Lang {
+pub(crate) fn first_lang() -> Lang {
     let asked = embed::asked();
     asked.lang.unwrap_or_else(|| if asked.embed { Lang::En } else { storage::lang() })
 }
@@ -95,12 +95,12 @@ struct Toast {
 
 /// A session that was opened before the page is drawn.
 #[derive(Clone, Properties)]
-pub(super) struct Begun {
+pub(crate) struct Begun {
     opened: Rc<Cell<Option<Opened>>>,
 }
 
 impl Begun {
-    pub(super) fn new(opened: Opened) -> Self {
+    pub(crate) fn new(opened: Opened) -> Self {
         Self { opened: Rc::new(Cell::new(Some(opened))) }
     }
 }
@@ -132,7 +132,7 @@ pub(crate) enum Shown {
     Search(Searched),
 }
 
-pub(super) enum Msg {
+pub(crate) enum Msg {
     Frame(f64),
     Wish(Wish),
     Show(Option<Shown>),
@@ -187,7 +187,7 @@ struct Panel {
     theme: Theme,
 }
 
-pub(super) struct App {
+pub(crate) struct App {
     host: Host,
     asked: Asked,
     version: u32,

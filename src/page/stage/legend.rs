@@ -1,7 +1,7 @@
 //! Explains the colours that are visible at the moment.
 
+use crate::canvas::words;
 use crate::controls::terms::explained;
-use crate::words::picture as words;
 use quorate::model::{ArgKind, Lang, Spec, Tone};
 use quorate::sim::Frame;
 use quorate::view::{self, names};

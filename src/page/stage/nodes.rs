@@ -1,8 +1,8 @@
 //! The nodes as SVG elements, which can be focused, styled, and read by screen readers.
 
 use crate::canvas::shapes::{element, elements};
+use crate::canvas::words;
 use crate::controls::growing::use_following;
-use crate::words::picture as words;
 use quorate::draw;
 use quorate::model::{Lang, NodeId};
 use quorate::view::{NodeMark, Ring};

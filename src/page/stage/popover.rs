@@ -1,10 +1,10 @@
 //! The box beside a node or message, with the reason for its state and with actions. It belongs to the part
 //! of the page that is fetched later.
 
+use crate::canvas::words;
 use crate::controls::terms::explained;
 use crate::host::Host;
 use crate::platform::dom;
-use crate::words::picture as words;
 use crate::words::{VOTES_FEWER, VOTES_MORE, VOTES_OF, say, span};
 use quorate::model::{Key, Lang, NodeId, Spec, Text, Time};
 use quorate::quorum::WEIGHT_MAX;

@@ -9,19 +9,19 @@ use quorate::sim::{Delay, FaultKind, Health};
 
 /// A kind of failure that can be added with a click.
 #[derive(Clone, Copy)]
-pub(super) struct Break {
+pub(crate) struct Break {
     /// The text of its button.
-    pub(super) name: Text,
+    pub(crate) name: Text,
     /// An explanation of its effect.
-    pub(super) help: Text,
+    pub(crate) help: Text,
     /// Whether it is one of the most wanted kinds, which are shown even if there is little room.
-    pub(super) common: bool,
+    pub(crate) common: bool,
     /// Creates the failure for a node in a cluster of this size.
     kind: fn(NodeId, usize) -> FaultKind,
 }
 
 /// All kinds.
-pub(super) const BREAKS: [Break; 7] = [
+pub(crate) const BREAKS: [Break; 7] = [
     Break {
         name: words::ADD_CRASH,
         help: words::CRASH_HELP,
@@ -72,7 +72,7 @@ pub(super) const BREAKS: [Break; 7] = [
 
 impl Break {
     /// Adds the failure for a length of time, at the selected node or the leader.
-    pub(super) fn add(self, host: &Host, long: Span) {
+    pub(crate) fn add(self, host: &Host, long: Span) {
         let kind = host.read(|session| (self.kind)(target(session), session.scenario().weights.len()));
         host.act(Action::Edit(Edit::Break(kind, long), None));
     }

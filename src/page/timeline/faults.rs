@@ -2,9 +2,9 @@
 //! keyboard.
 
 use crate::canvas::shapes::element;
+use crate::canvas::words;
 use crate::controls::Gestures;
 use crate::host::Host;
-use crate::words::picture as words;
 use quorate::draw::{self, pane_label, round};
 use quorate::model::{Lang, Span, Time, said};
 use quorate::scenario::{Planned, Scenario};

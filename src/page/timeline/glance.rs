@@ -4,9 +4,9 @@
 use super::faults::{PlannedFault, Window, times};
 use crate::canvas::shapes::element;
 use crate::canvas::surface::{Size, use_size};
+use crate::canvas::words;
 use crate::host::PanelProps;
 use crate::platform::dom;
-use crate::words::picture as words;
 use crate::words::{listed, moment};
 use quorate::draw::{Shape, pane_label, round};
 use quorate::model::{Lang, Time};

@@ -1,5 +1,7 @@
 //! The timeline: a lane for each node, with movable faults and a playhead.
 
+quorate::model::translations!(crate::timeline);
+
 pub(crate) mod breaks;
 pub(crate) mod faults;
 pub(crate) mod glance;
@@ -12,24 +14,24 @@ pub(crate) mod what_if;
 
 use crate::canvas::shapes::{element, elements};
 use crate::canvas::surface::{Size, use_size};
+use crate::canvas::words;
 use crate::controls::growing::use_growing;
 use crate::host::{Host, PanelProps};
 use crate::platform::dom;
 use crate::setup::Shown;
 use crate::stage::labs::use_parting;
-use crate::timeline::faults::{self, Chip, PlannedFault, Window};
-use crate::timeline::outcomes::Outcomes;
-use crate::timeline::overview::{Back, Overview, OverviewProps};
-use crate::timeline::scrub::{Hold, Scrub, use_wheel};
-use crate::timeline::strip::Strip;
-use crate::timeline::transport::{Transport, Zoom};
-use crate::words::picture as words;
+use faults::{Chip, PlannedFault, Window};
+use outcomes::Outcomes;
+use overview::{Back, Overview, OverviewProps};
 use quorate::draw::{self, round};
 use quorate::model::{Lang, NodeId, Time};
 use quorate::session::{Action, Selection, Session};
 use quorate::view::{Lanes, WindowMark};
+use scrub::{Hold, Scrub, use_wheel};
 use std::ops::Range;
 use std::rc::Rc;
+use strip::Strip;
+use transport::{Transport, Zoom};
 use yew::prelude::*;
 
 /// The factor by which a zoom button shortens the window.

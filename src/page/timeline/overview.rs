@@ -1,8 +1,8 @@
 //! An overview of the whole run below the lanes, while these show only a part of it. The part can be moved by
 //! pointer, touch or keyboard; the playhead stays where it is.
 
+use crate::canvas::words;
 use crate::host::Host;
-use crate::words::picture as words;
 use crate::words::{moment, say};
 use quorate::draw::round;
 use quorate::model::{Lang, Time};

@@ -1,9 +1,9 @@
 //! The transport: buttons for playing and stepping, speed, seed, and faults to add.
 
 use super::breaks::{BREAKS, Break};
+use crate::canvas::words;
 use crate::host::Host;
 use crate::platform::dom;
-use crate::words::picture as words;
 use quorate::model::{Lang, Span, Text, Time};
 use quorate::session::{Action, Edit, Session, Speed};
 use std::rc::Rc;

@@ -6,7 +6,6 @@ mod chrome;
 pub(crate) mod compare;
 mod inspect;
 pub(crate) mod lesson;
-pub(crate) mod picture;
 pub(crate) mod recording;
 pub(crate) mod search;
 mod setup;

@@ -1,7 +1,5 @@
 //! The picture's texts.
 
-quorate::model::translations!(crate::words::picture);
-
 crate::words::words! {
     NODES: "Nodes; arrow keys go around the ring, + and − change votes";
     PLAY_FIRST: "Play";
