@@ -1,8 +1,7 @@
 //! Computes runs in slices, so that the page never blocks.
 
 use super::lab::Computed;
-use super::stopwatch::{STOPPED, at_once};
-use super::{Changed, Clock, Lab, Session, Side, parts};
+use super::{Changed, Lab, Session, Side, parts};
 use crate::model::Time;
 use crate::scenario::Scenario;
 use crate::sim::{Moment, Progress};
@@ -11,7 +10,22 @@ use crate::tell::here;
 /// The most slices that are computed at once after a change, enough for most runs.
 const FIRST_SLICES: u32 = 256;
 
-/// A session that is being opened. A page does this in steps, as code that runs for the first time is slow.
+/// The time for computing runs during an action, in ms. Events differ a hundredfold in cost, so a count is not enough.
+const AT_ONCE_MS: f64 = 24.0;
+
+/// Reads the wall clock, in ms.
+pub type Clock = fn() -> f64;
+
+/// A clock that sets no limit.
+pub(super) const STOPPED: Clock = || 0.0;
+
+/// A function that says whether the computation that begins now may go on.
+fn at_once(clock: Clock) -> impl Fn() -> bool {
+    let start = clock();
+    move || clock() - start < AT_ONCE_MS
+}
+
+/// A session that is being opened, with a clock.
 pub struct Starting {
     session: Session,
     slices: u32,
@@ -38,7 +52,7 @@ impl Starting {
     /// Computes what else fits into this task, and begins to tell the run.
     #[must_use]
     pub fn finish(mut self) -> Session {
-        let in_time = at_once(self.session.first.clock);
+        let in_time = at_once(self.session.clock);
         while self.advance() && in_time() {}
         self.session.tell_anew();
         self.session
@@ -53,37 +67,26 @@ impl Session {
         }
     }
 
-    /// Whether there is anything to compute, to replay or to free.
+    /// Whether there is anything to compute or to replay.
     pub(super) fn has_work(&self) -> bool {
-        let is_due = self.heading.is_some() || !self.later.is_empty();
-        is_due || self.computing().is_some() || self.labs().any(|lab| !lab.left.is_empty())
+        self.heading.is_some() || !self.later.is_empty() || self.computing().is_some()
     }
 
-    /// Carries out an action now, or as soon as the runs are computed. It is dropped if the scenario changes before
-    /// that, or somebody goes to another moment.
+    /// Carries out an action now, or as soon as the runs are computed and the wanted moment is on show. It is
+    /// dropped if the scenario changes before that, or somebody goes to another moment.
     pub(super) fn when_computed(&mut self, action: impl FnOnce(&mut Self) + 'static) {
-        if self.computing().is_some() || !self.later.is_empty() {
-            self.later.push(Box::new(action))
-        } else {
-            action(self)
-        }
+        if self.has_work() { self.later.push(Box::new(action)) } else { action(self) }
     }
 
     pub(super) fn compute(&mut self, in_time: &mut impl FnMut() -> bool) {
-        self.free(in_time);
         if let Some(heading) = self.heading {
             return self.go_on(heading);
         }
         self.compute_side(Side::First, in_time);
         self.compute_side(Side::Second, in_time);
-        if self.computing().is_none() {
+        if self.computing().is_none() && self.heading.is_none() {
             std::mem::take(&mut self.later).into_iter().for_each(|action| action(self));
         }
-    }
-
-    fn free(&mut self, in_time: &mut impl FnMut() -> bool) {
-        self.first.free(in_time);
-        self.second.iter_mut().for_each(|lab| lab.free(in_time));
     }
 
     fn compute_side(&mut self, side: Side, in_time: &mut impl FnMut() -> bool) {
@@ -139,9 +142,9 @@ impl Session {
             shown |= self.first.take(first, may_stay);
         }
         match (second, &mut self.second) {
-            (None, second) => second.take().into_iter().for_each(|closed| self.first.inherit(closed)),
+            (None, second) => *second = None,
             (Some(scenario), second @ None) => {
-                *second = Some(Lab::new(scenario, self.first.clock));
+                *second = Some(Lab::new(scenario));
                 shown = true;
             }
             (Some(scenario), Some(lab)) => {
@@ -168,7 +171,7 @@ impl Session {
 
     /// Computes up to `most` slices of each run, as far as there is time during an action.
     pub(super) fn compute_at_once(&mut self, most: u32) {
-        let mut in_time = at_once(self.first.clock);
+        let in_time = at_once(self.clock);
         for side in [Side::First, Side::Second] {
             let mut slices = 0;
             self.compute_side(side, &mut || {
@@ -176,8 +179,6 @@ impl Session {
                 slices < most && in_time()
             });
         }
-        // Changes may follow each other without a tick between them.
-        self.free(&mut in_time);
     }
 
     /// Computes the same run again, and stays at the same event.
@@ -186,9 +187,9 @@ impl Session {
         // The run is the same, so the answer to the last question still applies.
         let asked = (self.selection, self.why.take());
         // The picture would go back for a moment if the clock cut this short. Only the first lesson is checked late.
-        let clock = std::mem::replace(&mut self.first.clock, STOPPED);
+        let clock = std::mem::replace(&mut self.clock, STOPPED);
         self.recompute(false);
-        self.first.clock = clock;
+        self.clock = clock;
         (self.selection, self.why) = asked;
         if !self.is_awaited() {
             self.go(here);

@@ -1,7 +1,6 @@
 //! A run of a scenario, and the moment of it that is on show. A session has one lab, or two side by side.
 
-use super::stopwatch::{Cost, replay};
-use super::{Clock, SLICE};
+use super::SLICE;
 use crate::model::{Notice, Time};
 use crate::scenario::Scenario;
 use crate::sim::{Cluster, Frame, Kind, Moment, Progress, Record, Sieve, Trace};
@@ -24,14 +23,9 @@ pub struct Lab {
     pub(super) scenario: Rc<Scenario>,
     pub(super) run: Box<dyn Cluster>,
     pub(super) progress: Progress,
-    /// The run that will replace the one on show, with its cost.
-    pub(super) coming: Option<(Box<dyn Cluster>, Cost)>,
+    /// The run that will replace the one on show.
+    pub(super) coming: Option<Box<dyn Cluster>>,
     pub(super) frame: Frame,
-    pub(super) clock: Clock,
-    /// The cost of the run on show.
-    cost: Cost,
-    /// Runs that were replaced, and are not freed yet.
-    pub(super) left: Vec<Box<dyn Cluster>>,
 }
 
 /// The result of computing a slice.
@@ -48,16 +42,13 @@ pub(super) enum Computed {
 }
 
 impl Lab {
-    pub(super) fn new(scenario: Rc<Scenario>, clock: Clock) -> Self {
+    pub(super) fn new(scenario: Rc<Scenario>) -> Self {
         let mut lab = Self {
             run: scenario.run(),
             scenario,
             progress: Progress::Running,
             coming: None,
             frame: Frame::default(),
-            clock,
-            cost: Cost::default(),
-            left: Vec::new(),
         };
         lab.look();
         lab
@@ -85,7 +76,7 @@ impl Lab {
     pub(super) fn computing(&self) -> Option<f64> {
         let part = |run: &dyn Cluster| run.computed().0 as f64 / run.end().0.max(1) as f64;
         match &self.coming {
-            Some((coming, _)) => Some(part(&**coming)),
+            Some(coming) => Some(part(&**coming)),
             None if self.progress == Progress::Running => Some(part(&*self.run)),
             None => None,
         }
@@ -93,25 +84,23 @@ impl Lab {
 
     /// Computes one slice, and more while `in_time` returns true.
     pub(super) fn compute(&mut self, in_time: &mut impl FnMut() -> bool) -> Computed {
-        let (run, cost) = match &mut self.coming {
-            Some((coming, cost)) => (coming, cost),
-            None if self.progress == Progress::Running => (&mut self.run, &mut self.cost),
+        let run = match &mut self.coming {
+            Some(coming) => coming,
+            None if self.progress == Progress::Running => &mut self.run,
             None => return Computed::Nothing,
         };
-        let start = (self.clock)();
         let mut progress = run.advance(SLICE);
         while progress == Progress::Running && in_time() {
             progress = run.advance(SLICE);
         }
-        cost.add((self.clock)() - start, run.trace().events());
         if progress == Progress::Running {
             return Computed::More;
         }
         self.progress = progress;
         match self.coming.take() {
             None => Computed::Whole,
-            Some((coming, cost)) => {
-                self.show(coming, cost);
+            Some(coming) => {
+                self.run = coming;
                 Computed::Another
             }
         }
@@ -134,38 +123,14 @@ impl Lab {
         let run = scenario.run();
         let alike = run.spec().id == self.run.spec().id && run.rule().nodes() == self.run.rule().nodes();
         self.scenario = scenario;
-        self.left.extend(self.coming.take().map(|(coming, _)| coming));
         if may_stay && alike {
-            self.coming = Some((run, Cost::default()));
+            self.coming = Some(run);
             return false;
         }
-        self.show(run, Cost::default());
+        (self.run, self.coming) = (run, None);
         self.progress = Progress::Running;
         self.look();
         true
-    }
-
-    fn show(&mut self, run: Box<dyn Cluster>, cost: Cost) {
-        self.left.push(std::mem::replace(&mut self.run, run));
-        self.cost = cost;
-    }
-
-    /// Takes over the runs of a lab that is closed, in order to free them.
-    pub(super) fn inherit(&mut self, closed: Self) {
-        let coming = closed.coming.map(|(coming, _)| coming);
-        self.left.extend(closed.left.into_iter().chain(coming).chain([closed.run]));
-    }
-
-    /// Frees a part of the runs that were replaced, and more while `in_time` returns true.
-    pub(super) fn free(&mut self, in_time: &mut impl FnMut() -> bool) {
-        while let Some(run) = self.left.last_mut() {
-            if !run.shed() {
-                self.left.pop();
-            }
-            if !in_time() {
-                return;
-            }
-        }
     }
 
     /// Whether any event happens exactly at this time.
@@ -186,23 +151,10 @@ impl Lab {
 
     /// Goes to a moment of the run on show, or as near to it as is possible at once. Returns whether it is reached.
     pub(super) fn go(&mut self, to: Moment) -> bool {
-        // The cost of events includes their checks, so there is often time for several stretches.
-        let (in_time, mut left) = (replay(self.clock), replayed_max(&*self.run));
-        let is_there = loop {
-            let rest = self.rest_before(to);
-            self.run.seek(rest.unwrap_or(to));
-            left = left.saturating_sub(self.replayed_max());
-            if rest.is_none() || left == 0 || !in_time() {
-                break rest.is_none();
-            }
-        };
+        let rest = self.rest_before(to);
+        self.run.seek(rest.unwrap_or(to));
         self.look();
-        is_there
-    }
-
-    /// The most events of the run on show that are replayed without a look at the clock.
-    pub(super) fn replayed_max(&self) -> u32 {
-        replayed_max(&*self.run).min(self.cost.events_at_once())
+        rest.is_none()
     }
 
     /// The event at which to rest on the way to a moment; `None` if the moment is near enough to be reached at once.
@@ -213,7 +165,7 @@ impl Lab {
             Moment::Time(at) => trace.events_until(at),
             Moment::Event(event) => event.min(trace.events()),
         };
-        let farthest = self.run.replays_from(to)? + self.replayed_max();
+        let farthest = self.run.replays_from(to)? + replayed_max(&*self.run);
         (farthest < event).then_some(Moment::Event(farthest))
     }
 

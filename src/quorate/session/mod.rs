@@ -22,7 +22,6 @@ mod moments;
 mod narrator;
 mod playback;
 mod selection;
-mod stopwatch;
 #[cfg(test)]
 mod tests;
 mod told;
@@ -30,17 +29,16 @@ mod variant;
 
 pub use action::Action;
 pub use author::{Step, Troubles};
-pub use compute::Starting;
+pub use compute::{Clock, Starting};
 pub use edit::{Edit, Touch};
 pub use lab::{Lab, Side};
 pub use narrator::{Answer, Telling, Trial};
 pub use playback::{Playback, Speed};
 pub use selection::Selection;
-pub use stopwatch::Clock;
 pub use variant::titled;
 
 use crate::model::{Lang, Time};
-use crate::scenario::{Goal, Scenario};
+use crate::scenario::{Goal, Scenario, is_short};
 use crate::sim::{Cluster, Frame, Moment, Progress};
 use crate::tell::{Topic, Why};
 use crate::view::Gist;
@@ -82,6 +80,8 @@ pub struct Session {
     gesture: Option<u32>,
     first: Lab,
     second: Option<Lab>,
+    /// Limits how much of a run an action computes. It never decides what is shown in the end.
+    clock: Clock,
     focus: Side,
     playback: Playback,
     /// The moment to go to, while it is too far to be reached at once.
@@ -117,7 +117,7 @@ impl Session {
     /// counts of events limit the work of an action.
     #[must_use]
     pub fn new(scenario: Scenario, at: Option<Time>) -> Self {
-        Starting::new(scenario, at, stopwatch::STOPPED).finish()
+        Starting::new(scenario, at, compute::STOPPED).finish()
     }
 
     /// A session in which nothing is computed or told yet.
@@ -129,8 +129,9 @@ impl Session {
             undo: Vec::new(),
             redo: Vec::new(),
             gesture: None,
-            first: Lab::new(first, clock),
-            second: second.map(|second| Lab::new(second, clock)),
+            first: Lab::new(first),
+            second: second.map(Lab::new),
+            clock,
             focus: Side::First,
             playback: Playback::default(),
             heading: None,
@@ -362,12 +363,19 @@ impl Session {
         self.focused().progress == Progress::TooLong
     }
 
+    /// Whether a run on show is large: it has more than [`TOLD_MAX`](crate::scenario::TOLD_MAX) records. A large run
+    /// plays and is checked like any other, but whatever reads the whole of it after each change is left out.
+    #[must_use]
+    pub fn is_large(&self) -> bool {
+        self.labs().any(|lab| !is_short(lab.run()))
+    }
+
     /// Carries out an action.
     pub fn apply(&mut self, action: Action) {
         match self.steer(action) {
             Some(Action::Edit(edit, gesture)) => self.edit(&edit, gesture),
             Some(Action::Open(scenario, at)) => self.open(*scenario, at),
-            Some(Action::Ask(topic)) => self.ask(topic),
+            Some(Action::Ask(topic)) => self.when_computed(move |session| session.ask(topic)),
             Some(Action::Write(begins)) => self.is_written = begins,
             Some(Action::Record(beat)) => self.record(beat),
             Some(Action::RecordOn(beat)) => self.record_on(beat),
@@ -508,11 +516,12 @@ impl Session {
         self.selection = if there { selection } else { Selection::Nothing };
     }
 
-    /// Looks for the reason of something on show.
+    /// Looks for the reason of something on show. The run must be complete: how far a vote is from a checkpoint decides
+    /// whether it is looked up, and the checkpoints of a run are thinned out while it is computed.
     fn ask(&mut self, topic: Topic) {
         let (_, lab) = self.narration();
-        let most = lab.replayed_max();
-        self.why = Why::within(&mut *lab.run, topic, most);
+        self.why = Why::of(&mut *lab.run, topic);
+        self.changed.progress = true;
     }
 }
 

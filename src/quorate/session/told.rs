@@ -1,7 +1,6 @@
 //! Keeps the narrator and the reader's goals in step with the run.
 
 use super::narrator::{Answer, Lesson, Narrator, Standing, Trial};
-use super::stopwatch::at_once;
 use super::{Lab, SLICE, Session, Side};
 use crate::model::{Span, Time};
 use crate::scenario::{Census, is_short};
@@ -171,11 +170,9 @@ impl Session {
         };
         let mut parts = differs(&task.records, 0);
         if task.records.is_empty() {
-            // The attempt came by a link, so the lesson is computed, up to the first difference or as far as
-            // there is time.
+            // The attempt came by a link, so the lesson is computed, up to the first difference.
             let (mut before, mut goes_on) = (task.scenario.run(), true);
-            let in_time = at_once(self.first.clock);
-            while goes_on && parts.is_none() && in_time() {
+            while goes_on && parts.is_none() {
                 let compared = before.trace().records().len();
                 goes_on = before.advance(SLICE) == Progress::Running && is_short(&*before);
                 parts = differs(before.trace().records(), compared);

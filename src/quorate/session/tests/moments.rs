@@ -150,18 +150,42 @@ fn a_moment_far_from_a_checkpoint_is_reached_in_several_ticks() {
 #[test]
 fn on_a_slow_machine_actions_do_less_at_once_and_end_at_the_same_moment() {
     let (mut quick, mut slow) = (settled(two(3_000), 3_000), slowly(two(3_000), Some(Time::ms(3_000))));
-    let before = quick.run().trace().records_until(255) - 1;
-    for action in [Action::SeekRecord(before), Action::Edit(Edit::Duration(Span::ms(1_000)), None)] {
-        quick.apply(action.clone());
-        slow.apply(action);
-        assert!(!quick.is_awaited() && quick.computing().is_none());
-        assert!(slow.is_awaited() || slow.computing().is_some());
-        slow.settle();
-        for side in [Side::First, Side::Second] {
-            let shown = |session: &Session| session.lab(side).map(|lab| lab.run.moment());
-            assert_eq!(shown(&slow), shown(&quick));
-        }
+    let shorter = Action::Edit(Edit::Duration(Span::ms(1_000)), None);
+    quick.apply(shorter.clone());
+    slow.apply(shorter);
+    assert!(!quick.is_awaited() && quick.computing().is_none());
+    assert!(slow.computing().is_some());
+    slow.settle();
+    for side in [Side::First, Side::Second] {
+        let shown = |session: &Session| session.lab(side).map(|lab| lab.run.moment());
+        assert_eq!(shown(&slow), shown(&quick));
     }
+}
+
+#[test]
+fn why_has_the_same_answer_on_a_slow_machine_and_while_the_run_is_computed() {
+    let at = Time::ms(20_000);
+    let mut quick = settled(long(), 20_000);
+    let leader = quick.frame().nodes.iter().find(|node| node.leads).expect("a leader").id;
+    let answer = |session: &mut Session| {
+        session.apply(Action::Ask(Topic::Node(leader)));
+        session.settle();
+        session.why().expect("an answer").text(session.run().spec(), Lang::En)
+    };
+    let expected = answer(&mut quick);
+    assert!(!expected.contains("too long"), "{expected}");
+    assert_eq!(answer(&mut slowly(long(), Some(at))), expected);
+    let mut early = Session::new(long(), Some(at));
+    assert!(early.computing().is_some());
+    assert_eq!(answer(&mut early), expected);
+}
+
+#[test]
+fn a_run_is_large_once_it_has_too_many_records_to_be_told() {
+    assert!(!settled(long(), 0).is_large());
+    let text = r#"{"version": 1, "protocol": "raft", "duration": 15000, "clients": [{"every": 1}]}"#;
+    let session = settled(from_json(text).expect("a scenario"), 0);
+    assert!(session.run().trace().records().len() > crate::scenario::TOLD_MAX && session.is_large());
 }
 
 #[test]
