@@ -9,7 +9,6 @@ use quorate::model::{Lang, Time};
 use quorate::scenario::{
     LINK_MAX, Review, Scenario, from_json, from_link, gallery, to_json, to_json_pretty, to_link,
 };
-use quorate::sim::Progress;
 use serde_json::{Map, Value, json};
 
 /// A minimal document with these fields added.
@@ -192,7 +191,7 @@ fn documents_that_would_take_long_to_read_or_show_are_refused() {
 }
 
 #[test]
-fn an_invalid_solution_is_refused_at_once_or_found_by_the_review_of_a_large_lesson() {
+fn a_lesson_with_an_invalid_solution_opens_at_any_size_and_names_the_mistake() {
     let lesson = |faults: usize| {
         let slow = json!({ "slow": { "by": { "empirical": vec![1; 1_000] } }, "from": 1 });
         let goal =
@@ -201,14 +200,18 @@ fn an_invalid_solution_is_refused_at_once_or_found_by_the_review_of_a_large_less
             json!({ "duration": 100, "faults": vec![slow; faults], "story": [{ "say": "Look." }, goal] }),
         ))
     };
-    assert_eq!(lesson(1).expect_err("an invalid seed").path, "story[1].solution.seed");
-    let large = lesson(10).expect("its solution is not read yet");
-    let mut run = large.run();
-    while run.advance(10_000) == Progress::Running {}
-    let mut review = Review::new(&large, &*run);
-    while !review.advance(&large, &*run) {}
-    let untrue = review.untrue(&large, &*run).expect("a mistake");
-    assert!(untrue.en.contains("story[1].solution"), "{}", untrue.en);
+    for faults in [1, 10] {
+        let lesson = lesson(faults).expect("it opens");
+        assert_eq!(lesson.invalid_solution().expect("an invalid seed").path, "story[1].solution.seed");
+        assert_eq!(from_json(&to_json(&lesson)).as_ref(), Ok(&lesson));
+        let (mut review, run) = Review::quick(&lesson).expect("a short run");
+        while !review.advance(&lesson, &*run) {}
+        let untrue = review.untrue(&lesson, &*run).expect("a mistake");
+        assert!(untrue.en.contains("story[1].solution"), "{}", untrue.en);
+        let checked = review.checked(&lesson, &*run);
+        let reason = &checked.iter().rfind(|line| !line.kept.ok).expect("a failed check").kept.reason;
+        assert!(reason.en.starts_with("`story[1].solution.seed` should be"), "{}", reason.en);
+    }
 }
 
 #[test]

@@ -2,37 +2,19 @@
 
 use super::{Scenario, from_json};
 use crate::catalogue::{Entry, PROTOCOLS};
-use std::sync::{Mutex, OnceLock, PoisonError};
+use std::sync::OnceLock;
 
 /// A name and the scenario of that name.
 type Known = (&'static str, Scenario);
 
 static GALLERY: OnceLock<Vec<Known>> = OnceLock::new();
-/// The documents that were read ahead of the first use, `None` for those that could not be.
-static AHEAD: Mutex<Vec<Option<Known>>> = Mutex::new(Vec::new());
 
 /// Every scenario of every protocol with its name, in the order of the menus. The documents are read once.
 ///
 /// A document that cannot be read is left out; a test makes sure that all can.
 #[must_use]
 pub fn gallery() -> &'static [(&'static str, Scenario)] {
-    GALLERY.get_or_init(|| {
-        while read_ahead() {}
-        let read = std::mem::take(&mut *AHEAD.lock().unwrap_or_else(PoisonError::into_inner));
-        read.into_iter().flatten().collect()
-    })
-}
-
-/// Reads one more document of the gallery, so that its first use takes less time. Returns whether more are
-/// left.
-pub fn read_ahead() -> bool {
-    if GALLERY.get().is_some() {
-        return false;
-    }
-    let mut read = AHEAD.lock().unwrap_or_else(PoisonError::into_inner);
-    let next = documents().nth(read.len());
-    read.extend(next.map(|(id, text)| from_json(text).ok().map(|scenario| (id, scenario))));
-    next.is_some()
+    GALLERY.get_or_init(|| documents().filter_map(|(id, text)| Some((id, from_json(text).ok()?))).collect())
 }
 
 /// The name and text of every document in the gallery.

@@ -47,13 +47,11 @@ pub const SEEDS_MAX: u32 = 100_000_000;
 pub const PUBLISHED_MAX: usize = 1_000;
 /// The most beats of a story.
 pub const BEATS_MAX: usize = 32;
-/// The most goals of a story. Reading a goal also reads its solution as a whole scenario.
+/// The most goals of a story.  Checking a story runs the solution of each.
 pub const GOALS_MAX: usize = 6;
-/// The most bytes of a scenario, without its words, for which that is done on reading and after each edit.
-pub const SOLVED_MAX: usize = 12 * 1024;
 /// The longest sentence of a story, in characters.
 pub const SAY_MAX: usize = 240;
-/// The most records of a run that can be told by a story, or checked against a goal while somebody edits.
+/// The most records of an ordinary run. A large run, one with more, is not told by a story or checked against a goal.
 pub const TOLD_MAX: usize = 200_000;
 /// The most answers to a question.
 pub const ANSWERS_MAX: usize = 5;

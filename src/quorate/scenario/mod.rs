@@ -12,6 +12,7 @@ mod format;
 
 mod beside;
 mod claims;
+mod compat;
 mod error;
 mod gallery;
 mod limits;
@@ -26,6 +27,7 @@ pub use beside::{Beside, Fork};
 pub use claims::census::Census;
 pub use claims::claim::{Bound, Claim, Faults, What, Where};
 pub use claims::replay::{Checked, Kept, Review, Trouble, check_story, graded, is_short, replay};
+pub use compat::*;
 pub use error::{Found, Refusal};
 pub(crate) use format::conditions::keep_nodes;
 pub(crate) use format::document::seed;
@@ -37,7 +39,7 @@ pub use format::quorums::Quorums;
 pub(crate) use format::reader::{Fields, Place, clipped};
 #[cfg(not(target_arch = "wasm32"))]
 pub use format::schema::schema;
-pub use gallery::{find, gallery, read, read_ahead};
+pub use gallery::{find, gallery, read};
 pub use limits::*;
 pub use paths::Path;
 pub use published::PUBLISHED;

@@ -123,10 +123,10 @@ impl Review {
     }
 
     /// Begins to check a story that is about to be opened, with its run. `None` if there is no story, or the run is
-    /// too long for somebody to wait.
+    /// large.
     #[must_use]
     pub fn quick(scenario: &Scenario) -> Option<(Self, Box<dyn Cluster>)> {
-        let run = (!scenario.story.is_empty()).then(|| judged(scenario, QUICK_MAX))??;
+        let run = (!scenario.story.is_empty()).then(|| judged(scenario))??;
         Some((Self::new(scenario, &*run), run))
     }
 
@@ -257,7 +257,14 @@ fn checked(scenario: &Scenario, run: &dyn Cluster, census: &Census, solved: &[us
                 "solution",
                 unless(solved.contains(&number), Trouble::Unsolved),
                 words!("The goal is reached."),
-                words!("it is not"),
+                goal.solution.refusal(scenario, number).map_or_else(
+                    || words!("it is not"),
+                    |refusal| {
+                        Words::each(|lang| {
+                            refusal.sentence(lang).trim_end_matches(lang.marks().stop).to_owned()
+                        })
+                    },
+                ),
             ));
         }
     }
@@ -304,18 +311,14 @@ pub fn is_short(run: &dyn Cluster) -> bool {
     run.trace().records().len() <= TOLD_MAX
 }
 
-/// The run of a scenario, to be checked against goals; `None` if it does not end or has more than `most` records.
-fn judged(scenario: &Scenario, most: usize) -> Option<Box<dyn Cluster>> {
+/// The run of a scenario, to be checked against goals; `None` if it does not end or is large.
+fn judged(scenario: &Scenario) -> Option<Box<dyn Cluster>> {
     let (mut run, mut progress) = (scenario.run(), Progress::Running);
-    let is_short = |run: &dyn Cluster| run.trace().records().len() <= most;
     while progress == Progress::Running && is_short(&*run) {
         progress = run.advance(SLICE);
     }
     (progress == Progress::Done && is_short(&*run)).then_some(run)
 }
-
-/// The most records of a run that is checked while somebody waits for it to open.
-const QUICK_MAX: usize = 20_000;
 
 impl Checked {
     /// The mistake in a sentence, if it makes the story false.
@@ -338,7 +341,7 @@ impl Checked {
 /// allows.
 #[must_use]
 pub fn graded(lesson: &Scenario, copy: &Scenario) -> Vec<bool> {
-    let run = judged(copy, TOLD_MAX);
+    let run = judged(copy);
     let is_reached = |(_, goal): (usize, &Goal)| {
         lesson.fixed(goal, copy).is_none() && run.as_ref().is_some_and(|run| goal.is_reached(&**run))
     };

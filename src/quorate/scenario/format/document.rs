@@ -20,7 +20,7 @@ use crate::catalogue::{self, Entry, PROTOCOLS};
 use crate::scenario::beside::{Second, plain_second};
 use crate::scenario::claims::claim::CLAIMS;
 use crate::scenario::series::Sweep;
-use crate::scenario::story::{Beat, Invalid, Story};
+use crate::scenario::story::Story;
 use crate::scenario::{
     Beside, CHANGES_MAX, CLIENTS_MAX, DURATION_LEAST, DURATION_MAX, ID_MAX, INTERVENTIONS_MAX, LINK_MAX,
     TEXT_MAX, TITLE_MAX,
@@ -231,16 +231,9 @@ pub(in crate::scenario) struct Late {
     story: fn(&Fields<'_>, &mut Scenario) -> Result<(), Refusal>,
     /// Reads the document in a link.
     pub unpack: fn(&str) -> Result<Scenario, Refusal>,
-    /// Checks the solutions of a story, by writing the scenario and reading it again.
-    pub invalid: fn(&Scenario, &[Beat]) -> Vec<Invalid>,
 }
 
-static LATE: Late = Late {
-    rare: read_stage::<RARE>,
-    story: read_stage::<LAST>,
-    unpack: super::link::unpack,
-    invalid: Scenario::invalid_solutions,
-};
+static LATE: Late = Late { rare: read_stage::<RARE>, story: read_stage::<LAST>, unpack: super::link::unpack };
 static KNOWN: OnceLock<&Late> = OnceLock::new();
 
 /// The late readers. In a page with parts they come with [`fill`], and their code with the part that calls that.

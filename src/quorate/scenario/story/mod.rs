@@ -28,9 +28,8 @@ pub(super) mod told;
 
 use super::claims::claim::{CLAIMS, ClaimForm};
 use super::format::document::{self, OF_RUN, to_json};
-use super::format::fault::FaultForm;
 use super::format::form::*;
-use super::{ANSWERS_MAX, BEATS_MAX, Claim, Found, GOALS_MAX, GRADE_MAX, SAY_MAX, SOLVED_MAX};
+use super::{ANSWERS_MAX, BEATS_MAX, Claim, Found, GOALS_MAX, GRADE_MAX, SAY_MAX};
 use crate::model::{Lang, NodeSet};
 use serde_json::{Map, Value, json};
 
@@ -118,10 +117,10 @@ impl Solution {
         self.0.keys().map(String::as_str)
     }
 
-    /// Whether the solution is quick to read, as in [`Scenario::is_quick`].
-    pub(super) fn is_quick(&self) -> bool {
-        let bytes = || self.0.values().map(|value| value.to_string().len()).sum::<usize>();
-        self.0.get("quorums").is_none_or(Value::is_null) && bytes() <= SOLVED_MAX
+    /// Why it cannot be applied to `scenario`, at whose `beat` it stands; `None` if it can.
+    pub(super) fn refusal(&self, scenario: &Scenario, beat: usize) -> Option<Refusal> {
+        let refusal = self.applied(scenario).err()?;
+        Some(Place::named(&format!("story[{beat}].solution"), &Value::Null).within(refusal))
     }
 
     /// `scenario` with the solution applied, without its story and everything else that is said about it.
@@ -150,9 +149,6 @@ impl Solution {
     }
 }
 
-/// A solution that is not valid: the index of its beat, and the reason.
-pub(super) type Invalid = (usize, Refusal);
-
 impl Scenario {
     /// This scenario with a goal's solution applied; `None` if the solution is no longer valid for it.
     #[must_use]
@@ -160,32 +156,11 @@ impl Scenario {
         goal.solution.applied(self).ok()
     }
 
-    /// The solutions of a story that are not valid for this scenario.
-    ///
-    /// Each is checked on a copy of the scenario. Where that would take long, only a [`Review`](super::Review) finds
-    /// that the solution does not reach its goal.
-    pub(super) fn invalid_solutions(&self, story: &[Beat]) -> Vec<Invalid> {
-        let solutions = story.iter().enumerate().filter_map(|(place, beat)| match &beat.task {
-            Task::Reach(Goal { solution, .. }) => solution.is_quick().then_some((place, solution)),
-            Task::Listen | Task::Answer(_) => None,
-        });
-        let mut solutions = solutions.peekable();
-        if solutions.peek().is_none() || !self.is_quick() {
-            return Vec::new();
-        }
-        let field = Place::named("solution", &Value::Null);
-        solutions.filter_map(|(place, it)| Some((place, field.within(it.applied(self).err()?)))).collect()
-    }
-
-    /// Whether a copy is quick to write and read: it is small, and has no quorums to analyse.
-    pub(super) fn is_quick(&self) -> bool {
-        let has_quorums =
-            self.quorums.is_some() || self.beside.as_ref().is_some_and(|it| it.quorums.is_some());
-        // Faults with lists of delays can fill a document, so they are measured only until they are too many.
-        let mut faults = self.faults.iter().map(|fault| FaultForm.write(fault, self).compact().len());
-        !has_quorums
-            && faults.try_fold(SOLVED_MAX, usize::checked_sub).is_some()
-            && to_json(&self.unsaid()).len() <= SOLVED_MAX
+    /// Why the first solution that cannot be applied to this scenario is not valid, with its place in the document;
+    /// `None` if all are. Such a document opens all the same, so that its author can mend it.
+    #[must_use]
+    pub fn invalid_solution(&self) -> Option<Refusal> {
+        self.goals().find_map(|(beat, goal)| goal.solution.refusal(self, beat))
     }
 
     /// The scenario without its story and the next lesson, for work that is about its run only.
@@ -194,19 +169,17 @@ impl Scenario {
         Self { story: Vec::new(), next: String::new(), ..self.clone() }
     }
 
-    /// The beats that fit this scenario: their nodes and clients exist, and their solutions are valid.
+    /// The beats that fit this scenario: their nodes and clients exist.
     #[must_use]
     pub fn fitting(&self, story: &[Beat]) -> Vec<Beat> {
         let (nodes, clients) = (self.weights.len(), self.clients.len());
-        let invalid = self.invalid_solutions(story);
-        let fits = |(place, beat): &(usize, &Beat)| {
+        let fits = |beat: &&Beat| {
             let claims = if let Task::Reach(goal) = &beat.task { &goal.claims[..] } else { &[] };
             claims.iter().all(|claim| claim.fits(nodes, clients))
-                && invalid.iter().all(|(other, _)| other != place)
                 && beat.cue.is_none_or(|cue| cue.when.fits(nodes, clients))
                 && beat.show.or(beat.heard).minus(NodeSet::full(nodes)).is_empty()
         };
-        story.iter().enumerate().filter(fits).map(|(_, beat)| beat.clone()).collect()
+        story.iter().filter(fits).cloned().collect()
     }
 
     /// The goals of the story that have claims, in order, each with the index of its beat.
@@ -348,13 +321,8 @@ forms! {
             let beats = place.items(0, BEATS_MAX)?;
             match beats.iter().filter(is_goal).nth(GOALS_MAX) {
                 Some(extra) => Err(extra.refuse(words!("one of at most {GOALS_MAX} goals", GOALS_MAX))),
-                None => {
-                    let story = BEATS.read(place, run)?;
-                    // The story of the first picture is known to be valid, so the page needs no writer to read it.
-                    let invalid = document::late().and_then(|late| (late.invalid)(run, &story).into_iter().next());
-                    invalid.map_or(Ok(story), |(beat, refusal)| Err(beats[beat].within(refusal)))
-                }
-            }
+                None => BEATS.read(place, run),
+}
         };
         write(story, run) => BEATS.write(story, run);
         schema(run) => BEATS.schema(run);

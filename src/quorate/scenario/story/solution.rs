@@ -61,16 +61,13 @@ impl Solution {
         self
     }
 
-    /// The fields that cannot be removed: those that the solution changes, or the only one. If it would take long to
-    /// find out, every field with a value counts as changed.
+    /// The fields that cannot be removed: those that the solution changes, or the only one.
     #[must_use]
     pub fn needed(&self, lesson: &Scenario) -> Vec<&'static str> {
         let mut own: Vec<_> = OF_RUN.into_iter().filter(|field| self.0.contains_key(*field)).collect();
-        if own.len() > 1 && self.is_quick() && lesson.is_quick() {
+        if own.len() > 1 {
             let changed = self.applied(lesson).map(|solved| lesson.changed_fields(&solved));
             own.retain(|field| changed.as_ref().is_ok_and(|changed| changed.contains(field)));
-        } else if own.len() > 1 {
-            own.retain(|field| !self.0[*field].is_null());
         }
         own
     }
