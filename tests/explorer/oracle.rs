@@ -181,12 +181,10 @@ fn weights_thresholds_and_sets_agree() {
 
 /// Every row of the folder is included above.
 #[test]
+#[ignore = "needs ../shared/oracles: `cargo xtask test` runs it if that folder is there"]
 fn no_row_of_the_oracle_is_left_out() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/oracles/states.jsonl");
-    let Ok(text) = std::fs::read_to_string(&path) else {
-        eprintln!("skipped: {} is not there", path.display());
-        return;
-    };
+    let text = std::fs::read_to_string(path).expect("the oracle");
     let broken: BTreeSet<&str> = BROKEN.iter().map(|(row, ..)| row.0).collect();
     for line in text.lines().filter(|line| !line.trim().is_empty()) {
         let row: serde_json::Value = serde_json::from_str(line).expect("a row");

@@ -9,21 +9,16 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 
 #[test]
+#[ignore = "needs ../shared/oracles: `cargo xtask test` runs it if that folder is there"]
 fn verdicts_are_those_of_the_authors() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/oracles");
-    let Ok(rows) = fs::read_to_string(folder.join("linearizability.jsonl")) else {
-        eprintln!("skipped: there is no {}", folder.display());
-        return;
-    };
+    let rows = fs::read_to_string(folder.join("linearizability.jsonl")).expect("the oracle");
     let (mut count, mut slowest) = (0, (Duration::ZERO, String::new(), 0));
     for row in rows.lines() {
         let row: Value = serde_json::from_str(row).expect("JSON");
         let id = row["id"].as_str().expect("an id").to_owned();
         let file = folder.join(row["file"].as_str().expect("a file"));
-        let Ok(bytes) = fs::read(&file) else {
-            eprintln!("skipped: there is no {}", file.display());
-            continue;
-        };
+        let bytes = fs::read(&file).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
         let format = if id.starts_with("jepsen-etcd") { Format::Etcd } else { Format::Knossos };
         assert_eq!(Format::sniff(&String::from_utf8_lossy(&bytes)), Some(format), "{id}");
         let start = Instant::now();

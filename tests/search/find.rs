@@ -150,17 +150,19 @@ fn nothing_is_found_where_nothing_is_wrong() {
     }
 }
 
-/// For an idle machine:
-/// `CARGO_PROFILE_TEST_OPT_LEVEL=3 cargo test --test all find:: -- --ignored --nocapture`.
+/// `QUORATE_SCHEDULES` sets the schedules per protocol. Without it, this takes many minutes on every core:
+/// `CARGO_PROFILE_TEST_OPT_LEVEL=3 cargo test --test all find::a_long -- --ignored --nocapture`.
 #[test]
-#[ignore = "takes many minutes on every core"]
+#[ignore = "slow: runs with `cargo xtask test --full`"]
 fn a_long_search_finds_nothing_where_nothing_is_wrong() {
+    let schedules =
+        std::env::var("QUORATE_SCHEDULES").map_or(BUDGET, |count| count.parse().expect("a number"));
     let (next, found) = (AtomicUsize::new(0), Mutex::new(Vec::new()));
     let entries: Vec<&Entry> = protocols().collect();
     println!("| protocol | schedules | not decided | rules that fired | found |\n|---|--:|--:|--:|---|");
     let work = || {
         while let Some(entry) = entries.get(next.fetch_add(1, Ordering::Relaxed)) {
-            let options = Options { schedules: Some(BUDGET), promised_only: true, ..Options::default() };
+            let options = Options { schedules: Some(schedules), promised_only: true, ..Options::default() };
             let finder = searched(&default_scenario(entry), options);
             let (id, tried, coverage) = (entry.spec.id, finder.tried(), finder.coverage());
             let failure = finder.found().map(|found| {

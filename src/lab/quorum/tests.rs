@@ -46,14 +46,13 @@ fn every_field_is_answered() {
     assert_eq!(answered(ROWS), (15, vec![]));
 }
 
-/// Checks the original oracle, if it is there, because it may have new rows.
+/// Checks the original oracle, because it may have new rows.
 #[test]
+#[ignore = "needs ../shared/oracles: `cargo xtask test` runs it if that folder is there"]
 fn every_field_of_new_rows_is_answered() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/oracles/quorums.jsonl");
-    match std::fs::read_to_string(&path) {
-        Ok(rows) => assert_eq!(answered(&rows).1, Vec::<String>::new()),
-        Err(_) => eprintln!("skipped: {} is not there", path.display()),
-    }
+    let rows = std::fs::read_to_string(path).expect("the oracle");
+    assert_eq!(answered(&rows).1, Vec::<String>::new());
 }
 
 #[test]
