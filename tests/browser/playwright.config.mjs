@@ -1,5 +1,8 @@
 // Run by `cargo xtask test browser`, which builds the page and names Chromium and a free port.
-// By hand: CHROMIUM_PATH=/usr/bin/chromium npx playwright test
+// By hand: CHROMIUM_PATH=/usr/bin/chromium npx playwright test --grep-invert @full
+//
+// Tags: @full runs only with `--full`, which builds the optimised page, the book and the packages; @hosts builds an example
+// with its documentation host; @heavy keeps a core busy; @chromium cannot run in Firefox.
 
 import { defineConfig } from "@playwright/test";
 import { SUB_PATH } from "./support/server.mjs";

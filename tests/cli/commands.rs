@@ -206,7 +206,7 @@ fn a_source_that_is_not_there_is_told() {
         ("https://example.org/", "quorate: https://example.org/: no such file"),
         ("https://example.org/#top", "quorate: link: it contains no scenario."),
         ("#s=1.zzz", "quorate: link: `#s` should be a whole link"),
-        (env!("CARGO_MANIFEST_DIR"), "quorate: /"),
+        (env!("CARGO_MANIFEST_DIR"), concat!("quorate: ", env!("CARGO_MANIFEST_DIR"))),
     ] {
         let output = ran(&["run", source]);
         assert_eq!((code(&output), out(&output)), (2, String::new()), "{source}");

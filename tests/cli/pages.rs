@@ -22,7 +22,8 @@ fn verified(folder: &Path, word: &str) -> (i32, Vec<String>, Vec<String>) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_quorate"));
     let output = command.args(["verify", word]).current_dir(folder).stdin(Stdio::null()).output();
     let output = output.expect("the command runs");
-    let lines = |bytes: &[u8]| String::from_utf8_lossy(bytes).lines().map(str::to_owned).collect();
+    let with_slashes = |line: &str| line.replace(std::path::MAIN_SEPARATOR, "/");
+    let lines = |bytes: &[u8]| String::from_utf8_lossy(bytes).lines().map(with_slashes).collect();
     (output.status.code().expect("an exit code"), lines(&output.stdout), lines(&output.stderr))
 }
 

@@ -1,4 +1,4 @@
-// Runs a test program that was compiled to wasm: node tests/wasm.mjs PROGRAM.wasm
+// Runs a test program that was compiled to wasm: node tests/determinism/wasm.mjs PROGRAM.wasm
 // It has no way to print but console.error, and ends in an error where a test fails.
 
 import { execFileSync } from "node:child_process";

@@ -2,9 +2,9 @@
 
 import { readFileSync, statSync } from "node:fs";
 import { createServer } from "node:http";
-import { extname, join, normalize } from "node:path";
+import { extname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { TYPES } from "./server.mjs";
+import { TYPES, pathOf } from "./server.mjs";
 
 export const EXAMPLES = fileURLToPath(new URL("../../../examples/", import.meta.url));
 const TEXTS = [".html", ".js", ".json"];
@@ -13,7 +13,7 @@ const TEXTS = [".html", ".js", ".json"];
 export async function serveHost(folder, quorate, pages = {}) {
   const home = new URL(quorate);
   const server = createServer((request, response) => {
-    const path = normalize(decodeURIComponent(new URL(request.url, "http://localhost").pathname));
+    const path = pathOf(request);
     // Every browser asks for one.
     if (path === "/favicon.ico") return void response.writeHead(204).end();
     const name = path.endsWith("/") ? `${path}index.html` : path;

@@ -161,7 +161,7 @@ export async function act(page, chance) {
   await page.mouse.click(at.x, at.y);
   if (!["number", "search", "text", "textarea"].includes(at.kind)) return `clicks ${place}`;
   const text = of(TEXTS);
-  await page.keyboard.press("Control+a");
+  await page.keyboard.press("ControlOrMeta+a");
   await page.keyboard.insertText(text);
   await page.keyboard.press("Enter");
   return `types ${JSON.stringify(text.slice(0, 30))} into ${place}`;

@@ -3,7 +3,7 @@
 
 import { createReadStream, statSync } from "node:fs";
 import { createServer } from "node:http";
-import { extname, join, normalize } from "node:path";
+import { extname, join, posix } from "node:path";
 import { fileURLToPath } from "node:url";
 
 export const SUB_PATH = "/sub/path/";
@@ -21,11 +21,14 @@ export const TYPES = {
   ".wasm": "application/wasm",
 };
 
+/** The path of a request, with slashes on every system, and without a way up. */
+export const pathOf = ({ url }) => posix.normalize(decodeURIComponent(new URL(url, "http://localhost").pathname).replaceAll("\\", "/"));
+
 /** A server of a built page on 127.0.0.1; nothing exists outside the sub-path. `packed`: files in brotli. */
 export function serve(port, packed = new Map(), dist = DIST) {
   const server = createServer((request, response) => {
-    const path = decodeURIComponent(new URL(request.url, "http://localhost").pathname);
-    const inside = path.startsWith(SUB_PATH) ? normalize("/" + path.slice(SUB_PATH.length)) : null;
+    const path = pathOf(request);
+    const inside = path.startsWith(SUB_PATH) ? "/" + path.slice(SUB_PATH.length) : null;
     const file = inside && join(dist, inside.endsWith("/") ? inside + "index.html" : inside);
     if (!file || !statSync(file, { throwIfNoEntry: false })?.isFile()) {
       response.writeHead(404, { "content-type": TYPES[".html"] }).end("There is nothing here.");

@@ -65,8 +65,8 @@ test("a very long text is shown in part, and copied whole", async ({ visitor }) 
   await expect(box.getByRole("textbox")).toHaveValue(/x…$/);
   await expect(box).toContainText("only the beginning");
   const byKeys = async () => {
-    await box.getByRole("textbox").press("Control+a");
-    await page.keyboard.press("Control+c");
+    await box.getByRole("textbox").press("ControlOrMeta+a");
+    await page.keyboard.press("ControlOrMeta+c");
   };
   for (const copy of [() => box.getByRole("button", { name: "Copy" }).click(), byKeys]) {
     await page.evaluate(() => navigator.clipboard.writeText(""));

@@ -427,8 +427,8 @@ const BUILT = {
 };
 
 for (const [name, { build, path, runs }] of Object.entries(BUILT)) {
-  test(`the example for ${name} is built by its own tool, and runs`, async ({ page, article, complaints }) => {
-    test.skip(!process.env.QUORATE_HOSTS, "QUORATE_HOSTS=1 builds it: see examples/README.md");
+  test(`the example for ${name} is built by its own tool, and runs`, { tag: ["@full", "@hosts"] }, async ({ page, article, complaints }) => {
+    test.skip(!process.env.QUORATE_HOSTS, "`cargo xtask test hosts` installs its tool");
     const folder = mkdtempSync(join(tmpdir(), `quorate-${name}-`));
     try {
       cpSync(join(EXAMPLES, name), folder, { recursive: true });

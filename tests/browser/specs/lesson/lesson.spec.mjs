@@ -313,7 +313,7 @@ test("a lesson is written with the keyboard alone", async ({ page }) => {
 
   // A step that was emptied says what it said.
   await tabTo(field(page, "What is said"));
-  await page.keyboard.press("Control+a");
+  await page.keyboard.press("ControlOrMeta+a");
   await page.keyboard.press("Delete");
   await expect(lesson(page).getByText("Nothing is written yet, so the old text stays.")).toBeVisible();
   await tabTo(lesson(page).getByRole("button", { name: "Remove this step" }));

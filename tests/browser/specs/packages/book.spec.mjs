@@ -7,7 +7,7 @@ import { expect, test } from "../../support/page.mjs";
 import { DIST } from "../../support/server.mjs";
 import { open, traceOf } from "../../support/steps.mjs";
 
-test("a run in a lesson follows the language and the colours of the book", async ({ page }) => {
+test("a run in a lesson follows the language and the colours of the book", { tag: "@full" }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 800 });
   await page.goto("book/");
   await page.getByRole("button", { name: "Contents" }).click();
@@ -33,7 +33,7 @@ function pagesOf(pdf) {
   return [text, ...unpacked].join("\n").match(/\/Type\s*\/Page\b/g)?.length;
 }
 
-test("a worksheet is printed on one page, with its own address", async ({ page, browserName }) => {
+test("a worksheet is printed on one page, with its own address", { tag: "@full" }, async ({ page, browserName }) => {
   await page.goto("book/lessons/sheet-4.html");
   await expect(page.locator(".sheet")).toContainText(page.url());
   // Playwright passes inches to Firefox, which reads them as centimetres.
@@ -41,7 +41,7 @@ test("a worksheet is printed on one page, with its own address", async ({ page, 
   expect(pagesOf(await page.pdf(letter))).toBe(1);
 });
 
-test("the page links to the book only where there is one", async ({ page }) => {
+test("the page links to the book only where there is one", { tag: "@full" }, async ({ page }) => {
   await page.setViewportSize({ width: 1600, height: 900 });
   await open(page);
   await expect(page.getByRole("link", { name: "Book" })).toHaveAttribute("href", "book/");

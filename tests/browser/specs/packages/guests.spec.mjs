@@ -2,6 +2,7 @@
 
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
+import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test as base } from "../../support/page.mjs";
 import { SUB_PATH, serve } from "../../support/server.mjs";
@@ -18,7 +19,9 @@ const test = base.extend({
   },
 });
 
-test("the page opens with the story of the outside protocol, and another page embeds it", async ({ page }) => {
+test.skip(!existsSync(built("guests")), "`cargo xtask test guests` builds their page");
+
+test("the page opens with the story of the outside protocol, and another page embeds it", { tag: "@full" }, async ({ page }) => {
   await page.goto("./");
   await expect(page.getByRole("heading", { name: /^Three servers must agree/ })).toBeVisible();
   const body = `<script src="embed.js"></script><quorate-run scenario="ring-election/first"></quorate-run>`;
@@ -28,7 +31,7 @@ test("the page opens with the story of the outside protocol, and another page em
   await expect(page.frameLocator("iframe").getByText(/^Four nodes stand in a ring/).first()).toBeVisible();
 });
 
-test("TiKV's crate gives the same run as natively, and can be rewound", async ({ page }) => {
+test("TiKV's crate gives the same run as natively, and can be rewound", { tag: "@full" }, async ({ page }) => {
   const native = execFileSync(built("debug/guests"), ["run", "tikv-raft/leader-crash", "--digest"], { encoding: "utf8" });
   expect(await open(page, "./#scenario=tikv-raft/leader-crash")).toBe(native.trim());
   await playhead(page).press("End");
@@ -37,7 +40,7 @@ test("TiKV's crate gives the same run as natively, and can be rewound", async ({
   await expect(leaders(page)).toHaveCount(0);
 });
 
-test("a defect is named, and the page goes on", async ({ page }) => {
+test("a defect is named, and the page goes on", { tag: "@full" }, async ({ page }) => {
   for (const [vice, sentence] of Object.entries({
     panics: /S2 \(Act\) panicked: unruly.rs:\d+: <b>S2 is upset<\/b>/,
     loops: "S2 (Act) does not return",
@@ -55,7 +58,7 @@ test("a defect is named, and the page goes on", async ({ page }) => {
   }
 });
 
-test("the worker searches an outside protocol", async ({ page }) => {
+test("the worker searches an outside protocol", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=ring-election/crash");
   await page.getByRole("button", { name: "Find a failure" }).click();
   await page.getByRole("dialog").getByRole("button", { name: "Start", exact: true }).click();

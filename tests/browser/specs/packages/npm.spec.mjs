@@ -1,33 +1,41 @@
 // The package for JavaScript that `cargo xtask npm` builds: in Node, in a page without a bundler, and as tools see it.
 
 import { test as plain } from "@playwright/test";
-import { execFileSync } from "node:child_process";
+import { execSync } from "node:child_process";
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { join, resolve } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { GALLERY } from "../../support/digests.mjs";
 import { EXAMPLES, serveHost } from "../../support/hosts.mjs";
 import { expect, test } from "../../support/page.mjs";
 import { brotli } from "../../support/weight.mjs";
 
 const HERE = fileURLToPath(new URL(".", import.meta.url));
-const PACKAGE = fileURLToPath(new URL("../../../../target/npm/", import.meta.url));
-const { check, compare, quorum, run, verify } = await import(`${PACKAGE}node.js`);
+const PACKAGE = resolve(HERE, "../../../../target/npm");
+
+// Playwright reads this file also when none of its tests runs, and there is no package.
+let check, compare, quorum, run, verify;
+plain.beforeAll(async () => {
+  ({ check, compare, quorum, run, verify } = await import(pathToFileURL(join(PACKAGE, "node.js")).href));
+});
+
+/** Runs a program of `node_modules`. On Windows, `npx` is a script for the shell. */
+const npx = (words) => execSync(`npx --no-install ${words}`, { cwd: HERE, stdio: "pipe" });
 
 /** What a run of Raft takes, compressed with brotli, in KB: 250 were wanted. Whoever changes that on purpose says so here. */
 const CORE_KB = 250;
 
 const SCENARIO = { version: 1, protocol: "raft", weights: [3, 2, 1, 1, 1], faults: [{ crash: "S1", from: 500 }] };
 
-plain("every scenario of the gallery gives the trace that the command and the page give", async () => {
+plain("every scenario of the gallery gives the trace that the command and the page give", { tag: "@full" }, async () => {
   for (const { name, lines, digest } of GALLERY) {
     const { trace, ...rest } = await run(name);
     expect([name, trace.length, rest]).toEqual([name, lines, { cut_short: false, digest }]);
   }
 });
 
-plain("a run takes another seed, another end and another language", async () => {
+plain("a run takes another seed, another end and another language", { tag: "@full" }, async () => {
   const first = await run(SCENARIO);
   expect((await run({ ...SCENARIO, seed: 7 })).digest).not.toBe(first.digest);
   expect((await run(SCENARIO, { seed: "7" })).digest).toBe((await run({ ...SCENARIO, seed: 7 })).digest);
@@ -38,7 +46,7 @@ plain("a run takes another seed, another end and another language", async () => 
   expect(why(short)).toMatch(/[\u4e00-\u9fff]/);
 });
 
-plain("a claim that is not kept is told, with what happened", async () => {
+plain("a claim that is not kept is told, with what happened", { tag: "@full" }, async () => {
   const [clean, broken] = await verify({ ...SCENARIO, claims: ["clean", { role: "leader", by: 0 }] });
   expect(clean.ok).toBe(true);
   expect(broken).toEqual({
@@ -48,13 +56,13 @@ plain("a claim that is not kept is told, with what happened", async () => {
   });
 });
 
-plain("quorums are questioned, and great numbers are texts", async () => {
+plain("quorums are questioned, and great numbers are texts", { tag: "@full" }, async () => {
   expect(await quorum({ weighted: { votes: [2, 2, 2], r: 3, w: 3 } }))
     .toMatchObject({ valid: true, rule_holds: false, min_read_quorums: [["S1", "S2"], ["S1", "S3"], ["S2", "S3"]] });
   expect((await quorum({ threshold: { n: 60, r: 30, w: 31 } })).live_sets_with_read_quorum_by_size[30]).toBe("118264581564861424");
 });
 
-plain("a history is judged as a text and as a list of operations", async () => {
+plain("a history is judged as a text and as a list of operations", { tag: "@full" }, async () => {
   const history = [
     { process: 0, type: "invoke", f: "write", value: 1 },
     { process: 0, type: "ok", f: "write", value: 1 },
@@ -67,13 +75,13 @@ plain("a history is judged as a text and as a list of operations", async () => {
   expect(await check(history.slice(0, 2), { model: "kv" })).toMatchObject({ verdict: "linearizable", model: "kv" });
 });
 
-plain("protocols are compared under the same conditions", async () => {
+plain("protocols are compared under the same conditions", { tag: "@full" }, async () => {
   const rows = await compare(SCENARIO, { protocols: ["raft", "paxos"] });
   expect(rows.map(({ protocol }) => protocol)).toEqual(["raft", "paxos"]);
   expect(rows[0].answered).toBeGreaterThan(0);
 });
 
-plain("what is wrong is an error that names the place", async () => {
+plain("what is wrong is an error that names the place", { tag: "@full" }, async () => {
   const why = (asked) => asked.then(() => null, (error) => [error instanceof Error, error.path, error.message]);
   const late = { ...SCENARIO, faults: [{ crash: "S1", from: 9, until: 9 }] };
   expect(await why(run(late))).toEqual([true, "faults[0].until", "`faults[0].until` should be a time after `from` (9 ms), not 9."]);
@@ -85,7 +93,7 @@ plain("what is wrong is an error that names the place", async () => {
   expect(await why(compare(SCENARIO, { protocols: ["raftt"] }))).toEqual([true, "options.protocols[0]", expect.stringContaining("\"raft\"")]);
 });
 
-plain("the types fit what the functions take and give", async () => {
+plain("the types fit what the functions take and give", { tag: "@full" }, async () => {
   const shapes = new Map();
   for (const { name } of GALLERY) {
     for (const event of (await run(name)).trace) {
@@ -107,16 +115,15 @@ plain("the types fit what the functions take and give", async () => {
     // An end that is no number is seen before anything runs.
     const wrong = "// @ts-expect-error\nquorate.run(value5, { until: \"soon\" });";
     writeFileSync(join(folder, "given.mts"), ["import * as quorate from \"quorate\";", ...values, asked, wrong].join("\n"));
-    const options = ["--noEmit", "--strict", "--target", "es2022", "--module", "nodenext"];
-    execFileSync("npx", ["--no-install", "tsc", ...options, join(folder, "given.mts")], { cwd: HERE, stdio: "pipe" });
+    npx(`tsc --noEmit --strict --target es2022 --module nodenext "${join(folder, "given.mts")}"`);
   } finally {
     rmSync(folder, { recursive: true });
   }
 });
 
-plain("publint and attw find nothing, and the core with Raft is small", async () => {
-  execFileSync("npx", ["--no-install", "publint", PACKAGE, "--strict"], { cwd: HERE, stdio: "pipe" });
-  execFileSync("npx", ["--no-install", "attw", "--pack", PACKAGE, "--profile", "esm-only"], { cwd: HERE, stdio: "pipe" });
+plain("publint and attw find nothing, and the core with Raft is small", { tag: "@full" }, async () => {
+  npx(`publint "${PACKAGE}" --strict`);
+  npx(`attw --pack "${PACKAGE}" --profile esm-only`);
   const files = readdirSync(PACKAGE, { recursive: true });
   // What the first question fetches: all but the parts.
   const first = files.filter((file) => file.endsWith(".js") && file !== "node.js").concat("core/quorate_bg.wasm");
@@ -124,7 +131,7 @@ plain("publint and attw find nothing, and the core with Raft is small", async ()
   expect(weight).toBeLessThan(1.03 * CORE_KB * 1000);
 });
 
-test("a page without a bundler has the same runs, and fetches other protocols when they are wanted", async ({ page, baseURL }) => {
+test("a page without a bundler has the same runs, and fetches other protocols when they are wanted", { tag: "@full" }, async ({ page, baseURL }) => {
   const html = `<!DOCTYPE html><html lang="en"><meta charset="utf-8"><title>A page</title>
     <script type="module">import * as quorate from "./index.js"; window.quorate = quorate;</script>`;
   const host = await serveHost(PACKAGE, baseURL, { "/page.html": html });
@@ -150,11 +157,11 @@ const BUILT = {
 };
 
 for (const [name, { build, path, seen }] of Object.entries(BUILT)) {
-  test(`the example for ${name} is built by its own tool, and computes its runs`, async ({ page, baseURL, complaints }) => {
-    test.skip(!process.env.QUORATE_HOSTS, "QUORATE_HOSTS=1 builds it: see examples/README.md");
+  test(`the example for ${name} is built by its own tool, and computes its runs`, { tag: ["@full", "@hosts"] }, async ({ page, baseURL, complaints }) => {
+    test.skip(!process.env.QUORATE_HOSTS, "`cargo xtask test hosts` installs its tool");
     const folder = mkdtempSync(join(tmpdir(), `quorate-${name}-`));
     cpSync(join(EXAMPLES, name), folder, { recursive: true });
-    execFileSync("sh", ["-c", build], { cwd: folder, stdio: "pipe" });
+    execSync(build, { cwd: folder, stdio: "pipe" });
     await page.route("**/quorate-js/**", (route) => {
       const [, file] = route.request().url().split("/quorate-js/");
       return route.fulfill({ path: join(PACKAGE, file), headers: { "access-control-allow-origin": "*" } });

@@ -15,7 +15,7 @@ const test = base.extend({
     const folder = mkdtempSync(join(tmpdir(), "quorate-site-"));
     const [now, live] = [join(folder, "now"), join(folder, "live")];
     cpSync(DIST, now, { recursive: true });
-    symlinkSync(now, live);
+    symlinkSync(now, live, "junction");
     const server = serve(0, new Map(), live);
     await new Promise((done) => server.once("listening", done));
     const update = () => {
@@ -23,7 +23,7 @@ const test = base.extend({
       cpSync(now, next, { recursive: true });
       changed(next);
       unlinkSync(live);
-      symlinkSync(next, live);
+      symlinkSync(next, live, "junction");
     };
     await use({ address: `http://127.0.0.1:${server.address().port}${SUB_PATH}`, update });
     server.close();
