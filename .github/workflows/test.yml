@@ -14,9 +14,13 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
+        # Together these run every step of `cargo xtask test --full`; a test of xtask checks that.
         include:
-          - { name: every check, steps: "", firefox: core }
-          - { name: all tests in Firefox, steps: firefox, firefox: all }
+          - { id: lints, name: lints and benchmarks, steps: fmt js clippy doc benches }
+          - { id: native, name: native and wasm, steps: native wasm }
+          - { id: browser, name: page and packages, steps: browser firefox }
+          - { id: hosts, name: documentation hosts, steps: hosts }
+          - { id: firefox, name: all tests in Firefox, steps: firefox, firefox: all }
     name: ${{ matrix.name }}
     runs-on: ubuntu-24.04
     # The full set has not passed in Firefox in a single run yet, so it does not hold up a release.
@@ -31,16 +35,16 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/tools
-      # With it, xtask gets Trunk and wasm-opt ready-made.
+      # With it, xtask gets Trunk, wasm-opt and Python ready-made.
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
       - uses: Swatinem/rust-cache@v2
         if: github.ref_type != 'tag'
         with:
-          key: ${{ matrix.firefox }}
+          key: ${{ matrix.id }}
       # Firefox does not start as root in the home folder of another user.
-      - run: HOME=/root cargo xtask test ${{ matrix.steps }}
+      - run: HOME=/root cargo xtask test --full ${{ matrix.steps }}
         # Unlike the job's limit, this one fails the job instead of cancelling it.
         timeout-minutes: 105
         env:
@@ -48,11 +52,12 @@ jobs:
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
-          name: failures-${{ matrix.firefox }}
+          name: failures-${{ matrix.id }}
           path: tests/browser/test-results
+          if-no-files-found: ignore
       # A release publishes the files that were tested.
       - uses: actions/upload-artifact@v4
-        if: matrix.steps == ''
+        if: matrix.id == 'browser'
         with:
           name: tested
           path: |

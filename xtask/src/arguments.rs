@@ -1,5 +1,6 @@
 //! Parses the command line.
 
+use crate::check::Tier;
 use crate::page::Effort;
 use crate::process::{Failure, Outcome};
 
@@ -9,14 +10,16 @@ pub const DEFAULT_PORT: u16 = 8080;
 /// The help text, also shown after a wrong argument.
 pub const HELP: &str = "\
 cargo xtask serve [--port PORT] [--open]  the playground on http://127.0.0.1:8080, rebuilt on change
-cargo xtask test [STEP…]                  every check, native and in a browser; or only some of
-                                          fmt clippy doc native wasm page book npm browser firefox
+cargo xtask test [STEP…]                  the quick checks, native and in Chromium; or only some of
+                                          fmt js clippy native page browser
+cargo xtask test --full [STEP…]           the same with their slow tests, and the other steps:
+                                          doc benches wasm book guests npm hosts firefox
 cargo xtask build [--quick]               the page as plain files in dist/; or, much sooner, large and
                                           slow ones, as `serve` shows them
 cargo xtask book                          the book in dist/book/, beside the page
 cargo xtask npm                           the core for JavaScript, as an npm package in target/npm/
 cargo xtask bench [PART…]                 the benchmarks, native and in a browser; or only those of the page:
-                                          page, or some of sizes opening playing dragging tasks memory hour
+                                          page, or some of sizes opening playing dragging actions large
 cargo xtask doctor                        what is there, what is missing, how it would be got";
 
 /// One task with its options.
@@ -34,9 +37,11 @@ pub enum Task {
         /// Whether to optimise the page.
         effort: Effort,
     },
-    /// Run all checks, or the named ones.
+    /// Run the checks of a tier, or the named ones.
     Test {
-        /// Names from the command line; empty for all.
+        /// Whether the slow checks run too.
+        tier: Tier,
+        /// Names from the command line; empty for all of the tier.
         steps: Vec<String>,
     },
     /// Build the book into `dist/book/`.
@@ -64,7 +69,7 @@ pub fn parse(arguments: impl IntoIterator<Item = String>) -> Outcome<Task> {
     };
     match name.as_str() {
         "serve" => serve(arguments),
-        "test" => Ok(Task::Test { steps: arguments.collect() }),
+        "test" => Ok(test(arguments)),
         "build" => build(arguments),
         "book" => alone(Task::Book, arguments),
         "npm" => alone(Task::Npm, arguments),
@@ -91,6 +96,11 @@ fn serve(mut arguments: impl Iterator<Item = String>) -> Outcome<Task> {
         }
     }
     Ok(Task::Serve { port, open })
+}
+
+fn test(arguments: impl Iterator<Item = String>) -> Task {
+    let (full, steps): (Vec<_>, _) = arguments.partition(|argument| argument == "--full");
+    Task::Test { tier: if full.is_empty() { Tier::Quick } else { Tier::Full }, steps }
 }
 
 fn build(arguments: impl Iterator<Item = String>) -> Outcome<Task> {
@@ -153,10 +163,14 @@ mod tests {
     }
 
     #[test]
-    fn test_takes_step_names() {
-        let steps = vec!["fmt".to_owned(), "native".to_owned()];
-        assert_eq!(read("test fmt native"), Ok(Task::Test { steps }));
-        assert_eq!(read("test"), Ok(Task::Test { steps: vec![] }));
+    fn test_takes_a_tier_and_step_names() {
+        let test = |tier, steps: &[&str]| {
+            Ok(Task::Test { tier, steps: steps.iter().map(|&step| step.to_owned()).collect() })
+        };
+        assert_eq!(read("test"), test(Tier::Quick, &[]));
+        assert_eq!(read("test fmt native"), test(Tier::Quick, &["fmt", "native"]));
+        assert_eq!(read("test --full"), test(Tier::Full, &[]));
+        assert_eq!(read("test fmt --full native"), test(Tier::Full, &["fmt", "native"]));
     }
 
     #[test]

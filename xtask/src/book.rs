@@ -7,7 +7,8 @@ use std::path::{self, Path, PathBuf};
 use std::process::Command;
 
 use crate::browser::NODE;
-use crate::check;
+use crate::cargo;
+use crate::check::Tier;
 use crate::needs::{self, Need};
 use crate::page::{self, Effort};
 use crate::process::{Failure, Outcome, run};
@@ -36,12 +37,12 @@ const EDITIONS: [Edition; 2] = [
 
 /// Builds the book into `dist/book/`, and before it the page, if there is none.
 pub fn build(project: &Project) -> Outcome {
-    build_with(project, &command(project)?)
+    build_with(project, &command(project, Tier::Quick)?)
 }
 
 /// Replays every run of the book, builds it, and checks its links.
-pub fn test(project: &Project) -> Outcome {
-    let quorate = command(project)?;
+pub fn test(project: &Project, tier: Tier) -> Outcome {
+    let quorate = command(project, tier)?;
     run(Command::new(&quorate).args(["verify", SOURCES]).current_dir(project.path("")))?;
     build_with(project, &quorate)?;
     let books = EDITIONS.map(|Edition { folder, built, .. }| format!("{SOURCES}/{folder}={built}"));
@@ -73,9 +74,9 @@ fn announce(index: &Path) -> Outcome {
 }
 
 /// The command `quorate`: the file that the variable `QUORATE` names, or that of the native tests.
-fn command(project: &Project) -> Outcome<PathBuf> {
+fn command(project: &Project, tier: Tier) -> Outcome<PathBuf> {
     if let Some(named) = env::var_os("QUORATE") {
         return path::absolute(named).map_err(Failure::io("QUORATE should name a file"));
     }
-    check::program(project, "quorate", "determinism")
+    cargo::program(project, tier, "quorate", "determinism")
 }

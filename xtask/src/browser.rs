@@ -1,11 +1,12 @@
-//! The tools of the browser tests: Node, the packages of `tests/browser`, and Chromium.
+//! The tools of the browser tests: Node, the packages of `package.json`, and Chromium.
 
 use std::net::TcpListener;
 use std::path::PathBuf;
 use std::process::Command;
 
+use crate::check::Tier;
 use crate::debian;
-use crate::machine::{self, NPM, NPX, modified};
+use crate::machine::{self, NPM, modified};
 use crate::needs::Need;
 use crate::process::{Failure, Outcome, output, run};
 use crate::project::Project;
@@ -31,7 +32,7 @@ pub const NODE: Need = Need {
     },
 };
 
-/// Playwright and axe, in the versions of `package-lock.json`.
+/// Playwright, axe, ESLint and TypeScript, in the versions of `package-lock.json`.
 pub const NODE_PACKAGES: Need = Need {
     name: "test packages",
     way: "npm (a few seconds)",
@@ -61,8 +62,7 @@ pub const CHROMIUM: Need = Need {
         if debian::can_install() && install(HEADLESS_SHELL).is_ok() {
             return Ok(());
         }
-        let mut npx = playwright(project);
-        run(npx.args(["install", "chromium"])).map_err(|failure| {
+        run(playwright(project).args(["install", "chromium"])).map_err(|failure| {
             Failure::new(format!(
                 "{failure}\nChromium is missing and could not be got: install Chromium or Chrome \
                  by hand (on Debian `apt-get install chromium`), or name one in the variable \
@@ -78,15 +78,27 @@ pub fn install(package: &str) -> Outcome {
 }
 
 /// Runs the browser tests against the page in `dist/`.
-pub fn test(project: &Project) -> Outcome {
-    run(&mut tests(project)?)
+pub fn test(project: &Project, tier: Tier) -> Outcome {
+    run(tests(project)?.args(selection(tier)))
+}
+
+/// Playwright's options for the tests of a tier. Those of the documentation hosts are a step of their own.
+pub fn selection(tier: Tier) -> [&'static str; 2] {
+    ["--grep-invert", if tier == Tier::Full { "@hosts" } else { "@full" }]
 }
 
 /// The command that runs the browser tests.
 pub fn tests(project: &Project) -> Outcome<Command> {
-    let mut npx = playwright(project);
-    npx.arg("test").env("QUORATE_PORT", free_port()?.to_string());
-    Ok(npx)
+    let mut tests = playwright(project);
+    tests.arg("test").env("QUORATE_PORT", free_port()?.to_string());
+    Ok(tests)
+}
+
+/// Runs ESLint and the type checker on all JavaScript that `xtask/exempt.txt` does not list.
+pub fn check_scripts(project: &Project) -> Outcome {
+    let node = |arguments: &[&str]| run(Command::new("node").args(arguments).current_dir(project.path("")));
+    let lints = node(&["node_modules/eslint/bin/eslint.js", "--max-warnings=0"]);
+    lints.and(node(&["xtask/typecheck.mjs"]))
 }
 
 /// Runs the browser benchmarks; `benches/page/main.mjs` explains the arguments.
@@ -98,10 +110,10 @@ pub fn bench(project: &Project, arguments: &[String]) -> Outcome {
 }
 
 fn playwright(project: &Project) -> Command {
-    let mut npx = Command::new(NPX);
-    npx.args(["--no-install", "playwright"]).current_dir(folder(project));
-    with_chromium(&mut npx, project);
-    npx
+    let mut node = Command::new("node");
+    node.arg(project.path("node_modules/@playwright/test/cli.js")).current_dir(folder(project));
+    with_chromium(&mut node, project);
+    node
 }
 
 fn with_chromium<'a>(command: &'a mut Command, project: &Project) -> &'a mut Command {

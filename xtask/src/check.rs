@@ -1,261 +1,332 @@
-//! The checks, those that fail fastest first.
+//! `cargo xtask test`: its steps, those that fail fastest first, and its summary.
 
 use std::env;
-use std::path::PathBuf;
-use std::process::Command;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
-use crate::book;
 use crate::browser::{self, CHROMIUM, NODE, NODE_PACKAGES};
+use crate::cargo::{self, FMT_AND_CLIPPY, PROTOC};
 use crate::firefox::{self, FIREFOX};
+use crate::hosts::{self, PYTHON_PACKAGES};
 use crate::needs::{self, Need};
-use crate::npm;
-use crate::page::{self, Effort, PAGE};
-use crate::process::{Beside, Failure, Outcome, output, run, spoken};
+use crate::page::{self, Effort};
+use crate::process::{Beside, Failure, Outcome, spoken};
 use crate::project::Project;
-use crate::tools::{self, WASM_BINDGEN};
-use crate::wasm_target::{TARGET, WASM_TARGET};
+use crate::tools::{MDBOOK, TRUNK, WASM_BINDGEN, WASM_OPT};
+use crate::wasm_target::WASM_TARGET;
+use crate::{bench, book, npm};
 
-/// Tools that rustup installs with the compiler, but other distributions may not.
-pub const FMT_AND_CLIPPY: Need = Need {
-    name: "rustfmt and clippy",
-    way: "rustup component add (a few seconds)",
-    found: |_| {
-        let version = |task: &str| output(Command::new("cargo").args([task, "--version"]));
-        Some(format!("{}, {}", version("fmt")?.trim(), version("clippy")?.trim()))
-    },
-    get: |_| {
-        let mut rustup = Command::new("rustup");
-        run(rustup.args(["component", "add", "rustfmt", "clippy"])).map_err(|_| {
-            Failure::new(
-                "Install rustfmt and clippy of your compiler's version (rustup's components or \
-                 your system's packages), then run this again.",
-            )
-        })
-    },
-};
+/// How much is checked.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Tier {
+    /// What people run before every change. It stops at the first failure.
+    Quick,
+    /// Everything, on the optimised page. It goes on after a failure.
+    Full,
+}
 
 struct Step {
     name: &'static str,
     what: &'static str,
+    /// The first tier that runs this step without being asked for it.
+    tier: Tier,
     needs: &'static [&'static Need],
-    run: fn(&Project) -> Outcome,
+    run: fn(&Project, Tier) -> Outcome,
 }
 
-const STEPS: [Step; 11] = [
+const PAGE: &str = "page";
+
+const STEPS: &[Step] = &[
     Step {
         name: "fmt",
         what: "the code is formatted",
+        tier: Tier::Quick,
         needs: &[&FMT_AND_CLIPPY],
-        run: |project| run(cargo(project, "fmt").args(["--all", "--check"])),
+        run: cargo::fmt,
+    },
+    Step {
+        name: "js",
+        what: "new JavaScript passes ESLint and the type checker",
+        tier: Tier::Quick,
+        needs: &[&NODE, &NODE_PACKAGES],
+        run: |project, _| browser::check_scripts(project),
     },
     Step {
         name: "clippy",
         what: "no warnings, native and wasm32",
+        tier: Tier::Quick,
         needs: &[&FMT_AND_CLIPPY, &WASM_TARGET],
-        run: clippy,
+        run: cargo::clippy,
     },
     Step {
         name: "doc",
         what: "the documentation builds without warnings",
+        tier: Tier::Full,
         needs: &[],
-        run: |project| {
-            let mut doc = cargo(project, "doc");
-            doc.args(["--locked", "--workspace", "--no-deps"]);
-            run(doc.env("RUSTDOCFLAGS", "-D warnings"))
-        },
+        run: cargo::doc,
+    },
+    Step {
+        name: "benches",
+        what: "every benchmark compiles",
+        tier: Tier::Full,
+        needs: &[&FMT_AND_CLIPPY, &WASM_TARGET, &PROTOC],
+        run: bench::check,
     },
     Step {
         name: "native",
         what: "unit, golden, property and documentation tests",
+        tier: Tier::Quick,
         needs: &[],
-        run: |project| run(&mut native_tests(project)),
+        run: cargo::native,
     },
     Step {
         name: "wasm",
-        what: "the same results in wasm",
+        what: "the same results in wasm, for every law of delays and for searches",
+        tier: Tier::Full,
         needs: &[&WASM_TARGET, &WASM_BINDGEN, &NODE],
-        run: wasm,
+        run: cargo::wasm,
     },
     Step {
-        name: "page",
+        name: PAGE,
         what: "the page builds",
-        needs: &PAGE,
-        run: |project| page::build(project, Effort::Full),
+        tier: Tier::Quick,
+        needs: &[&NODE, &WASM_TARGET, &WASM_BINDGEN, &TRUNK],
+        run: |project, tier| {
+            page::build(project, if tier == Tier::Full { Effort::Full } else { Effort::Quick })
+        },
     },
-    Step { name: "book", what: "the runs and links of the book work", needs: &book::BOOK, run: book::test },
+    Step {
+        name: "book",
+        what: "the runs and links of the book work",
+        tier: Tier::Full,
+        needs: &book::BOOK,
+        run: book::test,
+    },
     Step {
         name: "guests",
-        what: "outside protocols build their own page",
-        needs: &[&WASM_TARGET],
-        run: guests,
+        what: "outside protocols, TiKV's crate among them, build their own page",
+        tier: Tier::Full,
+        needs: &[&WASM_TARGET, &PROTOC],
+        run: cargo::guests,
     },
-    Step { name: "npm", what: "the package for JavaScript builds", needs: &npm::PACKAGE, run: npm::build },
+    Step {
+        name: "npm",
+        what: "the package for JavaScript builds",
+        tier: Tier::Full,
+        needs: &npm::PACKAGE,
+        run: |project, _| npm::build(project),
+    },
     Step {
         name: "browser",
-        what: "the page and the package work in Chromium",
+        what: "the page works in Chromium, and gives the native traces",
+        tier: Tier::Quick,
         needs: &[&NODE, &NODE_PACKAGES, &CHROMIUM],
         run: browser::test,
     },
     Step {
+        name: "hosts",
+        what: "the examples build and run in their documentation hosts",
+        tier: Tier::Full,
+        needs: &[&NODE, &NODE_PACKAGES, &CHROMIUM, &MDBOOK, &PYTHON_PACKAGES],
+        run: hosts::test,
+    },
+    Step {
         name: "firefox",
         what: "the page gives the same traces in Firefox",
+        tier: Tier::Full,
         needs: &[&NODE, &NODE_PACKAGES, &FIREFOX],
         run: firefox::test,
     },
 ];
 
-/// The command that builds and runs the native tests.
-fn native_tests(project: &Project) -> Command {
-    let mut test = cargo(project, "test");
-    test.args(["--locked", "--workspace"]);
-    test
+impl Step {
+    /// The steps that build what this one opens in a browser.
+    fn inputs(&self, tier: Tier) -> &'static [&'static str] {
+        const ALL: &[&str] = &[PAGE, "book", "guests", "npm"];
+        match (self.name, tier) {
+            ("browser", Tier::Full) => ALL,
+            ("firefox", Tier::Full) if firefox::runs_all() => ALL,
+            ("browser" | "firefox", _) => &[PAGE],
+            ("hosts", _) => &[PAGE, "npm"],
+            _ => &[],
+        }
+    }
 }
 
-/// A program of the workspace, as the native tests build it. Cargo builds it for any integration test of its package;
-/// `cargo build` would choose other features, and compile everything again.
-pub fn program(project: &Project, name: &str, test: &str) -> Outcome<PathBuf> {
-    run(native_tests(project).args(["--no-run", "--test", test]))?;
-    let xtask = env::current_exe().map_err(Failure::io("Cannot find Cargo's target folder"))?;
-    Ok(xtask.with_file_name(format!("{name}{}", env::consts::EXE_SUFFIX)))
+/// How a step ended.
+enum Verdict {
+    Passed,
+    Failed(Failure),
+    /// It could not run, for this reason.
+    Skipped(Failure),
 }
 
-fn guests(project: &Project) -> Outcome {
-    let mut build = Command::new(program(project, "guests", "command")?);
-    build.args(["build", "--profile", "dev", "--out"]).arg(project.path("target/guests"));
-    run(build.env("CARGO_MANIFEST_DIR", project.path("tests/guests")))
+struct Report {
+    name: &'static str,
+    time: Duration,
+    verdict: Verdict,
 }
 
-fn clippy(project: &Project) -> Outcome {
-    let deny = ["--", "-D", "warnings"];
-    let mut native = cargo(project, "clippy");
-    run(native.args(["--locked", "--workspace", "--all-targets"]).args(deny))?;
-    let mut package = cargo(project, "clippy");
-    run(package.args(["--locked", "--package", "quorate-js", "--target", TARGET]).args(deny))?;
-    // The page has two variants: a single file, as the kit and Trunk alone build it, and parts, as published.
-    [["--package", "quorate-kit"], ["--features", "split"]].into_iter().try_for_each(|variant| {
-        let mut page = cargo(project, "clippy");
-        run(page.args(["--locked", "--package", "quorate-page", "--target", TARGET]).args(variant).args(deny))
-    })
-}
-
-fn wasm(project: &Project) -> Outcome {
-    let mut test = cargo(project, "test");
-    test.args(["--locked", "--package", "quorate", "--target", TARGET, "--no-default-features"]);
-    test.args(["--test", "determinism"]);
-    // Debug information takes time to write, and wasm-bindgen drops it.
-    test.env("CARGO_PROFILE_TEST_DEBUG", "false");
-    test.env("PATH", tools::path(project));
-    run(test.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", "node tests/determinism/wasm.mjs"))
-}
-
-fn cargo(project: &Project, task: &str) -> Command {
-    let mut cargo = Command::new("cargo");
-    cargo.arg(task).current_dir(project.path(""));
-    cargo
-}
-
-/// Runs the named steps, or all of them, and stops at the first that fails.
-pub fn test(project: &Project, names: &[String]) -> Outcome {
-    let steps = chosen(names)?;
+/// Runs the named steps, or all of the tier.
+pub fn test(project: &Project, tier: Tier, names: &[String]) -> Outcome {
     let start = Instant::now();
-    let needed: Vec<_> = steps.iter().flat_map(|step| step.needs).copied().collect();
-    needs::ensure(project, &needed)?;
-    // Linking the page keeps one core busy for minutes, so it is built in parallel with the checks before it.
-    let is_page = |step: &Step| step.name == "page";
-    let early = steps.iter().position(|step| is_page(step)).is_some_and(|before| before > 0);
-    let mut page = if early { Some(Beside::start("build", project.tools("page.log"))?) } else { None };
-    let mut passed = Vec::new();
-    for step in &steps {
+    let mut steps = Vec::new();
+    for step in chosen(tier, names)? {
+        match needs::ensure(project, step.needs) {
+            // Only what the full tier adds may be left out.
+            Err(failure) if tier == Tier::Quick || step.tier == Tier::Quick => return Err(failure),
+            tools => steps.push((step, tools)),
+        }
+    }
+    if tier == Tier::Full && steps.iter().any(|(step, _)| step.name == PAGE) {
+        needs::ensure(project, &[&WASM_OPT])?;
+    }
+    let installing = start.elapsed();
+    // A build leaves a core idle for long stretches, so the page is built in parallel with the steps before it.
+    let early = steps.iter().skip(1).any(|(step, _)| step.name == PAGE);
+    let build: &[&str] = if tier == Tier::Full { &["build"] } else { &["build", "--quick"] };
+    let mut page = early.then(|| Beside::start(build, project.tools("page.log"))).transpose()?;
+    let mut reports: Vec<Report> = Vec::new();
+    for (step, tools) in steps {
         println!("\n── {}: {}", step.name, step.what);
         let step_start = Instant::now();
-        let outcome = match page.take_if(|_| is_page(step)) {
-            Some(page) => page.end(),
-            None => (step.run)(project),
+        let lacks_page =
+            step.inputs(tier).contains(&PAGE) && reports.iter().any(|one| one.name == PAGE && one.failed());
+        let verdict = match tools {
+            Err(reason) => Verdict::Skipped(reason),
+            Ok(()) if lacks_page => Verdict::Skipped(Failure::new("The page did not build.")),
+            Ok(()) => {
+                let built = page.take_if(|_| step.name == PAGE).map(Beside::end);
+                built
+                    .unwrap_or_else(|| (step.run)(project, tier))
+                    .map_or_else(Verdict::Failed, |()| Verdict::Passed)
+            }
         };
-        outcome.map_err(|failure| {
-            Failure::new(format!(
-                "{failure}\nFAILED: {} after {}. To run this step again: cargo xtask test {}",
-                step.name,
-                spoken(start.elapsed()),
-                step.name
-            ))
-        })?;
-        println!("── {} passed in {}", step.name, spoken(step_start.elapsed()));
-        passed.push((step_start.elapsed(), step.name));
+        let report = Report { name: step.name, time: step_start.elapsed(), verdict };
+        println!("── {}", report.line());
+        let stops = tier == Tier::Quick && report.failed();
+        reports.push(report);
+        if stops {
+            break;
+        }
     }
-    passed.sort_by(|one, other| other.cmp(one));
-    let passed: Vec<_> = passed.iter().map(|(time, name)| format!("{name} {}", spoken(*time))).collect();
-    println!("\nPASSED in {}, the longest first: {}", spoken(start.elapsed()), passed.join(", "));
+    println!("\n── summary\ntools    ready in {}", spoken(installing));
+    reports.iter().for_each(|report| println!("{}", report.line()));
+    let on_github = env::var_os("GITHUB_ACTIONS").is_some();
+    println!("\n{}", conclusion(&reports, tier, on_github, start.elapsed())?);
     Ok(())
 }
 
-/// The steps with these names, in the order of [`STEPS`]. Steps that rebuild the page, the book or the
-/// package are added before the browser tests.
-fn chosen(names: &[String]) -> Outcome<Vec<&'static Step>> {
-    const STEPS_HERE: &[Step] = &STEPS;
-    for name in names {
-        if STEPS_HERE.iter().all(|step| step.name != name) {
-            let known: Vec<_> = STEPS_HERE.iter().map(|step| step.name).collect();
-            return Err(Failure::new(format!("There is no step `{name}`; there are: {}.", known.join(" "))));
+impl Report {
+    fn failed(&self) -> bool {
+        matches!(self.verdict, Verdict::Failed(_))
+    }
+
+    fn skipped(&self) -> bool {
+        matches!(self.verdict, Verdict::Skipped(_))
+    }
+
+    fn line(&self) -> String {
+        let (name, time) = (self.name, spoken(self.time));
+        match &self.verdict {
+            Verdict::Passed => format!("{name:8} passed in {time}"),
+            Verdict::Failed(failure) => format!("{name:8} FAILED after {time}: {failure}"),
+            Verdict::Skipped(reason) => format!("{name:8} SKIPPED: {reason}"),
         }
     }
-    let asked = |name: &str| names.is_empty() || names.iter().any(|asked| asked == name);
-    let in_browser = asked("browser") || asked("firefox");
-    let steps = STEPS_HERE.iter();
-    Ok(steps
-        .filter(|step| {
-            asked(step.name) || (["page", "book", "guests", "npm"].contains(&step.name) && in_browser)
-        })
-        .collect())
 }
 
-/// Runs all benchmarks, or with arguments only those of the page.
-pub fn bench(project: &Project, arguments: &[String]) -> Outcome {
-    if arguments.is_empty() {
-        bench_library(project)?;
+/// The last line of a run. On GitHub, which has to run everything, a skipped step is a failure.
+fn conclusion(reports: &[Report], tier: Tier, on_github: bool, time: Duration) -> Outcome<String> {
+    let names = |which: &dyn Fn(&Report) -> bool| {
+        reports.iter().filter(|report| which(report)).map(|report| report.name).collect::<Vec<_>>().join(" ")
+    };
+    let failed = names(&|report| report.failed() || (on_github && report.skipped()));
+    let (skipped, time) = (names(&Report::skipped), spoken(time));
+    if !failed.is_empty() {
+        let full = if tier == Tier::Full { "--full " } else { "" };
+        Err(Failure::new(format!("FAILED after {time}. To run that again: cargo xtask test {full}{failed}")))
+    } else if skipped.is_empty() {
+        Ok(format!("PASSED in {time}."))
+    } else {
+        Ok(format!("Nothing failed in {time}, but SKIPPED: {skipped}."))
     }
-    page::build(project, Effort::Full)?;
-    needs::ensure(project, &[&NODE, &NODE_PACKAGES, &CHROMIUM])?;
-    browser::bench(project, arguments)
 }
 
-/// Measures the library: natively, in wasm, and against another engine.
-fn bench_library(project: &Project) -> Outcome {
-    run(cargo(project, "bench").args(["--locked", "--bench", "simulator"]))?;
-    // This is a separate workspace that shares the target folder.
-    let mut peers = cargo(project, "run");
-    peers.args(["--release", "--manifest-path", "benches/peers/Cargo.toml"]);
-    peers.arg("--target-dir").arg(project.path("target"));
-    run(&mut peers)
+/// The steps with these names, or else those of the tier, with their inputs, in the order of [`STEPS`].
+fn chosen(tier: Tier, names: &[String]) -> Outcome<Vec<&'static Step>> {
+    if let Some(name) = names.iter().find(|name| STEPS.iter().all(|step| step.name != *name)) {
+        let known: Vec<_> = STEPS.iter().map(|step| step.name).collect();
+        return Err(Failure::new(format!("There is no step `{name}`; there are: {}.", known.join(" "))));
+    }
+    let asked = |step: &Step| {
+        if names.is_empty() { step.tier <= tier } else { names.iter().any(|name| name == step.name) }
+    };
+    let is_input = |name| STEPS.iter().any(|step| asked(step) && step.inputs(tier).contains(&name));
+    Ok(STEPS.iter().filter(|step| asked(step) || is_input(step.name)).collect())
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::arguments::HELP;
 
-    fn names(asked: &[&str]) -> Vec<&'static str> {
-        let asked: Vec<_> = asked.iter().map(|&name| name.to_owned()).collect();
-        let steps = chosen(&asked).expect("known steps");
-        steps.iter().map(|step| step.name).collect()
+    fn names(tier: Tier, asked: &str) -> String {
+        let asked: Vec<_> = asked.split_whitespace().map(str::to_owned).collect();
+        let steps = chosen(tier, &asked).expect("known steps");
+        steps.iter().map(|step| step.name).collect::<Vec<_>>().join(" ")
     }
 
     #[test]
-    fn no_name_means_every_step() {
-        let all =
-            ["fmt", "clippy", "doc", "native", "wasm", "page", "book", "guests", "npm", "browser", "firefox"];
-        assert_eq!(names(&[]), all);
+    fn no_name_means_every_step_of_the_tier() {
+        assert_eq!(names(Tier::Quick, ""), "fmt js clippy native page browser");
+        assert_eq!(
+            names(Tier::Full, ""),
+            "fmt js clippy doc benches native wasm page book guests npm browser hosts firefox"
+        );
     }
 
     #[test]
     fn steps_keep_their_order_and_the_browser_gets_a_new_page() {
-        assert_eq!(names(&["native", "fmt"]), ["fmt", "native"]);
-        assert_eq!(names(&["browser"]), ["page", "book", "guests", "npm", "browser"]);
+        assert_eq!(names(Tier::Quick, "native doc fmt"), "fmt doc native");
+        assert_eq!(names(Tier::Quick, "browser"), "page browser");
+        assert_eq!(names(Tier::Full, "browser"), "page book guests npm browser");
+        assert_eq!(names(Tier::Full, "hosts"), "page npm hosts");
     }
 
     #[test]
     fn an_unknown_step_is_refused_with_the_known_ones() {
-        let failure = chosen(&["fmt".into(), "lint".into()]).map(|_| ()).expect_err("unknown");
-        assert!(failure.to_string().contains("`lint`; there are: fmt clippy"));
+        let failure = chosen(Tier::Quick, &["fmt".into(), "lint".into()]).map(|_| ()).expect_err("unknown");
+        assert!(failure.to_string().contains("`lint`; there are: fmt js clippy"));
+    }
+
+    #[test]
+    fn the_help_names_every_step_and_github_runs_it() {
+        let jobs = include_str!("../../.github/workflows/test.yml").split(", steps: ").skip(1);
+        let run: Vec<_> = jobs
+            .filter_map(|job| job.split([',', '}']).next())
+            .map(|steps| names(Tier::Full, steps))
+            .collect();
+        for (place, text) in [("the help", HELP), ("test.yml", &run.join(" "))] {
+            for Step { name, .. } in STEPS {
+                assert!(text.split_whitespace().any(|word| word == *name), "{place} lacks `{name}`");
+            }
+        }
+    }
+
+    #[test]
+    fn a_skipped_step_has_not_passed_and_fails_on_github() {
+        let report = |name, verdict| Report { name, time: Duration::ZERO, verdict };
+        let ended = |reports: &[Report], on_github| {
+            conclusion(reports, Tier::Full, on_github, Duration::ZERO).map_err(|failure| failure.to_string())
+        };
+        let reports = [
+            report("fmt", Verdict::Passed),
+            report("firefox", Verdict::Skipped(Failure::new("Install it."))),
+            report("doc", Verdict::Failed(Failure::new("A link."))),
+        ];
+        assert_eq!(ended(&reports[..1], true), Ok("PASSED in 0.0 s.".into()));
+        assert_eq!(ended(&reports[..2], false), Ok("Nothing failed in 0.0 s, but SKIPPED: firefox.".into()));
+        assert!(ended(&reports[..2], true).is_err_and(|line| line.ends_with("test --full firefox")));
+        assert!(ended(&reports, false).is_err_and(|line| line.ends_with("test --full doc")));
     }
 }

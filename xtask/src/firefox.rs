@@ -1,7 +1,9 @@
 //! The browser tests in Firefox. `tests/browser/firefox.config.mjs` chooses them.
 
+use std::env;
 use std::path::PathBuf;
 
+use crate::check::Tier;
 use crate::needs::Need;
 use crate::process::{Failure, Outcome, run};
 use crate::project::Project;
@@ -16,10 +18,15 @@ pub const FIREFOX: Need = Need {
 };
 
 /// Runs the tests against the page in `dist/`.
-pub fn test(project: &Project) -> Outcome {
+pub fn test(project: &Project, tier: Tier) -> Outcome {
     let mut tests = browser::tests(project)?;
     tests.env("FIREFOX_PATH", firefox().ok_or_else(missing)?);
-    run(tests.args(["--config", "firefox.config.mjs"]))
+    run(tests.args(["--config", "firefox.config.mjs"]).args(browser::selection(tier)))
+}
+
+/// Whether Firefox is to run every test that it can, and not only the core set.
+pub fn runs_all() -> bool {
+    env::var_os("QUORATE_FIREFOX").is_some_and(|set| set == "all")
 }
 
 fn firefox() -> Option<PathBuf> {

@@ -12,12 +12,9 @@ use crate::process::output;
 /// `npm`, as this system starts it.
 pub const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 
-/// `npx`, as this system starts it.
-pub const NPX: &str = if cfg!(windows) { "npx.cmd" } else { "npx" };
-
 /// The file that runs `program`, if it is in `folder`.
 pub fn program_in(folder: &Path, program: &str) -> Option<PathBuf> {
-    let endings: &[&str] = if cfg!(windows) { &["exe", "cmd"] } else { &[""] };
+    let endings: &[&str] = if cfg!(windows) { &["exe", "cmd", "bat"] } else { &[""] };
     endings.iter().map(|ending| folder.join(program).with_extension(ending)).find(|path| path.is_file())
 }
 
@@ -34,10 +31,10 @@ pub fn installed(variable: &str, names: &[&str], usual: &[&str]) -> Option<PathB
     named.into_iter().chain(on_path).chain(usual.iter().map(PathBuf::from)).find(|path| path.is_file())
 }
 
-/// `PATH` with this folder in front.
-pub fn path_with(folder: PathBuf) -> OsString {
+/// `PATH` with these folders in front.
+pub fn path_with(folders: impl IntoIterator<Item = PathBuf>) -> OsString {
     let path = env::var_os("PATH").unwrap_or_default();
-    env::join_paths(std::iter::once(folder).chain(env::split_paths(&path))).unwrap_or(path)
+    env::join_paths(folders.into_iter().chain(env::split_paths(&path))).unwrap_or(path)
 }
 
 /// The time of a file's last change; `None` if it does not exist.

@@ -4,11 +4,14 @@
 //! says so.
 
 mod arguments;
+mod bench;
 mod book;
 mod browser;
+mod cargo;
 mod check;
 mod debian;
 mod firefox;
+mod hosts;
 mod machine;
 mod needs;
 mod npm;
@@ -47,10 +50,10 @@ fn perform(task: Task) -> Outcome {
     match task {
         Task::Serve { port, open } => page::serve(&project, port, open),
         Task::Build { effort } => page::build(&project, effort),
-        Task::Test { steps } => check::test(&project, &steps),
+        Task::Test { tier, steps } => check::test(&project, tier, &steps),
         Task::Book => book::build(&project),
         Task::Npm => npm::build(&project),
-        Task::Bench { arguments } => check::bench(&project, &arguments),
+        Task::Bench { arguments } => bench::measure(&project, &arguments),
         Task::Finish => page::finish(&project),
         Task::Doctor => {
             needs::doctor(&project);

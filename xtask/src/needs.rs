@@ -4,7 +4,7 @@ use std::time::Instant;
 
 use crate::process::{Failure, Outcome, spoken};
 use crate::project::Project;
-use crate::{browser, check, firefox, tools, wasm_target};
+use crate::{browser, cargo, firefox, hosts, tools, wasm_target};
 
 /// A program or library that a task needs.
 pub struct Need {
@@ -19,17 +19,19 @@ pub struct Need {
 }
 
 /// All tools, each after those that it depends on.
-const ALL: [&Need; 10] = [
+const ALL: [&Need; 12] = [
     &wasm_target::WASM_TARGET,
     &tools::WASM_BINDGEN,
     &tools::TRUNK,
     &browser::NODE,
     &tools::WASM_OPT,
     &tools::MDBOOK,
-    &check::FMT_AND_CLIPPY,
+    &cargo::FMT_AND_CLIPPY,
     &browser::NODE_PACKAGES,
     &browser::CHROMIUM,
     &firefox::FIREFOX,
+    &cargo::PROTOC,
+    &hosts::PYTHON_PACKAGES,
 ];
 
 /// Installs those of `needs` that are missing.
@@ -73,6 +75,6 @@ pub fn doctor(project: &Project) {
     }
     match missing {
         0 => println!("\nNothing is missing."),
-        _ => println!("\n`cargo xtask serve` and `cargo xtask test` get what they need of this."),
+        _ => println!("\nEach task gets what it needs of this."),
     }
 }

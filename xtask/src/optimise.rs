@@ -28,7 +28,7 @@ const ARGUMENTS: [&str; 7] = [
 /// its own.
 pub fn all(project: &Project, folder: &Path, kept: &str) -> Outcome {
     let Some(program) = tools::wasm_opt(project) else {
-        println!("wasm-opt is missing: the wasm is larger and slower than it could be.");
+        println!("wasm-opt is missing, so the wasm is larger and slower than that of `cargo xtask build`.");
         return Ok(());
     };
     let kept = project.tools(kept);

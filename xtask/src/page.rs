@@ -21,20 +21,16 @@ use crate::wasm_target::WASM_TARGET;
 const NEEDED: &str = "needed.txt";
 
 /// The tools for building the published page.
-pub const PAGE: [&Need; 4] = [&WASM_TARGET, &WASM_BINDGEN, &TRUNK, &WASM_OPT];
+const OPTIMISED: [&Need; 4] = [&WASM_TARGET, &WASM_BINDGEN, &TRUNK, &WASM_OPT];
 /// The tools for a quick build.
-pub const QUICK: [&Need; 3] = [&WASM_TARGET, &WASM_BINDGEN, &TRUNK];
-
-/// Folders of the repository that do not belong to the page.
-const NOT_THE_PAGE: [&str; 8] =
-    ["target", "dist", "tests", "benches", "xtask", "docs", "examples", "node_modules"];
+const QUICK: [&Need; 3] = [&WASM_TARGET, &WASM_BINDGEN, &TRUNK];
 
 /// Whether the page is optimised.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Effort {
-    /// For development: fast to build.
+    /// For development and the quick tests: fast to build.
     Quick,
-    /// For publishing, tests and measurements: small and fast.
+    /// For publishing, the full tests and measurements: small and fast.
     Full,
 }
 
@@ -63,15 +59,12 @@ pub fn serve(project: &Project, port: u16, open: bool) -> Outcome {
     fs::create_dir_all(&folder).map_err(Failure::io("Cannot create .tools/serve"))?;
     trunk.args(["--address", "127.0.0.1", "--port", &port.to_string()]);
     trunk.arg("--dist").arg(folder);
-    for path in sources(project)? {
-        trunk.arg("--watch").arg(path);
-    }
     if open {
         trunk.arg("--open");
     }
     println!(
         "Building; then the page is at http://127.0.0.1:{port}, rebuilt on change, until Ctrl-C.\n\
-         The first build takes 1 to 2 minutes, later ones seconds."
+         The first build takes some minutes, later ones seconds."
     );
     go_on_as(trunk)
 }
@@ -154,33 +147,16 @@ fn fetch_crates(project: &Project) -> Outcome {
 
 /// The Trunk command for a task, with all its tools installed.
 fn trunk(project: &Project, task: &str, effort: Effort) -> Outcome<Command> {
-    needs::ensure(project, if effort == Effort::Full { &PAGE } else { &QUICK })?;
+    needs::ensure(project, if effort == Effort::Full { &OPTIMISED } else { &QUICK })?;
     fetch_crates(project)?;
     let program = tools::trunk(project).ok_or_else(|| Failure::new("Trunk has gone."))?;
     let mut trunk = Command::new(program);
     trunk.current_dir(project.path("")).env("PATH", tools::path(project));
     trunk.env("TRUNK_SKIP_VERSION_CHECK", "true");
-    trunk.args([task, "--features", "split"]);
-    if effort == Effort::Quick {
-        trunk.args(["--release=false", "--cargo-profile", "quick"]);
-    }
+    // Offline, Trunk cannot replace our wasm-bindgen by a downloaded one, which does not split.
+    trunk.args([task, "--offline=true", "--locked=true", "--features", "split"]);
+    trunk.arg(format!("--release={}", effort == Effort::Full));
     Ok(trunk)
-}
-
-/// The folders and files at the root that belong to the page, to be watched for changes.
-fn sources(project: &Project) -> Outcome<Vec<PathBuf>> {
-    let entries = fs::read_dir(project.path("")).map_err(Failure::io("Cannot read the root"))?;
-    let mut paths: Vec<_> = entries
-        .flatten()
-        .filter(|entry| {
-            let name = entry.file_name();
-            let name = name.to_string_lossy();
-            !name.starts_with('.') && !name.ends_with(".md") && !NOT_THE_PAGE.contains(&&*name)
-        })
-        .map(|entry| entry.path())
-        .collect();
-    paths.sort();
-    Ok(paths)
 }
 
 /// Prints all files below `folder` with their sizes.

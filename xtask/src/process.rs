@@ -53,12 +53,13 @@ pub struct Beside {
 
 impl Beside {
     /// Starts the task. It runs to its end even if `end` is never called.
-    pub fn start(name: &str, log: PathBuf) -> Outcome<Self> {
+    pub fn start(arguments: &[&str], log: PathBuf) -> Outcome<Self> {
         let start = || {
             let file = File::create(&log)?;
             let mut task = Command::new(env::current_exe()?);
-            task.arg(name).stdin(Stdio::null()).stdout(file.try_clone()?).stderr(file).spawn()
+            task.args(arguments).stdin(Stdio::null()).stdout(file.try_clone()?).stderr(file).spawn()
         };
+        let name = arguments.join(" ");
         let task = start().map_err(Failure::io(format!("`cargo xtask {name}` did not start")))?;
         Ok(Self { task, log })
     }

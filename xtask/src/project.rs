@@ -1,7 +1,7 @@
 //! Paths in the repository.
 
 use std::env;
-use std::path::{Path, PathBuf};
+use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 
 use crate::process::{Failure, Outcome};
 
@@ -34,7 +34,7 @@ impl Project {
     /// A path relative to the root if it is below it, as that is shorter.
     pub fn shown(&self, path: &Path) -> String {
         let path = path.strip_prefix(&self.root).unwrap_or(path);
-        path.display().to_string()
+        path.display().to_string().replace(MAIN_SEPARATOR, "/")
     }
 }
 

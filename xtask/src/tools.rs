@@ -108,13 +108,15 @@ pub fn wasm_opt(project: &Project) -> Option<PathBuf> {
 
 /// A `PATH` on which Trunk finds our `wasm-bindgen`.
 pub fn path(project: &Project) -> OsString {
-    machine::path_with(project.tools("bin"))
+    machine::path_with([project.tools("bin")])
 }
 
 fn candidates(project: &Project, program: &str) -> impl Iterator<Item = PathBuf> {
-    let ours = ["bin", "conda/trunk/bin", "conda/binaryen/bin"];
-    let ours = ours.map(|folder| machine::program_in(&project.tools(folder), program));
-    ours.into_iter().flatten().chain(machine::on_path(program))
+    // On Windows, conda's programs are in `Library/bin`.
+    let conda = ["conda/trunk", "conda/binaryen"].map(|package| project.tools(package));
+    let conda = conda.into_iter().flat_map(|prefix| [prefix.join("bin"), prefix.join("Library/bin")]);
+    let ours = std::iter::once(project.tools("bin")).chain(conda);
+    ours.filter_map(move |folder| machine::program_in(&folder, program)).chain(machine::on_path(program))
 }
 
 /// The version of a program: the second word of `trunk 0.21.14`.
@@ -124,9 +126,9 @@ fn version(program: &Path) -> Option<String> {
 }
 
 /// Installs a package from conda-forge into `.tools/conda`, if a tool for that is installed.
-fn conda(project: &Project, package: &str, version: &str) -> Outcome {
+pub fn conda(project: &Project, package: &str, version: &str) -> Outcome {
     let tools = ["micromamba", "mamba", "conda"];
-    let tool = tools.into_iter().find(|tool| !machine::on_path(tool).is_empty());
+    let tool = tools.into_iter().flat_map(machine::on_path).next();
     let tool = tool.ok_or_else(|| Failure::new("There is no conda."))?;
     let mut create = Command::new(tool);
     create.args(["create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge"]);

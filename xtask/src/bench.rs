@@ -1,0 +1,38 @@
+//! The benchmarks.
+
+use std::process::Command;
+
+use crate::browser::{self, CHROMIUM, NODE, NODE_PACKAGES};
+use crate::cargo;
+use crate::check::Tier;
+use crate::needs;
+use crate::page::{self, Effort};
+use crate::process::{Outcome, run};
+use crate::project::Project;
+use crate::wasm_target::TARGET;
+
+/// Runs all benchmarks, or with arguments only those of the page.
+pub fn measure(project: &Project, arguments: &[String]) -> Outcome {
+    if arguments.is_empty() {
+        run(cargo::command(project, "bench").args(["--locked", "--bench", "simulator"]))?;
+        run(separate(project, "run", "peers").arg("--release"))?;
+    }
+    page::build(project, Effort::Full)?;
+    needs::ensure(project, &[&NODE, &NODE_PACKAGES, &CHROMIUM])?;
+    browser::bench(project, arguments)
+}
+
+/// Checks that every benchmark in Rust compiles.
+pub fn check(project: &Project, tier: Tier) -> Outcome {
+    let simulator = cargo::clippy_native(project, tier);
+    let wasm = run(separate(project, "check", "wasm").args(["--target", TARGET]));
+    simulator.and(wasm).and(run(separate(project, "check", "peers").arg("--all-targets")))
+}
+
+/// Cargo for a folder of `benches` that is a workspace of its own. It shares the target folder.
+fn separate(project: &Project, task: &str, folder: &str) -> Command {
+    let mut cargo = cargo::command(project, task);
+    cargo.args(["--locked", "--manifest-path", &format!("benches/{folder}/Cargo.toml")]);
+    cargo.arg("--target-dir").arg(project.path("target"));
+    cargo
+}

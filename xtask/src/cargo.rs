@@ -1,0 +1,161 @@
+//! The checks that Cargo runs. Most of their time goes into compiling the core, which happens once for each
+//! profile, target and set of features: the quick tier asks for as few of those as it can.
+
+use std::env;
+use std::path::PathBuf;
+use std::process::Command;
+
+use crate::check::Tier;
+use crate::machine;
+use crate::needs::Need;
+use crate::process::{Failure, Outcome, output, run};
+use crate::project::Project;
+use crate::tools;
+use crate::wasm_target::TARGET;
+
+/// Tools that rustup installs with the compiler, but other distributions may not.
+pub const FMT_AND_CLIPPY: Need = Need {
+    name: "rustfmt and clippy",
+    way: "rustup component add (a few seconds)",
+    found: |_| {
+        let version = |task: &str| output(Command::new("cargo").args([task, "--version"]));
+        Some(format!("{}, {}", version("fmt")?.trim(), version("clippy")?.trim()))
+    },
+    get: |_| {
+        let mut rustup = Command::new("rustup");
+        run(rustup.args(["component", "add", "rustfmt", "clippy"])).map_err(|_| {
+            Failure::new(
+                "Install rustfmt and clippy of your compiler's version (rustup's components or \
+                 your system's packages), then run this again.",
+            )
+        })
+    },
+};
+
+/// Builds TiKV's crate, which brings one along for most systems.
+pub const PROTOC: Need = Need {
+    name: "protoc",
+    way: "by hand",
+    found: |project| {
+        let is_bundled = cfg!(any(windows, target_os = "linux", target_arch = "x86_64"));
+        let installed = machine::installed("PROTOC", &["protoc"], &[]).map(|path| project.shown(&path));
+        installed.or_else(|| is_bundled.then(|| "the one that comes with TiKV's crate".to_owned()))
+    },
+    get: |_| Err(Failure::new("No step can build TiKV's crate: name a `protoc` 3.x in the variable PROTOC.")),
+};
+
+/// The packages whose tests are in the quick tier.
+const CORE: &[&str] = &["-p", "quorate-lab", "-p", "quorate-protocols", "-p", "quorate", "-p", "xtask"];
+const WITHOUT_TIKV: &[&str] = &["--workspace", "--exclude", "tikv-raft", "--exclude", "guests"];
+
+/// Results of other people's tools, which the repository does not contain.
+const ORACLES: &str = "../shared/oracles";
+/// The tests that are ignored because they read [`ORACLES`].
+const ORACLE_TESTS: [&str; 3] = [
+    "explorer::oracle::no_row_of_the_oracle_is_left_out",
+    "linearizability::oracle::verdicts_are_those_of_the_authors",
+    "quorum::tests::every_field_of_new_rows_is_answered",
+];
+/// Ignored, as it writes a page instead of checking one.
+const GENERATOR: &str = "protocols::published::the_page";
+/// Ignored on other systems than Linux.
+const LINUX_TEST: &str = "released::command::output_that_cannot_be_written_has_exit_code_3";
+
+/// The sizes of the searches in the full tier, unless the variables are set.
+const FULL_SIZES: [(&str, &str); 2] = [("QUORATE_CONDITIONS", "1000"), ("QUORATE_SCHEDULES", "3000")];
+
+/// Cargo, with a subcommand, at the root of the repository.
+pub fn command(project: &Project, task: &str) -> Command {
+    let mut cargo = Command::new("cargo");
+    cargo.arg(task).current_dir(project.path(""));
+    cargo
+}
+
+/// All packages that this tier can build on this machine.
+fn workspace(project: &Project, tier: Tier) -> &'static [&'static str] {
+    if tier == Tier::Full && (PROTOC.found)(project).is_some() { &["--workspace"] } else { WITHOUT_TIKV }
+}
+
+/// Checks the formatting.
+pub fn fmt(project: &Project, _: Tier) -> Outcome {
+    run(command(project, "fmt").args(["--all", "--check"]))
+}
+
+/// Runs clippy, natively and for wasm32.
+pub fn clippy(project: &Project, tier: Tier) -> Outcome {
+    clippy_native(project, tier)?;
+    let wasm = |packages: &[&str]| clippy_on(project, &[&["--target", TARGET], packages].concat());
+    // The page has two variants: parts, as published, and a single file, as the kit and Trunk alone build it.
+    wasm(&["-p", "quorate-page", "-p", "quorate-js", "--features", "quorate-page/split"])?;
+    if tier == Tier::Full { wasm(&["-p", "quorate-page", "-p", "quorate-kit"]) } else { Ok(()) }
+}
+
+/// Runs clippy on every native target of the workspace, its benchmark included.
+pub fn clippy_native(project: &Project, tier: Tier) -> Outcome {
+    clippy_on(project, &[workspace(project, tier), &["--all-targets"]].concat())
+}
+
+fn clippy_on(project: &Project, selection: &[&str]) -> Outcome {
+    run(command(project, "clippy").arg("--locked").args(selection).args(["--", "-D", "warnings"]))
+}
+
+/// Builds the documentation.
+pub fn doc(project: &Project, tier: Tier) -> Outcome {
+    let mut doc = command(project, "doc");
+    doc.args(["--locked", "--no-deps"]).args(workspace(project, tier));
+    run(doc.env("RUSTDOCFLAGS", "-D warnings"))
+}
+
+/// The command that builds and runs the native tests.
+fn native_tests(project: &Project, tier: Tier) -> Command {
+    let mut test = command(project, "test");
+    test.arg("--locked").args(if tier == Tier::Full { workspace(project, tier) } else { CORE });
+    test
+}
+
+/// Runs the native tests, and then those of the ignored ones that are due.
+pub fn native(project: &Project, tier: Tier) -> Outcome {
+    let has_oracles = project.path(ORACLES).is_dir();
+    let [mut ordinary, mut ignored] = [(); 2].map(|()| native_tests(project, tier));
+    ignored.args(["--no-fail-fast", "--tests", "--", "--ignored", "--exact"]);
+    if tier == Tier::Quick {
+        run(&mut ordinary)?;
+        return if has_oracles { run(ignored.args(ORACLE_TESTS)) } else { Ok(()) };
+    }
+    let mut skipped = vec![GENERATOR];
+    if !has_oracles {
+        skipped.extend(ORACLE_TESTS);
+    }
+    if !cfg!(target_os = "linux") {
+        skipped.push(LINUX_TEST);
+    }
+    ignored.args(skipped.iter().flat_map(|name| ["--skip", name]));
+    let sizes = || FULL_SIZES.into_iter().filter(|(name, _)| env::var_os(name).is_none());
+    run(ordinary.arg("--no-fail-fast").envs(sizes())).and(run(ignored.envs(sizes())))
+}
+
+/// A program of the workspace, as the native tests build it. Cargo builds it for any integration test of its package;
+/// `cargo build` would choose other features, and compile everything again.
+pub fn program(project: &Project, tier: Tier, name: &str, test: &str) -> Outcome<PathBuf> {
+    run(native_tests(project, tier).args(["--no-run", "--test", test]))?;
+    let xtask = env::current_exe().map_err(Failure::io("Cannot find Cargo's target folder"))?;
+    Ok(xtask.with_file_name(format!("{name}{}", env::consts::EXE_SUFFIX)))
+}
+
+/// Builds the page of `tests/guests` into `target/guests/`.
+pub fn guests(project: &Project, _: Tier) -> Outcome {
+    let mut build = Command::new(program(project, Tier::Full, "guests", "command")?);
+    build.args(["build", "--profile", "dev", "--out"]).arg(project.path("target/guests"));
+    run(build.env("CARGO_MANIFEST_DIR", project.path("tests/guests")))
+}
+
+/// Runs the tests of `tests/determinism` in wasm.
+pub fn wasm(project: &Project, _: Tier) -> Outcome {
+    let mut test = command(project, "test");
+    test.args(["--locked", "--package", "quorate", "--target", TARGET, "--no-default-features"]);
+    test.args(["--test", "determinism"]);
+    // Debug information takes time to write, and wasm-bindgen drops it.
+    test.env("CARGO_PROFILE_TEST_DEBUG", "false");
+    test.env("PATH", tools::path(project));
+    run(test.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", "node tests/determinism/wasm.mjs"))
+}

@@ -1,0 +1,63 @@
+//! The documentation hosts: each example for one is built by its own tool, and opened in Chromium.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use crate::check::Tier;
+use crate::needs::Need;
+use crate::process::{Failure, Outcome, output, run};
+use crate::project::Project;
+use crate::{browser, machine, tools};
+
+const REQUIREMENTS: [&str; 3] = [
+    "examples/mkdocs-material/requirements.txt",
+    "examples/notebook/requirements.txt",
+    "examples/sphinx/requirements.txt",
+];
+/// Written into `.tools/` once all [`REQUIREMENTS`] are installed.
+const INSTALLED: &str = "python/installed";
+const PYTHON_OF_CONDA: &str = "3.12";
+
+/// MkDocs, Sphinx and Jupyter, in a virtual environment.
+pub const PYTHON_PACKAGES: Need = Need {
+    name: "Python packages",
+    way: "pip, with the system's Python or conda-forge's (about 1 minute)",
+    found: |project| {
+        let installed = machine::modified(&project.tools(INSTALLED))?;
+        let is_older = |file: &&str| machine::modified(&project.path(file)) <= Some(installed);
+        REQUIREMENTS.iter().all(is_older).then(|| project.shown(&programs(project)))
+    },
+    get: |project| {
+        run(Command::new(python(project)?).args(["-m", "venv", "--clear"]).arg(project.tools("python")))?;
+        let mut pip = Command::new(programs(project).join("python"));
+        pip.args(["-m", "pip", "install", "--quiet", "--no-compile", "--disable-pip-version-check"]);
+        run(pip.args(REQUIREMENTS.iter().flat_map(|file| ["-r", file])).current_dir(project.path("")))?;
+        fs::write(project.tools(INSTALLED), "").map_err(Failure::io("Cannot write to .tools/python"))
+    },
+};
+
+/// Runs the browser tests that are tagged `@hosts`.
+pub fn test(project: &Project, _: Tier) -> Outcome {
+    let mdbook = tools::mdbook(project).and_then(|program| program.parent().map(Path::to_owned));
+    let mut tests = browser::tests(project)?;
+    tests.env("PATH", machine::path_with([programs(project)].into_iter().chain(mdbook)));
+    run(tests.env("QUORATE_HOSTS", "1").args(["--grep", "@hosts"]))
+}
+
+/// The folder of the virtual environment's programs.
+fn programs(project: &Project) -> PathBuf {
+    project.tools("python").join(if cfg!(windows) { "Scripts" } else { "bin" })
+}
+
+/// A Python that can make a virtual environment. Debian's cannot without a further package.
+fn python(project: &Project) -> Outcome<PathBuf> {
+    let can = |python: &PathBuf| output(Command::new(python).args(["-c", "import ensurepip"])).is_some();
+    if let Some(installed) = ["python3", "python"].into_iter().flat_map(machine::on_path).find(can) {
+        return Ok(installed);
+    }
+    tools::conda(project, "python", PYTHON_OF_CONDA).map_err(|_| {
+        Failure::new("Install Python 3 with its module `venv`, or micromamba, then run this again.")
+    })?;
+    Ok(project.tools("conda/python").join(if cfg!(windows) { "python.exe" } else { "bin/python" }))
+}
