@@ -1,7 +1,6 @@
 //! Canvases with the resolution of the screen, and the size of elements.
 
 use crate::platform::dom;
-use std::cell::Cell;
 use wasm_bindgen::prelude::*;
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, ResizeObserver};
 use yew::prelude::*;
@@ -10,17 +9,6 @@ use yew::prelude::*;
 const RATIO_MAX: f64 = 2.0;
 /// The longest side of a canvas, in device pixels.
 const SIDE_MAX: f64 = 8_192.0;
-/// The number of device pixels from which a canvas is large.
-const LARGE: f64 = 600_000.0;
-
-thread_local! {
-    static RESIZED: Cell<f64> = const { Cell::new(f64::NEG_INFINITY) };
-}
-
-/// Whether a large canvas was resized at or after `ms`. Its new bitmap can cost the browser a whole frame.
-pub(crate) fn is_resized_since(ms: f64) -> bool {
-    RESIZED.get() >= ms
-}
 
 /// A canvas with its context.
 #[derive(Clone)]
@@ -69,9 +57,6 @@ impl Surface {
             self.size = (width, height, ratio);
             self.canvas.set_width((width * ratio).round() as u32);
             self.canvas.set_height((height * ratio).round() as u32);
-            if width * height * ratio * ratio >= LARGE {
-                RESIZED.set(dom::now_ms());
-            }
         }
         let _ = self.pen.set_transform(ratio, 0.0, 0.0, ratio, 0.0, 0.0);
         self.pen.clear_rect(0.0, 0.0, width, height);
@@ -110,13 +95,9 @@ pub(crate) fn use_size(node: &NodeRef) -> Size {
         let watch = node.cast::<Element>().and_then(|element| {
             let seen = element.clone();
             // The observer calls it a first time before the next picture.
-            let mut is_first = true;
             let closure: Closure<dyn FnMut()> = Closure::new(move || {
                 let (width, height) = (seen.client_width().into(), seen.client_height().into());
-                let set = set.clone();
-                let measured = move || set.set(Size { width, height, letters: letters() });
-                // The task in which the whole page takes another size is long enough. The letters follow after it.
-                if std::mem::take(&mut is_first) { measured() } else { dom::after(0, measured) }
+                set.set(Size { width, height, letters: letters() });
             });
             let observer = ResizeObserver::new(closure.as_ref().unchecked_ref()).ok()?;
             observer.observe(&element);

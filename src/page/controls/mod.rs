@@ -2,7 +2,6 @@
 //! that a whole drag is undone at once.
 
 pub(crate) mod book;
-pub(crate) mod growing;
 pub(crate) mod icons;
 pub(crate) mod terms;
 
@@ -14,7 +13,7 @@ mod number;
 mod range;
 mod scale;
 mod slider;
-mod window;
+mod virtual_list;
 
 pub(crate) use choice::{Picker, Segments, Toggle};
 pub(crate) use filled::Filled;
@@ -24,14 +23,12 @@ pub(crate) use number::NumberBox;
 pub(crate) use range::RangeSlider;
 pub(crate) use scale::Scale;
 pub(crate) use slider::Slider;
-pub(crate) use window::{Window, use_window};
+pub(crate) use virtual_list::{Axis, use_virtual_list};
 
 use crate::platform::dom;
 use std::cell::Cell;
 use std::rc::Rc;
 
-/// The most characters that a text field is filled with, as the browser takes long to lay out more.
-pub(crate) const LETTERS_MAX: usize = 20_000;
 /// Changes closer together than this, in ms, belong to the same gesture.
 const PAUSE_MS: f64 = 800.0;
 

@@ -1,8 +1,6 @@
 //! The catalogue: for each protocol, its purpose, its costs, and common misunderstandings.
 
 use super::dialog::Dialog;
-use super::gallery::use_gallery;
-use crate::controls::growing::use_growing;
 use crate::controls::icons::{Icon, icon};
 use crate::host::PanelProps;
 use crate::host::searches::Kind;
@@ -10,7 +8,7 @@ use crate::platform::dom;
 use crate::words::{self, compare as texts, say};
 use quorate::catalogue::{Entry, PROBLEMS, PROTOCOLS};
 use quorate::model::{Lang, MeetRule, Text};
-use quorate::scenario::Scenario;
+use quorate::scenario::{Scenario, gallery};
 use quorate::session::Action;
 use yew::prelude::*;
 
@@ -20,13 +18,9 @@ pub(crate) struct CatalogueProps {
     pub(crate) on_close: Callback<()>,
 }
 
-/// The number of protocols that are drawn per task.
-const CARDS: usize = 2;
-
 #[component]
 pub(crate) fn Catalogue(props: &CatalogueProps) -> Html {
     let lang = props.panel.lang;
-    let (there, gallery) = (use_growing(PROTOCOLS.len(), CARDS), use_gallery().unwrap_or_default());
     let compare = {
         let host = props.panel.host.clone();
         Callback::from(move |_: MouseEvent| host.search(Kind::Compare))
@@ -39,7 +33,7 @@ pub(crate) fn Catalogue(props: &CatalogueProps) -> Html {
                 <button class="btn small" type="button" onclick={compare}>{ texts::CATALOGUE_COMPARE.get(lang) }</button>
             </div>
             { matrix(lang) }
-            <div class="catalogue">{ for PROTOCOLS.iter().take(there).map(|entry| card(props, entry, gallery)) }</div>
+            <div class="catalogue">{ for PROTOCOLS.iter().map(|entry| card(props, entry, gallery())) }</div>
         </Dialog>
     }
 }

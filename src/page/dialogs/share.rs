@@ -3,7 +3,7 @@
 use super::checkup::is_too_large;
 use super::dialog::Dialog;
 use crate::controls::icons::{Icon, icon};
-use crate::controls::{LETTERS_MAX, Segments, Toggle};
+use crate::controls::{Segments, Toggle};
 use crate::embed::{Controls, View};
 use crate::host::mode::Mode;
 use crate::host::{Host, PanelProps};
@@ -17,9 +17,7 @@ use crate::words::{self, say};
 use quorate::draw::{Picture, Seen, Show, Theme};
 use quorate::history::recording::is_recording;
 use quorate::model::{Lang, Text};
-use quorate::scenario::{
-    DOCUMENT_MAX, Review, Scenario, Words, from_json, to_json, to_json_pretty, too_large,
-};
+use quorate::scenario::{DOCUMENT_MAX, from_json, to_json, to_json_pretty, too_large};
 use quorate::session::{Action, Session};
 use quorate::task::is_history;
 use quorate::view::History;
@@ -169,12 +167,11 @@ fn SavePicture(props: &PanelProps) -> Html {
                 let Some(draw) = parts::fetch(drawer).await.ok() else {
                     return host.complain(words::NO_PICTURE.get(lang));
                 };
-                // The lanes of a long run are read in several tasks.
                 let mut history = History::default();
-                while !host.read(|session| history.follow_some(session.run(), History::SLICE)) {
-                    dom::sleep(0).await;
-                }
-                dom::sleep(0).await;
+                in_slices(|| {
+                    host.read(|session| history.follow_some(session.run(), History::SLICE)).then_some(())
+                })
+                .await;
                 let (name, text) = host.read(|session| {
                     let (lab, frame) = (session.focused(), session.frame());
                     let seen =
@@ -184,8 +181,6 @@ fn SavePicture(props: &PanelProps) -> Html {
                     let name = format!("quorate-{}-{:.0}.svg", lab.run().spec().id, frame.at.as_ms());
                     (name, draw(&picture, &seen, history))
                 });
-                // Drawing and saving a crowded picture each fill a task.
-                dom::sleep(0).await;
                 let _ = dom::save_file(&name, "image/svg+xml", &text);
             });
         })
@@ -277,25 +272,18 @@ fn CopyBox(props: &CopyBoxProps) -> Html {
         let outcome = outcome.clone();
         use_effect_with(props.text.clone(), move |_| outcome.set(None));
     }
-    let cut = words::cut(&props.text, LETTERS_MAX);
-    let (area, is_cut) = (use_node_ref(), cut.is_some());
+    let area = use_node_ref();
     let copy = {
         let (outcome, text, area) = (outcome.clone(), props.text.clone(), area.clone());
         Callback::from(move |_: MouseEvent| {
             let outcome = outcome.clone();
             dom::copy(&text, move |done| outcome.set(Some(done)));
             // Some systems paste a selection without a `copy` event.
-            if let Some(area) = area.cast::<web_sys::HtmlTextAreaElement>().filter(|_| !is_cut) {
+            if let Some(area) = area.cast::<web_sys::HtmlTextAreaElement>() {
                 area.select();
             }
         })
     };
-    let shown = cut.map_or_else(|| props.text.clone(), AttrValue::from);
-    let oncopy = is_cut.then(|| {
-        let text = props.text.clone();
-        Callback::from(move |event: Event| dom::copy_instead(&event, &text))
-    });
-    let ondragstart = is_cut.then(|| Callback::from(|event: DragEvent| event.prevent_default()));
     let label = props.label.get(lang);
     let (mark, word) = match *outcome {
         Some(true) => (Icon::Check, words::COPIED),
@@ -312,10 +300,7 @@ fn CopyBox(props: &CopyBoxProps) -> Html {
                 <h3>{ label }</h3>
                 <button class="btn primary" type="button" onclick={copy}>{ icon(mark) }{ word.get(lang) }</button>
             </div>
-            <textarea ref={area} readonly=true aria-label={label} rows={props.lines.to_string()} value={shown} spellcheck="false" {oncopy} {ondragstart} />
-            if is_cut {
-                <p class="hint">{ words::COPY_CUT.get(lang) }</p>
-            }
+            <textarea ref={area} readonly=true aria-label={label} rows={props.lines.to_string()} value={&props.text} spellcheck="false" />
             <p class={if *outcome == Some(false) { "hint" } else { "unseen" }} role="status">{ said }</p>
         </div>
     }
@@ -355,7 +340,7 @@ fn read_whole(host: &Host, file: &web_sys::File) {
         let lang = host.lang();
         let Some(text) = text else { return host.complain(words::UNREADABLE.get(lang)) };
         match from_json(&text) {
-            Ok(scenario) => spawn_local(open_if_true(host.clone(), scenario)),
+            Ok(scenario) => host.act(Action::Open(Box::new(scenario), None)),
             Err(_) if is_history(&text) => host.judge(history),
             Err(refusal) => refuse(&host, &refusal.sentence(lang)),
         }
@@ -364,23 +349,4 @@ fn read_whole(host: &Host, file: &web_sys::File) {
 
 fn refuse(host: &Host, why: &str) {
     host.complain(say(words::NOT_OPENED, host.lang(), &[("why", why)]));
-}
-
-/// Opens a scenario from a file, unless its story says something false.
-async fn open_if_true(host: Host, scenario: Scenario) {
-    // The author of a lesson may open it unfinished.
-    let why = if host.read(Session::is_written) { None } else { untrue(&scenario).await };
-    let lang = host.lang();
-    match why {
-        Some(why) => refuse(&host, &say(words::lesson::MEND, lang, &[("why", why.get(lang))])),
-        None => host.act(Action::Open(Box::new(scenario), None)),
-    }
-}
-
-/// The first false statement of a story, found in several tasks. `None` if there is none, or the run is too long.
-async fn untrue(scenario: &Scenario) -> Option<Words> {
-    let (mut review, run) = Review::quick(scenario)?;
-    dom::sleep(0).await;
-    in_slices(|| review.advance(scenario, &*run).then_some(())).await;
-    review.untrue(scenario, &*run)
 }

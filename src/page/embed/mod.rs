@@ -8,13 +8,12 @@ use crate::host::mode::{Mode, field};
 use crate::platform::dom::{self, Listener};
 use crate::platform::storage;
 use crate::shell::app::{App, Begun, first_lang};
-use crate::shell::opening::{self, Opened, Opening};
+use crate::shell::opening::{self, Opened};
 use around::Refused;
 pub(crate) use around::{Around, open_whole};
 use quorate::model::Lang;
 use quorate::scenario::{OF_RUN, from_address};
 use std::cell::Cell;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -199,31 +198,17 @@ fn mistyped(lang: Lang) -> Option<String> {
 /// Starts an embedded view in an element.
 pub(crate) fn begin(root: Element) {
     stand_on(&query().and_then(|query| query.get("ground")).unwrap_or_default());
-    spawn_local(async move {
-        dom::sleep(0).await;
-        let fragment = opening::fragment();
-        let first = match named() {
-            Ok(opening) => Ok(restricted(opening.in_slices().await)),
-            Err(why) => Err(why),
-        };
-        // The surrounding page may have asked for another run meanwhile.
-        let first = if opening::fragment() == fragment { first } else { at_once() };
-        root.set_inner_html("");
-        yew::Renderer::<Embedded>::with_root_and_props(root, EmbeddedProps { first }).render();
-    });
+    let first = named();
+    root.set_inner_html("");
+    yew::Renderer::<Embedded>::with_root_and_props(root, EmbeddedProps { first }).render();
 }
 
 /// The run named by the address, or a sentence that says why it cannot be shown; never another run instead.
-fn named() -> Result<Opening, String> {
+fn named() -> Result<Begun, String> {
     let lang = first_lang();
     mistyped(lang).map_or(Ok(()), Err)?;
     let found = from_address(&opening::fragment()).map_err(|refusal| refusal.sentence(lang))?;
-    Ok(opening::opening(Ok(found), lang).expect("the catalogue has a protocol"))
-}
-
-/// Opens that run in this task, so that the next request of the surrounding page is about it.
-fn at_once() -> Result<Begun, String> {
-    named().map(Opening::at_once).map(restricted)
+    Ok(restricted(opening::opening(Ok(found), lang).expect("the catalogue has a protocol")))
 }
 
 /// Restricts a session to the fields that may be edited.
@@ -250,7 +235,7 @@ fn Embedded(props: &EmbeddedProps) -> Html {
         dom::window().map(|window| {
             Listener::new(&window, "hashchange", move |_| {
                 key += 1;
-                set.set((key, at_once()));
+                set.set((key, named()));
             })
         })
     });

@@ -74,8 +74,6 @@ struct Inner {
     /// Changes that arrived before the part of the page that can make them.
     later: RefCell<Vec<Action>>,
     painters: RefCell<Vec<(u32, Painter)>>,
-    /// The painters that have not yet painted the moment on show; the last one is the next.
-    due: RefCell<Vec<u32>>,
     next: Cell<u32>,
     /// Whether panels may show outdated information.
     stale: Cell<bool>,
@@ -128,7 +126,6 @@ impl Host {
             waiting: RefCell::default(),
             later: RefCell::default(),
             painters: RefCell::default(),
-            due: RefCell::default(),
             next: Cell::new(1),
             stale: Cell::new(true),
             repaint: Cell::new(true),
@@ -364,28 +361,21 @@ impl Host {
         self.refresh();
     }
 
-    /// Lets wall time pass, and returns what has changed. If anything is to be seen of it, all painters are due.
+    /// Lets wall time pass, and returns what has changed.
     pub(super) fn tick(&self, wall_ms: f64, in_time: impl FnMut() -> bool) -> Changed {
         let Ok(mut session) = self.inner.session.try_borrow_mut() else { return Changed::default() };
         let changed = session.tick(wall_ms, in_time);
-        if self.inner.repaint.take() || changed.moment || changed.run {
-            self.inner.due.replace(self.inner.painters.borrow().iter().rev().map(|(id, _)| *id).collect());
-        }
+        self.inner.repaint.set(self.inner.repaint.get() || changed.moment || changed.run);
         changed
     }
 
-    /// Calls the painters that are due, while `in_time` returns true. Returns whether none is left.
-    pub(super) fn paint(&self, in_time: impl Fn() -> bool) -> bool {
-        let mut due = self.inner.due.take();
-        while let Some(id) = due.pop_if(|_| in_time()) {
-            let painter = self.inner.painters.borrow().iter().find(|(known, _)| *known == id).cloned();
-            if let Some((_, painter)) = painter {
-                self.read(|session| painter(session));
-            }
+    /// Calls all painters, if anything that they show has changed.
+    pub(super) fn paint(&self) {
+        if self.inner.repaint.take() {
+            // A painter may add or remove another one.
+            let painters = self.inner.painters.borrow().clone();
+            painters.iter().for_each(|(_, painter)| self.read(|session| painter(session)));
         }
-        let is_done = due.is_empty();
-        self.inner.due.replace(due);
-        is_done
     }
 
     /// Whether something was done since the last call, so that the panels must be updated at once.

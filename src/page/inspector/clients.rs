@@ -2,8 +2,6 @@
 
 use super::known::use_known;
 use super::promises::Promises;
-use crate::controls::growing::{ROWS, use_growing};
-use crate::controls::use_window;
 use crate::host::PanelProps;
 use crate::words::{self, say};
 use quorate::model::{Fate, Lang, Outcome, PropertyKind, Span, Time};
@@ -17,8 +15,6 @@ use yew::prelude::*;
 
 /// The most operations that are listed; these are the latest.
 const LISTED: usize = 200;
-/// The number of bars that are created per task.
-const AT_ONCE: usize = 40;
 /// The distance between two rows, in px.
 const ROW: f64 = 22.0;
 /// The height of a bar, in px.
@@ -85,9 +81,6 @@ pub(crate) fn Clients(props: &PanelProps) -> Html {
     let zoom = use_state_eq(|| 0_i32);
     let known = use_known(&props.host);
     let seen = props.host.read(|session| seen(session, &known, 2f64.powi(*zoom), lang));
-    let label = say(words::FIRST_ROW, lang, &[("table", words::LIST_OF_REQUESTS.get(lang))]);
-    let window = use_window(seen.listed.len(), ROWS, label, lang);
-    let there = use_growing(seen.lanes.bars.len(), AT_ONCE);
     let row = |operation: &Operation| row(props, operation, seen.at);
     let mut head = say(
         words::OPERATIONS_HEAD,
@@ -115,12 +108,11 @@ pub(crate) fn Clients(props: &PanelProps) -> Html {
                         { step(-1, words::SHOW_SHORTER, "+") }
                     </div>
                     { verdict(props, &seen) }
-                    { lanes(props, &seen.lanes, there) }
+                    { lanes(props, &seen.lanes) }
                     { legend(&seen.lanes, &known, lang) }
                     <Promises ..props.clone() />
                     <details class="op-list" open=true>
                         <summary>{ words::LIST_OF_REQUESTS.get(lang) }</summary>
-                        { window.slider }
                         <table class="operations">
                             <thead>
                                 <tr>
@@ -131,7 +123,7 @@ pub(crate) fn Clients(props: &PanelProps) -> Html {
                                     <th scope="col">{ words::OP_LATENCY.get(lang) }</th>
                                 </tr>
                             </thead>
-                            <tbody>{ for seen.listed[window.shown].iter().map(row) }</tbody>
+                            <tbody>{ for seen.listed.iter().map(row) }</tbody>
                         </table>
                     </details>
                 </div>
@@ -182,9 +174,9 @@ fn px(length: f64) -> String {
     format!("{length:.1}")
 }
 
-/// The lanes, with the first `there` of their bars. Their keys are their places: under a high load each update has
+/// The lanes. The keys of their bars are their places: under a high load each update has
 /// other requests, and changing the elements is much quicker than replacing them.
-fn lanes(props: &PanelProps, lanes: &OperationLanes, there: usize) -> Html {
+fn lanes(props: &PanelProps, lanes: &OperationLanes) -> Html {
     let lang = props.lang;
     let rows: u16 = lanes.lanes.iter().map(|lane| lane.rows).sum();
     let height = px(top(lanes, rows.saturating_sub(1)) + ROW + 2.0);
@@ -211,8 +203,8 @@ fn lanes(props: &PanelProps, lanes: &OperationLanes, there: usize) -> Html {
                 }) }</g>
                 <text class="op-time" x="0" y="11">{ words::moment(lanes.from) }</text>
                 <text class="op-time" x="100%" y="11" text-anchor="end">{ words::moment(lanes.until) }</text>
-                <g>{ for lanes.bars.iter().take(there).enumerate().map(|(key, one)| bar(props, lanes, key, one)) }</g>
-                <g>{ for lanes.bars.iter().take(there).enumerate().map(|(key, one)| point(lanes, key, one)) }</g>
+                <g>{ for lanes.bars.iter().enumerate().map(|(key, one)| bar(props, lanes, key, one)) }</g>
+                <g>{ for lanes.bars.iter().enumerate().map(|(key, one)| point(lanes, key, one)) }</g>
                 <line class="op-now" x1={percent(lanes.now)} x2={percent(lanes.now)} y1="14" y2="100%" />
             </svg>
         </div>

@@ -1,8 +1,7 @@
 //! Faults and interventions as forms: everything that can be dragged on the timeline can be typed here.
 
-use crate::controls::growing::{ROWS, use_growing};
 use crate::controls::icons::{Icon, icon};
-use crate::controls::{NodeChecks, NumberBox, Picker, Scale, Slider, Toggle, use_window};
+use crate::controls::{NodeChecks, NumberBox, Picker, Scale, Slider, Toggle};
 use crate::host::{Host, PanelProps};
 use crate::platform::sliced::{Work, use_sliced};
 use crate::setup::{DelayEditor, Shown};
@@ -17,18 +16,12 @@ use quorate::view::names;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The most interventions in the page at once; a slider reaches the others.
-const HANDS: usize = 30;
-
 #[component]
 pub(crate) fn Faults(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
     let lang = *lang;
     let (scenario, selected) =
         host.read(|session| (Rc::clone(session.focused().scenario()), session.selection()));
-    let there = use_growing(scenario.faults.len(), ROWS);
-    let label = say(words::FIRST_ROW, lang, &[("table", words::HANDS_TITLE.get(lang))]);
-    let hands = use_window(scenario.interventions.len(), HANDS, label, lang);
     let count = scenario.weights.len();
     let button = |name: Text, help: Text, click: Callback<MouseEvent>| {
         let label = say(words::ADD_WHAT, lang, &[("what", name.get(lang))]);
@@ -75,14 +68,13 @@ pub(crate) fn Faults(props: &PanelProps) -> Html {
             if scenario.faults.is_empty() {
                 <p class="hint">{ words::NO_FAULTS.get(lang) }</p>
             } else {
-                <ol class="cards">{ for (0..scenario.faults.len()).take(there).map(fault) }</ol>
+                <ol class="cards">{ for (0..scenario.faults.len()).map(fault) }</ol>
             }
             <h2>{ words::HANDS_TITLE.get(lang) }</h2>
             if scenario.interventions.is_empty() {
                 <p class="hint">{ words::NO_HANDS.get(lang) }</p>
             } else {
-                { hands.slider }
-                <ol class="hands">{ for hands.shown.clone().zip(named.interventions.iter().skip(hands.shown.start)).map(hand) }</ol>
+                <ol class="hands">{ for named.interventions.iter().enumerate().map(hand) }</ol>
             }
         </section>
     }
@@ -306,8 +298,17 @@ fn target(props: &FaultCardProps) -> Html {
             <div>{ node_picker(node, Rc::new(|node| FaultKind::Pause { node })) }</div>
         },
         FaultKind::Partition { groups } => {
-            let on_change = Callback::from(move |groups| set(FaultKind::Partition { groups }, None));
-            html! { <Groups {groups} nodes={props.nodes} {lang} {on_change} /> }
+            let group = |place: usize| {
+                let all = groups.clone();
+                let with = move |nodes| {
+                    // A node belongs to only one group.
+                    let mut groups: Vec<NodeSet> = all.iter().map(|group| group.minus(nodes)).collect();
+                    groups[place] = nodes;
+                    FaultKind::Partition { groups }
+                };
+                set_picker(words::GROUP_A, groups[place], Rc::new(with))
+            };
+            html! { <div>{ for (0..groups.len()).map(group) }</div> }
         }
         FaultKind::Cut { from, to } => html! {
             <div>
@@ -364,33 +365,4 @@ fn target(props: &FaultCardProps) -> Html {
             }
         }
     }
-}
-
-/// The most buttons of all groups together; a slider reaches the other groups.
-const BUTTONS: usize = 210;
-
-#[derive(PartialEq, Properties)]
-struct GroupsProps {
-    groups: Vec<NodeSet>,
-    nodes: usize,
-    lang: Lang,
-    on_change: Callback<Vec<NodeSet>>,
-}
-
-/// The groups of a partition.
-#[component]
-fn Groups(props: &GroupsProps) -> Html {
-    let &GroupsProps { ref groups, nodes: count, lang, ref on_change } = props;
-    let window = use_window(groups.len(), BUTTONS / count, words::FIRST_GROUP.get(lang).to_owned(), lang);
-    let group = |place: usize| {
-        let all = groups.clone();
-        let on_change = on_change.reform(move |nodes| {
-            // A node belongs to only one group.
-            let mut groups: Vec<NodeSet> = all.iter().map(|group| group.minus(nodes)).collect();
-            groups[place] = nodes;
-            groups
-        });
-        html! { <NodeChecks label={words::GROUP_A.get(lang)} nodes={groups[place]} {count} {on_change} /> }
-    };
-    html! { <div>{ window.slider }{ for window.shown.map(group) }</div> }
 }

@@ -8,11 +8,6 @@ use quorate::session::Session;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The most records of a run that is measured: all of them are read again for every moment.
-const RECORDS_MAX: usize = 500_000;
-/// The same for the operations of the clients.
-const OPERATIONS_MAX: usize = 5_000;
-
 /// The [`tables`] if they are shown. They are made again only for another run or moment.
 #[hook]
 pub(super) fn use_tables(host: &Host, is_shown: bool, lang: Lang) -> Rc<(Html, Html)> {
@@ -32,10 +27,11 @@ pub(super) fn use_tables(host: &Host, is_shown: bool, lang: Lang) -> Rc<(Html, H
 fn tables(session: &Session, lang: Lang) -> (Html, Html) {
     let (scenario, run) = (session.focused().scenario(), session.run());
     let nothing = || html! { <div hidden=true /> };
-    let is_long =
-        run.trace().records().len() > RECORDS_MAX || run.history().operations().len() > OPERATIONS_MAX;
-    if scenario.entry.figures.is_some() && is_long {
-        return (nothing(), html! { <p class="hint">{ words::FIGURES_TOO_LONG.get(lang) }</p> });
+    if scenario.entry.figures.is_some() && session.is_large() {
+        return (
+            nothing(),
+            html! { <section class="part"><h2>{ words::FIGURES.get(lang) }</h2><p class="hint">{ words::LARGE_LEFT_OUT.get(lang) }</p></section> },
+        );
     }
     match scenario.figures(run).as_slice() {
         [] => (nothing(), nothing()),

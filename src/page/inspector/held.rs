@@ -1,68 +1,33 @@
 //! The state of the nodes apart from their logs: registers, versions, locks, transactions.
 
-use crate::controls::growing::{ROWS, use_growing};
-use crate::controls::use_window;
+use crate::controls::{Axis, use_virtual_list};
 use crate::host::PanelProps;
 use crate::words::{self, say};
 use quorate::model::{CellState, Lang, NodeId};
-use quorate::view::{Held, HeldCell, HeldGroup, HeldRow, LABELLED_MAX, held};
-use std::cell::Cell;
-use std::ops::Range;
-use std::rc::Rc;
+use quorate::view::{Held, HeldCell, HeldGroup, LABELLED_MAX, held};
 use yew::prelude::*;
 
 /// The width of the table, in characters.
 const LETTERS: usize = 46;
-/// About the most elements of all tables together; a slider reaches the other items of each.
-const ELEMENTS: usize = 850;
-/// About the number of elements that a node has elsewhere in the page. They count against [`ELEMENTS`].
-const PER_NODE: usize = 6;
-/// The number of items that a table shows in any case.
-const FEWEST: usize = 3;
-/// The number of elements that are created per task.
-const AT_ONCE: usize = 180;
 /// The most versions of an item that are shown for one node.
 const SIBLINGS: usize = 8;
-/// The most nodes of a table in the page at once; another slider reaches the others.
-const NODES: usize = 15;
 
 /// A table for each kind of item; empty if the nodes hold nothing.
 #[component]
 pub(crate) fn HeldTable(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
     let lang = *lang;
-    let (groups, nodes) = host.read(|session| (held(session.run(), lang), session.frame().nodes.len()));
-    let sizes: Vec<_> = groups.iter().map(|group| (group.rows.len(), widest(group))).collect();
-    let elements = |most: usize| sizes.iter().map(|(rows, widest)| most.min(*rows) * widest).sum::<usize>();
-    let fits = (FEWEST..=ROWS).rfind(|most| elements(*most) + nodes * PER_NODE <= ELEMENTS).unwrap_or(FEWEST);
-    // Within a scenario the number only falls, so that the tables do not change their height back and forth.
-    let least = use_memo(host.read(|session| Rc::as_ptr(session.scenario()).addr()), |_| Cell::new(ROWS));
-    let most = fits.min(least.get());
-    least.set(most);
+    let groups = host.read(|session| held(session.run(), lang));
     let table = |group: HeldGroup| {
         let key = group.title.en;
-        html! { <Table {key} {group} {most} {lang} /> }
+        html! { <Table {key} {group}  {lang} /> }
     };
     html! { <div class="held-groups">{ for groups.into_iter().map(table) }</div> }
-}
-
-/// About the most elements that [`table`] makes for one item.
-fn widest(group: &HeldGroup) -> usize {
-    let spans = |cell: &HeldCell| {
-        1 + usize::from(cell.version.is_some()) + usize::from(cell.state != CellState::Settled)
-    };
-    let elements = |held: &Held| {
-        1 + usize::from(held.differs) + held.cells.iter().take(SIBLINGS).map(spans).sum::<usize>()
-    };
-    let parts = group.rows.iter().flat_map(|row| row.nodes.chunks(NODES));
-    parts.map(|nodes| 2 + nodes.iter().map(elements).sum::<usize>()).fold(1, usize::max)
 }
 
 #[derive(PartialEq, Properties)]
 struct TableProps {
     group: HeldGroup,
-    /// The most items in the page at once.
-    most: usize,
     lang: Lang,
 }
 
@@ -70,26 +35,12 @@ struct TableProps {
 #[component]
 fn Table(props: &TableProps) -> Html {
     let (group, lang) = (&props.group, props.lang);
-    let (title, count) = (group.title.get(lang), group.rows.first().map_or(1, |row| row.nodes.len()));
-    let label = |text| say(text, lang, &[("table", title)]);
-    let rows = use_window(group.rows.len(), props.most, label(words::FIRST_ITEM), lang);
-    let nodes = use_window(count, NODES, label(words::FIRST_NODE), lang);
-    let there = use_growing(rows.shown.len(), AT_ONCE.div_ceil(widest(group)));
-    let part =
-        |row: &HeldRow| HeldRow { name: row.name.clone(), nodes: row.nodes[nodes.shown.clone()].to_vec() };
-    let shown = HeldGroup { title: group.title, rows: group.rows[rows.shown].iter().map(part).collect() };
-    html! {
-        <>
-            <div class="log-scroll held-scroll" tabindex="0" role="group" aria-label={title}>{ table(&shown, there, nodes.shown, lang) }</div>
-            { rows.slider }
-            { nodes.slider }
-        </>
-    }
-}
-
-/// The table of some nodes, with the first `there` of its items.
-fn table(group: &HeldGroup, there: usize, nodes: Range<usize>, lang: Lang) -> Html {
-    let nodes: Vec<String> = nodes.map(|place| NodeId::at(place).to_string()).collect();
+    let nodes = group.rows.first().map_or(0, |row| row.nodes.len());
+    // A table of a few items has a line for each node; any other has one for each item.
+    let stands = nodes <= LABELLED_MAX && group.stands(LETTERS);
+    let list = use_virtual_list(Axis::Down, if stands { 0 } else { group.rows.len() }, nodes, None);
+    let rows = if stands { &group.rows } else { &group.rows[list.shown.clone()] };
+    let nodes: Vec<String> = NodeId::all(nodes).map(|node| node.to_string()).collect();
     let version =
         |cell: &HeldCell| cell.version.as_ref().map(|version| html! { <small>{ version.clone() }</small> });
     let cell = |cell: &HeldCell| {
@@ -114,7 +65,6 @@ fn table(group: &HeldGroup, there: usize, nodes: Range<usize>, lang: Lang) -> Ht
             </td>
         }
     };
-    // A row's key is its place, so that a jump to other items changes the cells instead of replacing them.
     let line = |key: usize, name: &str, places: Vec<&Held>| {
         let head = std::iter::once(html! { <th key="name" scope="row">{ name.to_owned() }</th> });
         html! { <tr {key}>{ for head.chain(places.into_iter().enumerate().map(place)) }</tr> }
@@ -126,8 +76,6 @@ fn table(group: &HeldGroup, there: usize, nodes: Range<usize>, lang: Lang) -> Ht
         html! { <thead><tr>{ for head.chain(names) }</tr></thead> }
     };
     let title = group.title.get(lang);
-    let stands = nodes.len() <= LABELLED_MAX && group.stands(LETTERS);
-    let rows = &group.rows[..there.min(group.rows.len())];
     let (head, lines): (_, Vec<Html>) = if stands {
         let names = rows.iter().map(|row| row.name.clone()).collect();
         let of =
@@ -139,9 +87,16 @@ fn table(group: &HeldGroup, there: usize, nodes: Range<usize>, lang: Lang) -> Ht
         let lines = lines.map(|(place, node)| line(place, node, of(place)));
         (heads(names, title), lines.collect())
     } else {
-        let lines =
-            rows.iter().enumerate().map(|(place, row)| line(place, &row.name, row.nodes.iter().collect()));
+        let lines = list
+            .shown
+            .clone()
+            .zip(rows)
+            .map(|(place, row)| line(place, &row.name, row.nodes.iter().collect()));
         (heads(nodes.clone(), title), lines.collect())
     };
-    html! { <table class="states held-table">{ head }<tbody>{ for lines }</tbody></table> }
+    list.view(
+        "held-scroll",
+        title,
+        html! { <table class="states held-table">{ head }<tbody>{ for lines }</tbody></table> },
+    )
 }

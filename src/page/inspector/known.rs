@@ -7,16 +7,13 @@ use quorate::view::{Known, Ordering};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The most operations for which an order is searched.
-const ORDERED_MAX: usize = 20_000;
 /// Calls and answers between two looks at the clock. A few can take long if many operations overlap.
 const SLICE: usize = 10;
 
 fn begin(session: &Session) -> Option<Work<Known>> {
     let (run, scenario) = (session.run(), session.focused().scenario());
     let model = scenario.entry.model_in(&scenario.settings, run.plan(), run.end())?;
-    let is_short = run.history().operations().len() <= ORDERED_MAX;
-    let mut ordering = is_short.then(|| Ordering::new(model, run.history(), run.end()))?;
+    let mut ordering = (!session.is_large()).then(|| Ordering::new(model, run.history(), run.end()))?;
     Some(Box::new(move |session| ordering.advance(session.run().history(), SLICE)))
 }
 

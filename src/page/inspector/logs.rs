@@ -2,23 +2,22 @@
 //! epoch.
 
 use super::hue_class;
-use crate::controls::growing::{ROWS, use_growing, use_in_sight};
-use crate::controls::{Scale, Slider};
+use super::log_tools::{LogTools, cell_text, length};
+use crate::controls::{Axis, use_virtual_list};
 use crate::host::{Host, PanelProps};
 use crate::setup::ByName;
 use crate::words::{self, say};
-use quorate::model::{ArgKind, Entry, Index, Lang, NodeId, NodeSet, Op, Term};
+use quorate::model::{ArgKind, Entry, Index, Lang, NodeId, NodeSet, Term};
 use quorate::session::{Action, Selection, Session};
 use quorate::tell::Topic;
 use quorate::view::names;
 use std::collections::BTreeSet;
+use std::ops::Range;
 use wasm_bindgen::JsCast as _;
 use yew::prelude::*;
 
-/// The most columns in the page at once if there are few nodes; a slider reaches the others.
-const COLUMNS: u32 = 20;
-/// The most cells in the page at once.
-const CELLS: usize = 400;
+/// The fewest columns: a short log leaves room for later entries.
+const COLUMNS_MIN: u32 = 6;
 
 #[derive(Clone, PartialEq)]
 struct Row {
@@ -42,10 +41,6 @@ struct Cell {
 struct Grid {
     first: u32,
     last: u32,
-    /// The length of the longest log.
-    length: u32,
-    /// The most columns that are shown.
-    columns: u32,
     rows: Vec<Row>,
 }
 
@@ -91,13 +86,22 @@ fn focus_slot(event: &web_sys::Event, name: &str) {
 pub(crate) fn Logs(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
     let lang = *lang;
-    // The first column to show; `None`: the end of the logs.
-    let wanted = use_state(|| None::<u32>);
-    let grid = host.read(|session| grid(session, *wanted));
+    let (length, nodes) = host.read(|session| (length(session), session.frame().nodes.len()));
+    let columns = length.max(COLUMNS_MIN) as usize;
+    let list = use_virtual_list(Axis::Across, columns, nodes, Some(length.saturating_sub(1) as usize));
+    let grid = host.read(|session| grid(session, list.shown.clone()));
+    let found = use_state_eq(|| None::<u32>);
+    let on_found = {
+        let (list, found) = (list.clone(), found.setter());
+        Callback::from(move |index: Option<u32>| {
+            found.set(index);
+            index.into_iter().for_each(|index| list.show(index as usize - 1));
+        })
+    };
     // The corner is part of the list, as Yew does not allow elements without a key beside it.
     let corner = std::iter::once(html! { <td key="corner" class="corner" /> });
     let head = corner
-        .chain((grid.first..=grid.last).map(|index| html! { <th key={index} scope="col">{ index }</th> }));
+        .chain((grid.first..=grid.last).map(|index| html! { <th key={index} scope="col" class={classes!((*found == Some(index)).then_some("found"))}>{ index }</th> }));
     let spec = host.read(|session| session.run().spec());
     let why = host.read(|session| {
         let why = session.why().filter(|why| matches!(why.topic(), Topic::Slot(..)));
@@ -136,54 +140,22 @@ pub(crate) fn Logs(props: &PanelProps) -> Html {
         })
     };
     let (reached, slot) = asked.unwrap_or(first);
-    let there = use_growing(grid.rows.len(), ROWS).min(grid.rows.len());
-    let body = use_node_ref();
-    let sight = use_in_sight(&body, there, ROWS);
     let row = |row: &Row| {
         let (key, stop) = (row.node.0, (reached == row.node).then_some(slot));
-        // A row that is out of sight has only its name.
-        let is_whole = sight.contains(&row.node.index()) || stop.is_some();
-        let (row, first) = if is_whole {
-            (row.clone(), grid.first)
-        } else {
-            (Row { base: 0, cells: Vec::new(), ..*row }, 0)
-        };
-        html! { <Log {key} host={host.clone()} {lang} spec={ByName(spec)} {row} {first} {stop} /> }
+        html! { <Log {key} host={host.clone()} {lang} spec={ByName(spec)} row={row.clone()} first={grid.first} {stop} /> }
     };
-    let empty = grid.length == 0;
+    let empty = length == 0;
     let compacted = grid.rows.iter().any(|row| row.base > 0);
-    let long = grid.length > grid.columns;
-    let slide = {
-        let (wanted, length, columns) = (wanted.clone(), grid.length, grid.columns);
-        Callback::from(move |(first, _): (u64, u32)| {
-            let last_first = length.saturating_sub(columns) + 1;
-            wanted.set(((first as u32) < last_first).then_some(first as u32));
-        })
+    let table = html! {
+        <table class="log" onclick={ask} onkeydown={go}>
+            <thead><tr>{ for head }</tr></thead>
+            <tbody>{ for grid.rows.iter().map(row) }</tbody>
+        </table>
     };
-    let window = say(
-        words::SHOWN_WINDOW,
-        lang,
-        &[("from", &grid.first.to_string()), ("to", &grid.last.to_string()), ("n", &grid.length.to_string())],
-    );
     html! {
         <div class="logs">
-            <div class={classes!("log-scroll", (long && wanted.is_some()).then_some("from-first"))} tabindex="0" role="group" aria-label={words::LOG_OF_ALL.get(lang)}>
-                <table class="log" onclick={ask} onkeydown={go}>
-                    <thead><tr>{ for head }</tr></thead>
-                    <tbody ref={body}>{ for grid.rows.iter().take(there).map(row) }</tbody>
-                </table>
-            </div>
-            <div class={classes!("log-window", (!long).then_some("away"))}>
-                <Slider
-                    label={say(words::FROM_INDEX, lang, &[("n", &grid.first.to_string())])}
-                    value={u64::from(grid.first)}
-                    scale={Scale::Whole { least: 1, most: u64::from(grid.length.saturating_sub(grid.columns) + 1) }}
-                    text={window.clone()}
-                    on_change={slide}
-                    disabled={!long}
-                />
-                <span class="row-value">{ window }</span>
-            </div>
+            { list.view("log-scroll", words::LOG_OF_ALL.get(lang), table) }
+            <LogTools host={host.clone()} {lang} found={*found} {on_found} is_hidden={length <= COLUMNS_MIN} />
             <p class="log-why" role="status">{ why.map(|(_, text)| text).unwrap_or_default() }</p>
             <p class="hint log-legend">
                 if empty {
@@ -282,14 +254,10 @@ fn Slot(props: &SlotProps) -> Html {
     }
 }
 
-fn grid(session: &Session, wanted: Option<u32>) -> Grid {
+/// The cells of some columns, which are counted from 0.
+fn grid(session: &Session, columns: Range<usize>) -> Grid {
     let (run, frame) = (session.run(), session.frame());
-    let length = frame.nodes.iter().map(|node| node.last).max().unwrap_or(0);
-    let columns = ((CELLS / frame.nodes.len().max(1)) as u32).clamp(7, COLUMNS);
-    let last_first = length.saturating_sub(columns) + 1;
-    let first = wanted.map_or(last_first, |first| first.clamp(1, last_first));
-    // A short log leaves room for later entries.
-    let last = (first + columns - 1).min(length.max(6));
+    let (first, last) = (columns.start as u32 + 1, columns.end as u32);
     let broken: BTreeSet<(NodeId, u32)> = run
         .violations()
         .iter()
@@ -340,26 +308,7 @@ fn grid(session: &Session, wanted: Option<u32>) -> Grid {
             cell.broken |= cell.differs && cell.committed;
         }
     }
-    Grid { first, last, length, columns, rows }
-}
-
-/// A short text for an entry.
-fn cell_text(op: Op) -> String {
-    match op {
-        Op::Write { value, .. } => value.to_string(),
-        Op::Cas { value, .. } => format!("→{value}"),
-        Op::Noop
-        | Op::Read { .. }
-        | Op::ReadAt { .. }
-        | Op::Acquire { .. }
-        | Op::Prolong { .. }
-        | Op::Release { .. }
-        | Op::Pair { .. }
-        | Op::Reweigh { .. }
-        | Op::Clock { .. }
-        | Op::End { .. }
-        | Op::Tree(_) => op.to_string(),
-    }
+    Grid { first, last, rows }
 }
 
 fn cell_title(cell: &Cell, node: NodeId, index: u32, spec: &quorate::model::Spec, lang: Lang) -> String {

@@ -1,8 +1,6 @@
 //! The registers as shared memory, beside the replicas that implement them.
 
 use super::known::use_known;
-use crate::controls::growing::ROWS;
-use crate::controls::{Window, use_window};
 use crate::host::PanelProps;
 use crate::words::{self, say};
 use quorate::check::linear::Model;
@@ -28,8 +26,6 @@ pub(crate) fn Memory(props: &PanelProps) -> Html {
             Vec::new()
         }
     });
-    let Window { shown, slider, .. } =
-        use_window(cells.len(), ROWS, words::FIRST_REGISTER.get(lang).to_owned(), lang);
     if cells.is_empty() {
         return html! { <div hidden=true /> };
     }
@@ -68,8 +64,7 @@ pub(crate) fn Memory(props: &PanelProps) -> Html {
         <section class="part" aria-label={words::MEMORY_TITLE.get(lang)}>
             <h2>{ words::MEMORY_TITLE.get(lang) }</h2>
             <p class="hint">{ words::MEMORY_HINT.get(lang) }</p>
-            <ul class="memory">{ for cells[shown].iter().map(cell) }</ul>
-            { slider }
+            <ul class="memory">{ for cells.iter().map(cell) }</ul>
         </section>
     }
 }

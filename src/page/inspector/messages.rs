@@ -1,7 +1,7 @@
 //! The messages in flight as a list, because a screen reader cannot read the canvas.
 
 use super::hue_class;
-use crate::controls::{Toggle, use_window};
+use crate::controls::{Axis, Toggle, use_virtual_list};
 use crate::host::PanelProps;
 use crate::words::{self, say};
 use quorate::model::{Arg, Spec, Time, Tone, shown};
@@ -11,8 +11,8 @@ use quorate::sim::Flight;
 use quorate::view::names;
 use yew::prelude::*;
 
-/// The number of messages in the list's window; a slider reaches the others.
-const LISTED: usize = 40;
+/// The number of cells in the line of a message.
+const CELLS: usize = 5;
 
 #[component]
 pub(crate) fn Messages(props: &PanelProps) -> Html {
@@ -31,36 +31,26 @@ pub(crate) fn Messages(props: &PanelProps) -> Html {
     };
     let all = flights.len();
     let listed: Vec<&Flight> = flights.iter().filter(|flight| !routine(flight)).collect();
-    let label = say(words::FIRST_ROW, lang, &[("table", words::TAB_MESSAGES.get(lang))]);
-    let window = use_window(listed.len(), LISTED, label, lang);
     let is_chosen = |flight: &Flight| selected == Selection::Message(flight.name());
-    // The message that was chosen last comes first if the window does not have it. It stays when it is closed, as it
-    // has the focus.
-    let last = use_mut_ref(|| None);
-    if let Selection::Message(message) = selected {
-        last.replace(Some(message));
-    }
-    let is_last = |flight: &&&Flight| *last.borrow() == Some(flight.name());
-    let shown = &listed[window.shown];
-    let outside =
-        listed.iter().find(is_last).filter(|flight| !shown.iter().any(|own| own.name() == flight.name()));
+    let list = use_virtual_list(Axis::Down, listed.len(), CELLS, None);
+    let (chosen, scrolled) = (listed.iter().position(|flight| is_chosen(flight)), list.clone());
+    use_effect_with(selected, move |_| chosen.into_iter().for_each(|place| scrolled.show(place)));
     let items =
-        outside.into_iter().chain(shown).map(|flight| item(props, spec, flight, at, is_chosen(flight)));
+        listed[list.shown.clone()].iter().map(|flight| item(props, spec, flight, at, is_chosen(flight)));
     let switch = {
         let fold = fold.clone();
         Callback::from(move |on| fold.set(on))
     };
     html! {
-        <section class="part" aria-label={words::TAB_MESSAGES.get(lang)}>
+        <section class="part listing" aria-label={words::TAB_MESSAGES.get(lang)}>
             <div class="part-head">
                 <h2>{ say(words::IN_FLIGHT, lang, &[("n", &all.to_string())]) }</h2>
                 <Toggle label={words::FOLD_ROUTINE.get(lang)} on={*fold} on_switch={switch} />
             </div>
-            <div>{ window.slider }</div>
             if listed.is_empty() {
                 <p class="hint">{ words::NO_MESSAGES.get(lang) }</p>
             } else {
-                <ul class="messages">{ for items }</ul>
+                { list.view("message-scroll", words::TAB_MESSAGES.get(lang), html! { <ul class="messages">{ for items }</ul> }) }
             }
         </section>
     }

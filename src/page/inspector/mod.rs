@@ -7,6 +7,7 @@ mod figures;
 mod held;
 mod known;
 mod levels;
+mod log_tools;
 mod logs;
 mod memory;
 mod messages;
@@ -140,11 +141,7 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
             dom::focus_soon(format!("tab-{}", Tab::ALL[next].id()));
         })
     };
-    // In a later task, when the new tab has been laid out.
-    use_effect_with(tab, |tab| {
-        let id = format!("tab-{}", tab.id());
-        dom::after(30, move || dom::reveal(&id));
-    });
+    use_effect_with(tab, |tab| dom::reveal(&format!("tab-{}", tab.id())));
     let button = |which: Tab| {
         let on_tab = on_tab.clone();
         let chosen = which == tab;
@@ -189,7 +186,7 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
             }
         }
         Tab::Node => html! { <div key="node"><node::Node ..panel /></div> },
-        Tab::Messages => html! { <div key="messages"><messages::Messages ..panel /></div> },
+        Tab::Messages => html! { <div key="messages" class="fill"><messages::Messages ..panel /></div> },
         Tab::Checks => {
             html! { <div key="checks"><checks::Checks ..panel.clone() /><TryToBreak ..panel /></div> }
         }

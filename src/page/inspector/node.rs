@@ -1,8 +1,8 @@
 //! The selected node: its complete state, and what can be done to it.
 
 use super::hue_class;
+use crate::controls::Picker;
 use crate::controls::icons::{Icon, icon};
-use crate::controls::{Picker, Window, use_window};
 use crate::host::{Host, PanelProps};
 use crate::words::{self, listed, say};
 use quorate::model::{Arg, Field, Key, Lang, NodeId, Span, Spec, Value, shown};
@@ -16,8 +16,6 @@ const PUT_OFF: Span = Span::ms(100);
 /// The numbers of keys and values to choose from.
 const KEYS: u8 = 10;
 const VALUES: u32 = 26;
-/// The most fields in the page at once; a slider reaches the others.
-const FIELDS: usize = 30;
 
 struct Seen {
     spec: &'static Spec,
@@ -55,11 +53,9 @@ pub(crate) fn Node(props: &PanelProps) -> Html {
     let mut options = vec![AttrValue::from("–")];
     options.extend(NodeId::all(count).map(|node| AttrValue::from(node.to_string())));
     let chosen = seen.as_ref().map_or(0, |seen| seen.node.id.index() + 1);
-    let fields = seen.as_ref().map_or(0, |seen| seen.fields.len());
-    let window = use_window(fields, FIELDS, words::FIRST_FIELD.get(lang).to_owned(), lang);
     let body = match &seen {
         None => html! { <p class="hint">{ words::NO_NODE.get(lang) }</p> },
-        Some(seen) => details(props, seen, window),
+        Some(seen) => details(props, seen),
     };
     html! {
         <section class="part" aria-label={words::TAB_NODE.get(lang)}>
@@ -72,7 +68,7 @@ pub(crate) fn Node(props: &PanelProps) -> Html {
     }
 }
 
-fn details(props: &PanelProps, seen: &Seen, window: Window) -> Html {
+fn details(props: &PanelProps, seen: &Seen) -> Html {
     let lang = props.lang;
     let Seen { spec, node, fields, .. } = seen;
     let field = |(place, field): (usize, &Field)| {
@@ -130,8 +126,7 @@ fn details(props: &PanelProps, seen: &Seen, window: Window) -> Html {
                 { actions(props, seen) }
             }
             <h3>{ words::STATE.get(lang) }</h3>
-            <dl class="fields">{ for fields[window.shown].iter().enumerate().map(field) }</dl>
-            { window.slider }
+            <dl class="fields">{ for fields.iter().enumerate().map(field) }</dl>
         </div>
     }
 }

@@ -12,8 +12,6 @@ use quorate::sim::Operation;
 use std::collections::BTreeSet;
 use yew::prelude::*;
 
-/// The most operations for which this is computed.
-const OPERATIONS_MAX: usize = 20_000;
 /// Calls and answers between two looks at the clock.
 const SLICE: usize = 200;
 /// The most stale reads that are listed; these are the latest.
@@ -45,8 +43,8 @@ fn repeats(operations: &[Operation]) -> bool {
 impl Given {
     fn begin(session: &Session) -> Option<Work<Self>> {
         let operations = session.run().history().operations();
-        let unjudged = if operations.len() > OPERATIONS_MAX {
-            Some(words::TOO_MANY_OPERATIONS)
+        let unjudged = if session.is_large() {
+            Some(words::LARGE_LEFT_OUT)
         } else {
             (session.plays_recording() && repeats(operations)).then_some(words::recording::VALUES_REPEAT)
         };

@@ -1,17 +1,13 @@
 //! The state of each node in a protocol without logs: promised, accepted, decided.
 
 use super::hue_class;
-use crate::controls::{Window, use_window};
 use crate::host::PanelProps;
-use crate::words::{self, say};
+use crate::words;
 use quorate::check::linear::Model;
 use quorate::model::{Arg, ArgKind, Command, Inspection, Lang, NodeId, Spec, shown};
 use quorate::session::{Action, Selection, Session};
 use quorate::view::names;
 use yew::prelude::*;
-
-/// The most nodes in the page at once; a slider reaches the others.
-const NODES: usize = 25;
 
 struct Row {
     node: NodeId,
@@ -52,14 +48,11 @@ pub(crate) fn States(props: &PanelProps) -> Html {
         let select = Callback::from(move |_: MouseEvent| host.act(Action::Select(Selection::Node(node))));
         html! { <button type="button" class="plain" onclick={select}>{ node.to_string() }</button> }
     };
-    let label = say(words::FIRST_NODE, lang, &[("table", words::STATE.get(lang))]);
-    let Window { shown, slider, .. } = use_window(rows.len(), NODES, label, lang);
-    let rows = &rows[shown];
     // If only roles are left, a list is enough.
     if !(promises || accepts || decides) {
         let role =
             |row: &Row| html! { <li key={row.node.0}><b>{ name(row.node) }</b>{ " " }{ row.role }</li> };
-        return html! { <div>{ slider }<ul class="role-list" aria-label={words::STATE.get(lang)}>{ for rows.iter().map(role) }</ul></div> };
+        return html! { <ul class="role-list" aria-label={words::STATE.get(lang)}>{ for rows.iter().map(role) }</ul> };
     }
     let row = |row: &Row| {
         html! {
@@ -78,7 +71,7 @@ pub(crate) fn States(props: &PanelProps) -> Html {
             </tr>
         }
     };
-    let table = html! {
+    html! {
         <div class="log-scroll" tabindex="0" role="group" aria-label={words::STATE.get(lang)}>
             <table class="states">
                 <thead>
@@ -99,8 +92,7 @@ pub(crate) fn States(props: &PanelProps) -> Html {
                 <tbody>{ for rows.iter().map(row) }</tbody>
             </table>
         </div>
-    };
-    html! { <div>{ slider }{ table }</div> }
+    }
 }
 
 fn rows(session: &Session, lang: Lang) -> Vec<Row> {

@@ -1,133 +1,121 @@
-//! The trace, one line per event, around the moment on show. It can be searched, and saved as a file.
+//! The trace, one line per event. It follows the moment on show, and can be searched, and saved as a file.
 
-use crate::controls::{Toggle, input_value};
+use crate::controls::{Axis, Toggle, input_value, use_virtual_list};
 use crate::host::{Host, PanelProps};
 use crate::platform::dom;
-use crate::platform::sliced::next_true;
+use crate::platform::sliced::{Work, in_slices, next_true, run_key, use_sliced};
 use crate::words::{self, say};
 use quorate::ask::{Export, TraceFormat};
 use quorate::model::{Lang, Notice, Time};
-use quorate::scenario::Claim;
+use quorate::scenario::{Claim, TOLD_MAX};
 use quorate::session::{Action, Session};
-use quorate::sim::Kind;
+use quorate::sim::{Kind, Record};
 use quorate::view::Sought;
+use std::ops::Range;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-/// The number of lines before and after the middle.
-const AROUND: usize = 60;
-/// The most records that are searched for lines that are not folded away.
-const LOOKED_AT: usize = 20_000;
-/// The same for lines with the words that are sought, which takes longer.
-const LOOKED_FOR: usize = 3_000;
+/// The number of records that are searched for words between two looks at the clock.
+const SEARCHED: usize = 500;
 
-struct Line {
-    record: usize,
-    text: String,
-    past: bool,
-    notable: bool,
+/// The records that are listed: all of an ordinary run, and as many of a large one, around the record `now`. Browsers
+/// cannot scroll through many more.
+fn listed(records: usize, now: usize) -> Range<usize> {
+    const STEP: usize = TOLD_MAX / 2;
+    let first = (now / STEP * STEP).saturating_sub(STEP / 2).min(records.saturating_sub(TOLD_MAX));
+    first..records.min(first + TOLD_MAX)
 }
 
-struct Seen {
-    lines: Vec<Line>,
-    /// The first record that lies in the future.
-    now: usize,
-    count: usize,
+/// The places of the listed records, or with `fold` of those that are not routine.
+fn unfolded(session: &Session, listed: Range<usize>, fold: bool) -> Vec<usize> {
+    let (trace, spec) = (session.run().trace(), session.run().spec());
+    let is_news =
+        |record: &Record| trace.notice(record, spec) > Notice::Routine && record.kind != Kind::Written;
+    listed.filter(|place| !fold || is_news(&trace.records()[*place])).collect()
 }
 
-fn seen(session: &Session, fold: bool, middle: Option<usize>, sought: Option<&Sought>) -> Seen {
-    let (run, frame) = (session.run(), session.frame());
-    let (trace, spec) = (run.trace(), run.spec());
-    let records = trace.records();
-    let now = trace.records_until(frame.event);
-    let middle = middle.unwrap_or(now).min(records.len());
-    let kept = |place: &usize| {
-        let record = &records[*place];
-        match sought {
-            Some(sought) => sought.fits(trace, record, spec),
-            None => !fold || (trace.notice(record, spec) > Notice::Routine && record.kind != Kind::Written),
-        }
-    };
-    let reach = if sought.is_some() { LOOKED_FOR } else { LOOKED_AT };
-    let mut places: Vec<usize> = (0..middle).rev().take(reach).filter(kept).take(AROUND).collect();
-    places.reverse();
-    places.extend((middle..records.len()).take(reach).filter(kept).take(AROUND));
-    let line = |place: usize| Line {
-        record: place,
-        text: trace.line(&records[place], spec),
-        past: place < now,
-        notable: trace.notice(&records[place], spec) == Notice::Notable,
-    };
-    Seen { lines: places.into_iter().map(line).collect(), now, count: records.len() }
+/// Begins to search the listed records for words.
+fn search(mut listed: Range<usize>, sought: Sought) -> Work<Vec<usize>> {
+    let mut found = Vec::new();
+    Box::new(move |session| {
+        let (trace, spec) = (session.run().trace(), session.run().spec());
+        found.extend(
+            listed.by_ref().take(SEARCHED).filter(|place| sought.fits(trace, &trace.records()[*place], spec)),
+        );
+        listed.is_empty().then(|| std::mem::take(&mut found))
+    })
 }
 
 #[component]
 pub(crate) fn Lines(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
     let lang = *lang;
-    let fold = use_state(|| true);
-    // The line to which a person has scrolled; `None`: the present one.
-    let middle = use_state(|| None::<usize>);
-    let typed = use_state(String::new);
+    let (fold, typed) = (use_state(|| true), use_state(String::new));
     let sought = if is_claim(&typed) { None } else { Sought::read(&typed) };
-    let seen = host.read(|session| seen(session, *fold, *middle, sought.as_ref()));
-    let last_past = seen.lines.iter().rposition(|line| line.past);
-    {
-        let follow = middle.is_none();
-        use_effect_with((seen.now, follow, *fold), move |(_, follow, _)| {
-            if *follow {
-                dom::scroll_within("trace-lines", "trace-now");
-            }
-        });
-    }
-    let to = |place: Option<usize>| {
-        let middle = middle.clone();
-        Callback::from(move |_: MouseEvent| middle.set(place))
+    // `now` is the first record that lies in the future.
+    let (run, now, records) = host.read(|session| {
+        let trace = session.run().trace();
+        (run_key(session, session.run()), trace.records_until(session.frame().event), trace.records().len())
+    });
+    let (listed, is_searched) = (listed(records, now), sought.is_some());
+    let all = use_memo((run, listed.clone(), *fold), |(_, listed, fold)| {
+        host.read(|session| unfolded(session, listed.clone(), *fold))
+    });
+    let key = (listed.clone(), (*typed).clone());
+    let found = use_sliced(host, key, move |_| sought.map(|sought| search(listed, sought)));
+    let places = if is_searched { found } else { Some(all) };
+    let note = match &places {
+        None => words::TRACE_SEARCHING,
+        Some(_) if is_searched => words::TRACE_NONE,
+        Some(_) => words::TRACE_EMPTY,
     };
-    let (first, last) =
-        (seen.lines.first().map(|line| line.record), seen.lines.last().map(|line| line.record));
-    let line = |(place, line): (usize, &Line)| {
-        let record = line.record;
-        let now = Some(place) == last_past;
-        let go = {
-            let (host, middle) = (host.clone(), middle.clone());
-            Callback::from(move |_: MouseEvent| {
-                middle.set(None);
-                host.act(Action::SeekRecord(record));
-            })
-        };
+    let places = places.unwrap_or_default();
+    let past = places.partition_point(|place| *place < now);
+    let list = use_virtual_list(Axis::Down, places.len(), 1, Some(past.saturating_sub(1)));
+    let line = |row: usize| {
+        let record = places[row];
+        let (text, is_notable) = host.read(|session| {
+            let (trace, spec) = (session.run().trace(), session.run().spec());
+            let record = &trace.records()[record];
+            (trace.line(record, spec), trace.notice(record, spec) == Notice::Notable)
+        });
+        let (host, is_now) = (host.clone(), row + 1 == past);
+        let onclick = Callback::from(move |_: MouseEvent| host.act(Action::SeekRecord(record)));
         let class = classes!(
             "trace-line",
-            (!line.past).then_some("future"),
-            now.then_some("now"),
-            line.notable.then_some("notable"),
+            (row >= past).then_some("future"),
+            is_now.then_some("now"),
+            is_notable.then_some("notable"),
         );
         html! {
-            <li key={record}>
-                <button id={now.then_some("trace-now")} type="button" {class} aria-current={now.then_some("true")} onclick={go}>{ line.text.clone() }</button>
+            <li key={record} aria-posinset={(row + 1).to_string()} aria-setsize={places.len().to_string()}>
+                <button type="button" {class} aria-current={is_now.then_some("true")} {onclick}>{ text }</button>
             </li>
         }
     };
-    let back = middle.clone();
-    let switch = {
-        let fold = fold.clone();
-        Callback::from(move |on| fold.set(on))
+    let follow = {
+        let list = list.clone();
+        Callback::from(move |()| list.follow())
     };
+    let switch = {
+        let (fold, follow) = (fold.setter(), follow.clone());
+        Callback::from(move |on| {
+            fold.set(on);
+            follow.emit(());
+        })
+    };
+    let title = words::TRACE_TITLE.get(lang);
     html! {
-        <section class="part trace" aria-label={words::TRACE_TITLE.get(lang)}>
-            <Finder host={host.clone()} {lang} typed={typed.clone()} on_found={Callback::from(move |()| back.set(None))} />
+        <section class="part listing trace" aria-label={title}>
+            <Finder host={host.clone()} {lang} typed={typed.clone()} on_found={&follow} />
             <div class="part-head">
-                <span class="buttons">
-                    <button class="btn small" type="button" disabled={first.is_none_or(|first| first == 0)} onclick={to(first)}>{ words::EARLIER.get(lang) }</button>
-                    <button class="btn small" type="button" disabled={last.is_none_or(|last| last + 1 >= seen.count)} onclick={to(last)}>{ words::LATER.get(lang) }</button>
-                    <button class="btn small" type="button" disabled={middle.is_none()} onclick={to(None)}>{ words::BACK_TO_NOW.get(lang) }</button>
-                </span>
+                <button class="btn small" type="button" onclick={follow.reform(|_: MouseEvent| ())}>{ words::BACK_TO_NOW.get(lang) }</button>
                 <Toggle label={words::FOLD_ROUTINE.get(lang)} on={*fold} on_switch={switch} />
             </div>
-            if seen.lines.is_empty() {
-                <p class="hint">{ if sought.is_some() { words::TRACE_NONE_NEAR } else { words::TRACE_EMPTY }.get(lang) }</p>
+            if places.is_empty() {
+                <p class="hint">{ note.get(lang) }</p>
             } else {
-                <ol id="trace-lines" class="trace-lines">{ for seen.lines.iter().enumerate().map(line) }</ol>
+                { list.view("trace-lines", title, html! { <ol>{ for list.shown.clone().map(line) }</ol> }) }
             }
             <Save ..props.clone() />
         </section>
@@ -144,7 +132,7 @@ struct FinderProps {
     host: Host,
     lang: Lang,
     typed: UseStateHandle<String>,
-    /// Called when the playhead has gone to what was sought.
+    /// Called when something else is sought, and when the playhead has gone to it.
     on_found: Callback<()>,
 }
 
@@ -154,9 +142,10 @@ fn Finder(props: &FinderProps) -> Html {
     let FinderProps { host, lang, typed, on_found } = props.clone();
     let said = use_state(String::new);
     let oninput = {
-        let (typed, said) = (typed.setter(), said.setter());
+        let (typed, said, on_found) = (typed.setter(), said.setter(), on_found.clone());
         Callback::from(move |event: InputEvent| {
             typed.set(input_value(&event));
+            on_found.emit(());
             said.set(String::new());
         })
     };
@@ -242,7 +231,7 @@ async fn claimed(host: &Host, typed: &str, lang: Lang) -> Result<Action, String>
     next.ok_or_else(String::new)?.map(Action::Seek).ok_or_else(|| words::TRACE_NEVER.get(lang).to_owned())
 }
 
-/// The next event with some words, or the one before. Long runs are searched in several tasks.
+/// The next event with some words, or the one before.
 async fn words_found(host: &Host, typed: &str, on: bool, lang: Lang) -> Result<Action, String> {
     let nothing = || {
         say(if on { words::TRACE_NONE_LATER } else { words::TRACE_NONE_EARLIER }, lang, &[("words", typed)])
@@ -257,18 +246,12 @@ async fn words_found(host: &Host, typed: &str, on: bool, lang: Lang) -> Result<A
             trace.records_until(event.saturating_sub(1)).checked_sub(1)
         }
     });
-    while let Some(here) = from {
-        let found = host.read(|session| {
-            let run = session.run();
-            sought.find(run.trace(), run.spec(), here, on, LOOKED_FOR)
-        });
-        match found {
-            Ok(record) => return Ok(Action::SeekRecord(record)),
-            Err(next) => from = next,
-        }
-        dom::sleep(0).await;
-    }
-    Err(nothing())
+    let mut step = |session: &Session| {
+        let Some(here) = from else { return Some(None) };
+        let found = sought.find(session.run().trace(), session.run().spec(), here, on, SEARCHED);
+        found.map_err(|next| from = next).ok().map(Some)
+    };
+    in_slices(|| host.read(&mut step)).await.map(Action::SeekRecord).ok_or_else(nothing)
 }
 
 /// Buttons that save the whole trace as a file.
@@ -299,38 +282,27 @@ fn Save(props: &PanelProps) -> Html {
 }
 
 /// The number of records that are written between two looks at the clock.
-const WRITTEN: usize = 20;
-/// The time for writing in a task, in ms.
-const WRITE_MS: f64 = 12.0;
+const WRITTEN: usize = 500;
 
-/// Writes the trace in several tasks, and saves it. If the run changes meanwhile, it begins again.
+/// Writes the trace in slices, and saves it. If the run changes meanwhile, it begins again.
 async fn save(host: &Host, format: TraceFormat, ending: &str, lang: Lang) {
     let mut digest = None;
     let (mut export, pieces) = (Export::new(format, lang), js_sys::Array::new());
-    loop {
-        let goes_on = host.read(|session| {
-            let run = session.run();
-            let now = run.trace().digest();
-            if digest.replace(now).is_some_and(|before| before != now) {
-                export = Export::new(format, lang);
-                pieces.set_length(0);
-            }
-            let (start, mut piece, mut goes_on) = (dom::now_ms(), String::new(), true);
-            while goes_on && dom::now_ms() - start < WRITE_MS {
-                goes_on = export.write(run.trace(), run.spec(), WRITTEN, &mut piece);
-            }
-            // Strings would all be encoded in the last task; a blob is extended without being copied.
-            pieces.push(&piece.into());
-            if let Ok(blob) = web_sys::Blob::new_with_str_sequence(&pieces) {
-                pieces.set_length(0);
-                pieces.push(&blob);
-            }
-            goes_on || session.computing().is_some()
-        });
-        if !goes_on {
-            break;
+    let mut step = |session: &Session| {
+        let run = session.run();
+        let now = run.trace().digest();
+        if digest.replace(now).is_some_and(|before| before != now) {
+            export = Export::new(format, lang);
+            pieces.set_length(0);
         }
-        dom::sleep(0).await;
-    }
+        let mut piece = String::new();
+        let goes_on =
+            session.computing().is_some() || export.write(run.trace(), run.spec(), WRITTEN, &mut piece);
+        if !piece.is_empty() {
+            pieces.push(&piece.into());
+        }
+        (!goes_on).then_some(())
+    };
+    in_slices(|| host.read(&mut step)).await;
     let _ = dom::save_pieces(&format!("quorate-trace.{ending}"), "text/plain", &pieces);
 }

@@ -1,6 +1,5 @@
 //! The claims about the run: shown beside the checks, edited in the lesson.
 
-use crate::controls::growing::{ROWS, use_growing};
 use crate::controls::icons::{Icon, icon};
 use crate::controls::input_value;
 use crate::host::PanelProps;
@@ -13,10 +12,10 @@ use quorate::session::{Action, Edit, Session};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The scenario with the focus, the number of its claims to list now, and their results, once these are known.
+/// The scenario with the focus, and the results of its claims, once these are known.
 /// The claims are checked again only if they or the run have changed.
 #[hook]
-fn use_claims(props: &PanelProps) -> (Shown, usize, Option<Rc<Vec<Kept>>>) {
+fn use_claims(props: &PanelProps) -> (Shown, Option<Rc<Vec<Kept>>>) {
     let (scenario, run) =
         props.host.read(|session| (Rc::clone(session.focused().scenario()), run_key(session, session.run())));
     let kept: Option<Rc<Vec<Kept>>> = use_sliced(&props.host, (scenario.claims.clone(), run), |session| {
@@ -27,8 +26,7 @@ fn use_claims(props: &PanelProps) -> (Shown, usize, Option<Rc<Vec<Kept>>>) {
             census.advance(run).then(|| claims.iter().map(|claim| claim.check_by(&census, run)).collect())
         }))
     });
-    let listed = use_growing(scenario.claims.len(), ROWS);
-    (Shown(scenario), listed, kept)
+    (Shown(scenario), kept)
 }
 
 /// A claim in words, with its result.
@@ -55,8 +53,8 @@ fn line(claim: &Claim, kept: Option<&Kept>, scenario: &Shown, lang: Lang, button
 #[component]
 pub(crate) fn Claims(props: &PanelProps) -> Html {
     let lang = props.lang;
-    let (scenario, listed, kept) = use_claims(props);
-    let lines = scenario.0.claims.iter().take(listed).enumerate().map(|(place, claim)| {
+    let (scenario, kept) = use_claims(props);
+    let lines = scenario.0.claims.iter().enumerate().map(|(place, claim)| {
         let kept = kept.as_ref().and_then(|kept| kept.get(place));
         line(claim, kept, &scenario, lang, html! { <span /> })
     });
@@ -80,7 +78,7 @@ pub(crate) fn Claims(props: &PanelProps) -> Html {
 pub(super) fn ClaimEditor(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
     let lang = *lang;
-    let (scenario, listed, kept) = use_claims(props);
+    let (scenario, kept) = use_claims(props);
     // The text being typed, the index of the claim that it will replace, and why it is invalid.
     let typed = use_state(String::new);
     let place = use_state(|| None::<usize>);
@@ -93,7 +91,7 @@ pub(super) fn ClaimEditor(props: &PanelProps) -> Html {
         let name = format!("{}: {of}", name.get(lang));
         html! { <button class="btn icon-only" type="button" aria-label={name.clone()} title={name} {onclick}>{ icon(mark) }</button> }
     };
-    let lines = scenario.0.claims.iter().take(listed).enumerate().map(|(at, claim)| {
+    let lines = scenario.0.claims.iter().enumerate().map(|(at, claim)| {
         let text = claim.text(scenario.0.spec()).get(lang).to_owned();
         let change = {
             let (typed, place, complaint) = (typed.setter(), place.setter(), complaint.setter());

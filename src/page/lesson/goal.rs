@@ -3,7 +3,6 @@
 use super::field::Field;
 use super::record;
 use super::steps::rewrite;
-use crate::controls::growing::use_growing;
 use crate::controls::icons::{Icon, icon};
 use crate::controls::{NumberBox, Picker, Segments, Toggle};
 use crate::host::{Host, PanelProps};
@@ -24,11 +23,6 @@ use yew::prelude::*;
 /// them.
 const FIELDS: [&str; 8] =
     ["weights", "thresholds", "faults", "by_hand", "settings", "flaws", "network", "clients"];
-
-/// The most rows of claims that all have their options. If there are more, only the row in use has them.
-const FULL_MAX: usize = 3;
-/// The number of rows of claims that are created per task.
-const ROWS: usize = 8;
 
 /// The id of the input for the first claim.
 pub(super) const CONDITION: &str = "lesson-condition";
@@ -165,13 +159,10 @@ fn Conditions(props: &ConditionsProps) -> Html {
     let further: Rc<[Claim]> = others.iter().copied().chain(clean).collect();
     // An additional row adds a claim.
     let count = CLAIMS_MAX.min(goal.claims.len() + 1);
-    let listed = use_growing(count, ROWS);
-    let used = use_state_eq(|| None::<usize>);
-    let rows = (0..count.min(listed)).map(|row| {
-        let is_full = count <= FULL_MAX || *used == Some(row);
-        let others = is_full.then(|| Rc::clone(if row == 0 { &others } else { &further }));
+    let rows = (0..count).map(|row| {
+        let others = Rc::clone(if row == 0 { &others } else { &further });
         let claim = goal.claims.get(row).copied();
-        html! { <Condition key={row} host={host.clone()} {lang} {place} {row} {claim} {others} is_checking={census.is_none()} {nodes} used={used.setter()} /> }
+        html! { <Condition key={row} host={host.clone()} {lang} {place} {row} {claim} {others} is_checking={census.is_none()} {nodes} /> }
     });
     html! {
         <fieldset class="lesson-group">
@@ -192,22 +183,19 @@ struct ConditionProps {
     row: usize,
     /// The claim; `None` in the row that adds one.
     claim: Option<Claim>,
-    /// The claims that can be chosen instead; `None` if the row goes without its options.
-    others: Option<Rc<[Claim]>>,
+    /// The claims that can be chosen instead.
+    others: Rc<[Claim]>,
     /// Whether these claims are still being looked for.
     is_checking: bool,
     /// The number of nodes.
     nodes: usize,
-    /// Is set to the row when somebody begins to use it.
-    used: UseStateSetter<Option<usize>>,
 }
 
 /// The row of a claim.
 #[component]
 fn Condition(props: &ConditionProps) -> Html {
-    let ConditionProps { host, lang, place, row, claim, others, is_checking, nodes, used } = props;
+    let ConditionProps { host, lang, place, row, claim, others, is_checking, nodes } = props;
     let (lang, place, row, nodes, claim) = (*lang, *place, *row, *nodes, claim.as_ref());
-    let (is_full, others) = (others.is_some(), others.clone().unwrap_or_default());
     let spec = host.read(|session| session.scenario().spec());
     let text = |claim: &Claim| AttrValue::from(words::capital(claim.text(spec).get(lang)));
     let n = (row + 1).to_string();
@@ -229,7 +217,7 @@ fn Condition(props: &ConditionProps) -> Html {
         })
     };
     let on_pick = {
-        let put = put.clone();
+        let (put, others) = (put.clone(), Rc::clone(others));
         Callback::from(move |option: usize| {
             if let Some(other) = option.checked_sub(1).and_then(|option| others.get(option)) {
                 put.emit(Some(*other));
@@ -241,16 +229,12 @@ fn Condition(props: &ConditionProps) -> Html {
         let remove = Callback::from(move |_: MouseEvent| remove.emit(None));
         (
             html! { <button class="btn icon-only" type="button" aria-label={name.clone()} title={name} onclick={remove}>{ icon(Icon::Trash) }</button> },
-            html! { <Bounds claim={*claim} {nodes} {is_full} {lang} name={named(texts::TASK_CLAIM)} on_change={put.reform(Some)} /> },
+            html! { <Bounds claim={*claim} {nodes} {lang} name={named(texts::TASK_CLAIM)} on_change={put.reform(Some)} /> },
         )
     });
     let (remove, bounds) = own.unzip();
-    let enter = {
-        let used = used.clone();
-        Callback::from(move |()| used.set(Some(row)))
-    };
     html! {
-        <li onfocusin={enter.reform(|_: FocusEvent| ())} onpointerdown={enter.reform(|_: PointerEvent| ())}>
+        <li>
             <div class="lesson-answer">
                 <div class={classes!("condition", claim.is_none().then_some("unchosen"))}>
                     <span aria-hidden="true">{ first }</span>
@@ -268,8 +252,6 @@ struct BoundsProps {
     claim: Claim,
     /// The number of nodes.
     nodes: usize,
-    /// Whether all places are listed, and not only the chosen one.
-    is_full: bool,
     lang: Lang,
     /// The name of the claim for screen readers.
     name: AttrValue,
@@ -279,7 +261,7 @@ struct BoundsProps {
 /// Inputs for the place, the count and the time window of a claim.
 #[component]
 fn Bounds(props: &BoundsProps) -> Html {
-    let BoundsProps { claim, nodes, is_full, lang, name, on_change } = props;
+    let BoundsProps { claim, nodes, lang, name, on_change } = props;
     let (claim, lang) = (*claim, *lang);
     let number = |text: Text, value: Option<f64>, bound: fn(Option<f64>) -> Bound, empty: Text| {
         let on_change = on_change.clone();
@@ -292,8 +274,7 @@ fn Bounds(props: &BoundsProps) -> Html {
             </>
         }
     };
-    let mut places = claim.what.places(*nodes);
-    places.retain(|what| *is_full || *what == claim.what);
+    let places = claim.what.places(*nodes);
     let place = places.iter().position(|what| *what == claim.what).map(|chosen| {
         let options: Vec<AttrValue> = places.iter().map(|what| place_text(*what, lang).into()).collect();
         let (on_change, places) = (on_change.clone(), places.clone());

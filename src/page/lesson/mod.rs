@@ -9,11 +9,11 @@ mod goal;
 mod record;
 mod steps;
 
-use super::controls::{LETTERS_MAX, Picker};
+use super::controls::Picker;
 use super::host::PanelProps;
 use super::words::{self, lesson as texts, say};
 use crate::controls::icons::{Icon, icon};
-use crate::dialogs::gallery::use_gallery;
+
 use crate::host::mode::Mode;
 use crate::platform::dom;
 use crate::shell::app::Shown as Dialogs;
@@ -198,7 +198,7 @@ fn Next(props: &PanelProps) -> Html {
     let next = host.read(|session| session.scenario().next.clone());
     // Whether "by link" was chosen, as long as no link has been entered.
     let by_link = use_state_eq(|| false);
-    let Some(gallery) = use_gallery() else { return html! { <section class="part" /> } };
+    let gallery = quorate::scenario::gallery();
     let place = gallery.iter().position(|(id, _)| *id == next);
     let is_linked = place.is_none() && (*by_link || !next.is_empty());
     let own = [texts::NEXT_NONE, texts::NEXT_LINK].map(|text: Text| text.get(lang).to_owned());
@@ -226,9 +226,7 @@ fn Next(props: &PanelProps) -> Html {
         <section class="part" aria-label={texts::NEXT.get(lang)}>
             <h2>{ texts::NEXT.get(lang) }</h2>
             <Picker label={texts::NEXT.get(lang)} {options} {chosen} {on_pick} class="wide" />
-            if is_linked && next.len() > LETTERS_MAX {
-                <p class="hint">{ texts::NEXT_LONG.get(lang) }</p>
-            } else if is_linked {
+            if is_linked {
                 <Field id="lesson-next" label={texts::NEXT_ADDRESS.get(lang)} {lang} words={Words::new(next.clone(), next)} most={LINK_MAX} {on_write} />
             }
         </section>

@@ -108,7 +108,6 @@ pub(crate) fn focus_soon(id: String) {
     let focus = move || {
         let element = document().and_then(|document| document.get_element_by_id(&id));
         if let Some(element) = element.and_then(|element| element.dyn_into::<web_sys::HtmlElement>().ok()) {
-            wake(&element);
             let _ = element.focus();
         }
     };
@@ -182,21 +181,6 @@ pub(crate) fn late_styles() -> JsFuture {
     js_sys::Promise::all(&sheets).into()
 }
 
-/// Scrolls only the box `holder`, so that `inner` is in its middle.
-pub(crate) fn scroll_within(holder: &str, inner: &str) {
-    let find = |id: &str| document()?.get_element_by_id(id)?.dyn_into::<web_sys::HtmlElement>().ok();
-    if let (Some(holder), Some(inner)) = (find(holder), find(inner)) {
-        let (outer, inside) = (holder.get_bounding_client_rect(), inner.get_bounding_client_rect());
-        let off = inside.top() + inside.height() / 2.0 - outer.top() - outer.height() / 2.0;
-        holder.set_scroll_top(holder.scroll_top() + off as i32);
-    }
-}
-
-/// Lays the page out now, so that the next frame only has to paint it.
-pub(crate) fn lay_out() {
-    document().and_then(|document| document.document_element()).inspect(|root| _ = root.client_width());
-}
-
 /// Sets an attribute of the root element.
 pub(crate) fn set_root(name: &str, value: &str) {
     if let Some(root) = document().and_then(|document| document.document_element()) {
@@ -264,13 +248,6 @@ pub(crate) fn has_dialog() -> bool {
     has("dialog[open]")
 }
 
-/// Lets an element take the focus at once, if it is still inert because a dialog has just closed.
-pub(crate) fn wake(element: &web_sys::Element) {
-    while let Some(part) = element.closest("[inert]").ok().flatten().filter(|_| !has_dialog()) {
-        _ = part.remove_attribute("inert");
-    }
-}
-
 /// The first element that matches a selector.
 pub(crate) fn find(selector: &str) -> Option<web_sys::Element> {
     document()?.query_selector(selector).ok()?
@@ -328,14 +305,6 @@ pub(crate) fn copy(text: &str, done: impl Fn(bool) + 'static) {
     let then: Option<js_sys::Function> = then;
     if let Some(then) = then {
         let _ = then.call2(&promise, &yes, &no);
-    }
-}
-
-/// Makes a `copy` event copy this text, whatever is selected.
-pub(crate) fn copy_instead(event: &web_sys::Event, text: &str) {
-    let data = event.dyn_ref::<web_sys::ClipboardEvent>().and_then(web_sys::ClipboardEvent::clipboard_data);
-    if data.is_some_and(|data| data.set_data("text/plain", text).is_ok()) {
-        event.prevent_default();
     }
 }
 

@@ -15,8 +15,6 @@ const SLICE_MS: f64 = 4.0;
 
 /// A piece of work. Each call does a little of it, and the last one returns the result.
 pub(crate) type Work<T> = Box<dyn FnMut(&Session) -> Option<T>>;
-/// Begins the work for a complete run; `None` if there is nothing to do.
-pub(crate) type Begin<T> = fn(&Session) -> Option<Work<T>>;
 
 /// The digest of the run on show; `None` while a run is being computed.
 fn complete(session: &Session) -> Option<u64> {
@@ -59,12 +57,14 @@ pub(crate) async fn next_true(host: &Host, claim: Claim, lab: fn(&Session) -> &L
     in_slices(|| host.read(&mut step)).await
 }
 
-/// The result of the work for the present run and `key`; `None` until there is one.
+/// The result of the work for the present run and `key`; `None` until there is one. `begin` is called once the run is
+/// complete, and returns `None` if there is nothing to do.
 #[hook]
-pub(crate) fn use_sliced<K, T>(host: &Host, key: K, begin: Begin<T>) -> Option<Rc<T>>
+pub(crate) fn use_sliced<K, T, B>(host: &Host, key: K, begin: B) -> Option<Rc<T>>
 where
     K: Clone + PartialEq + 'static,
     T: 'static,
+    B: FnOnce(&Session) -> Option<Work<T>> + 'static,
 {
     let key = (host.read(complete), key);
     let result = use_state(|| None::<((Option<u64>, K), Rc<T>)>);

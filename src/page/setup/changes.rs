@@ -3,7 +3,7 @@
 
 use super::{PartProps, fold};
 use crate::controls::icons::{Icon, icon};
-use crate::controls::{NumberBox, Segments, use_window};
+use crate::controls::{NumberBox, Segments};
 use crate::words::{self, say};
 use quorate::model::{NodeId, Time};
 use quorate::quorum::{Rule, WEIGHT_MAX};
@@ -12,26 +12,18 @@ use quorate::session::{Action, Edit};
 use quorate::sim::{Change, Way};
 use yew::prelude::*;
 
-/// The most weights of a change in the page at once; a slider reaches the others.
-const WEIGHTS: usize = 9;
-/// The most weights of all changes in the page at once; another slider reaches the other changes.
-const ALL_WEIGHTS: usize = 24;
-
 #[component]
 pub(super) fn Changes(props: &PartProps) -> Html {
     let (host, scenario, lang) = (&props.host, &props.scenario.0, props.lang);
     let reconfigures = host.read(|session| session.run().reconfigures());
     let count = scenario.changes.len();
-    let most = ALL_WEIGHTS / scenario.weights.len().clamp(1, WEIGHTS);
-    let window = use_window(count, most, words::FIRST_CHANGE.get(lang).to_owned(), lang);
     let add = |by: Way| {
-        let (host, start_at) = (host.clone(), window.start_at.clone());
+        let host = host.clone();
         // A new change starts with the rule of the last one.
         let last = scenario.changes.last().map_or_else(|| scenario.rule(), |change| change.rule.clone());
         Callback::from(move |_: MouseEvent| {
             let at = host.read(|session| session.frame().at);
             let change = Change { at, by, rule: last.clone() };
-            start_at.set(count);
             host.act(Action::Edit(Edit::AddChange(change), None));
         })
     };
@@ -40,8 +32,7 @@ pub(super) fn Changes(props: &PartProps) -> Html {
     let body = html! {
         <div>
             <p class="hint">{ words::CHANGES_HELP.get(lang) }</p>
-            { window.slider }
-            <div>{ for window.shown.map(change) }</div>
+            <div>{ for (0..count).map(change) }</div>
             <div class="buttons">
                 <button class="btn small" type="button" disabled={full} onclick={add(Way::Hand)}>
                     { icon(Icon::Plus) }{ words::CHANGE_BY_HAND.get(lang) }
@@ -71,8 +62,6 @@ fn ChangeForm(props: &ChangeProps) -> Html {
     let &ChangeProps { part: ref props, place, reconfigures } = props;
     let (host, scenario, lang) = (&props.host, &props.scenario.0, props.lang);
     let name = say(words::CHANGE_N, lang, &[("n", &(place + 1).to_string())]);
-    let label = say(words::FIRST_NODE, lang, &[("table", &name)]);
-    let nodes = use_window(scenario.weights.len(), WEIGHTS, label, lang);
     let Some(change) = scenario.changes.get(place) else { return html! { <div /> } };
     let set = {
         let host = host.clone();
@@ -137,8 +126,7 @@ fn ChangeForm(props: &ChangeProps) -> Html {
             if reconfigures || !by_hand {
                 <Segments label={name.clone()} options={ways} chosen={Some(usize::from(!by_hand))} on_pick={way} />
             }
-            <div class="change-weights">{ for nodes.shown.map(NodeId::at).map(weight) }</div>
-            { nodes.slider }
+            <div class="change-weights">{ for scenario.nodes().map(weight) }</div>
             <button class="text-button" type="button" onclick={remove}>{ words::REMOVE_CHANGE.get(lang) }</button>
         </fieldset>
     }

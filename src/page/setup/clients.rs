@@ -2,7 +2,7 @@
 
 use super::{PartProps, fold};
 use crate::controls::icons::{Icon, icon};
-use crate::controls::{NumberBox, Picker, RangeSlider, Scale, Segments, Slider, Toggle, use_window};
+use crate::controls::{NumberBox, Picker, RangeSlider, Scale, Segments, Slider, Toggle};
 use crate::words::{self, say};
 use quorate::model::{NodeId, Span, SpanRange, Time};
 use quorate::scenario::CLIENTS_MAX;
@@ -12,22 +12,15 @@ use yew::prelude::*;
 
 /// The end of the sliders for pauses, rates and retries, in µs, unless a greater value is set.
 const SLIDER_MOST: u64 = 2_000_000;
-/// The most elements of all forms together; a slider reaches the other clients.
-const ELEMENTS: usize = 450;
-/// The elements of a form, apart from the nodes in its list of targets.
-const ELEMENTS_EACH: usize = 70;
 
 #[component]
 pub(super) fn Clients(props: &PartProps) -> Html {
     let (scenario, lang) = (&props.scenario.0, props.lang);
     let plans = &scenario.clients;
-    let most = ELEMENTS / (ELEMENTS_EACH + scenario.weights.len());
-    let window = use_window(plans.len(), most, words::FIRST_CLIENT.get(lang).to_owned(), lang);
     let add = {
         let (host, plans) = (props.host.clone(), plans.clone());
         Callback::from(move |_: MouseEvent| {
             let mut plans = plans.clone();
-            window.start_at.set(plans.len());
             plans.push(plans.last().cloned().unwrap_or_default());
             host.act(Action::Edit(Edit::Clients(plans), None));
         })
@@ -37,8 +30,7 @@ pub(super) fn Clients(props: &PartProps) -> Html {
     let body = html! {
         <div>
             <div>{ none }</div>
-            { window.slider }
-            <div>{ for window.shown.map(|place| html! { <Client key={place} part={props.clone()} {place} /> }) }</div>
+            <div>{ for (0..plans.len()).map(|place| html! { <Client key={place} part={props.clone()} {place} /> }) }</div>
             <button class="btn small" type="button" disabled={plans.len() >= CLIENTS_MAX} onclick={add}>
                 { icon(Icon::Plus) }{ words::ADD_CLIENT.get(lang) }
             </button>

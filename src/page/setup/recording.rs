@@ -42,8 +42,6 @@ pub(crate) async fn open(host: Host, file: web_sys::File) {
         host.notify(texts::READING_RECORDING.get(lang));
     }
     let read = read(&file, lang).await;
-    // The first events are computed in a task of their own.
-    dom::sleep(0).await;
     match read {
         Ok(scenario) if host.read(|session| Rc::ptr_eq(session.opened(), &before)) => {
             host.act(Action::Open(Box::new(scenario), None));
@@ -62,7 +60,6 @@ async fn read(file: &web_sys::File, lang: Lang) -> Result<Scenario, String> {
         let bytes = piece(file, from).await.ok_or(words::UNREADABLE.get(lang))?;
         feed(&mut reader, &bytes).map_err(refusal)?;
     }
-    dom::sleep(0).await;
     finish(reader).map_err(refusal)
 }
 

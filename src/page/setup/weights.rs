@@ -3,7 +3,6 @@
 use super::PartProps;
 use super::systems::{Drawn, Systems, back_to_votes};
 use super::verdict::Verdict;
-use crate::controls::growing::use_in_sight;
 use crate::controls::{NumberBox, Scale, Slider};
 use crate::host::Host;
 use crate::platform::dom;
@@ -15,9 +14,6 @@ use quorate::scenario::Scenario;
 use quorate::session::{Action, Edit};
 use quorate::task::Varied;
 use yew::prelude::*;
-
-/// The number of rows that are in sight in a long list.
-const ROWS: usize = 10;
 
 #[component]
 pub(super) fn Weights(props: &PartProps) -> Html {
@@ -37,26 +33,14 @@ pub(super) fn Weights(props: &PartProps) -> Html {
         (None, false) => words::WEIGHTS_ONLY,
     };
     let title = title.get(lang);
-    let (list, focused) = (use_node_ref(), use_state_eq(|| None));
-    let sight =
-        use_in_sight(&list, if scenario.quorums.is_some() { 0 } else { scenario.weights.len() }, ROWS);
     let what_if = use_context::<WhatIf>();
     let node_row = |node: NodeId| {
         let weight = scenario.weights.get(node.index()).copied().unwrap_or(0);
-        // The Tab key enters the list at one of its ends.
-        let is_end = node.index() == 0 || node.index() + 1 == scenario.weights.len();
-        if !(sight.contains(&node.index()) || is_end || *focused == Some(node)) {
-            return html! { <div key={node.0} class="row weight-row">{ format!("{node} ×{weight}") }</div> };
-        }
         let power = decides.then(|| PowerProps {
             text: power_text(&node.to_string(), node, &powers, scenario, lang).into(),
             share: strictest(&powers, node, scenario),
         });
-        let (focused, held) = (focused.setter(), hold(what_if.as_ref(), Varied::Weight(node), (0, most)));
-        let onfocusin = Callback::from(move |event: FocusEvent| {
-            focused.set(Some(node));
-            held.iter().for_each(|held| held.emit(event.clone()));
-        });
+        let onfocusin = hold(what_if.as_ref(), Varied::Weight(node), (0, most));
         html! {
             <div key={node.0} class="row weight-row" {onfocusin} onfocusout={let_go(what_if.as_ref())}>
                 <Weight host={host.clone()} {lang} {node} {weight} {most} {power} />
@@ -111,7 +95,7 @@ pub(super) fn Weights(props: &PartProps) -> Html {
             if scenario.quorums.is_some() {
                 <Drawn ..props.clone() />
             } else {
-                <div ref={list} class={classes!("weight-list", many.then_some("many"))} tabindex={many.then_some("0")} role="group" aria-label={title}>
+                <div  class={classes!("weight-list", many.then_some("many"))} tabindex={many.then_some("0")} role="group" aria-label={title}>
                     { for scenario.nodes().map(node_row) }
                 </div>
                 <div class="thresholds">{ for scenario.spec().phases.iter().enumerate().map(phase_row) }</div>

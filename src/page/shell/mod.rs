@@ -2,9 +2,11 @@
 
 pub(crate) mod address;
 pub(crate) mod app;
+mod frames;
 pub(crate) mod header;
 pub(crate) mod keys;
-pub(crate) mod letters;
+
 pub(crate) mod menu;
 pub(crate) mod nav;
 pub(crate) mod opening;
+mod review;

@@ -3,7 +3,6 @@
 
 use crate::host::mode::field;
 use crate::platform::dom;
-use crate::platform::sliced::in_slices;
 use crate::platform::storage::{self, Kept};
 use crate::words::{self, say};
 use quorate::catalogue::PROTOCOLS;
@@ -14,9 +13,6 @@ use quorate::session::{Action, Session, Starting};
 /// A scenario, and the moment at which it is opened.
 type Found = (Scenario, Option<Time>);
 
-/// The actions that continue earlier work, and the function that carries them out: the first download lacks it.
-type Resumed = (Vec<Action>, fn(&mut Session, Action));
-
 /// The session at the start, and a sentence if something else could not be opened.
 pub(crate) struct Opened {
     pub(crate) session: Session,
@@ -25,43 +21,8 @@ pub(crate) struct Opened {
     pub(crate) complaint: Option<String>,
 }
 
-/// The same before anything is computed.
-pub(crate) struct Opening {
-    found: Found,
-    resumed: Option<Resumed>,
-    asked: bool,
-    complaint: Option<String>,
-}
-
-impl Opening {
-    /// Opens the session in this task.
-    pub(crate) fn at_once(self) -> Opened {
-        let (starting, finish) = self.start();
-        finish(starting)
-    }
-
-    /// Opens the session in several tasks, as code that runs for the first time is slow.
-    pub(crate) async fn in_slices(self) -> Opened {
-        dom::sleep(0).await;
-        let (mut starting, finish) = self.start();
-        dom::sleep(0).await;
-        in_slices(|| (!starting.advance()).then_some(())).await;
-        let opened = finish(starting);
-        dom::sleep(0).await;
-        opened
-    }
-
-    fn start(self) -> (Starting, impl FnOnce(Starting) -> Opened) {
-        let Self { found: (scenario, at), resumed, asked, complaint } = self;
-        let finish = move |starting: Starting| {
-            let mut session = starting.finish();
-            if let Some((actions, apply)) = resumed {
-                actions.into_iter().for_each(|action| apply(&mut session, action));
-            }
-            Opened { session, asked, complaint }
-        };
-        (Starting::new(scenario, at, dom::now_ms), finish)
-    }
+fn start((scenario, at): Found) -> Session {
+    Starting::new(scenario, at, dom::now_ms).finish()
 }
 
 /// The fragment of the address, with its `#`.
@@ -75,11 +36,11 @@ pub(crate) fn is_first_visit() -> bool {
 }
 
 /// The first scenario of the gallery; `None` if there is no protocol.
-pub(crate) fn first() -> Option<Opening> {
+pub(crate) fn first() -> Option<Opened> {
     let entry = PROTOCOLS.first()?;
     let known = entry.scenarios.first().and_then(|(id, _)| read(id));
     let scenario = known.unwrap_or_else(|| Scenario::plain(entry, 5));
-    Some(Opening { found: (scenario, None), resumed: None, asked: false, complaint: None })
+    Some(Opened { session: start((scenario, None)), asked: false, complaint: None })
 }
 
 /// The original of the scenario in the address, if that is a changed copy.
@@ -99,11 +60,12 @@ pub(crate) fn task(fragment: &str) -> Option<Action> {
     beat("goal").map(Action::Try).or_else(|| beat("record").map(Action::RecordOn))
 }
 
-/// The scenario to open at the start, given what the address names; `None` if there is no protocol.
-pub(crate) fn opening(named: Result<Option<Found>, Refusal>, lang: Lang) -> Option<Opening> {
+/// The session at the start, given what the address names; `None` if there is no protocol.
+pub(crate) fn opening(named: Result<Option<Found>, Refusal>, lang: Lang) -> Option<Opened> {
     let resumed = |found, original: Option<Box<Scenario>>, task: Option<Action>, asked, complaint| {
-        let actions = original.map(Action::MadeFrom).into_iter().chain(task).collect();
-        Some(Opening { found, resumed: Some((actions, Session::apply)), asked, complaint })
+        let mut session = start(found);
+        original.map(Action::MadeFrom).into_iter().chain(task).for_each(|action| session.apply(action));
+        Some(Opened { session, asked, complaint })
     };
     let mut complaint = None;
     match named {
@@ -122,5 +84,5 @@ pub(crate) fn opening(named: Result<Option<Found>, Refusal>, lang: Lang) -> Opti
         }
         None => {}
     }
-    Some(Opening { complaint, ..first()? })
+    Some(Opened { complaint, ..first()? })
 }

@@ -2,24 +2,17 @@
 
 use super::labs::name;
 use crate::host::{Host, PanelProps};
-use crate::platform::dom::Timeout;
-use crate::words::{compare as texts, say, span};
+use crate::words::{LARGE_LEFT_OUT, compare as texts, say, span};
 use quorate::compare::{Bucket, Deeds};
 use quorate::draw::round;
 use quorate::model::{Lang, Span, Text, Time};
 use quorate::session::{Lab, Session, Side};
-use quorate::sim::Kind;
-use std::rc::Rc;
 use yew::prelude::*;
 
 /// The most bars side by side.
 const BARS_MAX: u64 = 60;
 /// The possible lengths of time for a bar, in ms.
 const LENGTHS_MS: [u64; 12] = [10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 60_000];
-/// The most requests that are counted, as more would take too long.
-const REQUESTS_MAX: usize = 15_000;
-/// The same for their calls: a client that gets no answer repeats its request again and again.
-const CALLS_MAX: usize = 60_000;
 /// The height of a full bar, in its own units.
 const HIGH: f64 = 24.0;
 
@@ -33,41 +26,31 @@ const COUNTS: [Count; 4] = [
     (texts::COL_LOST, "lost", |bucket| bucket.lost),
 ];
 
-/// The outcomes of a complete run. They are recomputed only for another trace.
-#[derive(Clone)]
+/// The outcomes of a complete run.
 struct Counted {
-    trace: u64,
-    /// `None` if there are too many calls.
-    deeds: Option<Rc<Deeds>>,
-    bars: Rc<Vec<Bucket>>,
+    deeds: Deeds,
+    bars: Vec<Bucket>,
 }
 
 #[component]
 pub(crate) fn DeedStrip(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
     let lang = *lang;
-    let known = use_mut_ref(|| [None::<Counted>, None]);
     let (now, end) = host.read(|session| (session.frame().at, Time(session.scenario().duration.0.max(1))));
     let length = length(end);
-    let outdated = host.read(|session| {
-        let is_due = |side: &Side| is_outdated(session, *side, known.borrow()[*side as usize].as_ref());
-        let side = [Side::First, Side::Second].into_iter().find(is_due)?;
-        Some((side, session.lab(side)?.run().trace().digest()))
+    let known = use_mut_ref(|| [None::<Counted>, None]);
+    // While runs are being computed the old ones stay on show, and so do their outcomes.
+    let counted = use_mut_ref(|| [None::<u64>, None]);
+    host.read(|session| {
+        for side in [Side::First, Side::Second].into_iter().filter(|_| session.computing().is_none()) {
+            let run = session.lab(side).filter(|_| !session.is_large()).map(Lab::run);
+            let digest = run.map(|run| run.trace().digest());
+            if std::mem::replace(&mut counted.borrow_mut()[side as usize], digest) != digest {
+                known.borrow_mut()[side as usize] =
+                    run.map(Deeds::of).map(|deeds| Counted { bars: deeds.buckets(length, end), deeds });
+            }
+        }
     });
-    {
-        // Each lab is counted in a task of its own.
-        let (host, known, again) = (host.clone(), known.clone(), use_force_update());
-        use_effect_with(outdated, move |outdated| {
-            let wait = outdated.map(|(side, _)| {
-                Timeout::new(0, move || {
-                    let counted = host.read(|session| session.lab(side).map(|lab| count(lab, length, end)));
-                    known.borrow_mut()[side as usize] = counted;
-                    again.force_update();
-                })
-            });
-            || drop(wait)
-        });
-    }
     let known = known.borrow();
     let most = known.iter().flatten().flat_map(|counted| counted.bars.iter()).map(tallest).max().unwrap_or(0);
     let row =
@@ -96,23 +79,6 @@ fn tallest(bucket: &Bucket) -> u32 {
     bucket.answered.max(bucket.refused)
 }
 
-/// Whether the run of a lab is complete, and another one than the one that was counted.
-fn is_outdated(session: &Session, side: Side, counted: Option<&Counted>) -> bool {
-    let lab = session.lab(side).filter(|lab| session.computing().is_none() && !is_many(lab));
-    lab.is_some_and(|lab| counted.is_none_or(|counted| counted.trace != lab.run().trace().digest()))
-}
-
-fn count(lab: &Lab, length: Span, end: Time) -> Counted {
-    let trace = lab.run().trace();
-    let deeds = trace.of_kind(Kind::Call).nth(CALLS_MAX).is_none().then(|| Rc::new(Deeds::of(lab.run())));
-    let bars = deeds.as_ref().map(|deeds| deeds.buckets(length, end)).unwrap_or_default();
-    Counted { trace: trace.digest(), deeds, bars: Rc::new(bars) }
-}
-
-fn is_many(lab: &Lab) -> bool {
-    lab.run().history().operations().len() > REQUESTS_MAX
-}
-
 fn row(
     host: &Host,
     side: Side,
@@ -122,9 +88,9 @@ fn row(
     lang: Lang,
 ) -> Html {
     let name = host.read(|session| name(session, side, lang));
-    let many = host.read(|session| session.lab(side).is_some_and(is_many));
-    let Some(Counted { deeds: Some(deeds), bars, .. }) = counted.filter(|_| !many) else {
-        let why = if many || counted.is_some() { texts::STRIP_MANY } else { texts::STRIP_WAITS };
+    let is_large = host.read(Session::is_large);
+    let Some(Counted { deeds, bars }) = counted.filter(|_| !is_large) else {
+        let why = if is_large { LARGE_LEFT_OUT } else { texts::STRIP_WAITS };
         return html! { <div class="deeds-row"><b>{ name }</b><span class="faint">{ why.get(lang) }</span></div> };
     };
     let sums = deeds.until(now);

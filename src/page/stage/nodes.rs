@@ -2,7 +2,6 @@
 
 use crate::canvas::shapes::{element, elements};
 use crate::canvas::words;
-use crate::controls::growing::use_following;
 use quorate::draw;
 use quorate::model::{Lang, NodeId};
 use quorate::view::{NodeMark, Ring};
@@ -12,9 +11,6 @@ use yew::prelude::*;
 /// The most nodes that can each be reached with Tab; in larger clusters only one can, and the arrow keys
 /// reach the others.
 const STOPS_MAX: usize = 12;
-
-/// The number of nodes that are created or changed per task.
-const AT_ONCE: usize = 26;
 
 /// A click on a node, or the same by keyboard.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -39,7 +35,6 @@ pub(super) struct NodesProps {
 #[component]
 pub(super) fn Nodes(props: &NodesProps) -> Html {
     let NodesProps { ring, marks, chosen, lang, ask, weigh } = props;
-    let marks = use_following(marks, AT_ONCE);
     let many = marks.len() > STOPS_MAX;
     let stop = chosen.unwrap_or(NodeId(0));
     // In a large cluster most nodes have nothing around them.

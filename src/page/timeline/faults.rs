@@ -23,10 +23,7 @@ const LEAST: Span = Span::ms(1);
 const GRIP: f64 = 5.0;
 /// Half the smallest width of the handle that moves the whole window, in px.
 const BODY: f64 = 6.0;
-/// The most faults whose windows all have a label and edges to drag. In a longer list only the selected window has them,
-/// as a change of colours or language restyles every element.
-const DETAILED_MAX: usize = 40;
-/// The most boxes of a detailed window that are elements of their own, with round corners.
+/// The most boxes of a window that are elements of their own, with round corners.
 const ROUND_MAX: usize = 4;
 
 /// The part of a window that is being dragged.
@@ -182,11 +179,10 @@ pub(super) fn Window(props: &WindowProps) -> Html {
             }
         })
     };
-    let is_detailed = *chosen || planned.0.faults.len() <= DETAILED_MAX;
     let panes = mark.panes.as_slice();
     // A fault that hits no node has no box, but can still be reached by keyboard.
     let first = panes.first().unwrap_or(&Pane { x: 0.0, y: 0.0, width: 0.0, height: 0.0 });
-    let handles = handles(first).into_iter().filter(|(part, ..)| is_detailed || *part == Part::Body);
+    let handles = handles(first);
     let class = classes!(mark.class.clone(), chosen.then_some("chosen"));
     let from = fault.as_ref().map_or(0, |planned| planned.fault.from.0 / 1_000);
     html! {
@@ -205,16 +201,14 @@ pub(super) fn Window(props: &WindowProps) -> Html {
             onpointerup={drop.clone()}
             onpointercancel={drop}
         >
-            if is_detailed { <title>{ &mark.name }</title> }
-            if panes.len() <= if is_detailed { ROUND_MAX } else { 1 } {
+            <title>{ &mark.name }</title>
+            if panes.len() <= ROUND_MAX {
                 { for panes.iter().map(|pane| element(draw::pane(mark, pane))) }
             } else {
                 <path class="fault-body" d={boxes(panes, first.x, first.width)} />
             }
-            if is_detailed {
-                { text(mark, first, place == 0 && planned.0.recording.is_none(), lanes.scale, *lang) }
-                <path class="fault-grips" d={panes.iter().map(grips).collect::<String>()} />
-            }
+            { text(mark, first, place == 0 && planned.0.recording.is_none(), lanes.scale, *lang) }
+            <path class="fault-grips" d={panes.iter().map(grips).collect::<String>()} />
             <>{ for handles.map(|(part, class, x, width)| html! {
                 <path key={class} {class} d={boxes(panes, x, width)} onpointerdown={hold(part)} />
             }) }</>

@@ -15,7 +15,6 @@ pub(crate) mod what_if;
 use crate::canvas::shapes::{element, elements};
 use crate::canvas::surface::{Size, use_size};
 use crate::canvas::words;
-use crate::controls::growing::use_growing;
 use crate::host::{Host, PanelProps};
 use crate::platform::dom;
 use crate::setup::Shown;
@@ -28,7 +27,6 @@ use quorate::model::{Lang, NodeId, Time};
 use quorate::session::{Action, Selection, Session};
 use quorate::view::{Lanes, WindowMark};
 use scrub::{Hold, Scrub, use_wheel};
-use std::ops::Range;
 use std::rc::Rc;
 use strip::Strip;
 use transport::{Transport, Zoom};
@@ -38,10 +36,6 @@ use yew::prelude::*;
 const ZOOM_STEP: f64 = 0.5;
 /// The most violations that get a flag.
 const FLAGS_MAX: usize = 12;
-/// The number of windows of faults that are created per task.
-const AT_ONCE: usize = 30;
-/// Only lanes that are in sight, or this near to it, have a name in the page, in px.
-const NAMES_STEP: f64 = 120.0;
 
 #[component]
 pub(crate) fn Timeline(props: &PanelProps) -> Html {
@@ -50,8 +44,6 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
     let strip = use_mut_ref(Strip::default);
     let (field, scroll, tip) = (use_node_ref(), use_node_ref(), use_node_ref());
     let Size { width, height, letters } = use_size(&scroll);
-    // The distance by which the lanes are scrolled, in steps of `NAMES_STEP`.
-    let steps = use_state_eq(|| 0.0);
     let window = use_state_eq(|| None::<(f64, f64)>);
 
     let (whole, nodes, opened) = host.read(|session| {
@@ -61,7 +53,6 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
     });
     let (faults, fault) =
         host.read(|session| (session.focused().scenario().faults.len(), session.selection().fault()));
-    let there = use_growing(faults, AT_ONCE);
     {
         // Another scenario is shown as a whole at first.
         let window = window.setter();
@@ -75,7 +66,6 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
     let marks = use_memo((scenario, lanes, lang), |(Shown(scenario), lanes, lang)| {
         faults::marks(scenario, lanes, *lang)
     });
-    let named = (*steps - 1.0) * NAMES_STEP..(*steps + 1.0) * NAMES_STEP + height;
 
     {
         let (strip, window, host) = (strip.clone(), window.setter(), host.clone());
@@ -97,9 +87,8 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
     {
         let (strip, host, colours) = (strip.clone(), host.clone(), host.colours());
         let zoomed = window.filter(|(_, until)| *until <= whole);
-        use_effect_with((lanes, height, lang, colours), move |(lanes, height, lang, _)| {
+        use_effect_with((lanes, lang, colours), move |(lanes, lang, _)| {
             let mut strip = strip.borrow_mut();
-            strip.sight.1 = *height;
             strip.lanes = (lanes.width > 0.0).then_some(*lanes);
             strip.window = zoomed;
             strip.lang = *lang;
@@ -158,14 +147,8 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
         Callback::from(move |_: PointerEvent| dom::set_property(&tip, "opacity", "0"))
     };
     let onscroll = {
-        let (strip, host, scroll, tip) = (strip.clone(), host.clone(), scroll.clone(), tip.clone());
-        Callback::from(move |_: Event| {
-            dom::set_property(&tip, "opacity", "0");
-            let scrolled = scroll.cast::<web_sys::Element>().map_or(0, |scroll| scroll.scroll_top());
-            strip.borrow_mut().sight.0 = f64::from(scrolled);
-            steps.set((f64::from(scrolled) / NAMES_STEP).round());
-            host.repaint();
-        })
+        let tip = tip.clone();
+        Callback::from(move |_: Event| dom::set_property(&tip, "opacity", "0"))
     };
     let refs = strip.borrow();
     let (canvas, probe) = (refs.canvas.clone(), refs.probe.clone());
@@ -192,7 +175,7 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
                     <div class="pic-rows">
                         <canvas class="pic-bars" ref={canvas} aria-hidden="true"></canvas>
                         <div class="pic-clip"><div class="pic-future" ref={future}></div></div>
-                        { rows(host, &lanes, named, (&marks, there), parted, lang) }
+                        { rows(host, &lanes, &marks, parted, lang) }
                     </div>
                 </div>
                 { playhead(host, &head, lang) }
@@ -273,15 +256,8 @@ fn axis(host: &Host, lanes: &Lanes, lang: Lang) -> Html {
     }
 }
 
-/// The names of the lanes at the heights `named`, and the windows of the first faults.
-fn rows(
-    host: &Host,
-    lanes: &Lanes,
-    named: Range<f64>,
-    (marks, there): (&[WindowMark], usize),
-    parted: Option<Time>,
-    lang: Lang,
-) -> Html {
+/// The names of the lanes , and the windows of the faults.
+fn rows(host: &Host, lanes: &Lanes, marks: &[WindowMark], parted: Option<Time>, lang: Lang) -> Html {
     let (scenario, weights_now, end, selection, breaks) = host.read(|session| {
         let run = session.run();
         let broken = run.violations().iter().take(FLAGS_MAX).map(|broken| (lanes.x(broken.at), false));
@@ -314,7 +290,7 @@ fn rows(
                     </clipPath>
                 </defs>
                 <g class="pic-names" font-size={round(draw::name_size(lanes))} aria-hidden="true">
-                    { for weights_now.iter().zip(NodeId::all(lanes.nodes)).filter(|(_, id)| named.contains(&lanes.y(*id))).map(|(weight, id)| html! {
+                    { for weights_now.iter().zip(NodeId::all(lanes.nodes)).map(|(weight, id)| html! {
                         <Name key={id.index()} lanes={*lanes} node={id} weight={*weight} is_chosen={node == Some(id)} />
                     }) }
                 </g>
@@ -325,7 +301,7 @@ fn rows(
                     }
                 </g>
                 <g clip-path="url(#pic-lanes-clip)" role="group" aria-label={words::FAULTS.get(lang)}>
-                    { for marks.iter().take(there).map(|mark| {
+                    { for marks.iter().map(|mark| {
                         let place = mark.place;
                         html! {
                             <Window

@@ -17,8 +17,6 @@ const PAGE_AT: f64 = 0.9;
 const PAGE_TO: f64 = 0.12;
 /// A position at which the playhead is invisible, in px.
 const OUT_OF_SIGHT: f64 = -40.0;
-/// The height of the lanes above and below those in sight that are painted as well, in px.
-const MARGIN: f64 = 200.0;
 
 /// The state that is kept from frame to frame.
 #[derive(Default)]
@@ -31,8 +29,6 @@ pub(super) struct Strip {
     pub(super) lanes: Option<Lanes>,
     /// The window; `None`: the whole run.
     pub(super) window: Option<(f64, f64)>,
-    /// The distance by which the lanes are scrolled, and the height that is in sight, in px.
-    pub(super) sight: (f64, f64),
     pub(super) palette: Palette,
     surface: Option<Surface>,
     history: History,
@@ -58,7 +54,6 @@ struct Followed {
 #[derive(Clone, Copy, PartialEq)]
 struct Drawn {
     lanes: Lanes,
-    band: (f64, f64),
     digest: u64,
     computed: Time,
     lang: Lang,
@@ -76,9 +71,7 @@ impl Strip {
             self.surface = Surface::of(&self.canvas);
             self.drawn = None;
         }
-        let band @ (top, height) = self.band(&lanes);
-        let drawn =
-            Drawn { lanes, band, digest: run.trace().digest(), computed: run.computed(), lang: self.lang };
+        let drawn = Drawn { lanes, digest: run.trace().digest(), computed: run.computed(), lang: self.lang };
         self.is_behind = self.drawn != Some(drawn) && !self.history.follow_some(run, History::SLICE);
         if self.drawn != Some(drawn)
             && !self.is_behind
@@ -86,19 +79,16 @@ impl Strip {
         {
             let bars = Bars {
                 lanes: &lanes,
-                band: top..top + height,
+                band: 0.0..lanes.height(),
                 history: &self.history,
                 trace: run.trace(),
                 spec: run.spec(),
                 lang: self.lang,
             };
-            surface.clear(lanes.width, height);
-            dom::set_property(&self.canvas, "top", &format!("{top}px"));
-            dom::set_property(&self.canvas, "height", &format!("{height}px"));
+            surface.clear(lanes.width, lanes.height());
             let canvas = &surface.pen;
             // Clips the lanes, so that nothing covers the names.
             canvas.save();
-            let _ = canvas.translate(0.0, -top);
             canvas.begin_path();
             canvas.rect(lanes.left - 1.0, 0.0, lanes.width - lanes.left + 1.0, lanes.height());
             canvas.clip();
@@ -108,15 +98,6 @@ impl Strip {
         }
         self.move_head(&lanes, session.frame().at);
         self.turn_page(session, &lanes)
-    }
-
-    /// The top and the height of the part of the lanes that is painted: what is in sight, with a margin for
-    /// scrolling. It moves in steps of that margin.
-    fn band(&self, lanes: &Lanes) -> (f64, f64) {
-        let (scrolled, height) = self.sight;
-        let step = (scrolled.min(lanes.height() - height) / MARGIN).round() * MARGIN;
-        let top = (step - MARGIN).max(0.0);
-        (top, (step + height + MARGIN).max(height).min(lanes.height()) - top)
     }
 
     /// Moves the playhead and the veil over the future. Outside the window the playhead is hidden, and the

@@ -12,9 +12,6 @@ use yew::prelude::*;
 
 /// The number of steps on the speed slider.
 const STEPS: f64 = 200.0;
-/// The shortest time between two readings of the clock while the run plays, in ms. Nobody can read them faster, and
-/// each has the whole page laid out and painted.
-const CLOCK_MS: f64 = 100.0;
 
 /// The actions of the zoom buttons.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -75,15 +72,7 @@ pub(super) fn Transport(props: &TransportProps) -> Html {
         let (host, time, speed, track) = (host.clone(), time.clone(), speed.clone(), track.clone());
         use_effect_with((host.clone(), lang), move |_| {
             let shown = std::cell::RefCell::new((None::<Time>, String::new()));
-            let (written, again) = (std::cell::Cell::new(f64::MIN), host.clone());
             let painter = move |session: &Session| {
-                let now_ms = dom::now_ms();
-                let is_new = shown.borrow().0 != Some(clock(session));
-                if is_new && session.playback().playing && now_ms - written.get() < CLOCK_MS {
-                    // The narrator may hold the run at this moment.
-                    return again.repaint();
-                }
-                written.set(now_ms);
                 let mut shown = shown.borrow_mut();
                 let at = clock(session);
                 if shown.0 != Some(at) {

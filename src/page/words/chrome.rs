@@ -43,6 +43,8 @@ super::words! {
     KEYS_HELP: "Keyboard shortcuts";
     COMPUTING: "Computing… {n} %";
     CUT_SHORT: "Too large: this run stops at {at}.";
+    LARGE_RUN: "This is a large run: over 200,000 trace records. It plays and is checked as usual, but its story, its goals and the statistics of its requests are left out.";
+    LARGE_LEFT_OUT: "Left out in a large run.";
     CLOSE: "Close";
     SKIP: "Skip to the timeline";
     SETUP: "Setup";
@@ -83,7 +85,6 @@ super::words! {
     AT_MOMENT: "Open at {at}";
     COPY: "Copy";
     COPIED: "Copied";
-    COPY_CUT: "This is only the beginning of a long text. Copying takes all of it.";
     COPY_FAILED: "Copying was refused; select the text and copy it by hand.";
     ELEMENT: "For your page";
     IFRAME: "Where no scripts are allowed";

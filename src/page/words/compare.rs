@@ -57,7 +57,6 @@ words! {
     STRIP: "Requests, on one clock";
     STRIP_PER: "per {length}";
     STRIP_NAME: "{protocol}, up to now: {answered} answered, {refused} refused, {stale} stale, {lost} lost";
-    STRIP_MANY: "Too many requests to count here";
     STRIP_WAITS: "Counted once the run is computed";
 
     YES: "yes";

@@ -12,6 +12,11 @@ super::words! {
     TAB_WHY: "Why";
 
     LOG_OF_ALL: "Logs of all nodes";
+    LOG_FIND: "Value or index";
+    LOG_NEXT: "Find";
+    LOG_COPY: "Copy logs";
+    LOG_FOUND: "At index {index}.";
+    LOG_NONE: "No entry has “{words}”.";
     CELL: "{node}, index {index}: {op}, {epoch}, {state}";
     COMMITTED: "committed";
     NOT_YET: "not committed yet";
@@ -23,16 +28,6 @@ super::words! {
     LEGEND_GONE: "in the snapshot";
     COMPACTED: "{node}, index {index}: compacted away, the snapshot holds what it did";
     EMPTY_LOGS: "No log has an entry yet.";
-    FROM_INDEX: "Shown from index {n}";
-    FIRST_ROW: "{table}: first row shown";
-    FIRST_ITEM: "{table}: first item shown";
-    FIRST_NODE: "{table}: first node shown";
-    FIRST_REGISTER: "First register shown";
-    FIRST_FIELD: "First field shown";
-    FIRST_GROUP: "First group shown";
-    FIRST_CLIENT: "First client shown";
-    FIRST_CHANGE: "First change shown";
-    SHOWN_WINDOW: "{from}–{to} of {n}";
     NODE_HEAD: "Node";
     PROMISED: "Promised";
     ACCEPTED: "Accepted";
@@ -40,7 +35,6 @@ super::words! {
 
     HELD_PENDING: "(pending)";
     HELD_REFUSED: "(refused)";
-    FIGURES_TOO_LONG: "This run is too long to compare with the theory here. Shorten it to see the figures.";
     FIGURES: "Predicted and measured";
     FIGURE: "Figure";
     PREDICTED: "Predicted";
@@ -144,7 +138,6 @@ super::words! {
     LAPSES: "broken {n} ×, first at {at}";
     LAPSES_LATER: "kept here; broken at {at}";
     NO_READS: "No client reads in this run, so there is nothing to say about session guarantees or stale reads.";
-    TOO_MANY_OPERATIONS: "Too many operations to check their order and their reads here.";
     NONE_STALE: "{n} reads so far, none older than it had to be.";
     SOME_STALE: "{m} of {n} reads so far were stale; furthest behind: {time}, newer versions: {v}.";
     STALE_READ: "Stale read";
@@ -216,15 +209,14 @@ super::words! {
     HAND_PROPOSE: "{node} is asked for {op} at {at}";
 
     TRACE_TITLE: "Trace around this moment";
-    EARLIER: "Earlier";
-    LATER: "Later";
     BACK_TO_NOW: "Back to now";
     TRACE_EMPTY: "Nothing has happened yet.";
+    TRACE_SEARCHING: "Searching…";
+    TRACE_NONE: "No such event.";
     TRACE_FIND: "Find an event";
     TRACE_FIND_HELP: "Words of its line, or a claim that comes true";
     TRACE_NEXT: "Next";
     TRACE_LAST: "Previous";
-    TRACE_NONE_NEAR: "No such event near this moment.";
     TRACE_NONE_LATER: "No later event has “{words}”.";
     TRACE_NONE_EARLIER: "No earlier event has “{words}”.";
     TRACE_NEVER: "It does not come true after this moment.";

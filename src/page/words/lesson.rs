@@ -76,10 +76,9 @@ super::words! {
     NEXT_NONE: "Nothing: it ends here";
     NEXT_LINK: "A lesson of yours, by its link";
     NEXT_ADDRESS: "Its link";
-    NEXT_LONG: "Its link is too long to show. To replace it, first choose another entry above.";
     TROUBLE_LONG: "The run is too long to be told. Make it shorter in the setup.";
     TROUBLE_NOWHERE: "The link to the next lesson is not valid.";
-    MEND: "{why} To mend it in the page, click Lesson before you open the file.";
+    MEND: "This lesson has a mistake: {why}";
     TROUBLE_NEVER: "This never happens after the step before, so the lesson ends here.";
     TROUBLE_ELSEWHERE: "This happens at a node that the step does not point at.";
     TROUBLE_OPEN: "This goal has no condition yet, so viewers do not see it.";

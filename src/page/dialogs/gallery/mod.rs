@@ -1,21 +1,18 @@
 //! The gallery: selections of scenarios for newcomers first, then all scenarios by protocol. A search covers
 //! all of them.
 
-use super::dialog::{Dialog, is_escape};
+use super::dialog::Dialog;
 use crate::controls::book;
-use crate::controls::growing::use_growing;
 use crate::host::PanelProps;
-use crate::platform::sliced::in_slices;
 use crate::platform::storage;
 use crate::watch::in_a_minute;
 use crate::words::{self, say};
 use quorate::catalogue::{Entry, PROTOCOLS};
 use quorate::model::{Lang, Text};
-use quorate::scenario::{Path, Scenario, Words, gallery, read_ahead};
+use quorate::scenario::{Path, Scenario, Words, gallery};
 use quorate::session::Action;
 use quorate::tell::first_sentence;
 use wasm_bindgen::JsCast as _;
-use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 mod thumb;
@@ -37,26 +34,10 @@ const fn words_of(path: Path) -> (Text, Text) {
     }
 }
 
-/// The scenarios of the gallery, once they are read. Those that were not read ahead are read in slices.
-#[hook]
-pub(crate) fn use_gallery() -> Option<&'static [(&'static str, Scenario)]> {
-    let is_read = use_state_eq(|| !read_ahead());
-    let told = is_read.setter();
-    use_effect_with((), |()| {
-        spawn_local(async move {
-            in_slices(|| (!read_ahead()).then_some(())).await;
-            told.set(true);
-        });
-    });
-    is_read.then(gallery)
-}
-
 #[component]
 pub(crate) fn Gallery(props: &GalleryProps) -> Html {
     let lang = props.panel.lang;
-    let (search, known) = (use_state_eq(String::new), use_gallery());
-    // Draws one selection per task, then the protocols.
-    let there = use_growing(known.map_or(0, |_| Path::ALL.len() + 1), 1);
+    let search = use_state_eq(String::new);
     let oninput = {
         let search = search.setter();
         Callback::from(move |event: InputEvent| {
@@ -68,7 +49,7 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
     let onkeydown = {
         let search = search.clone();
         Callback::from(move |event: KeyboardEvent| {
-            if is_escape(&event) && !search.is_empty() {
+            if event.key() == "Escape" && !event.is_composing() && !search.is_empty() {
                 event.prevent_default();
                 search.set(String::new());
             }
@@ -78,24 +59,19 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
         let host = props.panel.host.clone();
         Callback::from(move |_: MouseEvent| host.show_catalogue())
     };
-    let all = known.unwrap_or_default().iter().enumerate();
-    let found: Vec<usize> =
-        all.filter(|(_, (_, scenario))| scenario.is_about(&search)).map(|(place, _)| place).collect();
+    let found: Vec<_> =
+        gallery().iter().map(|(_, scenario)| scenario).filter(|it| it.is_about(&search)).collect();
     let count = match found.len() {
         0 => words::GALLERY_NONE.get(lang).to_owned(),
         n => say(words::GALLERY_FOUND_N, lang, &[("n", &n.to_string())]),
     };
-    let shown = if known.is_none() {
-        html! { <div key="reading" aria-busy="true" /> }
-    } else if search.trim().is_empty() {
-        let ways = Path::ALL.into_iter().take(there).map(|path| way(props, path));
-        let all = (there > Path::ALL.len()).then(|| protocols(props));
-        html! { <div key="paths">{ for ways }{ for all }</div> }
+    let shown = if search.trim().is_empty() {
+        html! { <div key="paths">{ for Path::ALL.map(|path| way(props, path)) }{ protocols(props) }</div> }
     } else {
         html! {
             <section key="found" class="gallery-group" aria-label={words::GALLERY_FOUND.get(lang)}>
                 <p role="status">{ count }</p>
-                <Found key={found.len()} props={props.clone()} places={found.clone()} />
+                <ul class="gallery-cards">{ for found.iter().map(|it| card(props, it.title.get(lang), it, it)) }</ul>
             </section>
         }
     };
@@ -195,27 +171,6 @@ fn Protocol(props: &ProtocolProps) -> Html {
             <div>{ for inside }</div>
         </div>
     }
-}
-
-/// The number of cards that are created per task.
-const CARDS: usize = 12;
-
-#[derive(Clone, PartialEq, Properties)]
-struct FoundProps {
-    props: GalleryProps,
-    /// The indices in the gallery.
-    places: Vec<usize>,
-}
-
-/// The cards that a search has found. With another key they are created anew, a few at a time.
-#[component]
-fn Found(props: &FoundProps) -> Html {
-    let FoundProps { props, places } = props;
-    let listed = use_growing(places.len(), CARDS);
-    let found = places.iter().take(listed).filter_map(|place| gallery().get(*place));
-    let cards =
-        found.map(|(_, scenario)| card(props, scenario.title.get(props.panel.lang), scenario, scenario));
-    html! { <ul class="gallery-cards">{ for cards }</ul> }
 }
 
 /// A card for the scenario `opened`, described by the texts of `shown`.

@@ -1,11 +1,9 @@
 //! A small picture of a run: leaders and faults over time. It is computed when the card becomes visible.
 
-use crate::platform::dom;
 use crate::platform::sliced::in_slices;
 use quorate::scenario::Scenario;
 use quorate::sim::{FaultKind, Progress};
 use quorate::view::{History, reigns};
-use std::cell::Cell;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
@@ -17,8 +15,6 @@ const SIZE: (f64, f64) = (240.0, 34.0);
 const LINE: f64 = 11.0;
 /// The most slices of a run that are computed for a picture.
 const SLICES: u32 = 40;
-/// Time between two pictures, in ms, so that the page stays responsive.
-const GAP_MS: i32 = 24;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct ThumbProps {
@@ -28,11 +24,6 @@ pub(super) struct ThumbProps {
 /// A bar: left edge, width, line and CSS class.
 type Bar = (f64, f64, f64, String);
 
-thread_local! {
-    /// The number of pictures that are waiting to be computed.
-    static WAITING: Cell<i32> = const { Cell::new(0) };
-}
-
 #[component]
 pub(super) fn Thumb(props: &ThumbProps) -> Html {
     let node = use_node_ref();
@@ -41,15 +32,7 @@ pub(super) fn Thumb(props: &ThumbProps) -> Html {
         let (node, bars, scenario) = (node.clone(), bars.setter(), props.scenario.clone());
         use_effect_with((), move |()| {
             let watch = node.cast::<Element>().and_then(|element| {
-                in_sight(&element, move || {
-                    let (bars, scenario) = (bars.clone(), scenario.clone());
-                    let turn = WAITING.get();
-                    WAITING.set(turn + 1);
-                    dom::after(turn * GAP_MS, move || {
-                        WAITING.set(WAITING.get() - 1);
-                        spawn_local(async move { bars.set(drawn(&scenario).await) });
-                    });
-                })
+                in_sight(&element, move || spawn_local(async move { bars.set(drawn(&scenario).await) }))
             });
             move || drop(watch)
         });

@@ -7,7 +7,6 @@ use crate::words::{self, compare, say, sweep as texts};
 use quorate::model::{Lang, Text};
 use quorate::sweep::Figure;
 use quorate::task::SweepRow;
-use std::ops::Range;
 use yew::prelude::*;
 
 /// The name of a figure, and its unit.
@@ -56,10 +55,6 @@ fn pieces(row: &SweepRow, figure: Option<Figure>, most: f64, lang: Lang) -> Vec<
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct BarsProps {
     pub(super) rows: Vec<SweepRow>,
-    /// The rows that get a bar.
-    pub(super) shown: Range<usize>,
-    /// Reaches the other rows, if there are any.
-    pub(super) slider: Option<Html>,
     /// Opens a run, given its row and its number.
     pub(super) open: Callback<(usize, u64)>,
     pub(super) lang: Lang,
@@ -103,8 +98,7 @@ pub(super) fn Bars(props: &BarsProps) -> Html {
                 <span class="row-label">{ texts::BARS.get(lang) }</span>
                 <Picker label={texts::BARS.get(lang)} {options} chosen={*chosen} {on_pick} />
             </div>
-            { props.slider.clone() }
-            <ul class="sweep-bars" aria-label={texts::BARS.get(lang)}>{ for props.shown.clone().zip(&rows[props.shown.clone()]).map(bar) }</ul>
+            <ul class="sweep-bars" aria-label={texts::BARS.get(lang)}>{ for rows.iter().enumerate().map(bar) }</ul>
         </>
     }
 }

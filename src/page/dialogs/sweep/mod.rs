@@ -9,7 +9,7 @@ use self::curves::curves;
 use self::tables::{grid, sides, table};
 use super::search::{SearchProps, bar, button, cancel_button, count, heard, subject, trouble};
 use crate::controls::icons::Icon;
-use crate::controls::{NumberBox, Picker, Window, input_value, use_window};
+use crate::controls::{NumberBox, Picker, input_value};
 use crate::host::Host;
 use crate::host::searches::{Kind, Search, Stands, use_searches};
 use crate::platform::dom;
@@ -347,13 +347,6 @@ fn state(props: &SearchProps, search: &Search) -> Html {
     }
 }
 
-/// The most rows of the table and bars in the page at once; a slider reaches the others.
-const ROWS: usize = 42;
-/// The most varied values and published figures in these rows together.
-const VALUES: usize = 300;
-/// The same for the cells of a grid.
-const CELLS: usize = 150;
-
 #[derive(PartialEq, Properties)]
 struct ResultsProps {
     rows: Vec<SweepRow>,
@@ -376,25 +369,16 @@ fn Results(props: &ResultsProps) -> Html {
         let offer = known.iter().find(|(_, offer)| offer.split('=').next() == Some(path));
         offer.map_or_else(|| path.to_owned(), |(name, _)| name.clone())
     };
-    let sides = sides(rows);
-    let (all, most) = match &sides {
-        Some([down, across]) => (down.len(), CELLS / across.len()),
-        None => (rows.len(), ROWS.min(VALUES / tables::width(rows).max(1))),
-    };
-    let label = say(words::FIRST_ROW, lang, &[("table", texts::SWEEP.get(lang))]);
-    let Window { shown, slider, .. } = use_window(all, most, label, lang);
-    if let Some([down, across]) = &sides {
-        return html! { <>{ slider }{ grid(rows, [&down[shown], across], open, &named, lang) }</> };
+    if let Some([down, across]) = &sides(rows) {
+        return grid(rows, [down, across], open, &named, lang);
     }
     html! {
         <>
             if rows.iter().any(|row| row.timed > 0) { { curves(rows, open, lang) } }
             if rows.iter().all(|row| row.published.is_empty()) {
-                <Bars rows={rows.clone()} shown={shown.clone()} {slider} {open} {lang} />
-            } else {
-                { slider }
+                <Bars rows={rows.clone()}  {open} {lang} />
             }
-            { table(rows, shown, open, &named, lang) }
+            { table(rows, open, &named, lang) }
         </>
     }
 }

@@ -7,7 +7,6 @@ use crate::words::{self, say, sweep as texts};
 use quorate::model::Lang;
 use quorate::sweep::Outcome;
 use quorate::task::{Repeated, SweepRow};
-use std::ops::Range;
 use yew::prelude::*;
 
 /// The most characters of a varied value that are shown.
@@ -68,15 +67,9 @@ fn varied(rows: &[SweepRow]) -> Vec<&str> {
     fields
 }
 
-/// The most values and published figures in a row of the table.
-pub(super) fn width(rows: &[SweepRow]) -> usize {
-    varied(rows).len() + rows.iter().map(|row| row.published.len()).max().unwrap_or(0)
-}
-
-/// The rows that are `shown`, as a table.
+/// The rows as a table.
 pub(super) fn table(
     rows: &[SweepRow],
-    shown: Range<usize>,
     open: &Callback<(usize, u64)>,
     named: &dyn Fn(&str) -> String,
     lang: Lang,
@@ -119,7 +112,7 @@ pub(super) fn table(
                     if is_timed { <th scope="col">{ texts::COL_MEDIAN.get(lang) }</th><th scope="col">{ texts::COL_NINETY.get(lang) }</th> }
                     if is_published { <th scope="col">{ texts::COL_THEIRS.get(lang) }</th> }
                 </tr></thead>
-                <tbody>{ for shown.clone().zip(&rows[shown]).map(row) }</tbody>
+                <tbody>{ for rows.iter().enumerate().map(row) }</tbody>
             </table>
         </div>
     }

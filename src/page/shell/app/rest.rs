@@ -2,7 +2,7 @@
 //! pages, and every protocol except the first. It is fetched when it is needed, or earlier while the page is
 //! idle.
 
-use super::{AHEAD_MS, App, INSPECTOR, Msg, SETUP, Shown, TIMELINE};
+use super::{App, Msg, Shown};
 use crate::controls::terms::Meaning;
 use crate::dialogs::catalogue::Catalogue;
 use crate::dialogs::gallery::Gallery;
@@ -11,19 +11,19 @@ use crate::dialogs::share::{Share, open_file};
 use crate::embed::{self, Around, Controls, View};
 use crate::host::mode::Mode;
 use crate::host::searches::Kind;
-use crate::host::{PanelProps, Rest as Hosted, Wish};
-use crate::inspector::{Inspector, Tab, keeps_logs};
+use crate::host::{Rest as Hosted, Wish};
+use crate::inspector::{Inspector, keeps_logs};
 use crate::lesson::{Lesson, Recorder};
 use crate::platform::dom::{self, Timeout};
 use crate::platform::parts::{self, Missing, later};
-use crate::platform::storage;
 use crate::setup::Setup;
 use crate::shell::address::Address;
 use crate::shell::header::{Header, HeaderProps};
 use crate::shell::keys::KeysHelp;
 use crate::shell::menu::Menu;
 use crate::shell::nav::{Nav, Sheet};
-use crate::shell::opening::{self, Opening};
+use crate::shell::opening::{self, Opened};
+use crate::shell::review;
 use crate::stage::labs::Labs;
 use crate::stage::popover::answer;
 use crate::timeline::Timeline;
@@ -31,9 +31,11 @@ use crate::timeline::what_if::Foresight;
 use crate::watch::{Code, fields_words, goal, tools};
 use crate::words::{self, say};
 use quorate::model::Lang;
-use quorate::scenario::{self, from_address};
+use quorate::scenario::from_address;
 use quorate::session::{Action, Session};
 use std::cell::OnceCell;
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -41,9 +43,6 @@ use yew::prelude::*;
 const KEEP_MS: f64 = 400.0;
 /// The same while the run is only playing, in ms.
 const KEEP_PLAYING_MS: f64 = 2_000.0;
-
-/// The time between two documents of the gallery that are read ahead, in ms.
-const READ_MS: i32 = 20;
 
 /// The functions through which the rest of the page is called.
 #[derive(Clone, Copy)]
@@ -56,10 +55,10 @@ pub(super) struct Rest {
     pub(super) view: fn(&App, &Context<App>) -> Html,
     /// Draws what lies over the page: a dialog, or the tools of a presenter.
     pub(super) over: fn(&App, &Context<App>) -> Html,
-    /// Reads the scenario with which the page starts, if the address or a stored scenario asks for one.
-    pub(super) opening: fn(Lang) -> Option<Opening>,
-    /// Keeps the address in step: soon after an action, less often while the run plays.
-    pub(super) keep: fn(&mut App, &Context<App>, bool),
+    /// Opens the scenario with which the page starts, if the address or a stored scenario asks for one.
+    pub(super) opening: fn(Lang) -> Option<Opened>,
+    /// Follows the session, given whether somebody has just acted.
+    pub(super) follow: fn(&mut App, &Context<App>, bool),
     /// Starts a view for another page in an element.
     pub(super) embed: fn(Element),
 }
@@ -88,18 +87,8 @@ later! {
         quorate::catalogue::fill();
         quorate::scenario::fill();
         let opening = |lang| opening::opening(from_address(&opening::fragment()), lang);
-        if !embed::asked().embed {
-            dom::after(AHEAD_MS, read_ahead);
-        }
         let host = Hosted { change: Session::apply, answer, goal, tools, fields: fields_words };
-        Rest { host, update, view, over, opening, keep, embed: embed::begin }
-    }
-}
-
-/// Reads the documents of the gallery before a dialog needs them, one per task.
-fn read_ahead() {
-    if scenario::read_ahead() {
-        dom::after(READ_MS, read_ahead);
+        Rest { host, update, view, over, opening, follow, embed: embed::begin }
     }
 }
 
@@ -124,12 +113,12 @@ fn update(app: &mut App, msg: Msg) {
             }
         }
         Msg::Show(shown) => show(app, shown),
-        Msg::Tab(tab) => app.choose(tab),
+        Msg::Tab(tab) => app.tab = tab,
         Msg::Go(sheet, tab) => {
             app.sheet = sheet;
-            tab.inspect(|tab| app.choose(*tab));
+            app.tab = tab.unwrap_or(app.tab);
             set_writes(app, app.writes && tab.is_none());
-            app.host.repaint();
+            app.host.refresh();
         }
         Msg::Address => on_address(app),
         Msg::Keep => {
@@ -138,7 +127,7 @@ fn update(app: &mut App, msg: Msg) {
         }
         Msg::Drop(file) => open_file(&app.host, &file),
         Msg::Frame(_) | Msg::Lang(_) | Msg::Theme(_) | Msg::Key(_) | Msg::Drag(_) => {}
-        Msg::Veil(_) | Msg::Panel | Msg::Ahead | Msg::Fetched | Msg::ToastOver(_) => {}
+        Msg::Veil(_) | Msg::Ahead | Msg::Fetched | Msg::ToastOver(_) => {}
     }
 }
 
@@ -150,6 +139,16 @@ fn needs_simulation(msg: &Msg) -> bool {
     matches!(msg, Msg::Show(Some(Shown::Lesson | Shown::Embed)) | Msg::Wish(Wish::Lesson(_)))
 }
 
+fn follow(app: &mut App, ctx: &Context<App>, has_acted: bool) {
+    keep(app, ctx, has_acted);
+    let opened = app.host.read(|session| Rc::clone(session.opened()));
+    if !app.reviewed.ptr_eq(&Rc::downgrade(&opened)) {
+        app.reviewed = Rc::downgrade(&opened);
+        spawn_local(review::notify_of_mistake(app.host.clone(), opened));
+    }
+}
+
+/// Keeps the address in step: soon after an action, less often while the run plays.
 fn keep(app: &mut App, ctx: &Context<App>, soon: bool) {
     if app.host.is_embedded() {
         return;
@@ -242,7 +241,7 @@ fn leave_goal(app: &App) {
 fn on_wish(app: &mut App, wish: Wish) {
     match wish {
         Wish::Reveal(tab) => {
-            app.choose(tab);
+            app.tab = tab;
             app.sheet = Sheet::Inspector;
             set_writes(app, false);
         }
@@ -291,52 +290,30 @@ fn view(app: &App, ctx: &Context<App>) -> Html {
     }
 }
 
-impl App {
-    /// The language that a panel shows. Each takes a new one in its own task, as all its text is laid out again.
-    fn lang_of(&self, panel: usize) -> Option<&'static str> {
-        self.props_of(panel).map(|shown| shown.lang.tag())
-    }
-
-    /// The colours of a side panel. It takes new ones in its own task, too.
-    fn theme_of(&self, panel: usize) -> Option<&'static str> {
-        self.panels[panel].as_ref().map(|shown| storage::theme_name(shown.theme))
-    }
-
-    fn props_of(&self, panel: usize) -> Option<PanelProps> {
-        self.panels[panel].as_ref().map(|shown| shown.props.clone())
-    }
-
-    /// Opens a tab, and forgets the one that a selection asked for.
-    fn choose(&mut self, tab: Tab) {
-        (self.tab, self.next_tab) = (tab, None);
-    }
-}
-
 /// The workbench, with its header.
 fn view_bench(app: &App, ctx: &Context<App>, top: Html) -> Html {
     let panel = app.panel();
     let lang = panel.lang;
     let has_logs = app.host.read(keeps_logs);
     let is_recording = app.host.read(Session::plays_recording);
-    let is_whole = app.panels.iter().all(Option::is_some);
     // Moves the focus without changing the fragment, as that describes the open scenario.
     let skip = Callback::from(|event: MouseEvent| {
         event.prevent_default();
         dom::focus_soon("timeline".to_owned());
     });
     html! {
-        <div class={classes!("page", app.sheet.class(), is_recording.then_some("recorded"))} data-trace={app.trace().filter(|_| is_whole)}>
+        <div class={classes!("page", app.sheet.class(), is_recording.then_some("recorded"))} data-trace={app.trace()}>
             <a class="skip" href="#timeline" onclick={skip}>{ words::SKIP.get(lang) }</a>
             { top }
             <main class="page-main">
                 <Foresight panel={panel.clone()}>
-                    <section class="panel page-setup" lang={app.lang_of(SETUP)} data-theme={app.theme_of(SETUP)} aria-label={words::SETUP.get(lang)} tabindex="-1">
-                        if let Some(shown) = app.props_of(SETUP) { <Setup ..shown /> }
+                    <section class="panel page-setup" aria-label={words::SETUP.get(lang)} tabindex="-1">
+                        <Setup ..panel.clone() />
                     </section>
                     <section class="page-stage" aria-label={words::STAGE.get(lang)}><Labs ..panel.clone() /></section>
                     { beside(app) }
-                    <section class="page-time" id="timeline" lang={app.lang_of(TIMELINE)} tabindex="-1" aria-label={words::TIMELINE.get(lang)}>
-                        if let Some(shown) = app.props_of(TIMELINE) { <Timeline ..shown /> }
+                    <section class="page-time" id="timeline" tabindex="-1" aria-label={words::TIMELINE.get(lang)}>
+                        <Timeline ..panel.clone() />
                     </section>
                 </Foresight>
             </main>
@@ -355,10 +332,8 @@ fn beside(app: &App) -> Html {
     let writes = app.writes && !app.host.read(Session::plays_recording);
     let inspector = (!writes || records).then(|| {
         html! {
-            <section key="inspector" class="panel page-inspect" lang={app.lang_of(INSPECTOR)} data-theme={app.theme_of(INSPECTOR)} aria-label={words::INSPECTOR.get(lang)}>
-                if let Some(PanelProps { host, version, lang }) = app.props_of(INSPECTOR) {
-                    <Inspector {host} {version} {lang} tab={app.tab} on_tab={&app.calls.tab} />
-                }
+            <section key="inspector" class="panel page-inspect" aria-label={words::INSPECTOR.get(lang)}>
+                <Inspector host={app.host.clone()} version={app.version} {lang} tab={app.tab} on_tab={&app.calls.tab} />
             </section>
         }
     });

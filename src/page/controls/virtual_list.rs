@@ -1,0 +1,151 @@
+//! A list that scrolls like any other. A short one is in the page as a whole; of a long one, only the items around those
+//! in sight are, and padding stands for the others.
+//!
+//! The style sheet gives the size of an item as `--item`; the padding is `--before` and `--after` times that.
+
+use crate::platform::dom;
+use std::cell::RefCell;
+use std::ops::Range;
+use std::rc::Rc;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// About the most cells of a list in the page.
+const CELLS: usize = 1_000;
+/// The fewest and the most items of a long list in the page, each more than twice as many as can be in sight.
+const ITEMS: (usize, usize) = (40, 300);
+
+/// The direction in which the items follow each other.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Axis {
+    Down,
+    Across,
+}
+
+impl Axis {
+    /// The pixels of a box that are in sight, and its whole length.
+    fn sight(self, of: &Element) -> (Range<f64>, f64) {
+        let [from, seen, whole] = match self {
+            Self::Down => [of.scroll_top(), of.client_height(), of.scroll_height()],
+            Self::Across => [of.scroll_left(), of.client_width(), of.scroll_width()],
+        }
+        .map(f64::from);
+        (from..from + seen, whole)
+    }
+
+    fn scroll(self, of: &Element, to: f64) {
+        match self {
+            Self::Down => of.set_scroll_top(to as i32),
+            Self::Across => of.set_scroll_left(to as i32),
+        }
+    }
+}
+
+#[derive(Default)]
+struct State {
+    /// The item in the middle of the box.
+    middle: usize,
+    /// The item to scroll to after the next rendering.
+    wanted: Option<usize>,
+    /// Whether somebody has scrolled away from the item that is followed.
+    is_away: bool,
+}
+
+/// A list in one rendering.
+#[derive(Clone)]
+pub(crate) struct VirtualList {
+    /// The items to render.
+    pub(crate) shown: Range<usize>,
+    node: NodeRef,
+    axis: Axis,
+    count: usize,
+    followed: Option<usize>,
+    state: Rc<RefCell<State>>,
+    update: UseForceUpdateHandle,
+}
+
+/// A list of `count` items with `cells` cells each. It keeps the item `followed` in sight, until somebody scrolls away
+/// from it.
+#[hook]
+pub(crate) fn use_virtual_list(
+    axis: Axis,
+    count: usize,
+    cells: usize,
+    followed: Option<usize>,
+) -> VirtualList {
+    let (node, state, update) = (use_node_ref(), use_mut_ref(State::default), use_force_update());
+    let shown = {
+        let mut state = state.borrow_mut();
+        state.wanted = state.wanted.or(followed.filter(|_| !state.is_away));
+        let most = (CELLS / cells.max(1)).clamp(ITEMS.0, ITEMS.1).min(count);
+        around(state.wanted.unwrap_or(state.middle), most, count)
+    };
+    let list = VirtualList { shown, node, axis, count, followed, state, update };
+    let rendered = list.clone();
+    use_effect(move || rendered.after_rendering());
+    list
+}
+
+/// `most` of `count` items around one of them. They change in steps, not with every item that is scrolled by.
+fn around(middle: usize, most: usize, count: usize) -> Range<usize> {
+    let step = (most / 8).max(1);
+    let first = (middle.saturating_sub(most / 2).div_ceil(step) * step).min(count - most);
+    first..first + most
+}
+
+impl VirtualList {
+    /// The box that scrolls, around the rendered items.
+    pub(crate) fn view(&self, class: &'static str, label: &'static str, items: Html) -> Html {
+        let axis = if self.axis == Axis::Down { "down" } else { "across" };
+        let class = classes!("virtual", axis, (self.shown.len() < self.count).then_some("long"), class);
+        let list = self.clone();
+        let onscroll = Callback::from(move |_: Event| list.on_scroll());
+        html! { <div ref={&self.node} {class} tabindex="0" role="group" aria-label={label} {onscroll}><div>{ items }</div></div> }
+    }
+
+    /// Scrolls to an item.
+    pub(crate) fn show(&self, item: usize) {
+        let is_away = self.followed != Some(item);
+        self.state.replace_with(|state| State { wanted: Some(item), is_away, ..*state });
+        self.update.force_update();
+    }
+
+    /// Scrolls to the item that is followed, and follows it again.
+    pub(crate) fn follow(&self) {
+        self.state.borrow_mut().is_away = false;
+        self.update.force_update();
+    }
+
+    /// The box and the items in sight, with fractions; `None` while it is hidden or empty.
+    fn sight(&self) -> Option<(Element, Range<f64>, f64)> {
+        let node = self.node.cast::<Element>().filter(|_| self.count > 0)?;
+        let (seen, whole) = self.axis.sight(&node);
+        let item = whole / self.count as f64;
+        (!seen.is_empty()).then(|| (node, seen.start / item..seen.end / item, item))
+    }
+
+    fn after_rendering(&self) {
+        dom::set_property(&self.node, "--before", &self.shown.start.to_string());
+        dom::set_property(&self.node, "--after", &(self.count - self.shown.end).to_string());
+        let wanted = self.state.borrow_mut().wanted.take().map(|wanted| wanted as f64);
+        let Some((wanted, (node, seen, item))) = wanted.and_then(|wanted| Some((wanted, self.sight()?)))
+        else {
+            return;
+        };
+        if wanted < seen.start || wanted + 1.0 > seen.end {
+            self.axis.scroll(&node, (wanted + 0.5 - (seen.end - seen.start) / 2.0) * item);
+        }
+        self.on_scroll();
+    }
+
+    fn on_scroll(&self) {
+        let Some((_, seen, _)) = self.sight() else { return };
+        let middle = f64::midpoint(seen.start, seen.end) as usize;
+        let is_away = self.followed.is_some_and(|item| !seen.contains(&(item as f64 + 0.5)));
+        self.state.replace_with(|state| State { middle, is_away, ..*state });
+        let centre = self.followed.filter(|_| !is_away).unwrap_or(middle);
+        if around(centre, self.shown.len(), self.count) != self.shown {
+            self.update.force_update();
+        }
+    }
+}

@@ -1,0 +1,54 @@
+//! Listeners for events outside the page's own elements.
+
+use super::{App, Msg};
+use crate::host::Host;
+use crate::platform::dom::{self, Listener};
+use wasm_bindgen::JsCast as _;
+use yew::Context;
+
+pub(super) fn listeners(ctx: &Context<App>, host: &Host) -> Vec<Listener> {
+    let mut list = Vec::new();
+    let Some(window) = dom::window() else { return list };
+    let resized = host.clone();
+    list.push(Listener::new(&window, "resize", move |_| {
+        resized.repaint();
+    }));
+    let link = ctx.link().clone();
+    list.push(Listener::new(&window, "keydown", move |event| {
+        if let Ok(event) = event.dyn_into() {
+            link.send_message(Msg::Key(event));
+        }
+    }));
+    if let Ok(Some(query)) = window.match_media("(prefers-color-scheme: dark)") {
+        let recoloured = host.clone();
+        list.push(Listener::new(&query, "change", move |_| recoloured.recolour()));
+    }
+    if host.is_embedded() {
+        return list;
+    }
+    let link = ctx.link().clone();
+    list.push(Listener::new(&window, "hashchange", move |_| link.send_message(Msg::Address)));
+    let link = ctx.link().clone();
+    list.push(Listener::new(&window, "dragover", move |event| {
+        event.prevent_default();
+        link.send_message(Msg::Drag(true));
+    }));
+    let link = ctx.link().clone();
+    list.push(Listener::new(&window, "dragleave", move |event| {
+        let event = event.dyn_into::<web_sys::DragEvent>();
+        if event.is_ok_and(|event| event.related_target().is_none()) {
+            link.send_message(Msg::Drag(false));
+        }
+    }));
+    let link = ctx.link().clone();
+    list.push(Listener::new(&window, "drop", move |event| {
+        event.prevent_default();
+        link.send_message(Msg::Drag(false));
+        // Browsers reveal the dropped file only in this event.
+        let data = event.dyn_into::<web_sys::DragEvent>().ok().and_then(|event| event.data_transfer());
+        if let Some(file) = data.and_then(|data| data.files()).and_then(|files| files.get(0)) {
+            link.send_message(Msg::Drop(file));
+        }
+    }));
+    list
+}

@@ -1,0 +1,91 @@
+//! Short messages over the page: what has just happened, what was refused, and the notice of a large run.
+
+use crate::controls::icons::{Icon, icon};
+use crate::host::Host;
+use crate::platform::dom;
+use crate::words;
+use quorate::model::Lang;
+use quorate::scenario::Scenario;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The time for which a message stays, in ms.
+const STAYS_MS: i32 = 7_000;
+/// The id of the notice of a large run. Those of other messages come from [`Host::gesture`], which starts at 1.
+const LARGE: u32 = 0;
+
+struct Toast {
+    id: u32,
+    text: AttrValue,
+    /// For a complaint, the scenario that was open; the message stays until that is changed.
+    about: Option<Rc<Scenario>>,
+}
+
+/// The messages on show.
+pub(super) struct Toasts {
+    list: Vec<Toast>,
+    /// Whether the notice of a large run is open; `None` while the run is an ordinary one.
+    large: Option<bool>,
+    /// Is called with the id of a message that is to be closed.
+    on_close: Callback<u32>,
+}
+
+impl Toasts {
+    pub(super) const fn new(on_close: Callback<u32>) -> Self {
+        Self { list: Vec::new(), large: None, on_close }
+    }
+
+    /// Shows a message for a few seconds.
+    pub(super) fn notify(&mut self, host: &Host, text: AttrValue) {
+        let (id, on_close) = (self.add(host, text, None), self.on_close.clone());
+        dom::after(STAYS_MS, move || on_close.emit(id));
+    }
+
+    /// Shows a message until it is closed or the scenario changes.
+    pub(super) fn complain(&mut self, host: &Host, text: AttrValue) {
+        self.add(host, text, Some(host.read(|session| Rc::clone(session.scenario()))));
+    }
+
+    fn add(&mut self, host: &Host, text: AttrValue, about: Option<Rc<Scenario>>) -> u32 {
+        let id = host.gesture();
+        self.list.retain(|toast| toast.text != text);
+        self.list.push(Toast { id, text, about });
+        id
+    }
+
+    pub(super) fn close(&mut self, id: u32) {
+        self.list.retain(|toast| toast.id != id);
+        self.large = self.large.map(|is_open| is_open && id != LARGE);
+    }
+
+    /// Removes complaints about another scenario, and opens the notice when the run has become large.
+    pub(super) fn follow(&mut self, host: &Host) {
+        host.read(|session| {
+            self.list
+                .retain(|toast| toast.about.as_ref().is_none_or(|it| Rc::ptr_eq(it, session.scenario())));
+            if session.is_large() {
+                self.large.get_or_insert(true);
+            } else if session.computing().is_none() {
+                self.large = None;
+            }
+        });
+    }
+
+    pub(super) fn view(&self, lang: Lang) -> Html {
+        let large = (self.large == Some(true)).then(|| (LARGE, words::LARGE_RUN.get(lang).into()));
+        let toast = |(id, text): (u32, AttrValue)| {
+            let onclick = self.on_close.reform(move |_: MouseEvent| id);
+            html! {
+                <p key={id} class="toast">
+                    <span>{ text }</span>
+                    <button class="btn icon-only" type="button" aria-label={words::CLOSE.get(lang)} {onclick}>{ icon(Icon::Close) }</button>
+                </p>
+            }
+        };
+        large
+            .into_iter()
+            .chain(self.list.iter().map(|toast| (toast.id, toast.text.clone())))
+            .map(toast)
+            .collect()
+    }
+}

@@ -1,0 +1,58 @@
+//! The animation frame loop, which owns wall time. Every frame computes a slice of the run and paints; the panels are
+//! rendered after an action, and a few times a second while something plays or is being computed.
+
+use crate::host::Host;
+use crate::platform::dom;
+use gloo_render::{AnimationFrame, request_animation_frame};
+use quorate::session::Session;
+use yew::Callback;
+
+/// Wall time for computing in a frame, in ms.
+const COMPUTE_MS: f64 = 8.0;
+/// The time between two renderings of the panels while the session is busy, in ms.
+const PANELS_MS: f64 = 125.0;
+
+/// The state of the loop. It stops while the session has nothing to do.
+pub(super) struct Frames {
+    /// Is called with the time of each frame.
+    on_frame: Callback<f64>,
+    requested: Option<AnimationFrame>,
+    /// The time of the last frame; `None` if the loop stopped after it.
+    last_frame: Option<f64>,
+    panels_rendered_at: f64,
+    /// Whether the panels show an earlier moment.
+    panels_dirty: bool,
+}
+
+impl Frames {
+    pub(super) const fn new(on_frame: Callback<f64>) -> Self {
+        Self { on_frame, requested: None, last_frame: None, panels_rendered_at: 0.0, panels_dirty: false }
+    }
+
+    /// Requests a frame, unless one is on its way.
+    pub(super) fn request(&mut self) {
+        if self.requested.is_none() {
+            let on_frame = self.on_frame.clone();
+            self.requested = Some(request_animation_frame(move |now| on_frame.emit(now)));
+        }
+    }
+
+    /// Runs the frame at `now`, and returns whether the panels are to be rendered, as they always are after an action.
+    pub(super) fn run(&mut self, host: &Host, now: f64, has_acted: bool) -> bool {
+        self.requested = None;
+        let (elapsed, start) = (self.last_frame.map_or(0.0, |last| now - last), dom::now_ms());
+        self.panels_dirty |= host.tick(elapsed, || dom::now_ms() - start < COMPUTE_MS).any();
+        host.paint();
+        let is_busy = host.read(Session::is_busy);
+        self.last_frame = is_busy.then_some(now);
+        if is_busy {
+            self.request();
+        }
+        let is_throttled = is_busy && now - self.panels_rendered_at < PANELS_MS;
+        let renders = has_acted || self.panels_dirty && !is_throttled;
+        if renders {
+            (self.panels_rendered_at, self.panels_dirty) = (now, false);
+        }
+        renders
+    }
+}
