@@ -7,6 +7,7 @@ mod explorer;
 mod linearizability;
 mod project;
 mod protocols;
+mod released;
 mod scenario;
 mod search;
 mod simulator;

@@ -1,0 +1,133 @@
+// Pages that embed a release keep working: attributes, methods, events and messages.
+
+import { readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { serveHost } from "../../support/hosts.mjs";
+import { test as base, expect } from "../../support/page.mjs";
+import { playhead, stage, traceOf, transport } from "../../support/steps.mjs";
+
+const RELEASE = new URL("../../../released/3aeb9aff/", import.meta.url);
+const frozen = (name) => JSON.parse(readFileSync(new URL(name, RELEASE), "utf8"));
+const MESSAGES = frozen("messages.json");
+const LESSON = frozen("documents/own.lesson.json");
+
+const PAGES = {
+  "/frame.html": `<!DOCTYPE html><title>A frame</title>
+    <script>heard = []; addEventListener("message", ({ data }) => heard.push(data));</script>
+    <iframe width="800" height="500" src="https://example.org/quorate/${MESSAGES.frame}"></iframe>`,
+  "/element.html": `<!DOCTYPE html><title>An element</title>
+    <script src="https://example.org/quorate/embed.js"></script><quorate-run scenario="raft/two-leaders"></quorate-run>`,
+};
+
+const test = base.extend({
+  /** The address of a site with the release's files. */
+  site: async ({ baseURL }, use) => {
+    const host = await serveHost(fileURLToPath(RELEASE), baseURL, PAGES);
+    await use(host.address);
+    host.close();
+  },
+});
+
+const typesOf = (message) => Object.fromEntries(Object.entries(message).map(([name, value]) => [name, typeof value]));
+
+/** Waits for a message in the page's list `heard` that has these fields. */
+async function heard(page, fields) {
+  const find = (wanted) => globalThis.heard.find((message) => Object.entries(wanted).every(([name, value]) => message[name] === value));
+  return (await page.waitForFunction(find, { quorate: 1, ...fields }, { polling: 50 })).jsonValue();
+}
+
+test("attributes and code blocks choose the run and how it is shown", async ({ page, site }) => {
+  await page.setViewportSize({ width: 1440, height: 2400 });
+  await page.goto(`${site}embed.html`);
+  const [visible, file, named, block] = ["visible", "file", "named", "block"].map((id) => page.frameLocator(`#${id} iframe`));
+  const get = (selector, name) => () => page.locator(selector).evaluate((run, name) => run[name], name);
+
+  await expect.poll(get("#visible", "scenario")).toMatchObject({ protocol: "paxos", nodes: 3 });
+  await expect(stage(visible)).toBeVisible();
+  await expect(playhead(visible).or(transport(visible))).toHaveCount(0);
+  await expect(visible.locator("html")).toHaveAttribute("data-theme", "light");
+
+  await expect.poll(get("#file", "scenario")).toMatchObject(LESSON);
+  await expect.poll(get("#file", "currentTime")).toBe(0.9);
+  await expect(file.locator("html")).toHaveAttribute("data-theme", "dark");
+  await expect(file.locator("html")).toHaveAttribute("lang", /^zh/);
+  await expect(file.getByRole("region", { name: "设置", exact: true })).toBeVisible();
+
+  await expect.poll(get("#block quorate-run", "duration")).toBe(0.6);
+  await expect(playhead(block)).toBeVisible();
+  await expect(stage(block).or(transport(block))).toHaveCount(0);
+
+  await expect(page.locator("#named iframe")).toHaveCount(0);
+  await page.getByText("A poster").click();
+  await traceOf(named);
+  for (const part of [stage, playhead, transport]) await expect(part(named)).toBeVisible();
+
+  const refused = page.locator("#wrong").evaluate((run) => new Promise((done) => {
+    run.addEventListener("error", ({ detail }) => done(detail.error));
+    run.play().catch(() => {});
+  }));
+  expect(await refused).toContain("raft/nothing");
+});
+
+test("the element has its methods, properties and events", async ({ page, site }) => {
+  await page.goto(`${site}element.html`);
+  const run = page.locator("quorate-run");
+  const names = [...Object.keys(MESSAGES["events with the state"]), "edit", "goal"];
+  await run.evaluate((run, names) => {
+    globalThis.heard = [];
+    for (const name of names) run.addEventListener(name, ({ detail }) => globalThis.heard.push(detail));
+  }, names);
+  const state = () => run.evaluate(({ paused, ended, currentTime, duration, verdicts, scenario }) =>
+    ({ paused, ended, currentTime, duration, verdicts, scenario }));
+
+  await run.evaluate((run) => run.until({ violated: "election-safety" }));
+  expect((await state()).verdicts).toContainEqual(expect.objectContaining({ property: "election-safety", holds: false }));
+  await heard(page, { event: "violation" });
+
+  await run.evaluate((run, lesson) => (run.scenario = lesson), LESSON);
+  await expect.poll(state).toMatchObject({ scenario: LESSON, duration: 2, currentTime: 0, paused: true, ended: false });
+  await run.evaluate((run) => run.play());
+  await heard(page, { event: "play" });
+  await run.evaluate((run) => run.pause());
+  await heard(page, { event: "pause" });
+  await run.evaluate((run) => (run.currentTime = 2));
+  await expect.poll(state).toMatchObject({ currentTime: 2, ended: true });
+  await heard(page, { event: "timeupdate", at: 2000 });
+
+  const goal = { ...LESSON, story: LESSON.story.filter(({ answers }) => !answers) };
+  await run.evaluate((run, goal) => (run.scenario = goal), goal);
+  await expect.poll(state).toMatchObject({ scenario: goal });
+  await run.evaluate((run) => run.play());
+  await page.frameLocator("iframe").getByRole("button", { name: "S1: one vote more" }).click();
+  const edit = await heard(page, { event: "edit" });
+  expect(edit.scenario.weights).toEqual([2, 1, 1]);
+  for (const message of [edit, await heard(page, { event: "goal" })]) expect(typesOf(message)).toMatchObject(MESSAGES.state);
+  await run.evaluate((run) => run.restart());
+  await expect.poll(state).toMatchObject({ scenario: goal });
+});
+
+test("a frame answers requests and reports events with all their fields", async ({ page, site }) => {
+  await page.goto(`${site}frame.html`);
+  expect(await heard(page, { event: "ready" })).toMatchObject({ at: 100, scenario: { id: "raft/leader-crash" } });
+  let id = 0;
+  const ask = async (request) => {
+    id += 1;
+    await page.evaluate((message) => globalThis.frames[0].postMessage(message, "*"), { quorate: 1, id, ...request });
+    const answer = await heard(page, { id });
+    // Events are sent when the frame has drawn what it answered.
+    await page.frames()[1].evaluate(() => new Promise((done) => globalThis.requestAnimationFrame(() => setTimeout(done))));
+    return answer;
+  };
+  for (const [request, expected] of MESSAGES.requests) {
+    const answer = await ask(request);
+    expect(answer, request.do).toMatchObject(expected);
+    expect(typesOf(answer), request.do).toMatchObject(MESSAGES.state);
+    expect(answer.verdicts).toContainEqual(expect.objectContaining({ property: expect.any(String), holds: expect.any(Boolean) }));
+  }
+  await expect(page.frameLocator("iframe").locator("html")).toHaveAttribute("data-theme", "dark");
+  for (const [event, types] of Object.entries(MESSAGES["events with the state"])) {
+    expect(typesOf(await heard(page, { event })), event).toMatchObject({ ...MESSAGES.state, ...types });
+  }
+  for (const request of MESSAGES.refused) expect(typesOf(await ask(request)), request.do).toMatchObject({ error: "string" });
+  for (const [event, types] of Object.entries(MESSAGES.events)) expect(typesOf(await heard(page, { event })), event).toMatchObject(types);
+});

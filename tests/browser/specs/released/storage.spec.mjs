@@ -1,0 +1,72 @@
+// What a release has left in the browser's storage, and in its address, is found again.
+
+import { readFileSync } from "node:fs";
+import { inflateRawSync } from "node:zlib";
+import { expect, test } from "../../support/page.mjs";
+import { kept, traceOf } from "../../support/steps.mjs";
+
+const frozen = (name) => readFileSync(new URL(`../../../released/${name}`, import.meta.url), "utf8");
+const documentIn = (link) => JSON.parse(inflateRawSync(Buffer.from(link.match(/#s=1\.([\w-]+)/)[1], "base64url")));
+const fieldsOf = (link) => Object.fromEntries(new URLSearchParams(link.split("#")[1]));
+const goalCard = (page) => page.getByRole("group", { name: /^(Your turn: 1 of \d+|Reached!)$/ });
+const stored = (page, key) => page.evaluate((key) => localStorage.getItem(key), key);
+
+/** Opens the page in a browser that has stored these items. */
+async function revisit(page, items) {
+  await page.addInitScript((items) => {
+    // Firefox also runs this in the blank page, which has no storage.
+    if (location.host) Object.entries(items).forEach(([key, value]) => localStorage.setItem(key, value));
+  }, items);
+  await page.goto("./");
+  await traceOf(page);
+  // The address is written when what was stored is open.
+  await expect(page).toHaveURL(/#/);
+}
+
+for (const release of ["788d53ce", "3aeb9aff"]) {
+  test(`the scenario, the moment, the language and the colours of ${release} come back`, async ({ page }) => {
+    const items = JSON.parse(frozen(`${release}/storage.json`));
+    const session = items["quorate.session"];
+    await revisit(page, items);
+    await expect(page.locator("html")).toHaveAttribute("lang", "zh-Hans");
+    await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
+    expect(documentIn(page.url())).toMatchObject(documentIn(session));
+    expect(await kept(page)).toMatchObject(documentIn(session));
+    expect(fieldsOf(page.url()).t).toBe(fieldsOf(session).t);
+  });
+}
+
+test("the mode, the goal that was tried, the goals reached, the original and the pace come back", async ({ page }) => {
+  const items = JSON.parse(frozen("3aeb9aff/storage.json"));
+  await revisit(page, { ...items, "quorate.lang": "en" });
+  await expect(page.locator("html")).toHaveAttribute("data-open", items["quorate.open"]);
+  await expect(goalCard(page)).toBeVisible();
+  const { goal, of } = fieldsOf(items["quorate.session"]);
+  expect(fieldsOf(page.url())).toMatchObject({ goal, of });
+  expect(await stored(page, "quorate.original")).toBe(items["quorate.original"]);
+
+  await page.getByRole("button", { name: "Scenarios", exact: true }).click();
+  await expect(page.getByRole("dialog").getByText(/\b2 of \d+ goals/).first()).toBeVisible();
+  await page.keyboard.press("Escape");
+  await expect(page.getByRole("dialog")).toHaveCount(0);
+
+  await page.keyboard.press("1");
+  await expect(page.locator("html")).toHaveAttribute("data-open", "watch");
+  await page.keyboard.press("+");
+  await expect.poll(async () => Number(await stored(page, "quorate.pace"))).toBeCloseTo(0.8 * items["quorate.pace"]);
+});
+
+test("an address keeps its mode, and the goal that is tried or recorded", async ({ visitor }) => {
+  const links = frozen("3aeb9aff/links.jsonl").trim().split("\n").map((line) => JSON.parse(line).link);
+  const withState = links.filter((link) => /&(goal|record)=/.test(link));
+  expect(withState.length).toBeGreaterThan(0);
+  for (const link of withState) {
+    const page = await visitor();
+    await page.goto(`./${link}`);
+    await traceOf(page);
+    const { open = "watch", goal, record } = fieldsOf(link);
+    await expect(page.locator("html")).toHaveAttribute("data-open", open);
+    if (goal) await expect(goalCard(page)).toBeVisible();
+    if (record) await expect(page.getByRole("region", { name: "Show how it is reached" })).toBeVisible();
+  }
+});

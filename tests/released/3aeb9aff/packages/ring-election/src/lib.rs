@@ -1,0 +1,255 @@
+// ANCHOR: messages
+//! A ring election after Chang and Roberts: the highest number travels around the ring, and its node leads.
+
+use quorate_kit::{prelude::*, text};
+
+variants! {
+    /// The messages between neighbours.
+    pub enum Message {
+        /// A node wants to lead.
+        Candidate {
+            /// Its number: 3 for S3.
+            number: u32,
+        },
+        /// The sender has received a candidate.
+        Received {
+            /// The candidate's number.
+            number: u32,
+        },
+    }
+}
+
+messages! {
+    impl Message {
+        Self::Candidate(Candidate { number }) => Candidate "candidate" Plain { number },
+        Self::Received(Received { number }) => Received "received" Routine { number },
+    }
+}
+
+impl model::Message for Message {
+    fn brief(&self) -> Fact {
+        self.fact()
+    }
+
+    /// No message has to wait for a write to disk.
+    fn promises(&self) -> bool {
+        false
+    }
+}
+// ANCHOR_END: messages
+
+// ANCHOR: words
+timers! {
+    /// The timers of a node.
+    pub enum Timer {
+        /// The node begins an election.
+        Wake "wake" Shown,
+        /// The neighbour has not answered.
+        Patience "patience" Shown,
+    }
+}
+
+roles! {
+    /// The roles of a node.
+    #[derive(Hash)]
+    pub enum Role {
+        Asleep = "asleep" "asleep" 0,
+        Candidate = "candidate" "candidate" 1,
+        Beaten = "beaten" "beaten" 0,
+        Leader = "leader" "leader" 3,
+    }
+}
+
+settings! {
+    /// The settings of a run.
+    pub struct Set {
+        /// The time until a node begins an election.
+        wake: SpanRange = ("wake", "Wake after", Timing, range(1..=10_000, 50..=400)),
+        /// The time that a node waits for its neighbour's answer.
+        patience: Span = ("patience", "Patience", Timing, span(1..=10_000, 100)),
+        /// A node takes a silent neighbour for dead, and sends to the one after it.
+        skips: bool = ("skips", "Skip silent nodes", Switch, switch(false)),
+    }
+}
+
+reasons! {
+    /// The rules of the election.
+    pub enum Why {
+        /// {me} knows of no higher number, and stands for election.
+        Stand {} Step "Chang, Roberts 1979",
+        /// {me} passes {number} on: it is the highest number so far.
+        Pass { number: u32 } Step "Chang, Roberts 1979",
+        /// {me} drops {number}, because it has sent {best} already.
+        Drop { number: u32, best: u32 } Step "Chang, Roberts 1979",
+        /// {me} gets its own number back. No node on the way was higher, so it leads.
+        Lead {} Notable "Chang, Roberts 1979",
+        /// {me} hears nothing from {silent}, and sends to {next}.
+        Retry { silent: NodeId, next: NodeId } Step "",
+    }
+}
+// ANCHOR_END: words
+
+// ANCHOR: node
+/// A node of the ring.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Node {
+    role: Role,
+    /// The highest number that this node has sent; 0 while it is asleep.
+    best: u32,
+    /// The neighbour that it sends to.
+    next: NodeId,
+}
+
+/// Everything that is fixed for a run.
+#[derive(Clone, Debug)]
+pub struct Config {
+    nodes: usize,
+    set: Set,
+}
+
+impl Config {
+    fn after(&self, node: NodeId) -> NodeId {
+        NodeId::at((node.index() + 1) % self.nodes)
+    }
+}
+
+fn number_of(node: NodeId) -> u32 {
+    u32::from(node.0) + 1
+}
+
+impl Node {
+    fn on_candidate(&mut self, number: u32, turn: &mut Turn<'_, Self>) {
+        let own = number_of(turn.me);
+        if number > self.best.max(own) {
+            turn.because(Why::Pass { number });
+            (self.role, self.best) = (Role::Beaten, number);
+            self.send_best(turn);
+        } else if self.role == Role::Asleep {
+            self.stand(turn);
+        } else if self.role == Role::Candidate && number == own {
+            turn.because(Why::Lead {});
+            self.role = Role::Leader;
+        } else {
+            turn.because(Why::Drop { number, best: self.best });
+        }
+    }
+
+    fn on_silence(&mut self, turn: &mut Turn<'_, Self>) {
+        let silent = self.next;
+        if turn.config.set.skips {
+            self.next = turn.config.after(silent);
+        }
+        turn.because(Why::Retry { silent, next: self.next });
+        self.send_best(turn);
+    }
+
+    fn stand(&mut self, turn: &mut Turn<'_, Self>) {
+        turn.because(Why::Stand {});
+        (self.role, self.best) = (Role::Candidate, number_of(turn.me));
+        self.send_best(turn);
+    }
+
+    fn send_best(&self, turn: &mut Turn<'_, Self>) {
+        turn.send(self.next, Candidate { number: self.best });
+        turn.cancel_timer(Timer::Wake);
+        turn.set_timer(Timer::Patience, turn.config.set.patience);
+    }
+}
+// ANCHOR_END: node
+
+// ANCHOR: protocol
+impl Protocol for Node {
+    type Message = Message;
+    type Timer = Timer;
+    type Durable = ();
+    type Config = Config;
+
+    const SPEC: &'static Spec = &Spec {
+        summary: text!("The highest number travels around the ring, and its node leads."),
+        epoch: model::Epoch { name: text!("number"), kind: model::ArgKind::Number },
+        roles: Role::WORDS,
+        messages: Message::WORDS,
+        rules: Why::WORDS,
+        timers: Timer::WORDS,
+        settings: Set::SETTINGS,
+        ..Spec::named("ring-election", text!("Ring election"))
+    };
+
+    fn configure(setup: &Setup<'_>) -> Config {
+        Config { nodes: setup.rule.nodes(), set: Set::of(setup.settings) }
+    }
+
+    fn boot((): (), turn: &mut Turn<'_, Self>) -> Self {
+        turn.set_timer(Timer::Wake, turn.config.set.wake);
+        Self { role: Role::Asleep, best: 0, next: turn.config.after(turn.me) }
+    }
+
+    fn step(&mut self, input: Input<Self>, turn: &mut Turn<'_, Self>) {
+        match input {
+            Input::Timer(_) if self.role == Role::Asleep => self.stand(turn),
+            Input::Timer(Timer::Wake) => {}
+            Input::Timer(Timer::Patience) => self.on_silence(turn),
+            Input::Message { from, message: Message::Candidate(Candidate { number }) } => {
+                turn.send(from, Received { number });
+                self.on_candidate(number, turn);
+            }
+            Input::Message { message: Message::Received(Received { number }), .. } => {
+                if number == self.best {
+                    turn.cancel_timer(Timer::Patience);
+                }
+            }
+            Input::Request { id, .. } => turn.reply(id, Outcome::Refused),
+        }
+    }
+
+    fn inspect(&self) -> Inspection<'_> {
+        let leads = self.role == Role::Leader;
+        Inspection { role: self.role as u8, epoch: self.best, leads, ..Inspection::default() }
+    }
+}
+// ANCHOR_END: protocol
+
+// ANCHOR: promise
+#[derive(Clone, Hash)]
+struct OneLeader;
+
+impl check::Property for OneLeader {
+    fn word(&self) -> &'static PropertyWord {
+        const WORD: PropertyWord = PropertyWord {
+            id: "one-leader",
+            name: text!("One leader"),
+            statement: text!("at most one running node leads"),
+        };
+        &WORD
+    }
+
+    fn observe(&mut self, nodes: &dyn Nodes, _: &Step<'_>) -> Option<Witness> {
+        let leaders: NodeSet = nodes.up().iter().filter(|node| nodes.inspect(*node).leads).collect();
+        (leaders.len() > 1).then(|| Witness {
+            args: vec![("leaders", leaders.into())],
+            nodes: leaders,
+            ..Witness::plain(text!("{leaders} lead at the same time."))
+        })
+    }
+}
+
+impl Listed for Node {
+    const DETAILS: Details = Details {
+        properties: || vec![Box::new(OneLeader)],
+        scenarios: scenarios!["ring-election/" in "../scenarios/": "first", "crash"],
+        ..Details::of::<Self>()
+    };
+}
+// ANCHOR_END: promise
+
+// ANCHOR: tests
+#[test]
+fn the_scenarios_do_what_they_claim() {
+    quorate_kit::Playground::of::<Node>().assert_claims();
+}
+
+#[test]
+fn the_plain_ring_never_has_two_leaders() {
+    quorate_kit::Playground::of::<Node>().assert_safe(1_000);
+}
+// ANCHOR_END: tests

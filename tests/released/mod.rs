@@ -1,0 +1,64 @@
+//! Holds today's code against what users of a release have. See `README.md`.
+
+mod command;
+mod stored;
+
+#[cfg(feature = "cli")]
+#[rustfmt::skip]
+#[allow(warnings, clippy::all, reason = "frozen")]
+#[path = "3aeb9aff/programs/mod.rs"]
+mod programs_3aeb9aff;
+
+use serde::de::DeserializeOwned;
+use serde_json::Value;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+fn listed(folder: &Path) -> Vec<PathBuf> {
+    let entries = fs::read_dir(folder).expect("a readable folder");
+    let mut paths: Vec<PathBuf> = entries.map(|entry| entry.expect("a readable entry").path()).collect();
+    paths.sort();
+    paths
+}
+
+/// The file or folder with this name, of each release that has it.
+fn frozen(name: &str) -> Vec<PathBuf> {
+    let releases = listed(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released"));
+    let found: Vec<PathBuf> =
+        releases.iter().map(|release| release.join(name)).filter(|path| path.exists()).collect();
+    assert!(!found.is_empty(), "no release has {name}");
+    found
+}
+
+fn text(path: &Path) -> String {
+    fs::read_to_string(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
+}
+
+/// The JSON values that follow one another in a text.
+fn values<T: DeserializeOwned>(text: &str) -> Vec<T> {
+    let stream = serde_json::Deserializer::from_str(text).into_iter();
+    stream.map(|value| value.unwrap_or_else(|error| panic!("{error}: {text}"))).collect()
+}
+
+/// The places at which `today` has dropped or changed something of `released`. Objects may have gained fields.
+fn lost(released: &Value, today: &Value, path: &str) -> Vec<String> {
+    match (released, today) {
+        (Value::Object(fields), Value::Object(_)) => {
+            fields.iter().flat_map(|(name, old)| lost(old, &today[name], &format!("{path}/{name}"))).collect()
+        }
+        (Value::Array(old), Value::Array(new)) if old.len() == new.len() => {
+            let pairs = old.iter().zip(new).enumerate();
+            pairs.flat_map(|(place, (old, new))| lost(old, new, &format!("{path}/{place}"))).collect()
+        }
+        _ if released == today => Vec::new(),
+        _ => vec![format!("{path}: {released} has become {today}")],
+    }
+}
+
+#[test]
+fn a_field_may_be_added_but_not_dropped_or_changed() {
+    let released = serde_json::json!({"a": [{"b": 1}]});
+    let losses = |today: &str| lost(&released, &values(today)[0], "").len();
+    assert_eq!(losses(r#"{"a": [{"b": 1, "c": 2}], "d": 3}"#), 0);
+    assert_eq!([r#"{"a": [{}]}"#, r#"{"a": [{"b": "1"}]}"#, r#"{"a": []}"#, "{}"].map(losses), [1; 4]);
+}
