@@ -287,13 +287,12 @@ fn wish(value: &Value) -> Result<Wish, SpecError> {
     Ok(Wish { reads, least, most, failures })
 }
 
-/// Reads the thresholds for these votes. A threshold above all votes together would leave no quorum.
+/// Reads the thresholds for these votes. One above all votes together leaves no quorum, which the answer reports.
 fn with_thresholds(votes: &[u8], fields: &Map<String, Value>, path: &str) -> Result<Rule, SpecError> {
-    let total = votes.iter().copied().map(u32::from).sum();
-    if total == 0 {
+    if votes.iter().all(|vote| *vote == 0) {
         return Err(error(&join(path, "votes"), "at least one vote", "none".to_owned()));
     }
-    let one = |key| whole(fields.get(key), &join(path, key), 1, total);
+    let one = |key| whole(fields.get(key), &join(path, key), 1, THRESHOLD_MAX);
     Ok(Rule::new(votes, &[one("r")?, one("w")?]))
 }
 
@@ -373,8 +372,8 @@ mod tests {
                 &format!("line: {one_of}, found `threshold`, `weighted`"),
             ),
             (
-                r#"{"threshold": {"n": 3, "r": 4, "w": 1}}"#,
-                "threshold.r: expected a whole number from 1 to 3, found 4",
+                r#"{"threshold": {"n": 3, "r": 10101, "w": 1}}"#,
+                "threshold.r: expected a whole number from 1 to 10100, found 10101",
             ),
             (
                 r#"{"weighted": {"votes": [0], "r": 1, "w": 1}}"#,
@@ -387,15 +386,15 @@ mod tests {
             ),
             (
                 r#"{"threshold": {"n": 3, "r": 0, "w": 3}}"#,
-                "threshold.r: expected a whole number from 1 to 3, found 0",
+                "threshold.r: expected a whole number from 1 to 10100, found 0",
             ),
             (
                 r#"{"threshold": {"n": 3, "r": 1}}"#,
-                "threshold.w: expected a whole number from 1 to 3, found nothing",
+                "threshold.w: expected a whole number from 1 to 10100, found nothing",
             ),
             (
                 r#"{"threshold": {"n": 3, "r": 1.5, "w": 2}}"#,
-                "threshold.r: expected a whole number from 1 to 3, found 1.5",
+                "threshold.r: expected a whole number from 1 to 10100, found 1.5",
             ),
             (
                 r#"{"threshold": {"n": 3, "r": 1, "w": 2, "x": 1}}"#,
