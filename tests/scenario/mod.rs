@@ -4,6 +4,7 @@ mod claims;
 mod documents;
 mod gallery;
 mod recordings;
+mod refusals;
 mod schema;
 mod session;
 mod stories;

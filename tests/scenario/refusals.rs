@@ -1,0 +1,60 @@
+//! What the page says of an address that it does not open: one short sentence, in either language, that names
+//! the place.
+
+use base64ct::{Base64UrlUnpadded, Encoding as _};
+use miniz_oxide::deflate::compress_to_vec;
+use quorate::model::Lang;
+use quorate::scenario::from_address;
+
+fn link(document: &str) -> String {
+    format!("#s=1.{}", Base64UrlUnpadded::encode_string(&compress_to_vec(document.as_bytes(), 6)))
+}
+
+fn raft(fields: &str) -> String {
+    link(&format!(r#"{{"version": 1, "protocol": "raft", {fields}}}"#))
+}
+
+#[test]
+fn a_bad_address_is_refused_in_one_short_sentence() {
+    for (address, english, chinese) in [
+        ("#s=1.XY1NC8IwDIb".to_owned(), "`#s` should be a whole link of Quorate", "`#s` 应为"),
+        ("#s=7.abc".to_owned(), "`#s` should be a link of version 1", "`#s` 应为"),
+        (
+            "#scenario=raft/none".to_owned(),
+            "`#scenario` should be the name of a scenario",
+            "`#scenario` 应为",
+        ),
+        ("#scenrio=raft/leader-crash".to_owned(), "`#` should be `scenario=` and a name", "`#` 应为"),
+        (
+            "#scenario=raft/leader-crash&t=noon".to_owned(),
+            "`#t` should be a time in ms, not \"noon\".",
+            "`#t` 应为",
+        ),
+        (link(r#"{"version": 1"#), "The document should be JSON", "文档"),
+        (raft(r#""weights": [1, -1, 1]"#), "`weights[1]` should be", "`weights[1]` 应为"),
+        (
+            raft(r#""faults": [{"crash": "S1", "from": 10}, {"crash": "S2", "from": 50, "until": 20}]"#),
+            "`faults[1].until` should be a time after `from`",
+            "`faults[1].until` 应为",
+        ),
+        (raft(r#""colour": "red""#), "`colour` is not a known field", "`colour`"),
+        (
+            raft(r#""nodes": 3, "faults": [{"crash": "S9", "from": 1}]"#),
+            "`faults[0].crash` should be",
+            "`faults[0].crash` 应为",
+        ),
+        (
+            raft(r#""settings": {"heartbeat": 0.01}"#),
+            "`settings.heartbeat` should be",
+            "`settings.heartbeat` 应为",
+        ),
+        (raft(r#""network": {"delay": -4}"#), "`network.delay` should be", "`network.delay` 应为"),
+    ] {
+        let refusal = from_address(&address).expect_err(english);
+        for (lang, start, end) in [(Lang::En, english, '.'), (Lang::Zh, chinese, '。')] {
+            let sentence = refusal.sentence(lang);
+            assert!(sentence.starts_with(start) && sentence.ends_with(end), "{sentence}");
+            assert!(!sentence.contains('\n') && sentence.chars().count() < 900, "{sentence}");
+        }
+    }
+}
