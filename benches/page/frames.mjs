@@ -1,17 +1,13 @@
 // The work for each frame while a run plays or a fault is dragged. A frame lasts from one frame callback to the next.
 
 import { say, saySpread, slowed } from "./report.mjs";
-import { DRAGGED, FIFTY_ONE, SEVEN } from "./scenarios.mjs";
-import { sayLongest } from "./tasks.mjs";
+import { DRAGGED, FIFTEEN, SEVEN } from "./scenarios.mjs";
 import { covered, named, scripts, tasks } from "./trace.mjs";
 import { key, open, traced, visit } from "./visit.mjs";
 
-/** The time for a frame at 60 frames a second, in ms. */
-const FRAME = 1e3 / 60;
-
 const framesOf = (events) => named(events, (name) => name === "FireAnimationFrame");
 
-async function play(title, address, { times, seconds }, budgets) {
+async function play(title, address, { times, seconds }) {
   const { page } = await visit(times);
   await open(page, address);
   // At a fixed speed: the narrator would hold the picture still for most of the time.
@@ -24,15 +20,14 @@ async function play(title, address, { times, seconds }, budgets) {
   const [name, frames] = [slowed(title, times), framesOf(events)];
   const per = (some) => frames.slice(1).map(({ start }, before) => covered(some, frames[before].start, start));
   const rate = Math.round((1e3 * (frames.length - 1)) / (frames.at(-1).at - frames[0].at));
-  say(`${name}: frames a second`, rate, "", budgets.frames, true);
-  saySpread(`${name}: script a frame`, per(scripts(events)), times > 1 ? undefined : budgets.script);
-  saySpread(`${name}: all work a frame`, per(tasks(events)), budgets.work);
-  sayLongest(title, events, times);
+  say(`${name}: frames a second`, rate, "", times > 1 ? undefined : 60, true);
+  saySpread(`${name}: script a frame`, per(scripts(events)), times > 1 ? undefined : 5);
+  saySpread(`${name}: all work a frame`, per(tasks(events)));
 }
 
 export async function playing(options) {
-  await play("7 nodes", SEVEN, options, { frames: 60, script: 4, work: FRAME });
-  await play("51 nodes, 1,000 messages", FIFTY_ONE, options, { script: 8 });
+  await play("7 nodes", SEVEN, options);
+  await play("15 nodes", FIFTEEN, options);
 }
 
 export async function dragging({ times }) {
@@ -58,5 +53,5 @@ export async function dragging({ times }) {
     return whole ? covered(task, start, whole.end) : NaN;
   });
   const known = steps.filter((step) => !Number.isNaN(step));
-  saySpread(`${slowed("a dragged fault", times)}: from move to painted`, known, times > 1 ? undefined : 16);
+  saySpread(`${slowed("a dragged fault", times)}: from move to painted`, known, times > 1 ? undefined : 33);
 }

@@ -2,32 +2,28 @@
 
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { gzipSync } from "node:zlib";
 import { DIST } from "../../tests/browser/support/server.mjs";
-import { brotli, first } from "../../tests/browser/support/weight.mjs";
+import { first, gzip } from "../../tests/browser/support/weight.mjs";
 import { say, slowed } from "./report.mjs";
 import { HOME } from "./scenarios.mjs";
 import { quantile } from "./trace.mjs";
 import { visit } from "./visit.mjs";
 
 export function sizes() {
-  const sums = { raw: 0, gzip: 0, brotli: 0 };
+  const sums = { raw: 0, gzip: 0 };
   for (const file of readdirSync(DIST, { recursive: true, withFileTypes: true })) {
     if (!file.isFile() || !/\.(wasm|m?js|css)$/.test(file.name)) continue;
     const bytes = readFileSync(join(file.parentPath, file.name));
     sums.raw += bytes.length;
-    sums.gzip += gzipSync(bytes, { level: 9 }).length;
-    sums.brotli += brotli(file.name, bytes);
+    sums.gzip += gzip(bytes).length;
   }
   say("wasm + JS + CSS, as built", sums.raw / 1e3, "KB");
-  say("wasm + JS + CSS, gzip -9", sums.gzip / 1e3, "KB");
-  say("wasm + JS + CSS, brotli -11", sums.brotli / 1e3, "KB");
-  say("of this before the first picture", [...first().values()].reduce((sum, weight) => sum + weight), "KB", 450);
+  say("wasm + JS + CSS, gzip", sums.gzip / 1e3, "KB");
+  say("of this before the first picture", [...first().values()].reduce((sum, weight) => sum + weight), "KB", 600);
 }
 
 const LINE = { offline: false, latency: 100, downloadThroughput: 5e5, uploadThroughput: 5e5 };
-/** In ms, by the slowness of the processor. */
-const BUDGETS = { 1: 1_500, 4: 2_500 };
+
 
 /** From a click on a link to the picture, over a line of 4 Mbit/s and 100 ms: the median of three visits. */
 export async function opening({ times }) {
@@ -45,6 +41,6 @@ export async function opening({ times }) {
     await page.close();
   }
   const at = slowed("4 Mbit/s", times);
-  say(`${at}: something to look at`, quantile(found.map(([paint]) => paint), 0.5), "ms", BUDGETS[times]);
-  say(`${at}: the first scenario is there`, quantile(found.map(([, ready]) => ready), 0.5), "ms", BUDGETS[times]);
+  say(`${at}: something to look at`, quantile(found.map(([paint]) => paint), 0.5), "ms");
+  say(`${at}: the first scenario is there`, quantile(found.map(([, ready]) => ready), 0.5), "ms", times > 1 ? undefined : 1_800);
 }

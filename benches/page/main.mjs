@@ -1,7 +1,7 @@
 // How heavy and how quick the built page is. Nothing fails because it is slow.
 //
-//   cargo xtask bench [PART…] [--slower 1,4] [--seconds 8] [--minutes 60] [--seed 1]
-//   CHROMIUM_PATH=/usr/bin/chromium node bench.mjs …        the same, without building the page
+//   cargo xtask bench [PART…] [--slower 1,4] [--seconds 8] [--minutes 60]
+//   CHROMIUM_PATH=/usr/bin/chromium node main.mjs …         the same, without building the page
 //
 // Times come from Chromium's own trace of the page's main thread, as processor time, so that what
 // else the machine does counts little: script is what its script events cover (frame callbacks,
@@ -9,19 +9,17 @@
 
 import { parseArgs } from "node:util";
 import { dragging, playing } from "./frames.mjs";
-import { hunt } from "./hunt.mjs";
 import { opening, sizes } from "./loading.mjs";
 import { hour, memory } from "./memory.mjs";
 import { lines } from "./report.mjs";
 import { PORT } from "./scenarios.mjs";
-import { tour } from "./tasks.mjs";
-import { TOURS } from "./tours.mjs";
+import { actions, large } from "./tasks.mjs";
 import { browser } from "./visit.mjs";
 import { serve } from "../../tests/browser/support/server.mjs";
 import { packed } from "../../tests/browser/support/weight.mjs";
 
 const option = (usual) => ({ type: "string", default: usual });
-const options = { slower: option("1,4"), seconds: option("8"), minutes: option("60"), seed: option("1") };
+const options = { slower: option("1"), seconds: option("8"), minutes: option("60") };
 const { values, positionals } = parseArgs({ options, allowPositionals: true });
 
 /** A part that is measured once for each speed of the processor. */
@@ -34,12 +32,12 @@ const PARTS = {
   opening: atEachSpeed(opening),
   playing: atEachSpeed(playing),
   dragging: atEachSpeed(dragging),
-  ...Object.fromEntries(Object.keys(TOURS).map((name) => [name, atEachSpeed((options) => tour(name, options))])),
+  actions: atEachSpeed(actions),
+  large: atEachSpeed(large),
   ...(process.platform === "linux" ? { memory, hour } : {}),
-  hunt,
 };
-// The hunt takes an hour, so it runs only if it is named.
-const GROUPS = { page: Object.keys(PARTS).filter((name) => name !== "hunt"), tasks: Object.keys(TOURS) };
+// An hour of play takes minutes even on a quickened clock, so it runs only if it is named.
+const GROUPS = { page: Object.keys(PARTS).filter((name) => name !== "hour"), tasks: ["actions", "large"] };
 
 const chosen = positionals.length ? positionals.flatMap((name) => GROUPS[name] ?? name) : GROUPS.page;
 const unknown = chosen.find((name) => !Object.hasOwn(PARTS, name));
@@ -49,7 +47,7 @@ if (unknown) {
 }
 
 const server = serve(PORT, chosen.includes("opening") ? packed() : undefined);
-for (const name of chosen) await PARTS[name]({ seconds: Number(values.seconds), minutes: Number(values.minutes), seed: Number(values.seed) });
+for (const name of chosen) await PARTS[name]({ seconds: Number(values.seconds), minutes: Number(values.minutes) });
 console.log(`\n${lines.join("\n")}`);
 await browser.close();
 server.close();

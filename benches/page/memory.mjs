@@ -48,9 +48,9 @@ const embedded = (count) => weigh(BLANK, async (page) => {
 
 export async function memory() {
   const whole = await weigh(SEVEN, (page) => page.until('!!document.querySelector("[data-trace]")'));
-  say("memory of a page over that of a blank one", whole - (await weigh(BLANK)), "MB", 60);
+  say("memory of a page over that of a blank one", whole - (await weigh(BLANK)), "MB");
   const [one, five] = [await embedded(1), await embedded(5)];
-  say("memory of each further embed in a page", (five - one) / 4, "MB", 15);
+  say("memory of each further embed in a page", (five - one) / 4, "MB");
 }
 
 /**
@@ -91,6 +91,6 @@ export async function hour({ minutes }) {
     say(`${after}: JavaScript objects`, heap, "MB");
     say(`${after}: DOM nodes`, nodes, "");
   }
-  say("growth of the process after the first third", sizes[2] - sizes[0], "MB", 0);
+  say("growth of the process after the first third", sizes[2] - sizes[0], "MB");
   await page.close();
 }

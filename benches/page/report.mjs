@@ -12,14 +12,13 @@ export function say(figure, value, unit, budget, isLeast = false) {
   const over = isLeast ? budget - value : value - budget;
   const missed = over > 0 ? `, missed by ${shown(over)} ${unit}` : "";
   console.log(`${figure.padEnd(76)} ${shown(value).padStart(9)} ${unit}  ${limit}${missed}`);
-  lines.push(JSON.stringify({ figure, value: Math.round(value * 1000) / 1000, unit, budget }));
+  lines.push(JSON.stringify({ figure, value: Math.round(value * 1000) / 1000, unit, [isLeast ? "least" : "most"]: budget }));
 }
 
-/** Prints the median, the 95th percentile with its budget, and the maximum. */
+/** Prints the median, and the 95th percentile with its budget. */
 export function saySpread(name, values, budget) {
   say(`${name}, p50`, quantile(values, 0.5), "ms");
   say(`${name}, p95`, quantile(values, 0.95), "ms", budget);
-  say(`${name}, max`, quantile(values, 1), "ms");
 }
 
 /** The name of a figure, with the speed of the processor if that is not the usual one. */

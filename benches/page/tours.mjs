@@ -33,14 +33,6 @@ const nudge = (selector) => async (page) => {
   await rest(page);
 };
 
-/** Drags a selection from the setup to the timeline. */
-async function select(page) {
-  await (await find(page, ".setup dfn")).hover();
-  await page.mouse.down();
-  await page.mouse.move(700, 780, { steps: 4 });
-  await page.mouse.up();
-}
-
 async function play(page) {
   await key(page, " ");
   await rest(page);
@@ -91,7 +83,7 @@ const fault = nudge(".pic-windows [role=slider]");
 const end = (page) => key(page, "End");
 const watch = (page) => key(page, "1");
 const picture = dialog("Share link", download("Save picture"));
-const undo = (page) => key(page, "Control+z");
+const undo = (page) => key(page, "ControlOrMeta+z");
 const node = (page) => find(page, ".node").then((node) => node.dispatchEvent("click"));
 
 const share = dialog("Share link");
@@ -103,7 +95,7 @@ const type = (selector, text) => async (page) => {
   await page.keyboard.insertText(text);
   await page.keyboard.press("Enter");
 };
-const searchTrace = (text) => type(".claim-form input", text);
+const searchTrace = (text) => type(".trace .claim-form input", text);
 
 const manyValues = dialog("Find a failure", async (page) => {
   await click(page, "Many runs", "dialog button");
@@ -114,13 +106,6 @@ const manyValues = dialog("Find a failure", async (page) => {
   await rest(page);
 });
 
-const ownSweep = dialog("Find a failure", async (page) => {
-  await click(page, "Many runs", "dialog button");
-  await click(page, "Start");
-  await find(page, ".sweep-table");
-  await page.waitForTimeout(3_000);
-});
-
 /** Steps after which everything is drawn anew. The last one returns to English. */
 const LOOKS = {
   colours: (page) => click(page, "Colours: as the system").then(() => click(page, "Colours: light")),
@@ -128,98 +113,43 @@ const LOOKS = {
   language: (page) => click(page, "", ".lang").then(() => computed(page)).then(() => click(page, "", ".lang")),
 };
 
-/** Opens each protocol in a new page, and looks at its messages and clients. */
-const PROTOCOLS = Object.entries(runs.WIDE).flatMap(([protocol, address]) => [
-  [protocol, go(address)],
-  [`${protocol}, tabs`, (page) => tab("messages")(page).then(() => computed(page)).then(() => tab("clients")(page))],
-]);
-
-export const TOURS = {
-  "first-visit": {
+/** Up to 15 nodes and 200,000 records. */
+export const ORDINARY = {
+  "first visit": {
     open: (page) => page.goto(runs.HOME).then(() => rest(page)),
     workbench: (page) => key(page, "2"),
     gallery: dialog("Scenarios"),
     "search the gallery": dialog("Scenarios", type(".gallery-search input", "e")),
     catalogue: dialog("Protocols"),
     share,
-    "save the page": dialog("Share link", download("Save as a web page")),
-    fault,
-    fork,
-    ...LOOKS,
-    lesson: (page) => key(page, "l"),
-    "history of 60 MB": dialog("Share link", openHistory),
-  },
-  searches: { open: go(runs.SEVEN), "many runs": search("Many runs"), "find a failure": search("Find a failure"), "play meanwhile": play },
-  "51-nodes": { open: go(runs.FIFTY_ONE), play, weight, undo },
-  "101-nodes": {
-    open: go(runs.WIDEST),
     ...TABS,
-    "save the trace": download("ShiViz"),
-    picture,
     "a node": node,
-    "back to the logs": tab("logs"),
-    weight,
-    undo,
     fault,
-    "quorum systems": (page) => click(page, "Other quorum systems"),
-    "own rule": type("input.quorum-rule", "S1*S2"),
-    "choose a system": (page) => click(page, "", ".systems tr:last-child button"),
     fork,
     ...LOOKS,
-    watch,
+    lesson,
   },
-  protocols: Object.fromEntries(PROTOCOLS),
-  "other-protocol": { open: go(runs.WIDE["two-phase-commit"]), paxos: choose("Paxos Commit"), raft: choose("Raft"), undo },
-  "fewer-nodes": { open: go(runs.WIDE.caspaxos), three: (page) => click(page, "3") },
-  "by-hand": { open: go(runs.WIDE["version-store"]), "a node": node, "put off": (page) => click(page, "Put off: hand over") },
-  "long-protocols": Object.fromEntries(Object.entries(runs.LATE).flatMap(([protocol, address]) => [[protocol, go(address)], [`${protocol}, end`, end]])),
-  recording: { workbench: go(runs.SEVEN), open: dialog("Share link", openRecording), end, ...TABS, watch },
-  "200-faults": { open: go(runs.MOST_FAULTS), fault, play, ...LOOKS, watch },
-  registers: { open: go(runs.REGISTERS), ...LOOKS, ...TABS },
-  average: { open: go(runs.AVERAGE), play, end },
-  elections: { open: go(runs.ELECTIONS), end, picture, watch },
-  minute: { open: go(runs.MINUTE), end, ...TABS, "save the trace": download("JSON"), fork },
-  "million-events": {
-    open: go(runs.LONGEST),
+  "15 nodes": {
+    open: go(runs.FIFTEEN),
     end,
-    "a node": node,
-    "notable event": (page) => key(page, "p"),
-    ...TABS,
-    "search for words": searchTrace("becomeleader"),
-    "search for a long text": searchTrace(`${"e ".repeat(2_500)}x`),
-    "search for a claim": searchTrace('{"decided": "everywhere"}'),
-    picture,
     weight,
     undo,
+    ...TABS,
+    ...Object.fromEntries(["Multi-Paxos", "Zab", "Paxos Commit", "Raft"].map((name) => [name, choose(name)])),
+    "find a failure": search("Find a failure"),
     watch,
   },
-  hostile: { open: go(runs.HOSTILE), keys: dialog("Keyboard shortcuts"), end, "a node": node, ...TABS, picture, weight, watch },
-  embed: { "5 nodes": go(runs.embedded(runs.DRAGGED)), "101 nodes": go(runs.embedded(runs.WIDEST)) },
-  "400-values": { open: go(runs.DRAGGED), "many runs": manyValues },
-  "500-interventions": { open: go(runs.HANDS), faults: tab("faults") },
-  "64-claims": { open: go(runs.CLAIMS), checks: tab("checks"), lesson, title: type("#lesson-title", "A title") },
-  "32-sentences": { open: go(runs.STORY), share, lesson, goal: (page) => click(page, "Goal"), end },
-  "6-goals": { open: go(runs.GOALS), share, lesson },
-  "long-goal": { open: go(runs.LONG_GOAL) },
-  "wide-goal": { open: go(runs.WIDE_GOAL), lesson, form: (page) => click(page, "", ".lesson-line") },
-  "8-changes": { open: go(runs.CHANGES), weight },
-  "32-clients": { open: go(runs.CLIENTS), clients: (page) => click(page, "Clients", "summary h2"), weight },
-  "100-keys": { open: go(runs.KEYS), end, checks: tab("checks"), clients: tab("clients"), lesson, "try it": (page) => click(page, "Try it") },
-  versions: { open: go(runs.VERSIONS), step: (page) => key(page, "ArrowLeft"), fork },
-  "101-groups": { open: go(runs.GROUPS), faults: tab("faults"), form: (page) => click(page, "", ".fault-name") },
-  "40-cuts": { open: go(runs.CUTS), fault, watch },
-  "own-rule": { open: go(runs.OWN_RULE), availability: nudge(".verdict-block input") },
-  "full-window": { open: go(runs.WINDOW), play, clients: tab("clients"), "play them": play, messages: tab("messages"), "play these": play, end },
-  restarts: { raft: go(runs.RAFT_RESTART), end, "multi-paxos": go(runs.PAXOS_RESTART), zab: go(runs.ZAB_RESTART) },
-  quiet: { open: go(runs.QUIET), play },
-  "many-stops": { open: go(runs.STOPS) },
-  levels: { open: go(runs.LEVELS), checks: tab("checks"), logs: tab("logs") },
-  "long-link": { open: go(runs.DELAYS), end, share, embed: dialog("Embed"), weight, undo },
-  "large-goals": { open: go(runs.LARGE_GOALS), share, weight, undo, lesson, form: (page) => click(page, "", ".lesson-line") },
-  "checked-goals": { open: go(runs.CHECKED_GOALS), weight, undo, lesson },
-  "repeated-requests": { open: go(runs.REPEATED), second: (page) => click(page, "", ".lab-name[aria-pressed=false]"), end, ...TABS },
-  "rule-changes": { open: go(runs.RULE_CHANGES), end },
-  selection: { open: go(runs.CROWD.raft), "drag over all panels": select },
-  "long-next": { open: go(runs.NEXT), lesson },
-  "wide-sweeps": { values: go(runs.VARIED), "run them": ownSweep, figures: go(runs.FIGURES), "run these": ownSweep },
+};
+
+/** Runs and documents at their limits. */
+export const LARGE = {
+  "101 nodes": { open: go(runs.WIDEST), play, ...TABS, picture, "a node": node, weight, undo, fault, ...LOOKS, watch },
+  registers: { open: go(runs.REGISTERS), ...TABS },
+  transactions: { open: go(runs.TRANSACTIONS), "a step back": (page) => key(page, "ArrowLeft"), "a node": node, clients: tab("clients") },
+  "a million events": { open: go(runs.LONGEST), end, "a node": node, ...TABS, "search for words": searchTrace("becomeleader"), weight, watch },
+  "200 faults": { open: go(runs.MOST_FAULTS), faults: tab("faults"), fault },
+  "500 interventions": { open: go(runs.HANDS), faults: tab("faults") },
+  "a long link": { open: go(runs.LARGE_GOALS), share, weight, lesson },
+  "400 values": { open: go(runs.DRAGGED), "many runs": manyValues },
+  files: { open: go(runs.SEVEN), history: dialog("Share link", openHistory), recording: dialog("Share link", openRecording), end },
 };

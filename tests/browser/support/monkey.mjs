@@ -1,7 +1,5 @@
 // Somebody who presses everything: a seeded stream of clicks, drags, keys, odd numbers and texts, files and sizes.
 
-/** Marks, in a trace, a task in which the monkey looks at the page. */
-export const LOOKS = "the monkey looks";
 const SIZES = [[320, 568], [390, 844], [768, 1024], [1024, 600], [1440, 900], [1920, 1080], [2560, 1440]];
 export const KEYS = [
   "Space", "ArrowRight", "ArrowLeft", "ArrowUp", "ArrowDown", "PageUp", "PageDown", "Home", "End", "Enter", "Escape", "Tab", "Shift+Tab",
@@ -31,12 +29,10 @@ export function dice(seed) {
 
 /** Where a control is that can be reached now: of all of them, the one at that part of the list. */
 function controlAt(page, part) {
-  return page.evaluate(([part, mark]) => {
-    console.timeStamp(mark);
+  return page.evaluate((part) => {
     const controls = [...document.querySelectorAll("button, input, select, textarea, summary, [tabindex], [role=slider], canvas")];
     const within = document.querySelector("dialog[open]") ?? document;
-    // To ask for the box of a control that the browser skips would lay it out here, and not when a person gets there.
-    const reached = controls.filter((control) => control.checkVisibility({ contentVisibilityAuto: true })).flatMap((control) => {
+    const reached = controls.filter((control) => control.checkVisibility()).flatMap((control) => {
       const { left, top, width, height } = control.getBoundingClientRect();
       const [x, y] = [left + width / 2, top + height / 2];
       const hit = document.elementFromPoint(x, y);
@@ -45,7 +41,7 @@ function controlAt(page, part) {
     });
     if (within !== document) reached.push({ x: 3, y: 3, width: 6, height: 6, kind: "backdrop", name: within.ariaLabel });
     return reached[Math.floor(part * reached.length)];
-  }, [part, LOOKS]);
+  }, part);
 }
 
 async function choose(page, at, chance) {

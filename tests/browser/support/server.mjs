@@ -24,7 +24,7 @@ export const TYPES = {
 /** The path of a request, with slashes on every system, and without a way up. */
 export const pathOf = ({ url }) => posix.normalize(decodeURIComponent(new URL(url, "http://localhost").pathname).replaceAll("\\", "/"));
 
-/** A server of a built page on 127.0.0.1; nothing exists outside the sub-path. `packed`: files in brotli. */
+/** A server of a built page on 127.0.0.1; nothing exists outside the sub-path. `packed`: files in gzip. */
 export function serve(port, packed = new Map(), dist = DIST) {
   const server = createServer((request, response) => {
     const path = pathOf(request);
@@ -39,7 +39,7 @@ export function serve(port, packed = new Map(), dist = DIST) {
       "cache-control": "no-store",
       // As GitHub Pages has it: a page in a sandbox has no origin that could be named.
       "access-control-allow-origin": "*",
-      ...(packed.has(file) ? { "content-encoding": "br" } : {}),
+      ...(packed.has(file) ? { "content-encoding": "gzip" } : {}),
     });
     if (packed.has(file)) response.end(packed.get(file));
     else createReadStream(file).pipe(response);

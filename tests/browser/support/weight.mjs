@@ -3,11 +3,14 @@
 import { readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { fileURLToPath } from "node:url";
-import { brotliCompressSync, constants } from "node:zlib";
+import { brotliCompressSync, constants, gzipSync } from "node:zlib";
 import { DIST } from "./server.mjs";
 
-/** What goes over the wire. */
-function pack(file, bytes) {
+/** What goes over the wire from GitHub Pages. */
+export const gzip = (bytes) => gzipSync(bytes, { level: 6 });
+
+/** The size of a file in brotli, in bytes. */
+export function brotli(file, bytes) {
   const text = file.endsWith(".wasm") ? constants.BROTLI_MODE_GENERIC : constants.BROTLI_MODE_TEXT;
   const params = {
     [constants.BROTLI_PARAM_QUALITY]: 11,
@@ -15,16 +18,13 @@ function pack(file, bytes) {
     [constants.BROTLI_PARAM_SIZE_HINT]: bytes.length,
     [constants.BROTLI_PARAM_MODE]: text,
   };
-  return brotliCompressSync(bytes, { params });
+  return brotliCompressSync(bytes, { params }).length;
 }
-
-/** How many bytes that is. */
-export const brotli = (file, bytes) => pack(file, bytes).length;
 
 /** What the first picture needs, as it goes over the wire: from a path to bytes. */
 export function packed() {
   const files = [...first().keys()].map((file) => join(DIST, file));
-  return new Map(files.map((file) => [file, pack(file, readFileSync(file))]));
+  return new Map(files.map((file) => [file, gzip(readFileSync(file))]));
 }
 
 /** Each file that `index.html` names, and that those scripts import, with its weight in KB. */
@@ -33,7 +33,7 @@ export function first() {
   const take = (file) => {
     if (files.has(file)) return;
     const bytes = readFileSync(join(DIST, file));
-    files.set(file, brotli(file, bytes) / 1e3);
+    files.set(file, gzip(bytes).length / 1e3);
     const names = file.endsWith(".html") ? /"\.\/([^"]+)"/g : file.endsWith(".js") ? /^import .* from "(\..*)";$/gm : null;
     // A style sheet that is disabled comes later, as do the manifest, the licences and the worker.
     const text = bytes.toString().replace(/<link[^>]*( disabled|"manifest"|"license")[^>]*>| data-worker="[^"]*"/g, "");
@@ -46,6 +46,6 @@ export function first() {
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const files = [...first()].sort((one, other) => other[1] - one[1]);
   const row = (name, weight) => console.log(`${weight.toFixed(1).padStart(7)} KB  ${name}`);
-  row("before the first picture, in brotli 11:", files.reduce((sum, [, weight]) => sum + weight, 0));
+  row("before the first picture, in gzip:", files.reduce((sum, [, weight]) => sum + weight, 0));
   for (const [name, weight] of files) row(name, weight);
 }

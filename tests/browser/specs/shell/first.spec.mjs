@@ -1,10 +1,10 @@
 // What is seen before the wasm is there, how much the first picture takes, and how the rest follows.
 
-import { brotliCompressSync } from "node:zlib";
 import { expect, test } from "../../support/page.mjs";
+import { gzip } from "../../support/weight.mjs";
 
-/** What the first picture takes, compressed with brotli, in KB. Whoever changes that on purpose says so here. */
-const FIRST_LOAD_KB = 441;
+/** What the first picture takes, compressed with gzip, in KB. Whoever changes that on purpose says so here. */
+const FIRST_LOAD_KB = 562;
 
 /** Where things are that stand in both pictures, and what they say. */
 function look() {
@@ -52,7 +52,7 @@ test("the first picture takes no more than is said", async ({ page }) => {
   await page.goto("./");
   await expect(page.locator("[data-trace] .node-name")).toHaveCount(5);
   const sizes = await Promise.all(
-    answers.map(async (answer) => [new URL(answer.url()).pathname.split("/").pop(), brotliCompressSync(await answer.body()).length / 1000]),
+    answers.map(async (answer) => [new URL(answer.url()).pathname.split("/").pop(), gzip(await answer.body()).length / 1000]),
   );
   const sum = sizes.reduce((sum, [, size]) => sum + size, 0);
   const list = sizes.map(([name, size]) => `${name} ${size.toFixed(1)}`).join(", ");
