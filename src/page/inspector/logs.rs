@@ -5,6 +5,7 @@ use super::hue_class;
 use super::log_tools::{LogTools, cell_text, length};
 use crate::controls::{Axis, use_virtual_list};
 use crate::host::{Host, PanelProps};
+use crate::platform::dom;
 use crate::setup::ByName;
 use crate::words::{self, say};
 use quorate::model::{ArgKind, Entry, Index, Lang, NodeId, NodeSet, Term};
@@ -18,6 +19,8 @@ use yew::prelude::*;
 
 /// The fewest columns: a short log leaves room for later entries.
 const COLUMNS_MIN: u32 = 6;
+/// The id of the head of the column that a search has found.
+const FOUND: &str = "log-found";
 
 #[derive(Clone, PartialEq)]
 struct Row {
@@ -91,6 +94,8 @@ pub(crate) fn Logs(props: &PanelProps) -> Html {
     let list = use_virtual_list(Axis::Across, columns, nodes, Some(length.saturating_sub(1) as usize));
     let grid = host.read(|session| grid(session, list.shown.clone()));
     let found = use_state_eq(|| None::<u32>);
+    // The list scrolls near to a column; only the browser knows where it is exactly.
+    use_effect_with(*found, |_| dom::scroll_into_sight(FOUND));
     let on_found = {
         let (list, found) = (list.clone(), found.setter());
         Callback::from(move |index: Option<u32>| {
@@ -101,7 +106,7 @@ pub(crate) fn Logs(props: &PanelProps) -> Html {
     // The corner is part of the list, as Yew does not allow elements without a key beside it.
     let corner = std::iter::once(html! { <td key="corner" class="corner" /> });
     let head = corner
-        .chain((grid.first..=grid.last).map(|index| html! { <th key={index} scope="col" class={classes!((*found == Some(index)).then_some("found"))}>{ index }</th> }));
+        .chain((grid.first..=grid.last).map(|index| html! { <th key={index} scope="col" id={(*found == Some(index)).then_some(FOUND)}>{ index }</th> }));
     let spec = host.read(|session| session.run().spec());
     let why = host.read(|session| {
         let why = session.why().filter(|why| matches!(why.topic(), Topic::Slot(..)));

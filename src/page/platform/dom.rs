@@ -340,8 +340,8 @@ pub(crate) fn read_file(file: &web_sys::Blob, done: impl FnOnce(Option<String>) 
     let _ = reader.read_as_text(file);
 }
 
-/// Scrolls the surrounding boxes just far enough to show an element. If it is visible, nothing moves, as
-/// scrolling also changes where the Tab key continues.
+/// Shows an element that reaches out of its parent. Otherwise nothing moves, as scrolling also changes where the Tab key
+/// continues.
 pub(crate) fn reveal(id: &str) {
     let element = document().and_then(|document| document.get_element_by_id(id));
     let in_sight = element.and_then(|element| {
@@ -351,8 +351,13 @@ pub(crate) fn reveal(id: &str) {
         Some(beside && own.top() >= around.top() && own.bottom() <= around.bottom())
     });
     if in_sight != Some(true) {
-        scroll_to(id, web_sys::ScrollLogicalPosition::Nearest);
+        scroll_into_sight(id);
     }
+}
+
+/// Scrolls the surrounding boxes just far enough to show an element.
+pub(crate) fn scroll_into_sight(id: &str) {
+    scroll_to(id, web_sys::ScrollLogicalPosition::Nearest);
 }
 
 /// Scrolls so that an element is at the top.

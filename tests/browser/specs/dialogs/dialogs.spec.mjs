@@ -1,9 +1,9 @@
-// The page makes its dialogs modal by itself: see `src/ui/dialog.rs`.
+// Dialogs are the browser's own, and modal.
 
 import { expect, test } from "../../support/page.mjs";
-import { linkTo, open, setup } from "../../support/steps.mjs";
+import { linkTo, open, settled, setup } from "../../support/steps.mjs";
 
-const LARGE = `./${linkTo({ version: 1, protocol: "raft", nodes: 101, duration: 300 })}`;
+const LARGE = `./${linkTo({ version: 1, protocol: "raft", nodes: 25, duration: 300 })}`;
 const dialog = (page) => page.locator("dialog[open]");
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 
@@ -26,7 +26,6 @@ for (const mode of ["workbench", "watch", "present"]) {
     await expect.poll(() => usable(page)).toBe(0);
     await page.mouse.click(3, 3);
     await expect(dialog(page)).toHaveCount(0);
-    await expect(page.locator("[inert]")).toHaveCount(0);
     expect(await usable(page)).toBeGreaterThan(0);
   });
 }
@@ -37,7 +36,7 @@ test("the focus returns to a side panel, which stays where it was scrolled to", 
   await compare.focus();
   await scroller.evaluate((element) => element.scrollTo(0, 400));
   await page.keyboard.press("?");
-  await expect(setup(page)).toHaveAttribute("inert");
+  await expect(page.locator("dialog:modal")).toBeVisible();
   await page.keyboard.press("Escape");
   await expect(compare).toBeFocused();
   expect(await scroller.evaluate((element) => element.scrollTop)).toBe(400);
@@ -53,10 +52,9 @@ test("Escape first empties the search; a dialog that replaces another returns th
   await expect.poll(() => usable(page)).toBe(0);
   await page.keyboard.press("Escape");
   await expect(button(page, "Scenarios")).toBeFocused();
-  await expect(page.locator("[inert]")).toHaveCount(0);
 });
 
-test("on a phone, the table of protocols leads to a card that was not laid out yet", async ({ quorate: page }) => {
+test("on a phone, the table of protocols leads to a card", async ({ quorate: page }) => {
   await button(page, "Protocols").click();
   await page.setViewportSize({ width: 390, height: 844 });
   const heading = dialog(page).getByRole("heading", { name: "Majority lock" });
@@ -64,4 +62,14 @@ test("on a phone, the table of protocols leads to a card that was not laid out y
   await button(dialog(page), "Majority lock").click();
   await expect(heading).toBeFocused();
   await expect(heading).toBeInViewport();
+});
+
+test("a selection that is dragged out of a dialog leaves it open", async ({ quorate: page }) => {
+  await button(page, "Protocols").click();
+  await dialog(page).locator(".lead").first().hover({ position: { x: 200, y: 8 } });
+  await page.mouse.down();
+  await page.mouse.move(3, 3, { steps: 4 });
+  await page.mouse.up();
+  await settled(page);
+  await expect(dialog(page)).toBeVisible();
 });

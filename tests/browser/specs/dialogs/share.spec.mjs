@@ -56,14 +56,13 @@ test("Copy copies, and says so", async ({ visitor }) => {
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(link);
 });
 
-test("a very long text is shown in part, and copied whole", async ({ visitor }) => {
+test("a very long text is shown and copied whole", async ({ visitor }) => {
   const page = await visitor({ permissions: ["clipboard-read", "clipboard-write"] });
   const next = `${"x".repeat(30_000)}END`;
   await open(page, `./${linkTo({ version: 1, protocol: "raft", next })}`);
   await page.getByRole("button", { name: "Embed" }).click();
   const box = page.getByRole("dialog").locator(".copy-box").first();
-  await expect(box.getByRole("textbox")).toHaveValue(/x…$/);
-  await expect(box).toContainText("only the beginning");
+  await expect(box.getByRole("textbox")).toHaveValue(/xEND"}<\/script><\/quorate-run>$/);
   const byKeys = async () => {
     await box.getByRole("textbox").press("ControlOrMeta+a");
     await page.keyboard.press("ControlOrMeta+c");

@@ -1,128 +1,126 @@
+// Lists and tables scroll. Of a long one, only a part is in the page.
+
 import { expect, test } from "../../support/page.mjs";
-import { inspector, linkTo, node, open, settled, setup, traceAfter } from "../../support/steps.mjs";
+import {  inspector, linkTo, node, open, setup, tab, traceAfter } from "../../support/steps.mjs";
 
-test("a large table shows some rows, and a slider reaches the others", async ({ page }) => {
-  const clients = [{ every: 4, keys: 100 }];
-  await open(page, `./${linkTo({ version: 1, protocol: "abd", nodes: 25, duration: 250, start: 250, clients })}`);
-  const names = inspector(page).locator(".held-table").first().locator("tbody th");
-  await expect(names).toHaveCount(14);
-  const second = await names.nth(1).textContent();
-  const slider = inspector(page).getByRole("slider", { name: /first item shown$/ }).first();
-  await slider.press("ArrowRight");
-  await expect(names.first()).toHaveText(second);
-  await slider.press("End");
-  await expect(slider).toHaveAttribute("aria-valuetext", /–(\d+) of \1$/);
+const run = (scenario) => `./${linkTo({ version: 1, protocol: "raft", ...scenario })}`;
+const index = (page, name) => inspector(page).locator(".log thead th").getByText(String(name), { exact: true });
+
+/** Turns the wheel over an element. */
+async function wheel(page, element, across, down) {
+  await element.hover();
+  await page.mouse.wheel(across, down);
+}
+
+test("a log of ordinary length is in the page as a whole, shows its end, and scrolls to its beginning", async ({ page }) => {
+  await open(page, run({ duration: 1_000, start: 1_000, clients: [{ every: 10 }] }));
+  const heads = inspector(page).locator(".log thead th");
+  await expect(heads.first()).toHaveText("1");
+  await expect(heads.last()).toBeInViewport();
+  await expect(heads.first()).not.toBeInViewport();
+  await wheel(page, inspector(page).locator(".log-scroll"), -100_000, 0);
+  await expect(heads.first()).toBeInViewport({ ratio: 0.9 });
 });
 
-test("several crowded tables share the room, and a node with many fields shows some", async ({ page }) => {
-  const clients = Array(32).fill({ every: 20, reads: 0, keys: 100 });
-  await open(page, `./${linkTo({ version: 1, protocol: "paxos-commit", nodes: 9, duration: 1_000, start: 1_000, clients })}`);
-  await expect(inspector(page).getByRole("slider", { name: /first item shown$/ }).nth(1)).toBeAttached();
-  await settled(page);
-  expect(await inspector(page).locator(".held-table *").count()).toBeLessThan(1_000);
+test("a long log is scrolled, searched and copied as a whole", { tag: "@chromium" }, async ({ visitor }) => {
+  const page = await visitor({ permissions: ["clipboard-read", "clipboard-write"] });
+  await open(page, run({ duration: 10_000, start: 10_000, clients: [{ every: 10, reads: 0 }] }));
+  const heads = inspector(page).locator(".log thead th");
+  await expect(heads.last()).toBeInViewport();
+  const length = Number(await heads.last().textContent());
+  expect(length).toBeGreaterThan(900);
+  expect(await heads.count()).toBeLessThan(300);
+  await wheel(page, inspector(page).locator(".log-scroll"), -1_000_000, 0);
+  await expect(index(page, 1)).toBeInViewport({ ratio: 0.9 });
 
-  await open(page, `./${linkTo({ version: 1, protocol: "version-store", duration: 1_000, start: 1_000, clients })}`);
-  await node(page, "S1").click();
-  const fields = inspector(page).locator(".field");
-  await expect(fields).toHaveCount(30);
-  const second = await fields.nth(1).textContent();
-  await inspector(page).getByRole("slider", { name: "First field shown" }).press("ArrowRight");
-  await expect(fields.first()).toHaveText(second);
+  await inspector(page).getByRole("button", { name: "Copy logs" }).click();
+  await expect(inspector(page).locator(".log-tools").getByRole("status")).toHaveText("Copied");
+  const lines = (await page.evaluate(() => navigator.clipboard.readText())).split(/\r?\n/).map((line) => line.split("\t"));
+  expect(lines[0]).toEqual(["", "S1", "S2", "S3", "S4", "S5"]);
+  expect(lines[length][0]).toBe(String(length));
+
+  const box = inspector(page).getByRole("searchbox", { name: "Value or index" });
+  for (const [typed, found] of [["500", 500], [lines[700][1], 700]]) {
+    await box.fill(typed);
+    await box.press("Enter");
+    await expect(index(page, found)).toHaveId("log-found");
+    await expect(index(page, found)).toBeInViewport({ ratio: 0.9 });
+  }
+  await box.fill("<nothing>");
+  await box.press("Enter");
+  await expect(inspector(page).locator(".log-tools").getByRole("status")).toHaveText("No entry has “<nothing>”.");
 });
 
-test("a wide table shows some nodes, and a slider reaches the others", async ({ page }) => {
-  await open(page, `./${linkTo({ version: 1, protocol: "abd", nodes: 25, duration: 250, start: 250 })}`);
-  const names = inspector(page).locator(".held-table").first().locator("thead th");
-  await expect(names.last()).toHaveText("S15");
-  await inspector(page).getByRole("slider", { name: /first node shown$/ }).first().press("End");
-  await expect(names.last()).toHaveText("S25");
+test("a table of many items and nodes scrolls both ways", async ({ page }) => {
+  await open(page, run({ protocol: "abd", nodes: 25, duration: 500, start: 500, clients: [{ every: 4, keys: 100, reads: 0 }] }));
+  const table = inspector(page).locator(".held-scroll").first();
+  const names = table.locator("tbody th");
+  const [first, last] = [await names.first().textContent(), await names.last().textContent()];
+  await wheel(page, table, 100_000, 100_000);
+  await expect(names.last()).not.toHaveText(last);
+  await expect(names.last()).toBeInViewport();
+  await expect(table.getByRole("columnheader", { name: "S25" })).toBeInViewport();
+  await wheel(page, table, 0, -100_000);
+  await expect(names.first()).toHaveText(first);
 });
 
-test("the slider of long logs brings their first entry into sight", async ({ page }) => {
-  await open(page, `./${linkTo({ version: 1, protocol: "raft", duration: 1_000, start: 1_000, clients: [{ every: 10 }] })}`);
-  await inspector(page).getByRole("slider", { name: /^Shown from index/ }).press("Home");
-  await expect(inspector(page).locator(".log").getByRole("columnheader", { name: "1", exact: true })).toBeInViewport({ ratio: 0.9 });
+test("the trace scrolls to both ends, and comes back to the moment on show", async ({ page }) => {
+  await open(page, run({ duration: 5_000, start: 2_500, clients: [{ every: 10 }] }));
+  await tab(page, "Trace").click();
+  const [list, now] = [inspector(page).locator(".trace-lines"), inspector(page).locator("[aria-current=true]")];
+  await expect(now).toBeInViewport();
+  await wheel(page, list, 0, -10_000_000);
+  await expect(list.getByText("0.000 S1 ▲ starts")).toBeInViewport();
+  await wheel(page, list, 0, 10_000_000);
+  await expect(list.getByRole("button").last()).toHaveText(/^(499\d|5000)\./);
+  await expect(list.getByRole("button").last()).toBeInViewport();
+  await inspector(page).getByRole("button", { name: "Back to now" }).click();
+  await expect(now).toBeInViewport();
 });
 
-test("a long list of interventions shows some, and a slider reaches the last one", async ({ page }) => {
-  const by_hand = Array.from({ length: 40 }, (_, place) => ({ duplicate: place + 1, by: place + 1 }));
-  await open(page, `./${linkTo({ version: 1, protocol: "raft", duration: 1_000, by_hand })}`);
-  await inspector(page).getByRole("tab", { name: "Faults" }).click();
-  const hands = inspector(page).locator(".hand");
-  await expect(hands).toHaveCount(30);
-  await inspector(page).getByRole("slider", { name: "Done by hand: first row shown" }).press("End");
-  await expect(hands.last()).toContainText("40 ms later");
-  await hands.last().getByRole("button").click();
-  await expect(hands.last()).toContainText("39 ms later");
-});
-
-test("many changes of weights are shown a few at a time, and a new one comes into sight", async ({ page }) => {
-  const changes = [100, 200, 300].map((at) => ({ at, weights: Array(9).fill(1) }));
-  await open(page, `./${linkTo({ version: 1, protocol: "raft", nodes: 9, duration: 1_000, start: 500, changes })}`);
-  const names = setup(page).locator(".change legend");
-  await expect(names).toHaveText(["Change 1", "Change 2"]);
-  await setup(page).getByRole("button", { name: "Through the log, now" }).click();
-  await expect(names).toHaveText(["Change 3", "Change 4"]);
-  await setup(page).getByRole("slider", { name: "First change shown" }).press("Home");
-  await expect(names).toHaveText(["Change 1", "Change 2"]);
-});
-
-test("a long list of messages shows some, and keeps the chosen one wherever its slider is", async ({ page }) => {
-  await open(page, `./${linkTo({ version: 1, protocol: "raft", nodes: 25, duration: 800, start: 700, clients: [{ every: 2 }] })}`);
-  await inspector(page).getByRole("tab", { name: "Messages" }).click();
-  const [messages, chosen] = [inspector(page).locator(".message"), inspector(page).locator(".message.chosen .message-head")];
-  await expect(messages).toHaveCount(40);
-  await messages.first().getByRole("button").click();
-  const name = await chosen.textContent();
-  await inspector(page).getByRole("slider", { name: "Messages: first row shown" }).press("End");
-  await expect(messages).toHaveCount(41);
-  await expect(chosen).toHaveText(name);
+test("a long list of messages scrolls, and a chosen one keeps the focus when it is closed", async ({ page }) => {
+  await open(page, run({ nodes: 25, duration: 800, start: 700, clients: [{ every: 2 }] }));
+  await tab(page, "Messages").click();
+  const messages = inspector(page).locator(".message");
+  const first = await messages.first().textContent();
+  await wheel(page, inspector(page).locator(".message-scroll"), 0, 100_000);
+  await expect(messages.first()).not.toHaveText(first);
+  await expect(messages.last()).toBeInViewport();
+  await messages.last().getByRole("button").click();
+  const chosen = inspector(page).locator(".message.chosen .message-head");
   await expect(chosen).toBeInViewport();
   await chosen.press("Enter");
   await expect(chosen).toHaveCount(0);
-  await expect(messages.first().getByRole("button")).toBeFocused();
+  await expect(messages.last().getByRole("button")).toBeFocused();
 });
 
-test("the logs and lanes of a large cluster are drawn when they come into sight", async ({ page }) => {
-  await open(page, `./${linkTo({ version: 1, protocol: "raft", nodes: 101, duration: 800, start: 800 })}`);
-  const rows = inspector(page).locator(".log tbody tr");
-  await expect(rows).toHaveCount(101);
-  await expect(rows.last().locator(".cell")).toHaveCount(0);
-  const height = async () => (await inspector(page).locator(".log").boundingBox()).height;
-  const before = await height();
-  await rows.last().scrollIntoViewIfNeeded();
-  await expect(rows.last().locator(".cell").first()).toBeVisible();
-  expect(await height()).toBe(before);
-
-  const bottom = (selector) => page.locator(selector).evaluate((element) => element.getBoundingClientRect().bottom);
-  await page.locator(".pic-scroll").evaluate((lanes) => (lanes.scrollTop = lanes.scrollHeight));
-  await expect.poll(() => bottom(".pic-bars")).toBeCloseTo(await bottom(".pic-rows"), 0);
-});
-
-test("weights and the names of lanes are drawn when they come into sight, and the focus is not lost", async ({ page }) => {
-  await open(page, `./${linkTo({ version: 1, protocol: "raft", nodes: 101, duration: 100 })}`);
-  const weight = (name) => setup(page).getByRole("spinbutton", { name: `Weight of ${name}`, exact: true });
-  await weight("S3").focus();
-  await expect(weight("S60")).toHaveCount(0);
-  await setup(page).getByText("S60 ×1").scrollIntoViewIfNeeded();
-  await expect(weight("S60")).toBeVisible();
-  await expect(weight("S4")).toHaveCount(0);
-  await expect(weight("S3")).toBeFocused();
-
-  await expect(page.locator(".lane-name").last()).not.toHaveText("S101");
-  await page.locator(".pic-scroll").evaluate((lanes) => (lanes.scrollTop = lanes.scrollHeight));
-  await expect(page.locator(".lane-name").last()).toHaveText("S101");
-});
-
-test("of many clients some are shown, and a new one is among them", async ({ page }) => {
-  await open(page, `./${linkTo({ version: 1, protocol: "raft", duration: 100, clients: Array(20).fill({}) })}`);
+test("all interventions, changes, clients and fields are listed", async ({ page }) => {
+  const by_hand = Array.from({ length: 40 }, (_, place) => ({ duplicate: place + 1, by: place + 1 }));
+  const changes = [100, 200, 300].map((at) => ({ at, weights: Array(9).fill(1) }));
+  await open(page, run({ nodes: 9, duration: 1_000, start: 500, by_hand, changes, clients: Array(20).fill({}) }));
+  await tab(page, "Faults").click();
+  const hands = inspector(page).locator(".hand");
+  await expect(hands).toHaveCount(40);
+  await hands.last().getByRole("button").click();
+  await expect(hands.last()).toContainText("39 ms later");
+  await setup(page).getByRole("button", { name: "Through the log, now" }).click();
+  await expect(setup(page).locator(".change legend")).toHaveText(["Change 1", "Change 2", "Change 3", "Change 4"]);
   await setup(page).getByRole("heading", { name: "Clients" }).click();
-  const names = setup(page).locator(".client legend");
-  await expect(names).toHaveCount(6);
   await setup(page).getByRole("button", { name: "Add a client" }).click();
-  await expect(names.last()).toHaveText("Client c21");
-  await setup(page).getByRole("slider", { name: "First client shown" }).press("Home");
-  await expect(names.first()).toHaveText("Client c1");
+  await expect(setup(page).locator(".client legend")).toHaveCount(21);
+
+  await open(page, run({ protocol: "version-store", duration: 500, start: 500, clients: Array(32).fill({ every: 20, reads: 0, keys: 100 }) }));
+  await node(page, "S1").click();
+  await expect.poll(() => inspector(page).locator(".field").count()).toBeGreaterThan(30);
+});
+
+test("a cluster of 101 nodes has all its weights, lanes and logs in the page", async ({ page }) => {
+  await open(page, run({ nodes: 101, duration: 500, start: 500 }));
+  await expect(page.locator(".weight-row input[type=number]")).toHaveCount(101);
+  await expect(page.locator(".lane-name")).toHaveCount(101);
+  await expect(page.locator(".log tbody tr:has(.cell)")).toHaveCount(101);
+  const bottom = (selector) => page.locator(selector).evaluate((element) => element.getBoundingClientRect().bottom);
+  expect(await bottom(".pic-bars")).toBeCloseTo(await bottom(".pic-rows"), 0);
 });
 
 test("a fault over many separate lanes is dragged at its lanes", async ({ page }) => {

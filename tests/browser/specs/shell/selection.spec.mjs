@@ -1,7 +1,7 @@
-// A selection across the whole workbench would take the browser a long task for each move of the pointer.
+// All text can be selected; only what is dragged cannot.
 
 import { expect, test } from "../../support/page.mjs";
-import { open } from "../../support/steps.mjs";
+import { open, tab } from "../../support/steps.mjs";
 
 /** The text that is selected by a drag from the beginning of one element to the middle of another. */
 async function dragged(page, from, to) {
@@ -14,11 +14,14 @@ async function dragged(page, from, to) {
   return page.evaluate(() => String(getSelection()));
 }
 
-test("sentences can be selected, and a selection stays on its side of the page", async ({ page }) => {
+test("sentences, the setup, logs and the trace can be selected, also across panels", async ({ page }) => {
   await open(page, "./#scenario=raft/leader-crash&t=1200");
   expect(await dragged(page, ".verdict-heads li", ".verdict-notes")).toContain("quorums");
-  expect(await dragged(page, ".verdict-heads li", ".why")).not.toContain("committed");
-  expect(await dragged(page, ".why", ".log-keys > span")).toContain("not yet");
-  expect(await dragged(page, ".why", ".verdict-heads li")).not.toContain("Smallest quorum");
+  expect(await dragged(page, ".verdict-heads li", ".why")).toContain("committed");
+  expect(await dragged(page, ".threshold-row .row-label", ".verdict-heads li")).toContain("Elect");
+  expect(await dragged(page, ".log tbody tr:nth-child(1) .cell", ".log tbody tr:nth-child(3) .cell")).toMatch(/S2.*\ba\b.*S3/s);
   expect(await dragged(page, "[data-node=S1]", ".why")).toBe("");
+  await tab(page, "Trace").click();
+  const line = page.locator(".trace-lines li:has(.now)");
+  expect(await dragged(page, ".trace-lines li:has(.now)", ".trace-lines li:has(.now) + li + li")).toContain((await line.textContent()).slice(-12));
 });

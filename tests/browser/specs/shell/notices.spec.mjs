@@ -1,0 +1,26 @@
+// What the page says about a scenario that it has opened all the same.
+
+import { expect, test } from "../../support/page.mjs";
+import { alert, inspector, linkTo, open, tab, traceAfter, weigh } from "../../support/steps.mjs";
+
+const run = (scenario) => `./${linkTo({ version: 1, protocol: "raft", ...scenario })}`;
+
+test("a large run gets one notice, which does not come back with every change", async ({ page }) => {
+  const before = await open(page, run({ duration: 15_000, clients: [{ every: 1 }] }));
+  await expect(alert(page)).toContainText("This is a large run");
+  await expect(alert(page).locator(".toast")).toHaveCount(1);
+  await tab(page, "Clients").click();
+  await expect(inspector(page)).toContainText("Left out in a large run.");
+  await alert(page).getByRole("button", { name: "Close" }).click();
+  await weigh(page, "S1", 3);
+  await traceAfter(page, before);
+  await expect(alert(page)).toBeEmpty();
+});
+
+test("a lesson with a bad solution opens, with a notice that names the place", async ({ page }) => {
+  const lesson = (solution) => run({ duration: 500, story: [{ say: "Look." }, { say: "Break it.", goal: [{ violated: "anything" }], solution }] });
+  await open(page, lesson({ seed: "x" }));
+  await expect(alert(page)).toContainText("This lesson has a mistake: `story[1].solution.seed` should be");
+  await open(page, lesson({ seed: 2 }));
+  await expect(alert(page)).toContainText("`story[1].solution` does not reach the goal.");
+});
