@@ -1,6 +1,6 @@
 //! `quorate render`, run as from a shell. Its pictures are parsed as XML.
 //!
-//! `QUORATE_BLESS=1 cargo test --test all cli_render::` updates the pictures of the README and the examples.
+//! `QUORATE_BLESS=1 cargo test --test all cli::render::` updates the pictures of the README and the examples.
 #![cfg(feature = "cli")]
 
 use roxmltree::{Document, Node};

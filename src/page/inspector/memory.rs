@@ -64,7 +64,7 @@ pub(crate) fn Memory(props: &PanelProps) -> Html {
         <section class="part" aria-label={words::MEMORY_TITLE.get(lang)}>
             <h2>{ words::MEMORY_TITLE.get(lang) }</h2>
             <p class="hint">{ words::MEMORY_HINT.get(lang) }</p>
-            <ul class="memory">{ for cells.iter().map(cell) }</ul>
+            <ul class="memory" tabindex="0" aria-label={words::MEMORY_TITLE.get(lang)}>{ for cells.iter().map(cell) }</ul>
         </section>
     }
 }
