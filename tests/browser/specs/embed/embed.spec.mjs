@@ -11,7 +11,7 @@ const views = {
 };
 
 for (const [query, shown] of Object.entries(views)) {
-  test(`an embedded page shows what it is asked for: ${query}`, async ({ page }) => {
+  test(`an embedded page shows what it is asked for: ${query}`, { tag: shown.transport && shown.lanes ? [] : "@full" }, async ({ page }) => {
     await page.setViewportSize({ width: 800, height: 480 });
     await open(page, `./?embed&${query}#scenario=raft/two-leaders&t=500`);
     await expect(setup(page)).toHaveCount(0);
@@ -115,7 +115,7 @@ for (const [what, link, sentence] of [
   ["name", "#scenario=raft/leeder-crash", "`#scenario` should be the name of a scenario of the gallery, such as raft/leader-crash,"],
   ["field", "#scenrio=raft/leader-crash", "`#` should be `scenario=` and a name"],
 ]) {
-  test(`a view with a mistyped ${what} shows why, and no other run; a right one is there at once`, async ({ page }) => {
+  test(`a view with a mistyped ${what} shows why, and no other run; a right one is there at once`, { tag: "@full" }, async ({ page }) => {
     await page.goto(`./?embed${link}`);
     await expect(alert(page)).toContainText(`Not opened. ${sentence}`);
     await expect(page.locator("[data-trace]")).toHaveCount(0);

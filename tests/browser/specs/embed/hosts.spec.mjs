@@ -94,7 +94,7 @@ test("a run is steered as media are, and says what happens", async ({ page, arti
   await expect(node(frameOf(page), "S4")).toHaveCount(0);
 });
 
-test("requests that do not wait for each other are carried out in order", async ({ page, article }) => {
+test("requests that do not wait for each other are carried out in order", { tag: "@full" }, async ({ page, article }) => {
   await article(`<quorate-run open="split"></quorate-run>`);
   const at = await run(page).evaluate(async (run) => {
     run.scenario = { version: 1, protocol: "raft", duration: 60_000, clients: [{ every: 4 }] };
@@ -111,7 +111,7 @@ test("requests that do not wait for each other are carried out in order", async 
   expect(at).toBe(50);
 });
 
-test("a question to the reader holds back no script", async ({ page, article }) => {
+test("a question to the reader holds back no script", { tag: "@full" }, async ({ page, article }) => {
   await article(`<quorate-run scenario="raft/leader-crash"></quorate-run>`);
   const times = await run(page).evaluate(async (run) => {
     const next = async () => (await run.until({ role: "leader" })).at;
@@ -123,7 +123,7 @@ test("a question to the reader holds back no script", async ({ page, article }) 
   await expect(frameOf(page).getByRole("heading", { level: 2 })).toContainText("S3 leads");
 });
 
-test("what was asked for last is what runs", async ({ page, article, complaints }) => {
+test("what was asked for last is what runs", { tag: "@full" }, async ({ page, article, complaints }) => {
   let fail;
   const failing = new Promise((resolve) => (fail = resolve));
   await page.route("**/slow.json", (route) => failing.then(() => route.fulfill({ status: 404 })));
@@ -147,7 +147,7 @@ test("what was asked for last is what runs", async ({ page, article, complaints 
   complaints.length = 0;
 });
 
-test("what is asked of a run is answered, also when it opens anew or leaves the page", async ({ page, article }) => {
+test("what is asked of a run is answered, also when it opens anew or leaves the page", { tag: "@full" }, async ({ page, article }) => {
   await article(`<quorate-run at="1000" scenario="raft/leader-crash"></quorate-run>`);
   const playing = await run(page).evaluate((run) => {
     const played = run.play();
@@ -166,7 +166,7 @@ test("what is asked of a run is answered, also when it opens anew or leaves the 
   await expect(run(page).getByRole("button", { name: "Run it" })).toBeVisible();
 });
 
-test("a run that cannot be fetched whole says so, and refuses what is asked of it", async ({ page, article, complaints }) => {
+test("a run that cannot be fetched whole says so, and refuses what is asked of it", { tag: "@full" }, async ({ page, article, complaints }) => {
   await page.route("**/split_rest.wasm", (route) => route.abort("internetdisconnected"));
   await page.route("**/chunk_*.wasm", (route) => route.abort("internetdisconnected"));
   await article(`<quorate-run scenario="raft/leader-crash"></quorate-run>`);
@@ -197,7 +197,7 @@ test("a run that starts again answers from its beginning", async ({ page, articl
   expect(times.again).toBe(times.begins);
 });
 
-test("time is told ten times a second at the most, whatever moves", async ({ page, article }) => {
+test("time is told ten times a second at the most, whatever moves", { tag: "@full" }, async ({ page, article }) => {
   await article(`<quorate-run load="now" open="split" scenario="raft/leader-crash"></quorate-run>`);
   await traceOf(frameOf(page));
   await run(page).evaluate((run) => {
@@ -280,7 +280,7 @@ test("what is wrong is said in place of the picture, and the rest of the page is
   complaints.length = 0;
 });
 
-test("axe finds nothing in a poster, a run and a sentence, on light and dark ground", async ({ page, article }) => {
+test("axe finds nothing in a poster, a run and a sentence, on light and dark ground", { tag: "@full" }, async ({ page, article }) => {
   const head = `<style>body { background: #fff } .night body { background: #14161e; color: #eee }</style>`;
   await article(`<main aria-label="Article"><h1>Runs</h1><quorate-run scenario="raft/leader-crash"></quorate-run>
     <quorate-run load="now" scenario="paxos/two-proposers"></quorate-run>
@@ -301,7 +301,7 @@ test("where a policy allows no frame, that is said", async ({ page, article, com
   complaints.length = 0;
 });
 
-test("who had no network tries again", async ({ page, article, complaints, baseURL }) => {
+test("who had no network tries again", { tag: "@full" }, async ({ page, article, complaints, baseURL }) => {
   await article(`<quorate-run scenario="raft/leader-crash"></quorate-run>`);
   const isPage = (address) => address.href.startsWith(`${baseURL}?embed`);
   await page.route(isPage, (route) => route.abort("internetdisconnected"));
@@ -314,7 +314,7 @@ test("who had no network tries again", async ({ page, article, complaints, baseU
   complaints.length = 0;
 });
 
-test("where nothing is painted, a run stands on the browser's own ground", async ({ page, article }) => {
+test("where nothing is painted, a run stands on the browser's own ground", { tag: "@full" }, async ({ page, article }) => {
   await article(`<quorate-run load="now" scenario="raft/leader-crash"></quorate-run>`);
   const body = frameOf(page).locator("body");
   await expect(body).toHaveCSS("background-color", "rgb(255, 255, 255)");
@@ -329,7 +329,7 @@ test("where nothing is painted, a run stands on the browser's own ground", async
   await expect(body).toHaveCSS("background-color", canvas);
 });
 
-test("a reader starts again, and goes on in Quorate where they are", async ({ page, article, context }) => {
+test("a reader starts again, and goes on in Quorate where they are", { tag: "@full" }, async ({ page, article, context }) => {
   await article(`<quorate-run load="now" open="split" controls="full" scenario="raft/leader-crash"></quorate-run>`);
   const frame = frameOf(page);
   const trace = await traceOf(frame);
@@ -409,7 +409,7 @@ test("the example with a strict policy runs, and complains of nothing", async ({
   }
 });
 
-test("the example in a sandbox runs", async ({ page, article }) => {
+test("the example in a sandbox runs", { tag: "@full" }, async ({ page, article }) => {
   await article(undefined, { path: "sandboxed/" });
   const inner = page.frameLocator("iframe");
   await start(inner);
