@@ -47,7 +47,8 @@ test("attributes and code blocks choose the run and how it is shown", async ({ p
   await expect(playhead(visible).or(transport(visible))).toHaveCount(0);
   await expect(visible.locator("html")).toHaveAttribute("data-theme", "light");
 
-  await expect.poll(get("#file", "scenario")).toMatchObject(LESSON);
+  // The site puts the tested page in the place of example.org.
+  await expect.poll(get("#file", "scenario")).toMatchObject({ ...LESSON, next: expect.stringContaining(new URL(LESSON.next).hash) });
   await expect.poll(get("#file", "currentTime")).toBe(0.9);
   await expect(file.locator("html")).toHaveAttribute("data-theme", "dark");
   await expect(file.locator("html")).toHaveAttribute("lang", /^zh/);

@@ -8,7 +8,7 @@ import { kept, traceOf } from "../../support/steps.mjs";
 const frozen = (name) => readFileSync(new URL(`../../../released/${name}`, import.meta.url), "utf8");
 const documentIn = (link) => JSON.parse(inflateRawSync(Buffer.from(link.match(/#s=1\.([\w-]+)/)[1], "base64url")));
 const fieldsOf = (link) => Object.fromEntries(new URLSearchParams(link.split("#")[1]));
-const goalCard = (page) => page.getByRole("group", { name: /^(Your turn: 1 of \d+|Reached!)$/ });
+const leaveGoal = (page) => page.getByRole("button", { name: "Leave this goal" });
 const stored = (page, key) => page.evaluate((key) => localStorage.getItem(key), key);
 
 /** Opens the page in a browser that has stored these items. */
@@ -40,7 +40,7 @@ test("the mode, the goal that was tried, the goals reached, the original and the
   const items = JSON.parse(frozen("3aeb9aff/storage.json"));
   await revisit(page, { ...items, "quorate.lang": "en" });
   await expect(page.locator("html")).toHaveAttribute("data-open", items["quorate.open"]);
-  await expect(goalCard(page)).toBeVisible();
+  await expect(leaveGoal(page)).toBeVisible();
   const { goal, of } = fieldsOf(items["quorate.session"]);
   expect(fieldsOf(page.url())).toMatchObject({ goal, of });
   expect(await stored(page, "quorate.original")).toBe(items["quorate.original"]);
@@ -66,7 +66,7 @@ test("an address keeps its mode, and the goal that is tried or recorded", async 
     await traceOf(page);
     const { open = "watch", goal, record } = fieldsOf(link);
     await expect(page.locator("html")).toHaveAttribute("data-open", open);
-    if (goal) await expect(goalCard(page)).toBeVisible();
+    if (goal) await expect(leaveGoal(page)).toBeVisible();
     if (record) await expect(page.getByRole("region", { name: "Show how it is reached" })).toBeVisible();
   }
 });
