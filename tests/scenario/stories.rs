@@ -39,7 +39,7 @@ fn tried(lesson: &Scenario, goal: usize, way: &Value) -> bool {
     graded(lesson, &copy)[goal]
 }
 
-/// The first false statement of a story, as the page finds it before it opens a file.
+/// The first false statement of a story, as the page names it in a notice.
 fn untrue(scenario: &Scenario) -> Option<Words> {
     let (mut review, run) = Review::quick(scenario).expect("a short run with a story");
     while !review.advance(scenario, &*run) {}

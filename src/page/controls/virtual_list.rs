@@ -76,7 +76,7 @@ pub(crate) fn use_virtual_list(
     let (node, state, update) = (use_node_ref(), use_mut_ref(State::default), use_force_update());
     let shown = {
         let mut state = state.borrow_mut();
-        state.wanted = state.wanted.or(followed.filter(|_| !state.is_away));
+        state.wanted = followed.filter(|_| !state.is_away).or(state.wanted);
         let most = (CELLS / cells.max(1)).clamp(ITEMS.0, ITEMS.1).min(count);
         around(state.wanted.unwrap_or(state.middle), most, count)
     };
@@ -127,14 +127,13 @@ impl VirtualList {
     fn after_rendering(&self) {
         dom::set_property(&self.node, "--before", &self.shown.start.to_string());
         dom::set_property(&self.node, "--after", &(self.count - self.shown.end).to_string());
+        // An item that is wanted in a hidden box waits until the box is shown.
+        let Some((node, seen, item)) = self.sight() else { return };
         let wanted = self.state.borrow_mut().wanted.take().map(|wanted| wanted as f64);
-        let Some((wanted, (node, seen, item))) = wanted.and_then(|wanted| Some((wanted, self.sight()?)))
-        else {
-            return;
-        };
-        if wanted < seen.start || wanted + 1.0 > seen.end {
+        if let Some(wanted) = wanted.filter(|wanted| *wanted < seen.start || wanted + 1.0 > seen.end) {
             self.axis.scroll(&node, (wanted + 0.5 - (seen.end - seen.start) / 2.0) * item);
         }
+        // A box that is new, or whose list has changed, has moved without an event.
         self.on_scroll();
     }
 

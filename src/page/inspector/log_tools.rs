@@ -95,9 +95,10 @@ pub(super) fn LogTools(props: &LogToolsProps) -> Html {
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let next = host.read(|session| find(session, &typed, found.unwrap_or(0)));
-            said.set(match next {
-                Some(index) => say(words::LOG_FOUND, lang, &[("index", &index.to_string())]),
-                None => say(words::LOG_NONE, lang, &[("words", &typed)]),
+            said.set(if next.is_some() {
+                String::new()
+            } else {
+                say(words::LOG_NONE, lang, &[("words", &typed)])
             });
             on_found.emit(next);
         })
@@ -112,6 +113,9 @@ pub(super) fn LogTools(props: &LogToolsProps) -> Html {
         })
     };
     let label = words::LOG_FIND.get(lang);
+    let at = found
+        .filter(|_| said.is_empty())
+        .map(|index| say(words::LOG_FOUND, lang, &[("index", &index.to_string())]));
     html! {
         <div class="log-tools" hidden={is_hidden}>
             <form class="claim-form" {onsubmit}>
@@ -119,7 +123,7 @@ pub(super) fn LogTools(props: &LogToolsProps) -> Html {
                 <button class="btn small" type="submit" disabled={typed.trim().is_empty()}>{ words::LOG_NEXT.get(lang) }</button>
                 <button class="btn small" type="button" onclick={copy}>{ words::LOG_COPY.get(lang) }</button>
             </form>
-            <p class="hint" role="status">{ (*said).clone() }</p>
+            <p class="hint" role="status">{ at.unwrap_or_else(|| (*said).clone()) }</p>
         </div>
     }
 }

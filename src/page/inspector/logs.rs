@@ -6,7 +6,7 @@ use super::log_tools::{LogTools, cell_text, length};
 use crate::controls::{Axis, use_virtual_list};
 use crate::host::{Host, PanelProps};
 use crate::platform::dom;
-use crate::setup::ByName;
+use crate::setup::{ByName, Shown};
 use crate::words::{self, say};
 use quorate::model::{ArgKind, Entry, Index, Lang, NodeId, NodeSet, Term};
 use quorate::session::{Action, Selection, Session};
@@ -14,6 +14,7 @@ use quorate::tell::Topic;
 use quorate::view::names;
 use std::collections::BTreeSet;
 use std::ops::Range;
+use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
 use yew::prelude::*;
 
@@ -94,6 +95,8 @@ pub(crate) fn Logs(props: &PanelProps) -> Html {
     let list = use_virtual_list(Axis::Across, columns, nodes, Some(length.saturating_sub(1) as usize));
     let grid = host.read(|session| grid(session, list.shown.clone()));
     let found = use_state_eq(|| None::<u32>);
+    let (scenario, forget) = (host.read(|session| Rc::clone(session.focused().scenario())), found.setter());
+    use_effect_with(Shown(scenario), move |_| forget.set(None));
     // The list scrolls near to a column; only the browser knows where it is exactly.
     use_effect_with(*found, |_| dom::scroll_into_sight(FOUND));
     let on_found = {
@@ -110,7 +113,9 @@ pub(crate) fn Logs(props: &PanelProps) -> Html {
     let spec = host.read(|session| session.run().spec());
     let why = host.read(|session| {
         let why = session.why().filter(|why| matches!(why.topic(), Topic::Slot(..)));
-        why.map(|why| (why.topic(), why.text(spec, lang)))
+        let waits = session.question().filter(|topic| matches!(topic, Topic::Slot(..)));
+        let waits = waits.map(|topic| (topic, words::WHY_WAITS.get(lang).to_owned()));
+        why.map(|why| (why.topic(), why.text(spec, lang))).or(waits)
     });
     let asked = why
         .as_ref()

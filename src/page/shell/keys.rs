@@ -45,7 +45,7 @@ pub(crate) fn pressed(host: &Host, mode: Mode, veil: Veil, event: &KeyboardEvent
     }
     if event.ctrl_key() || event.meta_key() {
         // Text fields have an undo of their own.
-        if within("input[type=number], input[type=text], textarea") {
+        if within("input[type=number], input[type=text], input[type=search], textarea") {
             return Asked::Nothing;
         }
         return match (key.to_ascii_lowercase().as_str(), event.shift_key()) {
@@ -55,6 +55,12 @@ pub(crate) fn pressed(host: &Host, mode: Mode, veil: Veil, event: &KeyboardEvent
         };
     }
     if within("input:not([type=checkbox]), textarea, select, [contenteditable], [role=menu]") {
+        return Asked::Nothing;
+    }
+    // A box that scrolls keeps the keys that scroll it.
+    let is_box =
+        target.as_ref().is_some_and(|target| target.matches(".virtual, .log-scroll, .memory") == Ok(true));
+    if is_box && (key.starts_with("Arrow") || key.starts_with("Page") || key == "Home" || key == "End") {
         return Asked::Nothing;
     }
     let steers = within("[role=tab], [role=slider], summary");

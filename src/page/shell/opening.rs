@@ -21,8 +21,11 @@ pub(crate) struct Opened {
     pub(crate) complaint: Option<String>,
 }
 
+/// Opens a session. A short run is complete at once, as an embed that is out of sight gets no animation frames.
 fn start((scenario, at): Found) -> Session {
-    Starting::new(scenario, at, dom::now_ms).finish()
+    let mut starting = Starting::new(scenario, at, dom::now_ms);
+    while starting.advance() {}
+    starting.finish()
 }
 
 /// The fragment of the address, with its `#`.

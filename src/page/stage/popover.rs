@@ -86,7 +86,9 @@ fn about(session: &Session, place: &Place, lang: Lang) -> Option<About> {
     let (frame, run) = (lab.frame(), lab.run());
     let spec = run.spec();
     let why = session.why().filter(|why| why.topic() == place.topic);
-    let why = why.map(|why| why.text(spec, lang)).unwrap_or_default();
+    let waits =
+        (session.question() == Some(place.topic)).then(|| crate::words::WHY_WAITS.get(lang).to_owned());
+    let why = why.map(|why| why.text(spec, lang)).or(waits).unwrap_or_default();
     match place.topic {
         Topic::Node(id) if session.selection() == Selection::Node(id) => {
             let node = frame.nodes.get(id.index())?;

@@ -44,6 +44,7 @@ super::words! {
 
     WHY_TITLE: "Why this just happened";
     WHY_NONE: "Nothing has happened yet. Press play, or step with →.";
+    WHY_WAITS: "The reason follows when the run is computed.";
     GO_THERE: "Go to {at}";
     MEMORY_TITLE: "As shared memory";
     MEMORY_HINT: "A single cell of memory that would have given the same answers as these replicas. Each request takes effect (◆) as early as it can.";

@@ -27,6 +27,10 @@ pub(crate) fn grade(
     if all == 0 {
         return Err(Failure::Input(said!(lang, "{word}: this scenario has no goals to grade.", word)));
     }
+    if let Some(refusal) = lesson.invalid_solution() {
+        // Grading needs only the fields of a solution, so it goes on.
+        complain(&Failure::Input(format!("{word}: {}", refusal.sentence(lang))));
+    }
     let name = file.display().to_string();
     let bytes = fs::read(file).map_err(|error| Failure::Input(format!("{name}: {error}.")))?;
     let text = source::text_of(&name, bytes, lang)?;

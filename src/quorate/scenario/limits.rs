@@ -47,7 +47,7 @@ pub const SEEDS_MAX: u32 = 100_000_000;
 pub const PUBLISHED_MAX: usize = 1_000;
 /// The most beats of a story.
 pub const BEATS_MAX: usize = 32;
-/// The most goals of a story.  Checking a story runs the solution of each.
+/// The most goals of a story. Checking a story runs the solution of each.
 pub const GOALS_MAX: usize = 6;
 /// The longest sentence of a story, in characters.
 pub const SAY_MAX: usize = 240;

@@ -67,15 +67,20 @@ impl Session {
         }
     }
 
-    /// Whether there is anything to compute or to replay.
+    /// Whether there is anything to compute, to replay or to answer.
     pub(super) fn has_work(&self) -> bool {
-        self.heading.is_some() || !self.later.is_empty() || self.computing().is_some()
+        let is_due = self.heading.is_some() || !self.later.is_empty() || self.question.is_some();
+        is_due || self.computing().is_some()
     }
 
-    /// Carries out an action now, or as soon as the runs are computed and the wanted moment is on show. It is
-    /// dropped if the scenario changes before that, or somebody goes to another moment.
+    /// Carries out an action now, or as soon as the runs are computed. It is dropped if the scenario changes before
+    /// that, or somebody goes to another moment.
     pub(super) fn when_computed(&mut self, action: impl FnOnce(&mut Self) + 'static) {
-        if self.has_work() { self.later.push(Box::new(action)) } else { action(self) }
+        if self.computing().is_some() || !self.later.is_empty() {
+            self.later.push(Box::new(action))
+        } else {
+            action(self)
+        }
     }
 
     pub(super) fn compute(&mut self, in_time: &mut impl FnMut() -> bool) {
@@ -84,9 +89,10 @@ impl Session {
         }
         self.compute_side(Side::First, in_time);
         self.compute_side(Side::Second, in_time);
-        if self.computing().is_none() && self.heading.is_none() {
+        if self.computing().is_none() {
             std::mem::take(&mut self.later).into_iter().for_each(|action| action(self));
         }
+        self.explain();
     }
 
     fn compute_side(&mut self, side: Side, in_time: &mut impl FnMut() -> bool) {
@@ -135,7 +141,7 @@ impl Session {
     pub(super) fn recompute(&mut self, may_stay: bool) {
         let (first, second) = parts(&self.scenario);
         // The explanation was about the previous run.
-        self.why = None;
+        (self.why, self.question) = (None, None);
         self.later.clear();
         let mut shown = false;
         if !(may_stay && self.first.keeps(&first)) {
@@ -185,12 +191,12 @@ impl Session {
     pub(super) fn check(&mut self) {
         let here = here(self.run());
         // The run is the same, so the answer to the last question still applies.
-        let asked = (self.selection, self.why.take());
+        let asked = (self.selection, self.why.take(), self.question);
         // The picture would go back for a moment if the clock cut this short. Only the first lesson is checked late.
         let clock = std::mem::replace(&mut self.clock, STOPPED);
         self.recompute(false);
         self.clock = clock;
-        (self.selection, self.why) = asked;
+        (self.selection, self.why, self.question) = asked;
         if !self.is_awaited() {
             self.go(here);
             self.tell_anew();

@@ -106,6 +106,8 @@ pub struct Session {
     gists: (Option<(Side, Gist)>, Option<Gist>),
     /// The explanation that was last asked for.
     why: Option<Why>,
+    /// The question that waits until the runs are computed and the wanted moment is on show.
+    question: Option<Topic>,
     /// Whether the tale belongs to an earlier run.
     untold: bool,
     selection: Selection,
@@ -146,6 +148,7 @@ impl Session {
             allowed: None,
             gists: (None, None),
             why: None,
+            question: None,
             untold: true,
             selection: Selection::Nothing,
             changed: Changed { moment: true, run: true, progress: true },
@@ -287,6 +290,12 @@ impl Session {
         self.why.as_ref().filter(|why| why.holds(self.frame()))
     }
 
+    /// The subject of a question that is not answered yet, because the run is still being computed.
+    #[must_use]
+    pub const fn question(&self) -> Option<Topic> {
+        self.question
+    }
+
     /// The scenario that the open one was made from: during a goal the lesson, otherwise the opened scenario.
     #[must_use]
     pub fn origin(&self) -> &Rc<Scenario> {
@@ -375,7 +384,10 @@ impl Session {
         match self.steer(action) {
             Some(Action::Edit(edit, gesture)) => self.edit(&edit, gesture),
             Some(Action::Open(scenario, at)) => self.open(*scenario, at),
-            Some(Action::Ask(topic)) => self.when_computed(move |session| session.ask(topic)),
+            Some(Action::Ask(topic)) => {
+                (self.why, self.question) = (None, Some(topic));
+                self.explain();
+            }
             Some(Action::Write(begins)) => self.is_written = begins,
             Some(Action::Record(beat)) => self.record(beat),
             Some(Action::RecordOn(beat)) => self.record_on(beat),
@@ -516,12 +528,15 @@ impl Session {
         self.selection = if there { selection } else { Selection::Nothing };
     }
 
-    /// Looks for the reason of something on show. The run must be complete: how far a vote is from a checkpoint decides
-    /// whether it is looked up, and the checkpoints of a run are thinned out while it is computed.
-    fn ask(&mut self, topic: Topic) {
-        let (_, lab) = self.narration();
-        self.why = Why::of(&mut *lab.run, topic);
-        self.changed.progress = true;
+    /// Answers the question that waits, if the run is complete: how far a vote is from a checkpoint decides whether it is
+    /// looked up, and the checkpoints of a run are thinned out while it is computed.
+    fn explain(&mut self) {
+        let is_ready = self.computing().is_none() && self.heading.is_none();
+        if let Some(topic) = self.question.take_if(|_| is_ready) {
+            let (_, lab) = self.narration();
+            self.why = Why::of(&mut *lab.run, topic);
+            self.changed.moment = true;
+        }
     }
 }
 

@@ -93,7 +93,7 @@ impl Session {
         // The number of an event means another one there.
         self.heading =
             self.heading.map(|heading| Heading { to: Moment::Time(self.playback.wanted), ..heading });
-        self.why = None;
+        (self.why, self.question) = (None, None);
         // The sides of a fork may have different faults.
         self.select(self.selection.of_scenario());
         self.changed = Changed { moment: true, run: true, progress: true };

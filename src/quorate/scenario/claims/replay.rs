@@ -122,8 +122,8 @@ impl Review {
         Self { census: (Census::new(&claims, run), false), solved: Vec::new(), tried: 0, attempt: None }
     }
 
-    /// Begins to check a story that is about to be opened, with its run. `None` if there is no story, or the run is
-    /// large.
+    /// Computes the run of a scenario at once, and begins to check its story. `None` if there is no story, or the run
+    /// is large.
     #[must_use]
     pub fn quick(scenario: &Scenario) -> Option<(Self, Box<dyn Cluster>)> {
         let run = (!scenario.story.is_empty()).then(|| judged(scenario))??;

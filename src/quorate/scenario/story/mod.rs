@@ -322,7 +322,7 @@ forms! {
             match beats.iter().filter(is_goal).nth(GOALS_MAX) {
                 Some(extra) => Err(extra.refuse(words!("one of at most {GOALS_MAX} goals", GOALS_MAX))),
                 None => BEATS.read(place, run),
-}
+            }
         };
         write(story, run) => BEATS.write(story, run);
         schema(run) => BEATS.schema(run);

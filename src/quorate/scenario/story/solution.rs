@@ -67,7 +67,8 @@ impl Solution {
         let mut own: Vec<_> = OF_RUN.into_iter().filter(|field| self.0.contains_key(*field)).collect();
         if own.len() > 1 {
             let changed = self.applied(lesson).map(|solved| lesson.changed_fields(&solved));
-            own.retain(|field| changed.as_ref().is_ok_and(|changed| changed.contains(field)));
+            // The values of a solution that is not valid all stay, so that its author can mend them.
+            own.retain(|field| changed.as_ref().map_or(!self.0[*field].is_null(), |all| all.contains(field)));
         }
         own
     }

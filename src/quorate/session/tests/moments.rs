@@ -177,6 +177,8 @@ fn why_has_the_same_answer_on_a_slow_machine_and_while_the_run_is_computed() {
     assert_eq!(answer(&mut slowly(long(), Some(at))), expected);
     let mut early = Session::new(long(), Some(at));
     assert!(early.computing().is_some());
+    early.apply(Action::Ask(Topic::Node(leader)));
+    assert_eq!((early.question(), early.why()), (Some(Topic::Node(leader)), None));
     assert_eq!(answer(&mut early), expected);
 }
 

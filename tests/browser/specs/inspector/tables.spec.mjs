@@ -1,7 +1,7 @@
 // Lists and tables scroll. Of a long one, only a part is in the page.
 
 import { expect, test } from "../../support/page.mjs";
-import {  inspector, linkTo, node, open, setup, tab, traceAfter } from "../../support/steps.mjs";
+import {  inspector, linkTo, node, open, playhead, setup, tab, timeOf, traceAfter } from "../../support/steps.mjs";
 
 const run = (scenario) => `./${linkTo({ version: 1, protocol: "raft", ...scenario })}`;
 const index = (page, name) => inspector(page).locator(".log thead th").getByText(String(name), { exact: true });
@@ -20,6 +20,16 @@ test("a log of ordinary length is in the page as a whole, shows its end, and scr
   await expect(heads.first()).not.toBeInViewport();
   await wheel(page, inspector(page).locator(".log-scroll"), -100_000, 0);
   await expect(heads.first()).toBeInViewport({ ratio: 0.9 });
+  // The keys scroll the box, and leave the playhead alone.
+  await inspector(page).locator(".log-scroll").press("ArrowRight");
+  await expect.poll(() => inspector(page).locator(".log-scroll").evaluate((box) => box.scrollLeft)).toBeGreaterThan(0);
+  expect(await timeOf(page)).toBe(1_000);
+  // A log that was empty meanwhile is followed again.
+  await playhead(page).press("Home");
+  await expect(heads).toHaveCount(6);
+  await playhead(page).press("End");
+  await expect(heads).not.toHaveCount(6);
+  await expect(heads.last()).toBeInViewport();
 });
 
 test("a long log is scrolled, searched and copied as a whole", { tag: "@chromium" }, async ({ visitor }) => {

@@ -44,7 +44,7 @@ for (const locale of ["en-GB", "zh-CN"]) {
   }
 }
 
-test("the first picture takes no more than is said", async ({ page }) => {
+test("the first picture takes no more than is said", { tag: "@full" }, async ({ page }) => {
   const answers = [];
   page.on("response", (response) => answers.push(response));
   // What the page fetches ahead is none of it: the picture comes without.

@@ -1,6 +1,6 @@
 // The page holds, whatever the monkey presses.
 //
-// Every choice follows from the seed, so that what it finds can be found again. A minute or so runs with the other tests;
+// Every choice follows from the seed, so that what it finds can be found again. A minute or so runs with the full tests;
 // an hour by hand: MONKEY_ROUNDS=60 MONKEY_SEED=7 npx playwright test monkey
 
 import { held, rememberMemories } from "../../support/held.mjs";
@@ -48,7 +48,7 @@ async function tidy(page) {
   } while (await undo.isEnabled());
 }
 
-test("whatever is pressed, the page holds, and everything can be taken back", { tag: ["@heavy", "@chromium"] }, async ({ page }) => {
+test("whatever is pressed, the page holds, and everything can be taken back", { tag: ["@full", "@heavy", "@chromium"] }, async ({ page }) => {
   test.setTimeout(LIMIT);
   await page.addInitScript(rememberMemories);
   const devtools = await page.context().newCDPSession(page);
@@ -80,7 +80,7 @@ test("whatever is pressed, the page holds, and everything can be taken back", { 
   expect([...wrong.values()]).toEqual([]);
 });
 
-test("several views in somebody's page hold too, and leave that page alone", { tag: "@heavy" }, async ({ page, baseURL }) => {
+test("several views in somebody's page hold too, and leave that page alone", { tag: ["@full", "@heavy"] }, async ({ page, baseURL }) => {
   test.setTimeout(LIMIT);
   const views = ["raft/leader-crash", "paxos/two-proposers", "vote/weights-decide"];
   const frames = views.map((id) => `<iframe title="${id}" width="460" height="420" src="./?embed&controls=full#scenario=${id}"></iframe>`);
