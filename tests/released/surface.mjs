@@ -3,8 +3,8 @@
 
 import { readFileSync } from "node:fs";
 
-/** The structs whose documentation says that they can gain fields. */
-const GROWING = ["Spec", "Details", "Inspection", "Goals"];
+/** Structs that programs build with `..` or a constructor can gain fields: these, and those with a default. */
+const GROWING = ["Scenario", "Spec", "Details", "Inspection", "Goals"];
 /** Traits that cannot be named in a bound, or that nobody relies on. */
 const IGNORED = /^(Structural|Trivial|Freeze|Unpin|UnsafeUnpin|UnwindSafe|RefUnwindSafe|Drop|Deserialize)/;
 const PRELUDE = /^(Option|Result|Vec|String|Box|Fn|FnMut|FnOnce|From|Into|Default|Clone|Copy|Send|Sync|Sized|AsRef|(Partial)?(Eq|Ord)|\w*Iterator)$/;
@@ -160,7 +160,8 @@ function data(item, name) {
     add(() => `${head()} { match a { ${arms.join(" ")}${isOpen(item) || it.has_stripped_variants ? " _ => {}" : ""} } }`);
   } else {
     const { fields, isWhole } = fieldsOf(it);
-    const isClosed = isWhole && !isOpen(item) && !GROWING.includes(item.name);
+    const hasDefault = get(it.impls).some(({ inner }) => inner.impl.trait?.path.split("::").at(-1) === "Default");
+    const isClosed = isWhole && !isOpen(item) && !hasDefault && !GROWING.includes(item.name);
     const body = isClosed
       ? `_ = ${name} { ${fields.map(({ name, type }) => `${name}: any::<${type}>()`).join(", ")} }`
       : fields.map(({ name, type }) => `is::<&${type}>(&a.${name})`).join("; ");

@@ -66,9 +66,10 @@ test("a table of many items and nodes scrolls both ways", async ({ page }) => {
   const table = inspector(page).locator(".held-scroll").first();
   const names = table.locator("tbody th");
   const [first, last] = [await names.first().textContent(), await names.last().textContent()];
-  await wheel(page, table, 100_000, 100_000);
+  await wheel(page, table, 0, 100_000);
   await expect(names.last()).not.toHaveText(last);
   await expect(names.last()).toBeInViewport();
+  await wheel(page, table, 100_000, 0);
   await expect(table.getByRole("columnheader", { name: "S25" })).toBeInViewport();
   await wheel(page, table, 0, -100_000);
   await expect(names.first()).toHaveText(first);
