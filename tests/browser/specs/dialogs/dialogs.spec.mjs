@@ -30,7 +30,7 @@ for (const mode of ["workbench", "watch", "present"]) {
   });
 }
 
-test("the focus returns to a side panel, which stays where it was scrolled to", async ({ page }) => {
+test("the focus returns to a side panel, which stays where it was scrolled to", { tag: "@full" }, async ({ page }) => {
   await open(page, LARGE);
   const [compare, scroller] = [setup(page).getByRole("button", { name: "Compare several…" }), page.locator(".setup")];
   await compare.focus();
@@ -54,7 +54,7 @@ test("Escape first empties the search; a dialog that replaces another returns th
   await expect(button(page, "Scenarios")).toBeFocused();
 });
 
-test("on a phone, the table of protocols leads to a card", async ({ quorate: page }) => {
+test("on a phone, the table of protocols leads to a card", { tag: "@full" }, async ({ quorate: page }) => {
   await button(page, "Protocols").click();
   await page.setViewportSize({ width: 390, height: 844 });
   const heading = dialog(page).getByRole("heading", { name: "Majority lock" });

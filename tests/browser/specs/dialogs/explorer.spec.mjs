@@ -26,7 +26,7 @@ test("a specification is explored to its end", { tag: "@heavy" }, async ({ quora
   await expect(figure(page, "Distinct states")).toHaveText("1 568");
 });
 
-test("quorums that do not meet give a path, to be gone through with the keys", { tag: "@heavy" }, async ({ quorate: page }) => {
+test("quorums that do not meet give a path, to be gone through with the keys", { tag: ["@full", "@heavy"] }, async ({ quorate: page }) => {
   await explore(page, "Flexible Paxos");
   const box = (name) => dialog(page).getByRole("textbox", { name });
   await dialog(page).getByRole("spinbutton", { name: "Acceptors" }).fill("2");
@@ -44,7 +44,7 @@ test("quorums that do not meet give a path, to be gone through with the keys", {
   await expect(steps.getByRole("option").last()).toHaveAttribute("aria-selected", "true");
 });
 
-test("a violation of the open set-up opens in the player", { tag: "@heavy" }, async ({ page }) => {
+test("a violation of the open set-up opens in the player", { tag: ["@full", "@heavy"] }, async ({ page }) => {
   const before = await open(page, "./#scenario=vote/counts-twice");
   await explore(page);
   await inDialog(page, "Start").click();
@@ -56,7 +56,7 @@ test("a violation of the open set-up opens in the player", { tag: "@heavy" }, as
   await expect(page.getByRole("banner").getByRole("button", { name: /broken/ })).toBeVisible();
 });
 
-test("constants that are none are refused in a sentence", async ({ quorate: page }) => {
+test("constants that are none are refused in a sentence", { tag: "@full" }, async ({ quorate: page }) => {
   const before = await traceOf(page);
   await explore(page, "Flexible Paxos");
   await dialog(page).getByRole("textbox", { name: /^Q1:/ }).fill("{{a1},{a9}}");
@@ -65,7 +65,7 @@ test("constants that are none are refused in a sentence", async ({ quorate: page
   expect(await traceOf(page)).toBe(before);
 });
 
-test("cancelling keeps what was counted and frees the worker", { tag: "@heavy" }, async ({ quorate: page }) => {
+test("cancelling keeps what was counted and frees the worker", { tag: ["@full", "@heavy"] }, async ({ quorate: page }) => {
   await explore(page, "Paxos Commit");
   await dialog(page).getByRole("spinbutton", { name: "Resource managers" }).fill("3");
   await inDialog(page, "Start").click();

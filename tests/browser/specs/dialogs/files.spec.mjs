@@ -31,7 +31,7 @@ test("what is saved as a file opens elsewhere as the same run", async ({ page, v
   await expect(other.getByRole("dialog")).toHaveCount(0);
 });
 
-test("a file that is dropped on the page is opened", async ({ quorate: page }) => {
+test("a file that is dropped on the page is opened", { tag: "@full" }, async ({ quorate: page }) => {
   const before = await traceOf(page);
   const text = JSON.stringify({ version: 1, protocol: "raft", nodes: 3, title: { en: "Dropped" }, duration: 500 });
   const data = await page.evaluateHandle((text) => {
@@ -45,7 +45,7 @@ test("a file that is dropped on the page is opened", async ({ quorate: page }) =
   await expect(page).toHaveTitle("Dropped · Quorate");
 });
 
-test("a file that is none is refused in a sentence that names the place", async ({ quorate: page }) => {
+test("a file that is none is refused in a sentence that names the place", { tag: "@full" }, async ({ quorate: page }) => {
   const before = await traceOf(page);
   await load(page, JSON.stringify({ version: 1, protocol: "raft", network: { delay: -4 } }));
   await expect(alert(page)).toContainText("Not opened. `network.delay` should be");

@@ -51,7 +51,7 @@ test("a failure is found, made small, opened, and undone", { tag: "@heavy" }, as
   await expectTrace(page, before);
 });
 
-test("what was found is taken away as a link and as a test", { tag: "@heavy" }, async ({ visitor }) => {
+test("what was found is taken away as a link and as a test", { tag: ["@full", "@heavy"] }, async ({ visitor }) => {
   const page = await visitor({ permissions: ["clipboard-read", "clipboard-write"] });
   const flawed = { version: 1, protocol: "paxos", nodes: 3, flaws: ["ignores-accepted"], duration: 600 };
   await open(page, `./${linkTo(flawed)}`);
@@ -72,7 +72,7 @@ test("what was found is taken away as a link and as a test", { tag: "@heavy" }, 
   await expect(other).toHaveTitle(/^Found by search/);
 });
 
-test("cancelling stops it at once and keeps what it came to", { tag: "@heavy" }, async ({ page }) => {
+test("cancelling stops it at once and keeps what it came to", { tag: ["@full", "@heavy"] }, async ({ page }) => {
   await open(page, "./#scenario=raft/leader-crash");
   await startLong(page);
   await inDialog(page, "Cancel").click();
@@ -85,7 +85,7 @@ test("cancelling stops it at once and keeps what it came to", { tag: "@heavy" },
   await expect(inDialog(page, "Cancel")).toBeVisible();
 });
 
-test("while it searches, the page plays on and answers", { tag: "@heavy" }, async ({ page }) => {
+test("while it searches, the page plays on and answers", { tag: ["@full", "@heavy"] }, async ({ page }) => {
   await open(page, "./#scenario=raft/leader-crash");
   await startLong(page);
   await page.keyboard.press("Escape");
@@ -110,14 +110,14 @@ test("while it searches, the page plays on and answers", { tag: "@heavy" }, asyn
   await expect(chip(page)).toHaveCount(0);
 });
 
-test("where nothing is broken, the checks lead to the search", async ({ page }) => {
+test("where nothing is broken, the checks lead to the search", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=raft/first-election");
   await tab(page, "Checks").click();
   await inspector(page).getByRole("button", { name: "Try to break it" }).click();
   await expect(page.getByRole("dialog", { name: "Find a failure" })).toBeVisible();
 });
 
-test("it runs below a path, under a strict policy", { tag: "@heavy" }, async ({ page }) => {
+test("it runs below a path, under a strict policy", { tag: ["@full", "@heavy"] }, async ({ page }) => {
   const policy = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self'; style-src 'self'; "
     + "connect-src 'self'; img-src 'self'; base-uri 'none'";
   await page.route("**/*", async (route) => {
@@ -142,7 +142,7 @@ for (const [what, respond, said] of [
     "The search has stopped because of an error",
   ],
 ]) {
-  test(`a worker that ${what} is said in a sentence`, async ({ page, complaints }) => {
+  test(`a worker that ${what} is said in a sentence`, { tag: "@full" }, async ({ page, complaints }) => {
     await page.route("**/worker-*.js", respond);
     const before = await open(page);
     await ask(page);

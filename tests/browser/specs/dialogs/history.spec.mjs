@@ -39,7 +39,7 @@ test("a history that is dropped on the page is judged", async ({ quorate: page }
   expect(await traceOf(page)).toBe(before);
 });
 
-test("each format is read as it looks", async ({ quorate: page }) => {
+test("each format is read as it looks", { tag: "@full" }, async ({ quorate: page }) => {
   await choose(page, FINE);
   await expect(dialog(page)).toContainText("Linearizable");
   await expect(dialog(page)).toContainText("jsonl");
@@ -56,7 +56,7 @@ test("each format is read as it looks", async ({ quorate: page }) => {
   }
 });
 
-test("a bad history is refused in one sentence, and the session stays", async ({ page }) => {
+test("a bad history is refused in one sentence, and the session stays", { tag: "@full" }, async ({ page }) => {
   const before = await open(page, "./#scenario=raft/two-leaders");
   await choose(page, lines([0, "ok", "write", 1]));
   await expect(dialog(page).getByRole("alert")).toContainText(/^Line 1: /);

@@ -26,7 +26,7 @@ test("a field is varied, the time is measured, and a result opens its run", asyn
   await traceAfter(page, before);
 });
 
-test("what cannot be varied is said before anything is run", async ({ page }) => {
+test("what cannot be varied is said before anything is run", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=raft/leader-crash");
   await manyRuns(page);
   await dialog(page).getByRole("textbox", { name: "Field and values" }).fill("faults[9]=1,2");
@@ -34,7 +34,7 @@ test("what cannot be varied is said before anything is run", async ({ page }) =>
   await expect(dialog(page).getByRole("alert")).toContainText("`faults[9]` is missing");
 });
 
-test("a published experiment is run again, with its figures beside ours", async ({ page }) => {
+test("a published experiment is run again, with its figures beside ours", { tag: "@full" }, async ({ page }) => {
   await open(page);
   await manyRuns(page);
   await dialog(page).getByText("Published experiments").click();
@@ -43,7 +43,7 @@ test("a published experiment is run again, with its figures beside ours", async 
   await expect(dialog(page).getByRole("table")).toContainText("messages 5 (5)");
 });
 
-test("bars show outcomes or a mean, and each opens its run", async ({ page }) => {
+test("bars show outcomes or a mean, and each opens its run", { tag: "@full" }, async ({ page }) => {
   const before = await open(page, "./#scenario=primary-backup/split-brain");
   await manyRuns(page);
   await dialog(page).getByRole("textbox", { name: "Field and values" }).fill("faults[0]=0,90000");

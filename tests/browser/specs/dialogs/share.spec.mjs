@@ -28,7 +28,7 @@ test("a link opened in a new context gives the same trace at the same moment", a
   await expect(other).toHaveTitle(/^The leader crashes.* \(variant\)/);
 });
 
-test("the link of an unmodified scenario is its name", async ({ page, visitor, baseURL }) => {
+test("the link of an unmodified scenario is its name", { tag: "@full" }, async ({ page, visitor, baseURL }) => {
   const trace = await open(page, "./#scenario=paxos/duel");
   const link = await linkOf(page);
   expect(link).toBe(`${baseURL}#scenario=paxos/duel`);
@@ -56,7 +56,7 @@ test("Copy copies, and says so", async ({ visitor }) => {
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(link);
 });
 
-test("a very long text is shown and copied whole", async ({ visitor }) => {
+test("a very long text is shown and copied whole", { tag: "@full" }, async ({ visitor }) => {
   const page = await visitor({ permissions: ["clipboard-read", "clipboard-write"] });
   const next = `${"x".repeat(30_000)}END`;
   await open(page, `./${linkTo({ version: 1, protocol: "raft", next })}`);
@@ -74,7 +74,7 @@ test("a very long text is shown and copied whole", async ({ visitor }) => {
   }
 });
 
-test("the moment is saved as a picture, and what draws it is fetched only then", async ({ page }) => {
+test("the moment is saved as a picture, and what draws it is fetched only then", { tag: "@full" }, async ({ page }) => {
   const fetched = [];
   page.on("request", request => {
     if (request.url().includes("split_picture")) fetched.push(request.url());

@@ -50,7 +50,7 @@ test("what is stuck has a sign of its own, says what lacks, and is a stop of n a
   expect(seen).toContain(at);
 });
 
-test("points that the run reaches are told of and gone to", async ({ page }) => {
+test("points that the run reaches are told of and gone to", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=raft/leader-crash");
   await tab(page, "Checks").click();
   const changed = property(page, "The leader changes");
@@ -63,7 +63,7 @@ test("points that the run reaches are told of and gone to", async ({ page }) => 
   await expect(answers).not.toContainText("stuck");
 });
 
-test("the checks are told in Chinese too", async ({ page }) => {
+test("the checks are told in Chinese too", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=vote/blocked");
   await page.getByRole("banner").getByRole("button", { name: /Switch|切换|中文|language/i }).first().click();
   await page.getByRole("tab", { name: "检查", exact: true }).click();

@@ -17,7 +17,7 @@ test("each client has a lane, and each operation a bar and a moment at which it 
   await expect(inspector(page).getByRole("row", { name: /^c1\.1 / })).toBeVisible();
 });
 
-test("a longer time shows more of them, and the window follows the playhead", async ({ page }) => {
+test("a longer time shows more of them, and the window follows the playhead", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=raft/leader-crash");
   await tab(page, "Clients").click();
   await seek(page, 1000);

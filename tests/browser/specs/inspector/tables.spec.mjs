@@ -61,7 +61,7 @@ test("a long log is scrolled, searched and copied as a whole", { tag: "@chromium
   await expect(inspector(page).locator(".log-tools").getByRole("status")).toHaveText("No entry has “<nothing>”.");
 });
 
-test("a table of many items and nodes scrolls both ways", async ({ page }) => {
+test("a table of many items and nodes scrolls both ways", { tag: "@full" }, async ({ page }) => {
   await open(page, run({ protocol: "abd", nodes: 25, duration: 500, start: 500, clients: [{ every: 4, keys: 100, reads: 0 }] }));
   const table = inspector(page).locator(".held-scroll").first();
   const names = table.locator("tbody th");
@@ -89,7 +89,7 @@ test("the trace scrolls to both ends, and comes back to the moment on show", asy
   await expect(now).toBeInViewport();
 });
 
-test("a long list of messages scrolls, and a chosen one keeps the focus when it is closed", async ({ page }) => {
+test("a long list of messages scrolls, and a chosen one keeps the focus when it is closed", { tag: "@full" }, async ({ page }) => {
   await open(page, run({ nodes: 25, duration: 800, start: 700, clients: [{ every: 2 }] }));
   await tab(page, "Messages").click();
   const messages = inspector(page).locator(".message");
@@ -105,7 +105,7 @@ test("a long list of messages scrolls, and a chosen one keeps the focus when it 
   await expect(messages.last().getByRole("button")).toBeFocused();
 });
 
-test("all interventions, changes, clients and fields are listed", async ({ page }) => {
+test("all interventions, changes, clients and fields are listed", { tag: "@full" }, async ({ page }) => {
   const by_hand = Array.from({ length: 40 }, (_, place) => ({ duplicate: place + 1, by: place + 1 }));
   const changes = [100, 200, 300].map((at) => ({ at, weights: Array(9).fill(1) }));
   await open(page, run({ nodes: 9, duration: 1_000, start: 500, by_hand, changes, clients: Array(20).fill({}) }));
@@ -125,7 +125,7 @@ test("all interventions, changes, clients and fields are listed", async ({ page 
   await expect.poll(() => inspector(page).locator(".field").count()).toBeGreaterThan(30);
 });
 
-test("a cluster of 101 nodes has all its weights, lanes and logs in the page", async ({ page }) => {
+test("a cluster of 101 nodes has all its weights, lanes and logs in the page", { tag: "@full" }, async ({ page }) => {
   await open(page, run({ nodes: 101, duration: 500, start: 500 }));
   await expect(page.locator(".weight-row input[type=number]")).toHaveCount(101);
   await expect(page.locator(".lane-name")).toHaveCount(101);
@@ -134,7 +134,7 @@ test("a cluster of 101 nodes has all its weights, lanes and logs in the page", a
   expect(await bottom(".pic-bars")).toBeCloseTo(await bottom(".pic-rows"), 0);
 });
 
-test("a fault over many separate lanes is dragged at its lanes", async ({ page }) => {
+test("a fault over many separate lanes is dragged at its lanes", { tag: "@full" }, async ({ page }) => {
   const from = Array.from({ length: 10 }, (_, place) => `S${2 * place + 1}`);
   const before = await open(page, `./${linkTo({ version: 1, protocol: "raft", nodes: 21, duration: 600, faults: [{ cut: { from }, from: 100, until: 300 }] })}`);
   const { x, y, width } = await page.locator(".fault-hold").boundingBox();

@@ -30,7 +30,7 @@ test("a changed copy does not bear its original's words until it is the original
   await expect(inspector(page).getByRole("region", { name: "Claims" }).getByRole("listitem")).not.toHaveCount(0);
 });
 
-test("title, text and claims are written in the page, and a link carries them", async ({ page, visitor }) => {
+test("title, text and claims are written in the page, and a link carries them", { tag: "@full" }, async ({ page, visitor }) => {
   const trace = await open(page, "./#scenario=raft/leader-crash");
   await weigh(page, "S5", 9);
   const changed = await traceAfter(page, trace);
@@ -67,7 +67,7 @@ test("title, text and claims are written in the page, and a link carries them", 
   await expect(other).toHaveTitle(/^Nine votes for S5/);
 });
 
-test("who wants the original's words for a copy can have them", async ({ page }) => {
+test("who wants the original's words for a copy can have them", { tag: "@full" }, async ({ page }) => {
   const before = await open(page, "./#scenario=raft/leader-crash");
   await weigh(page, "S5", 2);
   await traceAfter(page, before);
@@ -158,7 +158,7 @@ test("a teacher writes a lesson beside the run, tries it and shares it", async (
   await expect(pupil).toHaveTitle(/^The leader crashes/);
 });
 
-test("what a goal asks for is its author's choice; until then it is kept, and viewers are not told of it", async ({ page, visitor }) => {
+test("what a goal asks for is its author's choice; until then it is kept, and viewers are not told of it", { tag: "@full" }, async ({ page, visitor }) => {
   await open(page, PLAIN);
   await write(page);
   await add(page, "Sentence");
@@ -211,7 +211,7 @@ test("what a goal asks for is its author's choice; until then it is kept, and vi
   await expect(condition).toHaveText(/^Choose what has to happen/);
 });
 
-test("a step points at nodes, and can be told at another moment", async ({ page }) => {
+test("a step points at nodes, and can be told at another moment", { tag: "@full" }, async ({ page }) => {
   await open(page, PLAIN);
   await write(page);
   await add(page, "Sentence");
@@ -235,7 +235,7 @@ test("a step points at nodes, and can be told at another moment", async ({ page 
   await expect(page.locator(".node.shown")).toHaveCount(2);
 });
 
-test("who opens another scenario while recording finds their attempt again", async ({ page }) => {
+test("who opens another scenario while recording finds their attempt again", { tag: "@full" }, async ({ page }) => {
   await open(page, PLAIN);
   await write(page);
   await add(page, "Goal");
@@ -257,7 +257,7 @@ test("who opens another scenario while recording finds their attempt again", asy
   await expect(steps(page)).toHaveCount(1);
 });
 
-test("who opened a lesson can begin one of their own", async ({ page }) => {
+test("who opened a lesson can begin one of their own", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=two-phase-commit/both-or-neither");
   await write(page);
   const before = await steps(page).count();
@@ -269,7 +269,7 @@ test("who opened a lesson can begin one of their own", async ({ page }) => {
   await expect(steps(page)).toHaveCount(before);
 });
 
-test("on a phone, too, whoever keeps a solution is back at its goal", async ({ visitor }) => {
+test("on a phone, too, whoever keeps a solution is back at its goal", { tag: "@full" }, async ({ visitor }) => {
   const page = await visitor({ viewport: { width: 390, height: 800 }, hasTouch: true });
   await open(page, PLAIN);
   await page.locator("header").getByRole("button").last().click();
@@ -285,7 +285,7 @@ test("on a phone, too, whoever keeps a solution is back at its goal", async ({ v
   await expect(goal).not.toContainText("No solution");
 });
 
-test("a lesson is written with the keyboard alone", async ({ page }) => {
+test("a lesson is written with the keyboard alone", { tag: "@full" }, async ({ page }) => {
   await open(page, PLAIN);
   await page.keyboard.press("l");
   await expect(lesson(page).getByRole("heading", { name: "Lesson" })).toBeFocused();

@@ -24,7 +24,7 @@ function smallTimers() {
   }
 }
 
-test("the first minute is told whole, every sentence can be read, and then the reader has the word", async ({ page }) => {
+test("the first minute is told whole, every sentence can be read, and then the reader has the word", { tag: "@full" }, async ({ page }) => {
   // Somebody who reads four times as fast as most.
   const PACE = 0.25;
   const STEP = 50;
@@ -134,7 +134,7 @@ test("a clicker's keys tell the next sentence, and darken the room", async ({ pa
 });
 
 for (const [width, height] of [[320, 640], [390, 844], [1024, 700], [1280, 720], [1920, 1080]]) {
-  test(`nothing reaches beyond the edges at ${width} px`, async ({ visitor }) => {
+  test(`nothing reaches beyond the edges at ${width} px`, { tag: "@full" }, async ({ visitor }) => {
     for (const locale of ["en", "zh-CN"]) {
       const page = await visitor({ viewport: { width, height }, locale });
       await page.goto("./");

@@ -11,7 +11,7 @@ const tab = (page, en, zh) => inspector(page).getByRole("tab", { name: either(en
 // Contrast is a matter of the theme, names of the language: each of both once.
 for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "dark", locale: "zh-CN" }]) {
   const { colorScheme, locale } = look;
-  test.describe(`axe finds nothing: ${colorScheme}, ${locale}`, () => {
+  test.describe(`axe finds nothing: ${colorScheme}, ${locale}`, { tag: colorScheme === "dark" ? "@full" : [] }, () => {
     test("the page, and a message", async ({ visitor }) => {
       const page = await visitor(look);
       await open(page);
@@ -53,7 +53,7 @@ for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "d
       await check(page, "a message", PANEL);
     });
 
-    test("a broken run, and a protocol without logs", async ({ visitor }) => {
+    test("a broken run, and a protocol without logs", { tag: "@full" }, async ({ visitor }) => {
       const page = await visitor(look);
       await open(page, "./#scenario=raft/two-leaders&t=700");
       await check(page, "what is broken");
@@ -64,7 +64,7 @@ for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "d
       await check(page, "states", PANEL);
     });
 
-    test("all of the setup", async ({ visitor }) => {
+    test("all of the setup", { tag: "@full" }, async ({ visitor }) => {
       const page = await visitor(look);
       await open(page, "./#scenario=raft/figure-8");
       await setup(page).evaluate((setup) => {
@@ -88,7 +88,7 @@ for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "d
       await check(page, "a node's list", ".page-stage");
     });
 
-    test("a lesson that is written, and a solution that is shown", async ({ visitor }) => {
+    test("a lesson that is written, and a solution that is shown", { tag: "@full" }, async ({ visitor }) => {
       const page = await visitor(look);
       await open(page, `./${CRASHED}`);
       await page.keyboard.press("l");
@@ -113,7 +113,7 @@ for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "d
       return inside;
     };
 
-    test("a failure that is found", { tag: "@heavy" }, async ({ visitor }) => {
+    test("a failure that is found", { tag: ["@full", "@heavy"] }, async ({ visitor }) => {
       const page = await visitor(look);
       const inside = await searches(page, "Find a failure", "寻找故障");
       await check(page, "before a search", DIALOG);
@@ -122,7 +122,7 @@ for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "d
       await check(page, "a failure", DIALOG);
     });
 
-    test("an exploration", { tag: "@heavy" }, async ({ visitor }) => {
+    test("an exploration", { tag: ["@full", "@heavy"] }, async ({ visitor }) => {
       const page = await visitor(look);
       const inside = await searches(page, "Explore every state", "穷举状态");
       await check(page, "before an exploration", DIALOG);
@@ -140,7 +140,7 @@ for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "d
       await check(page, "a refusal", DIALOG);
     });
 
-    test("a history that is judged", async ({ visitor }) => {
+    test("a history that is judged", { tag: "@full" }, async ({ visitor }) => {
       const page = await visitor(look);
       await searches(page, "Check a history", "检查历史");
       const line = (process, type, f, value) => JSON.stringify({ process, type, f, value });
@@ -154,7 +154,7 @@ for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "d
       await check(page, "a history", DIALOG);
     });
 
-    test("a search that goes on", { tag: "@heavy" }, async ({ visitor }) => {
+    test("a search that goes on", { tag: ["@full", "@heavy"] }, async ({ visitor }) => {
       const page = await visitor(look);
       const inside = await searches(page, "Explore every state", "穷举状态");
       await page.getByRole("dialog").getByRole("combobox").selectOption("3");
@@ -170,7 +170,7 @@ for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "d
     const phone = { ...look, viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
     const places = (page) => page.getByRole("navigation", { name: either("Views", "视图") }).getByRole("button");
 
-    test("a phone's stage and setup", async ({ visitor }) => {
+    test("a phone's stage and setup", { tag: "@full" }, async ({ visitor }) => {
       const page = await visitor(phone);
       await open(page, `./${CRASHED}`);
       for (const place of (await places(page).all()).slice(0, 2)) {
@@ -179,7 +179,7 @@ for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "d
       }
     });
 
-    test("a phone's inspector and menu", async ({ visitor }) => {
+    test("a phone's inspector and menu", { tag: "@full" }, async ({ visitor }) => {
       const page = await visitor(phone);
       await open(page, `./${CRASHED}`);
       for (const place of (await places(page).all()).slice(2)) {
@@ -191,7 +191,7 @@ for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "d
       await check(page, "More", DIALOG);
     });
 
-    test("embedded views", async ({ visitor }) => {
+    test("embedded views", { tag: "@full" }, async ({ visitor }) => {
       const page = await visitor({ ...look, viewport: { width: 800, height: 460 } });
       const [lang] = locale.split("-");
       for (const query of ["view=split&controls=full", "view=stage&controls=play", "view=stage&controls=none", "view=lanes&controls=none"]) {

@@ -49,7 +49,7 @@ async function expectAnswers(page) {
   await expect(chinese).toHaveCount(0);
 }
 
-test("heartbeats every 10 µs are refused in one sentence", async ({ page }) => {
+test("heartbeats every 10 µs are refused in one sentence", { tag: "@full" }, async ({ page }) => {
   await open(page, `./${linkTo(monster)}`);
   await expect(alert(page).getByRole("paragraph")).toHaveCount(1);
   await expect(alert(page)).toContainText(/^Not opened\. `[\w.[\]]+` should be [^.]*(\.\d+[^.]*)*\.$/);
@@ -64,7 +64,7 @@ async function expectAllWeights(page) {
   }
 }
 
-test("the worst that is let in leaves the page interactive, and can be left", { tag: "@heavy" }, async ({ page }) => {
+test("the worst that is let in leaves the page interactive, and can be left", { tag: ["@full", "@heavy"] }, async ({ page }) => {
   await page.goto(`./${linkTo(worst)}`);
   await expectAllWeights(page);
   await expect(page.getByRole("banner").getByRole("status")).toHaveText(/^Computing… \d+ %$/);
@@ -82,7 +82,7 @@ test("the worst that is let in leaves the page interactive, and can be left", { 
   await expect(page).toHaveTitle(/^Half is not a majority/);
 });
 
-test("every click is answered while the busiest run is computed", { tag: "@heavy" }, async ({ page }) => {
+test("every click is answered while the busiest run is computed", { tag: ["@full", "@heavy"] }, async ({ page }) => {
   await page.goto(`./${linkTo(busiest)}`);
   await expect(page.getByRole("banner").getByRole("status")).toHaveText(/^Computing… \d+ %$/);
   await expectAnswers(page);
@@ -92,7 +92,7 @@ test("every click is answered while the busiest run is computed", { tag: "@heavy
 });
 
 for (const [which, document] of fullest.entries()) {
-  test(`a run that fills the memory stops, and the page goes on (${which + 1})`, { tag: "@heavy" }, async ({ page }) => {
+  test(`a run that fills the memory stops, and the page goes on (${which + 1})`, { tag: ["@full", "@heavy"] }, async ({ page }) => {
     await page.goto(`./${linkTo(document)}`);
     await expectAllWeights(page);
     await expectAnswers(page);
@@ -114,7 +114,7 @@ for (const [what, bytes, sentence] of [
   ["as long as a link may be", 380_000, "`#s` should be a link that unpacks to at most 256 KB"],
   ["as long as an address may be", 1_400_000, "`#` should be at most 512 KB long, not "],
 ]) {
-  test(`a link that unpacks to gigabytes is refused, ${what}`, async ({ quorate: page, browserName }) => {
+  test(`a link that unpacks to gigabytes is refused, ${what}`, { tag: "@full" }, async ({ quorate: page, browserName }) => {
     const before = await traceOf(page);
     // An address ends at 2 MB in Chromium, and at 1 MB in Firefox.
     const packed = bomb(browserName === "firefox" ? Math.min(bytes, 750_000) : bytes);
@@ -126,7 +126,7 @@ for (const [what, bytes, sentence] of [
   });
 }
 
-test("a file of 10 MB is refused in one sentence, packed or not", async ({ quorate: page }) => {
+test("a file of 10 MB is refused in one sentence, packed or not", { tag: "@full" }, async ({ quorate: page }) => {
   const before = await traceOf(page);
   for (const buffer of [bomb(10 << 20), Buffer.alloc(10 << 20, "[")]) {
     await page.getByRole("button", { name: "Share link" }).click();

@@ -64,7 +64,7 @@ test("a node is crashed and brought back without a pointer", async ({ quorate: p
   await expect(node(page, "S2")).toHaveAccessibleName(/^S2, crashed/);
 });
 
-test("a fault is moved, resized, switched and removed by keys", async ({ quorate: page }) => {
+test("a fault is moved, resized, switched and removed by keys", { tag: "@full" }, async ({ quorate: page }) => {
   const before = await traceOf(page);
   const fault = faults(page);
   await tabTo(page, fault);
@@ -130,7 +130,7 @@ test("a scenario is opened from the gallery by keys", async ({ quorate: page }) 
   await expect(page).toHaveTitle(/^Half is not a majority/);
 });
 
-test("the gallery finds what is typed, and unfolds a protocol, by keys", async ({ page }) => {
+test("the gallery finds what is typed, and unfolds a protocol, by keys", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=raft/two-leaders");
   await page.getByRole("button", { name: "Scenarios" }).click();
   const dialog = page.getByRole("dialog");
@@ -147,7 +147,7 @@ test("the gallery finds what is typed, and unfolds a protocol, by keys", async (
   await expect(dialog.getByRole("button", { name: /^The primary dies/ }).last()).toBeFocused();
 });
 
-test("arrow keys go through the inspector's tabs", async ({ page }) => {
+test("arrow keys go through the inspector's tabs", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=raft/leader-crash&t=1200");
   await tabTo(page, tab(page, "Logs"));
   const names = ["Node", "Messages", "Checks", "Clients", "Faults", "Trace", "Logs"];

@@ -86,7 +86,7 @@ test("the one file opens from a disk: the minute is told, the workbench works", 
   await expect(page).toHaveTitle(/Quorate$/);
 });
 
-test("who was there once finds all of it without a network", async ({ visitor, site }) => {
+test("who was there once finds all of it without a network", { tag: "@full" }, async ({ visitor, site }) => {
   const page = await visitor({ serviceWorkers: "allow" });
   await page.goto(site.address);
   await page.evaluate(() => navigator.serviceWorker.ready);
@@ -99,7 +99,7 @@ test("who was there once finds all of it without a network", async ({ visitor, s
   await save(page);
 });
 
-test("an update leaves what is open whole, and is there at the next visit, also without a network", async ({ visitor, site }) => {
+test("an update leaves what is open whole, and is there at the next visit, also without a network", { tag: "@full" }, async ({ visitor, site }) => {
   const page = await visitor({ serviceWorkers: "allow" });
   const version = (page) => page.locator("html").getAttribute("data-version");
   await open(page, site.address);

@@ -27,7 +27,7 @@ async function expectRefusal(page, beginning, sentence) {
 }
 
 for (const [what, [link, sentence]] of Object.entries(links)) {
-  test(`${what} is refused in a sentence, and what was there stays`, async ({ page }) => {
+  test(`${what} is refused in a sentence, and what was there stays`, { tag: "@full" }, async ({ page }) => {
     const before = await open(page, "./#scenario=raft/two-leaders&t=300");
     await page.evaluate((link) => { location.hash = link; }, link);
     await expectRefusal(page, "Not opened.", sentence);
@@ -59,7 +59,7 @@ test("a stored session that cannot be read is said once and forgotten", async ({
 
 for (const [locale, close] of [["en-GB", "Close"], ["zh-CN", "关闭"]]) {
   for (const width of [320, 390]) {
-    test(`a refusal fits a phone ${width} px wide, and stays until it is closed (${locale})`, async ({ visitor }) => {
+    test(`a refusal fits a phone ${width} px wide, and stays until it is closed (${locale})`, { tag: "@full" }, async ({ visitor }) => {
       const page = await visitor({ locale, viewport: { width, height: 640 } });
       for (const name of ["a field that nobody knows", "the name of no scenario"]) {
         await page.goto("about:blank");
@@ -75,7 +75,7 @@ for (const [locale, close] of [["en-GB", "Close"], ["zh-CN", "关闭"]]) {
   }
 }
 
-test("a refusal is in the page's language", async ({ visitor }) => {
+test("a refusal is in the page's language", { tag: "@full" }, async ({ visitor }) => {
   const page = await visitor({ locale: "zh-CN" });
   await open(page, links["a weight out of bounds"][0].replace("#", "./#"));
   await expect(alert(page)).toContainText("未能打开。`weights[1]` 应为");

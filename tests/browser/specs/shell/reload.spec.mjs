@@ -25,7 +25,7 @@ test("a reload keeps what is open, and where, and what it was made from", async 
   await expectTrace(page, before);
 });
 
-test("the address names what is open from the start, and a changed link does not come back", async ({ page }) => {
+test("the address names what is open from the start, and a changed link does not come back", { tag: "@full" }, async ({ page }) => {
   await open(page);
   await expect(page).toHaveURL(/#scenario=raft\/leader-crash(&open=workbench)?$/);
   const before = await open(page, "./#scenario=raft/two-leaders");
@@ -55,7 +55,7 @@ test("Back goes to what was open before, as it was left, and many changes are on
   await expect(page).toHaveTitle(/^Half is not a majority/);
 });
 
-test("a link that is refused is no step on the way back", async ({ page }) => {
+test("a link that is refused is no step on the way back", { tag: "@full" }, async ({ page }) => {
   const first = await open(page, "./#scenario=raft/leader-crash");
   await page.evaluate(() => { location.hash = "#scenario=raft/two-leaders"; });
   const second = await traceAfter(page, first);
@@ -67,7 +67,7 @@ test("a link that is refused is no step on the way back", async ({ page }) => {
   await expectTrace(page, first);
 });
 
-test("two tabs keep each their own", async ({ page, context }) => {
+test("two tabs keep each their own", { tag: "@full" }, async ({ page, context }) => {
   const before = await open(page);
   await kept(page, () => weigh(page, "S5", 6));
   const one = await traceAfter(page, before);
@@ -90,7 +90,7 @@ test("who comes back without an address finds what was changed last", async ({ p
   expect(await open(later, "./")).toBe(trace);
 });
 
-test("a change made just before the address changes is kept, and the new address stays", async ({ page, context }) => {
+test("a change made just before the address changes is kept, and the new address stays", { tag: "@full" }, async ({ page, context }) => {
   await open(page, "./#scenario=raft/leader-crash");
   await kept(page, () => weigh(page, "S5", 6));
   // The address was just written, so this change has to wait.

@@ -25,7 +25,7 @@ for (const [locale, views, places] of [
 }
 
 for (const width of [320, 800, 1024, 1440, 1920]) {
-  test(`the page does not scroll, whatever is open, at ${width} × 600`, async ({ visitor }) => {
+  test(`the page does not scroll, whatever is open, at ${width} × 600`, { tag: "@full" }, async ({ visitor }) => {
     const page = await visitor({ viewport: { width, height: 600 } });
     await open(page, "./#scenario=raft/leader-crash&t=1300");
     expect(await overflows(page), "as it opens").toEqual([]);
@@ -65,7 +65,7 @@ test("the letters follow the window, and the side panels keep their focus and sc
 });
 
 for (const [width, height] of [[320, 568], [390, 844], [1024, 768]]) {
-  test(`a lesson is written without anything beyond the edge, at ${width} × ${height}`, async ({ visitor }) => {
+  test(`a lesson is written without anything beyond the edge, at ${width} × ${height}`, { tag: "@full" }, async ({ visitor }) => {
     const page = await visitor({ viewport: { width, height } });
     await open(page, "./#scenario=raft/leader-crash&t=1300");
     await page.keyboard.press("l");
@@ -82,7 +82,7 @@ for (const [width, height] of [[320, 568], [390, 844], [1024, 768]]) {
 }
 
 for (const width of [320, 390, 768]) {
-  test(`nothing lies beyond the edge however the run is seen, ${width} px wide`, async ({ visitor }) => {
+  test(`nothing lies beyond the edge however the run is seen, ${width} px wide`, { tag: "@full" }, async ({ visitor }) => {
     const page = await visitor({ viewport: { width, height: 760 } });
     await open(page, "./#scenario=raft/leader-crash&t=1300");
     for (const [key, mode] of [["1", "watch"], ["3", "present"], ["2", "workbench"]]) {
@@ -93,7 +93,7 @@ for (const width of [320, 390, 768]) {
   });
 }
 
-test("what can be done to a fault at the end stays in the window in either language", async ({ page }) => {
+test("what can be done to a fault at the end stays in the window in either language", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=raft/first-election");
   await playhead(page).press("End");
   await press(page, "Add a fault: Slow link");
@@ -104,7 +104,7 @@ test("what can be done to a fault at the end stays in the window in either langu
   }
 });
 
-test("no word of the legend lies over a node's, with two labs either", async ({ page }) => {
+test("no word of the legend lies over a node's, with two labs either", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=raft/cap&t=1200");
   const covered = await page.evaluate(() => {
     const boxes = (selector) => [...document.querySelectorAll(selector)].filter((it) => it.checkVisibility()).map((it) => it.getBoundingClientRect());

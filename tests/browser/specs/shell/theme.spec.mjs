@@ -42,7 +42,7 @@ test("the colours follow the system, and the button overrules it for good", asyn
   expect(await lightness(page)).toBeLessThan(60);
 });
 
-test("the side panels follow each change of colours", async ({ quorate: page }) => {
+test("the side panels follow each change of colours", { tag: "@full" }, async ({ quorate: page }) => {
   for (const [theme, isLight] of [["as the system", true], ["light", false], ["dark", true]]) {
     await page.getByRole("button", { name: `Colours: ${theme}` }).click();
     for (const panel of [".page-setup", ".page-inspect"]) await expect.poll(async () => (await lightness(page, panel)) > 128).toBe(isLight);
@@ -62,7 +62,7 @@ test("what is painted takes the new colours too, paused as it is", { tag: "@chro
   await expect.poll(() => painted(page)).toBe(dark);
 });
 
-test("what is painted follows the system while the run plays", { tag: "@chromium" }, async ({ page }) => {
+test("what is painted follows the system while the run plays", { tag: ["@full", "@chromium"] }, async ({ page }) => {
   await open(page, `./${linkTo({ version: 1, protocol: "raft", duration: 60_000, clients: [] })}`);
   await press(page, "Play");
   const light = await painted(page);

@@ -30,7 +30,7 @@ for (const [what, address, name, role, why] of [
   ["has committed", "two-phase-commit/both-or-neither&t=55", "S1", "committed · transaction 1.S2", "S1 commits 1.S2 and tells all: everybody is prepared."],
   ["leads", "raft/leader-crash&t=190", "S1", "leader · term 1", "it has 5 votes, and 5 are needed. S1 (3) and S2 (2) said yes."],
 ]) {
-  test(`one click on a node says why it ${what}, and whose yes it took`, async ({ page }) => {
+  test(`one click on a node says why it ${what}, and whose yes it took`, { tag: "@full" }, async ({ page }) => {
     await open(page, `./#scenario=${address}`);
     await node(page, name).click();
     await expect(asked(page, name)).toContainText(role);
@@ -68,14 +68,14 @@ test("votes are changed on the node, and the answer is that of the new run", asy
   await expectTrace(page, before);
 });
 
-test("where nobody votes, nobody's votes are changed", async ({ page }) => {
+test("where nobody votes, nobody's votes are changed", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=average/five-numbers&t=100");
   await node(page, "S1").click();
   await expect(asked(page, "S1").getByRole("button", { name: "Crash", exact: true })).toBeVisible();
   await expect(asked(page, "S1").getByRole("group")).toHaveCount(0);
 });
 
-test("a change is answered in the protocol's own words", async ({ page }) => {
+test("a change is answered in the protocol's own words", { tag: "@full" }, async ({ page }) => {
   const before = await open(page, "./#scenario=two-phase-commit/both-or-neither&t=100");
   await node(page, "S1").click();
   await asked(page, "S1").getByRole("button", { name: "Crash", exact: true }).click();
@@ -101,7 +101,7 @@ test("on a first visit, the picture answers as soon as it can, within its box", 
 test.describe("in Chinese", () => {
   test.use({ locale: "zh-CN" });
 
-  test("one click says why, and whose yes it took", async ({ page }) => {
+  test("one click says why, and whose yes it took", { tag: "@full" }, async ({ page }) => {
     await open(page, "./#scenario=paxos/two-proposers&t=71");
     await node(page, "S5").click();
     await expect(asked(page, "S5")).toContainText("S2、S3 和 S5 赞成：共 5 票中的 3 票，3 票即够。");

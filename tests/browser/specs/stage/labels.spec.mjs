@@ -51,7 +51,7 @@ function look() {
 }
 
 for (const [width, height] of [[320, 640], [1280, 720]]) {
-  test(`labels neither pile up nor cover anything: ${width} × ${height}`, async ({ visitor }) => {
+  test(`labels neither pile up nor cover anything: ${width} × ${height}`, { tag: "@full" }, async ({ visitor }) => {
     const page = await visitor({ viewport: { width, height } });
     await page.addInitScript(note);
     const sentence = page.getByRole("heading", { level: 2 });

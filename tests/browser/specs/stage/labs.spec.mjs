@@ -48,7 +48,7 @@ test("faults are those of both", async ({ page }) => {
   for (const place of [0, 1]) await expect(nodes(place)).toHaveAccessibleName(/^S2, down|crash/i);
 });
 
-test("protocols are compared, and one of them opens beside what is open", { tag: "@heavy" }, async ({ page }) => {
+test("protocols are compared, and one of them opens beside what is open", { tag: ["@full", "@heavy"] }, async ({ page }) => {
   await open(page, "./#scenario=raft/partitioned-leader");
   await setup(page).getByRole("button", { name: "Compare several…" }).click();
   await dialog(page).getByRole("button", { name: "None" }).click();
@@ -77,7 +77,7 @@ test("the catalogue says what solves what, and opens a first scenario", async ({
 });
 
 for (const [colorScheme, locale, width, height] of [["light", "en-GB", 1024, 768], ["dark", "zh-CN", 390, 844]]) {
-  test(`two labs fit ${width} × ${height}`, async ({ visitor }) => {
+  test(`two labs fit ${width} × ${height}`, { tag: "@full" }, async ({ visitor }) => {
     const page = await visitor({ colorScheme, locale, viewport: { width, height } });
     await open(page, "./#scenario=raft/cap&t=1200");
     await expect(labs(page)).toHaveCount(2);

@@ -21,7 +21,7 @@ const changes = {
 };
 
 for (const [name, told] of Object.entries(changes)) {
-  test(`${name}: a message that is touched changes the run, and that is noted and taken back`, async ({ page }) => {
+  test(`${name}: a message that is touched changes the run, and that is noted and taken back`, { tag: "@full" }, async ({ page }) => {
     const before = await open(page, ASKING);
     await firstMessage(page, /^\w+ S\d to S\d, term \d, \d+ % of the way$/);
     await inspector(page).getByRole("button", { name, exact: true }).click();

@@ -55,7 +55,7 @@ async function isHalfWay(page) {
   return false;
 }
 
-test("messages stand half-way from the first where less motion is wanted", async ({ visitor }) => {
+test("messages stand half-way from the first where less motion is wanted", { tag: "@full" }, async ({ visitor }) => {
   expect(await isHalfWay(await visitor({ reducedMotion: "reduce" }))).toBe(true);
   expect(await isHalfWay(await visitor())).toBe(false);
 });
