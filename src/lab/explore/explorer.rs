@@ -1,7 +1,7 @@
 //! Breadth-first search over states, run in slices.
 
-use super::bounded::Choice;
-use super::constants::Refusal;
+use super::choice::Choice;
+use super::refusal::Refusal;
 use super::store::{Put, Store};
 use super::system::{Action, Expect, Next, PROPERTIES_MAX, Property, Symmetry, System};
 use crate::model::{Lang, Text};

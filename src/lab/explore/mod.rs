@@ -44,18 +44,24 @@
 crate::model::translations!(crate::explore);
 
 mod bounded;
+mod choice;
 mod constants;
 mod explorer;
 mod layout;
 mod models;
+mod notation;
 mod quorums;
+mod refusal;
 mod rename;
 mod store;
 mod system;
+mod words;
 
-pub use bounded::{Bounded, Bounds, Choice};
-pub use constants::{ACCEPTORS, Constant, Constants, Refusal};
+pub use bounded::{Bounded, Bounds};
+pub use choice::Choice;
+pub use constants::{ACCEPTORS, Constant, Constants};
 pub use explorer::{Counts, Explorer, Found, Limits, Progress, Step};
 pub use models::{MODELS, Model, model};
 pub use quorums::{Quorums, SETS_MAX};
+pub use refusal::Refusal;
 pub use system::{Action, Expect, Next, PROPERTIES_MAX, Property, Symmetry, System};

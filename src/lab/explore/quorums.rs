@@ -1,6 +1,6 @@
 //! Quorum systems as lists of sets: majorities, thresholds, weights, or arbitrary sets.
 
-use super::constants::Refusal;
+use super::refusal::Refusal;
 use std::fmt;
 
 /// The largest number of sets in a quorum system.

@@ -1,6 +1,6 @@
 //! The interface of systems that can be explored.
 
-use super::bounded::Choice;
+use super::choice::Choice;
 use super::store::append;
 use crate::model::{Lang, PropertyWord};
 

@@ -1,9 +1,12 @@
 //! Splits a text that was read into the appends that produced it. This works if no two
 //! appends add the same text.
 
-use super::zones::Repeated;
 use super::{Datum, Object};
 use std::collections::{BTreeMap, BTreeSet};
+
+/// The error that written values are not distinct, so that zones decide nothing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Repeated;
 
 /// The texts that were written and appended, each with a number.
 #[derive(Clone, Debug)]

@@ -16,7 +16,7 @@
 //!
 //! So there is never a choice. If a change is needed and no operation can make it, there is no order.
 
-use super::guide::Why;
+use super::why::Why;
 use super::{Answer, Call, Doing};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;

@@ -1,9 +1,10 @@
 //! Explains a history that has no order: finds the first answer that no order allows, and a minimal set of
 //! operations that contradict each other.
 
-use super::guide::{Guide, Search, Why};
+use super::guide::{Guide, Search};
 use super::part::{Found, Part, Spent};
-use super::whole::{Budget, Failure};
+use super::verdict::{Budget, Failure};
+use super::why::Why;
 use super::{Answer, Call, Doing, Model, Object};
 use std::collections::BTreeSet;
 

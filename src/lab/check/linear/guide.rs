@@ -5,7 +5,8 @@
 use super::items::Items;
 use super::pairs::Pairs;
 use super::part::{Found, Part, Spent};
-use super::zones::{Clash, Zones};
+use super::why::{NoOrder, Why};
+use super::zones::Zones;
 use super::{Call, Datum, Doing, Model, Object, elements, lines, nested};
 use std::collections::BTreeMap;
 
@@ -53,21 +54,12 @@ impl Search {
     }
 }
 
-/// The known reasons why there is no order.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Why {
-    /// The operation whose return makes an order impossible.
-    pub(super) stuck: Option<u32>,
-    /// Some operations that contradict each other, this one included.
-    pub(super) clash: Option<Clash>,
-    /// The number of first returns for which an order was found during the search.
-    pub(super) deepest: u32,
-}
-
-impl Why {
-    /// An answer that contradicts another operation, or can never be given.
-    pub(super) fn clash(stuck: u32, other: Option<u32>) -> Self {
-        Self { stuck: Some(stuck), clash: Some(other.into_iter().chain([stuck]).collect()), deepest: 0 }
+impl From<NoOrder> for Guide {
+    fn from(reason: NoOrder) -> Self {
+        match reason {
+            NoOrder::Never(why) => Self::Never(why),
+            NoOrder::Unknown => Self::Ranks(None),
+        }
     }
 }
 
@@ -77,12 +69,14 @@ impl Guide {
         let model = object.model();
         if matches!(model, Model::Queue | Model::Stack) {
             return match Items::new(calls, places) {
-                Ok(items) if model == Model::Stack => nested::guide(items),
+                Ok(items) if model == Model::Stack => {
+                    nested::order(items).map_or_else(Self::from, Self::Order)
+                }
                 Ok(items) => lines::order(items).map_or(Self::Never(Why::default()), Self::Order),
-                Err(Self::Ranks(_)) if model == Model::Queue => {
+                Err(NoOrder::Unknown) if model == Model::Queue => {
                     Pairs::new(calls, places).map_or(Self::Ranks(None), |pairs| Self::Pairs(Box::new(pairs)))
                 }
-                Err(known) => known,
+                Err(reason) => reason.into(),
             };
         }
         if model != Model::Set {

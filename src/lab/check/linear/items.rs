@@ -1,7 +1,7 @@
 //! The values that were put into a queue or on a stack, and taken from it. If they are all distinct, it is
 //! known which operations belong together.
 
-use super::guide::{Guide, Why};
+use super::why::{NoOrder, Why};
 use super::{Answer, Call, Datum, Doing};
 use std::collections::BTreeMap;
 
@@ -44,7 +44,7 @@ pub(super) struct Items {
 impl Items {
     /// Examines the operations at some indices. Returns an error with what is known if values are repeated or
     /// the answers are wrong.
-    pub(super) fn new(calls: &[Call], places: &[u32]) -> Result<Self, Guide> {
+    pub(super) fn new(calls: &[Call], places: &[u32]) -> Result<Self, NoOrder> {
         let (mut found, mut items, mut taken) = (Self::default(), BTreeMap::<_, Item>::new(), Vec::new());
         let mut is_repeated = false;
         for place in places {
@@ -63,13 +63,13 @@ impl Items {
                 (Doing::Take, Some((at, Answer::Value(value)))) => taken.push((at, called, value, *place)),
                 (Doing::Take, None) => found.takers.push((called, *place)),
                 // The value taken is unknown, or no queue or stack gives such an answer.
-                _ => return Err(Guide::Ranks(None)),
+                _ => return Err(NoOrder::Unknown),
             }
         }
         taken.sort_unstable();
         for (at, called, value, place) in taken {
             // The value was never put there, or it was taken before.
-            let wrong = |other| Guide::Never(Why::clash(place, other));
+            let wrong = |other| NoOrder::Never(Why::clash(place, other));
             let item = items.get_mut(&value).filter(|item| item.put.0 < at).ok_or_else(|| wrong(None))?;
             if item.places.1.is_some() && !is_repeated {
                 return Err(wrong(item.places.1));
@@ -79,7 +79,7 @@ impl Items {
         }
         if is_repeated {
             // It is unknown which of two equal values was taken.
-            return Err(Guide::Ranks(None));
+            return Err(NoOrder::Unknown);
         }
         let (taken, mut left): (Vec<_>, Vec<_>) =
             items.into_values().partition(|item| item.places.1.is_some());

@@ -41,7 +41,9 @@ mod shapes;
 mod stacks;
 mod stretches;
 mod tree;
+mod verdict;
 mod whole;
+mod why;
 mod words;
 mod zones;
 
@@ -49,7 +51,8 @@ pub use clients::{Clients, Fits, Following, events, of_history};
 pub use object::{Model, Object, State, Texts};
 pub use running::{EFFORT_MAX, Lineariser, SoFar};
 pub use stretches::Doubt;
-pub use whole::{Budget, Checked, Checking, Failure, Limit, Verdict, check};
+pub use verdict::{Budget, Failure, Limit, Verdict};
+pub use whole::{Checked, Checking, check};
 pub use words::{Names, deed};
 
 use crate::model::TreeOp;

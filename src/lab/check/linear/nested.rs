@@ -30,29 +30,29 @@
 //! What is left out: the moments at which the stack was empty can influence which pop took which value, and
 //! only the earliest such moments are tried. If they do not fit, a search for an order follows.
 
-use super::guide::{Guide, Why};
 use super::items::{Item, Items, NEVER};
 use super::rows::{Covers, Greatest};
+use super::why::{NoOrder, Why};
 use std::cmp::Reverse;
 use std::iter::Peekable;
 use std::ops::Range;
 use std::slice::Iter;
 use std::vec::IntoIter;
 
-/// The knowledge about the operations on a stack.
-pub(super) fn guide(mut items: Items) -> Guide {
-    let never = || Guide::Never(Why::default());
+/// An order of the operations on a stack.
+pub(super) fn order(mut items: Items) -> Result<Vec<u32>, NoOrder> {
+    let never = || Err(NoOrder::Never(Why::default()));
     let Some(seen) = items.seen_empty() else { return never() };
     if !items.takers.is_empty() {
         let Some(nest) = Nest::new(&items.taken, &seen, &items.left) else { return never() };
         if !relieve(&mut items, &nest.limits, &seen) {
-            return if seen.is_empty() { never() } else { Guide::Ranks(None) };
+            return if seen.is_empty() { never() } else { Err(NoOrder::Unknown) };
         }
     }
     match Nest::new(&[items.taken.as_slice(), &items.left].concat(), &seen, &[]) {
-        Some(nest) => Guide::Order(nest.order()),
+        Some(nest) => Ok(nest.order()),
         None if items.takers.is_empty() => never(),
-        None => Guide::Ranks(None),
+        None => Err(NoOrder::Unknown),
     }
 }
 

@@ -8,8 +8,8 @@
 
 use super::configurations::{Configurations, Pending, Standing};
 use super::explained::explained_briefly;
-use super::guide::Why;
-use super::whole::{self, Budget, Failure, Verdict};
+use super::verdict::Failure;
+use super::why::Why;
 use super::zones::{Fits, Zones};
 use super::{Answer, Call, Datum, Doing, Model, Object};
 use std::collections::{BTreeMap, BTreeSet};
@@ -86,10 +86,10 @@ pub struct Lineariser {
     registers: BTreeMap<u32, Option<Zones>>,
     calls: Vec<Call>,
     /// The times of all events, by number. For each operation, the numbers of its call and its return.
-    moments: Vec<u64>,
+    pub(super) moments: Vec<u64>,
     numbers: Vec<(u64, Option<u64>)>,
     /// Whether each operation turned out not to have happened.
-    void: Vec<bool>,
+    pub(super) void: Vec<bool>,
     /// The largest number of parts that may be copied at a return.
     effort: u64,
     copied: u64,
@@ -375,7 +375,7 @@ impl Lineariser {
     }
 
     /// The calls with the numbers of their events in place of their times, because their order counts.
-    fn numbered(&self) -> Vec<Call> {
+    pub(super) fn numbered(&self) -> Vec<Call> {
         (0..self.calls.len() as u32).map(|place| self.numbered_call(place)).collect()
     }
 
@@ -413,32 +413,6 @@ impl Lineariser {
             Some(failure)
         });
         failures.min_by_key(|failure| self.numbers[failure.stuck as usize].1)
-    }
-
-    /// The verdict by a search of the whole history so far. It may find one when [`Lineariser::so_far`]
-    /// is [`SoFar::Undecided`].
-    #[must_use]
-    pub fn settle(&self, budget: Budget) -> Verdict {
-        let kept: Vec<u32> =
-            (0..self.calls.len() as u32).filter(|place| !self.void[*place as usize]).collect();
-        let numbered = self.numbered();
-        let calls: Vec<Call> = kept.iter().map(|place| numbered[*place as usize]).collect();
-        let whole = |places: Vec<u32>| places.into_iter().map(|place| kept[place as usize]).collect();
-        match whole::check(&self.object, &calls, budget).verdict {
-            Verdict::Linearizable { order, points } => {
-                let mut all = vec![None; self.calls.len()];
-                for (place, point) in kept.iter().zip(points) {
-                    all[*place as usize] = point.map(|number| self.moments[number as usize]);
-                }
-                Verdict::Linearizable { order: whole(order), points: all }
-            }
-            Verdict::Not(Failure { key, stuck, prefix, unordered, is_exact }) => {
-                let stuck = kept[stuck as usize];
-                let (prefix, unordered) = (whole(prefix), whole(unordered));
-                Verdict::Not(Failure { key, stuck, prefix, unordered, is_exact })
-            }
-            Verdict::Undecided => Verdict::Undecided,
-        }
     }
 }
 

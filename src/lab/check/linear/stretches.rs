@@ -6,7 +6,7 @@
 
 use super::moments::Event;
 use super::running::{Lineariser, SoFar};
-use super::whole::Failure;
+use super::verdict::Failure;
 use super::{Answer, Call, Object};
 use std::collections::BTreeMap;
 

@@ -1,77 +1,15 @@
 //! Checks of complete histories.
 
 use super::explained::{EXPLANATION, explained};
-use super::guide::{Guide, Search, Why, element};
+use super::guide::{Guide, Search, element};
 use super::moments::{Event, in_order};
 use super::part::{Found, Part, Spent};
+use super::running::Lineariser;
 use super::stretches::{Doubt, Ended, Stretches};
+use super::verdict::{Budget, Failure, Limit, Verdict};
+use super::why::Why;
 use super::{Call, Datum, Doing, Object};
 use std::collections::{BTreeMap, VecDeque};
-
-/// The limits of a check. When one of them is reached, it gives up.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Budget {
-    /// The number of operations examined, over all keys.
-    pub looks: u64,
-    /// The memory for the search on one key, in words of 8 bytes.
-    pub words: u64,
-}
-
-impl Default for Budget {
-    /// Enough for a second or two, and 256 MiB.
-    fn default() -> Self {
-        Self { looks: 8_000_000, words: 1 << 25 }
-    }
-}
-
-/// The resource that ran out.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Limit {
-    /// [`Budget::looks`].
-    Looks,
-    /// [`Budget::words`].
-    Memory,
-}
-
-/// The verdict on a history.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Verdict {
-    /// There is an order that explains every answer.
-    Linearizable {
-        /// The operations in this order, by their indices in the list. Operations that never returned and
-        /// need not have happened are left out.
-        order: Vec<u32>,
-        /// For each operation of the list, the earliest moment at which it can take effect in this order;
-        /// `None` if it is not in the order.
-        points: Vec<Option<u64>>,
-    },
-    /// There is no such order.
-    Not(Failure),
-    /// The budget was used up before a decision was reached.
-    Undecided,
-}
-
-/// The reason why a history is not linearizable.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Failure {
-    /// The key whose operations have no order.
-    pub key: u32,
-    /// The operation whose return makes an order impossible: all answers on this key
-    /// before it can be explained.
-    pub stuck: u32,
-    /// An order of the operations on this key just before that return. For a set, only of those on the same
-    /// value as the operation.
-    pub prefix: Vec<u32>,
-    /// Operations that contradict each other, the earliest call first: no order explains their answers,
-    /// whenever and however often the others took effect. The set is as small as could be found, and
-    /// contains [`Failure::stuck`]. After a stretch that could not be decided, operations that ended before it
-    /// count as over.
-    pub unordered: Vec<u32>,
-    /// Whether the place is certain. If not, finding it would have taken too long. Then no order of the whole
-    /// history was found that goes past [`Failure::stuck`], and [`Failure::unordered`] are just the
-    /// operations that overlap it.
-    pub is_exact: bool,
-}
 
 /// The result of a check, with its cost.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -112,6 +50,34 @@ pub fn check(object: &Object, calls: &[Call], budget: Budget) -> Checked {
     loop {
         if let Some(checked) = checking.advance(u64::MAX) {
             return checked;
+        }
+    }
+}
+
+impl Lineariser {
+    /// The verdict by a search of the whole history so far. It may find one when [`Lineariser::so_far`]
+    /// is [`SoFar::Undecided`](super::SoFar::Undecided).
+    #[must_use]
+    pub fn settle(&self, budget: Budget) -> Verdict {
+        let kept: Vec<u32> =
+            (0..self.calls().len() as u32).filter(|place| !self.void[*place as usize]).collect();
+        let numbered = self.numbered();
+        let calls: Vec<Call> = kept.iter().map(|place| numbered[*place as usize]).collect();
+        let whole = |places: Vec<u32>| places.into_iter().map(|place| kept[place as usize]).collect();
+        match check(self.object(), &calls, budget).verdict {
+            Verdict::Linearizable { order, points } => {
+                let mut all = vec![None; self.calls().len()];
+                for (place, point) in kept.iter().zip(points) {
+                    all[*place as usize] = point.map(|number| self.moments[number as usize]);
+                }
+                Verdict::Linearizable { order: whole(order), points: all }
+            }
+            Verdict::Not(Failure { key, stuck, prefix, unordered, is_exact }) => {
+                let stuck = kept[stuck as usize];
+                let (prefix, unordered) = (whole(prefix), whole(unordered));
+                Verdict::Not(Failure { key, stuck, prefix, unordered, is_exact })
+            }
+            Verdict::Undecided => Verdict::Undecided,
         }
     }
 }

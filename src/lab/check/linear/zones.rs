@@ -15,7 +15,7 @@
 //! What is left out: a compare-and-set that found *another* value does not show which one. Such answers are
 //! kept as doubts until they fit in every order.
 
-use super::appends::Appends;
+use super::appends::{Appends, Repeated};
 use super::{Answer, Call, Datum, Doing, Model, Object};
 use std::collections::BTreeMap;
 
@@ -92,10 +92,6 @@ struct Doubt {
 
 /// Operations whose answers contradict each other.
 pub(super) type Clash = Vec<u32>;
-
-/// The error that written values are not distinct, so that zones decide nothing.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Repeated;
 
 /// Whether the answers fit, or the operations that contradict each other.
 pub(super) type Fits = Result<Result<(), Clash>, Repeated>;

@@ -22,8 +22,8 @@
 //! called before the last write. A message to a node that is down waits until the node is back, or
 //! is lost within the limit.
 
+mod action;
 mod bounds;
-mod choice;
 mod history;
 mod memory;
 mod pool;
@@ -33,15 +33,15 @@ mod walk;
 mod words;
 
 pub use bounds::Bounds;
-pub use choice::Choice;
 
+use super::choice::Choice;
 use super::system::{Action, Next, PROPERTIES_MAX, Property, System};
 use crate::check::linear::Model;
 use crate::check::{LINEARIZABLE, Property as Check};
 use crate::model::{Command, Lang, NodeId, Protocol, Settings, Setup, Spec, Time};
 use crate::quorum::Rule;
 use crate::sim::Step as Seen;
-use choice::{Kind, READS, pack};
+use action::{Kind, READS, pack};
 use history::History;
 use memory::Memory;
 use pool::{Book, Pool};

@@ -1,7 +1,8 @@
 //! Translates a path into events with message names, so that the simulator can replay it.
 
-use super::choice::{Choice, Kind, unpack};
+use super::action::{Kind, unpack};
 use super::{Bounded, REQUESTS};
+use crate::explore::choice::Choice;
 use crate::explore::system::Action;
 use crate::model::{NodeId, Op};
 use crate::sim::MessageName;

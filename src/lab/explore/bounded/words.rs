@@ -1,6 +1,6 @@
 //! Descriptions of events and states.
 
-use super::choice::{Kind, READS, unpack};
+use super::action::{Kind, READS, unpack};
 use super::replicas::Replicas;
 use crate::explore::system::Action;
 use crate::model::{Arg, ArgKind, Lang, NodeId, Text, fill, said, shown};

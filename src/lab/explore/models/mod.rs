@@ -12,7 +12,8 @@ mod tcommit;
 mod two_phase;
 mod voting;
 
-use super::constants::{ACCEPTORS, Constant, Constants, Refusal};
+use super::constants::{ACCEPTORS, Constant, Constants};
+use super::refusal::Refusal;
 use super::system::System;
 use crate::model::{PropertyWord, Text};
 
