@@ -119,27 +119,28 @@ impl Chance {
     }
 }
 
-/// The calls and answers of `clients` clients on an object of ten keys, one call per client at a time.
+/// The calls and answers of `clients` clients on an object of `keys` keys, one call per client at a time.
 /// Every value is distinct. `wrong`: one of the last reads returns a long outdated value.
 fn store(
     model: Model,
     operations: usize,
     clients: usize,
+    keys: usize,
     wrong: bool,
     doing: impl Fn(&mut Chance, usize, Datum) -> Doing,
 ) -> (Object, Vec<Call>) {
     let mut texts = Texts::default();
     (0..operations).for_each(|number| _ = texts.number(&format!("x {number} y")));
     let mut object = Object::with(model, Datum::NIL, texts);
-    let (mut chance, mut states) = (Chance(7), [object.first(); 10]);
+    let (mut chance, mut states) = (Chance(7), vec![object.first(); keys]);
     let (mut calls, mut busy): (Vec<Call>, _) = (Vec::new(), vec![None; clients]);
-    let (mut now, mut old) = (0, [Datum::NIL; 10]);
+    let (mut now, mut old) = (0, vec![Datum::NIL; keys]);
     while calls.len() < operations || busy.iter().any(Option::is_some) {
         now += 1;
         let client = chance.below(clients);
         match busy[client] {
             None if calls.len() < operations => {
-                let key = chance.below(10);
+                let key = chance.below(keys);
                 let doing = doing(&mut chance, calls.len(), Datum(states[key].0));
                 busy[client] = Some((calls.len(), None));
                 calls.push(Call {
@@ -156,7 +157,7 @@ fn store(
                 let (after, answer) = object.apply(states[key as usize], process, key, doing);
                 states[key as usize] = after;
                 if place == operations / 2 {
-                    old = states.map(|state| Datum(state.0));
+                    old = states.iter().map(|state| Datum(state.0)).collect();
                 }
                 busy[client] = Some((place, Some(answer)));
             }
@@ -212,17 +213,42 @@ fn heap(
     (Object::with(model, Datum::NIL, texts), calls)
 }
 
+/// A read, a write, or a compare-and-set that expects the present value.
+fn cas(chance: &mut Chance, n: usize, now: Datum) -> Doing {
+    match chance.below(4) {
+        0 => Doing::Read,
+        1 => Doing::Write(Datum(n as u32)),
+        _ => Doing::Cas { expect: now, value: Datum(n as u32) },
+    }
+}
+
+/// Times the check of a million operations over a thousand keys, and prints the most memory that the process has had
+/// so far, the history included. So it needs a process of its own.
+pub fn large() {
+    let (object, calls) = store(Model::Kv, 1_000_000, 50, 1_000, false, cas);
+    let timed = |_| {
+        let start = Instant::now();
+        let verdict = check(&object, &calls, Budget::default()).verdict;
+        assert!(matches!(verdict, Verdict::Linearizable { .. }), "the history is linearizable");
+        start.elapsed().as_secs_f64()
+    };
+    let seconds = crate::median((0..3).map(timed).collect());
+    let peak = crate::memory_of("VmHWM:");
+    let shown = peak
+        .map_or("this system does not tell its memory".into(), |bytes| format!("{} MB", bytes / 1_000_000));
+    println!(
+        "linearizability of 1,000,000 operations over 1,000 keys: {seconds:.2} s, {shown} (budget: ≤ 10 s, ≤ 1 GB)"
+    );
+    let peak = peak.map_or("null".into(), |bytes| bytes.to_string());
+    println!("{{\"figure\":\"linear large\",\"seconds\":{seconds:.3},\"peak_bytes\":{peak}}}");
+}
+
 /// Times the check of histories with much overlap, both as a whole and event by event.
 fn heaps() {
     let taken: Vec<(Doing, Answer)> = (0..12).rev().map(|n| (Doing::Take, Answer::Value(Datum(n)))).collect();
     let read = |value| [(Doing::Read, Answer::Value(Datum(value)))];
     let appends = |chance: &mut Chance, n: usize, _: Datum| {
         if chance.below(2) == 0 { Doing::Read } else { Doing::Append(Datum(n as u32)) }
-    };
-    let cas = |chance: &mut Chance, n: usize, now: Datum| match chance.below(4) {
-        0 => Doing::Read,
-        1 => Doing::Write(Datum(n as u32)),
-        _ => Doing::Cas { expect: now, value: Datum(n as u32) },
     };
     let late = |chance: &mut Chance, n: usize, now: Datum| match chance.below(4) {
         0 => Doing::Read,
@@ -249,18 +275,18 @@ fn heaps() {
         ("10 appends, read in reverse", heap(Model::Kv, 10, Doing::Append, &read(10))),
         ("12 enqueues, dequeued in reverse", heap(Model::Queue, 12, Doing::Put, &taken)),
         ("20 writes, the first is read", heap(Model::Kv, 20, Doing::Write, &read(0))),
-        ("2,000 appends and reads of 50 clients", store(Model::Kv, 2_000, 50, false, appends)),
-        ("the same with old answers", store(Model::Kv, 2_000, 50, true, appends)),
-        ("2,000 compare-and-sets, writes and reads", store(Model::Kv, 2_000, 50, false, cas)),
-        ("the same with old answers", store(Model::Kv, 2_000, 50, true, cas)),
-        ("2,000 that compare with what was there", store(Model::Kv, 2_000, 50, false, late)),
-        ("the same with old answers", store(Model::Kv, 2_000, 50, true, late)),
-        ("2,000 writes, appends and reads", store(Model::Kv, 2_000, 50, false, mixed)),
-        ("the same with old answers", store(Model::Kv, 2_000, 50, true, mixed)),
-        ("2,000 enqueues and dequeues", store(Model::Queue, 2_000, 50, false, items)),
-        ("2,000 enqueues and dequeues of ten values", store(Model::Queue, 2_000, 50, false, equal)),
-        ("2,000 pushes and pops", store(Model::Stack, 2_000, 50, false, items)),
-        ("2,000 additions, removals and look-ups", store(Model::Set, 2_000, 50, false, elements)),
+        ("2,000 appends and reads of 50 clients", store(Model::Kv, 2_000, 50, 10, false, appends)),
+        ("the same with old answers", store(Model::Kv, 2_000, 50, 10, true, appends)),
+        ("2,000 compare-and-sets, writes and reads", store(Model::Kv, 2_000, 50, 10, false, cas)),
+        ("the same with old answers", store(Model::Kv, 2_000, 50, 10, true, cas)),
+        ("2,000 that compare with what was there", store(Model::Kv, 2_000, 50, 10, false, late)),
+        ("the same with old answers", store(Model::Kv, 2_000, 50, 10, true, late)),
+        ("2,000 writes, appends and reads", store(Model::Kv, 2_000, 50, 10, false, mixed)),
+        ("the same with old answers", store(Model::Kv, 2_000, 50, 10, true, mixed)),
+        ("2,000 enqueues and dequeues", store(Model::Queue, 2_000, 50, 10, false, items)),
+        ("2,000 enqueues and dequeues of ten values", store(Model::Queue, 2_000, 50, 10, false, equal)),
+        ("2,000 pushes and pops", store(Model::Stack, 2_000, 50, 10, false, items)),
+        ("2,000 additions, removals and look-ups", store(Model::Set, 2_000, 50, 10, false, elements)),
     ];
     for (name, (object, calls)) in histories {
         let start = Instant::now();

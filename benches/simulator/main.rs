@@ -6,7 +6,8 @@
 //! compiler from the first call; where there is no node or no `wasm32` target, that part is left out. Nothing here
 //! fails because it is slow.
 //!
-//! `cargo bench -- --rounds 9` for more than 5.
+//! `cargo bench -- --rounds 9` for more than 5; `cargo bench -- --large-history` checks only the history of a million
+//! operations.
 
 mod linear;
 #[allow(dead_code, reason = "the peers' benchmark uses the rest")]
@@ -14,18 +15,22 @@ mod loads;
 mod wasm;
 
 use loads::LOADS;
+use std::process::Command;
 use std::time::Instant;
 
-/// Memory in use, in bytes, where the system tells.
-fn resident() -> Option<usize> {
+/// The option that runs [`linear::large`] alone.
+const LARGE: &str = "--large-history";
+
+/// Memory in bytes, where the system tells: `VmRSS:` is what is in use, `VmHWM:` the most so far.
+fn memory_of(field: &str) -> Option<usize> {
     let status = std::fs::read_to_string("/proc/self/status").ok()?;
-    let line = status.lines().find(|line| line.starts_with("VmRSS:"))?;
+    let line = status.lines().find(|line| line.starts_with(field))?;
     line.split_whitespace().nth(1)?.parse::<usize>().ok().map(|kib| kib * 1024)
 }
 
 /// The memory of a run of a million events, in a table's line and in JSON.
 fn memory() {
-    let before = resident();
+    let before = memory_of("VmRSS:");
     let session = loads::long();
     let trace = session.run().trace();
     let (events, records) = (trace.events() as usize, trace.records().len());
@@ -33,7 +38,7 @@ fn memory() {
     println!("\n{events} events, {records} trace records of {record} bytes");
     let mib = |bytes: usize| bytes as f64 / 1_048_576.0;
     print!("the whole run in memory: ");
-    match before.zip(resident()) {
+    match before.zip(memory_of("VmRSS:")) {
         Some((before, after)) => {
             let whole = after.saturating_sub(before);
             println!("{:.1} MiB, {:.1} bytes a record", mib(whole), whole as f64 / records as f64);
@@ -88,10 +93,15 @@ fn native(load: usize) -> (Vec<f64>, Vec<u64>) {
 
 fn main() {
     let args: Vec<String> = std::env::args().collect();
+    if args.iter().any(|arg| arg == LARGE) {
+        return linear::large();
+    }
     let rounds = args.iter().position(|arg| arg == "--rounds").and_then(|at| args.get(at + 1)?.parse().ok());
     let rounds: usize = rounds.unwrap_or(5).max(1);
     memory();
     linear::figures();
+    let large = std::env::current_exe().and_then(|program| Command::new(program).arg(LARGE).status());
+    assert!(large.is_ok_and(|status| status.success()), "the large history is checked");
     let mut module = wasm::Module::start();
     let (mut here, mut there) = (vec![Times::new(); LOADS.len()], vec![Times::new(); LOADS.len()]);
     for round in 1..=rounds {

@@ -25,13 +25,16 @@ const NODES: usize = 5;
 /// Commands that are timed; a twentieth of it comes first, untimed.
 const COMMANDS: u32 = 100_000;
 
-/// The measurements: each has a name, and a function that runs it and gives seconds and a fingerprint.
-const ROWS: [(&str, fn() -> (f64, u64)); 5] = [
-    ("raft-rs 0.7.0", in_loop::<RaftRs>),
-    ("Quorate's Raft in the same loop", in_loop::<QuorateRaft>),
-    ("Quorate's simulator, nothing kept", || in_simulator(Kept::Nothing)),
-    ("Quorate's simulator, trace", || in_simulator(Kept::Trace)),
-    ("Quorate's simulator, trace and checks", || in_simulator(Kept::TraceAndChecks)),
+/// Runs a measurement, and gives seconds and a fingerprint.
+type Run = fn() -> (f64, u64);
+
+/// The measurements: each has a name, a function that runs it, and the least ratio that its budget allows.
+const ROWS: [(&str, Run, Option<f64>); 5] = [
+    ("raft-rs 0.7.0", in_loop::<RaftRs>, None),
+    ("Quorate's Raft in the same loop", in_loop::<QuorateRaft>, Some(4.0)),
+    ("Quorate's simulator, nothing kept", || in_simulator(Kept::Nothing), None),
+    ("Quorate's simulator, trace", || in_simulator(Kept::Trace), None),
+    ("Quorate's simulator, trace and checks", || in_simulator(Kept::TraceAndChecks), Some(1.4)),
 ];
 
 fn in_loop<E: Engine>() -> (f64, u64) {
@@ -110,16 +113,20 @@ fn main() {
         "Raft, {NODES} nodes, {} commands in flight, {COMMANDS} commands, {rounds} rounds\n",
         loads::WINDOW
     );
-    println!("{:<38} {:>10}  {:>19}  {:>7}  {:>11}", "", "commits/s", "least–most", "ratio", "least–most");
+    println!(
+        "{:<38} {:>10}  {:>19}  {:>7}  {:>11}  budget",
+        "", "commits/s", "least–most", "ratio", "least–most"
+    );
     let mut json = String::new();
-    for (row, (name, _)) in ROWS.iter().enumerate() {
+    for (row, (name, _, budget)) in ROWS.iter().enumerate() {
         let mut rates: Vec<f64> = seconds[row].iter().map(|took| f64::from(COMMANDS) / took).collect();
         let mut ratios: Vec<f64> =
             seconds[0].iter().zip(&seconds[row]).map(|(peer, own)| peer / own).collect();
         let (rate, ratio) = (median(&mut rates), median(&mut ratios));
         let span = format!("{:.0}–{:.0}", rates[0], rates[rounds - 1]);
         let ratio_span = format!("{:.2}–{:.2}", ratios[0], ratios[rounds - 1]);
-        println!("{name:<38} {rate:>10.0}  {span:>19}  {ratio:>7.2}  {ratio_span:>11}");
+        let budget = budget.map_or(String::new(), |least| format!("  ≥ {least}"));
+        println!("{name:<38} {rate:>10.0}  {span:>19}  {ratio:>7.2}  {ratio_span:>11}{budget}");
         json += &format!(
             "{{\"figure\":\"commits/s\",\"row\":\"{name}\",\"median\":{rate:.0},\"least\":{:.0},\"most\":{:.0},\
              \"ratio\":{ratio:.3},\"ratio_least\":{:.3},\"ratio_most\":{:.3},\"rounds\":{rounds}}}\n",

@@ -3,8 +3,8 @@
 use crate::engine::{Command, Engine, Out, Random, TICK};
 use crate::loads;
 use quorate::model::{
-    ClientId, Context, Effects, Entry, Input, Key, LocalTime, NodeId, Op, Outcome, Protocol, RequestId,
-    SpanRange, TimerKind, Turn, Value,
+    ClientId, Context, Effects, Entry, Index, Input, Key, LocalTime, NodeId, Op, Outcome, Protocol,
+    RequestId, SpanRange, TimerKind, Turn, Value,
 };
 use quorate::protocols::raft::{self, Message, Raft, Timer};
 use quorate::sim::{Executor, carry_out};
@@ -14,17 +14,22 @@ pub struct QuorateRaft {
     me: NodeId,
     node: Raft,
     config: raft::Config,
+    effects: Effects<Raft>,
+    host: Host,
+}
+
+/// The machine that a node runs on.
+struct Host {
     disk: raft::Durable,
     now: u64,
     /// Each timer's deadline.
     timers: [Option<u64>; 4],
     random: Random,
-    effects: Effects<Raft>,
 }
 
 impl QuorateRaft {
     fn input(&mut self, input: Input<Raft>) {
-        let (me, now) = (self.me, LocalTime(self.now));
+        let (me, now) = (self.me, LocalTime(self.host.now));
         self.node.step(input, &mut Turn { me, config: &self.config, now, out: &mut self.effects });
     }
 }
@@ -39,7 +44,8 @@ impl Engine for QuorateRaft {
         let me = NodeId::at(id);
         let turn = &mut Turn { me, config: &config, now: LocalTime(0), out: &mut effects };
         let node = Raft::boot(disk.clone(), turn);
-        Self { me, node, config, disk, now: 0, timers: [None; 4], random: Random(id as u64), effects }
+        let host = Host { disk, now: 0, timers: [None; 4], random: Random(id as u64) };
+        Self { me, node, config, effects, host }
     }
 
     fn campaign(&mut self) {
@@ -51,10 +57,10 @@ impl Engine for QuorateRaft {
     }
 
     fn tick(&mut self) {
-        self.now += TICK;
-        for code in 0..self.timers.len() {
-            if self.timers[code].is_some_and(|at| at <= self.now) {
-                self.timers[code] = None;
+        self.host.now += TICK;
+        for code in 0..self.host.timers.len() {
+            if self.host.timers[code].is_some_and(|at| at <= self.host.now) {
+                self.host.timers[code] = None;
                 self.input(Input::Timer(Timer::from_code(code as u8).expect("a timer")));
             }
         }
@@ -71,15 +77,13 @@ impl Engine for QuorateRaft {
     }
 
     fn drain(&mut self, out: &mut Out<Message>) {
-        let mut effects = std::mem::take(&mut self.effects);
-        carry_out(&mut Around { engine: self, out }, &mut effects);
-        self.effects = effects;
+        carry_out(&mut Around { host: &mut self.host, out }, &mut self.effects);
     }
 }
 
-/// An engine, and the place where the loop collects its messages and decisions.
+/// A host, and the place where the loop collects its messages and decisions.
 struct Around<'a> {
-    engine: &'a mut QuorateRaft,
+    host: &'a mut Host,
     out: &'a mut Out<Message>,
 }
 
@@ -90,21 +94,21 @@ impl Executor<Raft> for Around<'_> {
 
     fn set_timer(&mut self, timer: Timer, range: SpanRange) {
         let width = range.most.0 - range.least.0 + 1;
-        let span = range.least.0 + if width == 1 { 0 } else { self.engine.random.below(width) };
-        self.engine.timers[usize::from(timer.code())] = Some(self.engine.now + span);
+        let span = range.least.0 + if width == 1 { 0 } else { self.host.random.below(width) };
+        self.host.timers[usize::from(timer.code())] = Some(self.host.now + span);
     }
 
     fn cancel_timer(&mut self, timer: Timer) {
-        self.engine.timers[usize::from(timer.code())] = None;
+        self.host.timers[usize::from(timer.code())] = None;
     }
 
     fn disk(&mut self) -> &mut raft::Durable {
-        &mut self.engine.disk
+        &mut self.host.disk
     }
 
     fn reply(&mut self, _request: RequestId, _outcome: Outcome, _context: Option<Arc<Context>>) {}
 
-    fn decide(&mut self, _slot: u32, entry: Entry) {
+    fn decide(&mut self, _slot: Index, entry: Entry) {
         if let Some(value) = entry.command.op.value() {
             let id = u64::from(entry.command.request.seq) - 1;
             self.out.decided.push(Command { id, argument: u64::from(value.0) });
