@@ -2,7 +2,7 @@
 
 use super::Property;
 use super::lack::apart;
-use crate::model::{Arg, Command, Entry, NodeId, NodeSet, PropertyWord, Witness};
+use crate::model::{Arg, Command, Entry, Inspection, NodeId, NodeSet, PropertyWord, Witness};
 use crate::quorum::Phase;
 use crate::sim::{Nodes, Step};
 
@@ -52,6 +52,15 @@ impl Property for Agreement {
     }
 
     fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+        self.observe_inspected(nodes, &nodes.inspect(step.node), step).map(|witness| *witness)
+    }
+
+    fn observe_inspected(
+        &mut self,
+        nodes: &dyn Nodes,
+        now: &Inspection<'_>,
+        step: &Step<'_>,
+    ) -> Option<Box<Witness>> {
         step.decided.iter().find_map(|(slot, Entry { command, .. })| {
             let place = slot.0 as usize;
             if place >= self.slots.len() {
@@ -69,7 +78,7 @@ impl Property for Agreement {
                 ("first", Arg::Op(first.op)),
                 ("second", Arg::Op(command.op)),
             ];
-            let has_log = nodes.inspect(step.node).log.is_some();
+            let has_log = now.log.is_some();
             let text = match (has_log, quorums) {
                 (true, None) => text!(
                     "At index {slot} {one} applied {first} and {other} applied {second}. They can never \
@@ -90,7 +99,7 @@ impl Property for Agreement {
             }
             let cells = if has_log { vec![(by, *slot), (step.node, *slot)] } else { Vec::new() };
             let nodes = [by, step.node].into_iter().collect::<NodeSet>();
-            Some(Witness { text, args, nodes, cells, quorums })
+            Some(Box::new(Witness { text, args, nodes, cells, quorums }))
         })
     }
 }

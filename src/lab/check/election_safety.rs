@@ -2,7 +2,7 @@
 
 use super::Property;
 use super::lack::apart;
-use crate::model::{Arg, NodeId, NodeSet, PropertyWord, Text, Witness};
+use crate::model::{Arg, Inspection, NodeId, NodeSet, PropertyWord, Text, Witness};
 use crate::quorum::Phase;
 use crate::sim::{Nodes, Step};
 use std::collections::BTreeMap;
@@ -58,7 +58,15 @@ impl Property for ElectionSafety {
     }
 
     fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
-        let now = nodes.inspect(step.node);
+        self.observe_inspected(nodes, &nodes.inspect(step.node), step).map(|witness| *witness)
+    }
+
+    fn observe_inspected(
+        &mut self,
+        nodes: &dyn Nodes,
+        now: &Inspection<'_>,
+        step: &Step<'_>,
+    ) -> Option<Box<Witness>> {
         if !now.leads || self.latest == Some((now.epoch, step.node)) {
             return None;
         }
@@ -86,13 +94,13 @@ impl Property for ElectionSafety {
                  a node: some node voted twice in {term} {epoch}."
             )
         };
-        Some(Witness {
+        Some(Box::new(Witness {
             text,
             args,
             nodes: [first, step.node].into_iter().collect::<NodeSet>(),
             cells: Vec::new(),
             quorums,
-        })
+        }))
     }
 }
 

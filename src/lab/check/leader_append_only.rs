@@ -1,7 +1,7 @@
 //! A leader never changes or deletes entries of its log.
 
 use super::Property;
-use crate::model::{Arg, Index, NodeSet, PropertyWord, Witness};
+use crate::model::{Arg, Index, Inspection, NodeSet, PropertyWord, Witness};
 use crate::sim::{Nodes, Step};
 
 /// The names of the property.
@@ -38,8 +38,18 @@ impl Property for LeaderAppendOnly {
     }
 
     fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
-        self.leading.resize(nodes.count(), None);
-        let now = nodes.inspect(step.node);
+        self.observe_inspected(nodes, &nodes.inspect(step.node), step).map(|witness| *witness)
+    }
+
+    fn observe_inspected(
+        &mut self,
+        nodes: &dyn Nodes,
+        now: &Inspection<'_>,
+        step: &Step<'_>,
+    ) -> Option<Box<Witness>> {
+        if self.leading.len() <= step.node.index() {
+            self.leading.resize(nodes.count(), None);
+        }
         let place = self.leading.get_mut(step.node.index())?;
         let before = place.take();
         let log = now.log.filter(|_| now.leads)?;
@@ -61,7 +71,7 @@ impl Property for LeaderAppendOnly {
                  they were: it overwrote entries of its own."
             )
         };
-        Some(Witness {
+        Some(Box::new(Witness {
             text,
             args: vec![
                 ("node", Arg::from(step.node)),
@@ -72,7 +82,7 @@ impl Property for LeaderAppendOnly {
             nodes: NodeSet::only(step.node),
             cells: vec![(step.node, before.last.min(last + 1))],
             quorums: None,
-        })
+        }))
     }
 }
 

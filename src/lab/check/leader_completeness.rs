@@ -122,21 +122,31 @@ impl Property for LeaderCompleteness {
     }
 
     fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
-        self.leading.resize(nodes.count(), 0);
-        let now = nodes.inspect(step.node);
+        self.observe_inspected(nodes, &nodes.inspect(step.node), step).map(|witness| *witness)
+    }
+
+    fn observe_inspected(
+        &mut self,
+        nodes: &dyn Nodes,
+        now: &Inspection<'_>,
+        step: &Step<'_>,
+    ) -> Option<Box<Witness>> {
+        if self.leading.len() <= step.node.index() {
+            self.leading.resize(nodes.count(), 0);
+        }
         let leads = if now.leads { now.epoch } else { 0 };
         let began = std::mem::replace(self.leading.get_mut(step.node.index())?, leads) != leads && now.leads;
         self.highest = self.highest.max(leads);
-        let news = self.note(&now, step.node);
+        let news = self.note(now, step.node);
         if began && let Some(witness) = self.missing(nodes, step.node) {
-            return Some(witness);
+            return Some(Box::new(witness));
         }
         if !news || self.highest <= now.epoch {
             return None;
         }
         // A leader of an earlier epoch has committed it, so the present leaders must have it.
         let mut later = NodeId::all(nodes.count()).filter(|node| self.leading[node.index()] > now.epoch);
-        later.find_map(|leader| self.missing(nodes, leader))
+        later.find_map(|leader| self.missing(nodes, leader)).map(Box::new)
     }
 }
 

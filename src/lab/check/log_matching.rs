@@ -1,7 +1,7 @@
 //! If two logs have an entry with the same index and term, they are equal up to there.
 
 use super::Property;
-use crate::model::{Arg, Index, Log, NodeId, NodeSet, Op, PropertyWord, Term, Witness};
+use crate::model::{Arg, Index, Inspection, Log, NodeId, NodeSet, Op, PropertyWord, Term, Witness};
 use crate::sim::{Nodes, Step};
 use std::collections::BTreeMap;
 
@@ -60,17 +60,28 @@ impl Property for LogMatching {
     }
 
     fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
-        self.seen.resize(nodes.count(), (Index(0), 0));
-        let log = nodes.inspect(step.node).log?;
-        let now = (log.last_index(), log.chain(log.last_index())?);
+        self.observe_inspected(nodes, &nodes.inspect(step.node), step).map(|witness| *witness)
+    }
+
+    fn observe_inspected(
+        &mut self,
+        nodes: &dyn Nodes,
+        now: &Inspection<'_>,
+        step: &Step<'_>,
+    ) -> Option<Box<Witness>> {
+        if self.seen.len() <= step.node.index() {
+            self.seen.resize(nodes.count(), (Index(0), 0));
+        }
+        let log = now.log?;
+        let end = (log.last_index(), log.chain(log.last_index())?);
         let seen = self.seen.get_mut(step.node.index())?;
-        if *seen == now {
+        if *seen == end {
             return None;
         }
-        *seen = now;
+        *seen = end;
         // Goes back to the first entry whose fingerprint is known: all entries before it are known as well.
         let mut clash = None;
-        for index in Index(1).through(now.0).rev() {
+        for index in Index(1).through(end.0).rev() {
             let (Some(term), Some(chain)) = (log.term(index), log.chain(index)) else { break };
             match self.known(index, term) {
                 Some(known) if known == chain => break,
@@ -89,7 +100,7 @@ impl Property for LogMatching {
         let theirs = nodes.inspect(other).log?;
         let at = first_difference(log, theirs, index);
         let held = |log: &Log| Arg::Op(log.get(at).map_or(Op::Noop, |entry| entry.command.op));
-        Some(Witness {
+        Some(Box::new(Witness {
             text: text!(
                 "{one} and {other} both hold an entry of term {term} at index {index}, yet their logs \
                  differ at index {at}: {one} holds {mine} there and {other} holds {theirs}."
@@ -106,7 +117,7 @@ impl Property for LogMatching {
             nodes: [step.node, other].into_iter().collect::<NodeSet>(),
             cells: vec![(step.node, at), (other, at)],
             quorums: None,
-        })
+        }))
     }
 }
 

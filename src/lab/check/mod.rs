@@ -76,7 +76,7 @@ pub use stale_read::StaleRead;
 pub use validity::Validity;
 pub use versions::{Versions, Written};
 
-use crate::model::{PropertyWord, Witness};
+use crate::model::{Inspection, PropertyWord, Witness};
 use crate::sim::{Nodes, Step};
 use std::hash::{Hash, Hasher};
 
@@ -89,6 +89,16 @@ pub trait Property: Memory {
     fn word(&self) -> &'static PropertyWord;
     /// Examines the nodes after a step. Returns a witness if the property broke.
     fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness>;
+    /// The same as [`Self::observe`], given the state `now` of the step's node. The monitor inspects the node once for
+    /// all properties; one that looks at it after every step saves time by implementing this.
+    fn observe_inspected(
+        &mut self,
+        nodes: &dyn Nodes,
+        _now: &Inspection<'_>,
+        step: &Step<'_>,
+    ) -> Option<Box<Witness>> {
+        self.observe(nodes, step).map(Box::new)
+    }
 }
 
 /// The part of an explored state that a property remembers. Two runs are in the same state only if all

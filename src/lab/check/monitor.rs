@@ -259,12 +259,13 @@ impl Observer for Monitor {
 
     fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) {
         self.pass(nodes, step.at);
+        let now = nodes.inspect(step.node);
         let Self { always, violations, standings, .. } = self;
         always.retain_mut(|Watched { place, property }| {
-            let Some(witness) = property.observe(nodes, step) else { return true };
+            let Some(witness) = property.observe_inspected(nodes, &now, step) else { return true };
             let word = property.word();
             standings[*place].fate = Fate::Broken(violations.len());
-            violations.push(Violation { property: word, at: step.at, event: step.event, witness });
+            violations.push(Violation { property: word, at: step.at, event: step.event, witness: *witness });
             false
         });
         let calm = step.at >= self.calm.from;
@@ -275,10 +276,6 @@ impl Observer for Monitor {
         if stirred {
             self.look(step.at, step.event, Some(step.node));
         }
-        if self.sometimes.is_empty() {
-            return;
-        }
-        let now = nodes.inspect(step.node);
         self.sometimes.retain_mut(|Watched { place, property }| {
             let reached = property.observe(nodes, &now, step);
             if reached {

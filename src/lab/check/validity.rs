@@ -2,7 +2,9 @@
 
 use super::Property;
 use super::versions::Written;
-use crate::model::{Arg, Command, Held, NodeId, NodeSet, Op, PropertyWord, RequestId, Text, Value, Witness};
+use crate::model::{
+    Arg, Command, Held, Inspection, NodeId, NodeSet, Op, PropertyWord, RequestId, Text, Value, Witness,
+};
 use crate::sim::{Nodes, Step};
 
 /// Only commands that a client requested are proposed or decided, and only their values are held in
@@ -69,8 +71,8 @@ impl Validity {
 
 /// Whether the command is one that a leader adds itself, without a client's request.
 fn is_own(command: &Command) -> bool {
-    let own = Command { op: command.op, ..Command::NOOP };
-    *command == own && matches!(own.op, Op::Noop | Op::Clock { .. } | Op::End { .. })
+    command.request == Command::NOOP.request
+        && matches!(command.op, Op::Noop | Op::Clock { .. } | Op::End { .. })
 }
 
 impl Property for Validity {
@@ -79,7 +81,18 @@ impl Property for Validity {
     }
 
     fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
-        self.read(step.requested);
+        self.observe_inspected(nodes, &nodes.inspect(step.node), step).map(|witness| *witness)
+    }
+
+    fn observe_inspected(
+        &mut self,
+        nodes: &dyn Nodes,
+        now: &Inspection<'_>,
+        step: &Step<'_>,
+    ) -> Option<Box<Witness>> {
+        if self.read != step.requested.len() {
+            self.read(step.requested);
+        }
         if let Some(held) = self.written.notice(nodes, step)
             && !self.was_written(step.requested, &held)
         {
@@ -89,7 +102,10 @@ impl Property for Validity {
                 text!("{node} holds {value}, which no client ever asked for."),
             ));
         }
-        let proposed = nodes.inspect(step.node).proposed.map(|(_, command)| command);
+        if now.proposed.is_none() && step.decided.is_empty() {
+            return None;
+        }
+        let proposed = now.proposed.map(|(_, command)| command);
         let decided = step.decided.iter().map(|(_, entry)| entry.command);
         let stray = proposed
             .into_iter()
@@ -105,12 +121,12 @@ impl Property for Validity {
     }
 }
 
-fn witness(node: NodeId, value: Option<Value>, text: Text) -> Witness {
-    Witness {
+fn witness(node: NodeId, value: Option<Value>, text: Text) -> Box<Witness> {
+    Box::new(Witness {
         text,
         args: vec![("node", Arg::from(node)), ("value", Arg::from(value))],
         nodes: NodeSet::only(node),
         cells: Vec::new(),
         quorums: None,
-    }
+    })
 }

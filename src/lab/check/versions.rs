@@ -15,11 +15,17 @@ pub struct Written {
 
 impl Written {
     /// The version that this step has written to its node's disk, if any.
+    #[inline]
     pub fn notice(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Held> {
-        self.last.resize(nodes.count(), None);
-        let now = nodes.held(step.node);
-        let before = std::mem::replace(&mut self.last[step.node.index()], now);
-        now.filter(|_| now != before)
+        if self.last.len() <= step.node.index() {
+            self.last.resize(nodes.count(), None);
+        }
+        let (last, now) = (&mut self.last[step.node.index()], nodes.held(step.node));
+        if *last == now {
+            return None;
+        }
+        *last = now;
+        now
     }
 }
 

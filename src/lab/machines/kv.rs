@@ -54,14 +54,15 @@ impl Kv {
     }
 
     /// Applies a command and returns its outcome. A request that was applied before changes nothing.
+    #[inline]
     pub fn apply(&mut self, command: &Command) -> Outcome {
         let Command { request, op } = *command;
-        if let Some(outcome) = self.read(op) {
-            // Reading again is harmless, and necessary to answer a retry.
-            self.applied.insert(request);
-            return outcome;
-        }
         match op {
+            Op::Read { .. } | Op::ReadAt { .. } => {
+                // Reading again is harmless, and necessary to answer a retry.
+                self.applied.insert(request);
+                self.read(op).unwrap_or(Outcome::Refused)
+            }
             Op::Write { .. } | Op::Cas { .. } if !self.applied.insert(request) => self.before(request),
             Op::Write { key, value } => self.commit(key, value),
             Op::Cas { key, expect, value } if self.get(key) == Some(expect) => self.commit(key, value),
@@ -70,9 +71,7 @@ impl Kv {
                 Outcome::Differs
             }
             Op::Noop | Op::Clock { .. } => Outcome::Done,
-            Op::Read { .. }
-            | Op::ReadAt { .. }
-            | Op::Acquire { .. }
+            Op::Acquire { .. }
             | Op::Prolong { .. }
             | Op::Release { .. }
             | Op::Pair { .. }
@@ -110,14 +109,18 @@ impl Kv {
     }
 
     /// Sets a register, which creates a new version.
+    #[inline]
     fn commit(&mut self, key: Key, value: Value) -> Outcome {
         self.version = self.version.saturating_add(1);
-        let before = self.registers.insert(key, value);
-        self.old.push_back(Old { key, value: before, until: self.version });
-        let watermark = self.watermark();
-        while self.old.front().is_some_and(|old| old.until <= watermark) {
+        let before = match self.registers.get_mut(&key) {
+            Some(register) => Some(std::mem::replace(register, value)),
+            None => self.registers.insert(key, value),
+        };
+        // Each version has one old value, so the oldest falls below the watermark now.
+        if self.old.len() == VERSIONS_KEPT as usize {
             self.old.pop_front();
         }
+        self.old.push_back(Old { key, value: before, until: self.version });
         Outcome::Done
     }
 

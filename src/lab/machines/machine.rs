@@ -144,6 +144,7 @@ impl Machine {
     /// Applies a command and returns its outcome. A request that was applied before changes nothing
     /// and has the same outcome. An operation that the machine does not support is refused, which
     /// counts as its outcome.
+    #[inline]
     pub fn apply(&mut self, command: &Command) -> Outcome {
         let outcome = match self {
             Self::Register(_) if !is_of_register(command.op) => Outcome::Refused,
@@ -153,8 +154,8 @@ impl Machine {
             Self::Shard(shard) => shard.apply(command),
         };
         // A leader's own no-op belongs to no client.
-        let asked_noop = command.op == Op::Noop && *command != Command::NOOP;
-        if outcome == Outcome::Refused || asked_noop {
+        let asked_noop = matches!(command.op, Op::Noop) && *command != Command::NOOP;
+        if matches!(outcome, Outcome::Refused) || asked_noop {
             self.note(command.request);
         }
         outcome

@@ -41,16 +41,21 @@ impl Sessions {
     }
 
     /// Adds a request. Returns whether it was new.
+    #[inline]
     pub fn insert(&mut self, request: RequestId) -> bool {
-        let seq = request.seq;
-        let runs = self.clients.entry(request.client).or_default();
         // It is nearly always the number after the last one.
-        if let Some(run) = runs.last_mut()
-            && run.last.checked_add(1) == Some(seq)
+        if let Some(run) = self.clients.get_mut(&request.client).and_then(|runs| runs.last_mut())
+            && run.last.checked_add(1) == Some(request.seq)
         {
-            run.last = seq;
+            run.last = request.seq;
             return true;
         }
+        self.insert_anywhere(request)
+    }
+
+    #[cold]
+    fn insert_anywhere(&mut self, RequestId { client, seq }: RequestId) -> bool {
+        let runs = self.clients.entry(client).or_default();
         let place = runs.partition_point(|run| run.first <= seq);
         let before = place.checked_sub(1);
         if before.is_some_and(|before| runs[before].last >= seq) {

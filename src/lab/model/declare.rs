@@ -114,6 +114,8 @@ macro_rules! reasons {
         }
 
         impl From<$name> for $crate::model::Fact {
+            // Where a rule is named, the match folds to its one arm.
+            #[cfg_attr(not(debug_assertions), inline(always))]
             fn from(why: $name) -> Self {
                 #[derive(Clone, Copy)]
                 enum Code { $($rule),+ }
@@ -235,6 +237,7 @@ macro_rules! messages {
             } ),+];
 
             /// The message as a fact: the code of its word, and its values.
+            #[inline]
             fn fact(&self) -> $crate::model::Fact {
                 #[derive(Clone, Copy)]
                 #[allow(clippy::upper_case_acronyms, reason = "named as in the papers")]

@@ -109,7 +109,8 @@ pub struct Base {
     pub chain: u64,
 }
 
-/// A log whose first index is 1. A clone shares its entries and copies only the list of chunks.
+/// A log whose first index is 1. A clone shares the full chunks of entries, and copies their list and the few
+/// entries after them.
 ///
 /// ```
 /// use quorate_lab::model::{Entry, Index, Log, Term};
@@ -136,10 +137,13 @@ pub struct Base {
 /// ```
 #[derive(Clone, Default)]
 pub struct Log {
-    /// The chunks, from the one that contains the first index on. Places up to the base hold their old
+    /// The full chunks, from the one that contains the first index on. Places up to the base hold their old
     /// entries or defaults.
-    chunks: Vec<Arc<Vec<Link>>>,
-    last: Index,
+    chunks: Vec<Arc<[Link]>>,
+    /// The places after the last full chunk. They are not shared, so that appending needs no atomic operation.
+    tail: Vec<Link>,
+    /// The index, term and fingerprint of the last entry, which nearly every step and check asks for.
+    end: Base,
     base: Base,
 }
 
@@ -152,19 +156,19 @@ impl Log {
     /// The index of the last entry; 0 if there is none.
     #[must_use]
     pub const fn last_index(&self) -> Index {
-        self.last
+        self.end.index
     }
 
     /// The term of the last entry; 0 if there is none.
     #[must_use]
     pub fn last_term(&self) -> Term {
-        self.term(self.last).unwrap_or_default()
+        self.end.term
     }
 
     /// The name of the last entry.
     #[must_use]
     pub fn last(&self) -> EntryId {
-        EntryId { term: self.last_term(), index: self.last }
+        EntryId { term: self.last_term(), index: self.end.index }
     }
 
     /// The end of the compacted part; the default if nothing was compacted.
@@ -188,9 +192,11 @@ impl Log {
 
     /// The term at an index: `Some(Term(0))` at index 0, `None` beyond the end and before the base.
     #[must_use]
+    #[inline]
     pub fn term(&self, index: Index) -> Option<Term> {
         match index {
             Index(0) => Some(Term(0)),
+            last if last == self.end.index => Some(self.end.term),
             base if base == self.base.index => Some(self.base.term),
             other => self.link(other).map(|link| link.entry.term),
         }
@@ -198,6 +204,7 @@ impl Log {
 
     /// The entry at an index, from 1; `None` beyond the end and in the compacted part.
     #[must_use]
+    #[inline]
     pub fn get(&self, index: Index) -> Option<&Entry> {
         self.link(index).map(|link| &link.entry)
     }
@@ -205,9 +212,11 @@ impl Log {
     /// The fingerprint of the entries up to and including an index; equal prefixes have equal fingerprints.
     /// `Some` at index 0, `None` beyond the end and before the base.
     #[must_use]
+    #[inline]
     pub fn chain(&self, index: Index) -> Option<u64> {
         match index {
             Index(0) => Some(0),
+            last if last == self.end.index => Some(self.end.chain),
             base if base == self.base.index => Some(self.base.chain),
             other => self.link(other).map(|link| link.chain),
         }
@@ -216,6 +225,7 @@ impl Log {
     /// Whether this log is known not to begin with the prefix that ends at `index` and has this fingerprint.
     /// False if the index lies before the base, as compacted entries cannot be compared.
     #[must_use]
+    #[inline]
     pub fn lacks(&self, index: Index, chain: u64) -> bool {
         index >= self.base.index && self.chain(index) != Some(chain)
     }
@@ -234,6 +244,7 @@ impl Log {
     /// assert_eq!(log.overlap(Index(1), &[1, 3, 3].map(entry)), 1);
     /// ```
     #[must_use]
+    #[inline]
     pub fn overlap(&self, after: Index, entries: &[Entry]) -> usize {
         let has = |(index, entry): &(Index, &Entry)| self.term(*index) == Some(entry.term);
         (after + 1).onward().zip(entries).take_while(has).count()
@@ -248,7 +259,7 @@ impl Log {
         if bound < self.base.index || term < self.base.term {
             return None;
         }
-        let (mut fits, mut above) = (self.base.index, bound.min(self.last) + 1);
+        let (mut fits, mut above) = (self.base.index, bound.min(self.end.index) + 1);
         while above - fits > 1 {
             let middle = fits + (above - fits) / 2;
             if self.term(middle).is_some_and(|here| here <= term) {
@@ -261,61 +272,55 @@ impl Log {
     }
 
     /// Appends an entry.
+    #[inline]
     pub fn push(&mut self, entry: Entry) {
-        let chain = mix(self.chain(self.last).unwrap_or(0), &entry);
-        self.place(Link { entry, chain });
-        self.last += 1;
+        let chain = mix(self.end.chain, &entry);
+        self.end = Base { index: self.end.index + 1, term: entry.term, chain };
+        self.tail.push(Link { entry, chain });
+        if self.tail.len() == CHUNK {
+            self.seal();
+        }
     }
 
-    fn place(&mut self, link: Link) {
-        match self.chunks.last_mut() {
-            Some(last) if last.len() < CHUNK => Arc::make_mut(last).push(link),
-            _ => {
-                let mut chunk = Vec::with_capacity(CHUNK);
-                chunk.push(link);
-                self.chunks.push(Arc::new(chunk));
-            }
-        }
+    /// Turns the full tail into a chunk.
+    #[cold]
+    fn seal(&mut self) {
+        self.chunks.push(self.tail.as_slice().into());
+        self.tail.clear();
     }
 
     /// Keeps the entries up to and including an index, and removes the rest. The base always stays.
     pub fn truncate(&mut self, last: Index) {
-        let last = last.max(self.base.index);
-        if last >= self.last {
-            return;
+        let Some(end) = self.base_at(last.max(self.base.index)) else { return };
+        let (whole, rest) = (end.index.0 as usize / CHUNK - self.skipped(), end.index.0 as usize % CHUNK);
+        match self.chunks.get(whole) {
+            Some(chunk) => self.tail = chunk[..rest].to_vec(),
+            None => self.tail.truncate(rest),
         }
-        let whole = (last.0 as usize).div_ceil(CHUNK);
-        self.chunks.truncate(whole - self.skipped());
-        let rest = last.0 as usize % CHUNK;
-        if rest != 0
-            && let Some(chunk) = self.chunks.last_mut()
-        {
-            Arc::make_mut(chunk).truncate(rest);
-        }
-        self.last = last;
+        self.chunks.truncate(whole);
+        self.end = end;
     }
 
     /// Removes the entries up to and including an index, or all entries if the log is shorter.
     pub fn compact(&mut self, through: Index) {
-        let through = through.min(self.last);
+        let through = through.min(self.end.index);
         if through <= self.base.index {
             return;
         }
         if let Some(base) = self.base_at(through) {
             let before = self.skipped();
             self.base = base;
-            self.chunks.drain(..(self.skipped() - before).min(self.chunks.len()));
+            self.chunks.drain(..self.skipped() - before);
         }
     }
 
     /// An empty log that continues from a base, as it is kept beside a snapshot.
     #[must_use]
     pub fn restore(base: Base) -> Self {
-        let mut log = Self { chunks: Vec::new(), last: base.index, base };
-        for _ in 0..base.index.0 as usize % CHUNK {
-            log.place(Link::default());
-        }
-        log
+        let tail = vec![Link::default(); base.index.0 as usize % CHUNK];
+        // Index 0 has no entry, whatever the base says.
+        let end = if base.index == Index(0) { Base::default() } else { base };
+        Self { chunks: Vec::new(), tail, end, base }
     }
 
     /// The number of chunks that were removed from the front.
@@ -325,7 +330,7 @@ impl Log {
 
     /// Shares the memory of another log for all full chunks that are equal, so that they are stored once.
     pub fn share(&mut self, other: &Self) {
-        let whole = self.last.min(other.last).0 as usize / CHUNK;
+        let whole = self.end.index.min(other.end.index).0 as usize / CHUNK;
         // The other log may have defaults in the chunk of its base, where this log still has entries.
         let skip = match other.base.index {
             base if base <= self.base.index => self.skipped(),
@@ -350,26 +355,36 @@ impl Log {
     /// chunk.
     #[must_use]
     pub fn weight(&self) -> usize {
-        size_of::<Self>() + self.chunks.len() * size_of::<Arc<Vec<Link>>>() + CHUNK * size_of::<Link>()
+        size_of::<Self>() + self.chunks.len() * size_of::<Arc<[Link]>>() + CHUNK * size_of::<Link>()
     }
 
     /// The entries from an index on.
     pub fn iter_from(&self, first: Index) -> impl Iterator<Item = &Entry> {
-        first.max(self.first_index()).through(self.last).filter_map(|index| self.get(index))
+        first.max(self.first_index()).through(self.end.index).filter_map(|index| self.get(index))
     }
 
+    #[inline]
     fn link(&self, index: Index) -> Option<&Link> {
         if index <= self.base.index {
             return None;
         }
-        let place = index.0 as usize - 1;
-        self.chunks.get(place / CHUNK - self.skipped())?.get(place % CHUNK)
+        let place = index.0 as usize - 1 - self.skipped() * CHUNK;
+        match self.chunks.get(place / CHUNK) {
+            Some(chunk) => chunk.get(place % CHUNK),
+            None => self.tail.get(place - self.chunks.len() * CHUNK),
+        }
     }
 }
 
+#[inline]
 fn mix(chain: u64, entry: &Entry) -> u64 {
+    let Command { request, op } = entry.command;
+    let (tag, small, one, other) = op.pack();
+    let word = |high: u32, low: u32| u64::from(high) << 32 | u64::from(low);
     let mut state = Fingerprint::after(chain);
-    entry.hash(&mut state);
+    state.write_u64(word(entry.term.0, request.seq));
+    state.write_u64(word(request.client.0.into(), u32::from(tag) << 8 | u32::from(small)));
+    state.write_u64(word(one, other));
     state.finish()
 }
 
@@ -383,9 +398,9 @@ impl FromIterator<Entry> for Log {
 
 impl PartialEq for Log {
     fn eq(&self, other: &Self) -> bool {
-        self.last == other.last
+        self.end.index == other.end.index
             && self.base.index == other.base.index
-            && self.chain(self.last) == other.chain(other.last)
+            && self.chain(self.end.index) == other.chain(other.end.index)
     }
 }
 
@@ -393,7 +408,7 @@ impl Eq for Log {}
 
 impl Hash for Log {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        (self.last, self.base.index, self.chain(self.last)).hash(state);
+        (self.end.index, self.base.index, self.chain(self.end.index)).hash(state);
     }
 }
 

@@ -266,6 +266,7 @@ impl Op {
 
     /// The operation packed into numbers: a tag, a small number, and two words.
     #[must_use]
+    #[inline]
     pub const fn pack(self) -> (u8, u8, u32, u32) {
         match self {
             Self::Noop => (0, 0, 0, 0),

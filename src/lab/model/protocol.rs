@@ -178,6 +178,9 @@ pub enum Input<P: Protocol> {
 /// everything the node wrote before, in earlier steps too, is on disk. All others happen at once, so that a
 /// crash may lose a write although a later effect has already happened.
 #[derive(Clone, Debug)]
+// With a tag of a whole word, the fields are copied at the offsets at which they were just written. Otherwise each copy
+// waits for these writes.
+#[repr(usize)]
 pub enum Effect<P: Protocol> {
     /// Sends a message. A message to the node itself is delivered next, and never lost.
     Send {
@@ -249,6 +252,7 @@ impl<P: Protocol> Effects<P> {
     ///
     /// # Panics
     /// After two million effects of one step, so that an endless loop does not fill the memory.
+    #[inline]
     pub fn push(&mut self, effect: Effect<P>) {
         assert!(self.list.len() < 1 << 21, "two million effects in one step: it seems to loop for ever");
         self.list.push(effect);
@@ -283,11 +287,13 @@ pub struct Turn<'a, P: Protocol> {
 
 impl<P: Protocol> Turn<'_, P> {
     /// Gives the reason for what the node does.
+    #[cfg_attr(not(debug_assertions), inline(always))]
     pub fn because(&mut self, rule: impl Into<Fact>) {
         self.out.push(Effect::Because(rule.into()));
     }
 
     /// Sends a message to one node.
+    #[inline]
     pub fn send(&mut self, to: NodeId, message: impl Into<P::Message>) {
         self.out.push(Effect::Send { to, message: message.into() });
     }
@@ -299,6 +305,7 @@ impl<P: Protocol> Turn<'_, P> {
     }
 
     /// Starts a timer with a length drawn from the range, or with exactly the given length.
+    #[inline]
     pub fn set_timer(&mut self, timer: P::Timer, range: impl Into<SpanRange>) {
         self.out.push(Effect::SetTimer { timer, range: range.into() });
     }
@@ -309,12 +316,17 @@ impl<P: Protocol> Turn<'_, P> {
     }
 
     /// Applies a write to the node's own copy and asks for it to be made durable.
+    #[inline]
     pub fn persist(&mut self, durable: &mut P::Durable, write: <P::Durable as Durable>::Write) {
-        durable.apply(&write);
+        // Applied from its place in the list, which saves a copy.
         self.out.push(Effect::Persist(write));
+        if let Some(Effect::Persist(write)) = self.out.list.last() {
+            durable.apply(write);
+        }
     }
 
     /// Answers a client.
+    #[inline]
     pub fn reply(&mut self, request: RequestId, outcome: Outcome) {
         self.out.push(Effect::Reply { request, outcome, context: None });
     }
@@ -325,6 +337,7 @@ impl<P: Protocol> Turn<'_, P> {
     }
 
     /// Reports that a slot is decided.
+    #[inline]
     pub fn decide(&mut self, slot: Index, entry: impl Into<Entry>) {
         self.out.push(Effect::Decide { slot, entry: entry.into() });
     }

@@ -1,6 +1,7 @@
 //! The quorum rule: a weight for each node and a threshold for each phase, or another rule for some phases.
 
 use super::{Expr, NODES_MAX, NodeId, NodeSet, Weight};
+use std::hint::select_unpredictable;
 use std::sync::Arc;
 
 /// The largest weight of a node.
@@ -292,16 +293,18 @@ impl Rule {
     }
 
     fn own_value<V: Copy + Ord + Default>(&self, phase: Phase, values: &[V]) -> V {
-        // If a quorum reaches a value, it reaches all lower ones, so most values need not be tried.
-        let (mut reached, mut missed) = (V::default(), None);
-        for &value in values {
-            if value <= reached || missed.is_some_and(|missed| value >= missed) {
-                continue;
-            }
-            let reach = NodeId::all(values.len()).filter(|node| values[node.index()] >= value).collect();
-            if self.is_own_quorum(phase, reach) { reached = value } else { missed = Some(value) }
+        if let Some(rule) = self.other(phase) {
+            let nodes = || NodeId::all(values.len());
+            return greatest(values, |least| {
+                rule.is_quorum(nodes().filter(|node| values[node.index()] >= least).collect())
+            });
         }
-        reached
+        let (weights, Weight(threshold)) = (self.weights(), self.threshold(phase));
+        greatest(values, |least| {
+            let votes = values.iter().zip(weights);
+            votes.map(|(value, weight)| u32::from(*value >= least) * u32::from(*weight)).sum::<u32>()
+                >= threshold
+        })
     }
 
     /// The rule for a part of the nodes that decides by itself: the weights of its nodes, and a share of each
@@ -353,6 +356,25 @@ impl Rule {
     }
 }
 
+/// The greatest of the values that a quorum reaches; the default if there is none.
+fn greatest<V: Copy + Ord + Default>(values: &[V], is_reached: impl Fn(V) -> bool) -> V {
+    // With a few nodes, trying all values takes less time than branches that cannot be predicted.
+    if values.len() <= 8 {
+        let greater =
+            |most: V, &value: &V| select_unpredictable(is_reached(value) & (value > most), value, most);
+        return values.iter().fold(V::default(), greater);
+    }
+    // If a quorum reaches a value, it reaches all lower ones, so most values need not be tried.
+    let (mut reached, mut missed) = (V::default(), None);
+    for &value in values {
+        if value <= reached || missed.is_some_and(|missed| value >= missed) {
+            continue;
+        }
+        if is_reached(value) { reached = value } else { missed = Some(value) }
+    }
+    reached
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -402,6 +424,16 @@ mod tests {
             old.quorum_value(0, &values).min(new.quorum_value(0, &values))
         );
         assert!(!Rule::joint(&old, &Rule::new(&[1; 5], &[6])).possible(0));
+    }
+
+    #[test]
+    fn the_quorum_value_of_a_majority_is_the_median_at_any_size() {
+        for nodes in 1..=20 {
+            let mut values: Vec<usize> = (0..nodes).map(|node| node * 7 % 11).collect();
+            let value = Rule::majority(nodes, 1).quorum_value(0, &values);
+            values.sort_unstable();
+            assert_eq!(value, values[(nodes - 1) / 2], "{nodes}");
+        }
     }
 
     #[test]

@@ -187,6 +187,7 @@ pub struct Fact {
 impl Fact {
     /// A fact with a code and up to four words.
     #[must_use]
+    #[inline]
     pub fn of(code: u8, words: &[u32]) -> Self {
         let mut args = [0; 4];
         args[..words.len()].copy_from_slice(words);

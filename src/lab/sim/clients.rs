@@ -292,6 +292,9 @@ impl Client {
             Pace::Closed { think, .. } => think,
             Pace::Open { every } => every,
         };
+        if range.least == range.most {
+            return range.least;
+        }
         let mut stream = Stream::of(seed, Force::Client, u32::from(self.id.0) | 1 << 16, seq);
         stream.span(range)
     }

@@ -20,6 +20,7 @@ impl Clock {
 
     /// The time that the clock shows at a moment.
     #[must_use]
+    #[inline]
     pub fn read(self, at: Time) -> LocalTime {
         if self.drift_ppm == 0 {
             return LocalTime(at.0.saturating_add(self.offset));
@@ -29,6 +30,7 @@ impl Clock {
 
     /// The true time that passes while this clock advances by `local`.
     #[must_use]
+    #[inline]
     pub fn true_span(self, local: Span) -> Span {
         if self.drift_ppm == 0 {
             return local;

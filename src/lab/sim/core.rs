@@ -154,6 +154,7 @@ impl Core {
         self.queue.weight() + self.network.weight() + hosts + (self.pending() - self.queue.len()) * waits
     }
 
+    #[inline]
     pub(super) fn local_now(&self, node: NodeId) -> LocalTime {
         self.hosts[node.index()].read(self.now)
     }
@@ -172,6 +173,16 @@ impl Core {
                     self.queue.push(timer.fires_at, Event::Timer { node, code });
                 }
             }
+        }
+    }
+
+    /// Schedules the arrival or the loss of the message in a slot, and records that it is sent.
+    pub(super) fn launch(&mut self, slot: u32, bulk: u32, recorder: Option<&mut Recorder>) {
+        let Some(envelope) = self.network.get_mut(slot) else { return };
+        let event = if envelope.lost.is_some() { Event::Vanish { slot } } else { Event::Arrive { slot } };
+        self.queue.push(envelope.arrives, event);
+        if let Some(recorder) = recorder {
+            envelope.record = recorder.sent(envelope, bulk);
         }
     }
 
@@ -228,6 +239,7 @@ impl Core {
 
     /// Whether an event that has come up really takes place. A timer may have been postponed,
     /// and a crash ends a write.
+    #[inline]
     pub(super) fn is_due(&mut self, event: Event) -> bool {
         match event {
             Event::Timer { node, code } => self.timer_fires(node, code),
@@ -275,9 +287,13 @@ impl Core {
     /// that is located at another node uses that node's links.
     fn client_arrival(&mut self, client: ClientId, node: NodeId, asking: bool) -> (Time, Leg) {
         self.client_messages += 1;
+        let link = self.link_of(client, node, asking);
+        if link.is_none() && self.plan.network.clients.is_none() {
+            return (self.now, Leg::default());
+        }
         let mut stream = Stream::of(self.plan.seed, Force::Client, 1 << 17, self.client_messages);
         let near = self.now + self.plan.network.clients.draw(&mut stream);
-        let Some((from, to)) = self.link_of(client, node, asking) else { return (near, Leg::default()) };
+        let Some((from, to)) = link else { return (near, Leg::default()) };
         let mut takes = self.plan.network.delay.draw(&mut stream);
         for law in self.weather.extra(&self.plan.faults, from, to) {
             takes.0 += law.draw(&mut stream).0;

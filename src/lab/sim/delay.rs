@@ -128,7 +128,7 @@ impl Delay {
     /// Whether the delay is always 0.
     #[must_use]
     pub fn is_none(&self) -> bool {
-        *self == Self::NONE
+        matches!(self, Self::Constant(0))
     }
 }
 

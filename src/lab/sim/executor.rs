@@ -78,6 +78,7 @@ fn begin_write<P: Protocol>(executor: &mut impl Executor<P>) {
     }
 }
 
+#[inline(always)]
 fn perform<P: Protocol>(executor: &mut impl Executor<P>, effect: Effect<P>) {
     match effect {
         Effect::Send { to, message } => executor.send(to, message),

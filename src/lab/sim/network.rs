@@ -76,6 +76,19 @@ struct Link {
 }
 
 impl Link {
+    /// Settles the time at which a message arrives or disappears, once its fate is known.
+    #[inline]
+    fn take_on(&mut self, envelope: &mut Envelope, fifo: bool) {
+        if fifo {
+            self.line_up(envelope);
+        }
+        if matches!(envelope.lost, Some(Loss::Chance | Loss::Cut)) {
+            // The message is drawn leaving, and disappears on its way.
+            let stood = envelope.held.map_or(0, |(from, until)| until.0 - from.0);
+            envelope.arrives.0 -= (envelope.arrives.0 - envelope.sent.0 - stood) / 3;
+        }
+    }
+
     /// Makes a message on a FIFO link arrive after those sent before it.
     fn line_up(&mut self, envelope: &mut Envelope) {
         envelope.connection = self.connection;
@@ -158,18 +171,32 @@ impl Network {
         plan: &Plan,
         weather: &Weather,
         hands: &Hands,
-        mut envelope: Envelope,
+        (from, to): (NodeId, NodeId),
+        sent: Time,
+        brief: &Fact,
     ) -> (u32, Option<u32>) {
-        let Envelope { from, to, sent, .. } = envelope;
-        let place = self.place(from, to);
-        envelope.kind = self.kinds[usize::from(envelope.brief.code)];
-        envelope.copy = self.echoes;
-        let counts = &mut self.sent[place * self.kinds.len() + usize::from(envelope.kind)];
-        envelope.nth = next(counts, envelope.copy);
+        let (place, kind, slot) = (self.place(from, to), self.kinds[usize::from(brief.code)], self.vacancy());
+        let counts = &mut self.sent[place * self.kinds.len() + usize::from(kind)];
         self.numbers += 1;
-        envelope.number = self.numbers;
+        // An envelope is large, so it is filled in where it stays.
+        let envelope = self.envelopes[slot as usize].insert(Envelope {
+            number: self.numbers,
+            from,
+            to,
+            kind,
+            nth: next(counts, self.echoes),
+            copy: self.echoes,
+            sent,
+            arrives: sent,
+            held: None,
+            lost: None,
+            brief: *brief,
+            connection: 0,
+            by_hand: false,
+            record: 0,
+        });
         if from == to {
-            return (self.hold(envelope), None);
+            return (slot, None);
         }
         let link = &mut self.links[place];
         link.sent += 1;
@@ -199,55 +226,48 @@ impl Network {
         }
         envelope.arrives = sent + delay;
         let by_chance = copy.then(|| law.draw(&mut stream));
-        let Touched { copied, dropped, alone } = hands.touch(&mut envelope);
+        let Touched { copied, dropped, alone } = hands.touch(envelope);
         let doubled = copied.or(by_chance).filter(|_| envelope.lost.is_none() && !alone);
         let mut twin = doubled.map(|later| {
             self.numbers += 1;
             let (nth, arrives) = (next(counts, true), envelope.arrives + later);
-            Envelope { number: self.numbers, nth, copy: true, arrives, ..envelope }
+            Envelope { number: self.numbers, nth, copy: true, arrives, ..*envelope }
         });
         envelope.drop_at(dropped);
+        link.take_on(envelope, network.fifo);
+        self.held_until = self.held_until.max(link.held_until);
         if let Some(twin) = &mut twin {
             let dropped = hands.touch(twin).dropped;
             twin.drop_at(dropped);
+            link.take_on(twin, network.fifo);
+            self.held_until = self.held_until.max(link.held_until);
         }
-        for envelope in [Some(&mut envelope), twin.as_mut()].into_iter().flatten() {
-            if network.fifo {
-                link.line_up(envelope);
-                self.held_until = self.held_until.max(link.held_until);
-            }
-            if matches!(envelope.lost, Some(Loss::Chance | Loss::Cut)) {
-                // The message is drawn leaving, and disappears on its way.
-                let stood = envelope.held.map_or(0, |(from, until)| until.0 - from.0);
-                envelope.arrives.0 -= (envelope.arrives.0 - sent.0 - stood) / 3;
-            }
-        }
-        (self.hold(envelope), twin.map(|twin| self.hold(twin)))
+        (slot, twin.map(|twin| self.hold(twin)))
+    }
+
+    /// A slot without an envelope.
+    fn vacancy(&mut self) -> u32 {
+        self.free.pop().unwrap_or_else(|| {
+            self.envelopes.push(None);
+            self.envelopes.len() as u32 - 1
+        })
     }
 
     fn hold(&mut self, envelope: Envelope) -> u32 {
-        match self.free.pop() {
-            Some(slot) => {
-                self.envelopes[slot as usize] = Some(envelope);
-                slot
-            }
-            None => {
-                self.envelopes.push(Some(envelope));
-                self.envelopes.len() as u32 - 1
-            }
-        }
+        let slot = self.vacancy();
+        self.envelopes[slot as usize] = Some(envelope);
+        slot
     }
 
     pub(super) fn get(&self, slot: u32) -> Option<&Envelope> {
         self.envelopes.get(slot as usize)?.as_ref()
     }
 
-    pub(super) fn set_record(&mut self, slot: u32, record: u32) {
-        if let Some(Some(envelope)) = self.envelopes.get_mut(slot as usize) {
-            envelope.record = record;
-        }
+    pub(super) fn get_mut(&mut self, slot: u32) -> Option<&mut Envelope> {
+        self.envelopes.get_mut(slot as usize)?.as_mut()
     }
 
+    #[inline]
     pub(super) fn take(&mut self, slot: u32) -> Option<Envelope> {
         let envelope = self.envelopes.get_mut(slot as usize)?.take()?;
         self.free.push(slot);
@@ -339,11 +359,13 @@ impl Hands {
 
     /// Applies the interventions on a message to its arrival. If several contradict each
     /// other, the last one counts.
+    #[inline]
     fn touch(&self, envelope: &mut Envelope) -> Touched {
+        if self.by_message.is_empty() { Touched::default() } else { self.apply(envelope) }
+    }
+
+    fn apply(&self, envelope: &mut Envelope) -> Touched {
         let mut touched = Touched::default();
-        if self.by_message.is_empty() {
-            return touched;
-        }
         let numbered = (!envelope.copy).then_some(Which::Numbered(envelope.number));
         let names = numbered.into_iter().chain([Which::Named(envelope.name())]);
         for hand in names.filter_map(|name| self.by_message.get(&name)).flatten() {

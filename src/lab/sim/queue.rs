@@ -2,7 +2,7 @@
 
 use crate::model::Time;
 use std::cmp::Reverse;
-use std::collections::BinaryHeap;
+use std::collections::{BinaryHeap, VecDeque};
 
 /// The time of an event (64 bits), its place in the order of scheduling, which breaks ties (32), and its slot
 /// in the slab (32). As a single number, keys compare in one step.
@@ -27,6 +27,11 @@ impl Key {
 #[derive(Clone, Debug)]
 pub struct Queue<E> {
     heap: BinaryHeap<Reverse<Key>>,
+    /// The keys of events that were scheduled without a delay, such as a node's messages to itself. They come in order,
+    /// and would each travel the whole height of the heap twice.
+    immediate: VecDeque<Key>,
+    /// The time of the last event that was removed.
+    now: Time,
     slab: Vec<E>,
     free: Vec<u32>,
     /// The tie-breaking number of the next event that is scheduled in the ordinary way.
@@ -42,23 +47,47 @@ impl<E: Copy> Queue<E> {
     /// An empty queue.
     #[must_use]
     pub const fn new() -> Self {
-        Self { heap: BinaryHeap::new(), slab: Vec::new(), free: Vec::new(), seq: SEQ_FIRST, seq_ahead: 0 }
+        Self {
+            heap: BinaryHeap::new(),
+            immediate: VecDeque::new(),
+            now: Time(0),
+            slab: Vec::new(),
+            free: Vec::new(),
+            seq: SEQ_FIRST,
+            seq_ahead: 0,
+        }
     }
 
     /// Schedules an event.
+    #[inline]
     pub fn push(&mut self, at: Time, event: E) {
-        self.insert(at, self.seq, event);
+        let slot = self.store(event);
+        self.schedule(at, slot);
+    }
+
+    /// Not inlined, so that [`Self::push`] is, and builds the event in its slot.
+    #[inline(never)]
+    fn schedule(&mut self, at: Time, slot: u32) {
+        let key = Key::new(at, self.seq, slot);
+        if at == self.now && self.immediate.back().is_none_or(|last| *last < key) {
+            self.immediate.push_back(key);
+        } else {
+            self.heap.push(Reverse(key));
+        }
         self.seq += 1;
     }
 
     /// Schedules an event before all events of the same time that were scheduled with [`Self::push`].
     pub fn push_ahead(&mut self, at: Time, event: E) {
-        self.insert(at, self.seq_ahead, event);
+        let key = Key::new(at, self.seq_ahead, self.store(event));
+        self.heap.push(Reverse(key));
         self.seq_ahead += 1;
     }
 
-    fn insert(&mut self, at: Time, seq: u32, event: E) {
-        let slot = match self.free.pop() {
+    /// Puts an event into the slab, and returns its slot.
+    #[inline]
+    fn store(&mut self, event: E) -> u32 {
+        match self.free.pop() {
             Some(slot) => {
                 self.slab[slot as usize] = event;
                 slot
@@ -67,13 +96,18 @@ impl<E: Copy> Queue<E> {
                 self.slab.push(event);
                 self.slab.len() as u32 - 1
             }
-        };
-        self.heap.push(Reverse(Key::new(at, seq, slot)));
+        }
     }
 
     /// Removes and returns the next event with its time.
     pub fn pop(&mut self) -> Option<(Time, E)> {
-        let Reverse(key) = self.heap.pop()?;
+        let key = self.first()?;
+        if self.immediate.front() == Some(&key) {
+            self.immediate.pop_front();
+        } else {
+            self.heap.pop();
+        }
+        self.now = key.at();
         self.free.push(key.slot());
         Some((key.at(), self.slab[key.slot() as usize]))
     }
@@ -81,24 +115,32 @@ impl<E: Copy> Queue<E> {
     /// The time of the next event.
     #[must_use]
     pub fn next_at(&self) -> Option<Time> {
-        self.heap.peek().map(|Reverse(key)| key.at())
+        self.first().map(Key::at)
+    }
+
+    fn first(&self) -> Option<Key> {
+        match (self.immediate.front(), self.heap.peek()) {
+            (Some(key), Some(Reverse(other))) => Some(*key.min(other)),
+            (Some(key), None) | (None, Some(Reverse(key))) => Some(*key),
+            (None, None) => None,
+        }
     }
 
     /// The number of events in the queue.
     #[must_use]
     pub fn len(&self) -> usize {
-        self.heap.len()
+        self.heap.len() + self.immediate.len()
     }
 
     /// The approximate size of a copy in bytes.
     pub(super) fn weight(&self) -> usize {
-        self.heap.len() * size_of::<Key>() + self.slab.len() * (size_of::<E>() + size_of::<u32>())
+        self.len() * size_of::<Key>() + self.slab.len() * (size_of::<E>() + size_of::<u32>())
     }
 
     /// Whether the queue is empty.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.heap.is_empty()
+        self.heap.is_empty() && self.immediate.is_empty()
     }
 }
 
@@ -120,6 +162,23 @@ mod tests {
         }
         let order: String = std::iter::from_fn(|| queue.pop().map(|(_, event)| event)).collect();
         assert_eq!(order, "abcd");
+    }
+
+    #[test]
+    fn events_without_a_delay_take_their_turn() {
+        let mut queue = Queue::new();
+        for (at, event) in [(5, 'a'), (5, 'd'), (6, 'g')] {
+            queue.push(Time(at), event);
+        }
+        assert_eq!(queue.pop(), Some((Time(5), 'a')));
+        queue.push(Time(5), 'e');
+        queue.push_ahead(Time(5), 'c');
+        queue.push(Time(5), 'f');
+        queue.push(Time(4), 'b');
+        assert_eq!((queue.len(), queue.next_at()), (6, Some(Time(4))));
+        let order: String = std::iter::from_fn(|| queue.pop().map(|(_, event)| event)).collect();
+        assert_eq!(order, "bcdefg");
+        assert!(queue.is_empty());
     }
 
     #[test]

@@ -34,17 +34,20 @@ pub struct Stream(Xoshiro256PlusPlus);
 impl Stream {
     /// The stream of a force at a place (a link, a node's timer, a client) for the `count`th draw there.
     #[must_use]
+    #[inline]
     pub fn of(seed: u64, force: Force, place: u32, count: u32) -> Self {
         let place = u64::from(force as u8) << 56 ^ u64::from(place) << 32 ^ u64::from(count);
         Self(Xoshiro256PlusPlus::seed_from_u64(seed ^ place.wrapping_mul(0x9e37_79b9_7f4a_7c15)))
     }
 
     /// 64 random bits.
+    #[inline]
     pub fn bits(&mut self) -> u64 {
         self.0.next_u64()
     }
 
     /// A random whole number below `bound`; 0 if `bound` is 0.
+    #[inline]
     pub fn below(&mut self, bound: u64) -> u64 {
         // Multiply and shift; the bias is below `bound` / 2^64.
         let bits = self.bits();
@@ -61,11 +64,13 @@ impl Stream {
     }
 
     /// True with the given probability, in parts per million.
+    #[inline]
     pub fn chance(&mut self, ppm: u32) -> bool {
         ppm > 0 && self.below(1_000_000) < u64::from(ppm)
     }
 
     /// A random length from a range, both ends included.
+    #[inline]
     pub fn span(&mut self, range: SpanRange) -> Span {
         let width = range.most.0.saturating_sub(range.least.0);
         Span(range.least.0 + self.below(width.saturating_add(1)))

@@ -301,7 +301,7 @@ const ANSWER: u8 = 2;
 impl Record {
     /// A record of what happened at a node.
     #[must_use]
-    #[inline]
+    #[inline(always)]
     pub fn new(at: Time, node: NodeId, detail: Detail) -> Self {
         let us = |span: Span| u32::try_from(span.0).unwrap_or(u32::MAX);
         let none = [0; 4];
@@ -338,6 +338,7 @@ impl Record {
 
     /// The record with the name and the other end of its message.
     #[must_use]
+    #[inline]
     pub fn about(self, name: MessageName) -> Self {
         let peer = if self.kind == Kind::Send { name.to } else { name.from };
         Self { peer, message: if name.copy { name.nth | COPY } else { name.nth }, ..self }
@@ -415,6 +416,11 @@ impl Record {
         if let Detail::Decide { slot, command } = self.detail() { Some((slot, command)) } else { None }
     }
 
+    /// The slot, if the record is a decision.
+    pub(super) fn slot(&self) -> Option<Index> {
+        (self.kind == Kind::Decide).then_some(Index(self.link))
+    }
+
     /// The role, if the node's role or epoch changes.
     #[must_use]
     pub fn role(&self) -> Option<u8> {
@@ -447,6 +453,7 @@ impl Record {
     }
 
     /// Adds the record to a fingerprint.
+    #[inline]
     pub(super) fn digest(&self, digest: &mut impl Hasher) {
         let word = |a: u32, b: u32| u64::from(a) << 32 | u64::from(b);
         digest.write_u64(self.at().0);
@@ -457,6 +464,7 @@ impl Record {
     }
 }
 
+#[inline]
 const fn pack_command(command: Command) -> [u32; 4] {
     let (tag, key, value, expect) = command.op.pack();
     let who = (command.request.client.0 as u32) << 16 | (tag as u32) << 8 | key as u32;

@@ -1,10 +1,11 @@
 //! The record of a run: its trace, the clients' history, and an observer that follows it.
 
 use super::clients::History;
+use super::network::Envelope;
 use super::observe::{Heard, Nodes, Observer};
-use super::record::Record;
+use super::record::{Detail, Record};
 use super::trace::Trace;
-use crate::model::{Command, Entry, Index, NodeId, Outcome, RequestId, Time};
+use crate::model::{Command, Entry, Fact, Index, NodeId, Outcome, RequestId, Time};
 
 /// Records a run.
 #[derive(Default)]
@@ -32,6 +33,49 @@ impl Recorder {
         self.trace.as_mut().map_or(0, |trace| trace.push(record))
     }
 
+    /// Records that a message is sent with `bulk` bytes besides its facts. Returns the index of the record.
+    pub(super) fn sent(&mut self, envelope: &Envelope, bulk: u32) -> u32 {
+        let Some(trace) = &mut self.trace else { return 0 };
+        if envelope.from != envelope.to {
+            trace.carry(bulk);
+        }
+        let sends = Detail::Send { message: envelope.brief, takes: envelope.arrives - envelope.sent };
+        trace.push_coded(
+            Record::new(envelope.sent, envelope.from, sends).about(envelope.name()),
+            envelope.brief.code,
+        )
+    }
+
+    /// Records that a message arrives.
+    #[inline]
+    pub(super) fn arrived(&mut self, at: Time, envelope: &Envelope) {
+        if let Some(trace) = &mut self.trace {
+            let arrives = Detail::Arrive { sent: envelope.record as usize };
+            trace.push_coded(
+                Record::new(at, envelope.to, arrives).about(envelope.name()),
+                envelope.brief.code,
+            );
+        }
+    }
+
+    /// Records that a rule fires.
+    #[inline]
+    pub(super) fn because(&mut self, at: Time, node: NodeId, rule: &Fact) {
+        if let Some(trace) = &mut self.trace {
+            trace.push_coded(Record::new(at, node, Detail::Because { rule: *rule }), rule.code);
+        }
+    }
+
+    /// Records that a slot is decided.
+    #[inline]
+    pub(super) fn decide(&mut self, at: Time, node: NodeId, slot: Index, entry: &Entry) {
+        self.decided.push((slot, *entry));
+        if let Some(trace) = &mut self.trace {
+            trace.push_coded(Record::new(at, node, Detail::Decide { slot, command: entry.command }), 0);
+        }
+    }
+
+    #[inline]
     pub(super) fn begin_event(&mut self, event: u32) {
         self.event = event;
         if let Some(trace) = &mut self.trace {

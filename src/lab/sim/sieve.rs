@@ -36,14 +36,13 @@ impl Summary {
         Self { kinds: [(0, 0); ROWS], slots: (u32::MAX, 0), sent }
     }
 
+    #[inline(always)]
     pub(super) fn add(&mut self, record: &Record, code: u8) {
         let (codes, nodes) = &mut self.kinds[row(record.kind, code)];
         *codes |= bit(code);
         *nodes |= bit(record.node.0);
         self.sent += u32::from(record.kind == Kind::Send);
-        if record.kind == Kind::Decide
-            && let Some((Index(slot), _)) = record.decides()
-        {
+        if let Some(Index(slot)) = record.slot() {
             self.slots = (self.slots.0.min(slot), self.slots.1.max(slot));
         }
     }

@@ -179,15 +179,37 @@ impl Trace {
     }
 
     /// Begins the next event.
+    #[inline]
     pub fn begin_event(&mut self) {
         self.starts.push(self.records.len() as u32);
     }
 
     /// Adds a record to the present event, and returns its index. Records must be in the order of time.
     pub fn push(&mut self, record: Record) -> u32 {
+        self.push_coded(record, self.code(&record))
+    }
+
+    /// Adds a record whose [code](Self::code) is known. It is inlined, so that the record is built in its place, and
+    /// only what its kind needs is done.
+    #[inline(always)]
+    pub(super) fn push_coded(&mut self, record: Record, code: u8) -> u32 {
+        let place = self.records.len();
+        if place.is_multiple_of(BLOCK) || place == self.records.capacity() {
+            self.make_room();
+        }
         let mut digest = Fingerprint::after(self.digest);
         record.digest(&mut digest);
         self.digest = digest.finish();
+        if let Some(block) = self.blocks.last_mut() {
+            block.add(&record, code);
+        }
+        self.records.push(record);
+        place as u32
+    }
+
+    /// Makes room for a record, and begins a block if it is the first of one.
+    #[cold]
+    fn make_room(&mut self) {
         if self.records.len() == self.records.capacity() {
             // Grows by a quarter and not to the double, because a long run fills most of a page's memory.
             self.records.reserve_exact((self.records.len() / 4).max(1_024));
@@ -195,10 +217,6 @@ impl Trace {
         if self.records.len().is_multiple_of(BLOCK) {
             self.blocks.push(Summary::new(self.blocks.last().map_or(0, |block| block.sent)));
         }
-        let code = self.code(&record);
-        self.blocks[self.records.len() / BLOCK].add(&record, code);
-        self.records.push(record);
-        self.records.len() as u32 - 1
     }
 
     /// The line of a record in the arrow notation.

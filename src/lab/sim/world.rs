@@ -386,13 +386,12 @@ impl<P: Protocol> World<P> {
         if self.core.weather.cuts(from, to) && !by_hand {
             return self.vanish(slot, Loss::Cut, recorder);
         }
-        let Some(envelope) = self.core.network.take(slot) else { return };
-        let Some(message) = self.messages[slot as usize].take() else { return };
         if let Some(recorder) = recorder.as_deref_mut() {
-            let arrives = Detail::Arrive { sent: envelope.record as usize };
-            recorder.push(Record::new(self.core.now, to, arrives).about(envelope.name()));
+            recorder.arrived(self.core.now, envelope);
         }
         self.core.network.echoes = envelope.copy;
+        self.core.network.take(slot);
+        let Some(message) = self.messages[slot as usize].take() else { return };
         self.input(to, Input::Message { from, message }, recorder);
         self.core.network.echoes = false;
     }
@@ -453,7 +452,7 @@ impl<P: Protocol> World<P> {
             replica.level = Some(level);
             recorder.push(Record::new(at, node, Detail::Level { level }));
         }
-        if let Some(mut observer) = recorder.observer.take() {
+        if let Some(observer) = &mut recorder.observer {
             let step = Step {
                 at,
                 event: recorder.event,
@@ -463,7 +462,6 @@ impl<P: Protocol> World<P> {
                 booted,
             };
             observer.observe(self, &step);
-            recorder.observer = Some(observer);
         }
         recorder.decided.clear();
     }

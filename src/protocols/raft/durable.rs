@@ -49,9 +49,11 @@ impl DurableTrait for Durable {
 
     const WITH_LOG: Option<WithLog<Self>> = Some(Self::with_log);
 
+    #[inline]
     fn apply(&mut self, write: &Write) {
         match write {
             Write::Vote { term, voted_for } => (self.term, self.voted_for) = (*term, *voted_for),
+            Write::Append(Entries::One(entry)) => self.log.push(*entry),
             Write::Append(entries) => {
                 entries.as_slice().iter().for_each(|entry| self.log.push(*entry));
             }

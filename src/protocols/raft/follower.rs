@@ -2,6 +2,7 @@
 
 use super::{AppendEntries, Appended, Entries, Raft, Rejected, Role, Server, Timer, Turn, Why, Write};
 use crate::model::{EntryId, Index, NodeId};
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 /// The maximal number of early appends that are kept.
@@ -42,6 +43,7 @@ impl Raft {
 
 impl Follower {
     /// Notes that the leader is alive: the next election has to wait.
+    #[inline]
     pub(super) fn hear_leader(&mut self, server: &mut Server, turn: &mut Turn<'_>) {
         server.bind(turn.config, turn.now);
         turn.set_timer(Timer::Election, turn.config.set.election);
@@ -57,10 +59,11 @@ impl Follower {
         server: &mut Server,
         turn: &mut Turn<'_>,
         leader: NodeId,
-        append: AppendEntries,
+        append: &AppendEntries,
     ) {
         self.hear_leader(server, turn);
-        let AppendEntries { term, mut prev, acknowledged, commit, mut entries, round } = append;
+        let AppendEntries { term, mut prev, acknowledged, commit, ref entries, round } = *append;
+        let mut entries = Cow::Borrowed(entries);
         let (beat, sent) = (entries.is_empty(), prev.index + entries.len());
         let (log, base) = (&server.durable.log, server.durable.log.base());
         if prev.index < base.index {
@@ -70,7 +73,7 @@ impl Follower {
                 turn.send(leader, Appended { term, matched: sent, beat, round });
                 return;
             }
-            entries = Entries::of(&entries.as_slice()[(base.index - prev.index) as usize..]);
+            entries = Cow::Owned(Entries::of(&entries.as_slice()[(base.index - prev.index) as usize..]));
             prev = EntryId { term: base.term, index: base.index };
         }
         let (prev_index, last_index) = (prev.index, log.last_index());
@@ -82,7 +85,7 @@ impl Follower {
                 turn.because(Why::RefuseMismatch { leader, prev_index, prev_term: prev.term, mine });
             } else {
                 turn.because(Why::RefuseGap { leader, prev_index, last_index });
-                self.keep_early(server, prev_index, entries);
+                self.keep_early(server, prev_index, entries.into_owned());
             }
             turn.send(leader, Rejected { term, prev_index, acknowledged, hint, round });
             return;
@@ -91,7 +94,15 @@ impl Follower {
             turn.because(Why::HearHeartbeat { leader, term });
             prev_index
         } else {
-            server.take_entries(turn, leader, prev_index, entries);
+            match *entries {
+                // Under load, nearly every append has a single entry, which follows the last one.
+                Entries::One(ref entry) if prev_index == last_index => {
+                    server.append(turn, leader, Entries::One(*entry));
+                }
+                Entries::None | Entries::One(_) | Entries::Many(_) => {
+                    server.take_entries(turn, leader, prev_index, &entries);
+                }
+            }
             self.take_early(server, turn, leader, sent)
         };
         turn.send(leader, Appended { term, matched, beat, round });
@@ -128,7 +139,7 @@ impl Follower {
             let last = prev_index + entries.len();
             if last > matched {
                 turn.because(Why::FitsNow { leader, prev_index });
-                server.take_entries(turn, leader, prev_index, entries);
+                server.take_entries(turn, leader, prev_index, &entries);
                 matched = last;
             }
         }
@@ -139,7 +150,7 @@ impl Follower {
 impl Server {
     /// Adds the leader's entries that follow `prev_index`, where the logs match. The server's own entries are
     /// deleted only from a *conflict* on (Figure 2): a delayed append must not remove later ones.
-    fn take_entries(&mut self, turn: &mut Turn<'_>, leader: NodeId, prev_index: Index, entries: Entries) {
+    fn take_entries(&mut self, turn: &mut Turn<'_>, leader: NodeId, prev_index: Index, entries: &Entries) {
         let (log, list) = (&self.durable.log, entries.as_slice());
         let (last, last_index) = (prev_index + entries.len(), log.last_index());
         let held = log.overlap(prev_index, list);
@@ -149,16 +160,22 @@ impl Server {
                 turn.because(Why::Truncate { index: first, mine, theirs: new.term, leader });
                 self.truncate(turn, first - 1, leader);
             }
-            turn.because(Why::Append { leader, first, last });
-            let new = if held == 0 { entries } else { Entries::of(&list[held..]) };
-            turn.persist(&mut self.durable, Write::Append(new));
-            self.take_up_changes(turn, leader, first);
+            self.append(turn, leader, if held == 0 { entries.clone() } else { Entries::of(&list[held..]) });
         } else if turn.config.flaws.truncates_always && last < last_index {
             turn.because(Why::TruncateBlindly { index: last, last_index, leader });
             self.truncate(turn, last, leader);
         } else {
             turn.because(Why::HaveAlready { leader, last });
         }
+    }
+
+    /// Adds the leader's entries at the end of the log.
+    #[inline(always)]
+    fn append(&mut self, turn: &mut Turn<'_>, leader: NodeId, entries: Entries) {
+        let end = self.durable.log.last_index();
+        turn.because(Why::Append { leader, first: end + 1, last: end + entries.len() });
+        turn.persist(&mut self.durable, Write::Append(entries));
+        self.take_up_changes(turn, leader, end + 1);
     }
 
     /// Removes the entries after an index. If quorums do not intersect, committed entries may be among them.

@@ -169,8 +169,10 @@ impl Leader {
         answer: &Appended,
     ) -> ControlFlow<()> {
         self.count_appended(server, turn, from, answer)?;
-        self.on_round(server, turn, from, answer.round);
-        self.maybe_begin_round(server, turn);
+        if self.rounds.are_counted() {
+            self.on_round(server, turn, from, answer.round);
+            self.maybe_begin_round(server, turn);
+        }
         Continue(())
     }
 
@@ -318,6 +320,7 @@ impl Leader {
     }
 
     /// Sends up to `most` entries from an index on. Returns their number.
+    #[inline]
     fn send_append(&self, server: &Server, turn: &mut Turn<'_>, to: NodeId, first: Index, most: u32) -> u32 {
         let Server { durable, commit, .. } = server;
         let (log, index) = (&durable.log, first - 1);

@@ -53,6 +53,8 @@ impl Entries {
 
 variants! {
     /// A message.
+    // A tag of a whole word makes copies faster, as that of an `Effect` does.
+    #[repr(usize)]
     pub enum Message {
         /// Asks for a vote in a future term. No server's term changes.
         PreVote {
@@ -177,6 +179,7 @@ messages! {
 }
 
 impl MessageTrait for Message {
+    #[inline]
     fn brief(&self) -> Fact {
         self.fact()
     }
@@ -198,6 +201,7 @@ impl MessageTrait for Message {
         }
     }
 
+    #[inline]
     fn bulk(&self) -> u32 {
         match self {
             Self::AppendEntries(append) => Entry::BYTES * append.entries.len(),

@@ -83,8 +83,8 @@ impl Protocol for Raft {
 
     fn step(&mut self, input: Input<Self>, turn: &mut Turn<'_>) {
         match input {
-            Input::Message { from, message } => {
-                if self.passes_gate(turn, from, &message) {
+            Input::Message { from, ref message } => {
+                if self.passes_gate(turn, from, message) {
                     self.on_message(turn, from, message);
                 }
             }
@@ -93,6 +93,7 @@ impl Protocol for Raft {
         }
     }
 
+    #[inline]
     fn inspect(&self) -> Inspection<'_> {
         let (role, leads) = match self.role {
             Role::Follower(_) => (Office::Follower, false),
@@ -251,23 +252,23 @@ impl Raft {
     }
 
     /// Handles a message of the server's own term, or a pre-vote.
-    fn on_message(&mut self, turn: &mut Turn<'_>, from: NodeId, message: Message) {
+    fn on_message(&mut self, turn: &mut Turn<'_>, from: NodeId, message: &Message) {
         let term = message.term();
         let Self { server, role } = self;
         match (role, message) {
-            (_, Message::PreVote(ask)) => self.on_pre_vote(turn, from, &ask),
-            (_, Message::RequestVote(ask)) => self.on_request_vote(turn, from, &ask),
+            (_, Message::PreVote(ask)) => self.on_pre_vote(turn, from, ask),
+            (_, Message::RequestVote(ask)) => self.on_request_vote(turn, from, ask),
             (_, Message::TimeoutNow(_)) => self.on_timeout_now(turn, from),
 
             (Role::PreCandidate(candidate), Message::PreVoted(answer)) => {
-                match candidate.on_pre_voted(server, turn, from, &answer) {
+                match candidate.on_pre_voted(server, turn, from, answer) {
                     Standing::Pending => {}
                     Standing::Won => self.become_candidate(turn, false),
                     Standing::Lost => self.become_follower(turn, None),
                 }
             }
             (Role::Candidate(candidate), Message::Voted(answer)) => {
-                if candidate.on_voted(server, turn, from, &answer) {
+                if candidate.on_voted(server, turn, from, answer) {
                     self.become_leader(turn);
                 }
             }
@@ -281,12 +282,12 @@ impl Raft {
             (Role::Follower(follower), Message::InstallSnapshot(install))
                 if follower.leader == Some(from) =>
             {
-                follower.on_install_snapshot(server, turn, from, install);
+                follower.on_install_snapshot(server, turn, from, install.clone());
             }
             (Role::Leader(_), Message::AppendEntries(_) | Message::InstallSnapshot(_)) => {
                 turn.because(Why::RefuseRival { rival: from, term });
             }
-            (_, message @ (Message::AppendEntries(_) | Message::InstallSnapshot(_))) => {
+            (_, Message::AppendEntries(_) | Message::InstallSnapshot(_)) => {
                 // The first message from the leader of this term: followers learn who leads, candidates give
                 // up (§5.2).
                 turn.because(Why::FollowLeader { leader: from, term });
@@ -295,11 +296,11 @@ impl Raft {
             }
 
             (Role::Leader(leader), Message::Appended(answer)) => {
-                let leads = leader.on_appended(server, turn, from, &answer);
+                let leads = leader.on_appended(server, turn, from, answer);
                 self.maybe_step_down(turn, leads);
             }
             (Role::Leader(leader), Message::Rejected(refusal)) => {
-                leader.on_rejected(server, turn, from, &refusal);
+                leader.on_rejected(server, turn, from, refusal);
             }
             (_, Message::Appended(_) | Message::Rejected(_)) => {
                 turn.because(Why::IgnoreAnswer { from, term })

@@ -61,6 +61,11 @@ impl Rounds {
         self.begun
     }
 
+    /// Whether answers are counted. If not, no read ever waits.
+    pub(super) const fn are_counted(&self) -> bool {
+        !self.acked.is_empty()
+    }
+
     /// The number of reads that wait.
     pub(super) fn waiting(&self) -> u32 {
         self.waiting.len() as u32

@@ -37,10 +37,11 @@ impl Server {
         let Self { durable, machine, commit, members, .. } = self;
         for index in (*commit + 1).through(index) {
             let Some(entry) = durable.log.get(index) else { break };
-            let request = entry.command.request;
+            let (request, is_change) =
+                (entry.command.request, matches!(entry.command.op, Op::Reweigh { .. }));
             turn.decide(index, *entry);
             *commit = index;
-            if let Op::Reweigh { .. } = entry.command.op {
+            if is_change {
                 // The client is answered when the change is complete, which may need another entry.
                 if members.at(index).in_force.next.is_none() {
                     machine.note(request);

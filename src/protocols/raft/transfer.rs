@@ -5,7 +5,7 @@
 //! limit.
 
 use super::{Leader, Raft, Server, TimeoutNow, Timer, Turn, Why};
-use crate::model::{EntryId, LocalTime, NodeId, NodeSet};
+use crate::model::{LocalTime, NodeId, NodeSet};
 use std::cmp::Reverse;
 
 /// A hand-over that is under way.
@@ -36,8 +36,9 @@ impl Leader {
     }
 
     /// Tells the successor to stand for election, once it has the whole log.
+    #[inline]
     pub(super) fn maybe_tell(&mut self, server: &Server, turn: &mut Turn<'_>) {
-        let EntryId { index, .. } = server.durable.log.last();
+        let index = server.durable.log.last_index();
         if let Some(Transfer { to, told: false }) = self.transfer
             && self.matched(to) == index
         {

@@ -4,8 +4,8 @@ use super::World;
 use crate::model::{
     Context, Entry, Fact, Index, Message, NodeId, Outcome, Protocol, RequestId, SpanRange, TimerKind,
 };
-use crate::sim::core::{Core, Event};
-use crate::sim::{Detail, Envelope, Executor, Record, Recorder, Writes, carry_out, finish_write};
+use crate::sim::core::Core;
+use crate::sim::{Detail, Executor, Record, Recorder, Writes, carry_out, finish_write};
 use std::sync::Arc;
 
 /// The world around the node that has just taken a step.
@@ -39,15 +39,13 @@ impl<P: Protocol> Executor<P> for Around<'_, P> {
 
     fn decide(&mut self, slot: Index, entry: Entry) {
         if let Some(recorder) = &mut self.recorder {
-            recorder.decided.push((slot, entry));
-            let decides = Detail::Decide { slot, command: entry.command };
-            recorder.push(Record::new(self.world.core.now, self.node, decides));
+            recorder.decide(self.world.core.now, self.node, slot, &entry);
         }
     }
 
     fn because(&mut self, rule: Fact) {
         if let Some(recorder) = &mut self.recorder {
-            recorder.push(Record::new(self.world.core.now, self.node, Detail::Because { rule }));
+            recorder.because(self.world.core.now, self.node, &rule);
         }
     }
 
@@ -90,48 +88,22 @@ impl<P: Protocol> World<P> {
         if to.index() >= hosts.len() {
             return;
         }
-        let envelope = Envelope {
-            number: 0,
-            from,
-            to,
-            kind: 0,
-            nth: 0,
-            copy: false,
-            sent: *now,
-            arrives: *now,
-            held: None,
-            lost: None,
-            brief: message.brief(),
-            connection: 0,
-            by_hand: false,
-            record: 0,
-        };
-        let (slot, twin) = network.send(plan, weather, hands, envelope);
+        let (slot, twin) = network.send(plan, weather, hands, (from, to), *now, &message.brief());
+        let bulk = message.bulk();
+        self.core.launch(slot, bulk, recorder.as_deref_mut());
         if let Some(twin) = twin {
-            self.launch(slot, message.clone(), recorder.as_deref_mut());
-            self.launch(twin, message, recorder);
-        } else {
-            self.launch(slot, message, recorder);
+            self.core.launch(twin, bulk, recorder);
+            *self.message_at(twin) = Some(message.clone());
         }
+        *self.message_at(slot) = Some(message);
     }
 
-    fn launch(&mut self, slot: u32, message: P::Message, mut recorder: Option<&mut Recorder>) {
-        let Some(envelope) = self.core.network.get(slot).copied() else { return };
-        let event = if envelope.lost.is_some() { Event::Vanish { slot } } else { Event::Arrive { slot } };
-        self.core.queue.push(envelope.arrives, event);
-        let trace = recorder.as_mut().and_then(|recorder| recorder.trace.as_mut());
-        if let Some(trace) = trace.filter(|_| envelope.from != envelope.to) {
-            trace.carry(message.bulk());
+    /// The place for the message of the envelope in a slot.
+    fn message_at(&mut self, slot: u32) -> &mut Option<P::Message> {
+        let slot = slot as usize;
+        if slot >= self.messages.len() {
+            self.messages.resize_with(slot + 1, || None);
         }
-        let room = self.messages.len().max(slot as usize + 1);
-        self.messages.resize_with(room, || None);
-        self.messages[slot as usize] = Some(message);
-        if let Some(recorder) = recorder {
-            let takes = envelope.arrives - envelope.sent;
-            let sends = Detail::Send { message: envelope.brief, takes };
-            let record =
-                recorder.push(Record::new(envelope.sent, envelope.from, sends).about(envelope.name()));
-            self.core.network.set_record(slot, record);
-        }
+        &mut self.messages[slot]
     }
 }
