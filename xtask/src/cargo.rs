@@ -154,8 +154,6 @@ pub fn wasm(project: &Project, _: Tier) -> Outcome {
     let mut test = command(project, "test");
     test.args(["--locked", "--package", "quorate", "--target", TARGET, "--no-default-features"]);
     test.args(["--test", "determinism"]);
-    // Debug information takes time to write, and wasm-bindgen drops it.
-    test.env("CARGO_PROFILE_TEST_DEBUG", "false");
     test.env("PATH", tools::path(project));
     run(test.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", "node tests/determinism/wasm.mjs"))
 }

@@ -7,9 +7,9 @@ import { open, tab } from "../../support/steps.mjs";
 async function dragged(page, from, to) {
   await page.evaluate(() => getSelection().empty());
   const [start, end] = await Promise.all([from, to].map((selector) => page.locator(selector).first().boundingBox()));
-  await page.mouse.move(start.x + 2, start.y + 8);
+  await page.mouse.move(start.x + 4, start.y + 8);
   await page.mouse.down();
-  await page.mouse.move(end.x + end.width / 2, end.y + end.height / 2, { steps: 8 });
+  await page.mouse.move(end.x + Math.min(end.width / 2, 200), end.y + end.height / 2, { steps: 8 });
   await page.mouse.up();
   return page.evaluate(() => String(getSelection()));
 }
