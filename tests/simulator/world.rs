@@ -4,7 +4,7 @@ use quorate::catalogue::PROTOCOLS;
 use quorate::model::{Lang, NodeId, NodeSet, Notice, Span, Spec, Time};
 use quorate::scenario::{Planned, Scenario, from_json, replay};
 use quorate::sim::{
-    Cluster, Delay, Detail, Fault, FaultKind, Frame, Intervention, Kind, Loss, MessageName, Moment, Network,
+    Cluster, Delay, Detail, Fault, FaultKind, Intervention, Kind, Loss, MessageName, Moment, Network,
     Progress, Record, Trace, storm,
 };
 use quorate::view::{of_record, of_stuck};
@@ -331,17 +331,6 @@ fn a_version_store_is_stopped_before_its_siblings_fill_the_memory() {
         "clients": [{"every": 0.1, "reads": 0, "keys": 1, "retry": 600000}]}"#;
     let mut run = read(flood).run();
     assert_eq!(run.advance(100_000), Progress::TooLong);
-    // A run that has freed its checkpoints still shows any moment.
-    let mut frames = [Frame::default(), Frame::default()];
-    for frame in &mut frames {
-        run.seek(Moment::Event(0));
-        run.seek(Moment::Event(run.trace().events()));
-        run.frame(frame);
-        while run.shed() {}
-    }
-    assert_eq!(format!("{:?}", frames[0]), format!("{:?}", frames[1]));
-    run.seek(Moment::Event(0));
-    assert_eq!(run.replays_from(Moment::Event(run.trace().events())), Some(run.moment().1));
 }
 
 #[test]

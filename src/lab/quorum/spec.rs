@@ -292,7 +292,10 @@ fn with_thresholds(votes: &[u8], fields: &Map<String, Value>, path: &str) -> Res
     if votes.iter().all(|vote| *vote == 0) {
         return Err(error(&join(path, "votes"), "at least one vote", "none".to_owned()));
     }
-    let one = |key| whole(fields.get(key), &join(path, key), 1, THRESHOLD_MAX);
+    let total = votes.iter().copied().map(u32::from).sum();
+    let up_to = |key, most| whole(fields.get(key), &join(path, key), 1, most);
+    // A refusal names the thresholds that make sense.
+    let one = |key| up_to(key, THRESHOLD_MAX).or_else(|_| up_to(key, total));
     Ok(Rule::new(votes, &[one("r")?, one("w")?]))
 }
 
@@ -373,7 +376,7 @@ mod tests {
             ),
             (
                 r#"{"threshold": {"n": 3, "r": 10101, "w": 1}}"#,
-                "threshold.r: expected a whole number from 1 to 10100, found 10101",
+                "threshold.r: expected a whole number from 1 to 3, found 10101",
             ),
             (
                 r#"{"weighted": {"votes": [0], "r": 1, "w": 1}}"#,
@@ -386,15 +389,15 @@ mod tests {
             ),
             (
                 r#"{"threshold": {"n": 3, "r": 0, "w": 3}}"#,
-                "threshold.r: expected a whole number from 1 to 10100, found 0",
+                "threshold.r: expected a whole number from 1 to 3, found 0",
             ),
             (
                 r#"{"threshold": {"n": 3, "r": 1}}"#,
-                "threshold.w: expected a whole number from 1 to 10100, found nothing",
+                "threshold.w: expected a whole number from 1 to 3, found nothing",
             ),
             (
                 r#"{"threshold": {"n": 3, "r": 1.5, "w": 2}}"#,
-                "threshold.r: expected a whole number from 1 to 10100, found 1.5",
+                "threshold.r: expected a whole number from 1 to 3, found 1.5",
             ),
             (
                 r#"{"threshold": {"n": 3, "r": 1, "w": 2, "x": 1}}"#,

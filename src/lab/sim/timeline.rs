@@ -4,7 +4,7 @@
 //! The cursor stands at the moment being viewed. To move it, the nearest checkpoint is copied and
 //! replayed from there. There are never more than [`CHECKPOINTS_MAX`] checkpoints, nor more than fit
 //! into [`CHECKPOINT_BYTES_MAX`]. When this limit is reached, every other one is removed and their
-//! distance doubles; the removed ones are freed while the run goes on. So a long run takes little more
+//! distance doubles. So a long run takes little more
 //! memory than a short one, and every seek replays only a small part of it.
 
 use super::clients::History;
@@ -85,8 +85,8 @@ pub trait Cluster {
     fn undecided(&self) -> &[Undecided];
     /// All properties and what became of them, as far as the run is computed.
     fn standings(&self) -> Vec<Standing>;
-    /// Frees a part of a run that is no longer needed, and returns whether there was one. To free a large run at once
-    /// takes long.
+    /// Frees a part of a run that is no longer needed, and returns whether there was one.
+    #[deprecated = "drop the run"]
     fn shed(&mut self) -> bool {
         false
     }
@@ -127,8 +127,6 @@ pub struct Timeline<P: Protocol> {
     trace: Trace,
     end: Time,
     checkpoints: Vec<World<P>>,
-    /// Checkpoints that were removed, and are freed one by one.
-    removed: Vec<World<P>>,
     /// The approximate size of each checkpoint in bytes.
     weights: Vec<usize>,
     /// The number of events between two checkpoints.
@@ -167,7 +165,6 @@ impl<P: Protocol> Timeline<P> {
         let head = World::new(plan, config, Some(&mut recorder)).with_changes(later);
         Self {
             checkpoints: vec![head.clone()],
-            removed: Vec::new(),
             weights: vec![head.weight()],
             cursor: head.clone(),
             head,
@@ -183,7 +180,7 @@ impl<P: Protocol> Timeline<P> {
     fn checkpoint(&mut self) -> u32 {
         let weight = self.head.weight();
         while self.is_due() && !self.has_room(weight) && self.checkpoints.len() > 1 {
-            self.removed.append(&mut every_other(&mut self.checkpoints));
+            every_other(&mut self.checkpoints);
             every_other(&mut self.weights);
             self.spacing *= 2;
         }
@@ -247,14 +244,13 @@ fn expected(trace: &Trace, now: Time, end: Time) -> usize {
     ((trace.records().len() as f64 / done) as usize).min(RECORDS_MAX)
 }
 
-/// Removes every other item, but not the first, and returns these.
-fn every_other<T>(list: &mut Vec<T>) -> Vec<T> {
+/// Removes every other item, but not the first.
+fn every_other<T>(list: &mut Vec<T>) {
     let mut stays = false;
-    let goes = |_: &mut T| {
+    list.retain(|_| {
         stays = !stays;
-        !stays
-    };
-    list.extract_if(.., goes).collect()
+        stays
+    });
 }
 
 impl<P: Protocol> Cluster for Timeline<P> {
@@ -284,7 +280,6 @@ impl<P: Protocol> Cluster for Timeline<P> {
             work += 1 + (self.trace().records().len() - before) as u32;
             work += self.effort().saturating_sub(effort) as u32;
             if self.head.events().is_multiple_of(FIRST_SPACING) {
-                work += self.removed.pop().map_or(0, |world| (world.weight() / BYTES_PER_EVENT) as u32);
                 work += self.checkpoint();
                 if let Some(trace) = &mut self.recorder.trace {
                     trace.expect(expected(trace, self.head.now(), self.end), RECORDS_MAX);
@@ -327,13 +322,6 @@ impl<P: Protocol> Cluster for Timeline<P> {
 
     fn standings(&self) -> Vec<Standing> {
         self.recorder.observer.as_deref().map(Observer::standings).unwrap_or_default()
-    }
-
-    fn shed(&mut self) -> bool {
-        // The first checkpoint stays, so that the run can still be used.
-        let kept = self.checkpoints.len().max(2) - 1;
-        self.weights.truncate(kept);
-        self.checkpoints.drain(kept..).next().or_else(|| self.removed.pop()).is_some()
     }
 
     fn replays_from(&self, to: Moment) -> Option<u32> {
