@@ -13,9 +13,11 @@ use quorate::sim::{
     storm,
 };
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-const STORM_SEEDS: u64 = 1_000;
+/// The storms of each protocol: in the quick tests, and in all.
+const STORM_SEEDS: (u64, u64) = (100, 1_000);
 const CALM: Time = Time::ms(1_500);
 /// From this time on, protocols must work normally again: lost messages have been resent, and there is a
 /// leader.
@@ -145,22 +147,32 @@ fn vary(scenario: &mut Scenario, pairs: &[(usize, usize)], stream: &mut Stream) 
 
 #[test]
 fn in_a_storm_nothing_breaks_and_after_it_there_is_progress() {
+    storms_of_all(0..STORM_SEEDS.0);
+}
+
+#[test]
+#[ignore = "slow: runs with `cargo xtask test --full`"]
+fn in_a_storm_of_many_more_nothing_breaks_either() {
+    storms_of_all(STORM_SEEDS.0..STORM_SEEDS.1);
+}
+
+fn storms_of_all(seeds: Range<u64>) {
     let (all, next): (Vec<_>, _) = (protocols().collect(), AtomicUsize::new(0));
     let workers = std::thread::available_parallelism().map_or(1, std::num::NonZero::get);
     std::thread::scope(|scope| {
         for _ in 0..workers {
             scope.spawn(|| {
                 while let Some(entry) = all.get(next.fetch_add(1, Ordering::Relaxed)) {
-                    storms(entry);
+                    storms(entry, seeds.clone());
                 }
             });
         }
     });
 }
 
-fn storms(entry: &'static Entry) {
+fn storms(entry: &'static Entry, seeds: Range<u64>) {
     let mut stuck = Vec::new();
-    for seed in 0..STORM_SEEDS {
+    for seed in seeds {
         let scenario = stormy(entry, seed);
         let mut run = scenario.run();
         finish(&mut *run);

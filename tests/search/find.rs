@@ -74,6 +74,7 @@ fn is_a_lesson(small: &Shrunk, around: &Scenario, name: &str) {
 }
 
 #[test]
+#[ignore = "slow: runs with `cargo xtask test --full`"]
 fn every_flaw_is_found_from_the_default_scenario_and_made_small() {
     for entry in protocols() {
         for flaw in entry.spec.flaws {
@@ -125,6 +126,7 @@ fn every_flaw_is_found_from_the_default_scenario_and_made_small() {
 }
 
 #[test]
+#[ignore = "slow: runs with `cargo xtask test --full`"]
 fn nothing_is_found_where_nothing_is_wrong() {
     // The default scenario gets as many schedules as all others together, so that themes are included.
     const SCHEDULES: u64 = 1_000;

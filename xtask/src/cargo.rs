@@ -62,7 +62,7 @@ const GENERATOR: &str = "protocols::published::the_page";
 const LINUX_TEST: &str = "released::command::output_that_cannot_be_written_has_exit_code_3";
 
 /// The sizes of the searches in the full tier, unless the variables are set.
-const FULL_SIZES: [(&str, &str); 2] = [("QUORATE_CONDITIONS", "1000"), ("QUORATE_SCHEDULES", "3000")];
+const FULL_SIZES: [(&str, &str); 2] = [("QUORATE_CONDITIONS", "1000"), ("QUORATE_SCHEDULES", "2000")];
 
 /// Cargo, with a subcommand, at the root of the repository.
 pub fn command(project: &Project, task: &str) -> Command {

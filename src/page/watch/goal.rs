@@ -107,7 +107,7 @@ fn GoalCard(props: &GoalCardProps) -> Html {
         html! { <button class="text-button" type="button" {onclick}>{ words::GOAL_SHARE.get(lang) }</button> }
     });
     let hint = goal.hint.get(lang).to_owned();
-    let is_valid = || host.read(|session| session.origin().solved(goal).is_some());
+    let is_valid = || host.read(|session| session.origin().solved(&goal).is_some());
     let solve = (goal.solution.is_recorded() && !goal.secret && is_valid()).then(|| {
         // This button goes when the goal is reached.
         let onclick = act(Action::Solve).reform(|event| {

@@ -567,6 +567,7 @@ mod tests {
     use crate::scenario::{from_json, gallery, to_json};
 
     #[test]
+    #[ignore = "slow: runs with `cargo xtask test --full`"]
     fn every_schedule_is_a_document_that_can_be_read() {
         for (id, scenario) in gallery() {
             let schedules = Schedules::new(scenario, 3);
