@@ -256,7 +256,7 @@ fn Slot(props: &SlotProps) -> Html {
     html! {
         <td {class} {title}>
             if cell.committed {
-                <button type="button" class="plain" data-slot={slot_name(node, index)} tabindex={stop} aria-label={name}>{ text }</button>
+                <button type="button" class="plain" data-slot={slot_name(node, index)} tabindex={stop} aria-label={name}><span>{ text }</span></button>
             } else {
                 <span role="img" aria-label={name}>{ text }</span>
             }

@@ -89,7 +89,7 @@ pub(crate) fn Lines(props: &PanelProps) -> Html {
         );
         html! {
             <li key={record} aria-posinset={(row + 1).to_string()} aria-setsize={places.len().to_string()}>
-                <button type="button" {class} aria-current={is_now.then_some("true")} {onclick}>{ text }</button>
+                <button type="button" {class} aria-current={is_now.then_some("true")} {onclick}><span>{ text }</span></button>
             </li>
         }
     };
