@@ -47,7 +47,7 @@ test("a link that is opened in a page that is open changes the run; Back brings 
   expect(await traceOf(page)).toBe(first);
 });
 
-test("Copy copies, and says so", async ({ visitor }) => {
+test("Copy copies, and says so", { tag: "@full" }, async ({ visitor }) => {
   const page = await visitor({ permissions: ["clipboard-read", "clipboard-write"] });
   await open(page);
   const link = await linkOf(page);

@@ -84,7 +84,7 @@ test("the lines for other pages are this run", async ({ page, baseURL }) => {
   await expect(frame.locator("[data-trace]")).toHaveAttribute("data-trace", trace);
 });
 
-test("a view that is to be watched tells the run, with one thing to do", async ({ page }) => {
+test("a view that is to be watched tells the run, with one thing to do", { tag: "@full" }, async ({ page }) => {
   await page.setViewportSize({ width: 800, height: 520 });
   await page.goto("./?embed#scenario=raft/leader-crash&open=watch");
   await traceOf(page);
@@ -98,7 +98,7 @@ test("a view that is to be watched tells the run, with one thing to do", async (
   expect(await page.evaluate(() => Object.keys(localStorage))).toEqual([]);
 });
 
-test("a view that does not know what it is asked for says so", async ({ page }) => {
+test("a view that does not know what it is asked for says so", { tag: "@full" }, async ({ page }) => {
   for (const [query, sentence] of [
     ["view=lane", "`view` should be one of split, stage, lanes, not “lane”."],
     ["controls=all", "`controls` should be one of full, play, none, not “all”."],

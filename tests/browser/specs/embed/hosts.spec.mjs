@@ -255,7 +255,7 @@ test("only the page around is listened to, and only in the words that are known"
   expect(await traceOf(frame)).toBe(trace);
 });
 
-test("what is wrong is said in place of the picture, and the rest of the page is untouched", async ({ page, article, complaints }) => {
+test("what is wrong is said in place of the picture, and the rest of the page is untouched", { tag: "@full" }, async ({ page, article, complaints }) => {
   await article(`<p id="words">Words.</p>
     <quorate-run load="now" scenario="raft/leeder-crash"></quorate-run>
     <quorate-run load="now" src="missing.json"></quorate-run>
@@ -293,7 +293,7 @@ test("axe finds nothing in a poster, a run and a sentence, on light and dark gro
   }
 });
 
-test("where a policy allows no frame, that is said", async ({ page, article, complaints }) => {
+test("where a policy allows no frame, that is said", { tag: "@full" }, async ({ page, article, complaints }) => {
   const head = `<meta http-equiv="Content-Security-Policy" content="frame-src 'none'">`;
   await article(`<quorate-run scenario="raft/leader-crash"></quorate-run>`, { head });
   await start(page);
@@ -345,7 +345,7 @@ test("a reader starts again, and goes on in Quorate where they are", { tag: "@fu
   await expect(frame.getByRole("button", { name: "Start again" })).toBeFocused();
 });
 
-test("a reader changes what the writer lets them", async ({ page, article }) => {
+test("a reader changes what the writer lets them", { tag: "@full" }, async ({ page, article }) => {
   await article(`<quorate-run load="now" open="workbench" edits="weights" scenario="raft/leader-crash"></quorate-run>
     <quorate-run load="now" open="split" controls="full" edits="none" scenario="raft/leader-crash"></quorate-run>`);
   const frame = frameOf(page);
@@ -371,7 +371,7 @@ const BLOCKS = {
   "Docusaurus 3": `<div class="language-quorate codeBlockContainer_x theme-code-block"><div class="codeBlockContent_x"><pre tabindex="0" class="prism-code language-quorate codeBlock_x"><code class="codeBlockLines_x"><span class="token-line">${LINES}</span><br></code></pre><div class="buttonGroup_x"><button type="button">Copy</button></div></div></div>`,
 };
 
-test("a block of code is a run, however the host writes it, and whenever it comes", async ({ page, article }) => {
+test("a block of code is a run, however the host writes it, and whenever it comes", { tag: "@full" }, async ({ page, article }) => {
   const blocks = Object.values(BLOCKS);
   await article(blocks.join(""));
   for (const place of blocks.keys()) await expect(run(page, place).getByRole("button", { name: "Run it: Mine" })).toBeVisible();
@@ -382,7 +382,7 @@ test("a block of code is a run, however the host writes it, and whenever it come
   await expect(frameOf(page, 3).locator(".node-name")).toHaveCount(3);
 });
 
-test("the script's address says how the blocks of a page open, and a theme makes them no narrower", async ({ page, article }) => {
+test("the script's address says how the blocks of a page open, and a theme makes them no narrower", { tag: "@full" }, async ({ page, article }) => {
   const head = `<style>div[class^="highlight-"] { display: flex }</style>
     <script src="https://example.org/quorate/embed.js?open=lanes&edits=none&1f3a"></script>`;
   await article(BLOCKS["Sphinx 8"], { head });
@@ -395,12 +395,12 @@ test("the script's address says how the blocks of a page open, and a theme makes
   await expect(node(frameOf(page), "S1")).toHaveCount(0);
 });
 
-test("a title in one language is read in the other", async ({ page, article }) => {
+test("a title in one language is read in the other", { tag: "@full" }, async ({ page, article }) => {
   await article(`<pre class="quorate"><code>{"version": 1, "protocol": "raft", "title": {"zh": "三台服务器"}, "nodes": 3}</code></pre>`);
   await expect(run(page).getByRole("button", { name: "Run it: 三台服务器" })).toBeVisible();
 });
 
-test("the example with a strict policy runs, and complains of nothing", async ({ page, article }) => {
+test("the example with a strict policy runs, and complains of nothing", { tag: "@full" }, async ({ page, article }) => {
   await article(undefined, { path: "plain/" });
   await expect(page.getByRole("img", { name: /S1, with three votes/ })).toBeVisible();
   for (const place of [0, 1, 2]) {

@@ -28,7 +28,7 @@ test("a broken property says when, why and whom it concerns, and can be gone to"
   await expect.poll(() => timeOf(page)).toBe(at);
 });
 
-test("what is stuck has a sign of its own, says what lacks, and is a stop of n and p", async ({ page }) => {
+test("what is stuck has a sign of its own, says what lacks, and is a stop of n and p", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=vote/blocked");
   await tab(page, "Checks").click();
   const doubt = property(page, "No doubt for long");

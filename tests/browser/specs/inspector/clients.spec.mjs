@@ -29,7 +29,7 @@ test("a longer time shows more of them, and the window follows the playhead", { 
   await expect(lanes(page)).not.toHaveAttribute("aria-label", name);
 });
 
-test("what no order explains is framed and marked, and can be gone to", async ({ page }) => {
+test("what no order explains is framed and marked, and can be gone to", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=paxos/unsafe-thresholds");
   await tab(page, "Clients").click();
   await expect(inspector(page)).toContainText(/Linearizable: holds here; breaks at 102/);

@@ -36,7 +36,7 @@ test("the run goes on until a claim comes true, or says that it does not", async
   await expect(inspector(page).getByRole("status")).toContainText("role");
 });
 
-test("the whole trace is saved in the form that was asked for", async ({ page }) => {
+test("the whole trace is saved in the form that was asked for", { tag: "@full" }, async ({ page }) => {
   const saved = async (name) => {
     const coming = page.waitForEvent("download");
     await inspector(page).getByRole("button", { name, exact: true }).click();

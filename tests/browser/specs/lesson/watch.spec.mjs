@@ -105,7 +105,7 @@ test("a change is answered, and the lesson is one click away", async ({ page }) 
   await expect(page.getByRole("button", { name: "Back to the lesson" })).toHaveCount(0);
 });
 
-test("one key leads from each way of seeing to the others, at the same moment", async ({ page }) => {
+test("one key leads from each way of seeing to the others, at the same moment", { tag: "@full" }, async ({ page }) => {
   await page.goto("./#scenario=raft/leader-crash&t=700");
   await traceOf(page);
   for (const [key, there] of [["2", "Setup"], ["3", null], ["1", null], ["2", "Setup"]]) {
@@ -117,7 +117,7 @@ test("one key leads from each way of seeing to the others, at the same moment", 
   }
 });
 
-test("a clicker's keys tell the next sentence, and darken the room", async ({ page }) => {
+test("a clicker's keys tell the next sentence, and darken the room", { tag: "@full" }, async ({ page }) => {
   await page.goto("./#open=present");
   await traceOf(page);
   const first = await said(page);

@@ -49,7 +49,7 @@ test("a dropped recording of etcd plays, cannot be changed, and keeps the work b
   await expectTrace(page, work);
 });
 
-test("a chosen recording is refused at its broken line, and a stale read in one is flagged", async ({ quorate: page }) => {
+test("a chosen recording is refused at its broken line, and a stale read in one is flagged", { tag: "@full" }, async ({ quorate: page }) => {
   const before = await traceOf(page);
   await choose(page, etcd.replace('"to":"S3"', '"to":"S4"'));
   await expect(alert(page)).toContainText("Not opened. Line 5: `to` should be one of the `nodes` of the first line");

@@ -20,7 +20,7 @@ test("a quorum system is chosen by what it costs, and the run uses it", async ({
   await expect(panel.getByRole("slider", { name: "Weight of S1" })).toBeVisible();
 });
 
-test("rules of one's own are refused in a sentence, or judged", async ({ page }) => {
+test("rules of one's own are refused in a sentence, or judged", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=paxos/unsafe-thresholds");
   const panel = setup(page);
   await panel.getByText("Other quorum systems").click();

@@ -33,7 +33,7 @@ test("a weight flips the verdict, which names two quorums apart, and the run", a
   await expectTrace(page, before);
 });
 
-test("where groups decide for themselves, a threshold says how much each needs", async ({ page }) => {
+test("where groups decide for themselves, a threshold says how much each needs", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=replicated-commit/coordinator-crash");
   await expect(setup(page).getByRole("slider", { name: "Elect needs" })).toHaveAttribute("aria-valuetext", "≥ 2 of 3 each");
 });

@@ -35,7 +35,7 @@ for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "d
       }
     });
 
-    test("the inspector", async ({ visitor }) => {
+    test("the inspector", { tag: "@full" }, async ({ visitor }) => {
       const page = await visitor(look);
       await open(page, `./${CRASHED}`);
       for (const [en, zh] of [["Logs", "日志"], ["Clients", "客户端"], ["Trace", "轨迹"]]) {
@@ -73,7 +73,7 @@ for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "d
       await check(page, "every part", ".page-setup");
     });
 
-    test("dialogs", async ({ visitor }) => {
+    test("dialogs", { tag: "@full" }, async ({ visitor }) => {
       const page = await visitor(look);
       await open(page);
       for (const [en, zh] of [["Scenarios", "场景"], ["Share link", "分享链接"], ["Embed", "嵌入"], ["Keyboard shortcuts", "键盘快捷键"]]) {

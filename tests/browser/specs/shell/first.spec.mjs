@@ -59,7 +59,7 @@ test("the first picture takes no more than is said", { tag: "@full" }, async ({ 
   expect(sum, list).toBeLessThan(1.03 * FIRST_LOAD_KB);
 });
 
-test("what the first picture does without is fetched again until it is there, and asked for again", async ({ visitor, complaints }) => {
+test("what the first picture does without is fetched again until it is there, and asked for again", { tag: "@full" }, async ({ visitor, complaints }) => {
   const page = await visitor();
   await page.route("**/snippets/**/*.wasm", (route) => route.abort());
   await page.goto("./");

@@ -16,7 +16,7 @@ test("a slider keeps its focus and its value during a run", async ({ quorate: pa
   await expect(transport(page).getByRole("button", { name: "Pause", exact: true })).toBeVisible();
 });
 
-test("what is being typed stays during a run", async ({ quorate: page }) => {
+test("what is being typed stays during a run", { tag: "@full" }, async ({ quorate: page }) => {
   await press(page, "Play");
   const seed = setup(page).getByRole("spinbutton", { name: "Seed" });
   await seed.fill("");
@@ -28,7 +28,7 @@ test("what is being typed stays during a run", async ({ quorate: page }) => {
   await expect(seed).toBeFocused();
 });
 
-test("the playhead keeps its focus while it is moved", async ({ quorate: page }) => {
+test("the playhead keeps its focus while it is moved", { tag: "@full" }, async ({ quorate: page }) => {
   await playhead(page).focus();
   for (const ms of ["12", "24", "36"]) {
     await page.keyboard.press("ArrowRight");

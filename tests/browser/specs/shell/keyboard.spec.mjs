@@ -40,7 +40,7 @@ test("the first stop leads past the panels to the timeline", async ({ quorate: p
   await expect(transport(page).getByRole("button").first()).toBeFocused();
 });
 
-test("a node is crashed and brought back without a pointer", async ({ quorate: page }) => {
+test("a node is crashed and brought back without a pointer", { tag: "@full" }, async ({ quorate: page }) => {
   const before = await traceOf(page);
   await tabTo(page, node(page, "S1"));
   await page.keyboard.press("ArrowRight");
@@ -89,7 +89,7 @@ test("a fault is moved, resized, switched and removed by keys", { tag: "@full" }
   await expectTrace(page, before);
 });
 
-test("a dialog holds the focus, Escape closes it, and the focus is back where it was", async ({ quorate: page }) => {
+test("a dialog holds the focus, Escape closes it, and the focus is back where it was", { tag: "@full" }, async ({ quorate: page }) => {
   const scenarios = page.getByRole("button", { name: "Scenarios" });
   await tabTo(page, scenarios);
   await page.keyboard.press("Enter");
@@ -119,7 +119,7 @@ test("a dialog holds the focus, Escape closes it, and the focus is back where it
   await expect(page.getByRole("dialog", { name: "Keyboard shortcuts" })).toBeVisible();
 });
 
-test("a scenario is opened from the gallery by keys", async ({ quorate: page }) => {
+test("a scenario is opened from the gallery by keys", { tag: "@full" }, async ({ quorate: page }) => {
   const before = await traceOf(page);
   await tabTo(page, page.getByRole("button", { name: "Scenarios" }));
   await page.keyboard.press("Enter");

@@ -65,7 +65,7 @@ test("a Chinese browser sees no English: stage, setup and every tab", async ({ v
   await expect(alert(page)).toBeEmpty();
 });
 
-test("a Chinese browser sees no English: dialogs", async ({ visitor }) => {
+test("a Chinese browser sees no English: dialogs", { tag: "@full" }, async ({ visitor }) => {
   const page = await visitor({ locale: "zh-CN" });
   await open(page);
   for (const name of ["场景", "分享链接", "嵌入", "键盘快捷键"]) {

@@ -81,7 +81,7 @@ test("two tabs keep each their own", { tag: "@full" }, async ({ page, context })
   expect(await traceOf(second)).toBe(two);
 });
 
-test("who comes back without an address finds what was changed last", async ({ page, context }) => {
+test("who comes back without an address finds what was changed last", { tag: "@full" }, async ({ page, context }) => {
   const before = await open(page);
   await kept(page, () => weigh(page, "S5", 6));
   const trace = await traceAfter(page, before);
@@ -104,7 +104,7 @@ test("a change made just before the address changes is kept, and the new address
   await expect(setup(later).getByRole("spinbutton", { name: "Weight of S4" })).toHaveValue("7");
 });
 
-test("a browser that keeps nothing is no obstacle", async ({ page }) => {
+test("a browser that keeps nothing is no obstacle", { tag: "@full" }, async ({ page }) => {
   await page.addInitScript(() => {
     const denied = () => { throw new DOMException("denied", "SecurityError"); };
     Object.defineProperty(window, "localStorage", { get: denied });

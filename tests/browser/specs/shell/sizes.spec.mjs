@@ -43,7 +43,7 @@ for (const width of [320, 800, 1024, 1440, 1920]) {
   });
 }
 
-test("the letters follow the window, and the side panels keep their focus and scroll position", async ({ page }) => {
+test("the letters follow the window, and the side panels keep their focus and scroll position", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=raft/leader-crash&t=1300");
   const [tab, weight] = [page.getByRole("tab", { name: "Logs" }), page.getByRole("spinbutton", { name: "Weight of S1" })];
   await page.locator(".setup").evaluate((setup) => void (setup.scrollTop = 40));

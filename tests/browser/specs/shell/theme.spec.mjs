@@ -49,7 +49,7 @@ test("the side panels follow each change of colours", { tag: "@full" }, async ({
   }
 });
 
-test("what is painted takes the new colours too, paused as it is", { tag: "@chromium" }, async ({ quorate: page }) => {
+test("what is painted takes the new colours too, paused as it is", { tag: ["@full", "@chromium"] }, async ({ quorate: page }) => {
   const light = await painted(page);
   expect(light).toBeGreaterThan(0);
   await page.getByRole("button", { name: "Colours: as the system" }).click();

@@ -46,7 +46,7 @@ test("a phone has every place in its bar, and undo behind More", async ({ visito
   await expectTrace(page, before);
 });
 
-test("where no node keeps a log, a phone's bar leads to the state", async ({ visitor }) => {
+test("where no node keeps a log, a phone's bar leads to the state", { tag: "@full" }, async ({ visitor }) => {
   const page = await visitor(phone);
   await open(page, "./#scenario=version-store/siblings&t=1060");
   const bar = page.getByRole("navigation", { name: "Views" });
@@ -56,7 +56,7 @@ test("where no node keeps a log, a phone's bar leads to the state", async ({ vis
   await expect(page.getByRole("group", { name: "Keys", exact: true })).toBeVisible();
 });
 
-test("a finger plays and pauses", async ({ visitor }) => {
+test("a finger plays and pauses", { tag: "@full" }, async ({ visitor }) => {
   const page = await visitor(phone);
   await open(page);
   await stage(page).getByRole("button", { name: "Play" }).tap();

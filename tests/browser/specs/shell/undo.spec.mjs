@@ -28,7 +28,7 @@ test("every change is taken back and made again in order", async ({ quorate: pag
   await expectTrace(page, traces[2]);
 });
 
-test("a slider's way is one step back", async ({ quorate: page }) => {
+test("a slider's way is one step back", { tag: "@full" }, async ({ quorate: page }) => {
   const before = await traceOf(page);
   const slider = setup(page).getByRole("slider", { name: "Weight of S2" });
   const box = await slider.boundingBox();
@@ -46,7 +46,7 @@ test("a slider's way is one step back", async ({ quorate: page }) => {
   await expect(page.getByRole("button", { name: "Undo" })).toBeDisabled();
 });
 
-test("what was edited goes back to how it was opened, and that is undone too", async ({ page }) => {
+test("what was edited goes back to how it was opened, and that is undone too", { tag: "@full" }, async ({ page }) => {
   const before = await open(page, "./#scenario=raft/leader-crash");
   const edited = page.getByRole("banner").getByRole("button", { name: "edited" });
   await expect(edited).toHaveCount(0);

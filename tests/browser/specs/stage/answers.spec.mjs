@@ -55,7 +55,7 @@ test("a committed entry says who made it so, by mouse and by keyboard", async ({
   await expect(why).toContainText(/^At \d+ ms: S2 learns from S1 that entries up to index \d+ are committed\. At \d+ ms: S1 commits/);
 });
 
-test("votes are changed on the node, and the answer is that of the new run", async ({ page }) => {
+test("votes are changed on the node, and the answer is that of the new run", { tag: "@full" }, async ({ page }) => {
   const before = await open(page, "./#scenario=raft/leader-crash&t=190");
   await node(page, "S1").click();
   const votes = asked(page, "S1").getByRole("group", { name: "Votes of S1" });
@@ -85,7 +85,7 @@ test("a change is answered in the protocol's own words", { tag: "@full" }, async
   await expect(reply).not.toContainText(/leader|led/);
 });
 
-test("on a first visit, the picture answers as soon as it can, within its box", async ({ page }) => {
+test("on a first visit, the picture answers as soon as it can, within its box", { tag: "@full" }, async ({ page }) => {
   await page.goto("./#scenario=raft/leader-crash&t=160");
   await traceOf(page);
   await node(page, "S1").click();

@@ -39,7 +39,7 @@ test("a second protocol stands beside the first, by one clock, and goes again", 
   await expect(labs(page)).toHaveCount(2);
 });
 
-test("faults are those of both", async ({ page }) => {
+test("faults are those of both", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=raft/first-election&t=100");
   await beside(page).selectOption("Paxos");
   const nodes = (place) => labs(page).nth(place).getByRole("button", { name: /^S2,/ });
@@ -64,7 +64,7 @@ test("protocols are compared, and one of them opens beside what is open", { tag:
   await expect(labs(page)).toHaveCount(2);
 });
 
-test("the catalogue says what solves what, and opens a first scenario", async ({ page }) => {
+test("the catalogue says what solves what, and opens a first scenario", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=raft/leader-crash");
   await page.getByRole("button", { name: "Protocols", exact: true }).click();
   const about = dialog(page).getByRole("region", { name: "Paxos", exact: true });

@@ -53,7 +53,7 @@ test("a message is touched on the stage, with either button", async ({ page }) =
   await expect(list).toHaveCount(0);
 });
 
-test("a message that is held stays until it is let go", async ({ page }) => {
+test("a message that is held stays until it is let go", { tag: "@full" }, async ({ page }) => {
   await open(page, ASKING);
   await firstMessage(page, /^\w+ S\d to S\d, term \d, \d+ % of the way$/);
   await inspector(page).getByRole("button", { name: "Hold", exact: true }).click();
@@ -66,7 +66,7 @@ test("a message that is held stays until it is let go", async ({ page }) => {
   await expect(inspector(page).getByRole("listitem").filter({ hasText: /is held from 230.* until 230/ })).toHaveCount(1);
 });
 
-test("an empty cluster is asked by hand, and every timer is fired by hand", async ({ page }) => {
+test("an empty cluster is asked by hand, and every timer is fired by hand", { tag: "@full" }, async ({ page }) => {
   await open(page, "./");
   await page.getByRole("button", { name: /Scenarios|Gallery/ }).first().click();
   await page.getByRole("dialog").getByRole("button", { name: /^Raft\s*\d+$/ }).click();
@@ -81,14 +81,14 @@ test("an empty cluster is asked by hand, and every timer is fired by hand", asyn
   await expect(inspector(page).getByRole("listitem").filter({ hasText: "S1 is asked for" })).toContainText("y");
 });
 
-test("a message that an old link touches by its number is shown by its name", async ({ page }) => {
+test("a message that an old link touches by its number is shown by its name", { tag: "@full" }, async ({ page }) => {
   const old = { version: 1, protocol: "raft", nodes: 3, duration: 700, by_hand: [{ drop: 2, at: 0 }] };
   await open(page, `./${linkTo(old)}`);
   await tab(page, "Faults").click();
   await expect(inspector(page).getByRole("listitem").filter({ hasText: /^S\d → S\d \w+ #1 is dropped/ })).toHaveCount(1);
 });
 
-test("in a run that is told, a message is touched where it is seen", async ({ page }) => {
+test("in a run that is told, a message is touched where it is seen", { tag: "@full" }, async ({ page }) => {
   await page.goto("./");
   await traceOf(page);
   await page.keyboard.press("ArrowRight");

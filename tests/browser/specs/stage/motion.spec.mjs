@@ -60,7 +60,7 @@ test("messages stand half-way from the first where less motion is wanted", { tag
   expect(await isHalfWay(await visitor())).toBe(false);
 });
 
-test("nothing moves by itself where less motion is wanted, and it plays all the same", async ({ visitor }) => {
+test("nothing moves by itself where less motion is wanted, and it plays all the same", { tag: "@full" }, async ({ visitor }) => {
   const page = await visitor({ reducedMotion: "reduce" });
   await open(page, "./#scenario=raft/first-election");
   const moves = await page.evaluate(() => document.getAnimations().filter((one) => one.effect.getTiming().duration > 50).length);

@@ -48,7 +48,7 @@ test("an edge of a window resizes it", async ({ page }) => {
   await expect(faults(page)).toHaveAttribute("aria-valuetext", /^Crash of S1 from 1010 to 1(29|30|31)\d ms$/);
 });
 
-test("the playhead follows a drag over the lanes", async ({ page }) => {
+test("the playhead follows a drag over the lanes", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=raft/leader-crash");
   const bars = await faults(page).first().locator("rect").first().boundingBox();
   const y = bars.y + bars.height * 3; // another node's lane

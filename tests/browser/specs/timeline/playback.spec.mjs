@@ -31,7 +31,7 @@ test("steps forward and back say the same of the same moment", async ({ page }) 
   }
 });
 
-test("a jump leads from one notable thing to the next, and back to the start", async ({ page }) => {
+test("a jump leads from one notable thing to the next, and back to the start", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=raft/leader-crash");
   const times = [];
   for (let jumps = 0; jumps < 3; jumps += 1) {
@@ -46,9 +46,10 @@ test("a jump leads from one notable thing to the next, and back to the start", a
   await expect(playhead(page)).toHaveAttribute("aria-valuenow", "0");
 });
 
-test("a run ends paused, and Play starts it again", async ({ page }) => {
+test("a run ends paused, and Play starts it again", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=vote/counts-heads");
   await page.keyboard.press("End");
+  await expect.poll(() => timeOf(page)).toBeGreaterThan(0);
   const end = await timeOf(page);
   await page.keyboard.press("ArrowLeft");
   await transport(page).getByRole("slider", { name: "Speed" }).press("End");
@@ -61,7 +62,7 @@ test("a run ends paused, and Play starts it again", async ({ page }) => {
   await expect(button(page, "Pause")).toBeVisible();
 });
 
-test("the speed is the speed that is set", async ({ page }) => {
+test("the speed is the speed that is set", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=raft/leader-crash");
   const speed = transport(page).getByRole("slider", { name: "Speed" });
   await speed.press("Home");

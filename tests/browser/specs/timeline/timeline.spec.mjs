@@ -47,7 +47,7 @@ test("pointer and wheel move it, too", async ({ page }) => {
   expect(await timeOf(page)).toBe(300);
 });
 
-test("a step leads back to the playhead, and playing stays with whoever looks elsewhere", async ({ page }) => {
+test("a step leads back to the playhead, and playing stays with whoever looks elsewhere", { tag: "@full" }, async ({ page }) => {
   await zoomed(page);
   await shown(page).press("End");
   await expect(back(page)).toBeVisible();
@@ -62,7 +62,7 @@ test("a step leads back to the playhead, and playing stays with whoever looks el
   await expect(back(page)).toBeVisible();
 });
 
-test("two fingers zoom and move, and leave the playhead where it was", async ({ visitor }) => {
+test("two fingers zoom and move, and leave the playhead where it was", { tag: "@full" }, async ({ visitor }) => {
   const page = await visitor({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } });
   await open(page, `./${minute}&t=300`);
   const head = await playhead(page).boundingBox();

@@ -26,7 +26,7 @@ test("a fault that does no harm now is moved to where it would", async ({ page }
   await expectTrace(page, calm);
 });
 
-test("a press on the strip moves the fault there", async ({ page }) => {
+test("a press on the strip moves the fault there", { tag: "@full" }, async ({ page }) => {
   const before = await open(page, "./#scenario=raft/leader-crash");
   await faults(page).first().focus();
   // The last moments are tried too.
@@ -38,7 +38,7 @@ test("a press on the strip moves the fault there", async ({ page }) => {
   expect(Math.abs(from - 1_200)).toBeLessThan(100);
 });
 
-test("the other values of a threshold are foretold while its slider is in use", async ({ page }) => {
+test("the other values of a threshold are foretold while its slider is in use", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=paxos/unsafe-thresholds");
   const prepare = setup(page).getByRole("slider", { name: /prepare/i });
   await prepare.focus();
