@@ -3,7 +3,7 @@
 
 import { readFileSync } from "node:fs";
 
-/** Structs that programs build with `..` or a constructor can gain fields: these, and those with a default. */
+/** The structs that can gain fields, as programs build them with `..` or a constructor. */
 const GROWING = ["Scenario", "Spec", "Details", "Inspection", "Goals"];
 /** Traits that cannot be named in a bound, or that nobody relies on. */
 const IGNORED = /^(Structural|Trivial|Freeze|Unpin|UnsafeUnpin|UnwindSafe|RefUnwindSafe|Drop|Deserialize)/;
@@ -160,8 +160,7 @@ function data(item, name) {
     add(() => `${head()} { match a { ${arms.join(" ")}${isOpen(item) || it.has_stripped_variants ? " _ => {}" : ""} } }`);
   } else {
     const { fields, isWhole } = fieldsOf(it);
-    const hasDefault = get(it.impls).some(({ inner }) => inner.impl.trait?.path.split("::").at(-1) === "Default");
-    const isClosed = isWhole && !isOpen(item) && !hasDefault && !GROWING.includes(item.name);
+    const isClosed = isWhole && !isOpen(item)  && !GROWING.includes(item.name);
     const body = isClosed
       ? `_ = ${name} { ${fields.map(({ name, type }) => `${name}: any::<${type}>()`).join(", ")} }`
       : fields.map(({ name, type }) => `is::<&${type}>(&a.${name})`).join("; ");

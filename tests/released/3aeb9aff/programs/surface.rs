@@ -983,7 +983,7 @@ fn _6() where Lapse: Send + Sync + Clone + std::fmt::Debug + PartialEq {}
 fn _7(a: Staleness) { _ = Staleness { read: any::<u32>(), versions: any::<u32>(), behind: any::<Span>() } }
 fn _8() where Staleness: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
 fn _9(a: &[Operation], b: Time) { is::<Vec<Staleness>>(Staleness::of(a, b)) }
-fn _10(a: Sessions) { is::<&Vec<Lapse>>(&a.lapses); is::<&Vec<Staleness>>(&a.reads) }
+fn _10(a: Sessions) { _ = Sessions { lapses: any::<Vec<Lapse>>(), reads: any::<Vec<Staleness>>() } }
 fn _11() where Sessions: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq {}
 fn _12(a: &[Operation], b: Time) { is::<Sessions>(Sessions::of(a, b)) }
 fn _13(a: &Sessions) { is::<[usize; 4]>(Sessions::counts(a)) }
@@ -1060,7 +1060,7 @@ fn _83(a: SoFar) { match a { SoFar::Linearizable => {} SoFar::Undecided => {} So
 fn _84() where SoFar: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + PartialOrd + Ord {}
 fn _85(a: Doubt) { _ = Doubt { from: any::<Event>(), until: any::<Option<Event>>() } }
 fn _86() where Doubt: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
-fn _87(a: Budget) { is::<&u64>(&a.looks); is::<&u64>(&a.words) }
+fn _87(a: Budget) { _ = Budget { looks: any::<u64>(), words: any::<u64>() } }
 fn _88() where Budget: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + Default {}
 fn _89(a: Checked) { _ = Checked { verdict: any::<Verdict>(), keys: any::<u32>(), configurations: any::<u64>(), limit: any::<Option<Limit>>(), doubts: any::<Vec<Doubt>>() } }
 fn _90() where Checked: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq {}
@@ -1134,7 +1134,7 @@ fn _157() { is::<PropertyWord>(quorate_lab::check::ELECTION_SAFETY) }
 fn _158() where ElectionSafety: Send + Sync + Clone + std::fmt::Debug + std::hash::Hash + Property {}
 const fn _159(a: Phase) { is::<ElectionSafety>(ElectionSafety::new(a)) }
 const fn _160(a: ElectionSafety, b: &'static PropertyWord, c: Text) { is::<ElectionSafety>(ElectionSafety::called(a, b, c)) }
-fn _161(a: Calm) { is::<&Time>(&a.from); is::<&Span>(&a.ways); is::<&Span>(&a.asking); is::<&Option<Hasty>>(&a.hasty) }
+fn _161(a: Calm) { _ = Calm { from: any::<Time>(), ways: any::<Span>(), asking: any::<Span>(), hasty: any::<Option<Hasty>>() } }
 fn _162() where Calm: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + Default {}
 fn _163(a: &Plan, b: Time, c: bool) { is::<Calm>(Calm::of(a, b, c)) }
 fn _164<This: Eventually>(a: &This) { is::<&'static PropertyWord>(<This as Eventually>::word(a)) }
@@ -1233,7 +1233,7 @@ fn _256() { struct This; impl Memory for This { fn boxed(self: &This) -> Box<dyn
 fn _257() where Bounded: System {}
 fn _258<P: Protocol>(a: &Rule, b: &Settings, c: Vec<Box<dyn Property>>, d: Option<Model>, e: Bounds) { is::<Bounded>(Bounded::new::<P>(a, b, c, d, e)) }
 fn _259(a: &Bounded) { is::<&'static Spec>(Bounded::spec(a)) }
-fn _260(a: Bounds) { is::<&u8>(&a.losses); is::<&u8>(&a.duplicates); is::<&u8>(&a.crashes); is::<&u8>(&a.timeouts); is::<&u8>(&a.requests); is::<&u8>(&a.reads); is::<&u8>(&a.in_flight) }
+fn _260(a: Bounds) { _ = Bounds { losses: any::<u8>(), duplicates: any::<u8>(), crashes: any::<u8>(), timeouts: any::<u8>(), requests: any::<u8>(), reads: any::<u8>(), in_flight: any::<u8>() } }
 fn _261() where Bounds: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + Default {}
 fn _262() { is::<Bounds>(Bounds::USUAL) }
 fn _263(a: Choice) { match a { Choice::Deliver { message: a } => { is::<MessageName>(a) } Choice::Lose { message: a } => { is::<MessageName>(a) } Choice::Duplicate { message: a } => { is::<MessageName>(a) } Choice::Timeout { node: a, timer: b } => { is::<NodeId>(a); is::<u8>(b) } Choice::Crash { node: a } => { is::<NodeId>(a) } Choice::Restart { node: a } => { is::<NodeId>(a) } Choice::Request { node: a, op: b } => { is::<NodeId>(a); is::<Op>(b) } } }
@@ -1250,7 +1250,7 @@ fn _273(a: &Constants, b: usize) { is::<Quorums>(Constants::quorums(a, b)) }
 fn _274(a: Refusal) { match a { Refusal::Model { name: a } => { is::<String>(a) } Refusal::Unknown { name: a, known: b } => { is::<String>(a); is::<String>(b) } Refusal::Twice { name: a } => { is::<String>(a) } Refusal::Number { name: a, least: b, most: c, found: d } => { is::<String>(a); is::<u32>(b); is::<u32>(c); is::<String>(d) } Refusal::Weights { found: a, most: b } => { is::<String>(a); is::<u32>(b) } Refusal::Quorums { text: a, acceptors: b } => { is::<String>(a); is::<usize>(b) } Refusal::Other { theirs: a, own: b } => { is::<&'static str>(a); is::<&'static str>(b) } Refusal::NoQuorum => {} Refusal::Renamings { many: a, most: b } => { is::<u64>(a); is::<u64>(b) } Refusal::NoSymmetry => {} Refusal::ManyQuorums { many: a } => { is::<usize>(a) } } }
 fn _275() where Refusal: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + std::fmt::Display + std::error::Error {}
 fn _276(a: &Refusal, b: Lang) { is::<String>(Refusal::sentence(a, b)) }
-fn _277(a: Counts) { is::<&u64>(&a.generated); is::<&u64>(&a.distinct); is::<&u32>(&a.depth); is::<&u64>(&a.waiting); is::<&u64>(&a.outside) }
+fn _277(a: Counts) { _ = Counts { generated: any::<u64>(), distinct: any::<u64>(), depth: any::<u32>(), waiting: any::<u64>(), outside: any::<u64>() } }
 fn _278() where Counts: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + Default {}
 fn _279() where Explorer: std::fmt::Debug {}
 fn _280(a: Box<dyn System>, b: Limits) { is::<Result<Explorer, Refusal>>(Explorer::begin(a, b)) }
@@ -1271,7 +1271,7 @@ fn _294(a: &Explorer, b: Action, c: Lang) { is::<String>(Explorer::action(a, b, 
 fn _295(a: &Explorer, b: &[u64], c: Lang) { is::<String>(Explorer::show(a, b, c)) }
 fn _296(a: Found) { _ = Found { property: any::<usize>(), state: any::<u32>() } }
 fn _297() where Found: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
-fn _298(a: Limits) { is::<&usize>(&a.memory); is::<&bool>(&a.symmetry); is::<&bool>(&a.go_on) }
+fn _298(a: Limits) { _ = Limits { memory: any::<usize>(), symmetry: any::<bool>(), go_on: any::<bool>() } }
 fn _299() where Limits: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + Default {}
 fn _300(a: Progress) { match a { Progress::Running => {} Progress::Complete => {} Progress::Bounded => {} Progress::Violated => {} Progress::OutOfMemory => {} } }
 fn _301() where Progress: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
@@ -1363,7 +1363,7 @@ fn _386(a: &Machine, b: &mut Vec<Cell>) { Machine::cells(a, b) }
 fn _387(a: MachineKind) { match a { MachineKind::Kv => {} MachineKind::Register => {} MachineKind::Locks => {} MachineKind::Tree => {} MachineKind::Shard => {} } }
 fn _388() where MachineKind: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + std::hash::Hash + Default {}
 fn _389(a: &Settings) { is::<MachineKind>(MachineKind::of(a)) }
-fn _390(a: MachineSetup) { is::<&MachineKind>(&a.kind); is::<&Span>(&a.lease); is::<&u32>(&a.first_token); is::<&bool>(&a.careless); is::<&bool>(&a.same_token); is::<&Partition>(&a.partition) }
+fn _390(a: MachineSetup) { _ = MachineSetup { kind: any::<MachineKind>(), lease: any::<Span>(), first_token: any::<u32>(), careless: any::<bool>(), same_token: any::<bool>(), partition: any::<Partition>() } }
 fn _391() where MachineSetup: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + std::hash::Hash + Default {}
 fn _392(a: &Settings) { is::<MachineSetup>(MachineSetup::of(a)) }
 fn _393(a: Offered) { match a { Offered::Kv => {} Offered::Register => {} Offered::Locks => {} Offered::Tree => {} } }
@@ -1384,7 +1384,7 @@ fn _407(a: &quorate_lab::machines::Sessions, b: &Log, c: Index) { is::<quorate_l
 fn _408(a: &mut quorate_lab::machines::Sessions, b: RequestId) { is::<bool>(quorate_lab::machines::Sessions::insert(a, b)) }
 fn _409(a: &quorate_lab::machines::Sessions) { is::<u32>(quorate_lab::machines::Sessions::bytes(a)) }
 fn _410(a: &quorate_lab::machines::Sessions, b: RequestId) { is::<bool>(quorate_lab::machines::Sessions::contains(a, b)) }
-fn _411(a: Partition) { is::<&u8>(&a.place); is::<&u8>(&a.count); is::<&NodeSet>(&a.nodes); is::<&[NodeId; 4]>(&a.heads) }
+fn _411(a: Partition) { _ = Partition { place: any::<u8>(), count: any::<u8>(), nodes: any::<NodeSet>(), heads: any::<[NodeId; 4]>() } }
 fn _412() where Partition: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + std::hash::Hash + Default {}
 fn _413(a: &Partition, b: Key) { is::<u8>(Partition::owner(a, b)) }
 fn _414(a: &Partition, b: Op) { is::<[Option<Key>; 2]>(Partition::local(a, b)) }
@@ -1493,7 +1493,7 @@ fn _516(a: NodeSet) { is::<_>(NodeSet::iter(a)) }
 const fn _517(a: NodeSet, b: NodeSet) { is::<NodeSet>(NodeSet::and(a, b)) }
 const fn _518(a: NodeSet, b: NodeSet) { is::<NodeSet>(NodeSet::or(a, b)) }
 const fn _519(a: NodeSet, b: NodeSet) { is::<NodeSet>(NodeSet::minus(a, b)) }
-fn _520(a: Index) { is::<&u32>(&a.0) }
+fn _520(a: Index) { _ = Index { 0: any::<u32>() } }
 fn _521() where Index: Send + Sync + Clone + Copy + PartialEq + Eq + PartialOrd + Ord + std::hash::Hash + Default + std::ops::Add<u32> + std::ops::AddAssign<u32> + std::ops::Sub<u32> + std::ops::Sub + std::fmt::Display + std::fmt::Debug + Packed {}
 fn _522() { is::<Index>(Index::MAX) }
 const fn _523(a: Index) { is::<Index>(Index::before(a)) }
@@ -1507,7 +1507,7 @@ fn _530(a: Field) { _ = Field { name: any::<Text>(), value: any::<Arg>(), durabl
 fn _531() where Field: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq {}
 fn _532(a: Gathering) { _ = Gathering { phase: any::<u8>(), epoch: any::<u32>(), yes: any::<NodeSet>(), no: any::<NodeSet>() } }
 fn _533() where Gathering: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
-fn _534(a: Held) { is::<&Key>(&a.key); is::<&Ballot>(&a.version); is::<&Ballot>(&a.from); is::<&RequestId>(&a.by); is::<&Option<Value>>(&a.value) }
+fn _534(a: Held) { _ = Held { key: any::<Key>(), version: any::<Ballot>(), from: any::<Ballot>(), by: any::<RequestId>(), value: any::<Option<Value>>() } }
 fn _535() where Held: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq + PartialOrd + Ord + std::hash::Hash {}
 fn _536(a: Inspection<'static>) { is::<&u8>(&a.role); is::<&u32>(&a.epoch); is::<&bool>(&a.leads); is::<&Option<&Log>>(&a.log); is::<&Option<&std::collections::BTreeMap<Index, Entry>>>(&a.beyond); is::<&Index>(&a.commit); is::<&Option<Ballot>>(&a.promised); is::<&Option<(Ballot, Command)>>(&a.accepted); is::<&Option<(Ballot, Command)>>(&a.proposed); is::<&Option<Command>>(&a.decided); is::<&Option<Key>>(&a.waits); is::<&Option<Lease>>(&a.lease); is::<&Option<Access>>(&a.access); is::<&&[Version]>(&a.versions); is::<&&[(NodeId, Version)]>(&a.hints); is::<&u32>(&a.overruled); is::<&Option<i64>>(&a.level); is::<&Option<Mass>>(&a.mass); is::<&&[Transaction]>(&a.transactions); is::<&NodeSet>(&a.group); is::<&&[Stored]>(&a.stored); is::<&&[Ballot]>(&a.suspected); is::<&Option<&Witness>>(&a.defect) }
 fn _537() where Inspection<'static>: Send + Sync + Clone + Copy + std::fmt::Debug + Default {}
@@ -1519,12 +1519,12 @@ fn _542(a: &Lease, b: LocalTime) { is::<bool>(Lease::lasts(a, b)) }
 fn _543(a: Mass) { _ = Mass { held: any::<i64>(), weight: any::<i64>(), missed: any::<u32>() } }
 fn _544() where Mass: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + std::hash::Hash {}
 fn _545() { is::<i64>(Mass::UNIT) }
-fn _546(a: Base) { is::<&Index>(&a.index); is::<&Term>(&a.term); is::<&u64>(&a.chain) }
+fn _546(a: Base) { _ = Base { index: any::<Index>(), term: any::<Term>(), chain: any::<u64>() } }
 fn _547() where Base: Send + Sync + Clone + Copy + PartialEq + Eq + std::hash::Hash + Default + std::fmt::Debug {}
-fn _548(a: Entry) { is::<&Term>(&a.term); is::<&Command>(&a.command) }
+fn _548(a: Entry) { _ = Entry { term: any::<Term>(), command: any::<Command>() } }
 fn _549() where Entry: Send + Sync + Clone + Copy + PartialEq + Eq + std::hash::Hash + std::fmt::Debug + Default + From<Command> {}
 fn _550() { is::<u32>(Entry::BYTES) }
-fn _551(a: EntryId) { is::<&Term>(&a.term); is::<&Index>(&a.index) }
+fn _551(a: EntryId) { _ = EntryId { term: any::<Term>(), index: any::<Index>() } }
 fn _552() where EntryId: Send + Sync + Clone + Copy + PartialEq + Eq + PartialOrd + Ord + std::hash::Hash + std::fmt::Debug + Default {}
 fn _553() where Log: Send + Sync + Clone + Default + FromIterator<Entry> + PartialEq + Eq + std::hash::Hash + std::fmt::Debug {}
 fn _554(a: impl IntoIterator<Item = Term>) { is::<Log>(Log::of_terms(a)) }
@@ -1547,19 +1547,19 @@ fn _570(a: Base) { is::<Log>(Log::restore(a)) }
 fn _571(a: &mut Log, b: &Log) { Log::share(a, b) }
 fn _572(a: &Log) { is::<usize>(Log::weight(a)) }
 fn _573(a: &Log, b: Index) { is::<_>(Log::iter_from(a, b)) }
-fn _574(a: Term) { is::<&u32>(&a.0) }
+fn _574(a: Term) { _ = Term { 0: any::<u32>() } }
 fn _575() where Term: Send + Sync + Clone + Copy + PartialEq + Eq + PartialOrd + Ord + std::hash::Hash + Default + From<Ballot> + std::fmt::Display + std::fmt::Debug + Packed {}
 const fn _576(a: Term) { is::<Term>(Term::next(a)) }
 const fn _577(a: Term) { is::<Term>(Term::before(a)) }
-fn _578(a: ClientId) { is::<&u16>(&a.0) }
+fn _578(a: ClientId) { _ = ClientId { 0: any::<u16>() } }
 fn _579() where ClientId: Send + Sync + Clone + Copy + PartialEq + Eq + PartialOrd + Ord + std::hash::Hash + Default + std::fmt::Debug + serde::Serialize {}
-fn _580(a: Command) { is::<&RequestId>(&a.request); is::<&Op>(&a.op) }
+fn _580(a: Command) { _ = Command { request: any::<RequestId>(), op: any::<Op>() } }
 fn _581() where Command: Send + Sync + Clone + Copy + PartialEq + Eq + PartialOrd + Ord + std::hash::Hash + Default + std::fmt::Debug {}
 fn _582() { is::<u32>(Command::BYTES) }
 fn _583() { is::<Command>(Command::NOOP) }
 fn _584(a: Deed) { _ = Deed { command: any::<Command>(), called: any::<Time>(), returned: any::<Option<(Time, Outcome)>>() } }
 fn _585() where Deed: Send + Sync + Clone + Copy + PartialEq + Eq + std::fmt::Debug + std::fmt::Display {}
-fn _586(a: Key) { is::<&u8>(&a.0) }
+fn _586(a: Key) { _ = Key { 0: any::<u8>() } }
 fn _587() where Key: Send + Sync + Clone + Copy + PartialEq + Eq + PartialOrd + Ord + std::hash::Hash + Default + std::fmt::Debug + serde::Serialize + std::fmt::Display + Packed {}
 fn _588(a: Op) { match a { Op::Noop => {} Op::Read { key: a } => { is::<Key>(a) } Op::Write { key: a, value: b } => { is::<Key>(a); is::<Value>(b) } Op::Cas { key: a, expect: b, value: c } => { is::<Key>(a); is::<Value>(b); is::<Value>(c) } Op::ReadAt { key: a, version: b } => { is::<Key>(a); is::<u32>(b) } Op::Acquire { key: a } => { is::<Key>(a) } Op::Prolong { key: a, token: b } => { is::<Key>(a); is::<u32>(b) } Op::Release { key: a, token: b } => { is::<Key>(a); is::<u32>(b) } Op::Pair { a: a, b: b, value: c } => { is::<Key>(a); is::<Key>(b); is::<Value>(c) } Op::Reweigh { to: a } => { is::<u8>(a) } Op::Clock { at: a } => { is::<u32>(a) } Op::End { tx: a, commit: b, suspects: c } => { is::<Ballot>(a); is::<bool>(b); is::<bool>(c) } Op::Tree { 0: a } => { is::<TreeOp>(a) } } }
 fn _589() where Op: Send + Sync + Clone + Copy + PartialEq + Eq + PartialOrd + Ord + std::hash::Hash + Default + std::fmt::Debug + std::fmt::Display {}
@@ -1572,9 +1572,9 @@ fn _595(a: Outcome) { match a { Outcome::Done => {} Outcome::Value { 0: a } => {
 fn _596() where Outcome: Send + Sync + Clone + Copy + PartialEq + Eq + std::hash::Hash + std::fmt::Debug + std::fmt::Display {}
 const fn _597(a: Outcome) { is::<Option<([Option<Value>; 2], u8)>>(Outcome::found(a)) }
 const fn _598(a: Outcome) { is::<bool>(Outcome::is_yes(a)) }
-fn _599(a: RequestId) { is::<&ClientId>(&a.client); is::<&u32>(&a.seq) }
+fn _599(a: RequestId) { _ = RequestId { client: any::<ClientId>(), seq: any::<u32>() } }
 fn _600() where RequestId: Send + Sync + Clone + Copy + PartialEq + Eq + PartialOrd + Ord + std::hash::Hash + Default + std::fmt::Debug + std::fmt::Display {}
-fn _601(a: Value) { is::<&u32>(&a.0) }
+fn _601(a: Value) { _ = Value { 0: any::<u32>() } }
 fn _602() where Value: Send + Sync + Clone + Copy + PartialEq + Eq + PartialOrd + Ord + std::hash::Hash + Default + std::fmt::Debug + serde::Serialize + std::fmt::Display + Packed {}
 fn _603<This: Durable>() { is::<Option<WithLog<This>>>(<This as Durable>::WITH_LOG) }
 fn _604<This: Durable>(a: &mut This, b: &<This as Durable>::Write) { <This as Durable>::apply(a, b) }
@@ -1588,7 +1588,7 @@ fn _611<P: Protocol>(a: &Effect<P>) { is::<bool>(<Effect<P>>::waits(a)) }
 fn _612<P: Protocol>(a: &mut Effects<P>, b: Effect<P>) { <Effects<P>>::push(a, b) }
 fn _613<P: Protocol>(a: &Effects<P>) { is::<&[Effect<P>]>(<Effects<P>>::as_slice(a)) }
 fn _614<P: Protocol>(a: &mut Effects<P>) { is::<_>(<Effects<P>>::drain(a)) }
-fn _615(a: InForce) { is::<&u8>(&a.now); is::<&Option<u8>>(&a.next) }
+fn _615(a: InForce) { _ = InForce { now: any::<u8>(), next: any::<Option<u8>>() } }
 fn _616() where InForce: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + std::hash::Hash + Default {}
 fn _617<P: Protocol>(a: Input<P>) { match a { Input::Message { from: a, message: b } => { is::<NodeId>(a); is::<<P as Protocol>::Message>(b) } Input::Timer { 0: a } => { is::<<P as Protocol>::Timer>(a) } Input::Request { id: a, op: b } => { is::<RequestId>(a); is::<Op>(b) } } }
 fn _618<This: Message>(a: &This) { is::<Fact>(<This as Message>::brief(a)) }
@@ -1725,17 +1725,17 @@ fn _748() where Stuck: Send + Sync + Clone + std::fmt::Debug + PartialEq {}
 fn _749(a: Undecided) { _ = Undecided { property: any::<&'static PropertyWord>(), from: any::<(Time, u32)>(), until: any::<Option<(Time, u32)>>(), why: any::<Text>() } }
 fn _750() where Undecided: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
 fn _751(a: &Undecided, b: u32) { is::<bool>(Undecided::covers(a, b)) }
-fn _752(a: LocalTime) { is::<&u64>(&a.0) }
+fn _752(a: LocalTime) { _ = LocalTime { 0: any::<u64>() } }
 fn _753() where LocalTime: Send + Sync + Clone + Copy + PartialEq + Eq + PartialOrd + Ord + std::hash::Hash + Default + std::fmt::Debug + std::ops::Add<Span> + std::ops::Sub {}
-fn _754(a: Span) { is::<&u64>(&a.0) }
+fn _754(a: Span) { _ = Span { 0: any::<u64>() } }
 fn _755() where Span: Send + Sync + Settable + Clone + Copy + PartialEq + Eq + PartialOrd + Ord + std::hash::Hash + Default + std::fmt::Debug {}
 const fn _756(a: u64) { is::<Span>(Span::ms(a)) }
 fn _757(a: Span) { is::<f64>(Span::as_ms(a)) }
-fn _758(a: SpanRange) { is::<&Span>(&a.least); is::<&Span>(&a.most) }
+fn _758(a: SpanRange) { _ = SpanRange { least: any::<Span>(), most: any::<Span>() } }
 fn _759() where SpanRange: Send + Sync + Settable + Clone + Copy + PartialEq + Eq + std::hash::Hash + std::fmt::Debug + Default + From<Span> {}
 const fn _760(a: Span) { is::<SpanRange>(SpanRange::exactly(a)) }
 const fn _761(a: SpanRange, b: Span) { is::<SpanRange>(SpanRange::left_after(a, b)) }
-fn _762(a: Time) { is::<&u64>(&a.0) }
+fn _762(a: Time) { _ = Time { 0: any::<u64>() } }
 fn _763() where Time: Send + Sync + Clone + Copy + PartialEq + Eq + PartialOrd + Ord + std::hash::Hash + Default + std::ops::Add<Span> + std::ops::Sub + std::fmt::Display + std::fmt::Debug {}
 const fn _764(a: u64) { is::<Time>(Time::ms(a)) }
 fn _765(a: Time) { is::<f64>(Time::as_ms(a)) }
@@ -1747,7 +1747,7 @@ fn _770(a: TransactionStage) { match a { TransactionStage::Prepared => {} Transa
 fn _771() where TransactionStage: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + PartialOrd + Ord + std::hash::Hash {}
 fn _772() { is::<u32>(quorate_lab::model::DEPTH_MAX) }
 fn _773() { is::<u8>(quorate_lab::model::NAMES) }
-fn _774(a: Path) { is::<&u16>(&a.0) }
+fn _774(a: Path) { _ = Path { 0: any::<u16>() } }
 fn _775() where Path: Send + Sync + Clone + Copy + PartialEq + Eq + PartialOrd + Ord + std::hash::Hash + Default + std::fmt::Debug + std::fmt::Display {}
 fn _776() { is::<Path>(Path::ROOT) }
 const fn _777(a: Path) { is::<u32>(Path::depth(a)) }
@@ -1760,7 +1760,7 @@ const fn _783(a: Path) { is::<bool>(Path::is_whole(a)) }
 fn _784(a: &str) { is::<Option<Path>>(Path::parse(a)) }
 fn _785(a: TreeOp) { match a { TreeOp::Make { 0: a } => { is::<Path>(a) } TreeOp::MakeDir { 0: a } => { is::<Path>(a) } TreeOp::Put { 0: a, 1: b } => { is::<Path>(a); is::<Value>(b) } TreeOp::Move { 0: a, 1: b } => { is::<Path>(a); is::<Path>(b) } TreeOp::Remove { 0: a } => { is::<Path>(a) } TreeOp::List { 0: a } => { is::<Path>(a) } } }
 fn _786() where TreeOp: Send + Sync + Clone + Copy + PartialEq + Eq + PartialOrd + Ord + std::hash::Hash + std::fmt::Debug + std::fmt::Display {}
-fn _787(a: Context) { is::<&VersionVector>(&a.seen); is::<&u64>(&a.at) }
+fn _787(a: Context) { _ = Context { seen: any::<VersionVector>(), at: any::<u64>() } }
 fn _788() where Context: Send + Sync + Clone + PartialEq + Eq + std::hash::Hash + std::fmt::Debug + Default {}
 fn _789(a: &mut Context, b: &Context) { Context::join(a, b) }
 fn _790(a: Version) { _ = Version { key: any::<Key>(), event: any::<Ballot>(), past: any::<VersionVector>(), value: any::<Value>(), request: any::<RequestId>(), at: any::<u64>() } }
@@ -1786,7 +1786,7 @@ fn _809(a: Witness) { _ = Witness { text: any::<Text>(), args: any::<Vec<(&'stat
 fn _810() where Witness: Send + Sync + Clone + std::fmt::Debug + PartialEq {}
 const fn _811(a: Text) { is::<Witness>(Witness::plain(a)) }
 fn _812(a: &Witness, b: Lang) { is::<String>(Witness::sentence(a, b)) }
-fn _813(a: Weight) { is::<&u32>(&a.0) }
+fn _813(a: Weight) { _ = Weight { 0: any::<u32>() } }
 fn _814() where Weight: Send + Sync + Clone + Copy + PartialEq + Eq + PartialOrd + Ord + std::hash::Hash + Default + serde::Serialize + std::ops::Add + std::ops::AddAssign + std::ops::Sub + std::iter::Sum + std::fmt::Display + std::fmt::Debug + Packed {}
 fn _815() { is::<Weight>(Weight::MAX) }
 const fn _816(a: Weight, b: Weight) { is::<Weight>(Weight::beyond(a, b)) }
@@ -1795,10 +1795,10 @@ fn _818() where Arg: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + 
 fn _819(a: &VersionVector) { is::<Arg>(Arg::vector(a)) }
 fn _820(a: ArgKind) { match a { ArgKind::Node => {} ArgKind::Number => {} ArgKind::Ballot => {} ArgKind::Value => {} ArgKind::Key => {} ArgKind::Flag => {} ArgKind::Milli => {} } }
 fn _821() where ArgKind: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
-fn _822(a: Fact) { is::<&u8>(&a.code); is::<&[u32; 4]>(&a.args) }
+fn _822(a: Fact) { _ = Fact { code: any::<u8>(), args: any::<[u32; 4]>() } }
 fn _823() where Fact: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + std::hash::Hash + Default {}
 fn _824(a: u8, b: &[u32]) { is::<Fact>(Fact::of(a, b)) }
-fn _825(a: Milli) { is::<&i32>(&a.0) }
+fn _825(a: Milli) { _ = Milli { 0: any::<i32>() } }
 fn _826() where Milli: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + PartialOrd + Ord + std::hash::Hash + Default + Packed {}
 fn _827(a: Notice) { match a { Notice::Routine => {} Notice::Step => {} Notice::Notable => {} } }
 fn _828() where Notice: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + PartialOrd + Ord {}
@@ -1886,7 +1886,7 @@ fn _909(a: &quorate_lab::quorum::Verdict) { is::<bool>(quorate_lab::quorum::Verd
 fn _910(a: &Rule, b: &[(Phase, Phase)]) { is::<quorate_lab::quorum::Verdict>(quorate_lab::quorum::verdict(a, b)) }
 fn _911(a: Measure) { match a { Measure::Load => {} Measure::Network => {} Measure::Latency => {} } }
 fn _912() where Measure: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + std::hash::Hash {}
-fn _913(a: NodeCost) { is::<&f64>(&a.read_capacity); is::<&f64>(&a.write_capacity); is::<&f64>(&a.latency) }
+fn _913(a: NodeCost) { _ = NodeCost { read_capacity: any::<f64>(), write_capacity: any::<f64>(), latency: any::<f64>() } }
 fn _914() where NodeCost: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Default {}
 fn _915(a: Wish) { _ = Wish { reads: any::<f64>(), least: any::<Measure>(), most: any::<Vec<(Measure, f64)>>(), failures: any::<u32>() } }
 fn _916() where Wish: Send + Sync + Clone + std::fmt::Debug + PartialEq {}
@@ -1909,7 +1909,7 @@ fn _932(a: &mut Client) { is::<Option<Time>>(Client::next_deadline(a)) }
 fn _933(a: &mut Client, b: Time) { is::<_>(Client::overdue(a, b)) }
 fn _934(a: &mut Client, b: u32, c: NodeId, d: Outcome, e: Option<std::sync::Arc<Context>>, f: Time) { is::<_>(Client::answered(a, b, c, d, e, f)) }
 const fn _935(a: &Client, b: u32) { is::<RequestId>(Client::request(a, b)) }
-fn _936(a: ClientPlan) { is::<&Time>(&a.start); is::<&Option<u32>>(&a.limit); is::<&Pace>(&a.pace); is::<&bool>(&a.in_turn); is::<&Option<NodeId>>(&a.target); is::<&bool>(&a.local); is::<&Asks>(&a.asks); is::<&u8>(&a.reads); is::<&u8>(&a.cas); is::<&Key>(&a.key); is::<&u8>(&a.keys); is::<&Span>(&a.retry) }
+fn _936(a: ClientPlan) { _ = ClientPlan { start: any::<Time>(), limit: any::<Option<u32>>(), pace: any::<Pace>(), in_turn: any::<bool>(), target: any::<Option<NodeId>>(), local: any::<bool>(), asks: any::<Asks>(), reads: any::<u8>(), cas: any::<u8>(), key: any::<Key>(), keys: any::<u8>(), retry: any::<Span>() } }
 fn _937() where ClientPlan: Send + Sync + Clone + std::fmt::Debug + PartialEq + Default {}
 fn _938() where History: Send + Sync + Clone + std::fmt::Debug + Default {}
 fn _939(a: &History) { is::<&[Operation]>(History::operations(a)) }
@@ -1920,7 +1920,7 @@ fn _943(a: Operation) { _ = Operation { command: any::<Command>(), called: any::
 fn _944() where Operation: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
 fn _945(a: Pace) { match a { Pace::Closed { window: a, think: b } => { is::<u16>(a); is::<SpanRange>(b) } Pace::Open { every: a } => { is::<SpanRange>(a) } } }
 fn _946() where Pace: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq {}
-fn _947(a: Clock) { is::<&u64>(&a.offset); is::<&i32>(&a.drift_ppm) }
+fn _947(a: Clock) { _ = Clock { offset: any::<u64>(), drift_ppm: any::<i32>() } }
 fn _948() where Clock: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + Default {}
 fn _949(a: Clock, b: Time) { is::<LocalTime>(Clock::read(a, b)) }
 fn _950(a: Clock, b: Span) { is::<Span>(Clock::true_span(a, b)) }
@@ -1971,7 +1971,7 @@ fn _994() where Flight: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq
 const fn _995(a: &Flight) { is::<MessageName>(Flight::name(a)) }
 fn _996(a: &Flight, b: Time) { is::<bool>(Flight::is_held(a, b)) }
 fn _997(a: &Flight, b: Time) { is::<f32>(Flight::progress(a, b)) }
-fn _998(a: Frame) { is::<&Time>(&a.at); is::<&u32>(&a.event); is::<&Vec<NodeFrame>>(&a.nodes); is::<&Vec<Flight>>(&a.flights) }
+fn _998(a: Frame) { _ = Frame { at: any::<Time>(), event: any::<u32>(), nodes: any::<Vec<NodeFrame>>(), flights: any::<Vec<Flight>>() } }
 fn _999() where Frame: Send + Sync + Clone + std::fmt::Debug + Default {}
 fn _1000(a: NodeFrame) { _ = NodeFrame { id: any::<NodeId>(), weight: any::<u8>(), rule: any::<Option<Rule>>(), health: any::<Health>(), role: any::<u8>(), epoch: any::<u32>(), leads: any::<bool>(), last: any::<u32>(), commit: any::<u32>(), timer: any::<Option<(u8, Timer)>>(), gathering: any::<Option<Gathering>>(), unreachable: any::<NodeSet>() } }
 fn _1001() where NodeFrame: Send + Sync + Clone + std::fmt::Debug {}
@@ -2022,7 +2022,7 @@ fn _1045<This: Observer>(a: &This) { is::<Vec<Standing>>(<This as Observer>::sta
 fn _1046() { struct This; impl Observer for This { fn observe(self: &mut This, _: &dyn Nodes, _: &quorate_lab::sim::Step<'_>) { any() } fn violations(self: &This) -> &[Violation] { any() } } }
 fn _1047(a: quorate_lab::sim::Step<'static>) { _ = quorate_lab::sim::Step { at: any::<Time>(), event: any::<u32>(), node: any::<NodeId>(), decided: any::<&[(Index, Entry)]>(), requested: any::<&[Command]>(), booted: any::<bool>() } }
 fn _1048() where quorate_lab::sim::Step<'static>: Send + Sync + Clone + Copy + std::fmt::Debug {}
-fn _1049(a: Network) { is::<&Delay>(&a.delay); is::<&Vec<(&'static str, Delay)>>(&a.own); is::<&Delay>(&a.clients); is::<&u32>(&a.loss_ppm); is::<&u32>(&a.duplicate_ppm); is::<&bool>(&a.fifo) }
+fn _1049(a: Network) { _ = Network { delay: any::<Delay>(), own: any::<Vec<(&'static str, Delay)>>(), clients: any::<Delay>(), loss_ppm: any::<u32>(), duplicate_ppm: any::<u32>(), fifo: any::<bool>() } }
 fn _1050() where Network: Send + Sync + Clone + std::fmt::Debug + PartialEq + Default {}
 fn _1051(a: &Network) { is::<(Span, Span)>(Network::bounds(a)) }
 fn _1052(a: &Network, b: bool) { is::<Span>(Network::seldom_exceeded(a, b)) }
@@ -2241,7 +2241,7 @@ fn _1264<P: Locking>(a: &mut Section, b: &mut Turn<'_, P>) { is::<Then>(Section:
 fn _1265<P: Locking>(a: &mut Section, b: Hold, c: &mut Turn<'_, P>) { is::<Then>(Section::lose::<P>(a, b, c)) }
 fn _1266<P: Locking>(a: &mut Section, b: Hold, c: &mut Turn<'_, P>) { is::<Then>(Section::start_over::<P>(a, b, c)) }
 fn _1267<P: Locking>(a: &mut Section, b: &Terms, c: &mut Turn<'_, P>) { is::<Option<Then>>(Section::on_retry::<P>(a, b, c)) }
-fn _1268(a: Then) { is::<&Option<Hold>>(&a.back); is::<&Option<Key>>(&a.ask) }
+fn _1268(a: Then) { _ = Then { back: any::<Option<Hold>>(), ask: any::<Option<Key>>() } }
 fn _1269() where Then: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq {}
 fn _1270<P: Locking>(a: NodeId, b: &mut Turn<'_, P>) { is::<Then>(quorate_protocols::locking::ignore::<P>(a, b)) }
 fn _1271() { is::<Setting>(quorate_protocols::locking::RETRY) }
@@ -2269,7 +2269,7 @@ fn _1292(a: &[u8], b: &Settings, c: bool) { is::<Terms>(Terms::new(a, b, c)) }
 fn _1293(a: &Spec, b: &Setup<'_>) { is::<Rule>(quorate_protocols::locking::granting(a, b)) }
 fn _1294(a: &Setup<'_>) { is::<u64>(quorate_protocols::locking::turn(a)) }
 fn _1295(a: &Setup<'_>) { is::<u64>(quorate_protocols::locking::turns(a)) }
-fn _1296(a: Disk) { is::<&u32>(&a.seq); is::<&Kv>(&a.store); is::<&std::collections::BTreeMap<Key, u32>>(&a.highest); is::<&Option<Access>>(&a.access) }
+fn _1296(a: Disk) { _ = Disk { seq: any::<u32>(), store: any::<Kv>(), highest: any::<std::collections::BTreeMap<Key, u32>>(), access: any::<Option<Access>>() } }
 fn _1297() where Disk: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq + Eq + std::hash::Hash {}
 fn _1298(a: &mut Disk, b: &Put) { Disk::apply(a, b) }
 fn _1299(a: &Disk) { is::<u32>(Disk::accesses(a)) }
@@ -2295,7 +2295,7 @@ fn _1318(a: &Config) { is::<bool>(Config::holds_to_leader(a)) }
 fn _1319(a: &Config) { is::<bool>(Config::leases(a)) }
 fn _1320(a: &Config) { is::<SpanRange>(Config::election_least(a)) }
 fn _1321(a: &Config) { is::<bool>(Config::minds_contact(a)) }
-fn _1322(a: quorate_protocols::raft::Durable) { is::<&Term>(&a.term); is::<&Option<NodeId>>(&a.voted_for); is::<&Log>(&a.log); is::<&Option<std::sync::Arc<Snapshot>>>(&a.snapshot) }
+fn _1322(a: quorate_protocols::raft::Durable) { _ = quorate_protocols::raft::Durable { term: any::<Term>(), voted_for: any::<Option<NodeId>>(), log: any::<Log>(), snapshot: any::<Option<std::sync::Arc<Snapshot>>>() } }
 fn _1323() where quorate_protocols::raft::Durable: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq + Eq + std::hash::Hash + Durable {}
 fn _1324(a: &[Term], b: Term) { is::<quorate_protocols::raft::Durable>(quorate_protocols::raft::Durable::with_log(a, b)) }
 fn _1325(a: quorate_protocols::raft::Write) { match a { quorate_protocols::raft::Write::Vote { term: a, voted_for: b } => { is::<Term>(a); is::<Option<NodeId>>(b) } quorate_protocols::raft::Write::Append { 0: a } => { is::<Entries>(a) } quorate_protocols::raft::Write::Truncate { 0: a } => { is::<Index>(a) } quorate_protocols::raft::Write::Snapshot { 0: a } => { is::<std::sync::Arc<Snapshot>>(a) } } }
@@ -2304,7 +2304,7 @@ fn _1327(a: Follower) { is::<&Option<NodeId>>(&a.leader); is::<&bool>(&a.in_touc
 fn _1328() where Follower: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq + Eq + std::hash::Hash {}
 fn _1329() where Leader: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + std::hash::Hash {}
 fn _1330() where Members: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq + Eq + std::hash::Hash {}
-fn _1331(a: quorate_protocols::raft::Step) { is::<&Index>(&a.index); is::<&InForce>(&a.in_force); is::<&RequestId>(&a.request) }
+fn _1331(a: quorate_protocols::raft::Step) { _ = quorate_protocols::raft::Step { index: any::<Index>(), in_force: any::<InForce>(), request: any::<RequestId>() } }
 fn _1332() where quorate_protocols::raft::Step: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq + std::hash::Hash {}
 fn _1333(a: AppendEntries) { _ = AppendEntries { term: any::<Term>(), prev: any::<EntryId>(), acknowledged: any::<bool>(), commit: any::<Index>(), entries: any::<Entries>(), round: any::<u32>() } }
 fn _1334() where AppendEntries: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + std::hash::Hash {}
@@ -2350,7 +2350,7 @@ fn _1373() where ChangesBy: Send + Sync + Clone + Copy + std::fmt::Debug + Parti
 fn _1374() { is::<SettingKind>(ChangesBy::KIND) }
 fn _1375(a: ChangesBy) { is::<Text>(ChangesBy::name(a)) }
 fn _1376() { is::<usize>(quorate_protocols::raft::ELECT) }
-fn _1377(a: Flaws) { is::<&bool>(&a.counts_old_term); is::<&bool>(&a.votes_without_log); is::<&bool>(&a.forgets_vote); is::<&bool>(&a.truncates_always); is::<&bool>(&a.single_step); is::<&bool>(&a.early_change); is::<&bool>(&a.local_reads); is::<&bool>(&a.forgets_promise); is::<&bool>(&a.lease_drifts) }
+fn _1377(a: Flaws) { _ = Flaws { counts_old_term: any::<bool>(), votes_without_log: any::<bool>(), forgets_vote: any::<bool>(), truncates_always: any::<bool>(), single_step: any::<bool>(), early_change: any::<bool>(), local_reads: any::<bool>(), forgets_promise: any::<bool>(), lease_drifts: any::<bool>() } }
 fn _1378() where Flaws: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq {}
 fn _1379() { is::<&'static [Flaw]>(Flaws::FLAWS) }
 fn _1380(a: &Settings) { is::<Flaws>(Flaws::of(a)) }
@@ -2382,7 +2382,7 @@ fn _1405() where Report: Send + Sync + Clone + Copy + std::fmt::Debug + PartialE
 fn _1406(a: quorate_protocols::multi_paxos::Config) { _ = quorate_protocols::multi_paxos::Config { rule: any::<Rule>(), set: any::<quorate_protocols::multi_paxos::Set>(), machine: any::<MachineSetup>(), lease: any::<Option<Span>>(), flaws: any::<quorate_protocols::multi_paxos::Flaws>() } }
 fn _1407() where quorate_protocols::multi_paxos::Config: Send + Sync + Clone + std::fmt::Debug {}
 fn _1408(a: &Setup<'_>) { is::<quorate_protocols::multi_paxos::Config>(quorate_protocols::multi_paxos::Config::new(a)) }
-fn _1409(a: quorate_protocols::multi_paxos::Durable) { is::<&Ballot>(&a.promised); is::<&Log>(&a.log); is::<&std::collections::BTreeMap<Index, Entry>>(&a.beyond); is::<&Index>(&a.chosen); is::<&Option<std::sync::Arc<Machine>>>(&a.snapshot) }
+fn _1409(a: quorate_protocols::multi_paxos::Durable) { _ = quorate_protocols::multi_paxos::Durable { promised: any::<Ballot>(), log: any::<Log>(), beyond: any::<std::collections::BTreeMap<Index, Entry>>(), chosen: any::<Index>(), snapshot: any::<Option<std::sync::Arc<Machine>>>() } }
 fn _1410() where quorate_protocols::multi_paxos::Durable: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq + Eq + std::hash::Hash + Durable {}
 fn _1411(a: &quorate_protocols::multi_paxos::Durable, b: Index) { is::<Option<&Entry>>(quorate_protocols::multi_paxos::Durable::held(a, b)) }
 fn _1412(a: &quorate_protocols::multi_paxos::Durable, b: Index) { is::<_>(quorate_protocols::multi_paxos::Durable::held_from(a, b)) }
@@ -2392,7 +2392,7 @@ fn _1415(a: quorate_protocols::multi_paxos::Leader) { is::<&Index>(&a.next); is:
 fn _1416() where quorate_protocols::multi_paxos::Leader: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + std::hash::Hash {}
 fn _1417(a: Proposal) { _ = Proposal { accepts: any::<Tally>(), chosen: any::<bool>() } }
 fn _1418() where Proposal: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + std::hash::Hash {}
-fn _1419(a: Told) { is::<&Ballot>(&a.ballot); is::<&Index>(&a.chosen); is::<&u64>(&a.behind) }
+fn _1419(a: Told) { _ = Told { ballot: any::<Ballot>(), chosen: any::<Index>(), behind: any::<u64>() } }
 fn _1420() where Told: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq + std::hash::Hash {}
 fn _1421(a: Accept) { _ = Accept { ballot: any::<Ballot>(), slot: any::<Index>(), command: any::<Command>(), chosen: any::<Index>() } }
 fn _1422() where Accept: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + std::hash::Hash {}
@@ -2427,7 +2427,7 @@ fn _1450() where Node: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + 
 fn _1451(a: quorate_protocols::multi_paxos::Role) { match a { quorate_protocols::multi_paxos::Role::Follower { leader: a } => { is::<Option<NodeId>>(a) } quorate_protocols::multi_paxos::Role::Candidate { 0: a } => { is::<quorate_protocols::multi_paxos::Candidate>(a) } quorate_protocols::multi_paxos::Role::Leader { 0: a } => { is::<quorate_protocols::multi_paxos::Leader>(a) } } }
 fn _1452() where quorate_protocols::multi_paxos::Role: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + std::hash::Hash {}
 fn _1453() { is::<usize>(quorate_protocols::multi_paxos::ACCEPT) }
-fn _1454(a: quorate_protocols::multi_paxos::Flaws) { is::<&bool>(&a.long_lease); is::<&bool>(&a.skips_gaps); is::<&bool>(&a.fresh_first) }
+fn _1454(a: quorate_protocols::multi_paxos::Flaws) { _ = quorate_protocols::multi_paxos::Flaws { long_lease: any::<bool>(), skips_gaps: any::<bool>(), fresh_first: any::<bool>() } }
 fn _1455() where quorate_protocols::multi_paxos::Flaws: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq {}
 fn _1456() { is::<&'static [Flaw]>(quorate_protocols::multi_paxos::Flaws::FLAWS) }
 fn _1457(a: &Settings) { is::<quorate_protocols::multi_paxos::Flaws>(quorate_protocols::multi_paxos::Flaws::of(a)) }
@@ -2468,7 +2468,7 @@ fn _1491() where quorate_protocols::zab::Config: Send + Sync + Clone + std::fmt:
 fn _1492(a: &Setup<'_>) { is::<quorate_protocols::zab::Config>(quorate_protocols::zab::Config::new(a)) }
 fn _1493(a: &quorate_protocols::zab::Config) { is::<bool>(quorate_protocols::zab::Config::local_reads(a)) }
 fn _1494(a: &quorate_protocols::zab::Config, b: NodeId) { is::<bool>(quorate_protocols::zab::Config::observes(a, b)) }
-fn _1495(a: quorate_protocols::zab::Durable) { is::<&Term>(&a.accepted_epoch); is::<&Term>(&a.current_epoch); is::<&Log>(&a.log); is::<&Option<quorate_protocols::zab::Snapshot>>(&a.snapshot) }
+fn _1495(a: quorate_protocols::zab::Durable) { _ = quorate_protocols::zab::Durable { accepted_epoch: any::<Term>(), current_epoch: any::<Term>(), log: any::<Log>(), snapshot: any::<Option<quorate_protocols::zab::Snapshot>>() } }
 fn _1496() where quorate_protocols::zab::Durable: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq + Eq + std::hash::Hash + Durable {}
 fn _1497(a: &quorate_protocols::zab::Durable) { is::<Zxid>(quorate_protocols::zab::Durable::last(a)) }
 fn _1498(a: &quorate_protocols::zab::Durable) { is::<Summary>(quorate_protocols::zab::Durable::summary(a)) }
@@ -2479,11 +2479,11 @@ fn _1502(a: &quorate_protocols::zab::Durable, b: Term) { is::<Index>(quorate_pro
 fn _1503(a: &quorate_protocols::zab::Durable, b: Index, c: &Machine) { is::<Option<quorate_protocols::zab::Snapshot>>(quorate_protocols::zab::Durable::snapshot_at(a, b, c)) }
 fn _1504(a: quorate_protocols::zab::Snapshot) { _ = quorate_protocols::zab::Snapshot { base: any::<Base>(), counter: any::<u32>(), machine: any::<std::sync::Arc<Machine>>() } }
 fn _1505() where quorate_protocols::zab::Snapshot: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + std::hash::Hash {}
-fn _1506(a: Summary) { is::<&Term>(&a.epoch); is::<&Zxid>(&a.last) }
+fn _1506(a: Summary) { _ = Summary { epoch: any::<Term>(), last: any::<Zxid>() } }
 fn _1507() where Summary: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq + PartialOrd + Ord + std::hash::Hash {}
 fn _1508(a: quorate_protocols::zab::Write) { match a { quorate_protocols::zab::Write::Promise { 0: a } => { is::<Term>(a) } quorate_protocols::zab::Write::Enter { 0: a } => { is::<Term>(a) } quorate_protocols::zab::Write::Append { 0: a } => { is::<Entry>(a) } quorate_protocols::zab::Write::Extend { 0: a } => { is::<std::sync::Arc<[Entry]>>(a) } quorate_protocols::zab::Write::Truncate { 0: a } => { is::<Index>(a) } quorate_protocols::zab::Write::Restore { 0: a } => { is::<quorate_protocols::zab::Snapshot>(a) } quorate_protocols::zab::Write::Compact { 0: a } => { is::<quorate_protocols::zab::Snapshot>(a) } } }
 fn _1509() where quorate_protocols::zab::Write: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + std::hash::Hash {}
-fn _1510(a: Zxid) { is::<&Term>(&a.epoch); is::<&u32>(&a.counter) }
+fn _1510(a: Zxid) { _ = Zxid { epoch: any::<Term>(), counter: any::<u32>() } }
 fn _1511() where Zxid: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq + PartialOrd + Ord + std::hash::Hash {}
 fn _1512() where Looking: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq + Eq + std::hash::Hash {}
 fn _1513(a: Vote) { _ = Vote { epoch: any::<Term>(), zxid: any::<Zxid>(), leader: any::<NodeId>() } }
@@ -2514,7 +2514,7 @@ fn _1537(a: &Zab, b: &quorate_protocols::zab::Config) { Zab::invariants(a, b) }
 fn _1538() where quorate_protocols::zab::Server: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + std::hash::Hash {}
 fn _1539() { is::<usize>(quorate_protocols::zab::COMMIT) }
 fn _1540() { is::<usize>(quorate_protocols::zab::DISCOVER) }
-fn _1541(a: quorate_protocols::zab::Flaws) { is::<&bool>(&a.skips_sync); is::<&bool>(&a.acks_before_durable); is::<&bool>(&a.stale_epoch); is::<&bool>(&a.unordered_channels) }
+fn _1541(a: quorate_protocols::zab::Flaws) { _ = quorate_protocols::zab::Flaws { skips_sync: any::<bool>(), acks_before_durable: any::<bool>(), stale_epoch: any::<bool>(), unordered_channels: any::<bool>() } }
 fn _1542() where quorate_protocols::zab::Flaws: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq {}
 fn _1543() { is::<&'static [Flaw]>(quorate_protocols::zab::Flaws::FLAWS) }
 fn _1544(a: &Settings) { is::<quorate_protocols::zab::Flaws>(quorate_protocols::zab::Flaws::of(a)) }
@@ -2553,7 +2553,7 @@ fn _1576() where quorate_protocols::paxos::Prepare: Send + Sync + Clone + std::f
 fn _1577(a: quorate_protocols::paxos::Promise) { _ = quorate_protocols::paxos::Promise { ballot: any::<Ballot>(), accepted: any::<Option<(Ballot, Command)>>() } }
 fn _1578() where quorate_protocols::paxos::Promise: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + std::hash::Hash {}
 fn _1579() { is::<usize>(quorate_protocols::paxos::ACCEPT) }
-fn _1580(a: quorate_protocols::paxos::Flaws) { is::<&bool>(&a.ignores_accepted); is::<&bool>(&a.forgets_promise); is::<&bool>(&a.accepts_below_promise); is::<&bool>(&a.counts_across_ballots); is::<&bool>(&a.reuses_ballot); is::<&bool>(&a.answers_latecomers) }
+fn _1580(a: quorate_protocols::paxos::Flaws) { _ = quorate_protocols::paxos::Flaws { ignores_accepted: any::<bool>(), forgets_promise: any::<bool>(), accepts_below_promise: any::<bool>(), counts_across_ballots: any::<bool>(), reuses_ballot: any::<bool>(), answers_latecomers: any::<bool>() } }
 fn _1581() where quorate_protocols::paxos::Flaws: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq {}
 fn _1582() { is::<&'static [Flaw]>(quorate_protocols::paxos::Flaws::FLAWS) }
 fn _1583(a: &Settings) { is::<quorate_protocols::paxos::Flaws>(quorate_protocols::paxos::Flaws::of(a)) }
@@ -2572,7 +2572,7 @@ fn _1595() { is::<&'static [TimerWord]>(quorate_protocols::paxos::Timer::WORDS) 
 fn _1596(a: quorate_protocols::paxos::Why) { match a { quorate_protocols::paxos::Why::WantToPropose { value: a } => { is::<Value>(a) } quorate_protocols::paxos::Why::ReadByProposing {  } => {} quorate_protocols::paxos::Why::WaitForOutcome { value: a } => { is::<Option<Value>>(a) } quorate_protocols::paxos::Why::ProposeToLearn {  } => {} quorate_protocols::paxos::Why::Redirect { to: a } => { is::<Option<NodeId>>(a) } quorate_protocols::paxos::Why::AnswerDecided { value: a } => { is::<Option<Value>>(a) } quorate_protocols::paxos::Why::StartBallot { ballot: a } => { is::<Ballot>(a) } quorate_protocols::paxos::Why::CountPromise { from: a, ballot: b } => { is::<NodeId>(a); is::<Ballot>(b) } quorate_protocols::paxos::Why::CountReport { from: a, ballot: b, earlier: c, value: d } => { is::<NodeId>(a); is::<Ballot>(b); is::<Ballot>(c); is::<Option<Value>>(d) } quorate_protocols::paxos::Why::ProposeOwn { ballot: a, value: b } => { is::<Ballot>(a); is::<Option<Value>>(b) } quorate_protocols::paxos::Why::ProposeBlindly { ballot: a, value: b } => { is::<Ballot>(a); is::<Option<Value>>(b) } quorate_protocols::paxos::Why::AdoptEarlier { ballot: a, earlier: b, value: c } => { is::<Ballot>(a); is::<Ballot>(b); is::<Option<Value>>(c) } quorate_protocols::paxos::Why::NothingToPropose { ballot: a } => { is::<Ballot>(a) } quorate_protocols::paxos::Why::AskForLatecomers { ballot: a, late: b } => { is::<Ballot>(a); is::<u32>(b) } quorate_protocols::paxos::Why::AnswerLatecomers { ballot: a, late: b } => { is::<Ballot>(a); is::<u32>(b) } quorate_protocols::paxos::Why::ForgetBallots {  } => {} quorate_protocols::paxos::Why::CountOwn { from: a, ballot: b } => { is::<NodeId>(a); is::<Ballot>(b) } quorate_protocols::paxos::Why::Chosen { ballot: a, value: b } => { is::<Ballot>(a); is::<Option<Value>>(b) } quorate_protocols::paxos::Why::CountNack { from: a, ballot: b, promised: c } => { is::<NodeId>(a); is::<Ballot>(b); is::<Ballot>(c) } quorate_protocols::paxos::Why::BackOff { ballot: a, promised: b, lost: c } => { is::<Ballot>(a); is::<Ballot>(b); is::<u32>(c) } quorate_protocols::paxos::Why::TryAgain { heard: a } => { is::<Ballot>(a) } quorate_protocols::paxos::Why::NoQuorumPromised { ballot: a } => { is::<Ballot>(a) } quorate_protocols::paxos::Why::NoQuorumAccepted { ballot: a } => { is::<Ballot>(a) } quorate_protocols::paxos::Why::Stop { value: a } => { is::<Option<Value>>(a) } quorate_protocols::paxos::Why::Promise { ballot: a } => { is::<Ballot>(a) } quorate_protocols::paxos::Why::PromiseReporting { ballot: a, earlier: b, value: c } => { is::<Ballot>(a); is::<Ballot>(b); is::<Option<Value>>(c) } quorate_protocols::paxos::Why::PromiseAgain { ballot: a } => { is::<Ballot>(a) } quorate_protocols::paxos::Why::RefusePrepare { ballot: a, promised: b } => { is::<Ballot>(a); is::<Ballot>(b) } quorate_protocols::paxos::Why::Accept { ballot: a, value: b } => { is::<Ballot>(a); is::<Option<Value>>(b) } quorate_protocols::paxos::Why::AcceptAgain { ballot: a, value: b } => { is::<Ballot>(a); is::<Option<Value>>(b) } quorate_protocols::paxos::Why::RefuseAccept { ballot: a, promised: b, value: c } => { is::<Ballot>(a); is::<Ballot>(b); is::<Option<Value>>(c) } quorate_protocols::paxos::Why::AcceptBelowPromise { ballot: a, promised: b, value: c } => { is::<Ballot>(a); is::<Ballot>(b); is::<Option<Value>>(c) } quorate_protocols::paxos::Why::Start {  } => {} quorate_protocols::paxos::Why::Restart { promised: a, value: b } => { is::<Ballot>(a); is::<Option<Value>>(b) } quorate_protocols::paxos::Why::ForgetPromise {  } => {} quorate_protocols::paxos::Why::CountAccepted { from: a, ballot: b, value: c } => { is::<NodeId>(a); is::<Ballot>(b); is::<Option<Value>>(c) } quorate_protocols::paxos::Why::LearnChosen { ballot: a, value: b } => { is::<Ballot>(a); is::<Option<Value>>(b) } quorate_protocols::paxos::Why::CountAcross { from: a, ballot: b, other: c } => { is::<NodeId>(a); is::<Ballot>(b); is::<Ballot>(c) } quorate_protocols::paxos::Why::KnownAlready { from: a, value: b } => { is::<NodeId>(a); is::<Option<Value>>(b) } quorate_protocols::paxos::Why::AskAcceptors {  } => {} quorate_protocols::paxos::Why::TellLearner { to: a, ballot: b, value: c } => { is::<NodeId>(a); is::<Ballot>(b); is::<Option<Value>>(c) } quorate_protocols::paxos::Why::NothingAccepted { to: a } => { is::<NodeId>(a) } quorate_protocols::paxos::Why::IgnoredPromise { from: a, ballot: b } => { is::<NodeId>(a); is::<Ballot>(b) } quorate_protocols::paxos::Why::IgnoredAccepted { from: a, ballot: b } => { is::<NodeId>(a); is::<Ballot>(b) } quorate_protocols::paxos::Why::IgnoredNack { from: a, ballot: b } => { is::<NodeId>(a); is::<Ballot>(b) } quorate_protocols::paxos::Why::IgnoredRetry {  } => {} quorate_protocols::paxos::Why::IgnoredLearn {  } => {} quorate_protocols::paxos::Why::IgnoredRequest {  } => {} } }
 fn _1597() where quorate_protocols::paxos::Why: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
 fn _1598() { is::<&'static [RuleWord]>(quorate_protocols::paxos::Why::WORDS) }
-fn _1599(a: quorate_protocols::paxos::Durable) { is::<&Ballot>(&a.promised); is::<&Option<(Ballot, Command)>>(&a.accepted); is::<&u32>(&a.round) }
+fn _1599(a: quorate_protocols::paxos::Durable) { _ = quorate_protocols::paxos::Durable { promised: any::<Ballot>(), accepted: any::<Option<(Ballot, Command)>>(), round: any::<u32>() } }
 fn _1600() where quorate_protocols::paxos::Durable: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq + Eq + std::hash::Hash + Durable {}
 fn _1601(a: quorate_protocols::paxos::Write) { match a { quorate_protocols::paxos::Write::Promised { 0: a } => { is::<Ballot>(a) } quorate_protocols::paxos::Write::Accepted { 0: a, 1: b } => { is::<Ballot>(a); is::<Command>(b) } quorate_protocols::paxos::Write::Round { 0: a } => { is::<u32>(a) } } }
 fn _1602() where quorate_protocols::paxos::Write: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
@@ -2593,10 +2593,10 @@ fn _1616(a: quorate_protocols::caspaxos::Prepare) { _ = quorate_protocols::caspa
 fn _1617() where quorate_protocols::caspaxos::Prepare: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + std::hash::Hash {}
 fn _1618(a: quorate_protocols::caspaxos::Promise) { _ = quorate_protocols::caspaxos::Promise { key: any::<Key>(), ballot: any::<Ballot>(), accepted: any::<quorate_protocols::caspaxos::State>() } }
 fn _1619() where quorate_protocols::caspaxos::Promise: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + std::hash::Hash {}
-fn _1620(a: quorate_protocols::caspaxos::State) { is::<&Ballot>(&a.ballot); is::<&Ballot>(&a.from); is::<&RequestId>(&a.by); is::<&RequestId>(&a.before); is::<&Option<Value>>(&a.value) }
+fn _1620(a: quorate_protocols::caspaxos::State) { _ = quorate_protocols::caspaxos::State { ballot: any::<Ballot>(), from: any::<Ballot>(), by: any::<RequestId>(), before: any::<RequestId>(), value: any::<Option<Value>>() } }
 fn _1621() where quorate_protocols::caspaxos::State: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq + PartialOrd + Ord + std::hash::Hash {}
 fn _1622() { is::<usize>(quorate_protocols::caspaxos::ACCEPT) }
-fn _1623(a: quorate_protocols::caspaxos::Flaws) { is::<&bool>(&a.takes_first) }
+fn _1623(a: quorate_protocols::caspaxos::Flaws) { _ = quorate_protocols::caspaxos::Flaws { takes_first: any::<bool>() } }
 fn _1624() where quorate_protocols::caspaxos::Flaws: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq {}
 fn _1625() { is::<&'static [Flaw]>(quorate_protocols::caspaxos::Flaws::FLAWS) }
 fn _1626(a: &Settings) { is::<quorate_protocols::caspaxos::Flaws>(quorate_protocols::caspaxos::Flaws::of(a)) }
@@ -2615,9 +2615,9 @@ fn _1638() { is::<&'static [TimerWord]>(quorate_protocols::caspaxos::Timer::WORD
 fn _1639(a: quorate_protocols::caspaxos::Why) { match a { quorate_protocols::caspaxos::Why::Start {  } => {} quorate_protocols::caspaxos::Why::Restart { registers: a, round: b } => { is::<u32>(a); is::<u32>(b) } quorate_protocols::caspaxos::Why::WaitsAlready { key: a } => { is::<Key>(a) } quorate_protocols::caspaxos::Why::Queue { key: a, ahead: b } => { is::<Key>(a); is::<u32>(b) } quorate_protocols::caspaxos::Why::SkipPrepare { key: a, ballot: b } => { is::<Key>(a); is::<Ballot>(b) } quorate_protocols::caspaxos::Why::StartBallot { key: a, ballot: b } => { is::<Key>(a); is::<Ballot>(b) } quorate_protocols::caspaxos::Why::CountPromise { from: a, ballot: b, earlier: c, value: d } => { is::<NodeId>(a); is::<Ballot>(b); is::<Ballot>(c); is::<Option<Value>>(d) } quorate_protocols::caspaxos::Why::Change { ballot: a, old: b, earlier: c, value: d } => { is::<Ballot>(a); is::<Option<Value>>(b); is::<Ballot>(c); is::<Option<Value>>(d) } quorate_protocols::caspaxos::Why::ChangeFirst { key: a, ballot: b, earlier: c, value: d } => { is::<Key>(a); is::<Ballot>(b); is::<Ballot>(c); is::<Option<Value>>(d) } quorate_protocols::caspaxos::Why::Identity { key: a, ballot: b, earlier: c, value: d } => { is::<Key>(a); is::<Ballot>(b); is::<Ballot>(c); is::<Option<Value>>(d) } quorate_protocols::caspaxos::Why::ChangeDiffers { key: a, ballot: b, value: c } => { is::<Key>(a); is::<Ballot>(b); is::<Option<Value>>(c) } quorate_protocols::caspaxos::Why::TookEffect { key: a, sent: b, value: c } => { is::<Key>(a); is::<Ballot>(b); is::<Option<Value>>(c) } quorate_protocols::caspaxos::Why::CannotTell { key: a, earlier: b, value: c } => { is::<Key>(a); is::<Ballot>(b); is::<Option<Value>>(c) } quorate_protocols::caspaxos::Why::CountAccepted { key: a, from: b, ballot: c } => { is::<Key>(a); is::<NodeId>(b); is::<Ballot>(c) } quorate_protocols::caspaxos::Why::Chosen { key: a, ballot: b, value: c } => { is::<Key>(a); is::<Ballot>(b); is::<Option<Value>>(c) } quorate_protocols::caspaxos::Why::ReadAlong { key: a, ballot: b, value: c } => { is::<Key>(a); is::<Ballot>(b); is::<Option<Value>>(c) } quorate_protocols::caspaxos::Why::CountNack { key: a, from: b, ballot: c, promised: d } => { is::<Key>(a); is::<NodeId>(b); is::<Ballot>(c); is::<Ballot>(d) } quorate_protocols::caspaxos::Why::BackOff { key: a, ballot: b, promised: c, lost: d } => { is::<Key>(a); is::<Ballot>(b); is::<Ballot>(c); is::<u32>(d) } quorate_protocols::caspaxos::Why::TryAgain { key: a, heard: b } => { is::<Key>(a); is::<Ballot>(b) } quorate_protocols::caspaxos::Why::StillWaits { key: a } => { is::<Key>(a) } quorate_protocols::caspaxos::Why::AskAgain { key: a, ballot: b, silent: c } => { is::<Key>(a); is::<Ballot>(b); is::<u32>(c) } quorate_protocols::caspaxos::Why::NoQuorumPromised { key: a, ballot: b } => { is::<Key>(a); is::<Ballot>(b) } quorate_protocols::caspaxos::Why::NoQuorumAccepted { key: a, ballot: b } => { is::<Key>(a); is::<Ballot>(b) } quorate_protocols::caspaxos::Why::Promise { key: a, ballot: b, earlier: c, value: d } => { is::<Key>(a); is::<Ballot>(b); is::<Ballot>(c); is::<Option<Value>>(d) } quorate_protocols::caspaxos::Why::PromiseAgain { key: a, ballot: b } => { is::<Key>(a); is::<Ballot>(b) } quorate_protocols::caspaxos::Why::RefusePrepare { key: a, ballot: b, promised: c } => { is::<Key>(a); is::<Ballot>(b); is::<Ballot>(c) } quorate_protocols::caspaxos::Why::LatePrepare { key: a, ballot: b } => { is::<Key>(a); is::<Ballot>(b) } quorate_protocols::caspaxos::Why::Accept { key: a, ballot: b, value: c, next: d } => { is::<Key>(a); is::<Ballot>(b); is::<Option<Value>>(c); is::<Ballot>(d) } quorate_protocols::caspaxos::Why::AcceptAgain { key: a, ballot: b, value: c } => { is::<Key>(a); is::<Ballot>(b); is::<Option<Value>>(c) } quorate_protocols::caspaxos::Why::RefuseAccept { key: a, ballot: b, promised: c, value: d } => { is::<Key>(a); is::<Ballot>(b); is::<Ballot>(c); is::<Option<Value>>(d) } quorate_protocols::caspaxos::Why::IgnoredPromise { key: a, from: b, ballot: c } => { is::<Key>(a); is::<NodeId>(b); is::<Ballot>(c) } quorate_protocols::caspaxos::Why::LateAccepted { key: a, from: b, ballot: c } => { is::<Key>(a); is::<NodeId>(b); is::<Ballot>(c) } quorate_protocols::caspaxos::Why::IgnoredNack { key: a, from: b, ballot: c } => { is::<Key>(a); is::<NodeId>(b); is::<Ballot>(c) } quorate_protocols::caspaxos::Why::IgnoredRetry {  } => {} quorate_protocols::caspaxos::Why::IgnoredRequest {  } => {} } }
 fn _1640() where quorate_protocols::caspaxos::Why: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
 fn _1641() { is::<&'static [RuleWord]>(quorate_protocols::caspaxos::Why::WORDS) }
-fn _1642(a: quorate_protocols::caspaxos::Durable) { is::<&u32>(&a.round); is::<&std::collections::BTreeMap<Key, Register>>(&a.registers); is::<&Key>(&a.last) }
+fn _1642(a: quorate_protocols::caspaxos::Durable) { _ = quorate_protocols::caspaxos::Durable { round: any::<u32>(), registers: any::<std::collections::BTreeMap<Key, Register>>(), last: any::<Key>() } }
 fn _1643() where quorate_protocols::caspaxos::Durable: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq + Eq + std::hash::Hash + Durable {}
-fn _1644(a: Register) { is::<&Ballot>(&a.promised); is::<&quorate_protocols::caspaxos::State>(&a.accepted) }
+fn _1644(a: Register) { _ = Register { promised: any::<Ballot>(), accepted: any::<quorate_protocols::caspaxos::State>() } }
 fn _1645() where Register: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq + std::hash::Hash {}
 fn _1646(a: quorate_protocols::caspaxos::Write) { match a { quorate_protocols::caspaxos::Write::Promised { 0: a, 1: b } => { is::<Key>(a); is::<Ballot>(b) } quorate_protocols::caspaxos::Write::Accepted { 0: a, 1: b, 2: c } => { is::<Key>(a); is::<quorate_protocols::caspaxos::State>(b); is::<Ballot>(c) } quorate_protocols::caspaxos::Write::Round { 0: a } => { is::<u32>(a) } } }
 fn _1647() where quorate_protocols::caspaxos::Write: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
@@ -2634,9 +2634,9 @@ fn _1657(a: Store) { _ = Store { request: any::<RequestId>(), key: any::<Key>(),
 fn _1658() where Store: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + std::hash::Hash {}
 fn _1659(a: quorate_protocols::abd::Stored) { _ = quorate_protocols::abd::Stored { request: any::<RequestId>(), key: any::<Key>(), tag: any::<Ballot>() } }
 fn _1660() where quorate_protocols::abd::Stored: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + std::hash::Hash {}
-fn _1661(a: Tagged) { is::<&Ballot>(&a.tag); is::<&RequestId>(&a.by); is::<&Option<Value>>(&a.value) }
+fn _1661(a: Tagged) { _ = Tagged { tag: any::<Ballot>(), by: any::<RequestId>(), value: any::<Option<Value>>() } }
 fn _1662() where Tagged: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq + PartialOrd + Ord + std::hash::Hash {}
-fn _1663(a: quorate_protocols::abd::Flaws) { is::<&bool>(&a.no_write_back); is::<&bool>(&a.trusts_own_tag) }
+fn _1663(a: quorate_protocols::abd::Flaws) { _ = quorate_protocols::abd::Flaws { no_write_back: any::<bool>(), trusts_own_tag: any::<bool>() } }
 fn _1664() where quorate_protocols::abd::Flaws: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq {}
 fn _1665() { is::<&'static [Flaw]>(quorate_protocols::abd::Flaws::FLAWS) }
 fn _1666(a: &Settings) { is::<quorate_protocols::abd::Flaws>(quorate_protocols::abd::Flaws::of(a)) }
@@ -2656,7 +2656,7 @@ fn _1679() { is::<usize>(quorate_protocols::abd::WRITE) }
 fn _1680(a: quorate_protocols::abd::Why) { match a { quorate_protocols::abd::Why::Start {  } => {} quorate_protocols::abd::Why::Restart { registers: a } => { is::<u32>(a) } quorate_protocols::abd::Why::UnderWay { key: a } => { is::<Key>(a) } quorate_protocols::abd::Why::AskBeforeWriting { key: a, value: b } => { is::<Key>(a); is::<Value>(b) } quorate_protocols::abd::Why::AskToRead { key: a } => { is::<Key>(a) } quorate_protocols::abd::Why::WriteAlone { key: a, tag: b, value: c } => { is::<Key>(a); is::<Ballot>(b); is::<Value>(c) } quorate_protocols::abd::Why::WriteUnasked { key: a, tag: b, value: c } => { is::<Key>(a); is::<Ballot>(b); is::<Value>(c) } quorate_protocols::abd::Why::NotTheWriter { key: a, writer: b } => { is::<Key>(a); is::<Option<NodeId>>(b) } quorate_protocols::abd::Why::CountAnswer { key: a, from: b, tag: c, value: d } => { is::<Key>(a); is::<NodeId>(b); is::<Ballot>(c); is::<Option<Value>>(d) } quorate_protocols::abd::Why::WriteNewer { key: a, newest: b, tag: c, value: d } => { is::<Key>(a); is::<Ballot>(b); is::<Ballot>(c); is::<Value>(d) } quorate_protocols::abd::Why::WriteBack { key: a, tag: b, value: c } => { is::<Key>(a); is::<Ballot>(b); is::<Option<Value>>(c) } quorate_protocols::abd::Why::ReadAgreed { key: a, tag: b, value: c } => { is::<Key>(a); is::<Ballot>(b); is::<Option<Value>>(c) } quorate_protocols::abd::Why::ReadBlindly { key: a, tag: b, value: c } => { is::<Key>(a); is::<Ballot>(b); is::<Option<Value>>(c) } quorate_protocols::abd::Why::TellWhatIsHeld { key: a, to: b, tag: c, value: d } => { is::<Key>(a); is::<NodeId>(b); is::<Ballot>(c); is::<Option<Value>>(d) } quorate_protocols::abd::Why::Store { key: a, tag: b, value: c } => { is::<Key>(a); is::<Ballot>(b); is::<Option<Value>>(c) } quorate_protocols::abd::Why::StoredAlready { key: a, tag: b, value: c } => { is::<Key>(a); is::<Ballot>(b); is::<Option<Value>>(c) } quorate_protocols::abd::Why::HasNewer { key: a, tag: b, own: c, value: d } => { is::<Key>(a); is::<Ballot>(b); is::<Ballot>(c); is::<Option<Value>>(d) } quorate_protocols::abd::Why::CountStored { key: a, from: b, tag: c } => { is::<Key>(a); is::<NodeId>(b); is::<Ballot>(c) } quorate_protocols::abd::Why::Written { key: a, tag: b, value: c } => { is::<Key>(a); is::<Ballot>(b); is::<Value>(c) } quorate_protocols::abd::Why::Read { key: a, tag: b, value: c } => { is::<Key>(a); is::<Ballot>(b); is::<Option<Value>>(c) } quorate_protocols::abd::Why::AskAgain { operations: a } => { is::<u32>(a) } quorate_protocols::abd::Why::LateAnswer { key: a, from: b, tag: c } => { is::<Key>(a); is::<NodeId>(b); is::<Ballot>(c) } quorate_protocols::abd::Why::LateStored { key: a, from: b, tag: c } => { is::<Key>(a); is::<NodeId>(b); is::<Ballot>(c) } quorate_protocols::abd::Why::IgnoredResend {  } => {} quorate_protocols::abd::Why::IgnoredRequest {  } => {} } }
 fn _1681() where quorate_protocols::abd::Why: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
 fn _1682() { is::<&'static [RuleWord]>(quorate_protocols::abd::Why::WORDS) }
-fn _1683(a: quorate_protocols::abd::Durable) { is::<&std::collections::BTreeMap<Key, Tagged>>(&a.registers); is::<&Key>(&a.last); is::<&u32>(&a.number) }
+fn _1683(a: quorate_protocols::abd::Durable) { _ = quorate_protocols::abd::Durable { registers: any::<std::collections::BTreeMap<Key, Tagged>>(), last: any::<Key>(), number: any::<u32>() } }
 fn _1684() where quorate_protocols::abd::Durable: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq + Eq + std::hash::Hash + Durable {}
 fn _1685(a: quorate_protocols::abd::Write) { match a { quorate_protocols::abd::Write::Held { 0: a, 1: b } => { is::<Key>(a); is::<Tagged>(b) } quorate_protocols::abd::Write::Number { 0: a } => { is::<u32>(a) } } }
 fn _1686() where quorate_protocols::abd::Write: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
@@ -2699,7 +2699,7 @@ fn _1722(a: Conflicts) { match a { Conflicts::Siblings => {} Conflicts::LastWrit
 fn _1723() where Conflicts: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + std::hash::Hash + Settable {}
 fn _1724() { is::<SettingKind>(Conflicts::KIND) }
 fn _1725(a: Conflicts) { is::<Text>(Conflicts::name(a)) }
-fn _1726(a: quorate_protocols::versions::Flaws) { is::<&bool>(&a.forgets_count); is::<&bool>(&a.repair_replaces) }
+fn _1726(a: quorate_protocols::versions::Flaws) { _ = quorate_protocols::versions::Flaws { forgets_count: any::<bool>(), repair_replaces: any::<bool>() } }
 fn _1727() where quorate_protocols::versions::Flaws: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq {}
 fn _1728() { is::<&'static [Flaw]>(quorate_protocols::versions::Flaws::FLAWS) }
 fn _1729(a: &Settings) { is::<quorate_protocols::versions::Flaws>(quorate_protocols::versions::Flaws::of(a)) }
@@ -2719,7 +2719,7 @@ fn _1742() { is::<usize>(quorate_protocols::versions::WRITE) }
 fn _1743(a: quorate_protocols::versions::Why) { match a { quorate_protocols::versions::Why::Start {  } => {} quorate_protocols::versions::Why::Restart { kept: a, held: b } => { is::<u32>(a); is::<u32>(b) } quorate_protocols::versions::Why::CoordinateRead { key: a, needed: b } => { is::<Key>(a); is::<Weight>(b) } quorate_protocols::versions::Why::CoordinateWrite { version: a, key: b, value: c, needed: d } => { is::<Ballot>(a); is::<Key>(b); is::<Value>(c); is::<Weight>(d) } quorate_protocols::versions::Why::WriteBlind { version: a, key: b, value: c, needed: d } => { is::<Ballot>(a); is::<Key>(b); is::<Value>(c); is::<Weight>(d) } quorate_protocols::versions::Why::WriteAgain { version: a, key: b, value: c, needed: d } => { is::<Ballot>(a); is::<Key>(b); is::<Value>(c); is::<Weight>(d) } quorate_protocols::versions::Why::DoneAlready { key: a, value: b } => { is::<Key>(a); is::<Value>(b) } quorate_protocols::versions::Why::UnderWay { key: a } => { is::<Key>(a) } quorate_protocols::versions::Why::TellVersions { key: a, to: b, count: c } => { is::<Key>(a); is::<NodeId>(b); is::<u32>(c) } quorate_protocols::versions::Why::TellHeld { key: a, to: b, owner: c, count: d } => { is::<Key>(a); is::<NodeId>(b); is::<NodeId>(c); is::<u32>(d) } quorate_protocols::versions::Why::Keep { version: a, key: b, value: c, from: d } => { is::<Ballot>(a); is::<Key>(b); is::<Value>(c); is::<NodeId>(d) } quorate_protocols::versions::Why::Replace { version: a, key: b, value: c, replaced: d } => { is::<Ballot>(a); is::<Key>(b); is::<Value>(c); is::<u32>(d) } quorate_protocols::versions::Why::Conflict { version: a, key: b, value: c, other: d } => { is::<Ballot>(a); is::<Key>(b); is::<Value>(c); is::<Ballot>(d) } quorate_protocols::versions::Why::Overrule { winner: a, loser: b, key: c } => { is::<Ballot>(a); is::<Ballot>(b); is::<Key>(c) } quorate_protocols::versions::Why::KnownAlready { version: a, key: b } => { is::<Ballot>(a); is::<Key>(b) } quorate_protocols::versions::Why::Old { version: a, key: b, newer: c } => { is::<Ballot>(a); is::<Key>(b); is::<Ballot>(c) } quorate_protocols::versions::Why::CountStored { from: a, version: b, weight: c, needed: d } => { is::<NodeId>(a); is::<Ballot>(b); is::<Weight>(c); is::<Weight>(d) } quorate_protocols::versions::Why::CountHeld { from: a, owner: b, weight: c, needed: d } => { is::<NodeId>(a); is::<NodeId>(b); is::<Weight>(c); is::<Weight>(d) } quorate_protocols::versions::Why::Written { version: a, key: b, value: c, weight: d } => { is::<Ballot>(a); is::<Key>(b); is::<Value>(c); is::<Weight>(d) } quorate_protocols::versions::Why::CountFound { from: a, count: b, weight: c, needed: d } => { is::<NodeId>(a); is::<u32>(b); is::<Weight>(c); is::<Weight>(d) } quorate_protocols::versions::Why::ReadNothing { key: a, weight: b } => { is::<Key>(a); is::<Weight>(b) } quorate_protocols::versions::Why::ReadOne { key: a, value: b, version: c, weight: d } => { is::<Key>(a); is::<Value>(b); is::<Ballot>(c); is::<Weight>(d) } quorate_protocols::versions::Why::ReadSiblings { key: a, first: b, second: c, count: d } => { is::<Key>(a); is::<Value>(b); is::<Value>(c); is::<u32>(d) } quorate_protocols::versions::Why::Repair { keeper: a, version: b, key: c } => { is::<NodeId>(a); is::<Ballot>(b); is::<Key>(c) } quorate_protocols::versions::Why::RepairReplaces { version: a, key: b, value: c } => { is::<Ballot>(a); is::<Key>(b); is::<Value>(c) } quorate_protocols::versions::Why::AskAgain { key: a, keeper: b } => { is::<Key>(a); is::<Option<NodeId>>(b) } quorate_protocols::versions::Why::AskStandIn { stand_in: a, owner: b, key: c } => { is::<NodeId>(a); is::<NodeId>(b); is::<Key>(c) } quorate_protocols::versions::Why::LeaveOut { key: a, keeper: b } => { is::<Key>(a); is::<Option<NodeId>>(b) } quorate_protocols::versions::Why::GiveUp { key: a } => { is::<Key>(a) } quorate_protocols::versions::Why::HoldFor { version: a, key: b, owner: c } => { is::<Ballot>(a); is::<Key>(b); is::<NodeId>(c) } quorate_protocols::versions::Why::HandOff { count: a, owner: b } => { is::<u32>(a); is::<NodeId>(b) } quorate_protocols::versions::Why::HandedOver { version: a, key: b, owner: c } => { is::<Ballot>(a); is::<Key>(b); is::<NodeId>(c) } quorate_protocols::versions::Why::Compare { to: a, keys: b } => { is::<NodeId>(a); is::<u32>(b) } quorate_protocols::versions::Why::Same { from: a } => { is::<NodeId>(a) } quorate_protocols::versions::Why::Differ { from: a, keys: b, key: c } => { is::<NodeId>(a); is::<u32>(b); is::<Key>(c) } quorate_protocols::versions::Why::IgnoredAnswer { from: a, key: b } => { is::<NodeId>(a); is::<Key>(b) } quorate_protocols::versions::Why::NotMine { from: a, key: b } => { is::<NodeId>(a); is::<Key>(b) } quorate_protocols::versions::Why::NothingOpen {  } => {} quorate_protocols::versions::Why::NothingHeld {  } => {} quorate_protocols::versions::Why::NobodyToCompare {  } => {} quorate_protocols::versions::Why::StillWaits { key: a } => { is::<Key>(a) } quorate_protocols::versions::Why::IgnoredRequest {  } => {} quorate_protocols::versions::Why::NobodyCounts { key: a } => { is::<Key>(a) } quorate_protocols::versions::Why::TellNames { key: a, to: b, count: c } => { is::<Key>(a); is::<NodeId>(b); is::<u32>(c) } quorate_protocols::versions::Why::CountNames { from: a, key: b, weight: c, needed: d } => { is::<NodeId>(a); is::<Key>(b); is::<Weight>(c); is::<Weight>(d) } quorate_protocols::versions::Why::FoundCurrent { key: a, weight: b } => { is::<Key>(a); is::<Weight>(b) } } }
 fn _1744() where quorate_protocols::versions::Why: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
 fn _1745() { is::<&'static [RuleWord]>(quorate_protocols::versions::Why::WORDS) }
-fn _1746(a: quorate_protocols::versions::Durable) { is::<&std::collections::BTreeMap<Key, u32>>(&a.issued); is::<&Vec<Version>>(&a.copies); is::<&Vec<(NodeId, Version)>>(&a.held); is::<&u32>(&a.overruled) }
+fn _1746(a: quorate_protocols::versions::Durable) { _ = quorate_protocols::versions::Durable { issued: any::<std::collections::BTreeMap<Key, u32>>(), copies: any::<Vec<Version>>(), held: any::<Vec<(NodeId, Version)>>(), overruled: any::<u32>() } }
 fn _1747() where quorate_protocols::versions::Durable: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq + Eq + std::hash::Hash + Durable {}
 fn _1748(a: quorate_protocols::versions::Write) { match a { quorate_protocols::versions::Write::Issued { 0: a, 1: b } => { is::<Key>(a); is::<u32>(b) } quorate_protocols::versions::Write::Keep { version: a, by_clock: b, overruled: c } => { is::<Version>(a); is::<bool>(b); is::<bool>(c) } quorate_protocols::versions::Write::Replace { 0: a } => { is::<Version>(a) } quorate_protocols::versions::Write::Hold { 0: a, 1: b } => { is::<NodeId>(a); is::<Version>(b) } quorate_protocols::versions::Write::HandedOver { 0: a, 1: b, 2: c } => { is::<NodeId>(a); is::<Key>(b); is::<Ballot>(c) } } }
 fn _1749() where quorate_protocols::versions::Write: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq {}
@@ -2758,7 +2758,7 @@ fn _1781() { is::<&'static [TimerWord]>(quorate_protocols::primary_backup::Timer
 fn _1782(a: quorate_protocols::primary_backup::Why) { match a { quorate_protocols::primary_backup::Why::Start { last: a, epoch: b } => { is::<Index>(a); is::<Ballot>(b) } quorate_protocols::primary_backup::Why::TakeOver { epoch: a, last: b } => { is::<Ballot>(a); is::<Index>(b) } quorate_protocols::primary_backup::Why::Follow { leader: a, epoch: b } => { is::<NodeId>(a); is::<Ballot>(b) } quorate_protocols::primary_backup::Why::StepDown { leader: a, epoch: b } => { is::<NodeId>(a); is::<Ballot>(b) } quorate_protocols::primary_backup::Why::AnswerAtOnce { index: a, value: b } => { is::<Index>(a); is::<Option<Value>>(b) } quorate_protocols::primary_backup::Why::WaitForBackups { index: a, value: b } => { is::<Index>(a); is::<Option<Value>>(b) } quorate_protocols::primary_backup::Why::AnswerHeld { index: a, weight: b } => { is::<Index>(a); is::<Weight>(b) } quorate_protocols::primary_backup::Why::AnswerAlone { index: a } => { is::<Index>(a) } quorate_protocols::primary_backup::Why::WaitsAlready {  } => {} quorate_protocols::primary_backup::Why::AnswerAgain {  } => {} quorate_protocols::primary_backup::Why::Read { value: a } => { is::<Option<Value>>(a) } quorate_protocols::primary_backup::Why::Redirect { to: a } => { is::<Option<NodeId>>(a) } quorate_protocols::primary_backup::Why::Append { first: a, count: b, leader: c } => { is::<Index>(a); is::<u32>(b); is::<NodeId>(c) } quorate_protocols::primary_backup::Why::HasAll { from: a, upto: b } => { is::<NodeId>(a); is::<Index>(b) } quorate_protocols::primary_backup::Why::Discard { from: a, until: b, leader: c } => { is::<Index>(a); is::<Index>(b); is::<NodeId>(c) } quorate_protocols::primary_backup::Why::LacksBefore { prev: a, own: b, next: c } => { is::<Index>(a); is::<Index>(b); is::<Index>(c) } quorate_protocols::primary_backup::Why::CountShipped { from: a, upto: b } => { is::<NodeId>(a); is::<Index>(b) } quorate_protocols::primary_backup::Why::ShipFrom { to: a, next: b } => { is::<NodeId>(a); is::<Index>(b) } quorate_protocols::primary_backup::Why::Heartbeat { everywhere: a } => { is::<Index>(a) } quorate_protocols::primary_backup::Why::TellDeposed { to: a, epoch: b, own: c } => { is::<NodeId>(a); is::<Ballot>(b); is::<Ballot>(c) } quorate_protocols::primary_backup::Why::KnowsEpoch { from: a, epoch: b } => { is::<NodeId>(a); is::<Ballot>(b) } quorate_protocols::primary_backup::Why::Late { from: a, epoch: b } => { is::<NodeId>(a); is::<Ballot>(b) } quorate_protocols::primary_backup::Why::IgnoredTimer {  } => {} quorate_protocols::primary_backup::Why::IgnoredRequest {  } => {} } }
 fn _1783() where quorate_protocols::primary_backup::Why: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
 fn _1784() { is::<&'static [RuleWord]>(quorate_protocols::primary_backup::Why::WORDS) }
-fn _1785(a: quorate_protocols::primary_backup::Durable) { is::<&Ballot>(&a.epoch); is::<&Log>(&a.log); is::<&u32>(&a.earlier) }
+fn _1785(a: quorate_protocols::primary_backup::Durable) { _ = quorate_protocols::primary_backup::Durable { epoch: any::<Ballot>(), log: any::<Log>(), earlier: any::<u32>() } }
 fn _1786() where quorate_protocols::primary_backup::Durable: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq + Eq + std::hash::Hash + Durable {}
 fn _1787(a: quorate_protocols::primary_backup::Write) { match a { quorate_protocols::primary_backup::Write::Epoch { 0: a } => { is::<Ballot>(a) } quorate_protocols::primary_backup::Write::Append { 0: a } => { is::<Vec<Entry>>(a) } quorate_protocols::primary_backup::Write::Truncate { 0: a } => { is::<Index>(a) } } }
 fn _1788() where quorate_protocols::primary_backup::Write: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq {}
@@ -2778,7 +2778,7 @@ const fn _1801(a: &Motions) { is::<Option<(Ballot, Command)>>(Motions::last_carr
 fn _1802(a: &Motions) { is::<_>(Motions::backwards(a)) }
 fn _1803(a: &Motions) { is::<usize>(Motions::weight(a)) }
 fn _1804() { is::<usize>(quorate_protocols::vote::DECIDE) }
-fn _1805(a: quorate_protocols::vote::Flaws) { is::<&bool>(&a.counts_heads); is::<&bool>(&a.counts_twice) }
+fn _1805(a: quorate_protocols::vote::Flaws) { _ = quorate_protocols::vote::Flaws { counts_heads: any::<bool>(), counts_twice: any::<bool>() } }
 fn _1806() where quorate_protocols::vote::Flaws: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq {}
 fn _1807() { is::<&'static [Flaw]>(quorate_protocols::vote::Flaws::FLAWS) }
 fn _1808(a: &Settings) { is::<quorate_protocols::vote::Flaws>(quorate_protocols::vote::Flaws::of(a)) }
@@ -2809,7 +2809,7 @@ fn _1832(a: quorate_protocols::vote::Inquire) { _ = quorate_protocols::vote::Inq
 fn _1833() where quorate_protocols::vote::Inquire: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + std::hash::Hash {}
 fn _1834(a: quorate_protocols::vote::Record) { _ = quorate_protocols::vote::Record { command: any::<Command>(), vote: any::<Option<bool>>(), carried: any::<Option<bool>>() } }
 fn _1835() where quorate_protocols::vote::Record: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + std::hash::Hash {}
-fn _1836(a: quorate_protocols::vote::Durable) { is::<&u32>(&a.round); is::<&Option<(Ballot, Command)>>(&a.open); is::<&Motions>(&a.motions); is::<&Option<(Ballot, Command)>>(&a.voted) }
+fn _1836(a: quorate_protocols::vote::Durable) { _ = quorate_protocols::vote::Durable { round: any::<u32>(), open: any::<Option<(Ballot, Command)>>(), motions: any::<Motions>(), voted: any::<Option<(Ballot, Command)>>() } }
 fn _1837() where quorate_protocols::vote::Durable: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq + Eq + std::hash::Hash + Durable {}
 fn _1838(a: quorate_protocols::vote::Write) { match a { quorate_protocols::vote::Write::Opened { 0: a, 1: b } => { is::<Ballot>(a); is::<Command>(b) } quorate_protocols::vote::Write::Voted { 0: a, 1: b, 2: c } => { is::<Ballot>(a); is::<Command>(b); is::<bool>(c) } quorate_protocols::vote::Write::Decided { 0: a, 1: b, 2: c } => { is::<Ballot>(a); is::<Command>(b); is::<bool>(c) } } }
 fn _1839() where quorate_protocols::vote::Write: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
@@ -2822,7 +2822,7 @@ fn _1845(a: &quorate_protocols::commit::Config) { is::<Cost>(quorate_protocols::
 fn _1846(a: Cost) { _ = Cost { delays: any::<u32>(), messages: any::<u32>(), writes: any::<u32>() } }
 fn _1847() where Cost: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
 fn _1848(a: &str, b: &Setup<'_>) { is::<Option<quorate_protocols::commit::Config>>(quorate_protocols::commit::config(a, b)) }
-fn _1849(a: quorate_protocols::commit::Durable) { is::<&u32>(&a.era); is::<&u32>(&a.life); is::<&u32>(&a.round); is::<&Vec<Stored>>(&a.stored); is::<&Vec<Transaction>>(&a.prepared); is::<&Outcomes>(&a.outcomes); is::<&quorate_lab::machines::Sessions>(&a.done); is::<&quorate_lab::machines::Sessions>(&a.refused); is::<&Vec<(Ballot, Deal)>>(&a.commits); is::<&Vec<Poll>>(&a.polls) }
+fn _1849(a: quorate_protocols::commit::Durable) { _ = quorate_protocols::commit::Durable { era: any::<u32>(), life: any::<u32>(), round: any::<u32>(), stored: any::<Vec<Stored>>(), prepared: any::<Vec<Transaction>>(), outcomes: any::<Outcomes>(), done: any::<quorate_lab::machines::Sessions>(), refused: any::<quorate_lab::machines::Sessions>(), commits: any::<Vec<(Ballot, Deal)>>(), polls: any::<Vec<Poll>>() } }
 fn _1850() where quorate_protocols::commit::Durable: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq + Eq + std::hash::Hash + Durable {}
 fn _1851(a: &quorate_protocols::commit::Durable, b: Key) { is::<Option<&Transaction>>(quorate_protocols::commit::Durable::holder(a, b)) }
 fn _1852(a: &quorate_protocols::commit::Durable, b: Ballot) { is::<Option<&Transaction>>(quorate_protocols::commit::Durable::in_doubt(a, b)) }
@@ -2885,7 +2885,7 @@ fn _1908() where quorate_protocols::replicated_commit::Prepare: Send + Sync + Cl
 fn _1909(a: quorate_protocols::replicated_commit::Vote) { _ = quorate_protocols::replicated_commit::Vote { term: any::<Term>(), tx: any::<Ballot>(), yes: any::<bool>() } }
 fn _1910() where quorate_protocols::replicated_commit::Vote: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + std::hash::Hash {}
 fn _1911() where ReplicatedCommit: Send + Sync + Listed + Clone + std::fmt::Debug + PartialEq + Eq + std::hash::Hash + Protocol {}
-fn _1912(a: quorate_protocols::replicated_commit::Flaws) { is::<&bool>(&a.votes_unreplicated); is::<&bool>(&a.decides_unreplicated) }
+fn _1912(a: quorate_protocols::replicated_commit::Flaws) { _ = quorate_protocols::replicated_commit::Flaws { votes_unreplicated: any::<bool>(), decides_unreplicated: any::<bool>() } }
 fn _1913() where quorate_protocols::replicated_commit::Flaws: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq {}
 fn _1914() { is::<&'static [Flaw]>(quorate_protocols::replicated_commit::Flaws::FLAWS) }
 fn _1915(a: &Settings) { is::<quorate_protocols::replicated_commit::Flaws>(quorate_protocols::replicated_commit::Flaws::of(a)) }
@@ -2906,7 +2906,7 @@ fn _1929() { is::<&'static [RuleWord]>(quorate_protocols::replicated_commit::Why
 fn _1930() { is::<PropertyWord>(quorate_protocols::lock_service::properties::TOKENS_RISE) }
 fn _1931() where TokensRise: Send + Sync + Clone + std::fmt::Debug + Default + std::hash::Hash + Property {}
 fn _1932() { is::<TokensRise>(TokensRise::new()) }
-fn _1933(a: quorate_protocols::lock_service::Durable) { is::<&quorate_protocols::raft::Durable>(&a.raft); is::<&Disk>(&a.own) }
+fn _1933(a: quorate_protocols::lock_service::Durable) { _ = quorate_protocols::lock_service::Durable { raft: any::<quorate_protocols::raft::Durable>(), own: any::<Disk>() } }
 fn _1934() where quorate_protocols::lock_service::Durable: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq + Eq + std::hash::Hash + Durable {}
 fn _1935(a: quorate_protocols::lock_service::Message) { match a { quorate_protocols::lock_service::Message::Lock { 0: a } => { is::<quorate_protocols::locking::messages::Message>(a) } quorate_protocols::lock_service::Message::Raft { 0: a } => { is::<quorate_protocols::raft::Message>(a) } } }
 fn _1936() where quorate_protocols::lock_service::Message: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + std::hash::Hash + Message {}
@@ -2916,7 +2916,7 @@ fn _1939(a: quorate_protocols::lock_service::Write) { match a { quorate_protocol
 fn _1940() where quorate_protocols::lock_service::Write: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq {}
 fn _1941() where quorate_protocols::lock_service::Config: Send + Sync + Clone + std::fmt::Debug {}
 fn _1942() where LockService: Send + Sync + Listed + Clone + std::fmt::Debug + PartialEq + Eq + std::hash::Hash + Locking + Protocol {}
-fn _1943(a: quorate_protocols::lock_service::Flaws) { is::<&bool>(&a.no_fencing); is::<&bool>(&a.careless_release); is::<&bool>(&a.same_token); is::<&bool>(&a.no_margin) }
+fn _1943(a: quorate_protocols::lock_service::Flaws) { _ = quorate_protocols::lock_service::Flaws { no_fencing: any::<bool>(), careless_release: any::<bool>(), same_token: any::<bool>(), no_margin: any::<bool>() } }
 fn _1944() where quorate_protocols::lock_service::Flaws: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq {}
 fn _1945() { is::<&'static [Flaw]>(quorate_protocols::lock_service::Flaws::FLAWS) }
 fn _1946(a: &Settings) { is::<quorate_protocols::lock_service::Flaws>(quorate_protocols::lock_service::Flaws::of(a)) }
@@ -2932,7 +2932,7 @@ fn _1955() where MajorityLock: Send + Sync + Listed + Clone + std::fmt::Debug + 
 fn _1956(a: quorate_protocols::majority_lock::Write) { match a { quorate_protocols::majority_lock::Write::Own { 0: a } => { is::<Put>(a) } quorate_protocols::majority_lock::Write::Grant { 0: a, 1: b } => { is::<Key>(a); is::<_>(b) } } }
 fn _1957() where quorate_protocols::majority_lock::Write: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
 fn _1958() { is::<usize>(quorate_protocols::majority_lock::ACQUIRE) }
-fn _1959(a: quorate_protocols::majority_lock::Flaws) { is::<&bool>(&a.careless_release); is::<&bool>(&a.late_writes); is::<&bool>(&a.no_margin) }
+fn _1959(a: quorate_protocols::majority_lock::Flaws) { _ = quorate_protocols::majority_lock::Flaws { careless_release: any::<bool>(), late_writes: any::<bool>(), no_margin: any::<bool>() } }
 fn _1960() where quorate_protocols::majority_lock::Flaws: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq {}
 fn _1961() { is::<&'static [Flaw]>(quorate_protocols::majority_lock::Flaws::FLAWS) }
 fn _1962(a: &Settings) { is::<quorate_protocols::majority_lock::Flaws>(quorate_protocols::majority_lock::Flaws::of(a)) }
@@ -2968,7 +2968,7 @@ fn _1991() where Shape: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq
 fn _1992(a: Share) { _ = Share { over: any::<i64>(), under: any::<i64>() } }
 fn _1993() where Share: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
 fn _1994(a: Share, b: i64) { is::<i64>(Share::of(a, b)) }
-fn _1995(a: quorate_protocols::average::Flaws) { is::<&bool>(&a.own_degree) }
+fn _1995(a: quorate_protocols::average::Flaws) { _ = quorate_protocols::average::Flaws { own_degree: any::<bool>() } }
 fn _1996() where quorate_protocols::average::Flaws: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq {}
 fn _1997() { is::<&'static [Flaw]>(quorate_protocols::average::Flaws::FLAWS) }
 fn _1998(a: &Settings) { is::<quorate_protocols::average::Flaws>(quorate_protocols::average::Flaws::of(a)) }
@@ -3038,7 +3038,7 @@ fn _2061() { is::<&[(&str, &str)]>(quorate::cli::www::FILES) }
 fn _2062() { is::<u8>(quorate::cli::BAD_INPUT) }
 fn _2063() { is::<clap::Command>(quorate::cli::command()) }
 fn _2064(a: &clap::ArgMatches) { is::<std::process::ExitCode>(quorate::cli::execute(a)) }
-fn _2065(a: Bucket) { is::<&u32>(&a.answered); is::<&u32>(&a.refused); is::<&u32>(&a.stale); is::<&u32>(&a.lost) }
+fn _2065(a: Bucket) { _ = Bucket { answered: any::<u32>(), refused: any::<u32>(), stale: any::<u32>(), lost: any::<u32>() } }
 fn _2066() where Bucket: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq {}
 fn _2067(a: quorate::compare::Deed) { match a { quorate::compare::Deed::Answered => {} quorate::compare::Deed::Refused => {} quorate::compare::Deed::Stale => {} quorate::compare::Deed::Lost => {} } }
 fn _2068() where quorate::compare::Deed: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + PartialOrd + Ord {}
@@ -3047,7 +3047,7 @@ fn _2070() where Deeds: Send + Sync + Clone + std::fmt::Debug + Default {}
 fn _2071(a: &dyn Cluster) { is::<Deeds>(Deeds::of(a)) }
 fn _2072(a: &Deeds, b: Time) { is::<Bucket>(Deeds::until(a, b)) }
 fn _2073(a: &Deeds, b: Span, c: Time) { is::<Vec<Bucket>>(Deeds::buckets(a, b, c)) }
-fn _2074(a: quorate::compare::Figures) { is::<&u32>(&a.asked); is::<&u32>(&a.answered); is::<&u32>(&a.refused); is::<&u32>(&a.open); is::<&u32>(&a.stale); is::<&Option<u32>>(&a.lost); is::<&u32>(&a.messages); is::<&u32>(&a.dropped); is::<&u32>(&a.with_clients); is::<&u64>(&a.bytes); is::<&Option<u32>>(&a.in_a_row); is::<&Option<u64>>(&a.median_us); is::<&Option<u64>>(&a.p95_us); is::<&u64>(&a.unavailable_us); is::<&Vec<String>>(&a.violations); is::<&bool>(&a.cut_short) }
+fn _2074(a: quorate::compare::Figures) { _ = quorate::compare::Figures { asked: any::<u32>(), answered: any::<u32>(), refused: any::<u32>(), open: any::<u32>(), stale: any::<u32>(), lost: any::<Option<u32>>(), messages: any::<u32>(), dropped: any::<u32>(), with_clients: any::<u32>(), bytes: any::<u64>(), in_a_row: any::<Option<u32>>(), median_us: any::<Option<u64>>(), p95_us: any::<Option<u64>>(), unavailable_us: any::<u64>(), violations: any::<Vec<String>>(), cut_short: any::<bool>() } }
 fn _2075() where quorate::compare::Figures: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq + Eq + serde::Serialize {}
 fn _2076(a: &dyn Cluster) { is::<quorate::compare::Figures>(quorate::compare::Figures::of(a)) }
 fn _2077() { is::<u64>(quorate::compare::HEADER_BYTES) }
@@ -3125,7 +3125,7 @@ fn _2148(a: &Picture, b: &Scenario, c: &mut dyn Cluster, d: Time, e: Time) { is:
 fn _2149(a: Seen<'static>) { _ = Seen { scenario: any::<&Scenario>(), run: any::<&dyn Cluster>(), frame: any::<&Frame>(), stop: any::<Option<Stop>>(), won: any::<Option<TallyRing>>() } }
 fn _2150(a: Show) { match a { Show::Watch => {} Show::Stage => {} Show::Lanes => {} Show::Both => {} } }
 fn _2151() where Show: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
-fn _2152(a: quorate::draw::Shape) { is::<&&'static str>(&a.tag); is::<&String>(&a.class); is::<&Vec<(&'static str, String)>>(&a.attributes); is::<&String>(&a.text); is::<&Vec<quorate::draw::Shape>>(&a.inside) }
+fn _2152(a: quorate::draw::Shape) { _ = quorate::draw::Shape { tag: any::<&'static str>(), class: any::<String>(), attributes: any::<Vec<(&'static str, String)>>(), text: any::<String>(), inside: any::<Vec<quorate::draw::Shape>>() } }
 fn _2153() where quorate::draw::Shape: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq {}
 fn _2154(a: &'static str, b: impl Into<String>) { is::<quorate::draw::Shape>(quorate::draw::Shape::new(a, b)) }
 fn _2155(a: impl Into<String>, b: Vec<quorate::draw::Shape>) { is::<quorate::draw::Shape>(quorate::draw::Shape::group(a, b)) }
@@ -3162,7 +3162,7 @@ fn _2185(a: &quorate::history::History, b: &Checked, c: Lang) { is::<Option<Stri
 fn _2186(a: &[u8], b: Option<Format>, c: Option<Model>) { is::<Result<quorate::history::History, BadHistory>>(quorate::history::read(a, b, c)) }
 fn _2187(a: Beside) { _ = Beside { entry: any::<&'static quorate_protocols::catalogue::Entry>(), thresholds: any::<Vec<u32>>(), quorums: any::<Option<quorate::scenario::Quorums>>(), settings: any::<Settings>(), timers_by_hand: any::<bool>(), changes: any::<Vec<Change>>(), interventions: any::<Vec<Intervention>>(), claims: any::<Vec<Claim>>(), fork: any::<Option<Fork>>() } }
 fn _2188() where Beside: Send + Sync + Clone + std::fmt::Debug + PartialEq {}
-fn _2189(a: Fork) { is::<&String>(&a.name); is::<&Vec<u8>>(&a.weights); is::<&Vec<Planned>>(&a.faults) }
+fn _2189(a: Fork) { _ = Fork { name: any::<String>(), weights: any::<Vec<u8>>(), faults: any::<Vec<Planned>>() } }
 fn _2190() where Fork: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq {}
 fn _2191() where Census: Send + Sync + std::fmt::Debug {}
 fn _2192(a: &[Claim], b: &dyn Cluster) { is::<Census>(Census::new(a, b)) }
@@ -3252,10 +3252,10 @@ fn _2275(a: quorate::scenario::Measure) { match a { quorate::scenario::Measure::
 fn _2276() where quorate::scenario::Measure: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + std::fmt::Display {}
 fn _2277(a: &str) { is::<Option<quorate::scenario::Measure>>(quorate::scenario::Measure::parse(a)) }
 const fn _2278(a: quorate::scenario::Measure) { is::<bool>(quorate::scenario::Measure::is_share(a)) }
-fn _2279(a: Series) { is::<&serde_json::Map<String, serde_json::Value>>(&a.vary); is::<&Vec<serde_json::Map<String, serde_json::Value>>>(&a.cases); is::<&serde_json::Map<String, serde_json::Value>>(&a.draw); is::<&u64>(&a.seeds); is::<&Option<Claim>>(&a.from); is::<&Option<Claim>>(&a.to); is::<&Vec<&'static str>>(&a.uncounted); is::<&Vec<Vec<(quorate::scenario::Measure, f64)>>>(&a.published) }
+fn _2279(a: Series) { _ = Series { vary: any::<serde_json::Map<String, serde_json::Value>>(), cases: any::<Vec<serde_json::Map<String, serde_json::Value>>>(), draw: any::<serde_json::Map<String, serde_json::Value>>(), seeds: any::<u64>(), from: any::<Option<Claim>>(), to: any::<Option<Claim>>(), uncounted: any::<Vec<&'static str>>(), published: any::<Vec<Vec<(quorate::scenario::Measure, f64)>>>() } }
 fn _2280() where Series: Send + Sync + Clone + std::fmt::Debug + PartialEq + Default {}
 fn _2281(a: &Series, b: usize, c: usize) { is::<bool>(Series::fits(a, b, c)) }
-fn _2282(a: Beat) { is::<&Option<Cue>>(&a.cue); is::<&Words>(&a.say); is::<&Words>(&a.more); is::<&NodeSet>(&a.show); is::<&NodeSet>(&a.heard); is::<&Task>(&a.task) }
+fn _2282(a: Beat) { _ = Beat { cue: any::<Option<Cue>>(), say: any::<Words>(), more: any::<Words>(), show: any::<NodeSet>(), heard: any::<NodeSet>(), task: any::<Task>() } }
 fn _2283() where Beat: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq {}
 fn _2284(a: &Beat) { is::<bool>(Beat::is_draft(a)) }
 fn _2285(a: &str, b: &Scenario) { is::<Result<Beat, quorate::scenario::Refusal>>(Beat::from_json(a, b)) }
@@ -3283,7 +3283,7 @@ fn _2306() where Task: Send + Sync + Clone + std::fmt::Debug + Default + Partial
 fn _2307(a: quorate::scenario::Told) { _ = quorate::scenario::Told { at: any::<Time>(), event: any::<u32>() } }
 fn _2308() where quorate::scenario::Told: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
 fn _2309(a: &[Beat], b: Time, c: &dyn Cluster) { is::<Vec<Option<quorate::scenario::Told>>>(quorate::scenario::told(a, b, c)) }
-fn _2310(a: Words) { is::<&String>(&a.en); is::<&String>(&a.zh) }
+fn _2310(a: Words) { _ = Words { en: any::<String>(), zh: any::<String>() } }
 fn _2311() where Words: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + Default + serde::Serialize + Said + From<Text> {}
 fn _2312(a: impl FnMut(Lang) -> String) { is::<Words>(Words::each(a)) }
 const fn _2313(a: &Words, b: Lang) { is::<&String>(Words::own(a, b)) }
@@ -3391,7 +3391,7 @@ fn _2414(a: quorate::search::Found) { _ = quorate::search::Found { schedule: any
 fn _2415() where quorate::search::Found: Send + Sync + Clone + std::fmt::Debug + PartialEq {}
 fn _2416(a: &quorate::search::Found) { is::<quorate::search::Found>(quorate::search::Found::retold(a)) }
 fn _2417(a: &quorate::search::Found, b: Lang) { is::<String>(quorate::search::Found::sentence(a, b)) }
-fn _2418(a: Options) { is::<&u64>(&a.seed); is::<&quorate::search::Shard>(&a.shard); is::<&Option<u64>>(&a.schedules); is::<&Option<&'static str>>(&a.property); is::<&bool>(&a.promised_only) }
+fn _2418(a: Options) { _ = Options { seed: any::<u64>(), shard: any::<quorate::search::Shard>(), schedules: any::<Option<u64>>(), property: any::<Option<&'static str>>(), promised_only: any::<bool>() } }
 fn _2419() where Options: Send + Sync + Clone + std::fmt::Debug + Default {}
 fn _2420(a: Search) { match a { Search::Running => {} Search::Found => {} Search::Exhausted => {} } }
 fn _2421() where Search: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
@@ -3452,7 +3452,7 @@ fn _2475(a: Selection) { match a { Selection::Nothing => {} Selection::Node { 0:
 fn _2476() where Selection: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + Default {}
 const fn _2477(a: Selection) { is::<Option<usize>>(Selection::fault(a)) }
 fn _2478(a: &Scenario, b: &Scenario) { is::<Scenario>(quorate::session::titled(a, b)) }
-fn _2479(a: Changed) { is::<&bool>(&a.moment); is::<&bool>(&a.run); is::<&bool>(&a.progress) }
+fn _2479(a: Changed) { _ = Changed { moment: any::<bool>(), run: any::<bool>(), progress: any::<bool>() } }
 fn _2480() where Changed: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + Default {}
 const fn _2481(a: Changed) { is::<bool>(Changed::any(a)) }
 fn _2482(a: &Session, b: quorate::session::Step, c: Lang) { is::<(usize, Beat)>(Session::new_step(a, b, c)) }
@@ -3539,7 +3539,7 @@ fn _2562(a: Bar) { _ = Bar { process: any::<String>(), row: any::<u16>(), label:
 fn _2563() where Bar: Send + Sync + Clone + std::fmt::Debug + PartialEq + serde::Serialize {}
 fn _2564(a: CheckOrder) { _ = CheckOrder { text: any::<String>(), format: any::<Option<String>>(), model: any::<Option<String>>() } }
 fn _2565() where CheckOrder: Send + Sync + Clone + std::fmt::Debug + PartialEq + serde::Serialize {}
-fn _2566(a: CheckReport) { is::<&quorate::task::Answer>(&a.answer); is::<&String>(&a.format); is::<&Words>(&a.model); is::<&u32>(&a.operations); is::<&u32>(&a.keys); is::<&u64>(&a.configurations); is::<&Words>(&a.sentence); is::<&Vec<Bar>>(&a.bars); is::<&u32>(&a.hidden) }
+fn _2566(a: CheckReport) { _ = CheckReport { answer: any::<quorate::task::Answer>(), format: any::<String>(), model: any::<Words>(), operations: any::<u32>(), keys: any::<u32>(), configurations: any::<u64>(), sentence: any::<Words>(), bars: any::<Vec<Bar>>(), hidden: any::<u32>() } }
 fn _2567() where CheckReport: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq + serde::Serialize {}
 const fn _2568(a: &CheckReport) { is::<bool>(CheckReport::is_good(a)) }
 fn _2569(a: &str) { is::<bool>(quorate::task::is_history(a)) }
@@ -3568,7 +3568,7 @@ fn _2591(a: FindReport) { _ = FindReport { stage: any::<quorate::task::Stage>(),
 fn _2592() where FindReport: Send + Sync + Clone + std::fmt::Debug + PartialEq + serde::Serialize {}
 fn _2593(a: quorate::task::Found) { _ = quorate::task::Found { document: any::<String>(), property: any::<String>(), name: any::<Words>(), sentence: any::<Words>(), quorums: any::<Option<[String; 2]>>(), at_us: any::<u64>(), schedule: any::<u64>(), first: any::<Size>(), size: any::<Size>() } }
 fn _2594() where quorate::task::Found: Send + Sync + Clone + std::fmt::Debug + PartialEq + serde::Serialize {}
-fn _2595(a: Size) { is::<&u32>(&a.events); is::<&u16>(&a.nodes); is::<&u16>(&a.faults); is::<&u32>(&a.commands); is::<&u64>(&a.length_us) }
+fn _2595(a: Size) { _ = Size { events: any::<u32>(), nodes: any::<u16>(), faults: any::<u16>(), commands: any::<u32>(), length_us: any::<u64>() } }
 fn _2596() where Size: Send + Sync + Clone + Copy + std::fmt::Debug + Default + PartialEq + Eq + serde::Serialize {}
 fn _2597(a: quorate::task::Stage) { match a { quorate::task::Stage::Searching => {} quorate::task::Stage::Shrinking => {} quorate::task::Stage::Over => {} } }
 fn _2598() where quorate::task::Stage: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + serde::Serialize {}
@@ -3596,7 +3596,7 @@ fn _2619(a: quorate::task::Cost) { _ = quorate::task::Cost { load: any::<Option<
 fn _2620() where quorate::task::Cost: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + serde::Serialize {}
 fn _2621(a: SystemsOrder) { _ = SystemsOrder { document: any::<String>() } }
 fn _2622() where SystemsOrder: Send + Sync + Clone + std::fmt::Debug + PartialEq + serde::Serialize {}
-fn _2623(a: SystemsReport) { is::<&Vec<quorate::task::Cost>>(&a.costs) }
+fn _2623(a: SystemsReport) { _ = SystemsReport { costs: any::<Vec<quorate::task::Cost>>() } }
 fn _2624() where SystemsReport: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq + serde::Serialize {}
 fn _2625(a: &Scenario) { is::<Vec<quorate_lab::quorum::System>>(quorate::task::systems(a)) }
 fn _2626(a: quorate::task::Fate) { _ = quorate::task::Fate { outcome: any::<quorate::sweep::Outcome>(), wait_us: any::<u64>(), usual_us: any::<u64>() } }
@@ -3610,7 +3610,7 @@ fn _2633(a: Varied, b: &Scenario, c: u64) { is::<Option<Scenario>>(Varied::with(
 fn _2634(a: WhatIfOrder) { _ = WhatIfOrder { document: any::<String>(), varied: any::<Varied>(), values: any::<Vec<u64>>() } }
 fn _2635() where WhatIfOrder: Send + Sync + Clone + std::fmt::Debug + PartialEq + serde::Serialize {}
 fn _2636(a: &Scenario, b: Varied, c: Vec<u64>) { is::<Option<WhatIfOrder>>(WhatIfOrder::new(a, b, c)) }
-fn _2637(a: WhatIfReport) { is::<&Vec<Option<quorate::task::Fate>>>(&a.fates) }
+fn _2637(a: WhatIfReport) { _ = WhatIfReport { fates: any::<Vec<Option<quorate::task::Fate>>>() } }
 fn _2638() where WhatIfReport: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq + serde::Serialize {}
 fn _2639(a: &[(u64, quorate::task::Fate)]) { is::<Vec<(u64, u64, quorate::task::Tone)>>(quorate::task::stretches(a)) }
 fn _2640(a: &[(u64, quorate::task::Fate)]) { is::<Vec<(u64, quorate::task::Tone)>>(quorate::task::tones(a)) }
@@ -3624,7 +3624,7 @@ fn _2647() where quorate::task::Said: Send + Sync + Clone + std::fmt::Debug + Pa
 fn _2648(a: &Order) { is::<quorate::task::Task>(quorate::task::Task::new(a)) }
 fn _2649(a: &mut quorate::task::Task) { is::<bool>(quorate::task::Task::advance(a)) }
 fn _2650(a: &quorate::task::Task) { is::<quorate::task::Report>(quorate::task::Task::report(a)) }
-fn _2651(a: quorate::tell::Reader) { is::<&Lang>(&a.lang); is::<&f64>(&a.pace); is::<&bool>(&a.answers) }
+fn _2651(a: quorate::tell::Reader) { _ = quorate::tell::Reader { lang: any::<Lang>(), pace: any::<f64>(), answers: any::<bool>() } }
 fn _2652() where quorate::tell::Reader: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Default {}
 fn _2653(a: &dyn Cluster, b: &Stop) { is::<Time>(quorate::tell::approach(a, b)) }
 fn _2654(a: Time, b: Time) { is::<f64>(quorate::tell::hurry(a, b)) }
@@ -3684,7 +3684,7 @@ fn _2707(a: Outcome, b: Lang) { is::<String>(quorate::view::answer(a, b)) }
 fn _2708(a: &[Operation], b: Time, c: Lang) { is::<Vec<Asker>>(quorate::view::askers(a, b, c)) }
 fn _2709(a: quorate::view::Place) { _ = quorate::view::Place { x: any::<f64>(), y: any::<f64>(), anchor: any::<&'static str>(), line: any::<f64>() } }
 fn _2710() where quorate::view::Place: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq {}
-fn _2711(a: Caption) { is::<&String>(&a.text); is::<&String>(&a.small); is::<&Option<String>>(&a.alert); is::<&Mood>(&a.mood) }
+fn _2711(a: Caption) { _ = Caption { text: any::<String>(), small: any::<String>(), alert: any::<Option<String>>(), mood: any::<Mood>() } }
 fn _2712() where Caption: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + Default {}
 fn _2713(a: Mood) { match a { Mood::Telling => {} Mood::Gathering => {} Mood::Broken => {} } }
 fn _2714() where Mood: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq + Default {}
@@ -3716,7 +3716,7 @@ fn _2739() where Gist: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq + 
 fn _2740(a: &dyn Cluster) { is::<Option<Gist>>(Gist::of(a)) }
 fn _2741(a: &Gist, b: &Gist, c: Lang) { is::<String>(Gist::since(a, b, c)) }
 fn _2742(a: &Gist, b: &Gist, c: [&str; 2], d: Lang) { is::<String>(Gist::told(a, b, c, d)) }
-fn _2743(a: quorate::view::Held) { is::<&Vec<HeldCell>>(&a.cells); is::<&bool>(&a.differs) }
+fn _2743(a: quorate::view::Held) { _ = quorate::view::Held { cells: any::<Vec<HeldCell>>(), differs: any::<bool>() } }
 fn _2744() where quorate::view::Held: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq + Eq {}
 fn _2745(a: HeldCell) { _ = HeldCell { value: any::<String>(), version: any::<Option<String>>(), state: any::<CellState>() } }
 fn _2746() where HeldCell: Send + Sync + Clone + std::fmt::Debug + PartialEq + Eq {}
@@ -3743,7 +3743,7 @@ fn _2766(a: Stretch) { _ = Stretch { from: any::<Time>(), until: any::<Time>(), 
 fn _2767() where Stretch: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
 fn _2768() { is::<u8>(quorate::view::HUES) }
 const fn _2769(a: ArgKind, b: u32) { is::<u8>(quorate::view::hue(a, b)) }
-fn _2770(a: Known) { is::<&Vec<u32>>(&a.order); is::<&Vec<Option<u64>>>(&a.points); is::<&Vec<u32>>(&a.unordered); is::<&Option<(u32, Time)>>(&a.stuck) }
+fn _2770(a: Known) { _ = Known { order: any::<Vec<u32>>(), points: any::<Vec<Option<u64>>>(), unordered: any::<Vec<u32>>(), stuck: any::<Option<(u32, Time)>>() } }
 fn _2771() where Known: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq {}
 fn _2772() where Ordering: Send + Sync {}
 fn _2773(a: Model, b: &History, c: Time) { is::<Ordering>(Ordering::new(a, b, c)) }
@@ -3782,14 +3782,14 @@ fn _2805(a: Tick) { _ = Tick { x: any::<f64>(), label: any::<String>() } }
 fn _2806() where Tick: Send + Sync + Clone + std::fmt::Debug + PartialEq {}
 fn _2807(a: LevelLine) { _ = LevelLine { node: any::<NodeId>(), points: any::<Vec<(Time, i64)>>() } }
 fn _2808() where LevelLine: Send + Sync + Clone + std::fmt::Debug + PartialEq {}
-fn _2809(a: Levels) { is::<&Vec<LevelLine>>(&a.lines); is::<&i64>(&a.least); is::<&i64>(&a.most) }
+fn _2809(a: Levels) { _ = Levels { lines: any::<Vec<LevelLine>>(), least: any::<i64>(), most: any::<i64>() } }
 fn _2810() where Levels: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq {}
 fn _2811(a: &Trace, b: usize) { is::<Levels>(Levels::of(a, b)) }
 fn _2812(a: usize) { is::<Levels>(Levels::new(a)) }
 fn _2813(a: &mut Levels, b: &Trace, c: std::ops::Range<usize>) { Levels::read(a, b, c) }
 fn _2814(a: &mut Levels) { Levels::finish(a) }
 fn _2815(a: &Levels, b: &LevelLine, c: Time, d: f64, e: f64) { is::<String>(Levels::path(a, b, c, d, e)) }
-fn _2816(a: Explained<'static>) { is::<&&[u32]>(&a.order); is::<&&[Option<u64>]>(&a.points); is::<&Option<(u32, Time)>>(&a.stuck) }
+fn _2816(a: Explained<'static>) { _ = Explained { order: any::<&[u32]>(), points: any::<&[Option<u64>]>(), stuck: any::<Option<(u32, Time)>>() } }
 fn _2817() where Explained<'static>: Send + Sync + Clone + Copy + std::fmt::Debug + Default {}
 fn _2818(a: MemoryCell) { _ = MemoryCell { key: any::<Key>(), value: any::<Option<Value>>(), since: any::<Option<(RequestId, Time)>>(), around: any::<Vec<MemoryOp>>(), left_out: any::<usize>(), broken: any::<bool>() } }
 fn _2819() where MemoryCell: Send + Sync + Clone + std::fmt::Debug + PartialEq {}
@@ -3807,11 +3807,11 @@ fn _2830(a: ClientLane) { _ = ClientLane { client: any::<ClientId>(), first: any
 fn _2831() where ClientLane: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
 fn _2832(a: OperationBar) { _ = OperationBar { place: any::<u32>(), client: any::<ClientId>(), row: any::<u16>(), from: any::<f64>(), until: any::<f64>(), room: any::<f64>(), open: any::<bool>(), point: any::<Option<f64>>(), unordered: any::<bool>(), state: any::<OperationState>(), label: any::<String>(), name: any::<String>() } }
 fn _2833() where OperationBar: Send + Sync + Clone + std::fmt::Debug + PartialEq {}
-fn _2834(a: OperationLanes) { is::<&Time>(&a.from); is::<&Time>(&a.until); is::<&f64>(&a.now); is::<&Vec<ClientLane>>(&a.lanes); is::<&Vec<OperationBar>>(&a.bars); is::<&usize>(&a.left_out) }
+fn _2834(a: OperationLanes) { _ = OperationLanes { from: any::<Time>(), until: any::<Time>(), now: any::<f64>(), lanes: any::<Vec<ClientLane>>(), bars: any::<Vec<OperationBar>>(), left_out: any::<usize>() } }
 fn _2835() where OperationLanes: Send + Sync + Clone + std::fmt::Debug + Default + PartialEq {}
 fn _2836(a: OperationState) { match a { OperationState::Coming => {} OperationState::Waiting => {} OperationState::Done => {} OperationState::Not => {} } }
 fn _2837() where OperationState: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Eq {}
-fn _2838(a: quorate::view::Order<'static>) { is::<&&[Option<u64>]>(&a.points); is::<&&[u32]>(&a.unordered) }
+fn _2838(a: quorate::view::Order<'static>) { _ = quorate::view::Order { points: any::<&[Option<u64>]>(), unordered: any::<&[u32]>() } }
 fn _2839() where quorate::view::Order<'static>: Send + Sync + Clone + Copy + std::fmt::Debug + Default {}
 fn _2840(a: &[Operation], b: (Time, Time), c: Time, d: quorate::view::Order<'_>, e: Lang) { is::<OperationLanes>(quorate::view::operation_lanes(a, b, c, d, e)) }
 fn _2841(a: &[Operation], b: Time, c: Time, d: f64) { is::<(Time, Time)>(quorate::view::operations_window(a, b, c, d)) }
@@ -3824,12 +3824,12 @@ fn _2847() where Curve: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq
 fn _2848(a: &Curve, b: f64) { is::<(f64, f64)>(Curve::at(a, b)) }
 fn _2849(a: &Curve, b: f64, c: f64) { is::<Curve>(Curve::part(a, b, c)) }
 fn _2850() { is::<f64>(quorate::view::FOCUS) }
-fn _2851(a: Inset) { is::<&f64>(&a.top); is::<&f64>(&a.side); is::<&f64>(&a.bottom); is::<&f64>(&a.scale) }
+fn _2851(a: Inset) { _ = Inset { top: any::<f64>(), side: any::<f64>(), bottom: any::<f64>(), scale: any::<f64>() } }
 fn _2852() where Inset: Send + Sync + Clone + Copy + std::fmt::Debug + PartialEq + Default {}
 fn _2853() { is::<usize>(quorate::view::LABELLED_MAX) }
 fn _2854() { is::<usize>(quorate::view::LINKED_MAX) }
 fn _2855() { is::<f64>(quorate::view::NARROW) }
-fn _2856(a: quorate::view::Ring) { is::<&f64>(&a.width); is::<&f64>(&a.height); is::<&(f64, f64)>(&a.middle); is::<&f64>(&a.scale); is::<&bool>(&a.compact); is::<&Vec<Seat>>(&a.seats) }
+fn _2856(a: quorate::view::Ring) { _ = quorate::view::Ring { width: any::<f64>(), height: any::<f64>(), middle: any::<(f64, f64)>(), scale: any::<f64>(), compact: any::<bool>(), seats: any::<Vec<Seat>>() } }
 fn _2857() where quorate::view::Ring: Send + Sync + Clone + std::fmt::Debug + PartialEq + Default {}
 fn _2858(a: f64, b: f64, c: &[u8], d: Inset) { is::<quorate::view::Ring>(quorate::view::Ring::new(a, b, c, d)) }
 fn _2859(a: &quorate::view::Ring, b: bool) { is::<f64>(quorate::view::Ring::letters(a, b)) }
