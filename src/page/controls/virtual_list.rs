@@ -133,18 +133,30 @@ impl VirtualList {
         if let Some(wanted) = wanted.filter(|wanted| *wanted < seen.start || wanted + 1.0 > seen.end) {
             self.axis.scroll(&node, (wanted + 0.5 - (seen.end - seen.start) / 2.0) * item);
         }
-        // A box that is new, or whose list has changed, has moved without an event.
-        self.on_scroll();
+        // A box that is new, or whose list has changed, has moved without an event. It is rendered again only if padding
+        // is in sight: other items change its length a little, which could lead back to these ones for ever.
+        let is_bare = |seen: Range<f64>| {
+            seen.start + 1.0 < self.shown.start as f64
+                || seen.end.min(self.count as f64) > self.shown.end as f64 + 1.0
+        };
+        if self.look() && self.sight().is_some_and(|(_, seen, _)| is_bare(seen)) {
+            self.update.force_update();
+        }
     }
 
     fn on_scroll(&self) {
-        let Some((_, seen, _)) = self.sight() else { return };
+        if self.look() {
+            self.update.force_update();
+        }
+    }
+
+    /// Notes where the box is scrolled to, and returns whether other items belong in the page there.
+    fn look(&self) -> bool {
+        let Some((_, seen, _)) = self.sight() else { return false };
         let middle = f64::midpoint(seen.start, seen.end) as usize;
         let is_away = self.followed.is_some_and(|item| !seen.contains(&(item as f64 + 0.5)));
         self.state.replace_with(|state| State { middle, is_away, ..*state });
         let centre = self.followed.filter(|_| !is_away).unwrap_or(middle);
-        if around(centre, self.shown.len(), self.count) != self.shown {
-            self.update.force_update();
-        }
+        around(centre, self.shown.len(), self.count) != self.shown
     }
 }

@@ -29,6 +29,16 @@ pub(crate) enum Asked {
     Nothing,
 }
 
+/// Whether an element is a list or table that this key scrolls.
+fn scrolls(element: &web_sys::Element, key: &str) -> bool {
+    element.matches(".virtual, .log-scroll, .memory") == Ok(true)
+        && match key {
+            "ArrowLeft" | "ArrowRight" => element.scroll_width() > element.client_width(),
+            "Home" | "End" | "PageUp" | "PageDown" => element.scroll_height() > element.client_height(),
+            _ => false,
+        }
+}
+
 /// Handles a key. `veil` is what a presenter has put over the picture.
 pub(crate) fn pressed(host: &Host, mode: Mode, veil: Veil, event: &KeyboardEvent) -> Asked {
     if event.default_prevented() || event.is_composing() || event.alt_key() {
@@ -57,10 +67,7 @@ pub(crate) fn pressed(host: &Host, mode: Mode, veil: Veil, event: &KeyboardEvent
     if within("input:not([type=checkbox]), textarea, select, [contenteditable], [role=menu]") {
         return Asked::Nothing;
     }
-    // A box that scrolls keeps the keys that scroll it.
-    let is_box =
-        target.as_ref().is_some_and(|target| target.matches(".virtual, .log-scroll, .memory") == Ok(true));
-    if is_box && (key.starts_with("Arrow") || key.starts_with("Page") || key == "Home" || key == "End") {
+    if target.as_ref().is_some_and(|target| scrolls(target, &key)) {
         return Asked::Nothing;
     }
     let steers = within("[role=tab], [role=slider], summary");
