@@ -165,7 +165,7 @@ pub(crate) fn Logs(props: &PanelProps) -> Html {
     html! {
         <div class="logs">
             { list.view("log-scroll", words::LOG_OF_ALL.get(lang), table) }
-            <LogTools host={host.clone()} {lang} found={*found} {on_found} is_hidden={length <= COLUMNS_MIN} />
+            <LogTools host={host.clone()} {lang} found={found.filter(|index| *index <= length)} {on_found} is_hidden={length <= COLUMNS_MIN} />
             <p class="log-why" role="status">{ why.map(|(_, text)| text).unwrap_or_default() }</p>
             <p class="hint log-legend">
                 if empty {

@@ -10,9 +10,8 @@ pub(super) fn listeners(ctx: &Context<App>, host: &Host) -> Vec<Listener> {
     let mut list = Vec::new();
     let Some(window) = dom::window() else { return list };
     let resized = host.clone();
-    list.push(Listener::new(&window, "resize", move |_| {
-        resized.repaint();
-    }));
+    // The panels are rendered too: with other letters, other items of a long list are in sight.
+    list.push(Listener::new(&window, "resize", move |_| resized.refresh()));
     let link = ctx.link().clone();
     list.push(Listener::new(&window, "keydown", move |event| {
         if let Ok(event) = event.dyn_into() {

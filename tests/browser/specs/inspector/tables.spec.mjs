@@ -85,6 +85,15 @@ test("the trace scrolls to both ends, and comes back to the moment on show", asy
   await wheel(page, list, 0, 10_000_000);
   await expect(list.getByRole("button").last()).toHaveText(/^(499\d|5000)\./);
   await expect(list.getByRole("button").last()).toBeInViewport();
+  // Other letters give the lines another height.
+  await wheel(page, list, 0, -20_000);
+  await expect(list.getByRole("button").last()).not.toHaveText(/^(499\d|5000)\./);
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  const hasLineInSight = (box) => {
+    const { left, top, height } = box.getBoundingClientRect();
+    return document.elementFromPoint(left + 30, top + height / 2).closest(".trace-line") !== null;
+  };
+  await expect.poll(() => list.evaluate(hasLineInSight)).toBe(true);
   await inspector(page).getByRole("button", { name: "Back to now" }).click();
   await expect(now).toBeInViewport();
 });
