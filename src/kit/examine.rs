@@ -11,7 +11,7 @@ const CODES_MAX: usize = 255;
 const BITS_MAX: usize = 32;
 
 /// A sentence for each mistake of a registered protocol.
-pub(crate) fn mistakes(entry: &Entry) -> Vec<String> {
+pub(crate) fn mistakes(entry: &'static Entry) -> Vec<String> {
     let mut found = Mistakes::default();
     found.names(entry.spec);
     found.facts(entry.spec);
@@ -19,6 +19,8 @@ pub(crate) fn mistakes(entry: &Entry) -> Vec<String> {
     found.properties(entry);
     // Reading a scenario relies on all of the above.
     if found.0.is_empty() {
+        let plain = scenario::Scenario::plain(entry, scenario::NODES_USUAL);
+        found.0.extend(plain.layout().mistake(entry.spec));
         found.scenarios(entry);
     }
     found.0.iter().map(|mistake| format!("{}: {mistake}", entry.id)).collect()

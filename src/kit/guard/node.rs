@@ -5,6 +5,7 @@
 
 use super::{Defect, Place, attempt, properties};
 use quorate::catalogue::{Details, Listed};
+use quorate::model::picture::{Card, Layout};
 use quorate::model::{
     Cell, Context, Durable, Effect, Effects, Field, Gathering, InForce, Input, Inspection, LocalTime,
     Message, NodeId, NodeSet, Op, Outcome, Protocol, RequestId, RoleWord, Rule, Setup, Spec, Text, TimerKind,
@@ -101,7 +102,7 @@ fn twice<P: Protocol, Before>(
         let is_same = node == twin && first.len() == second.len() && first.iter().zip(second).all(are_same);
         let sound = expect(is_same, DIFFERS)
             .and_then(|()| first.iter().try_for_each(|effect| examine_effect(effect, &mut disk, nodes)))
-            .and_then(|()| examine_state(&node, config, nodes));
+            .and_then(|()| examine_state(&node, config, now, nodes));
         sound.map(|()| ([node, twin], disk))
     })?
     .map_err(|(sentence, detail)| place.defect(sentence, detail))?;
@@ -146,9 +147,10 @@ fn examine_effect<P: Protocol>(effect: &Effect<P>, disk: &mut P::Durable, nodes:
 }
 
 /// Also calls the functions that the picture will call without a guard.
-fn examine_state<P: Protocol>(node: &P, config: &P::Config, nodes: usize) -> Sound {
+fn examine_state<P: Protocol>(node: &P, config: &P::Config, now: LocalTime, nodes: usize) -> Sound {
     node.fields(config, &mut Vec::new());
     node.cells(config, &mut Vec::new());
+    node.card(config, now, &mut Card::default());
     node.in_force();
     if let Some(Gathering { phase, yes, no, .. }) = node.gathering(config) {
         declared(phase, P::SPEC.phases, "phases")?;
@@ -275,6 +277,19 @@ impl<P: Protocol> Protocol for Guarded<P> {
     fn cells(&self, config: &Config<P>, out: &mut Vec<Cell>) {
         if let Some((node, config)) = self.with(config) {
             node.cells(config, out);
+        }
+    }
+
+    fn layout(config: &Config<P>) -> Layout {
+        let own = config.own.as_ref().ok();
+        own.and_then(|own| attempt(Place::Code("Protocol::layout"), || P::layout(own)).ok())
+            .unwrap_or_default()
+    }
+
+    fn card(&self, config: &Config<P>, now: LocalTime, card: &mut Card) {
+        // It may fail at a time at which the node took no step.
+        if let Some((node, config)) = self.with(config) {
+            _ = attempt(Place::Code("Protocol::card"), || node.card(config, now, card));
         }
     }
 

@@ -1,7 +1,7 @@
 //! Agreement: all nodes decide the same command in each slot, for ever.
 
 use super::Property;
-use super::lack::apart;
+use super::lack::{apart, gathered, of_this_run};
 use crate::model::{Arg, Command, Entry, Inspection, NodeId, NodeSet, PropertyWord, Witness};
 use crate::quorum::Phase;
 use crate::sim::{Nodes, Step};
@@ -70,7 +70,15 @@ impl Property for Agreement {
             if first == *command {
                 return None;
             }
-            let quorums = self.meet.and_then(|(a, b)| apart(nodes, (a, step.node), (b, by)));
+            let quorums = self.meet.and_then(|(a, b)| {
+                of_this_run(nodes, apart(nodes, (a, step.node), (b, by)), |all| {
+                    // The quorum that let the later epoch begin, and the one that decided the slot in the earlier one.
+                    let deciding = || all.iter().filter(|quorum| quorum.phase == b && quorum.covers(*slot));
+                    let earlier = deciding().min_by_key(|quorum| quorum.epoch)?;
+                    let later = deciding().rfind(|quorum| quorum.epoch > earlier.epoch)?;
+                    Some((gathered(all, a, later.by, later.epoch)?, earlier))
+                })
+            });
             let mut args = vec![
                 ("one", Arg::from(by)),
                 ("other", Arg::from(step.node)),

@@ -57,6 +57,10 @@ impl ChosenStable {
         // The nodes that did not accept the first value could promise the second ballot without reporting it.
         let apart = NodeSet::full(nodes.count()).minus(one);
         let missed = nodes.rule().is_quorum(self.prepare, apart);
+        let all = missed.then(|| nodes.quorums()).flatten().unwrap_or_default();
+        let prepared = super::lack::gathered(&all, self.prepare, second.0.node(), second.0.bits());
+        let apart =
+            prepared.map(|quorum| quorum.members).filter(|own| own.and(one).is_empty()).unwrap_or(apart);
         let text = if first.0 == second.0 {
             text!(
                 "In the same ballot {early}, {first} was chosen by {one} and then {second} by {two}: a \

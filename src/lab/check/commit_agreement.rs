@@ -1,6 +1,7 @@
 //! AC1 of atomic commitment: all nodes that decide on a transaction decide the same.
 
 use super::Property;
+use super::lack::of_this_run;
 use super::preparations::outcome;
 use crate::model::{Arg, ArgKind, Ballot, Command, Entry, Index, NodeId, Packed, PropertyWord, Witness};
 use crate::quorum::{Phase, meeting};
@@ -52,7 +53,15 @@ impl Property for CommitAgreement {
                 ("first", Arg::Word(outcome(before))),
                 ("second", Arg::Word(outcome(commit))),
             ];
-            let quorums = self.meet.and_then(|(a, b)| meeting(nodes.rule(), a, b).disjoint);
+            let quorums = self.meet.and_then(|(a, b)| {
+                of_this_run(nodes, meeting(nodes.rule(), a, b).disjoint, |all| {
+                    let tx = Ballot::of_slot(*slot, nodes.count()).pack();
+                    let of =
+                        |phase| all.iter().filter(move |quorum| (quorum.phase, quorum.epoch) == (phase, tx));
+                    let prepared = of(a).next_back()?;
+                    Some((prepared, of(b).find(|quorum| quorum.by != prepared.by)?))
+                })
+            });
             let text = match quorums {
                 None => text!("{one} has {first} transaction {tx}, and {other} has {second} it."),
                 Some((a, b)) => {

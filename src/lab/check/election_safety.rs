@@ -1,7 +1,7 @@
 //! At most one leader per epoch.
 
 use super::Property;
-use super::lack::apart;
+use super::lack::{apart, gathered, of_this_run};
 use crate::model::{Arg, Inspection, NodeId, NodeSet, PropertyWord, Text, Witness};
 use crate::quorum::Phase;
 use crate::sim::{Nodes, Step};
@@ -76,6 +76,9 @@ impl Property for ElectionSafety {
             return None;
         }
         let quorums = apart(nodes, (self.elect, first), (self.elect, step.node));
+        let quorums = of_this_run(nodes, quorums, |all| {
+            gathered(all, self.elect, first, now.epoch).zip(gathered(all, self.elect, step.node, now.epoch))
+        });
         let mut args = vec![
             ("first", Arg::from(first)),
             ("second", Arg::from(step.node)),

@@ -2,7 +2,7 @@
 
 use crate::model::{Arg, Epoch, NodeId, NodeSet, Text, Weight, Witness};
 use crate::quorum::{self, Phase, Rule, meeting};
-use crate::sim::Nodes;
+use crate::sim::{Gathered, Nodes};
 
 /// The facts about a protocol that are needed to find a reason.
 #[derive(Clone, Copy, Debug)]
@@ -36,6 +36,24 @@ pub(super) fn apart(
         pairs.sort_by_cached_key(|pair| u64::from(has_no_vote(pair)));
         pairs.into_iter().find_map(|(one, other)| quorum::apart(one, a, other, b))
     })
+}
+
+/// Replaces two `possible` quorums that share no node by those that `pick` finds among the quorums of the run. `None` if
+/// these do share a node, so that the rule is not to blame. The possible ones stay where the run's are not known.
+pub(super) fn of_this_run(
+    nodes: &dyn Nodes,
+    possible: Option<(NodeSet, NodeSet)>,
+    pick: impl FnOnce(&[Gathered]) -> Option<(&Gathered, &Gathered)>,
+) -> Option<(NodeSet, NodeSet)> {
+    let possible = possible?;
+    let Some(all) = nodes.quorums() else { return Some(possible) };
+    let Some((one, other)) = pick(&all) else { return Some(possible) };
+    one.members.and(other.members).is_empty().then_some((one.members, other.members))
+}
+
+/// The last quorum of a phase that a node gathered in an epoch.
+pub(super) fn gathered(all: &[Gathered], phase: Phase, by: NodeId, epoch: u32) -> Option<&Gathered> {
+    all.iter().rfind(|quorum| (quorum.phase, quorum.by, quorum.epoch) == (phase, by, epoch))
 }
 
 /// The highest epoch that a node has reached.

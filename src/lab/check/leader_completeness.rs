@@ -1,7 +1,7 @@
 //! Committed entries are in the log of every later leader.
 
 use super::Property;
-use super::lack::apart;
+use super::lack::{apart, gathered, of_this_run};
 use super::log_matching::first_difference;
 use crate::model::{Arg, Index, Inspection, NodeId, NodeSet, Op, PropertyWord, Term, Witness};
 use crate::quorum::Phase;
@@ -71,6 +71,11 @@ impl LeaderCompleteness {
         let index = holder.map_or(mark.index, |(_, held)| first_difference(held, log, mark.index));
         let committed = holder.and_then(|(_, held)| held.get(index));
         let quorums = apart(nodes, (self.elect, leader), (self.commit, mark.by));
+        let quorums = of_this_run(nodes, quorums, |all| {
+            let mut commits = all.iter().filter(|quorum| quorum.phase == self.commit && quorum.covers(index));
+            gathered(all, self.elect, leader, now.epoch)
+                .zip(commits.rfind(|quorum| quorum.epoch <= mark.epoch))
+        });
         let mut cells = vec![(leader, index)];
         cells.extend(holder.map(|(node, _)| (node, index)));
         let mut args = vec![

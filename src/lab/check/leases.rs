@@ -1,6 +1,7 @@
 //! Leases: the guarantees that holders of a lock have while they are awake.
 
 use super::Property;
+use super::lack::{gathered, of_this_run};
 use crate::model::{Arg, Lease, NodeId, NodeSet, PropertyWord, Witness};
 use crate::quorum::{Phase, meeting};
 use crate::sim::{Nodes, Step};
@@ -61,7 +62,10 @@ impl Property for LeaseExclusion {
             .filter_map(|node| Some((node, held(node)?)))
             .find(|(_, other)| other.key == lease.key)?;
         let quorums = self.acquire.and_then(|phase| {
-            meeting(&nodes.rule_of(step.node), Phase::from(phase), Phase::from(phase)).disjoint
+            let phase = Phase::from(phase);
+            of_this_run(nodes, meeting(&nodes.rule_of(step.node), phase, phase).disjoint, |all| {
+                gathered(all, phase, step.node, lease.token).zip(gathered(all, phase, other, theirs.token))
+            })
         });
         let mut args = vec![
             ("node", Arg::from(step.node)),

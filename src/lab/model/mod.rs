@@ -14,7 +14,9 @@ mod index;
 mod inspection;
 pub mod lang;
 mod log;
+mod names;
 mod operation;
+pub mod picture;
 mod protocol;
 mod rule;
 mod settings;
@@ -39,6 +41,7 @@ pub use index::Index;
 pub use inspection::{Access, Field, Gathering, Held, Inspection, Lease, Mass};
 pub use lang::{Lang, Marks, Said, Text};
 pub use log::{Base, Entry, EntryId, Log, Term};
+pub use names::Names;
 pub use operation::{ClientId, Command, Deed, Key, Op, Outcome, RequestId, Value};
 pub use protocol::{
     Durable, Effect, Effects, InForce, Input, Message, Protocol, Setup, TimerKind, Turn, WithLog,

@@ -1,6 +1,7 @@
 //! A replica as a pure state machine: inputs go in through one function, and an ordered list of effects comes
 //! out.
 
+use super::picture::{Card, Layout};
 use super::{
     Ballot, Cell, Command, Context, Entry, Fact, Field, Gathering, Held, Index, Inspection, Key, LocalTime,
     Log, NodeId, NodeSet, Op, Outcome, RequestId, Rule, Settings, SpanRange, Spec, Term, Value,
@@ -114,6 +115,15 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
 
     /// Appends the state that the node holds besides a log to `out`, in the order of the table.
     fn cells(&self, _config: &Self::Config, _out: &mut Vec<Cell>) {}
+
+    /// The places of the nodes in the picture, and the words on messages and quorums.
+    fn layout(_config: &Self::Config) -> Layout {
+        Layout::default()
+    }
+
+    /// Adds the rows that the picture shows at this node; `now` is the time on its clock. A node without rows shows
+    /// its log, or else its first [cells](Protocol::cells).
+    fn card(&self, _config: &Self::Config, _now: LocalTime, _card: &mut Card) {}
 }
 
 /// The configuration a node uses, by its place in the run's list of configurations.

@@ -38,7 +38,7 @@ pub use host::{Health, Timer};
 pub use journeys::{Journey, Journeys};
 pub use name::{MessageName, NTH_MAX, Which};
 pub use network::Envelope;
-pub use observe::{Heard, Nodes, Observer, Step};
+pub use observe::{Gathered, Heard, Nodes, Observer, Step};
 pub use plan::{Network, Plan};
 pub use queue::Queue;
 pub use random::{Force, Stream};

@@ -3,9 +3,39 @@
 use super::clients::Operation;
 use crate::model::{
     Ballot, Command, Entry, Held, Index, Inspection, LocalTime, NodeId, NodeSet, Standing, Stuck, Time,
-    Undecided, Violation,
+    Undecided, Value, Violation,
 };
-use crate::quorum::Rule;
+use crate::quorum::{Phase, Rule};
+
+/// A quorum that a node has gathered in a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Gathered {
+    /// The node that gathered it.
+    pub by: NodeId,
+    /// The phase that needed it.
+    pub phase: Phase,
+    /// The term or ballot, packed.
+    pub epoch: u32,
+    /// The nodes that had said yes when it was complete.
+    pub members: NodeSet,
+    /// The time at which it was complete.
+    pub at: Time,
+    /// The event that completed it.
+    pub event: u32,
+    /// The first and the last entry of the log that it stored, if it stored any.
+    pub slots: Option<(Index, Index)>,
+    /// The value that it was for, if that is known.
+    pub value: Option<Value>,
+}
+
+impl Gathered {
+    /// Whether the quorum stored a slot, or is not about slots.
+    #[must_use]
+    pub fn covers(&self, slot: Index) -> bool {
+        self.slots.is_none_or(|(first, last)| (first..=last).contains(&slot))
+    }
+}
 
 /// Read-only access to all nodes of a cluster.
 pub trait Nodes {
@@ -44,6 +74,11 @@ pub trait Nodes {
     fn in_touch(&self, node: NodeId) -> NodeSet {
         let up = self.up();
         if up.contains(node) { up } else { NodeSet::EMPTY }
+    }
+    /// The quorums that nodes have gathered so far, in order; `None` if they are not known. The run is replayed for
+    /// this, so it is meant for the witness of a violation.
+    fn quorums(&self) -> Option<Vec<Gathered>> {
+        None
     }
     /// Whether every node can exchange messages with every other now.
     fn are_together(&self) -> bool {

@@ -10,15 +10,17 @@
 use super::clients::History;
 use super::frame::{Flight, Frame, NodeFrame};
 use super::host::Health;
-use super::observe::{Nodes, Observer};
+use super::observe::{Gathered, Nodes, Observer};
 use super::plan::Plan;
 use super::recorder::Recorder;
 use super::trace::Trace;
 use super::world::World;
+use crate::model::picture::Card;
 use crate::model::{
     Cell, Field, Log, NodeId, NodeSet, Protocol, Spec, Standing, Stuck, Time, Undecided, Violation,
 };
 use crate::quorum::Rule;
+use std::cell::RefCell;
 use std::sync::Arc;
 
 /// The largest number of checkpoints kept.
@@ -118,6 +120,17 @@ pub trait Cluster {
     fn inspect_last(&self, node: NodeId) -> Option<crate::model::Inspection<'_>>;
     /// Replaces `out` by the state that a node holds besides a log, at the last moment computed.
     fn cells_last(&self, node: NodeId, out: &mut Vec<Cell>);
+
+    /// The state that the picture shows at a node, at the cursor.
+    fn card(&self, _node: NodeId) -> Card {
+        Card::default()
+    }
+
+    /// The quorums that were completed in the last few thousand events up to the cursor, in order. Empty in a run so
+    /// long that its checkpoints are far apart.
+    fn quorums(&self) -> Vec<Gathered> {
+        Vec::new()
+    }
 }
 
 /// A run of one protocol.
@@ -134,9 +147,14 @@ pub struct Timeline<P: Protocol> {
     cursor: World<P>,
     /// The time being viewed: at or after the cursor's last event.
     at: Time,
+    /// A replay that notes quorums: the event after which it began, its state, and what it found.
+    gathering: RefCell<Option<(u32, World<P>, Vec<Gathered>)>>,
 }
 
 const FIRST_SPACING: u32 = 256;
+/// The number of events before the cursor whose quorums are known. It is also the greatest distance between checkpoints
+/// with which they are looked up.
+const QUORUMS_BACK: u32 = 4_096;
 /// Copying this number of bytes takes about as long as an event.
 const BYTES_PER_EVENT: usize = 4_096;
 
@@ -173,6 +191,7 @@ impl<P: Protocol> Timeline<P> {
             end,
             spacing: FIRST_SPACING,
             at: Time(0),
+            gathering: RefCell::new(None),
         }
     }
 
@@ -416,6 +435,27 @@ impl<P: Protocol> Cluster for Timeline<P> {
     fn cells(&self, node: NodeId, out: &mut Vec<Cell>) {
         out.clear();
         self.cursor.node(node).cells(self.cursor.config(), out);
+    }
+
+    fn card(&self, node: NodeId) -> Card {
+        self.cursor.card(node, self.at)
+    }
+
+    fn quorums(&self) -> Vec<Gathered> {
+        if self.spacing > QUORUMS_BACK {
+            return Vec::new();
+        }
+        let until = self.cursor.events();
+        let from = until.saturating_sub(QUORUMS_BACK);
+        let start = self.nearest(|world| world.events() <= from);
+        let mut replay = self.gathering.borrow_mut();
+        let is_near =
+            |since: u32, world: &World<P>| since <= start.events() && start.events() <= world.events();
+        replay.take_if(|(since, world, _)| !is_near(*since, world));
+        let (_, world, found) = replay.get_or_insert_with(|| (start.events(), start.clone(), Vec::new()));
+        world.gather(until, found);
+        let after = |event: u32| found.partition_point(|quorum| quorum.event <= event);
+        found[after(from)..after(until)].to_vec()
     }
 
     fn inspect(&self, node: NodeId) -> crate::model::Inspection<'_> {

@@ -6,6 +6,7 @@
 mod effects;
 mod faults;
 mod nodes;
+mod quorums;
 
 use super::core::{Core, Event};
 use super::faults::Intervention;
@@ -16,6 +17,7 @@ use super::plan::Plan;
 use super::record::{Detail, Loss, Record, Vain};
 use super::recorder::Recorder;
 use super::writes::Writes;
+use crate::model::picture::Card;
 use crate::model::{
     Command, Durable, Effect, Effects, Gathering, Input, Inspection, NodeId, NodeSet, Op, Protocol,
     RequestId, Span, Time, TimerKind, Tone, Turn,
@@ -41,6 +43,8 @@ struct Replica<P: Protocol> {
 pub struct World<P: Protocol> {
     core: Core,
     config: Arc<P::Config>,
+    /// The configuration with which the run began.
+    first: Arc<P::Config>,
     /// The configurations after each planned change that is made by hand.
     later: Arc<[Arc<P::Config>]>,
     replicas: Vec<Replica<P>>,
@@ -54,6 +58,7 @@ impl<P: Protocol> Clone for World<P> {
         Self {
             core: self.core.clone(),
             config: Arc::clone(&self.config),
+            first: Arc::clone(&self.first),
             later: Arc::clone(&self.later),
             replicas: self.replicas.clone(),
             messages: self.messages.clone(),
@@ -95,7 +100,8 @@ impl<P: Protocol> World<P> {
             })
             .collect();
         let later = Arc::new([]);
-        let mut world = Self { core, config, later, replicas, messages: Vec::new(), out };
+        let mut world =
+            Self { core, first: Arc::clone(&config), config, later, replicas, messages: Vec::new(), out };
         let mut recorder = recorder;
         for (node, effects) in NodeId::all(first.len()).zip(first) {
             world.core.events += 1;
@@ -193,6 +199,15 @@ impl<P: Protocol> World<P> {
         self.core.hosts[node.index()].health
     }
 
+    /// The state that the picture shows at a node.
+    pub(super) fn card(&self, node: NodeId, at: Time) -> Card {
+        let ahead = self.core.plan.clocks.get(node.index()).copied().unwrap_or_default();
+        let passed = ahead.read(at).0.saturating_sub(ahead.read(self.now()).0);
+        let mut card = Card::default();
+        self.node(node).card(&self.config, self.core.local_now(node) + Span(passed), &mut card);
+        card
+    }
+
     /// The timers of a node, by code.
     #[must_use]
     pub fn timers(&self, node: NodeId) -> &[Timer] {
@@ -257,23 +272,27 @@ impl<P: Protocol> World<P> {
 
     /// Carries out the next event. Returns false if none is left at or before `until`.
     pub fn step(&mut self, until: Time, mut recorder: Option<&mut Recorder>) -> bool {
-        // Queue entries of postponed timers are no events.
-        let event = loop {
-            if self.core.queue.next_at().is_none_or(|at| at > until) {
-                return false;
-            }
-            let Some((at, event)) = self.core.queue.pop() else { return false };
-            self.core.now = at;
-            if self.core.is_due(event) {
-                break event;
-            }
-        };
+        let Some(event) = self.next_event(until) else { return false };
         self.core.events += 1;
         if let Some(recorder) = recorder.as_deref_mut() {
             recorder.begin_event(self.core.events);
         }
         self.happen(event, recorder);
         true
+    }
+
+    /// Takes the next event at or before `until` from the queue, and moves the time to it.
+    #[inline(always)]
+    fn next_event(&mut self, until: Time) -> Option<Event> {
+        // Queue entries of postponed timers are no events.
+        loop {
+            self.core.queue.next_at().filter(|at| *at <= until)?;
+            let (at, event) = self.core.queue.pop()?;
+            self.core.now = at;
+            if self.core.is_due(event) {
+                return Some(event);
+            }
+        }
     }
 
     fn happen(&mut self, event: Event, mut recorder: Option<&mut Recorder>) {

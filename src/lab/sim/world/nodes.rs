@@ -15,6 +15,10 @@ impl<P: Protocol> Nodes for World<P> {
         self.node(node).inspect()
     }
 
+    fn quorums(&self) -> Option<Vec<crate::sim::Gathered>> {
+        self.gathered()
+    }
+
     fn accepted(&self, node: NodeId) -> Option<(Ballot, Command)> {
         self.replicas[node.index()].disk.accepted()
     }

@@ -1,0 +1,93 @@
+//! Finds the quorums that nodes really gathered, by replaying a run. A node forgets a quorum as soon as it is
+//! complete, and the run itself is not slowed down by noting them.
+
+use super::World;
+use crate::model::{Gathering, Index, NodeId, NodeSet, Protocol, Time, Tone};
+use crate::sim::core::Event;
+use crate::sim::{Gathered, Nodes as _};
+use std::sync::Arc;
+
+/// The most events that are replayed for the explanation of a violation.
+const REPLAYED_MAX: u32 = 200_000;
+
+impl<P: Protocol> World<P> {
+    /// Replays events until there have been `events` of them, and adds the quorums that they complete.
+    pub(in crate::sim) fn gather(&mut self, events: u32, found: &mut Vec<Gathered>) {
+        while self.events() < events {
+            let Some(event) = self.next_event(Time(u64::MAX)) else { return };
+            self.core.events += 1;
+            let answer = self.answer(event);
+            self.happen(event, None);
+            found.extend(answer.and_then(|answer| self.completed(&answer)));
+        }
+    }
+
+    /// All quorums so far; `None` if the run is too long to be replayed.
+    pub(super) fn gathered(&self) -> Option<Vec<Gathered>> {
+        (self.events() <= REPLAYED_MAX).then(|| {
+            let start = Self::new(Arc::clone(self.plan()), Arc::clone(&self.first), None);
+            let mut found = Vec::new();
+            start.with_changes(Arc::clone(&self.later)).gather(self.events(), &mut found);
+            found
+        })
+    }
+
+    /// The message that arrives in an event, if it may complete a quorum of its receiver.
+    fn answer(&self, event: Event) -> Option<Answer> {
+        let Event::Arrive { slot } = event else { return None };
+        let envelope = self.core.network.get(slot)?;
+        let (from, to) = (envelope.from, envelope.to);
+        let tone = P::SPEC.messages.get(usize::from(envelope.brief.code))?.tone;
+        let gathering = self.node(to).gathering(&self.config)?;
+        let (seen, rule) = (self.inspect(to), self.rule_of(to));
+        let (phase, members) = (usize::from(gathering.phase), gathering.yes.or(NodeSet::only(from)));
+        let is_last = phase + 1 == P::SPEC.phases.len();
+        (matches!(tone, Tone::Yes | Tone::Routine) && rule.is_quorum(phase, members)).then(|| Answer {
+            to,
+            gathering,
+            members,
+            is_decisive: tone == Tone::Yes && !rule.is_quorum(phase, gathering.yes),
+            commit: seen.log.filter(|_| seen.leads && is_last).map(|_| seen.commit),
+        })
+    }
+
+    /// The quorum that an answer has completed, now that its receiver has handled it.
+    fn completed(&self, answer: &Answer) -> Option<Gathered> {
+        let Answer { to, gathering, mut members, is_decisive, commit } = *answer;
+        let (seen, phase) = (self.inspect(to), usize::from(gathering.phase));
+        // The answer to a heartbeat may commit entries as well.
+        let commits = seen.leads && commit.is_some_and(|before| seen.commit > before);
+        let is_counted = is_decisive && self.node(to).gathering(&self.config) != Some(gathering);
+        if !commits && !is_counted {
+            return None;
+        }
+        let slots = commit.map(|before| (before + 1, seen.commit.max(before + 1)));
+        if let Some((_, last)) = slots.filter(|_| commits) {
+            let holds = |node: &NodeId| self.inspect(*node).held(last) == seen.held(last);
+            let holders = members.iter().filter(holds).collect();
+            if self.rule_of(to).is_quorum(phase, holders) {
+                members = holders;
+            }
+        }
+        let entries = slots.into_iter().flat_map(|(first, last)| first.through(last).rev());
+        let mut commands = entries.filter_map(|index| Some(seen.held(index)?.command));
+        let proposed = seen.proposed.map(|(_, command)| command).or(seen.decided);
+        let value =
+            commands.find_map(|command| command.op.value()).or(proposed.and_then(|own| own.op.value()));
+        let (at, event, epoch) = (self.now(), self.events(), gathering.epoch);
+        Some(Gathered { by: to, phase, epoch, members, at, event, slots, value })
+    }
+}
+
+/// A message to a node that gathers a quorum, before it is handled.
+#[derive(Clone, Copy)]
+struct Answer {
+    to: NodeId,
+    gathering: Gathering,
+    /// The nodes that have said yes, with the sender.
+    members: NodeSet,
+    /// Whether it is a yes, and the one that was missing.
+    is_decisive: bool,
+    /// The receiver's commit index, if the quorum is for the entry after it.
+    commit: Option<Index>,
+}
