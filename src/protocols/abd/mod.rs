@@ -72,6 +72,7 @@ crate::model::translations!(crate::abd);
 pub(crate) mod entry;
 mod messages;
 mod operation;
+mod picture;
 mod replica;
 mod spec;
 #[cfg(test)]
@@ -177,6 +178,14 @@ impl Protocol for Abd {
             epoch: newest.unwrap_or_default().bits(),
             ..Inspection::default()
         }
+    }
+
+    fn layout(config: &Config) -> crate::model::picture::Layout {
+        picture::layout(config)
+    }
+
+    fn card(&self, _config: &Config, _now: crate::model::LocalTime, card: &mut crate::model::picture::Card) {
+        picture::card(self, card);
     }
 
     fn gathering(&self, _config: &Config) -> Option<Gathering> {

@@ -69,6 +69,7 @@ crate::model::translations!(crate::average);
 pub(crate) mod entry;
 mod factor;
 mod graph;
+mod picture;
 pub mod properties;
 mod spec;
 mod why;
@@ -312,6 +313,10 @@ impl Protocol for Average {
             Memory "heard in this round" = self.heard.keys().copied().collect::<NodeSet>(),
             Disk "messages gone without" = self.disk.missed,
         }
+    }
+
+    fn layout(_config: &Config) -> crate::model::picture::Layout {
+        picture::layout()
     }
 
     fn cells(&self, _config: &Config, out: &mut Vec<Cell>) {

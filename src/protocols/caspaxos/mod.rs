@@ -82,6 +82,7 @@ crate::model::translations!(crate::caspaxos);
 mod acceptor;
 pub(crate) mod entry;
 mod messages;
+mod picture;
 pub mod properties;
 mod proposer;
 mod spec;
@@ -196,6 +197,14 @@ impl Protocol for CasPaxos {
             leads: role == Role::Proposing,
             ..Inspection::default()
         }
+    }
+
+    fn layout(config: &Config) -> crate::model::picture::Layout {
+        picture::layout(config)
+    }
+
+    fn card(&self, _config: &Config, _now: crate::model::LocalTime, card: &mut crate::model::picture::Card) {
+        picture::card(self, card);
     }
 
     fn gathering(&self, _config: &Config) -> Option<Gathering> {

@@ -9,6 +9,7 @@ use super::{Details, ENTRIES, Explore, Listed};
 use crate::check::Monitor;
 use crate::check::linear::Model;
 use crate::explore::Bounded;
+use crate::model::picture::Layout;
 use crate::model::{Rule, Settings, Setup, Spec, Text, Time};
 use crate::sim::{Cluster, Plan};
 use std::hint::black_box;
@@ -32,12 +33,18 @@ pub struct Entry {
 pub(super) struct Runnable {
     pub(super) details: &'static Details,
     pub(super) groups: fn(&Setup<'_>) -> Vec<Rule>,
+    pub(super) layout: fn(&Setup<'_>) -> Layout,
     pub(super) start: fn(&'static Entry, Plan, &Settings, Time) -> Box<dyn Cluster>,
 }
 
 impl Runnable {
     pub(super) const fn of<P: Listed>() -> Self {
-        Self { details: const { &P::DETAILS }, groups: super::groups::<P>, start: super::start::<P> }
+        Self {
+            details: const { &P::DETAILS },
+            groups: super::groups::<P>,
+            layout: |setup| P::layout(&P::configure(setup)),
+            start: super::start::<P>,
+        }
     }
 }
 
@@ -76,6 +83,7 @@ impl Entry {
         let system = Runnable {
             details: Box::leak(Box::new(Details { model: Some(model), ..Details::bare(spec) })),
             groups: |_| Vec::new(),
+            layout: |_| Layout::default(),
             start: |_, _, _, _| unreachable!("a recording is played, not simulated"),
         };
         Box::leak(Box::new(Self::new(system, true)))
@@ -94,6 +102,11 @@ impl Entry {
     /// The rule of each group, if the cluster consists of groups that decide separately; otherwise empty.
     pub fn groups(&self, setup: &Setup<'_>) -> Vec<Rule> {
         (self.runnable().groups)(setup)
+    }
+
+    /// The layout that the protocol declares for its picture.
+    pub fn layout(&self, setup: &Setup<'_>) -> Layout {
+        (self.runnable().layout)(setup)
     }
 
     fn loaded(&self) -> Option<&Runnable> {

@@ -141,6 +141,7 @@ mod leader;
 mod manager;
 mod messages;
 mod node;
+mod picture;
 mod roles;
 mod site;
 mod spec;
@@ -226,6 +227,14 @@ macro_rules! kinds {
 
             fn inspect(&self) -> Inspection<'_> {
                 self.0.inspect()
+            }
+
+            fn layout(config: &Config) -> model::picture::Layout {
+                picture::layout(config)
+            }
+
+            fn card(&self, config: &Config, _now: model::LocalTime, card: &mut model::picture::Card) {
+                picture::card(&self.0, config, card);
             }
 
             fn gathering(&self, config: &Config) -> Option<Gathering> {

@@ -18,9 +18,9 @@ use crate::model::{
 /// A node. Its roles run side by side.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Node {
-    site: Site,
+    pub(super) site: Site,
     manager: Manager,
-    roles: Roles,
+    pub(super) roles: Roles,
 }
 
 impl Node {

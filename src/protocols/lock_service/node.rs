@@ -7,6 +7,7 @@ use super::{Durable, Flaws, Message, SPEC, Set, Timer, Turn, Write};
 use crate::locking::messages::{Granted, Held, Redirect, Released};
 use crate::locking::{self, Disk, Locking, Put, Role, SERVER, Storage, Terms, Then, Why, redirect};
 use crate::machines::{MachineKind, MachineSetup};
+use crate::model::picture::{Body, Card, Chip, Frame, Group, Layout};
 use crate::model::{
     self, Arg, ArgKind, Cell, Field, Gathering, Input, Inspection, NodeId, Protocol, SettingValue, Settings,
     Setup, Spec,
@@ -164,6 +165,29 @@ impl Protocol for LockService {
             access: self.disk.access,
             ..seen
         }
+    }
+
+    fn layout(config: &Config) -> Layout {
+        let crew = &config.terms.crew;
+        let servers = Group::new(crew.servers, Body::Server).framed(Frame::Replicated);
+        let servers = servers.titled(text!("lock service (Raft)"));
+        locking::picture::layout(raft::picture::layout(), crew, servers)
+    }
+
+    fn card(&self, config: &Config, now: crate::model::LocalTime, card: &mut Card) {
+        if self.server.is_some() {
+            let mut cells = Vec::new();
+            self.cells(config, &mut cells);
+            let holder = cells.iter().find_map(|cell| match (cell.value, cell.version?) {
+                (Arg::Packed(ArgKind::Node, _), Arg::Packed(_, token)) => {
+                    Some(Chip::of(cell.value).and(token).coloured(token))
+                }
+                _ => None,
+            });
+            card.row(text!("held by"), holder);
+        }
+        let own = (&self.client.section, &self.disk);
+        locking::picture::card(&config.terms.crew, self.me, own, (config.set.lease, now), card);
     }
 
     fn gathering(&self, config: &Config) -> Option<Gathering> {

@@ -12,7 +12,7 @@
 crate::model::translations!(crate::locking);
 
 pub mod messages;
-mod picture;
+pub(crate) mod picture;
 mod section;
 mod spec;
 mod storage;
@@ -46,6 +46,11 @@ pub struct Crew {
 }
 
 impl Crew {
+    /// Whether each node has one part only.
+    fn is_apart(&self) -> bool {
+        self.servers.and(self.clients.or(NodeSet::only(self.storage))).is_empty() && !self.servers.is_empty()
+    }
+
     /// The parts of the nodes that follow from their weights.
     #[must_use]
     pub fn of(weights: &[u8]) -> Self {

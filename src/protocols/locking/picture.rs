@@ -1,8 +1,9 @@
 //! The parts of clients and storage that are shown on the page.
 
-use super::{Disk, Section, Terms};
+use super::{Crew, Disk, Section, Terms};
 use crate::model::declare::fields;
-use crate::model::{Arg, ArgKind, Cell, CellState, Field, NodeId, Packed};
+use crate::model::picture::{Body, Card, Chip, Group, Label, Layout, Logs};
+use crate::model::{Arg, ArgKind, Cell, CellState, Field, LocalTime, NodeId, NodeSet, Packed, Span};
 
 const fn number(number: u32) -> Arg {
     Arg::Packed(ArgKind::Number, number)
@@ -52,4 +53,59 @@ pub fn cells(section: &Section, disk: &Disk, out: &mut Vec<Cell>) {
         version: Some(number(*token)),
         state: CellState::Settled,
     }));
+}
+
+const LABELS: &[Label] = &[
+    Label::new("Acquire", text!("acquire")),
+    Label::new("Granted", text!("granted · {token}")),
+    Label::new("Held", text!("held by another")),
+    Label::new("Open", text!("read · token {token}")),
+    Label::new("Opened", text!("value {value}")),
+    Label::new("Write", text!("write {value} · token {token}")),
+    Label::new("Refused", text!("refused: {token} is old")),
+];
+
+/// Adds the lock servers, the clients and the storage to a layout.
+pub(crate) fn layout(layout: Layout, crew: &Crew, servers: Group) -> Layout {
+    let storage = Group::new(NodeSet::only(crew.storage), Body::Storage).named(text!("Storage"));
+    let clients = Group::new(crew.clients, Body::Client).named(text!("Client {letter}"));
+    let layout = layout.labels(LABELS).logs(Logs::Hidden);
+    if crew.is_apart() {
+        layout.group(servers.named(text!("L{n}"))).group(clients).group(storage)
+    } else {
+        let all = crew.servers.or(crew.clients).or(NodeSet::only(crew.storage));
+        layout.group(Group::new(all, Body::Card).placed(crate::model::picture::Places::Ring))
+    }
+}
+
+/// Adds a row with the rest of a lease that lasts `whole` at most.
+fn lease(until: Option<LocalTime>, token: u32, whole: Span, now: LocalTime, card: &mut Card) {
+    let left = until.map_or(0, |until| until.0.saturating_sub(now.0));
+    let chip = until.map(|_| match left {
+        0 => Chip::of(text!("expired")).refused(),
+        _ => Chip::of(Arg::Wide(left.div_ceil(1_000))).worded(text!("{0} ms")).coloured(token).pending(),
+    });
+    card.bar(text!("lease"), chip, left as f64 / whole.0.max(1) as f64);
+}
+
+/// Adds the rows of a client, or of the storage.
+pub(crate) fn card(
+    crew: &Crew,
+    me: NodeId,
+    (section, disk): (&Section, &Disk),
+    (whole, now): (Span, LocalTime),
+    card: &mut Card,
+) {
+    if crew.clients.contains(me) {
+        let hold = section.hold();
+        card.row(text!("to write"), section.wanted().map(|value| Chip::of(value).pending()));
+        card.row(text!("token"), hold.map(|hold| Chip::epoch(hold.token)));
+        lease(hold.map(|hold| hold.until), hold.map_or(0, |hold| hold.token), whole, now, card);
+    }
+    if crew.storage == me {
+        let highest = disk.highest.iter().next();
+        card.row(text!("highest token"), highest.map(|(_, token)| Chip::epoch(*token)));
+        let stored = highest.and_then(|(key, _)| Some(Chip::of(*key).and(disk.store.get(*key)?)));
+        card.row(text!("holds"), stored.map(|chip| chip.worded(text!("{0} = {1}"))));
+    }
 }

@@ -74,6 +74,11 @@ impl Default for Section {
 }
 
 impl Section {
+    /// The value of the first request in line.
+    pub(super) fn wanted(&self) -> Option<crate::model::Value> {
+        self.line.front()?.op.value()
+    }
+
     /// The lease that the client believes to hold.
     #[must_use]
     pub const fn hold(&self) -> Option<Hold> {

@@ -8,6 +8,7 @@ use crate::locking::{
     redirect, write,
 };
 use crate::model::declare::fields;
+use crate::model::picture::{Body, Card, Chip, Group, Layout};
 use crate::model::{
     self, Arg, ArgKind, Cell, CellState, Command, Fact, Field, Gathering, Index, Input, Inspection, Key,
     LocalTime, NodeId, Protocol, Setup, Span, SpanRange, Spec,
@@ -200,6 +201,25 @@ impl Protocol for MajorityLock {
             access: self.disk.own.access,
             ..Inspection::default()
         }
+    }
+
+    fn layout(config: &Config) -> Layout {
+        let crew = &config.terms.crew;
+        let servers = Group::new(crew.servers, Body::Card).titled(text!("lock servers"));
+        let layout = Layout::default().quorum(ACQUIRE, text!("granted to {by}"));
+        locking::picture::layout(layout, crew, servers)
+    }
+
+    fn card(&self, config: &Config, now: LocalTime, card: &mut Card) {
+        if self.serves {
+            let grant = self.disk.grants.values().find(|grant| now < grant.until);
+            let left = grant.map_or(0, |grant| grant.until.0 - now.0);
+            // Tokens of different clients may be equal, so the colour is that of the client.
+            let holder = grant.map(|grant| Chip::of(grant.to).coloured(u32::from(grant.to.0) + 1));
+            card.bar(text!("granted to"), holder, left as f64 / config.set.lease.0.max(1) as f64);
+        }
+        let own = (&self.section, &self.disk.own);
+        locking::picture::card(&config.terms.crew, self.me, own, (config.set.lease, now), card);
     }
 
     fn gathering(&self, _config: &Config) -> Option<Gathering> {

@@ -105,6 +105,7 @@ mod learner;
 mod lease;
 mod messages;
 mod node;
+mod picture;
 pub mod properties;
 mod spec;
 #[cfg(test)]

@@ -119,6 +119,10 @@ impl Protocol for MultiPaxos {
         }
     }
 
+    fn layout(_config: &Config) -> crate::model::picture::Layout {
+        super::picture::layout()
+    }
+
     fn gathering(&self, _config: &Config) -> Option<Gathering> {
         let (phase, tally) = match &self.role {
             Role::Follower { .. } => return None,

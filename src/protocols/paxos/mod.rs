@@ -70,6 +70,7 @@ mod acceptor;
 pub(crate) mod entry;
 mod learner;
 mod messages;
+mod picture;
 mod proposer;
 mod spec;
 mod why;
@@ -205,6 +206,14 @@ impl Protocol for Paxos {
             decided,
             ..Inspection::default()
         }
+    }
+
+    fn layout(config: &Config) -> crate::model::picture::Layout {
+        picture::layout(config)
+    }
+
+    fn card(&self, config: &Config, _now: crate::model::LocalTime, card: &mut crate::model::picture::Card) {
+        picture::card(self, config, card);
     }
 
     fn gathering(&self, _config: &Config) -> Option<Gathering> {

@@ -92,6 +92,10 @@ impl Proposer {
         Some(Gathering { phase, epoch: ballot.bits(), yes: tally.yes(), no: tally.no() })
     }
 
+    pub(super) fn wanted(&self) -> Option<crate::model::Value> {
+        self.requests.iter().find_map(|command| command.op.value())
+    }
+
     pub(super) fn waiting(&self) -> u32 {
         self.requests.len() as u32
     }

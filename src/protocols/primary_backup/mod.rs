@@ -64,6 +64,7 @@ crate::model::translations!(crate::primary_backup);
 mod backup;
 pub(crate) mod entry;
 mod messages;
+mod picture;
 mod primary;
 pub mod properties;
 mod spec;
@@ -191,6 +192,10 @@ impl Protocol for PrimaryBackup {
             commit,
             ..Inspection::default()
         }
+    }
+
+    fn layout(_config: &Config) -> crate::model::picture::Layout {
+        picture::layout()
     }
 
     fn gathering(&self, _config: &Config) -> Option<Gathering> {

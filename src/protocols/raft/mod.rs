@@ -130,6 +130,7 @@ mod leader;
 mod members;
 mod messages;
 mod node;
+pub(crate) mod picture;
 mod reads;
 mod server;
 mod snapshots;

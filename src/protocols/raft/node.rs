@@ -111,6 +111,10 @@ impl Protocol for Raft {
         }
     }
 
+    fn layout(_config: &Config) -> crate::model::picture::Layout {
+        super::picture::layout()
+    }
+
     fn gathering(&self, config: &Config) -> Option<Gathering> {
         let Server { durable: Durable { term, log, .. }, commit, .. } = &self.server;
         let votes = |tally: &Tally, Term(epoch)| {

@@ -100,6 +100,7 @@ mod messages;
 mod node;
 mod office;
 mod participant;
+mod picture;
 pub mod properties;
 mod server;
 mod spec;

@@ -79,6 +79,14 @@ impl Protocol for ReplicatedCommit {
         }
     }
 
+    fn layout(config: &Config) -> crate::model::picture::Layout {
+        super::picture::layout(config)
+    }
+
+    fn card(&self, _config: &Config, _now: crate::model::LocalTime, card: &mut crate::model::picture::Card) {
+        super::picture::card(self.server.shard(), card);
+    }
+
     fn gathering(&self, config: &Config) -> Option<Gathering> {
         self.server.raft.gathering(config.log_of(self.server.me))
     }

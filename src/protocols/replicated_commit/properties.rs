@@ -81,6 +81,12 @@ impl Nodes for Part<'_> {
     fn count(&self) -> usize {
         self.nodes.count()
     }
+    fn quorums(&self) -> Option<Vec<crate::sim::Gathered>> {
+        let mut all = self.nodes.quorums()?;
+        all.retain(|quorum| self.group.contains(quorum.by));
+        Some(all)
+    }
+
     fn inspect(&self, node: NodeId) -> Inspection<'_> {
         if self.group.contains(node) { self.nodes.inspect(node) } else { Inspection::default() }
     }

@@ -100,6 +100,7 @@ mod coordinator;
 pub(crate) mod entry;
 mod gossip;
 mod messages;
+mod picture;
 pub mod properties;
 mod replica;
 mod shelf;
@@ -271,6 +272,14 @@ impl Protocol for VersionStore {
             overruled: disk.overruled,
             ..Inspection::default()
         }
+    }
+
+    fn layout(config: &Config) -> crate::model::picture::Layout {
+        picture::layout(config)
+    }
+
+    fn card(&self, _config: &Config, _now: crate::model::LocalTime, card: &mut crate::model::picture::Card) {
+        picture::card(self, card);
     }
 
     fn gathering(&self, _config: &Config) -> Option<Gathering> {

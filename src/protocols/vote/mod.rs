@@ -66,6 +66,7 @@ crate::model::translations!(crate::vote);
 mod coordinator;
 pub(crate) mod entry;
 mod motions;
+mod picture;
 pub mod properties;
 mod spec;
 #[cfg(test)]
@@ -251,6 +252,14 @@ impl Protocol for Vote {
             decided: last.map(|last| effect(last.command, last.carried)),
             ..Inspection::default()
         }
+    }
+
+    fn layout(config: &Config) -> crate::model::picture::Layout {
+        picture::layout(config)
+    }
+
+    fn card(&self, config: &Config, _now: crate::model::LocalTime, card: &mut crate::model::picture::Card) {
+        picture::card(self, config, card);
     }
 
     fn gathering(&self, _config: &Config) -> Option<Gathering> {

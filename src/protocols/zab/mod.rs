@@ -123,6 +123,7 @@ mod follower;
 mod leader;
 mod messages;
 mod node;
+mod picture;
 pub mod properties;
 mod server;
 mod spec;

@@ -95,6 +95,10 @@ impl Protocol for Zab {
         }
     }
 
+    fn layout(_config: &Config) -> crate::model::picture::Layout {
+        super::picture::layout()
+    }
+
     fn gathering(&self, config: &Config) -> Option<Gathering> {
         let Server { durable, commit, vote, .. } = &self.server;
         let (phase, epoch, yes) = match &self.role {

@@ -1,0 +1,24 @@
+//! The picture of ABD: a ring of replicas with the tag and value of the first register.
+
+use super::{Abd, Config, READ, WRITE};
+use crate::model::picture::{Card, Chip, Label, Layout};
+
+const LABELS: &[Label] = &[
+    Label::new("Query", text!("query")),
+    Label::new("Answer", text!("has {tag} · {value}")),
+    Label::new("Store", text!("store {tag} · {value}")),
+    Label::new("Stored", text!("ack {tag}")),
+];
+
+pub(super) fn layout(config: &Config) -> Layout {
+    Layout::cards(config.rule.nodes())
+        .labels(LABELS)
+        .quorum(READ, text!("phase 1: answered {by}"))
+        .quorum(WRITE, text!("phase 2: stored for {by}"))
+}
+
+pub(super) fn card(node: &Abd, card: &mut Card) {
+    let held = node.disk.registers.values().next().filter(|held| held.value.is_some());
+    card.row(text!("tag"), held.map(|held| Chip::epoch(held.tag)));
+    card.row(text!("value"), held.map(|held| Chip::of(held.value).coloured(held.tag)));
+}

@@ -1,0 +1,10 @@
+//! The picture of averaging: the graph, with the number of each node.
+
+use crate::model::picture::{Label, Layout};
+
+const LABELS: &[Label] =
+    &[Label::new("Value", text!("{level}")), Label::new("Push", text!("sum {sum}, weight {weight}"))];
+
+pub(super) fn layout() -> Layout {
+    Layout::default().labels(LABELS)
+}

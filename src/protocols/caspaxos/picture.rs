@@ -1,0 +1,29 @@
+//! The picture of CASPaxos: a ring of cards with the promised and accepted ballots of the first register.
+
+use super::{ACCEPT, CasPaxos, Config, PREPARE};
+use crate::model::Ballot;
+use crate::model::picture::{Card, Chip, Label, Layout};
+
+const LABELS: &[Label] = &[
+    Label::new("Prepare", text!("prepare {ballot}")),
+    Label::new("Promise", text!("promise {ballot}, had {earlier} · {value}")),
+    Label::new("Promise", text!("promise {ballot}")),
+    Label::new("Accept", text!("accept {ballot} · {value}")),
+    Label::new("Accepted", text!("accepted {ballot}")),
+    Label::new("Nack", text!("no: promised {promised}")),
+];
+
+pub(super) fn layout(config: &Config) -> Layout {
+    Layout::cards(config.rule.nodes())
+        .labels(LABELS)
+        .quorum(PREPARE, text!("promised {by}"))
+        .quorum(ACCEPT, text!("accepted from {by}"))
+}
+
+pub(super) fn card(node: &CasPaxos, card: &mut Card) {
+    let register = node.disk.registers.values().next();
+    let promised = register.map(|register| register.promised).filter(|ballot| *ballot != Ballot::ZERO);
+    card.row(text!("promised"), promised.map(Chip::epoch));
+    let accepted = register.map(|register| &register.accepted).filter(|state| state.ballot != Ballot::ZERO);
+    card.row(text!("accepted"), accepted.map(|state| Chip::epoch(state.ballot).and(state.value)));
+}

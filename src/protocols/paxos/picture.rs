@@ -1,0 +1,60 @@
+//! The picture of Paxos: proposers and acceptors as cards, and the chosen value.
+
+use super::{ACCEPT, Config, PREPARE, Paxos};
+use crate::model::picture::{Body, Card, Chip, Group, Label, Layout};
+use crate::model::{Ballot, NodeSet};
+
+const LABELS: &[Label] = &[
+    Label::new("Prepare", text!("prepare {ballot}")),
+    Label::new("Promise", text!("promise {ballot}, had {earlier} · {value}")),
+    Label::new("Promise", text!("promise {ballot}")),
+    Label::new("Accept", text!("accept {ballot} · {value}")),
+    Label::new("Accepted", text!("accepted {ballot} · {value}")),
+    Label::new("Nack", text!("no: promised {promised}")),
+];
+
+/// Proposers and acceptors stand apart unless a node is both.
+pub(super) fn layout(config: &Config) -> Layout {
+    let nodes = config.rule.nodes();
+    let cards = |nodes, title| Group::new(nodes, Body::Card).titled(title);
+    let layout = if config.proposers.and(config.acceptors).is_empty() {
+        Layout::default()
+            .group(cards(config.proposers, text!("proposers")).named(text!("P{n}")))
+            .group(cards(config.acceptors, text!("acceptors")).named(text!("A{n}")))
+            .group(cards(NodeSet::full(nodes), text!("learners")))
+    } else {
+        Layout::cards(nodes)
+    };
+    layout
+        .labels(LABELS)
+        .choosing(ACCEPT)
+        .quorum(PREPARE, text!("promised {by}"))
+        .quorum(ACCEPT, text!("accepted {value}"))
+}
+
+pub(super) fn card(node: &Paxos, config: &Config, card: &mut Card) {
+    let Paxos { me, acceptor, proposer, learner } = node;
+    let (proposes, accepts) = (config.proposers.contains(*me), config.acceptors.contains(*me));
+    if proposes && !accepts {
+        card.row(text!("wants"), proposer.wanted().map(|value| Chip::of(value).pending()));
+        card.row(text!("ballot"), proposer.ballot().map(Chip::epoch));
+    }
+    if accepts {
+        let promised = Some(acceptor.promised()).filter(|ballot| *ballot != Ballot::ZERO);
+        card.row(text!("promised"), promised.map(Chip::epoch));
+        let accepted =
+            acceptor.accepted().map(|(ballot, command)| Chip::epoch(ballot).and(command.op.value()));
+        card.row(text!("accepted"), accepted);
+    }
+    match learner.decided().filter(|_| proposes || !accepts) {
+        Some(command) => card.row(text!("learned"), [Chip::of(command.op.value())]),
+        None if proposes => {
+            let proposed = proposer.proposed();
+            let chip =
+                proposed.map(|(ballot, command)| Chip::of(command.op.value()).coloured(ballot).pending());
+            card.row(text!("proposes"), chip);
+        }
+        None if !accepts => card.row(text!("learned"), None),
+        None => {}
+    }
+}

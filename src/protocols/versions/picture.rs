@@ -1,0 +1,51 @@
+//! The picture of the version-vector store: the replicas of the first key with its versions, and the nodes that stand
+//! in for them with their hints.
+
+use super::{Config, READ, VersionStore, WRITE};
+use crate::model::picture::{Body, Card, Chip, Group, Label, Layout, Places};
+use crate::model::{Arg, Key, NodeSet, Text, Version};
+
+const LABELS: &[Label] = &[
+    Label::new("Get", text!("get")),
+    Label::new("Got", text!("has {count} versions")),
+    Label::new("Put", text!("put {value}")),
+    Label::new("HandOff", text!("hinted handoff: {value}")),
+    Label::new("Repair", text!("read repair: {value}")),
+    Label::new("Sync", text!("anti-entropy: {value}")),
+];
+
+fn replicas(config: &Config) -> NodeSet {
+    config.ring.of(Key(0)).keepers.iter().copied().collect()
+}
+
+pub(super) fn layout(config: &Config) -> Layout {
+    let replicas = Group::new(replicas(config), Body::Card).placed(Places::Ring);
+    Layout::default()
+        .group(replicas.titled(text!("replicas of x")))
+        .group(Group::new(NodeSet::full(config.nodes), Body::Card).titled(text!("fallbacks")))
+        .labels(LABELS)
+        .quorum(READ, text!("answered {by}"))
+        .quorum(WRITE, text!("stored for {by}"))
+}
+
+pub(super) fn card(node: &VersionStore, card: &mut Card) {
+    let disk = &node.replica.disk;
+    let chips = |version: &Version| {
+        let vector = Chip::of(Arg::vector(&version.clock())).worded(text!("[{0}]"));
+        [Chip::of(version.value).coloured(version.event), vector]
+    };
+    let key = disk.copies.first().map(|version| version.key);
+    let versions: Vec<&Version> = disk.copies.iter().filter(|version| Some(version.key) == key).collect();
+    for version in versions.iter().take(2) {
+        card.row(Text::same(""), chips(version));
+    }
+    if let Some((owner, version)) = disk.held.last() {
+        let hint = Chip::of(version.value).and(*owner).worded(text!("{0} for {1}"));
+        card.row(text!("hint"), [hint.coloured(version.event).pending()]);
+    } else if versions.len() > 2 {
+        card.row(text!("more siblings"), [Chip::of(versions.len() as u32 - 2)]);
+    }
+    while card.rows.len() < 2 {
+        card.row(Text::same(""), None);
+    }
+}

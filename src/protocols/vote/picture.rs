@@ -1,0 +1,31 @@
+//! The picture of a vote: a ring of voters, each with its vote and the outcome that it knows.
+
+use super::{Config, DECIDE, Vote};
+use crate::model::picture::{Card, Chip, Label, Layout};
+
+const LABELS: &[Label] = &[
+    Label::new("Ask", text!("{value}?")),
+    Label::new("Carried", text!("{value} is carried")),
+    Label::new("Rejected", text!("{value} is rejected")),
+];
+
+pub(super) fn layout(config: &Config) -> Layout {
+    Layout::cards(config.rule.nodes()).labels(LABELS).quorum(DECIDE, text!("voted yes"))
+}
+
+pub(super) fn card(node: &Vote, config: &Config, card: &mut Card) {
+    let voted = node.voter.disk.voted;
+    let last = node.voter.last_outcome();
+    let vote = if config.objectors.contains(node.me) {
+        Some(Chip::of(text!("opinion.against", "no")).refused())
+    } else {
+        voted.map(|(motion, _)| Chip::of(text!("opinion.for", "yes")).coloured(motion))
+    };
+    card.row(text!("says"), vote);
+    let outcome = match (voted.filter(|_| node.voter.in_doubt().is_some()), last) {
+        (Some((motion, command)), _) => Some(Chip::of(command.op.value()).coloured(motion).pending()),
+        (None, Some(last)) if last.carried => Some(Chip::of(last.command.op.value()).coloured(last.motion)),
+        (None, last) => last.map(|last| Chip::of(last.command.op.value()).refused()),
+    };
+    card.row(text!("motion"), outcome);
+}
