@@ -3,9 +3,9 @@
 use super::{Failure, SLICE, source, span};
 use crate::draw::{Picture, Seen, Show, Theme};
 use crate::model::{Lang, Span, Time, said};
-use crate::scenario::Scenario;
+use crate::scenario::{Scenario, View};
 use crate::sim::{Cluster, Frame, Moment, Progress};
-use crate::tell::{Tale, won};
+use crate::tell::{Tale, poster};
 use clap::{Args, ValueEnum};
 use std::fs;
 use std::io::{self, Write};
@@ -15,7 +15,8 @@ use std::path::PathBuf;
 pub(crate) struct Render {
     /// A scenario file or a recording, `-` for standard input, the name of a gallery scenario, or a link.
     scenario: String,
-    /// Draw the run at this time, in ms. By default, the time in the link, or where the scenario opens.
+    /// Draw the run at this time, in ms. By default, the time in the link, or else the telling moment of the
+    /// run: the poster of its story, its start if it has one, or its first violation.
     #[arg(long, value_name = "MS", allow_negative_numbers = true)]
     at: Option<f64>,
     /// Draw an animation that starts at this time, in ms. Readers who prefer reduced motion see a still picture
@@ -32,6 +33,9 @@ pub(crate) struct Render {
     /// The part of the page to draw.
     #[arg(long, value_enum, default_value = "watch")]
     show: Part,
+    /// The view on the stage. By default the scene, or the view that the story chooses at that moment.
+    #[arg(long, value_enum, conflicts_with = "from")]
+    view: Option<Sight>,
     /// The colours.
     #[arg(long, value_enum, default_value = "auto")]
     theme: Colours,
@@ -53,6 +57,16 @@ enum Part {
     Lanes,
     /// The stage, with the timeline below.
     Both,
+}
+
+#[derive(Clone, Copy, ValueEnum)]
+enum Sight {
+    /// The nodes with their state.
+    Scene,
+    /// A sequence diagram of the messages up to that moment.
+    Sequence,
+    /// The quorums alone.
+    Quorums,
 }
 
 #[derive(Clone, Copy, ValueEnum)]
@@ -79,7 +93,8 @@ impl Render {
             Ok::<_, Failure>(asked.map(|at| Time(at.0)))
         };
         let film = time("--from", self.from)?.zip(time("--to", self.to)?);
-        let at = time("--at", self.at)?.or(film.map(|(from, _)| from)).or(named).unwrap_or(scenario.start);
+        let asked = time("--at", self.at)?.or(film.map(|(from, _)| from)).or(named);
+        let at = asked.unwrap_or(scenario.start);
         let mut run = scenario.run();
         while run.advance(SLICE) == Progress::Running {}
         let picture = Picture {
@@ -108,7 +123,7 @@ impl Render {
         }
         let end = run.end();
         let text = match film {
-            None => self.moment(&picture, &scenario, &mut *run, at),
+            None => self.moment(&picture, &scenario, &mut *run, asked),
             Some((from, until)) if from <= at && at <= until && from < until.min(end) => {
                 run.seek(Moment::Time(at));
                 picture.film(&scenario, &mut *run, from, until.min(end))
@@ -131,17 +146,30 @@ impl Render {
         Ok(0)
     }
 
-    fn moment(&self, picture: &Picture, scenario: &Scenario, run: &mut dyn Cluster, at: Time) -> String {
+    fn moment(
+        &self,
+        picture: &Picture,
+        scenario: &Scenario,
+        run: &mut dyn Cluster,
+        at: Option<Time>,
+    ) -> String {
         // While a story is told, the picture stops at the event of the stop, not at the last event of that
         // time.
-        let tale = Tale::of(scenario, &scenario.story, true, run);
-        let is_told = picture.show == Show::Watch;
-        let stop = tale.stops().iter().find(|stop| stop.at == at && is_told).copied();
-        run.seek(stop.map_or(Moment::Time(at), |stop| stop.moment(run)));
-        let won = stop.and_then(|stop| won(run, stop.event));
+        let stop = match at {
+            None => poster(scenario, run),
+            Some(at) => {
+                let tale = Tale::of(scenario, &scenario.story, true, run);
+                tale.stops().iter().find(|stop| stop.at == at && picture.show == Show::Watch).copied()
+            }
+        };
+        run.seek(stop.map_or(Moment::Time(at.unwrap_or(scenario.start)), |stop| stop.moment(run)));
         let mut frame = Frame::default();
         run.frame(&mut frame);
-        picture.draw(&Seen { scenario, run, frame: &frame, stop, won })
+        let seen = Seen { scenario, run, frame: &frame, stop, won: None };
+        match self.view {
+            None => picture.draw(&seen),
+            Some(view) => picture.draw_as(&seen, Default::default(), View::NAMED[view as usize].1),
+        }
     }
 }
 

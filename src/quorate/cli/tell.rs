@@ -11,12 +11,13 @@ pub(crate) fn tell(name: &str, lang: Lang, out: &mut impl Write) -> Result<u8, F
     let (scenario, _) = source::played(name, lang)?;
     let mut run = scenario.run();
     while run.advance(SLICE) == Progress::Running {}
+    let names = scenario.names(lang);
     for stop in Tale::of(&scenario, &scenario.story, true, &*run).stops() {
         let caption = stop.caption(&scenario, &*run, lang);
         let (at, s) = (stop.at.as_ms(), reading_ms(&caption.text) / 1e3);
-        writeln!(out, "{at:>9.3} ms  {s:>4.1} s  {}", caption.text)?;
+        writeln!(out, "{at:>9.3} ms  {s:>4.1} s  {}", names.apply(&caption.text))?;
         if !caption.small.is_empty() {
-            writeln!(out, "{:22}{}", "", caption.small)?;
+            writeln!(out, "{:22}{}", "", names.apply(&caption.small))?;
         }
     }
     Ok(0)

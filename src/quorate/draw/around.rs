@@ -2,6 +2,7 @@
 
 use super::shape::{Shape, round};
 use crate::model::NodeId;
+use crate::view::scene::geometry::{shortened, width};
 use crate::view::{Lanes, Pane, WindowMark};
 
 /// The height of the time axis above the lanes, in pixels.
@@ -45,10 +46,23 @@ pub fn name_size(lanes: &Lanes) -> f64 {
 /// The name of a lane, with the weight of its node if there is room.
 #[must_use]
 pub fn name(lanes: &Lanes, id: NodeId, weight: u8) -> Vec<Shape> {
-    let (has_room, y) = (lanes.left > 50.0, lanes.y(id) + 4.5);
+    named(lanes, id, &id.to_string(), weight)
+}
+
+/// Like [`name`], for a node with a name of its own. A long one takes the place of the weight.
+#[must_use]
+pub fn named(lanes: &Lanes, id: NodeId, name: &str, weight: u8) -> Vec<Shape> {
+    let (size, y) = (name_size(lanes), lanes.y(id) + 4.5);
+    if name.len() > 4 || !name.is_ascii() {
+        let name = shortened(name, size * 0.72, lanes.left - 8.0);
+        let size = size.min((lanes.left - 8.0) / width(&name, 1.0));
+        return vec![Shape::words("lane-name", (4.0, y), name).at([("font-size", size)])];
+    }
+    let has_room = lanes.left > 50.0;
     let x = if has_room { 16.0 * lanes.scale } else { 8.0 };
     let weight = has_room.then(|| Shape::words("lane-weight", (40.0 * lanes.scale, y), format!("×{weight}")));
-    std::iter::once(Shape::words("lane-name", (x, y), id.to_string())).chain(weight).collect()
+    let weight = weight.filter(|_| name.len() < 4 || NodeId::parse(name).is_some());
+    std::iter::once(Shape::words("lane-name", (x, y), name)).chain(weight).collect()
 }
 
 /// A vertical line through the lanes, where a property is violated or did not come true in time.

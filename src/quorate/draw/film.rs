@@ -3,12 +3,12 @@
 //! The file is a picture of one moment. Its CSS animations only apply for viewers who have not asked for
 //! reduced motion.
 
-use super::pen::{Label, Pen};
+use super::stage::Arrow;
 use super::svg::Strokes;
 use super::{Shape, round};
 use crate::model::Time;
 use crate::sim::{Flight, Record, Trace};
-use crate::view::{FLIGHT_S, Ink, Part, Ring};
+use crate::view::FLIGHT_S;
 use std::fmt::Write as _;
 
 /// The shortest and the longest film, in seconds.
@@ -91,6 +91,7 @@ impl Film {
         if shapes.len() < 2 {
             return shapes.into_iter().map(|(shape, _)| shape).collect();
         }
+        shapes.retain(|(shape, _)| shape.tag != "g" || !shape.inside.is_empty());
         let one = |(shape, turns): (Shape, Vec<(Time, bool)>)| {
             let word = |seen: bool| if seen { "visible" } else { "hidden" };
             let begins = turns.first().is_some_and(|(at, _)| *at <= self.from);
@@ -105,61 +106,33 @@ impl Film {
         shapes.into_iter().map(one).collect()
     }
 
-    /// A message that moves from sender to receiver; `part` is where its label moves, if there is room for one.
-    pub(super) fn flight(
-        &mut self,
-        flight: &Flight,
-        ring: &Ring,
-        label: &Label,
-        part: Option<Part>,
-    ) -> Option<Shape> {
-        let curve = ring.curve(flight.from, flight.to)?;
+    /// A message that is seen for its time: its arrow, and the dot that travels along it.
+    pub(super) fn message(&mut self, arrow: &Arrow) -> Vec<Shape> {
+        let (begin, end) = (arrow.seen.0.max(self.from), arrow.seen.1.min(self.until));
+        let (mut line, mut dot, mut label) = (Strokes::default(), Strokes::default(), Strokes::default());
+        arrow.line(&mut line);
+        arrow.dot(&mut dot, (0.0, 0.0));
+        arrow.label(&mut label, false);
         let place = |at: Time| {
-            curve.at(part.unwrap_or_else(|| Part::between_rings(&curve)).at(f64::from(flight.progress(at))))
+            let (x, y) = arrow.curve.at(arrow.share(at, false).unwrap_or(1.0));
+            (round(x), round(y))
         };
-        let (begin, end) = (flight.sent.max(self.from), flight.arrives.min(self.until));
-        let seen = |at: Time| if flight.lost.is_some() && at >= end { 0.25 } else { 1.0 };
         let mut frames = String::new();
-        let first = self.percent(begin);
-        if first > 0.0 {
-            let _ = write!(frames, "0%,{first:.2}%{{opacity:0}}");
-        }
         for part in 0..=PARTS {
-            let at = Time(begin.0 + (end.0 - begin.0) * u64::from(part) / u64::from(PARTS));
-            let (x, y) = place(at);
-            // The message appears at once instead of fading in.
-            let percent = self.percent(at) + if part == 0 && first > 0.0 { 0.01 } else { 0.0 };
-            let _ = write!(
-                frames,
-                "{percent:.2}%{{opacity:{};transform:translate({}px,{}px)}}",
-                seen(at),
-                round(x),
-                round(y)
-            );
-        }
-        let last = self.percent(end) + 0.02;
-        // A message in flight at the end of the film stays visible until the film starts again.
-        if flight.arrives <= self.until {
-            let _ = write!(frames, "{last:.2}%,100%{{opacity:0}}");
-        } else {
-            let (x, y) = place(end);
-            let _ = write!(frames, "100%{{opacity:1;transform:translate({}px,{}px)}}", round(x), round(y));
-        }
-        let mut strokes = Strokes::default();
-        if part.is_none_or(|part| part.aside != (0.0, 0.0)) {
-            strokes.begin();
-            strokes.arc((0.0, 0.0), if label.ink == Ink::Grey { 3.2 } else { 4.5 }, 1.0);
-            strokes.fill(label.ink.into(), 1.0);
-        }
-        if let Some(part) = part {
-            strokes.label(label, part.aside);
+            let at = Time(begin.0 + end.0.saturating_sub(begin.0) * u64::from(part) / u64::from(PARTS));
+            let ((x, y), last) = (place(at), if part == PARTS { ",100%" } else { "" });
+            let _ = write!(frames, "{:.2}%{last}{{transform:translate({x}px,{y}px)}}", self.percent(at));
         }
         let (x, y) = place(self.still);
-        let is_seen = flight.sent <= self.still && self.still < flight.arrives;
-        let group = Shape::group("", strokes.shapes)
-            .with("transform", format!("translate({} {})", round(x), round(y)))
-            .with("opacity", if is_seen { "1" } else { "0" });
-        Some(self.moved(group, &frames, false))
+        let dot = Shape::group("", dot.shapes).with("transform", format!("translate({x} {y})"));
+        let shapes = line.shapes.into_iter().chain([self.moved(dot, &frames, false)]).chain(label.shapes);
+        let nothing = || Shape::group("", Vec::new());
+        let before = (begin > self.from).then(|| (self.from, nothing()));
+        // A message in flight at the end of the film stays until the film starts again.
+        let after = (end < self.until).then(|| (end, nothing()));
+        self.sequence(
+            before.into_iter().chain([(begin, Shape::group("", shapes.collect()))]).chain(after).collect(),
+        )
     }
 
     /// A shape that moves to the right with the time, from `left` to `right`.

@@ -7,8 +7,7 @@
 //!
 //! | what | file |
 //! |---|---|
-//! | nodes and links | `nodes` |
-//! | messages and timers | `flights` |
+//! | the scene, the sequence diagram and the quorums | [`Stage`] |
 //! | bars, arrows and marks on the lanes | `lanes` |
 //! | names, times and faults around them | `around` |
 //! | styles from the page's stylesheet | `sheet` |
@@ -18,21 +17,23 @@
 crate::model::translations!(crate::draw);
 
 mod around;
+#[cfg_attr(not(test), deprecated = "use `Stage`")]
+mod compat;
 mod film;
-mod flights;
 mod lanes;
-mod nodes;
 mod pen;
 mod picture;
 mod shape;
 mod sheet;
+mod stage;
 mod svg;
 
-pub use around::{AXIS, broken, flag, hatches, name, name_size, pane, pane_label, sign, ticks};
-pub use flights::{Flights, Look};
+pub use around::{AXIS, broken, flag, hatches, name, name_size, named, pane, pane_label, sign, ticks};
+#[allow(deprecated, reason = "they keep their paths")]
+pub use compat::*;
 pub use lanes::{Bars, mark_at};
-pub use nodes::{around, links, node};
 pub use pen::{Colour, Label, Letters, Line, Pen};
 pub use picture::{Picture, Seen, Show};
 pub use shape::{Shape, round};
+pub use stage::{Clocks, Drawing, Moment, Sight, Stage, Target, Thing, Tie, tied};
 pub use svg::Theme;

@@ -1,30 +1,26 @@
 //! Draws a moment of a run as an SVG file: the stage, the lanes or both, with a description in words.
 
 use super::film::{Film, NAME};
-use super::pen::{Label, Pen as _};
 use super::svg::{Strokes, Theme, Writer, escaped};
 use super::{
-    Bars, Flights, Look, Shape, around, broken, flag, hatches, links, name, name_size, node, pane,
-    pane_label, round, sign, ticks,
+    Bars, Shape, Sight, Stage, broken, flag, hatches, name_size, named, pane, pane_label, round, sign, ticks,
 };
-use crate::model::{Fingerprint, Lang, NodeSet, Time};
-use crate::scenario::Scenario;
+use crate::model::picture::Layout;
+use crate::model::{Fingerprint, Lang, Time};
+use crate::scenario::{Scenario, View};
 use crate::sim::{Cluster, Flight, Frame, Moment};
 use crate::tell::{Stop, Tale};
-use crate::view::{
-    self, Caption, History, Ink, Inset, LINKED_MAX, Labels, Lanes, NARROW, NodeMark, Ring, TallyRing, Told,
-    WindowMark,
-};
-use std::collections::BTreeSet;
+use crate::view::{self, Caption, History, Lanes, TallyRing, Told, WindowMark};
 use std::hash::Hasher as _;
 
-/// The font size on a desktop screen, and while a story is told.
+/// The font size on a desktop screen.
 pub(super) const DESK: f64 = 13.0;
-const TELLING: f64 = 15.0;
 /// The height of a stage, as a share of its width.
 const FLAT: f64 = 0.56;
-/// A narrow stage is as high as it is wide, up to this height.
-const LOW: f64 = 400.0;
+/// Below this width a stage is upright, and this is its height as a share of its width.
+const UPRIGHT: (f64, f64) = (560.0, 1.2);
+/// The width at which a stage has zoom 1.
+const USUAL: f64 = 1_000.0;
 /// The most lanes that are high enough for labels.
 const WIDE_LANES: usize = 11;
 
@@ -66,7 +62,7 @@ pub struct Seen<'a> {
     pub frame: &'a Frame,
     /// The stop of the tale, if the moment is one.
     pub stop: Option<Stop>,
-    /// The quorum that the event completed, with all its votes.
+    /// The quorum that the event completed. The picture finds it in the run, so this may be `None`.
     pub won: Option<TallyRing>,
 }
 
@@ -80,8 +76,21 @@ impl Picture {
     /// Like [`draw`](Self::draw), with lanes that were read before, or a part of them.
     #[must_use]
     pub fn draw_with(&self, seen: &Seen, history: History) -> String {
-        let stage = |height| self.stage(seen, height);
-        self.file(seen, history, None, stage, &self.title(seen), &self.described(seen))
+        let beat = self.stop(seen).and_then(|stop| stop.said.beat());
+        let staging = beat.and_then(|beat| seen.scenario.staging(beat));
+        self.draw_as(seen, history, staging.map_or(View::Scene, |staging| staging.view))
+    }
+
+    /// Like [`draw_with`](Self::draw_with), with this view on the stage, whichever the story chooses.
+    #[must_use]
+    pub fn draw_as(&self, seen: &Seen, history: History, view: View) -> String {
+        let (layout, mut stage) = (seen.scenario.layout(), Stage::default());
+        let mut sight = self.sight(&layout, seen.run, seen.frame);
+        sight.view = view;
+        sight.shown = self.stop(seen).map(|stop| stop.show(seen.scenario)).unwrap_or_default();
+        stage.set(&sight);
+        let words = layout.names(self.lang).apply(&self.described(seen, &stage.drawing().spoken));
+        self.file(seen, history, None, stage.still(&sight), &self.title(seen), &words)
     }
 
     /// A part of a run as an animated SVG file. For viewers without motion it shows the present moment of
@@ -90,9 +99,9 @@ impl Picture {
         let (mut frame, still) = (Frame::default(), run.moment().0);
         run.frame(&mut frame);
         let mut film = Film::new(from, until, still);
-        let ring = self.ring(&frame, self.height());
-        let has_stage = self.show != Show::Lanes;
-        let stage = if has_stage { self.scenes(run, &mut film, &ring) } else { Shape::default() };
+        let layout = scenario.layout();
+        let stage =
+            if self.show == Show::Lanes { Shape::default() } else { self.scenes(&layout, run, &mut film) };
         run.seek(Moment::Time(still));
         let run = &*run;
         let stops = Tale::of(scenario, &scenario.story, true, run);
@@ -100,13 +109,20 @@ impl Picture {
         let told: Vec<String> = told.map(|stop| stop.caption(scenario, run, self.lang).text).collect();
         let seen = Seen { scenario, run, frame: &frame, stop: None, won: None };
         let title = format!("{} · {}–{} ms", self.name(&seen), round(from.as_ms()), round(until.as_ms()));
-        let words = if told.is_empty() { self.described(&seen) } else { told.join("\n") };
-        self.file(&seen, History::default(), Some(film), |_| stage, &title, &words)
+        let words = if told.is_empty() { self.described(&seen, &[]) } else { told.join("\n") };
+        self.file(
+            &seen,
+            History::default(),
+            Some(film),
+            stage,
+            &title,
+            &layout.names(self.lang).apply(&words),
+        )
     }
 
     /// The height of the stage in pixels.
     fn height(&self) -> f64 {
-        (self.width * FLAT).max(self.width.min(LOW)).round()
+        (self.width * if self.width < UPRIGHT.0 { UPRIGHT.1 } else { FLAT }).round()
     }
 
     fn file(
@@ -114,7 +130,7 @@ impl Picture {
         seen: &Seen,
         history: History,
         mut film: Option<Film>,
-        stage: impl FnOnce(f64) -> Shape,
+        stage: Shape,
         title: &str,
         words: &str,
     ) -> String {
@@ -123,7 +139,7 @@ impl Picture {
         if self.show != Show::Lanes {
             height = self.height();
             self.put_ground(&mut writer, (0.0, height), "var(--paper)");
-            writer.put(&stage(height), if self.is_told() { TELLING } else { DESK });
+            writer.put(&stage, DESK);
         }
         if matches!(self.show, Show::Lanes | Show::Both) {
             let (lanes, high) = self.lanes(seen, history, height, film.as_mut());
@@ -175,8 +191,8 @@ impl Picture {
         seen.stop.as_ref().filter(|stop| self.is_told() && stop.event == seen.frame.event)
     }
 
-    /// The description for screen readers: the page's sentence about the moment, and every node.
-    fn described(&self, seen: &Seen) -> String {
+    /// The description for screen readers: the page's sentence about the moment, every node, and what else is `drawn`.
+    fn described(&self, seen: &Seen, drawn: &[String]) -> String {
         let Seen { scenario, run, frame, .. } = seen;
         // The sentence of the stop, or else a description of what is happening.
         let caption = self.stop(seen).map(|stop| stop.caption(scenario, *run, self.lang));
@@ -185,7 +201,7 @@ impl Picture {
         let text = if text.is_empty() { scenario.text.get(self.lang).to_owned() } else { text };
         let nodes: Vec<String> =
             frame.nodes.iter().map(|node| view::names::node(run.spec(), node, self.lang)).collect();
-        let parts = [text, small, alert.unwrap_or_default(), nodes.join("; ")];
+        let parts = [text, small, alert.unwrap_or_default(), nodes.join("; "), drawn.join("; ")];
         let stop = self.lang.marks().stop;
         let ended = |part: String| {
             if part.ends_with(['.', '?', '!', ':', '。', '？', '！', '：']) { part } else { part + stop }
@@ -198,103 +214,52 @@ impl Picture {
         self.show == Show::Watch
     }
 
-    /// The positions of the nodes on a stage of this height.
-    fn ring(&self, frame: &Frame, height: f64) -> Ring {
-        let scale = if self.is_told() && self.width >= NARROW { TELLING / DESK } else { 1.0 };
-        // Leaves room at the top for the crown of a leader.
-        let top = if self.is_told() { 40.0 * scale } else { 8.0 };
-        let weights: Vec<u8> = frame.nodes.iter().map(|node| node.weight).collect();
-        Ring::new(self.width, height, &weights, Inset { top, side: 8.0, bottom: 8.0, scale })
-    }
-
-    /// The stage at this height.
-    fn stage(&self, seen: &Seen, height: f64) -> Shape {
-        let Seen { run, frame, .. } = seen;
-        let ring = self.ring(frame, height);
-        let mut marks = view::node_marks(frame, *run, &ring, self.lang, self.is_told());
-        // A quorum that was just completed is drawn whole, until its consequences are shown.
-        let (stop, mut won) = (self.stop(seen), None);
-        if let Some(stop) = stop {
-            let show = stop.show(seen.scenario);
-            marks
-                .iter_mut()
-                .filter(|mark| show.contains(mark.id))
-                .for_each(|mark| mark.class.push_str(" shown"));
-            won = seen.won.clone();
-        }
-        let holds_back = won.is_some();
-        if let Some(mark) = won.as_ref().and_then(|won| marks.iter_mut().find(|mark| mark.id == won.gatherer))
-        {
-            mark.tally = won;
-        }
-        let mut strokes = Strokes::default();
-        let look = Look {
-            lang: self.lang,
-            still: false,
-            scale: ring.scale,
-            chosen: None,
-            told: self.is_told(),
-            holds_back,
-        };
-        let mut flights = Flights::default();
-        flights.spare(&marks, &ring, self.is_told());
-        flights.draw(&mut strokes, &ring, frame, run.spec(), look);
-        let (words, bodies) = marks.iter().map(|mark| parts(mark, self.lang)).unzip();
-        self.set(linked(frame, *run, &ring), strokes.shapes, words, bodies)
-    }
-
-    /// The layers of the stage, from bottom to top.
-    fn set(&self, links: Vec<Shape>, flights: Vec<Shape>, words: Vec<Shape>, bodies: Vec<Shape>) -> Shape {
-        let nodes = vec![Shape::group("", words), Shape::group("", bodies)];
-        let layers = vec![
-            Shape::group("pic-links", links),
-            Shape::group("", flights),
-            Shape::group("pic-nodes", nodes),
-        ];
-        Shape::group(if self.is_told() { "pic-stage told" } else { "pic-stage" }, layers)
+    fn sight<'a>(&self, layout: &'a Layout, run: &'a dyn Cluster, frame: &'a Frame) -> Sight<'a> {
+        let sight = Sight::new(layout, run, frame, self.lang, (self.width, self.height()));
+        Sight { zoom: (self.width / USUAL).max(1.0), is_told: self.is_told(), ..sight }
     }
 
     /// The stage, animated over a part of the run.
-    fn scenes(&self, run: &mut dyn Cluster, film: &mut Film, ring: &Ring) -> Shape {
-        let (spec, mut frame, mut flights) = (run.spec(), Frame::default(), Vec::<Flight>::new());
-        let mut links: Vec<(Time, Shape)> = Vec::new();
-        let mut known = BTreeSet::new();
-        let mut nodes = vec![(Vec::new(), Vec::new()); ring.seats.len()];
+    fn scenes(&self, layout: &Layout, run: &mut dyn Cluster, film: &mut Film) -> Shape {
+        let (mut frame, mut stage) = (Frame::default(), Stage::default());
+        let (mut flights, mut arrows) = (Vec::<Flight>::new(), Vec::<(f64, super::stage::Arrow)>::new());
+        // The states of the layers below the messages, of the things, and of the layers above.
+        let mut parts: [Vec<Vec<(Time, Shape)>>; 3] = Default::default();
         for at in film.moments(run.trace()) {
             run.seek(Moment::Time(at));
             run.frame(&mut frame);
-            links.push((at, Shape::group("", linked(&frame, run, ring))));
-            for (mark, (words, bodies)) in
-                view::node_marks(&frame, run, ring, self.lang, self.is_told()).iter().zip(&mut nodes)
+            stage.set(&self.sight(layout, run, &frame));
+            let drawing = stage.drawing();
+            for (states, shapes) in
+                parts.iter_mut().zip([drawing.under.clone(), drawing.bodies(), drawing.over.clone()])
             {
-                let (word, body) = parts(mark, self.lang);
-                words.push((at, word));
-                bodies.push((at, body));
+                states.resize(states.len().max(shapes.len()), Vec::new());
+                states
+                    .iter_mut()
+                    .zip(shapes)
+                    .for_each(|(states, shape)| states.push((at, drawing.scaled(vec![shape]))));
             }
-            let is_shown =
-                |flight: &&Flight| !(self.is_told() && view::ink(spec, &flight.brief) == Ink::Grey);
-            for flight in frame.flights.iter().filter(is_shown) {
-                if known.insert(flight.name()) {
-                    flights.push(*flight);
+            flights.extend(frame.flights.iter().filter(|flight| flight.sent == at || at == film.from));
+            for arrow in stage.arrows().iter().filter(|arrow| arrow.seen.1.0 > at.0 + 1 && arrow.seen.0 <= at)
+            {
+                match arrows.iter_mut().rev().take(64).find(|(_, known)| known.is(arrow)) {
+                    Some((_, known)) => known.seen.1 = arrow.seen.1,
+                    None => arrows.push((drawing.zoom, arrow.clone())),
                 }
             }
+            // A request is drawn until its answer comes.
+            let is_over = |known: &super::stage::Arrow| {
+                known.seen.1.0 == u64::MAX && !stage.arrows().iter().any(|now| now.is(known))
+            };
+            arrows.iter_mut().filter(|(_, known)| is_over(known)).for_each(|(_, known)| known.seen.1 = at);
         }
         film.pace(&flights);
-        let (mut labels, mut strokes) = (Labels::default(), Strokes::default());
-        let has_labels = ring.seats.len() <= LINKED_MAX;
-        let draw = |flight: &Flight| {
-            let (code, ink) = (flight.brief.code, view::ink(spec, &flight.brief));
-            let text = spec.messages.get(usize::from(code)).map_or("", |word| word.label.get(self.lang));
-            let label = Label { code, text, ink, scale: ring.scale };
-            let size = strokes.label_size(&label);
-            let part = has_labels.then(|| labels.part(ring, flight, size, flight.sent, false)).flatten();
-            film.flight(flight, ring, &label, part)
+        let [under, things, over] = parts
+            .map(|layers| layers.into_iter().flat_map(|states| film.sequence(states)).collect::<Vec<_>>());
+        let message = |(zoom, arrow): &(f64, _)| {
+            Shape::group("", film.message(arrow)).with("transform", format!("scale({zoom:.4})"))
         };
-        let flights = flights.iter().filter_map(draw).collect();
-        let links = film.sequence(links);
-        let (words, bodies): (Vec<_>, Vec<_>) =
-            nodes.into_iter().map(|(words, bodies)| (film.sequence(words), film.sequence(bodies))).unzip();
-        self.set(links, flights, words.concat(), bodies.concat())
+        Shape::group("pic-stage", [under, arrows.iter().map(message).collect(), things, over].concat())
     }
 
     /// The lanes, beginning at height `top`, and their own height.
@@ -335,7 +300,8 @@ impl Picture {
             .filter(|(x, _)| (lanes.left..=lanes.width).contains(x))
             .collect();
         let faults = scenario.faults.iter().map(|planned| (&planned.fault, planned.enabled));
-        let faults = view::windows(faults, &lanes, end, self.lang);
+        let (mut faults, known) = (view::windows(faults, &lanes, end, self.lang), scenario.names(self.lang));
+        faults.iter_mut().for_each(|mark| mark.label = known.apply(&mark.label));
         let breaks = wrong.iter().map(|(x, stuck)| broken(&lanes, *x, *stuck));
         let windows = breaks.chain(faults.iter().map(|mark| window(mark, lanes.scale))).collect();
         // Clips the lanes, so that nothing covers the names.
@@ -347,7 +313,11 @@ impl Picture {
         let clip = clip
             .at([("x", left), ("width", lanes.width - left), ("height", high)])
             .with("viewBox", format!("{} 0 {} {}", round(left), round(lanes.width - left), round(high)));
-        let names = frame.nodes.iter().flat_map(|node| name(&lanes, node.id, node.weight)).collect();
+        let names = frame
+            .nodes
+            .iter()
+            .flat_map(|node| named(&lanes, node.id, &known.of(node.id), node.weight))
+            .collect();
         let names = Shape::group("pic-names", names).at([("font-size", name_size(&lanes))]);
         let flags = wrong.iter().map(|(x, stuck)| {
             let class = if *stuck { "pic-flag stuck" } else { "pic-flag" };
@@ -365,17 +335,6 @@ impl Picture {
             .with("transform", format!("translate(0 {})", round(top)));
         (whole, (high + super::AXIS).ceil())
     }
-}
-
-/// The labels around a node, and the node itself.
-fn parts(mark: &NodeMark, lang: Lang) -> (Shape, Shape) {
-    (around(mark, lang), Shape::group(mark.class.clone(), node(mark)))
-}
-
-/// The links at a moment.
-fn linked(frame: &Frame, run: &dyn Cluster, ring: &Ring) -> Vec<Shape> {
-    let neighbours: Vec<NodeSet> = frame.nodes.iter().map(|node| run.neighbours(node.id)).collect();
-    links(ring, &view::cuts(frame), &neighbours)
 }
 
 /// The window of a fault, with its name in the first box.

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 const SHEETS: [&str; 3] = [
     include_str!("../../../www/base.css"),
     include_str!("../../../www/picture.css"),
-    include_str!("../../../www/watch.css"),
+    include_str!("../../../www/scene.css"),
 ];
 
 /// The CSS properties that a picture uses.

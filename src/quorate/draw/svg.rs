@@ -1,11 +1,11 @@
 //! Writes shapes and strokes as an SVG file, in the page's colours.
 
-use super::nodes::arc;
 use super::pen::{Colour, Letters, Line, Pen};
 use super::picture::DESK;
 use super::shape::{Shape, round};
 use super::sheet::{Element, Sheet, Values};
 use std::collections::BTreeMap;
+use std::f64::consts::TAU;
 use std::fmt::Write as _;
 use std::rc::Rc;
 
@@ -105,7 +105,7 @@ impl Pen for Strokes {
     }
 
     fn width(&mut self, text: &str, size: f64) -> f64 {
-        width(text) * size
+        crate::view::scene::geometry::width(text, size)
     }
 
     fn write(&mut self, text: &str, (x, y): (f64, f64), letters: Letters) {
@@ -126,17 +126,18 @@ impl Pen for Strokes {
     }
 }
 
-/// The approximate width of a bold text of font size 1, as the viewer's font is not known.
-pub(super) fn width(text: &str) -> f64 {
-    let letter = |letter: char| match letter {
-        'i' | 'j' | 'l' | 'I' | '.' | ',' | ':' | '\'' | '|' | '·' => 0.31,
-        ' ' | 't' | 'f' | 'r' | '(' | ')' | '-' => 0.4,
-        'm' | 'w' | 'M' | 'W' => 0.9,
-        '\u{2e80}'.. => 1.0,
-        'A'..='Z' => 0.69,
-        _ => 0.6,
-    };
-    text.chars().map(letter).sum()
+/// The path of an arc; `from` and `until` are in turns, clockwise from the top.
+pub(super) fn arc((x, y): (f64, f64), r: f64, from: f64, until: f64) -> String {
+    if until - from > 0.995 {
+        let (top, low) = (y - r, y + r);
+        return format!(
+            "M{x:.1} {top:.1}A{r:.1} {r:.1} 0 0 1 {x:.1} {low:.1}A{r:.1} {r:.1} 0 0 1 {x:.1} {top:.1}"
+        );
+    }
+    let point = |turn: f64| (x + r * (turn * TAU).sin(), y - r * (turn * TAU).cos());
+    let (start, end) = (point(from), point(until));
+    let large = u8::from(until - from > 0.5);
+    format!("M{:.1} {:.1}A{r:.1} {r:.1} 0 {large} 1 {:.1} {:.1}", start.0, start.1, end.0, end.1)
 }
 
 /// A CSS class of the file: its properties in light colours, and those that differ in dark ones.

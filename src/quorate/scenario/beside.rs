@@ -92,6 +92,7 @@ impl Scenario {
         let other = Self {
             quorums,
             weights: self.weights.clone(),
+            names: self.names.clone(),
             thresholds: phases.map(|(phase, usual)| threshold(phase.id).unwrap_or(usual)).collect(),
             seed: self.seed,
             duration: self.duration,

@@ -13,6 +13,8 @@ pub const LOG_MAX: usize = 200;
 pub const TERM_MAX: u32 = 1_000;
 /// The longest name, in characters.
 pub const ID_MAX: usize = 64;
+/// The longest name of a node, in characters.
+pub const NAME_MAX: usize = 24;
 /// The longest title, in characters.
 pub const TITLE_MAX: usize = 120;
 /// The longest text, in characters.

@@ -17,6 +17,7 @@ mod error;
 mod gallery;
 mod limits;
 mod paths;
+mod picture;
 mod published;
 mod recording;
 mod series;
@@ -42,6 +43,8 @@ pub use format::schema::schema;
 pub use gallery::{find, gallery, read};
 pub use limits::*;
 pub use paths::Path;
+pub(crate) use picture::hides_an_id;
+pub use picture::{Staging, View};
 pub use published::PUBLISHED;
 pub use recording::{Legend, Recording};
 pub use series::{Measure, Series};
@@ -79,6 +82,8 @@ pub struct Scenario {
     pub entry: &'static Entry,
     /// A weight for each node; its length is the number of nodes.
     pub weights: Vec<u8>,
+    /// The names of the first nodes. A node without one, or with an empty one, is called by its job or its id.
+    pub names: Vec<String>,
     /// A threshold for each phase of the protocol.
     pub thresholds: Vec<u32>,
     /// The quorums, if votes do not decide all of them.
@@ -115,6 +120,8 @@ pub struct Scenario {
     pub beside: Option<Box<Beside>>,
     /// The story: how the run is told, beat by beat.
     pub story: Vec<Beat>,
+    /// The steps of the story that are not shown as a plain scene.
+    pub stagings: Vec<Staging>,
     /// Runs that differ in some fields, and what is measured in them.
     pub sweep: Option<Box<Series>>,
     /// The next lesson: the name of a gallery scenario, or a link. Empty if it ends here.
@@ -136,6 +143,7 @@ impl Scenario {
             entry,
             thresholds: entry.spec.usual(&weights),
             weights,
+            names: Vec::new(),
             quorums: None,
             settings: Settings::defaults(entry.spec.settings),
             seed: 1,
@@ -153,6 +161,7 @@ impl Scenario {
             claims: Vec::new(),
             beside: None,
             story: Vec::new(),
+            stagings: Vec::new(),
             sweep: None,
             next: String::new(),
             recording: None,

@@ -25,6 +25,8 @@ type Play = Box<dyn Fn(&Scenario) -> Box<dyn Cluster> + Send + Sync>;
 pub struct Recording {
     /// The names in the file.
     pub legend: Legend,
+    /// The places and names of its nodes.
+    pub(crate) layout: crate::model::picture::Layout,
     pub(crate) play: Play,
 }
 

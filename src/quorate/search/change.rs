@@ -178,6 +178,11 @@ pub(super) fn without_node(best: &Scenario, place: usize) -> Option<Scenario> {
     if gone.index() < scenario.clocks.len() {
         scenario.clocks.remove(gone.index());
     }
+    if gone.index() < scenario.names.len() {
+        scenario.names.remove(gone.index());
+        // A node that is named by its id gets another one.
+        scenario.names.iter_mut().filter(|name| NodeId::parse(name).is_some()).for_each(String::clear);
+    }
     if gone.index() < scenario.logs.len() {
         scenario.logs.remove(gone.index());
     }

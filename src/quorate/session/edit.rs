@@ -65,7 +65,7 @@ pub enum Edit {
     EnableFault(usize, bool),
     /// Removes the fault at this index.
     RemoveFault(usize),
-    /// Adds a fault that begins now and has this duration.
+    /// Adds a fault that begins now and has this duration, or that lasts [`Edit::FOR_GOOD`].
     Break(FaultKind, Span),
     /// Crashes a node now.
     Crash(NodeId),
@@ -143,6 +143,8 @@ pub(super) struct Now<'a> {
 impl Edit {
     /// The duration of a fault that is added by a click.
     pub const WINDOW: Span = Span::ms(400);
+    /// The duration of a fault that has no end.
+    pub const FOR_GOOD: Span = Span(u64::MAX);
 
     /// Whether the edit takes effect at the moment on show, and not in the whole run.
     pub(super) const fn is_done_now(&self) -> bool {
@@ -202,10 +204,10 @@ impl Edit {
         }
         if is_second {
             scenario = scenario.swapped()?;
-            let Scenario { id, title, text, start, story, sweep, .. } = before.clone();
+            let Scenario { id, title, text, start, story, stagings, sweep, .. } = before.clone();
             let (nodes, clients) = (scenario.weights.len(), scenario.clients.len());
             let sweep = sweep.filter(|sweep| sweep.fits(nodes, clients));
-            scenario = Scenario { id, title, text, start, story, sweep, ..scenario };
+            scenario = Scenario { id, title, text, start, story, stagings, sweep, ..scenario };
         }
         if !scenario.story.is_empty() && !self.is_of_words() {
             // A beat that no longer fits would make the document unreadable.
@@ -295,7 +297,8 @@ impl Edit {
                 there
             }
             Self::Break(kind, long) => {
-                add_fault(scenario, &Fault { kind: kind.clone(), from: at, until: Some(at + *long) })
+                let until = (*long != Self::FOR_GOOD).then(|| at + *long);
+                add_fault(scenario, &Fault { kind: kind.clone(), from: at, until })
             }
             Self::Crash(node) => add_fault(scenario, &window(crash(*node), at)),
             Self::CrashUnsent(node) => {
@@ -359,7 +362,9 @@ impl Edit {
                 };
                 let story: Vec<Beat> = story.iter().take(BEATS_MAX).filter(fits).cloned().collect();
                 let story = scenario.fitting(&story);
-                replace(&mut scenario.story, story)
+                let differs = scenario.story != story;
+                scenario.set_story(story);
+                differs
             }
             Self::Next(next) => next.len() <= LINK_MAX && replace(&mut scenario.next, next.clone()),
             Self::Claims(claims) => {
@@ -473,6 +478,7 @@ fn set_nodes(scenario: &mut Scenario, count: usize) -> bool {
     scenario.thresholds = scenario.spec().usual(&scenario.weights);
     keep_changes(scenario);
     keep_nodes(&mut scenario.clocks, count);
+    keep_nodes(&mut scenario.names, count);
     keep_nodes(&mut scenario.logs, count);
     keep_faults(&mut scenario.faults, count);
     let spec = scenario.spec();

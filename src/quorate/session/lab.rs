@@ -1,6 +1,7 @@
 //! A run of a scenario, and the moment of it that is on show. A session has one lab, or two side by side.
 
 use super::SLICE;
+use crate::model::picture::Layout;
 use crate::model::{Notice, Time};
 use crate::scenario::Scenario;
 use crate::sim::{Cluster, Frame, Kind, Moment, Progress, Record, Sieve, Trace};
@@ -26,6 +27,7 @@ pub struct Lab {
     /// The run that will replace the one on show.
     pub(super) coming: Option<Box<dyn Cluster>>,
     pub(super) frame: Frame,
+    layout: Rc<Layout>,
 }
 
 /// The result of computing a slice.
@@ -45,6 +47,7 @@ impl Lab {
     pub(super) fn new(scenario: Rc<Scenario>) -> Self {
         let mut lab = Self {
             run: scenario.run(),
+            layout: Rc::new(scenario.layout()),
             scenario,
             progress: Progress::Running,
             coming: None,
@@ -58,6 +61,12 @@ impl Lab {
     #[must_use]
     pub const fn scenario(&self) -> &Rc<Scenario> {
         &self.scenario
+    }
+
+    /// The layout of its picture.
+    #[must_use]
+    pub const fn layout(&self) -> &Rc<Layout> {
+        &self.layout
     }
 
     /// The run on show.
@@ -122,6 +131,7 @@ impl Lab {
     pub(super) fn take(&mut self, scenario: Rc<Scenario>, may_stay: bool) -> bool {
         let run = scenario.run();
         let alike = run.spec().id == self.run.spec().id && run.rule().nodes() == self.run.rule().nodes();
+        self.layout = Rc::new(scenario.layout());
         self.scenario = scenario;
         if may_stay && alike {
             self.coming = Some(run);

@@ -11,6 +11,7 @@
 crate::model::translations!(crate::session);
 
 mod action;
+mod acts;
 mod author;
 mod bounds;
 mod changes;
@@ -546,7 +547,7 @@ fn parts(scenario: &Rc<Scenario>) -> (Rc<Scenario>, Option<Rc<Scenario>>) {
         None => (Rc::clone(scenario), None),
         // The story and the sweep are only about the first protocol.
         Some(other) => {
-            let second = Scenario { story: Vec::new(), sweep: None, ..other.alone() };
+            let second = Scenario { story: Vec::new(), stagings: Vec::new(), sweep: None, ..other.alone() };
             (Rc::new(scenario.alone()), Some(Rc::new(second)))
         }
     }

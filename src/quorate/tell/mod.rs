@@ -9,10 +9,12 @@ crate::model::translations!(crate::tell);
 
 mod pace;
 mod plain;
+mod poster;
 mod why;
 mod won;
 
 pub use pace::{Reader, approach, hurry, reading_ms};
+pub use poster::poster;
 pub use why::{Topic, Why};
 pub use won::{here, replayed_max, won};
 

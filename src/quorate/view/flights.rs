@@ -1,7 +1,8 @@
-//! The colour of a message, the same in every protocol.
+//! The colour and the path of a message, the same in every protocol.
 
 use super::hue;
-use crate::model::{Fact, Spec, Tone};
+use crate::model::{Fact, Lang, Outcome, Spec, Time, Tone, said};
+use crate::sim::Flight;
 
 /// A colour of the picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,6 +43,66 @@ pub fn ink(spec: &Spec, brief: &Fact) -> Ink {
         Some(Tone::Plain | Tone::Yes) => Ink::Hue(hue(spec.epoch.kind, brief.args[0])),
         Some(Tone::No) => Ink::Red,
         Some(Tone::Routine) | None => Ink::Grey,
+    }
+}
+
+/// The path of a message: a quadratic Bézier curve.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Curve {
+    /// Start.
+    pub start: (f64, f64),
+    /// Control point.
+    pub control: (f64, f64),
+    /// End.
+    pub end: (f64, f64),
+}
+
+impl Curve {
+    /// The point at a share of the path, from 0 to 1.
+    #[must_use]
+    pub fn at(&self, u: f64) -> (f64, f64) {
+        let v = 1.0 - u;
+        let mix = |a: f64, b: f64, c: f64| v * v * a + 2.0 * v * u * b + u * u * c;
+        (mix(self.start.0, self.control.0, self.end.0), mix(self.start.1, self.control.1, self.end.1))
+    }
+
+    /// The part of the curve between two shares of it, as a curve.
+    #[must_use]
+    pub fn part(&self, from: f64, until: f64) -> Self {
+        let lerp = |a: (f64, f64), b: (f64, f64), u: f64| (a.0 + (b.0 - a.0) * u, a.1 + (b.1 - a.1) * u);
+        let control = lerp(lerp(self.start, self.control, from), lerp(self.control, self.end, from), until);
+        Self { start: self.at(from), control, end: self.at(until) }
+    }
+}
+
+/// Wall time for the flight of a usual message where nobody has chosen a speed, in seconds.
+pub const FLIGHT_S: f64 = 0.9;
+
+/// The share of its path that a message has covered: if motion is reduced, always the same.
+#[must_use]
+pub fn share(flight: &Flight, at: Time, still: bool) -> f64 {
+    match (still, flight.lost.is_some()) {
+        (false, _) => f64::from(flight.progress(at)),
+        (true, true) => 0.42,
+        (true, false) => 0.5,
+    }
+}
+
+/// An outcome in a word or two, as the client sees it.
+#[must_use]
+pub fn answer(outcome: Outcome, lang: Lang) -> String {
+    match outcome {
+        Outcome::Done => said!(lang, "done"),
+        Outcome::Refused => said!(lang, "refused"),
+        Outcome::Unknown => said!(lang, "unknown"),
+        Outcome::Value(_)
+        | Outcome::Differs
+        | Outcome::Redirect(_)
+        | Outcome::Granted(_)
+        | Outcome::Held
+        | Outcome::Siblings { .. }
+        | Outcome::Names(_)
+        | Outcome::Level(_) => outcome.to_string(),
     }
 }
 

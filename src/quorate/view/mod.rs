@@ -4,14 +4,11 @@
 //! | what | where |
 //! |---|---|
 //! | colour of a term or ballot | [`hue`] |
-//! | positions of nodes and messages | [`Ring`] |
-//! | room for the labels of messages | [`Labels`] |
 //! | progress of a quorum | [`TallyRing`] |
-//! | a node with its labels | [`NodeMark`] |
+//! | nodes, logs, quorums and messages at a moment | `scene`, which [`crate::draw::Stage`] draws |
 //! | role and health of each node over time | [`History`] |
 //! | effect of a change on the run | [`Gist`] |
 //! | leaders over time, on one line | [`reigns`] |
-//! | requests of the clients | [`askers`] |
 //! | positions of times and lanes on the timeline | [`Lanes`] |
 //! | messages drawn between lanes | [`arrows`] |
 //! | windows of faults | [`windows`] |
@@ -28,25 +25,23 @@
 crate::model::translations!(crate::view);
 
 mod arrows;
-mod askers;
-mod beside;
 mod caption;
 mod checks;
+#[cfg_attr(not(test), deprecated = "use `draw::Stage`")]
+mod compat;
 mod flights;
 mod gist;
 mod held;
 mod history;
 mod hue;
 mod known;
-mod labels;
 mod lanes;
 mod levels;
 mod memory;
 pub mod names;
-mod nodes;
 mod operations;
 mod reigns;
-mod ring;
+pub(crate) mod scene;
 mod sought;
 mod tally;
 mod terms;
@@ -55,27 +50,24 @@ mod testing;
 mod windows;
 
 pub use arrows::{ARROWS_MAX, Arrow, PART, Traffic, arrows, traffic};
-pub use askers::{Asker, answer, askers};
-pub use beside::Place;
 pub use caption::{Caption, Mood, Told, caption, of_record, of_stuck, of_violation, speaks};
 pub use checks::{Check, Face, Summary, turning_point};
-pub use flights::{Ink, ink};
+#[allow(deprecated, reason = "they keep their paths")]
+pub use compat::*;
+pub use flights::{Curve, FLIGHT_S, Ink, answer, ink, share};
 pub use gist::Gist;
 pub use held::{Held, HeldCell, HeldGroup, HeldRow, held};
 pub use history::{Doing, History, Mark, Stretch};
 pub use hue::{HUES, hue};
 pub use known::{Known, Ordering};
-pub use labels::{FLIGHT_S, Labels, Part, share};
 pub use lanes::{Lanes, Tick};
 pub use levels::{LevelLine, Levels};
 pub use memory::{Explained, MemoryCell, MemoryOp, memory};
-pub use nodes::{NodeMark, cuts, node_marks};
 pub use operations::{
     BARS_MAX, ClientLane, OperationBar, OperationLanes, OperationState, Order, operation_lanes,
     operations_window,
 };
 pub use reigns::{Reign, drawn_reigns, reigns};
-pub use ring::{Curve, FOCUS, Inset, LABELLED_MAX, LINKED_MAX, NARROW, Ring, Seat};
 pub use sought::Sought;
 pub use tally::{Answer, Share, TallyRing};
 pub use terms::explained;

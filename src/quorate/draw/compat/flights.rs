@@ -1,6 +1,6 @@
 //! Draws the messages in flight and the remaining time of timers.
 
-use super::pen::{Colour, Label, Line, Pen};
+use crate::draw::pen::{Colour, Label, Line, Pen};
 use crate::model::{Lang, Spec, Tone};
 use crate::sim::{Flight, Frame, Health, MessageName};
 use crate::view::{Curve, Ink, LINKED_MAX, Labels, NodeMark, Part, Ring, ink, share};

@@ -1,6 +1,7 @@
 //! Draws the nodes of the stage with their labels, and the links between them.
 
-use super::shape::{Shape, round};
+use crate::draw::shape::{Shape, round};
+use crate::draw::svg::arc;
 use crate::model::{Lang, NodeId, NodeSet, Text};
 use crate::view::{FOCUS, LINKED_MAX, NodeMark, Ring, Share, TallyRing};
 use std::f64::consts::TAU;
@@ -121,20 +122,6 @@ fn tally_ring(mark: &NodeMark, tally: &TallyRing, (off, wide): (f64, f64), lang:
         inside.push(Shape::words("tally-needs", (at.0, at.1 + 4.0), needs).with("text-anchor", anchor));
     }
     Shape::group(format!("tally hue-{}{}", tally.hue, if tally.is_won() { " won" } else { "" }), inside)
-}
-
-/// The path of an arc; `from` and `until` are in turns, clockwise from the top.
-pub(super) fn arc((x, y): (f64, f64), r: f64, from: f64, until: f64) -> String {
-    if until - from > 0.995 {
-        let (top, low) = (y - r, y + r);
-        return format!(
-            "M{x:.1} {top:.1}A{r:.1} {r:.1} 0 0 1 {x:.1} {low:.1}A{r:.1} {r:.1} 0 0 1 {x:.1} {top:.1}"
-        );
-    }
-    let point = |turn: f64| (x + r * (turn * TAU).sin(), y - r * (turn * TAU).cos());
-    let (start, end) = (point(from), point(until));
-    let large = u8::from(until - from > 0.5);
-    format!("M{:.1} {:.1}A{r:.1} {r:.1} 0 {large} 1 {:.1} {:.1}", start.0, start.1, end.0, end.1)
 }
 
 /// The weight of a node as dots, or as a number if it is more than [`DOTS_MAX`].

@@ -2,12 +2,14 @@
 
 use super::line::Line;
 use crate::history::error::{BadHistory, quoted};
-use crate::model::{NODES_MAX, NodeId, NodeSet};
-use crate::scenario::{TITLE_MAX, words};
+use crate::model::picture::{Body, Frame, Group, Layout};
+use crate::model::{NODES_MAX, NodeId, NodeSet, Text};
+use crate::scenario::{NAME_MAX, TITLE_MAX, hides_an_id, words};
 use serde_json::Value;
 use std::collections::BTreeSet;
 
-const FIELDS: [&str; 7] = ["recording", "system", "title", "nodes", "epoch", "leaders", "candidates"];
+const FIELDS: [&str; 8] =
+    ["recording", "system", "title", "nodes", "epoch", "leaders", "candidates", "boxes"];
 
 /// The description of the system.
 pub(super) struct Head {
@@ -20,6 +22,8 @@ pub(super) struct Head {
     pub(super) leaders: Vec<String>,
     /// The roles in which a node wants to lead.
     pub(super) candidates: Vec<String>,
+    /// The places and names of the nodes.
+    pub(super) layout: Layout,
 }
 
 impl Head {
@@ -34,7 +38,9 @@ impl Head {
         if !(2..=NODES_MAX).contains(&nodes.len()) || BTreeSet::from_iter(&nodes).len() < nodes.len() {
             return Err(line.wrong("nodes", words!("a list of 2 to {NODES_MAX} different names", NODES_MAX)));
         }
+        let layout = layout(line, &nodes)?;
         Ok(Self {
+            layout,
             system: line.name("system")?,
             title: line.maybe("title", title)?,
             nodes,
@@ -65,6 +71,32 @@ impl Head {
             all.as_array().filter(|all| !all.is_empty())?.iter().map(group).collect()
         })
     }
+}
+
+/// The nodes' own names, and the boxes around them: `{"Frankfurt": ["n1", "n2"]}`.
+fn layout(line: &Line<'_>, nodes: &[String]) -> Result<Layout, BadHistory> {
+    let mut boxed = NodeSet::EMPTY;
+    let mut group = |(title, names): (&String, &Value)| {
+        let node = |name: &Value| nodes.iter().position(|known| name == known).map(NodeId::at);
+        let members = names.as_array()?.iter().map(|name| node(name).filter(|node| boxed.insert(*node)));
+        let group = Group::new(members.collect::<Option<_>>()?, Body::Server).framed(Frame::Box);
+        let is_plain =
+            title.chars().count() <= NAME_MAX && !title.contains(|c: char| c.is_control() || c == '{');
+        is_plain.then(|| group.titled(Text::same(title.clone().leak())))
+    };
+    let boxes = match line.fields.contains_key("boxes") {
+        false => Vec::new(),
+        true => {
+            let what = || words!("short titles, each with a list of the `nodes`, and no node twice");
+            line.read("boxes", what, |all| all.as_object()?.iter().map(&mut group).collect())?
+        }
+    };
+    let mut layout = boxes.into_iter().fold(Layout::default(), Layout::group);
+    // Names that look like the ids of other nodes would make sentences ambiguous.
+    if NodeId::all(nodes.len()).zip(nodes).all(|(node, name)| !hides_an_id(name, node)) {
+        layout.names = nodes.to_vec();
+    }
+    Ok(layout)
 }
 
 fn title(line: &Line<'_>, field: &str) -> Result<String, BadHistory> {

@@ -177,6 +177,7 @@ impl Body {
             faults: tape.faults.iter().map(|fault| Planned { fault: fault.clone(), enabled: true }).collect(),
             recording: Some(Arc::new(Recording {
                 legend,
+                layout: head.layout.clone(),
                 play: Box::new(move |scenario| Box::new(Player::new(Arc::clone(&tape), scenario))),
             })),
             ..Scenario::plain(Entry::recorded(spec, MODEL), head.nodes.len())

@@ -418,15 +418,15 @@ forms! {
         read(place, run) => match place.word() {
             ANYWHERE => Ok(Where::Anywhere),
             EVERYWHERE => Ok(Where::Everywhere),
-            name if NodeId::parse(name).is_some() => Node.read(place, run).map(Where::Node),
+            name if NodeId::parse(name).is_some() || !run.names.is_empty() => Node.read(place, run).map(Where::Node),
             _ => Err(place.refuse(
                 words!("\"anywhere\", \"everywhere\" or a node, \"S1\" to \"S{nodes}\"", nodes = run.weights.len()),
             )),
         };
-        write(at, _) => match *at {
+        write(at, run) => match *at {
             Where::Anywhere => ANYWHERE.into(),
             Where::Everywhere => EVERYWHERE.into(),
-            Where::Node(node) => node.into(),
+            Where::Node(node) => Node.write(&node, run),
         };
         schema(run) => json!({ "anyOf": [schema::names(&[ANYWHERE, EVERYWHERE]), Node.schema(run)] });
     }

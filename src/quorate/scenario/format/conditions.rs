@@ -2,6 +2,7 @@
 
 use super::form::*;
 use super::law::Law;
+use super::names::written;
 use crate::model::Term;
 use crate::scenario::{DRIFT_MAX, Found, LOG_MAX, OFFSET_MAX, TERM_MAX};
 use crate::sim::{Clock, Delay, Network};
@@ -113,11 +114,18 @@ impl<F: Form<Value: Default + PartialEq>> Form for ByNode<F> {
     type Value = Vec<F::Value>;
 
     fn read(&self, place: &Place<'_>, run: &Scenario) -> Result<Self::Value, Refusal> {
-        let names: Vec<String> = run.nodes().map(|node| node.to_string()).collect();
-        let fields = place.fields(&names.iter().map(String::as_str).collect::<Vec<_>>())?;
+        let names: Vec<[String; 2]> =
+            run.nodes().map(|node| [written(node, run), node.to_string()]).collect();
+        let mut known: Vec<&str> = names.iter().flatten().map(String::as_str).collect();
+        known.dedup();
+        let fields = place.fields(&known)?;
         let mut values = Vec::new();
-        for name in &names {
-            values.push(fields.get(name).map_or(Ok(F::Value::default()), |place| self.0.read(&place, run))?);
+        for [name, id] in &names {
+            if name != id && fields.has(name) {
+                fields.forbid(id, words!("left out, as the node is given by its name"))?;
+            }
+            let place = fields.get(name).or_else(|| fields.get(id));
+            values.push(place.map_or(Ok(F::Value::default()), |place| self.0.read(&place, run))?);
         }
         keep_nodes(&mut values, names.len());
         Ok(values)
@@ -126,7 +134,7 @@ impl<F: Form<Value: Default + PartialEq>> Form for ByNode<F> {
     fn write(&self, values: &Self::Value, run: &Scenario) -> Json {
         let mut out = Object::default();
         for (node, value) in run.nodes().zip(values).filter(|(_, value)| **value != F::Value::default()) {
-            out.put(node.to_string(), self.0.write(value, run));
+            out.put(written(node, run), self.0.write(value, run));
         }
         out.into()
     }

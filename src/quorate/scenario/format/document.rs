@@ -11,6 +11,7 @@ use super::fault::FAULTS;
 use super::form::*;
 use super::hand::Hand;
 use super::law::Law;
+use super::names::NodeNames;
 use super::quorums::QuorumsForm;
 #[cfg(not(target_arch = "wasm32"))]
 use super::schema::{Shapes, with, with_default};
@@ -20,7 +21,7 @@ use crate::catalogue::{self, Entry, PROTOCOLS};
 use crate::scenario::beside::{Second, plain_second};
 use crate::scenario::claims::claim::CLAIMS;
 use crate::scenario::series::Sweep;
-use crate::scenario::story::Story;
+use crate::scenario::story::{Story, stagings};
 use crate::scenario::{
     Beside, CHANGES_MAX, CLIENTS_MAX, DURATION_LEAST, DURATION_MAX, ID_MAX, INTERVENTIONS_MAX, LINK_MAX,
     TEXT_MAX, TITLE_MAX,
@@ -67,6 +68,8 @@ document! {
         written if run.weights.len() != NODES_USUAL && run.weights.iter().all(|weight| *weight == 1);
     /// The weight of each node.
     "weights" [RUN]: WEIGHTS => weights;
+    /// The names of the nodes, from the first on. A name stands wherever `S1` may, and is shown in its place.
+    "names": NodeNames => names;
     /// The weight that a quorum of each phase needs; by default more than half of the total, or of the usual number
     /// of copies if that is less.
     "thresholds" [RUN OWN]: Thresholds(usual_thresholds(run)) => thresholds,
@@ -160,9 +163,16 @@ pub(in crate::scenario) fn read_fields(fields: &Fields<'_>, run: &mut Scenario) 
         (needed(&place)?.rare)(fields, run)?;
     }
     if let Some(place) = first(LAST) {
-        let read = if cfg!(feature = "story") { read_stage::<LAST> } else { needed(&place)?.story };
+        let read = if cfg!(feature = "story") { read_story } else { needed(&place)?.story };
         read(fields, run)?;
     }
+    Ok(())
+}
+
+fn read_story(fields: &Fields<'_>, run: &mut Scenario) -> Result<(), Refusal> {
+    read_stage::<LAST>(fields, run)?;
+    run.stagings = stagings(&fields.need("story"), run)?;
+    run.fit_stagings();
     Ok(())
 }
 
@@ -233,7 +243,7 @@ pub(in crate::scenario) struct Late {
     pub unpack: fn(&str) -> Result<Scenario, Refusal>,
 }
 
-static LATE: Late = Late { rare: read_stage::<RARE>, story: read_stage::<LAST>, unpack: super::link::unpack };
+static LATE: Late = Late { rare: read_stage::<RARE>, story: read_story, unpack: super::link::unpack };
 static KNOWN: OnceLock<&Late> = OnceLock::new();
 
 /// The late readers. In a page with parts they come with [`fill`], and their code with the part that calls that.

@@ -97,7 +97,7 @@ forms! {
         read(place, run) => {
             let (nodes, mut groups) = (run.weights.len(), Vec::new());
             for group in place.items(1, nodes)? {
-                let set = group.node_set(1, nodes)?;
+                let set = group.node_set(1, nodes, &run.names)?;
                 if groups.iter().any(|other| !set.and(*other).is_empty()) {
                     return Err(group.refuse(words!("nodes that are in no other group")));
                 }

@@ -315,17 +315,20 @@ forms! {
         };
     }
 
-    /// A node: `S1`, `S2`…
+    /// A node: `S1`, `S2`…, or one of the `names`.
     pub(in crate::scenario) struct Node: NodeId as "node" {
-        read(place, run) => place.node(run.weights.len());
-        write(node, _) => (*node).into();
-        schema(_) => schema::pattern("^S([1-9][0-9]?|10[01])$");
+        read(place, run) => place.node(run.weights.len(), &run.names);
+        write(node, run) => super::names::written(*node, run).into();
+        schema(_) => json!({ "anyOf": [
+            schema::pattern("^S([1-9][0-9]?|10[01])$"),
+            { "type": "string", "minLength": 1, "maxLength": crate::scenario::NAME_MAX, "not": { "pattern": "^S[0-9]+$" } },
+        ] });
     }
 
     /// A list of different nodes.
     pub(in crate::scenario) struct Nodes: NodeSet as "nodes" {
-        read(place, run) => place.node_set(0, run.weights.len());
-        write(set, _) => Json::list(set.iter());
+        read(place, run) => place.node_set(0, run.weights.len(), &run.names);
+        write(set, run) => Json::List(set.iter().map(|node| Node.write(&node, run)).collect());
         schema(run) => json!({ "type": "array", "items": Node.schema(run), "uniqueItems": true, "maxItems": run.weights.len() });
     }
 

@@ -12,6 +12,7 @@ pub(super) mod hand;
 pub(super) mod json;
 pub(super) mod law;
 pub(super) mod link;
+pub(super) mod names;
 pub(super) mod operation;
 pub(super) mod quorums;
 pub(super) mod reader;

@@ -142,7 +142,7 @@ forms! {
     /// A well-known quorum system for all phases, or a rule for each phase.
     pub(in crate::scenario) struct QuorumsForm: Option<Quorums> as "quorums" {
         read(place, run) => {
-            let changed = Scenario { quorums: read(place, run.weights.len(), run.spec())?, ..run.clone() };
+            let changed = Scenario { quorums: read(place, run)?, ..run.clone() };
             changed.no_quorums().map_or(Ok(changed.quorums), |expected| Err(refuse(place, expected)))
         };
         write(quorums, _) => quorums.as_ref().map_or(Object::default().into(), write);
@@ -198,8 +198,9 @@ fn refuse(place: &Place<'_>, expected: Words) -> Refusal {
     Refusal { found: Found::Value(words!("these rules")), ..place.refuse(expected) }
 }
 
-/// Reads quorums for a cluster of this size; `None` if votes decide every phase.
-fn read(place: &Place<'_>, nodes: usize, spec: &Spec) -> Result<Option<Quorums>, Refusal> {
+/// Reads the quorums of a scenario; `None` if votes decide every phase.
+fn read(place: &Place<'_>, run: &Scenario) -> Result<Option<Quorums>, Refusal> {
+    let (nodes, spec) = (run.weights.len(), run.spec());
     let phases = spec.phases.iter().map(|phase| phase.id);
     let systems = System::KINDS.map(|(name, _)| name);
     let known: Vec<&str> = systems.into_iter().chain(phases).collect();
@@ -218,11 +219,12 @@ fn read(place: &Place<'_>, nodes: usize, spec: &Spec) -> Result<Option<Quorums>,
                 Err(Refusal { found, ..own.refuse(expected) })
             }
         }
-        None => rules(&fields, nodes, spec),
+        None => rules(&fields, run),
     }
 }
 
-fn rules(fields: &Fields<'_>, nodes: usize, spec: &Spec) -> Result<Option<Quorums>, Refusal> {
+fn rules(fields: &Fields<'_>, run: &Scenario) -> Result<Option<Quorums>, Refusal> {
+    let (nodes, spec) = (run.weights.len(), run.spec());
     let mut own: Vec<(&'static str, Expr)> = Vec::new();
     for phase in spec.phases {
         let Some(place) = fields.get(phase.id) else { continue };
@@ -232,10 +234,15 @@ fn rules(fields: &Fields<'_>, nodes: usize, spec: &Spec) -> Result<Option<Quorum
             None if text.trim() == DUAL => {
                 return Err(place.refuse(words!("a rule, as `dual` refers to the one of an earlier phase")));
             }
-            Some(_) | None => Expr::parse(text, nodes).map_err(|why| {
-                let expected = words!("a rule such as S1*S2 + S3*S4, with {what}", what = why.expected);
-                Refusal { found: Found::Value(Words::each(|_| why.found.clone())), ..place.refuse(expected) }
-            })?,
+            Some(_) | None => {
+                Expr::parse(&super::names::with_ids(text, &run.names), nodes).map_err(|why| {
+                    let expected = words!("a rule such as S1*S2 + S3*S4, with {what}", what = why.expected);
+                    Refusal {
+                        found: Found::Value(Words::each(|_| why.found.clone())),
+                        ..place.refuse(expected)
+                    }
+                })?
+            }
         };
         if rule.to_string().len() > RULE_MAX {
             return Err(refuse(&place, words!("simpler")));

@@ -243,20 +243,30 @@ impl<'a> Place<'a> {
         })
     }
 
-    /// Reads a node of a cluster of `nodes` nodes.
-    pub(in crate::scenario) fn node(&self, nodes: usize) -> Result<NodeId, Refusal> {
+    /// Reads a node of a cluster of `nodes` nodes, by its id or by one of the `names`.
+    pub(in crate::scenario) fn node(&self, nodes: usize, names: &[String]) -> Result<NodeId, Refusal> {
         let name = self.word();
-        // Only the canonical name: not `S01`, not `S+1`.
-        NodeId::parse(name)
-            .filter(|node| node.index() < nodes && node.to_string() == name)
-            .ok_or_else(|| self.refuse(words!("a node, \"S1\" to \"S{nodes}\"", nodes)))
+        let named = names.iter().position(|known| !known.is_empty() && known == name).map(NodeId::at);
+        // Only the canonical id: not `S01`, not `S+1`.
+        let node = named.or(NodeId::parse(name).filter(|node| node.to_string() == name));
+        node.filter(|node| node.index() < nodes).ok_or_else(|| {
+            self.refuse(match names.is_empty() {
+                true => words!("a node, \"S1\" to \"S{nodes}\"", nodes),
+                false => words!("one of the `names`, or S1 to S{nodes}", nodes),
+            })
+        })
     }
 
     /// Reads a list of at least `least` different nodes.
-    pub(in crate::scenario) fn node_set(&self, least: usize, nodes: usize) -> Result<NodeSet, Refusal> {
+    pub(in crate::scenario) fn node_set(
+        &self,
+        least: usize,
+        nodes: usize,
+        names: &[String],
+    ) -> Result<NodeSet, Refusal> {
         let mut set = NodeSet::EMPTY;
         for item in self.items(least, nodes)? {
-            if !set.insert(item.node(nodes)?) {
+            if !set.insert(item.node(nodes, names)?) {
                 return Err(item.refuse(words!("a node that is not yet in the list")));
             }
         }

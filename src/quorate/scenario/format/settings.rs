@@ -63,8 +63,8 @@ forms! {
 
     /// Links that a person drew between nodes: `[["S1", "S2"], ["S2", "S3"]]`.
     struct Drawn: u128 {
-        read(place, _) => place.items(0, LINKS_MAX)?.iter().try_fold(0, |bits, link| {
-            let ends = link.node_set(2, LINKED_NODES)?;
+        read(place, run) => place.items(0, LINKS_MAX)?.iter().try_fold(0, |bits, link| {
+            let ends = link.node_set(2, LINKED_NODES, &run.names)?;
             let mut each = ends.iter().map(NodeId::index);
             match (each.next(), each.next(), each.next()) {
                 (Some(a), Some(b), None) => Ok(bits | link_bit(a, b)),

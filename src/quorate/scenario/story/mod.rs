@@ -29,7 +29,7 @@ pub(super) mod told;
 use super::claims::claim::{CLAIMS, ClaimForm};
 use super::format::document::{self, OF_RUN, to_json};
 use super::format::form::*;
-use super::{ANSWERS_MAX, BEATS_MAX, Claim, Found, GOALS_MAX, GRADE_MAX, SAY_MAX};
+use super::{ANSWERS_MAX, BEATS_MAX, Claim, Found, GOALS_MAX, GRADE_MAX, SAY_MAX, Staging, View};
 use crate::model::{Lang, NodeSet};
 use serde_json::{Map, Value, json};
 
@@ -166,7 +166,7 @@ impl Scenario {
     /// The scenario without its story and the next lesson, for work that is about its run only.
     #[must_use]
     pub fn untold(&self) -> Self {
-        Self { story: Vec::new(), next: String::new(), ..self.clone() }
+        Self { story: Vec::new(), stagings: Vec::new(), next: String::new(), ..self.clone() }
     }
 
     /// The beats that fit this scenario: their nodes and clients exist.
@@ -232,24 +232,36 @@ impl Beat {
         // Text without braces is taken as the sentence of a new beat.
         let is_document = text.trim_start().starts_with('{');
         let value = if is_document { super::parse(text)? } else { json!({ "say": text.trim() }) };
-        BeatForm.read(&Place::named("story", &value), about)
+        BeatForm.read(&Place::named("story", &value), about).map(|(beat, ..)| beat)
     }
 
     /// The beat as documents write it.
     #[must_use]
     pub fn to_json(&self, about: &Scenario) -> String {
-        BeatForm.write(self, about).compact()
+        BeatForm.write(&(self.clone(), View::Scene, false), about).compact()
     }
 }
 
 const BEATS: List<BeatForm> = List(BeatForm, 0, BEATS_MAX);
 const ANSWERS: List<Answer> = List(Answer, 2, ANSWERS_MAX);
 const SAY: Translated = Translated(SAY_MAX);
+const VIEWS: Choice<View, 3> = Choice(View::NAMED);
+
+/// Reads how the steps of the story at a place are shown. `run` has that story.
+pub(super) fn stagings(place: &Place<'_>, run: &Scenario) -> Result<Vec<Staging>, Refusal> {
+    let mut stagings = Vec::new();
+    for (beat, view, is_poster) in BEATS.read(place, run)? {
+        if view != View::Scene || is_poster {
+            stagings.push(Staging { say: beat.say, view, is_poster });
+        }
+    }
+    Ok(stagings)
+}
 
 object! {
     /// A step of a story.
-    struct BeatForm: Beat as "beat", |fields, run|
-    [Beat { cue, say, more, show, heard, task }] => {
+    struct BeatForm: (Beat, View, bool) as "beat", |fields, run|
+    [(Beat { cue, say, more, show, heard, task }, view, poster)] => {
         /// The claim whose event brings this step, counted from the step before.
         when: ClaimForm.optional(), in cue: [Some(Cue { when, before: false })],
             wrong if when.is_some_and(has_no_event) => an_event();
@@ -263,6 +275,10 @@ object! {
         more: SAY.or(Words::default());
         /// The nodes that the sentence is about.
         show: Nodes.or(NodeSet::EMPTY);
+        /// The view in which the step is shown.
+        view: VIEWS.or(View::Scene);
+        /// Whether this is the moment that posters show; by default it is the first question.
+        poster: Flag.or(false);
         /// The nodes whose answers cause the event. If it is caused by others, or if the votes of these nodes differ
         /// from those in the sentence (3 + 2 = 5, 3 of 5), the story ends before this step.
         heard: Nodes.or(NodeSet::EMPTY);
@@ -321,10 +337,16 @@ forms! {
             let beats = place.items(0, BEATS_MAX)?;
             match beats.iter().filter(is_goal).nth(GOALS_MAX) {
                 Some(extra) => Err(extra.refuse(words!("one of at most {GOALS_MAX} goals", GOALS_MAX))),
-                None => BEATS.read(place, run),
+                None => Ok(BEATS.read(place, run)?.into_iter().map(|(beat, ..)| beat).collect()),
             }
         };
-        write(story, run) => BEATS.write(story, run);
+        write(story, run) => {
+            let staged = |beat: &Beat| {
+                let staging = run.stagings.iter().find(|staging| staging.say == beat.say);
+                (beat.clone(), staging.map_or(View::Scene, |own| own.view), staging.is_some_and(|own| own.is_poster))
+            };
+            BEATS.write(&story.iter().map(staged).collect(), run)
+        };
         schema(run) => BEATS.schema(run);
     }
 

@@ -20,6 +20,7 @@ impl Scenario {
             text: Words::default(),
             claims: Vec::new(),
             story: Vec::new(),
+            stagings: Vec::new(),
             sweep: None,
             next: String::new(),
             start: Time(0),
@@ -33,10 +34,11 @@ impl Scenario {
     /// come back.
     #[must_use]
     pub fn said_anew(mut self, before: &Self, original: &Self) -> Self {
-        let conditions = original.unsaid();
-        let now = self.unsaid();
-        let (was_apart, is_apart) = (before.unsaid() != conditions, now != conditions);
-        if was_apart && !is_apart && (Self { start: Time(0), ..self.clone() }) == now {
+        // Names change no run.
+        let run = |scenario: &Self| Self { names: Vec::new(), ..scenario.unsaid() };
+        let conditions = run(original);
+        let (was_apart, is_apart) = (run(before) != conditions, run(&self) != conditions);
+        if was_apart && (Self { start: Time(0), ..self.clone() }) == original.unsaid() {
             return original.clone();
         }
         if is_apart && !was_apart {
@@ -65,6 +67,7 @@ impl Scenario {
     /// Keeps the original's name if the two scenarios are equal in everything else, and clears it otherwise.
     #[must_use]
     pub fn named_after(mut self, original: &Self) -> Self {
+        self.fit_stagings();
         self.id.clone_from(&original.id);
         if self != *original {
             self.id.clear();

@@ -1,7 +1,8 @@
 //! The clients at a moment: what each asks, and the latest answer.
 
-use crate::model::{ClientId, Lang, Op, Outcome, Time, said};
+use crate::model::{ClientId, Lang, Op, Time, said};
 use crate::sim::Operation;
+use crate::view::answer;
 
 /// The most clients that are shown.
 const ASKERS_MAX: usize = 3;
@@ -54,28 +55,10 @@ fn asks(op: Op, lang: Lang) -> String {
     }
 }
 
-/// An outcome in a word or two, as the client sees it.
-#[must_use]
-pub fn answer(outcome: Outcome, lang: Lang) -> String {
-    match outcome {
-        Outcome::Done => said!(lang, "done"),
-        Outcome::Refused => said!(lang, "refused"),
-        Outcome::Unknown => said!(lang, "unknown"),
-        Outcome::Value(_)
-        | Outcome::Differs
-        | Outcome::Redirect(_)
-        | Outcome::Granted(_)
-        | Outcome::Held
-        | Outcome::Siblings { .. }
-        | Outcome::Names(_)
-        | Outcome::Level(_) => outcome.to_string(),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::model::{Command, Key, NodeId, RequestId, Value};
+    use crate::model::{Command, Key, NodeId, Outcome, RequestId, Value};
 
     #[test]
     fn a_client_waits_until_it_is_told() {

@@ -6,9 +6,10 @@
 
 use super::beside::{covers, covers_seat};
 use super::ring::TALLY;
-use super::{Curve, NodeMark, Ring, Seat};
+use super::{NodeMark, Ring, Seat};
 use crate::model::{Span, Time};
 use crate::sim::Flight;
+use crate::view::{Curve, share};
 
 /// The most labels at a moment. More could not be read.
 const MOST: usize = 24;
@@ -52,19 +53,6 @@ impl Part {
     #[must_use]
     pub fn at(self, share: f64) -> f64 {
         self.from + (self.until - self.from) * share
-    }
-}
-
-/// Wall time for the flight of a usual message where nobody has chosen a speed, in seconds.
-pub const FLIGHT_S: f64 = 0.9;
-
-/// The share of its path that a message has covered: if motion is reduced, always the same.
-#[must_use]
-pub fn share(flight: &Flight, at: Time, still: bool) -> f64 {
-    match (still, flight.lost.is_some()) {
-        (false, _) => f64::from(flight.progress(at)),
-        (true, true) => 0.42,
-        (true, false) => 0.5,
     }
 }
 

@@ -1,13 +1,14 @@
 //! The nodes as they are drawn: circle, name, role, and the ring of a quorum that a node gathers.
 
 use super::beside::{Letters, Place, covers, covers_seat};
-use super::held::brief;
 use super::ring::TALLY;
-use super::{LABELLED_MAX, Ring, Seat, TallyRing, hue, names};
+use super::{LABELLED_MAX, Ring, Seat};
 use crate::model::{
     Arg, ArgKind, Cell, CellState, Field, Index, Lang, NodeId, Packed, RoleWord, Spec, Text, Value, shown,
 };
 use crate::sim::{Cluster, Frame, Health, NodeFrame};
+use crate::view::held::brief;
+use crate::view::{TallyRing, hue, names};
 
 /// The most items a node holds that are written beside it.
 const HELD_MAX: usize = 2;

@@ -2,6 +2,7 @@
 //! number of nodes. All lengths are in pixels.
 
 use crate::model::NodeId;
+use crate::view::Curve;
 use std::f64::consts::{FRAC_PI_2, TAU};
 
 /// The most nodes for which roles are written beside them.
@@ -67,35 +68,6 @@ pub struct Ring {
     pub compact: bool,
     /// The seat of each node, in order.
     pub seats: Vec<Seat>,
-}
-
-/// The path of a message: a quadratic Bézier curve.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Curve {
-    /// Start.
-    pub start: (f64, f64),
-    /// Control point.
-    pub control: (f64, f64),
-    /// End.
-    pub end: (f64, f64),
-}
-
-impl Curve {
-    /// The point at a share of the path, from 0 to 1.
-    #[must_use]
-    pub fn at(&self, u: f64) -> (f64, f64) {
-        let v = 1.0 - u;
-        let mix = |a: f64, b: f64, c: f64| v * v * a + 2.0 * v * u * b + u * u * c;
-        (mix(self.start.0, self.control.0, self.end.0), mix(self.start.1, self.control.1, self.end.1))
-    }
-
-    /// The part of the curve between two shares of it, as a curve.
-    #[must_use]
-    pub fn part(&self, from: f64, until: f64) -> Self {
-        let lerp = |a: (f64, f64), b: (f64, f64), u: f64| (a.0 + (b.0 - a.0) * u, a.1 + (b.1 - a.1) * u);
-        let control = lerp(lerp(self.start, self.control, from), lerp(self.control, self.end, from), until);
-        Self { start: self.at(from), control, end: self.at(until) }
-    }
 }
 
 impl Ring {

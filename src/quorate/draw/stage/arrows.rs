@@ -1,0 +1,431 @@
+//! Draws the messages of a scene. Each is an arrow with a label that stays in its place, and a dot that travels along it.
+//! Heartbeats, and messages in a crowd, are only dots.
+
+use super::parts::{chip_size, head, rect};
+use super::room::Room;
+use super::{Sight, Target, Thing};
+use crate::draw::{Colour, Letters, Line, Pen, Shape};
+use crate::model::{Fact, NodeId, Span, Time, Tone, said};
+use crate::sim::{Flight, Health, Kind, MessageName};
+use crate::view::scene::clients::Errand;
+use crate::view::scene::geometry::{Point, Rect, along, beside, direction, distance};
+use crate::view::scene::places::Places;
+use crate::view::scene::wording::Wording;
+use crate::view::scene::{Scene, aside::Aside};
+use crate::view::{Curve, Ink, ink, share};
+
+/// The most messages that are drawn as arrows, and the most labels.
+const ARROWS_MAX: usize = 24;
+const LABELS_MAX: usize = 9;
+/// About the most dots; more would only cover each other.
+const DOTS_MAX: usize = 3_000;
+/// The distance of an arrow from the line between its ends, so that the two directions of a link are apart.
+const OFFSET: f64 = 7.0;
+/// The share of its way at which a lost message ends.
+const LOST_AT: f64 = 2.0 / 3.0;
+/// Messages of clients usually take no time. A request is drawn on its way for this long before it is made, and an
+/// answer for this long after it has come; the answer stays a few times as long.
+const ERRAND: Span = Span::ms(6);
+const ANSWER_STAYS: u64 = 4;
+
+/// A message as it is drawn.
+#[derive(Clone, Debug, PartialEq)]
+pub(in crate::draw) struct Arrow {
+    pub curve: Curve,
+    pub ink: Ink,
+    text: String,
+    label: Option<Rect>,
+    font: f64,
+    is_answer: bool,
+    is_lost: bool,
+    /// The time in which it is seen.
+    pub seen: (Time, Time),
+    motion: Motion,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Motion {
+    Flies(Flight),
+    /// A client's message, which sets out at this time.
+    Errand(Time),
+    /// It has just arrived.
+    Arrived,
+}
+
+/// The messages of a moment.
+#[derive(Default)]
+pub(super) struct Arrows {
+    pub all: Vec<Arrow>,
+    /// Whether messages that were sent at this very moment are left out, so that the quorum that caused them is seen
+    /// first.
+    holds_back: bool,
+    /// Whether there are too many for arrows.
+    is_crowded: bool,
+}
+
+impl Arrows {
+    pub(super) fn set(
+        &mut self,
+        words: &Wording,
+        sight: &Sight,
+        scene: &Scene,
+        places: &Places,
+        room: &Room,
+    ) {
+        let (frame, spec) = (sight.frame, words.spec);
+        let old = std::mem::take(&mut self.all);
+        if places.bodies.len() != frame.nodes.len() {
+            return;
+        }
+        self.holds_back = sight.is_told && scene.quorums.is_fresh && matches!(scene.aside, Aside::Logs(_));
+        let font = places.sizes.font - 1.0;
+        let message = |from: NodeId, to: NodeId, fact: &Fact, seen, motion| {
+            let tone = spec.messages.get(usize::from(fact.code)).map(|word| word.tone);
+            let (curve, ink, text) = (route(places, from, to), ink(spec, fact), words.message(from, fact));
+            let is_lost = matches!(motion, Motion::Flies(Flight { lost: Some(_), .. }));
+            Arrow {
+                curve,
+                ink,
+                text,
+                label: None,
+                font,
+                is_answer: matches!(tone, Some(Tone::Yes | Tone::No)),
+                is_lost,
+                seen,
+                motion,
+            }
+        };
+        let noted = || frame.flights.iter().filter(|flight| ink(spec, &flight.brief) != Ink::Grey);
+        self.is_crowded = noted().count() > if places.is_plain { ARROWS_MAX / 2 } else { ARROWS_MAX };
+        let (trace, mut all) = (sight.run.trace(), Vec::new());
+        // The message that has caused the moment on show.
+        if let Some(last) = trace.event(frame.event).first().filter(|last| last.at() == frame.at) {
+            let now = trace.records_until(frame.event);
+            let records = trace.records()[now.saturating_sub(64)..now]
+                .iter()
+                .rev()
+                .take_while(|record| record.at() == frame.at);
+            let mut arrivals =
+                records.filter(|record| record.kind == Kind::Arrive && record.node == last.node);
+            let arrived = arrivals.find(|record| record.peer != record.node);
+            if let Some((record, fact)) =
+                arrived.and_then(|record| Some((record, trace.sending(record)?.sends()?)))
+            {
+                let arrow =
+                    message(record.peer, record.node, &fact, (frame.at, frame.at + Span(1)), Motion::Arrived);
+                all.extend(Some(arrow).filter(|arrow| arrow.ink != Ink::Grey));
+            }
+        }
+        for (client, area) in scene.clients.iter().zip(&places.clients) {
+            let figure = Rect { w: area.w * 0.6, ..*area };
+            let errands = [(&client.last, false), (&client.next, true)].into_iter();
+            all.extend(errands.filter_map(|(errand, is_next)| {
+                Some(self::errand(places, &figure, errand.as_ref()?, is_next, font))
+            }));
+        }
+        let is_drawn = |flight: &&Flight| {
+            !self.is_crowded && !self.is_held_back(flight, frame.at) || sight.message == Some(flight.name())
+        };
+        let chosen = frame
+            .flights
+            .iter()
+            .filter(|flight| sight.message == Some(flight.name()) && ink(spec, &flight.brief) == Ink::Grey);
+        for flight in noted().filter(is_drawn).chain(chosen) {
+            let seen = (flight.sent, flight.arrives + Span(1));
+            all.push(message(flight.from, flight.to, &flight.brief, seen, Motion::Flies(*flight)));
+        }
+        label(&mut all, &old, room.clone(), frame.at);
+        self.all = all;
+    }
+
+    fn is_held_back(&self, flight: &Flight, at: Time) -> bool {
+        self.holds_back && flight.sent == at
+    }
+
+    /// The messages that are only dots, each with its colour and place.
+    fn dots<'a>(
+        &'a self,
+        sight: &'a Sight,
+        places: &'a Places,
+        is_still: bool,
+    ) -> impl Iterator<Item = (MessageName, Ink, Point)> {
+        let (frame, spec) = (sight.frame, sight.run.spec());
+        let every = frame.flights.len().div_ceil(DOTS_MAX).next_power_of_two();
+        frame.flights.iter().filter_map(move |flight| {
+            let ink = ink(spec, &flight.brief);
+            let is_dot = if ink == Ink::Grey { !sight.is_told } else { self.is_crowded };
+            // The same messages are left out in every frame.
+            let number = flight.from.index() + flight.to.index() + flight.nth as usize;
+            (is_dot && number.is_multiple_of(every) && !self.is_held_back(flight, frame.at)).then(|| {
+                let ends = [flight.from, flight.to].map(|node| (places.body(node), places.is_round(node)));
+                (flight.name(), ink, straight(ends).at(share(flight, frame.at, is_still)))
+            })
+        })
+    }
+
+    pub(super) fn paint(&self, pen: &mut impl Pen, sight: &Sight, places: &Places, is_still: bool) {
+        timers(pen, sight, places);
+        let dots: Vec<_> = self.dots(sight, places, is_still).collect();
+        for index in 0..Ink::COUNT {
+            let mut own = dots.iter().filter(|(_, ink, _)| ink.index() == index).peekable();
+            let Some((_, ink, _)) = own.peek().copied() else { continue };
+            let radius = if *ink == Ink::Grey { 3.2 } else { 4.5 };
+            pen.begin();
+            for (.., (x, y)) in own {
+                if dots.len() > DOTS_MAX / 8 {
+                    pen.tile((x - radius / 2.0, y - radius / 2.0), (radius, radius), 0.0);
+                } else {
+                    pen.arc((*x, *y), radius, 1.0);
+                }
+            }
+            pen.fill((*ink).into(), if *ink == Ink::Grey { 0.6 } else { 1.0 });
+        }
+        let now = sight.frame.at;
+        let seen = || self.all.iter().filter(|arrow| (arrow.seen.0..arrow.seen.1).contains(&now));
+        for arrow in seen() {
+            arrow.line(pen);
+            arrow.share(now, is_still).into_iter().for_each(|share| arrow.dot(pen, arrow.curve.at(share)));
+        }
+        seen()
+            .for_each(|arrow| arrow.label(pen, arrow.name().is_some_and(|name| sight.message == Some(name))));
+    }
+
+    /// The message whose label or dot is at a point.
+    pub(super) fn at(
+        &self,
+        sight: &Sight,
+        places: &Places,
+        is_still: bool,
+        point: Point,
+        reach: f64,
+    ) -> Option<MessageName> {
+        let labelled =
+            self.all.iter().find(|arrow| arrow.label.is_some_and(|label| label.grown(2.0).contains(point)));
+        let heads = self.all.iter().filter_map(|arrow| {
+            Some((arrow.name()?, arrow.curve.at(arrow.share(sight.frame.at, is_still)?)))
+        });
+        let dots = heads.chain(self.dots(sight, places, is_still).map(|(name, _, at)| (name, at)));
+        let near = dots.map(|(name, at)| (distance(at, point), name)).filter(|(far, _)| *far <= reach);
+        labelled
+            .and_then(Arrow::name)
+            .or_else(|| near.min_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, name)| name))
+    }
+
+    /// The label of a message, or else its dot.
+    pub(super) fn area(&self, sight: &Sight, places: &Places, name: MessageName) -> Option<Rect> {
+        let arrow = self.all.iter().find(|arrow| arrow.name() == Some(name));
+        let dot = || {
+            self.dots(sight, places, false)
+                .find(|(own, ..)| *own == name)
+                .map(|(.., at)| Rect::at(at, (16.0, 16.0)))
+        };
+        arrow.map(Arrow::area).or_else(dot)
+    }
+
+    /// The messages in flight as things that the keyboard can reach.
+    pub(super) fn things(&self, words: &Wording) -> impl Iterator<Item = Thing> {
+        self.all.iter().filter_map(|arrow| {
+            let message = arrow.name()?;
+            let [from, to] = [message.from, message.to].map(|node| words.names.of(node));
+            let name = said!(words.lang, "Message from {from} to {to}: {text}", from, to, text = arrow.text);
+            let shape = Shape::group("sc-message", vec![rect("node-focus", &arrow.area().grown(2.0), 8.0)]);
+            Some(Thing { target: Target::Message(message), name, shape })
+        })
+    }
+}
+
+impl Arrow {
+    const fn name(&self) -> Option<MessageName> {
+        if let Motion::Flies(flight) = &self.motion { Some(flight.name()) } else { None }
+    }
+
+    fn area(&self) -> Rect {
+        self.label.unwrap_or_else(|| Rect::at(self.curve.at(0.5), (16.0, 16.0)))
+    }
+
+    /// Whether another arrow is the same message.
+    pub(in crate::draw) fn is(&self, other: &Self) -> bool {
+        (self.curve, &self.text, self.seen.0) == (other.curve, &other.text, other.seen.0)
+    }
+
+    /// The share of its way that the dot has covered at a time; `None` if there is no dot then.
+    pub(in crate::draw) fn share(&self, at: Time, is_still: bool) -> Option<f64> {
+        match &self.motion {
+            Motion::Flies(flight) => Some(share(flight, at, is_still)),
+            Motion::Errand(sent) => {
+                let share = at.0.checked_sub(sent.0)? as f64 / ERRAND.0 as f64;
+                (share < 1.0 && !self.is_lost).then_some(if is_still { 0.5 } else { share })
+            }
+            Motion::Arrived => None,
+        }
+    }
+
+    /// Draws the line, with a head, or with a cross if the message is lost.
+    pub(in crate::draw) fn line(&self, pen: &mut impl Pen) {
+        let way = self.curve.part(0.0, if self.is_lost { LOST_AT } else { 1.0 });
+        pen.begin();
+        pen.move_to(way.start);
+        pen.bend_to(way.control, way.end);
+        pen.stroke(Line(self.ink.into(), 1.8, if self.motion == Motion::Arrived { 0.9 } else { 0.42 }, true));
+        pen.begin();
+        if self.is_lost {
+            let (x, y) = way.end;
+            for side in [-5.5, 5.5] {
+                pen.move_to((x - 5.5, y - side));
+                pen.line_to((x + 5.5, y + side));
+            }
+            pen.stroke(Line(Colour::BAD, 2.4, 1.0, true));
+        } else {
+            let [tip, one, other] = head(way.control, way.end);
+            pen.move_to(tip);
+            pen.line_to(one);
+            pen.line_to(other);
+            pen.fill(self.ink.into(), 1.0);
+        }
+    }
+
+    pub(in crate::draw) fn dot(&self, pen: &mut impl Pen, at: Point) {
+        pen.begin();
+        pen.arc(at, 5.0, 1.0);
+        pen.fill(self.ink.into(), 1.0);
+    }
+
+    /// Draws the label: filled for a request, hollow for an answer.
+    pub(in crate::draw) fn label(&self, pen: &mut impl Pen, is_chosen: bool) {
+        let Some(area) = self.label else { return };
+        let mut tile = |area: Rect, colour: Colour| {
+            pen.begin();
+            pen.tile((area.left(), area.top()), (area.w, area.h), 7.0 + (area.h - self.font * 1.75) / 2.0);
+            pen.fill(colour, 1.0);
+        };
+        if is_chosen {
+            tile(area.grown(4.5), Colour::ACCENT);
+            tile(area.grown(2.0), Colour::PANEL);
+        }
+        tile(area, self.ink.into());
+        if self.is_answer {
+            tile(area.grown(-1.6), Colour::PANEL);
+        }
+        let colour = if self.is_answer { self.ink.into() } else { Colour::PANEL };
+        pen.write(
+            &self.text,
+            (area.x, area.y + 0.5),
+            Letters { size: self.font, colour, centred: true, rimmed: false },
+        );
+    }
+}
+
+/// The arrow of a client's last message, or of its next request.
+fn errand(places: &Places, client: &Rect, errand: &Errand, is_next: bool, font: f64) -> Arrow {
+    let Errand { at, node, is_answer, is_lost, .. } = *errand;
+    let ends = [(*client, false), (places.body(node), places.is_round(node))];
+    let curve = straight(if is_answer { [ends[1], ends[0]] } else { ends });
+    let sent = if is_answer { at } else { Time(at.0.saturating_sub(ERRAND.0)) };
+    let until = match (is_answer || is_lost, is_next) {
+        (true, _) => at + Span(ERRAND.0 * ANSWER_STAYS),
+        (false, true) => at,
+        (false, false) => Time(u64::MAX),
+    };
+    let (text, motion) = (errand.text.clone(), Motion::Errand(sent));
+    Arrow {
+        curve,
+        ink: Ink::Hue(0),
+        text,
+        label: None,
+        font,
+        is_answer,
+        is_lost,
+        seen: (sent, until),
+        motion,
+    }
+}
+
+/// The straight way between two bodies, each of which may be round.
+fn straight([(from, from_is_round), (to, to_is_round)]: [(Rect, bool); 2]) -> Curve {
+    let (x, y) = direction(from.centre(), to.centre());
+    let aside = |(a, b): Point| (a + y * OFFSET, b - x * OFFSET);
+    let (start, end) = (
+        aside(from.grown(2.0).edge((x, y), from_is_round)),
+        aside(to.grown(4.0).edge((-x, -y), to_is_round)),
+    );
+    Curve { start, control: along(start, end, 0.5), end }
+}
+
+/// The way between two nodes. It bends around the side of a column or a row that has no room for it.
+fn route(places: &Places, from: NodeId, to: NodeId) -> Curve {
+    let (one, other) = (places.body(from), places.body(to));
+    let curve = straight([(one, places.is_round(from)), (other, places.is_round(to))]);
+    let is_in_line = (one.x - other.x).abs() < 1.0 || (one.y - other.y).abs() < 1.0;
+    let is_between = |(body, _): &(Rect, _)| {
+        ![one, other].contains(body) && beside(body.centre(), curve.start, curve.end) < 20.0
+    };
+    let is_short = distance(curve.start, curve.end) < 56.0 && !places.is_round(from);
+    if !is_in_line || !is_short && !places.bodies.iter().any(is_between) {
+        return curve;
+    }
+    let (x, y) = direction(one.centre(), other.centre());
+    let side = |body: Rect, ahead: f64| {
+        let (a, b) = body.grown(3.0).edge((y, -x), false);
+        (a + x * ahead, b + y * ahead)
+    };
+    let (start, end) = (side(one, 12.0), side(other, -12.0));
+    let (bulge, (a, b)) = (50.0 + distance(start, end) * 0.2, along(start, end, 0.5));
+    let control =
+        Rect::at((a + y * bulge, b - x * bulge), (0.0, 0.0)).within(&places.whole().grown(bulge * 0.35));
+    Curve { start, control: control.centre(), end }
+}
+
+/// Finds room for labels. One that had a place keeps it, and of equal ones the first is served before any second.
+fn label(all: &mut [Arrow], old: &[Arrow], mut room: Room, now: Time) {
+    let mut left = LABELS_MAX;
+    for arrow in all.iter_mut().filter(|arrow| now < arrow.seen.1) {
+        let kept = old.iter().find(|known| known.is(arrow)).and_then(|known| known.label);
+        arrow.label = kept.and_then(|kept| room.first((kept.w, kept.h), [kept.centre()]));
+        left = left.saturating_sub(arrow.label.is_some().into());
+    }
+    for (is_repeated, place) in [false, true]
+        .into_iter()
+        .flat_map(|turn| (0..all.len()).map(move |place| (turn, place)))
+        .collect::<Vec<_>>()
+    {
+        let has_twin = all.iter().any(|other| other.label.is_some() && other.text == all[place].text);
+        let arrow = &mut all[place];
+        // The request that a client will make next has no label yet.
+        let is_seen = now < arrow.seen.1
+            && !matches!(arrow.motion, Motion::Errand(_) if !arrow.is_answer && !arrow.is_lost && arrow.seen.1.0 != u64::MAX);
+        if arrow.label.is_some() || has_twin != is_repeated || left == 0 || !is_seen {
+            continue;
+        }
+        let size = chip_size(&arrow.text, arrow.font);
+        let end = if arrow.is_lost { 0.55 } else { 1.0 };
+        let on = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8].map(|share| arrow.curve.at(share * end));
+        // Beside the line, if this label would otherwise be missing altogether.
+        let offsets = [(0.0, -0.8), (0.0, 0.8), (-0.55, 0.0), (0.55, 0.0), (0.0, -1.7), (0.0, 1.7)]
+            .into_iter()
+            .filter(|_| !is_repeated);
+        let off = offsets.flat_map(|(wide, high)| on.map(|(x, y)| (x + wide * size.0, y + high * size.1)));
+        arrow.label = room.first(size, on.into_iter().chain(off));
+        left -= usize::from(arrow.label.is_some());
+    }
+}
+
+/// Draws the remaining time of each server's timer as an arc around it.
+fn timers(pen: &mut impl Pen, sight: &Sight, places: &Places) {
+    let mut any = false;
+    for node in sight.frame.nodes.iter().filter(|node| node.health == Health::Up && node.gathering.is_none())
+    {
+        let body = places.body(node.id);
+        let Some((_, timer)) = node.timer.filter(|_| places.is_round(node.id) && body.w == body.h) else {
+            continue;
+        };
+        if !std::mem::replace(&mut any, true) {
+            pen.begin();
+        }
+        let left =
+            (timer.fires_at - sight.frame.at).0 as f64 / (timer.fires_at - timer.set_at).0.max(1) as f64;
+        pen.arc(body.centre(), body.w / 2.0 + if places.is_plain { 2.5 } else { 4.0 }, left.clamp(0.0, 1.0));
+    }
+    if any {
+        pen.stroke(Line(Colour::INK_3, if places.is_plain { 1.5 } else { 2.5 }, 0.35, true));
+    }
+}

@@ -1,0 +1,237 @@
+//! Draws what stands beside the nodes: their logs, the chosen value, or their levels.
+
+use super::Sheet;
+use super::parts::{chip, chip_class, chip_size, chips, chips_width, fitted, rect, text, tie, way};
+use crate::draw::Shape;
+use crate::model::picture::Logs;
+use crate::model::{NodeId, said};
+use crate::view::HUES;
+use crate::view::scene::aside::{Aside, LogRow, Slot, Table};
+use crate::view::scene::geometry::{Rect, shortened, width};
+use crate::view::scene::wording::{Fill, Tag};
+
+impl Sheet<'_> {
+    pub(super) fn aside(&mut self) -> Shape {
+        let Some(area) = self.places.aside else { return Shape::group("", Vec::new()) };
+        self.room.take(area);
+        Shape::group(
+            "sc-aside",
+            match &self.scene.aside {
+                Aside::Nothing => Vec::new(),
+                Aside::Logs(table) => self.logs(table, &area),
+                Aside::Chosen(value) => self.chosen(value.as_ref(), &area),
+                Aside::Levels(lines, changes) => self.levels(lines, *changes, &area),
+            },
+        )
+    }
+
+    /// The logs, with a column for each of the last indices.
+    fn logs(&mut self, table: &Table, area: &Rect) -> Vec<Shape> {
+        let (sizes, lang) = (self.places.sizes, self.words.lang);
+        let font = sizes.font;
+        let names = table
+            .rows
+            .iter()
+            .map(|row| width(self.name(row.node), font + 1.0))
+            .fold(32.0, f64::max)
+            .min(96.0);
+        let left = area.left() + names + 14.0;
+        let columns = (((area.right() - left) / sizes.slot.0) as u32).clamp(1, table.last - table.first + 6);
+        let columns = columns.min(crate::view::scene::aside::COLUMNS_MAX);
+        // The last column is kept for the next entry.
+        let first = (table.last + 2).saturating_sub(columns).max(table.first);
+        let pitch = ((area.right() - left) / f64::from(columns)).min(sizes.slot.0 * 1.25);
+        let x = |index: u32| left + (f64::from(index - first) + 0.5) * pitch;
+        let (head, foot) = if self.places.is_tight { (22.0, 22.0) } else { (28.0, 28.0) };
+        let high = (area.h - head - foot) / table.rows.len() as f64;
+        let top = area.top() + head / 2.0 - 2.0;
+        let mut shapes = vec![text("dim bold start", (area.left(), top), font, said!(lang, "log"))];
+        shapes.extend(
+            (first..first + columns).map(|index| text("dim", (x(index), top), font - 2.5, index.to_string())),
+        );
+        for (row, place) in table.rows.iter().zip(0_u8..) {
+            let y = area.top() + head + (f64::from(place) + 0.5) * high;
+            let name = shortened(self.name(row.node), font * 0.8, names);
+            let name = text("bold start", (area.left(), y), fitted(&name, font + 1.0, names), name);
+            let mut inside = vec![tie(name, &row.node.to_string())];
+            for index in first..first + columns {
+                let cell = Rect::at((x(index), y), (pitch - 5.0, high - (high * 0.16).max(4.0)));
+                let slot = row.slots.get((index - table.first) as usize).unwrap_or(&Slot::Empty);
+                inside.push(match slot {
+                    // A log that ends before the columns says where.
+                    Slot::Empty if index == first && row.last + 1 < first => {
+                        text("dim", cell.centre(), font - 3.0, format!("‹ {}", row.last))
+                    }
+                    Slot::Empty | Slot::Hole | Slot::Compacted | Slot::Entry(..) => self.slot(slot, &cell),
+                });
+            }
+            shapes.push(Shape::group(if row.is_down { "sc-log down" } else { "sc-log" }, inside));
+            self.speak_of(row, first - table.first);
+        }
+        let stored = self.scene.quorums.shown.iter().filter_map(|quorum| quorum.slot);
+        for index in stored.filter(|index| (first..first + columns).contains(index)) {
+            let column =
+                Rect::at((x(index), area.y + (head - foot) / 2.0), (pitch + 1.0, area.h - head - foot + 3.0));
+            shapes.push(rect("sc-column", &column, 10.0));
+        }
+        if table.last > 0 {
+            shapes.extend(self.legend(&Rect::at((area.x, area.bottom() - foot / 2.0 + 3.0), (area.w, foot))));
+        }
+        shapes
+    }
+
+    fn slot(&self, slot: &Slot, cell: &Rect) -> Shape {
+        let (font, corner) = (self.places.sizes.font, (cell.h * 0.22).min(9.0));
+        let marked = |class: &str, mark: String| {
+            Shape::group(
+                class,
+                vec![
+                    rect("", cell, corner),
+                    text("", cell.centre(), fitted(&mark, font - 2.0, cell.w - 5.0), mark),
+                ],
+            )
+        };
+        match slot {
+            Slot::Empty => rect("sc-track", cell, corner),
+            Slot::Hole => marked("sc-chip void", said!(self.words.lang, "hole")),
+            Slot::Compacted => marked("sc-chip hollow hue-0", "…".to_owned()),
+            Slot::Entry(tag, stamp) => {
+                let is_low = cell.h < 32.0;
+                let small = fitted(stamp, font - 4.5, if is_low { cell.w * 0.5 } else { cell.w - 4.0 });
+                let taken = if is_low { width(stamp, small) + 1.0 } else { 0.0 };
+                let size = fitted(&tag.text, font + 1.0, cell.w - 5.0 - taken);
+                let (value, epoch) = match is_low {
+                    true => (
+                        (cell.x - taken / 2.0, cell.y - 1.0),
+                        (cell.x + (width(&tag.text, size) + 1.0) / 2.0, cell.y + 4.0),
+                    ),
+                    false => ((cell.x, cell.y - cell.h * 0.16), (cell.x, cell.y + cell.h * 0.27)),
+                };
+                let inside = vec![
+                    rect("", cell, corner),
+                    text("", value, size, &tag.text),
+                    text("stamp", epoch, small, stamp),
+                ];
+                tie(Shape::group(chip_class(tag), inside), &tag.ties)
+            }
+        }
+    }
+
+    /// The meaning of filled and dashed entries, and of the small number in them.
+    fn legend(&self, area: &Rect) -> Vec<Shape> {
+        let lang = self.words.lang;
+        let epoch = if self.words.layout.logs == Logs::Counters {
+            "zxid"
+        } else {
+            self.words.spec.epoch.name.get(lang)
+        };
+        let texts = [said!(lang, "committed"), said!(lang, "not yet"), said!(lang, "small: {epoch}", epoch)];
+        let font = (self.places.sizes.font - 2.0).min((area.w - 64.0) / width(&texts.concat(), 0.92));
+        let (mut shapes, mut x) = (Vec::new(), area.left());
+        for (words, class) in texts.into_iter().zip([Some("solid"), Some("dashed"), None]) {
+            if let Some(class) = class {
+                shapes.push(Shape::group(
+                    format!("sc-chip hue-0 {class}"),
+                    vec![rect("", &Rect::at((x + 8.0, area.y), (15.0, 12.0)), 3.0)],
+                ));
+                x += 20.0;
+            }
+            let wide = width(&words, font) * 0.92;
+            shapes.push(text("dim start", (x, area.y), font, words));
+            x += wide + 11.0;
+        }
+        shapes
+    }
+
+    fn speak_of(&mut self, row: &LogRow, skipped: u32) {
+        let (lang, node) = (self.words.lang, self.name(row.node));
+        let entry = |slot: &Slot| match slot {
+            Slot::Empty | Slot::Compacted => None,
+            Slot::Hole => Some(said!(lang, "hole")),
+            Slot::Entry(tag, _) if tag.fill == Fill::Solid => Some(tag.text.clone()),
+            Slot::Entry(tag, _) => Some(said!(lang, "{entry} (not committed)", entry = tag.text)),
+        };
+        let entries: Vec<String> = row.slots.iter().skip(skipped as usize).filter_map(entry).collect();
+        if !entries.is_empty() {
+            let (entries, last) = (entries.join(lang.marks().list), row.last);
+            self.drawing.spoken.push(said!(
+                lang,
+                "Log of {node} up to index {last}: {entries}",
+                node,
+                last,
+                entries
+            ));
+        }
+    }
+
+    /// The last entries of one log, as chips in a row.
+    pub(super) fn short_log(&mut self, table: &Table, row: &Rect) -> Vec<Shape> {
+        let (font, label) = (self.places.sizes.font - 0.5, said!(self.words.lang, "log"));
+        let rest =
+            Rect::between((row.left() + width(&label, font) + 10.0, row.top()), (row.right(), row.bottom()));
+        let slots = table.rows.iter().flat_map(|row| &row.slots);
+        let mut tags: Vec<Tag> = slots
+            .filter_map(|slot| if let Slot::Entry(tag, _) = slot { Some(tag.clone()) } else { None })
+            .collect();
+        while tags.len() > 1 && chips_width(&tags, font) > rest.w * 1.1 {
+            tags.remove(0);
+        }
+        table.rows.iter().for_each(|row| self.speak_of(row, 0));
+        std::iter::once(text("dim start", (row.left(), row.y), font, label))
+            .chain(chips(&tags, &rest, 1.0, font))
+            .collect()
+    }
+
+    fn chosen(&mut self, value: Option<&Tag>, area: &Rect) -> Vec<Shape> {
+        let (font, lang) = (self.places.sizes.font + 1.0, self.words.lang);
+        let (title, nothing) = (said!(lang, "chosen"), Tag::new(said!(lang, "nothing yet"), 0, Fill::Dashed));
+        let tag = value.unwrap_or(&nothing);
+        self.drawing.spoken.push(format!("{title}{}{}", lang.marks().colon, tag.text));
+        let is_low = area.h < 60.0;
+        let size = if value.is_some() && !is_low { 32.0 } else { font };
+        let size = size * (area.w / chip_size(&tag.text, size).0).min(1.0);
+        let [one, other] = match is_low {
+            true => [(area.x - 66.0, area.y), (area.x + 40.0, area.y)],
+            false => [(area.x, area.top() + 8.0), (area.x, area.y + 10.0)],
+        };
+        vec![text("dim bold", one, font, title), chip(tag, other, size)]
+    }
+
+    /// A line for each node, through its levels.
+    fn levels(&mut self, lines: &[(NodeId, Vec<f64>)], changes: usize, area: &Rect) -> Vec<Shape> {
+        let font = self.places.sizes.font - 1.5;
+        let all = || lines.iter().flat_map(|(_, levels)| levels.iter().copied());
+        let (least, most) = (all().fold(f64::INFINITY, f64::min), all().fold(f64::NEG_INFINITY, f64::max));
+        let plot = Rect::between(
+            (area.left() + 70.0, area.top() + 10.0),
+            (area.right() - 8.0, area.bottom() - 30.0),
+        );
+        let point = |(change, level): (usize, &f64)| {
+            (
+                plot.left() + plot.w * change as f64 / changes as f64,
+                plot.bottom() - plot.h * (level - least) / (most - least).max(1e-9),
+            )
+        };
+        let axis = [
+            (plot.left(), plot.top()),
+            (plot.left(), plot.bottom() + 8.0),
+            (plot.right(), plot.bottom() + 8.0),
+        ];
+        let title = said!(self.words.lang, "numbers, round by round");
+        let mut shapes =
+            vec![Shape::path("sc-axis", way(axis)), text("dim", (plot.x, area.bottom() - 8.0), font, title)];
+        for (node, levels) in lines {
+            let points: Vec<_> = levels.iter().enumerate().map(point).collect();
+            let (Some(first), Some(last)) = (points.first(), points.last()) else { continue };
+            let name =
+                format!("{} {}", shortened(self.name(*node), font, 40.0), (levels[0] * 10.0).round() / 10.0);
+            let inside = vec![
+                Shape::path("sc-level", way(points.iter().copied())),
+                Shape::circle("sc-step on", *last, 4.0),
+                text("hued bold end", (first.0 - 7.0, first.1), fitted(&name, font, 62.0), name),
+            ];
+            shapes.push(tie(Shape::group(format!("hue-{}", node.0 % HUES + 1), inside), &node.to_string()));
+        }
+        shapes
+    }
+}

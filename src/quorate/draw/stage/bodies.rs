@@ -1,0 +1,345 @@
+//! Draws the groups, nodes and clients of a scene.
+
+use super::parts::{chips, chips_width, fitted, rect, text, tie, way};
+use super::{Sheet, Target, Thing, moved};
+use crate::draw::{Shape, round};
+use crate::model::picture::{Body, Frame, Places as Pattern};
+use crate::model::{NodeId, NodeSet, said};
+use crate::sim::Health;
+use crate::view::scene::actors::{Actor, Line};
+use crate::view::scene::geometry::{Point, Rect, shortened, width};
+use crate::view::scene::places::{BAR, INSET, TITLE};
+
+/// The smallest letters that are drawn, in pixels.
+const LEGIBLE: f64 = 6.0;
+
+impl Sheet<'_> {
+    /// The titles, boxes and feet of the groups, and the lines of grids and trees.
+    pub(super) fn groups(&mut self) -> Shape {
+        let (sizes, mut shapes) = (self.places.sizes, Vec::new());
+        for (crew, area) in self.scene.groups.iter().zip(&self.places.groups) {
+            let is_boxed = crew.group.frame != Frame::None;
+            shapes.extend(is_boxed.then(|| rect("sc-box", area, 16.0)));
+            if let Some(title) = &crew.title {
+                let wide = width(title, sizes.font + 1.0);
+                let x = if is_boxed { area.left() + INSET + wide / 2.0 } else { area.x };
+                let at = (x, area.top() + TITLE * if is_boxed { 0.6 } else { 0.3 });
+                self.room.take(Rect::at(at, (wide, 20.0)));
+                shapes.push(text("dim bold", at, sizes.font + 1.0, title));
+            }
+            shapes.extend(self.structure(&crew.group.places, crew.group.nodes));
+            if self.places.is_plain {
+                continue;
+            }
+            let high = sizes.row + 3.0;
+            let mut row =
+                Rect::at((area.x, area.bottom() - INSET / 2.0 - high / 2.0), (area.w - 2.0 * INSET, high));
+            for line in crew.lines.iter().rev() {
+                shapes.extend(self.line(line, &row));
+                self.room.take(row);
+                self.drawing.spoken.extend(
+                    line.spoken().zip(crew.title.as_ref()).map(|(line, title)| format!("{title}: {line}")),
+                );
+                row.y -= high;
+            }
+            if let Some(table) = &crew.log {
+                shapes.extend(self.short_log(table, &row));
+                self.room.take(row);
+            }
+        }
+        Shape::group("sc-groups", shapes)
+    }
+
+    /// The lines that join the members of a row, or a node of a tree with its children.
+    fn structure(&self, pattern: &Pattern, nodes: NodeSet) -> Option<Shape> {
+        let centres: Vec<Point> = nodes.iter().map(|node| self.places.body(node).centre()).collect();
+        let joined = |place: usize| match pattern {
+            Pattern::Tree => Some((place - 1) / 2),
+            Pattern::Wheel => Some(0),
+            Pattern::Rows(_) => Some(place - 1).filter(|left| centres[*left].1 == centres[place].1),
+            Pattern::Line | Pattern::Ring | _ => None,
+        };
+        let lines: String = (1..centres.len())
+            .filter_map(|place| Some(way([centres[joined(place)?], centres[place]])))
+            .collect();
+        (!lines.is_empty()).then(|| Shape::path("sc-structure", lines))
+    }
+
+    /// Adds the nodes, and returns the words around them.
+    pub(super) fn nodes(&mut self, shown: NodeSet, accused: NodeSet, has_steppers: bool) -> Shape {
+        let mut notes = Vec::new();
+        for (actor, (area, body)) in self.scene.actors.iter().zip(&self.places.bodies) {
+            let own = Rect::at((0.0, 0.0), (area.w, area.h));
+            let corner = if *body == Body::Server { area.h } else { 14.0 };
+            let mut shapes = vec![rect("node-focus", &own.grown(5.0), corner + 5.0)];
+            if *body == Body::Server {
+                shapes.extend(self.server(actor, &own));
+                notes.push(self.notes(actor, area, has_steppers));
+            } else {
+                shapes.extend(self.card(actor, &own, *body));
+            }
+            let health = match actor.health {
+                Health::Up => "up",
+                Health::Paused => "paused",
+                Health::Crashed => "crashed",
+            };
+            let marks = [
+                (actor.leads, " leads"),
+                (shown.contains(actor.id), " shown"),
+                (accused.contains(actor.id), " accused"),
+            ];
+            let marks: String =
+                marks.into_iter().filter_map(|(is_so, class)| is_so.then_some(class)).collect();
+            let kind = if *body == Body::Server { "round" } else { "square" };
+            let class = format!("node {kind} {health} rank-{} hue-{}{marks}", actor.rank, actor.hue);
+            let shape = tie(moved(Shape::group(class, shapes), area.centre()), &actor.id.to_string());
+            self.room.take(area.grown(3.0));
+            self.drawing.things.push(Thing {
+                target: Target::Node(actor.id),
+                name: actor.spoken.clone(),
+                shape,
+            });
+        }
+        for actor in self.scene.actors.iter().filter(|_| has_steppers && !self.places.is_plain) {
+            self.steppers(actor);
+        }
+        Shape::group("node-words", notes)
+    }
+
+    fn server(&self, actor: &Actor, own: &Rect) -> Vec<Shape> {
+        let font = self.places.sizes.font;
+        let mut shapes = vec![rect("node-body", own, own.h)];
+        let votes = actor.votes.as_ref().filter(|_| !self.places.is_plain);
+        let name = shortened(&actor.name, font * 0.7, own.w - 4.0);
+        let size = fitted(&name, if self.places.is_plain { 12.0 } else { font + 3.0 }, own.w - 5.0);
+        if size * self.places.zoom >= LEGIBLE {
+            shapes.push(text(
+                "node-name bold",
+                (0.0, if votes.is_some() { -own.h * 0.12 } else { 0.0 }),
+                size,
+                name,
+            ));
+        }
+        shapes.extend(votes.map(|votes| {
+            text("node-votes", (0.0, own.h * 0.19), fitted(votes, font - 2.5, own.w * 0.88), votes)
+        }));
+        if actor.is_crowned {
+            let scale = own.h / 72.0;
+            let points = [
+                (-14.0, 0.0),
+                (-14.0, -17.0),
+                (-7.0, -10.0),
+                (0.0, -21.0),
+                (7.0, -10.0),
+                (14.0, -17.0),
+                (14.0, 0.0),
+            ];
+            shapes.push(Shape::path(
+                "node-crown",
+                way(points.map(|(x, y)| (x * scale, own.top() + (y - 4.0) * scale))) + "z",
+            ));
+        }
+        shapes
+    }
+
+    /// The chips, role and epoch below a server.
+    fn notes(&mut self, actor: &Actor, area: &Rect, has_steppers: bool) -> Shape {
+        let font = self.places.sizes.font - 1.0;
+        let (mut shapes, mut y) = (Vec::new(), area.h / 2.0 + if has_steppers { 32.0 } else { 3.0 });
+        if actor.is_crowned {
+            self.room.take(Rect::at((area.x, area.top() - 12.0), (30.0, 22.0)));
+        }
+        if !self.places.is_plain {
+            let tags: Vec<_> = actor.lines.iter().flat_map(|line| line.tags.clone()).take(3).collect();
+            if !tags.is_empty() {
+                let row = Rect::at((0.0, y + 14.0), (chips_width(&tags, font).min(area.w + 60.0), 26.0));
+                shapes.extend(chips(&tags, &row, 0.5, font));
+                self.room.take(Rect::at((area.x, area.y + row.y), (row.w, row.h)));
+                y += 28.0;
+            }
+            let class = match actor.health {
+                Health::Up if actor.rank > 0 => "hued bold",
+                Health::Up => "dim",
+                Health::Paused | Health::Crashed => "bad bold",
+            };
+            let role = actor.role.iter().map(|role| (role, class));
+            let epoch = actor.epoch.iter().filter(|_| !self.places.is_tight).map(|epoch| (epoch, "dim"));
+            for (words, class) in role.chain(epoch) {
+                let size = fitted(words, font, area.w + 80.0);
+                let line = Rect::at((area.x, area.y + y + 9.0), (width(words, size), 16.0))
+                    .within(&self.places.whole());
+                shapes.push(text(&format!("rimmed {class}"), (line.x - area.x, y + 9.0), size, words));
+                self.room.take(line);
+                y += 16.0;
+            }
+        }
+        moved(Shape::group(format!("words hue-{}", actor.hue), shapes), area.centre())
+    }
+
+    /// The buttons for a node's votes.
+    fn steppers(&mut self, actor: &Actor) {
+        let (area, lang, node) = (self.places.body(actor.id), self.words.lang, &actor.name);
+        for (more, sign, x) in [(false, "−", -19.0), (true, "+", 19.0)] {
+            let button = Rect::at((area.x + x, area.bottom() + 18.0), (34.0, 27.0));
+            let name = match more {
+                true => said!(lang, "{node}: one vote more", node),
+                false => said!(lang, "{node}: one vote fewer", node),
+            };
+            let shape = Shape::group(
+                "sc-button",
+                vec![rect("", &button, 8.0), text("bold", button.centre(), 17.0, sign)],
+            );
+            self.room.take(button);
+            self.drawing.things.push(Thing { target: Target::Votes(actor.id, more), name, shape });
+        }
+    }
+
+    fn card(&self, actor: &Actor, own: &Rect, body: Body) -> Vec<Shape> {
+        let (sizes, is_tight) = (self.places.sizes, self.places.is_tight);
+        let inner = own.grown(if is_tight { -8.0 } else { -14.0 });
+        let mut shapes = Vec::new();
+        let mut y = own.top();
+        if body == Body::Storage {
+            let [left, top, wide, high, half] =
+                [own.left(), own.top() + 12.0, own.w, own.h - 24.0, own.w / 2.0].map(round);
+            let rim = |sweep: u8, sign: &str| format!("a{half} 12 0 0 {sweep} {sign}{wide} 0");
+            shapes.push(Shape::path(
+                "node-body",
+                format!("M{left} {top}v{high}{}v-{high}{}z", rim(0, ""), rim(0, "-")),
+            ));
+            shapes.push(Shape::path("node-rim", format!("M{left} {top}{}", rim(0, ""))));
+            y += 19.0;
+        } else {
+            shapes.push(rect("node-body", own, 14.0));
+        }
+        let (mut x, line) = (inner.left(), y + if is_tight { 15.0 } else { 22.0 });
+        if body == Body::Client {
+            shapes.push(person((x + 8.0, line), 0.45));
+            x += 22.0;
+        }
+        let name = shortened(&actor.name, sizes.font * 0.8, inner.right() - x);
+        let size = fitted(&name, sizes.font + 2.0, inner.right() - x);
+        let used = x + width(&name, size) + 8.0;
+        shapes.push(text("node-name bold start", (x, line), size, name));
+        let class = match actor.health {
+            Health::Up if actor.rank > 0 => "hued bold",
+            Health::Up => "dim",
+            Health::Paused | Health::Crashed => "bad bold",
+        };
+        // The role stands beside the steps if there are any, and else in the head.
+        let role = actor.role.as_ref().filter(|_| actor.step.is_none() || is_tight);
+        let note: Vec<&str> = actor.votes.iter().chain(role).map(String::as_str).collect();
+        let note = note.join(" · ");
+        if !note.is_empty() {
+            let (at, room, end) = match is_tight {
+                true => ((inner.left(), line + 17.0), inner.w, "start"),
+                false => ((inner.right(), line), inner.right() - used, "end"),
+            };
+            let note = shortened(&note, sizes.font * 0.62, room);
+            shapes.push(text(&format!("{class} {end}"), at, fitted(&note, sizes.font - 1.5, room), note));
+        }
+        y += sizes.head;
+        if let Some((step, count)) = actor.step {
+            let y = y + sizes.row / 2.0 - 2.0;
+            let pitch = if is_tight { (inner.w - 14.0) / (count.max(2) - 1) as f64 } else { 20.0 };
+            let dot = |place: usize| (inner.left() + 7.0 + pitch * place as f64, y);
+            shapes.push(Shape::path("sc-steps", way([dot(0), dot(count - 1)])));
+            shapes.extend((0..count).map(|place| {
+                Shape::circle(
+                    if place <= step { "sc-step on" } else { "sc-step" },
+                    dot(place),
+                    if place == step { 7.0 } else { 4.5 },
+                )
+            }));
+            let room = inner.right() - dot(count - 1).0 - 12.0;
+            let role = actor.role.as_ref().filter(|_| !is_tight);
+            shapes.extend(role.map(|role| {
+                text(&format!("{class} end"), (inner.right(), y), fitted(role, sizes.font - 1.0, room), role)
+            }));
+        }
+        y += if actor.step.is_some() { sizes.row } else { 0.0 };
+        for line in &actor.lines {
+            shapes.extend(self.line(line, &Rect::at((0.0, y + sizes.row / 2.0 - 2.0), (inner.w, sizes.row))));
+            y += sizes.row;
+            if let Some(share) = line.bar {
+                let bar = |share: f64| {
+                    Rect::between((inner.left(), y), (inner.left() + inner.w * share, y + BAR - 5.0))
+                };
+                let hue = line.tags.first().map_or(0, |tag| tag.hue);
+                shapes.extend([
+                    rect("sc-track", &bar(1.0), 3.0),
+                    rect(format!("sc-bar hue-{hue}"), &bar(share), 3.0),
+                ]);
+                y += BAR;
+            }
+        }
+        shapes
+    }
+
+    /// A row: its label at the left, and its chips at the right. Both shrink if they would meet.
+    fn line(&self, line: &Line, row: &Rect) -> Vec<Shape> {
+        let font = self.places.sizes.font - 0.5;
+        if line.label.is_empty() {
+            return chips(&line.tags, row, 0.0, font);
+        }
+        let (label, wanted) = (width(line.label, font) * 0.9 + 5.0, chips_width(&line.tags, font).max(12.0));
+        let scale = (row.w / (label + wanted)).clamp(0.72, 1.0);
+        let mut shapes = vec![text("dim start", (row.left(), row.y), font * scale, line.label)];
+        if line.tags.is_empty() {
+            shapes.push(text("dim end", (row.right() - 6.0, row.y), font, "–"));
+        }
+        let rest = Rect::between((row.left() + label * scale, row.top()), (row.right(), row.bottom()));
+        shapes.extend(chips(&line.tags, &rest, 1.0, font));
+        shapes
+    }
+
+    /// Adds the clients.
+    pub(super) fn clients(&mut self) {
+        let (font, is_tight) = (self.places.sizes.font, self.places.is_tight);
+        for (client, area) in self.scene.clients.iter().zip(&self.places.clients) {
+            let own = Rect::at((0.0, 0.0), (area.w, area.h));
+            let lines = own.bottom() - font * 0.6;
+            let state = shortened(&client.state, font * 0.72, own.w + 14.0);
+            let shapes = vec![
+                rect("node-focus", &own, 12.0),
+                person(
+                    (0.0, own.top() + if is_tight { 15.0 } else { 24.0 }),
+                    if is_tight { 0.62 } else { 1.0 },
+                ),
+                text("dim rimmed", (0.0, lines - font * 1.15), font - 1.5, &client.name),
+                text("hued bold rimmed", (0.0, lines), fitted(&state, font, own.w + 14.0), state),
+            ];
+            let mood = match client.is_done {
+                Some(true) => "served",
+                Some(false) => "failed",
+                None => "hue-0",
+            };
+            let shape =
+                tie(moved(Shape::group(format!("sc-client {mood}"), shapes), area.centre()), &client.ties);
+            let name = [&client.name, &client.state]
+                .into_iter()
+                .filter(|part| !part.is_empty())
+                .cloned()
+                .collect::<Vec<_>>();
+            self.room.take(*area);
+            self.drawing.things.push(Thing {
+                target: Target::Client(client.id),
+                name: name.join(self.words.lang.marks().comma),
+                shape,
+            });
+        }
+    }
+
+    /// The name of a node.
+    pub(super) fn name(&self, node: NodeId) -> &str {
+        &self.scene.actors[node.index()].name
+    }
+}
+
+/// The head and shoulders of a person, 42 units high at scale 1.
+fn person((x, y): Point, scale: f64) -> Shape {
+    let [left, bottom, wide, high, whole] =
+        [x - 19.0 * scale, y + 20.0 * scale, 19.0 * scale, 18.0 * scale, 38.0 * scale].map(round);
+    let shoulders = Shape::path("", format!("M{left} {bottom}a{wide} {high} 0 0 1 {whole} 0z"));
+    Shape::group("sc-person", vec![Shape::circle("", (x, y - 11.0 * scale), 10.5 * scale), shoulders])
+}

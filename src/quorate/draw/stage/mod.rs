@@ -1,0 +1,372 @@
+//! The stage: draws the scene of a moment, its sequence diagram or its quorums, and finds what is at a point of them.
+//! The page, `quorate render`, posters and thumbnails all show this drawing.
+
+mod arrows;
+mod aside;
+mod bodies;
+mod ground;
+mod parts;
+mod room;
+mod sequence;
+mod ties;
+
+pub(super) use arrows::Arrow;
+pub use ties::{Tie, tied};
+
+use super::{Pen, Shape, round};
+use crate::model::picture::Layout;
+use crate::model::{ClientId, Lang, NodeId, NodeSet};
+use crate::scenario::View;
+use crate::sim::{Cluster, Frame, MessageName};
+use crate::view::scene::geometry::{Point, Rect, beside};
+use crate::view::scene::places::{Needs, Places};
+use crate::view::scene::wording::Wording;
+use crate::view::scene::{DETAILED_MAX, Scene};
+use arrows::Arrows;
+use room::Room;
+
+/// The distance within which a link or the wall can be tapped, in pixels.
+const REACH: f64 = 14.0;
+
+/// A moment of a run, and the way in which it is looked at.
+#[derive(Clone, Copy)]
+#[non_exhaustive]
+pub struct Sight<'a> {
+    /// The layout of the run's scenario.
+    pub layout: &'a Layout,
+    /// The run, which was moved to the moment.
+    pub run: &'a dyn Cluster,
+    /// The moment.
+    pub frame: &'a Frame,
+    /// The language of the texts.
+    pub lang: Lang,
+    /// The width and height of the picture, in pixels.
+    pub size: (f64, f64),
+    /// The greatest zoom; at 1, ordinary text is 15 px high.
+    pub zoom: f64,
+    /// The view.
+    pub view: View,
+    /// Whether a story is told, so that heartbeats and idle roles are left out.
+    pub is_told: bool,
+    /// The nodes that a sentence is about.
+    pub shown: NodeSet,
+    /// The index of a violation whose nodes and quorums are pointed out.
+    pub violation: Option<usize>,
+    /// The selected message.
+    pub message: Option<MessageName>,
+    /// The nodes that count as down in [`View::Quorums`].
+    pub down: NodeSet,
+    /// Whether that view has buttons for the votes.
+    pub has_steppers: bool,
+    /// The clocks in [`View::Sequence`].
+    pub clocks: Clocks,
+    /// The step of that view whose past is pointed out.
+    pub step: Option<Moment>,
+}
+
+/// A step in a sequence diagram: its lane and its time.
+pub type Moment = (usize, crate::model::Time);
+
+/// The logical clocks that a sequence diagram shows.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Clocks {
+    /// None.
+    #[default]
+    None,
+    /// Lamport's clocks.
+    Lamport,
+    /// Vector clocks.
+    Vector,
+}
+
+impl<'a> Sight<'a> {
+    /// The scene of a moment with all details, in a picture of a size.
+    #[must_use]
+    pub fn new(
+        layout: &'a Layout,
+        run: &'a dyn Cluster,
+        frame: &'a Frame,
+        lang: Lang,
+        size: (f64, f64),
+    ) -> Self {
+        let (shown, down, violation, message, step) = Default::default();
+        let (view, clocks, is_told, has_steppers) = Default::default();
+        Self {
+            layout,
+            run,
+            frame,
+            lang,
+            size,
+            zoom: 1.0,
+            view,
+            is_told,
+            shown,
+            violation,
+            message,
+            down,
+            has_steppers,
+            clocks,
+            step,
+        }
+    }
+}
+
+/// Something in the picture that can be tapped.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Target {
+    /// A node.
+    Node(NodeId),
+    /// A client of the scenario.
+    Client(ClientId),
+    /// The link between two nodes.
+    Link(NodeId, NodeId),
+    /// The wall of a partition.
+    Wall,
+    /// A message in flight.
+    Message(MessageName),
+    /// The button that gives a node one vote more, or one fewer.
+    Votes(NodeId, bool),
+    /// A step in the sequence diagram.
+    Step(Moment),
+}
+
+/// A target as it is drawn.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Thing {
+    /// What it is.
+    pub target: Target,
+    /// Its name for screen readers.
+    pub name: String,
+    /// A group with its shapes.
+    pub shape: Shape,
+}
+
+/// A picture without the messages, in units of its own.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Drawing {
+    /// The pixels per unit.
+    pub zoom: f64,
+    /// The layers below the messages.
+    pub under: Vec<Shape>,
+    /// What can be tapped, above the messages.
+    pub things: Vec<Thing>,
+    /// The layers of words above that.
+    pub over: Vec<Shape>,
+    /// What the layers show, in sentences for screen readers.
+    pub spoken: Vec<String>,
+}
+
+/// The picture of a run. It is kept from frame to frame, so that nothing jumps.
+#[derive(Default)]
+pub struct Stage {
+    scene: Scene,
+    needs: Needs,
+    places: Places,
+    /// The nodes that are pointed out, and the language.
+    marks: (NodeSet, NodeSet, Lang),
+    room: Room,
+    arrows: Arrows,
+    drawing: Drawing,
+    /// The number of things that are no messages.
+    still: usize,
+}
+
+impl Stage {
+    /// Draws a moment. Returns whether the [drawing](Self::drawing) has changed.
+    pub fn set(&mut self, sight: &Sight) -> bool {
+        let words = Wording::new(sight.run, sight.layout, sight.lang);
+        if sight.view == View::Sequence {
+            let drawing = sequence::draw(&words, sight);
+            let is_new = drawing != self.drawing;
+            *self = Self { drawing, ..Self::default() };
+            return is_new;
+        }
+        let is_trial = sight.view == View::Quorums;
+        let scene = match is_trial {
+            true => Scene::of_quorums(&words, sight.frame, sight.down),
+            false => Scene::of(&words, sight.frame, sight.is_told, sight.violation),
+        };
+        let has_steppers = is_trial && sight.has_steppers;
+        let needs = Needs::of(&scene, sight.size, sight.zoom, has_steppers);
+        let accused = sight.violation.and_then(|place| sight.run.violations().get(place));
+        let marks = (sight.shown, accused.map(|broken| broken.witness.nodes).unwrap_or_default(), sight.lang);
+        let is_new = (&needs, &scene, marks) != (&self.needs, &self.scene, self.marks);
+        if needs != self.needs {
+            (self.places, self.arrows) = (needs.places(), Arrows::default());
+            self.needs = needs;
+        }
+        if is_new {
+            (self.scene, self.marks) = (scene, marks);
+            self.draw(&words, has_steppers);
+        }
+        if is_trial {
+            self.arrows = Arrows::default();
+        } else {
+            self.arrows.set(&words, sight, &self.scene, &self.places, &self.room);
+        }
+        let messages: Vec<Thing> = self.arrows.things(&words).collect();
+        let have_moved = self.drawing.things[self.still..] != messages;
+        self.drawing.things.truncate(self.still);
+        self.drawing.things.extend(messages);
+        is_new || have_moved
+    }
+
+    fn draw(&mut self, words: &Wording, has_steppers: bool) {
+        let Self { scene, places, marks: (shown, accused, _), .. } = &*self;
+        let mut sheet =
+            Sheet { words, scene, places, room: Room::new(places.whole()), drawing: Drawing::default() };
+        if places.bodies.len() == scene.actors.len() {
+            let groups = sheet.groups();
+            let notes = sheet.nodes(*shown, *accused, has_steppers);
+            sheet.clients();
+            let aside = sheet.aside();
+            let (sides, verdicts) = sheet.sides();
+            let (quorums, captions) = sheet.quorums();
+            let (links, delays) = sheet.links();
+            sheet.drawing.under = vec![groups, sides, quorums, links, aside];
+            sheet.drawing.over = vec![notes, verdicts, captions, delays];
+        }
+        let Sheet { room, drawing, .. } = sheet;
+        (self.still, self.room, self.drawing) =
+            (drawing.things.len(), room, Drawing { zoom: places.zoom.max(0.01), ..drawing });
+    }
+
+    /// The drawing of the last moment that was set.
+    #[must_use]
+    pub const fn drawing(&self) -> &Drawing {
+        &self.drawing
+    }
+
+    /// Draws what moves, in the units of the drawing: messages and timers. The frame may be a little later than the
+    /// moment that was set. If it `is_still`, for reduced motion, messages stand half-way.
+    pub fn paint(&self, pen: &mut impl Pen, sight: &Sight, is_still: bool) {
+        if sight.view == View::Scene && self.places.bodies.len() == sight.frame.nodes.len() {
+            self.arrows.paint(pen, sight, &self.places, is_still);
+        }
+    }
+
+    /// The whole picture of the moment that was set, with its messages, in pixels.
+    #[must_use]
+    pub fn still(&self, sight: &Sight) -> Shape {
+        let (drawing, mut strokes) = (&self.drawing, super::svg::Strokes::default());
+        self.paint(&mut strokes, sight, false);
+        let shapes = [drawing.under.clone(), strokes.shapes, drawing.bodies(), drawing.over.clone()].concat();
+        Shape::group("pic-stage", vec![drawing.scaled(shapes)])
+    }
+
+    pub(super) fn arrows(&self) -> &[Arrow] {
+        &self.arrows.all
+    }
+
+    /// The message, wall or link at a point, in pixels. Links need not be drawn to be found.
+    #[must_use]
+    pub fn at(&self, sight: &Sight, is_still: bool, (x, y): (f64, f64)) -> Option<Target> {
+        let Places { zoom, bodies, wall, .. } = &self.places;
+        if sight.view != View::Scene || bodies.len() != sight.frame.nodes.len() {
+            return None;
+        }
+        let (point, reach) = ((x / zoom, y / zoom), REACH / zoom);
+        let message = self.arrows.at(sight, &self.places, is_still, point, reach).map(Target::Message);
+        let wall =
+            || wall.iter().any(|(from, to)| beside(point, *from, *to) <= reach).then_some(Target::Wall);
+        let link = || {
+            let nodes = NodeId::all(if bodies.len() <= DETAILED_MAX { bodies.len() } else { 0 });
+            let pairs = nodes.flat_map(|one| {
+                sight
+                    .run
+                    .neighbours(one)
+                    .iter()
+                    .filter(move |other| one < *other)
+                    .map(move |other| (one, other))
+            });
+            let far = |(one, other): (NodeId, NodeId)| {
+                (
+                    beside(point, self.places.body(one).centre(), self.places.body(other).centre()),
+                    Target::Link(one, other),
+                )
+            };
+            pairs
+                .map(far)
+                .filter(|(far, _)| *far <= reach)
+                .min_by(|one, other| one.0.total_cmp(&other.0))
+                .map(|(_, link)| link)
+        };
+        message.or_else(wall).or_else(link)
+    }
+
+    /// The area of a target in pixels: left, top, width and height.
+    #[must_use]
+    pub fn area(&self, sight: &Sight, target: Target) -> Option<[f64; 4]> {
+        let places = &self.places;
+        let spot = |point: Point| Rect::at(point, (16.0, 16.0));
+        let area = match target {
+            Target::Node(node) | Target::Votes(node, _) => places.bodies.get(node.index())?.0,
+            Target::Client(id) => {
+                *places.clients.get(self.scene.clients.iter().position(|client| client.id == id)?)?
+            }
+            Target::Link(one, other) => {
+                let [one, other] = [one, other].map(|node| places.body(node));
+                spot(((one.x + other.x) / 2.0, (one.y + other.y) / 2.0))
+            }
+            Target::Wall => spot(places.wall.first()?.0),
+            Target::Message(name) => self.arrows.area(sight, places, name)?,
+            Target::Step(_) => return None,
+        };
+        Some([area.left(), area.top(), area.w, area.h].map(|length| length * places.zoom))
+    }
+
+    /// The centre of a node, in pixels.
+    #[must_use]
+    pub fn centre(&self, node: NodeId) -> (f64, f64) {
+        let body = self.places.body(node);
+        (body.x * self.places.zoom, body.y * self.places.zoom)
+    }
+
+    /// The nodes on one side of the line through two points, in pixels.
+    #[must_use]
+    pub fn beside(&self, from: (f64, f64), to: (f64, f64)) -> NodeSet {
+        let is_left = |node: &NodeId| {
+            let (x, y) = self.centre(*node);
+            (to.0 - from.0) * (y - from.1) < (to.1 - from.1) * (x - from.0)
+        };
+        NodeId::all(self.places.bodies.len()).filter(is_left).collect()
+    }
+
+    /// The sides of the partition on show; empty if there is none.
+    #[must_use]
+    pub fn sides(&self) -> Vec<NodeSet> {
+        self.scene.sides.iter().map(|side| side.nodes).collect()
+    }
+}
+
+impl Drawing {
+    /// The shapes of the things that can be seen.
+    pub(super) fn bodies(&self) -> Vec<Shape> {
+        let is_seen =
+            |thing: &&Thing| matches!(thing.target, Target::Node(_) | Target::Client(_) | Target::Step(_));
+        self.things.iter().filter(is_seen).map(|thing| thing.shape.clone()).collect()
+    }
+
+    /// Some of its shapes as a group that is measured in pixels.
+    pub(super) fn scaled(&self, shapes: Vec<Shape>) -> Shape {
+        Shape::group("", shapes).with("transform", format!("scale({:.4})", self.zoom))
+    }
+}
+
+/// A drawing that is being made.
+struct Sheet<'a> {
+    words: &'a Wording<'a>,
+    scene: &'a Scene,
+    places: &'a Places,
+    room: Room,
+    drawing: Drawing,
+}
+
+/// The attribute that moves a group to a point.
+fn moved(shape: Shape, (x, y): Point) -> Shape {
+    shape.with("transform", format!("translate({} {})", round(x), round(y)))
+}

@@ -1,0 +1,92 @@
+//! The smallest parts of a drawing: texts, rectangles, lines and chips.
+
+use crate::draw::{Shape, round};
+use crate::view::scene::geometry::{Point, Rect, direction, width};
+use crate::view::scene::wording::{Fill, Tag};
+
+/// A text whose middle is at the height of a point. `start` or `end` among its classes aligns it; else it is centred.
+pub(super) fn text(class: &str, (x, y): Point, size: f64, text: impl Into<String>) -> Shape {
+    Shape::words(format!("sc-text {class}"), (x, y + size * 0.35), text).at([("font-size", size)])
+}
+
+pub(super) fn rect(class: impl Into<String>, area: &Rect, corner: f64) -> Shape {
+    let corner = corner.min(area.w / 2.0).min(area.h / 2.0);
+    Shape::new("rect", class).at([
+        ("x", area.left()),
+        ("y", area.top()),
+        ("width", area.w),
+        ("height", area.h),
+        ("rx", corner),
+    ])
+}
+
+/// The path through some points.
+pub(super) fn way(points: impl IntoIterator<Item = Point>) -> String {
+    let step = |(place, (x, y)): (usize, Point)| {
+        format!("{}{} {}", if place == 0 { 'M' } else { 'L' }, round(x), round(y))
+    };
+    points.into_iter().enumerate().map(step).collect()
+}
+
+/// The corners of the head of an arrow from one point to another.
+pub(super) fn head(from: Point, to: Point) -> [Point; 3] {
+    let (x, y) = direction(from, to);
+    let corner = |side: f64| (to.0 - 11.0 * x + side * y, to.1 - 11.0 * y - side * x);
+    [to, corner(5.0), corner(-5.0)]
+}
+
+/// The path of a cross around a point.
+pub(super) fn cross((x, y): Point, half: f64) -> String {
+    way([(x - half, y - half), (x + half, y + half)]) + &way([(x + half, y - half), (x - half, y + half)])
+}
+
+/// The size of a chip with a text.
+pub(super) fn chip_size(text: &str, font: f64) -> Point {
+    ((width(text, font) + font).max(font * 1.8), font * 1.75)
+}
+
+/// The classes of a chip.
+pub(super) fn chip_class(tag: &Tag) -> String {
+    let fill = match tag.fill {
+        Fill::Solid => "solid",
+        Fill::Hollow => "hollow",
+        Fill::Dashed => "dashed",
+        Fill::Refused => "void",
+    };
+    format!("sc-chip {fill} hue-{}", tag.hue)
+}
+
+/// A chip around a point.
+pub(super) fn chip(tag: &Tag, at: Point, font: f64) -> Shape {
+    let area = Rect::at(at, chip_size(&tag.text, font));
+    tie(
+        Shape::group(chip_class(tag), vec![rect("", &area, font * 0.45), text("", at, font, &tag.text)]),
+        &tag.ties,
+    )
+}
+
+/// Chips side by side in an area, at a share of its spare width from the left. They shrink if they would not fit.
+pub(super) fn chips(tags: &[Tag], area: &Rect, share: f64, font: f64) -> Vec<Shape> {
+    let font = font * (area.w / chips_width(tags, font)).min(1.0);
+    let mut x = area.left() + (area.w - chips_width(tags, font)) * share;
+    let one = |tag: &Tag| {
+        let (wide, _) = chip_size(&tag.text, font);
+        x += wide + font * 0.3;
+        chip(tag, (x - font * 0.3 - wide / 2.0, area.y), font)
+    };
+    tags.iter().map(one).collect()
+}
+
+pub(super) fn chips_width(tags: &[Tag], font: f64) -> f64 {
+    (tags.iter().map(|tag| chip_size(&tag.text, font).0 + font * 0.3).sum::<f64>() - font * 0.3).max(1.0)
+}
+
+/// The font size, up to `font`, at which a text has room.
+pub(super) fn fitted(text: &str, font: f64, room: f64) -> f64 {
+    font.min(room / width(text, 1.0).max(0.1))
+}
+
+/// Gives a shape the keys by which a sentence points at it.
+pub(super) fn tie(shape: Shape, keys: &str) -> Shape {
+    if keys.is_empty() { shape } else { shape.with("data-tie", keys) }
+}

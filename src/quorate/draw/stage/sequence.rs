@@ -1,0 +1,314 @@
+//! Draws a sequence diagram: the last steps up to the moment on show, each in a column of its own. Time runs to the right,
+//! or downwards in a narrow picture.
+
+use super::parts::{chip, chip_size, cross, fitted, head, rect, text, tie, way};
+use super::room::Room;
+use super::{Clocks, Drawing, Sight, Target, Thing};
+use crate::draw::Shape;
+use crate::model::{NodeId, Tone, said};
+use crate::view::scene::geometry::{Point, Rect, along, distance, shortened, width};
+use crate::view::scene::sequence::{Arrow, Carried, Sequence};
+use crate::view::scene::wording::{Fill, Tag, Wording};
+use crate::view::scene::{DETAILED_MAX, Scene};
+
+const FONT: f64 = 14.0;
+/// The least distance between two lanes, and the room for the key at the lower edge.
+const LANE: f64 = 46.0;
+const KEY: f64 = 24.0;
+
+/// The positions in a diagram.
+struct Grid {
+    is_upright: bool,
+    /// The index of the first step on show.
+    first: usize,
+    /// Along time: the start of the lanes, the distance between two steps, and the present moment.
+    start: f64,
+    pitch: f64,
+    now: f64,
+    /// Across time: the first lane, and the distance between two.
+    lane: f64,
+    gap: f64,
+}
+
+impl Grid {
+    /// The point at a place along time, on a lane.
+    fn point(&self, time: f64, lane: usize) -> Point {
+        let across = self.lane + self.gap * lane as f64;
+        if self.is_upright { (across, time) } else { (time, across) }
+    }
+
+    /// The place of a step along time; earlier ones than those on show are at the start.
+    fn time(&self, step: usize) -> f64 {
+        step.checked_sub(self.first)
+            .map_or(self.start, |place| self.start + self.pitch * (place as f64 + 0.6))
+    }
+}
+
+/// A diagram that is being drawn.
+struct Diagram<'a> {
+    words: &'a Wording<'a>,
+    sequence: Sequence,
+    grid: Grid,
+    /// For each step, whether it is in the past of the chosen one; empty if none is chosen.
+    past: Vec<bool>,
+    room: Room,
+    drawing: Drawing,
+}
+
+pub(super) fn draw(words: &Wording, sight: &Sight) -> Drawing {
+    let clients =
+        Scene::of(words, sight.frame, true, None).clients.into_iter().map(|client| (client.id, client.name));
+    let sequence =
+        Sequence::of(words, sight.frame, &clients.collect::<Vec<_>>(), sight.clocks != Clocks::None);
+    let lanes = sequence.lanes.len() as f64;
+    let is_upright = sight.size.0 < 560.0 && sight.size.1 > 0.7 * sight.size.0 && lanes <= 8.0;
+    let across = if is_upright {
+        sight.size.0 / (lanes * LANE * 1.25)
+    } else {
+        sight.size.1 / (lanes * LANE + 2.0 * KEY)
+    };
+    let zoom = sight.zoom.min(across).max(0.01);
+    let size = (sight.size.0 / zoom, sight.size.1 / zoom);
+    let names = sequence.lanes.iter().map(|name| width(name, FONT + 2.0)).fold(0.0, f64::max).min(130.0);
+    let (start, end, room) = if is_upright {
+        (34.0, size.1 - KEY - 12.0, size.0)
+    } else {
+        (names + 28.0, size.0 - 30.0, size.1 - 2.0 * KEY)
+    };
+    let least = match (is_upright, sight.clocks) {
+        (true, _) => 27.0,
+        (false, Clocks::Vector) => 62.0,
+        (false, Clocks::None | Clocks::Lamport) => 48.0,
+    };
+    // The last columns are for the messages in flight.
+    let columns = (((end - start) / least) as usize).saturating_sub(2).clamp(1, sequence.steps.len().max(1));
+    let (first, pitch) = (
+        sequence.steps.len().saturating_sub(columns),
+        ((end - start) / (columns + 2) as f64).min(least * 2.0),
+    );
+    let gap = (room / lanes).min(130.0);
+    let lane = (if is_upright { size.0 } else { size.1 } - gap * (lanes - 1.0)) / 2.0;
+    let grid = Grid { is_upright, first, start, pitch, now: start + pitch * (columns + 2) as f64, lane, gap };
+    let chosen =
+        sight.step.and_then(|chosen| sequence.steps.iter().rposition(|step| (step.lane, step.at) == chosen));
+    let past = chosen.map(|chosen| sequence.past(chosen)).unwrap_or_default();
+    let room = Room::new(Rect::between((0.0, 0.0), size));
+    let mut diagram =
+        Diagram { words, sequence, grid, past, room, drawing: Drawing { zoom, ..Drawing::default() } };
+    let lanes = diagram.lanes(sight, end, names);
+    let bands = diagram.bands();
+    let clocks = diagram.steps(sight.clocks);
+    let (arrows, labels) = diagram.arrows();
+    let key = diagram.key(sight.clocks);
+    let key = text("dim", (size.0 / 2.0, size.1 - KEY / 2.0), fitted(&key, FONT - 1.5, size.0 * 1.05), key);
+    Drawing { under: vec![lanes, bands, arrows], over: vec![labels, clocks, key], ..diagram.drawing }
+}
+
+impl Diagram<'_> {
+    fn lanes(&mut self, sight: &Sight, end: f64, names: f64) -> Shape {
+        let Self { sequence, grid, .. } = &*self;
+        let (clients, mut shapes) = (sequence.lanes.len() - sight.frame.nodes.len(), Vec::new());
+        for (lane, name) in sequence.lanes.iter().enumerate() {
+            shapes.push(Shape::path("sc-lane", way([grid.point(grid.start, lane), grid.point(end, lane)])));
+            let (class, time, room) = if grid.is_upright {
+                ("bold", 16.0, grid.gap - 4.0)
+            } else {
+                ("bold end", grid.start - 12.0, names)
+            };
+            let short = shortened(name, FONT * 0.7, room);
+            let key = lane.checked_sub(clients).map(|node| NodeId::at(node).to_string()).unwrap_or_default();
+            shapes.push(tie(
+                text(class, grid.point(time, lane), fitted(&short, FONT + 2.0, room), short),
+                &key,
+            ));
+        }
+        let ([one, other], now) = (
+            [0, sequence.lanes.len() - 1].map(|lane| grid.point(grid.now, lane)),
+            said!(self.words.lang, "now"),
+        );
+        let (x, y) = if grid.is_upright { (16.0, 0.0) } else { (0.0, 16.0) };
+        shapes.push(Shape::path("sc-now", way([(one.0 - x, one.1 - y), (other.0 + x, other.1 + y)])));
+        shapes.push(text("bold rimmed", (one.0, one.1 - 1.7 * y + 0.7 * x), FONT, now));
+        Shape::group("", shapes)
+    }
+
+    fn bands(&mut self) -> Shape {
+        let (grid, mut shapes) = (&self.grid, Vec::new());
+        for band in
+            self.sequence.bands.iter().filter(|band| band.until.is_none_or(|until| until > grid.first))
+        {
+            // A node goes down between two steps.
+            let edge = |step: usize| {
+                (grid.time(step) - if band.hue.is_none() { grid.pitch / 2.0 } else { 0.0 }).max(grid.start)
+            };
+            let (from, until) = (
+                edge(band.from),
+                band.until.map_or(grid.now, |until| grid.time(until).max(edge(band.from) + grid.pitch / 2.0)),
+            );
+            let area = Rect::between(grid.point(from, band.lane), grid.point(until, band.lane));
+            let area = if grid.is_upright { Rect { w: 14.0, ..area } } else { Rect { h: 24.0, ..area } };
+            let class =
+                band.hue.map_or_else(|| "sc-band failed".to_owned(), |hue| format!("sc-band hue-{hue}"));
+            let mut inside = vec![rect("", &area, 6.0)];
+            let font = if grid.is_upright { fitted(band.text, FONT - 2.0, grid.gap) } else { FONT - 1.0 };
+            let size = (width(band.text, font), font + 2.0);
+            let at = if grid.is_upright {
+                (area.x, area.bottom() - 12.0)
+            } else {
+                (area.right() - size.0 / 2.0 - 10.0, area.y)
+            };
+            let has_room = until - from > if grid.is_upright { 20.0 } else { size.0 + 24.0 };
+            inside.extend(
+                has_room
+                    .then(|| self.room.first(size, [at]))
+                    .flatten()
+                    .map(|area| text("hued bold rimmed", area.centre(), font, band.text)),
+            );
+            shapes.push(Shape::group(class, inside));
+        }
+        Shape::group("", shapes)
+    }
+
+    /// The class that dims a step outside the past of the chosen one.
+    fn dimmed(&self, step: Option<usize>) -> &'static str {
+        if self.past.is_empty() || step.is_some_and(|step| self.past[step]) { "" } else { " outside" }
+    }
+
+    /// Adds the steps, and returns their clocks.
+    fn steps(&mut self, clocks: Clocks) -> Shape {
+        let (sequence, lang) = (&self.sequence, self.words.lang);
+        let stamps: Vec<String> = match clocks {
+            Clocks::Lamport if sequence.is_whole => {
+                sequence.lamport().iter().skip(self.grid.first).map(u32::to_string).collect()
+            }
+            Clocks::Vector if self.has_vectors() => {
+                let written = |clock: &Vec<u32>| {
+                    format!("[{}]", clock.iter().map(u32::to_string).collect::<Vec<_>>().join(","))
+                };
+                sequence.vectors().iter().skip(self.grid.first).map(written).collect()
+            }
+            Clocks::None | Clocks::Lamport | Clocks::Vector => Vec::new(),
+        };
+        let mut shapes = Vec::new();
+        for (place, step) in sequence.steps.iter().enumerate().skip(self.grid.first) {
+            let (at, stamp) =
+                (self.grid.point(self.grid.time(place), step.lane), stamps.get(place - self.grid.first));
+            let (lane, time) = (&sequence.lanes[step.lane], step.at.as_ms().round());
+            let mut name = said!(lang, "Step of {lane} at {time} ms", lane, time);
+            if let Some(stamp) = stamp {
+                let (size, (x, y)) = ((width(stamp, FONT - 2.0), FONT), at);
+                let spots = [
+                    (x, y + 19.0),
+                    (x, y - 19.0),
+                    (x + size.0 / 2.0 + 9.0, y),
+                    (x - size.0 / 2.0 - 9.0, y),
+                    (x, y + 33.0),
+                ];
+                let free = self.room.first(
+                    size,
+                    spots.into_iter().cycle().skip(if self.grid.is_upright { 2 } else { 0 }).take(5),
+                );
+                shapes.extend(free.map(|area| {
+                    text(
+                        &format!("bold rimmed{}", self.dimmed(Some(place))),
+                        area.centre(),
+                        FONT - 2.0,
+                        stamp,
+                    )
+                }));
+                name = format!("{name}{}{stamp}", lang.marks().comma);
+            }
+            let inside = vec![Shape::circle("node-focus", at, 12.0), Shape::circle("sc-event", at, 4.5)];
+            let shape = Shape::group(format!("sc-moment{}", self.dimmed(Some(place))), inside);
+            self.room.take(Rect::at(at, (10.0, 10.0)));
+            self.drawing.things.push(Thing { target: Target::Step((step.lane, step.at)), name, shape });
+        }
+        Shape::group("", shapes)
+    }
+
+    fn has_vectors(&self) -> bool {
+        self.sequence.is_whole && self.sequence.lanes.len() <= DETAILED_MAX
+    }
+
+    /// The arrows, and their labels.
+    fn arrows(&mut self) -> (Shape, Shape) {
+        let Self { sequence, grid, .. } = &*self;
+        let is_seen = |arrow: &&Arrow| {
+            arrow.to.map_or(!arrow.is_lost || arrow.from >= grid.first, |to| to >= grid.first)
+        };
+        let (mut lines, mut labels, mut room) = (Vec::new(), Vec::new(), self.room.clone());
+        let mut spoken = Vec::new();
+        for arrow in sequence.arrows.iter().filter(is_seen).rev().take(200) {
+            let sender = sequence.steps[arrow.from].lane;
+            let from = grid.point(grid.time(arrow.from), sender);
+            let to = match arrow.to {
+                Some(to) => grid.point(grid.time(to), arrow.lane),
+                None if arrow.is_lost => along(from, grid.point(grid.time(arrow.from + 2), arrow.lane), 0.72),
+                None => {
+                    let (end, lane) = (grid.point(grid.now, arrow.lane), grid.point(grid.now, sender));
+                    along(lane, end, 0.8)
+                }
+            };
+            let tip = along(from, to, 1.0 - 5.0 / distance(from, to).max(5.0));
+            let tag = self.tag(&arrow.carries);
+            let end = if arrow.is_lost {
+                Shape::path("sc-cross", cross(to, 5.5))
+            } else {
+                Shape::path("sc-head", way(head(from, tip)) + "z")
+            };
+            let flies = if arrow.to.is_none() && !arrow.is_lost { " flying" } else { "" };
+            let hue =
+                if tag.fill == Fill::Refused { "failed".to_owned() } else { format!("hue-{}", tag.hue) };
+            let dimmed = self.dimmed(arrow.to);
+            lines.push(Shape::group(
+                format!("{hue}{dimmed}"),
+                vec![Shape::path(format!("sc-arrow{flies}"), way([from, tip])), end],
+            ));
+            let font = FONT - if grid.is_upright { 2.5 } else { 1.0 };
+            let spots = [0.5, 0.62, 0.38, 0.74, 0.26, 0.84].map(|share| along(from, to, share));
+            let free = room.first(chip_size(&tag.text, font), spots);
+            labels.extend(free.map(|area| Shape::group(dimmed, vec![chip(&tag, area.centre(), font)])));
+            spoken.push(format!(
+                "{} → {}{}{}",
+                sequence.lanes[sender],
+                sequence.lanes[arrow.lane],
+                self.words.lang.marks().colon,
+                tag.text
+            ));
+        }
+        self.drawing.spoken.extend(spoken.into_iter().rev());
+        (Shape::group("", lines), Shape::group("", labels))
+    }
+
+    fn tag(&self, carries: &Carried) -> Tag {
+        match carries {
+            Carried::Errand(text, is_answer) => {
+                Tag::new(text.clone(), 0, if *is_answer { Fill::Hollow } else { Fill::Solid })
+            }
+            Carried::Message(from, fact) => {
+                let fill = match self.words.spec.messages.get(usize::from(fact.code)).map(|word| word.tone) {
+                    Some(Tone::Yes) => Fill::Hollow,
+                    Some(Tone::No) => Fill::Refused,
+                    Some(Tone::Plain | Tone::Routine) | None => Fill::Solid,
+                };
+                Tag::new(self.words.message(*from, fact), self.words.hue(fact.args[0]), fill)
+            }
+        }
+    }
+
+    /// The sentence at the lower edge.
+    fn key(&self, clocks: Clocks) -> String {
+        let lang = self.words.lang;
+        match clocks {
+            _ if !self.past.is_empty() => {
+                said!(lang, "Dark: what happened before the chosen step, without heartbeats.")
+            }
+            Clocks::None => said!(lang, "Heartbeats are left out. Time is not to scale."),
+            Clocks::Lamport if self.sequence.is_whole => said!(lang, "Lamport clocks, without heartbeats."),
+            Clocks::Vector if self.has_vectors() => {
+                said!(lang, "Vector clocks in the order of the lanes, without heartbeats.")
+            }
+            Clocks::Lamport | Clocks::Vector => said!(lang, "The run is too large for clocks."),
+        }
+    }
+}

@@ -1,0 +1,81 @@
+//! Ties a sentence to the picture: finds the nodes, values and epochs in it that the scene shows.
+
+use super::Sight;
+use crate::model::NodeId;
+use crate::view::scene::Scene;
+use crate::view::scene::aside::{Aside, Slot};
+use crate::view::scene::wording::{Tag, Wording};
+use std::ops::Range;
+
+/// A piece of a sentence that stands for something in the picture.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Tie {
+    /// Its place in the sentence.
+    pub range: Range<usize>,
+    /// The word that the shapes of that thing have in their attribute `data-tie`.
+    pub key: String,
+    /// Its colour in the picture.
+    pub hue: u8,
+}
+
+/// The ties of a sentence that has the nodes' names, in order: names, values in quotation marks, and numbers after the
+/// protocol's word for an epoch.
+#[must_use]
+pub fn tied(sentence: &str, sight: &Sight) -> Vec<Tie> {
+    let words = Wording::new(sight.run, sight.layout, sight.lang);
+    let scene = Scene::of(&words, sight.frame, true, None);
+    let mut ties: Vec<Tie> = Vec::new();
+    for (actor, node) in scene.actors.iter().zip(NodeId::all(scene.actors.len())) {
+        let places = sentence.match_indices(&actor.name).map(|(start, name)| start..start + name.len());
+        let hue = if actor.rank > 0 { actor.hue } else { 0 };
+        let whole = places.filter(|range| crate::model::Names::is_word(sentence, range.clone()));
+        ties.extend(whole.map(|range| Tie { range, key: node.to_string(), hue }));
+    }
+    let tags = tags(&scene);
+    let tie = |range: Range<usize>, key: &str| {
+        let own = tags.iter().filter(|tag| tag.ties.split(' ').any(|own| own == key));
+        Some(Tie {
+            range,
+            key: key.to_owned(),
+            hue: own.map(|tag| tag.hue).reduce(|first, next| if first == 0 { next } else { first })?,
+        })
+    };
+    for (start, quote) in sentence.match_indices('“') {
+        let value = sentence[start + quote.len()..].split_once('”').map_or("", |(value, _)| value);
+        ties.extend(tie(start..start + 2 * quote.len() + value.len(), value).filter(|_| !value.is_empty()));
+    }
+    for word in words.spec.epoch.name.get(sight.lang).split([' ', '或']).filter(|word| word.len() > 2) {
+        for (start, _) in sentence.match_indices(word) {
+            let rest = sentence[start + word.len()..].trim_start_matches([' ', '\u{a0}']);
+            let digits = rest.bytes().take_while(u8::is_ascii_digit).count();
+            ties.extend(
+                tie(start..sentence.len() - rest.len() + digits, &rest[..digits]).filter(|_| digits > 0),
+            );
+        }
+    }
+    // Of ties that overlap, the first and longest stays.
+    ties.sort_by_cached_key(|tie| {
+        (tie.range.start as u64) << 32 | u64::from(u32::MAX - tie.range.end as u32)
+    });
+    ties.dedup_by(|later, earlier| later.range.start < earlier.range.end);
+    ties
+}
+
+/// All chips of a scene.
+fn tags(scene: &Scene) -> Vec<&Tag> {
+    let lines = scene
+        .actors
+        .iter()
+        .flat_map(|actor| &actor.lines)
+        .chain(scene.groups.iter().flat_map(|crew| &crew.lines));
+    let mut tags: Vec<&Tag> = lines.flat_map(|line| &line.tags).collect();
+    let aside = if let Aside::Logs(table) = &scene.aside { Some(table) } else { None };
+    let rows =
+        scene.groups.iter().filter_map(|crew| crew.log.as_ref()).chain(aside).flat_map(|table| &table.rows);
+    tags.extend(
+        rows.flat_map(|row| &row.slots)
+            .filter_map(|slot| if let Slot::Entry(tag, _) = slot { Some(tag) } else { None }),
+    );
+    tags
+}

@@ -1,0 +1,84 @@
+//! The names of nodes in documents. A name stands wherever the node's id may.
+
+use super::form::*;
+use crate::model::{NODES_MAX, Names, NodeId};
+use crate::scenario::NAME_MAX;
+use crate::scenario::picture::hides_an_id;
+
+/// Words that claims have in the place of a node.
+const RESERVED: [&str; 2] = ["anywhere", "everywhere"];
+
+forms! {
+    /// A name for each node, from the first on.
+    pub(in crate::scenario) struct NodeNames: Vec<String> {
+        read(place, run) => {
+            let mut names: Vec<String> = Vec::new();
+            for (node, item) in run.nodes().zip(place.items(0, run.weights.len())?) {
+                let name = item.text(NAME_MAX)?;
+                if let Some(expected) = unfit(name, node, &names) {
+                    return Err(item.refuse(expected));
+                }
+                names.push(name.to_owned());
+            }
+            Ok(names)
+        };
+        write(names, run) => Json::list(names.iter().take(run.weights.len()).map(String::as_str));
+        schema(run) => List(Plain(NAME_MAX), 0, NODES_MAX).schema(run);
+    }
+}
+
+impl Scenario {
+    /// The scenario with another name for a node; an empty name takes its own away.
+    ///
+    /// # Errors
+    /// If the name is too long, is that of another node, or is more than plain words.
+    pub fn with_name(&self, node: NodeId, name: &str) -> Result<Self, Refusal> {
+        let mut names = self.names.clone();
+        names.resize(self.weights.len(), String::new());
+        if let Some(own) = names.get_mut(node.index()) {
+            name.trim().clone_into(own);
+        }
+        crate::scenario::keep_nodes(&mut names, self.weights.len());
+        let names = NodeNames.read(&Place::named("names", &names.into()), self)?;
+        Ok(Self { names, ..self.clone() })
+    }
+}
+
+/// What a name should be instead; `None` if it can stand for a node beside the `earlier` names.
+fn unfit(name: &str, node: NodeId, earlier: &[String]) -> Option<Words> {
+    let is_plain = |letter: char| letter.is_alphanumeric() || " -_.:".contains(letter);
+    if name.is_empty() {
+        None
+    } else if !name.chars().all(is_plain) || name.trim() != name || !name.contains(char::is_alphabetic) {
+        Some(words!("a name of letters, with digits, spaces and - _ . : between them"))
+    } else if hides_an_id(name, node) || RESERVED.contains(&name) {
+        Some(words!("a name that cannot be taken for another node"))
+    } else {
+        let is_taken = earlier.iter().any(|other| other.to_lowercase() == name.to_lowercase());
+        is_taken.then(|| words!("a name that no other node has"))
+    }
+}
+
+/// A node as documents write it.
+pub(in crate::scenario) fn written(node: NodeId, run: &Scenario) -> String {
+    run.names
+        .get(node.index())
+        .filter(|name| !name.is_empty())
+        .map_or_else(|| node.to_string(), String::clone)
+}
+
+/// A quorum rule with the id of each node in place of its name.
+pub(super) fn with_ids(rule: &str, names: &[String]) -> String {
+    let mut named: Vec<_> =
+        NodeId::all(names.len()).zip(names).filter(|(_, name)| !name.is_empty()).collect();
+    named.sort_by_cached_key(|(_, name)| u64::MAX - name.len() as u64);
+    let (mut out, mut done) = (String::new(), 0);
+    while let Some(letter) = rule[done..].chars().next() {
+        let is_here =
+            |name: &str| rule[done..].starts_with(name) && Names::is_word(rule, done..done + name.len());
+        let found = named.iter().find(|(_, name)| is_here(name));
+        out.push_str(&found.map_or_else(|| letter.to_string(), |(node, _)| node.to_string()));
+        done += found.map_or(letter.len_utf8(), |(_, name)| name.len());
+    }
+    out
+}

@@ -1,0 +1,137 @@
+//! The nodes of a scene: their names, roles and cards.
+
+use super::super::names;
+use super::DETAILED_MAX;
+use super::wording::{Tag, Wording};
+use crate::model::picture::{Card, Chip, Logs};
+use crate::model::{NodeId, RoleWord, Text, said};
+use crate::sim::{Frame, Health, NodeFrame};
+
+/// The most cells that a node without a card shows.
+const CELLS_MAX: usize = 2;
+/// The most rows of a card, and chips in a row.
+const ROWS_MAX: usize = 8;
+
+/// A node.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Actor {
+    pub id: NodeId,
+    pub name: String,
+    /// Its name for screen readers, with all that is drawn at it.
+    pub spoken: String,
+    pub health: Health,
+    /// The rank of its role, from 0 to 2.
+    pub rank: u8,
+    pub hue: u8,
+    pub leads: bool,
+    /// Whether it leads until it is replaced.
+    pub is_crowned: bool,
+    pub weight: u8,
+    /// Its weight in words, if nodes differ in it.
+    pub votes: Option<String>,
+    /// Its role or health, and its epoch, where they are worth showing.
+    pub role: Option<String>,
+    pub epoch: Option<String>,
+    /// The index of its step in the protocol, and the number of steps.
+    pub step: Option<(usize, usize)>,
+    pub lines: Vec<Line>,
+}
+
+/// A row of a card in words.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Line {
+    pub label: &'static str,
+    pub tags: Vec<Tag>,
+    pub bar: Option<f64>,
+}
+
+impl Line {
+    /// The row for screen readers; `None` if it is empty.
+    pub(crate) fn spoken(&self) -> Option<String> {
+        let texts: Vec<&str> = self.tags.iter().map(|tag| tag.text.as_str()).collect();
+        (!texts.is_empty()).then(|| format!("{} {}", self.label, texts.join(" ")).trim().to_owned())
+    }
+}
+
+/// All nodes at a moment.
+pub(super) fn of(words: &Wording, frame: &Frame, is_told: bool) -> Vec<Actor> {
+    let Wording { spec, lang, .. } = *words;
+    let actor = |node: &NodeFrame| {
+        let role = spec.roles.get(usize::from(node.role));
+        let rank = role.map_or(0, |word| word.rank);
+        let group = words.layout.groups.iter().find(|group| group.nodes.contains(node.id));
+        let peers =
+            || frame.nodes.iter().filter(|other| group.is_some_and(|group| group.nodes.contains(other.id)));
+        let is_unequal = peers().any(|other| other.weight != node.weight) || node.weight > 1;
+        let steps = group.map_or(&[][..], |group| group.steps);
+        let step = steps.iter().position(|roles| role.is_some_and(|role| roles.contains(&role.id)));
+        let stands_out = rank > 0 || node.health != Health::Up;
+        let lines = if frame.nodes.len() <= DETAILED_MAX { lines(words, node.id) } else { Vec::new() };
+        let said = std::iter::once(words.names.apply(&names::node(spec, node, lang)));
+        let spoken: Vec<String> = said.chain(lines.iter().filter_map(Line::spoken)).collect();
+        Actor {
+            id: node.id,
+            name: words.names.of(node.id),
+            spoken: spoken.join(lang.marks().comma),
+            health: node.health,
+            rank: rank.min(2),
+            hue: words.hue(node.epoch),
+            leads: node.leads,
+            is_crowned: node.leads && role.is_some_and(RoleWord::is_office),
+            weight: node.weight,
+            votes: (is_unequal && !spec.phases.is_empty())
+                .then(|| said!(lang, "{votes} votes", votes = node.weight)),
+            role: (stands_out || !is_told || step.is_some())
+                .then(|| names::role(spec, node, lang).to_owned()),
+            epoch: words.epoch(node.epoch).filter(|_| node.health == Health::Up && (stands_out || !is_told)),
+            step: (!steps.is_empty()).then_some((step.unwrap_or(1), steps.len())),
+            lines,
+        }
+    };
+    frame.nodes.iter().map(actor).collect()
+}
+
+fn lines(words: &Wording, node: NodeId) -> Vec<Line> {
+    let mut card = words.run.card(node);
+    if card.rows.is_empty() {
+        card = usual(words, node);
+    }
+    let line = |row: &crate::model::picture::Row| Line {
+        label: row.label.get(words.lang),
+        tags: row.chips.iter().take(ROWS_MAX).map(|chip| words.tag(chip)).collect(),
+        // In steps, so that a picture stays the same while a bar hardly moves.
+        bar: row.bar.map(|share| (share.clamp(0.0, 1.0) * 100.0).round() / 100.0),
+    };
+    card.rows.iter().take(ROWS_MAX).map(line).collect()
+}
+
+/// The card of a node that declares none: nothing beside a log, or else its first cells, or else what it has decided
+/// or accepted.
+fn usual(words: &Wording, node: NodeId) -> Card {
+    let (mut card, mut cells, seen) = (Card::default(), Vec::new(), words.run.inspect(node));
+    if seen.log.is_some() && words.layout.logs != Logs::Hidden {
+        return card;
+    }
+    words.run.cells(node, &mut cells);
+    let is_one = cells.iter().all(|cell| cell.name == cells[0].name);
+    let chips = cells.iter().take(CELLS_MAX).map(|cell| {
+        let mut chip = match is_one {
+            true => Chip::of(cell.value),
+            false => Chip::of(cell.name).and(cell.value).worded(Text::same("{0} = {1}")),
+        };
+        chip.state = cell.state;
+        chip
+    });
+    let mut chips: Vec<Chip> = chips.collect();
+    if chips.is_empty() {
+        let decided = seen.decided.and_then(|command| command.op.value()).map(Chip::of);
+        let accepted =
+            seen.accepted.map(|(ballot, command)| Chip::epoch(ballot).and(command.op.value()).pending());
+        chips.extend(decided.or(accepted));
+    }
+    // A recording has no state to show.
+    if !chips.is_empty() || !words.spec.rules.is_empty() {
+        card.row(Text::same(""), chips);
+    }
+    card
+}

@@ -1,0 +1,125 @@
+//! The clients of a scene: what each asks of which node, and the answer.
+
+use super::wording::Wording;
+use crate::model::{ClientId, NodeId, Op, Outcome, Time, said};
+use crate::sim::{Detail, Frame, Kind, Record, Sieve};
+
+/// The most clients that are shown.
+const CLIENTS_MAX: usize = 4;
+/// The most requests and records that are looked through.
+const LOOK_BACK: usize = 10_000;
+
+/// A client.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Client {
+    pub id: ClientId,
+    pub name: String,
+    /// Its last request, with the answer if there is one.
+    pub state: String,
+    /// Whether that request succeeded; `None` while it waits, or before its first request.
+    pub is_done: Option<bool>,
+    /// The key of the value that it writes.
+    pub ties: String,
+    /// Its last message, and its next request.
+    pub last: Option<Errand>,
+    pub next: Option<Errand>,
+}
+
+/// A message between a client and a node.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Errand {
+    pub at: Time,
+    pub node: NodeId,
+    pub text: String,
+    pub is_answer: bool,
+    pub is_lost: bool,
+}
+
+/// The clients of the run. If there are too many, those that asked last.
+pub(super) fn of(words: &Wording, frame: &Frame) -> Vec<Client> {
+    let (operations, trace) = (words.run.history().operations(), words.run.trace());
+    let asked = operations.partition_point(|operation| operation.called <= frame.at);
+    let (past, future) = operations.split_at(asked);
+    let near = past.iter().rev().take(LOOK_BACK).chain(future.iter().take(LOOK_BACK));
+    let planned = (0..words.run.plan().clients.len() as u16).map(ClientId);
+    let mut ids: Vec<ClientId> = Vec::new();
+    for id in near.map(|operation| operation.command.request.client).chain(planned) {
+        if ids.len() < CLIENTS_MAX && !ids.contains(&id) {
+            ids.push(id);
+        }
+    }
+    ids.sort_by_cached_key(|id| u64::from(id.0));
+    let now = trace.records_until(frame.event);
+    let sieve = Sieve::of(&[Kind::Call, Kind::Return, Kind::Unheard]);
+    let client = |id: &ClientId| {
+        let is_own = &mut |_, record: &Record| errand(words, record, *id).is_some();
+        let [last, next] = [
+            trace.last(now.saturating_sub(LOOK_BACK)..now, &sieve, is_own),
+            trace.first(now..now + LOOK_BACK, &Sieve::of(&[Kind::Call]), is_own),
+        ]
+        .map(|place| errand(words, &trace.records()[place?], *id));
+        let operation =
+            past.iter().rev().take(LOOK_BACK).find(|operation| operation.command.request.client == *id);
+        // Of the events of one moment, only some may be on show.
+        let is_out = last.as_ref().is_some_and(|last| !last.is_answer && last.at == frame.at);
+        let answered = |(at, _, outcome): (Time, NodeId, Outcome)| {
+            let is_heard =
+                at < frame.at || at == frame.at && last.as_ref().is_some_and(|last| last.is_answer);
+            (is_heard && !is_out).then_some(outcome)
+        };
+        let outcome = operation.and_then(|operation| answered(operation.returned?));
+        Client {
+            id: *id,
+            name: words.client(id.0, ids.len().max(usize::from(id.0) + 1)),
+            state: operation.map(|operation| state(words, operation.command.op, outcome)).unwrap_or_default(),
+            is_done: outcome.map(Outcome::is_yes),
+            ties: operation
+                .and_then(|one| one.command.op.value())
+                .map(|value| value.to_string())
+                .unwrap_or_default(),
+            last,
+            next,
+        }
+    };
+    ids.iter().map(client).collect()
+}
+
+fn state(words: &Wording, op: Op, outcome: Option<Outcome>) -> String {
+    let (lang, request) = (words.lang, words.request(op));
+    match (outcome, op.value()) {
+        (None, _) => format!("{request} …"),
+        (Some(Outcome::Done), Some(value)) => said!(lang, "wrote {value} ✓", value),
+        (Some(outcome), _) if outcome.found().is_some() => {
+            said!(lang, "got {value}", value = words.answer(outcome))
+        }
+        (Some(outcome), _) => format!("{request}{}{}", lang.marks().colon, words.answer(outcome)),
+    }
+}
+
+/// The client whose message a record is about.
+pub(super) fn client_of(record: &Record) -> Option<ClientId> {
+    let detail = record.detail();
+    if let Detail::Call { command, .. } | Detail::LostRequest { command, .. } = detail {
+        Some(command.request.client)
+    } else if let Detail::Return { request, .. } | Detail::LostAnswer { request, .. } = detail {
+        Some(request.client)
+    } else {
+        None
+    }
+}
+
+/// The message of a client in a record.
+pub(super) fn errand(words: &Wording, record: &Record, id: ClientId) -> Option<Errand> {
+    client_of(record).filter(|client| *client == id)?;
+    let (at, node, detail) = (record.at(), record.node, record.detail());
+    if let Detail::Call { command, .. } | Detail::LostRequest { command, .. } = detail {
+        let is_lost = record.kind == Kind::Unheard;
+        Some(Errand { at, node, text: words.request(command.op), is_answer: false, is_lost })
+    } else if let Detail::Return { outcome, .. } | Detail::LostAnswer { outcome, .. } = detail {
+        // A client that gives up has got no message.
+        let is_lost = record.kind == Kind::Unheard || outcome == Outcome::Unknown;
+        Some(Errand { at, node, text: words.answer(outcome), is_answer: true, is_lost })
+    } else {
+        None
+    }
+}

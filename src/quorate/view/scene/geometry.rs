@@ -1,0 +1,135 @@
+//! Points, rectangles and the widths of texts, in the units of a scene.
+
+/// A position or a size: horizontally, and vertically downwards.
+pub(crate) type Point = (f64, f64);
+
+/// A rectangle, by its centre and its size.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(crate) struct Rect {
+    pub x: f64,
+    pub y: f64,
+    pub w: f64,
+    pub h: f64,
+}
+
+impl Rect {
+    pub(crate) const fn at((x, y): Point, (w, h): Point) -> Self {
+        Self { x, y, w, h }
+    }
+
+    /// The rectangle between two corners.
+    pub(crate) fn between((left, top): Point, (right, bottom): Point) -> Self {
+        Self { x: (left + right) / 2.0, y: (top + bottom) / 2.0, w: right - left, h: bottom - top }
+    }
+
+    pub(crate) const fn centre(&self) -> Point {
+        (self.x, self.y)
+    }
+
+    pub(crate) fn left(&self) -> f64 {
+        self.x - self.w / 2.0
+    }
+
+    pub(crate) fn right(&self) -> f64 {
+        self.x + self.w / 2.0
+    }
+
+    pub(crate) fn top(&self) -> f64 {
+        self.y - self.h / 2.0
+    }
+
+    pub(crate) fn bottom(&self) -> f64 {
+        self.y + self.h / 2.0
+    }
+
+    /// The rectangle with a margin on each side.
+    pub(crate) fn grown(&self, by: f64) -> Self {
+        Self { w: self.w + 2.0 * by, h: self.h + 2.0 * by, ..*self }
+    }
+
+    /// The smallest rectangle around both.
+    pub(crate) fn with(self, other: Self) -> Self {
+        let corner = (self.left().min(other.left()), self.top().min(other.top()));
+        Self::between(corner, (self.right().max(other.right()), self.bottom().max(other.bottom())))
+    }
+
+    /// The area that both cover.
+    pub(crate) fn overlap(&self, other: &Self) -> f64 {
+        let wide = self.right().min(other.right()) - self.left().max(other.left());
+        let high = self.bottom().min(other.bottom()) - self.top().max(other.top());
+        wide.max(0.0) * high.max(0.0)
+    }
+
+    pub(crate) fn contains(&self, (x, y): Point) -> bool {
+        (x - self.x).abs() <= self.w / 2.0 && (y - self.y).abs() <= self.h / 2.0
+    }
+
+    /// The nearest rectangle of this size within another one.
+    pub(crate) fn within(&self, outer: &Self) -> Self {
+        let inside = |at: f64, middle: f64, spare: f64| at.min(middle + spare).max(middle - spare);
+        let x = inside(self.x, outer.x, ((outer.w - self.w) / 2.0).max(0.0));
+        Self { x, y: inside(self.y, outer.y, ((outer.h - self.h) / 2.0).max(0.0)), ..*self }
+    }
+
+    /// The point of the edge in a direction from the centre; that of the inscribed ellipse if it `is_round`.
+    pub(crate) fn edge(&self, (dx, dy): Point, is_round: bool) -> Point {
+        let (u, v) = (dx.abs() / (self.w / 2.0), dy.abs() / (self.h / 2.0));
+        let far = if is_round { u.hypot(v) } else { u.max(v) }.max(1e-9);
+        (self.x + dx / far, self.y + dy / far)
+    }
+}
+
+/// The point at a share of the way from one to the other.
+pub(crate) fn along(from: Point, to: Point, share: f64) -> Point {
+    (from.0 + (to.0 - from.0) * share, from.1 + (to.1 - from.1) * share)
+}
+
+pub(crate) fn distance(from: Point, to: Point) -> f64 {
+    (to.0 - from.0).hypot(to.1 - from.1)
+}
+
+/// The direction from one point to another, of length 1.
+pub(crate) fn direction(from: Point, to: Point) -> Point {
+    let length = distance(from, to).max(1e-9);
+    ((to.0 - from.0) / length, (to.1 - from.1) / length)
+}
+
+/// The distance of a point from a segment.
+pub(crate) fn beside(point: Point, from: Point, to: Point) -> f64 {
+    let (u, length) = (direction(from, to), distance(from, to).max(1e-9));
+    let share = ((point.0 - from.0) * u.0 + (point.1 - from.1) * u.1) / length;
+    distance(point, along(from, to, share.clamp(0.0, 1.0)))
+}
+
+/// The mean of some points.
+pub(crate) fn middle(points: impl Iterator<Item = Point>) -> Point {
+    let (sum, count) =
+        points.fold(((0.0, 0.0), 0.0), |((x, y), count), (a, b)| ((x + a, y + b), count + 1.0));
+    (sum.0 / f64::max(count, 1.0), sum.1 / f64::max(count, 1.0))
+}
+
+/// The approximate width of a bold text, as the viewer's font is not known.
+pub(crate) fn width(text: &str, size: f64) -> f64 {
+    let letter = |letter: char| match letter {
+        'i' | 'j' | 'l' | 'I' | '.' | ',' | ':' | '\'' | '|' | '·' => 0.34,
+        ' ' => 0.32,
+        't' | 'f' | 'r' | '(' | ')' | '[' | ']' | '-' => 0.44,
+        'm' | 'w' | 'M' | 'W' | '…' | '→' => 0.96,
+        '\u{2e80}'.. => 1.0,
+        'A'..='Z' | '=' | '+' | '✓' | '✕' | '∅' => 0.74,
+        _ => 0.65,
+    };
+    text.chars().map(letter).sum::<f64>() * size
+}
+
+/// A text cut to a width, with an ellipsis.
+pub(crate) fn shortened(text: &str, size: f64, most: f64) -> String {
+    let mut out = text.to_owned();
+    if width(text, size) > most {
+        while out.chars().count() > 1 && width(&out, size) + size > most {
+            out.pop();
+        }
+        out.push('…');
+    }
+    out
+}

@@ -1,0 +1,119 @@
+//! The scene: what the picture of a moment shows, in the vocabulary of [`crate::model::picture`], and where it stands.
+//! [`crate::draw::Stage`] draws it.
+//!
+//! | what | file |
+//! |---|---|
+//! | nodes and their cards | `actors` |
+//! | clients and their requests | `clients` |
+//! | logs, aligned by index; the chosen value; levels | `aside` |
+//! | quorums of the run; the quorums alone | `quorums`; `trial` |
+//! | sides of a partition, cut and slow links | `network` |
+//! | positions | `places`, `pattern`, `walls` |
+//! | the sequence diagram | `sequence` |
+
+pub(crate) mod actors;
+pub(crate) mod aside;
+pub(crate) mod clients;
+pub(crate) mod geometry;
+pub(crate) mod network;
+mod pattern;
+pub(crate) mod places;
+pub(crate) mod quorums;
+pub(crate) mod sequence;
+mod trial;
+mod walls;
+pub(crate) mod wording;
+
+use crate::model::picture::{Body, Frame as Framed, Group};
+use crate::model::{NodeSet, Rule};
+use crate::sim::{Frame, NodeFrame};
+use actors::{Actor, Line};
+use aside::{Aside, Table};
+use clients::Client;
+use network::{Link, Side};
+use quorums::Quorums;
+use wording::Wording;
+
+/// The most nodes that are drawn with their state. More become plain circles.
+pub(crate) const DETAILED_MAX: usize = 15;
+
+/// The contents of a picture.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Scene {
+    /// All nodes, in order.
+    pub actors: Vec<Actor>,
+    pub groups: Vec<Crew>,
+    pub clients: Vec<Client>,
+    pub aside: Aside,
+    pub quorums: Quorums,
+    /// The sides of a partition; empty if there is none.
+    pub sides: Vec<Side>,
+    pub links: Vec<Link>,
+}
+
+/// A group of the layout, with its texts.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Crew {
+    pub group: Group,
+    pub title: Option<String>,
+    /// The log and the rows at the foot of a replicated group.
+    pub log: Option<Table>,
+    pub lines: Vec<Line>,
+}
+
+impl Scene {
+    /// The scene of a moment. If it `is_told`, it leaves out what a story would not mention. `violation` is the index
+    /// of one whose quorums are wanted.
+    pub(crate) fn of(words: &Wording, frame: &Frame, is_told: bool, violation: Option<usize>) -> Self {
+        let mut actors = actors::of(words, frame, is_told);
+        let crew = |(place, group): (usize, &Group)| {
+            let mut crew = Crew::bare(words, place, group.clone());
+            let ahead = |node: &&NodeFrame| (node.leads, node.epoch, node.commit, node.last);
+            let members = frame.nodes.iter().rev().filter(|node| group.nodes.contains(node.id));
+            if let Some(speaker) = members.max_by_key(ahead).filter(|_| group.frame == Framed::Replicated) {
+                crew.log = aside::logs(words, frame, NodeSet::only(speaker.id));
+                crew.lines = std::mem::take(&mut actors[speaker.id.index()].lines);
+                group.nodes.iter().for_each(|node| actors[node.index()].lines.clear());
+            }
+            crew
+        };
+        let groups: Vec<Crew> = words.layout.groups.iter().enumerate().map(crew).collect();
+        let has_figures = groups.iter().all(|crew| crew.group.body != Body::Client);
+        let sides = network::sides(words, frame);
+        Self {
+            clients: if has_figures { clients::of(words, frame) } else { Vec::new() },
+            aside: aside::of(words, frame),
+            quorums: quorums::of(words, frame, &sides, violation),
+            links: network::links(words, frame, &sides),
+            actors,
+            groups,
+            sides,
+        }
+    }
+}
+
+impl Crew {
+    fn bare(words: &Wording, place: usize, group: Group) -> Self {
+        Self { group, title: words.layout.title(place, words.lang), log: None, lines: Vec::new() }
+    }
+}
+
+/// The rule by which a node counts.
+fn rule_of<'a>(words: &Wording<'a>, node: &'a NodeFrame) -> &'a Rule {
+    node.rule.as_ref().unwrap_or(words.run.rule())
+}
+
+/// The rules that decide at a moment: one for each set of voters. Where nodes differ, that of the latest epoch counts.
+fn rules<'a>(words: &Wording<'a>, frame: &'a Frame) -> Vec<&'a Rule> {
+    let mut nodes: Vec<&NodeFrame> = frame.nodes.iter().filter(|node| node.weight > 0).collect();
+    nodes.sort_by_cached_key(|node| u64::from(u32::MAX - node.epoch));
+    let mut rules: Vec<&Rule> = Vec::new();
+    for rule in nodes.into_iter().map(|node| rule_of(words, node)) {
+        if rule.phases() > 0
+            && rules.iter().all(|known| *known != rule && known.voters().and(rule.voters()).is_empty())
+        {
+            rules.push(rule);
+        }
+    }
+    rules
+}

@@ -1,0 +1,142 @@
+//! The network in a scene: the sides of a partition with their votes, and the links that matter.
+
+use super::wording::Wording;
+use super::{DETAILED_MAX, rules};
+use crate::model::{NodeId, NodeSet, Rule, said};
+use crate::sim::{FaultKind, Frame, Health};
+
+/// The most links that are drawn.
+const LINKS_MAX: usize = 120;
+
+/// Nodes that are cut off from all others.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Side {
+    pub nodes: NodeSet,
+    /// Its votes, and whether they are a quorum; `None` if there are no quorums, or it has no voter.
+    pub verdict: Option<(String, bool)>,
+}
+
+/// A link that is drawn.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Link {
+    pub from: NodeId,
+    pub to: NodeId,
+    pub state: LinkState,
+    /// Whether the state is that of both directions.
+    pub is_mutual: bool,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum LinkState {
+    /// A link of the protocol's own graph.
+    Plain,
+    Cut,
+    /// With the additional delay in words.
+    Slow(String),
+}
+
+/// The sides of a partition, by their first nodes; empty if messages can get from any node to any other, or back.
+pub(super) fn sides(words: &Wording, frame: &Frame) -> Vec<Side> {
+    let all = NodeSet::full(frame.nodes.len());
+    let (mut left, mut sides) = (all, Vec::new());
+    while let Some(first) = left.iter().next() {
+        let (mut side, mut open) = (NodeSet::only(first), vec![first]);
+        while let Some(node) = open.pop() {
+            let is_cut = |other: &NodeId| {
+                frame.nodes[node.index()].unreachable.contains(*other)
+                    && frame.nodes[other.index()].unreachable.contains(node)
+            };
+            let linked: NodeSet = left.minus(side).iter().filter(|other| !is_cut(other)).collect();
+            side = side.or(linked);
+            open.extend(linked.iter());
+        }
+        if side == all {
+            break;
+        }
+        left = left.minus(side);
+        sides.push(Side { nodes: side, verdict: verdict(words, frame, side) });
+    }
+    sides
+}
+
+/// The votes of the nodes on a side that are not down.
+fn verdict(words: &Wording, frame: &Frame, side: NodeSet) -> Option<(String, bool)> {
+    let lang = words.lang;
+    let up: NodeSet =
+        side.iter().filter(|node| frame.nodes[node.index()].health != Health::Crashed).collect();
+    let one = |rule: &Rule| {
+        let enough: Vec<usize> = (0..rule.phases()).filter(|phase| rule.is_quorum(*phase, up)).collect();
+        let verdict = match enough.as_slice() {
+            [] => said!(lang, "no quorum"),
+            all if all.len() == rule.phases() => said!(lang, "a quorum"),
+            [first, ..] => said!(lang, "only enough to {phase}", phase = words.phase(*first)),
+        };
+        (format!("{} · {verdict}", share(words, rule, 0, up)), enough.len() == rule.phases())
+    };
+    let own = rules(words, frame).into_iter().filter(|rule| !rule.voters().and(side).is_empty());
+    own.map(one)
+        .reduce(|one, other| (format!("{}{}{}", one.0, lang.marks().semicolon, other.0), one.1 && other.1))
+}
+
+/// The weight of some nodes as a share of all: `2 of 5 votes`. Where votes do not decide, nodes are counted.
+pub(super) fn share(words: &Wording, rule: &Rule, phase: usize, nodes: NodeSet) -> String {
+    let votes = rule.votes(phase);
+    let (weight, total) = (votes.weight(nodes), votes.total());
+    match rule.other(phase) {
+        None => said!(words.lang, "{weight} of {total} votes", weight, total),
+        Some(_) => said!(words.lang, "{weight} of {total} nodes", weight, total),
+    }
+}
+
+/// The links that are cut within a side, those that are slow, and those of the protocol's graph unless it is complete.
+pub(super) fn links(words: &Wording, frame: &Frame, sides: &[Side]) -> Vec<Link> {
+    let count = frame.nodes.len();
+    let lasting = words
+        .run
+        .plan()
+        .faults
+        .iter()
+        .filter(|fault| fault.from <= frame.at && fault.until.is_none_or(|until| frame.at < until));
+    let slow: Vec<_> = lasting
+        .filter_map(|fault| {
+            if let FaultKind::Slow { from, to, extra } = &fault.kind { Some((from, to, extra)) } else { None }
+        })
+        .collect();
+    let graph: Vec<NodeSet> = frame.nodes.iter().map(|node| words.run.neighbours(node.id)).collect();
+    let is_complete = graph.iter().all(|neighbours| neighbours.len() + 1 == count);
+    let state = |from: NodeId, to: NodeId| {
+        if frame.nodes[from.index()].unreachable.contains(to) {
+            return Some(LinkState::Cut);
+        }
+        let (.., extra) =
+            slow.iter().find(|(senders, receivers, _)| senders.contains(from) && receivers.contains(to))?;
+        let (least, most) = extra.bounds();
+        Some(LinkState::Slow(match least == most {
+            true => format!("+{} ms", most.as_ms()),
+            false => said!(words.lang, "slow"),
+        }))
+    };
+    let mut links = Vec::new();
+    for from in NodeId::all(count) {
+        let side = sides.iter().find(|side| side.nodes.contains(from));
+        let near = graph[from.index()].iter().filter(|to| *to > from);
+        for to in near.filter(|to| side.is_none_or(|side| side.nodes.contains(*to))) {
+            match (state(from, to), state(to, from)) {
+                (None, None) if is_complete => {}
+                (None, None) => links.push(Link { from, to, state: LinkState::Plain, is_mutual: true }),
+                (Some(there), Some(back)) if there == back => {
+                    links.push(Link { from, to, state: there, is_mutual: true })
+                }
+                (there, back) => {
+                    links.extend(there.map(|state| Link { from, to, state, is_mutual: false }));
+                    links.extend(back.map(|state| Link { from: to, to: from, state, is_mutual: false }));
+                }
+            }
+        }
+    }
+    if count > DETAILED_MAX && links.len() > LINKS_MAX {
+        links.retain(|link| link.state != LinkState::Plain);
+        links.truncate(LINKS_MAX);
+    }
+    links
+}

@@ -1,0 +1,102 @@
+//! The arrangement of a group's members, as points in a square of side 1.
+
+use crate::model::picture::Places;
+use std::f64::consts::TAU;
+
+/// A position, horizontally and vertically; the layout treats both axes alike.
+pub(super) type Spot = [f64; 2];
+
+/// From this number on, the members of a ring stand at equal distances along it instead of equal angles.
+const EVEN_FROM: usize = 10;
+
+/// The points for a number of members. A line runs along the axis `cross` and is folded after `abreast` members.
+pub(super) fn points(places: &Places, count: usize, cross: usize, abreast: usize) -> Vec<Spot> {
+    let mut points = if let Places::Rows(sizes) = places {
+        rows(sizes, count)
+    } else if *places == Places::Tree {
+        let spot = |place: usize| {
+            let level = (place + 1).ilog2();
+            [((place + 1 - (1 << level)) as f64 + 0.5) / f64::from(1 << level), f64::from(level)]
+        };
+        (0..count).map(spot).collect()
+    } else if *places == Places::Line {
+        let lanes = count.div_ceil(abreast.max(1));
+        let points = rows(&vec![count.div_ceil(lanes); lanes], count);
+        if cross == 0 { points } else { points.into_iter().map(|[along, lane]| [lane, along]).collect() }
+    } else if *places == Places::Wheel {
+        std::iter::once([0.0; 2]).chain(ring(count - 1, cross)).collect()
+    } else {
+        ring(count, cross)
+    };
+    for axis in 0..2 {
+        let least = points.iter().map(|point| point[axis]).fold(f64::INFINITY, f64::min);
+        let range = points.iter().map(|point| point[axis] - least).fold(0.0, f64::max);
+        for point in &mut points {
+            point[axis] = if range < 1e-6 { 0.5 } else { (point[axis] - least) / range };
+        }
+    }
+    points
+}
+
+/// Centred rows. Members beyond them get a row of their own.
+fn rows(sizes: &[usize], count: usize) -> Vec<Spot> {
+    let mut points = Vec::new();
+    for (row, size) in sizes.iter().chain(&[count]).enumerate() {
+        let size = (*size).min(count - points.len());
+        points.extend((0..size).map(|place| [place as f64 - (size - 1) as f64 / 2.0, row as f64]));
+    }
+    points
+}
+
+/// Points clockwise from the top.
+fn ring(count: usize, cross: usize) -> Vec<Spot> {
+    const FINE: usize = 720;
+    let point = |turn: f64| [(turn * TAU).sin(), -(turn * TAU).cos()];
+    if count < EVEN_FROM {
+        return (0..count).map(|place| point(place as f64 / count as f64)).collect();
+    }
+    let wide = if cross == 1 { 1.6 } else { 1.0 };
+    let length = |step: usize| {
+        let [x, y] = point(step as f64 / FINE as f64);
+        (wide * y).hypot(x)
+    };
+    let whole: f64 = (0..FINE).map(length).sum();
+    let (mut step, mut gone) = (0, 0.0);
+    let next = |place: usize| {
+        while gone + length(step) <= whole * place as f64 / count as f64 {
+            gone += length(step);
+            step += 1;
+        }
+        point(step as f64 / FINE as f64)
+    };
+    (0..count).map(next).collect()
+}
+
+/// The least span along the axis `main` at which cells of a size do not overlap, given the span across it; `None` if
+/// no span is enough.
+pub(super) fn least_span(
+    points: &[Spot],
+    cell: Spot,
+    main: usize,
+    across: f64,
+    is_round: bool,
+) -> Option<f64> {
+    let mut least: f64 = 0.0;
+    for (place, one) in points.iter().enumerate() {
+        for other in &points[..place] {
+            let beside = (one[1 - main] - other[1 - main]).abs() * across / cell[1 - main];
+            if beside < 0.999 {
+                let apart = Some((one[main] - other[main]).abs()).filter(|apart| *apart > 1e-3)?;
+                least = least
+                    .max(cell[main] * if is_round { (1.0 - beside * beside).sqrt() } else { 1.0 } / apart);
+            }
+        }
+    }
+    Some(least)
+}
+
+/// The span along an axis at which the nearest different positions are a step apart.
+pub(super) fn spread(points: &[Spot], axis: usize, step: f64) -> f64 {
+    let gaps = points.iter().flat_map(|one| points.iter().map(|other| one[axis] - other[axis]));
+    step / gaps.filter(|gap| *gap > 1e-3).fold(f64::INFINITY, f64::min)
+}

@@ -1,0 +1,404 @@
+//! The positions in a scene. Clients, groups and the picture beside them stand in a row, or on a phone in a column. The
+//! scene is laid out in units of its own, at the greatest zoom at which nothing overlaps.
+//!
+//! `www/first.js` repeats this for the first picture of the page.
+
+use super::aside::Aside;
+use super::geometry::{Point, Rect, width};
+use super::pattern::{self, Spot};
+use super::{Crew, DETAILED_MAX, Scene, walls};
+use crate::model::NodeSet;
+use crate::model::picture::{Body, Frame, Places as Pattern};
+
+/// Below this width in pixels, cards are narrow.
+const NARROW: f64 = 560.0;
+/// The least zoom at which the state of nodes can be read.
+const READABLE: f64 = 0.56;
+/// The factor between two zooms that are tried.
+const STEP: f64 = 0.96;
+/// The room at each edge.
+const MARGIN: f64 = 12.0;
+/// The height of a group's title, and the room inside a box.
+pub(crate) const TITLE: f64 = 32.0;
+pub(crate) const INSET: f64 = 14.0;
+/// The height of a bar below its row.
+pub(crate) const BAR: f64 = 12.0;
+
+/// The sizes of things.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(crate) struct Sizes {
+    /// The font size of ordinary text.
+    pub font: f64,
+    /// The radius of a server.
+    pub radius: f64,
+    /// The width of a card, the height of its head, and that of a row.
+    pub card: f64,
+    pub head: f64,
+    pub row: f64,
+    /// The width and height of a slot of a log, with the gap beside it.
+    pub slot: Point,
+    /// The size of a client.
+    pub client: Point,
+}
+
+const WIDE: Sizes = Sizes {
+    font: 15.0,
+    radius: 34.0,
+    card: 206.0,
+    head: 40.0,
+    row: 33.0,
+    slot: (50.0, 48.0),
+    client: (112.0, 84.0),
+};
+const TIGHT: Sizes = Sizes {
+    font: 13.5,
+    radius: 25.0,
+    card: 122.0,
+    head: 42.0,
+    row: 27.0,
+    slot: (44.0, 30.0),
+    client: (96.0, 62.0),
+};
+
+/// All of a scene that decides its positions.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Needs {
+    /// The size of the picture in pixels, and the greatest zoom.
+    size: Point,
+    zoom: f64,
+    groups: Vec<Need>,
+    /// For each node, the width of its name at font size 1, and its weight if that is shown.
+    nodes: Vec<(f64, u8)>,
+    clients: usize,
+    /// The kind of picture beside the nodes, with the number of its rows.
+    aside: Option<(Beside, usize)>,
+    sides: Vec<NodeSet>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Beside {
+    Logs,
+    Chosen,
+    Levels,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+struct Need {
+    nodes: NodeSet,
+    body: Body,
+    pattern: Pattern,
+    is_boxed: bool,
+    has_title: bool,
+    /// The most rows and bars that a member has, and the rows at the foot.
+    rows: usize,
+    bars: usize,
+    foot: usize,
+}
+
+/// The positions of everything.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Places {
+    /// The pixels per unit, and the size of the picture in units.
+    pub zoom: f64,
+    pub size: Point,
+    pub sizes: Sizes,
+    pub is_tight: bool,
+    /// Whether the nodes are plain circles.
+    pub is_plain: bool,
+    /// The body of each node.
+    pub bodies: Vec<(Rect, Body)>,
+    /// The area of each group, with its title and foot.
+    pub groups: Vec<Rect>,
+    pub clients: Vec<Rect>,
+    pub aside: Option<Rect>,
+    /// The segments of the wall between the sides of a partition, and whether it is one straight line.
+    pub wall: Vec<(Point, Point)>,
+    pub is_wall_straight: bool,
+}
+
+/// A part of the row or column.
+struct Part {
+    points: Vec<Spot>,
+    /// The room for a member, and its body's offset from the middle of that.
+    cell: Spot,
+    drop: f64,
+    /// The room before and after the members, on each axis.
+    before: Spot,
+    after: Spot,
+    /// The distance between the first and the last member, on each axis.
+    span: Spot,
+    /// The additional span that it would like, and the least and the wanted gap after it.
+    want: f64,
+    gap: (f64, f64),
+}
+
+impl Part {
+    /// A part of one piece.
+    fn single(cell: Spot, want: f64, gap: (f64, f64)) -> Self {
+        Self {
+            points: vec![[0.5; 2]],
+            cell,
+            drop: 0.0,
+            before: [0.0; 2],
+            after: [0.0; 2],
+            span: [0.0; 2],
+            want,
+            gap,
+        }
+    }
+
+    fn extent(&self, axis: usize) -> f64 {
+        self.before[axis] + self.span[axis] + self.cell[axis] + self.after[axis]
+    }
+}
+
+impl Needs {
+    /// The needs of a scene in a picture of a size in pixels. With `has_steppers`, each server has buttons below it.
+    pub(crate) fn of(scene: &Scene, size: Point, zoom: f64, has_steppers: bool) -> Self {
+        let need = |crew: &Crew| {
+            let members = || crew.group.nodes.iter().filter_map(|node| scene.actors.get(node.index()));
+            let bars = |actor: &super::Actor| actor.lines.iter().filter(|line| line.bar.is_some()).count();
+            Need {
+                nodes: crew.group.nodes,
+                body: crew.group.body,
+                pattern: crew.group.places.clone(),
+                is_boxed: crew.group.frame != Frame::None,
+                has_title: crew.title.is_some(),
+                rows: members()
+                    .map(|actor| actor.lines.len() + usize::from(actor.step.is_some()))
+                    .fold(has_steppers.into(), usize::max),
+                bars: members().map(bars).max().unwrap_or(0),
+                foot: crew.lines.len() + usize::from(crew.log.is_some()),
+            }
+        };
+        Self {
+            size,
+            zoom,
+            groups: scene.groups.iter().map(need).collect(),
+            nodes: scene
+                .actors
+                .iter()
+                .map(|actor| (width(&actor.name, 1.0), actor.votes.as_ref().map_or(1, |_| actor.weight)))
+                .collect(),
+            clients: scene.clients.len(),
+            aside: match &scene.aside {
+                Aside::Nothing => None,
+                Aside::Logs(table) => Some((Beside::Logs, table.rows.len())),
+                Aside::Chosen(_) => Some((Beside::Chosen, 1)),
+                Aside::Levels(..) => Some((Beside::Levels, 1)),
+            },
+            sides: scene.sides.iter().map(|side| side.nodes).collect(),
+        }
+    }
+
+    /// The positions: with everything if that can be read, or else without the picture beside the nodes, or else
+    /// with plain circles.
+    pub(crate) fn places(&self) -> Places {
+        let detailed = |has_aside: bool| {
+            let zooms = zooms(self.zoom).take_while(|zoom| *zoom >= READABLE);
+            zooms
+                .filter(|_| self.nodes.len() <= DETAILED_MAX)
+                .find_map(|zoom| self.fit(zoom, has_aside, false))
+        };
+        let plain = || zooms(self.zoom.max(1.4)).find_map(|zoom| self.fit(zoom, false, true));
+        let bare = || self.aside.and_then(|_| detailed(false));
+        let mut places = detailed(true).or_else(bare).or_else(plain).unwrap_or_default();
+        if places.bodies.len() == self.nodes.len() {
+            let ring =
+                self.groups.first().filter(|only| self.groups.len() == 1 && only.pattern == Pattern::Ring);
+            walls::part(&mut places, &self.sides, ring.is_some());
+        }
+        places
+    }
+
+    /// The positions at a zoom, in a row or else in a column; `None` if they fit neither way.
+    fn fit(&self, zoom: f64, has_aside: bool, is_plain: bool) -> Option<Places> {
+        let axes = if self.size.0 < NARROW && self.size.1 > 0.7 * self.size.0 { [1, 0] } else { [0, 1] };
+        axes.into_iter().find_map(|main| self.fit_along(main, zoom, has_aside, is_plain))
+    }
+
+    fn fit_along(&self, main: usize, zoom: f64, has_aside: bool, is_plain: bool) -> Option<Places> {
+        let (size, cross) = ([self.size.0 / zoom, self.size.1 / zoom], 1 - main);
+        let is_tight = self.size.0 < NARROW || self.size.1 < 330.0 * self.zoom;
+        let sizes = if is_tight { TIGHT } else { WIDE };
+        let room = size[cross] - 2.0 * MARGIN;
+        let mut places =
+            Places { zoom, size: (size[0], size[1]), sizes, is_tight, is_plain, ..Places::default() };
+        let clients = self.clients.min(if is_tight { 3 } else { 4 });
+        // On a phone, two clients have room in the corners above a ring.
+        let is_ring = matches!(self.groups.as_slice(), [only] if only.pattern == Pattern::Ring && only.nodes.len() <= 5);
+        let in_corners = main == 1 && is_ring && clients <= 2;
+        let mut parts = Vec::new();
+        if clients > 0 && !in_corners {
+            let cell = [sizes.client.0, sizes.client.1];
+            let mut part = Part::single(cell, 0.0, if main == 0 { (20.0, 110.0) } else { (8.0, 50.0) });
+            part.points = pattern::points(&Pattern::Line, clients, cross, clients);
+            part.span[cross] = ((clients - 1) as f64 * (cell[cross] + 50.0)).min(room - cell[cross]);
+            pattern::least_span(&part.points, cell, main, part.span[cross], false)?;
+            parts.push(part);
+        }
+        let first = parts.len();
+        places.bodies = vec![(Rect::default(), Body::Server); self.nodes.len()];
+        for need in &self.groups {
+            parts.push(self.group(need, &mut places, main, room)?);
+        }
+        let aside = self.aside.filter(|_| has_aside);
+        if let (Some((kind, rows)), Some(last)) = (aside, parts.last_mut()) {
+            last.gap = if main == 0 { (30.0, 90.0) } else { (6.0, 24.0) };
+            parts.push(beside(kind, rows, &sizes, main, room));
+        }
+        let areas = spread(&mut parts, main, size)?;
+        let centre = |part: &Part, area: &Rect, point: &Spot| {
+            let along =
+                |axis: usize| part.before[axis] + part.cell[axis] / 2.0 + point[axis] * part.span[axis];
+            (area.left() + along(0), area.top() + along(1) + part.drop)
+        };
+        if first > 0 {
+            places.clients = parts[0]
+                .points
+                .iter()
+                .map(|point| Rect::at(centre(&parts[0], &areas[0], point), sizes.client))
+                .collect();
+        } else {
+            let y = areas[0].top() + sizes.client.1 / 2.0;
+            let corners = [MARGIN + sizes.client.0 / 2.0, size[0] - MARGIN - sizes.client.0 / 2.0];
+            places.clients =
+                corners.into_iter().take(clients).map(|x| Rect::at((x, y), sizes.client)).collect();
+        }
+        for ((need, part), area) in self.groups.iter().zip(&parts[first..]).zip(&areas[first..]) {
+            for (node, point) in need.nodes.iter().zip(&part.points) {
+                let (body, _) = &mut places.bodies[node.index()];
+                (body.x, body.y) = centre(part, area, point);
+            }
+            places.groups.push(*area);
+        }
+        places.aside = aside.and(areas.last().copied());
+        Some(places)
+    }
+
+    /// The part of a group, whose bodies get their sizes; `None` if it needs more `room` across the main axis.
+    fn group(&self, need: &Need, places: &mut Places, main: usize, room: f64) -> Option<Part> {
+        let (sizes, cross, count) = (places.sizes, 1 - main, need.nodes.len());
+        let body = if places.is_plain { Body::Server } else { need.body };
+        let mut pattern = need.pattern.clone();
+        if pattern == Pattern::Ring && need.is_boxed && main == 1 || count < 3 {
+            pattern = Pattern::Line;
+        }
+        let is_roomy = places.is_tight && main == 1 && pattern == Pattern::Line && count <= 2;
+        let mut cell: Spot = [0.0; 2];
+        for node in need.nodes.iter() {
+            let (name, weight) = self.nodes[node.index()];
+            let size = if places.is_plain {
+                (28.0, 28.0)
+            } else if body == Body::Server {
+                let high = 2.0 * sizes.radius * (0.85 + 0.15 * f64::from(weight).sqrt()).min(1.3);
+                (high.max((name * (sizes.font + 2.0) + 20.0).min(150.0)), high)
+            } else {
+                let rim = if body == Body::Storage { 24.0 } else { 6.0 };
+                let high = sizes.head + need.rows as f64 * sizes.row + need.bars as f64 * BAR + rim;
+                (if is_roomy { 172.0 } else { sizes.card }, high)
+            };
+            places.bodies[node.index()] = (Rect::at((0.0, 0.0), size), body);
+            cell = [cell[0].max(size.0), cell[1].max(size.1)];
+        }
+        // A server has a crown above it, and its role and chips below.
+        let (above, below, beside) = match (places.is_plain, body == Body::Server) {
+            (true, _) => (2.0, 2.0, 4.0),
+            (false, true) => {
+                (20.0, if places.is_tight { 20.0 } else { 36.0 } + need.rows.min(1) as f64 * 28.0, 30.0)
+            }
+            (false, false) => (7.0, 7.0, 14.0),
+        };
+        cell = [cell[0] + beside, cell[1] + above + below];
+        let inset = if need.is_boxed { INSET } else { 0.0 };
+        let foot = if places.is_plain { 0.0 } else { need.foot as f64 * (sizes.row + 3.0) };
+        let before = [inset, if need.has_title { TITLE } else { inset }];
+        let after = [inset, inset / 2.0 + foot];
+        let across = room - before[cross] - after[cross] - cell[cross];
+        let points = pattern::points(&pattern, count, cross, (across / cell[cross]).max(0.0) as usize + 1);
+        let is_ring = matches!(pattern, Pattern::Ring | Pattern::Wheel);
+        let wanted = |axis: usize| match (is_ring, need.is_boxed) {
+            (true, false) => count as f64 * 80.0,
+            (true, true) => count as f64 * 42.0,
+            (false, _) => pattern::spread(&points, axis, cell[axis] + 44.0),
+        };
+        let mut span = [0.0; 2];
+        span[cross] = Some(wanted(cross).min(across)).filter(|span| *span >= 0.0)?;
+        let least = pattern::least_span(&points, cell, main, span[cross], places.is_plain)?;
+        span[main] = if is_ring { least.max(span[cross] * [0.8, 0.55][main]) } else { least };
+        let roomy = if is_ring { (span[cross] * [1.35, 1.0][main]).max(least * 1.7) } else { wanted(main) };
+        let gap = match (main, places.is_plain) {
+            (_, true) => (16.0, 60.0),
+            (0, false) => (110.0, 250.0),
+            (_, false) => (34.0, 90.0),
+        };
+        let want = (roomy - span[main]).max(0.0);
+        let mut part = Part { points, cell, drop: (above - below) / 2.0, before, after, span, want, gap };
+        if foot > 0.0 {
+            // The foot needs a width of its own.
+            let lacking = ([330.0, room][main] - part.extent(0)).max(0.0) / 2.0;
+            (part.before[0], part.after[0]) = (inset + lacking, inset + lacking);
+        }
+        Some(part)
+    }
+}
+
+/// Zooms from the greatest on.
+fn zooms(greatest: f64) -> impl Iterator<Item = f64> {
+    std::iter::successors(Some(greatest), |zoom| Some(zoom * STEP)).take_while(|zoom| *zoom > 0.01)
+}
+
+/// The part for the picture beside the nodes.
+fn beside(kind: Beside, rows: usize, sizes: &Sizes, main: usize, room: f64) -> Part {
+    let (slot, rows) = (sizes.slot, rows as f64);
+    let (cell, want) = match (kind, main) {
+        (Beside::Logs, 0) => {
+            ([56.0 + 5.0 * slot.0, (56.0 + rows * slot.1).min(room).max(56.0 + rows * 28.0)], 4.0 * slot.0)
+        }
+        (Beside::Logs, _) => ([room.min(60.0 + 12.0 * slot.0), 44.0 + rows * 28.0], rows * (slot.1 - 22.0)),
+        (Beside::Chosen, 0) => ([128.0, 96.0], 0.0),
+        (Beside::Chosen, _) => ([220.0, 36.0], 0.0),
+        (Beside::Levels, 0) => ([260.0, room.min(320.0)], 140.0),
+        (Beside::Levels, _) => ([room.min(480.0), 130.0], 60.0),
+    };
+    Part::single(cell, want, (0.0, 0.0))
+}
+
+/// Gives the parts and the gaps between them equal shares of what they want, and returns the area of each part; `None`
+/// if there is too little room.
+fn spread(parts: &mut [Part], main: usize, size: Spot) -> Option<Vec<Rect>> {
+    parts.last_mut()?.gap = (0.0, 0.0);
+    let least: f64 = parts.iter().map(|part| part.extent(main) + part.gap.0).sum();
+    let wanted: f64 = parts.iter().map(|part| part.want + part.gap.1 - part.gap.0).sum();
+    let spare = size[main] - 2.0 * MARGIN - least;
+    if spare < 0.0 || parts.iter().any(|part| part.extent(1 - main) > size[1 - main]) {
+        return None;
+    }
+    let share = (spare / wanted.max(1.0)).min(1.0);
+    let mut at = MARGIN + (spare - share * wanted) / 2.0;
+    let area = |part: &mut Part| {
+        part.span[main] += share * part.want;
+        let mut centre = size.map(|length| length / 2.0);
+        centre[main] = at + part.extent(main) / 2.0;
+        at += part.extent(main) + part.gap.0 + share * (part.gap.1 - part.gap.0);
+        Rect::at((centre[0], centre[1]), (part.extent(0), part.extent(1)))
+    };
+    Some(parts.iter_mut().map(area).collect())
+}
+
+impl Places {
+    /// The whole picture.
+    pub(crate) fn whole(&self) -> Rect {
+        Rect::between((0.0, 0.0), self.size)
+    }
+
+    /// The body of a node.
+    pub(crate) fn body(&self, node: crate::model::NodeId) -> Rect {
+        self.bodies.get(node.index()).map(|(body, _)| *body).unwrap_or_default()
+    }
+
+    /// Whether a node is a circle.
+    pub(crate) fn is_round(&self, node: crate::model::NodeId) -> bool {
+        self.bodies.get(node.index()).is_some_and(|(_, body)| *body == Body::Server)
+    }
+}

@@ -1,0 +1,211 @@
+//! The quorums in a scene: the one that is being gathered or was gathered last, the earlier one that it must meet, and
+//! the nodes in both.
+
+use super::network::{Side, share};
+use super::wording::{NOTHING, Wording};
+use super::{rule_of, rules};
+use crate::model::picture::Body;
+use crate::model::{Index, NodeId, NodeSet, Span, Value, said};
+use crate::sim::{Frame, Gathered, NodeFrame};
+use crate::view::{HUES, hue};
+
+/// The most nodes whose completed quorums are looked up.
+const NODES_MAX: usize = 25;
+/// The time for which a complete quorum stays although its node has begun the next.
+const LINGER: Span = Span::ms(30);
+
+/// The quorums on show.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Quorums {
+    pub shown: Vec<Quorum>,
+    /// The nodes that are in two quorums that must meet.
+    pub both: NodeSet,
+    /// Two complete quorums that should meet, and do not.
+    pub gap: Option<(NodeSet, NodeSet)>,
+    /// Whether the present event has completed one.
+    pub is_fresh: bool,
+    /// Phases without a quorum, in words.
+    pub notes: Vec<String>,
+}
+
+/// The nodes that have said yes.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Quorum {
+    pub members: NodeSet,
+    pub hue: u8,
+    /// What they did: `voted for S3`.
+    pub title: String,
+    /// Their votes, and the epoch.
+    pub detail: String,
+    pub is_complete: bool,
+    /// The index of the entry that they stored.
+    pub slot: Option<u32>,
+}
+
+/// A quorum that is complete, or is still being gathered.
+#[derive(Clone, Copy)]
+struct Votes {
+    by: NodeId,
+    phase: usize,
+    epoch: u32,
+    members: NodeSet,
+    value: Option<Value>,
+    slot: Option<Index>,
+    /// The event that completed it.
+    event: Option<u32>,
+}
+
+impl From<&Gathered> for Votes {
+    fn from(quorum: &Gathered) -> Self {
+        let Gathered { by, phase, epoch, members, value, slots, event, .. } = *quorum;
+        Self { by, phase, epoch, members, value, slot: slots.map(|(_, last)| last), event: Some(event) }
+    }
+}
+
+pub(super) fn of(words: &Wording, frame: &Frame, sides: &[Side], violation: Option<usize>) -> Quorums {
+    let all = if frame.nodes.len() <= NODES_MAX { words.run.quorums() } else { Vec::new() };
+    let mut out =
+        Quorums { is_fresh: all.last().is_some_and(|last| last.event == frame.event), ..Quorums::default() };
+    if let Some((one, other)) = accused(words, frame, &all, violation) {
+        for members in [other, one] {
+            let known = all.iter().rfind(|quorum| quorum.members == members);
+            out.add(
+                known.map_or_else(|| possible(words, members), |known| worded(words, frame, &known.into())),
+            );
+        }
+        out.gap = Some((one, other));
+        return out;
+    }
+    for rule in rules(words, frame) {
+        let is_own =
+            |node: NodeId| !rule_of(words, &frame.nodes[node.index()]).voters().and(rule.voters()).is_empty();
+        let done: Vec<&Gathered> = all.iter().filter(|quorum| is_own(quorum.by)).collect();
+        let mut open: Vec<Votes> = frame
+            .nodes
+            .iter()
+            .filter(|node| is_own(node.id))
+            .filter_map(|node| gathering(words, node))
+            .collect();
+        open.sort_by_cached_key(|votes| {
+            u64::from(u32::MAX - votes.epoch) << 8 | (200 - votes.members.len()) as u64
+        });
+        // A quorum that a wall runs through belongs to the time before the partition.
+        let is_whole = |members: NodeSet| {
+            sides.iter().all(|side| [NodeSet::EMPTY, members].contains(&side.nodes.and(members)))
+        };
+        let last = done.last().filter(|last| is_whole(last.members));
+        let stays = last.filter(|last| {
+            let has_just_begun = |votes: &Votes| {
+                votes.by == last.by && votes.members.len() == 1 && frame.at < last.at + LINGER
+            };
+            last.at == frame.at || open.first().is_none_or(has_just_begun)
+        });
+        let Some(now) = stays.map(|last| Votes::from(*last)).or(open.first().copied()) else { continue };
+        let must_meet = |other: usize| {
+            let pairs = words.spec.must_meet.iter();
+            pairs.into_iter().any(|pair| [(pair.a, pair.b), (pair.b, pair.a)].contains(&(now.phase, other)))
+        };
+        let earlier = done
+            .iter()
+            .rfind(|quorum| must_meet(quorum.phase) && now.event.is_none_or(|event| quorum.event < event));
+        let earlier = earlier.filter(|earlier| earlier.by != now.by && is_whole(earlier.members));
+        if let Some(earlier) = earlier {
+            let both = earlier.members.and(now.members);
+            out.both = out.both.or(both);
+            let is_apart = both.is_empty() && now.event.is_some();
+            out.gap = out.gap.or(is_apart.then_some((now.members, earlier.members)));
+        }
+        let rival = open.iter().find(|votes| votes.by != now.by).copied();
+        for votes in earlier.map(|earlier| Votes::from(*earlier)).or(rival).into_iter().chain([now]) {
+            out.add(worded(words, frame, &votes));
+        }
+    }
+    out
+}
+
+impl Quorums {
+    /// Adds a quorum. If an earlier one has the same colour, that one gets another.
+    pub(super) fn add(&mut self, quorum: Quorum) {
+        let is_near =
+            |other: &Quorum| other.hue == quorum.hue && other.slot.is_none_or(|_| quorum.slot.is_none());
+        if let Some(earlier) = self.shown.last_mut().filter(|earlier| is_near(earlier)) {
+            earlier.hue = quorum.hue % HUES + 1;
+        }
+        self.shown.push(quorum);
+    }
+}
+
+/// The two quorums that a violation names: that with the index `chosen`, or else the last one until a quorum follows it.
+fn accused(
+    words: &Wording,
+    frame: &Frame,
+    all: &[Gathered],
+    chosen: Option<usize>,
+) -> Option<(NodeSet, NodeSet)> {
+    let violations = words.run.violations();
+    let is_told = |broken: &&crate::model::Violation| {
+        broken.event <= frame.event
+            && all.last().map_or(broken.event == frame.event, |last| last.at <= broken.at)
+    };
+    let told = || violations.iter().filter(is_told).filter_map(|broken| broken.witness.quorums).next_back();
+    let chosen = chosen.and_then(|place| violations.get(place)).filter(|broken| broken.event <= frame.event);
+    chosen.and_then(|broken| broken.witness.quorums).or_else(told)
+}
+
+/// The votes that a node is gathering, if it has any.
+fn gathering(words: &Wording, node: &NodeFrame) -> Option<Votes> {
+    let gathering = node.gathering.filter(|gathering| !gathering.yes.is_empty())?;
+    let (seen, phase) = (words.run.inspect(node.id), usize::from(gathering.phase));
+    let slot = Some(seen.commit + 1)
+        .filter(|_| seen.leads && seen.log.is_some() && phase + 1 == words.spec.phases.len());
+    let command = slot.and_then(|slot| seen.held(slot)).map(|entry| entry.command);
+    let value = command.or(seen.proposed.map(|(_, command)| command)).and_then(|command| command.op.value());
+    Some(Votes {
+        by: node.id,
+        phase,
+        epoch: gathering.epoch,
+        members: gathering.yes,
+        value,
+        slot,
+        event: None,
+    })
+}
+
+fn worded(words: &Wording, frame: &Frame, votes: &Votes) -> Quorum {
+    let Votes { by, phase, epoch, members, value, slot, event } = *votes;
+    let (lang, rule) = (words.lang, rule_of(words, &frame.nodes[by.index()]));
+    let did = words.layout.quorums.iter().find(|(own, _)| *own == phase).map(|(_, did)| *did);
+    let named = |name: &str| match name {
+        "by" => words.names.of(by),
+        "epoch" => words.number(epoch),
+        _ => value
+            .map(|value| value.to_string())
+            .or(slot.map(|slot| format!("#{slot}")))
+            .unwrap_or_else(|| NOTHING.to_owned()),
+    };
+    let title = did.map_or_else(
+        || format!("{} · {}", words.phase(phase), words.names.of(by)),
+        |did| words.filled(did, &named),
+    );
+    let is_complete = event.is_some() || rule.is_quorum(phase, members);
+    let last = match is_complete {
+        true => words.epoch(epoch),
+        false => Some(said!(lang, "needs {needed}", needed = rule.count(phase, members).1)),
+    };
+    let detail = std::iter::once(share(words, rule, phase, members))
+        .chain(last)
+        .collect::<Vec<_>>()
+        .join(lang.marks().comma);
+    // Clients count their epochs separately.
+    let is_client =
+        words.layout.groups.iter().any(|group| group.body == Body::Client && group.nodes.contains(by));
+    let hue =
+        if is_client { hue(crate::model::ArgKind::Number, u32::from(by.0) + 1) } else { words.hue(epoch) };
+    Quorum { members, hue, title, detail, is_complete, slot: slot.map(|slot| slot.0) }
+}
+
+/// A quorum that a violation names, and that was not gathered lately.
+fn possible(words: &Wording, members: NodeSet) -> Quorum {
+    let (title, detail) = (said!(words.lang, "a quorum"), share(words, words.run.rule(), 0, members));
+    Quorum { members, hue: 1, title, detail, is_complete: true, slot: None }
+}

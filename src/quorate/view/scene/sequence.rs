@@ -1,0 +1,222 @@
+//! A run as a sequence diagram: a lane for each client and node, a point for each step that sends or receives, and an
+//! arrow for each message. Routine messages and those of a node to itself are left out, also from the logical clocks.
+
+use super::clients::{client_of, errand};
+use super::wording::Wording;
+use crate::model::{ClientId, Fact, NodeId, Notice, Time};
+use crate::sim::{Detail, Frame, Kind, Record, Sieve};
+use std::collections::BTreeMap;
+
+/// The most records that are read. In a longer run, only the last ones are, and there are no clocks.
+const RECORDS_MAX: usize = 40_000;
+/// The same if no clocks are wanted.
+const RECENT_MAX: usize = 6_000;
+/// The most clients that get a lane.
+const CLIENTS_MAX: usize = 4;
+
+/// A step of a client or a node.
+#[derive(Clone, Debug)]
+pub(crate) struct Step {
+    pub lane: usize,
+    pub at: Time,
+    /// The step before it on its lane, and the one whose message it receives.
+    pub after: [Option<usize>; 2],
+}
+
+/// A message.
+#[derive(Clone, Debug)]
+pub(crate) struct Arrow {
+    /// The step that sends it.
+    pub from: usize,
+    /// The receiver's lane, and its step if it has arrived.
+    pub lane: usize,
+    pub to: Option<usize>,
+    pub is_lost: bool,
+    pub carries: Carried,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum Carried {
+    Message(NodeId, Fact),
+    /// The text of a client's request, or of the answer.
+    Errand(String, bool),
+}
+
+/// A time in which a node is down, paused or in a role that stands out.
+#[derive(Clone, Debug)]
+pub(crate) struct Band {
+    pub lane: usize,
+    /// The number of steps before its start, and before its end.
+    pub from: usize,
+    pub until: Option<usize>,
+    pub text: &'static str,
+    /// The colour of its epoch; `None` if the node is down or paused.
+    pub hue: Option<u8>,
+}
+
+/// The diagram up to a moment.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Sequence {
+    /// The names of the lanes. The last ones are the nodes, in order.
+    pub lanes: Vec<String>,
+    pub steps: Vec<Step>,
+    pub arrows: Vec<Arrow>,
+    pub bands: Vec<Band>,
+    /// Whether it begins with the run, so that clocks can be computed.
+    pub is_whole: bool,
+    /// The last step of each lane.
+    last: Vec<Option<usize>>,
+}
+
+impl Sequence {
+    /// The diagram up to a moment, with the clients of its scene. If it is to be `whole`, it begins with the run
+    /// unless that is too long ago.
+    pub(crate) fn of(words: &Wording, frame: &Frame, clients: &[(ClientId, String)], whole: bool) -> Self {
+        let (trace, spec) = (words.run.trace(), words.spec);
+        let clients = &clients[..clients.len().min(CLIENTS_MAX)];
+        let names = clients.iter().map(|(_, name)| name.clone());
+        let lanes: Vec<String> =
+            names.chain(frame.nodes.iter().map(|node| words.names.of(node.id))).collect();
+        let now = trace.records_until(frame.event);
+        let start = now.saturating_sub(if whole && now <= RECORDS_MAX { RECORDS_MAX } else { RECENT_MAX });
+        let mut out = Self { last: vec![None; lanes.len()], lanes, is_whole: start == 0, ..Self::default() };
+        let lane = |node: NodeId| clients.len() + node.index();
+        for node in frame.nodes.iter().filter(|_| start > 0) {
+            let kinds = Sieve::of(&[Kind::Role, Kind::Crash, Kind::Pause, Kind::Resume]).at(node.id);
+            if let Some(place) = trace.last(0..start, &kinds, &mut |_, _| true) {
+                out.turn(words, lane(node.id), place);
+            }
+        }
+        // The arrows of the messages in flight, by the records of their sending.
+        let mut flying = BTreeMap::new();
+        trace.first(start..now, &Sieve::of_notice(spec, Notice::Step), &mut |place, record: &Record| {
+            let (own, at) = (lane(record.node), record.at());
+            if let Some(fact) = record.sends() {
+                if record.peer != record.node && trace.notice(record, spec) > Notice::Routine {
+                    let (from, carries) = (out.step(own, at, None), Carried::Message(record.node, fact));
+                    flying.insert(place, out.arrows.len());
+                    out.arrows.push(Arrow {
+                        from,
+                        lane: lane(record.peer),
+                        to: None,
+                        is_lost: false,
+                        carries,
+                    });
+                }
+            } else if let Some(arrow) = record.sent().and_then(|sent| flying.remove(&sent)) {
+                out.arrows[arrow].is_lost = record.kind == Kind::Vanish;
+                out.arrows[arrow].to =
+                    (record.kind == Kind::Arrive).then(|| out.step(own, at, Some(out.arrows[arrow].from)));
+            } else if let Some(client) = clients.iter().position(|(id, _)| Some(*id) == client_of(record)) {
+                out.errand(words, record, (clients[client].0, client), own);
+            } else if matches!(record.kind, Kind::Role | Kind::Crash | Kind::Pause | Kind::Resume) {
+                out.turn(words, own, place);
+            }
+            false
+        });
+        out
+    }
+
+    /// The step of a lane at a time, which may receive the message of another step. What a lane does at one moment
+    /// after its last receipt is one step.
+    fn step(&mut self, lane: usize, at: Time, cause: Option<usize>) -> usize {
+        let before = self.last[lane];
+        if let Some(same) = before.filter(|before| cause.is_none() && self.steps[*before].at == at) {
+            return same;
+        }
+        self.last[lane] = Some(self.steps.len());
+        self.steps.push(Step { lane, at, after: [before, cause] });
+        self.steps.len() - 1
+    }
+
+    fn errand(&mut self, words: &Wording, record: &Record, (id, client): (ClientId, usize), node: usize) {
+        let Some(errand) = errand(words, record, id) else { return };
+        if errand.is_lost && !errand.is_answer {
+            // The request was drawn when it was sent.
+            let own = |arrow: &&mut Arrow| self.steps[arrow.from].lane == client && arrow.lane == node;
+            if let Some(arrow) = self.arrows.iter_mut().rfind(own) {
+                if let Some(step) = arrow.to.take() {
+                    self.steps[step].after[1] = None;
+                }
+                arrow.is_lost = true;
+            }
+            return;
+        }
+        if errand.is_lost && record.kind == Kind::Return {
+            return;
+        }
+        let (sender, lane) = if errand.is_answer { (node, client) } else { (client, node) };
+        let from = self.step(sender, errand.at, None);
+        let to = (!errand.is_lost).then(|| self.step(lane, errand.at, Some(from)));
+        let carries = Carried::Errand(errand.text, errand.is_answer);
+        self.arrows.push(Arrow { from, lane, to, is_lost: errand.is_lost, carries });
+    }
+
+    /// Ends the band of a lane, and begins the one for the role or health in the record at a place.
+    fn turn(&mut self, words: &Wording, lane: usize, place: usize) {
+        let trace = words.run.trace();
+        let mut record = &trace.records()[place];
+        if record.kind == Kind::Resume {
+            let role = trace.last(0..place, &Sieve::of(&[Kind::Role]).at(record.node), &mut |_, _| true);
+            record = role.map_or(record, |role| &trace.records()[role]);
+        }
+        let band = if let Detail::Role { role, epoch, .. } = record.detail() {
+            let role = words.spec.roles.get(usize::from(role)).filter(|role| role.rank > 0);
+            role.map(|role| (role.name, Some(words.hue(epoch))))
+        } else if record.kind == Kind::Pause {
+            Some((crate::view::names::PAUSED, None))
+        } else {
+            (record.kind == Kind::Crash).then_some((crate::view::names::CRASHED, None))
+        };
+        // A role begins with the step that brought it about.
+        let step =
+            self.last[lane].filter(|last| record.kind == Kind::Role && self.steps[*last].at == record.at());
+        let from = step.unwrap_or(self.steps.len());
+        if let Some(open) =
+            self.bands.iter_mut().rfind(|band| band.lane == lane).filter(|band| band.until.is_none())
+        {
+            open.until = Some(from.max(open.from));
+        }
+        self.bands.extend(band.map(|(text, hue)| Band {
+            lane,
+            from,
+            until: None,
+            text: text.get(words.lang),
+            hue,
+        }));
+    }
+
+    /// The Lamport clock of each step.
+    pub(crate) fn lamport(&self) -> Vec<u32> {
+        let mut clocks: Vec<u32> = Vec::with_capacity(self.steps.len());
+        for step in &self.steps {
+            clocks.push(1 + step.after.iter().flatten().map(|before| clocks[*before]).max().unwrap_or(0));
+        }
+        clocks
+    }
+
+    /// The vector clock of each step, in the order of the lanes.
+    pub(crate) fn vectors(&self) -> Vec<Vec<u32>> {
+        let mut clocks: Vec<Vec<u32>> = Vec::with_capacity(self.steps.len());
+        for step in &self.steps {
+            let count = |lane: usize| {
+                step.after.iter().flatten().map(|before| clocks[*before][lane]).max().unwrap_or(0)
+            };
+            let clock =
+                (0..self.lanes.len()).map(|lane| count(lane) + u32::from(lane == step.lane)).collect();
+            clocks.push(clock);
+        }
+        clocks
+    }
+
+    /// For each step, whether it is the chosen one or happened before it.
+    pub(crate) fn past(&self, chosen: usize) -> Vec<bool> {
+        let mut past: Vec<bool> = (0..self.steps.len()).map(|step| step == chosen).collect();
+        for (place, step) in self.steps.iter().enumerate().rev() {
+            if past[place] {
+                step.after.iter().flatten().for_each(|before| past[*before] = true);
+            }
+        }
+        past
+    }
+}

@@ -1,0 +1,137 @@
+//! Moves the sides of a partition apart, and finds the wall between them.
+
+use super::geometry::{Point, Rect, along, direction, distance, middle};
+use super::places::Places;
+use crate::model::{NodeId, NodeSet};
+use std::f64::consts::TAU;
+
+/// The share of its distance by which a node moves towards the middle of its side, and the distance by which a side
+/// moves away.
+const CLOSER: f64 = 0.14;
+const AWAY: f64 = 12.0;
+/// The number of directions in which a straight wall is tried.
+const DIRECTIONS: u32 = 72;
+
+/// Parts the sides. In a ring, the nodes of each side come to stand next to each other.
+pub(super) fn part(places: &mut Places, sides: &[NodeSet], is_ring: bool) {
+    if sides.is_empty() {
+        return;
+    }
+    let count = places.bodies.len();
+    let side = |node: usize| sides.iter().position(|side| side.contains(NodeId::at(node % count)));
+    if is_ring {
+        if (0..count).filter(|node| side(*node) != side(node + 1)).count() > sides.len() {
+            let seats: Vec<Point> = places.bodies.iter().map(|(body, _)| body.centre()).collect();
+            for (node, seat) in sides.iter().flat_map(|side| side.iter()).zip(seats) {
+                let (body, _) = &mut places.bodies[node.index()];
+                (body.x, body.y) = seat;
+            }
+        }
+        huddle(places, sides);
+    }
+    let bodies = places.bodies.iter().map(|(body, _)| *body);
+    let area = bodies.reduce(Rect::with).unwrap_or_default().grown(44.0);
+    let straight = if let [one, other] = sides { straight(places, *one, *other) } else { None };
+    places.is_wall_straight = straight.is_some();
+    let clipped = |line: Line| line.within(&area)?.within(&places.whole().grown(-4.0)).map(Line::ends);
+    places.wall = match straight {
+        Some(line) => clipped(line).into_iter().collect(),
+        None => {
+            let pairs = (0..count).flat_map(|one| (0..one).map(move |other| (one, other)));
+            let pairs = pairs.filter(|(one, other)| side(*one) != side(*other));
+            pairs.filter_map(|(one, other)| clipped(border(places, one, other)?)).collect()
+        }
+    };
+}
+
+/// Draws each side together and away from the others, unless nodes would then overlap.
+fn huddle(places: &mut Places, sides: &[NodeSet]) {
+    let centre = middle(places.bodies.iter().map(|(body, _)| body.centre()));
+    let mut moved = places.bodies.clone();
+    for side in sides {
+        let own = middle(side.iter().map(|node| places.body(node).centre()));
+        let away = direction(centre, own);
+        for node in side.iter() {
+            let (body, _) = &mut moved[node.index()];
+            let (x, y) = along(body.centre(), own, CLOSER);
+            *body = Rect { x: x + away.0 * AWAY, y: y + away.1 * AWAY, ..*body }
+                .within(&places.whole().grown(-20.0));
+        }
+    }
+    let is_free = |(place, (body, _)): (usize, &(Rect, _))| {
+        moved[..place].iter().all(|(other, _)| other.grown(8.0).overlap(body) == 0.0)
+    };
+    if moved.iter().enumerate().all(is_free) {
+        places.bodies = moved;
+    }
+}
+
+/// A part of a straight line: a point, a direction, and the distances from the point between which it runs.
+#[derive(Clone, Copy)]
+struct Line {
+    through: Point,
+    towards: Point,
+    range: (f64, f64),
+}
+
+impl Line {
+    /// The line through a point that is perpendicular to a direction.
+    const fn across(through: Point, (x, y): Point) -> Self {
+        Self { through, towards: (-y, x), range: (-1e6, 1e6) }
+    }
+
+    /// The part that lies behind a point, seen in a direction.
+    fn behind(mut self, point: Point, (x, y): Point) -> Option<Self> {
+        let room = (point.0 - self.through.0) * x + (point.1 - self.through.1) * y;
+        let slope = self.towards.0 * x + self.towards.1 * y;
+        if slope > 1e-9 {
+            self.range.1 = self.range.1.min(room / slope);
+        } else if slope < -1e-9 {
+            self.range.0 = self.range.0.max(room / slope);
+        } else if room < 0.0 {
+            return None;
+        }
+        (self.range.0 + 0.5 < self.range.1).then_some(self)
+    }
+
+    fn within(self, area: &Rect) -> Option<Self> {
+        let (low, high) = ((area.left(), area.top()), (area.right(), area.bottom()));
+        self.behind(low, (-1.0, 0.0))?
+            .behind(low, (0.0, -1.0))?
+            .behind(high, (1.0, 0.0))?
+            .behind(high, (0.0, 1.0))
+    }
+
+    fn ends(self) -> (Point, Point) {
+        let at = |far: f64| (self.through.0 + self.towards.0 * far, self.through.1 + self.towards.1 * far);
+        (at(self.range.0), at(self.range.1))
+    }
+}
+
+/// The straight line that keeps furthest from both sides; `None` if no line parts them.
+fn straight(places: &Places, one: NodeSet, other: NodeSet) -> Option<Line> {
+    let tried = (0..DIRECTIONS).map(|step| {
+        let (y, x) = (f64::from(step) / f64::from(DIRECTIONS) * TAU).sin_cos();
+        let reach = |node: NodeId, sign: f64| {
+            let body = places.body(node);
+            let (wide, high) = (x.abs() * body.w / 2.0, y.abs() * body.h / 2.0);
+            sign * (body.x * x + body.y * y)
+                + if places.is_round(node) { wide.hypot(high) } else { wide + high }
+        };
+        let furthest =
+            |side: NodeSet, sign: f64| side.iter().map(|node| reach(node, sign)).fold(f64::MIN, f64::max);
+        let (near, far) = (furthest(one, 1.0), -furthest(other, -1.0));
+        (far - near, Line::across((x * (near + far) / 2.0, y * (near + far) / 2.0), (x, y)))
+    });
+    tried.max_by(|one, other| one.0.total_cmp(&other.0)).filter(|(gap, _)| *gap > 2.0).map(|(_, line)| line)
+}
+
+/// The points that are equally near to two nodes, and nearer than to any other.
+fn border(places: &Places, one: usize, other: usize) -> Option<Line> {
+    let centre = |node: usize| places.bodies[node].0.centre();
+    let (a, b) = (centre(one), centre(other));
+    let mut rest = (0..places.bodies.len()).filter(|node| *node != other && distance(a, centre(*node)) > 0.0);
+    rest.try_fold(Line::across(along(a, b, 0.5), direction(a, b)), |line, node| {
+        line.behind(along(a, centre(node), 0.5), direction(a, centre(node)))
+    })
+}

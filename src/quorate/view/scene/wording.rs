@@ -1,0 +1,220 @@
+//! The texts of a scene: values, ballots and the labels of messages, with the nodes' names.
+
+use super::super::{hue, names};
+use crate::model::picture::{Chip, Layout};
+use crate::model::{
+    Arg, ArgKind, Ballot, CellState, Fact, Index, Lang, Names, NodeId, Op, Outcome, Spec, Term, Text, fill,
+    said, shown,
+};
+use crate::sim::{Cluster, Detail, Kind, Sieve};
+use std::collections::BTreeMap;
+
+/// The most changes of roles that are read to see whether rounds tell the ballots apart.
+const ROLES_READ: usize = 1_000;
+/// Stands for no value, and for a no-op.
+pub(crate) const NOTHING: &str = "∅";
+
+/// The way in which a chip is filled.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Fill {
+    /// Certain, or a request.
+    Solid,
+    /// An answer, or a value without an epoch.
+    Hollow,
+    /// Not yet certain.
+    Dashed,
+    /// Refused, aborted or expired.
+    Refused,
+}
+
+/// A chip in words.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Tag {
+    pub text: String,
+    pub hue: u8,
+    pub fill: Fill,
+    /// The [keys](Wording::key) of the nodes, values and epochs in it, with a space between them.
+    pub ties: String,
+}
+
+impl Tag {
+    pub(crate) const fn new(text: String, hue: u8, fill: Fill) -> Self {
+        Self { text, hue, fill, ties: String::new() }
+    }
+}
+
+/// All that is needed to put the state of a run into words.
+pub(crate) struct Wording<'a> {
+    pub run: &'a dyn Cluster,
+    pub spec: &'static Spec,
+    pub layout: &'a Layout,
+    pub lang: Lang,
+    pub names: Names,
+    /// Whether no two ballots of the run have the same round, so that the round alone names a ballot.
+    are_rounds_unique: bool,
+}
+
+impl<'a> Wording<'a> {
+    pub(crate) fn new(run: &'a dyn Cluster, layout: &'a Layout, lang: Lang) -> Self {
+        let spec = run.spec();
+        let (mut rounds, mut read) = (BTreeMap::new(), 0);
+        let mut is_in_doubt = |_, record: &crate::sim::Record| {
+            read += 1;
+            let Detail::Role { epoch, .. } = record.detail() else { return false };
+            read > ROLES_READ || *rounds.entry(Ballot::from_bits(epoch).round()).or_insert(epoch) != epoch
+        };
+        let are_rounds_unique = spec.epoch.kind == ArgKind::Ballot
+            && run.trace().first(0..usize::MAX, &Sieve::of(&[Kind::Role]), &mut is_in_doubt).is_none();
+        Self { run, spec, layout, lang, names: layout.names(lang), are_rounds_unique }
+    }
+
+    /// A value as the picture shows it.
+    pub(crate) fn arg(&self, arg: Arg) -> String {
+        let mut out = String::new();
+        if let Arg::Packed(ArgKind::Ballot, bits) = arg
+            && self.are_rounds_unique
+        {
+            return Ballot::from_bits(bits).round().to_string();
+        }
+        if arg == Arg::Packed(ArgKind::Value, u32::MAX) {
+            return NOTHING.to_owned();
+        }
+        shown(&mut out, arg, self.lang);
+        if matches!(arg, Arg::Packed(ArgKind::Milli, _)) {
+            out.truncate(out.trim_end_matches('0').trim_end_matches('.').len());
+        }
+        self.names.apply(&out)
+    }
+
+    /// The number of an epoch: `2`.
+    pub(crate) fn number(&self, epoch: u32) -> String {
+        self.arg(Arg::Packed(self.spec.epoch.kind, epoch))
+    }
+
+    /// An epoch: `term 2`; nothing before the first.
+    pub(crate) fn epoch(&self, epoch: u32) -> Option<String> {
+        (epoch != 0).then(|| format!("{} {}", self.spec.epoch.name.get(self.lang), self.number(epoch)))
+    }
+
+    pub(crate) const fn hue(&self, epoch: u32) -> u8 {
+        hue(self.spec.epoch.kind, epoch)
+    }
+
+    /// The key by which a sentence finds a node, value or epoch in the picture: `S1`, `a`, `2`.
+    pub(crate) fn key(arg: Arg) -> Option<String> {
+        let Arg::Packed(kind, word) = arg else { return None };
+        match kind {
+            _ if word == u32::MAX => None,
+            ArgKind::Node => Some(NodeId(word as u8).to_string()),
+            ArgKind::Value => Some(crate::model::Value(word).to_string()),
+            ArgKind::Ballot => Some(Ballot::from_bits(word).round().to_string()),
+            ArgKind::Number => Some(word.to_string()),
+            ArgKind::Key | ArgKind::Flag | ArgKind::Milli => None,
+        }
+    }
+
+    /// A text with a value for each `{name}`.
+    pub(crate) fn filled(&self, text: Text, value: &dyn Fn(&str) -> String) -> String {
+        let mut out = String::new();
+        fill(&mut out, text.get(self.lang), self.lang, &|out, name| out.push_str(&value(name)));
+        out
+    }
+
+    pub(crate) fn tag(&self, chip: &Chip) -> Tag {
+        let parts: Vec<String> = chip.parts.iter().map(|part| self.arg(*part)).collect();
+        let part = |name: &str| name.parse().ok().and_then(|place: usize| parts.get(place).cloned());
+        let text = chip
+            .text
+            .map_or_else(|| parts.join(" · "), |text| self.filled(text, &|n| part(n).unwrap_or_default()));
+        let fill = match chip.state {
+            CellState::Settled if chip.epoch == 0 => Fill::Hollow,
+            CellState::Settled => Fill::Solid,
+            CellState::Pending => Fill::Dashed,
+            CellState::Refused => Fill::Refused,
+        };
+        let ties: Vec<String> = chip.parts.iter().copied().filter_map(Self::key).collect();
+        Tag { text, hue: self.hue(chip.epoch), fill, ties: ties.join(" ") }
+    }
+
+    /// The label of a message from a node.
+    pub(crate) fn message(&self, from: NodeId, fact: &Fact) -> String {
+        let Some(word) = self.spec.messages.get(usize::from(fact.code)) else { return "?".to_owned() };
+        let arg = |name: &str| {
+            let place = word.args.iter().position(|(known, _)| *known == name)?;
+            Some((word.args[place].1, *fact.args.get(place)?))
+        };
+        let labels = self.layout.labels.iter();
+        let Some(label) =
+            labels.into_iter().find(|label| label.message == word.name && label.lacks(word.args).is_none())
+        else {
+            let mut values = word.args.iter().zip(fact.args).filter(|((_, kind), _)| *kind == ArgKind::Value);
+            let value = values.next().filter(|(_, value)| *value != u32::MAX);
+            let value = value.map(|(_, value)| format!(" {}", crate::model::Value(value)));
+            return format!("{}{}", word.label.get(self.lang), value.unwrap_or_default());
+        };
+        self.filled(label.text, &|name| match label.log.filter(|_| name == "log") {
+            Some((index, offset, count)) => {
+                let [index, count] = [index, count].map(|name| arg(name).map_or(0, |(_, word)| word));
+                self.entries(from, fact.args[0], index + offset, count)
+            }
+            None => arg(name).map(|(kind, word)| self.arg(Arg::Packed(kind, word))).unwrap_or_default(),
+        })
+    }
+
+    /// Entries that a node sent in an epoch: by their values if its log still tells them, and else by their indices.
+    fn entries(&self, from: NodeId, epoch: u32, first: u32, count: u32) -> String {
+        let seen = self.run.inspect(from);
+        let entry = |index: u32| {
+            let entry =
+                seen.held(Index(index)).filter(|entry| seen.epoch == epoch || entry.term == Term(epoch));
+            entry.map_or_else(|| format!("#{index}"), |entry| self.entry(entry.command.op))
+        };
+        match count {
+            0 | 1 => entry(first),
+            2 => format!("{}, {}", entry(first), entry(first + 1)),
+            _ => format!("{} … {}", entry(first), entry(first + count - 1)),
+        }
+    }
+
+    /// An entry of a log, in a few letters.
+    pub(crate) fn entry(&self, op: Op) -> String {
+        let lang = self.lang;
+        if let Some(value) = op.value() {
+            value.to_string()
+        } else if let Op::End { tx, commit, .. } = op {
+            let tx = tx.round();
+            if commit { said!(lang, "commit T{tx}", tx) } else { said!(lang, "abort T{tx}", tx) }
+        } else if let Op::Read { .. } | Op::ReadAt { .. } = op {
+            said!(lang, "read")
+        } else {
+            op.to_string().split(' ').next().unwrap_or_default().to_owned()
+        }
+    }
+
+    /// A client's request: `write a`.
+    pub(crate) fn request(&self, op: Op) -> String {
+        let lang = self.lang;
+        if let Op::Write { value, .. } = op {
+            said!(lang, "write {value}", value)
+        } else if let Op::Read { key } = op {
+            said!(lang, "read {key}", key)
+        } else {
+            self.names.apply(&op.to_string())
+        }
+    }
+
+    /// The answer to a client: `done`.
+    pub(crate) fn answer(&self, outcome: Outcome) -> String {
+        self.names.apply(&super::super::answer(outcome, self.lang))
+    }
+
+    /// The name of one of `clients`.
+    pub(crate) fn client(&self, client: u16, clients: usize) -> String {
+        if clients > 1 { said!(self.lang, "client {n}", n = client + 1) } else { said!(self.lang, "client") }
+    }
+
+    /// The name of a phase within a sentence.
+    pub(crate) fn phase(&self, phase: usize) -> String {
+        self.spec.phases.get(phase).map(|word| names::within(word.name.get(self.lang))).unwrap_or_default()
+    }
+}
