@@ -45,7 +45,7 @@ pub(crate) enum Tab {
     Faults,
     /// The trace, one line per event.
     Trace,
-    /// The rules that fired last; a separate tab only on a phone.
+    /// The causes of the last step; a separate tab only on a phone.
     Why,
 }
 

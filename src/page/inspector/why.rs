@@ -1,22 +1,22 @@
-//! The rules that fired last, with their sections in the paper.
+//! The last step of the run and the chain of its causes, with their sections in the paper.
 
 use super::hue_class;
 use crate::host::PanelProps;
 use crate::words::{self, say};
-use quorate::model::{Lang, Notice, Time};
+use quorate::model::{Lang, Time};
 use quorate::session::{Action, Session};
-use quorate::sim::Kind;
+use quorate::tell::{Cause, causes};
+use quorate::view::of_record;
 use yew::prelude::*;
 
-/// The most rules that are shown.
+/// The most steps that are shown.
 const SHOWN: usize = 6;
-/// The most records that are searched for them.
-const LOOKED_AT: usize = 4_000;
 
 struct Reason {
     record: usize,
     sentence: String,
-    cite: &'static str,
+    /// The input of the step, and its section in the paper.
+    notes: String,
     at: Time,
     hue: String,
 }
@@ -25,8 +25,12 @@ struct Reason {
 pub(crate) fn Why(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
     let lang = *lang;
-    let reasons = host.read(|session| reasons(session, lang));
-    let reason = |(place, reason): (usize, &Reason)| {
+    let (reasons, earlier) = host.read(|session| {
+        let chain = causes(session.run(), session.frame().event);
+        let shown = chain.iter().take(SHOWN).filter_map(|cause| reason(session, *cause, lang));
+        (shown.collect::<Vec<_>>(), chain.len().saturating_sub(SHOWN))
+    });
+    let item = |(place, reason): (usize, &Reason)| {
         let record = reason.record;
         let go = {
             let host = host.clone();
@@ -36,10 +40,13 @@ pub(crate) fn Why(props: &PanelProps) -> Html {
         let class = classes!("why", if place == 0 { reason.hue.clone() } else { "old".to_owned() });
         html! {
             <li key={record} {class}>
-                <p>{ reason.sentence.clone() }</p>
+                <p>
+                    if place > 0 { <b class="because">{ words::WHY_BECAUSE.get(lang) }{ " " }</b> }
+                    { reason.sentence.clone() }
+                </p>
                 <small>
                     <button class="plain at" type="button" title={say(words::GO_THERE, lang, &[("at", &at)])} onclick={go}>{ at.clone() }</button>
-                    if !reason.cite.is_empty() { { " · " }{ reason.cite } }
+                    { reason.notes.clone() }
                 </small>
             </li>
         }
@@ -50,33 +57,24 @@ pub(crate) fn Why(props: &PanelProps) -> Html {
             if reasons.is_empty() {
                 <p class="hint">{ words::WHY_NONE.get(lang) }</p>
             } else {
-                <ol class="whys">{ for reasons.iter().enumerate().map(reason) }</ol>
+                <ol class="whys">{ for reasons.iter().enumerate().map(item) }</ol>
             }
+            <p class="hint" hidden={earlier == 0}>{ say(words::WHY_MORE, lang, &[("n", &earlier.to_string())]) }</p>
         </section>
     }
 }
 
-fn reasons(session: &Session, lang: Lang) -> Vec<Reason> {
-    let (run, frame) = (session.run(), session.frame());
-    let (trace, spec) = (run.trace(), run.spec());
-    let end = trace.records_until(frame.event);
-    let records = trace.records().get(..end).unwrap_or_default();
-    let latest = records.iter().enumerate().rev().take(LOOKED_AT);
-    let of_note = latest
-        .filter(|(_, record)| record.kind == Kind::Because && trace.notice(record, spec) > Notice::Routine);
-    of_note
-        .take(SHOWN)
-        .filter_map(|(place, record)| {
-            let rule = record.rule()?;
-            let word = spec.rules.get(usize::from(rule.code))?;
-            let epoch = frame.nodes.get(record.node.index()).map_or(0, |node| node.epoch);
-            Some(Reason {
-                record: place,
-                sentence: word.sentence(record.node, &rule, lang),
-                cite: word.cite,
-                at: record.at(),
-                hue: hue_class(spec.epoch.kind, epoch),
-            })
-        })
-        .collect()
+fn reason(session: &Session, cause: Cause, lang: Lang) -> Option<Reason> {
+    let run = session.run();
+    let record = run.trace().records().get(cause.record)?;
+    let caption = of_record(record, run, lang);
+    let notes = cause.input(run, lang).into_iter().chain([caption.small]).filter(|note| !note.is_empty());
+    let epoch = session.frame().nodes.get(record.node.index()).map_or(0, |node| node.epoch);
+    Some(Reason {
+        record: cause.record,
+        sentence: caption.text,
+        notes: notes.flat_map(|note| [" · ".to_owned(), note]).collect(),
+        at: record.at(),
+        hue: hue_class(run.spec().epoch.kind, epoch),
+    })
 }

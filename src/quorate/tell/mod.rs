@@ -7,11 +7,13 @@
 
 crate::model::translations!(crate::tell);
 
+mod causes;
 mod pace;
 mod plain;
 mod why;
 mod won;
 
+pub use causes::{Cause, causes};
 pub use pace::{Reader, approach, hurry, reading_ms};
 pub use why::{Topic, Why};
 pub use won::{here, replayed_max, won};
