@@ -268,8 +268,8 @@ pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
         }
         Detail::Crash { .. } => said!(lang, "{me} crashes: it forgets what it had not written to disk.", me),
         Detail::Boot => said!(lang, "{me} starts again, with what is on its disk.", me),
-        Detail::Pause => said!(lang, "{me} stands still: messages to it have to wait.", me),
-        Detail::Resume => said!(lang, "{me} goes on, as if no time had passed.", me),
+        Detail::Pause => said!(lang, "{me} pauses: messages to it have to wait.", me),
+        Detail::Resume => said!(lang, "{me} resumes, as if no time had passed.", me),
         Detail::Fault { which, opens } => {
             let Some(fault) = run.plan().faults.get(which) else { return Caption::default() };
             weather(&fault.kind, opens, run.rule().nodes(), lang)

@@ -77,14 +77,15 @@ fn text(arg: Arg, lang: Lang) -> String {
     out
 }
 
-/// A value and its version on one line: `a@3`.
+/// A value and its version on one line: `x = a (v3)`.
 pub(super) fn brief(cell: &Cell, lang: Lang) -> String {
     let mut out = text(cell.name, lang);
-    out.push(' ');
+    out.push_str(" = ");
     shown(&mut out, cell.value, lang);
     if let Some(version) = cell.version {
-        out.push('@');
+        out.push_str(" (v");
         shown(&mut out, version, lang);
+        out.push(')');
     }
     out
 }
@@ -221,6 +222,6 @@ mod tests {
             version: Some(Arg::Packed(ArgKind::Number, 7)),
             state: CellState::Settled,
         };
-        assert_eq!(brief(&cell, Lang::En), "x a@7");
+        assert_eq!(brief(&cell, Lang::En), "x = a (v7)");
     }
 }

@@ -424,9 +424,9 @@ mod tests {
             state: CellState::Settled,
         };
         let both = [cell("registers", "x", 1), cell("promised", "x", 2), cell("locks", "y", 3)];
-        assert_eq!(briefly(&both, Lang::En), "x a@1 · y a@3");
+        assert_eq!(briefly(&both, Lang::En), "x = a (v1) · y = a (v3)");
         let siblings = [cell("keys", "x", 1), cell("keys", "x", 2), cell("keys", "x", 3)];
-        assert_eq!(briefly(&siblings, Lang::En), "x a@1 · x a@2");
+        assert_eq!(briefly(&siblings, Lang::En), "x = a (v1) · x = a (v2)");
     }
 
     #[test]
