@@ -1,4 +1,4 @@
-//! Checks a history from a file, and shows the verdict and the operations as bars.
+//! Checks a history from a file or a sample, and shows the verdict and the operations as bars.
 
 use super::search::{
     Figure, SearchProps, bar, cancel_button, count, elapsed, figures, heard, subject, trouble,
@@ -9,8 +9,9 @@ use crate::host::searches::{Kind, Search, Stands, use_searches};
 use crate::words::{self, say, search as texts};
 use quorate::check::linear::Model;
 use quorate::history::{BYTES_MAX, Format};
-use quorate::model::Lang;
-use quorate::task::{Answer, Bar, CheckReport, Report};
+use quorate::model::{Lang, Text};
+use quorate::scenario::Words;
+use quorate::task::{Answer, Bar, CheckOrder, CheckReport, Order, Report};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
@@ -22,6 +23,12 @@ const ROW: u32 = 26;
 const BAR: u32 = 20;
 /// The width of a process's name at the left, in px.
 const NAME: u32 = 58;
+
+/// Two histories that differ only in the order in which the old and the new value are read.
+const SAMPLES: [(Text, &str); 2] = [
+    (texts::SAMPLE_GOOD, include_str!("samples/linearizable.jsonl")),
+    (texts::SAMPLE_BAD, include_str!("samples/stale-read.jsonl")),
+];
 
 #[component]
 pub(crate) fn Checkup(props: &SearchProps) -> Html {
@@ -49,7 +56,7 @@ pub(crate) fn Checkup(props: &SearchProps) -> Html {
         })
     };
     let options = |names: &mut dyn Iterator<Item = &'static str>| {
-        let auto = AttrValue::from(texts::AS_IT_LOOKS.get(lang));
+        let auto = AttrValue::from(texts::AUTO_DETECT.get(lang));
         std::iter::once(auto).chain(names.map(AttrValue::from)).collect::<Vec<_>>()
     };
     let formats = options(&mut Format::ALL.into_iter().map(Format::name));
@@ -58,21 +65,38 @@ pub(crate) fn Checkup(props: &SearchProps) -> Html {
         let state = state.clone();
         Callback::from(move |place| state.set(place))
     };
+    let sample = |(name, text): (Text, &'static str)| {
+        let (searches, unreadable) = (props.searches.clone(), unreadable.clone());
+        let onclick = Callback::from(move |_: MouseEvent| {
+            unreadable.set(false);
+            let order = Order::Check(CheckOrder { text: text.to_owned(), format: None, model: None });
+            searches.start(Kind::Check, order, Words::each(|lang| name.get(lang).to_owned()));
+        });
+        html! { <button key={name.en} class="btn small" type="button" {onclick}>{ name.get(lang) }</button> }
+    };
     html! {
         <div class="search-body">
             <p class="lead">{ texts::CHECKUP_LEAD.get(lang) }</p>
             <div class="search-form">
                 <div class="row wrap">
-                    <span class="row-label">{ texts::FORMAT.get(lang) }</span>
-                    <Picker label={texts::FORMAT.get(lang)} options={formats} chosen={*format} on_pick={pick(&format)} />
-                    <span class="row-label">{ texts::OBJECT.get(lang) }</span>
-                    <Picker label={texts::OBJECT.get(lang)} options={models} chosen={*model} on_pick={pick(&model)} />
+                    <span class="row">
+                        <span class="row-label">{ texts::FORMAT.get(lang) }</span>
+                        <Picker label={texts::FORMAT.get(lang)} options={formats} chosen={*format} on_pick={pick(&format)} />
+                    </span>
+                    <span class="row">
+                        <span class="row-label">{ texts::OBJECT.get(lang) }</span>
+                        <Picker label={texts::OBJECT.get(lang)} options={models} chosen={*model} on_pick={pick(&model)} />
+                    </span>
                     <label class="btn file primary">
                         { icon(Icon::Upload) }
                         <span>{ texts::OPEN_HISTORY.get(lang) }</span>
                         <input type="file" aria-label={texts::OPEN_HISTORY.get(lang)} onchange={open} />
                     </label>
                 </div>
+            </div>
+            <div class="samples">
+                <span class="hint">{ texts::SAMPLES.get(lang) }</span>
+                <div class="buttons">{ for SAMPLES.map(sample) }</div>
             </div>
             <div>{ unreadable.then(|| html! { <p class="trouble" role="alert">{ words::UNREADABLE.get(lang) }</p> }) }</div>
             <div>{ search.map(|search| state(props, &search)) }</div>

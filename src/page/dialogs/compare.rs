@@ -5,10 +5,10 @@ use crate::controls::Toggle;
 use crate::controls::icons::Icon;
 use crate::host::searches::{Kind, Search, Stands, use_searches};
 use crate::words::{self, compare as texts, say};
-use quorate::catalogue::{self, Entry, PROTOCOLS};
+use quorate::catalogue::{self, Entry, PROTOCOLS, Problem};
 use quorate::compare::Figures;
 use quorate::model::{Lang, PropertyWord, Text};
-use quorate::scenario::{Words, to_json};
+use quorate::scenario::{Scenario, Words, to_json};
 use quorate::session::{Action, Edit};
 use quorate::task::{CompareOrder, Order, Report};
 use yew::prelude::*;
@@ -17,7 +17,8 @@ use yew::prelude::*;
 pub(crate) fn Compare(props: &SearchProps) -> Html {
     use_searches(&props.searches);
     let lang = props.panel.lang;
-    let chosen = use_state(|| vec![true; PROTOCOLS.len()]);
+    let same = props.panel.host.read(|session| same_problem(session.scenario()));
+    let chosen = use_state(|| same.clone());
     let search = props.searches.look(Kind::Compare);
     let going = search.as_ref().is_some_and(|search| search.stands == Stands::Going);
     let start = {
@@ -46,9 +47,9 @@ pub(crate) fn Compare(props: &SearchProps) -> Html {
         };
         html! { <li key={entry.spec.id}><Toggle label={entry.spec.name.get(lang)} on={chosen[place]} {on_switch} /></li> }
     };
-    let every = |name: Text, on: bool| {
+    let preset = |name: Text, list: Vec<bool>| {
         let chosen = chosen.clone();
-        let click = Callback::from(move |_: MouseEvent| chosen.set(vec![on; PROTOCOLS.len()]));
+        let click = Callback::from(move |_: MouseEvent| chosen.set(list.clone()));
         html! { <button class="text-button" type="button" onclick={click}>{ name.get(lang) }</button> }
     };
     let title = props.panel.host.read(|session| crate::shell::header::title(session, lang));
@@ -56,7 +57,14 @@ pub(crate) fn Compare(props: &SearchProps) -> Html {
     html! {
         <div class="search-body">
             <p class="lead">{ say(texts::COMPARE_LEAD, lang, &[("title", &title)]) }{ " " }{ texts::COMPARE_HANDS.get(lang) }</p>
-            <div class="part-head"><h3>{ texts::COMPARE_WHICH.get(lang) }</h3><span>{ every(texts::COMPARE_ALL, true) }{ every(texts::COMPARE_NONE, false) }</span></div>
+            <div class="part-head">
+                <h3>{ texts::COMPARE_WHICH.get(lang) }</h3>
+                <span>
+                    { preset(texts::COMPARE_ALIKE, same) }
+                    { preset(texts::COMPARE_ALL, vec![true; PROTOCOLS.len()]) }
+                    { preset(texts::COMPARE_NONE, vec![false; PROTOCOLS.len()]) }
+                </span>
+            </div>
             <ul class="compare-pick">{ for PROTOCOLS.iter().enumerate().map(toggle) }</ul>
             <div class="search-line">
                 // The button stays the same element, so that it keeps the focus when its meaning changes.
@@ -65,6 +73,22 @@ pub(crate) fn Compare(props: &SearchProps) -> Html {
             <div>{ search.map(|search| state(props, &search)) }</div>
         </div>
     }
+}
+
+/// For each protocol, whether the scenario runs it or it solves the same problem: the first problem of the scenario's
+/// protocol that another one solves too.
+fn same_problem(scenario: &Scenario) -> Vec<bool> {
+    let is_shared = |problem: &&Problem| {
+        PROTOCOLS.iter().any(|other| other != scenario.entry && other.about.solves.contains(problem))
+    };
+    let problem = scenario.entry.about.solves.iter().find(is_shared);
+    let beside = scenario.beside.as_ref().map(|beside| beside.entry);
+    let is_same = |entry: &'static Entry| {
+        entry == scenario.entry
+            || Some(entry) == beside
+            || problem.is_some_and(|problem| entry.about.solves.contains(problem))
+    };
+    PROTOCOLS.iter().map(is_same).collect()
 }
 
 fn state(props: &SearchProps, search: &Search) -> Html {

@@ -7,7 +7,8 @@ use super::search::{
 };
 use crate::controls::Segments;
 use crate::controls::icons::{Icon, icon};
-use crate::host::searches::{Kind, Search, Stands, use_searches};
+use crate::host::Host;
+use crate::host::searches::{Kind, Search, Searches, Stands, use_searches};
 use crate::platform::dom;
 use crate::words::{self, say, search as texts};
 use quorate::model::{Lang, Span, Text, Time};
@@ -16,32 +17,26 @@ use quorate::scenario::{Words, from_json, to_json, to_json_pretty, to_link};
 use quorate::search::as_test;
 use quorate::session::Action;
 use quorate::task::{FindOrder, FindReport, Found, Order, Report, Size, Stage};
-use std::rc::Rc;
 use yew::prelude::*;
 
 /// The limits to choose from: the most schedules that are tried.
 const LIMITS: [u64; 3] = [2_000, 20_000, 100_000];
-/// A failure is opened this long before the violation.
+/// The limit that is chosen at first, by its index.
+const USUAL: usize = 1;
+/// *Open it* opens a failure this long before the violation.
 const BEFORE: Span = Span::ms(60);
 
 #[component]
 pub(crate) fn Find(props: &SearchProps) -> Html {
     use_searches(&props.searches);
     let lang = props.panel.lang;
-    let limit = use_state(|| 1usize);
+    let limit = use_state(|| USUAL);
     let search = props.searches.look(Kind::Find);
     let start = {
         let (searches, host, limit) = (props.searches.clone(), props.panel.host.clone(), *limit);
-        let last = search.as_ref().map(|search| Rc::clone(&search.order));
-        Callback::from(move |_: MouseEvent| {
-            let (document, subject) = host.read(|session| {
-                let title = |lang| crate::shell::header::title(session, lang);
-                (to_json(&session.focused().scenario().untold()), Words::each(title))
-            });
-            let (seed, schedules) = (following(last.as_deref(), &document), LIMITS[limit]);
-            searches.start(Kind::Find, Order::Find(FindOrder { document, seed, schedules }), subject);
-        })
+        Callback::from(move |_: MouseEvent| start(&host, &searches, LIMITS[limit]))
     };
+    use_opening(props, search.as_ref());
     let going = search.as_ref().is_some_and(|search| search.stands == Stands::Going);
     let options = LIMITS.map(|n| AttrValue::from(count(n))).to_vec();
     let pick = {
@@ -55,6 +50,7 @@ pub(crate) fn Find(props: &SearchProps) -> Html {
         <div class="search-body">
             <p class="lead">{ say(texts::FIND_LEAD, lang, &[("title", &around)]) }</p>
             <div>{ search.is_none().then(|| varied(props)) }</div>
+            <p class="hint" hidden={!(going && props.searches.opens_failure())}>{ texts::FIND_OPENS.get(lang) }</p>
             <div class="search-form">
                 <div class="row wrap">
                     <span class="row-label">{ texts::FIND_LIMIT.get(lang) }</span>
@@ -66,6 +62,44 @@ pub(crate) fn Find(props: &SearchProps) -> Html {
             <div>{ search.map(|search| state(props, &search)) }</div>
         </div>
     }
+}
+
+/// Starts a search around the open scenario.
+fn start(host: &Host, searches: &Searches, schedules: u64) {
+    let (document, subject) = host.read(|session| {
+        let title = |lang| crate::shell::header::title(session, lang);
+        (to_json(&session.focused().scenario().untold()), Words::each(title))
+    });
+    let last = searches.look(Kind::Find);
+    let seed = following(last.as_ref().map(|last| &*last.order), &document);
+    searches.start(Kind::Find, Order::Find(FindOrder { document, seed, schedules }), subject);
+}
+
+/// Starts a search whose failure opens by itself, if its dialog is still open by then.
+pub(crate) fn start_and_open(host: &Host, searches: &Searches) {
+    searches.set_opens_failure(true);
+    start(host, searches, LIMITS[USUAL]);
+}
+
+/// Opens the failure of a search from [`start_and_open`], paused at the violation. Once the dialog is closed nothing
+/// opens by itself, as that would interrupt other work.
+#[hook]
+fn use_opening(props: &SearchProps, search: Option<&Search>) {
+    let searches = props.searches.clone();
+    use_effect_with((), move |()| move || searches.set_opens_failure(false));
+    let done = search.filter(|search| search.stands == Stands::Done && props.searches.opens_failure());
+    let failure = done.and_then(found).map(|found| (found.document.clone(), Time(found.at_us)));
+    let host = props.panel.host.clone();
+    use_effect_with(failure, move |failure| {
+        if let Some((document, at)) = failure
+            && let Ok(scenario) = from_json(document)
+        {
+            host.act(Action::Open(Box::new(scenario), Some(*at)));
+            host.act(Action::Pause);
+            host.show_stage();
+            host.notify(texts::FIND_OPENED.get(host.lang()));
+        }
+    });
 }
 
 /// The seed of the next search. Another search around the same scenario tries other schedules.

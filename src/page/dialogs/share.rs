@@ -11,6 +11,7 @@ use crate::lesson::{Doubt, use_findings};
 use crate::platform::dom;
 use crate::platform::parts::{self, later};
 use crate::platform::sliced::in_slices;
+use crate::platform::storage;
 use crate::setup::Shown;
 use crate::shell::address;
 use crate::words::{self, say};
@@ -39,7 +40,7 @@ pub(crate) fn Share(props: &ShareProps) -> Html {
     let lang = props.panel.lang;
     let title = if props.embed { words::EMBED_TITLE } else { words::SHARE_TITLE };
     html! {
-        <Dialog title={title.get(lang)} {lang} on_close={props.on_close.clone()}>
+        <Dialog title={title.get(lang)} {lang} wide={props.embed} on_close={props.on_close.clone()}>
             <div>
                 if props.embed {
                     <EmbedBody ..props.clone() />
@@ -227,8 +228,11 @@ fn EmbedBody(props: &ShareProps) -> Html {
         "<script src=\"{home}/embed.js\" async></script>\n\
          <quorate-run{given} open=\"{open}\" controls=\"{controlled}\">{inside}</quorate-run>"
     );
-    let address = format!("{base}?embed&controls={controlled}&lang={}{link}&open={open}", lang.code())
-        .replace('&', "&amp;");
+    let address = |more: &str| {
+        format!("{base}?embed&controls={controlled}&lang={}{more}{link}&open={open}", lang.code())
+    };
+    let preview = address(&format!("&theme={}", storage::theme_name(host.theme())));
+    let address = address("").replace('&', "&amp;");
     let frame = format!(
         "<iframe src=\"{address}\" title=\"Quorate\" width=\"100%\" height=\"{height}\" loading=\"lazy\"></iframe>"
     );
@@ -239,18 +243,24 @@ fn EmbedBody(props: &ShareProps) -> Html {
     let options =
         |texts: &[Text]| texts.iter().map(|text| AttrValue::from(text.get(lang))).collect::<Vec<_>>();
     html! {
-        <div class="share">
-            <p class="lead">{ words::EMBED_LEAD.get(lang) }</p>
-            <div class="row wrap">
-                <span class="row-label">{ words::VIEW.get(lang) }</span>
-                <Segments label={words::VIEW.get(lang)} options={options(&VIEWS.map(|(_, text, _)| text))} chosen={Some(*view)} on_pick={set(&view)} />
+        <div class="share embedding">
+            <div>
+                <p class="lead">{ words::EMBED_LEAD.get(lang) }</p>
+                <div class="row wrap">
+                    <span class="row-label">{ words::VIEW.get(lang) }</span>
+                    <Segments label={words::VIEW.get(lang)} options={options(&VIEWS.map(|(_, text, _)| text))} chosen={Some(*view)} on_pick={set(&view)} />
+                </div>
+                <div class="row wrap">
+                    <span class="row-label">{ words::CONTROLS.get(lang) }</span>
+                    <Segments label={words::CONTROLS.get(lang)} options={options(&[words::CONTROLS_FULL, words::CONTROLS_PLAY, words::CONTROLS_NONE])} chosen={Some(*controls)} on_pick={set(&controls)} />
+                </div>
+                <CopyBox label={words::ELEMENT} text={element} {lang} lines=4 />
+                <CopyBox label={words::IFRAME} text={frame} {lang} lines=4 />
             </div>
-            <div class="row wrap">
-                <span class="row-label">{ words::CONTROLS.get(lang) }</span>
-                <Segments label={words::CONTROLS.get(lang)} options={options(&[words::CONTROLS_FULL, words::CONTROLS_PLAY, words::CONTROLS_NONE])} chosen={Some(*controls)} on_pick={set(&controls)} />
+            <div class="preview">
+                // A new frame for each address, as navigating a frame would add to the history of the page.
+                <iframe key={preview.clone()} src={preview.clone()} title={words::PREVIEW.get(lang)} height={height.to_string()} />
             </div>
-            <CopyBox label={words::ELEMENT} text={element} {lang} lines=4 />
-            <CopyBox label={words::IFRAME} text={frame} {lang} lines=4 />
         </div>
     }
 }

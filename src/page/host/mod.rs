@@ -41,6 +41,8 @@ pub(crate) enum Wish {
     Reveal(super::inspector::Tab),
     /// Show the dialog of a search.
     Search(crate::host::searches::Kind),
+    /// Search for a failure, and open it when it is found.
+    Failure,
     /// Show the stage of the workbench, with nothing over it.
     Stage,
     /// Show the catalogue of protocols.
@@ -297,6 +299,11 @@ impl Host {
     /// Shows the dialog of a search.
     pub(crate) fn search(&self, kind: crate::host::searches::Kind) {
         self.inner.wish.emit(Wish::Search(kind));
+    }
+
+    /// Searches for a failure, and opens it when it is found.
+    pub(crate) fn show_failure(&self) {
+        self.inner.wish.emit(Wish::Failure);
     }
 
     /// Shows the stage of the workbench, with nothing over it.

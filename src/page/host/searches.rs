@@ -67,6 +67,8 @@ pub(crate) struct Searches(Rc<Inner>);
 #[derive(Default)]
 struct Inner {
     slots: [Slot; 5],
+    /// Whether the failure that is being searched for opens by itself.
+    opens_failure: Cell<bool>,
     watchers: RefCell<Vec<(u32, Callback<()>)>>,
     next: Cell<u32>,
 }
@@ -161,6 +163,15 @@ impl Searches {
     fn tell(&self) {
         let watchers: Vec<_> = self.0.watchers.borrow().iter().map(|(_, watcher)| watcher.clone()).collect();
         watchers.iter().for_each(|watcher| watcher.emit(()));
+    }
+
+    /// Whether the failure that is being searched for opens by itself.
+    pub(crate) fn opens_failure(&self) -> bool {
+        self.0.opens_failure.get()
+    }
+
+    pub(crate) fn set_opens_failure(&self, opens: bool) {
+        self.0.opens_failure.set(opens);
     }
 
     /// The latest state of a search.

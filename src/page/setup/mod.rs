@@ -92,11 +92,11 @@ pub(crate) fn Setup(props: &PanelProps) -> Html {
     html! {
         <div class="setup">
             { place(&[], html! { <protocol::Protocol ..part.clone() /> }) }
+            { place(&["flaws"], html! { <settings::Flaws ..part.clone() /> }) }
             { place(&["weights", "thresholds", "quorums"], html! { <weights::Weights ..PartProps { trouble, ..part.clone() } /> }) }
             { place(&[], html! { <changes::Changes ..part.clone() /> }) }
             { place(&["network", "disk", "clocks"], html! { <network::Network ..part.clone() /> }) }
             { place(&["settings"], html! { <><settings::Timing ..part.clone() /><settings::Switches ..part.clone() /></> }) }
-            { place(&["flaws"], html! { <settings::Flaws ..part.clone() /> }) }
             { place(&["clients"], html! { <clients::Clients ..part.clone() /> }) }
             { place(&["seed", "duration", "timers"], html! { <run::Run ..part /> }) }
         </div>

@@ -2,7 +2,6 @@
 
 use super::PartProps;
 use crate::controls::{NumberBox, Picker, Segments};
-use crate::host::searches::Kind;
 use crate::words::{self, compare as texts, say};
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::NODES_MAX;
@@ -85,10 +84,6 @@ pub(super) fn Protocol(props: &PartProps) -> Html {
             host.act(Action::Edit(Edit::Beside(entry), None));
         })
     };
-    let many = {
-        let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.search(Kind::Compare))
-    };
     let title = match (beside, looked_at) {
         (None, _) => words::PROTOCOL.get(lang).to_owned(),
         (Some(_), _) => format!("{}: {}", words::PROTOCOL.get(lang), spec.name.get(lang)),
@@ -110,7 +105,6 @@ pub(super) fn Protocol(props: &PartProps) -> Html {
             <div class="row beside-row" title={texts::BESIDE_HELP.get(lang)}>
                 <span class="row-label">{ texts::BESIDE.get(lang) }</span>
                 <Picker label={texts::BESIDE.get(lang)} options={others} chosen={other} on_pick={pick_other} />
-                <button class="text-button" type="button" onclick={many}>{ texts::BESIDE_MANY.get(lang) }</button>
             </div>
             <details class="sources">
                 <summary>{ say(words::ABOUT, lang, &[("protocol", spec.name.get(lang))]) }</summary>

@@ -5,6 +5,7 @@ use super::{PartProps, Trouble};
 use crate::controls::icons::{Icon, icon};
 use crate::controls::terms::explained;
 use crate::controls::{Scale, Slider};
+use crate::host::Host;
 use crate::words::{self, added, braced, listed, say};
 use quorate::model::{Lang, NodeSet, Spec};
 use quorate::quorum::{self, MustMeet, Rule};
@@ -21,7 +22,7 @@ pub(super) fn Verdict(props: &PartProps) -> Html {
     let (groups, trouble) = (rules.len() > 1, props.trouble);
     let each = rules.into_iter().enumerate().map(|(place, rule)| {
         let group = groups.then(|| rule.voters());
-        html! { <RuleVerdict key={place} {rule} {group} spec={ByName(spec)} {trouble} {lang} /> }
+        html! { <RuleVerdict key={place} host={props.host.clone()} {rule} {group} spec={ByName(spec)} {trouble} {lang} /> }
     });
     let change = scenario.changes.iter().map(|change| change.at).min();
     let change = change.map(|at| {
@@ -42,6 +43,7 @@ impl PartialEq for ByName {
 
 #[derive(Clone, PartialEq, Properties)]
 struct RuleProps {
+    host: Host,
     rule: Rule,
     /// The group to which the rule belongs; `None`: all nodes.
     group: Option<NodeSet>,
@@ -52,7 +54,7 @@ struct RuleProps {
 
 #[component]
 fn RuleVerdict(props: &RuleProps) -> Html {
-    let RuleProps { rule, group, spec: ByName(spec), trouble, lang } = props;
+    let RuleProps { host, rule, group, spec: ByName(spec), trouble, lang } = props;
     let (lang, among) = (*lang, group.unwrap_or(NodeSet::full(rule.nodes())));
     let up = use_state(|| 5u64);
     let pairs: Vec<_> = spec.must_meet.iter().map(|pair| (pair.a, pair.b)).collect();
@@ -119,6 +121,10 @@ fn RuleVerdict(props: &RuleProps) -> Html {
         <li key={head.0.clone()} class={fine(head).then_some("fine")}>{ explained(&head.0, lang) }<small>{ head.1.clone() }</small></li>
     });
     let notes = notes.iter().map(|note| html! { <li key={note.clone()}>{ note }</li> });
+    let show = {
+        let host = host.clone();
+        Callback::from(move |_: MouseEvent| host.show_failure())
+    };
     html! {
         <div class="verdict-block">
             if let Some(group) = group {
@@ -127,6 +133,9 @@ fn RuleVerdict(props: &RuleProps) -> Html {
             <div class={classes!("verdict", class)} role="status">
                 { icon(mark) }
                 <div>
+                    <button class="btn small show-me" type="button" hidden={safe} title={words::SHOW_ME_HELP.get(lang)} onclick={show}>
+                        { icon(Icon::Search) }{ words::SHOW_ME.get(lang) }
+                    </button>
                     <ul class="verdict-heads">{ for heads }</ul>
                     <ul class="verdict-notes">{ for notes }</ul>
                 </div>

@@ -1,4 +1,4 @@
-//! The header of the page: title, status of the properties, and commands that do not concern the run.
+//! The header of the workbench: title and status of the properties, and below them a bar with the tools.
 
 use super::app::Shown;
 use crate::controls::book;
@@ -9,7 +9,7 @@ use crate::host::searches::{Kind, Searches};
 use crate::host::{Host, Theme};
 use crate::inspector::ChecksPill;
 use crate::platform::dom;
-use crate::words::{self, compare, say, search as texts};
+use crate::words::{self, compare, say};
 use quorate::model::{Lang, Text};
 use quorate::session::{Action, Session, Side};
 use yew::prelude::*;
@@ -76,8 +76,14 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
         html! { <button class="btn icon-only" type="button" disabled={!enabled} aria-label={name} title={name} onclick={click}>{ icon(which) }</button> }
     };
     let see = |mode: Mode| {
-        let on_mode = props.on_mode.clone();
-        Callback::from(move |_: MouseEvent| on_mode.emit(mode))
+        let onclick = props.on_mode.reform(move |_: MouseEvent| mode);
+        html! { <button class="btn" type="button" {onclick}>{ mode.text().get(lang) }</button> }
+    };
+    let tool = |class: &'static str, name: Text, which: Shown| {
+        html! { <button key={name.en} class={classes!("btn", class)} type="button" onclick={show(which)}>{ name.get(lang) }</button> }
+    };
+    let search = |kind: Kind| {
+        tool(if kind == Kind::Check { "" } else { "simulates" }, kind.name(), Shown::Search(kind))
     };
     let show_search = {
         let on_show = on_show.clone();
@@ -100,24 +106,31 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
             <span class="computing-slot" role="status">{ progress }</span>
             <span class="search-slot"><SearchChip {lang} searches={props.searches.clone()} on_show={show_search} /></span>
             <span class="checks-slot"><ChecksPill host={host.clone()} version={props.version} {lang} /></span>
-            <span class="header-tools">
-                { for [(Mode::Watch, Icon::Play), (Mode::Present, Icon::Stage)].map(|(mode, mark)| small(mark, mode.text(), see(mode), true)) }
-                { small(Icon::Undo, words::UNDO, act(Action::Undo), undo) }
-                { small(Icon::Redo, words::REDO, act(Action::Redo), redo) }
-                <button class="btn find-button" type="button" title={texts::FIND.get(lang)} onclick={show(Shown::Search(Kind::Find))}>
-                    { icon(Icon::Search) }<span class="find-text">{ texts::FIND.get(lang) }</span>
-                </button>
-                <button class="btn catalogue-button" type="button" onclick={show(Shown::Catalogue)}>{ compare::CATALOGUE.get(lang) }</button>
-                <button class="btn" type="button" onclick={show(Shown::Gallery)}>{ words::SCENARIOS.get(lang) }</button>
-                { book::link("btn book-button", lang) }
-                if dom::has_address() {
-                    <button class="btn embed-button" type="button" onclick={show(Shown::Embed)}>{ words::EMBED.get(lang) }</button>
-                }
+            <span class="header-modes">
+                { see(Mode::Watch) }
+                { see(Mode::Present) }
                 <button class="btn primary" type="button" onclick={show(Shown::Share)}>{ words::SHARE.get(lang) }</button>
-                <LangButton host={host.clone()} {lang} on_lang={props.on_lang.clone()} />
-                { small(theme_icon, theme_name, theme_click(props), true) }
-                { small(Icon::Help, words::KEYS_HELP, show(Shown::Keys), true) }
             </span>
+            <div class="header-tools" role="group" aria-label={words::TOOLS.get(lang)}>
+                <span>
+                    { tool("", words::SCENARIOS, Shown::Gallery) }
+                    { tool("catalogue-button", compare::CATALOGUE, Shown::Catalogue) }
+                </span>
+                <span>{ for Kind::ALL.map(search) }</span>
+                <span>
+                    if dom::has_address() {
+                        { tool("simulates embed-button", words::EMBED, Shown::Embed) }
+                    }
+                    { book::link("btn book-button", lang) }
+                </span>
+                <span>
+                    { small(Icon::Undo, words::UNDO, act(Action::Undo), undo) }
+                    { small(Icon::Redo, words::REDO, act(Action::Redo), redo) }
+                    <LangButton host={host.clone()} {lang} on_lang={props.on_lang.clone()} />
+                    { small(theme_icon, theme_name, theme_click(props), true) }
+                    { small(Icon::Help, words::KEYS_HELP, show(Shown::Keys), true) }
+                </span>
+            </div>
             <span class="header-more">{ small(Icon::More, words::MORE, show(Shown::Menu), true) }</span>
         </header>
     }

@@ -40,6 +40,7 @@ super::words! {
     UNDO: "Undo";
     REDO: "Redo";
     MORE: "More";
+    TOOLS: "Tools";
     KEYS_HELP: "Keyboard shortcuts";
     COMPUTING: "Computing… {n} %";
     CUT_SHORT: "Too large: this run stops at {at}.";
@@ -90,6 +91,7 @@ super::words! {
     IFRAME: "Where no scripts are allowed";
     EMBED_TITLE: "Embed";
     EMBED_LEAD: "Show this run in a page of your own, in its colours. Nothing is fetched until a reader wants to see it.";
+    PREVIEW: "Preview";
     EMBED_ODD: "`{name}` should be one of {values}, not “{asked}”.";
     EMBED_AFTER_HASH: "The scenario belongs behind the `#` of the address, not behind its `?`.";
     EMBED_RESTART: "Start again";

@@ -13,6 +13,7 @@ words! {
     COMPARED: "Compared";
     COMPARE_ENDED: "Stopped before all were done";
     COMPARE_WHICH: "Protocols to compare";
+    COMPARE_ALIKE: "Same problem";
     COMPARE_ALL: "All";
     COMPARE_NONE: "None";
     SIDE_BY_SIDE_NAME: "{protocol} side by side with what is open";
@@ -40,7 +41,7 @@ words! {
     CUT_SHORT_ROW: "stopped early: too large";
     NOTHING_BROKE: "nothing";
 
-    BESIDE: "Beside it";
+    BESIDE: "Side by side";
     BESIDE_NONE: "none";
     BESIDE_FORK: "itself, as a fork";
     FORK: "Fork";
@@ -50,9 +51,8 @@ words! {
     FORK_LOST: "Writes that only {name} loses: {values}.";
     FORK_SAME: "Both runs are the same. Change a weight, a fault or a time-out of the one that is underlined; network, clients and length are those of both.";
     BESIDE_HELP: "A second protocol under the same conditions, on the same clock";
-    BESIDE_CLOSE: "Close {protocol} beside it";
+    BESIDE_CLOSE: "Close the run of {protocol}";
     BESIDE_LOOK: "Look at {protocol} more closely";
-    BESIDE_MANY: "Compare several…";
     BESIDE_STAGE: "Stage of {protocol}";
     STRIP: "Requests, on one clock";
     STRIP_PER: "per {length}";
@@ -64,7 +64,7 @@ words! {
     CATALOGUE_TITLE: "All protocols";
     CATALOGUE_LEAD: "What each protocol is for, what it costs, and what people often get wrong about it.";
     CATALOGUE_MATRIX: "What solves what";
-    CATALOGUE_COMPARE: "Compare them in this scenario";
+    CATALOGUE_COMPARE: "Compare protocols in this scenario";
     ABOUT_PROBLEM: "Problem";
     ABOUT_GUARANTEES: "Guarantees";
     ABOUT_COST: "Cost";

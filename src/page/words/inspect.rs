@@ -43,6 +43,8 @@ super::words! {
     LEVELS_NAME: "Each node's value over time, between {least} and {most}";
 
     WHY_TITLE: "Why this just happened";
+    WHY_BECAUSE: "because";
+    WHY_MORE: "Earlier causes: {n}";
     WHY_NONE: "Nothing has happened yet. Press play, or step with →.";
     WHY_WAITS: "The reason follows when the run is computed.";
     GO_THERE: "Go to {at}";
@@ -63,25 +65,25 @@ super::words! {
     PAUSE: "Pause";
     RESUME: "Resume";
     CRASH_UNSENT: "Crash, losing what it just sent";
-    PUT_OFF: "Put off: {timer}";
+    PUT_OFF: "Postpone {timer}";
     ASK: "Ask this node";
     ASK_KEY: "Key";
     ASK_VALUE: "Value";
     NEW_VALUE: "a new value";
     READ: "Read";
     WRITE: "Write";
-    TIME_OUT: "Time out: {timer}";
+    TIME_OUT: "Trigger {timer}";
     DURABLE: "on disk";
     DURABLE_HELP: "Survives a crash";
     WEIGHT: "weight {n}";
-    FIRES_AT: "{timer} runs out at {at}";
+    FIRES_AT: "{timer} expires at {at}";
     LOG_LINE: "log to {last}, committed to {commit}";
     CUT_OFF_FROM: "cut off from {nodes}";
     STATE: "State";
     ACTIONS: "By hand, now";
 
-    IN_FLIGHT: "{n} under way";
-    NO_MESSAGES: "Nothing is under way at this moment.";
+    IN_FLIGHT: "{n} in flight";
+    NO_MESSAGES: "No message is in flight at this moment.";
     MESSAGE_NAME: "{name} {from} to {to}, {epoch}, {percent} % of the way";
     MESSAGE_LOST: "will be lost";
     FOLD_ROUTINE: "Hide heartbeats";
@@ -114,10 +116,10 @@ super::words! {
     NO_OPERATIONS: "No client has asked for anything yet.";
     OPERATIONS_HEAD: "{n} asked, {m} answered";
     OP_REQUEST: "Request";
-    OP_WHAT: "Asked";
+    OP_WHAT: "Operation";
     OP_CALLED: "At";
     OP_ANSWER: "Answer";
-    OP_LATENCY: "Took";
+    OP_LATENCY: "Latency";
     WAITING: "waiting";
     TRIES: "{n} tries";
     MEDIAN_LATENCY: "median {time}";
@@ -176,7 +178,7 @@ super::words! {
     JUMPS_BY: "jumps by";
     CLOCKS_OF: "Clocks of";
     CRASH_HELP: "Crash the selected node, or the leader, from the playhead on";
-    PAUSE_HELP: "Let the selected node, or the leader, stand still from the playhead on";
+    PAUSE_HELP: "Pause the selected node, or the leader, from the playhead on";
     PARTITION_HELP: "Cut a minority with the selected node, or the leader, off from the rest";
     CUT_HELP: "Lose everything that the selected node, or the leader, sends. It still hears the others";
     SLOW_HELP: "Slow down what the selected node, or the leader, sends";
@@ -200,13 +202,13 @@ super::words! {
     HAND_HOLD_UNTIL: "{message} is held from {at} until {until}";
     HAND_DELAY: "{message} takes {by} longer";
     HAND_DUPLICATE: "{message} arrives again {by} later";
-    HAND_TIMEOUT: "{timer} of {node} runs out at {at}";
-    HAND_PUT_OFF: "{timer} of {node} is put off by {by} at {at}";
+    HAND_TIMEOUT: "{timer} of {node} expires at {at}";
+    HAND_PUT_OFF: "{timer} of {node} is postponed by {by} at {at}";
     HIT_SENT: "sent at {at}";
     HIT_NOTHING: "no longer has an effect";
     HELD_SINCE: "held since";
     HOLD: "Hold";
-    LET_GO: "Let go";
+    LET_GO: "Release";
     HAND_PROPOSE: "{node} is asked for {op} at {at}";
 
     TRACE_TITLE: "Trace around this moment";

@@ -31,11 +31,13 @@ super::words! {
     FIND_KEEPS: "What stays: the protocol, weights, thresholds and settings. At the end, nodes that the failure does not need are removed.";
     FIND_NO_FLAW: "No flaw is switched on, so all that the protocol promises should hold, if the weights are safe. To see something caught, switch a flaw on in the setup, or change the weights.";
     FIND_FLAWS: "Flaws switched on: {names}.";
+    FIND_OPENS: "The failure opens as soon as it is found and shrunk, paused at the violation.";
+    FIND_OPENED: "This is the failure, paused at the violation. Undo brings your scenario back.";
     FIND_LIMIT: "Runs to try";
     FIND_START: "Start";
     FIND_AGAIN: "Search on";
     FIND_GOING: "Searching…";
-    FIND_SHRINKING: "Run {n} failed. Making it smaller…";
+    FIND_SHRINKING: "Run {n} failed. Shrinking it…";
     FIND_FOUND: "Found a failure. Runs tried: {n}.";
     FIND_FOUND_NAME: "The failure";
     FIND_NOTHING: "Nothing broke in {n} runs. That is no proof, only a measure of how hard it was tried.";
@@ -48,7 +50,7 @@ super::words! {
     SCHEDULE_NO: "run {n}";
     SIZE_BEFORE: "as found";
     SIZE_NOW: "by now";
-    SIZE_AFTER: "made small";
+    SIZE_AFTER: "shrunk";
     SIZE_EVENTS: "events to read";
     SIZE_NODES: "nodes";
     SIZE_FAULTS: "faults and actions by hand";
@@ -63,8 +65,11 @@ super::words! {
     CHECKUP_LEAD: "Calls and returns recorded in a test of a real system: is there one order of the operations that explains every answer? You can also drop the file anywhere on the page.";
     FORMAT: "Format";
     OBJECT: "Model";
-    AS_IT_LOOKS: "as it looks";
+    AUTO_DETECT: "auto-detect";
     OPEN_HISTORY: "Open a history…";
+    SAMPLES: "Or try a sample:";
+    SAMPLE_GOOD: "Reads during a write (linearizable)";
+    SAMPLE_BAD: "A stale read (not linearizable)";
     CHECKING: "Looking for an order…";
     NOT_LINEARIZABLE: "Not linearizable";
     NOT_DECIDED: "Not decided";

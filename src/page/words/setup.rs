@@ -63,7 +63,7 @@ super::words! {
     CHANGE_N: "Change {n}";
     CHANGE_AT: "At (ms)";
     FIRE_TIMERS: "I fire every timer";
-    FIRE_TIMERS_HELP: "No timer runs out on its own, and clients ask only once. Select a node to fire its timers.";
+    FIRE_TIMERS_HELP: "No timer expires on its own, and clients ask only once. Select a node to fire its timers.";
     BY_HAND_NOW: "by hand";
     THROUGH_LOG: "through the log";
     REMOVE_CHANGE: "Remove";
@@ -76,6 +76,8 @@ super::words! {
     APART_SELF: "{one} and {other} are both quorums to {a} and share no node";
     APART_BOTH: "{one} is a quorum to {a}, {other} one to {b}, and they share no node";
     SO_WRONG: "So {why}.";
+    SHOW_ME: "Show me";
+    SHOW_ME_HELP: "Search for a run in which this breaks a property, and open it at the violation";
     RULE_ALONE: "This verdict is about the quorums only. In this run, “{name}” breaks at {at}.";
     RULE_ALONE_STUCK: "This verdict is about the quorums only. In this run, “{name}” gets stuck at {at}.";
     IMPOSSIBLE: "Nobody can {phase}: all nodes together have only {total} votes";
@@ -119,7 +121,7 @@ super::words! {
     DEVIATION: "Deviation";
     MEDIAN: "Median";
     SIGMA: "Spread σ";
-    LEAST: "Least";
+    LEAST: "Minimum";
     TAIL: "Tail α";
     MEASURED_N: "{n} measured values";
     MIXED_N: "drawn from one of {n} distributions each time";
@@ -144,11 +146,11 @@ super::words! {
     PACE: "Asks";
     CLOSED: "after an answer";
     OPEN: "at a rate";
-    WINDOW: "At once";
-    THINK: "Rest";
+    WINDOW: "Concurrency";
+    THINK: "Think time";
     EVERY: "Every";
     TARGET: "Asks first";
-    LOCAL: "Sits beside it";
+    LOCAL: "Co-located";
     LOCAL_HELP: "It shares that node’s links to the others: where they are slow or cut, so is the client.";
     ANY: "any";
     ASKS: "Works on";

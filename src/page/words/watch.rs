@@ -5,7 +5,7 @@ super::words! {
     MODE_WORKBENCH: "Workbench";
     MODE_PRESENT: "Present";
     IN_A_MINUTE: "{protocol} in a minute";
-    MORE_RUNS: "{n} protocols";
+    MORE_RUNS: "Scenarios";
     WATCH_START: "Watch · {n} s";
     WATCH_ON: "Go on";
     WATCH_NEXT: "Next";
@@ -60,7 +60,7 @@ super::words! {
     FIELD_CLOCKS: "the clocks";
     FIELD_LOGS: "the first logs";
     FIELD_QUORUMS: "the quorums";
-    FIELD_TIMERS: "whether timers run out on their own";
+    FIELD_TIMERS: "whether timers expire on their own";
     PRESENT_CODE: "QR code";
     PRESENT_LINK: "This run, on your own screen";
     PRESENT_LONG: "This run is too long for a code of this kind. Share its link instead.";

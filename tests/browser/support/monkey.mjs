@@ -64,7 +64,7 @@ const ERRANDS = {
   },
   "puts another protocol beside it": async (page, of) => {
     await page.keyboard.press("2");
-    await pick(page, /^(Beside it|并排)$/, of);
+    await pick(page, /^(Side by side|并排)$/, of);
   },
   "starts a search and leaves it": async (page) => {
     await press(page, /^(Find a failure|寻找故障)$/);

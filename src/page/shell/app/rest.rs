@@ -5,6 +5,7 @@
 use super::{App, Msg, Shown};
 use crate::controls::terms::Meaning;
 use crate::dialogs::catalogue::Catalogue;
+use crate::dialogs::find;
 use crate::dialogs::gallery::Gallery;
 use crate::dialogs::search::SearchDialog;
 use crate::dialogs::share::{Share, open_file};
@@ -136,7 +137,7 @@ fn needs_simulation(msg: &Msg) -> bool {
     if let Msg::Show(Some(Shown::Search(kind))) | Msg::Wish(Wish::Search(kind)) = msg {
         return *kind != Kind::Check;
     }
-    matches!(msg, Msg::Show(Some(Shown::Lesson | Shown::Embed)) | Msg::Wish(Wish::Lesson(_)))
+    matches!(msg, Msg::Show(Some(Shown::Lesson | Shown::Embed)) | Msg::Wish(Wish::Lesson(_) | Wish::Failure))
 }
 
 fn follow(app: &mut App, ctx: &Context<App>, has_acted: bool) {
@@ -257,6 +258,10 @@ fn on_wish(app: &mut App, wish: Wish) {
             app.led = step.map(|step| (step, app.host.gesture()));
         }
         Wish::Search(kind) => app.shown = Some(Shown::Search(kind)),
+        Wish::Failure => {
+            find::start_and_open(&app.host, &app.searches);
+            app.shown = Some(Shown::Search(Kind::Find));
+        }
         Wish::History(file) => {
             app.searches.check(&file, None, None);
             app.shown = Some(Shown::Search(Kind::Check));

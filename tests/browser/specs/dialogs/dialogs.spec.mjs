@@ -32,13 +32,13 @@ for (const mode of ["workbench", "watch", "present"]) {
 
 test("the focus returns to a side panel, which stays where it was scrolled to", { tag: "@full" }, async ({ page }) => {
   await open(page, LARGE);
-  const [compare, scroller] = [setup(page).getByRole("button", { name: "Compare several…" }), page.locator(".setup")];
-  await compare.focus();
+  const [majorities, scroller] = [setup(page).getByRole("button", { name: "Majorities" }), page.locator(".setup")];
+  await majorities.focus();
   await scroller.evaluate((element) => element.scrollTo(0, 400));
   await page.keyboard.press("?");
   await expect(page.locator("dialog:modal")).toBeVisible();
   await page.keyboard.press("Escape");
-  await expect(compare).toBeFocused();
+  await expect(majorities).toBeFocused();
   expect(await scroller.evaluate((element) => element.scrollTop)).toBe(400);
 });
 

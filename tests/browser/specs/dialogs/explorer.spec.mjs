@@ -7,8 +7,7 @@ const what = (page) => dialog(page).getByRole("combobox", { name: "What to explo
 const figure = (page, name) => dialog(page).locator(".figure").filter({ hasText: name }).locator("dd");
 
 async function explore(page, model) {
-  await page.getByRole("button", { name: "Find a failure" }).click();
-  await inDialog(page, "Explore every state").click();
+  await page.getByRole("button", { name: "Explore every state" }).click();
   if (model) await what(page).selectOption({ label: model });
 }
 

@@ -22,8 +22,7 @@ async function drop(page, name, text) {
 }
 
 async function choose(page, text) {
-  await page.getByRole("button", { name: "Find a failure" }).click();
-  await page.getByRole("dialog").getByRole("button", { name: "Check a history" }).click();
+  await page.getByRole("button", { name: "Check a history" }).click();
   const file = { name: "history.txt", mimeType: "text/plain", buffer: Buffer.from(text) };
   await dialog(page).getByLabel("Open a history…").setInputFiles(file);
 }
@@ -39,7 +38,7 @@ test("a history that is dropped on the page is judged", async ({ quorate: page }
   expect(await traceOf(page)).toBe(before);
 });
 
-test("each format is read as it looks", { tag: "@full" }, async ({ quorate: page }) => {
+test("each format is detected", { tag: "@full" }, async ({ quorate: page }) => {
   await choose(page, FINE);
   await expect(dialog(page)).toContainText("Linearizable");
   await expect(dialog(page)).toContainText("jsonl");

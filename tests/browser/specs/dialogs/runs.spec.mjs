@@ -6,8 +6,7 @@ import { open, traceAfter } from "../../support/steps.mjs";
 const dialog = (page) => page.getByRole("dialog");
 
 async function manyRuns(page) {
-  await page.getByRole("button", { name: "Find a failure" }).first().click();
-  await dialog(page).getByRole("button", { name: "Many runs" }).click();
+  await page.getByRole("banner").getByRole("button", { name: "Many runs" }).click();
 }
 
 test("a field is varied, the time is measured, and a result opens its run", async ({ page }) => {

@@ -5,7 +5,7 @@ import { faults, kept, open, setup, stage, timeOf, traceOf } from "../../support
 
 test("a fork is changed alone, says when it parts, goes into the link, and is thrown away", async ({ page, visitor }) => {
   await open(page, "./#scenario=raft/leader-crash&t=900");
-  await setup(page).getByRole("combobox", { name: "Beside it" }).selectOption("itself, as a fork");
+  await setup(page).getByRole("combobox", { name: "Side by side" }).selectOption("itself, as a fork");
   await expect(stage(page)).toContainText("Both runs are the same.");
   const crash = faults(page).first();
   for (let step = 0; step < 12; step += 1) await crash.press("ArrowRight");
@@ -29,6 +29,6 @@ test("a fork is changed alone, says when it parts, goes into the link, and is th
   await expect(other.getByRole("region", { name: "Stage of later" })).toBeVisible();
   expect(await traceOf(other)).toBe(trace);
 
-  await stage(page).getByRole("button", { name: "Close later beside it" }).click();
+  await stage(page).getByRole("button", { name: "Close the run of later" }).click();
   await expect(stage(page).getByRole("textbox")).toHaveCount(0);
 });

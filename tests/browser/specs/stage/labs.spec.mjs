@@ -2,7 +2,7 @@ import { check } from "../../support/axe.mjs";
 import { expect, test } from "../../support/page.mjs";
 import { kept, open, overflows, press, seek, setup, stage, timeOf, traceOf } from "../../support/steps.mjs";
 
-const beside = (page) => setup(page).getByRole("combobox", { name: /^(Beside it|并排)$/ });
+const beside = (page) => setup(page).getByRole("combobox", { name: /^(Side by side|并排)$/ });
 const labs = (page) => stage(page).getByRole("region", { name: /^(Stage of|.+的画面$)/ });
 const strips = (page) => page.getByRole("region", { name: /^(Requests, on one clock|同一时钟下的请求)$/ });
 const dialog = (page) => page.getByRole("dialog");
@@ -33,7 +33,7 @@ test("a second protocol stands beside the first, by one clock, and goes again", 
   await expect(labs(page)).toHaveCount(2);
   await labs(page).nth(1).getByRole("button", { name: "Paxos", exact: true }).click();
   await expect(page.locator("[data-trace]")).toHaveAttribute("data-trace", before);
-  await page.getByRole("button", { name: "Close Paxos beside it" }).click();
+  await page.getByRole("button", { name: "Close the run of Paxos" }).click();
   await expect(labs(page)).toHaveCount(0);
   await page.keyboard.press("Control+z");
   await expect(labs(page)).toHaveCount(2);
@@ -50,7 +50,7 @@ test("faults are those of both", { tag: "@full" }, async ({ page }) => {
 
 test("protocols are compared, and one of them opens beside what is open", { tag: ["@full", "@heavy"] }, async ({ page }) => {
   await open(page, "./#scenario=raft/partitioned-leader");
-  await setup(page).getByRole("button", { name: "Compare several…" }).click();
+  await page.getByRole("button", { name: "Compare protocols" }).click();
   await dialog(page).getByRole("button", { name: "None" }).click();
   for (const name of ["Raft", "Paxos"]) await dialog(page).getByRole("switch", { name, exact: true }).check();
   await dialog(page).getByRole("button", { name: "Compare", exact: true }).click();

@@ -61,7 +61,7 @@ test("a message that is held stays until it is let go", { tag: "@full" }, async 
   await expect(inspector(page).getByRole("listitem").filter({ hasText: "is held from 230" })).toContainText("sent at");
   await tab(page, "Messages").click();
   await inspector(page).getByRole("button", { name: /^\w+ S\d to S\d/ }).first().click();
-  await inspector(page).getByRole("button", { name: "Let go", exact: true }).click();
+  await inspector(page).getByRole("button", { name: "Release", exact: true }).click();
   await tab(page, "Faults").click();
   await expect(inspector(page).getByRole("listitem").filter({ hasText: /is held from 230.* until 230/ })).toHaveCount(1);
 });
@@ -74,7 +74,7 @@ test("an empty cluster is asked by hand, and every timer is fired by hand", { ta
   await page.getByRole("switch", { name: "I fire every timer" }).click();
   await node(page, "S1").click();
   await tab(page, "S1").click();
-  await inspector(page).getByRole("button", { name: /^Time out: election/ }).click();
+  await inspector(page).getByRole("button", { name: /^Trigger election/ }).click();
   await inspector(page).getByRole("combobox", { name: "Key" }).selectOption("y");
   await inspector(page).getByRole("button", { name: "Read", exact: true }).click();
   await tab(page, "Faults").click();
