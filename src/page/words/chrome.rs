@@ -26,7 +26,7 @@ super::words! {
     UNDECIDED: "{name}: not decided";
     BREAKS_LATER: "{name}: breaks at {at}";
     STUCK_LATER: "{name}: stuck at {at}";
-    AND_OTHERS: "{text}, and {n} more";
+    AND_OTHERS: "{text} (+{n})";
     SCENARIOS: "Scenarios";
     BOOK: "Book";
     BOOK_HELP: "The protocols explained, lessons for teachers, and the reference";

@@ -109,7 +109,7 @@ fn writer(trace: &Trace, records: &[Record], start: usize) -> Option<usize> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::{Planned as _, Scenario, from_json, gallery};
+    use crate::scenario::{Scenario, from_json, gallery};
     use crate::sim::Progress;
 
     fn whole(scenario: &Scenario) -> Box<dyn Cluster> {
@@ -132,7 +132,7 @@ mod tests {
 
     #[test]
     fn a_new_leader_is_traced_back_to_the_crash_of_the_old_one() {
-        let crash = r#""version": 1, "protocol": "raft", "weights": [3, 2, 1, 1, 1], "duration": 1500,
+        let crash = r#""version": 1, "protocol": "raft", "weights": [3, 2, 1, 1, 1], "seed": 269, "duration": 1500,
             "faults": [{"crash": "S1", "from": 1010}]"#;
         let chain = ["BecomeLeader", "GrantVote", "Campaign", "crash"];
         assert_eq!(last_election(&format!("{{{crash}}}")), chain);

@@ -97,12 +97,13 @@ test("the preview of an embed shows the run in the chosen view", { tag: "@full" 
   await expect(preview.locator(".view-lanes")).toHaveAttribute("data-trace", trace);
 });
 
-test("a new leader is explained by its causes, back to the crash", { tag: "@full" }, async ({ page }) => {
-  const crash = { version: 1, protocol: "raft", weights: [3, 2, 1, 1, 1], faults: [{ crash: "S1", from: 1010 }], clients: [], start: 1500 };
-  await open(page, `./${linkTo(crash)}`);
-  const chain = inspector(page).getByRole("region", { name: "Why this just happened" }).getByRole("listitem");
-  await expect(chain.last()).toContainText("because S1 crashes");
-  await expect(chain.filter({ hasText: "on RequestVote from" })).toHaveCount(1);
-  await chain.last().getByRole("button").click();
-  await expect.poll(() => timeOf(page)).toBe(1010);
-});
+for (const [disk, start] of [[0, 1261], [2, 1198]]) {
+  test(`a new leader is explained back to the crash, with disk writes of ${disk} ms`, { tag: "@full" }, async ({ page }) => {
+    const faults = [{ crash: "S1", from: 1010 }];
+    await open(page, `./${linkTo({ version: 1, protocol: "raft", weights: [3, 2, 1, 1, 1], seed: 269, disk, faults, start })}`);
+    const chain = inspector(page).getByRole("region", { name: "Why this just happened" }).getByRole("listitem");
+    await expect(chain).toHaveText([/^S3 leads term 2/, /^because S\d votes for S3.*on RequestVote from S3/, /^because S3 .*timer: /, /^because S1 crashes/]);
+    await chain.last().getByRole("button").click();
+    await expect.poll(() => timeOf(page)).toBe(1010);
+  });
+}
