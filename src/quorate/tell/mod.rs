@@ -7,12 +7,14 @@
 
 crate::model::translations!(crate::tell);
 
+mod causes;
 mod pace;
 mod plain;
 mod poster;
 mod why;
 mod won;
 
+pub use causes::{Cause, causes};
 pub use pace::{Reader, approach, hurry, reading_ms};
 pub use poster::poster;
 pub use why::{Topic, Why};
