@@ -35,6 +35,8 @@ pub struct Staging {
     pub view: View,
     /// Whether the step is the story's telling moment, which posters show.
     pub is_poster: bool,
+    /// For a goal: why it is reached.
+    pub why: Words,
 }
 
 impl Scenario {

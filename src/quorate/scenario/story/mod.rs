@@ -238,7 +238,7 @@ impl Beat {
     /// The beat as documents write it.
     #[must_use]
     pub fn to_json(&self, about: &Scenario) -> String {
-        BeatForm.write(&(self.clone(), View::Scene, false), about).compact()
+        BeatForm.write(&(self.clone(), View::Scene, false, Words::default()), about).compact()
     }
 }
 
@@ -250,9 +250,9 @@ const VIEWS: Choice<View, 3> = Choice(View::NAMED);
 /// Reads how the steps of the story at a place are shown. `run` has that story.
 pub(super) fn stagings(place: &Place<'_>, run: &Scenario) -> Result<Vec<Staging>, Refusal> {
     let mut stagings = Vec::new();
-    for (beat, view, is_poster) in BEATS.read(place, run)? {
-        if view != View::Scene || is_poster {
-            stagings.push(Staging { say: beat.say, view, is_poster });
+    for (beat, view, is_poster, why) in BEATS.read(place, run)? {
+        if view != View::Scene || is_poster || why != Words::default() {
+            stagings.push(Staging { say: beat.say, view, is_poster, why });
         }
     }
     Ok(stagings)
@@ -260,8 +260,8 @@ pub(super) fn stagings(place: &Place<'_>, run: &Scenario) -> Result<Vec<Staging>
 
 object! {
     /// A step of a story.
-    struct BeatForm: (Beat, View, bool) as "beat", |fields, run|
-    [(Beat { cue, say, more, show, heard, task }, view, poster)] => {
+    struct BeatForm: (Beat, View, bool, Words) as "beat", |fields, run|
+    [(Beat { cue, say, more, show, heard, task }, view, poster, why)] => {
         /// The claim whose event brings this step, counted from the step before.
         when: ClaimForm.optional(), in cue: [Some(Cue { when, before: false })],
             wrong if when.is_some_and(has_no_event) => an_event();
@@ -304,6 +304,8 @@ object! {
         /// solution leaves a field that is `null` as it is.
         solution: SolutionForm.optional(), in task: [Task::Reach(Goal { solution, .. })],
             absent if goal.is_none() => only_with("goal");
+        /// Why the goal is reached; shown once it is.
+        why: SAY.or(Words::default()), absent if goal.is_none() => only_with("goal");
 
         let cue = when.or(before).map(|when| Cue { when, before: before.is_some() });
         let task = match (answers, goal) {
@@ -343,7 +345,8 @@ forms! {
         write(story, run) => {
             let staged = |beat: &Beat| {
                 let staging = run.stagings.iter().find(|staging| staging.say == beat.say);
-                (beat.clone(), staging.map_or(View::Scene, |own| own.view), staging.is_some_and(|own| own.is_poster))
+                let Staging { view, is_poster, why, .. } = staging.cloned().unwrap_or_default();
+                (beat.clone(), view, is_poster, why)
             };
             BEATS.write(&story.iter().map(staged).collect(), run)
         };
