@@ -1,17 +1,14 @@
 //! Draws pictures on a canvas, in the colours of the page.
 
 use super::palette::Palette;
-use super::sprites::Sprites;
-use quorate::draw::{Colour, Label, Letters, Line, Pen};
+use quorate::draw::{Colour, Letters, Line, Pen};
 use std::f64::consts::{FRAC_PI_2, TAU};
 use web_sys::CanvasRenderingContext2d;
 
-/// The context of a canvas, with colours and labels.
+/// The context of a canvas, with its colours.
 pub(crate) struct Brush<'a> {
     pub(crate) canvas: &'a CanvasRenderingContext2d,
     pub(crate) palette: &'a Palette,
-    /// Labels that were drawn before; `None` if every label has to be drawn anew.
-    pub(crate) sprites: Option<&'a mut Sprites>,
 }
 
 impl Brush<'_> {
@@ -91,19 +88,5 @@ impl Pen for Brush<'_> {
 
     fn fade(&mut self, seen: f64) {
         self.canvas.set_global_alpha(seen);
-    }
-
-    fn label_size(&mut self, label: &Label) -> (f64, f64) {
-        match &mut self.sprites {
-            Some(sprites) => sprites.size(self.palette, label),
-            None => label.size(self),
-        }
-    }
-
-    fn label(&mut self, label: &Label, at: (f64, f64)) -> (f64, f64) {
-        match &mut self.sprites {
-            Some(sprites) => sprites.draw(self.canvas, self.palette, label, at),
-            None => label.draw(self, at),
-        }
     }
 }

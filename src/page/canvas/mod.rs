@@ -6,6 +6,5 @@ quorate::model::translations!(crate::canvas);
 pub(crate) mod brush;
 pub(crate) mod palette;
 pub(crate) mod shapes;
-pub(crate) mod sprites;
 pub(crate) mod surface;
 pub(crate) mod words;

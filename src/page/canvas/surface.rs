@@ -22,32 +22,13 @@ impl Surface {
     /// The canvas element of a node reference; `None` if it is not one.
     pub(crate) fn of(node: &NodeRef) -> Option<Self> {
         let canvas = node.cast::<HtmlCanvasElement>()?;
-        Self::on(canvas)
-    }
-
-    /// A canvas that is not part of the page.
-    pub(crate) fn hidden() -> Option<Self> {
-        let canvas = dom::document()?.create_element("canvas").ok()?;
-        Self::on(canvas.dyn_into().ok()?)
-    }
-
-    fn on(canvas: HtmlCanvasElement) -> Option<Self> {
         let pen = canvas.get_context("2d").ok()??.dyn_into().ok()?;
         Some(Self { canvas, pen, size: (0.0, 0.0, 0.0) })
-    }
-
-    pub(crate) fn canvas(&self) -> &HtmlCanvasElement {
-        &self.canvas
     }
 
     /// Whether this is the canvas of that element.
     pub(crate) fn is(&self, node: &NodeRef) -> bool {
         node.cast::<HtmlCanvasElement>().is_some_and(|canvas| canvas == self.canvas)
-    }
-
-    /// The number of device pixels per CSS pixel.
-    pub(crate) fn ratio(&self) -> f64 {
-        self.size.2
     }
 
     /// Sets the size in CSS pixels, and clears the canvas.
@@ -64,7 +45,7 @@ impl Surface {
 }
 
 /// The screen's number of device pixels per CSS pixel, at most [`RATIO_MAX`].
-pub(crate) fn ratio() -> f64 {
+fn ratio() -> f64 {
     dom::window().map_or(1.0, |window| window.device_pixel_ratio()).clamp(1.0, RATIO_MAX)
 }
 

@@ -1,7 +1,40 @@
 //! The picture's texts.
 
 crate::words::words! {
-    NODES: "Nodes; arrow keys go around the ring, + and − change votes";
+    NODES: "The picture; arrow keys move on, Enter opens a menu, + and − change votes";
+    HOW: "Swipe across the picture to partition it. Tap a node, a link, a message or a client.";
+    HOW_SHORT: "Swipe to partition";
+    HOW_QUORUMS: "Tap a node to take it down.";
+    HOW_SEQUENCE: "Tap an event to see what happened before it.";
+    VIEW: "View";
+    VIEW_SCENE: "Scene";
+    VIEW_SEQUENCE: "Sequence";
+    VIEW_QUORUMS: "Quorums";
+    CLOCKS: "Logical clocks";
+    CLOCKS_LAMPORT: "Lamport clocks";
+    CLOCKS_VECTOR: "Vector clocks";
+    NEEDS_FEWER: "{phase}: needs one vote fewer";
+    NEEDS_MORE: "{phase}: needs one vote more";
+    PAUSE_NODE: "Pause";
+    RESUME: "Resume";
+    ISOLATE: "Isolate";
+    REJOIN: "Reconnect";
+    CROSS: "Move to the other side";
+    FIRE: "Fire the {timer}";
+    WRITE: "Write";
+    READ: "Read";
+    THROUGH: "through {node}";
+    CLIENT_NAME: "Client";
+    WHY: "Why?";
+    MORE: "More";
+    LINK_TO: "Link to {node}";
+    LINKS: "Link to";
+    NAME: "Name";
+    CUT: "Cut";
+    SLOW: "Slow down";
+    MEND: "Mend";
+    ONE_WAY: "One way";
+    IS_PAUSED: "is paused";
     PLAY_FIRST: "Play";
     PLAY: "Play";
     PAUSE: "Pause";
@@ -29,21 +62,14 @@ crate::words::words! {
     FAULTS: "Faults; arrow keys move one, Shift and arrows resize, E switches, Delete removes";
     BROKEN_HERE: "is broken here";
     STUCK_HERE: "is stuck by now";
-    HEARTBEAT: "routine";
-    REFUSED: "refused";
-    LOST: "lost";
-    ON_ITS_WAY: "yes on its way";
     DROP: "Drop";
     DELIVER: "Deliver now";
     HOLD: "Hold";
     LET_GO: "Let go";
     DELAY: "Delay by {by}";
     DUPLICATE: "Duplicate";
-    STAND_STILL: "Pause";
     RESTART: "Restart";
-    GO_ON: "Let it go on";
     PROPOSE: "Propose a value";
-    TIME_OUT: "Time out:";
     VOTES: "Votes";
     CLOSE: "Close";
     SWITCH: "Switch it on or off";
@@ -53,5 +79,4 @@ crate::words::words! {
     LEADS: "leads";
     IS_CUT_OFF: "cut off";
     IS_DOWN: "is down";
-    IS_PAUSED: "stands still";
 }

@@ -22,7 +22,7 @@ pub(crate) fn LinkMatrix(props: &MatrixProps) -> Html {
     let place = |b: usize, a: usize| {
         let bit = link_bit(a, b);
         let on = links & bit != 0;
-        let (from, to) = (NodeId::at(a).to_string(), NodeId::at(b).to_string());
+        let (from, to) = (crate::words::name(NodeId::at(a)), crate::words::name(NodeId::at(b)));
         let name = say(words::LINK_BETWEEN, *lang, &[("a", &from), ("b", &to)]);
         let (on_draw, after) = (on_draw.clone(), links ^ bit);
         html! {
@@ -39,13 +39,14 @@ pub(crate) fn LinkMatrix(props: &MatrixProps) -> Html {
         }
     };
     let row = |b: usize| {
-        let name = std::iter::once(html! { <th key="name" scope="row">{ NodeId::at(b).to_string() }</th> });
+        let name =
+            std::iter::once(html! { <th key="name" scope="row">{ crate::words::name(NodeId::at(b)) }</th> });
         html! { <tr key={b}>{ for name.chain((0..b).map(|a| place(b, a))) }</tr> }
     };
     html! {
         <table class="link-matrix" aria-label={props.label.clone()}>
             <tbody>{ for (1..nodes).map(row) }</tbody>
-            <tfoot><tr><td />{ for (0..nodes.saturating_sub(1)).map(|a| html! { <th scope="col">{ NodeId::at(a).to_string() }</th> }) }</tr></tfoot>
+            <tfoot><tr><td />{ for (0..nodes.saturating_sub(1)).map(|a| html! { <th scope="col">{ crate::words::name(NodeId::at(a)) }</th> }) }</tr></tfoot>
         </table>
     }
 }

@@ -27,7 +27,7 @@ pub(crate) fn NodeChecks(props: &NodeChecksProps) -> Html {
             }
             on_change.emit(nodes);
         });
-        html! { <button key={node.0} type="button" class="node-check" aria-pressed={on.to_string()} onclick={click}>{ node.to_string() }</button> }
+        html! { <button key={node.0} type="button" class="node-check" aria-pressed={on.to_string()} onclick={click}>{ crate::words::name(node) }</button> }
     };
     html! {
         <div class="row wrap" role="group" aria-label={props.label.clone()}>

@@ -9,7 +9,8 @@ use yew::prelude::*;
 
 /// A text in which technical terms can be explained.
 pub(crate) fn explained(text: &str, lang: Lang) -> Html {
-    let pieces = view::explained(text, lang).into_iter().map(|(piece, means)| match means {
+    let text = crate::words::named(text);
+    let pieces = view::explained(&text, lang).into_iter().map(|(piece, means)| match means {
         Some(means) => html! { <dfn tabindex="0" aria-description={means}>{ piece }</dfn> },
         None => html! { piece },
     });

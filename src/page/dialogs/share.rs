@@ -199,11 +199,13 @@ fn SavePicture(props: &PanelProps) -> Html {
 }
 
 /// The views for embedding: the name in addresses, the text, and a height in px for frames that cannot adapt.
-const VIEWS: [(&str, Text, u32); 4] = [
-    (Mode::Watch.name(), Mode::Watch.text(), 560),
-    (View::Split.name(), words::VIEW_SPLIT, 560),
-    (View::Stage.name(), words::VIEW_STAGE, 420),
+const VIEWS: [(&str, Text, u32); 6] = [
+    (Mode::Watch.name(), Mode::Watch.text(), 680),
+    (View::Split.name(), words::VIEW_SPLIT, 680),
+    (View::Stage.name(), words::VIEW_STAGE, 520),
     (View::Lanes.name(), words::VIEW_LANES, 320),
+    (View::Sequence.name(), crate::canvas::words::VIEW_SEQUENCE, 520),
+    (View::Quorums.name(), crate::canvas::words::VIEW_QUORUMS, 520),
 ];
 
 #[component]

@@ -496,7 +496,7 @@ impl Told {
             && let Some(telling) = session.telling(lang)
         {
             let fields = object(&now);
-            put(&fields, "say", &telling.caption.text.into());
+            put(&fields, "say", &words::named(&telling.caption.text).into());
             post("beat", fields);
         }
         (self.stop, self.goal) = (stop, goal);
@@ -542,13 +542,13 @@ fn own(selector: &str) -> i32 {
 fn wanted(asked: Asked, nodes: usize) -> (i32, i32) {
     let root = dom::document().and_then(|document| document.document_element());
     let width = root.map_or(0, |root| root.client_width());
-    // In a narrow frame, the sentence stands above the picture.
-    let caption = if width < 560 { 120 } else { 0 };
-    let stage = (width / 2).clamp(250, 420);
+    let caption = if width < 560 { 120 } else { 70 };
+    // In a narrow frame the picture is upright.
+    let stage = if width < 560 { 430 } else { (width / 2).clamp(360, 450) };
     let lanes = 24 + 26 * nodes.min(12) as i32;
     let transport = if asked.controls == Controls::None { 0 } else { 46 };
     let run = match (asked.view, asked.mode) {
-        (Some(View::Stage), _) => caption + stage + transport,
+        (Some(View::Stage | View::Sequence | View::Quorums), _) => caption + stage + transport,
         (Some(View::Lanes), _) => lanes + transport,
         (Some(View::Split), _) => caption + stage + lanes + transport,
         (None, Mode::Watch | Mode::Present) => stage + own(".say") + own(".watch-time"),

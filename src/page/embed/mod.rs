@@ -12,7 +12,7 @@ use crate::shell::opening::{self, Opened};
 use around::Refused;
 pub(crate) use around::{Around, open_whole};
 use quorate::model::Lang;
-use quorate::scenario::{OF_RUN, from_address};
+use quorate::scenario::{self, OF_RUN, from_address};
 use std::cell::Cell;
 use web_sys::Element;
 use yew::prelude::*;
@@ -26,6 +26,10 @@ pub(crate) enum View {
     Stage,
     /// The timeline alone.
     Lanes,
+    /// The stage alone, as a sequence diagram.
+    Sequence,
+    /// The stage alone, with nothing but the quorums.
+    Quorums,
 }
 
 /// The controls of an embedded page.
@@ -60,7 +64,16 @@ pub(crate) struct Asked {
 
 impl View {
     /// All parts, in the order in which they are offered.
-    pub(crate) const ALL: [Self; 3] = [Self::Split, Self::Stage, Self::Lanes];
+    pub(crate) const ALL: [Self; 5] = [Self::Split, Self::Stage, Self::Lanes, Self::Sequence, Self::Quorums];
+
+    /// The view with which the stage starts, if it is not the scene.
+    pub(crate) const fn staged(self) -> Option<scenario::View> {
+        match self {
+            Self::Sequence => Some(scenario::View::Sequence),
+            Self::Quorums => Some(scenario::View::Quorums),
+            Self::Split | Self::Stage | Self::Lanes => None,
+        }
+    }
 
     fn find(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|view| view.name() == name)
@@ -72,6 +85,8 @@ impl View {
             Self::Split => "split",
             Self::Stage => "stage",
             Self::Lanes => "lanes",
+            Self::Sequence => "sequence",
+            Self::Quorums => "quorums",
         }
     }
 }

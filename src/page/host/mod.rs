@@ -6,8 +6,10 @@ pub(crate) mod searches;
 use super::words::{self, number, say};
 use crate::host::mode::Mode;
 use crate::platform::storage;
+use crate::stage::choices::Parting;
 use crate::stage::popover::Place;
-use quorate::model::Lang;
+use quorate::model::{Lang, NodeId};
+use quorate::scenario::{Refusal, View};
 use quorate::session::{Action, Changed, Session};
 use quorate::tell::Reader;
 use std::cell::{Cell, RefCell};
@@ -75,6 +77,10 @@ struct Inner {
     waiting: RefCell<Vec<Action>>,
     /// Changes that arrived before the part of the page that can make them.
     later: RefCell<Vec<Action>>,
+    /// A swipe that arrived before that part.
+    swiped: Cell<Option<Parting>>,
+    /// The view of the stage that was asked for; `None`: that of the story.
+    view: Cell<Option<View>>,
     painters: RefCell<Vec<(u32, Painter)>>,
     next: Cell<u32>,
     /// Whether panels may show outdated information.
@@ -99,7 +105,9 @@ struct Inner {
 pub(crate) struct Rest {
     /// Carries out an action that changes the scenario.
     pub(crate) change: fn(&mut Session, Action),
-    /// Draws the explanation beside a node or message.
+    /// Splits or heals the network.
+    pub(crate) part: fn(&Host, Parting),
+    /// Draws the menu beside something in the picture.
     pub(crate) answer: fn(&Host, &Place) -> Html,
     /// Draws the reader's goal; in the workbench with its sentence.
     pub(crate) goal: fn(&PanelProps, bool) -> Html,
@@ -127,6 +135,8 @@ impl Host {
             session: RefCell::new(session),
             waiting: RefCell::default(),
             later: RefCell::default(),
+            swiped: Cell::new(None),
+            view: Cell::new(None),
             painters: RefCell::default(),
             next: Cell::new(1),
             stale: Cell::new(true),
@@ -178,6 +188,7 @@ impl Host {
         }
         let (fixed, is_cut, left_out) = (session.take_fixed(), session.take_cut(), session.take_left_out());
         let is_left = recorded.is_some_and(|opened| !Rc::ptr_eq(&opened, session.opened()));
+        words::take_names(session.focused().layout(), self.lang());
         drop(session);
         self.refresh();
         let lang = self.lang();
@@ -204,7 +215,41 @@ impl Host {
         }
     }
 
-    /// The explanation beside a node or message. Empty until the rest of the page is there, like `goal` and
+    /// Splits or heals the network from now on.
+    pub(crate) fn part(&self, parting: Parting) {
+        match self.inner.rest.get() {
+            Some(rest) => (rest.part)(self, parting),
+            None => {
+                self.inner.swiped.set(Some(parting));
+                self.fetch_rest();
+            }
+        }
+    }
+
+    /// Fetches the rest of the page, if it is not there yet.
+    pub(crate) fn fetch_rest(&self) {
+        if self.inner.rest.get().is_none() {
+            self.inner.wish.emit(Wish::Change);
+        }
+    }
+
+    /// Names a node.
+    pub(crate) fn rename(&self, node: NodeId, name: &str) -> Result<(), Refusal> {
+        self.refresh();
+        self.inner.session.borrow_mut().rename(node, name)
+    }
+
+    /// The view of the stage that was asked for; `None`: that of the story.
+    pub(crate) fn view(&self) -> Option<View> {
+        self.inner.view.get()
+    }
+
+    pub(crate) fn set_view(&self, view: Option<View>) {
+        self.inner.view.set(view);
+        self.refresh();
+    }
+
+    /// The menu beside something in the picture. Empty until the rest of the page is there, like `goal` and
     /// `tools`.
     pub(crate) fn answer(&self, place: &Place) -> Html {
         self.inner.rest.get().map(|rest| (rest.answer)(self, place)).unwrap_or_default()
@@ -225,11 +270,13 @@ impl Host {
         self.inner.rest.set(Some(rest));
         self.inner.waiting.borrow_mut().extend(self.inner.later.take());
         self.catch_up();
+        self.inner.swiped.take().into_iter().for_each(|parting| self.part(parting));
     }
 
     /// Drops the waiting changes after the rest of the page could not be fetched. The person has been told.
     pub(super) fn forget_changes(&self) {
         self.inner.later.take();
+        self.inner.swiped.take();
     }
 
     /// The language of the page.
@@ -372,6 +419,7 @@ impl Host {
     pub(super) fn tick(&self, wall_ms: f64, in_time: impl FnMut() -> bool) -> Changed {
         let Ok(mut session) = self.inner.session.try_borrow_mut() else { return Changed::default() };
         let changed = session.tick(wall_ms, in_time);
+        words::take_names(session.focused().layout(), self.lang());
         self.inner.repaint.set(self.inner.repaint.get() || changed.moment || changed.run);
         changed
     }

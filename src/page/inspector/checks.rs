@@ -363,7 +363,7 @@ fn witness(props: &PanelProps, seen: &Seen) -> Html {
     };
     html! {
         <div class="witness">
-            <p>{ witness.sentence(lang) }</p>
+            <p>{ words::named(&witness.sentence(lang)) }</p>
             <div>{ quorums }</div>
             <small>{ nodes }</small>
             <div><button class="btn small" type="button" onclick={jump(&props.host, seen.stands.fate, *at)}>{ go.get(lang) }</button></div>

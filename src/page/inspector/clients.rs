@@ -45,9 +45,11 @@ fn seen(session: &Session, known: &Known, zoom: f64, lang: Lang) -> Seen {
     let of_all = standings.iter().find(|stands| stands.of_clients && stands.kind == PropertyKind::Always);
     let verdict = of_all.map(|stands| {
         let why = match stands.fate {
-            Fate::Broken(place) => {
-                run.violations().get(place).map(|broken| broken.witness.sentence(lang)).unwrap_or_default()
-            }
+            Fate::Broken(place) => run
+                .violations()
+                .get(place)
+                .map(|broken| words::named(&broken.witness.sentence(lang)))
+                .unwrap_or_default(),
             Fate::Open => {
                 let doubt = run.undecided().iter().find(|doubt| doubt.property == stands.word);
                 doubt.map(|doubt| words::capital(doubt.why.get(lang))).unwrap_or_default()

@@ -136,7 +136,7 @@ fn hand_text(hand: &Intervention, spec: &Spec, lang: Lang) -> String {
     let at = |at: Time| words::moment(at);
     let by = |by: Span| words::span(by.0);
     let touched = |text: Text, message: Which, name: &str, value: String| {
-        say(text, lang, &[("message", &names::touched(spec, message, lang)), (name, &value)])
+        say(text, lang, &[("message", &words::named(&names::touched(spec, message, lang))), (name, &value)])
     };
     match *hand {
         Intervention::Drop { message, at: when } => touched(words::HAND_DROP, message, "at", at(when)),
@@ -147,7 +147,11 @@ fn hand_text(hand: &Intervention, spec: &Spec, lang: Lang) -> String {
         Intervention::Hold { message, at: from, until: Some(until) } => say(
             words::HAND_HOLD_UNTIL,
             lang,
-            &[("message", &names::touched(spec, message, lang)), ("at", &at(from)), ("until", &at(until))],
+            &[
+                ("message", &words::named(&names::touched(spec, message, lang))),
+                ("at", &at(from)),
+                ("until", &at(until)),
+            ],
         ),
         Intervention::Delay { message, by: length } => touched(words::HAND_DELAY, message, "by", by(length)),
         Intervention::Duplicate { message, by: length } => {
@@ -158,19 +162,19 @@ fn hand_text(hand: &Intervention, spec: &Spec, lang: Lang) -> String {
             say(
                 words::HAND_TIMEOUT,
                 lang,
-                &[("node", &node.to_string()), ("timer", timer), ("at", &at(when))],
+                &[("node", &words::name(node)), ("timer", timer), ("at", &at(when))],
             )
         }
         Intervention::PutOff { node, timer, by: length, at: when } => {
             let timer = spec.timers.get(usize::from(timer)).map_or("?", |word| word.label.get(lang));
             let values =
-                [("node", &*node.to_string()), ("timer", timer), ("by", &by(length)), ("at", &at(when))];
+                [("node", &*words::name(node)), ("timer", timer), ("by", &by(length)), ("at", &at(when))];
             say(words::HAND_PUT_OFF, lang, &values)
         }
         Intervention::Propose { node, op, at: when } => say(
             words::HAND_PROPOSE,
             lang,
-            &[("node", &node.to_string()), ("op", &op.to_string()), ("at", &at(when))],
+            &[("node", &words::name(node)), ("op", &op.to_string()), ("at", &at(when))],
         ),
     }
 }
@@ -196,7 +200,7 @@ impl FaultCardProps {
 fn FaultCard(props: &FaultCardProps) -> Html {
     let FaultCardProps { host, lang, place, chosen, fault, enabled, .. } = props;
     let (place, chosen, lang) = (*place, *chosen, *lang);
-    let name = names::window(fault, props.nodes, true, lang);
+    let name = words::named(&names::window(fault, props.nodes, true, lang));
     let select = {
         let host = host.clone();
         let next = if chosen { Selection::Nothing } else { Selection::Fault(place) };
@@ -267,7 +271,7 @@ fn target(props: &FaultCardProps) -> Html {
     let node_picker = |node: NodeId, make: Rc<dyn Fn(NodeId) -> FaultKind>| {
         let set = set.clone();
         let options =
-            NodeId::all(props.nodes).map(|node| AttrValue::from(node.to_string())).collect::<Vec<_>>();
+            NodeId::all(props.nodes).map(|node| AttrValue::from(words::name(node))).collect::<Vec<_>>();
         let pick = Callback::from(move |place| set(make(NodeId::at(place)), None));
         html! {
             <div class="row">

@@ -4,8 +4,11 @@ use crate::controls::{Axis, use_virtual_list};
 use crate::host::PanelProps;
 use crate::words::{self, say};
 use quorate::model::{CellState, Lang, NodeId};
-use quorate::view::{Held, HeldCell, HeldGroup, LABELLED_MAX, held};
+use quorate::view::{Held, HeldCell, HeldGroup, held};
 use yew::prelude::*;
+
+/// The most nodes that are shown side by side.
+const COLUMNS_MAX: usize = 11;
 
 /// The width of the table, in characters.
 const LETTERS: usize = 46;
@@ -37,10 +40,10 @@ fn Table(props: &TableProps) -> Html {
     let (group, lang) = (&props.group, props.lang);
     let nodes = group.rows.first().map_or(0, |row| row.nodes.len());
     // A table of a few items has a line for each node; any other has one for each item.
-    let stands = nodes <= LABELLED_MAX && group.stands(LETTERS);
+    let stands = nodes <= COLUMNS_MAX && group.stands(LETTERS);
     let list = use_virtual_list(Axis::Down, if stands { 0 } else { group.rows.len() }, nodes, None);
     let rows = if stands { &group.rows } else { &group.rows[list.shown.clone()] };
-    let nodes: Vec<String> = NodeId::all(nodes).map(|node| node.to_string()).collect();
+    let nodes: Vec<String> = NodeId::all(nodes).map(words::name).collect();
     let version =
         |cell: &HeldCell| cell.version.as_ref().map(|version| html! { <small>{ version.clone() }</small> });
     let cell = |cell: &HeldCell| {

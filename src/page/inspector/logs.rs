@@ -115,7 +115,7 @@ pub(crate) fn Logs(props: &PanelProps) -> Html {
         let why = session.why().filter(|why| matches!(why.topic(), Topic::Slot(..)));
         let waits = session.question().filter(|topic| matches!(topic, Topic::Slot(..)));
         let waits = waits.map(|topic| (topic, words::WHY_WAITS.get(lang).to_owned()));
-        why.map(|why| (why.topic(), why.text(spec, lang))).or(waits)
+        why.map(|why| (why.topic(), words::named(&why.text(spec, lang)))).or(waits)
     });
     let asked = why
         .as_ref()
@@ -152,7 +152,7 @@ pub(crate) fn Logs(props: &PanelProps) -> Html {
     let (reached, slot) = asked.unwrap_or(first);
     let row = |row: &Row| {
         let (key, stop) = (row.node.0, (reached == row.node).then_some(slot));
-        html! { <Log {key} host={host.clone()} {lang} spec={ByName(spec)} row={row.clone()} first={grid.first} {stop} /> }
+        html! { <Log name={words::name(row.node)} {key} host={host.clone()} {lang} spec={ByName(spec)} row={row.clone()} first={grid.first} {stop} /> }
     };
     let empty = length == 0;
     let compacted = grid.rows.iter().any(|row| row.base > 0);
@@ -191,6 +191,7 @@ struct LogProps {
     lang: Lang,
     spec: ByName,
     row: Row,
+    name: String,
     /// The slot of the first cell.
     first: u32,
     /// The slot that can be reached with Tab, if it is in this row.
@@ -200,7 +201,7 @@ struct LogProps {
 /// The log of one node. It is rendered again only if it changes.
 #[component]
 fn Log(props: &LogProps) -> Html {
-    let LogProps { host, lang, spec: ByName(spec), row, first, stop } = props;
+    let LogProps { host, lang, spec: ByName(spec), row, name, first, stop } = props;
     let lang = *lang;
     let node = row.node;
     let select = {
@@ -209,7 +210,7 @@ fn Log(props: &LogProps) -> Html {
     };
     let cells = row.cells.iter().zip(*first..).map(|(cell, index)| match cell {
         None if index <= row.base => {
-            let title = say(words::COMPACTED, lang, &[("node", &node.to_string()), ("index", &index.to_string())]);
+            let title = say(words::COMPACTED, lang, &[("node", &words::name(node)), ("index", &index.to_string())]);
             html! { <td key={index} class="cell gone" title={title.clone()}><span role="img" aria-label={title} /></td> }
         }
         // An empty cell stays in its column while the others move on.
@@ -220,7 +221,7 @@ fn Log(props: &LogProps) -> Html {
         }
     });
     let name = html! {
-        <th key="name" scope="row"><button type="button" class="plain" onclick={select}>{ node.to_string() }</button></th>
+        <th key="name" scope="row"><button type="button" class="plain" onclick={select}>{ name }</button></th>
     };
     html! {
         <tr class={classes!(row.leads.then_some("leads"))}>{ for std::iter::once(name).chain(cells) }</tr>
@@ -327,7 +328,7 @@ fn cell_title(cell: &Cell, node: NodeId, index: u32, spec: &quorate::model::Spec
         words::CELL,
         lang,
         &[
-            ("node", &node.to_string()),
+            ("node", &words::name(node)),
             ("index", &index.to_string()),
             ("op", &cell.entry.command.op.to_string()),
             ("epoch", &names::epoch(spec, cell.entry.term.0, lang)),

@@ -66,8 +66,8 @@ fn item(props: &PanelProps, spec: &'static Spec, flight: &Flight, at: Time, chos
         lang,
         &[
             ("name", names::message_word(spec, &flight.brief)),
-            ("from", &flight.from.to_string()),
-            ("to", &flight.to.to_string()),
+            ("from", &words::name(flight.from)),
+            ("to", &words::name(flight.to)),
             ("epoch", &names::epoch(spec, flight.brief.args[0], lang)),
             ("percent", &percent),
         ],

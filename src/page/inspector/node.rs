@@ -51,7 +51,7 @@ pub(crate) fn Node(props: &PanelProps) -> Html {
         })
     };
     let mut options = vec![AttrValue::from("–")];
-    options.extend(NodeId::all(count).map(|node| AttrValue::from(node.to_string())));
+    options.extend(NodeId::all(count).map(|node| AttrValue::from(words::name(node))));
     let chosen = seen.as_ref().map_or(0, |seen| seen.node.id.index() + 1);
     let body = match &seen {
         None => html! { <p class="hint">{ words::NO_NODE.get(lang) }</p> },
@@ -114,7 +114,7 @@ fn details(props: &PanelProps, seen: &Seen) -> Html {
     html! {
         <div class={classes!("node-card", down.then_some("down"))}>
             <p class="node-title">
-                <b>{ node.id.to_string() }</b>
+                <b>{ words::name(node.id) }</b>
                 if node.epoch > 0 {
                     <span class={classes!("tag", hue_class(spec.epoch.kind, node.epoch))}>{ names::epoch(spec, node.epoch, lang) }</span>
                 }

@@ -46,7 +46,7 @@ pub(crate) fn States(props: &PanelProps) -> Html {
     let name = |node: NodeId| {
         let host = host.clone();
         let select = Callback::from(move |_: MouseEvent| host.act(Action::Select(Selection::Node(node))));
-        html! { <button type="button" class="plain" onclick={select}>{ node.to_string() }</button> }
+        html! { <button type="button" class="plain" onclick={select}>{ words::name(node) }</button> }
     };
     // If only roles are left, a list is enough.
     if !(promises || accepts || decides) {

@@ -319,7 +319,7 @@ fn time(typed: Option<f64>) -> Option<Time> {
 /// The place of an event, in words.
 fn place_text(what: What, lang: Lang) -> String {
     match (what, what.node()) {
-        (_, Some(node)) => node.to_string(),
+        (_, Some(node)) => words::name(node),
         (What::Decided { at: Where::Everywhere, .. }, None) => texts::TASK_EVERYWHERE.get(lang).to_owned(),
         (_, None) => texts::TASK_ANYWHERE.get(lang).to_owned(),
     }

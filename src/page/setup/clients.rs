@@ -151,7 +151,7 @@ fn Client(props: &ClientProps) -> Html {
         })
     };
     let mut targets = vec![AttrValue::from(words::ANY.get(lang))];
-    targets.extend(scenario.nodes().map(|node| AttrValue::from(node.to_string())));
+    targets.extend(scenario.nodes().map(|node| AttrValue::from(words::name(node))));
     let (kind, paced) = match plan.pace {
         Pace::Closed { window, think } => (
             0,

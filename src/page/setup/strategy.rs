@@ -73,7 +73,7 @@ fn drawn(best: &Best, scenario: &Scenario, lang: Lang) -> Html {
         let load = best.load_of(node);
         html! {
             <span key={node.0} class="strategy-node">
-                <Filled class="node-chip" share={load}>{ node.to_string() }</Filled>{ " " }{ percent(load) }
+                <Filled class="node-chip" share={load}>{ words::name(node) }</Filled>{ " " }{ percent(load) }
             </span>
         }
     };

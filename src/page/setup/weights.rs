@@ -37,13 +37,13 @@ pub(super) fn Weights(props: &PartProps) -> Html {
     let node_row = |node: NodeId| {
         let weight = scenario.weights.get(node.index()).copied().unwrap_or(0);
         let power = decides.then(|| PowerProps {
-            text: power_text(&node.to_string(), node, &powers, scenario, lang).into(),
+            text: power_text(&words::name(node), node, &powers, scenario, lang).into(),
             share: strictest(&powers, node, scenario),
         });
         let onfocusin = hold(what_if.as_ref(), Varied::Weight(node), (0, most));
         html! {
             <div key={node.0} class="row weight-row" {onfocusin} onfocusout={let_go(what_if.as_ref())}>
-                <Weight host={host.clone()} {lang} {node} {weight} {most} {power} />
+                <Weight host={host.clone()} {lang} {node} name={words::name(node)} {weight} {most} {power} />
             </div>
         }
     };
@@ -115,6 +115,7 @@ struct WeightProps {
     weight: u8,
     /// The end of the slider.
     most: u64,
+    name: String,
     /// The node's power; `None` if weights decide nothing.
     power: Option<PowerProps>,
 }
@@ -122,7 +123,7 @@ struct WeightProps {
 /// The weight of a node, with its power.
 #[component]
 fn Weight(props: &WeightProps) -> Html {
-    let WeightProps { host, lang, node, weight, most, power } = props.clone();
+    let WeightProps { host, lang, node, name, weight, most, power } = props.clone();
     let slide = {
         let host = host.clone();
         Callback::from(move |(weight, gesture): (u64, u32)| {
@@ -135,7 +136,6 @@ fn Weight(props: &WeightProps) -> Html {
             host.act(Action::Edit(Edit::Weight(node, weight as u8), None));
         }
     });
-    let name = node.to_string();
     let label = say(words::WEIGHT_OF, lang, &[("node", &name)]);
     let (varied, ends) = (Varied::Weight(node), (0, most));
     html! {

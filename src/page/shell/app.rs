@@ -282,6 +282,7 @@ impl Component for App {
         };
         let address = Address::of(&session, mode, held.then(opening::fragment));
         let host = Host::new(session, lang, theme, asked.embed, ctx.link().callback(Msg::Wish));
+        host.set_view(asked.view.and_then(crate::embed::View::staged));
         dom::set_root("lang", lang.tag());
         dom::set_root("data-theme", storage::theme_name(theme));
         if let Some(complaint) = complaint {

@@ -1,28 +1,30 @@
-//! The state of a stage between two renders. It paints each frame, and notices when nodes or sentence have
-//! changed, so that Yew has to render again.
+//! The state of a stage between two renders. It paints each frame, and notices when Yew has to render again.
 
+use super::sentence::Sentence;
 use crate::canvas::brush::Brush;
 use crate::canvas::palette::Palette;
-use crate::canvas::sprites::Sprites;
 use crate::canvas::surface::Surface;
+use crate::host::Host;
 use crate::platform::dom;
-use quorate::draw::{Flights, Look};
-use quorate::model::{Fingerprint, Lang, Tone};
-use quorate::scenario::Scenario;
-use quorate::session::{Lab, Selection, Session, Side, Speed};
-use quorate::tell::reading_ms;
-use quorate::view::{self, Caption, Inset, LABELLED_MAX, Mood, NARROW, Ring, Told};
-use std::hash::{Hash as _, Hasher as _};
-use std::rc::Rc;
+use quorate::draw::{Clocks, Moment, Sight, Stage, Target};
+use quorate::model::{Lang, NodeSet};
+use quorate::scenario::View;
+use quorate::session::{Lab, Selection, Session, Side};
+use quorate::tell::Said;
 use yew::NodeRef;
 
-/// While votes are counted, a sentence may be replaced after this time, in ms.
-const COUNT_MS: f64 = 350.0;
+/// While the run plays, the nodes are rendered at most this often, in ms.
+const RENDER_MS: f64 = 60.0;
 
-/// Below this height, in px, there is no legend, and the sentence has at most two lines.
-const SHORT: f64 = 340.0;
-/// The height of a goal at the lower edge, in px.
-const GOAL: f64 = 44.0;
+/// What the story's present step adds to the picture.
+#[derive(Clone, Copy, Default)]
+struct Told {
+    /// The event at which the nodes are pointed out.
+    event: u32,
+    shown: NodeSet,
+    violation: Option<usize>,
+    view: View,
+}
 
 /// The state that is kept from frame to frame.
 #[derive(Default)]
@@ -33,34 +35,37 @@ pub(super) struct Live {
     pub(super) told: bool,
     pub(super) canvas: NodeRef,
     pub(super) probe: NodeRef,
-    pub(super) size: (f64, f64),
+    pub(super) stage: Stage,
+    pub(super) sentence: Sentence,
+    pub(super) view: View,
+    pub(super) clocks: Clocks,
+    /// The chosen event of the sequence diagram.
+    pub(super) step: Option<Moment>,
+    /// The nodes that were taken down in the view of the quorums.
+    pub(super) down: NodeSet,
+    /// Whether there was a partition at the present size; from then on nodes glide to their places.
+    pub(super) has_parted: bool,
+    story: Told,
+    size: (f64, f64),
     /// The size of the page's letters, relative to a desktop screen.
-    pub(super) scale: f64,
-    pub(super) lang: Lang,
+    letters: f64,
+    lang: Lang,
     /// Whether reduced motion is preferred.
-    pub(super) still: bool,
-    pub(super) ring: Ring,
-    placed: (f64, f64, Inset, Vec<u8>),
-    pub(super) palette: Palette,
+    is_still: bool,
+    palette: Palette,
     surface: Option<Surface>,
-    pub(super) flights: Flights,
-    sprites: Option<Sprites>,
-    /// The fingerprint of the nodes when they were rendered last.
-    seen: u64,
-    /// The event after which the labels last made room for the words beside the nodes; `None` if these have moved.
-    spared: Option<u32>,
-    caption: Caption,
-    /// Wall time and event of the present sentence.
-    said: (f64, u32),
-    /// The scenario that was opened, and whether anybody has moved on in it.
-    opened: Option<Rc<Scenario>>,
-    started: bool,
+    /// Whether the drawing has changed since it was rendered, and when that was.
+    rendered: (bool, f64),
+}
+
+/// The lab on a side.
+pub(super) fn lab(session: &Session, side: Side) -> &Lab {
+    session.lab(side).unwrap_or_else(|| session.focused())
 }
 
 impl Live {
-    /// The lab that is shown.
-    pub(super) fn lab<'a>(&self, session: &'a Session) -> &'a Lab {
-        session.lab(self.side).unwrap_or_else(|| session.focused())
+    pub(super) fn new(side: Side, told: bool) -> Self {
+        Self { side, told, ..Self::default() }
     }
 
     /// The selection as far as it concerns this stage. Messages and violations belong to the lab with the
@@ -71,198 +76,108 @@ impl Live {
         if of_both || session.focus() == self.side { selection } else { Selection::Nothing }
     }
 
-    /// Computes the positions of the nodes again if size or weights have changed.
-    pub(super) fn place(&mut self, session: &Session) {
-        let frame = self.lab(session).frame();
-        let (width, height) = self.size;
-        let top = self.room_above(session);
-        let scale = if width < NARROW { 1.0 } else { self.scale };
-        // The lower edge is covered by the legend and, above it, the effect of the last change. Neither
-        // exists in a low picture, or while a story is told.
-        let is_bare = self.told || height < SHORT;
-        let goal = if session.goal().is_some() { GOAL } else { 0.0 };
-        let (side, bottom) = match (width < NARROW, is_bare) {
-            (true, true) => (4.0, 4.0),
-            (true, false) => (4.0, 52.0 + goal * 1.5),
-            (false, true) => (8.0, 8.0),
-            (false, false) => (8.0, 66.0 + goal),
-        };
-        let inset = Inset { top, side, bottom: bottom * scale, scale };
-        let is_same = (self.placed.0, self.placed.1, self.placed.2) == (width, height, inset)
-            && self.placed.3.iter().eq(frame.nodes.iter().map(|node| &node.weight));
-        if is_same {
-            return;
-        }
-        let weights: Vec<u8> = frame.nodes.iter().map(|node| node.weight).collect();
-        self.ring = Ring::new(width, height, &weights, inset);
-        self.placed = (width, height, inset, weights);
-        self.spared = None;
+    /// The colours or the wish for reduced motion may have changed.
+    pub(super) fn look_again(&mut self) {
+        self.is_still = dom::reduced_motion();
+        self.palette.expire();
     }
 
-    /// The room for the sentence at the upper edge. It is computed from the scenario's own text, which is the
-    /// longest, so that the nodes do not move when other sentences are shown.
-    fn room_above(&self, session: &Session) -> f64 {
-        let (width, height) = self.size;
-        if self.told {
-            // Leaves room for the crown of a leader.
-            return 40.0 * self.scale;
+    /// Brings the drawing up to date for a render.
+    pub(super) fn follow(
+        &mut self,
+        host: &Host,
+        session: &Session,
+        size: (f64, f64),
+        letters: f64,
+        lang: Lang,
+    ) {
+        self.has_parted &= size == self.size;
+        (self.size, self.letters, self.lang) = (size, letters, lang);
+        let story =
+            self.told.then(|| session.telling(lang)).flatten().map_or_else(Told::default, |telling| {
+                let staging =
+                    telling.stop.said.beat().and_then(|beat| session.focused().scenario().staging(beat));
+                Told {
+                    event: telling.stop.event,
+                    shown: telling.show,
+                    violation: if let Said::Broken(place) = telling.stop.said { Some(place) } else { None },
+                    view: staging.map(|staging| staging.view).unwrap_or_default(),
+                }
+            });
+        if story.view != self.story.view {
+            host.set_view(None);
         }
-        if width < NARROW {
-            return 8.0;
+        let view = host.view().unwrap_or(story.view);
+        if (view, story.shown, story.violation) != (self.view, self.story.shown, self.story.violation) {
+            host.repaint();
         }
-        let text = session.opened().text.get(self.lang);
-        // Latin letters are about half as wide as Chinese characters, which take three bytes.
-        let wide = text.len() as f64 * if self.lang == Lang::Zh { 13.0 / 3.0 } else { 6.7 };
-        let scale = self.scale;
-        let lines = (wide * scale / (width - 60.0).min(650.0 * scale)).ceil().clamp(2.0, 5.0);
-        ((62.0 + lines * 19.0) * scale).clamp(70.0, (height * 0.29).max(70.0))
+        (self.story, self.view) = (story, view);
+        self.set(session);
+        self.has_parted |= !self.stage.sides().is_empty();
+        self.rendered = (false, dom::now_ms());
     }
 
-    /// Paints a frame. Returns whether nodes or sentence have changed, so that Yew has to render again.
-    pub(super) fn paint(&mut self, session: &Session) -> bool {
-        let lab = self.lab(session);
-        let frame = lab.frame();
-        self.place(session);
-        if self.palette.refresh(&self.probe, session.playback().playing) {
-            // The stored labels have the old colours.
-            self.sprites = None;
+    fn sight<'a>(&self, session: &'a Session) -> Sight<'a> {
+        let lab = lab(session, self.side);
+        let mut sight = Sight::new(lab.layout(), lab.run(), lab.frame(), self.lang, self.size);
+        (sight.zoom, sight.view, sight.is_told) = (self.letters, self.view, self.told);
+        (sight.down, sight.clocks, sight.step) = (self.down, self.clocks, self.step);
+        sight.has_steppers = session.may_edit("weights");
+        if self.story.event == lab.frame().event {
+            (sight.shown, sight.violation) = (self.story.shown, self.story.violation);
         }
-        let canvas = self.canvas.clone();
-        if !self.surface.as_ref().is_some_and(|surface| surface.is(&canvas)) {
-            self.surface = Surface::of(&canvas);
-        }
-        let seen = fingerprint(lab, session.playback().playing);
-        let nodes = seen != self.seen;
-        self.seen = seen;
-        // While a story is told, the values beside the nodes may change with every event.
-        let moment = if self.told { frame.event } else { 0 };
-        if frame.nodes.len() <= LABELLED_MAX && (nodes || self.spared != Some(moment)) {
-            let marks = view::node_marks(frame, lab.run(), &self.ring, self.lang, self.told);
-            self.flights.spare(&marks, &self.ring, self.told);
-            self.spared = Some(moment);
-        }
-        let look = Look {
-            lang: self.lang,
-            still: self.still,
-            scale: self.ring.scale,
-            told: self.told,
-            holds_back: self.told && session.holds_back(),
-            chosen: match self.selection(session) {
-                Selection::Message(message) => Some(message),
-                Selection::Nothing
-                | Selection::Node(_)
-                | Selection::Fault(_)
-                | Selection::Violation(_)
-                | Selection::Stuck(_) => None,
-            },
-        };
-        if let Some(surface) = &mut self.surface
-            && self.size.0 > 0.0
-        {
-            let (ring, spec) = (&self.ring, lab.run().spec());
-            if !self.sprites.as_ref().is_some_and(|sprites| sprites.serve(spec, self.lang, ring.scale)) {
-                self.sprites = Sprites::new(spec, self.lang, ring.scale);
+        match self.selection(session) {
+            Selection::Message(message) => sight.message = Some(message),
+            Selection::Violation(place) => sight.violation = Some(place),
+            Selection::Stuck(place) => {
+                sight.shown =
+                    lab.run().stuck().get(place).map(|stuck| stuck.witness.nodes).unwrap_or_default();
             }
-            surface.clear(ring.width, ring.height);
-            let mut brush =
-                Brush { canvas: &surface.pen, palette: &self.palette, sprites: self.sprites.as_mut() };
-            self.flights.draw(&mut brush, ring, frame, spec, look);
+            Selection::Nothing | Selection::Node(_) | Selection::Fault(_) => {}
         }
-        nodes || self.sentence(session)
+        sight
     }
 
-    /// Whether the scenario is at its start and nobody has moved on yet.
-    pub(super) fn is_fresh(&mut self, session: &Session) -> bool {
-        if !self.opened.as_ref().is_some_and(|opened| Rc::ptr_eq(opened, session.opened())) {
-            self.opened = Some(Rc::clone(session.opened()));
-            self.started = false;
+    /// Draws the moment on show. Returns whether drawing or sentence have changed.
+    fn set(&mut self, session: &Session) -> bool {
+        let is_new = self.size.0 > 0.0 && self.size.1 > 0.0 && self.stage.set(&self.sight(session));
+        is_new | (!self.told && self.sentence.follow(session, self.side, self.lang))
+    }
+
+    /// Paints a frame. Returns whether Yew has to render again.
+    pub(super) fn paint(&mut self, host: &Host, session: &Session) -> bool {
+        let is_playing = session.playback().playing;
+        self.rendered.0 |= self.set(session);
+        self.palette.refresh(&self.probe, is_playing);
+        if !self.surface.as_ref().is_some_and(|surface| surface.is(&self.canvas)) {
+            self.surface = Surface::of(&self.canvas);
         }
-        let at_start = self.lab(session).frame().at == session.scenario().start;
-        self.started |= session.playback().playing || !at_start;
-        !self.started
-    }
-
-    /// The sentence for the moment on show. While the run plays, it changes only after there was time to read
-    /// it.
-    pub(super) fn caption(&mut self, session: &Session) -> Caption {
-        self.sentence(session);
-        self.caption.clone()
-    }
-
-    /// Discards the sentence, because the language or the scenario has changed.
-    pub(super) fn retell(&mut self) {
-        self.spared = None;
-        self.said = (0.0, u32::MAX);
-    }
-
-    fn sentence(&mut self, session: &Session) -> bool {
-        let lab = self.lab(session);
-        let (frame, playing) = (lab.frame(), session.playback().playing);
-        let now = dom::now_ms();
-        let fresh = self.is_fresh(session);
-        let narrated = playing && session.playback().speed == Speed::Auto && self.side == session.focus();
-        if playing && !narrated {
-            // A sentence stays at least as long as it takes to read.
-            let held =
-                if self.caption.mood == Mood::Gathering { COUNT_MS } else { reading_ms(&self.caption.text) };
-            if self.said.1 == frame.event || now - self.said.0 < held {
-                return false;
-            }
+        let (sight, zoom) = (self.sight(session), self.stage.drawing().zoom);
+        if let Some(surface) = self.surface.as_mut().filter(|_| zoom > 0.0) {
+            surface.clear(self.size.0, self.size.1);
+            let _ = surface.pen.scale(zoom, zoom);
+            self.stage.paint(
+                &mut Brush { canvas: &surface.pen, palette: &self.palette },
+                &sight,
+                self.is_still,
+            );
         }
-        let scenario = session.scenario();
-        // The second stage describes its protocol, so that the scenario's text is not repeated.
-        let beside = self.side == Side::Second && session.lab(Side::Second).is_some();
-        let text =
-            if beside { lab.run().spec().summary.get(self.lang) } else { scenario.text.get(self.lang) };
-        let next = if fresh && !text.is_empty() {
-            let small = if beside { "" } else { scenario.title.get(self.lang) };
-            Caption { text: text.to_owned(), small: small.to_owned(), ..Caption::default() }
-        } else if let Some(telling) = session.telling(self.lang).filter(|_| narrated) {
-            telling.caption
-        } else {
-            let told = if playing { Told::Watching } else { Told::Stepping };
-            view::caption(frame, lab.run(), told, self.lang)
-        };
-        self.said.1 = frame.event;
-        // While the run plays, an empty sentence does not replace the last one.
-        if next == self.caption || (playing && next.text.is_empty()) {
+        let (is_new, since) = (self.rendered.0, dom::now_ms() - self.rendered.1);
+        if is_new && is_playing && since < RENDER_MS {
+            // The run may hold still now, and the change must not be forgotten.
+            host.repaint();
             return false;
         }
-        self.said.0 = now;
-        self.caption = next;
-        true
+        is_new
     }
-}
 
-/// A fingerprint of everything that Yew renders at the nodes.
-fn fingerprint(lab: &Lab, playing: bool) -> u64 {
-    let frame = lab.frame();
-    let spec = lab.run().spec();
-    let mut state = Fingerprint::after(u64::from(playing));
-    let mut gathers = false;
-    for node in &frame.nodes {
-        (node.health as u8, node.role, node.epoch, node.leads, node.weight).hash(&mut state);
-        state.write_u128(node.unreachable.bits());
-        if let Some(gathering) = node.gathering {
-            gathers = true;
-            (gathering.phase, gathering.epoch).hash(&mut state);
-            state.write_u128(gathering.yes.bits());
-            state.write_u128(gathering.no.bits());
-        }
+    /// The message, wall or link at a point.
+    pub(super) fn at(&self, session: &Session, point: (f64, f64)) -> Option<Target> {
+        self.stage.at(&self.sight(session), self.is_still, point)
     }
-    if gathers {
-        for flight in &frame.flights {
-            let tone = spec.messages.get(usize::from(flight.brief.code)).map(|word| word.tone);
-            if let Some(Tone::Yes | Tone::No) = tone {
-                flight.name().hash(&mut state);
-            }
-        }
+
+    /// The area of a target: left, top, width and height.
+    pub(super) fn area(&self, session: &Session, target: Target) -> Option<[f64; 4]> {
+        self.stage.area(&self.sight(session), target)
     }
-    // The legend also names the epochs of messages in flight.
-    let mut hues = 0_u16;
-    for flight in &frame.flights {
-        hues |= 1 << view::ink(spec, &flight.brief).index();
-    }
-    hues.hash(&mut state);
-    state.finish()
 }

@@ -1,235 +1,259 @@
-//! The box beside a node or message, with the reason for its state and with actions. It belongs to the part
-//! of the page that is fetched later.
+//! The menu beside a node, a link, a message or a client. It belongs to the part of the page that is fetched later.
 
+use super::choices::{self, Choice, Choices};
 use crate::canvas::words;
 use crate::controls::terms::explained;
 use crate::host::Host;
 use crate::platform::dom;
-use crate::words::{VOTES_FEWER, VOTES_MORE, VOTES_OF, say, span};
-use quorate::model::{Key, Lang, NodeId, Spec, Text, Time};
+use crate::words::{VOTES_FEWER, VOTES_MORE, VOTES_OF, WHY_WAITS, name, named, say};
+use quorate::draw::Target;
+use quorate::model::{Lang, NodeId, NodeSet, Text};
 use quorate::quorum::WEIGHT_MAX;
-use quorate::session::{Action, Edit, Selection, Session, Side, Touch};
-use quorate::sim::{Flight, Health};
+use quorate::session::{Action, Edit, Selection, Session, Side};
+use quorate::sim::{Health, NodeFrame};
 use quorate::tell::Topic;
 use quorate::view::names;
 use wasm_bindgen::JsCast as _;
+use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-/// The distance from a node's centre at which the box does not cover the node, in px.
-const ASIDE: f64 = 60.0;
+/// The distance of the menu from its subject and from the edges, in px.
+const GAP: f64 = 8.0;
+/// The most links of a node that its menu lists.
+const LINKS_MAX: usize = 14;
 
-/// The width of a stage at whose sides there is room for the box beside all nodes, and the height that the clients
-/// take there, in px.
-const WIDE: f64 = 1_100.0;
-const CLIENTS: f64 = 130.0;
-
-/// The subject and the position of the box.
+/// The subject and the position of the menu.
+#[derive(Clone, PartialEq)]
 pub(crate) struct Place {
-    pub(super) topic: Topic,
+    pub(super) about: Target,
     /// The lab.
     pub(super) side: Side,
-    /// The point of the stage beside which the box stands.
-    pub(super) at: (f64, f64),
-    /// The size of the stage.
+    /// The area of the subject: left, top, width and height.
+    pub(super) area: [f64; 4],
+    /// The size of the picture.
     pub(super) size: (f64, f64),
+    /// The sides of the partition on show.
+    pub(super) sides: Vec<NodeSet>,
+    /// Whether a story is told; the reason is then folded.
+    pub(super) told: bool,
     /// Whether it was opened by keyboard; then the first button gets the focus.
     pub(super) by_key: bool,
     pub(super) close: Callback<()>,
+    /// Opens another menu in its place.
+    pub(super) turn: Callback<Target>,
 }
 
-/// A button of the box.
-#[derive(Clone, Debug)]
-struct Choice {
-    text: String,
-    action: Action,
-    harm: bool,
-}
-
-impl PartialEq for Choice {
-    fn eq(&self, other: &Self) -> bool {
-        self.text == other.text && self.harm == other.harm
-    }
-}
-
-fn choice(text: Text, lang: Lang, edit: Edit, harm: bool) -> Choice {
-    Choice { text: text.get(lang).to_owned(), action: Action::Edit(edit, None), harm }
-}
-
-/// The box beside a node or message, as long as that exists and is selected.
+/// The menu, as long as its subject exists.
 pub(crate) fn answer(host: &Host, place: &Place) -> Html {
     let lang = host.lang();
-    let Some(mut about) = host.read(|session| about(session, place, lang)) else { return Html::default() };
-    if host.read(Session::plays_recording) {
-        about.choices.clear();
-    }
-    let act = {
-        let host = host.clone();
-        Callback::from(move |action| host.act(action))
+    let Some(About { title, sub, why, choices, node }) = host.read(|session| about(session, place, lang))
+    else {
+        return Html::default();
     };
-    let Place { at, size, by_key, close, .. } = place;
-    html! { <Popover {about} at={*at} size={*size} by_key={*by_key} {lang} {act} close={close.clone()} /> }
+    let buttons = |are_rare: bool| -> Vec<Html> {
+        let own = choices.iter().filter(|choice| choice.is_rare == are_rare);
+        own.map(|choice| button(host, place, choice)).collect()
+    };
+    let folded = |text: Text, inside: Html| html! { <details key={text.en}><summary>{ text.get(lang) }</summary>{ inside }</details> };
+    let why = (!why.is_empty()).then(|| html! { <p class="pic-why">{ explained(&why, lang) }</p> });
+    let rare = buttons(true);
+    let own = node.map(|node| [links(host, place, node, lang), naming(host, node, lang)]);
+    let own: Vec<Html> = own.into_iter().flatten().flatten().collect();
+    let more = (!rare.is_empty() || !own.is_empty()).then(|| {
+        let text = if node.is_some() { words::MORE } else { words::ONE_WAY };
+        folded(text, html! { <><div class="pic-popover-list">{ for rare }</div>{ for own }</> })
+    });
+    html! {
+        <Popover place={place.clone()} {title} {lang}>
+            <small>{ sub }</small>
+            <div class="pic-popover-list">{ for buttons(false) }</div>
+            { node.and_then(|node| votes(host, node, lang)) }
+            { why.map(|why| if place.told { folded(words::WHY, why) } else { why }) }
+            { more }
+        </Popover>
+    }
 }
 
-/// The content of the box.
-#[derive(Clone, PartialEq)]
+/// The contents of a menu.
 struct About {
     title: String,
     sub: String,
     why: String,
-    /// The node whose weight can be changed here, and its weight.
-    votes: Option<(NodeId, u8)>,
     choices: Vec<Choice>,
+    node: Option<NodeId>,
 }
 
 fn about(session: &Session, place: &Place, lang: Lang) -> Option<About> {
     let lab = session.lab(place.side)?;
-    let (frame, run) = (lab.frame(), lab.run());
-    let spec = run.spec();
-    let why = session.why().filter(|why| why.topic() == place.topic);
-    let waits =
-        (session.question() == Some(place.topic)).then(|| crate::words::WHY_WAITS.get(lang).to_owned());
-    let why = why.map(|why| why.text(spec, lang)).or(waits).unwrap_or_default();
-    match place.topic {
-        Topic::Node(id) if session.selection() == Selection::Node(id) => {
+    let (frame, spec) = (lab.frame(), lab.run().spec());
+    let why = |topic: Topic| {
+        let waits = (session.question() == Some(topic)).then(|| WHY_WAITS.get(lang).to_owned());
+        session
+            .why()
+            .filter(|why| why.topic() == topic)
+            .map(|why| why.text(spec, lang))
+            .or(waits)
+            .unwrap_or_default()
+    };
+    let mut choices = Choices::new(session, lab, lang);
+    let (title, sub, why, node) = match place.about {
+        Target::Node(id) => {
             let node = frame.nodes.get(id.index())?;
-            // On ordered links, messages in flight are lost in a crash anyway.
-            let telling = !run.plan().network.fifo && frame.flights.iter().any(|flight| flight.from == id);
-            let role = names::role(spec, node, lang);
-            Some(About {
-                title: id.to_string(),
-                sub: format!("{role} · {}", names::epoch(spec, node.epoch, lang)),
-                why,
-                votes: session
-                    .scenario()
-                    .weights
-                    .get(id.index())
-                    .filter(|_| !spec.phases.is_empty())
-                    .map(|n| (id, *n)),
-                choices: of_node(id, node.health, telling, spec, lang),
-            })
+            choices.node(node, &place.sides);
+            let sub = format!("{} · {}", names::role(spec, node, lang), names::epoch(spec, node.epoch, lang));
+            (name(id), sub, why(Topic::Node(id)), Some(id))
         }
-        Topic::Message(name) if session.selection() == Selection::Message(name) => {
-            let flight = frame.flights.iter().find(|flight| flight.name() == name)?;
-            Some(About {
-                title: names::message_word(spec, &flight.brief).to_owned(),
-                sub: names::message(spec, flight, lang),
-                why,
-                votes: None,
-                choices: of_message(flight, frame.at, lang),
-            })
+        Target::Message(message) => {
+            let flight = frame.flights.iter().find(|flight| flight.name() == message)?;
+            choices.message(flight);
+            let title = names::message_word(spec, &flight.brief).to_owned();
+            (title, named(&names::message(spec, flight, lang)), why(Topic::Message(message)), None)
         }
-        // Something else has been selected since.
-        Topic::Node(_) | Topic::Message(_) | Topic::Slot(..) => None,
-    }
+        Target::Link(one, other) => {
+            choices.link(one, other);
+            (format!("{} ↔ {}", name(one), name(other)), String::new(), String::new(), None)
+        }
+        Target::Client(client) => {
+            let plan = lab.scenario().clients.get(usize::from(client.0));
+            // It asks the node that it is bound to, or else the one that is most likely to answer.
+            let fitness = |node: &&NodeFrame| (node.health == Health::Up, node.leads, node.epoch);
+            let likely = || frame.nodes.iter().rev().max_by_key(fitness).map(|node| node.id);
+            let node = plan.and_then(|plan| plan.target).or_else(likely)?;
+            choices.client(node, plan.map(|plan| plan.key).unwrap_or_default());
+            let through = say(words::THROUGH, lang, &[("node", &name(node))]);
+            (words::CLIENT_NAME.get(lang).to_owned(), through, String::new(), None)
+        }
+        _ => return None,
+    };
+    Some(About { title, sub, why, choices: choices.all, node })
 }
 
-/// The actions for a node. `telling` says whether its latest messages would arrive even if it crashed.
-fn of_node(node: NodeId, health: Health, telling: bool, spec: &Spec, lang: Lang) -> Vec<Choice> {
-    let mut out = Vec::new();
-    match health {
-        Health::Crashed => out.push(choice(words::RESTART, lang, Edit::Recover(node), false)),
-        Health::Paused => {
-            out.push(choice(words::GO_ON, lang, Edit::Recover(node), false));
-            out.push(choice(words::CRASH, lang, Edit::Crash(node), true));
+fn button(host: &Host, place: &Place, choice: &Choice) -> Html {
+    let (host, place, edits) = (host.clone(), place.clone(), choice.edits.clone());
+    let onclick = Callback::from(move |_: MouseEvent| {
+        choices::apply(&host, edits.clone());
+        if place.told {
+            host.act(Action::Select(Selection::Nothing));
         }
-        Health::Up => {
-            out.push(choice(words::CRASH, lang, Edit::Crash(node), true));
-            if telling {
-                out.push(choice(words::CRASH_UNSENT, lang, Edit::CrashUnsent(node), true));
-            }
-            out.push(choice(words::STAND_STILL, lang, Edit::Pause(node), true));
-            for (code, timer) in spec.timers.iter().enumerate().filter(|(_, timer)| timer.shown) {
-                let space = lang.marks().space;
-                let text = format!("{}{space}{}", words::TIME_OUT.get(lang), timer.label.get(lang));
-                out.push(Choice {
-                    text,
-                    action: Action::Edit(Edit::Timeout(node, code as u8), None),
-                    harm: false,
-                });
-            }
-            out.push(choice(words::PROPOSE, lang, Edit::Write(node, Key(0), None), false));
-        }
-    }
-    out
+        place.close.emit(());
+    });
+    html! { <button key={choice.text.clone()} class={classes!("btn", choice.is_harm.then_some("harm"))} {onclick}>{ &choice.text }</button> }
 }
 
-/// The actions for a message.
-fn of_message(flight: &Flight, at: Time, lang: Lang) -> Vec<Choice> {
-    let by = span(Touch::BY.0);
-    let touch = |text, what, harm| {
-        let action = Action::Edit(Edit::Touch(flight.name(), what), None);
-        Choice { text: say(text, lang, &[("by", &by)]), action, harm }
+/// Buttons to change a node's weight by one, which changes the run and possibly the node's role.
+fn votes(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
+    let votes = host.read(|session| {
+        let may = session.may_edit("weights") && !session.run().spec().phases.is_empty();
+        session.focused().scenario().weights.get(node.index()).copied().filter(|_| may)
+    })?;
+    let label = |text: Text| say(text, lang, &[("node", &name(node))]);
+    let step = |text: Text, to: Option<u8>, sign: &'static str| {
+        let host = host.clone();
+        let onclick = Callback::from(move |_: MouseEvent| {
+            let Some(to) = to else { return };
+            host.act(Action::Edit(Edit::Weight(node, to), None));
+            host.act(Action::Ask(Topic::Node(node)));
+        });
+        html! { <button class="btn" type="button" aria-label={label(text)} disabled={to.is_none()} {onclick}>{ sign }</button> }
     };
-    let hold = if flight.is_held(at) {
-        touch(words::LET_GO, Touch::Release, false)
-    } else {
-        touch(words::HOLD, Touch::Hold, false)
-    };
-    vec![
-        touch(words::DROP, Touch::Drop, true),
-        touch(words::DELIVER, Touch::Deliver, false),
-        hold,
-        touch(words::DELAY, Touch::Delay(Touch::BY), false),
-        touch(words::DUPLICATE, Touch::Duplicate(Touch::BY), false),
-    ]
+    Some(html! {
+        <div class="pic-votes" role="group" aria-label={label(VOTES_OF)}>
+            <span aria-hidden="true">{ words::VOTES.get(lang) }</span>
+            { step(VOTES_FEWER, votes.checked_sub(1), "−") }
+            <output>{ votes }</output>
+            { step(VOTES_MORE, Some(votes + 1).filter(|more| *more <= WEIGHT_MAX), "+") }
+        </div>
+    })
+}
+
+/// Buttons for the menus of a node's links, which are not drawn while they work.
+fn links(host: &Host, place: &Place, node: NodeId, lang: Lang) -> Option<Html> {
+    let others = host.read(|session| session.may_edit("faults").then(|| session.run().neighbours(node)))?;
+    let others = Some(others.minus(NodeSet::only(node))).filter(|others| others.len() <= LINKS_MAX)?;
+    let buttons = others.iter().map(|other| {
+        let onclick = place.turn.reform(move |_| Target::Link(node, other));
+        let label = say(words::LINK_TO, lang, &[("node", &name(other))]);
+        html! { <button class="btn" type="button" aria-label={label} {onclick}>{ name(other) }</button> }
+    });
+    Some(
+        html! { <div class="pic-popover-list"><span aria-hidden="true">{ words::LINKS.get(lang) }</span>{ for buttons }</div> },
+    )
+}
+
+/// A field for the node's own name.
+fn naming(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
+    let own = host
+        .read(|session| session.may_rename().then(|| session.scenario().names.get(node.index()).cloned()))?;
+    let host = host.clone();
+    let onchange = Callback::from(move |event: Event| {
+        let typed = event.target_unchecked_into::<HtmlInputElement>().value();
+        if let Err(refusal) = host.rename(node, typed.trim()) {
+            host.complain(refusal.sentence(lang));
+        }
+    });
+    Some(html! {
+        <label class="pic-votes">
+            { words::NAME.get(lang) }
+            <input key={node.index()} type="text" value={own.unwrap_or_default()} placeholder={name(node)} {onchange} />
+        </label>
+    })
 }
 
 #[derive(Clone, PartialEq, Properties)]
 struct PopoverProps {
-    about: About,
-    at: (f64, f64),
-    size: (f64, f64),
-    by_key: bool,
+    place: Place,
+    title: String,
     lang: Lang,
-    act: Callback<Action>,
-    close: Callback<()>,
+    children: Html,
+}
+
+/// The top left corner of a menu of some size: beside its subject, and as far from the middle as there is room.
+fn corner(place: &Place, (wide, high): (f64, f64)) -> (f64, f64) {
+    let ([left, top, width, height], size) = (place.area, place.size);
+    let (x, y) = (left + (width - wide) / 2.0, top + (height - high) / 2.0);
+    let within = |at: f64, long: f64, all: f64| at.clamp(GAP, (all - long - GAP).max(GAP));
+    let corners =
+        [(left + width + GAP, y), (left - wide - GAP, y), (x, top + height + GAP), (x, top - high - GAP)];
+    let cost = |(x, y): &(f64, f64)| {
+        let shared = |at: f64, long: f64, from: f64, length: f64| {
+            ((at + long).min(from + length) - at.max(from)).max(0.0)
+        };
+        let covered = shared(*x, wide, left, width) * shared(*y, high, top, height);
+        covered * 100.0 - (x + (wide - size.0) / 2.0).hypot(y + (high - size.1) / 2.0)
+    };
+    let corners = corners.map(|(x, y)| (within(x, wide, size.0), within(y, high, size.1)));
+    corners.into_iter().min_by(|one, other| cost(one).total_cmp(&cost(other))).unwrap_or_default()
 }
 
 #[component]
 fn Popover(props: &PopoverProps) -> Html {
-    let PopoverProps { about, at, size, by_key, lang, act, close } = props;
+    let PopoverProps { place, title, lang, children } = props;
     let node = use_node_ref();
-    {
-        let (node, at, size) = (node.clone(), *at, *size);
-        use_effect_with((at, size, about.clone()), move |_| {
-            let Some(element) = node.cast::<web_sys::HtmlElement>() else { return };
-            let (wide, high) = (f64::from(element.offset_width()), f64::from(element.offset_height()));
-            let within = |at: f64, long: f64, all: f64| at.clamp(8.0, (all - long - 8.0).max(8.0));
-            let (below, above) = (at.1 + 14.0, at.1 - high - 60.0);
-            let (x, y) = if size.0 >= WIDE {
-                (if at.0 > size.0 / 2.0 + 10.0 { size.0 } else { 0.0 }, (at.1 - high / 2.0).max(CLIENTS))
-            } else if below + high + 8.0 <= size.1 {
-                (at.0 - wide / 2.0, below)
-            } else if above >= 8.0 {
-                (at.0 - wide / 2.0, above)
-            } else {
-                // There is no room above or below, so the box stands to one side of the node or message.
-                let (left, right) = (at.0 - ASIDE - wide, at.0 + ASIDE);
-                let is_left = right + wide + 8.0 > size.0 || at.0 < size.0 / 2.0 && left >= 8.0;
-                (if is_left { left } else { right }, at.1 - high / 2.0)
-            };
-            let (x, y) = (within(x, wide, size.0), within(y, high, size.1));
+    let stand = {
+        let (node, place) = (node.clone(), place.clone());
+        move || {
+            let Some(element) = node.cast::<HtmlElement>() else { return };
+            let (x, y) = corner(&place, (element.offset_width().into(), element.offset_height().into()));
             dom::set_property(&node, "left", &format!("{x:.0}px"));
             dom::set_property(&node, "top", &format!("{y:.0}px"));
-        });
-    }
+        }
+    };
+    use_effect(stand.clone());
     {
         let node = node.clone();
-        use_effect_with((*by_key, about.title.clone()), move |(by_key, _)| {
-            let first = node.cast::<web_sys::Element>().and_then(|node| {
-                [".pic-popover-list button", ".pic-shut"]
+        use_effect_with((place.by_key, place.about), move |(by_key, _)| {
+            let first = node.cast::<Element>().filter(|_| *by_key).and_then(|node| {
+                [":scope > .pic-popover-list button", ".pic-shut"]
                     .iter()
                     .find_map(|button| node.query_selector(button).ok()?)
             });
-            if let Some(first) =
-                first.filter(|_| *by_key).and_then(|first| first.dyn_into::<web_sys::HtmlElement>().ok())
-            {
+            if let Some(first) = first.and_then(|first| first.dyn_into::<HtmlElement>().ok()) {
                 let _ = first.focus();
             }
         });
     }
     let onkeydown = {
-        let close = close.clone();
+        let close = place.close.clone();
         Callback::from(move |event: KeyboardEvent| {
             if event.key() == "Escape" {
                 event.stop_propagation();
@@ -237,57 +261,15 @@ fn Popover(props: &PopoverProps) -> Html {
             }
         })
     };
-    // Clicks in the box must not count as clicks on the stage.
-    let stay = Callback::from(|event: MouseEvent| event.stop_propagation());
-    let shut = {
-        let close = close.clone();
-        Callback::from(move |_: MouseEvent| close.emit(()))
-    };
+    // A click may unfold a part, after which the menu needs more room.
+    let onclick = Callback::from(move |_: MouseEvent| dom::after(0, stand.clone()));
     html! {
-        <div class="pic-popover" ref={node} role="dialog" aria-label={about.title.clone()} {onkeydown} onclick={stay}>
+        <div class="pic-popover" ref={node} role="dialog" aria-label={title.clone()} {onkeydown} {onclick}>
             <div class="pic-popover-head">
-                <b>{ &about.title }</b>
-                <button class="pic-shut" aria-label={words::CLOSE.get(*lang)} onclick={shut}>{ "×" }</button>
+                <b>{ title }</b>
+                <button class="pic-shut" aria-label={words::CLOSE.get(*lang)} onclick={place.close.reform(|_| ())}>{ "×" }</button>
             </div>
-            <small>{ &about.sub }</small>
-            if !about.why.is_empty() { <p class="pic-why">{ explained(&about.why, *lang) }</p> }
-            { for about.votes.map(|(node, votes)| view_votes(node, votes, *lang, act)) }
-            <div class="pic-popover-list">
-                { for about.choices.iter().map(|choice| {
-                    let (act, close, action) = (act.clone(), close.clone(), choice.action.clone());
-                    let onclick = Callback::from(move |_: MouseEvent| {
-                        act.emit(action.clone());
-                        close.emit(());
-                    });
-                    html! {
-                        <button key={choice.text.clone()} class={classes!("btn", choice.harm.then_some("harm"))} {onclick}>
-                            { &choice.text }
-                        </button>
-                    }
-                }) }
-            </div>
-        </div>
-    }
-}
-
-/// Buttons to change a node's weight by one, which changes the run and possibly the node's role.
-fn view_votes(node: NodeId, votes: u8, lang: Lang, act: &Callback<Action>) -> Html {
-    let name = |text: Text| say(text, lang, &[("node", &node.to_string())]);
-    let step = |text: Text, to: Option<u8>, sign: &'static str| {
-        let act = act.clone();
-        let onclick = Callback::from(move |_: MouseEvent| {
-            let Some(to) = to else { return };
-            act.emit(Action::Edit(Edit::Weight(node, to), None));
-            act.emit(Action::Ask(Topic::Node(node)));
-        });
-        html! { <button class="btn" type="button" aria-label={name(text)} disabled={to.is_none()} {onclick}>{ sign }</button> }
-    };
-    html! {
-        <div class="pic-votes" role="group" aria-label={name(VOTES_OF)}>
-            <span aria-hidden="true">{ words::VOTES.get(lang) }</span>
-            { step(VOTES_FEWER, votes.checked_sub(1), "−") }
-            <output>{ votes }</output>
-            { step(VOTES_MORE, Some(votes + 1).filter(|more| *more <= WEIGHT_MAX), "+") }
+            { children.clone() }
         </div>
     }
 }

@@ -5,6 +5,7 @@ use crate::canvas::shapes::element;
 use crate::canvas::words;
 use crate::controls::Gestures;
 use crate::host::Host;
+use crate::words::named;
 use quorate::draw::{self, pane_label, round};
 use quorate::model::{Lang, Span, Time, said};
 use quorate::scenario::{Planned, Scenario};
@@ -331,5 +332,6 @@ pub(super) fn stuck_name(name: &str, at: Time, lang: Lang) -> String {
 /// The windows of all faults of a scenario.
 pub(super) fn marks(scenario: &Scenario, lanes: &Lanes, lang: Lang) -> Vec<WindowMark> {
     let faults = scenario.faults.iter().map(|planned| (&planned.fault, planned.enabled));
-    quorate::view::windows(faults, lanes, Time(scenario.duration.0), lang)
+    let named = |mark: WindowMark| WindowMark { name: named(&mark.name), label: named(&mark.label), ..mark };
+    quorate::view::windows(faults, lanes, Time(scenario.duration.0), lang).into_iter().map(named).collect()
 }

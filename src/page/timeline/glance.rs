@@ -7,7 +7,7 @@ use crate::canvas::surface::{Size, use_size};
 use crate::canvas::words;
 use crate::host::PanelProps;
 use crate::platform::dom;
-use crate::words::{listed, moment};
+use crate::words::{listed, moment, named};
 use quorate::draw::{Shape, pane_label, round};
 use quorate::model::{Lang, Time};
 use quorate::session::{Action, Session};
@@ -90,7 +90,7 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
         let names = names.filter_map(|same| {
             let ((reign, first), (_, last)) = (same.first()?, same.last()?);
             let pane = Pane { width: last.x + last.width - first.x, ..*first };
-            let node = reign.node.to_string();
+            let node = crate::words::name(reign.node);
             let name = format!("{node} {}", leads(reign.role));
             let text = pane_label(&pane, scale, [name.as_str(), node.as_str()].into_iter());
             Some(element(Shape { class: "reign-name".into(), ..text }))
@@ -241,7 +241,7 @@ fn windows(
             | FaultKind::Jump { .. } => mark.label,
         };
         let label = if movable { format!("{label} · {}", times(fault)) } else { label };
-        Some(WindowMark { label, panes: vec![pane], ..mark })
+        Some(WindowMark { label: named(&label), name: named(&mark.name), panes: vec![pane], ..mark })
     });
     shown.collect()
 }

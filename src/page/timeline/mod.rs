@@ -291,7 +291,7 @@ fn rows(host: &Host, lanes: &Lanes, marks: &[WindowMark], parted: Option<Time>, 
                 </defs>
                 <g class="pic-names" font-size={round(draw::name_size(lanes))} aria-hidden="true">
                     { for weights_now.iter().zip(NodeId::all(lanes.nodes)).map(|(weight, id)| html! {
-                        <Name key={id.index()} lanes={*lanes} node={id} weight={*weight} is_chosen={node == Some(id)} />
+                        <Name key={id.index()} lanes={*lanes} node={id} name={crate::words::name(id)} weight={*weight} is_chosen={node == Some(id)} />
                     }) }
                 </g>
                 <g clip-path="url(#pic-lanes-clip)" aria-hidden="true">
@@ -331,6 +331,7 @@ fn rows(host: &Host, lanes: &Lanes, marks: &[WindowMark], parted: Option<Time>, 
 struct NameProps {
     lanes: Lanes,
     node: NodeId,
+    name: String,
     weight: u8,
     is_chosen: bool,
 }
@@ -338,8 +339,8 @@ struct NameProps {
 /// The name and weight in front of a lane.
 #[component]
 fn Name(props: &NameProps) -> Html {
-    let NameProps { lanes, node, weight, is_chosen } = props;
-    html! { <g class={is_chosen.then_some("chosen")}>{ elements(draw::name(lanes, *node, *weight)) }</g> }
+    let NameProps { lanes, node, name, weight, is_chosen } = props;
+    html! { <g class={is_chosen.then_some("chosen")}>{ elements(draw::named(lanes, *node, name, *weight)) }</g> }
 }
 
 /// The playhead.

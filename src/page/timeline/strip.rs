@@ -92,7 +92,7 @@ impl Strip {
             canvas.begin_path();
             canvas.rect(lanes.left - 1.0, 0.0, lanes.width - lanes.left + 1.0, lanes.height());
             canvas.clip();
-            bars.draw(&mut Brush { canvas, palette: &self.palette, sprites: None }, &mut self.arrows);
+            bars.draw(&mut Brush { canvas, palette: &self.palette }, &mut self.arrows);
             canvas.restore();
             self.drawn = Some(drawn);
         }
@@ -166,7 +166,7 @@ impl Strip {
         let at = lanes.time(x).min(run.end());
         let mut out = format!("{:.1} ms", at.as_ms());
         if let Some(node) = lanes.node(y) {
-            out.push_str(&format!(" · {node}"));
+            out.push_str(&format!(" · {}", crate::words::name(node)));
             if let Some(doing) = self.doing(node, at) {
                 let spec = run.spec();
                 match doing {

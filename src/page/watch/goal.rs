@@ -3,10 +3,11 @@
 use crate::host::mode::Mode;
 use crate::host::{Host, PanelProps};
 use crate::platform::storage;
+use crate::stage::views::thresholds;
 use crate::words::{self, say};
 use quorate::model::{Lang, NodeId, Text};
 use quorate::quorum::WEIGHT_MAX;
-use quorate::session::{Action, Edit, Trial};
+use quorate::session::{Action, Edit, Side, Trial};
 use quorate::view::names;
 use yew::prelude::*;
 
@@ -97,7 +98,7 @@ fn GoalCard(props: &GoalCardProps) -> Html {
     };
     // While the attempt is played, its events are told where the goal stood.
     let is_told = host.read(|session| session.playback().playing);
-    let sentence = (props.bench || is_told).then(|| html! { <p>{ trial.say.0.get(lang).to_owned() }</p> });
+    let sentence = (props.bench || is_told).then(|| html! { <p>{ words::named(trial.say.0.get(lang)) }</p> });
     let next = (props.bench && reached && !trial.is_last).then(|| {
         html! { <button class="btn primary" type="button" onclick={act(Action::Tell(1))}>{ words::WATCH_NEXT.get(lang) }</button> }
     });
@@ -106,7 +107,7 @@ fn GoalCard(props: &GoalCardProps) -> Html {
         let onclick = Callback::from(move |_: MouseEvent| host.share());
         html! { <button class="text-button" type="button" {onclick}>{ words::GOAL_SHARE.get(lang) }</button> }
     });
-    let hint = goal.hint.get(lang).to_owned();
+    let hint = words::named(goal.hint.get(lang));
     let is_valid = || host.read(|session| session.origin().solved(&goal).is_some());
     let solve = (goal.solution.is_recorded() && !goal.secret && is_valid()).then(|| {
         // This button goes when the goal is reached.
@@ -160,7 +161,8 @@ fn Tools(props: &ToolsProps) -> Html {
         let fields = session.trial().map(|(goal, _)| goal.solution.fields().map(str::to_owned).collect());
         let scenario = session.scenario();
         let planned = scenario.faults.iter().filter(|planned| planned.enabled);
-        let times = planned.map(|planned| names::window(&planned.fault, scenario.weights.len(), true, lang));
+        let times = planned
+            .map(|planned| words::named(&names::window(&planned.fault, scenario.weights.len(), true, lang)));
         let times = times.collect::<Vec<_>>().join(lang.marks().semicolon);
         (fields.unwrap_or_default(), scenario.weights.clone(), !scenario.faults.is_empty(), times)
     });
@@ -175,15 +177,15 @@ fn Tools(props: &ToolsProps) -> Html {
                     host.act(Action::Edit(Edit::Weight(node, to), None));
                 }
             });
-            let name = say(name, lang, &[("node", &node.to_string())]);
+            let name = say(name, lang, &[("node", &words::name(node))]);
             // A disabled button would lose the focus.
             let off = to.is_none().then_some("true");
             html! { <button class="btn icon-only" type="button" aria-label={name} aria-disabled={off} {onclick}>{ sign }</button> }
         };
         let more = (*weight < WEIGHT_MAX).then_some(weight.saturating_add(1));
         html! {
-            <div key={place} role="group" aria-label={say(words::VOTES_OF, lang, &[("node", &node.to_string())])}>
-                <b>{ node.to_string() }</b>
+            <div key={place} role="group" aria-label={say(words::VOTES_OF, lang, &[("node", &words::name(node))])}>
+                <b>{ words::name(node) }</b>
                 { step(words::VOTES_FEWER, weight.checked_sub(1), "−") }
                 <output>{ weight.to_string() }</output>
                 { step(words::VOTES_MORE, more, "+") }
@@ -196,8 +198,8 @@ fn Tools(props: &ToolsProps) -> Html {
         let obstacle = session.trial().and_then(|(_, trial)| trial.obstacle.as_ref());
         Some(obstacle.map_or(reply.clone(), |obstacle| format!("{reply} {}", obstacle.get(lang))))
     });
-    // Existing faults can be dragged here; others are added in the workbench, to which an embed has no other button.
-    let here = |field: &String| field == "weights" || (field == "faults" && breaks && !host.is_embedded());
+    // Votes, thresholds, faults and single messages are changed on the picture.
+    let here = |field: &String| ["weights", "thresholds", "faults", "by_hand"].contains(&field.as_str());
     let elsewhere = !fields.iter().all(here);
     let bench = {
         let on_mode = props.on_mode.clone();
@@ -205,8 +207,9 @@ fn Tools(props: &ToolsProps) -> Html {
     };
     html! {
         <div class="tools">
-            <p class="tools-reply" role="status">{ reply }</p>
+            <p class="tools-reply" role="status">{ reply.as_deref().map(words::named) }</p>
             if has("weights") { <div class="tools-votes">{ for votes }</div> }
+            if has("thresholds") { <div class="tools-votes">{ thresholds(host, Side::First, lang) }</div> }
             if has("faults") && breaks { <p>{ words::GOAL_FAULTS.get(lang) }<b>{ format!(" {times}") }</b></p> }
             if elsewhere {
                 <button class="btn" type="button" onclick={bench}>{ format!("{}{}{}", words::GOAL_BENCH.get(lang), lang.marks().colon, fields_words(host, lang)) }</button>

@@ -2,10 +2,8 @@
 
 mod code;
 mod goal;
-mod votes;
 
 use crate::controls::icons::{Icon, icon};
-use crate::controls::terms::explained;
 use crate::host::PanelProps;
 use crate::host::mode::Mode;
 use crate::platform::dom;
@@ -13,18 +11,16 @@ use crate::setup;
 use crate::shell::app::Shown;
 use crate::shell::header::{LangButton, title};
 use crate::shell::keys::answer;
-use crate::stage::Stage;
+use crate::stage::{Stage, ties};
 use crate::timeline::glance::Glance;
 use crate::words::{self, say};
 pub(crate) use code::Code;
 pub(crate) use goal::{field_text, fields_words, goal, tools};
-use quorate::catalogue::PROTOCOLS;
 use quorate::model::{Lang, Time};
 use quorate::scenario::{Question, Scenario};
 use quorate::session::{Action, Answer, Session, Telling, Trial};
-use quorate::view::{self, Asker, Caption};
+use quorate::view::{self, Caption};
 use std::rc::Rc;
-use votes::Votes;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -62,7 +58,6 @@ struct Seen {
     left: bool,
     /// If the reader has changed the run that a story tells: how the change altered it.
     reply: Option<String>,
-    askers: Vec<Asker>,
     title: String,
 }
 
@@ -85,7 +80,6 @@ impl Seen {
             left: session.goal().is_none() && telling.as_ref().is_some_and(|telling| telling.is_goal),
             reply: (!is_lesson && !session.opened().story.is_empty())
                 .then(|| session.reply(session.focus(), lang).unwrap_or_default()),
-            askers: view::askers(run.history().operations(), at, lang),
             title: lesson.unwrap_or_else(|| title(session, lang)),
             telling,
         }
@@ -113,7 +107,8 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
             *known = (Some(opened), at);
         }
         known.1 = known.1.max(at);
-        seen.goal.is_none().then_some(known.1)
+        // A run that the reader has changed keeps no secrets.
+        (seen.goal.is_none() && !host.read(Session::is_edited)).then_some(known.1)
     };
     // Read only once, when the last goal is reached.
     let next = {
@@ -146,10 +141,6 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
             }
         });
     }
-    let won = seen.telling.as_ref().and_then(|telling| {
-        let shown = host.read(|session| session.frame().event == telling.stop.event);
-        telling.won.clone().filter(|_| shown)
-    });
     let show = {
         let on_show = on_show.clone();
         Callback::from(move |_: MouseEvent| on_show.emit(Shown::Gallery))
@@ -159,10 +150,9 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
         let onclick = Callback::from(move |_: MouseEvent| on_mode.emit(other));
         html! { <button key={other.name()} class={classes!("btn", format!("to-{}", other.name()))} type="button" {onclick}>{ other.text().get(lang) }</button> }
     });
-    let protocols = say(words::MORE_RUNS, lang, &[("n", &PROTOCOLS.len().to_string())]);
-    let movable = host.read(|session| {
-        session.trial().is_some_and(|(goal, _)| goal.solution.fields().any(|field| field == "faults"))
-    });
+    let protocols = words::MORE_RUNS.get(lang);
+    let movable =
+        host.read(|session| session.may_edit("faults") && (session.goal().is_some() || session.is_edited()));
     let onfocusin = {
         let focused = Rc::clone(&focused);
         Callback::from(move |_: FocusEvent| *focused.borrow_mut() = true)
@@ -188,9 +178,7 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
             }
             <main class="watch-main" ref={main}>
                 <section class="page-stage" aria-label={words::STAGE.get(lang)}>
-                    <Stage key={mode.name()} host={host.clone()} {version} {lang} told=true pointed={*mode == Mode::Present} />
-                    <Votes ring={won} {lang} />
-                    <ul class="askers" aria-label={words::CLIENT.get(lang)}>{ for seen.askers.iter().map(|asker| client(asker, lang)) }</ul>
+                    <Stage key={mode.name()} host={host.clone()} {version} {lang}  told=true />
                 </section>
                 <section class="say" {onfocusin} {onfocusout}>{ sentence(props, &seen, (*next).as_ref()) }</section>
                 <section class="page-time watch-time" aria-label={words::TIMELINE.get(lang)}>
@@ -199,18 +187,6 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
                 </section>
             </main>
         </>
-    }
-}
-
-/// A client with its request and the answer.
-fn client(asker: &Asker, lang: Lang) -> Html {
-    let told = asker.told.clone();
-    html! {
-        <li key={asker.client.0} class={classes!("asker", asker.is_done.then_some("told"))}>
-            <b>{ words::CLIENT.get(lang) }</b>
-            <span>{ asker.asks.clone() }</span>
-            <small>{ told.map_or_else(|| words::CLIENT_WAITS.get(lang).to_owned(), |told| if asker.is_done { format!("✓ {told}") } else { told }) }</small>
-        </li>
     }
 }
 
@@ -255,8 +231,14 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
     let mut caption = seen.telling.as_ref().map(|telling| telling.caption.clone()).unwrap_or_default();
     if let Some(trial) = seen.goal.as_ref().filter(|_| !seen.playing) {
         let (say, more) = (trial.say.0.get(lang), trial.say.1.get(lang));
-        let (text, small) =
-            if trial.is_reached() { (goal::result(trial).get(lang), say) } else { (say, more) };
+        let why =
+            host.read(|session| session.origin().staging(trial.beat).map(|staging| staging.why.clone()));
+        let why = why.as_ref().map(|why| why.get(lang)).filter(|why| !why.is_empty());
+        let (text, small) = if trial.is_reached() {
+            (goal::result(trial).get(lang), why.unwrap_or(say))
+        } else {
+            (say, more)
+        };
         caption = Caption { text: text.to_owned(), small: small.to_owned(), ..Caption::default() };
     }
     if let Some(telling) = &seen.telling
@@ -271,7 +253,7 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
         let answers = question.answers.iter().enumerate().map(|(place, (text, _))| {
             let (host, mode) = (host.clone(), props.mode);
             let onclick = Callback::from(move |_: MouseEvent| answer(&host, mode, place));
-            html! { <button key={place} class="btn" type="button" {onclick}>{ text.get(lang).to_owned() }</button> }
+            html! { <button key={place} class="btn" type="button" {onclick}>{ words::named(text.get(lang)) }</button> }
         });
         html! { <div id="picks" class="picks" role="group" tabindex="-1" aria-label={caption.text.clone()}>{ for answers }</div> }
     });
@@ -333,25 +315,33 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
     let back = seen.reply.is_some().then(|| {
         html! { <button key="back" class="btn" type="button" onclick={act(Action::Revert)}>{ words::BACK_TO_LESSON.get(lang) }</button> }
     });
+    let undo = (seen.reply.is_some() || seen.goal.is_none() && host.read(Session::is_edited)).then(|| {
+        let name = words::UNDO.get(lang);
+        html! { <button key="undo" class="btn icon-only" type="button" aria-label={name} title={name} onclick={act(Action::Undo)}>{ icon(Icon::Undo) }</button> }
+    });
+    let before = (seen.goal.is_none() && seen.telling.as_ref().is_some_and(|telling| telling.place > 0)).then(|| {
+        html! { <button key="before" class="btn" type="button" onclick={act(Action::Tell(-1))}>{ words::WATCH_BACK.get(lang) }</button> }
+    });
     let pause = seen.playing.then(|| {
         let name = words::WATCH_PAUSE.get(lang);
         html! { <button key="pause" class="btn icon-only" type="button" aria-label={name} title={name} onclick={act(Action::Pause)}>{ icon(Icon::Pause) }</button> }
     });
+    let tied = |text: &str| host.read(|session| ties::tied(text, session.focused(), lang));
     let broken = (caption.mood == view::Mood::Broken).then_some("broken");
     html! {
         <>
             <div class={classes!("say-words", broken)}>
                 <div role="status" aria-live="polite" aria-atomic="true">
-                    <h2>{ explained(&words::unbroken(&caption.text), lang) }</h2>
-                    <p>{ explained(&caption.small, lang) }</p>
+                    <h2>{ tied(&words::unbroken(&caption.text)) }</h2>
+                    <p>{ tied(&caption.small) }</p>
                 </div>
-                if let Some(reply) = &seen.reply { <p class="say-reply" role="status">{ reply }</p> }
+                if let Some(reply) = &seen.reply { <p class="say-reply" role="status">{ words::named(reply) }</p> }
                 { for answers }
                 if seen.goal.is_some() { { host.tools(&props.panel, &props.on_mode) } }
             </div>
             <div class="say-do">
                 if seen.goal.is_some() { { host.goal(&props.panel, false) } }
-                <span class="going">{ for pause.into_iter().chain(past).chain(back).chain(replay).chain(on).chain(button) }</span>
+                <span class="going">{ for undo.into_iter().chain(before).chain(pause).chain(past).chain(back).chain(replay).chain(on).chain(button) }</span>
             </div>
         </>
     }

@@ -6,6 +6,7 @@ mod chrome;
 pub(crate) mod compare;
 mod inspect;
 pub(crate) mod lesson;
+mod names;
 pub(crate) mod recording;
 pub(crate) mod search;
 mod setup;
@@ -14,6 +15,7 @@ mod watch;
 
 pub(crate) use chrome::*;
 pub(crate) use inspect::*;
+pub(crate) use names::{name, named, take_names};
 pub(crate) use setup::*;
 pub(crate) use watch::*;
 
@@ -71,7 +73,7 @@ pub(crate) fn braced(nodes: NodeSet) -> String {
 const NAMED_MAX: usize = 12;
 
 fn joined(nodes: NodeSet, between: &str) -> String {
-    let mut out = nodes.iter().take(NAMED_MAX).map(|node| node.to_string()).collect::<Vec<_>>().join(between);
+    let mut out = nodes.iter().take(NAMED_MAX).map(name).collect::<Vec<_>>().join(between);
     if nodes.len() > NAMED_MAX {
         out.push_str(&format!(" … (+{})", nodes.len() - NAMED_MAX));
     }

@@ -9,14 +9,10 @@ super::words! {
     WATCH_START: "Watch · {n} s";
     WATCH_ON: "Go on";
     WATCH_NEXT: "Next";
+    WATCH_BACK: "Back";
     WATCH_PAUSE: "Pause";
     WATCH_AGAIN: "Watch again";
     WATCH_STEP: "Step {n} of {all}";
-    VOTES_SUM: "{n} votes";
-    VOTES_NEEDS: "needs {n}";
-    VOTES_NAME: "{who} has {n} of the {needed} it needs: {sum}";
-    CLIENT: "client";
-    CLIENT_WAITS: "waits…";
     GOAL: "Your turn: {n} of {all}";
     GOAL_REACHED: "Reached!";
     GOAL_DONE: "✓ Goal {n} of {all}";

@@ -198,7 +198,7 @@ fn card(props: &GalleryProps, title: &str, shown: &Scenario, opened: &Scenario) 
     html! {
         <li key={format!("{}{title}", shown.id)}>
             <button type="button" class={classes!("gallery-card", current.then_some("current"))} onclick={open}>
-                <Thumb scenario={thumb} />
+                <Thumb scenario={thumb} {lang} />
                 <span class="gallery-title"><b>{ title.to_owned() }</b><span>{ badge }</span></span>
                 <span class="gallery-text">{ line.to_owned() }</span>
                 <small>{ name }{ for goals }</small>

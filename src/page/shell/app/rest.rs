@@ -88,7 +88,7 @@ later! {
         quorate::catalogue::fill();
         quorate::scenario::fill();
         let opening = |lang| opening::opening(from_address(&opening::fragment()), lang);
-        let host = Hosted { change: Session::apply, answer, goal, tools, fields: fields_words };
+        let host = Hosted { change: Session::apply, part: crate::stage::choices::part, answer, goal, tools, fields: fields_words };
         Rest { host, update, view, over, opening, follow, embed: embed::begin }
     }
 }
@@ -368,11 +368,11 @@ fn view_part(app: &App, ctx: &Context<App>, view: View, top: Html) -> Html {
     let fixed = app.host.read(|session| !session.may_change()).then_some("fixed");
     let stage = view != View::Lanes;
     // The transport belongs to the timeline; the style sheet hides what is not wanted.
-    let time = view != View::Stage || controls != Controls::None;
+    let time = matches!(view, View::Split | View::Lanes) || controls != Controls::None;
     let class = classes!(
         "page",
         "embed",
-        format!("view-{}", view.name()),
+        format!("view-{}", view.staged().map_or(view, |_| View::Stage).name()),
         format!("controls-{}", controls.name()),
         fixed
     );

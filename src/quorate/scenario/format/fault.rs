@@ -45,7 +45,7 @@ variants! {
         let amnesia = false;
     }
     [FaultKind::Pause { node: pause }] said text!("a pause") => {
-        /// The node stands still, keeps everything, and continues.
+        /// The node pauses, keeps everything, and continues.
         pause: Node;
     }
     [FaultKind::Partition { groups: partition }] said text!("a partition") => {

@@ -1,0 +1,164 @@
+//! What can be done to a node, a link, a message or a client from now on. It belongs to the part of the page that is
+//! fetched later.
+
+use crate::canvas::words;
+use crate::host::Host;
+use crate::words::{name, say, span};
+use quorate::model::{Key, Lang, NodeId, NodeSet, Span, Text};
+use quorate::session::{Action, Edit, Lab, Session, Touch};
+use quorate::sim::{Delay, FaultKind, Flight, Health, NodeFrame};
+
+/// The additional delay of a link that is slowed down.
+const SLOWER: Span = Span::ms(100);
+
+/// A change of the network's sides.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Parting {
+    /// These nodes are split from the others.
+    Split(NodeSet),
+    /// All nodes reach each other again.
+    Heal,
+}
+
+/// Changes the sides of the network from now on.
+pub(crate) fn part(host: &Host, parting: Parting) {
+    let edits = host.read(|session| match parting {
+        Parting::Split(side) => session.splitting(side),
+        Parting::Heal => {
+            let all = NodeSet::full(session.frame().nodes.len());
+            session.mending(all, all)
+        }
+    });
+    apply(host, edits);
+}
+
+/// Makes edits that are undone together.
+pub(super) fn apply(host: &Host, edits: Vec<Edit>) {
+    let gesture = host.gesture();
+    edits.into_iter().for_each(|edit| host.act(Action::Edit(edit, Some(gesture))));
+}
+
+/// A button of a menu.
+#[derive(Clone, Debug)]
+pub(super) struct Choice {
+    pub(super) text: String,
+    pub(super) edits: Vec<Edit>,
+    pub(super) is_harm: bool,
+    /// Whether it stands among the less common ones, which are folded.
+    pub(super) is_rare: bool,
+}
+
+/// Collects the choices that a goal or an embed allows.
+pub(super) struct Choices<'a> {
+    session: &'a Session,
+    lab: &'a Lab,
+    lang: Lang,
+    is_rare: bool,
+    pub(super) all: Vec<Choice>,
+}
+
+impl<'a> Choices<'a> {
+    pub(super) const fn new(session: &'a Session, lab: &'a Lab, lang: Lang) -> Self {
+        Self { session, lab, lang, is_rare: false, all: Vec::new() }
+    }
+
+    fn offer(&mut self, field: &str, text: String, edits: Vec<Edit>, is_harm: bool) {
+        if self.session.may_edit(field) && !edits.is_empty() {
+            self.all.push(Choice { text, edits, is_harm, is_rare: self.is_rare });
+        }
+    }
+
+    fn fault(&mut self, text: Text, edits: Vec<Edit>, is_harm: bool) {
+        self.offer("faults", text.get(self.lang).to_owned(), edits, is_harm);
+    }
+
+    fn by_hand(&mut self, text: Text, edit: Edit, is_harm: bool) {
+        self.offer("by_hand", say(text, self.lang, &[("by", &span(Touch::BY.0))]), vec![edit], is_harm);
+    }
+
+    /// The choices for a node; `sides` are those of the partition on show.
+    pub(super) fn node(&mut self, node: &NodeFrame, sides: &[NodeSet]) {
+        let (id, frame, run) = (node.id, self.lab.frame(), self.lab.run());
+        match node.health {
+            Health::Crashed => self.fault(words::RESTART, vec![Edit::Recover(id)], false),
+            Health::Paused => {
+                self.fault(words::RESUME, vec![Edit::Recover(id)], false);
+                self.fault(words::CRASH, vec![Edit::Crash(id)], true);
+            }
+            Health::Up => {
+                self.fault(words::CRASH, vec![Edit::Crash(id)], true);
+                self.fault(words::PAUSE_NODE, vec![Edit::Pause(id)], true);
+            }
+        }
+        let only = NodeSet::only(id);
+        if sides.contains(&only) {
+            let others = NodeSet::full(frame.nodes.len()).minus(only);
+            self.fault(words::REJOIN, self.session.mending(only, others), false);
+        } else {
+            let alone = FaultKind::Partition { groups: vec![only] };
+            self.fault(words::ISOLATE, vec![Edit::Break(alone, Edit::FOR_GOOD)], true);
+            if let [one, other] = sides {
+                let own = if one.contains(id) { one } else { other };
+                self.fault(words::CROSS, self.session.splitting(own.minus(only)), false);
+            }
+        }
+        if node.health != Health::Up {
+            return;
+        }
+        self.is_rare = true;
+        // On ordered links, messages in flight are lost in a crash anyway.
+        let has_sent = !run.plan().network.fifo && frame.flights.iter().any(|flight| flight.from == id);
+        if has_sent && self.session.may_edit("by_hand") {
+            self.fault(words::CRASH_UNSENT, vec![Edit::CrashUnsent(id)], true);
+        }
+        for (timer, code) in run.spec().timers.iter().zip(0..).filter(|(timer, _)| timer.shown) {
+            let text = say(words::FIRE, self.lang, &[("timer", timer.label.get(self.lang))]);
+            self.offer("by_hand", text, vec![Edit::Timeout(id, code)], false);
+        }
+        self.by_hand(words::PROPOSE, Edit::Write(id, Key(0), None), false);
+    }
+
+    /// The choices for the link between two nodes.
+    pub(super) fn link(&mut self, one: NodeId, other: NodeId) {
+        let [a, b] = [one, other].map(NodeSet::only);
+        let cut = |from, to| Edit::Break(FaultKind::Cut { from, to }, Edit::FOR_GOOD);
+        let slow = |from, to| {
+            Edit::Break(FaultKind::Slow { from, to, extra: Delay::Constant(SLOWER.0) }, Edit::FOR_GOOD)
+        };
+        self.fault(words::MEND, self.session.mending(a, b), false);
+        self.fault(words::CUT, vec![cut(a, b), cut(b, a)], true);
+        self.fault(words::SLOW, vec![slow(a, b), slow(b, a)], true);
+        self.is_rare = true;
+        for (from, to) in [(one, other), (other, one)] {
+            let [a, b] = [from, to].map(NodeSet::only);
+            for (text, edit) in [(words::CUT, cut(a, b)), (words::SLOW, slow(a, b))] {
+                let text = format!("{} {} → {}", text.get(self.lang), name(from), name(to));
+                self.offer("faults", text, vec![edit], true);
+            }
+        }
+    }
+
+    /// The choices for a message.
+    pub(super) fn message(&mut self, flight: &Flight) {
+        let hold = match flight.is_held(self.lab.frame().at) {
+            true => (words::LET_GO, Touch::Release),
+            false => (words::HOLD, Touch::Hold),
+        };
+        let all = [
+            (words::DROP, Touch::Drop),
+            (words::DELAY, Touch::Delay(Touch::BY)),
+            (words::DUPLICATE, Touch::Duplicate(Touch::BY)),
+            (words::DELIVER, Touch::Deliver),
+            hold,
+        ];
+        for (text, touch) in all {
+            self.by_hand(text, Edit::Touch(flight.name(), touch), touch == Touch::Drop);
+        }
+    }
+
+    /// The choices for a client that asks a node about a key.
+    pub(super) fn client(&mut self, node: NodeId, key: Key) {
+        self.by_hand(words::WRITE, Edit::Write(node, key, None), false);
+        self.by_hand(words::READ, Edit::Read(node, key), false);
+    }
+}

@@ -1,0 +1,91 @@
+//! The sentence above the stage of the workbench. While the run plays, it changes only after there was time to read it.
+
+use super::live::lab;
+use super::ties::tied;
+use crate::platform::dom;
+use crate::words::named;
+use quorate::model::Lang;
+use quorate::scenario::Scenario;
+use quorate::session::{Session, Side, Speed};
+use quorate::tell::reading_ms;
+use quorate::view::{self, Caption, Mood, Told};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// While votes are counted, a sentence may be replaced after this time, in ms.
+const COUNT_MS: f64 = 350.0;
+
+#[derive(Default)]
+pub(super) struct Sentence {
+    caption: Caption,
+    /// Wall time, event and language of the present sentence.
+    said: (f64, u32, Lang),
+    /// The scenario that was opened, and whether anybody has moved on in it.
+    opened: Option<Rc<Scenario>>,
+    started: bool,
+}
+
+impl Sentence {
+    /// Whether the scenario is at its start and nobody has moved on yet.
+    pub(super) fn is_fresh(&mut self, session: &Session, side: Side) -> bool {
+        if !self.opened.as_ref().is_some_and(|opened| Rc::ptr_eq(opened, session.opened())) {
+            self.opened = Some(Rc::clone(session.opened()));
+            self.started = false;
+        }
+        let at_start = lab(session, side).frame().at == session.scenario().start;
+        self.started |= session.playback().playing || !at_start;
+        !self.started
+    }
+
+    /// Moves on to the moment on show. Returns whether the sentence has changed.
+    pub(super) fn follow(&mut self, session: &Session, side: Side, lang: Lang) -> bool {
+        let lab = lab(session, side);
+        let (frame, playing) = (lab.frame(), session.playback().playing);
+        let now = dom::now_ms();
+        let fresh = self.is_fresh(session, side);
+        let narrated = playing && session.playback().speed == Speed::Auto && side == session.focus();
+        if playing && !narrated && self.said.2 == lang {
+            let held =
+                if self.caption.mood == Mood::Gathering { COUNT_MS } else { reading_ms(&self.caption.text) };
+            if self.said.1 == frame.event || now - self.said.0 < held {
+                return false;
+            }
+        }
+        let scenario = session.scenario();
+        // The second stage describes its protocol, so that the scenario's text is not repeated.
+        let beside = side == Side::Second && session.lab(Side::Second).is_some();
+        let text = if beside { lab.run().spec().summary.get(lang) } else { scenario.text.get(lang) };
+        let next = if fresh && !text.is_empty() {
+            let small = if beside { "" } else { scenario.title.get(lang) };
+            Caption { text: text.to_owned(), small: small.to_owned(), ..Caption::default() }
+        } else if let Some(telling) = narrated.then(|| session.telling(lang)).flatten() {
+            telling.caption
+        } else {
+            let told = if playing { Told::Watching } else { Told::Stepping };
+            view::caption(frame, lab.run(), told, lang)
+        };
+        (self.said.1, self.said.2) = (frame.event, lang);
+        // While the run plays, an empty sentence does not replace the last one.
+        if next == self.caption || (playing && next.text.is_empty()) {
+            return false;
+        }
+        (self.said.0, self.caption) = (now, next);
+        true
+    }
+
+    pub(super) fn view(&self, session: &Session, side: Side, is_fresh: bool, lang: Lang) -> Html {
+        let Caption { text, small, alert, mood, .. } = &self.caption;
+        let class = match mood {
+            Mood::Telling => "pic-caption",
+            Mood::Gathering => "pic-caption gathering",
+            Mood::Broken => "pic-caption broken",
+        };
+        html! {
+            <div class={classes!(class, is_fresh.then_some("intro"))} role="status" aria-live="polite" aria-atomic="true">
+                <p>{ tied(text, lab(session, side), lang) }</p>
+                <small>{ named(small) }</small>
+                <strong class="pic-alert">{ alert.as_deref().map(named) }</strong>
+            </div>
+        }
+    }
+}

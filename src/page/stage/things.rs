@@ -1,0 +1,137 @@
+//! A drawing as SVG elements. What can be tapped can also be focused, and has a name for screen readers.
+
+use crate::canvas::shapes::{element, elements};
+use quorate::draw::{Shape, Target, Thing};
+use quorate::model::NodeId;
+use wasm_bindgen::JsCast as _;
+use web_sys::SvgElement;
+use yew::prelude::*;
+
+/// The most nodes that can each be reached with Tab; in larger clusters only one can. The arrow keys reach everything.
+const STOPS_MAX: usize = 12;
+
+/// What a person does to a thing.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Deed {
+    /// Taps it; by keyboard, on this element.
+    Tap(Target, Option<SvgElement>),
+    /// Gives a node one vote more, or one fewer.
+    Weigh(NodeId, bool),
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct LayersProps {
+    pub(super) shapes: Vec<Shape>,
+}
+
+/// Layers of a drawing, of which only those that change are rendered again.
+#[component]
+pub(super) fn Layers(props: &LayersProps) -> Html {
+    props.shapes.iter().map(|shape| html! { <Layer shape={shape.clone()} /> }).collect()
+}
+
+#[derive(PartialEq, Properties)]
+struct LayerProps {
+    shape: Shape,
+}
+
+#[component]
+fn Layer(props: &LayerProps) -> Html {
+    element(props.shape.clone())
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct ThingsProps {
+    pub(super) things: Vec<Thing>,
+    pub(super) chosen: Option<Target>,
+    pub(super) on_deed: Callback<Deed>,
+}
+
+#[component]
+pub(super) fn Things(props: &ThingsProps) -> Html {
+    let ThingsProps { things, chosen, on_deed } = props;
+    let are_few = things.iter().filter(|thing| matches!(thing.target, Target::Node(_))).count() <= STOPS_MAX;
+    let first = things
+        .iter()
+        .find(|thing| Some(thing.target) == *chosen)
+        .or(things.first())
+        .map(|thing| thing.target);
+    let buttons = things.iter().enumerate().map(|(place, thing)| {
+        let is_stop = match thing.target {
+            Target::Wall => true,
+            Target::Node(_) | Target::Client(_) if are_few => true,
+            target => first == Some(target),
+        };
+        html! { <Button key={place} thing={thing.clone()} is_chosen={*chosen == Some(thing.target)} {is_stop} {on_deed} /> }
+    });
+    html! { <g>{ for buttons }</g> }
+}
+
+#[derive(PartialEq, Properties)]
+struct ButtonProps {
+    thing: Thing,
+    is_chosen: bool,
+    is_stop: bool,
+    on_deed: Callback<Deed>,
+}
+
+#[component]
+fn Button(props: &ButtonProps) -> Html {
+    let ButtonProps { thing: Thing { target, name, shape, .. }, is_chosen, is_stop, on_deed } = props;
+    let target = *target;
+    let node = if let Target::Node(node) = target { Some(node) } else { None };
+    let onkeydown = {
+        let on_deed = on_deed.clone();
+        Callback::from(move |event: KeyboardEvent| {
+            let Some(here) = event.target().and_then(|target| target.dyn_into::<SvgElement>().ok()) else {
+                return;
+            };
+            match (event.key().as_str(), node) {
+                ("+" | "=", Some(node)) => on_deed.emit(Deed::Weigh(node, true)),
+                ("-" | "_", Some(node)) => on_deed.emit(Deed::Weigh(node, false)),
+                ("Enter" | " ", _) => on_deed.emit(Deed::Tap(target, Some(here))),
+                ("ArrowRight" | "ArrowDown", _) => focus_beside(&here, true),
+                ("ArrowLeft" | "ArrowUp", _) => focus_beside(&here, false),
+                _ => return,
+            }
+            event.prevent_default();
+            event.stop_propagation();
+        })
+    };
+    let tap = on_deed.reform(move |event: MouseEvent| {
+        event.prevent_default();
+        event.stop_propagation();
+        Deed::Tap(target, None)
+    });
+    let attribute =
+        |name: &str| shape.attributes.iter().find(|(own, _)| *own == name).map(|(_, value)| value.clone());
+    html! {
+        <g
+            class={classes!(shape.class.to_string(), is_chosen.then_some("chosen"))}
+            transform={attribute("transform")}
+            data-tie={attribute("data-tie")}
+            data-node={node.map(|node| node.to_string())}
+            role="button"
+            tabindex={if *is_stop { "0" } else { "-1" }}
+            aria-label={name.clone()}
+            aria-pressed={node.map(|_| is_chosen.to_string())}
+            {onkeydown}
+            onclick={tap.clone()}
+            oncontextmenu={tap}
+        >
+            { elements(shape.inside.clone()) }
+        </g>
+    }
+}
+
+/// Moves the focus to the next or the previous thing.
+fn focus_beside(here: &SvgElement, is_next: bool) {
+    let parent = here.parent_element();
+    let there = match is_next {
+        true => here.next_element_sibling().or_else(|| parent?.first_element_child()),
+        false => here.previous_element_sibling().or_else(|| parent?.last_element_child()),
+    };
+    if let Some(there) = there.and_then(|there| there.dyn_into::<SvgElement>().ok()) {
+        let _ = there.focus();
+    }
+}

@@ -1,0 +1,47 @@
+//! Ties sentence and picture: names, values and epochs have their colour, and pointing at one lights the other.
+
+use crate::controls::terms::explained;
+use crate::platform::dom::{self, Listener};
+use quorate::draw::{self, Sight};
+use quorate::model::Lang;
+use quorate::session::Lab;
+use wasm_bindgen::JsCast as _;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// A sentence about the moment that a lab shows.
+pub(crate) fn tied(sentence: &str, lab: &Lab, lang: Lang) -> Html {
+    let sentence = lab.layout().names(lang).apply(sentence);
+    let sight = Sight::new(lab.layout(), lab.run(), lab.frame(), lang, (0.0, 0.0));
+    let (mut pieces, mut done) = (Vec::new(), 0);
+    for tie in draw::tied(&sentence, &sight) {
+        pieces.push(explained(&sentence[done..tie.range.start], lang));
+        done = tie.range.end;
+        let words = explained(&sentence[tie.range], lang);
+        pieces
+            .push(html! { <span class={format!("tie hue-{}", tie.hue)} data-tie={tie.key}>{ words }</span> });
+    }
+    html! { <span>{ for pieces }{ explained(&sentence[done..], lang) }</span> }
+}
+
+/// Lights what belongs to the thing under the pointer, until the listener is dropped.
+pub(super) fn listen() -> Option<Listener> {
+    let document = dom::document()?;
+    Some(Listener::new(&document.clone(), "pointerover", move |event| {
+        let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+        let pointed = target.and_then(|target| target.closest("[data-tie]").ok().flatten());
+        let keys = pointed.as_ref().and_then(|pointed| pointed.get_attribute("data-tie")).unwrap_or_default();
+        let is_word = |element: &Element| element.tag_name() == "SPAN";
+        let Ok(all) =
+            document.query_selector_all(if pointed.is_some() { "[data-tie]" } else { "[data-lit]" })
+        else {
+            return;
+        };
+        for element in (0..all.length()).filter_map(|place| all.item(place)?.dyn_into::<Element>().ok()) {
+            let own = element.get_attribute("data-tie").unwrap_or_default();
+            let is_lit = pointed.as_ref().is_some_and(|pointed| is_word(pointed) != is_word(&element))
+                && own.split(' ').any(|own| !own.is_empty() && keys.split(' ').any(|key| key == own));
+            let _ = element.toggle_attribute_with_force("data-lit", is_lit);
+        }
+    }))
+}

@@ -1,0 +1,87 @@
+//! The bar below the picture: the choice of the view, and the controls of that view.
+
+use super::live::{Live, lab};
+use crate::canvas::words;
+use crate::host::Host;
+use crate::words::say;
+use quorate::draw::Clocks;
+use quorate::model::{Lang, Text};
+use quorate::scenario::View;
+use quorate::session::{Action, Edit, Side};
+use std::cell::RefCell;
+use std::rc::Rc;
+use yew::prelude::*;
+
+const VIEWS: [(View, Text); 3] = [
+    (View::Scene, words::VIEW_SCENE),
+    (View::Sequence, words::VIEW_SEQUENCE),
+    (View::Quorums, words::VIEW_QUORUMS),
+];
+const CLOCKS: [(Clocks, Text); 2] =
+    [(Clocks::Lamport, words::CLOCKS_LAMPORT), (Clocks::Vector, words::CLOCKS_VECTOR)];
+
+/// The bar. Before a story has begun, it `is_hidden` and only keeps its room.
+pub(super) fn bar(host: &Host, live: &Rc<RefCell<Live>>, lang: Lang, is_hidden: bool) -> Html {
+    let (view, clocks) = (live.borrow().view, live.borrow().clocks);
+    let pressed = |text: Text, is_on: bool, onclick: Callback<MouseEvent>| {
+        html! { <button type="button" aria-pressed={is_on.to_string()} {onclick}>{ text.get(lang) }</button> }
+    };
+    let views = VIEWS.map(|(own, text)| {
+        let host = host.clone();
+        pressed(text, own == view, Callback::from(move |_| host.set_view(Some(own))))
+    });
+    let (how, controls) = match view {
+        View::Sequence => {
+            let kinds = CLOCKS.map(|(own, text)| {
+                let (host, live) = (host.clone(), Rc::clone(live));
+                let onclick = Callback::from(move |_| {
+                    live.borrow_mut().clocks = if own == clocks { Clocks::None } else { own };
+                    host.refresh();
+                });
+                pressed(text, own == clocks, onclick)
+            });
+            let kinds = html! { <div class="pic-views" role="group" aria-label={words::CLOCKS.get(lang)}>{ for kinds }</div> };
+            (Some([words::HOW_SEQUENCE; 2]), kinds)
+        }
+        View::Quorums => (Some([words::HOW_QUORUMS; 2]), thresholds(host, live.borrow().side, lang)),
+        _ => (
+            host.read(|session| session.may_edit("faults")).then_some([words::HOW, words::HOW_SHORT]),
+            Html::default(),
+        ),
+    };
+    let [long, short] = how.map(|how| how.map(|text| text.get(lang))).unwrap_or_default();
+    html! {
+        if !is_hidden {
+            <p class="pic-how"><span>{ long }</span><span>{ short }</span></p>
+            { controls }
+            <div class="pic-views" role="group" aria-label={words::VIEW.get(lang)}>{ for views }</div>
+        }
+    }
+}
+
+/// For each phase, buttons to change the votes that it needs.
+pub(crate) fn thresholds(host: &Host, side: Side, lang: Lang) -> Html {
+    let (scenario, may) =
+        host.read(|session| (Rc::clone(lab(session, side).scenario()), session.may_edit("thresholds")));
+    let phases = scenario.spec().phases.iter().zip(&scenario.thresholds).enumerate();
+    let steppers = phases.filter(|_| may && scenario.quorums.is_none()).map(|(place, (phase, needed))| {
+        let phase = phase.name.get(lang);
+        let step = |text: Text, to: u32, sign: &'static str| {
+            let host = host.clone();
+            let onclick = Callback::from(move |_: MouseEvent| {
+                host.act(Action::Look(side));
+                host.act(Action::Edit(Edit::Threshold(place, to), None));
+            });
+            html! { <button type="button" aria-label={say(text, lang, &[("phase", phase)])} {onclick}>{ sign }</button> }
+        };
+        html! {
+            <div class="pic-needs" role="group" aria-label={phase}>
+                <span aria-hidden="true">{ phase }</span>
+                { step(words::NEEDS_FEWER, needed.saturating_sub(1), "−") }
+                <output>{ needed }</output>
+                { step(words::NEEDS_MORE, needed + 1, "+") }
+            </div>
+        }
+    });
+    steppers.collect()
+}
