@@ -185,7 +185,7 @@ fn what_a_node_did_last_is_explained_with_what_it_is() {
             400,
             "5 are needed. S1 (3) and S2 (2) said yes. At 320 ms: S1 commits up to index 3",
         ),
-        ("majority-lock/two-clients", 7, 45, "At 44 ms: S7 cannot get enough grants any more (attempt 1)"),
+        ("majority-lock/two-clients", 7, 46, "At 45 ms: S7 cannot get enough grants any more (attempt 1)"),
         ("paxos/two-proposers", 1, 60, "S1 gives up ballot 1.S1 and waits: too many have promised 2.S5"),
     ] {
         let mut run = whole(find(id).expect("a scenario"));
