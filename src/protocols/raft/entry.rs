@@ -108,6 +108,7 @@ impl Listed for Raft {
         model: Some(Model::Kv),
         scenarios: scenarios![
             "raft/" in "scenarios/":
+            "in-both",
             "leader-crash",
             "first-election",
             "split-vote",
