@@ -241,16 +241,16 @@ fn tried(id: &str, change: impl FnOnce(&mut Scenario)) -> (Vec<String>, Vec<&'st
 fn what_the_texts_tell_readers_to_try() {
     let (decided, broken) =
         tried("two-phase-commit/both-or-neither", |s| s.faults[0].fault.from = Time::ms(335));
-    assert_eq!(decided.iter().filter(|line| line.ends_with("=b")).count(), 5, "its log says commit");
+    assert_eq!(decided.iter().filter(|line| line.ends_with("=b")).count(), 3, "its log says commit");
     assert!(broken.is_empty());
     let (decided, _) = tried("two-phase-commit/one-says-no", |s| {
         s.settings.set("no_voters", SettingValue::Number(0));
     });
-    assert_eq!(decided.len(), 5);
+    assert_eq!(decided.len(), 3);
     assert!(decided.iter().all(|line| line.ends_with("=a")), "{decided:?}");
     let (decided, broken) =
-        tried("replicated-commit/coordinator-crash", |s| s.faults[0].fault.from = Time::ms(350));
-    assert_eq!(decided.iter().filter(|line| line.ends_with("=b")).count(), 5, "its group's log says commit");
+        tried("replicated-commit/coordinator-crash", |s| s.faults[0].fault.from = Time::ms(150));
+    assert_eq!(decided.iter().filter(|line| line.ends_with("=a")).count(), 5, "its group's log says commit");
     assert!(broken.is_empty());
     for (flaw, committed) in [("votes-unreplicated", 6), ("decides-unreplicated", 0)] {
         let (decided, broken) =
@@ -263,7 +263,7 @@ fn what_the_texts_tell_readers_to_try() {
     });
     assert_eq!(broken, [] as [&str; 0], "healed in time");
     let (decided, broken) = tried("three-phase-commit/last-one-knows", |s| {
-        let kind = FaultKind::Crash { node: NodeId(3), amnesia: false };
+        let kind = FaultKind::Crash { node: NodeId(2), amnesia: false };
         let fault = Fault { kind, from: Time::ms(55), until: None };
         s.faults.push(Planned { fault, enabled: true });
     });
@@ -272,9 +272,9 @@ fn what_the_texts_tell_readers_to_try() {
     let (decided, _) = tried("paxos-commit/any-acceptor-ends-it", |s| {
         for node in [1, 2] {
             let kind = FaultKind::Crash { node: NodeId(node), amnesia: false };
-            let fault = Fault { kind, from: Time::ms(336), until: None };
+            let fault = Fault { kind, from: Time::ms(56), until: None };
             s.faults.push(Planned { fault, enabled: true });
         }
     });
-    assert!(decided.iter().all(|line| line.ends_with("=a")), "nobody can end the second: {decided:?}");
+    assert!(decided.is_empty(), "nobody can end it: {decided:?}");
 }
