@@ -80,8 +80,8 @@ fn what_breaks_unpromised_breaks_an_assumption() {
             seen.extend(broken.iter().map(|broken| format!("{id}: {broken}")));
         }
     }
-    assert!(seen.contains("three-phase-commit/partition: the network falls apart"), "{seen:?}");
-    assert!(seen.contains("majority-lock/pause: a node stands still"), "{seen:?}");
+    assert!(seen.contains("three-phase-commit/partition: the network is partitioned"), "{seen:?}");
+    assert!(seen.contains("majority-lock/pause: a node pauses"), "{seen:?}");
 }
 
 #[test]

@@ -10,7 +10,7 @@ pub enum Assumption {
     Whole,
     /// No message is lost.
     Heard,
-    /// No message is late, and no node stands still: awaited messages come before the settings make nodes
+    /// No message is late, and no node pauses: awaited messages come before the settings make nodes
     /// stop waiting.
     InTime(fn(&Settings) -> Wait),
     /// Crashed nodes never restart.
@@ -39,13 +39,13 @@ impl Assumption {
     #[must_use]
     pub fn broken_by(self, plan: &Plan, settings: &Settings) -> Option<Text> {
         let fault = plan.faults.iter().find_map(|fault| match (self, &fault.kind) {
-            (Self::Whole, FaultKind::Partition { .. }) => Some(text!("the network falls apart")),
+            (Self::Whole, FaultKind::Partition { .. }) => Some(text!("the network is partitioned")),
             (Self::Whole, FaultKind::Cut { .. }) => Some(text!("links are cut")),
             // Links that keep the order send again what is lost, which takes time.
             (Self::Heard, FaultKind::Loss { .. }) if !plan.network.fifo => Some(LOST),
             (Self::InTime(_), FaultKind::Loss { .. }) if plan.network.fifo => Some(SLOW),
             (Self::InTime(_), FaultKind::Slow { .. }) => Some(SLOW),
-            (Self::InTime(_), FaultKind::Pause { .. }) => Some(text!("a node stands still")),
+            (Self::InTime(_), FaultKind::Pause { .. }) => Some(text!("a node pauses")),
             (Self::InTime(_), FaultKind::Jump { .. }) => Some(text!("a clock jumps")),
             (Self::CrashStop, FaultKind::Crash { .. }) => fault.until.map(|_| text!("a node comes back")),
             // A silent node is replaced, and several nodes wait to take over; so does a node that comes back.
