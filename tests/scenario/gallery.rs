@@ -146,7 +146,7 @@ fn every_scenario_is_told_in_both_languages_and_is_short() {
 #[test]
 fn a_visitor_first_sees_an_election_that_succeeds() {
     let (id, scenario) = &gallery()[0];
-    assert_eq!(*id, "raft/leader-crash");
+    assert_eq!(*id, "raft/in-both");
     let run = finished(scenario);
     let leads = |until: Time| run.trace().records().iter().any(|r| r.leads() && r.at() <= until);
     assert!(leads(Time::ms(300)), "ten seconds at 1 : 30");
@@ -338,7 +338,7 @@ fn without_cut(at: u64) -> impl FnOnce(&mut Scenario) {
 
 #[test]
 fn where_nothing_is_lost_there_is_no_gap_to_fill() {
-    for (id, cut, again) in [("multi-paxos/new-leader", 973, 1), ("multi-paxos/gap", 158, 2)] {
+    for (id, cut, again) in [("multi-paxos/new-leader", 150, 2), ("multi-paxos/gap", 158, 2)] {
         let run = changed(id, without_cut(cut));
         assert_eq!((fired(&*run, "FillGap"), broken(&*run)), (0, vec![]), "{id}");
         assert_eq!(fired(&*run, "ProposeAgain"), again, "{id}");

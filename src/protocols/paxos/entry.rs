@@ -70,6 +70,7 @@ impl Listed for Paxos {
         model: Some(Model::Once),
         scenarios: scenarios![
             "paxos/" in "scenarios/":
+            "adopts",
             "two-proposers",
             "duel",
             "flexible",
