@@ -491,7 +491,7 @@ fn weights_in_a_file_that_nobody_goes_by_explain_nothing() {
     .run();
     while run.advance(10_000) == Progress::Running {}
     let found: Vec<String> = run.violations().iter().map(|found| found.witness.sentence(Lang::En)).collect();
-    let forgot = "although any two quorums share a node";
+    let forgot = "although their quorums share a node";
     assert!(found.iter().any(|sentence| sentence.contains(forgot)), "{found:#?}");
 }
 

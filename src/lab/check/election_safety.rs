@@ -93,7 +93,7 @@ impl Property for ElectionSafety {
             )
         } else {
             text!(
-                "{first} and {second} were both elected in {term} {epoch}, although any two quorums share \
+                "{first} and {second} were both elected in {term} {epoch}, although their quorums share \
                  a node: some node voted twice in {term} {epoch}."
             )
         };

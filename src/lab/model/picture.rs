@@ -27,6 +27,10 @@ pub struct Layout {
     pub labels: Vec<Label>,
     /// What the members of a phase's quorum did: `voted for {by}`, `stored {value}`, `promised {epoch}`.
     pub quorums: Vec<(Phase, Text)>,
+    /// Whether no quorums are drawn, because the protocol waits for all nodes.
+    pub is_unanimous: bool,
+    /// The name of a server's epoch, if it is not that of the [`Spec`].
+    pub epoch: Option<Text>,
     /// The way in which logs are drawn.
     pub logs: Logs,
     /// The phase whose quorum chooses the one value of the run, which is then shown beside the nodes.
@@ -107,7 +111,7 @@ pub enum Logs {
     Epochs,
     /// Aligned by index, each entry with its epoch and its number in that epoch.
     Counters,
-    /// Not at all.
+    /// Not at all, and neither are the quorums that store their entries.
     Hidden,
 }
 
@@ -215,6 +219,18 @@ impl Layout {
     pub fn quorum(mut self, phase: Phase, did: Text) -> Self {
         self.quorums.push((phase, did));
         self
+    }
+
+    /// Sets [`Self::is_unanimous`].
+    #[must_use]
+    pub fn unanimous(self) -> Self {
+        Self { is_unanimous: true, ..self }
+    }
+
+    /// Sets [`Self::epoch`].
+    #[must_use]
+    pub fn epoch(self, name: Text) -> Self {
+        Self { epoch: Some(name), ..self }
     }
 
     /// Sets [`Self::logs`].

@@ -63,10 +63,10 @@ variants! {
 
 messages! {
     impl Message {
-        Self::Query(Query { key, .. }) => Query "newest?" Plain { tag: Ballot::ZERO, key },
+        Self::Query(Query { key, .. }) => Query "query" Plain { tag: Ballot::ZERO, key },
         Self::Answer(Answer { key, held, .. }) => Answer "holds" Yes { tag: held.tag, key, value: held.value },
-        Self::Store(Store { key, held, .. }) => Store "Hold!" Plain { tag: held.tag, key, value: held.value },
-        Self::Stored(Stored { key, tag, .. }) => Stored "held" Yes { tag, key },
+        Self::Store(Store { key, held, .. }) => Store "store" Plain { tag: held.tag, key, value: held.value },
+        Self::Stored(Stored { key, tag, .. }) => Stored "ack" Yes { tag, key },
     }
 }
 

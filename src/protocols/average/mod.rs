@@ -315,6 +315,10 @@ impl Protocol for Average {
         }
     }
 
+    fn neighbours(config: &Config, node: NodeId, _all: NodeSet) -> NodeSet {
+        config.graph.neighbours(node.index())
+    }
+
     fn layout(_config: &Config) -> crate::model::picture::Layout {
         picture::layout()
     }

@@ -28,14 +28,16 @@ const THREE_PHASES: &[&[&str]] = &[&["working"], &["in-doubt"], &["pre-committed
 pub(super) fn layout(config: &Config) -> Layout {
     let steps = if config.kind == Kind::ThreePhase { THREE_PHASES } else { TWO_PHASES };
     let participants = Group::new(config.managers, Body::Card).titled(text!("participants"));
-    let layout = Layout::default().labels(LABELS).group(participants.stepping(steps));
+    let (layout, participants) = (Layout::default().labels(LABELS), participants.stepping(steps));
     match config.kind {
-        Kind::TwoPhase | Kind::ThreePhase => layout
-            .group(Group::new(NodeSet::only(config.first()), Body::Card).named(text!("Coordinator")))
-            .quorum(0, text!("said yes")),
+        Kind::TwoPhase | Kind::ThreePhase => {
+            let coordinator = Group::new(NodeSet::only(config.first()).minus(config.managers), Body::Card);
+            layout.group(coordinator.named(text!("Coordinator"))).group(participants).unanimous()
+        }
         Kind::Paxos => {
             let acceptors = Group::new(config.acceptors, Body::Card).titled(text!("acceptors"));
             layout
+                .group(participants)
                 .group(acceptors.named(text!("A{n}")))
                 .quorum(PREPARE, text!("promised {by}"))
                 .quorum(ACCEPT, text!("accepted the votes"))

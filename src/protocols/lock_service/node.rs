@@ -171,7 +171,8 @@ impl Protocol for LockService {
         let crew = &config.terms.crew;
         let servers = Group::new(crew.servers, Body::Server).framed(Frame::Replicated);
         let servers = servers.titled(text!("lock service (Raft)"));
-        locking::picture::layout(raft::picture::layout(), crew, servers)
+        let layout = raft::picture::layout().epoch(raft::SPEC.epoch.name);
+        locking::picture::layout(layout.labels(locking::picture::TOKEN_LABELS), crew, servers)
     }
 
     fn card(&self, config: &Config, now: crate::model::LocalTime, card: &mut Card) {
@@ -179,7 +180,8 @@ impl Protocol for LockService {
             let mut cells = Vec::new();
             self.cells(config, &mut cells);
             let holder = cells.iter().find_map(|cell| match (cell.value, cell.version?) {
-                (Arg::Packed(ArgKind::Node, _), Arg::Packed(_, token)) => {
+                (Arg::Packed(ArgKind::Node, _), Arg::Wide(token)) => {
+                    let token = token as u32;
                     Some(Chip::of(cell.value).and(token).coloured(token))
                 }
                 _ => None,
@@ -187,7 +189,7 @@ impl Protocol for LockService {
             card.row(text!("held by"), holder);
         }
         let own = (&self.client.section, &self.disk);
-        locking::picture::card(&config.terms.crew, self.me, own, (config.set.lease, now), card);
+        locking::picture::card::<Self>(&config.terms.crew, self.me, own, (config.set.lease, now), card);
     }
 
     fn gathering(&self, config: &Config) -> Option<Gathering> {

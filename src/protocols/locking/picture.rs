@@ -1,6 +1,6 @@
 //! The parts of clients and storage that are shown on the page.
 
-use super::{Crew, Disk, Section, Terms};
+use super::{Crew, Disk, Locking, Section, Terms};
 use crate::model::declare::fields;
 use crate::model::picture::{Body, Card, Chip, Group, Label, Layout, Logs};
 use crate::model::{Arg, ArgKind, Cell, CellState, Field, LocalTime, NodeId, NodeSet, Packed, Span};
@@ -57,10 +57,17 @@ pub fn cells(section: &Section, disk: &Disk, out: &mut Vec<Cell>) {
 
 const LABELS: &[Label] = &[
     Label::new("Acquire", text!("acquire")),
-    Label::new("Granted", text!("granted · {token}")),
+    Label::new("Granted", text!("granted")),
     Label::new("Held", text!("held by another")),
-    Label::new("Open", text!("read · token {token}")),
+    Label::new("Open", text!("read")),
     Label::new("Opened", text!("value {value}")),
+    Label::new("Write", text!("write {value}")),
+];
+
+/// The labels that come first where grants have fencing tokens.
+pub(crate) const TOKEN_LABELS: &[Label] = &[
+    Label::new("Granted", text!("granted · {token}")),
+    Label::new("Open", text!("read · token {token}")),
     Label::new("Write", text!("write {value} · token {token}")),
     Label::new("Refused", text!("refused: {token} is old")),
 ];
@@ -79,17 +86,17 @@ pub(crate) fn layout(layout: Layout, crew: &Crew, servers: Group) -> Layout {
 }
 
 /// Adds a row with the rest of a lease that lasts `whole` at most.
-fn lease(until: Option<LocalTime>, token: u32, whole: Span, now: LocalTime, card: &mut Card) {
+fn lease(until: Option<LocalTime>, colour: u32, whole: Span, now: LocalTime, card: &mut Card) {
     let left = until.map_or(0, |until| until.0.saturating_sub(now.0));
     let chip = until.map(|_| match left {
         0 => Chip::of(text!("expired")).refused(),
-        _ => Chip::of(Arg::Wide(left.div_ceil(1_000))).worded(text!("{0} ms")).coloured(token).pending(),
+        _ => Chip::of(Arg::Wide(left.div_ceil(1_000))).worded(text!("{0} ms")).coloured(colour).pending(),
     });
     card.bar(text!("lease"), chip, left as f64 / whole.0.max(1) as f64);
 }
 
-/// Adds the rows of a client, or of the storage.
-pub(crate) fn card(
+/// Adds the rows of a client, or of the storage. Tokens are shown only where they order the grants.
+pub(crate) fn card<P: Locking>(
     crew: &Crew,
     me: NodeId,
     (section, disk): (&Section, &Disk),
@@ -99,12 +106,18 @@ pub(crate) fn card(
     if crew.clients.contains(me) {
         let hold = section.hold();
         card.row(text!("to write"), section.wanted().map(|value| Chip::of(value).pending()));
-        card.row(text!("token"), hold.map(|hold| Chip::epoch(hold.token)));
-        lease(hold.map(|hold| hold.until), hold.map_or(0, |hold| hold.token), whole, now, card);
+        let mut colour = u32::from(me.0);
+        if P::ORDERED {
+            card.row(text!("token"), hold.map(|hold| Chip::epoch(hold.token)));
+            colour = hold.map_or(0, |hold| hold.token);
+        }
+        lease(hold.map(|hold| hold.until), colour, whole, now, card);
     }
     if crew.storage == me {
         let highest = disk.highest.iter().next();
-        card.row(text!("highest token"), highest.map(|(_, token)| Chip::epoch(*token)));
+        if P::ORDERED {
+            card.row(text!("highest token"), highest.map(|(_, token)| Chip::epoch(*token)));
+        }
         let stored = highest.and_then(|(key, _)| Some(Chip::of(*key).and(disk.store.get(*key)?)));
         card.row(text!("holds"), stored.map(|chip| chip.worded(text!("{0} = {1}"))));
     }

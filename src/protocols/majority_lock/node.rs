@@ -215,11 +215,11 @@ impl Protocol for MajorityLock {
             let grant = self.disk.grants.values().find(|grant| now < grant.until);
             let left = grant.map_or(0, |grant| grant.until.0 - now.0);
             // Tokens of different clients may be equal, so the colour is that of the client.
-            let holder = grant.map(|grant| Chip::of(grant.to).coloured(u32::from(grant.to.0) + 1));
+            let holder = grant.map(|grant| Chip::of(grant.to).coloured(u32::from(grant.to.0)));
             card.bar(text!("granted to"), holder, left as f64 / config.set.lease.0.max(1) as f64);
         }
         let own = (&self.section, &self.disk.own);
-        locking::picture::card(&config.terms.crew, self.me, own, (config.set.lease, now), card);
+        locking::picture::card::<Self>(&config.terms.crew, self.me, own, (config.set.lease, now), card);
     }
 
     fn gathering(&self, _config: &Config) -> Option<Gathering> {

@@ -165,7 +165,7 @@ messages! {
             Heartbeat "beat" Routine { term, prev_index: prev.index, prev_term: prev.term, commit },
         Self::Appended(Appended { term, matched, beat: false, .. }) => Appended "ok" Yes { term, matched },
         Self::Appended(Appended { term, matched, beat: true, .. }) =>
-            HeartbeatHeard "here" Routine { term, matched },
+            HeartbeatHeard "ack" Routine { term, matched },
         Self::Rejected(Rejected { term, prev_index, hint, .. }) =>
             Rejected "no match" No { term, prev_index, hint_index: hint.index, hint_term: hint.term },
         Self::InstallSnapshot(InstallSnapshot { term, snapshot }) =>

@@ -52,7 +52,7 @@ phases! {
 roles! {
     /// The roles of a node.
     pub enum Role {
-        Keeper = "keeper" "keeper" 0,
+        Keeper = "keeper" "replica" 0,
         Coordinating = "coordinating" "coordinating" 1,
         Split = "split" "keeps siblings" 1,
         StandIn = "stand-in" "stands in" 1,

@@ -23,7 +23,10 @@ pub(super) fn card(node: &Vote, config: &Config, card: &mut Card) {
     };
     card.row(text!("says"), vote);
     let outcome = match (voted.filter(|_| node.voter.in_doubt().is_some()), last) {
-        (Some((motion, command)), _) => Some(Chip::of(command.op.value()).coloured(motion).pending()),
+        (Some((motion, _)), _) => {
+            let record = node.voter.disk.motions.get(motion);
+            record.map(|record| Chip::of(record.command.op.value()).coloured(motion).pending())
+        }
         (None, Some(last)) if last.carried => Some(Chip::of(last.command.op.value()).coloured(last.motion)),
         (None, last) => last.map(|last| Chip::of(last.command.op.value()).refused()),
     };

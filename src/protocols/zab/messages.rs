@@ -171,7 +171,7 @@ messages! {
                 epoch, client: u32::from(request.client.0) + 1, seq: request.seq, value: op.value(),
             },
         Self::Packet(Packet { epoch, body: Body::Ping, .. }) => PING "ping" Routine { epoch },
-        Self::Packet(Packet { epoch, body: Body::Pong, .. }) => PONG "here" Routine { epoch },
+        Self::Packet(Packet { epoch, body: Body::Pong, .. }) => PONG "pong" Routine { epoch },
     }
 }
 

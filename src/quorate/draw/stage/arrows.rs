@@ -319,7 +319,7 @@ impl Arrow {
 fn errand(places: &Places, client: &Rect, errand: &Errand, is_next: bool, font: f64) -> Arrow {
     let Errand { at, node, is_answer, is_lost, .. } = *errand;
     let ends = [(*client, false), (places.body(node), places.is_round(node))];
-    let curve = straight(if is_answer { [ends[1], ends[0]] } else { ends });
+    let curve = around(places, if is_answer { [ends[1], ends[0]] } else { ends });
     let sent = if is_answer { at } else { Time(at.0.saturating_sub(ERRAND.0)) };
     let until = match (is_answer || is_lost, is_next) {
         (true, _) => at + Span(ERRAND.0 * ANSWER_STAYS),
@@ -351,6 +351,29 @@ fn straight([(from, from_is_round), (to, to_is_round)]: [(Rect, bool); 2]) -> Cu
     Curve { start, control: along(start, end, 0.5), end }
 }
 
+/// The way between two bodies, with the least bend that keeps it clear of all others; straight if none does.
+fn around(places: &Places, ends: [(Rect, bool); 2]) -> Curve {
+    let direct = straight(ends);
+    let (x, y) = direction(direct.start, direct.end);
+    let bent = |by: f64| {
+        let control = (direct.control.0 + y * by, direct.control.1 - x * by);
+        let [start, end] =
+            ends.map(|(body, is_round)| body.grown(4.0).edge(direction(body.centre(), control), is_round));
+        Curve { start, control, end }
+    };
+    let is_clear = |curve: &Curve| {
+        (1..16).map(|step| curve.at(f64::from(step) / 16.0)).all(|point| {
+            let is_hit = |(body, _): &(Rect, _)| {
+                ends.iter().all(|(end, _)| end != body) && body.grown(5.0).contains(point)
+            };
+            places.whole().contains(point) && !places.bodies.iter().any(is_hit)
+        })
+    };
+    let bends =
+        [70.0, -70.0, 140.0, -140.0, 230.0, -230.0, 320.0, -320.0].into_iter().filter(|_| !places.is_plain);
+    std::iter::once(direct).chain(bends.map(bent)).find(is_clear).unwrap_or(direct)
+}
+
 /// The way between two nodes. It bends around the side of a column or a row that has no room for it.
 fn route(places: &Places, from: NodeId, to: NodeId) -> Curve {
     let (one, other) = (places.body(from), places.body(to));
@@ -370,23 +393,27 @@ fn route(places: &Places, from: NodeId, to: NodeId) -> Curve {
     };
     let (start, end) = (side(one, 12.0), side(other, -12.0));
     let (bulge, (a, b)) = (50.0 + distance(start, end) * 0.2, along(start, end, 0.5));
-    let control =
-        Rect::at((a + y * bulge, b - x * bulge), (0.0, 0.0)).within(&places.whole().grown(bulge * 0.35));
+    let control = Rect::at((a + y * bulge, b - x * bulge), (0.0, 0.0)).within(&places.whole());
     Curve { start, control: control.centre(), end }
 }
 
-/// Finds room for labels. One that had a place keeps it, and of equal ones the first is served before any second.
+/// Finds room for labels. One that had a place keeps it. Then the newest are served, and of equal ones the first is served before any second.
 fn label(all: &mut [Arrow], old: &[Arrow], mut room: Room, now: Time) {
     let mut left = LABELS_MAX;
     for arrow in all.iter_mut().filter(|arrow| now < arrow.seen.1) {
-        let kept = old.iter().find(|known| known.is(arrow)).and_then(|known| known.label);
-        arrow.label = kept.and_then(|kept| room.first((kept.w, kept.h), [kept.centre()]));
+        let Some(known) = old.iter().find(|known| known.is(arrow)) else { continue };
+        arrow.label = known.label.and_then(|kept| room.first((kept.w, kept.h), [kept.centre()]));
+        arrow.font = arrow.label.map_or(arrow.font, |_| known.font);
         left = left.saturating_sub(arrow.label.is_some().into());
     }
-    for (is_repeated, place) in [false, true]
-        .into_iter()
-        .flat_map(|turn| (0..all.len()).map(move |place| (turn, place)))
-        .collect::<Vec<_>>()
+    let mut order: Vec<usize> = (0..all.len()).collect();
+    order.sort_by_cached_key(|place| match all[*place].motion {
+        Motion::Flies(flight) => now.0.saturating_sub(flight.sent.0) * 2,
+        Motion::Arrived => 1,
+        Motion::Errand(_) => u64::MAX,
+    });
+    for (is_repeated, place) in
+        [false, true].into_iter().flat_map(|turn| order.iter().map(move |place| (turn, *place)))
     {
         let has_twin = all.iter().any(|other| other.label.is_some() && other.text == all[place].text);
         let arrow = &mut all[place];
@@ -396,15 +423,25 @@ fn label(all: &mut [Arrow], old: &[Arrow], mut room: Room, now: Time) {
         if arrow.label.is_some() || has_twin != is_repeated || left == 0 || !is_seen {
             continue;
         }
-        let size = chip_size(&arrow.text, arrow.font);
         let end = if arrow.is_lost { 0.55 } else { 1.0 };
         let on = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8].map(|share| arrow.curve.at(share * end));
         // Beside the line, if this label would otherwise be missing altogether.
-        let offsets = [(0.0, -0.8), (0.0, 0.8), (-0.55, 0.0), (0.55, 0.0), (0.0, -1.7), (0.0, 1.7)]
-            .into_iter()
-            .filter(|_| !is_repeated);
-        let off = offsets.flat_map(|(wide, high)| on.map(|(x, y)| (x + wide * size.0, y + high * size.1)));
-        arrow.label = room.first(size, on.into_iter().chain(off));
+        let near: &[Point] =
+            &[(0.0, 0.0), (0.0, -0.8), (0.0, 0.8), (-0.55, 0.0), (0.55, 0.0), (0.0, -1.7), (0.0, 1.7)];
+        let far: &[Point] = &[(0.0, -2.6), (0.0, 2.6), (0.0, -3.6), (0.0, 3.6)];
+        let tries: &[_] =
+            if is_repeated { &[(1.0, &near[..1])] } else { &[(1.0, near), (0.82, near), (0.9, far)] };
+        for (scale, offsets) in tries {
+            let size = chip_size(&arrow.text, arrow.font * scale);
+            let spots = offsets
+                .iter()
+                .flat_map(|(wide, high)| on.map(|(x, y)| (x + wide * size.0, y + high * size.1)));
+            arrow.label = room.first(size, spots);
+            if arrow.label.is_some() {
+                arrow.font *= scale;
+                break;
+            }
+        }
         left -= usize::from(arrow.label.is_some());
     }
 }

@@ -36,10 +36,10 @@ impl Sheet<'_> {
             .fold(32.0, f64::max)
             .min(96.0);
         let left = area.left() + names + 14.0;
-        let columns = (((area.right() - left) / sizes.slot.0) as u32).clamp(1, table.last - table.first + 6);
+        let columns = (((area.right() - left) / sizes.slot.0) as u32).clamp(1, table.last + 6 - table.first);
         let columns = columns.min(crate::view::scene::aside::COLUMNS_MAX);
-        // The last column is kept for the next entry.
-        let first = (table.last + 2).saturating_sub(columns).max(table.first);
+        // Once the first entry has no room, the last column is kept for the next one.
+        let first = if table.last <= columns { 1 } else { table.last + 2 - columns }.max(table.first);
         let pitch = ((area.right() - left) / f64::from(columns)).min(sizes.slot.0 * 1.25);
         let x = |index: u32| left + (f64::from(index - first) + 0.5) * pitch;
         let (head, foot) = if self.places.is_tight { (22.0, 22.0) } else { (28.0, 28.0) };
@@ -220,6 +220,17 @@ impl Sheet<'_> {
         let title = said!(self.words.lang, "numbers, round by round");
         let mut shapes =
             vec![Shape::path("sc-axis", way(axis)), text("dim", (plot.x, area.bottom() - 8.0), font, title)];
+        let mean = lines.iter().filter_map(|(_, levels)| levels.first()).sum::<f64>() / lines.len() as f64;
+        if least < most {
+            let ((_, y), mean) = (point((0, &mean)), (mean * 100.0).round() / 100.0);
+            shapes.push(Shape::path("sc-axis mean", way([(plot.left(), y), (plot.right(), y)])));
+            shapes.push(text(
+                "dim end rimmed",
+                (plot.right(), y - 16.0),
+                font,
+                said!(self.words.lang, "mean {mean}", mean),
+            ));
+        }
         for (node, levels) in lines {
             let points: Vec<_> = levels.iter().enumerate().map(point).collect();
             let (Some(first), Some(last)) = (points.first(), points.last()) else { continue };

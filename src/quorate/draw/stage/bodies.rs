@@ -20,11 +20,14 @@ impl Sheet<'_> {
         for (crew, area) in self.scene.groups.iter().zip(&self.places.groups) {
             let is_boxed = crew.group.frame != Frame::None;
             shapes.extend(is_boxed.then(|| rect("sc-box", area, 16.0)));
+            for y in [area.top(), area.bottom()].into_iter().filter(|_| is_boxed) {
+                self.room.take(Rect::at((area.x, y), (area.w, 2.0)));
+            }
             if let Some(title) = &crew.title {
                 let wide = width(title, sizes.font + 1.0);
                 let x = if is_boxed { area.left() + INSET + wide / 2.0 } else { area.x };
                 let at = (x, area.top() + TITLE * if is_boxed { 0.6 } else { 0.3 });
-                self.room.take(Rect::at(at, (wide, 20.0)));
+                self.room.take(Rect::at(at, (wide + 16.0, 26.0)));
                 shapes.push(text("dim bold", at, sizes.font + 1.0, title));
             }
             shapes.extend(self.structure(&crew.group.places, crew.group.nodes));

@@ -70,7 +70,7 @@ impl Sheet<'_> {
 
     /// A chip next to some nodes.
     fn sign(&mut self, tag: &Tag, nodes: NodeSet) -> Shape {
-        let font = self.places.sizes.font - 0.5;
+        let font = self.places.sizes.font - if self.places.is_tight { 2.5 } else { 0.5 };
         let font = font * ((self.places.size.0 - 8.0) / chip_size(&tag.text, font).0).min(1.0);
         let (halos, centre) = (self.halos(nodes), self.centre(nodes));
         chip(tag, self.room.beside(chip_size(&tag.text, font), &halos, centre).centre(), font)
@@ -83,23 +83,26 @@ impl Sheet<'_> {
             let tag = Tag::new(said!(lang, "no node in both"), 0, Fill::Refused);
             let [from, to] = [from, to].map(|node| self.places.body(node).centre());
             let (at, size) = (along(from, to, 0.5), chip_size(&tag.text, font));
-            let area = self
-                .room
-                .first(size, [at])
-                .unwrap_or_else(|| self.room.beside(size, &[Rect::at(at, (8.0, 8.0))], at));
+            let mut area = Rect::at(at, size);
+            // It may cover the wall, which runs through the gap.
+            if self.places.bodies.iter().any(|(body, _)| body.overlap(&area) > 0.0) {
+                area = self.room.beside(size, &[Rect::at(at, (8.0, 8.0))], at);
+            }
+            self.room.take(area);
             shapes.push(Shape::path("sc-gap", way([from, to])));
             words.push(chip(&tag, area.centre(), font));
             self.drawing.spoken.push(tag.text);
         }
         for quorum in quorums.shown.iter().rev() {
-            let class =
-                format!("sc-quorum hue-{}{}", quorum.hue, if quorum.is_complete { "" } else { " open" });
-            shapes.push(self.blob(class, quorum.members));
+            shapes.push(self.blob(format!("sc-quorum hue-{}", quorum.hue), quorum.members));
+            if !quorum.is_complete {
+                let class = format!("sc-open hue-{}", quorum.hue);
+                shapes.extend(quorum.members.iter().map(|node| self.halo(&class, node)));
+            }
             let own = Some(quorum.members.minus(quorums.both))
                 .filter(|own| !own.is_empty())
                 .unwrap_or(quorum.members);
-            let size =
-                (width(&quorum.title, font + 1.5).max(width(&quorum.detail, font - 1.0) * 0.9), font * 2.6);
+            let size = (width(&quorum.title, font + 1.5).max(width(&quorum.detail, font - 1.0)), font * 2.6);
             let (halos, centre) = (self.halos(own), self.centre(own));
             let area = self.room.beside(size, &halos, centre);
             words.push(Shape::group(
@@ -140,6 +143,11 @@ impl Sheet<'_> {
     pub(super) fn sides(&mut self) -> (Shape, Shape) {
         let (mut shapes, mut words, lang) = (Vec::new(), Vec::new(), self.words.lang);
         let wall: String = self.places.wall.iter().map(|(from, to)| way([*from, *to])).collect();
+        for (from, to) in self.places.wall.iter().filter(|_| self.places.is_wall_straight) {
+            for step in 0..=24 {
+                self.room.take(Rect::at(along(*from, *to, f64::from(step) / 24.0), (14.0, 14.0)));
+            }
+        }
         let mut spoken = Vec::new();
         for side in &self.scene.sides {
             let has_quorum = side.verdict.as_ref().is_some_and(|(_, has_quorum)| *has_quorum);

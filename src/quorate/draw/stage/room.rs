@@ -48,7 +48,7 @@ impl Room {
             (self.covered(&area) + near - 45.0 * (outwards.0 * x + outwards.1 * y), area)
         };
         let tried =
-            things.iter().take(8).flat_map(|thing| (0..3 * DIRECTIONS).map(|step| around(thing, step)));
+            things.iter().take(8).flat_map(|thing| (0..5 * DIRECTIONS).map(|step| around(thing, step)));
         let best = tried
             .min_by(|one, other| one.0.total_cmp(&other.0))
             .map_or(Rect::at(shunned, size), |(_, area)| area);

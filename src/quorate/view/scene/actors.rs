@@ -3,7 +3,7 @@
 use super::super::names;
 use super::DETAILED_MAX;
 use super::wording::{Tag, Wording};
-use crate::model::picture::{Card, Chip, Logs};
+use crate::model::picture::{Body, Card, Chip, Logs};
 use crate::model::{NodeId, RoleWord, Text, said};
 use crate::sim::{Frame, Health, NodeFrame};
 
@@ -69,13 +69,18 @@ pub(super) fn of(words: &Wording, frame: &Frame, is_told: bool) -> Vec<Actor> {
         let lines = if frame.nodes.len() <= DETAILED_MAX { lines(words, node.id) } else { Vec::new() };
         let said = std::iter::once(words.names.apply(&names::node(spec, node, lang)));
         let spoken: Vec<String> = said.chain(lines.iter().filter_map(Line::spoken)).collect();
+        // A client has the colour of its chips, by which other nodes refer to it.
+        let hue = match group.is_some_and(|group| group.body == Body::Client) {
+            true => lines.iter().flat_map(|line| &line.tags).map(|tag| tag.hue).max().unwrap_or(0),
+            false => words.hue(node.epoch),
+        };
         Actor {
             id: node.id,
             name: words.names.of(node.id),
             spoken: spoken.join(lang.marks().comma),
             health: node.health,
             rank: rank.min(2),
-            hue: words.hue(node.epoch),
+            hue,
             leads: node.leads,
             is_crowned: node.leads && role.is_some_and(RoleWord::is_office),
             weight: node.weight,

@@ -77,14 +77,14 @@ pub(super) fn logs(words: &Wording, frame: &Frame, nodes: NodeSet) -> Option<Tab
     let row = |node: &crate::sim::NodeFrame| {
         let seen = words.run.inspect(node.id);
         let log = seen.log?;
-        let slots = (first..=last).map(|index| slot(words, &seen, log, Index(index))).collect();
+        let slots = (first..=last).map(|index| slot(words, node.id, &seen, log, Index(index))).collect();
         Some(LogRow { node: node.id, is_down: node.health == Health::Crashed, last: node.last, slots })
     };
     let rows: Vec<LogRow> = nodes().filter_map(row).collect();
     (!rows.is_empty()).then_some(Table { first, last, rows })
 }
 
-fn slot(words: &Wording, seen: &Inspection, log: &Log, index: Index) -> Slot {
+fn slot(words: &Wording, node: NodeId, seen: &Inspection, log: &Log, index: Index) -> Slot {
     let Some(Entry { term, command }) = seen.held(index) else {
         return match index {
             _ if index < log.first_index() => Slot::Compacted,
@@ -101,7 +101,7 @@ fn slot(words: &Wording, seen: &Inspection, log: &Log, index: Index) -> Slot {
     let fill = if index <= seen.commit { Fill::Solid } else { Fill::Dashed };
     let ties = [Arg::from(command.op.value()), Arg::Packed(words.spec.epoch.kind, term.0)].map(Wording::key);
     let ties = ties.into_iter().flatten().collect::<Vec<_>>().join(" ");
-    let text = if command.op == Op::Noop { NOTHING.to_owned() } else { words.entry(command.op) };
+    let text = if command.op == Op::Noop { NOTHING.to_owned() } else { words.entry(node, index, command) };
     Slot::Entry(Tag { text, hue: words.hue(term.0), fill, ties }, stamp)
 }
 

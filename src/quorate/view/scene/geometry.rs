@@ -111,25 +111,25 @@ pub(crate) fn middle(points: impl Iterator<Item = Point>) -> Point {
 /// The approximate width of a bold text, as the viewer's font is not known.
 pub(crate) fn width(text: &str, size: f64) -> f64 {
     let letter = |letter: char| match letter {
-        'i' | 'j' | 'l' | 'I' | '.' | ',' | ':' | '\'' | '|' | '·' => 0.34,
-        ' ' => 0.32,
-        't' | 'f' | 'r' | '(' | ')' | '[' | ']' | '-' => 0.44,
-        'm' | 'w' | 'M' | 'W' | '…' | '→' => 0.96,
-        '\u{2e80}'.. => 1.0,
-        'A'..='Z' | '=' | '+' | '✓' | '✕' | '∅' => 0.74,
-        _ => 0.65,
+        'i' | 'j' | 'l' | 'I' | '.' | ',' | ':' | '\'' | '|' | '·' => 0.37,
+        ' ' => 0.35,
+        't' | 'f' | 'r' | '(' | ')' | '[' | ']' | '-' => 0.47,
+        'm' | 'w' | 'M' | 'W' | '…' | '→' | '\u{2e80}'.. => 1.0,
+        'A'..='Z' | '=' | '+' | '✓' | '✕' | '∅' => 0.77,
+        _ => 0.69,
     };
     text.chars().map(letter).sum::<f64>() * size
 }
 
-/// A text cut to a width, with an ellipsis.
+/// A text cut to a width, with an ellipsis before its last two letters: names often differ only there.
 pub(crate) fn shortened(text: &str, size: f64, most: f64) -> String {
     let mut out = text.to_owned();
     if width(text, size) > most {
-        while out.chars().count() > 1 && width(&out, size) + size > most {
+        let end = out.split_off(text.char_indices().nth_back(1).map_or(0, |(place, _)| place));
+        while out.chars().count() > 1 && width(&out, size) + size + width(&end, size) > most {
             out.pop();
         }
-        out.push('…');
+        out = format!("{out}…{end}");
     }
     out
 }

@@ -73,7 +73,8 @@ fn verdict(words: &Wording, frame: &Frame, side: NodeSet) -> Option<(String, boo
         };
         (format!("{} · {verdict}", share(words, rule, 0, up)), enough.len() == rule.phases())
     };
-    let own = rules(words, frame).into_iter().filter(|rule| !rule.voters().and(side).is_empty());
+    let is_own = |rule: &&Rule| !words.layout.is_unanimous && !rule.voters().and(side).is_empty();
+    let own = rules(words, frame).into_iter().filter(is_own);
     own.map(one)
         .reduce(|one, other| (format!("{}{}{}", one.0, lang.marks().semicolon, other.0), one.1 && other.1))
 }

@@ -4,8 +4,8 @@
 use super::network::{Side, share};
 use super::wording::{NOTHING, Wording};
 use super::{rule_of, rules};
-use crate::model::picture::Body;
-use crate::model::{Index, NodeId, NodeSet, Span, Value, said};
+use crate::model::picture::{Body, Logs};
+use crate::model::{Index, NodeId, NodeSet, Op, Span, Value, Violation, Witness, said};
 use crate::sim::{Frame, Gathered, NodeFrame};
 use crate::view::{HUES, hue};
 
@@ -63,12 +63,20 @@ impl From<&Gathered> for Votes {
 }
 
 pub(super) fn of(words: &Wording, frame: &Frame, sides: &[Side], violation: Option<usize>) -> Quorums {
+    if words.layout.is_unanimous {
+        return Quorums::default();
+    }
     let all = if frame.nodes.len() <= NODES_MAX { words.run.quorums() } else { Vec::new() };
     let mut out =
         Quorums { is_fresh: all.last().is_some_and(|last| last.event == frame.event), ..Quorums::default() };
-    if let Some((one, other)) = accused(words, frame, &all, violation) {
-        for members in [other, one] {
-            let known = all.iter().rfind(|quorum| quorum.members == members);
+    if let Some(witness) = accused(words, frame, &all, violation)
+        && let Some((one, other)) = witness.quorums
+    {
+        // The same nodes may have elected a leader and stored its entries. Only a witness with cells is about entries.
+        for (members, has_stored) in [(other, !witness.cells.is_empty()), (one, false)] {
+            let mut same = all.iter().rev().filter(|quorum| quorum.members == members);
+            let known =
+                same.clone().find(|quorum| quorum.slots.is_some() == has_stored).or_else(|| same.next());
             out.add(
                 known.map_or_else(|| possible(words, members), |known| worded(words, frame, &known.into())),
             );
@@ -101,6 +109,9 @@ pub(super) fn of(words: &Wording, frame: &Frame, sides: &[Side], violation: Opti
             last.at == frame.at || open.first().is_none_or(has_just_begun)
         });
         let Some(now) = stays.map(|last| Votes::from(*last)).or(open.first().copied()) else { continue };
+        if now.slot.is_some() && words.layout.logs == Logs::Hidden {
+            continue;
+        }
         let must_meet = |other: usize| {
             let pairs = words.spec.must_meet.iter();
             pairs.into_iter().any(|pair| [(pair.a, pair.b), (pair.b, pair.a)].contains(&(now.phase, other)))
@@ -135,21 +146,23 @@ impl Quorums {
     }
 }
 
-/// The two quorums that a violation names: that with the index `chosen`, or else the last one until a quorum follows it.
-fn accused(
-    words: &Wording,
+/// The witness of a violation that names two quorums: that with the index `chosen`, or else the last one until a quorum
+/// follows it.
+fn accused<'a>(
+    words: &Wording<'a>,
     frame: &Frame,
     all: &[Gathered],
     chosen: Option<usize>,
-) -> Option<(NodeSet, NodeSet)> {
+) -> Option<&'a Witness> {
     let violations = words.run.violations();
-    let is_told = |broken: &&crate::model::Violation| {
+    let is_told = |broken: &&Violation| {
         broken.event <= frame.event
             && all.last().map_or(broken.event == frame.event, |last| last.at <= broken.at)
     };
-    let told = || violations.iter().filter(is_told).filter_map(|broken| broken.witness.quorums).next_back();
+    let has_quorums = |broken: &&Violation| broken.witness.quorums.is_some();
+    let told = || violations.iter().filter(is_told).rfind(has_quorums);
     let chosen = chosen.and_then(|place| violations.get(place)).filter(|broken| broken.event <= frame.event);
-    chosen.and_then(|broken| broken.witness.quorums).or_else(told)
+    chosen.filter(has_quorums).or_else(told).map(|broken| &broken.witness)
 }
 
 /// The votes that a node is gathering, if it has any.
@@ -175,13 +188,21 @@ fn worded(words: &Wording, frame: &Frame, votes: &Votes) -> Quorum {
     let Votes { by, phase, epoch, members, value, slot, event } = *votes;
     let (lang, rule) = (words.lang, rule_of(words, &frame.nodes[by.index()]));
     let did = words.layout.quorums.iter().find(|(own, _)| *own == phase).map(|(_, did)| *did);
+    let stored = || match slot.and_then(|slot| Some((slot, words.run.inspect(by).held(slot)?.command))) {
+        Some((slot, command)) if value.is_none() || matches!(command.op, Op::Pair { .. }) => {
+            Some(if command.op == Op::Noop {
+                said!(lang, "the no-op")
+            } else {
+                words.entry(by, slot, command)
+            })
+        }
+        _ => value.map(|value| value.to_string()).or(slot.map(|slot| format!("#{slot}"))),
+    };
+    let body = words.layout.groups.iter().find(|group| group.nodes.contains(by)).map(|group| group.body);
     let named = |name: &str| match name {
         "by" => words.names.of(by),
         "epoch" => words.number(epoch),
-        _ => value
-            .map(|value| value.to_string())
-            .or(slot.map(|slot| format!("#{slot}")))
-            .unwrap_or_else(|| NOTHING.to_owned()),
+        _ => stored().unwrap_or_else(|| NOTHING.to_owned()),
     };
     let title = did.map_or_else(
         || format!("{} · {}", words.phase(phase), words.names.of(by)),
@@ -189,7 +210,8 @@ fn worded(words: &Wording, frame: &Frame, votes: &Votes) -> Quorum {
     );
     let is_complete = event.is_some() || rule.is_quorum(phase, members);
     let last = match is_complete {
-        true => words.epoch(epoch),
+        // Cards have their ballots and tags on them.
+        true => words.epoch(epoch).filter(|_| body == Some(Body::Server)),
         false => Some(said!(lang, "needs {needed}", needed = rule.count(phase, members).1)),
     };
     let detail = std::iter::once(share(words, rule, phase, members))
@@ -197,10 +219,8 @@ fn worded(words: &Wording, frame: &Frame, votes: &Votes) -> Quorum {
         .collect::<Vec<_>>()
         .join(lang.marks().comma);
     // Clients count their epochs separately.
-    let is_client =
-        words.layout.groups.iter().any(|group| group.body == Body::Client && group.nodes.contains(by));
-    let hue =
-        if is_client { hue(crate::model::ArgKind::Number, u32::from(by.0) + 1) } else { words.hue(epoch) };
+    let is_client = body == Some(Body::Client);
+    let hue = if is_client { hue(crate::model::ArgKind::Number, u32::from(by.0)) } else { words.hue(epoch) };
     Quorum { members, hue, title, detail, is_complete, slot: slot.map(|slot| slot.0) }
 }
 

@@ -1,16 +1,19 @@
 //! The texts of a scene: values, ballots and the labels of messages, with the nodes' names.
 
 use super::super::{hue, names};
-use crate::model::picture::{Chip, Layout};
+use crate::machines::Partition;
+use crate::model::picture::{Chip, Frame, Layout};
 use crate::model::{
-    Arg, ArgKind, Ballot, CellState, Fact, Index, Lang, Names, NodeId, Op, Outcome, Spec, Term, Text, fill,
-    said, shown,
+    Arg, ArgKind, Ballot, CellState, Command, Fact, Index, Lang, Names, NodeId, Op, Outcome, Spec, Term,
+    Text, fill, said, shown,
 };
 use crate::sim::{Cluster, Detail, Kind, Sieve};
 use std::collections::BTreeMap;
 
 /// The most changes of roles that are read to see whether rounds tell the ballots apart.
 const ROLES_READ: usize = 1_000;
+/// The most entries before that of a transaction that are read to see whether it was aborted.
+const ENTRIES_READ: usize = 64;
 /// Stands for no value, and for a no-op.
 pub(crate) const NOTHING: &str = "∅";
 
@@ -63,8 +66,9 @@ impl<'a> Wording<'a> {
             let Detail::Role { epoch, .. } = record.detail() else { return false };
             read > ROLES_READ || *rounds.entry(Ballot::from_bits(epoch).round()).or_insert(epoch) != epoch
         };
-        let are_rounds_unique = spec.epoch.kind == ArgKind::Ballot
-            && run.trace().first(0..usize::MAX, &Sieve::of(&[Kind::Role]), &mut is_in_doubt).is_none();
+        // Ballots that are no epochs are the ids of transactions.
+        let are_rounds_unique = spec.epoch.kind != ArgKind::Ballot
+            || run.trace().first(0..usize::MAX, &Sieve::of(&[Kind::Role]), &mut is_in_doubt).is_none();
         Self { run, spec, layout, lang, names: layout.names(lang), are_rounds_unique }
     }
 
@@ -93,7 +97,8 @@ impl<'a> Wording<'a> {
 
     /// An epoch: `term 2`; nothing before the first.
     pub(crate) fn epoch(&self, epoch: u32) -> Option<String> {
-        (epoch != 0).then(|| format!("{} {}", self.spec.epoch.name.get(self.lang), self.number(epoch)))
+        let name = self.layout.epoch.unwrap_or(self.spec.epoch.name);
+        (epoch != 0).then(|| format!("{} {}", name.get(self.lang), self.number(epoch)))
     }
 
     pub(crate) const fn hue(&self, epoch: u32) -> u8 {
@@ -167,7 +172,7 @@ impl<'a> Wording<'a> {
         let entry = |index: u32| {
             let entry =
                 seen.held(Index(index)).filter(|entry| seen.epoch == epoch || entry.term == Term(epoch));
-            entry.map_or_else(|| format!("#{index}"), |entry| self.entry(entry.command.op))
+            entry.map_or_else(|| format!("#{index}"), |entry| self.entry(from, Index(index), entry.command))
         };
         match count {
             0 | 1 => entry(first),
@@ -176,10 +181,28 @@ impl<'a> Wording<'a> {
         }
     }
 
-    /// An entry of a log, in a few letters.
-    pub(crate) fn entry(&self, op: Op) -> String {
-        let lang = self.lang;
-        if let Some(value) = op.value() {
+    /// An entry of a transaction over two shards. It prepares the transaction, except in the log of the coordinating
+    /// shard: there it commits it, unless an abort came first.
+    fn transaction(&self, node: NodeId, index: Index, command: &Command) -> Option<String> {
+        let shards = || self.layout.groups.iter().filter(|group| group.frame == Frame::Replicated);
+        let partition = Partition { count: shards().count() as u8, ..Partition::default() };
+        let ((coordinator, _), tx) = (partition.spans(command.op)?, partition.number(command)?.round());
+        if !shards().nth(coordinator.into())?.nodes.contains(node) {
+            return Some(said!(self.lang, "prepare T{tx}", tx));
+        }
+        let seen = self.run.inspect(node);
+        let mut earlier = (1..index.0).rev().map_while(|index| seen.held(Index(index))).take(ENTRIES_READ);
+        let is_late =
+            earlier.any(|entry| matches!(entry.command.op, Op::End { tx: ended, .. } if ended.round() == tx));
+        (!is_late).then(|| said!(self.lang, "commit T{tx}", tx))
+    }
+
+    /// An entry of a node's log, in a few letters.
+    pub(crate) fn entry(&self, node: NodeId, index: Index, command: Command) -> String {
+        let (lang, op) = (self.lang, command.op);
+        if let Some(record) = self.transaction(node, index, &command) {
+            record
+        } else if let Some(value) = op.value() {
             value.to_string()
         } else if let Op::End { tx, commit, .. } = op {
             let tx = tx.round();
@@ -198,6 +221,10 @@ impl<'a> Wording<'a> {
             said!(lang, "write {value}", value)
         } else if let Op::Read { key } = op {
             said!(lang, "read {key}", key)
+        } else if let Op::Cas { expect, value, .. } = op {
+            format!("cas {expect} → {value}")
+        } else if let Op::Pair { a, b, value } = op {
+            format!("{a}, {b} = {value}")
         } else {
             self.names.apply(&op.to_string())
         }
