@@ -149,6 +149,52 @@ mod tests {
     }
 
     #[test]
+    fn a_layout_that_names_a_missing_role_is_reported() {
+        use quorate::model::picture::{Body, Group, Layout};
+        type Raft = quorate::protocols::raft::Raft;
+
+        #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+        struct Node;
+
+        impl Protocol for Node {
+            type Message = <Raft as Protocol>::Message;
+            type Timer = <Raft as Protocol>::Timer;
+            type Durable = ();
+            type Config = ();
+
+            const SPEC: &'static Spec =
+                &Spec { roles: Raft::SPEC.roles, ..Spec::named("mine", text!("Mine")) };
+
+            fn configure(_: &Setup<'_>) {}
+
+            fn boot((): (), _: &mut Turn<'_, Self>) -> Self {
+                Self
+            }
+
+            fn step(&mut self, _: Input<Self>, _: &mut Turn<'_, Self>) {}
+
+            fn inspect(&self) -> Inspection<'_> {
+                Inspection::default()
+            }
+
+            fn layout((): &()) -> Layout {
+                Layout::default()
+                    .group(Group::new(NodeSet::full(3), Body::Card).stepping(&[&["leader"], &["boss"]]))
+            }
+        }
+
+        impl Listed for Node {
+            const DETAILS: Details = Details::of::<Self>();
+        }
+
+        let entry = Box::leak(Box::new(Entry::guest::<Node>("Node")));
+        assert_eq!(
+            mistakes(entry),
+            ["mine: the steps of `layout` name the role `boss`, which is not in `roles`."]
+        );
+    }
+
+    #[test]
     #[allow(dead_code, reason = "only the tables are read")]
     fn each_mistake_gets_a_sentence() {
         reasons! {

@@ -1,8 +1,11 @@
 //! Documents, links, claims, stories and recordings.
 
+mod acts;
 mod claims;
 mod documents;
 mod gallery;
+mod names;
+mod pictures;
 mod recordings;
 mod refusals;
 mod schema;

@@ -1,0 +1,181 @@
+//! The picture shows what stories, violations and recordings speak of.
+
+use quorate::ask::Run;
+use quorate::draw::{Clocks, Shape, Sight, Stage, Target};
+use quorate::history::recording::read;
+use quorate::model::{Lang, NodeId, NodeSet, Time};
+use quorate::scenario::{Scenario, Task, View, find, from_json, gallery};
+use quorate::sim::{Cluster, Frame, Moment};
+use quorate::tell::Tale;
+
+/// The words after which a sentence has the number of an epoch.
+const EPOCHS: [&str; 10] =
+    ["term", "ballot", "token", "epoch", "tag", "任期", "选票", "令牌", "纪元", "标签"];
+
+/// The stage at a moment as a story shows it, and its texts without the indices above the logs.
+fn drawn(
+    scenario: &Scenario,
+    run: &mut dyn Cluster,
+    moment: Moment,
+    look: impl FnOnce(&mut Sight),
+) -> (Stage, Vec<String>) {
+    fn collect(shape: &Shape, texts: &mut Vec<String>) {
+        let is_index = shape.class == "sc-text dim" && shape.text.parse::<u32>().is_ok();
+        texts.extend((!shape.text.is_empty() && !is_index).then(|| shape.text.clone()));
+        shape.inside.iter().for_each(|inner| collect(inner, texts));
+    }
+    let (layout, mut frame, mut stage, mut texts) =
+        (scenario.layout(), Frame::default(), Stage::default(), Vec::new());
+    run.seek(moment);
+    run.frame(&mut frame);
+    let mut sight = Sight::new(&layout, run, &frame, Lang::En, (1_200.0, 620.0));
+    sight.is_told = true;
+    look(&mut sight);
+    stage.set(&sight);
+    collect(&stage.still(&sight), &mut texts);
+    (stage, texts)
+}
+
+fn words(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty())
+}
+
+/// The nodes and transactions (`S1`, `T2`), values in quotation marks, and numbers of epochs in a sentence.
+fn named(sentence: &str) -> Vec<&str> {
+    let is_name = |word: &&str| word.starts_with(char::is_uppercase) && word[1..].parse::<u8>().is_ok();
+    let quoted = sentence.split('“').skip(1).filter_map(|rest| Some(rest.split_once('”')?.0));
+    let values = quoted.filter(|value| value.chars().all(|letter| letter.is_ascii_lowercase()));
+    let numbers = EPOCHS.iter().flat_map(|epoch| sentence.split(epoch).skip(1)).filter_map(|rest| {
+        rest.trim_start()
+            .split(|letter: char| !letter.is_ascii_digit())
+            .next()
+            .filter(|digits| !digits.is_empty())
+    });
+    words(sentence).filter(is_name).chain(values).chain(numbers).collect()
+}
+
+#[test]
+fn each_node_value_and_ballot_of_a_sentence_is_in_the_scene() {
+    assert_eq!(named("S1 stores “a” in term 2, 任期 3."), ["S1", "a", "2", "3"]);
+    let (mut missing, mut checked) = (Vec::new(), 0);
+    for (id, scenario) in gallery().iter().filter(|(_, scenario)| !scenario.story.is_empty()) {
+        let mut run = Run::of(scenario).cluster;
+        let tale = Tale::of(scenario, &scenario.story, true, &*run);
+        let beats = tale.stops().iter().filter_map(|stop| Some((stop.said.beat()?, stop)));
+        for (beat, stop) in beats.filter(|(beat, _)| scenario.story[*beat].task == Task::Listen) {
+            for &lang in Lang::ALL {
+                let view = scenario.staging(beat).map_or(View::Scene, |staging| staging.view);
+                let moment = stop.moment(&*run);
+                let (_, texts) =
+                    drawn(scenario, &mut *run, moment, |sight| (sight.lang, sight.view) = (lang, view));
+                let sentence = scenario.names(lang).apply(scenario.story[beat].say.get(lang));
+                for name in named(&sentence) {
+                    checked += 1;
+                    if !texts.iter().any(|text| words(text).any(|word| word == name)) {
+                        missing.push(format!(
+                            "{id}, story[{beat}], {} ms: {name} of: {sentence}",
+                            stop.at.as_ms()
+                        ));
+                    }
+                }
+            }
+        }
+    }
+    assert!(missing.is_empty(), "{missing:#?}");
+    assert!(checked > 300, "{checked}");
+}
+
+#[test]
+fn every_scenario_is_drawn_in_every_view_from_its_start() {
+    for (id, scenario) in gallery() {
+        let mut run = Run::of(scenario).cluster;
+        let end = run.end();
+        for (_, view) in View::NAMED {
+            for (at, size) in [(Time(0), (1_440.0, 700.0)), (Time(end.0 / 2), (390.0, 470.0))] {
+                let look = |sight: &mut Sight| (sight.view, sight.size) = (view, size);
+                let (_, texts) = drawn(scenario, &mut *run, Moment::Time(at), look);
+                assert!(!texts.is_empty(), "{id}, {view:?}, {size:?}");
+            }
+        }
+    }
+}
+
+/// With four of eight votes, many pairs of quorums miss each other. The witness names the pair of this run.
+#[test]
+fn a_violation_names_the_quorums_of_its_run() {
+    let scenario = from_json(
+        r#"{"version": 1, "protocol": "raft", "weights": [3, 2, 1, 1, 1], "thresholds": {"elect": 4, "commit": 4},
+            "duration": 1500, "clients": [{"start": 100, "limit": 1, "target": "S2"}],
+            "by_hand": [{"timeout": "S2", "timer": "Election", "at": 10}],
+            "faults": [{"partition": [["S1", "S4"]], "from": 0}]}"#,
+    )
+    .expect("a scenario");
+    let mut run = Run::of(&scenario).cluster;
+    let set = |nodes: &[u8]| nodes.iter().map(|node| NodeId(node - 1)).collect::<NodeSet>();
+    let pairs: Vec<_> = run.violations().iter().filter_map(|broken| broken.witness.quorums).collect();
+    assert!(!pairs.is_empty());
+    for (one, other) in pairs {
+        assert!([[one, other], [other, one]].contains(&[set(&[1, 4]), set(&[2, 3, 5])]), "{one:?} {other:?}");
+    }
+    let moment = Moment::Event(run.violations()[0].event);
+    let (stage, texts) = drawn(&scenario, &mut *run, moment, |sight| sight.violation = Some(0));
+    assert!(texts.iter().any(|text| text == "no node in both"), "{texts:?}");
+    let spoken = &stage.drawing().spoken;
+    assert!(spoken.iter().any(|said| said.contains("S4") && said.contains("voted for")), "{spoken:?}");
+}
+
+#[test]
+fn two_leaders_of_a_term_are_shown_with_their_voters() {
+    let scenario = find("raft/two-leaders").expect("a scenario of the gallery");
+    let mut run = Run::of(scenario).cluster;
+    let moment = Moment::Event(run.violations()[0].event);
+    let (_, texts) = drawn(scenario, &mut *run, moment, |sight| sight.violation = Some(0));
+    for caption in ["voted for S1", "voted for S2", "no node in both"] {
+        assert!(texts.iter().any(|text| text == caption), "{caption}: {texts:?}");
+    }
+}
+
+#[test]
+fn a_recording_has_its_own_names_and_boxes() {
+    let recording = |boxes: &str| {
+        let head = format!(
+            r#"{{"recording": 1, "system": "Toy", "nodes": ["fra", "ams", "<b>"], "boxes": {boxes}}}"#
+        );
+        read(
+            format!(
+                "{head}\n{}",
+                r#"{"at": 5, "type": "role", "node": "fra", "role": "leader", "epoch": 1}"#
+            )
+            .as_bytes(),
+        )
+    };
+    let scenario = recording(r#"{"Europe": ["fra", "ams"]}"#).expect("a recording");
+    let (_, texts) = drawn(&scenario, &mut *Run::of(&scenario).cluster, Moment::Time(Time(0)), |_| ());
+    for name in ["fra", "ams", "<b>", "Europe"] {
+        assert!(texts.iter().any(|text| text == name), "{name}: {texts:?}");
+    }
+    for wrong in [r#"{"Europe": ["lon"]}"#, r#"{"a": ["fra"], "b": ["fra"]}"#] {
+        let refusal = format!("{:?}", recording(wrong).expect_err("a refusal"));
+        assert!(refusal.contains("and no node twice"), "{refusal}");
+    }
+}
+
+/// S1 asks S2 for its vote, gets it, and sends its first entry.
+#[test]
+fn the_sequence_diagram_has_lamport_and_vector_clocks() {
+    let scenario = from_json(
+        r#"{"version": 1, "protocol": "raft", "nodes": 2, "duration": 100, "clients": [], "network": {"delay": 10},
+            "by_hand": [{"timeout": "S1", "timer": "Election", "at": 10}]}"#,
+    )
+    .expect("a scenario");
+    let mut run = Run::of(&scenario).cluster;
+    let mut stamps = |clocks| {
+        let look = |sight: &mut Sight| (sight.view, sight.clocks) = (View::Sequence, clocks);
+        let (stage, _) = drawn(&scenario, &mut *run, Moment::Time(Time::ms(45)), look);
+        let steps = stage.drawing().things.iter().filter(|thing| matches!(thing.target, Target::Step(_)));
+        steps.filter_map(|step| Some(step.name.split_once(", ")?.1.to_owned())).collect::<Vec<_>>()
+    };
+    assert_eq!(stamps(Clocks::Lamport), ["1", "2", "3", "4"]);
+    assert_eq!(stamps(Clocks::Vector), ["[1,0]", "[1,1]", "[2,1]", "[2,2]"]);
+    assert_eq!(stamps(Clocks::None), [""; 0]);
+}
