@@ -1,42 +1,49 @@
 // The first picture until the wasm is there to draw it: the words are in index.html, and the nodes are placed as
-// src/quorate/view/ring.rs places them. tests/browser/specs/shell/first.spec.mjs holds all of it against the real one.
+// src/quorate/view/scene/places.rs places five servers between a client and their logs.
+// tests/browser/specs/shell/first.spec.mjs holds all of it against the real one.
 
-const WEIGHTS = [3, 2, 1, 1, 1];
-const TURN = (2 * Math.PI) / WEIGHTS.length;
-const AROUND = WEIGHTS.map((_, place) => [Math.sin(place * TURN), -Math.cos(place * TURN)]);
+const TURN = (2 * Math.PI) / 5;
+const MARGIN = 12;
+/** The servers on their ring, from 0 to 1 on each axis. */
+const RING = [0, 1, 2, 3, 4].map((place) => [
+  (1 + Math.sin(place * TURN) / Math.sin(TURN)) / 2,
+  (1 - Math.cos(place * TURN)) / (1 + Math.cos(TURN / 2)),
+]);
 
-/** Every node's centre and radius on a stage of some size, with letters of some scale. */
-function ring(width, height, letters) {
-  const isNarrow = width < 560;
-  const scale = isNarrow ? 1 : letters;
-  const radii = WEIGHTS.map((weight) => (isNarrow ? 21 + 6 * Math.sqrt(weight) : 24 + 7 * Math.sqrt(weight)) * scale);
-  const most = Math.min(width, height) * 0.11 + 8;
-  const beside = isNarrow ? 16 : 8 + 158 * scale;
-  const below = isNarrow ? 30 : 4 + 8 * scale;
-  const [widest, lowest] = [Math.sin(TURN), Math.cos(TURN / 2)];
-  let shrink = Math.min(1, most / radii[0]);
-  let centres;
-  for (let round = 0; round < 3; round += 1) {
-    const top = 40 * letters + radii[0] * shrink + 18;
-    const roomX = Math.max(width / 2 - radii[0] * shrink - beside, 20);
-    const roomY = Math.max(height - top - radii[0] * shrink - 18 - below, 20);
-    const flat = Math.min(Math.max(324 / roomY, 1.8), 3);
-    const rx = Math.min(roomX / widest, (roomY / (1 + lowest)) * flat);
-    const ry = Math.min(roomY / (1 + lowest), rx * 1.25);
-    const middle = top + (roomY - ry * (1 + lowest)) / 2 + ry;
-    centres = AROUND.map(([x, y]) => [width / 2 + x * rx, middle + y * ry]);
-    const apart = centres.flatMap(([x, y], place) => centres.slice(place + 1).map(([a, b]) => Math.hypot(a - x, b - y)));
-    shrink = Math.min(1, Math.min(0.36 * Math.min(...apart), most) / radii[0]);
-  }
-  return centres.map(([x, y], place) => [x, y, radii[place] * shrink]);
+/** The servers' centres, if client, ring and logs fit along the axis `main` (0: in a row) of a picture of this size. */
+function centres(size, main, isTight) {
+  const [cross, room] = [1 - main, size[1 - main] - 2 * MARGIN];
+  const [cell, slot, client] = isTight ? [[80, 90], [44, 30], 96] : [[98, 124], [50, 48], 112];
+  const span = [0, 0];
+  span[cross] = Math.min(400, room - cell[cross]);
+  const pairs = RING.flatMap((one, place) => RING.slice(0, place).map((other) => one.map((at, axis) => Math.abs(at - other[axis]))));
+  const least = Math.max(0, ...pairs.filter((far) => far[cross] * span[cross] < 0.999 * cell[cross]).map((far) => cell[main] / far[main]));
+  span[main] = Math.max(least, span[cross] * [0.8, 0.55][main]);
+  const want = Math.max(span[cross] * [1.35, 1][main], least * 1.7) - span[main];
+  // What stands before and after the ring, with the gap: its least length, and what it would like more.
+  const before = main ? [0, 0] : [client + 20, 90];
+  const after = main ? [190, 18 + 5 * (slot[1] - 22)] : [86 + 5 * slot[0], 60 + 4 * slot[0]];
+  const spare = size[main] - 2 * MARGIN - before[0] - span[main] - cell[main] - after[0];
+  if (span[cross] < 0 || spare < 0 || (!main && size[1] < 196)) return null;
+  const wanted = before[1] + want + after[1];
+  const share = Math.min(spare / wanted, 1);
+  span[main] += share * want;
+  const start = size.map((length, axis) => (length - span[axis]) / 2);
+  start[main] = MARGIN + (spare - share * wanted) / 2 + before[0] + share * before[1] + cell[main] / 2;
+  return RING.map(([x, y]) => [start[0] + x * span[0], start[1] + y * span[1] - (isTight ? 0 : 8)]);
 }
 
 function picture({ clientWidth: width, clientHeight: height }) {
   const letters = Math.min(Math.max(parseFloat(getComputedStyle(document.documentElement).fontSize) / 13, 1), 2);
-  const nodes = ring(width, height, letters);
-  const links = nodes.flatMap(([x, y], place) => nodes.slice(place + 1).map(([a, b]) => `M${x} ${y}L${a} ${b}`));
-  const circles = nodes.map(([x, y, r]) => `<circle class="node-body" cx="${x}" cy="${y}" r="${r}" />`);
-  return `<svg viewBox="0 0 ${width} ${height}"><path class="link" d="${links.join("")}" />${circles.join("")}</svg>`;
+  const isTight = width < 560 || height < 330 * letters;
+  for (let zoom = letters; zoom >= 0.56; zoom *= 0.96) {
+    const size = [width / zoom, height / zoom];
+    for (const main of width < 560 && height > 0.7 * width ? [1, 0] : [0, 1]) {
+      const circles = centres(size, main, isTight)?.map(([x, y]) => `<circle class="node-body" cx="${x}" cy="${y}" r="${isTight ? 25 : 34}" />`);
+      if (circles) return `<svg viewBox="0 0 ${size.join(" ")}">${circles.join("")}</svg>`;
+    }
+  }
+  return "";
 }
 
 /** What the browser keeps, where it may be asked. */

@@ -4,7 +4,7 @@ import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { expect } from "@playwright/test";
 
 /** Goes to an address (`./#scenario=raft/leader-crash&t=900`) and waits for the run in the workbench; its trace. */
-export async function open(page, address = "./") {
+export async function open(page, address = "./#scenario=raft/leader-crash") {
   await page.goto(address);
   const trace = await traceOf(page);
   // What has a story is told at first.
@@ -55,8 +55,14 @@ export async function kept(page) {
 
 /** A node on the stage. */
 export function node(page, name) {
-  const nodes = page.getByRole("group", { name: /^(Nodes;|节点；)/ });
+  const nodes = page.getByRole("group", { name: /^(The picture;|画面；)/ });
   return nodes.getByRole("button", { name: new RegExp(`^${name}[,，]`) });
+}
+
+/** The middle of something on the page. */
+export async function middleOf(thing) {
+  const { x, y, width, height } = await thing.boundingBox();
+  return [x + width / 2, y + height / 2];
 }
 
 /** Whoever leads, on the stage. */

@@ -1,7 +1,7 @@
 //! The names of nodes in documents. A name stands wherever the node's id may.
 
 use super::form::*;
-use crate::model::{NODES_MAX, Names, NodeId};
+use crate::model::{Names, NodeId};
 use crate::scenario::NAME_MAX;
 use crate::scenario::picture::hides_an_id;
 
@@ -23,7 +23,7 @@ forms! {
             Ok(names)
         };
         write(names, run) => Json::list(names.iter().take(run.weights.len()).map(String::as_str));
-        schema(run) => List(Plain(NAME_MAX), 0, NODES_MAX).schema(run);
+        schema(run) => List(Plain(NAME_MAX), 0, crate::model::NODES_MAX).schema(run);
     }
 }
 

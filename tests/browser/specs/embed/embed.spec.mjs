@@ -88,7 +88,7 @@ test("a view that is to be watched tells the run, with one thing to do", { tag: 
   await page.setViewportSize({ width: 800, height: 520 });
   await page.goto("./?embed#scenario=raft/leader-crash&open=watch");
   await traceOf(page);
-  await expect(page.getByRole("heading", { level: 2 })).toContainText("Five servers keep one list");
+  await expect(page.getByRole("heading", { level: 2 })).toContainText("Five servers keep one log");
   await expect(page.getByRole("main").getByRole("button", { name: /^Watch · \d+ s$/ })).toBeVisible();
   await expect(page.getByRole("button", { name: "Workbench" })).toHaveCount(0);
   await page.keyboard.press("2");

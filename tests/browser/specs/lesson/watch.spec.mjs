@@ -7,12 +7,14 @@ const said = async (page) => (await sentence(page).innerText()).trim();
 test("a first visit sees five servers, one sentence and one thing to do", async ({ page }) => {
   await page.goto("./");
   await traceOf(page);
-  await expect(sentence(page)).toHaveText(/^Five servers keep one list/);
+  await expect(sentence(page)).toHaveText(/^Five servers keep copies of one log/);
+  await expect(page.locator(".pic-field").getByRole("button"), "five servers and a client").toHaveCount(6);
+  await page.addStyleTag({ content: ".pic-field { display: none; }" });
   const press = page.locator("button, a[href], [role=button], [role=slider], summary, input, select");
   const seen = await press.evaluateAll((all) => all.filter((one) => one.checkVisibility({ opacityProperty: true })).length);
-  expect(seen, "things to press").toBeLessThanOrEqual(12);
+  expect(seen, "things to press around the picture").toBeLessThanOrEqual(7);
   const words = (await page.locator("body").innerText()).split(/\s+/).filter((word) => /\p{L}/u.test(word));
-  expect(words.length, words.join(" ")).toBeLessThanOrEqual(40);
+  expect(words.length, words.join(" ")).toBeLessThanOrEqual(35);
 });
 
 /** The timers of Playwright's clock have numbers beyond the 32 bits that a browser's have, and that the page keeps. */
@@ -24,7 +26,7 @@ function smallTimers() {
   }
 }
 
-test("the first minute is told whole, every sentence can be read, and then the reader has the word", { tag: "@full" }, async ({ page }) => {
+test("a story is told whole, every sentence can be read, and then the reader has the word", { tag: "@full" }, async ({ page }) => {
   // Somebody who reads four times as fast as most.
   const PACE = 0.25;
   const STEP = 50;
@@ -32,7 +34,7 @@ test("the first minute is told whole, every sentence can be read, and then the r
   // The page's own clock, which stands still while this machine is busy.
   await page.clock.install();
   await page.addInitScript(smallTimers);
-  await page.goto("./");
+  await page.goto("./#scenario=raft/leader-crash");
   await traceOf(page);
   await page.clock.pauseAt(Date.now() + 60_000);
   await page.getByRole("button", { name: /^Watch/ }).click();
@@ -64,7 +66,7 @@ test("the first minute is told whole, every sentence can be read, and then the r
 });
 
 test("a goal outlives a reload, and what it does not allow stays", async ({ page }) => {
-  await page.goto("./");
+  await page.goto("./#scenario=raft/leader-crash");
   await traceOf(page);
   // Goals come with the rest of the page, from when on the address follows what is open.
   await expect(page).toHaveURL(/#/);
@@ -90,7 +92,7 @@ test("a goal outlives a reload, and what it does not allow stays", async ({ page
 });
 
 test("a change is answered, and the lesson is one click away", async ({ page }) => {
-  await page.goto("./");
+  await page.goto("./#scenario=raft/leader-crash");
   await traceOf(page);
   await page.keyboard.press("PageDown");
   await expect(sentence(page)).toHaveText(/asks for votes/);

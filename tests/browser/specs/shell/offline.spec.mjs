@@ -72,7 +72,7 @@ test("the one file opens from a disk: the minute is told, the workbench works", 
   const file = pathToFileURL(join(DIST, "quorate.html")).href;
   await page.goto(file);
   await page.getByRole("button", { name: /^Watch/ }).click();
-  await expect(page.getByRole("heading", { level: 2 })).not.toHaveText(/^Five servers keep one list/);
+  await expect(page.getByRole("heading", { level: 2 })).not.toHaveText(/^Five servers keep/);
   await page.getByRole("button", { name: "Workbench" }).click();
   await explore(page);
   // No address leads here: a run is saved as a file.

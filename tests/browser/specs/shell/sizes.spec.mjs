@@ -104,13 +104,13 @@ test("what can be done to a fault at the end stays in the window in either langu
   }
 });
 
-test("no word of the legend lies over a node's, with two labs either", { tag: "@full" }, async ({ page }) => {
+test("no word below the picture lies over a node's, with two labs either", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=raft/cap&t=1200");
   const covered = await page.evaluate(() => {
     const boxes = (selector) => [...document.querySelectorAll(selector)].filter((it) => it.checkVisibility()).map((it) => it.getBoundingClientRect());
     const meet = (one, other) => Math.min(one.right, other.right) - Math.max(one.left, other.left) > 2
       && Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > 3;
-    return boxes(".pic-legend li").filter((entry) => boxes(".node-role").some((role) => meet(entry, role))).length;
+    return boxes(".pic-bar > *").filter((entry) => boxes(".node-words text").some((role) => meet(entry, role))).length;
   });
   expect(covered).toBe(0);
 });

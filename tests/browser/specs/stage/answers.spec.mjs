@@ -5,25 +5,6 @@ import { expectTrace, inspector, node, open, stage, tab, traceAfter, traceOf } f
 
 const asked = (page, name) => page.getByRole("dialog", { name, exact: true });
 
-/** Clicks on the messages between two nodes until the list of one of that kind is open. */
-async function clickMessage(page, from, to, kind) {
-  const middle = ({ x, y, width, height }) => [x + width / 2, y + height / 2];
-  const [x, y] = middle(await node(page, from).boundingBox());
-  const [u, v] = middle(await node(page, to).boundingBox());
-  // Messages keep to one side of the link.
-  const [aside, down] = [(v - y) * 0.09, (x - u) * 0.09];
-  for (let part = 0.15; part < 0.9; part += 0.03) {
-    await page.mouse.click(x + (u - x) * part + aside, y + (v - y) * part + down);
-    // What is told of a message comes with the next frames.
-    await page.waitForTimeout(100);
-    if (await asked(page, kind).isVisible()) return;
-    // Another message lies there: what is told of it would be in the way.
-    const shut = page.getByRole("dialog").getByRole("button", { name: "Close" });
-    if (await shut.isVisible()) await shut.click();
-  }
-  throw new Error(`no ${kind} between ${from} and ${to}`);
-}
-
 for (const [what, address, name, role, why] of [
   ["holds the lock", "majority-lock/two-clients&t=60", "S6", "holder · grant 1", "S2, S3 and S5 said yes: 3 of 5 votes, and 3 are enough."],
   ["knows what is chosen", "paxos/two-proposers&t=71", "S5", "has learned · ballot 2.S5", "S2, S3 and S5 said yes: 3 of 5 votes, and 3 are enough."],
@@ -40,7 +21,7 @@ for (const [what, address, name, role, why] of [
 
 test("a refusal says why, where it is seen", async ({ page }) => {
   await open(page, "./#scenario=raft/split-vote&t=214");
-  await clickMessage(page, "S1", "S2", "VoteRefused");
+  await page.getByRole("button", { name: /^Message from S1 to S2: no/ }).click();
   await expect(asked(page, "VoteRefused")).toContainText(/S1 refuses S2: its vote in term 1 went to (S\d|itself)\./);
 });
 
@@ -72,7 +53,7 @@ test("where nobody votes, nobody's votes are changed", { tag: "@full" }, async (
   await open(page, "./#scenario=average/five-numbers&t=100");
   await node(page, "S1").click();
   await expect(asked(page, "S1").getByRole("button", { name: "Crash", exact: true })).toBeVisible();
-  await expect(asked(page, "S1").getByRole("group")).toHaveCount(0);
+  await expect(asked(page, "S1").getByRole("group", { name: /^Votes/ })).toHaveCount(0);
 });
 
 test("a change is answered in the protocol's own words", { tag: "@full" }, async ({ page }) => {

@@ -3,22 +3,6 @@
 import { expect, test } from "../../support/page.mjs";
 import { settled, traceOf } from "../../support/steps.mjs";
 
-/** Notes where the labels of messages are drawn: they are images on a canvas. */
-function note() {
-  const { clearRect, drawImage } = CanvasRenderingContext2D.prototype;
-  const drawn = new WeakMap();
-  CanvasRenderingContext2D.prototype.clearRect = function (...args) {
-    drawn.set(this.canvas, []);
-    clearRect.apply(this, args);
-  };
-  CanvasRenderingContext2D.prototype.drawImage = function (...args) {
-    const [left, top, width, height] = args.slice(-4);
-    drawn.get(this.canvas)?.push({ text: "a label", left, right: left + width, top, bottom: top + height });
-    drawImage.apply(this, args);
-  };
-  window.labels = () => drawn.get(document.querySelector(".pic-flights"));
-}
-
 /** What covers something, in words, and the number of labels. */
 function look() {
   const field = document.querySelector(".pic-flights").getBoundingClientRect();
@@ -31,7 +15,7 @@ function look() {
   };
   const words = [...document.querySelectorAll(".node-words text")].map(box);
   const nodes = [...document.querySelectorAll(".node-body")].map(box);
-  const labels = window.labels();
+  const labels = [...document.querySelectorAll(".sc-message rect")].map(box);
   // The box of a text is higher than its letters, and a label may touch something.
   const SLACK = 4;
   const meet = (one, other) =>
@@ -53,7 +37,6 @@ function look() {
 for (const [width, height] of [[320, 640], [1280, 720]]) {
   test(`labels neither pile up nor cover anything: ${width} × ${height}`, { tag: "@full" }, async ({ visitor }) => {
     const page = await visitor({ viewport: { width, height } });
-    await page.addInitScript(note);
     const sentence = page.getByRole("heading", { level: 2 });
     for (const id of ["raft/leader-crash", "paxos/two-proposers", "zab/primary-order"]) {
       await page.goto("about:blank");

@@ -36,18 +36,8 @@ for (const [name, told] of Object.entries(changes)) {
 
 test("a message is touched on the stage, with either button", async ({ page }) => {
   const before = await open(page, ASKING);
-  // Along the line between two nodes there is a message somewhere.
-  const [from, to] = [await node(page, "S1").boundingBox(), await node(page, "S2").boundingBox()];
-  const middle = (box) => [box.x + box.width / 2, box.y + box.height / 2];
-  const [[x, y], [u, v]] = [middle(from), middle(to)];
+  await page.getByRole("button", { name: /^Message from S\d to S\d/ }).first().click({ button: "right" });
   const list = page.getByRole("dialog");
-  await expect(async () => {
-    for (let part = 0.2; part < 0.85; part += 0.05) {
-      await page.mouse.click(x + (u - x) * part, y + (v - y) * part, { button: "right" });
-      if (await list.isVisible()) break;
-    }
-    await expect(list.getByRole("button", { name: "Drop" })).toBeVisible({ timeout: 500 });
-  }).toPass();
   await list.getByRole("button", { name: "Drop" }).click();
   await traceAfter(page, before);
   await expect(list).toHaveCount(0);
@@ -89,7 +79,7 @@ test("a message that an old link touches by its number is shown by its name", { 
 });
 
 test("in a run that is told, a message is touched where it is seen", { tag: "@full" }, async ({ page }) => {
-  await page.goto("./");
+  await page.goto("./#scenario=raft/leader-crash");
   await traceOf(page);
   await page.keyboard.press("ArrowRight");
   await expect(page.locator(".say h2")).toContainText("asks for votes");

@@ -1,0 +1,76 @@
+// The picture is the control, and has two more views.
+
+import { expect, test } from "../../support/page.mjs";
+import { expectTrace, linkTo, middleOf, node, traceAfter, traceOf } from "../../support/steps.mjs";
+
+const FIVE = { version: 1, protocol: "raft", nodes: 5, duration: 1500 };
+const wall = (page) => page.locator(".pic-nodes [role=button]:has(.sc-wall)");
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+
+async function show(page, mode, document = FIVE) {
+  await page.goto(`./${linkTo(document)}&t=600&open=${mode}`);
+  return traceOf(page);
+}
+
+test("a lecturer splits the network with one swipe, and heals it with a tap", async ({ page }) => {
+  const before = await show(page, "present");
+  const [[left, y], [, top], [right]] = [await middleOf(node(page, "S5")), await middleOf(node(page, "S1")), await middleOf(node(page, "S2"))];
+  // Between S1 and S2, and between S3 and S4.
+  const [[x, bottom], [other]] = [await middleOf(node(page, "S3")), await middleOf(node(page, "S4"))];
+  await page.mouse.move((left + 3 * right) / 4, (top + y) / 2);
+  await page.mouse.down();
+  await page.mouse.move((x + other) / 2, bottom, { steps: 4 });
+  await page.mouse.up();
+  await traceAfter(page, before);
+  await expect(page.getByRole("slider", { name: /S2, S3/ })).toBeVisible();
+  await expect(page.locator(".sc-side")).toHaveCount(2);
+  await wall(page).click();
+  await expectTrace(page, before);
+  await page.keyboard.press("Control+z");
+  await expect(page.locator(".sc-side")).toHaveCount(2);
+});
+
+test("by keyboard, a node is isolated and a link is cut one way", { tag: "@full" }, async ({ page }) => {
+  const before = await show(page, "watch");
+  await node(page, "S2").press("Enter");
+  await button(page, "Isolate").press("Enter");
+  await traceAfter(page, before);
+  await expect(node(page, "S2")).toBeFocused();
+  await wall(page).press("Enter");
+  await expectTrace(page, before);
+  await node(page, "S2").press("Enter");
+  await page.getByText("More", { exact: true }).press("Enter");
+  await button(page, "Link to S4").press("Enter");
+  await page.getByText("One way").press("Enter");
+  await button(page, "Cut S4 → S2").press("Enter");
+  await expect(page.locator(".link.cut")).toHaveCount(1);
+});
+
+test("a client writes, and a node gets a name that stays text", { tag: "@full" }, async ({ page }) => {
+  const before = await show(page, "workbench");
+  await page.locator(".sc-client").first().click();
+  await page.getByRole("dialog").getByRole("button", { name: "Write" }).click();
+  const written = await traceAfter(page, before);
+  await node(page, "S1").click();
+  await page.getByRole("dialog").getByText("More", { exact: true }).click();
+  const field = page.getByRole("dialog").getByRole("textbox", { name: "Name" });
+  await field.fill("<b>x</b>");
+  await field.press("Enter");
+  await expect(page.getByRole("alert")).toContainText("names");
+  await field.fill("fra-1");
+  await field.press("Enter");
+  await expect(node(page, "fra-1")).toBeVisible();
+  await expect(page.getByRole("spinbutton", { name: "Weight of fra-1" })).toBeVisible();
+  await expectTrace(page, written);
+});
+
+test("the quorums are tried by tapping, and the sequence diagram has clocks", { tag: "@full" }, async ({ page }) => {
+  const before = await show(page, "watch");
+  await button(page, "Quorums").click();
+  for (const name of ["S1", "S2", "S3"]) await node(page, name).click();
+  await expect(page.locator(".pic-nodes")).toContainText("no quorum to");
+  await expectTrace(page, before);
+  await button(page, "Sequence").click();
+  await button(page, "Vector clocks").click();
+  await expect(page.locator(".pic-nodes")).toContainText(/\d+[ ,]+\d+[ ,]+\d+[ ,]+\d+[ ,]+\d+/);
+});
