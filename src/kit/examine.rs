@@ -19,8 +19,7 @@ pub(crate) fn mistakes(entry: &'static Entry) -> Vec<String> {
     found.properties(entry);
     // Reading a scenario relies on all of the above.
     if found.0.is_empty() {
-        let plain = scenario::Scenario::plain(entry, scenario::NODES_USUAL);
-        found.0.extend(plain.layout().mistake(entry.spec));
+        found.layout(entry);
         found.scenarios(entry);
     }
     found.0.iter().map(|mistake| format!("{}: {mistake}", entry.id)).collect()
@@ -37,6 +36,11 @@ macro_rules! expect {
 }
 
 impl Mistakes {
+    fn layout(&mut self, entry: &'static Entry) {
+        let plain = scenario::Scenario::plain(entry, scenario::NODES_USUAL);
+        self.0.extend(plain.layout().mistake(entry.spec));
+    }
+
     fn names(&mut self, spec: &Spec) {
         expect!(
             self,
@@ -187,11 +191,9 @@ mod tests {
             const DETAILS: Details = Details::of::<Self>();
         }
 
-        let entry = Box::leak(Box::new(Entry::guest::<Node>("Node")));
-        assert_eq!(
-            mistakes(entry),
-            ["mine: the steps of `layout` name the role `boss`, which is not in `roles`."]
-        );
+        let mut found = Mistakes::default();
+        found.layout(Box::leak(Box::new(Entry::guest::<Node>("Node"))));
+        assert_eq!(found.0, ["the steps of `layout` name the role `boss`, which is not in `roles`."]);
     }
 
     #[test]

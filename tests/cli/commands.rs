@@ -166,13 +166,13 @@ fn a_class_is_graded_in_a_line_a_person() {
     );
     let class = file("class.csv", &class);
     let graded = ran(&["verify", id, "--links", &class]);
-    assert_eq!((out(&graded).as_str(), code(&graded)), ("✓✓ Doe, \"Jo\"\n?? Anna\n·· 6\n?? Bo\n", 2));
+    assert_eq!((out(&graded).as_str(), code(&graded)), ("✓✓· Doe, \"Jo\"\n??? Anna\n··· 6\n??? Bo\n", 2));
     let said = err(&graded);
     assert!(said.contains("class.csv:4: Anna: “hello” is not a link to a scenario.\n"), "{said}");
     let another = "class.csv:7: Bo: this does not answer any goal of the lesson: its `seed` was changed.\n";
     assert!(said.ends_with(another), "{said}");
     let table = ran(&["verify", id, "--links", &class, "--csv"]);
-    assert_eq!(out(&table), "\"Doe, \"\"Jo\"\"\",1,1\n\"Anna\",,\n\"6\",0,0\n\"Bo\",,\n");
+    assert_eq!(out(&table), "\"Doe, \"\"Jo\"\"\",1,1,0\n\"Anna\",,,\n\"6\",0,0,0\n\"Bo\",,,\n");
     std::fs::write(&class, [0xff, 0xfe]).expect("a file");
     let refused = ran(&["verify", id, "--links", &class]);
     assert_eq!((code(&refused), err(&refused)), (2, format!("quorate: {class}: this is not UTF-8 text.\n")));

@@ -60,10 +60,7 @@ fn what_the_page_says_is_its_description() {
     let picture = Document::parse(&text).expect("well-formed XML");
     assert_eq!(texts(&picture, "title"), ["The leader crashes mid-replication · 1250.5 ms"]);
     let words = texts(&picture, "desc").concat();
-    assert!(
-        words.starts_with("S3 needed all four that are left: 1 + 2 + 1 + 1 = 5. Now S3 leads."),
-        "{words}"
-    );
+    assert!(words.starts_with("S3 needed all four that are left, 5 of 8 votes. Now S3 leads."), "{words}");
     assert!(words.contains("S3, leader, term 2, 1 vote"), "{words}");
     let text = rendered(&["raft/leader-crash", "--at", "1240"]);
     let picture = Document::parse(&text).expect("well-formed XML");
@@ -75,7 +72,7 @@ fn what_the_page_says_is_its_description() {
 fn a_title_is_text_and_nothing_else() {
     let title = "</title><script>alert(1)</script> & \\\"it\\\" \\u0007]]>";
     let scenario = format!(r#"{{"version": 1, "protocol": "raft", "title": "{title}", "text": "{title}"}}"#);
-    let text = rendered(&[&file("render-title.json", &scenario)]);
+    let text = rendered(&[&file("render-title.json", &scenario), "--at", "0"]);
     let picture = Document::parse(&text).expect("well-formed XML");
     assert_eq!(texts(&picture, "script"), [""; 0]);
     assert_eq!(texts(&picture, "title"), ["</title><script>alert(1)</script> & \"it\" ]]> · 0 ms"]);
@@ -128,7 +125,10 @@ fn a_stretch_of_time_moves_for_those_who_want_it() {
     let picture = Document::parse(&text).expect("well-formed XML");
     // S3 sends a request to the three other nodes that are up and to S1; three answer with yes.
     let written = texts(&picture, "text");
-    assert_eq!(["Vote?", "yes"].map(|word| written.iter().filter(|text| *text == word).count()), [4, 3]);
+    assert_eq!(
+        ["vote? term 2", "vote"].map(|word| written.iter().filter(|text| *text == word).count()),
+        [4, 3]
+    );
     assert!(texts(&picture, "desc").concat().contains("Now S3 leads."));
 }
 

@@ -32,13 +32,15 @@ fn partitions(session: &Session) -> Vec<(NodeSet, Time, Option<Time>)> {
 fn a_split_replaces_the_present_one_and_mending_ends_it() {
     let (mut session, all) = (session(), NodeSet::full(5));
     let [two, one] = [0b11, 0b100].map(NodeSet::from_bits);
+    // A fault begins after the events that are on show.
+    let after = |ms| Time(Time::ms(ms).0 + 1);
     assert!(session.splitting(all).is_empty() && session.mending(two, one).is_empty());
     act(&mut session, 200, |session| session.splitting(all.minus(two)));
-    assert_eq!(partitions(&session), [(two, Time::ms(200), None)]);
+    assert_eq!(partitions(&session), [(two, after(200), None)]);
     act(&mut session, 400, |session| session.splitting(one));
     act(&mut session, 500, |session| session.mending(NodeSet::only(NodeId(0)), NodeSet::only(NodeId(1))));
     act(&mut session, 600, |session| session.mending(two, one));
-    let expected = [(two, Time::ms(200), Some(Time::ms(400))), (one, Time::ms(400), Some(Time::ms(600)))];
+    let expected = [(two, after(200), Some(Time::ms(400))), (one, after(400), Some(Time::ms(600)))];
     assert_eq!(partitions(&session), expected);
     act(&mut session, 700, |session| session.splitting(two));
     act(&mut session, 700, |session| session.mending(two, one));

@@ -160,11 +160,12 @@ fn a_recording_has_its_own_names_and_boxes() {
     }
 }
 
-/// S1 asks S2 for its vote, gets it, and sends its first entry.
+/// S1 asks S2 for its vote, gets it, and sends its first entry. S3 is down.
 #[test]
 fn the_sequence_diagram_has_lamport_and_vector_clocks() {
     let scenario = from_json(
-        r#"{"version": 1, "protocol": "raft", "nodes": 2, "duration": 100, "clients": [], "network": {"delay": 10},
+        r#"{"version": 1, "protocol": "raft", "nodes": 3, "duration": 100, "clients": [], "network": {"delay": 10},
+            "faults": [{"crash": "S3", "from": 0}],
             "by_hand": [{"timeout": "S1", "timer": "Election", "at": 10}]}"#,
     )
     .expect("a scenario");
@@ -176,6 +177,6 @@ fn the_sequence_diagram_has_lamport_and_vector_clocks() {
         steps.filter_map(|step| Some(step.name.split_once(", ")?.1.to_owned())).collect::<Vec<_>>()
     };
     assert_eq!(stamps(Clocks::Lamport), ["1", "2", "3", "4"]);
-    assert_eq!(stamps(Clocks::Vector), ["[1,0]", "[1,1]", "[2,1]", "[2,2]"]);
+    assert_eq!(stamps(Clocks::Vector), ["[1,0,0]", "[1,1,0]", "[2,1,0]", "[2,2,0]"]);
     assert_eq!(stamps(Clocks::None), [""; 0]);
 }

@@ -14,10 +14,6 @@ use crate::model::{
 
 /// The largest number of shards.
 pub const SHARDS_MAX: usize = 4;
-/// The number of clients whose transactions can be numbered.
-const CLIENTS: u32 = 64;
-/// The largest request number for which a transaction can be numbered.
-const SEQ_MAX: u32 = (1 << 19) - 1;
 
 /// The place of a shard among all shards, and the nodes that keep it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -68,19 +64,17 @@ impl Partition {
     #[must_use]
     pub fn number(&self, command: &Command) -> Option<Ballot> {
         let (first, _) = self.spans(command.op)?;
-        let RequestId { client, seq } = command.request;
-        let client = u32::from(client.0);
-        if client >= CLIENTS || seq == 0 || seq > SEQ_MAX {
-            return None;
-        }
-        Some(Ballot::new((seq - 1) * CLIENTS + client + 1, *self.heads.get(usize::from(first))?))
+        Some(Ballot::new(command.request.transaction()?, *self.heads.get(usize::from(first))?))
     }
 
     /// The request that belongs to a transaction's number.
     #[must_use]
     pub const fn request(tx: Ballot) -> RequestId {
         let round = tx.round().saturating_sub(1);
-        RequestId { client: ClientId((round % CLIENTS) as u16), seq: round / CLIENTS + 1 }
+        RequestId {
+            client: ClientId((round % RequestId::CLIENTS) as u16),
+            seq: round / RequestId::CLIENTS + 1,
+        }
     }
 
     /// The shard that coordinates the transaction with this number.
@@ -363,13 +357,13 @@ mod tests {
     #[test]
     fn a_number_tells_the_request_and_the_coordinator() {
         let partition = shard(0).partition;
-        for (seq, client) in [(1, 0), (1, 63), (2, 0), (SEQ_MAX, 63)] {
+        for (seq, client) in [(1, 0), (1, 63), (2, 0), (RequestId::SEQ_MAX, 63)] {
             let request = RequestId { client: ClientId(client), seq };
             let op = Op::Pair { a: Y, b: X, value: Value(0) };
             let tx = partition.number(&Command { request, op }).expect("a number");
             assert_eq!((Partition::request(tx), partition.coordinator(tx)), (request, Some(1)));
         }
-        assert_eq!(partition.number(&pair(SEQ_MAX + 1, X, Y)), None);
+        assert_eq!(partition.number(&pair(RequestId::SEQ_MAX + 1, X, Y)), None);
         assert_eq!(partition.number(&pair(1, X, Key(2))), None, "one shard is enough");
     }
 

@@ -25,6 +25,21 @@ pub struct RequestId {
     pub seq: u32,
 }
 
+impl RequestId {
+    /// The number of clients whose transactions can be numbered.
+    pub(crate) const CLIENTS: u32 = 64;
+    /// The largest request number for which a transaction can be numbered.
+    pub(crate) const SEQ_MAX: u32 = (1 << 19) - 1;
+
+    /// The number of the request as a transaction over shards, from 1; `None` if there are no numbers left.
+    #[must_use]
+    pub fn transaction(self) -> Option<u32> {
+        let client = u32::from(self.client.0);
+        (client < Self::CLIENTS && (1..=Self::SEQ_MAX).contains(&self.seq))
+            .then(|| (self.seq - 1) * Self::CLIENTS + client + 1)
+    }
+}
+
 /// An operation on the replicated state.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Debug)]
 pub enum Op {

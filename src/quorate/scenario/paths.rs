@@ -38,7 +38,11 @@ impl Path {
     pub fn scenarios(self) -> Vec<&'static Scenario> {
         let all = gallery().iter().map(|(_, scenario)| scenario);
         match self {
-            Self::Start => all.filter(|scenario| !scenario.story.is_empty()).collect(),
+            Self::Start => {
+                let mut stories: Vec<_> = all.filter(|scenario| !scenario.story.is_empty()).collect();
+                stories.dedup_by_key(|scenario| scenario.spec().id);
+                stories
+            }
             Self::Break => {
                 let has_flaw = |scenario: &Scenario| scenario.settings.flaws().next().is_some();
                 all.filter(|scenario| scenario.claims.iter().any(breaks) && !has_flaw(scenario)).collect()
@@ -98,7 +102,7 @@ mod tests {
     fn a_search_finds_words_protocols_and_properties() {
         let found = |search: &str| gallery().iter().filter(|(_, scenario)| scenario.is_about(search)).count();
         assert!(found("election safety") >= 2 && found("PAUSE lock") >= 1 && found("选举") >= 1);
-        assert!(found("five servers keep one list") >= 1, "what stands on a card");
+        assert!(found("five servers keep one log") >= 1, "what stands on a card");
         assert_eq!((found("no such thing"), found("")), (0, gallery().len()));
     }
 }

@@ -37,6 +37,7 @@ impl Sheet<'_> {
             .min(96.0);
         let left = area.left() + names + 14.0;
         let columns = (((area.right() - left) / sizes.slot.0) as u32).clamp(1, table.last + 6 - table.first);
+        let columns = if table.is_given { columns.max(table.last) } else { columns };
         let columns = columns.min(crate::view::scene::aside::COLUMNS_MAX);
         // Once the first entry has no room, the last column is kept for the next one.
         let first = if table.last <= columns { 1 } else { table.last + 2 - columns }.max(table.first);
@@ -75,7 +76,9 @@ impl Sheet<'_> {
             shapes.push(rect("sc-column", &column, 10.0));
         }
         if table.last > 0 {
-            shapes.extend(self.legend(&Rect::at((area.x, area.bottom() - foot / 2.0 + 3.0), (area.w, foot))));
+            shapes.extend(
+                self.legend(table, &Rect::at((area.x, area.bottom() - foot / 2.0 + 3.0), (area.w, foot))),
+            );
         }
         shapes
     }
@@ -96,7 +99,7 @@ impl Sheet<'_> {
             Slot::Hole => marked("sc-chip void", said!(self.words.lang, "hole")),
             Slot::Compacted => marked("sc-chip hollow hue-0", "…".to_owned()),
             Slot::Entry(tag, stamp) => {
-                let is_low = cell.h < 32.0;
+                let is_low = cell.h < 32.0 || stamp.is_empty();
                 let small = fitted(stamp, font - 4.5, if is_low { cell.w * 0.5 } else { cell.w - 4.0 });
                 let taken = if is_low { width(stamp, small) + 1.0 } else { 0.0 };
                 let size = fitted(&tag.text, font + 1.0, cell.w - 5.0 - taken);
@@ -118,14 +121,18 @@ impl Sheet<'_> {
     }
 
     /// The meaning of filled and dashed entries, and of the small number in them.
-    fn legend(&self, area: &Rect) -> Vec<Shape> {
+    fn legend(&self, table: &Table, area: &Rect) -> Vec<Shape> {
         let lang = self.words.lang;
         let epoch = if self.words.layout.logs == Logs::Counters {
             "zxid"
         } else {
             self.words.spec.epoch.name.get(lang)
         };
-        let texts = [said!(lang, "committed"), said!(lang, "not yet"), said!(lang, "small: {epoch}", epoch)];
+        let number = match table.is_given {
+            true => said!(lang, "number: {epoch}", epoch),
+            false => said!(lang, "small: {epoch}", epoch),
+        };
+        let texts = [said!(lang, "committed"), said!(lang, "not yet"), number];
         let font = (self.places.sizes.font - 2.0).min((area.w - 64.0) / width(&texts.concat(), 0.92));
         let (mut shapes, mut x) = (Vec::new(), area.left());
         for (words, class) in texts.into_iter().zip([Some("solid"), Some("dashed"), None]) {

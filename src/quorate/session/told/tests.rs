@@ -29,7 +29,7 @@ fn watched(session: &mut Session) -> Vec<(String, f64, Time)> {
 
 #[test]
 fn the_first_minute_comes_to_its_crash_and_every_sentence_can_be_read() {
-    let scenario = crate::scenario::find("raft/leader-crash").expect("a scenario").clone();
+    let scenario = crate::scenario::find("raft/in-both").expect("a scenario").clone();
     let crash = scenario.faults[0].fault.from;
     let mut session = Session::new(scenario, None);
     let said = watched(&mut session);
@@ -48,7 +48,7 @@ fn the_first_minute_comes_to_its_crash_and_every_sentence_can_be_read() {
         assert!(*ms >= crate::tell::reading_ms(text), "{ms} ms: {text}");
     }
     let (goal, trial) = session.trial().expect("a goal");
-    assert!(!trial.is_reached() && trial.number == (0, 2), "{goal:?}");
+    assert!(!trial.is_reached() && trial.number == (0, 3), "{goal:?}");
 }
 
 #[test]

@@ -30,6 +30,8 @@ pub(crate) struct Table {
     pub first: u32,
     pub last: u32,
     pub rows: Vec<LogRow>,
+    /// Whether the run began with logs. Their terms are then its subject, and all columns are shown.
+    pub is_given: bool,
 }
 
 /// The end of a log.
@@ -81,7 +83,11 @@ pub(super) fn logs(words: &Wording, frame: &Frame, nodes: NodeSet) -> Option<Tab
         Some(LogRow { node: node.id, is_down: node.health == Health::Crashed, last: node.last, slots })
     };
     let rows: Vec<LogRow> = nodes().filter_map(row).collect();
-    (!rows.is_empty()).then_some(Table { first, last, rows })
+    (!rows.is_empty()).then_some(Table { first, last, rows, is_given: is_given(words) })
+}
+
+fn is_given(words: &Wording) -> bool {
+    words.run.plan().logs.iter().any(|log| !log.is_empty())
 }
 
 fn slot(words: &Wording, node: NodeId, seen: &Inspection, log: &Log, index: Index) -> Slot {
@@ -101,7 +107,11 @@ fn slot(words: &Wording, node: NodeId, seen: &Inspection, log: &Log, index: Inde
     let fill = if index <= seen.commit { Fill::Solid } else { Fill::Dashed };
     let ties = [Arg::from(command.op.value()), Arg::Packed(words.spec.epoch.kind, term.0)].map(Wording::key);
     let ties = ties.into_iter().flatten().collect::<Vec<_>>().join(" ");
-    let text = if command.op == Op::Noop { NOTHING.to_owned() } else { words.entry(node, index, command) };
+    let text = match command.op == Op::Noop {
+        true if is_given(words) => std::mem::take(&mut stamp),
+        true => NOTHING.to_owned(),
+        false => words.entry(node, index, command),
+    };
     Slot::Entry(Tag { text, hue: words.hue(term.0), fill, ties }, stamp)
 }
 

@@ -89,6 +89,9 @@ fn state(words: &Wording, op: Op, outcome: Option<Outcome>) -> String {
     match (outcome, op.value()) {
         (None, _) => format!("{request} …"),
         (Some(Outcome::Done), Some(value)) => said!(lang, "wrote {value} ✓", value),
+        (Some(outcome), Some(value)) if outcome.found().is_some() => {
+            said!(lang, "sent {value}, got {answer}", value, answer = words.answer(outcome))
+        }
         (Some(outcome), _) if outcome.found().is_some() => {
             said!(lang, "got {value}", value = words.answer(outcome))
         }

@@ -77,7 +77,8 @@ pub(crate) struct Needs {
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Beside {
-    Logs,
+    /// With the least number of slots that they are wide.
+    Logs(u8),
     Chosen,
     Levels,
 }
@@ -183,7 +184,9 @@ impl Needs {
             clients: scene.clients.len(),
             aside: match &scene.aside {
                 Aside::Nothing => None,
-                Aside::Logs(table) => Some((Beside::Logs, table.rows.len())),
+                Aside::Logs(table) => {
+                    Some((Beside::Logs(if table.is_given { 9 } else { 5 }), table.rows.len()))
+                }
                 Aside::Chosen(_) => Some((Beside::Chosen, 1)),
                 Aside::Levels(..) => Some((Beside::Levels, 1)),
             },
@@ -352,10 +355,13 @@ fn zooms(greatest: f64) -> impl Iterator<Item = f64> {
 fn beside(kind: Beside, rows: usize, sizes: &Sizes, main: usize, room: f64) -> Part {
     let (slot, rows) = (sizes.slot, rows as f64);
     let (cell, want) = match (kind, main) {
-        (Beside::Logs, 0) => {
-            ([56.0 + 5.0 * slot.0, (56.0 + rows * slot.1).min(room).max(56.0 + rows * 28.0)], 4.0 * slot.0)
+        (Beside::Logs(slots), 0) => (
+            [56.0 + f64::from(slots) * slot.0, (56.0 + rows * slot.1).min(room).max(56.0 + rows * 28.0)],
+            4.0 * slot.0,
+        ),
+        (Beside::Logs(_), _) => {
+            ([room.min(60.0 + 12.0 * slot.0), 44.0 + rows * 28.0], rows * (slot.1 - 22.0))
         }
-        (Beside::Logs, _) => ([room.min(60.0 + 12.0 * slot.0), 44.0 + rows * 28.0], rows * (slot.1 - 22.0)),
         (Beside::Chosen, 0) => ([128.0, 96.0], 0.0),
         (Beside::Chosen, _) => ([220.0, 36.0], 0.0),
         (Beside::Levels, 0) => ([260.0, room.min(320.0)], 140.0),

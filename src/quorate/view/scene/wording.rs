@@ -1,7 +1,6 @@
 //! The texts of a scene: values, ballots and the labels of messages, with the nodes' names.
 
 use super::super::{hue, names};
-use crate::machines::Partition;
 use crate::model::picture::{Chip, Frame, Layout};
 use crate::model::{
     Arg, ArgKind, Ballot, CellState, Command, Fact, Index, Lang, Names, NodeId, Op, Outcome, Spec, Term,
@@ -185,9 +184,10 @@ impl<'a> Wording<'a> {
     /// shard: there it commits it, unless an abort came first.
     fn transaction(&self, node: NodeId, index: Index, command: &Command) -> Option<String> {
         let shards = || self.layout.groups.iter().filter(|group| group.frame == Frame::Replicated);
-        let partition = Partition { count: shards().count() as u8, ..Partition::default() };
-        let ((coordinator, _), tx) = (partition.spans(command.op)?, partition.number(command)?.round());
-        if !shards().nth(coordinator.into())?.nodes.contains(node) {
+        let Op::Pair { a, b, .. } = command.op else { return None };
+        let [coordinator, other] = [a, b].map(|key| usize::from(key.0).checked_rem(shards().count()));
+        let tx = command.request.transaction().filter(|_| coordinator != other)?;
+        if !shards().nth(coordinator?)?.nodes.contains(node) {
             return Some(said!(self.lang, "prepare T{tx}", tx));
         }
         let seen = self.run.inspect(node);
