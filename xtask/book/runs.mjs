@@ -18,7 +18,8 @@ function titleOf(source) {
 /** A run as a figure. `attributes` are those of `<quorate-run>`, and `home` is the address of the playground. */
 export function figure(source, attributes, home) {
   const link = fragment(source) + (attributes.at ? `&t=${attributes.at}` : "");
-  const poster = quorate(["render", link, "--ground", "none", "--width", "440", "--lang", LANG]);
+  const view = ["sequence", "quorums"].includes(attributes.open) ? ["--view", attributes.open] : [];
+  const poster = quorate(["render", link, ...view, "--ground", "none", "--width", "440", "--lang", LANG]);
   const opens = (name) => `<a href="${escaped(`${home}${link}&open=${name.toLowerCase()}`)}" target="_blank">${say(name)}</a>`;
   const written = Object.entries({ ...attributes, scenario: source }).map(([name, value]) => `${name}="${escaped(value)}"`);
   return [

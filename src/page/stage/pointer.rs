@@ -4,7 +4,7 @@ use super::Hands;
 use super::choices::Parting;
 use super::things::Deed;
 use quorate::draw::Target;
-use quorate::model::NodeSet;
+
 use quorate::scenario::View;
 use quorate::session::{Action, Selection};
 use std::cell::Cell;
@@ -116,7 +116,7 @@ impl Press {
             let live = live.borrow();
             (live.side, live.stage.beside(from, to), live.stage.beside(to, from))
         };
-        if one != NodeSet::EMPTY && other != NodeSet::EMPTY {
+        if !one.is_empty() && !other.is_empty() {
             open.set(None);
             host.act(Action::Look(side));
             host.act(Action::Select(Selection::Nothing));

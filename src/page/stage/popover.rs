@@ -65,7 +65,7 @@ pub(crate) fn answer(host: &Host, place: &Place) -> Html {
     });
     html! {
         <Popover place={place.clone()} {title} {lang}>
-            <small>{ sub }</small>
+            <small>{ named(&sub) }</small>
             <div class="pic-popover-list">{ for buttons(false) }</div>
             { node.and_then(|node| votes(host, node, lang)) }
             { why.map(|why| if place.told { folded(words::WHY, why) } else { why }) }
@@ -107,7 +107,7 @@ fn about(session: &Session, place: &Place, lang: Lang) -> Option<About> {
             let flight = frame.flights.iter().find(|flight| flight.name() == message)?;
             choices.message(flight);
             let title = names::message_word(spec, &flight.brief).to_owned();
-            (title, named(&names::message(spec, flight, lang)), why(Topic::Message(message)), None)
+            (title, names::message(spec, flight, lang), why(Topic::Message(message)), None)
         }
         Target::Link(one, other) => {
             choices.link(one, other);

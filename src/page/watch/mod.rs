@@ -86,9 +86,10 @@ impl Seen {
     }
 }
 
-/// The title of a gallery scenario with a story; `None` for others.
+/// The title of a protocol's first story; `None` for others.
 pub(crate) fn in_a_minute(scenario: &Scenario, lang: Lang) -> Option<String> {
-    let is_minute = !scenario.story.is_empty() && !scenario.id.is_empty();
+    let is_minute = !scenario.story.is_empty()
+        && scenario.entry.scenarios.first().is_some_and(|(id, _)| *id == scenario.id);
     is_minute.then(|| say(words::IN_A_MINUTE, lang, &[("protocol", scenario.spec().name.get(lang))]))
 }
 

@@ -5,8 +5,11 @@ use quorate::model::{Lang, Names, NodeId};
 use std::cell::RefCell;
 use std::rc::Rc;
 
+/// What the names were made from.
+type Source = (Rc<Layout>, Lang);
+
 thread_local! {
-    static NAMES: RefCell<(Option<(Rc<Layout>, Lang)>, Names)> = RefCell::default();
+    static NAMES: RefCell<(Option<Source>, Names)> = RefCell::default();
 }
 
 /// Takes the names from the layout of the run on show.

@@ -14,8 +14,8 @@ use std::path::{Component, Path, PathBuf};
 
 /// Attributes that take one of several values, with these values.
 const CHOICES: [(&str, &[&str]); 5] = [
-    ("open", &["watch", "workbench", "present", "stage", "lanes", "split"]),
-    ("view", &["split", "stage", "lanes"]),
+    ("open", &["watch", "workbench", "present", "stage", "lanes", "split", "sequence", "quorums"]),
+    ("view", &["split", "stage", "lanes", "sequence", "quorums"]),
     ("controls", &["full", "play", "none"]),
     ("load", &["click", "visible", "now"]),
     ("theme", &["host", "light", "dark", "auto"]),

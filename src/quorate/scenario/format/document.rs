@@ -105,7 +105,7 @@ document! {
     /// Changes of weights and thresholds during the run.
     "changes" [OWN RARE]: List(ChangeForm, 0, CHANGES_MAX) => changes;
     /// Interventions on single messages and nodes.
-    "by_hand" [RUN OWN RARE]: List(Hand, 0, INTERVENTIONS_MAX) => interventions;
+    "by_hand" [RUN OWN]: List(Hand, 0, INTERVENTIONS_MAX) => interventions;
     /// Claims about the run, which tests check.
     "claims" [OWN]: CLAIMS => claims;
     /// A second protocol under the same conditions: its name, or an object with its own fields.
