@@ -165,7 +165,19 @@ fn a_picture_without_a_ground_covers_nothing() {
 const POSTERS: [(&str, &[&str]); 2] = [
     (
         "docs/election.svg",
-        &["raft/leader-crash", "--from", "1225", "--to", "1262", "--width", "720", "--ground", "none"],
+        &[
+            "raft/in-both",
+            "--from",
+            "490",
+            "--to",
+            "530",
+            "--at",
+            "518",
+            "--width",
+            "900",
+            "--ground",
+            "none",
+        ],
     ),
     ("examples/plain/leader-crash.svg", &["raft/leader-crash", "--at", "1250.482", "--width", "480"]),
 ];

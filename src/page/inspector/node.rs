@@ -116,7 +116,7 @@ fn details(props: &PanelProps, seen: &Seen) -> Html {
             <p class="node-title">
                 <b>{ words::name(node.id) }</b>
                 if node.epoch > 0 {
-                    <span class={classes!("tag", hue_class(spec.epoch.kind, node.epoch))}>{ names::epoch(spec, node.epoch, lang) }</span>
+                    <span class={classes!("tag", hue_class(spec.epoch.kind, node.epoch))}>{ words::named(&names::epoch(spec, node.epoch, lang)) }</span>
                 }
                 <span>{ names::role(spec, node, lang) }</span>
             </p>

@@ -103,11 +103,19 @@ fn way(props: &GalleryProps, path: Path) -> Html {
         let title = in_a_minute(scenario, lang).filter(|_| path == Path::Start);
         card(props, title.as_deref().unwrap_or(scenario.title.get(lang)), scenario, scenario)
     };
+    let mut scenarios = path.scenarios();
+    if path == Path::Start {
+        // Any other story in which the reader has reached goals stays in sight.
+        let is_begun = |scenario: &&Scenario| {
+            storage::goals_reached(&scenario.id) > 0 && in_a_minute(scenario, lang).is_none()
+        };
+        scenarios.extend(gallery().iter().map(|(_, scenario)| scenario).filter(is_begun));
+    }
     html! {
         <section key={name.en} class="gallery-group" aria-label={name.get(lang)}>
             <h3>{ name.get(lang) }</h3>
             <p class="hint">{ text.get(lang) }</p>
-            <ul class="gallery-cards">{ for path.scenarios().iter().map(named) }</ul>
+            <ul class="gallery-cards">{ for scenarios.iter().map(named) }</ul>
         </section>
     }
 }

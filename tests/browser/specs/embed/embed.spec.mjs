@@ -100,7 +100,7 @@ test("a view that is to be watched tells the run, with one thing to do", { tag: 
 
 test("a view that does not know what it is asked for says so", { tag: "@full" }, async ({ page }) => {
   for (const [query, sentence] of [
-    ["view=lane", "`view` should be one of split, stage, lanes, not “lane”."],
+    ["view=lane", "`view` should be one of split, stage, lanes, sequence, quorums, not “lane”."],
     ["controls=all", "`controls` should be one of full, play, none, not “all”."],
     ["contrls=full", "`?` should be one of controls, edits, theme, lang, ground, not “contrls”."],
     ["scenario=raft/two-leaders", "The scenario belongs behind the `#` of the address"],

@@ -268,7 +268,7 @@ test("what is wrong is said in place of the picture, and the rest of the page is
   await expect(run(page, 1).getByRole("alert")).toContainText("missing.json: 404");
   await expect(run(page, 2).getByRole("alert")).toContainText("A scenario in JSON is expected: ");
   await expect(frameOf(page, 3).getByRole("alert")).toContainText("`weights` should be");
-  await expect(frameOf(page, 4).getByRole("alert")).toContainText("`open` should be one of watch, workbench, present, split, stage, lanes, not “lane”");
+  await expect(frameOf(page, 4).getByRole("alert")).toContainText("`open` should be one of watch, workbench, present, split, stage, lanes, sequence, quorums, not “lane”");
   // An element to which nothing is given does not play something else, nor does one whose file is another page.
   await expect(run(page, 5).getByRole("alert")).toHaveText("A scenario in JSON is expected: <quorate-run>");
   await expect(run(page, 6).getByRole("alert")).toHaveText("A scenario in JSON is expected: src=article.html");

@@ -154,7 +154,7 @@ test("a teacher writes a lesson beside the run, tries it and shares it", async (
   await pupil.keyboard.press("PageDown");
   await expect(pupil.getByRole("heading", { name: "Let nobody lead." })).toBeVisible();
   for (const name of ["S1", "S2", "S3"]) await pupil.getByRole("button", { name: `${name}: one vote fewer` }).click();
-  await pupil.getByRole("button", { name: "Next: Raft in a minute" }).click();
+  await pupil.getByRole("button", { name: /^Next: The leader crashes/ }).click();
   await expect(pupil).toHaveTitle(/^The leader crashes/);
 });
 

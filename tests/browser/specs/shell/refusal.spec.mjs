@@ -41,7 +41,7 @@ for (const [what, [link, sentence]] of Object.entries(links)) {
 test("a page that is opened by a bad link says so and opens what it would have without", async ({ page }) => {
   await open(page, "./#scenario=raft/none");
   await expectRefusal(page, "Not opened.", "`#scenario` should be");
-  await expect(page).toHaveTitle(/^The leader crashes/);
+  await expect(page).toHaveTitle(/^One server is in both/);
 });
 
 test("a stored session that cannot be read is said once and forgotten", async ({ page }) => {
