@@ -4,7 +4,7 @@ import { expect, test } from "../../support/page.mjs";
 import { expectTrace, linkTo, middleOf, node, traceAfter, traceOf } from "../../support/steps.mjs";
 
 const FIVE = { version: 1, protocol: "raft", nodes: 5, duration: 1500 };
-const wall = (page) => page.locator(".pic-nodes [role=button]:has(.sc-wall)");
+const wall = (page) => page.getByRole("button", { name: /^Heal the partition/ });
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 
 async function show(page, mode, document = FIVE) {

@@ -35,7 +35,7 @@ for (const [name, told] of Object.entries(changes)) {
 }
 
 test("a message is touched on the stage, with either button", async ({ page }) => {
-  const before = await open(page, ASKING);
+  const before = await open(page, "./#scenario=raft/leader-crash&t=160");
   await page.getByRole("button", { name: /^Message from S\d to S\d/ }).first().click({ button: "right" });
   const list = page.getByRole("dialog");
   await list.getByRole("button", { name: "Drop" }).click();
