@@ -97,7 +97,9 @@ impl Hands {
         let (selection, topic) = match open.about {
             Target::Node(node) => (Selection::Node(node), Some(Topic::Node(node))),
             Target::Message(name) => (Selection::Message(name), Some(Topic::Message(name))),
-            _ => (Selection::Nothing, None),
+            Target::Client(_) | Target::Link(..) | Target::Wall | Target::Votes(..) | Target::Step(_) | _ => {
+                (Selection::Nothing, None)
+            }
         };
         host.act(Action::Select(selection));
         match topic {
@@ -159,13 +161,17 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         let chosen = match live.selection(session) {
             Selection::Node(node) if live.view == View::Scene => Some(Target::Node(node)),
             Selection::Message(name) => Some(Target::Message(name)),
-            _ => None,
+            Selection::Nothing
+            | Selection::Node(_)
+            | Selection::Fault(_)
+            | Selection::Violation(_)
+            | Selection::Stuck(_) => None,
         };
         // A menu goes when something else is selected, or the run goes on without its subject.
         let is_playing = session.playback().playing;
-        let stays = |about: &Target| match about {
-            Target::Node(_) | Target::Message(_) => chosen == Some(*about),
-            _ => chosen.is_none() && !is_playing,
+        let stays = |about: &Target| match matches!(about, Target::Node(_) | Target::Message(_)) {
+            true => chosen == Some(*about),
+            false => chosen.is_none() && !is_playing,
         };
         let area =
             open.as_ref().map(|open| open.about).filter(stays).and_then(|about| live.area(session, about));

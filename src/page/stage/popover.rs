@@ -123,7 +123,7 @@ fn about(session: &Session, place: &Place, lang: Lang) -> Option<About> {
             let through = say(words::THROUGH, lang, &[("node", &name(node))]);
             (words::CLIENT_NAME.get(lang).to_owned(), through, String::new(), None)
         }
-        _ => return None,
+        Target::Wall | Target::Votes(..) | Target::Step(_) | _ => return None,
     };
     Some(About { title, sub, why, choices: choices.all, node })
 }

@@ -44,7 +44,7 @@ pub(super) fn bar(host: &Host, live: &Rc<RefCell<Live>>, lang: Lang, is_hidden: 
             (Some([words::HOW_SEQUENCE; 2]), kinds)
         }
         View::Quorums => (Some([words::HOW_QUORUMS; 2]), thresholds(host, live.borrow().side, lang)),
-        _ => (
+        View::Scene | _ => (
             host.read(|session| session.may_edit("faults")).then_some([words::HOW, words::HOW_SHORT]),
             Html::default(),
         ),
