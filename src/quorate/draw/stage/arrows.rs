@@ -425,12 +425,12 @@ fn label(all: &mut [Arrow], old: &[Arrow], mut room: Room, now: Time) {
         }
         let end = if arrow.is_lost { 0.55 } else { 1.0 };
         let on = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8].map(|share| arrow.curve.at(share * end));
-        // On the line, or else smaller or beside it; further away only if no other arrow has this label.
+        // On the line, or else smaller or beside it; furthest away only if no other arrow has this label.
         let near: &[Point] =
             &[(0.0, 0.0), (0.0, -0.8), (0.0, 0.8), (-0.55, 0.0), (0.55, 0.0), (0.0, -1.7), (0.0, 1.7)];
         let far: &[Point] = &[(0.0, -2.6), (0.0, 2.6), (0.0, -3.6), (0.0, 3.6)];
         let tries: &[_] = if is_repeated {
-            &[(1.0, &near[..1]), (0.82, near)]
+            &[(1.0, &near[..1]), (0.82, near), (0.82, &far[..2])]
         } else {
             &[(1.0, near), (0.82, near), (0.9, far)]
         };
