@@ -6,9 +6,9 @@ import { expectTrace, inspector, node, open, stage, tab, traceAfter, traceOf } f
 const asked = (page, name) => page.getByRole("dialog", { name, exact: true });
 
 for (const [what, address, name, role, why] of [
-  ["holds the lock", "majority-lock/two-clients&t=60", "S6", "holder · grant 1", "S2, S3 and S5 said yes: 3 of 5 votes, and 3 are enough."],
+  ["holds the lock", "majority-lock/two-clients&t=60", "Client A", "holder · grant 1", "L2, L3 and L5 said yes: 3 of 5 votes, and 3 are enough."],
   ["knows what is chosen", "paxos/two-proposers&t=71", "S5", "has learned · ballot 2.S5", "S2, S3 and S5 said yes: 3 of 5 votes, and 3 are enough."],
-  ["has committed", "two-phase-commit/both-or-neither&t=55", "S1", "committed · transaction 1.S2", "S1 commits 1.S2 and tells all: everybody is prepared."],
+  ["has committed", "two-phase-commit/both-or-neither&t=55", "Coordinator", "committed · transaction 1.S2", "Coordinator commits 1.S2 and tells all: everybody is prepared."],
   ["leads", "raft/leader-crash&t=190", "S1", "leader · term 1", "it has 5 votes, and 5 are needed. S1 (3) and S2 (2) said yes."],
 ]) {
   test(`one click on a node says why it ${what}, and whose yes it took`, { tag: "@full" }, async ({ page }) => {
@@ -58,8 +58,8 @@ test("where nobody votes, nobody's votes are changed", { tag: "@full" }, async (
 
 test("a change is answered in the protocol's own words", { tag: "@full" }, async ({ page }) => {
   const before = await open(page, "./#scenario=two-phase-commit/both-or-neither&t=100");
-  await node(page, "S1").click();
-  await asked(page, "S1").getByRole("button", { name: "Crash", exact: true }).click();
+  await node(page, "Coordinator").click();
+  await asked(page, "Coordinator").getByRole("button", { name: "Crash", exact: true }).click();
   await traceAfter(page, before);
   const reply = stage(page).getByRole("status").filter({ hasText: /^(Before: |Clients notice no difference)/ });
   await expect(reply).toBeVisible();
