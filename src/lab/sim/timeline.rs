@@ -147,9 +147,11 @@ pub struct Timeline<P: Protocol> {
     cursor: World<P>,
     /// The time being viewed: at or after the cursor's last event.
     at: Time,
-    /// A replay that notes quorums: the event after which it began, its state, and what it found.
-    gathering: RefCell<Option<(u32, World<P>, Vec<Gathered>)>>,
+    gathering: RefCell<Option<QuorumReplay<P>>>,
 }
+
+/// A replay that notes quorums: the event after which it began, its state, and what it found.
+type QuorumReplay<P> = (u32, World<P>, Vec<Gathered>);
 
 const FIRST_SPACING: u32 = 256;
 /// The number of events before the cursor whose quorums are known. It is also the greatest distance between checkpoints

@@ -428,7 +428,7 @@ fn label(all: &mut [Arrow], old: &[Arrow], mut room: Room, now: Time) {
         // On the line, or else smaller or beside it; furthest away only if no other arrow has this label.
         let near: &[Point] =
             &[(0.0, 0.0), (0.0, -0.8), (0.0, 0.8), (-0.55, 0.0), (0.55, 0.0), (0.0, -1.7), (0.0, 1.7)];
-        let far: &[Point] = &[(0.0, -2.6), (0.0, 2.6), (0.0, -3.6), (0.0, 3.6)];
+        let far: &[Point] = &[(0.0, -2.9), (0.0, 2.9), (0.0, -3.8), (0.0, 3.8)];
         let tries: &[_] = if is_repeated {
             &[(1.0, &near[..1]), (0.82, near), (0.82, &far[..2])]
         } else {
