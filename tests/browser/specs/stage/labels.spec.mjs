@@ -15,7 +15,9 @@ function look() {
   };
   const words = [...document.querySelectorAll(".node-words text")].map(box);
   const nodes = [...document.querySelectorAll(".node-body")].map(box);
-  const labels = [...document.querySelectorAll(".sc-message rect")].map(box);
+  // A message without a label has only a square to be tapped on, which is not drawn.
+  const isLabel = (area) => area.getBBox().width !== area.getBBox().height;
+  const labels = [...document.querySelectorAll(".sc-message rect")].filter(isLabel).map(box);
   // The box of a text is higher than its letters, and a label may touch something.
   const SLACK = 4;
   const meet = (one, other) =>
