@@ -73,7 +73,7 @@ test("the catalogue says what solves what, and opens a first scenario", { tag: "
   await about.getByRole("button", { name: /^Open “/ }).click();
   await expect(dialog(page)).toHaveCount(0);
   await expect(page.getByRole("banner")).toContainText("Paxos");
-  await expect(page).toHaveTitle(/^Two proposers/);
+  await expect(page).toHaveTitle(/^The second proposer adopts/);
 });
 
 for (const [colorScheme, locale, width, height] of [["light", "en-GB", 1024, 768], ["dark", "zh-CN", 390, 844]]) {

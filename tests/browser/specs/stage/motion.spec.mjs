@@ -1,5 +1,5 @@
 import { expect, test } from "../../support/page.mjs";
-import { leaders, node, open, press, seek, settled, stage } from "../../support/steps.mjs";
+import { leaders, middleOf, node, open, press, seek, settled, stage } from "../../support/steps.mjs";
 
 /** Where the messages are painted on the stage: the middle of all that is there. */
 function painted(page) {
@@ -38,26 +38,33 @@ test("messages glide", async ({ visitor }) => {
   expect((await moments(await visitor())).size).toBe(3);
 });
 
-/** Whether a message is half-way between S1 and S2 at the moment when S1 has just asked for votes. */
-async function isHalfWay(page) {
+/** How far the dots of S1's requests for votes are from the middle of its way to S2 just after it has asked, in px. */
+async function farFromHalfWay(page) {
+  await page.addInitScript(() => {
+    const { arc, clearRect } = CanvasRenderingContext2D.prototype;
+    CanvasRenderingContext2D.prototype.clearRect = function (...args) {
+      this.canvas.dots = [];
+      clearRect.apply(this, args);
+    };
+    CanvasRenderingContext2D.prototype.arc = function (x, y, radius, ...args) {
+      if (radius === 5) this.canvas.dots?.push(this.getTransform().transformPoint({ x, y }).toJSON());
+      arc.call(this, x, y, radius, ...args);
+    };
+  });
   await open(page, "./#scenario=raft/leader-crash");
   await press(page, "Next notable event");
   await expect(node(page, "S1")).toHaveAccessibleName(/^S1, candidate/);
-  const middle = ({ x, y, width, height }) => [x + width / 2, y + height / 2];
-  const [[x, y], [u, v]] = [middle(await node(page, "S1").boundingBox()), middle(await node(page, "S2").boundingBox())];
-  const long = Math.hypot(u - x, v - y);
-  // Ways are bent a little, and a click finds what is near.
-  for (const aside of [0, 12, -12, 24, -24, 36, -36]) {
-    await page.mouse.click((x + u) / 2 - ((v - y) / long) * aside, (y + v) / 2 + ((u - x) / long) * aside);
-    await settled(page);
-    if (await page.getByRole("dialog", { name: "RequestVote" }).isVisible()) return true;
-  }
-  return false;
+  await settled(page);
+  const [[x, y], [u, v]] = [await middleOf(node(page, "S1")), await middleOf(node(page, "S2"))];
+  const canvas = stage(page).locator("canvas");
+  const [field, dots] = [await canvas.boundingBox(), await canvas.evaluate((canvas) => canvas.dots)];
+  expect(dots).toHaveLength(4);
+  return Math.min(...dots.map((dot) => Math.hypot(field.x + dot.x - (x + u) / 2, field.y + dot.y - (y + v) / 2)));
 }
 
 test("messages stand half-way from the first where less motion is wanted", { tag: "@full" }, async ({ visitor }) => {
-  expect(await isHalfWay(await visitor({ reducedMotion: "reduce" }))).toBe(true);
-  expect(await isHalfWay(await visitor())).toBe(false);
+  expect(await farFromHalfWay(await visitor({ reducedMotion: "reduce" }))).toBeLessThan(25);
+  expect(await farFromHalfWay(await visitor())).toBeGreaterThan(40);
 });
 
 test("nothing moves by itself where less motion is wanted, and it plays all the same", { tag: "@full" }, async ({ visitor }) => {
