@@ -1,9 +1,9 @@
 //! What a person does on the picture becomes a fault on the timeline, or a name.
 
-use quorate::model::{Lang, NodeId, NodeSet, Time};
+use quorate::model::{Key, Lang, NodeId, NodeSet, Time};
 use quorate::scenario::from_json;
-use quorate::session::{Action, Edit, Session};
-use quorate::sim::FaultKind;
+use quorate::session::{Action, Edit, Session, Touch};
+use quorate::sim::{FaultKind, Intervention, MessageName, Which};
 
 fn session() -> Session {
     let scenario = from_json(r#"{"version": 1, "protocol": "raft", "nodes": 5, "duration": 1000}"#);
@@ -59,4 +59,39 @@ fn a_node_is_renamed_unless_the_name_is_taken_or_edits_are_restricted() {
     session.allow(vec!["faults"]);
     session.rename(NodeId(1), "ams").expect("a free name");
     assert_eq!((name(&session, 1).as_str(), session.take_fixed()), ("S2", Some("names")));
+}
+
+#[test]
+fn an_intervention_is_moved_in_its_place_and_a_drop_goes_to_another_message() {
+    let mut session = session();
+    act(&mut session, 500, |_| vec![Edit::Write(NodeId(0), Key(0), None)]);
+    let flying = (600..700).find_map(|at| {
+        act(&mut session, at, |_| Vec::new());
+        Some((at, session.frame().flights.first()?.name()))
+    });
+    let (at, name) = flying.expect("a message in flight");
+    act(&mut session, at, |_| vec![Edit::Touch(name, Touch::Drop)]);
+    let before = session.scenario().interventions.clone();
+    let shift = |session: &mut Session, place: usize, by: i64, is_step: bool| {
+        session.move_intervention(place, &before[place], by, is_step, 1);
+        session.tick(0.0, || true);
+        session.scenario().interventions.clone()
+    };
+    let dropped = |hands: &[Intervention]| match hands[1].message() {
+        Some(Which::Named(other)) if MessageName { nth: name.nth, ..other } == name => other.nth,
+        other => panic!("{other:?}"),
+    };
+    let hands = shift(&mut session, 0, -100_000, false);
+    assert_eq!((hands[0].at(), hands[1]), (Some(Time::ms(400)), before[1]));
+    assert_eq!(dropped(&shift(&mut session, 1, 1, true)), name.nth + 1);
+    assert_eq!(dropped(&shift(&mut session, 1, -1, true)), name.nth - 1);
+    assert!(dropped(&shift(&mut session, 1, 200_000, false)) > name.nth + 1);
+    let (scenario, trace) = (session.scenario(), session.run().trace());
+    let mut journeys = scenario.journeys(trace);
+    assert!(journeys.follow(trace, scenario.spec(), usize::MAX));
+    assert!(scenario.hits_of(trace, &journeys).iter().all(Option::is_some), "both still have an effect");
+    session.apply(Action::Undo);
+    assert_eq!(session.scenario().interventions, before);
+    session.allow(vec!["faults"]);
+    assert_eq!(shift(&mut session, 0, 50_000, false), before);
 }

@@ -33,15 +33,22 @@ impl Names {
             .map_or_else(|| node.to_string(), String::clone)
     }
 
-    /// A text with the name of each node in place of its id.
+    /// A text with the name of each node in place of its id. No space stays between Chinese characters.
     #[must_use]
     pub fn apply(&self, text: &str) -> String {
         let (mut out, mut done) = (String::with_capacity(text.len()), 0);
+        let is_wide = |letter: char| ('\u{2e80}'..='\u{9fff}').contains(&letter);
+        let spaces = [' ', '\u{a0}'];
         if !self.0.is_empty() {
             for (range, node) in Self::ids(text) {
+                let (name, rest) = (self.of(node), text[range.end..].trim_start_matches(spaces));
                 out.push_str(&text[done..range.start]);
-                out.push_str(&self.of(node));
-                done = range.end;
+                if name.starts_with(is_wide) && out.trim_end_matches(spaces).ends_with(is_wide) {
+                    out.truncate(out.trim_end_matches(spaces).len());
+                }
+                out.push_str(&name);
+                let is_joined = name.ends_with(is_wide) && rest.starts_with(is_wide);
+                done = if is_joined { text.len() - rest.len() } else { range.end };
             }
         }
         out + &text[done..]
@@ -73,5 +80,6 @@ mod tests {
         let names = Names::default().renamed(&["fra-1".into(), String::new(), "东京".into()]);
         assert_eq!(names.apply("S1's 2.S3, {S2, S10}: AWS1 S1a S"), "fra-1's 2.东京, {S2, S10}: AWS1 S1a S");
         assert_eq!(names.apply("S1投票给S3。"), "fra-1投票给东京。");
+        assert_eq!(names.apply("由 S3 向 S1 和 S3 (S3 2) 发送"), "由东京向 fra-1 和东京 (东京 2) 发送");
     }
 }

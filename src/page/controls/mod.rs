@@ -3,6 +3,7 @@
 
 pub(crate) mod book;
 pub(crate) mod icons;
+pub(crate) mod stepper;
 pub(crate) mod terms;
 
 mod choice;

@@ -8,8 +8,9 @@ use crate::host::mode::Mode;
 use crate::platform::storage;
 use crate::stage::choices::Parting;
 use crate::stage::popover::Place;
-use quorate::model::{Lang, NodeId};
-use quorate::scenario::{Refusal, View};
+use crate::timeline::pins::PinsProps;
+use quorate::model::Lang;
+use quorate::scenario::View;
 use quorate::session::{Action, Changed, Session};
 use quorate::tell::Reader;
 use std::cell::{Cell, RefCell};
@@ -109,6 +110,8 @@ pub(crate) struct Rest {
     pub(crate) part: fn(&Host, Parting),
     /// Draws the menu beside something in the picture.
     pub(crate) answer: fn(&Host, &Place) -> Html,
+    /// Draws the interventions on a timeline.
+    pub(crate) pins: fn(PinsProps) -> Html,
     /// Draws the reader's goal; in the workbench with its sentence.
     pub(crate) goal: fn(&PanelProps, bool) -> Html,
     /// Draws the tools for changing what the goal allows.
@@ -186,8 +189,18 @@ impl Host {
                 }
             }
         }
-        let (fixed, is_cut, left_out) = (session.take_fixed(), session.take_cut(), session.take_left_out());
         let is_left = recorded.is_some_and(|opened| !Rc::ptr_eq(&opened, session.opened()));
+        drop(session);
+        if is_left {
+            self.notify(words::lesson::RECORD_LEFT.get(self.lang()));
+        }
+        self.report();
+    }
+
+    /// Shows the result of a change, and says what was refused or left out.
+    fn report(&self) {
+        let mut session = self.inner.session.borrow_mut();
+        let (fixed, is_cut, left_out) = (session.take_fixed(), session.take_cut(), session.take_left_out());
         words::take_names(session.focused().layout(), self.lang());
         drop(session);
         self.refresh();
@@ -198,9 +211,7 @@ impl Host {
         if left_out > 0 {
             self.notify(say(words::LEFT_OUT, lang, &[("n", &left_out.to_string())]));
         }
-        if is_left {
-            self.notify(words::lesson::RECORD_LEFT.get(lang));
-        }
+
         if fixed.is_some() {
             let is_author = self.read(|session| session.recording().is_some());
             let what = self.inner.rest.get().map(|rest| (rest.fields)(self, lang)).unwrap_or_default();
@@ -233,10 +244,11 @@ impl Host {
         }
     }
 
-    /// Names a node.
-    pub(crate) fn rename(&self, node: NodeId, name: &str) -> Result<(), Refusal> {
-        self.refresh();
-        self.inner.session.borrow_mut().rename(node, name)
+    /// Makes a change that no action expresses.
+    pub(crate) fn change<T>(&self, change: impl FnOnce(&mut Session) -> T) -> T {
+        let out = change(&mut self.inner.session.borrow_mut());
+        self.report();
+        out
     }
 
     /// The view of the stage that was asked for; `None`: that of the story.
@@ -253,6 +265,11 @@ impl Host {
     /// `tools`.
     pub(crate) fn answer(&self, place: &Place) -> Html {
         self.inner.rest.get().map(|rest| (rest.answer)(self, place)).unwrap_or_default()
+    }
+
+    /// The interventions on a timeline.
+    pub(crate) fn pins(&self, props: PinsProps) -> Html {
+        self.inner.rest.get().map(|rest| (rest.pins)(props)).unwrap_or_default()
     }
 
     /// The reader's goal; in the workbench with its sentence.

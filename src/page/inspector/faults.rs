@@ -3,15 +3,16 @@
 use crate::controls::icons::{Icon, icon};
 use crate::controls::{NodeChecks, NumberBox, Picker, Scale, Slider, Toggle};
 use crate::host::{Host, PanelProps};
-use crate::platform::sliced::{Work, use_sliced};
+use crate::platform::sliced::use_sliced;
 use crate::setup::{DelayEditor, Shown};
 use crate::timeline::breaks::{BREAKS, Break};
+use crate::timeline::hands::{hand_text, hits};
 use crate::timeline::what_if::OtherTimes;
 use crate::words::{self, say};
-use quorate::model::{Lang, NodeId, NodeSet, Span, Spec, Text, Time};
-use quorate::scenario::{JUMP_MAX, Scenario};
-use quorate::session::{Action, Edit, Selection, Session};
-use quorate::sim::{Fault, FaultKind, Intervention, Which};
+use quorate::model::{Lang, NodeId, NodeSet, Text, Time};
+use quorate::scenario::JUMP_MAX;
+use quorate::session::{Action, Edit, Selection};
+use quorate::sim::{Fault, FaultKind, Intervention};
 use quorate::view::names;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -80,20 +81,6 @@ pub(crate) fn Faults(props: &PanelProps) -> Html {
     }
 }
 
-/// Records that are searched for messages between two looks at the clock.
-const SEARCHED: usize = 2_000;
-
-/// Works out the scenario with names for numbered messages, and for each intervention what it affects in the run.
-fn hits(session: &Session) -> Option<Work<(Scenario, Vec<Option<Time>>)>> {
-    let scenario = Some(Rc::clone(session.focused().scenario())).filter(|it| !it.interventions.is_empty())?;
-    let mut journeys = scenario.journeys(session.run().trace());
-    Some(Box::new(move |session| {
-        let trace = session.run().trace();
-        let is_done = journeys.follow(trace, scenario.spec(), SEARCHED);
-        is_done.then(|| (scenario.with_names(trace), scenario.hits_of(trace, &journeys)))
-    }))
-}
-
 #[derive(PartialEq, Properties)]
 struct HandProps {
     host: Host,
@@ -129,53 +116,6 @@ fn Hand(props: &HandProps) -> Html {
             <span class="hand-text"><span>{ text }</span>{ note }</span>
             <button class="btn icon-only" type="button" aria-label={name.clone()} title={name} onclick={remove}>{ icon(Icon::Trash) }</button>
         </li>
-    }
-}
-
-fn hand_text(hand: &Intervention, spec: &Spec, lang: Lang) -> String {
-    let at = |at: Time| words::moment(at);
-    let by = |by: Span| words::span(by.0);
-    let touched = |text: Text, message: Which, name: &str, value: String| {
-        say(text, lang, &[("message", &words::named(&names::touched(spec, message, lang))), (name, &value)])
-    };
-    match *hand {
-        Intervention::Drop { message, at: when } => touched(words::HAND_DROP, message, "at", at(when)),
-        Intervention::Deliver { message, at: when } => touched(words::HAND_DELIVER, message, "at", at(when)),
-        Intervention::Hold { message, at: from, until: None } => {
-            touched(words::HAND_HOLD, message, "at", at(from))
-        }
-        Intervention::Hold { message, at: from, until: Some(until) } => say(
-            words::HAND_HOLD_UNTIL,
-            lang,
-            &[
-                ("message", &words::named(&names::touched(spec, message, lang))),
-                ("at", &at(from)),
-                ("until", &at(until)),
-            ],
-        ),
-        Intervention::Delay { message, by: length } => touched(words::HAND_DELAY, message, "by", by(length)),
-        Intervention::Duplicate { message, by: length } => {
-            touched(words::HAND_DUPLICATE, message, "by", by(length))
-        }
-        Intervention::Timeout { node, timer, at: when } => {
-            let timer = spec.timers.get(usize::from(timer)).map_or("?", |word| word.label.get(lang));
-            say(
-                words::HAND_TIMEOUT,
-                lang,
-                &[("node", &words::name(node)), ("timer", timer), ("at", &at(when))],
-            )
-        }
-        Intervention::PutOff { node, timer, by: length, at: when } => {
-            let timer = spec.timers.get(usize::from(timer)).map_or("?", |word| word.label.get(lang));
-            let values =
-                [("node", &*words::name(node)), ("timer", timer), ("by", &by(length)), ("at", &at(when))];
-            say(words::HAND_PUT_OFF, lang, &values)
-        }
-        Intervention::Propose { node, op, at: when } => say(
-            words::HAND_PROPOSE,
-            lang,
-            &[("node", &words::name(node)), ("op", &op.to_string()), ("at", &at(when))],
-        ),
     }
 }
 

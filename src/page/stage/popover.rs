@@ -2,6 +2,7 @@
 
 use super::choices::{self, Choice, Choices};
 use crate::canvas::words;
+use crate::controls::stepper::stepper;
 use crate::controls::terms::explained;
 use crate::host::Host;
 use crate::platform::dom;
@@ -147,21 +148,15 @@ fn votes(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
         session.focused().scenario().weights.get(node.index()).copied().filter(|_| may)
     })?;
     let label = |text: Text| say(text, lang, &[("node", &name(node))]);
-    let step = |text: Text, to: Option<u8>, sign: &'static str| {
-        let host = host.clone();
-        let onclick = Callback::from(move |_: MouseEvent| {
-            let Some(to) = to else { return };
-            host.act(Action::Edit(Edit::Weight(node, to), None));
-            host.act(Action::Ask(Topic::Node(node)));
-        });
-        html! { <button class="btn" type="button" aria-label={label(text)} disabled={to.is_none()} {onclick}>{ sign }</button> }
-    };
+    let host = host.clone();
+    let on_step = Callback::from(move |to| {
+        host.act(Action::Edit(Edit::Weight(node, to as u8), None));
+        host.act(Action::Ask(Topic::Node(node)));
+    });
     Some(html! {
         <div class="pic-votes" role="group" aria-label={label(VOTES_OF)}>
             <span aria-hidden="true">{ words::VOTES.get(lang) }</span>
-            { step(VOTES_FEWER, votes.checked_sub(1), "−") }
-            <output>{ votes }</output>
-            { step(VOTES_MORE, Some(votes + 1).filter(|more| *more <= WEIGHT_MAX), "+") }
+            { stepper(votes.into(), 0..=WEIGHT_MAX.into(), [VOTES_FEWER, VOTES_MORE].map(label), &on_step) }
         </div>
     })
 }
@@ -187,7 +182,7 @@ fn naming(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
     let host = host.clone();
     let onchange = Callback::from(move |event: Event| {
         let typed = event.target_unchecked_into::<HtmlInputElement>().value();
-        if let Err(refusal) = host.rename(node, typed.trim()) {
+        if let Err(refusal) = host.change(|session| session.rename(node, &typed)) {
             host.complain(refusal.sentence(lang));
         }
     });

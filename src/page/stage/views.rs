@@ -2,6 +2,7 @@
 
 use super::live::{Live, lab};
 use crate::canvas::words;
+use crate::controls::stepper::stepper;
 use crate::host::Host;
 use crate::words::say;
 use quorate::draw::Clocks;
@@ -63,23 +64,20 @@ pub(super) fn bar(host: &Host, live: &Rc<RefCell<Live>>, lang: Lang, is_hidden: 
 pub(crate) fn thresholds(host: &Host, side: Side, lang: Lang) -> Html {
     let (scenario, may) =
         host.read(|session| (Rc::clone(lab(session, side).scenario()), session.may_edit("thresholds")));
+    let total = scenario.weights.iter().copied().map(u32::from).sum();
     let phases = scenario.spec().phases.iter().zip(&scenario.thresholds).enumerate();
     let steppers = phases.filter(|_| may && scenario.quorums.is_none()).map(|(place, (phase, needed))| {
         let phase = phase.name.get(lang);
-        let step = |text: Text, to: u32, sign: &'static str| {
-            let host = host.clone();
-            let onclick = Callback::from(move |_: MouseEvent| {
-                host.act(Action::Look(side));
-                host.act(Action::Edit(Edit::Threshold(place, to), None));
-            });
-            html! { <button type="button" aria-label={say(text, lang, &[("phase", phase)])} {onclick}>{ sign }</button> }
-        };
+        let host = host.clone();
+        let on_step = Callback::from(move |to| {
+            host.act(Action::Look(side));
+            host.act(Action::Edit(Edit::Threshold(place, to), None));
+        });
+        let names = [words::NEEDS_FEWER, words::NEEDS_MORE].map(|text| say(text, lang, &[("phase", phase)]));
         html! {
             <div class="pic-needs" role="group" aria-label={phase}>
                 <span aria-hidden="true">{ phase }</span>
-                { step(words::NEEDS_FEWER, needed.saturating_sub(1), "−") }
-                <output>{ needed }</output>
-                { step(words::NEEDS_MORE, needed + 1, "+") }
+                { stepper(*needed, 1..=total, names, &on_step) }
             </div>
         }
     });

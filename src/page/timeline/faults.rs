@@ -17,7 +17,7 @@ use wasm_bindgen::JsCast as _;
 use yew::prelude::*;
 
 /// The step of an arrow key, in µs.
-const KEY_STEP: i64 = 10_000;
+pub(super) const KEY_STEP: i64 = 10_000;
 /// The shortest window.
 const LEAST: Span = Span::ms(1);
 /// Half the width of the handle at an edge, in px.
@@ -36,12 +36,34 @@ enum Part {
 }
 
 /// A drag in progress.
-struct Drag {
-    part: Part,
+pub(super) struct Drag<T> {
+    /// What is dragged, as it was at the start.
+    pub(super) held: T,
+    pub(super) gesture: u32,
     x: f64,
-    fault: Fault,
-    gesture: u32,
     moved: bool,
+}
+
+impl<T> Drag<T> {
+    pub(super) fn new(event: &PointerEvent, held: T, gesture: u32) -> Self {
+        Self { held, gesture, x: event.client_x().into(), moved: false }
+    }
+
+    /// The way since the start, in µs at so many pixels each; `None` while it may still be a tap.
+    pub(super) fn follow(&mut self, event: &PointerEvent, pixels: f64) -> Option<i64> {
+        event.stop_propagation();
+        let dx = f64::from(event.client_x()) - self.x;
+        self.moved |= dx.abs() >= 3.0;
+        self.moved.then_some((dx / pixels) as i64)
+    }
+}
+
+/// Keeps the pointer's events at the pressed element when the pointer leaves it.
+pub(super) fn capture(event: &PointerEvent) {
+    // Yew handles events at the root of the page, so `current_target` is not the pressed element.
+    if let Some(pressed) = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok()) {
+        let _ = pressed.set_pointer_capture(event.pointer_id());
+    }
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -97,7 +119,7 @@ fn moved(fault: &Fault, part: Part, by: i64, end: Time) -> Fault {
 pub(super) fn Window(props: &WindowProps) -> Html {
     let WindowProps { host, mark, planned, lanes, end, chosen, lang } = props;
     let place = mark.place;
-    let drag = use_mut_ref(|| None::<Drag>);
+    let drag = use_mut_ref(|| None::<Drag<(Part, Fault)>>);
     let gestures = use_memo((), |()| Gestures::default());
     let fault = planned.get().cloned();
     let (end, scale) = (*end, lanes.pixels());
@@ -107,15 +129,8 @@ pub(super) fn Window(props: &WindowProps) -> Html {
         Callback::from(move |event: PointerEvent| {
             let Some(fault) = fault.as_ref().filter(|_| event.button() == 0) else { return };
             event.stop_propagation();
-            // Keeps the drag when the pointer leaves the window. (Yew handles events at the root of the page,
-            // so `current_target` is not the pressed element.)
-            let pressed = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
-            if let Some(pressed) = &pressed {
-                let _ = pressed.set_pointer_capture(event.pointer_id());
-            }
-            let x = f64::from(event.client_x());
-            let gesture = host.gesture();
-            *drag.borrow_mut() = Some(Drag { part, x, fault: fault.fault.clone(), gesture, moved: false });
+            capture(&event);
+            *drag.borrow_mut() = Some(Drag::new(&event, (part, fault.fault.clone()), host.gesture()));
             host.act(Action::Select(Selection::Fault(place)));
         })
     };
@@ -124,13 +139,8 @@ pub(super) fn Window(props: &WindowProps) -> Html {
         Callback::from(move |event: PointerEvent| {
             let mut drag = drag.borrow_mut();
             let Some(drag) = drag.as_mut() else { return };
-            event.stop_propagation();
-            let dx = f64::from(event.client_x()) - drag.x;
-            if !drag.moved && dx.abs() < 3.0 {
-                return;
-            }
-            drag.moved = true;
-            let fault = moved(&drag.fault, drag.part, (dx / scale) as i64, end);
+            let Some(by) = drag.follow(&event, scale) else { return };
+            let fault = moved(&drag.held.1, drag.held.0, by, end);
             host.act(Action::Edit(Edit::SetFault(place, fault), Some(drag.gesture)));
         })
     };

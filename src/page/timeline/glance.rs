@@ -1,7 +1,8 @@
 //! The whole run on one line: leaders and faults over time, with a playhead. Faults can be dragged as well if
 //! that is allowed.
 
-use super::faults::{PlannedFault, Window, times};
+use super::faults::{PlannedFault, Window, capture, times};
+use super::pins::PinsProps;
 use crate::canvas::shapes::element;
 use crate::canvas::surface::{Size, use_size};
 use crate::canvas::words;
@@ -14,7 +15,6 @@ use quorate::session::{Action, Session};
 use quorate::sim::FaultKind;
 use quorate::view::{History, Lanes, Pane, Reign, WindowMark, drawn_reigns};
 use std::rc::Rc;
-use wasm_bindgen::JsCast as _;
 use yew::prelude::*;
 
 /// The step of an arrow key, as a share of the run.
@@ -33,7 +33,8 @@ pub(crate) struct GlanceProps {
 
 #[component]
 pub(crate) fn Glance(props: &GlanceProps) -> Html {
-    let GlanceProps { panel: PanelProps { host, lang, .. }, known, movable } = props;
+    let GlanceProps { panel, known, movable } = props;
+    let PanelProps { host, lang, .. } = panel;
     let lang = *lang;
     let (field, head) = (use_node_ref(), use_node_ref());
     let Size { width, letters: scale, .. } = use_size(&field);
@@ -130,11 +131,7 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
         let (go, held) = (go.clone(), held.clone());
         Callback::from(move |event: PointerEvent| {
             if event.button() == 0 {
-                // Yew handles events at the root of the page, so `current_target` is not the pressed element.
-                let pressed = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
-                if let Some(pressed) = pressed {
-                    let _ = pressed.set_pointer_capture(event.pointer_id());
-                }
+                capture(&event);
                 *held.borrow_mut() = true;
                 go(&event);
             }
@@ -166,7 +163,13 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
             host.act(Action::Seek(Time(to.max(0.0) as u64).min(end)));
         })
     };
-    let at = host.read(|session| session.frame().at);
+    let (at, has_pins) = host.read(|session| {
+        let is_own = |hand| !session.origin().interventions.contains(hand);
+        (session.frame().at, scenario.interventions.iter().any(is_own))
+    });
+    let line = Some(height + row / 2.0);
+    let pins = has_pins.then(|| host.pins(PinsProps { panel: panel.clone(), lanes, line }));
+    let height = if has_pins { height + row } else { height };
     html! {
         <div class="glance" ref={field}>
             // The draggable faults are not inside this element.
@@ -188,6 +191,7 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
             <svg width="100%" height={round(height.max(row))}>
                 <g aria-hidden="true">{ for bars }</g>
                 <g>{ for faults }</g>
+                { pins }
             </svg>
             <div class="glance-head" ref={head}></div>
         </div>

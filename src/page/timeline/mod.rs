@@ -5,8 +5,10 @@ quorate::model::translations!(crate::timeline);
 pub(crate) mod breaks;
 pub(crate) mod faults;
 pub(crate) mod glance;
+pub(crate) mod hands;
 pub(crate) mod outcomes;
 pub(crate) mod overview;
+pub(crate) mod pins;
 pub(crate) mod scrub;
 pub(crate) mod strip;
 pub(crate) mod transport;
@@ -175,7 +177,7 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
                     <div class="pic-rows">
                         <canvas class="pic-bars" ref={canvas} aria-hidden="true"></canvas>
                         <div class="pic-clip"><div class="pic-future" ref={future}></div></div>
-                        { rows(host, &lanes, &marks, parted, lang) }
+                        { rows(props, &lanes, &marks, parted) }
                     </div>
                 </div>
                 { playhead(host, &head, lang) }
@@ -256,8 +258,9 @@ fn axis(host: &Host, lanes: &Lanes, lang: Lang) -> Html {
     }
 }
 
-/// The names of the lanes , and the windows of the faults.
-fn rows(host: &Host, lanes: &Lanes, marks: &[WindowMark], parted: Option<Time>, lang: Lang) -> Html {
+/// The names of the lanes, the windows of the faults, and the pins of the interventions.
+fn rows(panel: &PanelProps, lanes: &Lanes, marks: &[WindowMark], parted: Option<Time>) -> Html {
+    let (host, lang) = (&panel.host, panel.lang);
     let (scenario, weights_now, end, selection, breaks) = host.read(|session| {
         let run = session.run();
         let broken = run.violations().iter().take(FLAGS_MAX).map(|broken| (lanes.x(broken.at), false));
@@ -317,6 +320,9 @@ fn rows(host: &Host, lanes: &Lanes, marks: &[WindowMark], parted: Option<Time>, 
                         }
                     }) }
                 </g>
+                if !scenario.interventions.is_empty() {
+                    { host.pins(pins::PinsProps { panel: panel.clone(), lanes: *lanes, line: None }) }
+                }
             </svg>
             <div class="pic-chips">
                 if let Some(mark) = chip {

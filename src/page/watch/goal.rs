@@ -1,5 +1,6 @@
 //! A goal in the story: its status, and tools for changing what it allows.
 
+use crate::controls::stepper::stepper;
 use crate::host::mode::Mode;
 use crate::host::{Host, PanelProps};
 use crate::platform::storage;
@@ -170,25 +171,12 @@ fn Tools(props: &ToolsProps) -> Html {
     let has = |name: &str| fields.iter().any(|field| field == name);
     let votes = weights.iter().enumerate().map(|(place, weight)| {
         let node = NodeId::at(place);
-        let step = |name: Text, to: Option<u8>, sign: &'static str| {
-            let host = host.clone();
-            let onclick = Callback::from(move |_: MouseEvent| {
-                if let Some(to) = to {
-                    host.act(Action::Edit(Edit::Weight(node, to), None));
-                }
-            });
-            let name = say(name, lang, &[("node", &words::name(node))]);
-            // A disabled button would lose the focus.
-            let off = to.is_none().then_some("true");
-            html! { <button class="btn icon-only" type="button" aria-label={name} aria-disabled={off} {onclick}>{ sign }</button> }
-        };
-        let more = (*weight < WEIGHT_MAX).then_some(weight.saturating_add(1));
+        let (host, label) = (host.clone(), |text: Text| say(text, lang, &[("node", &words::name(node))]));
+        let on_step = Callback::from(move |to| host.act(Action::Edit(Edit::Weight(node, to as u8), None)));
         html! {
-            <div key={place} role="group" aria-label={say(words::VOTES_OF, lang, &[("node", &words::name(node))])}>
+            <div key={place} role="group" aria-label={label(words::VOTES_OF)}>
                 <b>{ words::name(node) }</b>
-                { step(words::VOTES_FEWER, weight.checked_sub(1), "−") }
-                <output>{ weight.to_string() }</output>
-                { step(words::VOTES_MORE, more, "+") }
+                { stepper((*weight).into(), 0..=WEIGHT_MAX.into(), [words::VOTES_FEWER, words::VOTES_MORE].map(label), &on_step) }
             </div>
         }
     });

@@ -27,6 +27,17 @@ pub(super) struct State {
 
 impl Session {
     pub(super) fn edit(&mut self, edit: &Edit, gesture: Option<u32>) {
+        let focus = self.focus;
+        self.edit_by(edit, gesture, |before, now| edit.made(before, focus, now));
+    }
+
+    /// Changes the scenario into what `make` makes of it, with the limits and the consequences of this edit.
+    pub(super) fn edit_by(
+        &mut self,
+        edit: &Edit,
+        gesture: Option<u32>,
+        make: impl FnOnce(&Scenario, &Now<'_>) -> Option<Scenario>,
+    ) {
         if self.plays_recording() {
             self.fixed = Some("recording");
             return;
@@ -39,7 +50,7 @@ impl Session {
         let named = if edit.is_of_words() { None } else { self.with_names() };
         let before = named.as_ref().unwrap_or(&self.scenario);
         let now = Now { at: self.present(), flights: &self.frame().flights };
-        let Some(mut scenario) = edit.made(before, self.focus, &now) else { return };
+        let Some(mut scenario) = make(before, &now) else { return };
         if let Edit::Quorums(None) = edit {
             let restored = self.copies_with_votes().and_then(|edit| edit.made(&scenario, self.focus, &now));
             scenario = restored.unwrap_or(scenario);

@@ -20,6 +20,7 @@ mod edit;
 mod fork;
 mod lab;
 mod moments;
+mod moves;
 mod narrator;
 mod playback;
 mod selection;

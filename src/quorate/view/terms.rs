@@ -40,7 +40,7 @@ const TERMS: &[Term] = terms! {
     "log, logs" "What a node has noted, line by line, in order.";
     "motion, motions" "A value that is put to the vote.";
     "no-op, no-ops" "A command that changes nothing.";
-    "partition, partitions" "The network falls apart: its sides do not hear each other.";
+    "partition, partitions" "The network splits into sides that cannot reach each other.";
     "primary, primaries" "The node that answers clients and passes on what it writes.";
     "proposer, proposers" "A node that asks the others to settle on a value.";
     "quorum, quorums" "A set of nodes with enough votes to decide.";

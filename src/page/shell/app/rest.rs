@@ -88,7 +88,7 @@ later! {
         quorate::catalogue::fill();
         quorate::scenario::fill();
         let opening = |lang| opening::opening(from_address(&opening::fragment()), lang);
-        let host = Hosted { change: Session::apply, part: crate::stage::choices::part, answer, goal, tools, fields: fields_words };
+        let host = Hosted { change: Session::apply, part: crate::stage::choices::part, answer, pins: crate::timeline::pins::pins, goal, tools, fields: fields_words };
         Rest { host, update, view, over, opening, follow, embed: embed::begin }
     }
 }

@@ -64,6 +64,29 @@ test("a client writes, and a node gets a name that stays text", { tag: "@full" }
   await expectTrace(page, written);
 });
 
+test("a request is a pin on the timeline, which is dragged, moved by keys and removed", { tag: "@full" }, async ({ page }) => {
+  for (const mode of ["present", "workbench"]) {
+    const before = await show(page, mode);
+    await page.locator(".sc-client").first().click();
+    await page.getByRole("dialog").getByRole("button", { name: "Write" }).click();
+    const written = await traceAfter(page, before);
+    const pin = page.getByRole("slider", { name: /is asked for/ });
+    await expect(pin).toHaveAttribute("aria-valuenow", "600");
+    const [x, y] = await middleOf(pin.locator("path"));
+    await page.mouse.move(x, y);
+    await page.mouse.down();
+    await page.mouse.move(x + 90, y, { steps: 3 });
+    await page.mouse.up();
+    await traceAfter(page, written);
+    await page.keyboard.press("Control+z");
+    await expectTrace(page, written);
+    await pin.press("ArrowLeft");
+    await expect(pin).toHaveAttribute("aria-valuenow", "590");
+    await pin.press("Delete");
+    await expectTrace(page, before);
+  }
+});
+
 test("the quorums are tried by tapping, and the sequence diagram has clocks", { tag: "@full" }, async ({ page }) => {
   const before = await show(page, "watch");
   await button(page, "Quorums").click();

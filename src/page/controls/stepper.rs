@@ -1,0 +1,22 @@
+//! A number between two buttons, which lower and raise it by one.
+
+use std::ops::RangeInclusive;
+use yew::prelude::*;
+
+/// The buttons and the number. `names` are those of the buttons, for screen readers.
+pub(crate) fn stepper(
+    value: u32,
+    range: RangeInclusive<u32>,
+    names: [String; 2],
+    on_step: &Callback<u32>,
+) -> Html {
+    let step = |name: String, to: Option<u32>, sign: &'static str| {
+        let to = to.filter(|to| range.contains(to));
+        let on_step = on_step.clone();
+        let onclick = Callback::from(move |_: MouseEvent| to.into_iter().for_each(|to| on_step.emit(to)));
+        // A disabled button would lose the focus.
+        html! { <button class="btn icon-only" type="button" aria-label={name} aria-disabled={to.is_none().then_some("true")} {onclick}>{ sign }</button> }
+    };
+    let [fewer, more] = names;
+    html! { <>{ step(fewer, value.checked_sub(1), "−") }<output>{ value }</output>{ step(more, Some(value + 1), "+") }</> }
+}

@@ -1,0 +1,72 @@
+//! The interventions of the run on show: what each of them affects, and its words.
+
+use crate::platform::sliced::Work;
+use crate::words::{self, say};
+use quorate::model::{Lang, Span, Spec, Text, Time};
+use quorate::scenario::Scenario;
+use quorate::session::Session;
+use quorate::sim::{Intervention, Which};
+use quorate::view::names;
+use std::rc::Rc;
+
+/// Records that are searched for messages between two looks at the clock.
+const SEARCHED: usize = 2_000;
+
+/// Works out the scenario with names for numbered messages, and for each intervention what it affects in the run.
+pub(crate) fn hits(session: &Session) -> Option<Work<(Scenario, Vec<Option<Time>>)>> {
+    let scenario = Some(Rc::clone(session.focused().scenario())).filter(|it| !it.interventions.is_empty())?;
+    let mut journeys = scenario.journeys(session.run().trace());
+    Some(Box::new(move |session| {
+        let trace = session.run().trace();
+        let is_done = journeys.follow(trace, scenario.spec(), SEARCHED);
+        is_done.then(|| (scenario.with_names(trace), scenario.hits_of(trace, &journeys)))
+    }))
+}
+
+/// An intervention as a sentence.
+pub(crate) fn hand_text(hand: &Intervention, spec: &Spec, lang: Lang) -> String {
+    let at = |at: Time| words::moment(at);
+    let by = |by: Span| words::span(by.0);
+    let touched = |text: Text, message: Which, name: &str, value: String| {
+        say(text, lang, &[("message", &words::named(&names::touched(spec, message, lang))), (name, &value)])
+    };
+    match *hand {
+        Intervention::Drop { message, at: when } => touched(words::HAND_DROP, message, "at", at(when)),
+        Intervention::Deliver { message, at: when } => touched(words::HAND_DELIVER, message, "at", at(when)),
+        Intervention::Hold { message, at: from, until: None } => {
+            touched(words::HAND_HOLD, message, "at", at(from))
+        }
+        Intervention::Hold { message, at: from, until: Some(until) } => say(
+            words::HAND_HOLD_UNTIL,
+            lang,
+            &[
+                ("message", &words::named(&names::touched(spec, message, lang))),
+                ("at", &at(from)),
+                ("until", &at(until)),
+            ],
+        ),
+        Intervention::Delay { message, by: length } => touched(words::HAND_DELAY, message, "by", by(length)),
+        Intervention::Duplicate { message, by: length } => {
+            touched(words::HAND_DUPLICATE, message, "by", by(length))
+        }
+        Intervention::Timeout { node, timer, at: when } => {
+            let timer = spec.timers.get(usize::from(timer)).map_or("?", |word| word.label.get(lang));
+            say(
+                words::HAND_TIMEOUT,
+                lang,
+                &[("node", &words::name(node)), ("timer", timer), ("at", &at(when))],
+            )
+        }
+        Intervention::PutOff { node, timer, by: length, at: when } => {
+            let timer = spec.timers.get(usize::from(timer)).map_or("?", |word| word.label.get(lang));
+            let values =
+                [("node", &*words::name(node)), ("timer", timer), ("by", &by(length)), ("at", &at(when))];
+            say(words::HAND_PUT_OFF, lang, &values)
+        }
+        Intervention::Propose { node, op, at: when } => say(
+            words::HAND_PROPOSE,
+            lang,
+            &[("node", &words::name(node)), ("op", &op.to_string()), ("at", &at(when))],
+        ),
+    }
+}

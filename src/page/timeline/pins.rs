@@ -1,0 +1,207 @@
+//! The interventions as pins on a timeline, which can be moved and removed by pointer or keyboard. They belong to the
+//! part of the page that is fetched later.
+
+use super::faults::{Drag, KEY_STEP, capture};
+use super::hands::{hand_text, hits};
+use crate::controls::Gestures;
+use crate::host::{Host, PanelProps};
+use crate::platform::sliced::use_sliced;
+use crate::setup::Shown;
+use crate::words::{self, say};
+use quorate::draw::round;
+use quorate::model::{Lang, NodeId, Time};
+use quorate::session::{Action, Edit};
+use quorate::sim::{Intervention, Which};
+use quorate::view::Lanes;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The room that a label needs beside its pin, in px at the usual size of letters.
+const LABEL: f64 = 150.0;
+
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct PinsProps {
+    pub(crate) panel: PanelProps,
+    pub(crate) lanes: Lanes,
+    /// The height of the one line on which the reader's own pins stand, with labels; `None`: all pins stand on the
+    /// lanes of their nodes.
+    pub(crate) line: Option<f64>,
+}
+
+pub(crate) fn pins(props: PinsProps) -> Html {
+    html! { <Pins ..props /> }
+}
+
+/// The node on whose lane an intervention stands, and the times at which it begins and has its pin. `hit` is the time at
+/// which its message is sent.
+fn stand(hand: &Intervention, hit: Option<Time>) -> Option<(NodeId, Time, Time)> {
+    let receiver = |message: Which| match message {
+        Which::Named(name) => Some(name.to),
+        Which::Numbered(_) => None,
+    };
+    Some(match *hand {
+        Intervention::Drop { message, at } | Intervention::Deliver { message, at } => {
+            let at = at.max(hit.unwrap_or_default());
+            (receiver(message)?, at, at)
+        }
+        Intervention::Hold { message, at, until } => (receiver(message)?, at, until.unwrap_or(at)),
+        Intervention::Delay { message, by } | Intervention::Duplicate { message, by } => {
+            (receiver(message)?, hit?, hit? + by)
+        }
+        Intervention::Timeout { node, at, .. }
+        | Intervention::PutOff { node, at, .. }
+        | Intervention::Propose { node, at, .. } => (node, at, at),
+    })
+}
+
+/// An intervention in a few words.
+fn label(hand: &Intervention, node: NodeId, lang: Lang) -> String {
+    let text = match hand {
+        Intervention::Drop { .. } => text!("lost on its way to {node}"),
+        Intervention::Deliver { .. } => text!("delivered to {node}"),
+        Intervention::Hold { .. } | Intervention::Delay { .. } => text!("delayed on its way to {node}"),
+        Intervention::Duplicate { .. } => text!("twice to {node}"),
+        Intervention::Timeout { .. } | Intervention::PutOff { .. } => text!("timer of {node}"),
+        Intervention::Propose { op, .. } => return words::named(&format!("{node}: {op}")),
+    };
+    words::named(&say(text, lang, &[("node", &node.to_string())]))
+}
+
+#[component]
+fn Pins(props: &PinsProps) -> Html {
+    let PinsProps { panel: PanelProps { host, lang, .. }, lanes, line } = props;
+    let (scenario, lesson, end, may) = host.read(|session| {
+        let scenario = Rc::clone(session.focused().scenario());
+        (scenario, Rc::clone(session.origin()), session.run().end(), session.may_edit("by_hand"))
+    });
+    // While a pin is dragged its run is computed again, and the last result stands in.
+    let known = use_mut_ref(|| None);
+    if let Some(run) = use_sliced(host, Shown(Rc::clone(&scenario)), hits) {
+        *known.borrow_mut() = Some(run);
+    }
+    let known = known.borrow();
+    let known = known.as_deref().filter(|(_, hits)| hits.len() == scenario.interventions.len());
+    let hands = scenario.interventions.iter().enumerate();
+    let mut shown: Vec<_> = hands
+        .filter(|(_, hand)| line.is_none() || !lesson.interventions.contains(hand))
+        .filter_map(|(place, hand)| {
+            let named = known.and_then(|(named, _)| named.interventions[place].message());
+            let is_numbered = matches!(hand.message(), Some(Which::Numbered(_)));
+            let hand = named.filter(|_| is_numbered).map_or(*hand, |name| hand.with_message(name));
+            let hit = known.map(|(_, hits)| hits[place]);
+            let (node, from, at) = stand(&hand, hit.flatten())?;
+            Some((place, hand, node, from, at.min(end), hit == Some(None)))
+        })
+        .collect();
+    shown.retain(|(.., at, _)| lanes.shows(at.0 as f64));
+    let xs: Vec<f64> = shown.iter().map(|(.., at, _)| lanes.x(*at)).collect();
+    let room = LABEL * lanes.scale;
+    let pins = shown.iter().zip(&xs).map(|(&(place, hand, node, from, at, is_in_vain), &x)| {
+        let mut name = hand_text(&hand, scenario.spec(), *lang);
+        if is_in_vain {
+            name = format!("{name}{}{}", lang.marks().colon, words::HIT_NOTHING.get(*lang));
+        }
+        let is_left = x + room > lanes.width;
+        let is_in_way = |other: &f64| if is_left { x - 2.0 * room..x } else { x + 0.01..x + room }.contains(other);
+        let label = (line.is_some() && !xs.iter().any(is_in_way)).then(|| label(&hand, node, *lang));
+        let y = line.unwrap_or_else(|| lanes.y(node));
+        html! {
+            <Pin key={place} host={host.clone()} {place} {hand} {name} {at} {end} {may} pixels={lanes.pixels()} {is_in_vain}>
+                <g transform={format!("translate({} {})", round(x), round(y))}>
+                    <rect x="-12" y="-12" width="24" height="24" />
+                    <path d={format!("M{} 0H-6L0-7 6 0 0 7-6 0", round((lanes.x(from) - x).min(-6.0)))} />
+                    if let Some(label) = label {
+                        <text x={if is_left { "-10" } else { "10" }} text-anchor={is_left.then_some("end")}>{ label }</text>
+                    }
+                </g>
+            </Pin>
+        }
+    });
+    html! { <g role="group" aria-label={words::HANDS_TITLE.get(*lang)}>{ for pins }</g> }
+}
+
+#[derive(PartialEq, Properties)]
+struct PinProps {
+    host: Host,
+    place: usize,
+    hand: Intervention,
+    name: String,
+    at: Time,
+    end: Time,
+    /// Whether it may be changed.
+    may: bool,
+    /// The pixels per µs.
+    pixels: f64,
+    is_in_vain: bool,
+    children: Html,
+}
+
+#[component]
+fn Pin(props: &PinProps) -> Html {
+    let PinProps { place, hand, at, end, may, pixels, is_in_vain, .. } = *props;
+    let drag = use_mut_ref(|| None::<Drag<Intervention>>);
+    let gestures = use_memo((), |()| Gestures::default());
+    let onpointerdown = {
+        let (host, drag) = (props.host.clone(), drag.clone());
+        Callback::from(move |event: PointerEvent| {
+            if may && event.button() == 0 {
+                event.stop_propagation();
+                capture(&event);
+                *drag.borrow_mut() = Some(Drag::new(&event, hand, host.gesture()));
+            }
+        })
+    };
+    let onpointermove = {
+        let (host, drag) = (props.host.clone(), drag.clone());
+        Callback::from(move |event: PointerEvent| {
+            if let Some(drag) = drag.borrow_mut().as_mut()
+                && let Some(by) = drag.follow(&event, pixels)
+            {
+                host.change(|session| session.move_intervention(place, &drag.held, by, false, drag.gesture));
+            }
+        })
+    };
+    let drop = Callback::from(move |_: PointerEvent| *drag.borrow_mut() = None);
+    let onkeydown = {
+        let host = props.host.clone();
+        Callback::from(move |event: KeyboardEvent| {
+            let step = |by: i64| {
+                host.change(|session| {
+                    // The result of the last key may not be rendered yet.
+                    if let Some(hand) = session.focused().scenario().interventions.get(place).copied() {
+                        session.move_intervention(place, &hand, by, true, gestures.now());
+                    }
+                });
+            };
+            match event.key().as_str() {
+                "ArrowLeft" => step(-KEY_STEP),
+                "ArrowRight" => step(KEY_STEP),
+                "Delete" | "Backspace" => host.act(Action::Edit(Edit::RemoveIntervention(place), None)),
+                _ => return,
+            }
+            event.prevent_default();
+            event.stop_propagation();
+        })
+    };
+    html! {
+        <g
+            class={classes!("pic-pin", is_in_vain.then_some("off"))}
+            role="slider"
+            tabindex={may.then_some("0")}
+            aria-disabled={(!may).then_some("true")}
+            aria-label={props.name.clone()}
+            aria-valuemin="0"
+            aria-valuemax={(end.0 / 1_000).to_string()}
+            aria-valuenow={(at.0 / 1_000).to_string()}
+            aria-valuetext={words::moment(at)}
+            {onkeydown}
+            {onpointerdown}
+            {onpointermove}
+            onpointerup={drop.clone()}
+            onpointercancel={drop}
+        >
+            <title>{ &props.name }</title>
+            { props.children.clone() }
+        </g>
+    }
+}

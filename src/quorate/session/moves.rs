@@ -1,0 +1,72 @@
+//! Moves an intervention along the timeline.
+
+use super::{Edit, Session, Side};
+use crate::model::{Span, Time};
+use crate::sim::{Intervention, Kind, MessageName, Record, Which};
+
+/// The most records, on either side of a time, in which a message is looked for.
+const SEARCHED: usize = 20_000;
+
+impl Session {
+    /// Replaces the intervention at an index by `hand`, moved by some µs. Of a delay, a copy or a hold with an end,
+    /// the end moves. A drop goes to the nearest message of the same kind on the same link; if this `is_step`, to the
+    /// next one in that direction. Moves with the same gesture number are undone together.
+    pub fn move_intervention(
+        &mut self,
+        place: usize,
+        hand: &Intervention,
+        by: i64,
+        is_step: bool,
+        gesture: u32,
+    ) {
+        let end = self.run().end().0;
+        // Whole milliseconds are easier to read.
+        let shift = |from: u64| (from.saturating_add_signed(by).min(end) + 500) / 1_000 * 1_000;
+        let mut moved = *hand;
+        match &mut moved {
+            Intervention::Drop { message, at } => {
+                let Some((name, sent)) = self.sibling(*message, *at, by, is_step) else { return };
+                if *message != Which::Named(name) {
+                    (*message, *at) = (name.into(), sent);
+                }
+            }
+            Intervention::Delay { by, .. } | Intervention::Duplicate { by, .. } => *by = Span(shift(by.0)),
+            Intervention::Hold { until: Some(at), .. }
+            | Intervention::Hold { at, .. }
+            | Intervention::Deliver { at, .. }
+            | Intervention::Timeout { at, .. }
+            | Intervention::PutOff { at, .. }
+            | Intervention::Propose { at, .. } => *at = Time(shift(at.0)),
+        }
+        let (edit, focus) = (Edit::Intervene(moved), self.focus);
+        self.edit_by(&edit, Some(gesture), |before, now| {
+            let mut scenario = edit.made(before, focus, now)?;
+            let second = scenario.beside.as_mut().filter(|_| focus == Side::Second);
+            let hands = second.map_or(&mut scenario.interventions, |second| &mut second.interventions);
+            // The new one, which is the last, takes the place of the old.
+            (place + 1 < hands.len()).then(|| hands.swap_remove(place))?;
+            (scenario != *before).then_some(scenario)
+        });
+    }
+
+    /// The message that a drop at a time is moved to, and when it is sent.
+    fn sibling(&self, message: Which, at: Time, by: i64, is_step: bool) -> Option<(MessageName, Time)> {
+        let (trace, spec) = (self.run().trace(), self.run().spec());
+        let own = match message {
+            Which::Named(name) => name,
+            Which::Numbered(number) => trace.numbered(number, spec)?,
+        };
+        let like = |record: &Record| {
+            let name = trace.message(record, spec).filter(|_| record.kind == Kind::Send)?;
+            let is_ahead = i64::from(name.nth).cmp(&i64::from(own.nth)) == by.cmp(&0);
+            (name == MessageName { nth: name.nth, ..own } && (is_ahead || !is_step))
+                .then(|| (name, record.at()))
+        };
+        let to = if is_step { at } else { Time(at.0.saturating_add_signed(by)) };
+        let (before, after) =
+            trace.records().split_at(trace.records().partition_point(|record| record.at() < to));
+        let near =
+            [before.iter().rev().take(SEARCHED).find_map(like), after.iter().take(SEARCHED).find_map(like)];
+        near.into_iter().flatten().min_by_key(|(_, sent)| sent.0.abs_diff(to.0))
+    }
+}
