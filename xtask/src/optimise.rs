@@ -13,9 +13,11 @@ use crate::process::{Failure, Outcome, run};
 use crate::project::Project;
 use crate::tools;
 
-/// `-O3` optimises for speed, `-Oz` for size. The features are those that the compiler enables.
-const ARGUMENTS: [&str; 7] = [
+/// `-O3` optimises for speed, `-Oz` for size. In the order of their names, similar functions stand together, where gzip
+/// finds them. The features are those that the compiler enables.
+const ARGUMENTS: [&str; 8] = [
     "-O3",
+    "--reorder-functions-by-name",
     "--enable-bulk-memory",
     "--enable-nontrapping-float-to-int",
     "--enable-sign-ext",

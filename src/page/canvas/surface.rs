@@ -53,7 +53,7 @@ fn letters() -> f64 {
     let root = dom::document().and_then(|document| document.document_element());
     let style = root.and_then(|root| dom::window()?.get_computed_style(&root).ok().flatten());
     let size = style.and_then(|style| style.get_property_value("font-size").ok());
-    let px = size.and_then(|size| size.trim_end_matches("px").parse::<f64>().ok()).unwrap_or(13.0);
+    let px = size.map(|size| js_sys::parse_float(&size)).filter(|px| px.is_finite()).unwrap_or(13.0);
     (px / 13.0).clamp(1.0, 2.0)
 }
 

@@ -92,7 +92,7 @@ pub(crate) fn keep_lang(lang: Lang) {
 
 /// The reader's reading time, relative to the usual.
 pub(crate) fn pace() -> f64 {
-    get(PACE).and_then(|pace| pace.parse().ok()).filter(|pace| (0.25..=4.0).contains(pace)).unwrap_or(1.0)
+    get(PACE).map(|pace| js_sys::parse_float(&pace)).filter(|pace| (0.25..=4.0).contains(pace)).unwrap_or(1.0)
 }
 
 /// Stores the reading time.

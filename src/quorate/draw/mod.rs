@@ -35,5 +35,5 @@ pub use lanes::{Bars, mark_at};
 pub use pen::{Colour, Label, Letters, Line, Pen};
 pub use picture::{Picture, Seen, Show};
 pub use shape::{Shape, round};
-pub use stage::{Clocks, Drawing, Moment, Sight, Stage, Target, Thing, Tie, tied};
+pub use stage::{Clocks, Drawing, Moment, Sight, Stage, Target, Thing, Tie, fill, tied};
 pub use svg::Theme;

@@ -181,6 +181,10 @@ impl Lab {
 
     /// The quorum that an event completed; `None` if it completed none, or if the way there and back is too far.
     pub(super) fn won(&mut self, event: u32) -> Option<TallyRing> {
+        // Only other programs read this; the page's scene finds the quorums itself.
+        if cfg!(feature = "parts") {
+            return None;
+        }
         let is_near = |event: u32| self.rest_before(Moment::Event(event.saturating_sub(1))).is_none();
         if is_near(event) && is_near(self.run.moment().1) { won(&mut *self.run, event) } else { None }
     }

@@ -153,11 +153,11 @@ pub fn weights(rule: &Rule) -> String {
 #[must_use]
 pub fn within(name: &str) -> String {
     let word = name.split(' ').next().unwrap_or_default();
-    if word.chars().skip(1).any(char::is_uppercase) {
+    if word.chars().skip(1).any(|letter| letter.is_ascii_uppercase()) {
         return name.to_owned();
     }
     let mut chars = name.chars();
-    chars.next().map_or_else(String::new, |first| first.to_lowercase().chain(chars).collect())
+    chars.next().map_or_else(String::new, |first| format!("{}{}", first.to_ascii_lowercase(), chars.as_str()))
 }
 
 /// The receivers of messages, without the sender if there is only one: a node can always reach itself.
@@ -221,7 +221,9 @@ pub fn window(what: &Fault, nodes: usize, enabled: bool, lang: Lang) -> String {
         | FaultKind::Jump { .. } => {
             let word = fault(&what.kind, nodes, lang);
             let mut letters = word.chars();
-            letters.next().map_or_else(String::new, |first| first.to_uppercase().chain(letters).collect())
+            letters.next().map_or_else(String::new, |first| {
+                format!("{}{}", first.to_ascii_uppercase(), letters.as_str())
+            })
         }
     };
     let from = what.from.as_ms().round();

@@ -87,6 +87,7 @@ later! {
     rest: fn open() -> Rest {
         quorate::catalogue::fill();
         quorate::scenario::fill();
+        quorate::draw::fill();
         let opening = |lang| opening::opening(from_address(&opening::fragment()), lang);
         let host = Hosted { change: Session::apply, part: crate::stage::choices::part, answer, pins: crate::timeline::pins::pins, goal, tools, fields: fields_words };
         Rest { host, update, view, over, opening, follow, embed: embed::begin }

@@ -28,6 +28,16 @@ use room::Room;
 /// The distance within which a link or the wall can be tapped, in pixels.
 const REACH: f64 = 14.0;
 
+/// Draws sequence diagrams, in a page with parts: the first picture does without them.
+static SEQUENCE: std::sync::OnceLock<fn(&Wording, &Sight) -> Drawing> = std::sync::OnceLock::new();
+
+/// Makes all views available in a page that is split into parts.
+#[doc(hidden)]
+pub fn fill() {
+    // Hidden from the optimiser, which would call the only such function directly.
+    SEQUENCE.get_or_init(|| std::hint::black_box(sequence::draw as _));
+}
+
 /// A moment of a run, and the way in which it is looked at.
 #[derive(Clone, Copy)]
 #[non_exhaustive]
@@ -180,7 +190,9 @@ impl Stage {
     pub fn set(&mut self, sight: &Sight) -> bool {
         let words = Wording::new(sight.run, sight.layout, sight.lang);
         if sight.view == View::Sequence {
-            let drawing = sequence::draw(&words, sight);
+            let draw =
+                if cfg!(feature = "parts") { SEQUENCE.get().copied() } else { Some(sequence::draw as _) };
+            let drawing = draw.map(|draw| draw(&words, sight)).unwrap_or_default();
             let is_new = drawing != self.drawing;
             *self = Self { drawing, ..Self::default() };
             return is_new;

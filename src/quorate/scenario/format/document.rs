@@ -172,7 +172,6 @@ pub(in crate::scenario) fn read_fields(fields: &Fields<'_>, run: &mut Scenario) 
 fn read_story(fields: &Fields<'_>, run: &mut Scenario) -> Result<(), Refusal> {
     read_stage::<LAST>(fields, run)?;
     run.stagings = stagings(&fields.need("story"), run)?;
-    run.fit_stagings();
     Ok(())
 }
 
@@ -239,11 +238,21 @@ pub(in crate::scenario) struct Late {
     rare: fn(&Fields<'_>, &mut Scenario) -> Result<(), Refusal>,
     /// Reads the story into a scenario.
     story: fn(&Fields<'_>, &mut Scenario) -> Result<(), Refusal>,
-    /// Reads the document in a link.
-    pub unpack: fn(&str) -> Result<Scenario, Refusal>,
+    /// Reads the scenario that a link leads to.
+    pub linked: fn(&str) -> Option<Scenario>,
+    /// Checks a node's name. This needs the tables of Unicode.
+    pub unfit: fn(&str, crate::model::NodeId, &[String]) -> Option<Words>,
+    /// Writes a value that is refused.
+    pub written: fn(&Value) -> String,
 }
 
-static LATE: Late = Late { rare: read_stage::<RARE>, story: read_story, unpack: super::link::unpack };
+static LATE: Late = Late {
+    rare: read_stage::<RARE>,
+    story: read_story,
+    linked: |fragment| Some(super::link::from_link(fragment).ok()??.0),
+    unfit: super::names::unfit,
+    written: Value::to_string,
+};
 static KNOWN: OnceLock<&Late> = OnceLock::new();
 
 /// The late readers. In a page with parts they come with [`fill`], and their code with the part that calls that.
@@ -252,7 +261,7 @@ pub(in crate::scenario) fn late() -> Option<&'static Late> {
 }
 
 /// The late readers, or the refusal of a field that needs them.
-fn needed(place: &Place<'_>) -> Result<&'static Late, Refusal> {
+pub(super) fn needed(place: &Place<'_>) -> Result<&'static Late, Refusal> {
     late().ok_or_else(|| place.refuse(words!("left out until the page is loaded")))
 }
 

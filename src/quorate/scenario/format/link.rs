@@ -83,7 +83,7 @@ pub fn from_link(fragment: &str) -> Result<Option<(Scenario, Option<Time>)>, Ref
     }
     let field = |name: &str| field(fragment, name);
     let scenario = match (field("s"), field("json"), field("scenario")) {
-        (Some(packed), ..) => unpacked(&packed)?,
+        (Some(packed), ..) => unpack(&packed)?,
         (None, Some(document), _) => from_json(&document)?,
         (None, None, Some(id)) => gallery::read(&id).ok_or_else(|| unknown(&id))?,
         (None, None, None) => return Ok(None),
@@ -98,7 +98,7 @@ impl Scenario {
     pub fn leads_to(&self) -> Option<Self> {
         let fragment = self.next.split_once('#').map(|(_, fragment)| fragment);
         match fragment {
-            Some(fragment) => from_link(fragment).ok().flatten().map(|(scenario, _)| scenario),
+            Some(fragment) => (late()?.linked)(fragment),
             None => gallery::read(&self.next),
         }
     }
@@ -120,12 +120,7 @@ pub fn from_address(fragment: &str) -> Result<Option<(Scenario, Option<Time>)>, 
     Err(refuse("#", expected, quoted(asked)))
 }
 
-fn unpacked(packed: &str) -> Result<Scenario, Refusal> {
-    let missing = || refuse("#s", words!("left out until the page is loaded"), words!("a document"));
-    (late().ok_or_else(missing)?.unpack)(packed)
-}
-
-pub(in crate::scenario) fn unpack(packed: &str) -> Result<Scenario, Refusal> {
+fn unpack(packed: &str) -> Result<Scenario, Refusal> {
     let damaged = || {
         let expected = words!("a whole link of Quorate, copied to its last letter");
         refuse("#s", expected, words!("a damaged one"))

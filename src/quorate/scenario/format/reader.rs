@@ -357,9 +357,9 @@ fn shown(value: &Value) -> Words {
     match value {
         Value::Array(_) => words!("a list"),
         Value::Object(_) => words!("an object"),
-        Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {
-            Words::each(|_| clipped(&value.to_string()))
-        }
+        Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => Words::each(|_| {
+            super::document::late().map(|late| clipped(&(late.written)(value))).unwrap_or_default()
+        }),
     }
 }
 
