@@ -40,6 +40,13 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty())
 }
 
+/// A text without its count of votes and its verdict, whose words could be taken for values and ballots.
+fn without_counts(text: &str) -> &str {
+    let has_count = [" votes", " nodes", "票", "节点", "a quorum"].iter().any(|word| text.contains(word));
+    let epoch = EPOCHS.iter().find_map(|epoch| text.find(epoch));
+    if has_count && !text.contains("投票给") { &text[epoch.unwrap_or(text.len())..] } else { text }
+}
+
 /// The nodes and transactions (`S1`, `T2`), values in quotation marks, and numbers of epochs in a sentence.
 fn named(sentence: &str) -> Vec<&str> {
     let is_name = |word: &&str| word.starts_with(char::is_uppercase) && word[1..].parse::<u8>().is_ok();
@@ -62,7 +69,7 @@ fn each_node_value_and_ballot_of_a_sentence_is_in_the_scene() {
         let mut run = Run::of(scenario).cluster;
         let tale = Tale::of(scenario, &scenario.story, true, &*run);
         let beats = tale.stops().iter().filter_map(|stop| Some((stop.said.beat()?, stop)));
-        for (beat, stop) in beats.filter(|(beat, _)| scenario.story[*beat].task == Task::Listen) {
+        for (beat, stop) in beats.filter(|(beat, _)| !matches!(scenario.story[*beat].task, Task::Reach(_))) {
             for &lang in Lang::ALL {
                 let view = scenario.staging(beat).map_or(View::Scene, |staging| staging.view);
                 let moment = stop.moment(&*run);
@@ -71,7 +78,7 @@ fn each_node_value_and_ballot_of_a_sentence_is_in_the_scene() {
                 let sentence = scenario.names(lang).apply(scenario.story[beat].say.get(lang));
                 for name in named(&sentence) {
                     checked += 1;
-                    if !texts.iter().any(|text| words(text).any(|word| word == name)) {
+                    if !texts.iter().any(|text| words(without_counts(text)).any(|word| word == name)) {
                         missing.push(format!(
                             "{id}, story[{beat}], {} ms: {name} of: {sentence}",
                             stop.at.as_ms()
@@ -179,4 +186,52 @@ fn the_sequence_diagram_has_lamport_and_vector_clocks() {
     assert_eq!(stamps(Clocks::Lamport), ["1", "2", "3", "4"]);
     assert_eq!(stamps(Clocks::Vector), ["[1,0,0]", "[1,1,0]", "[2,1,0]", "[2,2,0]"]);
     assert_eq!(stamps(Clocks::None), [""; 0]);
+}
+
+/// S3 reaches nobody, so it is in no quorum, although the rule would allow pairs with it.
+#[test]
+fn no_violation_names_a_quorum_across_a_wall() {
+    let sides = [0b01001, 0b10010].map(NodeSet::from_bits);
+    for protocol in ["raft", "paxos", "multi-paxos", "zab"] {
+        let document = serde_json::json!({
+            "version": 1, "protocol": protocol, "nodes": 5, "seed": 1, "duration": 1500,
+            "clients": [{"start": 300, "limit": 3, "target": "S1"}, {"start": 300, "limit": 3, "target": "S2"}],
+            "faults": [{"partition": [["S1", "S4"], ["S2", "S5"], ["S3"]], "from": 0}],
+        });
+        let mut scenario = from_json(&document.to_string()).expect("a scenario");
+        scenario.thresholds.fill(2);
+        let run = Run::of(&scenario).cluster;
+        let pairs: Vec<_> = run.violations().iter().filter_map(|broken| broken.witness.quorums).collect();
+        assert!(!pairs.is_empty(), "{protocol}");
+        for (one, other) in pairs {
+            assert!([[one, other], [other, one]].contains(&sides), "{protocol}: {one:?} {other:?}");
+        }
+    }
+}
+
+#[test]
+fn a_pre_vote_is_no_election_and_a_quorum_keeps_the_votes_of_its_time() {
+    let polled = from_json(
+        r#"{"version": 1, "protocol": "raft", "nodes": 3, "duration": 100, "network": {"delay": 10},
+            "settings": {"prevote": true}, "by_hand": [{"timeout": "S1", "timer": "Election", "at": 10}]}"#,
+    );
+    let polled = polled.expect("a scenario");
+    let texts = |scenario: &Scenario, at| {
+        drawn(scenario, &mut *Run::of(scenario).cluster, Moment::Time(Time::ms(at)), |_| ()).1.join(" | ")
+    };
+    assert!(texts(&polled, 15).contains("would vote for S1"));
+    assert!(texts(&polled, 35).contains("voted for S1 | 1 of 3 votes"), "{}", texts(&polled, 35));
+    let changed = texts(find("raft/change-by-hand").expect("a scenario of the gallery"), 900);
+    assert!(changed.contains("stored") && !changed.contains("| 0 of"), "{changed}");
+}
+
+#[test]
+fn steps_with_the_same_sentence_keep_their_own_views() {
+    let story = r#"[{"at": 0, "say": "Look."}, {"at": 9, "say": "Look.", "view": "sequence"}]"#;
+    let scenario = from_json(&format!(r#"{{"version": 1, "protocol": "raft", "story": {story}}}"#));
+    let again = from_json(&quorate::scenario::to_json(&scenario.expect("a scenario"))).expect("a scenario");
+    assert_eq!(
+        [0, 1].map(|beat| again.staging(beat).map(|staging| staging.view)),
+        [None, Some(View::Sequence)]
+    );
 }

@@ -4,7 +4,7 @@ use super::Property;
 use super::lack::{apart, gathered, of_this_run};
 use crate::model::{Arg, Command, Entry, Inspection, NodeId, NodeSet, PropertyWord, Witness};
 use crate::quorum::Phase;
-use crate::sim::{Nodes, Step};
+use crate::sim::{Gathered, Nodes, Step};
 
 /// The names of [`Agreement`] in protocols that apply a log (Raft, Figure 3).
 pub static STATE_MACHINE_SAFETY: PropertyWord = PropertyWord {
@@ -75,8 +75,16 @@ impl Property for Agreement {
                     // The quorum that let the later epoch begin, and the one that decided the slot in the earlier one.
                     let deciding = || all.iter().filter(|quorum| quorum.phase == b && quorum.covers(*slot));
                     let earlier = deciding().min_by_key(|quorum| quorum.epoch)?;
-                    let later = deciding().rfind(|quorum| quorum.epoch > earlier.epoch)?;
-                    Some((gathered(all, a, later.by, later.epoch)?, earlier))
+                    let is_later = |quorum: &&Gathered| {
+                        quorum.epoch > earlier.epoch
+                            || quorum.epoch == earlier.epoch && quorum.by != earlier.by
+                    };
+                    // Others may learn a decision before the node that asked for it does.
+                    let begun = match deciding().rfind(is_later) {
+                        Some(later) => gathered(all, a, later.by, later.epoch),
+                        None => all.iter().filter(is_later).rfind(|quorum| quorum.phase == a),
+                    };
+                    Some((begun?, earlier))
                 })
             });
             let mut args = vec![

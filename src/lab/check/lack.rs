@@ -39,7 +39,8 @@ pub(super) fn apart(
 }
 
 /// Replaces two `possible` quorums that share no node by those that `pick` finds among the quorums of the run. `None` if
-/// these do share a node, so that the rule is not to blame. The possible ones stay where the run's are not known.
+/// it finds none, or if they share a node, so that the rule is not to blame. The possible ones stay in a search that
+/// keeps no run.
 pub(super) fn of_this_run(
     nodes: &dyn Nodes,
     possible: Option<(NodeSet, NodeSet)>,
@@ -47,7 +48,7 @@ pub(super) fn of_this_run(
 ) -> Option<(NodeSet, NodeSet)> {
     let possible = possible?;
     let Some(all) = nodes.quorums() else { return Some(possible) };
-    let Some((one, other)) = pick(&all) else { return Some(possible) };
+    let (one, other) = pick(&all)?;
     one.members.and(other.members).is_empty().then_some((one.members, other.members))
 }
 

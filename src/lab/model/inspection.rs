@@ -15,6 +15,8 @@ pub struct Inspection<'a> {
     pub epoch: u32,
     /// Whether it claims to be the one leader of that epoch.
     pub leads: bool,
+    /// Whether it only asks if it would get the votes that it gathers, as in a pre-vote.
+    pub is_polling: bool,
     /// Its log; `None` if the protocol keeps none.
     pub log: Option<&'a Log>,
     /// The entries that it holds after the end of its log, by index, in protocols that fill slots in any

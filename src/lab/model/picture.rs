@@ -14,7 +14,7 @@
 //! assert_eq!(layout.groups.len(), 2);
 //! ```
 
-use super::{Arg, CellState, Key, Lang, Names, NodeSet, Packed, Phase, Spec, Text};
+use super::{Arg, CellState, Key, Lang, Names, NodeId, NodeSet, Packed, Phase, Spec, Text};
 
 /// The places of a protocol's nodes, and the words on its messages and quorums.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -35,6 +35,8 @@ pub struct Layout {
     pub logs: Logs,
     /// The phase whose quorum chooses the one value of the run, which is then shown beside the nodes.
     pub chosen: Option<Phase>,
+    /// The votes of the nodes that are asked, if a request goes only to the replicas of its key.
+    pub copies: Option<super::Weight>,
     /// The names that a scenario or recording gives to the first nodes. They replace those of the groups.
     pub names: Vec<String>,
 }
@@ -265,10 +267,17 @@ impl Layout {
         let mut names = Names::default();
         for (place, group) in self.groups.iter().enumerate() {
             let Some(name) = group.name else { continue };
-            let key = Key(place as u8).to_string().to_uppercase();
+            let key = Key(place as u8).to_string().to_ascii_uppercase();
             for (number, node) in (0..).zip(group.nodes.iter()) {
-                let letter = super::Value(number).to_string().to_uppercase();
+                let letter = super::Value(number).to_string().to_ascii_uppercase();
                 names.set(node, name.with(lang, &[("n", &(number + 1)), ("letter", &letter), ("KEY", &key)]));
+            }
+        }
+        // A node gives up the name of its job if another node was given that name.
+        for node in NodeId::all(self.groups.iter().map(|group| group.nodes.len()).sum()) {
+            let own = names.of(node);
+            if self.names.iter().any(|given| given.eq_ignore_ascii_case(&own)) {
+                names.set(node, String::new());
             }
         }
         names.renamed(&self.names)
@@ -392,7 +401,7 @@ impl Chip {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::model::{ArgKind, MessageWord, NodeId, RoleWord, Tone};
+    use crate::model::{ArgKind, MessageWord, RoleWord, Tone};
 
     const WORD: Text = Text::same("");
     const SPEC: Spec = Spec {
@@ -440,5 +449,7 @@ mod tests {
             NodeId::all(4).map(|node| names.of(node)).collect::<Vec<_>>(),
             ["fra", "ada", "Client B", "S4"]
         );
+        layout.names = vec!["client b".into()];
+        assert_eq!([0, 2].map(|node| layout.names(Lang::En).of(NodeId(node))), ["client b", "S3"]);
     }
 }

@@ -19,6 +19,8 @@ pub struct Gathered {
     pub epoch: u32,
     /// The nodes that had said yes when it was complete.
     pub members: NodeSet,
+    /// Their votes, and those of all nodes, by the rule of that time.
+    pub votes: (crate::model::Weight, crate::model::Weight),
     /// The time at which it was complete.
     pub at: Time,
     /// The event that completed it.

@@ -105,6 +105,7 @@ impl Protocol for Raft {
             role: role as u8,
             epoch: self.server.term().0,
             leads,
+            is_polling: matches!(self.role, Role::PreCandidate(_)),
             log: Some(&self.server.durable.log),
             commit: self.server.commit,
             ..Inspection::default()

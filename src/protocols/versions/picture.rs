@@ -20,7 +20,9 @@ fn replicas(config: &Config) -> NodeSet {
 
 pub(super) fn layout(config: &Config) -> Layout {
     let replicas = Group::new(replicas(config), Body::Card).placed(Places::Ring);
-    Layout::default()
+    let mut layout = Layout::default();
+    layout.copies = Some(config.of(Key(0)).rule.weight(replicas.nodes));
+    layout
         .group(replicas.titled(text!("replicas of x")))
         .group(Group::new(NodeSet::full(config.nodes), Body::Card).titled(text!("fallbacks")))
         .labels(LABELS)
@@ -34,12 +36,11 @@ pub(super) fn card(node: &VersionStore, card: &mut Card) {
         let vector = Chip::of(Arg::vector(&version.clock())).worded(text!("[{0}]"));
         [Chip::of(version.value).coloured(version.event), vector]
     };
-    let key = disk.copies.first().map(|version| version.key);
-    let versions: Vec<&Version> = disk.copies.iter().filter(|version| Some(version.key) == key).collect();
+    let versions: Vec<&Version> = disk.copies.iter().filter(|version| version.key == Key(0)).collect();
     for version in versions.iter().take(2) {
         card.row(Text::same(""), chips(version));
     }
-    if let Some((owner, version)) = disk.held.last() {
+    if let Some((owner, version)) = disk.held.iter().rfind(|(_, version)| version.key == Key(0)) {
         let hint = Chip::of(version.value).and(*owner).worded(text!("{0} for {1}"));
         card.row(text!("hint"), [hint.coloured(version.event).pending()]);
     } else if versions.len() > 2 {

@@ -2,7 +2,7 @@
 //! complete, and the run itself is not slowed down by noting them.
 
 use super::World;
-use crate::model::{Gathering, Index, NodeId, NodeSet, Protocol, Time, Tone};
+use crate::model::{Gathering, Index, NodeId, NodeSet, Protocol, Rule, Time, Tone};
 use crate::sim::core::Event;
 use crate::sim::{Gathered, Nodes as _};
 use std::sync::Arc;
@@ -42,18 +42,20 @@ impl<P: Protocol> World<P> {
         let (seen, rule) = (self.inspect(to), self.rule_of(to));
         let (phase, members) = (usize::from(gathering.phase), gathering.yes.or(NodeSet::only(from)));
         let is_last = phase + 1 == P::SPEC.phases.len();
-        (matches!(tone, Tone::Yes | Tone::Routine) && rule.is_quorum(phase, members)).then(|| Answer {
-            to,
-            gathering,
-            members,
-            is_decisive: tone == Tone::Yes && !rule.is_quorum(phase, gathering.yes),
-            commit: seen.log.filter(|_| seen.leads && is_last).map(|_| seen.commit),
-        })
+        (matches!(tone, Tone::Yes | Tone::Routine) && !seen.is_polling && rule.is_quorum(phase, members))
+            .then(|| Answer {
+                to,
+                gathering,
+                members,
+                votes: rule.votes(phase),
+                is_decisive: tone == Tone::Yes && !rule.is_quorum(phase, gathering.yes),
+                commit: seen.log.filter(|_| seen.leads && is_last).map(|_| seen.commit),
+            })
     }
 
     /// The quorum that an answer has completed, now that its receiver has handled it.
     fn completed(&self, answer: &Answer) -> Option<Gathered> {
-        let Answer { to, gathering, mut members, is_decisive, commit } = *answer;
+        let Answer { to, gathering, mut members, is_decisive, commit, .. } = *answer;
         let (seen, phase) = (self.inspect(to), usize::from(gathering.phase));
         // The answer to a heartbeat may commit entries as well.
         let commits = seen.leads && commit.is_some_and(|before| seen.commit > before);
@@ -75,17 +77,19 @@ impl<P: Protocol> World<P> {
         let value =
             commands.find_map(|command| command.op.value()).or(proposed.and_then(|own| own.op.value()));
         let (at, event, epoch) = (self.now(), self.events(), gathering.epoch);
-        Some(Gathered { by: to, phase, epoch, members, at, event, slots, value })
+        let votes = (answer.votes.weight(members), answer.votes.total());
+        Some(Gathered { by: to, phase, epoch, members, votes, at, event, slots, value })
     }
 }
 
 /// A message to a node that gathers a quorum, before it is handled.
-#[derive(Clone, Copy)]
 struct Answer {
     to: NodeId,
     gathering: Gathering,
     /// The nodes that have said yes, with the sender.
     members: NodeSet,
+    /// The votes of all nodes; the answer may commit a change of them.
+    votes: Rule,
     /// Whether it is a yes, and the one that was missing.
     is_decisive: bool,
     /// The receiver's commit index, if the quorum is for the entry after it.

@@ -39,7 +39,18 @@ impl PrimaryIntegrity {
     fn broken(&self, nodes: &dyn Nodes, slot: Index, (epoch, primary): (u32, NodeId)) -> Option<Witness> {
         let (of, by) = self.order.get(slot.0.checked_sub(1)? as usize).copied().flatten()?;
         let held = nodes.inspect(by).log.and_then(|log| log.get(slot)).map_or(Op::Noop, |it| it.command.op);
-        let quorums = meeting(nodes.rule(), self.discover, self.commit).disjoint;
+        let quorums = meeting(nodes.rule(), self.discover, self.commit).disjoint.and_then(|possible| {
+            let Some(all) = nodes.quorums() else { return Some(possible) };
+            let promised =
+                all.iter().rfind(|quorum| (quorum.phase, quorum.by) == (self.discover, primary))?;
+            let mut commits = all.iter().filter(|quorum| quorum.phase == self.commit && quorum.covers(slot));
+            let committed = commits.rfind(|quorum| quorum.by != primary)?;
+            promised
+                .members
+                .and(committed.members)
+                .is_empty()
+                .then_some((promised.members, committed.members))
+        });
         let mut args = vec![
             ("primary", Arg::from(primary)),
             ("epoch", Arg::from(epoch)),

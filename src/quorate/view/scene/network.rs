@@ -2,7 +2,7 @@
 
 use super::wording::Wording;
 use super::{DETAILED_MAX, rules};
-use crate::model::{NodeId, NodeSet, Rule, said};
+use crate::model::{NodeId, NodeSet, Rule, Weight, said};
 use crate::sim::{FaultKind, Frame, Health};
 
 /// The most links that are drawn.
@@ -71,7 +71,16 @@ fn verdict(words: &Wording, frame: &Frame, side: NodeSet) -> Option<(String, boo
             all if all.len() == rule.phases() => said!(lang, "a quorum"),
             [first, ..] => said!(lang, "only enough to {phase}", phase = words.phase(*first)),
         };
-        (format!("{} · {verdict}", share(words, rule, 0, up)), enough.len() == rule.phases())
+        // Counts cannot explain a written rule.
+        let text = match rule.other(0).map(|other| other.nearest(up).minus(up)) {
+            None => format!("{} · {verdict}", share(words, rule, 0, up)),
+            Some(missing) if enough.is_empty() && (1..=3).contains(&missing.len()) => {
+                let missing = words.names.apply(&crate::view::names::nodes(missing.iter(), lang));
+                said!(lang, "no quorum; {missing} would make one", missing)
+            }
+            Some(_) => verdict,
+        };
+        (text, enough.len() == rule.phases())
     };
     let is_own = |rule: &&Rule| !words.layout.is_unanimous && !rule.voters().and(side).is_empty();
     let own = rules(words, frame).into_iter().filter(is_own);
@@ -81,8 +90,22 @@ fn verdict(words: &Wording, frame: &Frame, side: NodeSet) -> Option<(String, boo
 
 /// The weight of some nodes as a share of all: `2 of 5 votes`. Where votes do not decide, nodes are counted.
 pub(super) fn share(words: &Wording, rule: &Rule, phase: usize, nodes: NodeSet) -> String {
+    counted(words, rule, phase, votes_of(rule, phase, nodes))
+}
+
+/// The weight of some nodes, and that of all.
+pub(super) fn votes_of(rule: &Rule, phase: usize, nodes: NodeSet) -> (Weight, Weight) {
     let votes = rule.votes(phase);
-    let (weight, total) = (votes.weight(nodes), votes.total());
+    (votes.weight(nodes), votes.total())
+}
+
+/// Such a pair in words.
+pub(super) fn counted(
+    words: &Wording,
+    rule: &Rule,
+    phase: usize,
+    (weight, total): (Weight, Weight),
+) -> String {
     match rule.other(phase) {
         None => said!(words.lang, "{weight} of {total} votes", weight, total),
         Some(_) => said!(words.lang, "{weight} of {total} nodes", weight, total),

@@ -1,16 +1,16 @@
 //! The quorums in a scene: the one that is being gathered or was gathered last, the earlier one that it must meet, and
 //! the nodes in both.
 
-use super::network::{Side, share};
+use super::network::{Side, counted, share, votes_of};
 use super::wording::{NOTHING, Wording};
 use super::{rule_of, rules};
 use crate::model::picture::{Body, Logs};
-use crate::model::{Index, NodeId, NodeSet, Op, Span, Value, Violation, Witness, said};
+use crate::model::{Index, NodeId, NodeSet, Op, Span, Value, Violation, Weight, Witness, said};
 use crate::sim::{Frame, Gathered, NodeFrame};
 use crate::view::{HUES, hue};
 
-/// The most nodes whose completed quorums are looked up.
-const NODES_MAX: usize = 25;
+/// The most entries before a quorum's last in which its value is looked for.
+const ENTRIES_BACK: usize = 8;
 /// The time for which a complete quorum stays although its node has begun the next.
 const LINGER: Span = Span::ms(30);
 
@@ -53,12 +53,23 @@ struct Votes {
     slot: Option<Index>,
     /// The event that completed it.
     event: Option<u32>,
+    /// The votes of its members and of all nodes at that event.
+    share: Option<(Weight, Weight)>,
 }
 
 impl From<&Gathered> for Votes {
     fn from(quorum: &Gathered) -> Self {
-        let Gathered { by, phase, epoch, members, value, slots, event, .. } = *quorum;
-        Self { by, phase, epoch, members, value, slot: slots.map(|(_, last)| last), event: Some(event) }
+        let Gathered { by, phase, epoch, members, value, slots, event, votes, .. } = *quorum;
+        Self {
+            by,
+            phase,
+            epoch,
+            members,
+            value,
+            slot: slots.map(|(_, last)| last),
+            event: Some(event),
+            share: Some(votes),
+        }
     }
 }
 
@@ -66,7 +77,7 @@ pub(super) fn of(words: &Wording, frame: &Frame, sides: &[Side], violation: Opti
     if words.layout.is_unanimous {
         return Quorums::default();
     }
-    let all = if frame.nodes.len() <= NODES_MAX { words.run.quorums() } else { Vec::new() };
+    let all = words.run.quorums();
     let mut out =
         Quorums { is_fresh: all.last().is_some_and(|last| last.event == frame.event), ..Quorums::default() };
     if let Some(witness) = accused(words, frame, &all, violation)
@@ -106,7 +117,9 @@ pub(super) fn of(words: &Wording, frame: &Frame, sides: &[Side], violation: Opti
             let has_just_begun = |votes: &Votes| {
                 votes.by == last.by && votes.members.len() == 1 && frame.at < last.at + LINGER
             };
-            last.at == frame.at || open.first().is_none_or(has_just_begun)
+            // Its node may have begun the next one, for which nobody has said yes yet.
+            let is_past = frame.nodes[last.by.index()].gathering.is_some() && frame.at >= last.at + LINGER;
+            last.at == frame.at || open.first().map_or(!is_past, has_just_begun)
         });
         let Some(now) = stays.map(|last| Votes::from(*last)).or(open.first().copied()) else { continue };
         if now.slot.is_some() && words.layout.logs == Logs::Hidden {
@@ -181,20 +194,23 @@ fn gathering(words: &Wording, node: &NodeFrame) -> Option<Votes> {
         value,
         slot,
         event: None,
+        share: None,
     })
 }
 
 fn worded(words: &Wording, frame: &Frame, votes: &Votes) -> Quorum {
-    let Votes { by, phase, epoch, members, value, slot, event } = *votes;
+    let Votes { by, phase, epoch, members, value, slot, event, share: then } = *votes;
     let (lang, rule) = (words.lang, rule_of(words, &frame.nodes[by.index()]));
     let did = words.layout.quorums.iter().find(|(own, _)| *own == phase).map(|(_, did)| *did);
-    let stored = || match slot.and_then(|slot| Some((slot, words.run.inspect(by).held(slot)?.command))) {
+    // Of several entries, that with the value is pointed out.
+    let seen = words.run.inspect(by);
+    let did = if event.is_none() && seen.is_polling { Some(text!("would vote for {by}")) } else { did };
+    let has_value = |index: &Index| seen.held(*index).is_some_and(|entry| entry.command.op.value() == value);
+    let slot =
+        slot.map(|last| Index(1).through(last).rev().take(ENTRIES_BACK).find(has_value).unwrap_or(last));
+    let stored = || match slot.and_then(|slot| Some((slot, seen.held(slot)?.command))) {
         Some((slot, command)) if value.is_none() || matches!(command.op, Op::Pair { .. }) => {
-            Some(if command.op == Op::Noop {
-                said!(lang, "the no-op")
-            } else {
-                words.entry(by, slot, command)
-            })
+            Some(words.entry(by, slot, command))
         }
         _ => value.map(|value| value.to_string()).or(slot.map(|slot| format!("#{slot}"))),
     };
@@ -212,9 +228,20 @@ fn worded(words: &Wording, frame: &Frame, votes: &Votes) -> Quorum {
     let last = match is_complete {
         // Cards have their ballots and tags on them.
         true => words.epoch(epoch).filter(|_| body == Some(Body::Server)),
-        false => Some(said!(lang, "needs {needed}", needed = rule.count(phase, members).1)),
+        false => Some(match rule.count(phase, members) {
+            (has, needed) if rule.other(phase).is_some() => {
+                said!(lang, "needs {more} more", more = needed.0 - has.0)
+            }
+            (_, needed) => said!(lang, "needs {needed}", needed),
+        }),
     };
-    let detail = std::iter::once(share(words, rule, phase, members))
+    let (weight, total) = then.unwrap_or_else(|| votes_of(rule, phase, members));
+    let total = words
+        .layout
+        .copies
+        .filter(|_| rule.other(phase).is_none())
+        .map_or(total, |copies| copies.max(weight));
+    let detail = std::iter::once(counted(words, rule, phase, (weight, total)))
         .chain(last)
         .collect::<Vec<_>>()
         .join(lang.marks().comma);
