@@ -2,9 +2,10 @@
 
 use quorate::ask::Run;
 use quorate::draw::{Picture, Seen, Show, Theme};
-use quorate::model::Lang;
+use quorate::model::{Lang, NodeId};
 use quorate::scenario::{Refusal, Scenario, from_json, replay, to_json};
 use quorate::sim::Frame;
+use quorate::sweep::{Axis, Sweep};
 use serde_json::{Value, json};
 
 fn named(names: Value, node: &str) -> Result<Scenario, Refusal> {
@@ -24,6 +25,8 @@ fn an_unfit_name_gets_one_sentence() {
         ("FRA", "a name that no other node has"),
         ("<b>ams</b>", "a name of letters"),
         ("S3", "a name that cannot be taken for another node"),
+        ("s3", "a name that cannot be taken for another node"),
+        ("majority", "a name that cannot be taken for another node"),
     ] {
         let refusal = named(json!(["fra", name]), "S1").expect_err(name).to_string();
         assert!(refusal.starts_with("`names[1]` ") && refusal.contains(expected), "{refusal}");
@@ -54,4 +57,22 @@ fn markup_in_a_name_stays_text() {
     let document = roxmltree::Document::parse(&svg).expect("well-formed XML");
     assert!(document.descendants().any(|node| node.text() == Some("<i>&")));
     assert!(document.descendants().all(|node| node.tag_name().name() != "i"));
+}
+
+#[test]
+fn solutions_and_sweeps_go_on_working_when_nodes_are_named() {
+    let document = json!({
+        "version": 1, "protocol": "raft", "nodes": 3, "duration": 900, "names": ["fra"], "clocks": {"S1": {"offset": 5}},
+        "story": [{"at": 0, "say": "Stop the first node.", "goal": [{"role": "leader", "node": "fra", "at_most": 0}],
+                   "solution": {"faults": [{"crash": "fra", "from": 0}]}}],
+    });
+    let lesson = from_json(&document.to_string()).expect("a lesson");
+    let lesson =
+        from_json(&to_json(&lesson.with_name(NodeId(0), "ams").expect("a free name"))).expect("a lesson");
+    let (_, goal) = lesson.goals().next().expect("a goal");
+    assert_eq!(lesson.solved(goal).map(|solved| solved.faults.len()), Some(1));
+    for path in ["clocks.S1.offset=7", "clocks.ams.offset=7"] {
+        let sweep = Sweep::new(&lesson, vec![Axis::parse(path).expect("an axis")], 1, None).expect(path);
+        assert_eq!(sweep.scenario(0).expect("a run").1.clocks[0].offset, 7_000);
+    }
 }

@@ -186,14 +186,10 @@ impl<W: Write> Verifier<'_, W> {
         for (number, broken) in kept.iter().enumerate().filter(|(_, kept)| !kept.ok) {
             self.code = self.code.max(BROKEN);
             let name = name(Some(&field(scenario, number, broken)));
-            let Kept { text, reason, .. } = broken;
-            self.say(&said!(
-                self.lang,
-                "broken {name}: {text} — {reason}",
-                name,
-                text = *text,
-                reason = *reason
-            ))?;
+            let names = crate::model::Names::default().renamed(&scenario.names);
+            let [text, reason] =
+                [&broken.text, &broken.reason].map(|words| names.apply(words.get(self.lang)));
+            self.say(&said!(self.lang, "broken {name}: {text} — {reason}", name, text, reason))?;
         }
         if kept.iter().all(|kept| kept.ok) {
             let (name, count) = (name(None), kept.len());

@@ -29,8 +29,8 @@ impl View {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Staging {
-    /// The sentence of the step, by which it is found wherever it is moved.
-    pub say: Words,
+    /// The step's sentence, and the number of earlier steps with the same: by these it is found wherever it is moved.
+    pub(super) step: (Words, usize),
     /// The view.
     pub view: View,
     /// Whether the step is the story's telling moment, which posters show.
@@ -73,26 +73,42 @@ impl Scenario {
     /// How the step with this index is shown; `None`: as a scene.
     #[must_use]
     pub fn staging(&self, beat: usize) -> Option<&Staging> {
-        let beat = self.story.get(beat)?;
-        self.stagings.iter().find(|staging| staging.say == beat.say)
+        self.staged(&self.story, beat)
+    }
+
+    /// The same for a step of another version of the story.
+    pub(super) fn staged(&self, story: &[Beat], beat: usize) -> Option<&Staging> {
+        let (say, earlier) = step(story, beat)?;
+        self.stagings.iter().find(|staging| staging.step.0 == *say && staging.step.1 == earlier)
     }
 
     /// Replaces the story. A step that only got another sentence is still shown as it was.
     pub(crate) fn set_story(&mut self, story: Vec<Beat>) {
-        for (old, new) in self.story.iter().zip(&story).filter(|_| self.story.len() == story.len()) {
-            let is_reworded = story.iter().all(|beat| beat.say != old.say);
-            if let Some(staging) = self.stagings.iter_mut().find(|own| is_reworded && own.say == old.say) {
-                staging.say = new.say.clone();
-            }
-        }
+        let reworded = self.story.iter().zip(&story).filter(|(old, new)| old.say != new.say).count();
+        let known = if self.story.len() == story.len() && reworded == 1 { &self.story } else { &story };
+        self.stagings = stagings_of(&story, |beat| self.staged(known, beat).cloned());
         self.story = story;
-        self.fit_stagings();
     }
 
     /// Drops the stagings of steps that are gone, and puts the others in the order of the story.
     pub(super) fn fit_stagings(&mut self) {
-        self.stagings = (0..self.story.len()).filter_map(|beat| self.staging(beat).cloned()).collect();
+        self.stagings = stagings_of(&self.story, |beat| self.staging(beat).cloned());
     }
+}
+
+/// See [`Staging::step`].
+fn step(story: &[Beat], beat: usize) -> Option<(&Words, usize)> {
+    let say = &story.get(beat)?.say;
+    Some((say, story[..beat].iter().filter(|earlier| earlier.say == *say).count()))
+}
+
+/// Ties stagings, which are given by the index of their step, to the steps of a story.
+pub(super) fn stagings_of(story: &[Beat], given: impl Fn(usize) -> Option<Staging>) -> Vec<Staging> {
+    let tied = |beat| {
+        let (staging, (say, earlier)) = (given(beat)?, step(story, beat)?);
+        Some(Staging { step: (say.clone(), earlier), ..staging })
+    };
+    (0..story.len()).filter_map(tied).collect()
 }
 
 /// A group in the shape of the quorums, whose `voters` are all among its members.

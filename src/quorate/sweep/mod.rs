@@ -116,6 +116,7 @@ impl Axis {
             let nodes = fields.remove("nodes").and_then(|nodes| nodes.as_u64()).unwrap_or(NODES_USUAL as u64);
             fields.insert("weights".to_owned(), json!(vec![1; nodes as usize]));
         }
+        let names = document["names"].clone();
         let mut at = document;
         for step in &self.steps {
             at = match step {
@@ -123,7 +124,11 @@ impl Axis {
                     if at.is_null() {
                         *at = json!({});
                     }
-                    at.as_object_mut().map(|map| map.entry(name.as_str()).or_insert(Value::Null))
+                    // The document has a node's name where the path may have its id.
+                    let named =
+                        crate::model::NodeId::parse(name).and_then(|node| names[node.index()].as_str());
+                    let name = named.filter(|name| !name.is_empty()).unwrap_or(name);
+                    at.as_object_mut().map(|map| map.entry(name).or_insert(Value::Null))
                 }
                 Step::Item(item) => at.as_array_mut().and_then(|list| list.get_mut(*item)),
             }

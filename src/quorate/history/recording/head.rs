@@ -93,9 +93,9 @@ fn layout(line: &Line<'_>, nodes: &[String]) -> Result<Layout, BadHistory> {
     };
     let mut layout = boxes.into_iter().fold(Layout::default(), Layout::group);
     // Names that look like the ids of other nodes would make sentences ambiguous.
-    if NodeId::all(nodes.len()).zip(nodes).all(|(node, name)| !hides_an_id(name, node)) {
-        layout.names = nodes.to_vec();
-    }
+    let is_clear = NodeId::all(nodes.len()).zip(nodes).all(|(node, name)| !hides_an_id(name, node));
+    layout.names =
+        nodes.iter().map(|name| if is_clear { name.clone() } else { name.to_ascii_lowercase() }).collect();
     Ok(layout)
 }
 

@@ -368,12 +368,7 @@ impl Claim {
     }
 
     /// The first occurrence, in the event `first` or a later one, that brings the count to its minimum.
-    pub(in crate::scenario) fn comes_true(
-        &self,
-        census: &Census,
-        run: &dyn Cluster,
-        first: u32,
-    ) -> Option<Hit> {
+    pub(crate) fn comes_true(&self, census: &Census, run: &dyn Cluster, first: u32) -> Option<Hit> {
         let hits = census.counted(self, run);
         let earlier = hits.partition_point(|(_, event, _)| *event < first);
         hits.get(earlier + self.at_least.max(1) as usize - 1).copied()

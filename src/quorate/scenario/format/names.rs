@@ -2,11 +2,11 @@
 
 use super::form::*;
 use crate::model::{Names, NodeId};
-use crate::scenario::NAME_MAX;
 use crate::scenario::picture::hides_an_id;
+use crate::scenario::{NAME_MAX, Task};
 
-/// Words that claims have in the place of a node.
-const RESERVED: [&str; 2] = ["anywhere", "everywhere"];
+/// Words that claims and quorum rules have in the place of a node.
+const RESERVED: [&str; 5] = ["anywhere", "everywhere", "choose", "majority", "dual"];
 
 forms! {
     /// A name for each node, from the first on.
@@ -15,7 +15,7 @@ forms! {
             let mut names: Vec<String> = Vec::new();
             for (node, item) in run.nodes().zip(place.items(0, run.weights.len())?) {
                 let name = item.text(NAME_MAX)?;
-                if let Some(expected) = unfit(name, node, &names) {
+                if let Some(expected) = (super::document::needed(&item)?.unfit)(name, node, &names) {
                     return Err(item.refuse(expected));
                 }
                 names.push(name.to_owned());
@@ -40,18 +40,24 @@ impl Scenario {
         }
         crate::scenario::keep_nodes(&mut names, self.weights.len());
         let names = NodeNames.read(&Place::named("names", &names.into()), self)?;
-        Ok(Self { names, ..self.clone() })
+        let mut named = Self { names, ..self.clone() };
+        for beat in &mut named.story {
+            if let Task::Reach(goal) = &mut beat.task {
+                goal.solution = goal.solution.with_ids(self);
+            }
+        }
+        Ok(named)
     }
 }
 
 /// What a name should be instead; `None` if it can stand for a node beside the `earlier` names.
-fn unfit(name: &str, node: NodeId, earlier: &[String]) -> Option<Words> {
+pub(super) fn unfit(name: &str, node: NodeId, earlier: &[String]) -> Option<Words> {
     let is_plain = |letter: char| letter.is_alphanumeric() || " -_.:".contains(letter);
     if name.is_empty() {
         None
     } else if !name.chars().all(is_plain) || name.trim() != name || !name.contains(char::is_alphabetic) {
         Some(words!("a name of letters, with digits, spaces and - _ . : between them"))
-    } else if hides_an_id(name, node) || RESERVED.contains(&name) {
+    } else if hides_an_id(&name.to_ascii_uppercase(), node) || RESERVED.contains(&name) {
         Some(words!("a name that cannot be taken for another node"))
     } else {
         let is_taken = earlier.iter().any(|other| other.to_lowercase() == name.to_lowercase());

@@ -249,13 +249,11 @@ const VIEWS: Choice<View, 3> = Choice(View::NAMED);
 
 /// Reads how the steps of the story at a place are shown. `run` has that story.
 pub(super) fn stagings(place: &Place<'_>, run: &Scenario) -> Result<Vec<Staging>, Refusal> {
-    let mut stagings = Vec::new();
-    for (beat, view, is_poster, why) in BEATS.read(place, run)? {
-        if view != View::Scene || is_poster || why != Words::default() {
-            stagings.push(Staging { say: beat.say, view, is_poster, why });
-        }
-    }
-    Ok(stagings)
+    let beats = BEATS.read(place, run)?;
+    Ok(super::picture::stagings_of(&run.story, |beat| {
+        let (_, view, is_poster, why) = beats.get(beat)?.clone();
+        Some(Staging { view, is_poster, why, ..Staging::default() }).filter(|own| *own != Staging::default())
+    }))
 }
 
 object! {
@@ -343,12 +341,12 @@ forms! {
             }
         };
         write(story, run) => {
-            let staged = |beat: &Beat| {
-                let staging = run.stagings.iter().find(|staging| staging.say == beat.say);
+            let staged = |(place, beat): (usize, &Beat)| {
+                let staging = run.staged(story, place);
                 let Staging { view, is_poster, why, .. } = staging.cloned().unwrap_or_default();
                 (beat.clone(), view, is_poster, why)
             };
-            BEATS.write(&story.iter().map(staged).collect(), run)
+            BEATS.write(&story.iter().enumerate().map(staged).collect(), run)
         };
         schema(run) => BEATS.schema(run);
     }

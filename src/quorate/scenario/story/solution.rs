@@ -25,6 +25,20 @@ impl Solution {
         (can && solution.fields().next().is_some()).then_some(solution)
     }
 
+    /// The same solution without the names of the lesson's nodes, so that it survives a change of these.
+    pub(in crate::scenario) fn with_ids(&self, lesson: &Scenario) -> Self {
+        let mut out = self.clone();
+        if let Some(solved) = self.applied(lesson).ok().filter(|_| !lesson.names.is_empty()) {
+            let solved = Scenario { names: Vec::new(), ..solved };
+            for field in OF_RUN {
+                if let Some(value) = out.0.get_mut(field).filter(|value| !value.is_null()) {
+                    *value = write_field(field, &solved).value();
+                }
+            }
+        }
+        out
+    }
+
     /// A solution that changes nothing yet and allows the reader to change `field`.
     #[must_use]
     pub fn untouched(field: &str) -> Self {
