@@ -1,9 +1,11 @@
 //! What a person does on the picture becomes a fault on the timeline, or a name.
 
+use quorate::ask::Run;
 use quorate::model::{Key, Lang, NodeId, NodeSet, Time};
-use quorate::scenario::from_json;
+use quorate::scenario::{Planned, find, from_json};
 use quorate::session::{Action, Edit, Session, Touch};
-use quorate::sim::{FaultKind, Intervention, MessageName, Which};
+use quorate::sim::{Fault, FaultKind, Intervention, MessageName, Which};
+use quorate::tell::Tale;
 
 fn session() -> Session {
     let scenario = from_json(r#"{"version": 1, "protocol": "raft", "nodes": 5, "duration": 1000}"#);
@@ -39,11 +41,11 @@ fn a_split_replaces_the_present_one_and_mending_ends_it() {
     assert_eq!(partitions(&session), [(two, after(200), None)]);
     act(&mut session, 400, |session| session.splitting(one));
     act(&mut session, 500, |session| session.mending(NodeSet::only(NodeId(0)), NodeSet::only(NodeId(1))));
-    act(&mut session, 600, |session| session.mending(two, one));
+    act(&mut session, 600, Session::healing);
     let expected = [(two, after(200), Some(Time::ms(400))), (one, after(400), Some(Time::ms(600)))];
     assert_eq!(partitions(&session), expected);
     act(&mut session, 700, |session| session.splitting(two));
-    act(&mut session, 700, |session| session.mending(two, one));
+    act(&mut session, 700, Session::healing);
     assert_eq!(partitions(&session), expected, "a partition that is healed at once leaves nothing");
 }
 
@@ -94,4 +96,51 @@ fn an_intervention_is_moved_in_its_place_and_a_drop_goes_to_another_message() {
     assert_eq!(session.scenario().interventions, before);
     session.allow(vec!["faults"]);
     assert_eq!(shift(&mut session, 0, 50_000, false), before);
+}
+
+#[test]
+fn mending_leaves_the_other_links_as_they_are() {
+    let (mut session, all) = (session(), NodeSet::full(5));
+    let [s1, s2, s3, far] = [0b1, 0b10, 0b100, 0b11000].map(NodeSet::from_bits);
+    let cut_off =
+        |session: &Session| session.frame().nodes.iter().map(|node| node.unreachable).collect::<Vec<_>>();
+    let now = |session: &mut Session, at| {
+        act(session, at, |_| Vec::new());
+        cut_off(session)
+    };
+    act(&mut session, 100, |session| session.splitting(far));
+    let split = now(&mut session, 150);
+    act(&mut session, 200, |_| vec![Edit::Break(FaultKind::Partition { groups: vec![s1] }, Edit::FOR_GOOD)]);
+    act(&mut session, 300, |session| session.mending(s1, all.minus(s1)));
+    assert_eq!(now(&mut session, 350), split, "S1 rejoins its side");
+    act(&mut session, 400, |_| vec![Edit::Break(FaultKind::Cut { from: s1.or(s2), to: s3 }, Edit::FOR_GOOD)]);
+    act(&mut session, 500, Session::healing);
+    act(&mut session, 600, |session| session.mending(s3, s1));
+    let none = NodeSet::EMPTY;
+    assert_eq!(now(&mut session, 650), [none, s3, none, none, none]);
+}
+
+#[test]
+fn a_split_late_in_a_story_is_told_with_what_follows() {
+    let mut scenario = find("raft/in-both").expect("a scenario of the gallery").unsaid();
+    let kind = FaultKind::Partition { groups: vec![NodeSet::from_bits(0b110)] };
+    scenario.faults.push(Planned { fault: Fault { kind, from: Time::ms(800), until: None }, enabled: true });
+    let run = Run::of(&scenario).cluster;
+    let tale = Tale::of(&scenario, &[], true, &*run);
+    let later = tale.stops().iter().filter(|stop| stop.at >= Time::ms(800));
+    let said: Vec<String> = later.map(|stop| stop.caption(&scenario, &*run, Lang::En).text).collect();
+    assert_eq!(said[0], "The network splits: S2 and S3 | S1, S4 and S5.");
+    assert!(said.iter().any(|said| said.contains("leads term")), "{said:?}");
+}
+
+#[test]
+fn a_reached_goal_shows_the_moment_that_proves_it() {
+    let lesson = find("raft/in-both").expect("a scenario of the gallery");
+    let (mut session, (beat, _)) =
+        (Session::new(lesson.clone(), None), lesson.goals().last().expect("a goal"));
+    act(&mut session, 0, |_| Vec::new());
+    session.apply(Action::Try(beat));
+    act(&mut session, 0, |_| vec![Edit::Threshold(0, 2)]);
+    assert!(session.trial().is_some_and(|(_, trial)| trial.is_reached()));
+    assert_eq!(session.frame().at, session.run().violations()[0].at);
 }

@@ -30,6 +30,7 @@ crate::words::words! {
     LINK_TO: "Link to {node}";
     LINKS: "Link to";
     NAME: "Name";
+    NAME_UNFIT: "Please choose {what}.";
     CUT: "Cut";
     SLOW: "Slow down";
     MEND: "Mend";

@@ -23,8 +23,6 @@ use yew::prelude::*;
 const LIMITS: [u64; 3] = [2_000, 20_000, 100_000];
 /// The limit that is chosen at first, by its index.
 const USUAL: usize = 1;
-/// *Open it* opens a failure this long before the violation.
-const BEFORE: Span = Span::ms(60);
 
 #[component]
 pub(crate) fn Find(props: &SearchProps) -> Html {
@@ -216,7 +214,7 @@ fn result(props: &SearchProps, search: &Search, report: &FindReport, found: &Fou
     let lang = props.panel.lang;
     let quorums = found.quorums.as_ref().map(|[one, other]| {
         html! {
-            <p class="two-quorums">{ words::TWO_QUORUMS.get(lang) }{ lang.marks().colon }<b>{ one.clone() }</b>{ " · " }<b>{ other.clone() }</b></p>
+            <p class="two-quorums">{ words::TWO_QUORUMS.get(lang) }{ lang.marks().colon }<b>{ words::named(one) }</b>{ " · " }<b>{ words::named(other) }</b></p>
         }
     });
     let schedule = say(texts::SCHEDULE_NO, lang, &[("n", &count(found.schedule))]);
@@ -225,7 +223,7 @@ fn result(props: &SearchProps, search: &Search, report: &FindReport, found: &Fou
         <section class="found" aria-label={texts::FIND_FOUND_NAME.get(lang)}>
             <div class="card property bad">
                 <div class="check">{ icon(Icon::Cross) }<b>{ name }</b><span class="state">{ schedule }</span></div>
-                <p>{ found.sentence.get(lang).to_owned() }</p>
+                <p>{ words::named(found.sentence.get(lang)) }</p>
                 <div>{ quorums }</div>
             </div>
             { sizes(report, found, lang) }
@@ -261,7 +259,7 @@ fn sizes(report: &FindReport, found: &Found, lang: Lang) -> Html {
 /// Buttons to open the failure and to save it.
 fn take_away(props: &SearchProps, found: &Found) -> Html {
     let lang = props.panel.lang;
-    let at = Time(found.at_us.saturating_sub(BEFORE.0));
+    let at = Time(found.at_us);
     // The document is read when a button is pressed, as that takes long for a large one.
     let document = found.document.clone();
     let scenario = Callback::from(move |()| from_json(&document).ok());

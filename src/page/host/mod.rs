@@ -258,6 +258,9 @@ impl Host {
 
     pub(crate) fn set_view(&self, view: Option<View>) {
         self.inner.view.set(view);
+        if view.is_some() {
+            self.fetch_rest();
+        }
         self.refresh();
     }
 
@@ -285,6 +288,7 @@ impl Host {
     /// Takes the functions of the rest of the page, and carries out the changes that waited for it.
     pub(crate) fn take_rest(&self, rest: Rest) {
         self.inner.rest.set(Some(rest));
+        self.refresh();
         self.inner.waiting.borrow_mut().extend(self.inner.later.take());
         self.catch_up();
         self.inner.swiped.take().into_iter().for_each(|parting| self.part(parting));

@@ -72,8 +72,8 @@ fn reason(session: &Session, cause: Cause, lang: Lang) -> Option<Reason> {
     let epoch = session.frame().nodes.get(record.node.index()).map_or(0, |node| node.epoch);
     Some(Reason {
         record: cause.record,
-        sentence: caption.text,
-        notes: notes.flat_map(|note| [" · ".to_owned(), note]).collect(),
+        sentence: words::named(&caption.text),
+        notes: notes.flat_map(|note| [" · ".to_owned(), words::named(&note)]).collect(),
         at: record.at(),
         hue: hue_class(run.spec().epoch.kind, epoch),
     })

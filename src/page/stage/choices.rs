@@ -24,10 +24,7 @@ pub(crate) enum Parting {
 pub(crate) fn part(host: &Host, parting: Parting) {
     let edits = host.read(|session| match parting {
         Parting::Split(side) => session.splitting(side),
-        Parting::Heal => {
-            let all = NodeSet::full(session.frame().nodes.len());
-            session.mending(all, all)
-        }
+        Parting::Heal => session.healing(),
     });
     apply(host, edits);
 }

@@ -8,7 +8,7 @@ use crate::host::Host;
 use crate::platform::dom;
 use quorate::draw::{Clocks, Moment, Sight, Stage, Target};
 use quorate::model::{Lang, NodeSet};
-use quorate::scenario::View;
+use quorate::scenario::{Scenario, View};
 use quorate::session::{Lab, Selection, Session, Side};
 use quorate::tell::Said;
 use yew::NodeRef;
@@ -45,6 +45,8 @@ pub(super) struct Live {
     pub(super) down: NodeSet,
     /// Whether there was a partition at the present size; from then on nodes glide to their places.
     pub(super) has_parted: bool,
+    /// The scenario that was opened when the stage was last rendered.
+    opened: std::rc::Weak<Scenario>,
     story: Told,
     size: (f64, f64),
     /// The size of the page's letters, relative to a desktop screen.
@@ -92,6 +94,13 @@ impl Live {
         lang: Lang,
     ) {
         self.has_parted &= size == self.size;
+        let last = std::mem::replace(&mut self.opened, std::rc::Rc::downgrade(session.opened()));
+        if !last.ptr_eq(&self.opened) && !last.ptr_eq(&std::rc::Weak::new()) {
+            (self.down, self.step) = Default::default();
+            if !host.is_embedded() {
+                host.set_view(None);
+            }
+        }
         (self.size, self.letters, self.lang) = (size, letters, lang);
         let story =
             self.told.then(|| session.telling(lang)).flatten().map_or_else(Told::default, |telling| {

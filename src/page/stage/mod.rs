@@ -182,8 +182,11 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         open.set(None);
     }
     let close = {
-        let open = open.clone();
+        let (open, host) = (open.clone(), host.clone());
         Callback::from(move |()| {
+            if told {
+                host.act(Action::Select(Selection::Nothing));
+            }
             if let Some(from) = open.as_ref().and_then(|open| open.from.as_ref()) {
                 let _ = from.focus();
             }

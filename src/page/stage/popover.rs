@@ -10,7 +10,7 @@ use crate::words::{VOTES_FEWER, VOTES_MORE, VOTES_OF, WHY_WAITS, name, named, sa
 use quorate::draw::Target;
 use quorate::model::{Lang, NodeId, NodeSet, Text};
 use quorate::quorum::WEIGHT_MAX;
-use quorate::session::{Action, Edit, Selection, Session, Side};
+use quorate::session::{Action, Edit, Session, Side};
 use quorate::sim::{Health, NodeFrame};
 use quorate::tell::Topic;
 use quorate::view::names;
@@ -133,9 +133,6 @@ fn button(host: &Host, place: &Place, choice: &Choice) -> Html {
     let (host, place, edits) = (host.clone(), place.clone(), choice.edits.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
         choices::apply(&host, edits.clone());
-        if place.told {
-            host.act(Action::Select(Selection::Nothing));
-        }
         place.close.emit(());
     });
     html! { <button key={choice.text.clone()} class={classes!("btn", choice.is_harm.then_some("harm"))} {onclick}>{ &choice.text }</button> }
@@ -183,7 +180,7 @@ fn naming(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
     let onchange = Callback::from(move |event: Event| {
         let typed = event.target_unchecked_into::<HtmlInputElement>().value();
         if let Err(refusal) = host.change(|session| session.rename(node, &typed)) {
-            host.complain(refusal.sentence(lang));
+            host.complain(say(words::NAME_UNFIT, lang, &[("what", refusal.expected.get(lang))]));
         }
     });
     Some(html! {

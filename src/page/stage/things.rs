@@ -83,6 +83,10 @@ fn Button(props: &ButtonProps) -> Html {
             let Some(here) = event.target().and_then(|target| target.dyn_into::<SvgElement>().ok()) else {
                 return;
             };
+            // These keys zoom the page and leave it.
+            if event.ctrl_key() || event.meta_key() || event.alt_key() {
+                return;
+            }
             match (event.key().as_str(), node) {
                 ("+" | "=", Some(node)) => on_deed.emit(Deed::Weigh(node, true)),
                 ("-" | "_", Some(node)) => on_deed.emit(Deed::Weigh(node, false)),

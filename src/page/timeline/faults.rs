@@ -323,8 +323,10 @@ pub(super) fn Chip(props: &ChipProps) -> Html {
 
 /// Start and end of a fault.
 pub(super) fn times(fault: &Fault) -> String {
-    let until = fault.until.map(|until| format!("{:.0}", until.as_ms())).unwrap_or_else(|| "∞".to_owned());
-    format!("{:.0}–{until} ms", fault.from.as_ms())
+    let from = fault.from.as_ms();
+    fault
+        .until
+        .map_or_else(|| format!("{from:.0} ms →"), |until| format!("{from:.0}–{:.0} ms", until.as_ms()))
 }
 
 /// The accessible name of a violation's flag.

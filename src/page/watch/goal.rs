@@ -9,7 +9,6 @@ use crate::words::{self, say};
 use quorate::model::{Lang, NodeId, Text};
 use quorate::quorum::WEIGHT_MAX;
 use quorate::session::{Action, Edit, Side, Trial};
-use quorate::view::names;
 use yew::prelude::*;
 
 /// A list of what may be changed for the goal.
@@ -158,14 +157,11 @@ struct ToolsProps {
 fn Tools(props: &ToolsProps) -> Html {
     let PanelProps { host, lang, .. } = &props.panel;
     let lang = *lang;
-    let (fields, weights, breaks, times) = host.read(|session| {
+    let (fields, weights, breaks) = host.read(|session| {
         let fields = session.trial().map(|(goal, _)| goal.solution.fields().map(str::to_owned).collect());
         let scenario = session.scenario();
-        let planned = scenario.faults.iter().filter(|planned| planned.enabled);
-        let times = planned
-            .map(|planned| words::named(&names::window(&planned.fault, scenario.weights.len(), true, lang)));
-        let times = times.collect::<Vec<_>>().join(lang.marks().semicolon);
-        (fields.unwrap_or_default(), scenario.weights.clone(), !scenario.faults.is_empty(), times)
+        let is_open = session.trial().is_some_and(|(_, trial)| !trial.is_reached());
+        (fields.unwrap_or_default(), scenario.weights.clone(), is_open && !scenario.faults.is_empty())
     });
     let fields: Vec<String> = fields;
     let has = |name: &str| fields.iter().any(|field| field == name);
@@ -198,7 +194,7 @@ fn Tools(props: &ToolsProps) -> Html {
             <p class="tools-reply" role="status">{ reply.as_deref().map(words::named) }</p>
             if has("weights") { <div class="tools-votes">{ for votes }</div> }
             if has("thresholds") { <div class="tools-votes">{ thresholds(host, Side::First, lang) }</div> }
-            if has("faults") && breaks { <p>{ words::GOAL_FAULTS.get(lang) }<b>{ format!(" {times}") }</b></p> }
+            if has("faults") && breaks { <p>{ words::GOAL_FAULTS.get(lang) }</p> }
             if elsewhere {
                 <button class="btn" type="button" onclick={bench}>{ format!("{}{}{}", words::GOAL_BENCH.get(lang), lang.marks().colon, fields_words(host, lang)) }</button>
             }

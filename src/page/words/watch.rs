@@ -37,7 +37,7 @@ super::words! {
     ANSWER_SHOWN: "The answer: {right}.";
     GOAL_RUN: "See what happens";
     GOAL_FIXED: "This goal has to be reached without changing that. You can change: {what}.";
-    GOAL_FAULTS: "Below the picture, drag the framed bar to move what breaks, or an end of it to make it longer or shorter.";
+    GOAL_FAULTS: "Swipe or tap the picture to add a fault. Drag its bar, or an end of it, to change its time.";
     GOAL_BENCH: "Change it in the workbench";
     VOTES_OF: "Votes of {node}";
     VOTES_FEWER: "{node}: one vote fewer";

@@ -2,8 +2,8 @@
 //! mending it.
 
 use super::{Edit, Session, fork};
-use crate::model::{NodeId, NodeSet, Time};
-use crate::scenario::{Refusal, Scenario};
+use crate::model::{NodeId, NodeSet};
+use crate::scenario::Refusal;
 use crate::sim::{Fault, FaultKind};
 use std::rc::Rc;
 
@@ -18,6 +18,7 @@ impl Session {
             self.fixed = Some("names");
         } else if named != *self.scenario {
             self.change(Rc::new(named.named_after(&self.opened)), None);
+            self.gists = (None, None);
         }
         Ok(())
     }
@@ -37,32 +38,51 @@ impl Session {
             && goal.is_none_or(|goal| goal.solution.fields().any(|own| own == field))
     }
 
-    /// The edits that end every present fault that keeps messages between two sets of nodes from arriving in time. A
-    /// fault that has only just begun is removed.
+    /// The edits that let messages between two sets of nodes arrive in time from now on. Other links stay as they are.
+    /// If the sets are all nodes, and the first is a side of a partition, it joins the largest other side.
     #[must_use]
     pub fn mending(&self, one: NodeSet, other: NodeSet) -> Vec<Edit> {
-        let at = self.frame().at;
-        let meets = |set: NodeSet, nodes: NodeSet| !set.and(nodes).is_empty();
-        let is_between = |kind: &FaultKind| match kind {
-            FaultKind::Partition { groups } => groups.iter().any(|group| {
-                let parts = |a: NodeSet, b: NodeSet| meets(*group, a) && !b.minus(*group).is_empty();
-                parts(one, other) || parts(other, one)
-            }),
-            FaultKind::Cut { from, to } | FaultKind::Slow { from, to, .. } => {
-                meets(*from, one) && meets(*to, other) || meets(*from, other) && meets(*to, one)
+        let all = NodeSet::full(self.scenario.weights.len());
+        let others = |links: (NodeSet, NodeSet)| {
+            let left = without(without(vec![links], one, other), other, one);
+            (left != [links]).then(|| left.into_iter())
+        };
+        self.ending(|kind| match kind {
+            FaultKind::Partition { groups } => {
+                let rest = groups.iter().fold(all, |rest, group| rest.minus(*group));
+                let mut sides: Vec<NodeSet> = groups.iter().copied().chain([rest]).collect();
+                sides.retain(|side| !side.is_empty());
+                sides.remove(sides.iter().position(|side| *side == one && one.or(other) == all)?);
+                let largest = sides.iter().copied().max_by_key(|side| side.len());
+                sides.retain(|side| Some(*side) != largest);
+                Some(Vec::from_iter((!sides.is_empty()).then_some(FaultKind::Partition { groups: sides })))
+            }
+            FaultKind::Cut { from, to } => {
+                Some(others((*from, *to))?.map(|(from, to)| FaultKind::Cut { from, to }).collect())
+            }
+            FaultKind::Slow { from, to, extra } => {
+                let slow = |(from, to)| FaultKind::Slow { from, to, extra: extra.clone() };
+                Some(others((*from, *to))?.map(slow).collect())
             }
             FaultKind::Crash { .. }
             | FaultKind::Pause { .. }
             | FaultKind::Loss { .. }
-            | FaultKind::Jump { .. } => false,
-        };
-        self.ending(at, is_between)
+            | FaultKind::Jump { .. } => None,
+        })
+    }
+
+    /// The edits that take away the walls on show: they end the partitions, or else the cuts that make the sides.
+    #[must_use]
+    pub fn healing(&self) -> Vec<Edit> {
+        let partitions = self.splitting(NodeSet::EMPTY);
+        let cuts = || self.ending(|kind| matches!(kind, FaultKind::Cut { .. }).then(Vec::new));
+        if partitions.is_empty() { cuts() } else { partitions }
     }
 
     /// The edits that split these nodes from the others from now on, in place of any present partition.
     #[must_use]
     pub fn splitting(&self, side: NodeSet) -> Vec<Edit> {
-        let mut edits = self.ending(self.frame().at, |kind| matches!(kind, FaultKind::Partition { .. }));
+        let mut edits = self.ending(|kind| matches!(kind, FaultKind::Partition { .. }).then(Vec::new));
         let others = NodeSet::full(self.scenario.weights.len()).minus(side);
         if !side.is_empty() && !others.is_empty() {
             let smaller = if side.len() <= others.len() { side } else { others };
@@ -71,18 +91,30 @@ impl Session {
         edits
     }
 
-    /// The edits that end some of the faults that last at a time. The last fault comes first, so that indices hold.
-    fn ending(&self, at: Time, is_meant: impl Fn(&FaultKind) -> bool) -> Vec<Edit> {
-        let scenario: &Scenario = &self.scenario;
-        let faults = fork::faults(scenario, self.focus).iter().enumerate().rev();
-        let present = faults.filter(|(_, planned)| {
-            let Fault { kind, from, until } = &planned.fault;
-            planned.enabled && *from <= at && until.is_none_or(|until| at < until) && is_meant(kind)
-        });
-        let end = |(place, fault): (usize, &Fault)| match fault.from < at {
-            true => Edit::SetFault(place, Fault { until: Some(at), ..fault.clone() }),
-            false => Edit::RemoveFault(place),
-        };
-        present.map(|(place, planned)| end((place, &planned.fault))).collect()
+    /// The edits that end some of the present faults: those for which `left` gives the faults that go on in their place.
+    /// A fault that has only just begun is removed. The last fault comes first, so that indices hold.
+    fn ending(&self, left: impl Fn(&FaultKind) -> Option<Vec<FaultKind>>) -> Vec<Edit> {
+        let (at, mut edits) = (self.frame().at, Vec::new());
+        for (place, planned) in fork::faults(&self.scenario, self.focus).iter().enumerate().rev() {
+            let Fault { ref kind, from, until } = planned.fault;
+            let is_present = planned.enabled && from <= at && until.is_none_or(|until| at < until);
+            let Some(left) = left(kind).filter(|_| is_present) else { continue };
+            edits.push(match from < at {
+                true => Edit::SetFault(place, Fault { until: Some(at), ..planned.fault.clone() }),
+                false => Edit::RemoveFault(place),
+            });
+            edits.extend(left.into_iter().map(|kind| Edit::AddFault(Fault { kind, from: at, until })));
+        }
+        edits
     }
+}
+
+/// Links, as pairs of senders and receivers, without those from `a` to `b`.
+fn without(links: Vec<(NodeSet, NodeSet)>, a: NodeSet, b: NodeSet) -> Vec<(NodeSet, NodeSet)> {
+    let pieces =
+        links.into_iter().flat_map(|(from, to)| match from.and(a).is_empty() || to.and(b).is_empty() {
+            true => vec![(from, to)],
+            false => vec![(from.minus(a), to), (from.and(a), to.minus(b))],
+        });
+    pieces.filter(|(from, to)| !from.is_empty() && !to.is_empty() && from.or(*to).len() > 1).collect()
 }

@@ -49,7 +49,8 @@ impl Session {
             // The old run stays on show, and so does its result.
             return;
         }
-        (self.trial, self.narrator.outcome) = (None, None);
+        let was_open = self.trial.take().is_some_and(|trial| Some(trial.beat) == beat && !trial.is_reached());
+        self.narrator.outcome = None;
         let run = &*self.first.run;
         let Some(task) = self.task.as_mut().filter(|_| is_whole && is_short(run)) else { return };
         if task.records.is_empty() && Rc::ptr_eq(&task.scenario, &self.scenario) {
@@ -59,6 +60,16 @@ impl Session {
         let census = Census::of(&goal.claims, run);
         self.trial = Trial::of(task, &self.scenario, &census, run);
         self.narrator.outcome = self.trial.as_ref().and_then(|trial| Standing::of(task, trial, &census, run));
+        // The picture shows the moment that proves the goal.
+        let is_news = was_open && task.aside.is_none() && self.trial.as_ref().is_some_and(Trial::is_reached);
+        let wanted = goal.claims.iter().filter(|claim| is_news && claim.at_least > 0);
+        let proof = wanted.filter_map(|claim| claim.comes_true(&census, run, 0)).map(|(at, ..)| at).max();
+        if let Some(at) = proof.filter(|_| !self.playback.playing) {
+            self.when_computed(move |session| {
+                session.seek(at);
+                session.arrive();
+            });
+        }
     }
 
     /// Tells what belongs to the moment on show. An unanswered question stops the run and goes back to its

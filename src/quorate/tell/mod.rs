@@ -22,7 +22,7 @@ pub use won::{here, replayed_max, won};
 
 use crate::model::{Lang, NodeId, NodeSet, Notice, Spec, Text, Time};
 use crate::scenario::{Beat, Scenario, TOLD_MAX, Task, is_short, told};
-use crate::sim::{Cluster, Detail, Kind, Moment, Record, Sieve, Trace};
+use crate::sim::{Cluster, Detail, FaultKind, Kind, Moment, Record, Sieve, Trace};
 use crate::view::{self, Caption};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -266,7 +266,8 @@ fn events(run: &dyn Cluster, first: u32, least: Notice, tellings: u32) -> Vec<St
     let mut begun = BTreeSet::new();
     let mut stops: Vec<Stop> = Vec::new();
     // The rules that are still looked for. A long run repeats the others millions of times.
-    let mut wanted: Vec<bool> = spec.rules.iter().map(|rule| rule.notice >= least).collect();
+    let all_wanted = || spec.rules.iter().map(|rule| rule.notice >= least).collect::<Vec<bool>>();
+    let (mut wanted, mut splits) = (all_wanted(), 0);
     let mut from = trace.records_until(first);
     let soon = from + TOLD_MAX;
     loop {
@@ -283,6 +284,13 @@ fn events(run: &dyn Cluster, first: u32, least: Notice, tellings: u32) -> Vec<St
             let is_known = if opens { begun.insert(which) } else { begun.remove(&which) };
             if !is_known {
                 continue;
+            }
+            // What follows a split is news, even if the same kinds of events were told before.
+            let kind = run.plan().faults.get(which).map(|fault| &fault.kind);
+            if opens && splits < TELLINGS && matches!(kind, Some(FaultKind::Partition { .. })) {
+                splits += 1;
+                often.clear();
+                wanted = all_wanted();
             }
         }
         let told = often.entry(record.sort()).or_default();

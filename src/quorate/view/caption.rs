@@ -78,7 +78,7 @@ pub fn caption(frame: &Frame, run: &dyn Cluster, told: Told, lang: Lang) -> Capt
         if !caption.small.is_empty() {
             caption.small.push_str(" · ");
         }
-        caption.small.push_str(&short(ring, lang));
+        caption.small.push_str(&short(ring, spec, lang));
     }
     caption.alert = broken.map(|violation| alert(violation, lang));
     caption.alert = caption.alert.or_else(|| stuck.map(|stuck| stuck_since(stuck, lang)));
@@ -181,10 +181,12 @@ fn of_gathering(ring: &TallyRing, frame: &Frame, spec: &Spec, rule: &Rule, lang:
     Caption { text, small: parts.join(" · "), alert: None, mood: Mood::Gathering }
 }
 
-/// Progress of a quorum in brief: `S3 has 4 of 5`.
-fn short(ring: &TallyRing, lang: Lang) -> String {
+/// Progress of a quorum in brief: `to commit, S3 has 4 of 5`.
+fn short(ring: &TallyRing, spec: &Spec, lang: Lang) -> String {
     let TallyRing { gatherer, weight, threshold, .. } = ring;
-    said!(lang, "{gatherer} has {weight} of {threshold}", gatherer, weight, threshold)
+    let phase =
+        spec.phases.get(ring.phase).map(|phase| names::within(phase.name.get(lang))).unwrap_or_default();
+    said!(lang, "to {phase}, {gatherer} has {weight} of {threshold}", phase, gatherer, weight, threshold)
 }
 
 /// Whether a record can be told to people as a sentence.
@@ -313,9 +315,11 @@ pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
 fn weather(kind: &FaultKind, opens: bool, nodes: usize, lang: Lang) -> String {
     match kind {
         FaultKind::Crash { .. } | FaultKind::Pause { .. } => String::new(),
-        FaultKind::Partition { .. } => {
-            let what = names::fault(kind, nodes, lang);
-            let sides = what.split_once(' ').map_or("", |(_, sides)| sides);
+        FaultKind::Partition { groups } => {
+            let rest = groups.iter().fold(NodeSet::full(nodes), |rest, group| rest.minus(*group));
+            let sides = groups.iter().copied().chain([rest]).filter(|side| !side.is_empty());
+            let sides =
+                sides.map(|side| names::ends(side, NodeSet::EMPTY, lang).0).collect::<Vec<_>>().join(" | ");
             if opens {
                 said!(lang, "The network splits: {sides}.", sides)
             } else {

@@ -1,6 +1,6 @@
 //! Summarises a run in a few numbers, and says how a change has altered them.
 
-use super::{History, Levels, names, reigns};
+use super::{History, Levels, reigns};
 use crate::model::{Lang, NodeId, Outcome, PropertyWord, Span, Text, Time};
 use crate::sim::{Cluster, Operation};
 
@@ -116,7 +116,9 @@ impl Gist {
             (None, None) | (Some(_), Some(_)) => {}
         }
         // A change of leaders comes first, unless the time without one has at least doubled or halved.
-        let led = |gist: &Self| names::nodes(gist.leaders.iter().take(LEADERS_MAX).copied(), lang);
+        let led = |gist: &Self| {
+            gist.leaders.iter().take(LEADERS_MAX).map(NodeId::to_string).collect::<Vec<_>>().join(" → ")
+        };
         let leaders = (led(before), led(self));
         let is_same = leaders.0 == leaders.1;
         let apart =

@@ -102,7 +102,7 @@ fn fields(scenario: &Scenario, lang: Lang) -> Vec<Offer<String>> {
         list.push((words::capital(&name), format!("thresholds.{}=1..{most}/{most}", phase.id)));
     }
     for node in scenario.nodes().take(9) {
-        let name = say(words::WEIGHT_OF, lang, &[("node", &node.to_string())]);
+        let name = say(words::WEIGHT_OF, lang, &[("node", &words::name(node))]);
         list.push((name, format!("weights[{}]=0..5/6", node.index())));
     }
     list.push((words::DELAY.get(lang).to_owned(), "network.delay=1,5,10,20,50".to_owned()));

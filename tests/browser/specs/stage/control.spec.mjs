@@ -87,6 +87,18 @@ test("a request is a pin on the timeline, which is dragged, moved by keys and re
   }
 });
 
+test("no panel but the trace calls a named node by its id", { tag: "@full" }, async ({ page }) => {
+  const faults = [{ crash: "S2", from: 100, until: 400 }, { partition: [["S1", "S4"]], from: 0 }];
+  await show(page, "workbench", { ...FIVE, names: ["fra", "ams", "lon", "par", "osl"], thresholds: { elect: 2, commit: 2 }, faults });
+  await node(page, "fra").click();
+  for (const tab of await page.getByRole("tab").filter({ hasNotText: "Trace" }).all()) {
+    await tab.click();
+    await expect(tab).toHaveAttribute("aria-selected", "true");
+    const spoken = await page.locator("body").ariaSnapshot();
+    expect.soft(spoken.match(/.*\bS[1-5]\b.*/g), await tab.innerText()).toBeNull();
+  }
+});
+
 test("the quorums are tried by tapping, and the sequence diagram has clocks", { tag: "@full" }, async ({ page }) => {
   const before = await show(page, "watch");
   await button(page, "Quorums").click();
