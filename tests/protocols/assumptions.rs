@@ -33,8 +33,6 @@ fn span(dice: &mut Dice) -> u64 {
 fn conditions(entry: &'static Entry, seed: u64) -> Scenario {
     let dice = &mut Dice::new(seed);
     let mut made = find(entry.scenarios[0].0).expect("the default scenario").clone();
-    // A story's delays by hand would break the assumptions under all conditions.
-    made.interventions.retain(|hand| !matches!(hand, Intervention::Delay { .. }));
     made.seed = dice.below(1 << 20);
     made.duration = Span(2_000_000);
     for setting in entry.spec.settings {
