@@ -25,7 +25,7 @@ impl Listed for TwoPhase {
             ),
             cost: text!(
                 "two-phase.about.cost",
-                "four delays and 3N − 1 messages for N managers; N + 1 writes to disk that are waited for"
+                "four delays and 3N − 1 messages for N participants; N + 1 writes to disk that are waited for"
             ),
             tolerates: text!(
                 "two-phase.about.tolerates",
@@ -78,7 +78,7 @@ impl Listed for ThreePhase {
             ),
             cost: text!(
                 "three-phase.about.cost",
-                "six delays and 5N − 1 messages for N managers; 2N + 1 writes to disk that are waited for"
+                "six delays and 5N − 1 messages for N participants; 2N + 1 writes to disk that are waited for"
             ),
             tolerates: text!(
                 "three-phase.about.tolerates",
@@ -144,18 +144,18 @@ impl Listed for PaxosCommit {
             ),
             cost: text!(
                 "paxos.about.cost",
-                "five delays and (N + 1)(F + 3) − 4 messages for N managers and F faults; or four delays and \
+                "five delays and (N + 1)(F + 3) − 4 messages for N participants and F faults; or four delays and \
                  N(2F + 3) − 1; N + F + 1 writes to disk that are waited for"
             ),
             tolerates: text!(
                 "paxos.about.tolerates",
                 "the failure of F of 2F + 1 acceptors, at any time; a transaction still needs all its \
-                 managers to vote"
+                 participants to vote"
             ),
             misreadings: &[text!(
                 "paxos.misreading",
-                "It does not replace the vote of all by one of a majority. Each manager's vote is an instance \
-                 of Paxos of its own; with one acceptor it is two-phase commit."
+                "It does not replace the vote of all by one of a majority. Each participant's vote is an \
+                 instance of Paxos of its own; with one acceptor it is two-phase commit."
             )],
         },
         properties: || properties(CommitAgreement::resting_on(PREPARE, ACCEPT)),
@@ -214,7 +214,7 @@ fn goals(ground: Ground, doubts: u64, retries: u64, setup: &Setup<'_>) -> Goals 
     }
 }
 
-/// The cost of the last transaction that all its managers have decided, compared with the costs in the
+/// The cost of the last transaction that all its participants have decided, compared with the costs in the
 /// papers.
 fn figures(id: &str, setup: &Setup<'_>, run: &dyn Cluster) -> Vec<Figure> {
     let Some(config) = config(id, setup) else { return Vec::new() };
@@ -261,7 +261,7 @@ fn figures(id: &str, setup: &Setup<'_>, run: &dyn Cluster) -> Vec<Figure> {
     ]
 }
 
-/// The last transaction that is committed at all its managers, with its slot.
+/// The last transaction that is committed at all its participants, with its slot.
 fn last_decided(config: &Config, run: &dyn Cluster, now: Time) -> Option<(Ballot, Index)> {
     let records = &run.trace().records()[..run.trace().after(now)];
     let nodes = run.rule().nodes();

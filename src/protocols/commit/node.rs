@@ -180,6 +180,13 @@ impl Node {
         }
     }
 
+    /// Three phases: whether this node is taking over from the first coordinator, or has done so.
+    pub(super) fn stands_in(&self, config: &Config) -> bool {
+        let Self { site, manager, roles } = self;
+        let is_asking = site.disk.prepared.iter().any(|known| roles.termination.ends(known.id));
+        site.me != config.first() && (is_asking || manager.leader() == site.me)
+    }
+
     pub(super) fn inspect(&self) -> Inspection<'_> {
         let doubt = self.site.disk.prepared.first();
         let leads = self.roles.coordinator.first().or_else(|| self.roles.leader.first());

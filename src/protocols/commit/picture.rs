@@ -61,6 +61,10 @@ pub(super) fn card(node: &Node, config: &Config, card: &mut Card) {
             Some(pair(key, tx.command.op.value().pack()).coloured(tx.id).pending())
         });
         card.row(text!("locked"), locked);
+        if config.kind == Kind::ThreePhase {
+            let replaced = Chip::of(config.first()).coloured(node.inspect().epoch);
+            card.row(text!("replaces"), node.stands_in(config).then_some(replaced));
+        }
         return;
     }
     if config.kind == Kind::Paxos {
@@ -70,7 +74,10 @@ pub(super) fn card(node: &Node, config: &Config, card: &mut Card) {
                 false => Chip::of(*manager).worded(text!("{0} ✕")).refused(),
             })
         });
-        card.row(text!("votes"), votes);
+        // An acceptor forgets the votes when it learns the outcome, but a commit tells what they were.
+        let committed = node.site.last.filter(|(_, commit)| *commit && disk.polls.is_empty());
+        let unanimous = committed.map(|(tx, _)| Chip::epoch(tx).worded(text!("all ✓")));
+        card.row(text!("votes"), votes.chain(unanimous));
     } else {
         let open = node.roles.coordinator.gathering().map(|(tx, _)| Chip::epoch(tx).worded(text!("T{0}")));
         card.row(text!("undecided"), open.map(Chip::pending));

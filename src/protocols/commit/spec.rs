@@ -26,7 +26,7 @@ pub(super) const TWO_PHASE: &Spec = &Spec {
     flaws: &[
         Flaw {
             id: ABORTS_AFTER_YES,
-            name: text!("flaw.aborts-after-yes", "A manager aborts on its own after voting yes"),
+            name: text!("flaw.aborts-after-yes", "A participant aborts on its own after voting yes"),
             breaks: "commit-agreement",
         },
         Flaw {
@@ -58,12 +58,15 @@ pub(super) const THREE_PHASE: &Spec = &Spec {
     flaws: &[
         Flaw {
             id: ABORTS_AFTER_YES,
-            name: text!("flaw.aborts-after-yes", "A manager aborts on its own after voting yes"),
+            name: text!("flaw.aborts-after-yes", "A participant aborts on its own after voting yes"),
             breaks: "no-reversal",
         },
         Flaw {
             id: ASKS_ANOTHER,
-            name: text!("three-phase.asks-another", "A manager that hears nothing asks a second coordinator"),
+            name: text!(
+                "three-phase.asks-another",
+                "A participant that hears nothing asks a second coordinator"
+            ),
             breaks: "commit-agreement",
         },
     ],
@@ -75,7 +78,7 @@ pub(super) const PAXOS: &Spec = &Spec {
     name: text!("paxos.name", "Paxos Commit"),
     summary: text!(
         "paxos.summary",
-        "Every manager's vote on a transaction is agreed on by acceptors, with Paxos. So any acceptor can \
+        "Every participant's vote on a transaction is agreed on by acceptors, with Paxos. So any acceptor can \
          find out what was voted and end the transaction: no single failure leaves anybody in doubt."
     ),
     sources: &[papers::COMMIT],
@@ -98,7 +101,7 @@ pub(super) const PAXOS: &Spec = &Spec {
     flaws: &[
         Flaw {
             id: ABORTS_AFTER_YES,
-            name: text!("flaw.aborts-after-yes", "A manager aborts on its own after voting yes"),
+            name: text!("flaw.aborts-after-yes", "A participant aborts on its own after voting yes"),
             breaks: "commit-agreement",
         },
         Flaw {
@@ -146,7 +149,7 @@ timers! {
     pub enum Timer {
         /// The coordinator has waited long enough; an acceptor considers leading itself.
         Retry "give up waiting" Shown,
-        /// A manager in doubt asks for the outcome.
+        /// A participant in doubt asks for the outcome.
         Doubt "still in doubt" Shown,
     }
 }
@@ -155,12 +158,12 @@ choices! {
     /// The nodes that acceptors tell when they have accepted.
     pub enum Variant {
         Leader = "leader" "the leader",
-        Managers = "managers" "the managers (faster)",
+        Managers = "managers" "the participants (faster)",
     }
 }
 
 choices! {
-    /// Whether coordinators, or acceptors, are resource managers too.
+    /// Whether coordinators, or acceptors, are participants too.
     pub enum Layout {
         Apart = "apart" "nodes of their own",
         Together = "together" "co-located",
@@ -178,29 +181,29 @@ choices! {
 settings! {
     /// How long a coordinator waits for votes, and an acceptor for an outcome, before it acts.
     pub const RETRY = ("retry", "Give up after", Timing, range(1..=60_000, 60..=80));
-    /// How long a manager in doubt waits before it asks, or stands in for the coordinator. In three phases
+    /// How long a participant in doubt waits before it asks, or stands in for the coordinator. In three phases
     /// it must be longer than everything that a live coordinator may take.
     pub const DOUBT = ("doubt", "Ask after", Timing, range(1..=60_000, 160..=200));
-    /// Whom acceptors tell: the leader, or (Faster Paxos Commit) the managers, which saves a delay and
+    /// Whom acceptors tell: the leader, or (Faster Paxos Commit) the participants, which saves a delay and
     /// costs messages.
     pub const VARIANT = ("variant", "Acceptors tell", Switch, Variant::KIND);
     /// Whether the coordinator (in Paxos: each node with votes) has a node of its own, or is a resource
-    /// manager, too. A node without votes is no acceptor of Paxos, and no manager in two and three phases.
-    /// Who manages what is settled when the run begins.
+    /// participant, too. A node without votes is no acceptor of Paxos, and no participant in two and
+    /// three phases. Who manages what is settled when the run begins.
     pub const LAYOUT = ("layout", "Roles", Switch, Layout::KIND);
     /// What a transaction does that finds a lock taken: the older one waits and the younger aborts, or both
     /// abort. So no two transactions can wait for each other.
     pub const CONFLICT = ("conflict", "A lock is taken", Switch, Conflict::KIND);
-    /// Only managers that hold a register of the transaction take part. Off: everybody votes, as in the
+    /// Only participants that hold a register of the transaction take part. Off: everybody votes, as in the
     /// papers.
     pub const TOUCHED_ONLY = ("touched_only", "Only shards concerned", Switch, switch(false));
-    /// So many managers, from the last on, vote no.
+    /// So many participants, from the last on, vote no.
     pub const NO_VOTERS = ("no_voters", "Vote no", Switch, number(0..=101, 0));
 }
 
-/// The flaw of a manager that aborts after it has voted yes.
+/// The flaw of a participant that aborts after it has voted yes.
 pub const ABORTS_AFTER_YES: &str = "aborts-after-yes";
 /// The flaw of a coordinator or acceptor that tells the outcome before its log is on disk.
 pub const DECIDES_BEFORE_LOG: &str = "decides-before-log";
-/// The flaw of a manager that gets no answer and asks a second coordinator.
+/// The flaw of a participant that gets no answer and asks a second coordinator.
 pub const ASKS_ANOTHER: &str = "asks-another";

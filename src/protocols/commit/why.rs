@@ -33,11 +33,11 @@ reasons! {
         RefuseForGood { owner: NodeId } Notable "Gray and Lamport §2",
         /// {me} refuses the client: only {owner} keeps the register, and it does not answer.
         RefuseRead { owner: NodeId } Notable "Gray and Lamport §2",
-        /// {me} refuses: no node is a resource manager.
+        /// {me} refuses: no node is a participant.
         NoManagers {} Step "Gray and Lamport §2",
         /// {me} refuses: a client may read a register, or write one or two in a transaction.
         IgnoredRequest {} Step "Gray and Lamport §2",
-        /// {me} is asked to commit transaction {tx} ({value}): it asks the other managers to prepare.
+        /// {me} is asked to commit transaction {tx} ({value}): it asks the other participants to prepare.
         AskAll { tx: Ballot, value: Option<Value> } Step "Gray and Lamport §3.1",
         /// {me} locks what {tx} ({value}) changes, writes that down, and votes yes. From now on it is in
         /// doubt: it may neither commit nor abort until it is told.
@@ -150,7 +150,7 @@ reasons! {
         /// {me} counts that {from} accepted the votes on {tx} in ballot {ballot}.
         CountAccepted { from: NodeId, tx: Ballot, ballot: Ballot } Step "Gray and Lamport §4.2",
         /// {me} aborts {tx} and tells all: in ballot {ballot}, a quorum has accepted “aborted” for one of
-        /// its managers.
+        /// its participants.
         Chosen { tx: Ballot, ballot: Ballot } Notable "Gray and Lamport §4.2",
         /// {from} refuses {me}: it has promised ballot {promised} for {tx}.
         CountNack { from: NodeId, tx: Ballot, promised: Ballot } Step "Gray and Lamport §4.1",
