@@ -30,8 +30,8 @@ impl Listed for VersionStore {
             ),
             cost: text!(
                 "about.cost",
-                "one round trip from the coordinator to the keepers for a read and for a write: 2N messages, \
-                 two fewer where it is a keeper itself"
+                "one round trip from the coordinator to the replicas for a read and for a write: 2N messages, \
+                 two fewer where it is a replica itself"
             ),
             tolerates: text!(
                 "about.tolerates",
@@ -95,7 +95,7 @@ impl Listed for VersionStore {
             property: "linearizable",
             why: text!(
                 "unpromised.linearizable",
-                "a write is answered before all keepers have it, and a read may ask others: that is what \
+                "a write is answered before all replicas have it, and a read may ask others: that is what \
                  being always available costs"
             ),
             assumes: &[],
@@ -120,7 +120,7 @@ const GROUND: Ground = Ground {
     torn: None,
 };
 
-/// The probability, in thousandths, that a read misses the last write; `None` if the keepers have different
+/// The probability, in thousandths, that a read misses the last write; `None` if the replicas have different
 /// weights.
 fn foretold(ring: &Ring) -> Option<Milli> {
     let keepers = ring.of(Key(0));
@@ -165,7 +165,7 @@ fn figures(setup: &Setup<'_>, run: &dyn Cluster) -> Vec<Figure> {
             ..figure(
                 text!(
                     "figure.reads-that-missed-a-write-foretold-where",
-                    "reads that missed a write (foretold: where keepers are drawn at random and nothing \
+                    "reads that missed a write (foretold: where replicas are drawn at random and nothing \
                      is repaired)"
                 ),
                 share.map(|milli| Arg::Packed(ArgKind::Milli, Milli(milli as i32).pack())),

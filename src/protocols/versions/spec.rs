@@ -43,9 +43,9 @@ pub const SPEC: Spec = Spec {
 };
 
 phases! {
-    /// A read waits for answers of enough keepers.
+    /// A read waits for answers of enough replicas.
     pub READ = "read" "Read (R)";
-    /// A write waits until it is at enough keepers.
+    /// A write waits until it is at enough replicas.
     pub WRITE = "write" "Write (W)";
 }
 
@@ -62,9 +62,9 @@ roles! {
 timers! {
     /// Its timers.
     pub enum Timer {
-        /// Asks the keepers that have not answered again, or stand-ins for them.
+        /// Asks the replicas that have not answered again, or stand-ins for them.
         Retry "ask again" Hidden,
-        /// Compares versions with another keeper.
+        /// Compares versions with another replica.
         Compare "anti-entropy" Shown,
         /// Tries to hand over the versions that are held for others.
         HandOff "hand over" Shown,
@@ -91,13 +91,13 @@ settings! {
         /// What becomes of versions that do not know of each other: both stay, or the later clock wins and
         /// the other write is lost.
         conflicts: Conflicts = ("conflicts", "Conflicts", Switch, Conflicts::KIND),
-        /// Where a keeper does not answer, another node takes its place and hands over later.
+        /// Where a replica does not answer, another node takes its place and hands over later.
         sloppy: bool = ("sloppy", "Sloppy quorum", Switch, switch(true)),
-        /// A read brings the keepers up to date that it finds behind.
+        /// A read brings the replicas up to date that it finds behind.
         read_repair: bool = ("read_repair", "Read repair", Switch, switch(true)),
-        /// Keepers compare what they have from time to time.
+        /// Replicas compare what they have from time to time.
         anti_entropy: bool = ("anti_entropy", "Anti-entropy", Switch, switch(true)),
-        /// How long a coordinator waits for keepers before it asks again, and others in their place.
+        /// How long a coordinator waits for replicas before it asks again, and others in their place.
         retry: SpanRange = ("retry", "Ask again after", Timing, range(1..=60_000, 60..=90)),
         /// How often a node compares with the next one, and tries to hand over what it holds.
         compare: SpanRange = ("compare", "Compare every", Timing, range(1..=60_000, 100..=150)),

@@ -10,7 +10,7 @@ reasons! {
         Start {} Routine "Dynamo §4.3",
         /// {me} is back with {kept} versions of its own and {held} held for others.
         Restart { kept: u32, held: u32 } Step "Dynamo §4.6",
-        /// {me} coordinates a read of {key}: it asks all keepers, and answers once it has heard {needed}
+        /// {me} coordinates a read of {key}: it asks all replicas, and answers once it has heard {needed}
         /// votes.
         CoordinateRead { key: Key, needed: Weight } Step "Dynamo §4.5",
         /// {me} takes {key} = {value} as version {version}. It replaces what its client had read, and is
@@ -50,14 +50,14 @@ reasons! {
         CountStored { from: NodeId, version: Ballot, weight: Weight, needed: Weight } Step "Dynamo §4.5",
         /// {from} holds it for {owner}, and counts in its place: {weight} of the {needed} votes needed.
         CountHeld { from: NodeId, owner: NodeId, weight: Weight, needed: Weight } Step "Dynamo §4.6",
-        /// {me} tells the client that {key} = {value} is written: keepers with {weight} votes have
+        /// {me} tells the client that {key} = {value} is written: replicas with {weight} votes have
         /// {version}.
         Written { version: Ballot, key: Key, value: Value, weight: Weight } Notable "Dynamo §4.5",
         /// {from} has told what it has (versions: {count}): {weight} of the {needed} votes needed.
         CountFound { from: NodeId, count: u32, weight: Weight, needed: Weight } Step "Dynamo §4.5",
-        /// {me} answers that there is no {key}: the keepers that it asked ({weight} votes) have nothing.
+        /// {me} answers that there is no {key}: the replicas that it asked ({weight} votes) have nothing.
         ReadNothing { key: Key, weight: Weight } Notable "Dynamo §4.5",
-        /// {me} answers {value}: of all that keepers with {weight} votes have of {key}, {version} is the
+        /// {me} answers {value}: of all that replicas with {weight} votes have of {key}, {version} is the
         /// newest.
         ReadOne { key: Key, value: Value, version: Ballot, weight: Weight } Notable "Dynamo §4.5",
         /// {me} answers with {count} values of {key}, {first} and {second} among them: no writer had seen
@@ -68,14 +68,14 @@ reasons! {
         /// {me} replaces all that it has of {key} by {version} ({value}), even what the writer of {version}
         /// had not seen (the flaw).
         RepairReplaces { version: Ballot, key: Key, value: Value } Notable "Dynamo §5 (broken)",
-        /// {me} has not heard from enough keepers of {key}: it asks {keeper} and all others that are silent
+        /// {me} has not heard from enough replicas of {key}: it asks {keeper} and all others that are silent
         /// again.
         AskAgain { key: Key, keeper: Option<NodeId> } Step "Dynamo §4.5",
         /// {owner} does not answer for {key}: {me} asks {stand_in} to stand in for it.
         AskStandIn { stand_in: NodeId, owner: NodeId, key: Key } Notable "Dynamo §4.6",
         /// The client has its answer about {key}; {me} waits no longer for {keeper}.
         LeaveOut { key: Key, keeper: Option<NodeId> } Routine "Dynamo §4.5",
-        /// {me} cannot reach enough keepers of {key} and gives up: its client has to ask again.
+        /// {me} cannot reach enough replicas of {key} and gives up: its client has to ask again.
         GiveUp { key: Key } Step "Dynamo §4.5",
         /// {me} holds {version} of {key} for {owner}, with a hint to hand it over when {owner} is back.
         HoldFor { version: Ballot, key: Key, owner: NodeId } Notable "Dynamo §4.6",
@@ -91,7 +91,7 @@ reasons! {
         Differ { from: NodeId, keys: u32, key: Key } Step "Dynamo §4.7",
         /// {from}'s answer about {key} comes late: {me} does not wait for it any more.
         IgnoredAnswer { from: NodeId, key: Key } Routine "Dynamo §4.5",
-        /// {me} is no keeper of {key}, and does not keep what {from} sends.
+        /// {me} is no replica of {key}, and does not keep what {from} sends.
         NotMine { from: NodeId, key: Key } Step "Dynamo §4.2",
         /// {me} has no request under way.
         NothingOpen {} Routine "Dynamo §4.5",
@@ -99,20 +99,20 @@ reasons! {
         NothingHeld {} Routine "Dynamo §4.6",
         /// {me} compares with nobody.
         NobodyToCompare {} Routine "Dynamo §4.7",
-        /// {me} has not waited long for the keepers of {key} yet, and goes on.
+        /// {me} has not waited long for the replicas of {key} yet, and goes on.
         StillWaits { key: Key } Routine "Dynamo §4.5",
         /// {me} only reads and writes single keys: whatever has to compare first needs consensus.
         IgnoredRequest {} Step "Dynamo §2.3",
-        /// No keeper of {key} has a vote any more: whatever they have counts for nothing, and {me} tells the client so
-        /// at once.
+        /// No replica of {key} has a vote any more: whatever they have counts for nothing, and {me} tells the
+        /// client so at once.
         NobodyCounts { key: Key } Notable "Dynamo §4.5",
         /// {me} tells {to} the names of its versions of {key} ({count}), without their values.
         TellNames { key: Key, to: NodeId, count: u32 } Routine "Gifford 1979",
         /// {from} has named its versions of {key}: {weight} of the {needed} votes needed. A copy with these versions is
         /// needed as well.
         CountNames { from: NodeId, key: Key, weight: Weight, needed: Weight } Step "Gifford 1979",
-        /// {me} has every version of {key} that keepers with {weight} votes have named, or a later one: it need not wait
-        /// for their values.
+        /// {me} has every version of {key} that replicas with {weight} votes have named, or a later one: it
+        /// need not wait for their values.
         FoundCurrent { key: Key, weight: Weight } Step "Gifford 1979",
     }
 }

@@ -37,7 +37,7 @@ static WORD: PropertyWord = PropertyWord {
     id: "copies-converge",
     name: text!("Copies converge"),
     statement: text!(
-        "once nothing breaks any more, each version comes to all keepers of its key that can be reached \
+        "once nothing breaks any more, each version comes to all replicas of its key that can be reached \
          before long"
     ),
 };

@@ -28,7 +28,7 @@ pub const STANDS_IN: Point = Point::new(
     &PropertyWord {
         id: "stands-in",
         name: text!("A node stands in"),
-        statement: text!("a node holds a version for a keeper that does not answer"),
+        statement: text!("a node holds a version for a replica that does not answer"),
     },
     |now, _| !now.hints.is_empty(),
 );
