@@ -73,6 +73,13 @@ impl Operations {
         Some(Gathering { phase, epoch: tag.bits(), yes: tally.yes(), no: tally.no() })
     }
 
+    /// The first operation: its register, the value if it is a write, and what it stores in its second phase.
+    pub(super) fn first(&self) -> Option<(Key, Option<Value>, Option<Tagged>)> {
+        let Operation { key, write, phase } = self.under_way.values().next()?;
+        let held = if let Phase::Store { held, .. } = phase { Some(*held) } else { None };
+        Some((*key, *write, held))
+    }
+
     /// Whether a message answers the first operation in its present phase.
     pub(super) fn awaits(&self, message: &Message) -> Option<bool> {
         let (first, operation) = self.under_way.first_key_value()?;

@@ -1,4 +1,5 @@
-//! The picture of ABD: a ring of replicas with the tag and value of the first register.
+//! The picture of ABD: a ring of replicas with the tag and value of the first register, and the operation that
+//! each carries out.
 
 use super::{Abd, Config, READ, WRITE};
 use crate::model::picture::{Card, Chip, Label, Layout};
@@ -21,4 +22,13 @@ pub(super) fn card(node: &Abd, card: &mut Card) {
     let held = node.disk.registers.values().next().filter(|held| held.value.is_some());
     card.row(text!("tag"), held.map(|held| Chip::epoch(held.tag)));
     card.row(text!("value"), held.map(|held| Chip::of(held.value).coloured(held.tag)));
+    let (label, chip) = match node.operations.first() {
+        None => (text!("operation"), None),
+        Some((_, Some(value), _)) => (text!("writes"), Some(Chip::of(value))),
+        Some((key, None, None)) => (text!("reads"), Some(Chip::of(key))),
+        Some((_, None, Some(found))) => {
+            (text!("writes back"), Some(Chip::of(found.value).coloured(found.tag)))
+        }
+    };
+    card.row(label, chip.map(Chip::pending));
 }
