@@ -77,7 +77,9 @@ impl Arrows {
         if places.bodies.len() != frame.nodes.len() {
             return;
         }
-        self.holds_back = sight.is_told && scene.quorums.is_fresh && matches!(scene.aside, Aside::Logs(_));
+        self.holds_back = sight.is_told
+            && scene.quorums.is_fresh
+            && matches!(scene.aside, Aside::Logs(_) | Aside::Chosen(_));
         let font = places.sizes.font - 1.0;
         let message = |from: NodeId, to: NodeId, fact: &Fact, seen, motion| {
             let tone = spec.messages.get(usize::from(fact.code)).map(|word| word.tone);

@@ -8,7 +8,7 @@ use crate::model::{NodeId, said};
 use crate::view::HUES;
 use crate::view::scene::aside::{Aside, LogRow, Slot, Table};
 use crate::view::scene::geometry::{Rect, shortened, width};
-use crate::view::scene::wording::{Fill, Tag};
+use crate::view::scene::wording::{CHANGES, Fill, Tag};
 
 impl Sheet<'_> {
     pub(super) fn aside(&mut self) -> Shape {
@@ -36,12 +36,16 @@ impl Sheet<'_> {
             .fold(32.0, f64::max)
             .min(96.0);
         let left = area.left() + names + 14.0;
-        let columns = (((area.right() - left) / sizes.slot.0) as u32).clamp(1, table.last + 6 - table.first);
+        let slots = || table.rows.iter().flat_map(|row| row.slots.iter().zip(table.first..));
+        let has_changes =
+            slots().any(|(slot, _)| matches!(slot, Slot::Entry(tag, _) if tag.text.contains(CHANGES)));
+        let wide = sizes.slot.0 * if has_changes { 1.45 } else { 1.0 };
+        let columns = (((area.right() - left) / wide) as u32).clamp(1, table.last + 6 - table.first);
         let columns = if table.is_given { columns.max(table.last) } else { columns };
         let columns = columns.min(crate::view::scene::aside::COLUMNS_MAX);
         // Once the first entry has no room, the last column is kept for the next one.
         let first = if table.last <= columns { 1 } else { table.last + 2 - columns }.max(table.first);
-        let pitch = ((area.right() - left) / f64::from(columns)).min(sizes.slot.0 * 1.25);
+        let pitch = ((area.right() - left) / f64::from(columns)).min(wide * 1.25);
         let x = |index: u32| left + (f64::from(index - first) + 0.5) * pitch;
         let (head, foot) = if self.places.is_tight { (22.0, 22.0) } else { (28.0, 28.0) };
         let high = (area.h - head - foot) / table.rows.len() as f64;
@@ -70,7 +74,11 @@ impl Sheet<'_> {
             self.speak_of(row, first - table.first);
         }
         let stored = self.scene.quorums.shown.iter().filter_map(|quorum| quorum.slot);
-        for index in stored.filter(|index| (first..first + columns).contains(index)) {
+        // A hole holds up all entries after it, so it is framed instead.
+        let hole =
+            slots().find(|(slot, index)| **slot == Slot::Hole && *index >= first).map(|(_, index)| index);
+        let framed = stored.filter(|_| hole.is_none()).chain(hole);
+        for index in framed.filter(|index| (first..first + columns).contains(index)) {
             let column =
                 Rect::at((x(index), area.y + (head - foot) / 2.0), (pitch + 1.0, area.h - head - foot + 3.0));
             shapes.push(rect("sc-column", &column, 10.0));

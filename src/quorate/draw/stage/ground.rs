@@ -68,12 +68,18 @@ impl Sheet<'_> {
         self.words.names.apply(&names::nodes(nodes.iter(), self.words.lang))
     }
 
-    /// A chip next to some nodes.
+    /// A chip next to some nodes, and nearer to them than to any other.
     fn sign(&mut self, tag: &Tag, nodes: NodeSet) -> Shape {
         let font = self.places.sizes.font - if self.places.is_tight { 2.5 } else { 0.5 };
         let font = font * ((self.places.size.0 - 8.0) / chip_size(&tag.text, font).0).min(1.0);
         let (halos, centre) = (self.halos(nodes), self.centre(nodes));
-        chip(tag, self.room.beside(chip_size(&tag.text, font), &halos, centre).centre(), font)
+        let places = self.places;
+        let is_own = |at: Point| {
+            let far = |node: &NodeId| distance(at, places.body(*node).centre()) as u32;
+            NodeId::all(places.bodies.len()).min_by_key(far).is_some_and(|node| nodes.contains(node))
+        };
+        let area = self.room.beside_where(chip_size(&tag.text, font), &halos, centre, &is_own);
+        chip(tag, area.centre(), font)
     }
 
     pub(super) fn quorums(&mut self) -> (Shape, Shape) {
@@ -99,6 +105,18 @@ impl Sheet<'_> {
                 let class = format!("sc-open hue-{}", quorum.hue);
                 shapes.extend(quorum.members.iter().map(|node| self.halo(&class, node)));
             }
+            let marks = lang.marks();
+            self.drawing.spoken.push(format!(
+                "{}{}{} ({})",
+                self.listed(quorum.members),
+                marks.colon,
+                quorum.title,
+                quorum.detail
+            ));
+            // On a phone there is no room to repeat the verdict on a side.
+            if self.places.is_tight && !quorum.is_complete && !self.scene.sides.is_empty() {
+                continue;
+            }
             let own = Some(quorum.members.minus(quorums.both))
                 .filter(|own| !own.is_empty())
                 .unwrap_or(quorum.members);
@@ -111,14 +129,6 @@ impl Sheet<'_> {
                     text("hued bold rimmed", (area.x, area.y - font * 0.62), font + 1.5, &quorum.title),
                     text("hued rimmed", (area.x, area.y + font * 0.68), font - 1.0, &quorum.detail),
                 ],
-            ));
-            let marks = lang.marks();
-            self.drawing.spoken.push(format!(
-                "{}{}{} ({})",
-                self.listed(quorum.members),
-                marks.colon,
-                quorum.title,
-                quorum.detail
             ));
         }
         if !quorums.both.is_empty() {

@@ -38,6 +38,17 @@ impl Room {
     /// Takes a place of a size next to one of some things: the one that covers least, and of those the furthest from a
     /// point.
     pub(super) fn beside(&mut self, size: Point, things: &[Rect], shunned: Point) -> Rect {
+        self.beside_where(size, things, shunned, &|_| true)
+    }
+
+    /// As [`Self::beside`], but takes a place whose centre `is_allowed`, if there is one.
+    pub(super) fn beside_where(
+        &mut self,
+        size: Point,
+        things: &[Rect],
+        shunned: Point,
+        is_allowed: &dyn Fn(Point) -> bool,
+    ) -> Rect {
         let around = |thing: &Rect, step: u32| {
             let (y, x) = (f64::from(step % DIRECTIONS) / f64::from(DIRECTIONS) * TAU).sin_cos();
             let gap = 4.0 + 24.0 * f64::from(step / DIRECTIONS);
@@ -45,7 +56,8 @@ impl Room {
             let area = Rect::at(reach.edge((x, y), false), size).within(&self.whole);
             let outwards = direction(shunned, thing.centre());
             let near = distance(area.centre(), thing.edge((x, y), false));
-            (self.covered(&area) + near - 45.0 * (outwards.0 * x + outwards.1 * y), area)
+            let barred = if is_allowed(area.centre()) { 0.0 } else { 1e6 };
+            (barred + self.covered(&area) + near - 45.0 * (outwards.0 * x + outwards.1 * y), area)
         };
         let tried =
             things.iter().take(8).flat_map(|thing| (0..5 * DIRECTIONS).map(|step| around(thing, step)));

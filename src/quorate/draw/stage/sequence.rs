@@ -71,7 +71,7 @@ pub(super) fn draw(words: &Wording, sight: &Sight) -> Drawing {
     let size = (sight.size.0 / zoom, sight.size.1 / zoom);
     let names = sequence.lanes.iter().map(|name| width(name, FONT + 2.0)).fold(0.0, f64::max).min(130.0);
     let (start, end, room) = if is_upright {
-        (34.0, size.1 - KEY - 12.0, size.0)
+        (34.0, size.1 - KEY - 20.0, size.0)
     } else {
         (names + 28.0, size.0 - 30.0, size.1 - 2.0 * KEY)
     };
@@ -96,12 +96,12 @@ pub(super) fn draw(words: &Wording, sight: &Sight) -> Drawing {
     let mut diagram =
         Diagram { words, sequence, grid, past, room, drawing: Drawing { zoom, ..Drawing::default() } };
     let lanes = diagram.lanes(sight, end, names);
-    let bands = diagram.bands();
     let clocks = diagram.steps(sight.clocks);
+    let (bands, roles) = diagram.bands();
     let (arrows, labels) = diagram.arrows();
     let key = diagram.key(sight.clocks);
     let key = text("dim", (size.0 / 2.0, size.1 - KEY / 2.0), fitted(&key, FONT - 1.5, size.0 * 1.05), key);
-    Drawing { under: vec![lanes, bands, arrows], over: vec![labels, clocks, key], ..diagram.drawing }
+    Drawing { under: vec![lanes, bands, arrows], over: vec![roles, labels, clocks, key], ..diagram.drawing }
 }
 
 impl Diagram<'_> {
@@ -111,7 +111,7 @@ impl Diagram<'_> {
         for (lane, name) in sequence.lanes.iter().enumerate() {
             shapes.push(Shape::path("sc-lane", way([grid.point(grid.start, lane), grid.point(end, lane)])));
             let (class, time, room) = if grid.is_upright {
-                ("bold", 16.0, grid.gap - 4.0)
+                ("bold", 16.0, grid.gap - 9.0)
             } else {
                 ("bold end", grid.start - 12.0, names)
             };
@@ -132,8 +132,9 @@ impl Diagram<'_> {
         Shape::group("", shapes)
     }
 
-    fn bands(&mut self) -> Shape {
-        let (grid, mut shapes) = (&self.grid, Vec::new());
+    /// The bands, and their labels.
+    fn bands(&mut self) -> (Shape, Shape) {
+        let (grid, mut shapes, mut labels) = (&self.grid, Vec::new(), Vec::new());
         for band in
             self.sequence.bands.iter().filter(|band| band.until.is_none_or(|until| until > grid.first))
         {
@@ -149,24 +150,20 @@ impl Diagram<'_> {
             let area = if grid.is_upright { Rect { w: 14.0, ..area } } else { Rect { h: 24.0, ..area } };
             let class =
                 band.hue.map_or_else(|| "sc-band failed".to_owned(), |hue| format!("sc-band hue-{hue}"));
-            let mut inside = vec![rect("", &area, 6.0)];
             let font = if grid.is_upright { fitted(band.text, FONT - 2.0, grid.gap) } else { FONT - 1.0 };
             let size = (width(band.text, font), font + 2.0);
-            let at = if grid.is_upright {
-                (area.x, area.bottom() - 12.0)
-            } else {
-                (area.right() - size.0 / 2.0 - 10.0, area.y)
-            };
-            let has_room = until - from > if grid.is_upright { 20.0 } else { size.0 + 24.0 };
-            inside.extend(
-                has_room
-                    .then(|| self.room.first(size, [at]))
-                    .flatten()
-                    .map(|area| text("hued bold rimmed", area.centre(), font, band.text)),
-            );
-            shapes.push(Shape::group(class, inside));
+            // As late in the band as the steps leave room.
+            let half = if grid.is_upright { size.1 } else { size.0 + 8.0 } / 2.0;
+            let times = (1..40).map(|back| until - half - 4.0 * f64::from(back));
+            let spots = times.take_while(|time| time - half >= from).map(|time| grid.point(time, band.lane));
+            let label = self
+                .room
+                .first(size, spots)
+                .map(|area| text("hued bold rimmed", area.centre(), font, band.text));
+            labels.push(Shape::group(class.clone(), label.into_iter().collect()));
+            shapes.push(Shape::group(class, vec![rect("", &area, 6.0)]));
         }
-        Shape::group("", shapes)
+        (Shape::group("", shapes), Shape::group("", labels))
     }
 
     /// The class that dims a step outside the past of the chosen one.
@@ -256,6 +253,9 @@ impl Diagram<'_> {
             } else {
                 Shape::path("sc-head", way(head(from, tip)) + "z")
             };
+            if arrow.is_lost {
+                room.take(Rect::at(to, (12.0, 12.0)));
+            }
             let flies = if arrow.to.is_none() && !arrow.is_lost { " flying" } else { "" };
             let hue =
                 if tag.fill == Fill::Refused { "failed".to_owned() } else { format!("hue-{}", tag.hue) };

@@ -1,6 +1,6 @@
 //! Moves the sides of a partition apart, and finds the wall between them.
 
-use super::geometry::{Point, Rect, along, direction, distance, middle};
+use super::geometry::{Point, Rect, along, beside, direction, distance, middle};
 use super::places::Places;
 use crate::model::{NodeId, NodeSet};
 use std::f64::consts::TAU;
@@ -35,7 +35,13 @@ pub(super) fn part(places: &mut Places, sides: &[NodeSet], is_ring: bool) {
     places.is_wall_straight = straight.is_some();
     let clipped = |line: Line| line.within(&area)?.within(&places.whole().grown(-4.0)).map(Line::ends);
     places.wall = match straight {
-        Some(line) => clipped(line).into_iter().collect(),
+        Some(line) => places
+            .clients
+            .iter()
+            .try_fold(line, |line, client| line.short_of(client, area.centre()))
+            .and_then(clipped)
+            .into_iter()
+            .collect(),
         None => {
             let pairs = (0..count).flat_map(|one| (0..one).map(move |other| (one, other)));
             let pairs = pairs.filter(|(one, other)| side(*one) != side(*other));
@@ -92,6 +98,16 @@ impl Line {
             return None;
         }
         (self.range.0 + 0.5 < self.range.1).then_some(self)
+    }
+
+    /// The part that ends before a figure, seen from a point; all of it if it passes the figure.
+    fn short_of(self, figure: &Rect, seen_from: Point) -> Option<Self> {
+        let ((from, to), radius) = (self.ends(), figure.w.max(figure.h) / 2.0);
+        if beside(figure.centre(), from, to) > radius {
+            return Some(self);
+        }
+        let (x, y) = direction(seen_from, figure.centre());
+        self.behind((figure.x - x * radius, figure.y - y * radius), (x, y))
     }
 
     fn within(self, area: &Rect) -> Option<Self> {

@@ -15,6 +15,8 @@ const ROLES_READ: usize = 1_000;
 const ENTRIES_READ: usize = 64;
 /// Stands for no value, and for a no-op.
 pub(crate) const NOTHING: &str = "∅";
+/// Stands between the value that an entry expects and the one that it writes.
+pub(crate) const CHANGES: char = '→';
 
 /// The way in which a chip is filled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -202,6 +204,8 @@ impl<'a> Wording<'a> {
         let (lang, op) = (self.lang, command.op);
         if let Some(record) = self.transaction(node, index, &command) {
             record
+        } else if let Op::Cas { expect, value, .. } = op {
+            format!("{expect}{CHANGES}{value}")
         } else if let Some(value) = op.value() {
             value.to_string()
         } else if let Op::End { tx, commit, .. } = op {
