@@ -373,6 +373,15 @@ impl Chip {
         self
     }
 
+    /// Names the register that the chip is about, unless that is the first, `x`.
+    #[must_use]
+    pub fn keyed(mut self, key: Option<&Key>) -> Self {
+        if let Some(key) = key.filter(|key| key.0 > 0) {
+            self.parts.insert(0, (*key).into());
+        }
+        self
+    }
+
     /// Sets [`Self::text`].
     #[must_use]
     pub fn worded(self, text: Text) -> Self {

@@ -11,7 +11,7 @@ use crate::host::Host;
 use crate::host::searches::{Kind, Search, Searches, Stands, use_searches};
 use crate::platform::dom;
 use crate::words::{self, say, search as texts};
-use quorate::model::{Lang, Span, Text, Time};
+use quorate::model::{Lang, Text, Time};
 use quorate::scenario::{Words, from_json, to_json, to_json_pretty, to_link};
 
 use quorate::search::as_test;

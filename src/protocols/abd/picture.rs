@@ -19,9 +19,9 @@ pub(super) fn layout(config: &Config) -> Layout {
 }
 
 pub(super) fn card(node: &Abd, card: &mut Card) {
-    let held = node.disk.registers.values().next().filter(|held| held.value.is_some());
+    let (key, held) = node.disk.registers.iter().find(|(_, held)| held.value.is_some()).unzip();
     card.row(text!("tag"), held.map(|held| Chip::epoch(held.tag)));
-    card.row(text!("value"), held.map(|held| Chip::of(held.value).coloured(held.tag)));
+    card.row(text!("value"), held.map(|held| Chip::of(held.value).coloured(held.tag).keyed(key)));
     let (label, chip) = match node.operations.first() {
         None => (text!("operation"), None),
         Some((_, Some(value), _)) => (text!("writes"), Some(Chip::of(value))),

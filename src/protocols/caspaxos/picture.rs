@@ -21,9 +21,9 @@ pub(super) fn layout(config: &Config) -> Layout {
 }
 
 pub(super) fn card(node: &CasPaxos, card: &mut Card) {
-    let register = node.disk.registers.values().next();
+    let (key, register) = node.disk.registers.iter().next().unzip();
     let promised = register.map(|register| register.promised).filter(|ballot| *ballot != Ballot::ZERO);
-    card.row(text!("promised"), promised.map(Chip::epoch));
+    card.row(text!("promised"), promised.map(|ballot| Chip::epoch(ballot).keyed(key)));
     let accepted = register.map(|register| &register.accepted).filter(|state| state.ballot != Ballot::ZERO);
     card.row(text!("accepted"), accepted.map(|state| Chip::epoch(state.ballot).and(state.value)));
 }

@@ -32,7 +32,6 @@ const TERMS: &[Term] = terms! {
     "in doubt" "Having voted without knowing the outcome.";
     "index" "A place in the log.";
     "joint configuration" "For a change of votes: whatever is decided needs a quorum of the old and of the new ones.";
-    "keeper, keepers" "A node that stores this key.";
     "leader, leaders" "The node that puts requests in order for all others.";
     "learner, learners" "A node that hears what is decided, and has no say in it.";
     "lease, leases" "A right that ends by itself after a while.";

@@ -68,17 +68,21 @@ impl Sheet<'_> {
         self.words.names.apply(&names::nodes(nodes.iter(), self.words.lang))
     }
 
+    /// Takes a place of a size next to some nodes, where the nearest node is one of a side.
+    fn nearer(&mut self, size: Point, nodes: NodeSet, side: NodeSet) -> Rect {
+        let (halos, centre, places) = (self.halos(nodes), self.centre(nodes), self.places);
+        let is_own = |at: Point| {
+            let far = |node: &NodeId| distance(at, places.body(*node).centre()) as u32;
+            NodeId::all(places.bodies.len()).min_by_key(far).is_some_and(|node| side.contains(node))
+        };
+        self.room.beside_where(size, &halos, centre, &is_own)
+    }
+
     /// A chip next to some nodes, and nearer to them than to any other.
     fn sign(&mut self, tag: &Tag, nodes: NodeSet) -> Shape {
         let font = self.places.sizes.font - if self.places.is_tight { 2.5 } else { 0.5 };
         let font = font * ((self.places.size.0 - 8.0) / chip_size(&tag.text, font).0).min(1.0);
-        let (halos, centre) = (self.halos(nodes), self.centre(nodes));
-        let places = self.places;
-        let is_own = |at: Point| {
-            let far = |node: &NodeId| distance(at, places.body(*node).centre()) as u32;
-            NodeId::all(places.bodies.len()).min_by_key(far).is_some_and(|node| nodes.contains(node))
-        };
-        let area = self.room.beside_where(chip_size(&tag.text, font), &halos, centre, &is_own);
+        let area = self.nearer(chip_size(&tag.text, font), nodes, nodes);
         chip(tag, area.centre(), font)
     }
 
@@ -121,8 +125,8 @@ impl Sheet<'_> {
                 .filter(|own| !own.is_empty())
                 .unwrap_or(quorum.members);
             let size = (width(&quorum.title, font + 1.5).max(width(&quorum.detail, font - 1.0)), font * 2.6);
-            let (halos, centre) = (self.halos(own), self.centre(own));
-            let area = self.room.beside(size, &halos, centre);
+            let side = self.scene.sides.iter().map(|side| side.nodes).find(|side| side.and(own) == own);
+            let area = self.nearer(size, own, side.unwrap_or(NodeSet::full(self.scene.actors.len())));
             words.push(Shape::group(
                 format!("hue-{}", quorum.hue),
                 vec![

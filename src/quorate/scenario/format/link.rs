@@ -61,7 +61,7 @@ pub fn of_goal(lesson: &str, beat: usize) -> String {
 #[must_use]
 pub fn lesson_of(fragment: &str) -> Option<Scenario> {
     let value = field(fragment, "of")?;
-    if value.starts_with(VERSION) { unpacked(&value).ok() } else { gallery::read(&value) }
+    if value.starts_with(VERSION) { unpack(&value).ok() } else { gallery::read(&value) }
 }
 
 /// The value of a field of a fragment.
