@@ -1,7 +1,7 @@
 //! Says in a sentence what is happening, for the line above the picture and for screen readers.
 
 use super::{TallyRing, names};
-use crate::model::{Lang, NodeId, NodeSet, Notice, Packed as _, Spec, Stuck, Violation, said};
+use crate::model::{Arg, Lang, NodeId, NodeSet, Notice, Packed as _, Spec, Stuck, Violation, said};
 use crate::quorum::Rule;
 use crate::sim::{Cluster, Detail, FaultKind, Frame, Kind, Record, Trace};
 
@@ -81,7 +81,7 @@ pub fn caption(frame: &Frame, run: &dyn Cluster, told: Told, lang: Lang) -> Capt
         caption.small.push_str(&short(ring, spec, lang));
     }
     caption.alert = broken.map(|violation| alert(violation, lang));
-    caption.alert = caption.alert.or_else(|| stuck.map(|stuck| stuck_since(stuck, lang)));
+    caption.alert = caption.alert.or_else(|| of_stuck(stuck?, lang).alert);
     caption
 }
 
@@ -99,12 +99,30 @@ pub fn of_violation(violation: &Violation, lang: Lang) -> Caption {
 /// A caption that says what was missing when a property did not come true in time.
 #[must_use]
 pub fn of_stuck(stuck: &Stuck, lang: Lang) -> Caption {
+    if let Some(behind) = cut_off(stuck) {
+        let nodes = names::nodes(behind.iter(), lang);
+        let text = match behind.len() {
+            1 => said!(lang, "{nodes} is cut off, and falls behind.", nodes),
+            _ => said!(lang, "{nodes} are cut off, and fall behind.", nodes),
+        };
+        let small = said!(lang, "The others have a quorum, and have gone on deciding.");
+        return Caption { text, small, ..Caption::default() };
+    }
     Caption {
         text: stuck.witness.sentence(lang),
         small: stuck.property.statement.get(lang).to_owned(),
         alert: Some(stuck_since(stuck, lang)),
         mood: Mood::Broken,
     }
+}
+
+/// The nodes that lack a decision, if that is because they are cut off while a quorum is in touch. Nothing has failed then.
+fn cut_off(stuck: &Stuck) -> Option<NodeSet> {
+    let nodes = |name: &str| {
+        let (_, arg) = stuck.witness.args.iter().find(|(own, _)| *own == name)?;
+        if let Arg::Nodes(nodes) = arg { Some(*nodes) } else { None }
+    };
+    nodes("out").and(nodes("missing")).filter(|_| stuck.property.id == "known-in-time")
 }
 
 fn stuck_since(stuck: &Stuck, lang: Lang) -> String {
