@@ -63,7 +63,7 @@ fn markup_in_a_name_stays_text() {
 fn solutions_and_sweeps_go_on_working_when_nodes_are_named() {
     let document = json!({
         "version": 1, "protocol": "raft", "nodes": 3, "duration": 900, "names": ["fra"], "clocks": {"S1": {"offset": 5}},
-        "story": [{"at": 0, "say": "Stop the first node.", "goal": [{"role": "leader", "node": "fra", "at_most": 0}],
+        "story": [{"say": "Stop the first node.", "goal": [{"role": "leader", "node": "fra", "at_most": 0}],
                    "solution": {"faults": [{"crash": "fra", "from": 0}]}}],
     });
     let lesson = from_json(&document.to_string()).expect("a lesson");

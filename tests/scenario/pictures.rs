@@ -227,7 +227,7 @@ fn a_pre_vote_is_no_election_and_a_quorum_keeps_the_votes_of_its_time() {
 
 #[test]
 fn steps_with_the_same_sentence_keep_their_own_views() {
-    let story = r#"[{"at": 0, "say": "Look."}, {"at": 9, "say": "Look.", "view": "sequence"}]"#;
+    let story = r#"[{"say": "Look."}, {"when": {"role": "leader"}, "say": "Look.", "view": "sequence"}]"#;
     let scenario = from_json(&format!(r#"{{"version": 1, "protocol": "raft", "story": {story}}}"#));
     let again = from_json(&quorate::scenario::to_json(&scenario.expect("a scenario"))).expect("a scenario");
     assert_eq!(

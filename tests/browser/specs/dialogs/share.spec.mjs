@@ -99,5 +99,5 @@ test("the moment is saved as a picture, and what draws it is fetched only then",
   }, svg);
   expect(title).toBe("The leader crashes mid-replication · 1245 ms");
   expect(words).toContain("S3, candidate, term 2, 1 vote");
-  expect(names).toEqual(expect.arrayContaining(["S1", "S2", "S3", "S4", "S5", "candidate", "yes"]));
+  expect(names).toEqual(expect.arrayContaining(["S1", "S2", "S3", "S4", "S5", "candidate", "vote"]));
 });
