@@ -74,6 +74,14 @@ fn is_a_lesson(small: &Shrunk, around: &Scenario, name: &str) {
 }
 
 #[test]
+fn a_message_that_is_dropped_after_the_violation_is_still_withheld_in_the_small_run() {
+    let mut around = find("paxos/adopts").expect("a scenario").clone();
+    around.settings.set_flaw("accepts-below-promise", true);
+    let finder = searched(&around, Options { property: Some("chosen-stable"), ..Options::default() });
+    is_a_lesson(&shrunk(finder.found().expect("a failure")), &around, "paxos");
+}
+
+#[test]
 #[ignore = "slow: runs with `cargo xtask test --full`"]
 fn every_flaw_is_found_from_the_default_scenario_and_made_small() {
     for entry in protocols() {

@@ -9,7 +9,7 @@ use super::simpler::{self, Cursor};
 use crate::model::{Notice, Span, Time, Violation};
 use crate::quorum::meeting;
 use crate::scenario::{Claim, DURATION_LEAST, Scenario, TEXT_MAX, TITLE_MAX, What, Words, words};
-use crate::sim::{Cluster, Detail, Progress};
+use crate::sim::{Cluster, Detail, Intervention, Progress};
 
 /// The most proposals that are tried.
 const TRIES_MAX: u32 = 6_000;
@@ -98,7 +98,9 @@ fn end_at(scenario: &mut Scenario, at: Time) {
         planned.fault.until = planned.fault.until.filter(|until| *until <= at);
     }
     scenario.changes.retain(|change| change.at <= at);
-    scenario.interventions.retain(|hand| hand.at().is_none_or(|moment| moment <= at));
+    // A message that is to be delivered or dropped later does not arrive before, so these act at once.
+    let withholds = |hand: &Intervention| matches!(hand, Intervention::Deliver { .. } | Intervention::Drop { .. });
+    scenario.interventions.retain(|hand| withholds(hand) || hand.at().is_none_or(|moment| moment <= at));
 }
 
 impl Shrinker {
