@@ -1,7 +1,7 @@
 //! What a person does on the picture becomes a fault on the timeline, or a name.
 
 use quorate::ask::Run;
-use quorate::model::{Key, Lang, NodeId, NodeSet, Time};
+use quorate::model::{Key, Lang, NodeId, NodeSet, Span, Time};
 use quorate::scenario::{Planned, find, from_json};
 use quorate::session::{Action, Edit, Session, Touch};
 use quorate::sim::{Fault, FaultKind, Intervention, MessageName, Which};
@@ -123,6 +123,7 @@ fn mending_leaves_the_other_links_as_they_are() {
 #[test]
 fn a_split_late_in_a_story_is_told_with_what_follows() {
     let mut scenario = find("raft/in-both").expect("a scenario of the gallery").unsaid();
+    scenario.duration = Span::ms(3_000);
     let kind = FaultKind::Partition { groups: vec![NodeSet::from_bits(0b110)] };
     scenario.faults.push(Planned { fault: Fault { kind, from: Time::ms(800), until: None }, enabled: true });
     let run = Run::of(&scenario).cluster;
@@ -131,7 +132,7 @@ fn a_split_late_in_a_story_is_told_with_what_follows() {
     let said: Vec<String> = later.map(|stop| stop.caption(&scenario, &*run, Lang::En).text).collect();
     assert_eq!(said[0], "The network splits: S2 and S3 | S1, S4 and S5.");
     assert!(said.iter().any(|said| said.contains("leads term")), "{said:?}");
-    assert!(said.contains(&"S2 and S3 are cut off, and fall behind.".to_owned()), "{said:?}");
+    assert!(said.contains(&"S2 and S3 are cut off from S1, S4 and S5, and fall behind.".to_owned()), "{said:?}");
 }
 
 #[test]

@@ -509,7 +509,7 @@ fn behind_a_message_that_is_never_let_go_a_link_that_keeps_the_order_is_cut() {
                        {"hold": {"from": "S3", "to": "S2", "kind": "PING", "nth": 5}, "at": 0}]"#,
     );
     assert_eq!(held, document(r#""faults": [{"cut": {"from": ["S3"], "to": ["S1", "S2"]}, "from": 275}]"#));
-    assert!(held.iter().any(|text| text.ends_with("S3 is cut off from S1, S2.")), "{held:?}");
+    assert!(held.iter().any(|text| text.starts_with("S3 is cut off from S1 and S2,")), "{held:?}");
 }
 
 #[test]

@@ -77,5 +77,5 @@ fn text(arg: Option<Arg>, lang: Lang) -> String {
     let Some(arg) = arg else { return "–".to_owned() };
     let mut out = String::new();
     shown(&mut out, arg, lang);
-    out
+    words::named(&out)
 }

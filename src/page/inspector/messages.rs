@@ -112,7 +112,7 @@ fn details(props: &PanelProps, spec: &Spec, flight: &Flight, at: Time) -> Html {
     for ((name, kind), word) in args.iter().zip(flight.brief.args) {
         let mut value = String::new();
         shown(&mut value, Arg::Packed(*kind, word), lang);
-        fields.push((name.replace('_', " "), value));
+        fields.push((name.replace('_', " "), words::named(&value)));
     }
     fields.push((words::SENT_AT.get(lang).to_owned(), words::moment(flight.sent)));
     if flight.is_held(at) {

@@ -94,7 +94,7 @@ fn details(props: &PanelProps, seen: &Seen) -> Html {
             <div key={place} class="field">
                 <dt>{ words::capital(field.name.get(lang)) }</dt>
                 <dd>
-                    <span class={value_class}>{ value }</span>
+                    <span class={value_class}>{ words::named(&value) }</span>
                     if field.durable {
                         <span class="durable" title={words::DURABLE_HELP.get(lang)}>{ icon(Icon::Disk) }<span class="unseen">{ words::DURABLE.get(lang) }</span></span>
                     }

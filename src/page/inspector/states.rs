@@ -118,7 +118,7 @@ fn ballot(spec: &Spec, bits: Option<u32>, lang: Lang) -> Html {
         Some(bits) => {
             let mut text = String::new();
             shown(&mut text, Arg::Packed(ArgKind::Ballot, bits), lang);
-            html! { <span class={classes!("tag", hue_class(spec.epoch.kind, bits))}>{ text }</span> }
+            html! { <span class={classes!("tag", hue_class(spec.epoch.kind, bits))}>{ words::named(&text) }</span> }
         }
     }
 }

@@ -99,13 +99,13 @@ pub fn of_violation(violation: &Violation, lang: Lang) -> Caption {
 /// A caption that says what was missing when a property did not come true in time.
 #[must_use]
 pub fn of_stuck(stuck: &Stuck, lang: Lang) -> Caption {
-    if let Some(behind) = cut_off(stuck) {
-        let nodes = names::nodes(behind.iter(), lang);
+    if let Some((behind, others)) = cut_off(stuck) {
+        let [nodes, others] = [behind, others].map(|set| names::nodes(set.iter(), lang));
         let text = match behind.len() {
-            1 => said!(lang, "{nodes} is cut off, and falls behind.", nodes),
-            _ => said!(lang, "{nodes} are cut off, and fall behind.", nodes),
+            1 => said!(lang, "{nodes} is cut off from {others}, and falls behind.", nodes, others),
+            _ => said!(lang, "{nodes} are cut off from {others}, and fall behind.", nodes, others),
         };
-        let small = said!(lang, "The others have a quorum, and have gone on deciding.");
+        let small = said!(lang, "A quorum is still in touch, and can go on deciding.");
         return Caption { text, small, ..Caption::default() };
     }
     Caption {
@@ -116,13 +116,15 @@ pub fn of_stuck(stuck: &Stuck, lang: Lang) -> Caption {
     }
 }
 
-/// The nodes that lack a decision, if that is because they are cut off while a quorum is in touch. Nothing has failed then.
-fn cut_off(stuck: &Stuck) -> Option<NodeSet> {
+/// The nodes that lack a decision, and those that they are cut off from, if that is the cause while a quorum is in
+/// touch. Nothing has failed then.
+fn cut_off(stuck: &Stuck) -> Option<(NodeSet, NodeSet)> {
     let nodes = |name: &str| {
         let (_, arg) = stuck.witness.args.iter().find(|(own, _)| *own == name)?;
         if let Arg::Nodes(nodes) = arg { Some(*nodes) } else { None }
     };
-    nodes("out").and(nodes("missing")).filter(|_| stuck.property.id == "known-in-time")
+    let (behind, others) = nodes("missing").zip(nodes("out"))?;
+    (stuck.property.id == "known-in-time" && behind.and(others).is_empty()).then_some((behind, others))
 }
 
 fn stuck_since(stuck: &Stuck, lang: Lang) -> String {

@@ -37,7 +37,7 @@ test("what is stuck has a sign of its own, says what lacks, and is a stop of n a
   await doubt.getByRole("button", { name: "Go to its deadline" }).click();
   await expect(doubt).toContainText(/stuck since [\d.\s]+ ms/);
   const at = await timeOf(page);
-  await expect(page.locator(".node.accused")).not.toHaveCount(0);
+  await expect(page.locator(".node.shown")).not.toHaveCount(0);
 
   const sign = flag(page, /^No doubt for long is stuck by now/);
   await expect(sign).toHaveClass(/stuck/);

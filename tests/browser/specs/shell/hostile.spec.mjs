@@ -53,7 +53,7 @@ test("heartbeats every 10 µs are refused in one sentence", { tag: "@full" }, as
   await open(page, `./${linkTo(monster)}`);
   await expect(alert(page).getByRole("paragraph")).toHaveCount(1);
   await expect(alert(page)).toContainText(/^Not opened\. `[\w.[\]]+` should be [^.]*(\.\d+[^.]*)*\.$/);
-  await expect(page).toHaveTitle(/^The leader crashes/);
+  await expect(page).toHaveTitle(/^One server is in both/);
 });
 
 /** Scrolls to the last of 101 weights, and back to the first. */

@@ -144,7 +144,7 @@ test("the gallery finds what is typed, and unfolds a protocol, by keys", { tag: 
   await page.keyboard.press("Enter");
   await expect(zab).toHaveAttribute("aria-expanded", "true");
   await page.keyboard.press("Tab");
-  await expect(dialog.getByRole("button", { name: /^The primary dies/ }).last()).toBeFocused();
+  await expect(dialog.getByRole("button", { name: /^The leader dies, proposals/ }).last()).toBeFocused();
 });
 
 test("arrow keys go through the inspector's tabs", { tag: "@full" }, async ({ page }) => {

@@ -56,7 +56,7 @@ test("a client writes, and a node gets a name that stays text", { tag: "@full" }
   const field = page.getByRole("dialog").getByRole("textbox", { name: "Name" });
   await field.fill("<b>x</b>");
   await field.press("Enter");
-  await expect(page.getByRole("alert")).toContainText("names");
+  await expect(page.getByRole("alert")).toHaveText(/^Please choose a name of letters/);
   await field.fill("fra-1");
   await field.press("Enter");
   await expect(node(page, "fra-1")).toBeVisible();
