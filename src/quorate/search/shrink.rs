@@ -99,7 +99,8 @@ fn end_at(scenario: &mut Scenario, at: Time) {
     }
     scenario.changes.retain(|change| change.at <= at);
     // A message that is to be delivered or dropped later does not arrive before, so these act at once.
-    let withholds = |hand: &Intervention| matches!(hand, Intervention::Deliver { .. } | Intervention::Drop { .. });
+    let withholds =
+        |hand: &Intervention| matches!(hand, Intervention::Deliver { .. } | Intervention::Drop { .. });
     scenario.interventions.retain(|hand| withholds(hand) || hand.at().is_none_or(|moment| moment <= at));
 }
 
