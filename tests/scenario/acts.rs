@@ -139,6 +139,21 @@ fn a_split_late_in_a_story_is_told_with_what_follows() {
 }
 
 #[test]
+fn a_hold_that_is_dragged_gets_an_end_and_keeps_its_start() {
+    let document = r#"{"version": 1, "protocol": "raft", "duration": 500,
+        "by_hand": [{"hold": {"from": "S1", "to": "S2", "kind": "RequestVote"}, "at": 15}]}"#;
+    let mut session = Session::new(from_json(document).expect("a scenario"), None);
+    act(&mut session, 0, |_| Vec::new());
+    let held = session.scenario().interventions[0];
+    session.move_intervention(0, &held, -10_000, true, 1);
+    assert_eq!(session.scenario().interventions, [held]);
+    session.move_intervention(0, &held, 50_000, false, 2);
+    let message = held.message().expect("a message");
+    let ended = Intervention::Hold { message, at: Time::ms(15), until: Some(Time::ms(65)) };
+    assert_eq!(session.scenario().interventions, [ended]);
+}
+
+#[test]
 fn a_reached_goal_shows_the_moment_that_proves_it() {
     let lesson = find("raft/in-both").expect("a scenario of the gallery");
     let (mut session, (beat, _)) =

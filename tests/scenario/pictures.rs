@@ -4,7 +4,7 @@ use quorate::ask::Run;
 use quorate::draw::{Clocks, Shape, Sight, Stage, Target};
 use quorate::history::recording::read;
 use quorate::model::{Lang, NodeId, NodeSet, Time};
-use quorate::scenario::{Scenario, Task, View, find, from_json, gallery};
+use quorate::scenario::{Scenario, View, find, from_json, gallery};
 use quorate::sim::{Cluster, Frame, Moment};
 use quorate::tell::Tale;
 
@@ -69,7 +69,7 @@ fn each_node_value_and_ballot_of_a_sentence_is_in_the_scene() {
         let mut run = Run::of(scenario).cluster;
         let tale = Tale::of(scenario, &scenario.story, true, &*run);
         let beats = tale.stops().iter().filter_map(|stop| Some((stop.said.beat()?, stop)));
-        for (beat, stop) in beats.filter(|(beat, _)| !matches!(scenario.story[*beat].task, Task::Reach(_))) {
+        for (beat, stop) in beats {
             for &lang in Lang::ALL {
                 let view = scenario.staging(beat).map_or(View::Scene, |staging| staging.view);
                 let moment = stop.moment(&*run);
@@ -129,6 +129,36 @@ fn a_violation_names_the_quorums_of_its_run() {
     assert!(texts.iter().any(|text| text == "no node in both"), "{texts:?}");
     let spoken = &stage.drawing().spoken;
     assert!(spoken.iter().any(|said| said.contains("S4") && said.contains("voted for")), "{spoken:?}");
+}
+
+#[test]
+fn acceptors_are_named_although_their_proposer_has_not_counted_them() {
+    let scenario = from_json(
+        r#"{"version": 1, "protocol": "paxos", "nodes": 5, "seed": 206, "duration": 900,
+            "thresholds": {"prepare": 2, "accept": 2}, "faults": [{"partition": [["S1", "S5"]], "from": 0, "until": 600}],
+            "clients": [{"start": 100, "target": "S1"}, {"start": 100, "target": "S2"}]}"#,
+    )
+    .expect("a scenario");
+    let run = Run::of(&scenario).cluster;
+    let broken =
+        run.violations().iter().find(|broken| broken.property.id == "agreement").expect("a violation");
+    let (one, other) = broken.witness.quorums.expect("two quorums");
+    assert!([one, other].contains(&NodeSet::from_bits(0b10001)) && one.and(other).is_empty());
+}
+
+#[test]
+fn a_side_is_promised_only_nodes_that_are_up_and_would_make_it_a_quorum() {
+    let hints = |protocol: &str, faults: &str| {
+        let grid = r#""nodes": 9, "quorums": {"grid": {"rows": 3, "columns": 3}}, "duration": 100"#;
+        let document = format!(r#"{{"version": 1, "protocol": "{protocol}", {grid}, "faults": [{faults}]}}"#);
+        let scenario = from_json(&document).expect("a scenario");
+        let (_, texts) =
+            drawn(&scenario, &mut *Run::of(&scenario).cluster, Moment::Time(Time::ms(50)), |_| ());
+        texts.into_iter().filter(|text| text.contains("would make one")).collect::<Vec<_>>()
+    };
+    let split = r#"{"partition": [["S1", "S2"]], "from": 0}"#;
+    assert_eq!(hints("abd", split), ["no quorum; S3, S4 and S7 would make one"]);
+    assert_eq!(hints("abd", &format!(r#"{split}, {{"crash": "S3", "from": 0}}"#)), [] as [&str; 0]);
 }
 
 #[test]

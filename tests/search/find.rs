@@ -94,6 +94,10 @@ fn every_flaw_is_found_from_the_default_scenario_and_made_small() {
                 around = find("abd/new-writer").expect("a scenario").clone();
                 around.interventions.clear();
             }
+            if flaw.id == "counts-old-term" {
+                // Figure 8 needs a steady stream of writes, and the first story has no clients.
+                around = find("raft/leader-crash").expect("a scenario").clone();
+            }
             around.settings.set_flaw(flaw.id, true);
             if flaw.id == "early-change" {
                 // With thresholds that are just high enough, no two changes that are each safe in one step

@@ -2,7 +2,7 @@
 
 use super::Property;
 use super::lack::{apart, gathered, of_this_run};
-use crate::model::{Arg, Command, Entry, Inspection, NodeId, NodeSet, PropertyWord, Witness};
+use crate::model::{Arg, Command, Entry, Inspection, NodeId, NodeSet, Packed as _, PropertyWord, Witness};
 use crate::quorum::Phase;
 use crate::sim::{Gathered, Nodes, Step};
 
@@ -71,7 +71,8 @@ impl Property for Agreement {
                 return None;
             }
             let quorums = self.meet.and_then(|(a, b)| {
-                of_this_run(nodes, apart(nodes, (a, step.node), (b, by)), |all| {
+                let possible = apart(nodes, (a, step.node), (b, by))?;
+                let counted = of_this_run(nodes, Some(possible), |all| {
                     // The quorum that let the later epoch begin, and the one that decided the slot in the earlier one.
                     let deciding = || all.iter().filter(|quorum| quorum.phase == b && quorum.covers(*slot));
                     let earlier = deciding().min_by_key(|quorum| quorum.epoch)?;
@@ -85,7 +86,8 @@ impl Property for Agreement {
                         None => all.iter().filter(is_later).rfind(|quorum| quorum.phase == a),
                     };
                     Some((begun?, earlier))
-                })
+                });
+                counted.or_else(|| [first, *command].into_iter().find_map(|one| missed(nodes, (a, b), one)))
             });
             let mut args = vec![
                 ("one", Arg::from(by)),
@@ -118,6 +120,22 @@ impl Property for Agreement {
             Some(Box::new(Witness { text, args, nodes, cells, quorums }))
         })
     }
+}
+
+/// A quorum of promises, and a quorum of acceptors of an earlier ballot that it missed and that still hold `chosen`.
+/// Their proposer may never have counted them, as learners hear from them too.
+fn missed(
+    nodes: &dyn Nodes,
+    (prepare, accept): (Phase, Phase),
+    chosen: Command,
+) -> Option<(NodeSet, NodeSet)> {
+    let holds =
+        |node| nodes.accepted(node).filter(|(_, own)| *own == chosen).map(|(ballot, _)| ballot.pack());
+    let ballot = NodeId::all(nodes.count()).filter_map(holds).min()?;
+    let holders = NodeId::all(nodes.count()).filter(|node| holds(*node) == Some(ballot)).collect();
+    let all = nodes.rule().is_quorum(accept, holders).then(|| nodes.quorums())??;
+    let later = all.iter().filter(|quorum| quorum.phase == prepare && quorum.epoch > ballot);
+    Some((later.map(|quorum| quorum.members).rfind(|promised| promised.and(holders).is_empty())?, holders))
 }
 
 #[cfg(test)]

@@ -56,11 +56,13 @@ impl ChosenStable {
         let (one, two) = (self.accepted.of(first), self.accepted.of(second));
         // The nodes that did not accept the first value could promise the second ballot without reporting it.
         let apart = NodeSet::full(nodes.count()).minus(one);
-        let missed = nodes.rule().is_quorum(self.prepare, apart);
-        let all = missed.then(|| nodes.quorums()).flatten().unwrap_or_default();
-        let prepared = super::lack::gathered(&all, self.prepare, second.0.node(), second.0.bits());
-        let apart =
-            prepared.map(|quorum| quorum.members).filter(|own| own.and(one).is_empty()).unwrap_or(apart);
+        let may_miss = nodes.rule().is_quorum(self.prepare, apart);
+        let prepared = may_miss.then(|| {
+            let Some(all) = nodes.quorums() else { return Some(apart) };
+            let own = super::lack::gathered(&all, self.prepare, second.0.node(), second.0.bits())?;
+            own.members.and(one).is_empty().then_some(own.members)
+        });
+        let (missed, apart) = prepared.flatten().map_or((false, apart), |own| (true, own));
         let text = if first.0 == second.0 {
             text!(
                 "In the same ballot {early}, {first} was chosen by {one} and then {second} by {two}: a \
@@ -70,6 +72,10 @@ impl ChosenStable {
             text!(
                 "{first} was chosen in ballot {early} by {one}; then {second} was chosen in ballot {late} by {two}. \
                  Its proposer needed no promise of {one}: {apart} suffice to prepare, and none of them had accepted {first}."
+            )
+        } else if may_miss {
+            text!(
+                "{first} was chosen in ballot {early} by {one}; then {second} was chosen in ballot {late} by {two}."
             )
         } else {
             text!(

@@ -75,9 +75,11 @@ impl Property for ElectionSafety {
         if first == step.node {
             return None;
         }
-        let quorums = apart(nodes, (self.elect, first), (self.elect, step.node));
-        let quorums = of_this_run(nodes, quorums, |all| {
-            gathered(all, self.elect, first, now.epoch).zip(gathered(all, self.elect, step.node, now.epoch))
+        let possible = apart(nodes, (self.elect, first), (self.elect, step.node));
+        let mut may_blame_voter = possible.is_none();
+        let quorums = of_this_run(nodes, possible, |all| {
+            let [one, other] = [first, step.node].map(|leader| gathered(all, self.elect, leader, now.epoch));
+            one.zip(other).inspect(|_| may_blame_voter = true)
         });
         let mut args = vec![
             ("first", Arg::from(first)),
@@ -91,10 +93,14 @@ impl Property for ElectionSafety {
                 "{first} and {second} were both elected in {term} {epoch}: two quorums, ({one}) and \
                  ({other}), share no node, so nobody had to choose between them."
             )
-        } else {
+        } else if may_blame_voter {
             text!(
                 "{first} and {second} were both elected in {term} {epoch}, although their quorums share \
                  a node: some node voted twice in {term} {epoch}."
+            )
+        } else {
+            text!(
+                "{first} and {second} were both elected in {term} {epoch}. Two quorums need not share a node."
             )
         };
         Some(Box::new(Witness {

@@ -35,7 +35,8 @@ pub struct Layout {
     pub logs: Logs,
     /// The phase whose quorum chooses the one value of the run, which is then shown beside the nodes.
     pub chosen: Option<Phase>,
-    /// The votes of the nodes that are asked, if a request goes only to the replicas of its key.
+    /// The votes of the nodes that are asked, if a request goes only to the replicas of its key, and those of all keys
+    /// have as many.
     pub copies: Option<super::Weight>,
     /// The names that a scenario or recording gives to the first nodes. They replace those of the groups.
     pub names: Vec<String>,

@@ -77,8 +77,8 @@ pub trait Nodes {
         let up = self.up();
         if up.contains(node) { up } else { NodeSet::EMPTY }
     }
-    /// The quorums that nodes have gathered so far, in order; `None` if they are not known. The run is replayed for
-    /// this, so it is meant for the witness of a violation.
+    /// The quorums that nodes have gathered so far, in order; `None` where there is no run, as in a search of
+    /// states. The run is replayed for this, so it is meant for the witness of a violation; a very long run lists none.
     fn quorums(&self) -> Option<Vec<Gathered>> {
         None
     }

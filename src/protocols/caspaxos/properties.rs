@@ -51,11 +51,13 @@ impl ChangeChain {
         let (first, second) = (states.get(&chosen)?, states.get(&late)?);
         let one = first.accepters;
         let apart = NodeSet::full(nodes.count()).minus(one);
-        let missed = nodes.rule().is_quorum(self.prepare, apart);
-        let all = missed.then(|| nodes.quorums()).flatten().unwrap_or_default();
-        let prepared = all.iter().rfind(|quorum| (quorum.phase, quorum.epoch) == (self.prepare, late.pack()));
-        let apart =
-            prepared.map(|quorum| quorum.members).filter(|own| own.and(one).is_empty()).unwrap_or(apart);
+        let prepared = nodes.rule().is_quorum(self.prepare, apart).then(|| {
+            let Some(all) = nodes.quorums() else { return Some(apart) };
+            let own =
+                all.iter().rfind(|quorum| (quorum.phase, quorum.epoch) == (self.prepare, late.pack()))?;
+            own.members.and(one).is_empty().then_some(own.members)
+        });
+        let (missed, apart) = prepared.flatten().map_or((false, apart), |own| (true, own));
         let text = if missed {
             text!(
                 "{key} = {first} was chosen in ballot {chosen} by {one}. Yet the state {second} of ballot {late} is made from that of {from}: \

@@ -187,9 +187,9 @@ settings! {
     /// Whom acceptors tell: the leader, or (Faster Paxos Commit) the participants, which saves a delay and
     /// costs messages.
     pub const VARIANT = ("variant", "Acceptors tell", Switch, Variant::KIND);
-    /// Whether the coordinator (in Paxos: each node with votes) has a node of its own, or is a resource
+    /// Whether the coordinator (in Paxos: each node with votes) has a node of its own, or is a
     /// participant, too. A node without votes is no acceptor of Paxos, and no participant in two and
-    /// three phases. Who manages what is settled when the run begins.
+    /// three phases. The roles are settled when the run begins.
     pub const LAYOUT = ("layout", "Roles", Switch, Layout::KIND);
     /// What a transaction does that finds a lock taken: the older one waits and the younger aborts, or both
     /// abort. So no two transactions can wait for each other.

@@ -21,7 +21,11 @@ fn replicas(config: &Config) -> NodeSet {
 pub(super) fn layout(config: &Config) -> Layout {
     let replicas = Group::new(replicas(config), Body::Card).placed(Places::Ring);
     let mut layout = Layout::default();
-    layout.copies = Some(config.of(Key(0)).rule.weight(replicas.nodes));
+    let votes = |key: u8| {
+        let own = config.of(Key(key));
+        own.rule.weight(own.keepers.iter().copied().collect())
+    };
+    layout.copies = (0..=u8::MAX).all(|key| votes(key) == votes(0)).then(|| votes(0));
     layout
         .group(replicas.titled(text!("replicas of x")))
         .group(Group::new(NodeSet::full(config.nodes), Body::Card).titled(text!("fallbacks")))

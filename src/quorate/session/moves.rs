@@ -8,7 +8,7 @@ use crate::sim::{Intervention, Kind, MessageName, Record, Which};
 const SEARCHED: usize = 20_000;
 
 impl Session {
-    /// Replaces the intervention at an index by `hand`, moved by some µs. Of a delay, a copy or a hold with an end,
+    /// Replaces the intervention at an index by `hand`, moved by some µs. Of a delay, a copy or a hold,
     /// the end moves. A drop goes to the nearest message of the same kind on the same link; if this `is_step`, to the
     /// next one in that direction. Moves with the same gesture number are undone together.
     pub fn move_intervention(
@@ -31,9 +31,12 @@ impl Session {
                 }
             }
             Intervention::Delay { by, .. } | Intervention::Duplicate { by, .. } => *by = Span(shift(by.0)),
-            Intervention::Hold { until: Some(at), .. }
-            | Intervention::Hold { at, .. }
-            | Intervention::Deliver { at, .. }
+            // The end of a hold moves, since a later start would miss the message. One for good gets an end.
+            Intervention::Hold { at, until, .. } => match Time(shift(until.unwrap_or(*at).0)) {
+                end if end > *at => *until = Some(end),
+                _ => return,
+            },
+            Intervention::Deliver { at, .. }
             | Intervention::Timeout { at, .. }
             | Intervention::PutOff { at, .. }
             | Intervention::Propose { at, .. } => *at = Time(shift(at.0)),

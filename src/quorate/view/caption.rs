@@ -124,7 +124,7 @@ fn cut_off(stuck: &Stuck) -> Option<(NodeSet, NodeSet)> {
         if let Arg::Nodes(nodes) = arg { Some(*nodes) } else { None }
     };
     let (behind, others) = nodes("missing").zip(nodes("out"))?;
-    (stuck.property.id == "known-in-time" && behind.and(others).is_empty()).then_some((behind, others))
+    (stuck.property.id == "known-in-time").then(|| (behind.minus(others), others))
 }
 
 fn stuck_since(stuck: &Stuck, lang: Lang) -> String {

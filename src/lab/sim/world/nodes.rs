@@ -16,7 +16,7 @@ impl<P: Protocol> Nodes for World<P> {
     }
 
     fn quorums(&self) -> Option<Vec<crate::sim::Gathered>> {
-        self.gathered()
+        Some(self.gathered())
     }
 
     fn accepted(&self, node: NodeId) -> Option<(Ballot, Command)> {

@@ -22,14 +22,14 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// All quorums so far; `None` if the run is too long to be replayed.
-    pub(super) fn gathered(&self) -> Option<Vec<Gathered>> {
-        (self.events() <= REPLAYED_MAX).then(|| {
+    /// All quorums so far; none if the run is too long to be replayed.
+    pub(super) fn gathered(&self) -> Vec<Gathered> {
+        let mut found = Vec::new();
+        if self.events() <= REPLAYED_MAX {
             let start = Self::new(Arc::clone(self.plan()), Arc::clone(&self.first), None);
-            let mut found = Vec::new();
             start.with_changes(Arc::clone(&self.later)).gather(self.events(), &mut found);
-            found
-        })
+        }
+        found
     }
 
     /// The message that arrives in an event, if it may complete a quorum of its receiver.

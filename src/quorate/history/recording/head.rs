@@ -94,8 +94,14 @@ fn layout(line: &Line<'_>, nodes: &[String]) -> Result<Layout, BadHistory> {
     let mut layout = boxes.into_iter().fold(Layout::default(), Layout::group);
     // Names that look like the ids of other nodes would make sentences ambiguous.
     let is_clear = NodeId::all(nodes.len()).zip(nodes).all(|(node, name)| !hides_an_id(name, node));
-    layout.names =
-        nodes.iter().map(|name| if is_clear { name.clone() } else { name.to_ascii_lowercase() }).collect();
+    let is_like_id =
+        |name: &str| name.as_bytes().windows(2).any(|two| two[0] == b'S' && two[1].is_ascii_digit());
+    let shown =
+        |name: &String| if !is_clear && is_like_id(name) { name.to_ascii_lowercase() } else { name.clone() };
+    let names: Vec<String> = nodes.iter().map(shown).collect();
+    if names.iter().enumerate().all(|(place, name)| !names[..place].contains(name)) {
+        layout.names = names;
+    }
     Ok(layout)
 }
 

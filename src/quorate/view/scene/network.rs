@@ -62,8 +62,8 @@ pub(super) fn sides(words: &Wording, frame: &Frame) -> Vec<Side> {
 /// The votes of the nodes on a side that are not down.
 fn verdict(words: &Wording, frame: &Frame, side: NodeSet) -> Option<(String, bool)> {
     let lang = words.lang;
-    let up: NodeSet =
-        side.iter().filter(|node| frame.nodes[node.index()].health != Health::Crashed).collect();
+    let is_up = |node: NodeId| frame.nodes[node.index()].health != Health::Crashed;
+    let up: NodeSet = side.iter().filter(|node| is_up(*node)).collect();
     let one = |rule: &Rule| {
         let enough: Vec<usize> = (0..rule.phases()).filter(|phase| rule.is_quorum(*phase, up)).collect();
         let verdict = match enough.as_slice() {
@@ -72,9 +72,13 @@ fn verdict(words: &Wording, frame: &Frame, side: NodeSet) -> Option<(String, boo
             [first, ..] => said!(lang, "only enough to {phase}", phase = words.phase(*first)),
         };
         // Counts cannot explain a written rule.
-        let text = match rule.other(0).map(|other| other.nearest(up).minus(up)) {
+        let completed = (0..rule.phases())
+            .fold(up, |set, phase| rule.other(phase).map_or(set, |own| set.or(own.nearest(set))));
+        let would_do =
+            completed.iter().all(is_up) && (0..rule.phases()).all(|phase| rule.is_quorum(phase, completed));
+        let text = match rule.other(0).map(|_| completed.minus(up)) {
             None => format!("{} · {verdict}", share(words, rule, 0, up)),
-            Some(missing) if enough.is_empty() && (1..=3).contains(&missing.len()) => {
+            Some(missing) if enough.is_empty() && would_do && (1..=3).contains(&missing.len()) => {
                 let missing = words.names.apply(&crate::view::names::nodes(missing.iter(), lang));
                 said!(lang, "no quorum; {missing} would make one", missing)
             }
