@@ -2,7 +2,7 @@
 
 use quorate::ask::Run;
 use quorate::model::{Key, Lang, NodeId, NodeSet, Span, Time};
-use quorate::scenario::{Planned, find, from_json};
+use quorate::scenario::{Planned, Scenario, find, from_json};
 use quorate::session::{Action, Edit, Session, Touch};
 use quorate::sim::{Fault, FaultKind, Intervention, MessageName, Which};
 use quorate::tell::Tale;
@@ -136,6 +136,22 @@ fn a_split_late_in_a_story_is_told_with_what_follows() {
         said.contains(&"S2 and S3 are cut off from S1, S4 and S5, and fall behind.".to_owned()),
         "{said:?}"
     );
+}
+
+#[test]
+fn a_cut_within_a_partition_is_not_told() {
+    let mut scenario = find("raft/in-both").expect("a scenario of the gallery").unsaid();
+    let tells_cut = |scenario: &Scenario| {
+        let run = Run::of(scenario).cluster;
+        let tale = Tale::of(scenario, &[], true, &*run);
+        tale.stops()
+            .iter()
+            .any(|stop| stop.caption(scenario, &*run, Lang::En).text.contains("The cut from S1"))
+    };
+    assert!(tells_cut(&scenario));
+    let kind = FaultKind::Partition { groups: vec![NodeSet::from_bits(0b11)] };
+    scenario.faults.push(Planned { fault: Fault { kind, from: Time::ms(250), until: None }, enabled: true });
+    assert!(!tells_cut(&scenario));
 }
 
 #[test]

@@ -10,7 +10,7 @@ use quorate::tell::Tale;
 
 /// The words after which a sentence has the number of an epoch.
 const EPOCHS: [&str; 10] =
-    ["term", "ballot", "token", "epoch", "tag", "任期", "选票", "令牌", "纪元", "标签"];
+    ["term", "ballot", "token", "epoch", "tag", "任期", "轮次", "令牌", "纪元", "标签"];
 
 /// The stage at a moment as a story shows it, and its texts without the indices above the logs.
 fn drawn(

@@ -94,8 +94,8 @@ fn every_flaw_is_found_from_the_default_scenario_and_made_small() {
                 around = find("abd/new-writer").expect("a scenario").clone();
                 around.interventions.clear();
             }
-            if flaw.id == "counts-old-term" {
-                // Figure 8 needs a steady stream of writes, and the first story has no clients.
+            if ["counts-old-term", "early-change"].contains(&flaw.id) {
+                // These need a steady stream of writes, or an even sum of weights. The first story has neither.
                 around = find("raft/leader-crash").expect("a scenario").clone();
             }
             around.settings.set_flaw(flaw.id, true);

@@ -4,7 +4,8 @@ crate::words::words! {
     NODES: "The picture; arrow keys move on, Enter opens a menu, + and − change votes";
     HOW: "Swipe across the picture to partition it. Tap a node, a link, a message or a client.";
     HOW_SHORT: "Swipe to partition";
-    HOW_QUORUMS: "Tap a node to take it down.";
+    HOW_QUORUMS: "Examples of quorums, not those of the run. Tap a node to take it down.";
+    HOW_QUORUMS_SHORT: "Examples. Tap a node to take it down.";
     HOW_SEQUENCE: "Tap an event to see what happened before it.";
     VIEW: "View";
     VIEW_SCENE: "Scene";

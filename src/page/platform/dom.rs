@@ -103,6 +103,14 @@ pub(crate) fn random_seed() -> u64 {
     if drawn { u64::from(u32::from_le_bytes(bytes)) } else { now_ms() as u64 }
 }
 
+/// Gives the focus to the first element that a selector finds.
+pub(crate) fn focus(selector: &str) {
+    if let Some(element) = find(selector).and_then(|element| element.dyn_into::<web_sys::HtmlElement>().ok())
+    {
+        let _ = element.focus();
+    }
+}
+
 /// Gives an element the focus after a moment, when it has been rendered.
 pub(crate) fn focus_soon(id: String) {
     let focus = move || {

@@ -65,7 +65,11 @@ impl Hands {
         host.act(Action::Look(side));
         match deed {
             Deed::Weigh(node, more) | Deed::Tap(Target::Votes(node, more), _) => self.weigh(node, more),
-            Deed::Tap(Target::Wall, _) => host.part(Parting::Heal),
+            Deed::Tap(Target::Wall, from) => {
+                // The wall is about to go, and the focus must not go with it.
+                from.iter().for_each(|wall| things::focus_beside(wall, false));
+                host.part(Parting::Heal);
+            }
             Deed::Tap(Target::Step(step), _) => {
                 let chosen = &mut self.live.borrow_mut().step;
                 *chosen = Some(step).filter(|_| *chosen != Some(step));

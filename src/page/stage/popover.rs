@@ -244,6 +244,19 @@ fn Popover(props: &PopoverProps) -> Html {
             }
         });
     }
+    // A menu that the mouse has opened does not have the focus.
+    use_effect_with(place.close.clone(), |close| {
+        let close = close.clone();
+        let heard = move |event: Event| {
+            if event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == "Escape")
+                && !dom::has_dialog()
+            {
+                close.emit(());
+            }
+        };
+        let listener = dom::window().map(|window| dom::Listener::new(&window, "keydown", heard));
+        move || drop(listener)
+    });
     let onkeydown = {
         let close = place.close.clone();
         Callback::from(move |event: KeyboardEvent| {

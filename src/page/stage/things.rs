@@ -126,7 +126,7 @@ fn Button(props: &ButtonProps) -> Html {
 }
 
 /// Moves the focus to the next or the previous thing.
-fn focus_beside(here: &SvgElement, is_next: bool) {
+pub(super) fn focus_beside(here: &SvgElement, is_next: bool) {
     let parent = here.parent_element();
     let there = match is_next {
         true => here.next_element_sibling().or_else(|| parent?.first_element_child()),

@@ -44,7 +44,9 @@ pub(super) fn bar(host: &Host, live: &Rc<RefCell<Live>>, lang: Lang, is_hidden: 
             let kinds = html! { <div class="pic-views" role="group" aria-label={words::CLOCKS.get(lang)}>{ for kinds }</div> };
             (Some([words::HOW_SEQUENCE; 2]), kinds)
         }
-        View::Quorums => (Some([words::HOW_QUORUMS; 2]), thresholds(host, live.borrow().side, lang)),
+        View::Quorums => {
+            (Some([words::HOW_QUORUMS, words::HOW_QUORUMS_SHORT]), thresholds(host, live.borrow().side, lang))
+        }
         View::Scene | _ => (
             host.read(|session| session.may_edit("faults")).then_some([words::HOW, words::HOW_SHORT]),
             Html::default(),

@@ -164,7 +164,7 @@ pub(super) fn Window(props: &WindowProps) -> Html {
                     0
                 }
                 "Delete" | "Backspace" => {
-                    host.act(Action::Edit(Edit::RemoveFault(place), None));
+                    remove(&host, Edit::RemoveFault(place));
                     0
                 }
                 "Enter" | " " => {
@@ -346,4 +346,10 @@ pub(super) fn marks(scenario: &Scenario, lanes: &Lanes, lang: Lang) -> Vec<Windo
     let faults = scenario.faults.iter().map(|planned| (&planned.fault, planned.enabled));
     let named = |mark: WindowMark| WindowMark { name: named(&mark.name), label: named(&mark.label), ..mark };
     quorate::view::windows(faults, lanes, Time(scenario.duration.0), lang).into_iter().map(named).collect()
+}
+
+/// Removes what has the focus from the timeline. The playhead takes the focus.
+pub(super) fn remove(host: &Host, edit: Edit) {
+    crate::platform::dom::focus(".glance-scrub, .pic-head");
+    host.act(Action::Edit(edit, None));
 }

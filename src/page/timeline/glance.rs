@@ -237,7 +237,8 @@ fn windows(
             FaultKind::Pause { node } => format!("{node} {}", words::IS_PAUSED.get(lang)),
             FaultKind::Partition { groups } => {
                 let few = groups.iter().min_by_key(|group| group.len()).copied().unwrap_or_default();
-                format!("{} {}", listed(few, lang), words::IS_CUT_OFF.get(lang))
+                // A narrow box keeps the first word, which must be all of these nodes.
+                format!("{} {}", listed(few, lang).replace(' ', "\u{a0}"), words::IS_CUT_OFF.get(lang))
             }
             FaultKind::Cut { .. }
             | FaultKind::Slow { .. }

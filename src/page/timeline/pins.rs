@@ -1,7 +1,7 @@
 //! The interventions as pins on a timeline, which can be moved and removed by pointer or keyboard. They belong to the
 //! part of the page that is fetched later.
 
-use super::faults::{Drag, KEY_STEP, capture};
+use super::faults::{Drag, KEY_STEP, capture, remove};
 use super::hands::{hand_text, hits};
 use crate::controls::Gestures;
 use crate::host::{Host, PanelProps};
@@ -10,7 +10,7 @@ use crate::setup::Shown;
 use crate::words::{self, say};
 use quorate::draw::round;
 use quorate::model::{Lang, NodeId, Time};
-use quorate::session::{Action, Edit};
+use quorate::session::Edit;
 use quorate::sim::{Intervention, Which};
 use quorate::view::Lanes;
 use std::rc::Rc;
@@ -103,7 +103,9 @@ fn Pins(props: &PinsProps) -> Html {
         }
         let is_left = x + room > lanes.width;
         let is_in_way = |other: &f64| if is_left { x - 2.0 * room..x } else { x + 0.01..x + room }.contains(other);
-        let label = (line.is_some() && !xs.iter().any(is_in_way)).then(|| label(&hand, node, *lang));
+        // Of pins in one place, the last is on top.
+        let is_covered = shown.iter().zip(&xs).any(|((other, ..), own)| *other > place && (own - x).abs() <= 0.01);
+        let label = (line.is_some() && !is_covered && !xs.iter().any(is_in_way)).then(|| label(&hand, node, *lang));
         let y = line.unwrap_or_else(|| lanes.y(node));
         html! {
             <Pin key={place} host={host.clone()} {place} {hand} {name} {at} {end} {may} pixels={lanes.pixels()} {is_in_vain}>
@@ -176,7 +178,7 @@ fn Pin(props: &PinProps) -> Html {
             match event.key().as_str() {
                 "ArrowLeft" => step(-KEY_STEP),
                 "ArrowRight" => step(KEY_STEP),
-                "Delete" | "Backspace" => host.act(Action::Edit(Edit::RemoveIntervention(place), None)),
+                "Delete" | "Backspace" => remove(&host, Edit::RemoveIntervention(place)),
                 _ => return,
             }
             event.prevent_default();

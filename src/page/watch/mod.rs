@@ -23,6 +23,9 @@ use quorate::view::{self, Caption};
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// The length from which a sentence is presented in smaller letters. In UTF-8, Chinese is about as wide per byte as English.
+const LONG_BYTES: usize = 95;
+
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct WatchProps {
     pub(crate) panel: PanelProps,
@@ -329,9 +332,10 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
     });
     let tied = |text: &str| host.read(|session| ties::tied(text, session.focused(), lang));
     let broken = (caption.mood == view::Mood::Broken).then_some("broken");
+    let long = (caption.text.len() > LONG_BYTES).then_some("long");
     html! {
         <>
-            <div class={classes!("say-words", broken)}>
+            <div class={classes!("say-words", broken, long)}>
                 <div role="status" aria-live="polite" aria-atomic="true">
                     <h2>{ tied(&words::unbroken(&caption.text)) }</h2>
                     <p>{ tied(&caption.small) }</p>

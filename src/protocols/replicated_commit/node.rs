@@ -84,7 +84,8 @@ impl Protocol for ReplicatedCommit {
     }
 
     fn card(&self, _config: &Config, _now: crate::model::LocalTime, card: &mut crate::model::picture::Card) {
-        super::picture::card(self.server.shard(), card);
+        let seen = self.inspect();
+        super::picture::card(self.server.shard(), seen.held(seen.commit).map(|entry| entry.command.op), card);
     }
 
     fn gathering(&self, config: &Config) -> Option<Gathering> {

@@ -2,8 +2,8 @@
 
 use super::Config;
 use crate::machines::Shard;
-use crate::model::picture::Layout;
-use crate::model::picture::{Body, Card, Chip, Frame, Group, Label};
+use crate::model::Op;
+use crate::model::picture::{Body, Card, Chip, Frame, Group, Label, Layout};
 
 const LABELS: &[Label] = &[
     Label::new("Prepare", text!("prepare T{tx} · {value}")),
@@ -22,7 +22,8 @@ pub(super) fn layout(config: &Config) -> Layout {
     })
 }
 
-pub(super) fn card(shard: &Shard, card: &mut Card) {
+/// `last` is the operation that the server has committed last.
+pub(super) fn card(shard: &Shard, last: Option<Op>, card: &mut Card) {
     let pair = text!("{0} = {1}");
     let stored = shard.stored().iter().take(2).map(|own| Chip::of(own.key).and(own.value).worded(pair));
     card.row(text!("holds"), stored);
@@ -31,5 +32,14 @@ pub(super) fn card(shard: &Shard, card: &mut Card) {
         let chip = Chip::of(key).and(tx.command.op.value()).and(tx.id).pending();
         Some(chip.worded(text!("{0} = {1} by T{2}, in doubt")))
     });
-    card.row(text!("locked"), locked);
+    if let (None, Some(Op::End { tx, commit: false, .. })) = (&locked, last)
+        && shard.partition().coordinates(tx)
+    {
+        card.row(
+            text!("coordinator"),
+            [Chip::of(tx).worded(text!("no commit record: abort T{0}")).refused()],
+        );
+    } else {
+        card.row(text!("locked"), locked);
+    }
 }

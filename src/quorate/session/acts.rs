@@ -49,9 +49,7 @@ impl Session {
         };
         self.ending(|kind| match kind {
             FaultKind::Partition { groups } => {
-                let rest = groups.iter().fold(all, |rest, group| rest.minus(*group));
-                let mut sides: Vec<NodeSet> = groups.iter().copied().chain([rest]).collect();
-                sides.retain(|side| !side.is_empty());
+                let mut sides: Vec<NodeSet> = crate::view::sides(groups, all.len()).collect();
                 sides.remove(sides.iter().position(|side| *side == one && one.or(other) == all)?);
                 let largest = sides.iter().copied().max_by_key(|side| side.len());
                 sides.retain(|side| Some(*side) != largest);

@@ -56,14 +56,16 @@ pub enum Answer {
 
 impl Narrator {
     /// Makes the tale of a new or extended run: the story if `is_told`, else a plain account. If the present
-    /// stop occurs in the new tale as well, it stays.
-    pub(super) fn take(&mut self, lab: &mut Lab, is_told: bool) {
+    /// stop occurs in the new tale as well, it stays. Interventions that `origin` lacks are the reader's own.
+    pub(super) fn take(&mut self, lab: &mut Lab, is_told: bool, origin: &Scenario) {
         let (last, scenario, run) = (self.stop().copied(), &*lab.scenario, &mut *lab.run);
-        self.tale = if is_told {
+        let tale = if is_told {
             Tale::of(scenario, &scenario.story, self.reader.answers, run)
         } else {
             Tale::plain(scenario, run)
         };
+        let own = scenario.interventions.iter().filter(|act| !origin.interventions.contains(act));
+        self.tale = tale.with_acts(own, run);
         let event = run.moment().1;
         match self.tale.stops().iter().position(|stop| Some(*stop) == last) {
             Some(place) if event == self.tale.stops()[place].event => {

@@ -29,8 +29,9 @@ impl Session {
         self.untold = false;
         // The story does not describe a run that was changed for a goal.
         let is_told = self.task.is_none();
+        let origin = std::rc::Rc::clone(self.origin());
         let (narrator, lab) = self.narration();
-        narrator.take(lab, is_told);
+        narrator.take(lab, is_told, &origin);
         if let Some(heading) = &mut self.heading {
             heading.then.get_or_insert(Self::arrive);
         }

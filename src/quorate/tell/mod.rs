@@ -22,7 +22,7 @@ pub use won::{here, replayed_max, won};
 
 use crate::model::{Lang, NodeId, NodeSet, Notice, Spec, Text, Time};
 use crate::scenario::{Beat, Scenario, TOLD_MAX, Task, is_short, told};
-use crate::sim::{Cluster, Detail, FaultKind, Kind, Moment, Record, Sieve, Trace};
+use crate::sim::{Cluster, Detail, FaultKind, Intervention, Kind, Moment, Record, Sieve, Trace};
 use crate::view::{self, Caption};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -115,6 +115,22 @@ impl Tale {
         stops.extend(plain::plain(run, event));
         stops.extend(breaks(run).filter(|stop| stop.event > event));
         Self::in_order(stops, run)
+    }
+
+    /// Adds a stop for each message that the reader has dropped and each request that they have made.
+    pub(crate) fn with_acts<'a>(
+        mut self,
+        acts: impl Iterator<Item = &'a Intervention>,
+        run: &dyn Cluster,
+    ) -> Self {
+        for stop in acts.filter_map(|act| plain::act(act, run)) {
+            // It is told before what else its event has.
+            let place = self.stops.partition_point(|other| other.event < stop.event);
+            if self.stops.get(place) != Some(&stop) {
+                self.stops.insert(place, stop);
+            }
+        }
+        self
     }
 
     /// Sorts the stops of a run by event. Stops at the same event stay in their order.
@@ -282,7 +298,7 @@ fn events(run: &dyn Cluster, first: u32, least: Notice, tellings: u32) -> Vec<St
         if let Detail::Fault { which, opens } = record.detail() {
             // Ends of faults that began before the first moment shown are not told.
             let is_known = if opens { begun.insert(which) } else { begun.remove(&which) };
-            if !is_known {
+            if !is_known || begun.iter().any(|open| hides(run, *open, which)) {
                 continue;
             }
             // What follows a split is news, even if the same kinds of events were told before.
@@ -312,6 +328,18 @@ fn events(run: &dyn Cluster, first: u32, least: Notice, tellings: u32) -> Vec<St
             stops.push(Stop { at, event, said: Said::Record(place) });
         }
     }
+}
+
+/// Whether the fault with the index `open` is a partition that severs all links of the cut with the index `which`. The
+/// beginning and the end of that cut then change nothing.
+fn hides(run: &dyn Cluster, open: usize, which: usize) -> bool {
+    let kind = |place: usize| run.plan().faults.get(place).map(|fault| &fault.kind);
+    let (Some(FaultKind::Partition { groups }), Some(FaultKind::Cut { from, to })) =
+        (kind(open), kind(which))
+    else {
+        return false;
+    };
+    view::sides(groups, run.rule().nodes()).all(|side| side.and(*from).is_empty() || side.and(*to).is_empty())
 }
 
 /// The record in which a node took the role that it has before a place of the trace; `None` if it is down.

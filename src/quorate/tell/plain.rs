@@ -4,7 +4,7 @@
 use super::{Said, Stop, rank, role_before};
 use crate::model::{Lang, NodeId, Outcome, Spec, Text, said};
 use crate::scenario::TOLD_MAX;
-use crate::sim::{Cluster, Detail, Kind, Loss, Record, Sieve};
+use crate::sim::{Cluster, Detail, Intervention, Kind, Loss, Record, Sieve, Which};
 use crate::view::{self, names};
 
 /// The lowest rank of a role that stands out most, such as a leader or the holder of a lock.
@@ -70,6 +70,22 @@ pub(super) fn plain(run: &dyn Cluster, first: u32) -> Vec<Stop> {
     stops
 }
 
+/// The stop at which a message is dropped or a request is made by hand; `None` for other interventions, and if the run
+/// does not come to it.
+pub(super) fn act(act: &Intervention, run: &dyn Cluster) -> Option<Stop> {
+    let trace = run.trace();
+    let (sieve, at) = if let Intervention::Drop { message: Which::Named(name), at } = *act {
+        (Sieve::of(&[]).and(Kind::Vanish, Loss::Hand as u8).at(name.to), at)
+    } else if let Intervention::Propose { node, at, .. } = *act {
+        (Sieve::of(&[Kind::Call]).at(node), at)
+    } else {
+        return None;
+    };
+    let from = trace.records().partition_point(|record| record.at() < at);
+    let place = trace.first(from..from + TOLD_MAX, &sieve, &mut |_, _| true)?;
+    Some(Stop { at: trace.records()[place].at(), event: trace.event_of(place), said: Said::Plain(place) })
+}
+
 /// Lets the records in which a node takes a role of the first rank pass a sieve as well.
 fn and_first_ranks(sieve: Sieve, spec: &Spec) -> Sieve {
     let roles = spec.roles.iter().zip(0..=u8::MAX).filter(|(role, _)| role.rank >= FIRST_RANK);
@@ -125,6 +141,9 @@ pub(super) fn sentence(record: &Record, run: &dyn Cluster, lang: Lang) -> String
             said!(lang, "A message from {peer} to {me} is lost.", peer = record.peer, me)
         }
         Detail::Boot => said!(lang, "{me} is back.", me),
+        Detail::Call { command, .. } => {
+            said!(lang, "A client sends {me} a request: {op}.", me, op = command.op)
+        }
         Detail::Send { .. }
         | Detail::Arrive { .. }
         | Detail::Timer { .. }
@@ -134,7 +153,6 @@ pub(super) fn sentence(record: &Record, run: &dyn Cluster, lang: Lang) -> String
         | Detail::Pause
         | Detail::Resume
         | Detail::Fault { .. }
-        | Detail::Call { .. }
         | Detail::LostRequest { .. }
         | Detail::LostAnswer { .. }
         | Detail::Hand { .. }

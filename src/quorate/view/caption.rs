@@ -331,15 +331,19 @@ pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
     Caption { text, ..Caption::default() }
 }
 
+/// The sides of a partition: its groups, and all other nodes.
+pub(crate) fn sides(groups: &[NodeSet], nodes: usize) -> impl Iterator<Item = NodeSet> {
+    let rest = groups.iter().fold(NodeSet::full(nodes), |rest, group| rest.minus(*group));
+    groups.iter().copied().chain([rest]).filter(|side| !side.is_empty())
+}
+
 /// Says that a fault begins or ends. Empty for crashes and pauses, as the node's own records report those.
 fn weather(kind: &FaultKind, opens: bool, nodes: usize, lang: Lang) -> String {
     match kind {
         FaultKind::Crash { .. } | FaultKind::Pause { .. } => String::new(),
         FaultKind::Partition { groups } => {
-            let rest = groups.iter().fold(NodeSet::full(nodes), |rest, group| rest.minus(*group));
-            let sides = groups.iter().copied().chain([rest]).filter(|side| !side.is_empty());
-            let sides =
-                sides.map(|side| names::ends(side, NodeSet::EMPTY, lang).0).collect::<Vec<_>>().join(" | ");
+            let sides = sides(groups, nodes).map(|side| names::ends(side, NodeSet::EMPTY, lang).0);
+            let sides = sides.collect::<Vec<_>>().join(" | ");
             if opens {
                 said!(lang, "The network splits: {sides}.", sides)
             } else {

@@ -50,6 +50,7 @@ mod testing;
 mod windows;
 
 pub use arrows::{ARROWS_MAX, Arrow, PART, Traffic, arrows, traffic};
+pub(crate) use caption::sides;
 pub use caption::{Caption, Mood, Told, caption, of_record, of_stuck, of_violation, speaks};
 pub use checks::{Check, Face, Summary, turning_point};
 #[allow(deprecated, reason = "they keep their paths")]

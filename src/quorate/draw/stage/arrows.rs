@@ -17,6 +17,8 @@ use crate::view::{Curve, Ink, ink, share};
 /// The most messages that are drawn as arrows, and the most labels.
 const ARROWS_MAX: usize = 24;
 const LABELS_MAX: usize = 9;
+/// The most arrows in a story while two quorums miss each other, which is then what matters.
+const BESIDE_GAP_MAX: usize = 4;
 /// About the most dots; more would only cover each other.
 const DOTS_MAX: usize = 3_000;
 /// The distance of an arrow from the line between its ends, so that the two directions of a link are apart.
@@ -98,7 +100,12 @@ impl Arrows {
             }
         };
         let noted = || frame.flights.iter().filter(|flight| ink(spec, &flight.brief) != Ink::Grey);
-        self.is_crowded = noted().count() > if places.is_plain { ARROWS_MAX / 2 } else { ARROWS_MAX };
+        let most = match (sight.is_told && scene.quorums.gap.is_some(), places.is_plain) {
+            (true, _) => BESIDE_GAP_MAX,
+            (false, true) => ARROWS_MAX / 2,
+            (false, false) => ARROWS_MAX,
+        };
+        self.is_crowded = noted().count() > most;
         let (trace, mut all) = (sight.run.trace(), Vec::new());
         // The message that has caused the moment on show.
         if let Some(last) = trace.event(frame.event).first().filter(|last| last.at() == frame.at) {
@@ -430,7 +437,7 @@ fn label(all: &mut [Arrow], old: &[Arrow], mut room: Room, now: Time) {
         // On the line, or else smaller or beside it; furthest away only if no other arrow has this label.
         let near: &[Point] =
             &[(0.0, 0.0), (0.0, -0.8), (0.0, 0.8), (-0.55, 0.0), (0.55, 0.0), (0.0, -1.7), (0.0, 1.7)];
-        let far: &[Point] = &[(0.0, -2.9), (0.0, 2.9), (0.0, -3.8), (0.0, 3.8)];
+        let far: &[Point] = &[(0.0, -2.9), (0.0, 2.9), (0.0, -3.8), (0.0, 3.8), (1.05, 0.0), (-1.05, 0.0)];
         let tries: &[_] = if is_repeated {
             &[(1.0, &near[..1]), (0.82, near), (0.82, &far[..2])]
         } else {

@@ -38,6 +38,7 @@ test("by keyboard, a node is isolated and a link is cut one way", { tag: "@full"
   await expect(node(page, "S2")).toBeFocused();
   await wall(page).press("Enter");
   await expectTrace(page, before);
+  await expect(page.locator(".pic-nodes :focus")).toHaveCount(1);
   await node(page, "S2").press("Enter");
   await page.getByText("More", { exact: true }).press("Enter");
   await button(page, "Link to S4").press("Enter");
@@ -64,6 +65,29 @@ test("a client writes, and a node gets a name that stays text", { tag: "@full" }
   await expectTrace(page, written);
 });
 
+test("a request is told at once, and Escape closes a menu that the mouse has opened", { tag: "@full" }, async ({ page }) => {
+  await show(page, "present");
+  await page.locator(".sc-client").first().click();
+  await expect(page.getByRole("dialog")).toBeVisible();
+  await page.keyboard.press("Escape");
+  await expect(page.getByRole("dialog")).toHaveCount(0);
+  await page.locator(".sc-client").first().click();
+  await page.getByRole("dialog").getByRole("button", { name: "Write" }).click();
+  await expect(page.locator(".say h2")).toHaveText(/^A\sclient\ssends\sS\d\sa\srequest/);
+});
+
+test("on a phone, a story that was changed still fits the screen", { tag: "@full" }, async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto("./#scenario=raft/in-both&t=250&open=watch");
+  const before = await traceOf(page);
+  await node(page, "S2").click();
+  await button(page, "Isolate").click();
+  await traceAfter(page, before);
+  await button(page, "Go on").click();
+  await expect(button(page, "Next")).toBeInViewport({ ratio: 1 });
+  await expect(node(page, "S2")).toBeInViewport({ ratio: 1 });
+});
+
 test("a request is a pin on the timeline, which is dragged, moved by keys and removed", { tag: "@full" }, async ({ page }) => {
   for (const mode of ["present", "workbench"]) {
     const before = await show(page, mode);
@@ -84,6 +108,7 @@ test("a request is a pin on the timeline, which is dragged, moved by keys and re
     await expect(pin).toHaveAttribute("aria-valuenow", "590");
     await pin.press("Delete");
     await expectTrace(page, before);
+    await expect(page.locator(":is(.glance-scrub, .pic-head):focus")).toHaveCount(1);
   }
 });
 
