@@ -88,15 +88,15 @@ fn every_flaw_is_found_from_the_default_scenario_and_made_small() {
         for flaw in entry.spec.flaws {
             let name = format!("{}, {}", entry.spec.id, flaw.id);
             let mut around = default_scenario(entry);
+            if entry.id == "raft" {
+                // Several of its flaws need clients that keep asking, or an even sum of weights. Its first story has neither.
+                around = find("raft/leader-crash").expect("a scenario").clone();
+            }
             assert!(is_safe(&around), "{name}: the flaw is not alone to blame");
             if flaw.id == "trusts-own-tag" {
                 // In this protocol, the writer only changes by intervention.
                 around = find("abd/new-writer").expect("a scenario").clone();
                 around.interventions.clear();
-            }
-            if ["counts-old-term", "early-change"].contains(&flaw.id) {
-                // These need a steady stream of writes, or an even sum of weights. The first story has neither.
-                around = find("raft/leader-crash").expect("a scenario").clone();
             }
             around.settings.set_flaw(flaw.id, true);
             if flaw.id == "early-change" {

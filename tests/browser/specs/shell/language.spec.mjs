@@ -9,7 +9,9 @@ function english(page) {
     const keys = "Ctrl|Shift|Space|Home|End|Esc|Tab|Delete";
     const called = "Quorate|Raft|Zab|Paxos Made Simple|Paxos Commit|(?:CAS|Multi-)?Paxos|Dynamo|zxid|push-sum|wait-die|lazy";
     const people = "Boyd|Gifford|Metropolis|Ongaro|Xiao";
-    const names = new RegExp(`\\b(${keys}|${called}|${people}|[A-Z]{3,}|([A-Z][a-z]+){2,})\\b`, "g");
+    // What a run stores is data, the same in every language.
+    const values = "milk|eggs";
+    const names = new RegExp(`\\b(${keys}|${called}|${people}|${values}|[A-Z]{3,}|([A-Z][a-z]+){2,})\\b`, "g");
     const found = new Set();
     const look = (text) => {
       // Claims stand as a document writes them.
