@@ -226,7 +226,7 @@ impl<'a> Wording<'a> {
         } else if let Op::Read { key } = op {
             said!(lang, "read {key}", key)
         } else if let Op::Cas { expect, value, .. } = op {
-            format!("cas {expect} → {value}")
+            format!("CAS {expect} → {value}")
         } else if let Op::Pair { a, b, value } = op {
             format!("{a}, {b} = {value}")
         } else {
