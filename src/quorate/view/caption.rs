@@ -105,8 +105,7 @@ pub fn of_stuck(stuck: &Stuck, lang: Lang) -> Caption {
             1 => said!(lang, "{nodes} is cut off from {others}, and falls behind.", nodes, others),
             _ => said!(lang, "{nodes} are cut off from {others}, and fall behind.", nodes, others),
         };
-        let small = said!(lang, "A quorum is still in touch, and can go on deciding.");
-        return Caption { text, small, ..Caption::default() };
+        return Caption { text, ..Caption::default() };
     }
     Caption {
         text: stuck.witness.sentence(lang),
