@@ -177,14 +177,21 @@ impl<'a> Parser<'a> {
             };
             self.next += 2;
             told[side] = true;
-            let is_dual = self.peek(0) == "dual" && self.peek(1) != "(";
-            if is_dual {
+            if self.is_at_dual() {
                 self.next += 1;
             } else {
                 sides[side] = Some(self.sum()?);
             }
         }
         Ok(sides)
+    }
+
+    /// Whether the next side is the word `dual`. With capitals it may also be a node: one that is known, or part of a
+    /// longer rule.
+    fn is_at_dual(&self) -> bool {
+        let (word, after) = (self.peek(0), self.peek(1));
+        let is_node = self.names.iter().any(|name| name == word) || ["+", "*"].contains(&after);
+        after != "(" && (word == "dual" || word.eq_ignore_ascii_case("dual") && !is_node)
     }
 
     fn sum(&mut self) -> Result<Expr, SpecError> {
@@ -297,6 +304,9 @@ mod tests {
             ("reads=a*b+c*d writes=dual", "a * b + c * d", "(a + b) * (c + d)"),
             ("writes = a*(b+c) reads = dual", "a + b * c", "a * (b + c)"),
             ("writes=a*b", "a + b", "a * b"),
+            ("reads=a*b writes=Dual", "a * b", "a + b"),
+            ("reads=DUAL writes=a*b", "a + b", "a * b"),
+            ("reads=Dual*b writes=Dual", "Dual * b", "Dual"),
             (
                 "reads=choose3(a,c,e,(b+d+f)) writes=choose2(a,c,e,b*d*f)",
                 "choose(3, a, c, e, b + d + f)",

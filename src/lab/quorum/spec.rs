@@ -36,7 +36,7 @@
 //! default 1) and `latency_ms` (default 1,000). `strategy` asks for the best strategy: for the share of
 //! `reads` (default ½), with the measure that must be `least` (`load`, `network` or `latency`), limits on the
 //! others under `most` (`{"load": 0.5}`), and the number of `failures` among the nodes asked that it must
-//! survive. Other keys are ignored.
+//! survive. Other keys have no effect; [`ignored`] lists them.
 
 use super::{Expr, Measure, NodeCost, Part, Phase, Rule, System, WEIGHT_MAX, Wish, expr};
 use crate::model::{NODES_MAX, NodeId};
@@ -211,11 +211,31 @@ impl Row {
         };
         let costs = fields.get("node_params").map(|params| node_costs(params, &nodes)).transpose()?;
         let wish = fields.get("strategy").map(wish).transpose()?;
-        let asked = ["id", "title", "kind", "spec", "node_params"];
         let asked =
-            asked.iter().filter_map(|key| Some(((*key).to_owned(), fields.get(*key)?.clone()))).collect();
+            REPEATED.iter().filter_map(|key| Some(((*key).to_owned(), fields.get(*key)?.clone()))).collect();
         Ok(Self { asked, rule, nodes, costs, wish })
     }
+}
+
+/// The keys of a line that the answer repeats.
+const REPEATED: [&str; 5] = ["id", "title", "kind", "spec", "node_params"];
+
+/// The paths of the keys in a line that [`Row::parse`] does not read.
+///
+/// ```
+/// let line = serde_json::json!({"spec": {"majority": {"n": 3}, "nodes": []}, "id": 1, "stratgy": {}});
+/// assert_eq!(quorate_lab::quorum::spec::ignored(&line), ["stratgy", "spec.nodes"]);
+/// ```
+#[must_use]
+pub fn ignored(line: &Value) -> Vec<String> {
+    let keys = |value: &Value| value.as_object().into_iter().flat_map(Map::keys).cloned().collect::<Vec<_>>();
+    let is_kind = |key: &str| kinds().any(|kind| kind == key);
+    let spec = line.get("spec");
+    let is_read = |key: &str| {
+        REPEATED.contains(&key) || ["nodes", "strategy"].contains(&key) || spec.is_none() && is_kind(key)
+    };
+    let inner = spec.map(keys).unwrap_or_default().into_iter().filter(|key| !is_kind(key));
+    keys(line).into_iter().filter(|key| !is_read(key)).chain(inner.map(|key| join("spec", &key))).collect()
 }
 
 fn node_names(value: &Value) -> Result<Vec<String>, SpecError> {
