@@ -173,9 +173,11 @@ fn a_class_is_graded_in_a_line_a_person() {
     assert!(said.ends_with(another), "{said}");
     let table = ran(&["verify", id, "--links", &class, "--csv"]);
     assert_eq!(out(&table), "\"Doe, \"\"Jo\"\"\",1,1,0\n\"Anna\",,,\n\"6\",0,0,0\n\"Bo\",,,\n");
-    std::fs::write(&class, [0xff, 0xfe]).expect("a file");
+    std::fs::write(&class, [0xff, 0xfe, 0, 0]).expect("a file");
     let refused = ran(&["verify", id, "--links", &class]);
-    assert_eq!((code(&refused), err(&refused)), (2, format!("quorate: {class}: this is not UTF-8 text.\n")));
+    let told =
+        format!("quorate: {class}: this is UTF-32; save it as plain text in UTF-8, or a table as CSV.\n");
+    assert_eq!((code(&refused), err(&refused)), (2, told));
 }
 
 #[test]
@@ -187,6 +189,7 @@ fn a_bad_document_is_told_in_one_line_and_the_others_are_still_verified() {
     let (id, _) = first();
     let output = ran(&["verify", &path, id]);
     assert_eq!(code(&output), 2);
+    assert!(out(&output).ends_with(&format!("; could not check {path}\n")), "{}", out(&output));
     assert_eq!(
         err(&output),
         format!("quorate: {path}:1:83: `faults[0].until` should be a time after `from` (9 ms), not 9.\n")
@@ -212,10 +215,13 @@ fn a_source_that_is_not_there_is_told() {
         assert_eq!((code(&output), out(&output)), (2, String::new()), "{source}");
         assert!(err(&output).starts_with(told) && err(&output).lines().count() == 1, "{}", err(&output));
     }
-    let output = fed(&["run", "-"], &[0xff, 0xfe]);
+    let output = fed(&["run", "-"], &[0x1f, 0x8b]);
     assert_eq!(
         (code(&output), err(&output).as_str()),
-        (2, "quorate: standard input: this is not UTF-8 text.\n")
+        (
+            2,
+            "quorate: standard input: this is a gzip archive; save it as plain text in UTF-8, or a table as CSV.\n"
+        )
     );
     let output = fed(&["run", "-"], " ".repeat(300 << 10).as_bytes());
     assert!(err(&output).contains("should be at most 256 KB of JSON"), "{}", err(&output));

@@ -2,6 +2,7 @@
 
 mod commands;
 mod compare;
+mod files;
 mod find;
 mod pages;
 mod render;

@@ -57,16 +57,35 @@ fn a_block_is_found_however_its_host_writes_it() {
         (3, "!!! note \"A note\"\n\n    ```quorate\n    @\n    ```\n"),
         (2, "???+ note\n    ```quorate\n    @\n    ```\n"),
         (3, "=== \"A tab\"\n\n    ```quorate\n    @\n    ```\n"),
+        (2, "````{note}\n```quorate\n@\n```\n````\n"),
+        (5, "`````{tab-set}\n````{tab-item} One\n:sync: a\n\n```{quorate}\n@\n```\n````\n`````\n"),
+        (2, ":::{note}\n```quorate\n@\n```\n:::\n"),
+        (2, "::::{note}\n:::{code-block} quorate\n@\n:::\n::::\n"),
+        (2, "```{eval-rst}\n.. code-block:: quorate\n\n   @\n```\n"),
+        (2, "```{raw} html\n<quorate-run><script>@</script></quorate-run>\n```\n"),
+        (2, "````mdx-code-block\n```quorate\n@\n```\n````\n"),
+        (3, "<Tabs>\n<TabItem value=\"a\">\n```quorate\n\n@\n```\n</TabItem>\n</Tabs>\n"),
+        (4, "<Tabs>\n  <TabItem>\n\n    ```quorate\n    @\n    ```\n\n  </TabItem>\n</Tabs>\n"),
+        (3, "<Note>\n\n    <quorate-run><script>@</script></quorate-run>\n\n</Note>\n"),
+        (2, "<details markdown>\n```quorate\n@\n```\n</details>\n"),
         (3, "Windows\r\n\r\n```quorate\r\n@\r\n```\r\n"),
     ] {
         let lines = fine("block.md", &block.replace('@', RUN));
         assert_eq!(lines, [format!("ok block.md:{place}: 1 claim")], "{block}");
     }
+    assert_eq!(
+        fine("block.mdx", &format!("Text\n\n    ```quorate\n    {RUN}\n    ```\n")),
+        ["ok block.mdx:3: 1 claim"]
+    );
     for other in [
         "```json\n@\n```",
         "```text quorate\n@\n```",
         "    ```quorate\n    @",
         "````md\n```quorate\n@\n```\n````",
+        "````{code-block} md\n```quorate\n@\n```\n````",
+        "<!--\n```quorate\n@\n```\n-->",
+        "<Tabs>\n````md\n```quorate\n@\n```\n````\n</Tabs>",
+        "<Note>Short</Note>\n\n    ```quorate\n    @",
     ] {
         assert_eq!(fine("other.md", &other.replace('@', "{")), ["warning: other.md: no runs"], "{other}");
     }
@@ -285,9 +304,53 @@ fn a_folder_is_read_as_a_whole() {
             "ok docs/runs/one.json: 1 claim",
             "ok docs/zebra.md:1: /runs/one.json: 1 claim",
             "docs/zebra.md:2: not checked: the document is on another server",
-            "docs: 5 runs in 6 files",
+            "left out as hidden or ignored by git: docs/.hidden",
+            "checked 4 runs in 6 files: 0 broken; could not check docs/zebra.md:2",
         ]
     );
     let (code, lines, _) = verified(&site("empty", &[("src/main.c", "int main;")]), "src");
     assert_eq!((code, lines), (0, vec!["warning: src: no runs".to_owned()]));
+}
+
+#[test]
+fn a_folder_does_not_pass_by_leaving_out_a_scenario() {
+    for (file, text, code) in [
+        ("a.json", format!("\u{feff}{}", RUN.replace("\"clean\"", "{\"violated\": \"anything\"}")), 1),
+        ("a.json", RUN.replace("]}", "],}"), 2),
+        ("a.JSON", RUN.replace('"', "“"), 2),
+        ("a.jsonc", format!("// Mine\n{RUN}"), 2),
+        ("a.json", RUN.replace("protocol", "protocl"), 2),
+        ("a.json", RUN.replace("version", "verison"), 2),
+        ("a.json", format!("[{RUN}]"), 2),
+        ("a.json", RUN.to_owned() + &" ".repeat(300 << 10), 2),
+        ("a.json", "version: 1\nprotocol: raft\n".to_owned(), 2),
+        ("a.ipynb", "{\"cells\": [,]}".to_owned(), 2),
+        ("a.json", "{\"strict\": true, /* not ours */}".to_owned(), 0),
+        ("a.yaml", "version: 1\nprotocol: raft\n".to_owned(), 0),
+        ("a.vue", "<quorate-run scenario=\"no\">".to_owned(), 0),
+    ] {
+        let folder = site("skipping", &[(&format!("docs/{file}"), &text), ("docs/good.json", RUN)]);
+        let (exit, lines, errors) = verified(&folder, "docs");
+        assert_eq!(exit, code, "{file}: {lines:?} {errors:?}");
+        let end = if code == 1 {
+            "2 files: 1 broken".to_owned()
+        } else {
+            format!("0 broken; could not check docs/{file}")
+        };
+        assert!(lines.last().is_some_and(|last| last.ends_with(&end)), "{file}: {lines:?}");
+    }
+}
+
+#[cfg(unix)]
+#[test]
+fn links_in_a_folder_are_followed() {
+    let folder = site("linked", &[("docs/none.md", ""), ("runs/one.json", RUN)]);
+    for (target, link) in [("../runs", "docs/runs"), (".", "docs/circle"), ("gone", "docs/nowhere")] {
+        std::os::unix::fs::symlink(target, folder.join(link)).expect("a link");
+    }
+    let (code, lines, _) = verified(&folder, "docs");
+    assert_eq!(
+        (code, lines.join("\n").as_str()),
+        (0, "ok docs/runs/one.json: 1 claim\nchecked 1 run in 2 files: 0 broken")
+    );
 }

@@ -310,7 +310,7 @@ fn each_refusal_names_the_place_and_what_belongs_there() {
         ),
         (
             "{\"version\": 1,\n bad}".into(),
-            "The document should be JSON, not text that is broken at line 2, column 2.",
+            "The document should be JSON, not text with a field name without quotes at line 2, column 2.",
         ),
         (" ".repeat(300 << 10), "The document should be at most 256 KB of JSON, not 300 KB."),
         (with(json!({ "protocol": "rafft" })), "`protocol` should be one of \"raft\", "),

@@ -1,6 +1,6 @@
 //! A trace as a file for other programs, written piece by piece.
 
-use super::event;
+use super::{csv, event};
 use crate::model::{ClientId, Lang, Spec};
 use crate::sim::{Detail, Kind, Record, Trace};
 use std::collections::BTreeMap;
@@ -100,8 +100,8 @@ fn row(trace: &Trace, place: usize, spec: &Spec) -> String {
     };
     let peer = if record.peer == record.node { String::new() } else { record.peer.to_string() };
     let (at, event, kind) = (record.at(), trace.event_of(place), record.kind.name());
-    let line = trace.line(record, spec).replace('"', "\"\"");
-    format!("{at},{event},{kind},{},{peer},{},\"{line}\"", record.node, name.unwrap_or_default())
+    let (name, line) = (csv::cell(name.unwrap_or_default()), csv::quoted(&trace.line(record, spec)));
+    format!("{at},{event},{kind},{},{peer},{name},{line}", record.node)
 }
 
 /// A vector clock: how many events of each host are known, by the host's name.

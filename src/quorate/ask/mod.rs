@@ -13,6 +13,7 @@
 //! # Ok::<(), ask::Wrong>(())
 //! ```
 
+pub(crate) mod csv;
 mod event;
 mod export;
 
@@ -24,9 +25,10 @@ use crate::compare::{Comparison, Figures};
 use crate::history::{self, Format, History};
 use crate::model::Lang;
 use crate::quorum::Unanswered;
-use crate::quorum::spec::{Row, SpecError};
+use crate::quorum::spec::{self, Row, SpecError};
 use crate::scenario::{
-    DURATION_LEAST, DURATION_MAX, Fields, Place, Refusal, Scenario, from_json, from_link, parse, replay, seed,
+    DURATION_LEAST, DURATION_MAX, Fields, Place, Refusal, Scenario, fragment_of, from_json, from_link, parse,
+    replay, seed, slip,
 };
 use crate::sim::{Cluster, Progress};
 use serde_json::{Map, Value, json};
@@ -80,11 +82,15 @@ fn lang(options: &Fields<'_>) -> Result<Lang, Refusal> {
 /// # Errors
 /// If the text is none of these.
 pub fn scenario(text: &str) -> Result<Scenario, Wrong> {
-    if text.trim_start().starts_with('{') {
-        return Ok(from_json(text)?);
-    }
-    let found = match text.split_once('#') {
-        Some((_, fragment)) => from_link(fragment),
+    let text = text.trim_start_matches('\u{feff}');
+    // A link has no brace or space before its fragment, as a document with a `#` in it has.
+    let is_address = !text.trim().split('#').next().is_some_and(|site| site.contains(['{', ' ', '\n']));
+    let fragment = fragment_of(text).filter(|fragment| is_address && !fragment.starts_with(' '));
+    let found = match fragment {
+        Some(fragment) => from_link(&fragment),
+        None if slip::is_document(text) && (!is_address || text.contains('\n')) => {
+            return Ok(from_json(text)?);
+        }
         None => {
             from_link(&format!("scenario={text}")).map_err(|why| Refusal { path: "scenario".into(), ..why })
         }
@@ -153,12 +159,30 @@ pub fn verify(scenario: &Scenario) -> Value {
     kept.iter().map(|kept| json!({ "ok": kept.ok, "claim": kept.text, "reason": kept.reason })).collect()
 }
 
-/// Analyses a quorum system: see [`crate::quorum::spec`].
+/// Analyses a quorum system: see [`crate::quorum::spec`]. Unknown fields are listed under `ignored`.
 ///
 /// # Errors
 /// If the text is not a quorum system, or one that is too large to analyse.
 pub fn quorum(system: &str) -> Result<Value, Wrong> {
-    Ok(Row::parse(system)?.report()?)
+    let (row, ignored) = quorum_row(system)?;
+    let mut report = row.report()?;
+    if !ignored.is_empty() {
+        report["ignored"] = ignored.into();
+    }
+    Ok(report)
+}
+
+/// Reads a question about a quorum system, and lists its fields that have no effect.
+pub(crate) fn quorum_row(text: &str) -> Result<(Row, Vec<String>), SpecError> {
+    let text = text.trim_start_matches('\u{feff}');
+    let value = serde_json::from_str(text).map_err(|error| {
+        let (line, column) = (error.line(), error.column());
+        let slip = slip::slip(text, &error)
+            .map(|slip| format!("{} at line {line} column {column}", slip.get(Lang::En)));
+        let found = slip.unwrap_or_else(|| error.to_string());
+        SpecError { path: String::new(), expected: "a JSON object".into(), found }
+    })?;
+    Ok((Row::parse(text)?, spec::ignored(&value)))
 }
 
 /// Checks whether a history of clients is linearizable: see [`verdict`]. Options: the `format` of the text,

@@ -1,14 +1,13 @@
 //! `quorate check`: checks histories of any system for linearizability.
 
 use super::quorum::told;
-use super::{BAD_INPUT, BROKEN, Failure, complain, source};
+use super::{BAD_INPUT, BROKEN, Failure, complain, input, source};
 use crate::ask;
 use crate::check::linear::{Budget, Limit, Model, Verdict};
 use crate::history::{self, BYTES_MAX, Format};
 use crate::model::{Lang, said};
 use clap::Args;
-use std::fs::File;
-use std::io::{self, Read, Write};
+use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::time::Instant;
 
@@ -94,7 +93,7 @@ fn history(
 ) -> Result<u8, Failure> {
     let name = if path == Path::new("-") { "standard input".to_owned() } else { path.display().to_string() };
     let start = Instant::now();
-    let bytes = bytes(path, &name)?;
+    let bytes = input::read(path, BYTES_MAX, lang)?.into_bytes();
     if source::is_recording(&bytes) {
         // A history skips the lines about nodes, which may be broken too.
         source::recorded(&name, &bytes, lang)?;
@@ -127,17 +126,4 @@ fn undecided(name: &str, limit: Option<Limit>, sentence: &str, lang: Lang) -> St
         option,
         sentence
     )
-}
-
-fn bytes(path: &Path, name: &str) -> Result<Vec<u8>, Failure> {
-    let mut bytes = Vec::new();
-    // One byte more than allowed, to detect a file that is too large.
-    let most = BYTES_MAX as u64 + 1;
-    let read = if path == Path::new("-") {
-        io::stdin().lock().take(most).read_to_end(&mut bytes)
-    } else {
-        File::open(path).and_then(|file| file.take(most).read_to_end(&mut bytes))
-    };
-    read.map_err(|error| Failure::Input(format!("{name}: {error}")))?;
-    Ok(bytes)
 }

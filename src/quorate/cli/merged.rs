@@ -1,10 +1,9 @@
 //! `quorate find --merge`: joins the reports of the shards of a search.
 
-use super::Failure;
+use super::{Failure, input};
 use crate::model::{Lang, said};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
-use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The reports of several shards as the report of one search. Its failure is the one with the lowest schedule: the
@@ -12,9 +11,7 @@ use std::path::{Path, PathBuf};
 pub(crate) fn merged(files: &[PathBuf], lang: Lang) -> Result<Value, Failure> {
     let mut whole = Whole::default();
     for file in files {
-        let text =
-            fs::read_to_string(file).map_err(|why| Failure::Input(format!("{}: {why}.", file.display())))?;
-        for (line, number) in text.lines().zip(1..).filter(|(line, _)| !line.trim().is_empty()) {
+        for (number, line) in input::lines(&input::whole(file, lang)?) {
             whole.add(line).map_err(|why| why.failure(file, number, lang))?;
         }
     }
@@ -43,7 +40,7 @@ enum Misfit {
 }
 
 impl Misfit {
-    fn failure(&self, file: &Path, line: u32, lang: Lang) -> Failure {
+    fn failure(&self, file: &Path, line: usize, lang: Lang) -> Failure {
         let file = file.display();
         Failure::Input(match self {
             Self::NoReport => {

@@ -5,10 +5,12 @@
 crate::model::translations!(crate::cli);
 
 mod check;
+mod class;
 mod compare;
 mod explore;
 mod find;
-mod links;
+mod folder;
+mod input;
 mod merged;
 mod new;
 mod pages;
@@ -21,6 +23,7 @@ mod source;
 mod sweep;
 mod table;
 mod tell;
+mod terminal;
 mod verify;
 pub mod www;
 
@@ -34,6 +37,7 @@ use std::io::{self, BufWriter, Write};
 use std::ops::RangeInclusive;
 use std::path::PathBuf;
 use std::process::ExitCode;
+use terminal::{Escaping, escaped};
 
 /// Run, verify and share simulations of consensus protocols, and analyse quorum systems.
 #[derive(Parser)]
@@ -113,13 +117,13 @@ enum Command {
     ///
     /// In Markdown and HTML files, the runs are code blocks in the language `quorate`, <quorate-run> elements, and
     /// frames and links that open a scenario. In a folder, all pages and scenario documents are checked, except
-    /// files that git ignores.
+    /// hidden files and those that git ignores. The last lines say what was checked, and what was not.
     Verify {
         /// Scenarios, web pages or folders; by default the whole gallery.
         scenarios: Vec<String>,
         /// Grade a class: read links from this file, and print which goals of the given scenario each person has
-        /// reached. Each line has a link, optionally after a name and a comma. Links with the same name count
-        /// together.
+        /// reached. Each line has a name and links; or the file is a table, as a spreadsheet or a form exports it. All
+        /// links of a person count together.
         #[arg(long, value_name = "FILE")]
         links: Option<PathBuf>,
         /// Print the grades as CSV: the name, then 1 or 0 for each goal.
@@ -128,9 +132,9 @@ enum Command {
     },
     /// Analyse quorum systems: whether quorums intersect, what they survive, how to spread the load.
     ///
-    /// Reads a JSON object per line and prints one for each. A line is a system, or an object with the system under
-    /// "spec" and, optionally, an "id" and the names of its "nodes". Invalid lines are reported on standard error and
-    /// skipped.
+    /// Reads JSON objects, each on a line or indented over several, and prints a line for each. An object is a system, or
+    /// has the system under "spec" and, optionally, an "id" and the names of its "nodes". Invalid objects are reported on
+    /// standard error and skipped; unknown fields get a warning.
     #[command(after_long_help = quorum::HELP)]
     Quorum {
         /// Files, or `-` for standard input, which is the default.
@@ -275,7 +279,7 @@ pub fn command() -> clap::Command {
 #[must_use]
 pub fn execute(arguments: &ArgMatches) -> ExitCode {
     let cli = Cli::from_arg_matches(arguments).unwrap_or_else(|error| error.exit());
-    let mut out = BufWriter::new(io::stdout().lock());
+    let mut out = Escaping(BufWriter::new(io::stdout().lock()));
     let done = cli.command.execute(cli.lang, &mut out);
     let done = done.and_then(|code| unless_gone(out.flush()).map(|()| code));
     match done {
@@ -302,11 +306,11 @@ fn unless_gone(written: io::Result<()>) -> Result<(), Failure> {
 
 /// Prints a message to standard error. If that is closed too, it is ignored.
 fn complain(what: &dyn fmt::Display) {
-    let _ = writeln!(io::stderr(), "quorate: {what}");
+    let _ = writeln!(io::stderr(), "quorate: {}", escaped(&what.to_string()));
 }
 
 impl Command {
-    fn execute(self, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
+    fn execute(self, lang: Lang, out: &mut Escaping<impl Write>) -> Result<u8, Failure> {
         match self {
             Self::Run { scenario, format, json, digest, seed, until } => {
                 let format = if json { Format::Json } else { format };
@@ -315,19 +319,20 @@ impl Command {
             Self::Tell { scenario } => tell::tell(&scenario, lang, out),
             Self::Verify { scenarios, links: None, .. } => verify::verify(&scenarios, lang, out),
             Self::Verify { scenarios, links: Some(file), csv } => match scenarios.as_slice() {
-                [lesson] => links::grade(lesson, &file, csv, lang, out),
+                [lesson] => class::grade(lesson, &file, csv, lang, out),
                 _ => Err(Failure::Input(said!(
                     lang,
                     "--links needs exactly one scenario: the lesson whose goals are graded."
                 ))),
             },
-            Self::Quorum { files } => quorum::answer(&files, out),
+            Self::Quorum { files } => quorum::answer(&files, lang, out),
             Self::Explore(arguments) => explore::explore(&arguments, lang, out),
             Self::Check(histories) => check::histories(&histories, lang, out),
             Self::Find(search) => search.execute(lang, out),
             Self::Compare(comparison) => comparison.execute(lang, out),
             Self::Sweep(sweep) => sweep.execute(lang, out),
-            Self::Render(picture) => picture.execute(lang, out),
+            // SVG has escapes of its own.
+            Self::Render(picture) => picture.execute(lang, &mut out.0),
             Self::Link { scenario, at, base } => {
                 let (scenario, named) = source::scenario(&scenario, lang)?;
                 let at = at

@@ -1,9 +1,11 @@
 //! `quorate quorum`: analyses quorum systems, one per line.
 
-use super::{BAD_INPUT, Failure, complain};
-use crate::quorum::spec::Row;
-use std::fs::File;
-use std::io::{self, BufRead, BufReader, Write};
+use super::{BAD_INPUT, Failure, complain, input};
+use crate::ask;
+use crate::model::{Lang, said};
+use serde::de::IgnoredAny;
+use serde_json::Deserializer;
+use std::io::Write;
 use std::path::{Path, PathBuf};
 
 /// The possible lines of input.
@@ -31,23 +33,14 @@ Optional fields beside the system:
 
 A strategy says how often to use each quorum, for this share of "reads". It minimises "least" (load, network or latency), keeps the others within "most", and always asks enough nodes to have a quorum after this many "failures"."#;
 
-/// Answers every line of some files. An invalid line is reported and skipped.
-pub(crate) fn answer(files: &[PathBuf], out: &mut impl Write) -> Result<u8, Failure> {
+/// Answers every question in some files. An invalid one is reported and skipped.
+pub(crate) fn answer(files: &[PathBuf], lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
     if files.is_empty() {
-        return lines("standard input", io::stdin().lock(), out);
+        return questions(Path::new("-"), lang, out);
     }
     let mut code = 0;
     for path in files {
-        let name = path.display().to_string();
-        let answered = if path == Path::new("-") {
-            lines("standard input", io::stdin().lock(), out)
-        } else {
-            match File::open(path) {
-                Ok(file) => lines(&name, BufReader::new(file), out),
-                Err(error) => Err(Failure::Input(format!("{name}: {error}"))),
-            }
-        };
-        code = code.max(told(answered)?);
+        code = code.max(told(questions(path, lang, out))?);
     }
     Ok(code)
 }
@@ -63,29 +56,58 @@ pub(crate) fn told(answered: Result<u8, Failure>) -> Result<u8, Failure> {
     }
 }
 
-fn lines(name: &str, mut from: impl BufRead, out: &mut impl Write) -> Result<u8, Failure> {
-    let mut code = 0;
-    let mut line = Vec::new();
-    for number in 1.. {
-        line.clear();
-        let read = from.read_until(b'\n', &mut line);
-        if read.map_err(|error| Failure::Input(format!("{name}: {error}")))? == 0 {
-            break;
-        }
-        if line.trim_ascii().is_empty() {
-            continue;
-        }
-        let row = match std::str::from_utf8(&line) {
-            Ok(text) => Row::parse(text.trim()).map_err(|error| error.to_string()),
-            Err(_) => Err("line: expected UTF-8 text, found other bytes".to_owned()),
-        };
-        match row.and_then(|row| row.report().map_err(|error| error.to_string())) {
-            Ok(answer) => writeln!(out, "{answer}")?,
-            Err(error) => {
-                complain(&format!("{name}:{number}: {error}"));
-                code = BAD_INPUT;
+fn questions(path: &Path, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
+    // Joined files have a byte order mark in each part.
+    let (name, text) = (input::name(path), input::whole(path, lang)?.replace("\n\u{feff}", "\n"));
+    let (mut code, mut rest, mut number) = (0, text.as_str(), 1);
+    while !rest.is_empty() {
+        let (question, after) = rest.split_at(first_length(rest));
+        if !question.trim().is_empty() {
+            match report(question.trim()) {
+                Ok((answer, ignored)) => {
+                    writeln!(out, "{answer}")?;
+                    if !ignored.is_empty() {
+                        let fields = format!("`{}`", ignored.join("`, `"));
+                        complain(&said!(
+                            lang,
+                            "{name}:{number}: warning: unknown and ignored: {fields}",
+                            name,
+                            number,
+                            fields
+                        ));
+                    }
+                }
+                Err(error) => {
+                    complain(&format!("{name}:{number}: {error}"));
+                    code = BAD_INPUT;
+                }
             }
         }
+        number += question.matches('\n').count();
+        rest = after;
     }
     Ok(code)
+}
+
+/// The answer to a question, and its fields that have no effect.
+fn report(question: &str) -> Result<(serde_json::Value, Vec<String>), Box<dyn std::error::Error>> {
+    let (row, ignored) = ask::quorum_row(question)?;
+    Ok((row.report()?, ignored))
+}
+
+/// The length of the first question or blank line, in whole lines. A question may be indented over several lines; one
+/// that is broken ends where the next object begins.
+fn first_length(text: &str) -> usize {
+    let first = text.split_inclusive('\n').next().unwrap_or_default();
+    if first.trim().is_empty() {
+        return first.len();
+    }
+    let mut values = Deserializer::from_str(text).into_iter::<IgnoredAny>();
+    if let Some(Ok(_)) = values.next() {
+        let end = values.byte_offset();
+        return end + text[end..].split_inclusive('\n').next().map_or(0, str::len);
+    }
+    let indent = |line: &str| line.len() - line.trim_start().len();
+    let goes_on = |line: &&str| !line.trim_start().starts_with('{') || indent(line) > indent(first);
+    first.len() + text.split_inclusive('\n').skip(1).take_while(goes_on).map(str::len).sum::<usize>()
 }

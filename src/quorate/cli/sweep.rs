@@ -1,15 +1,15 @@
 //! `quorate sweep`: runs a scenario with many values of its fields, on all cores or as part of an array job.
 
 use super::find::{SAY_EVERY, shard};
-use super::{BROKEN, Failure, source, table, unless_gone};
+use super::{BROKEN, Failure, input, source, table, unless_gone};
+use crate::ask::csv;
 use crate::model::{Lang, said};
 use crate::scenario::{Claim, Measure, Refusal, Scenario, Series, Words};
 use crate::sweep::{Axis, Clock, Drawn, Figure, Group, Outcome, Sample, Sweep, grouped};
 use clap::Args;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs::File;
-use std::io::{self, BufRead, BufReader, IsTerminal, Write};
+use std::io::{self, IsTerminal, Write};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::mpsc::sync_channel;
@@ -137,8 +137,7 @@ impl Arguments {
             if published.is_empty() { rows(groups, &self.mean) } else { beside(groups, published) };
         if self.csv {
             for row in rows {
-                let cell = |cell: String| if cell.contains([',', '"']) { table::quoted(&cell) } else { cell };
-                let cells: Vec<String> = row.into_iter().map(cell).collect();
+                let cells: Vec<String> = row.iter().map(|cell| csv::cell(cell)).collect();
                 unless_gone(writeln!(out, "{}", cells.join(",")))?;
             }
             return Ok(());
@@ -286,11 +285,9 @@ struct Line {
 
 /// Reads the lines of a shard. Returns the number of runs in all shards together.
 fn read(file: &Path, lang: Lang, samples: &mut Vec<Sample>) -> Result<u64, Failure> {
-    let (name, mut all) = (file.display(), 0);
-    let lines = File::open(file).map_err(|error| Failure::Input(format!("{name}: {error}.")))?;
-    for (number, line) in (1..).zip(BufReader::new(lines).lines()) {
-        let line = line.map_err(|error| Failure::Input(format!("{name}: {error}.")))?;
-        let Line { sample, of } = serde_json::from_str(&line).map_err(|_| {
+    let (name, mut all) = (input::name(file), 0);
+    for (number, line) in input::lines(&input::whole(file, lang)?) {
+        let Line { sample, of } = serde_json::from_str(line).map_err(|_| {
             Failure::Input(said!(
                 lang,
                 "{name}:{number}: expected a line that `quorate sweep --lines` prints.",

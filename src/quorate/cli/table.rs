@@ -1,12 +1,7 @@
-//! Prints tables with aligned columns, and cells of CSV.
+//! Prints tables with aligned columns.
 
 use super::{Failure, unless_gone};
 use std::io::Write;
-
-/// A cell of a CSV table in quotation marks.
-pub(crate) fn quoted(cell: &str) -> String {
-    format!("\"{}\"", cell.replace('"', "\"\""))
-}
 
 /// Prints rows, the first of which has the heads. The first `names` columns are aligned to the left.
 pub(crate) fn print(rows: &[Vec<String>], names: usize, out: &mut impl Write) -> Result<(), Failure> {

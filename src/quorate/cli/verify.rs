@@ -1,24 +1,21 @@
 //! `quorate verify`: checks the claims and stories of scenarios, and of the runs that pages show.
 
+use super::folder::{self, Kind};
 use super::pages::opened::{Wrong, explained, place_in, refused, scenario};
-use super::pages::{Format, Source, Text};
-use super::{BAD_INPUT, BROKEN, Failure, complain, source, unless_gone};
+use super::pages::{Format, Run, Source, Text};
+use super::{BAD_INPUT, BROKEN, Failure, complain, input, source, unless_gone};
 use crate::model::{Lang, said};
 use crate::scenario::{DOCUMENT_MAX, Kept, Scenario, find, from_json, gallery, replay};
-use ignore::WalkBuilder;
-use serde::Deserialize;
-use serde::de::IgnoredAny;
-use std::fs::File;
-use std::io::{Read, Write};
+use std::io::Write;
 use std::path::Path;
 
 /// The largest page that is read, in MB; no handwritten one is larger.
-const PAGE_MAX_MB: u64 = 16;
+const PAGE_MAX_MB: usize = 16;
 
 /// Checks each argument; without any, the gallery. Prints a line per broken claim, and a line per scenario
-/// without any.
+/// without any. After a folder, or if something was not checked, it ends with a summary.
 pub(crate) fn verify(words: &[String], lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
-    let mut verifier = Verifier { lang, out, code: 0 };
+    let mut verifier = Verifier { lang, out, code: 0, tally: Tally::default() };
     if words.is_empty() {
         for (id, scenario) in gallery() {
             verifier.hold(scenario, |_| (*id).to_owned())?;
@@ -27,7 +24,22 @@ pub(crate) fn verify(words: &[String], lang: Lang, out: &mut impl Write) -> Resu
     for word in words {
         verifier.word(word)?;
     }
+    verifier.sum_up()?;
     Ok(verifier.code)
+}
+
+/// What was checked, and what was not.
+#[derive(Default)]
+struct Tally {
+    has_folder: bool,
+    files: usize,
+    runs: usize,
+    /// The number of runs with a broken claim.
+    broken: usize,
+    /// The names of the files and runs that could not be checked.
+    unchecked: Vec<String>,
+    /// The names of the files and folders that are hidden, or that git ignores.
+    ignored: Vec<String>,
 }
 
 struct Verifier<'a, W> {
@@ -35,17 +47,56 @@ struct Verifier<'a, W> {
     out: &'a mut W,
     /// The exit code.
     code: u8,
+    tally: Tally,
 }
 
 impl<W: Write> Verifier<'_, W> {
     /// Prints a line. A closed pipe is ignored, as the exit code is still needed.
     fn say(&mut self, line: &str) -> Result<(), Failure> {
-        unless_gone(writeln!(self.out, "{line}"))
+        unless_gone(writeln!(self.out, "{}", line.replace('\n', " ")))
     }
 
     fn refuse(&mut self, why: &Failure) {
         complain(why);
         self.code = BAD_INPUT;
+    }
+
+    /// Refuses a file or a run as a whole.
+    fn give_up(&mut self, name: String, why: &Failure) {
+        self.refuse(why);
+        self.tally.unchecked.push(name);
+    }
+
+    /// Reports what may be right, but cannot be checked from here.
+    fn pass_over(&mut self, name: String, why: &str) -> Result<(), Failure> {
+        self.say(&said!(self.lang, "{name}: not checked: {why}", name, why))?;
+        self.tally.unchecked.push(name);
+        Ok(())
+    }
+
+    fn sum_up(&mut self) -> Result<(), Failure> {
+        let Tally { has_folder, files, runs, broken, unchecked, ignored } = std::mem::take(&mut self.tally);
+        let (lang, comma) = (self.lang, self.lang.marks().list);
+        if !ignored.is_empty() {
+            self.say(&said!(
+                lang,
+                "left out as hidden or ignored by git: {list}",
+                list = ignored.join(comma)
+            ))?;
+        }
+        let checked =
+            said!(lang, "checked {runs} runs in {files} files: {broken} broken", runs, files, broken);
+        if !unchecked.is_empty() && (has_folder || runs > 0) {
+            self.say(&said!(
+                lang,
+                "{checked}; could not check {list}",
+                checked,
+                list = unchecked.join(comma)
+            ))?;
+        } else if has_folder && runs > 0 {
+            self.say(&checked)?;
+        }
+        Ok(())
     }
 
     fn word(&mut self, word: &str) -> Result<(), Failure> {
@@ -64,7 +115,7 @@ impl<W: Write> Verifier<'_, W> {
         }
         match source::scenario(word, self.lang) {
             Ok((scenario, _)) => self.hold(&scenario, |_| word.to_owned())?,
-            Err(failure) => self.refuse(&failure),
+            Err(failure) => self.give_up(word.to_owned(), &failure),
         }
         Ok(())
     }
@@ -77,14 +128,14 @@ impl<W: Write> Verifier<'_, W> {
     /// Checks a scenario file.
     fn document(&mut self, path: &Path) -> Result<(), Failure> {
         let name = path.display().to_string();
-        let file = File::open(path).map_err(|error| Failure::Input(format!("{name}: {error}.")));
-        let text = match file.and_then(|file| source::read(&name, file, self.lang)) {
+        let text = match input::read(path, DOCUMENT_MAX, self.lang) {
             Ok(text) => text,
             Err(failure) => {
-                self.refuse(&failure);
+                self.give_up(name, &failure);
                 return Ok(());
             }
         };
+        self.tally.files += 1;
         match from_json(&text) {
             Ok(scenario) => self.hold(&scenario, |field| match field {
                 Some(field) => format!("{name}:{}", position(&text, place_in(&text, field)).0),
@@ -93,59 +144,51 @@ impl<W: Write> Verifier<'_, W> {
             Err(refusal) => {
                 let wrong = explained(&Text::from(text.as_str()), &refusal, self.lang);
                 self.wrong(path, &text, &wrong);
+                self.tally.unchecked.push(name);
                 Ok(())
             }
         }
     }
 
-    /// Checks the pages and documents in a folder, and prints how many there were.
+    /// Checks the pages and documents in a folder.
     fn folder(&mut self, folder: &Path) -> Result<(), Failure> {
-        let (mut files, mut runs) = (0, 0);
-        for entry in WalkBuilder::new(folder).sort_by_file_name(Ord::cmp).build() {
-            let path = match entry {
-                Ok(entry) if entry.file_type().is_some_and(|kind| kind.is_file()) => entry.into_path(),
-                Ok(_) => continue,
-                Err(error) => {
-                    self.refuse(&Failure::Input(format!("{error}.")));
-                    continue;
-                }
-            };
-            if let Some(format) = Format::of(&path) {
-                files += 1;
-                runs += self.page(&path, format)?.unwrap_or(0);
-            } else if is_scenario(&path) {
-                files += 1;
-                runs += 1;
-                self.document(&path)?;
+        let found = |tally: &Tally| tally.runs + tally.unchecked.len();
+        let before = found(&self.tally);
+        self.tally.has_folder = true;
+        for (path, kind) in folder::files(folder, self.lang) {
+            let name = path.display().to_string();
+            match kind {
+                Kind::Page(format) => _ = self.page(&path, format)?,
+                Kind::Document => self.document(&path)?,
+                Kind::Doubtful(why) => self.pass_over(name, why.get(self.lang))?,
+                Kind::Unreadable(why) => self.give_up(name, &Failure::Input(why)),
+                Kind::Ignored => self.tally.ignored.push(name),
             }
         }
-        if runs == 0 {
-            return self.warn_of_none(folder);
-        }
-        let folder = folder.display();
-        self.say(&said!(self.lang, "{folder}: {runs} runs in {files} files", folder, runs, files))
+        if found(&self.tally) == before { self.warn_of_none(folder) } else { Ok(()) }
     }
 
     /// Checks the runs of a page and counts them; `None` if it cannot be read.
     fn page(&mut self, path: &Path, format: Format) -> Result<Option<usize>, Failure> {
-        let page = match read(path, self.lang) {
-            Ok(page) => page,
+        let (page, runs) = match read(path, format, self.lang) {
+            Ok(read) => read,
             Err(failure) => {
-                self.refuse(&failure);
+                self.give_up(path.display().to_string(), &failure);
                 return Ok(None);
             }
         };
-        let runs = format.runs(&page);
+        self.tally.files += 1;
         let is_mkdocs = format == Format::Markdown && is_below_mkdocs(path);
         for run in &runs {
+            let (line, _) = position(&page, run.place);
+            let name = format!("{}:{line}", path.display());
             if is_mkdocs && run.is_torn {
                 let why = text!("MkDocs moves the document out of this element: put a `<div>` around it.")
                     .get(self.lang);
                 self.wrong(path, &page, &Wrong { place: run.place, why: why.to_owned() });
+                self.tally.unchecked.push(name);
                 continue;
             }
-            let (line, _) = position(&page, run.place);
-            let name = format!("{}:{line}", path.display());
             match scenario(run, path, self.lang) {
                 Ok(Some(scenario)) => {
                     for (attribute, refusal) in refused(&run.attributes, &scenario) {
@@ -164,12 +207,13 @@ impl<W: Write> Verifier<'_, W> {
                         (Source::Written(_) | Source::Link(_), _) => name.clone(),
                     })?;
                 }
-                Ok(None) => self.say(&said!(
-                    self.lang,
-                    "{name}: not checked: the document is on another server",
-                    name
-                ))?,
-                Err(wrong) => self.wrong(path, &page, &wrong),
+                Ok(None) => {
+                    self.pass_over(name, text!("the document is on another server").get(self.lang))?
+                }
+                Err(wrong) => {
+                    self.wrong(path, &page, &wrong);
+                    self.tally.unchecked.push(name);
+                }
             }
         }
         Ok(Some(runs.len()))
@@ -183,6 +227,8 @@ impl<W: Write> Verifier<'_, W> {
     /// Checks a scenario. `name` gives its name for a message about a field of its document, or about all of it.
     fn hold(&mut self, scenario: &Scenario, name: impl Fn(Option<&str>) -> String) -> Result<(), Failure> {
         let kept = replay(scenario);
+        self.tally.runs += 1;
+        self.tally.broken += usize::from(kept.iter().any(|kept| !kept.ok));
         for (number, broken) in kept.iter().enumerate().filter(|(_, kept)| !kept.ok) {
             self.code = self.code.max(BROKEN);
             let name = name(Some(&field(scenario, number, broken)));
@@ -215,32 +261,17 @@ fn is_below_mkdocs(page: &Path) -> bool {
     page.ancestors().any(|folder| folder.join("mkdocs.yml").is_file())
 }
 
-/// Whether a file is a scenario document and not some other JSON.
-fn is_scenario(file: &Path) -> bool {
-    #[derive(Deserialize)]
-    struct Fields {
-        #[serde(rename = "version")]
-        _version: IgnoredAny,
-        #[serde(rename = "protocol")]
-        _protocol: IgnoredAny,
+/// Reads a page, and finds its runs.
+fn read(path: &Path, format: Format, lang: Lang) -> Result<(String, Vec<Run>), Failure> {
+    let told = |why: String| Failure::Input(format!("{}: {why}", path.display()));
+    let page = input::read(path, PAGE_MAX_MB << 20, lang)?;
+    if page.len() > PAGE_MAX_MB << 20 {
+        return Err(told(said!(lang, "a page should be at most {PAGE_MAX_MB} MB.", PAGE_MAX_MB)));
     }
-    let is_small = |file: &Path| file.metadata().is_ok_and(|data| data.len() <= DOCUMENT_MAX as u64);
-    file.extension().is_some_and(|extension| extension == "json")
-        && is_small(file)
-        && std::fs::read(file).is_ok_and(|text| serde_json::from_slice::<Fields>(&text).is_ok())
-}
-
-/// Reads a page. Invalid UTF-8 is replaced.
-fn read(path: &Path, lang: Lang) -> Result<String, Failure> {
-    let told = |why: &dyn std::fmt::Display| Failure::Input(format!("{}: {why}", path.display()));
-    let (mut text, most) = (Vec::new(), PAGE_MAX_MB << 20);
-    let file = File::open(path).map_err(|error| told(&format!("{error}.")))?;
-    file.take(most + 1).read_to_end(&mut text).map_err(|error| told(&format!("{error}.")))?;
-    if text.len() as u64 > most {
-        return Err(told(&said!(lang, "a page should be at most {PAGE_MAX_MB} MB.", PAGE_MAX_MB)));
-    }
-    let text = String::from_utf8_lossy(&text);
-    Ok(text.strip_prefix('\u{feff}').unwrap_or(&text).to_owned())
+    let runs = format.runs(&page);
+    let runs =
+        runs.map_err(|why| told(said!(lang, "this is not a valid notebook: {why}.", why = why.to_string())))?;
+    Ok((page, runs))
 }
 
 /// Line and column of a byte, counted from 1.

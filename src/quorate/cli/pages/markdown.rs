@@ -1,33 +1,50 @@
 //! Finds runs in Markdown: blocks of code, links, and embedded HTML.
 
-use super::{Attribute, Run, Source, Text, html, linked};
+use super::{Attribute, Run, Source, Text, html, linked, nesting, rst};
 use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
 use std::ops::Range;
 
 /// The language of blocks that contain a run.
 const LANGUAGE: &str = "quorate";
 
+/// The MyST directives whose contents are shown as they are, by the beginnings of their names.
+const LITERAL: [&str; 6] = ["code", "sourcecode", "literalinclude", "math", "mermaid", "raw"];
+/// The greatest depth of directives in each other. One that lies deeper is refused as a run.
+const DEPTH_MAX: usize = 32;
+
 pub(super) fn runs(page: &str) -> Vec<Run> {
-    let text = with_lists(page);
+    nested(page, false, 0)
+}
+
+/// The runs of a page, or of the contents of a directive at this depth.
+pub(super) fn nested(page: &str, is_mdx: bool, depth: usize) -> Vec<Run> {
+    let text = nesting::flattened(page, is_mdx);
     // The page with its code blanked out, as HTML inside code does not count.
-    let mut markup = text.clone();
+    let mut markup = page.to_owned();
     let mut blank = |code: Range<usize>| markup.replace_range(code.clone(), &" ".repeat(code.len()));
-    let (mut runs, mut block) = (Vec::new(), None);
+    let (mut runs, mut block, mut directive) = (Vec::new(), None, None);
     for (event, range) in Parser::new(&text).into_offset_iter() {
         #[expect(clippy::wildcard_enum_match_arm, reason = "the rest is prose")]
         match event {
             Event::Start(Tag::CodeBlock(kind)) => {
                 if let CodeBlockKind::Fenced(info) = kind {
                     block = Block::begin(&info, range.start);
+                    directive = Contents::of(&info).map(|contents| (contents, Text::default()));
                 }
                 blank(range);
             }
             Event::Text(_) => {
                 if let Some(block) = &mut block {
                     block.take(&page[range.clone()], range.start);
+                } else if let Some((_, inner)) = &mut directive {
+                    inner.push(&page[range.clone()], range.start);
                 }
             }
-            Event::End(TagEnd::CodeBlock) => runs.extend(block.take().map(Block::end)),
+            Event::End(TagEnd::CodeBlock) => match (block.take(), directive.take()) {
+                (Some(block), _) => runs.push(block.end()),
+                (None, Some((contents, inner))) => runs.extend(contents.runs(inner, is_mdx, depth)),
+                (None, None) => {}
+            },
             Event::Code(_) => blank(range),
             Event::Start(Tag::Link { dest_url, .. }) => runs.extend(linked(&dest_url, range.start)),
             _ => {}
@@ -37,22 +54,41 @@ pub(super) fn runs(page: &str) -> Vec<Run> {
     runs
 }
 
-/// Rewrites MkDocs blocks below `!!! note`, `??? note` and `=== "Tab"` as list items, because their indented
-/// text would otherwise be taken as code. Every letter keeps its position.
-fn with_lists(page: &str) -> String {
-    let line = |line: &str| {
-        let text = line.trim_start();
-        let indent = &line[..line.len() - text.len()];
-        let marker = ["!!! ", "??? ", "???+ ", "=== \"", "===+ \"", "===! \""];
-        match marker.iter().find(|marker| text.starts_with(**marker)) {
-            Some(marker) if marker.trim_end_matches(['"', ' ']).len() == 3 => {
-                format!("{indent}-   {}", &text[4..])
-            }
-            Some(_) => format!("{indent}-   .{}", &text[5..]),
-            None => line.to_owned(),
+/// The language within a fence that becomes part of the page.
+enum Contents {
+    Markdown,
+    Html,
+    Rst,
+}
+
+impl Contents {
+    /// The contents by the text after the fence, such as `{note}`; `None` for code.
+    fn of(info: &str) -> Option<Self> {
+        if info.trim() == "mdx-code-block" {
+            return Some(Self::Markdown);
         }
-    };
-    page.split_inclusive('\n').map(line).collect()
+        let (name, argument) = info.strip_prefix('{')?.split_once('}')?;
+        match (name, argument.trim()) {
+            ("raw", "html") | ("=html", _) => Some(Self::Html),
+            ("eval-rst", _) => Some(Self::Rst),
+            // R Markdown and Quarto name the language of a cell in this way.
+            ("r" | "python" | "julia" | "ojs" | "bash", _) => None,
+            _ if LITERAL.iter().any(|start| name.starts_with(start)) || name.contains([' ', ',']) => None,
+            _ => name.starts_with(char::is_alphabetic).then_some(Self::Markdown),
+        }
+    }
+
+    fn runs(self, inner: Text, is_mdx: bool, depth: usize) -> Vec<Run> {
+        let runs = match self {
+            Self::Markdown if depth == DEPTH_MAX => {
+                return vec![Run::new(inner.place(0), Source::Written(inner))];
+            }
+            Self::Markdown => nested(&inner.text, is_mdx, depth + 1),
+            Self::Html => html::runs(&inner.text, &inner.text),
+            Self::Rst => rst::runs(&inner.text),
+        };
+        runs.into_iter().map(|run| run.within(&inner)).collect()
+    }
 }
 
 /// A block of code with a run, being read.

@@ -5,6 +5,7 @@
 
 mod html;
 mod markdown;
+mod nesting;
 mod notebook;
 pub(crate) mod opened;
 mod rst;
@@ -97,6 +98,7 @@ impl Text {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Format {
     Markdown,
+    Mdx,
     Html,
     Notebook,
     /// reStructuredText.
@@ -107,24 +109,26 @@ impl Format {
     /// The format of a file, by its name; `None` if it is not a page.
     pub(crate) fn of(file: &Path) -> Option<Self> {
         match file.extension()?.to_str()?.to_lowercase().as_str() {
-            "md" | "markdown" | "mdx" => Some(Self::Markdown),
-            "html" | "htm" => Some(Self::Html),
+            "md" | "markdown" | "myst" | "qmd" | "rmd" => Some(Self::Markdown),
+            "mdx" => Some(Self::Mdx),
+            "html" | "htm" | "xhtml" => Some(Self::Html),
             "ipynb" => Some(Self::Notebook),
             "rst" => Some(Self::Rst),
             _ => None,
         }
     }
 
-    /// The runs of a page, in order.
-    pub(crate) fn runs(self, page: &str) -> Vec<Run> {
+    /// The runs of a page, in order. Only a notebook can be invalid.
+    pub(crate) fn runs(self, page: &str) -> serde_json::Result<Vec<Run>> {
         let mut runs = match self {
             Self::Markdown => markdown::runs(page),
+            Self::Mdx => markdown::nested(page, true, 0),
             Self::Html => html::runs(page, page),
-            Self::Notebook => notebook::runs(page),
+            Self::Notebook => notebook::runs(page)?,
             Self::Rst => rst::runs(page),
         };
         runs.sort_by_key(|run| run.place);
-        runs
+        Ok(runs)
     }
 }
 

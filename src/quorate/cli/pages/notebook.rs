@@ -27,8 +27,11 @@ struct Output<'a> {
     data: BTreeMap<String, &'a RawValue>,
 }
 
-pub(super) fn runs(page: &str) -> Vec<Run> {
-    let Ok(notebook) = serde_json::from_str::<Notebook>(page) else { return Vec::new() };
+pub(super) fn runs(page: &str) -> serde_json::Result<Vec<Run>> {
+    if page.trim().is_empty() {
+        return Ok(Vec::new());
+    }
+    let notebook = serde_json::from_str::<Notebook>(page)?;
     let mut runs = Vec::new();
     let mut read = |text: &Text, find: fn(&str) -> Vec<Run>| {
         runs.extend(find(&text.text).into_iter().map(|run| run.within(text)));
@@ -43,8 +46,11 @@ pub(super) fn runs(page: &str) -> Vec<Run> {
         for output in cell.outputs.iter().filter_map(|output| output.data.get("text/html")) {
             read(&text(page, output), |text| html::runs(text, text));
         }
+        for output in cell.outputs.iter().filter_map(|output| output.data.get("text/markdown")) {
+            read(&text(page, output), markdown::runs);
+        }
     }
-    runs
+    Ok(runs)
 }
 
 /// A text that is stored as a string, or as one string for each line.

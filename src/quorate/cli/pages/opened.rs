@@ -4,7 +4,7 @@ use super::{Attribute, Run, Source, Text};
 use crate::cli::source;
 use crate::model::{Lang, said};
 use crate::scenario::{
-    DOCUMENT_MAX, Found, OF_RUN, Refusal, Scenario, Words, from_address, from_json, from_link,
+    DOCUMENT_MAX, Found, OF_RUN, Refusal, Scenario, Words, from_address, from_json, from_link, slip,
 };
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use serde_json::Value;
@@ -31,7 +31,7 @@ pub(crate) struct Wrong {
 pub(crate) fn scenario(run: &Run, page: &Path, lang: Lang) -> Result<Option<Scenario>, Wrong> {
     let wrong = |refusal: &Refusal| Wrong { place: run.place, why: refusal.sentence(lang) };
     match &run.source {
-        Source::Written(text) if text.text.trim_start().starts_with('{') => {
+        Source::Written(text) if slip::is_document(&text.text) => {
             from_json(&text.text).map(Some).map_err(|refusal| explained(text, &refusal, lang))
         }
         Source::Written(text) => named(text.text.trim()).map(Some).map_err(|refusal| wrong(&refusal)),
@@ -99,13 +99,15 @@ pub(crate) fn explained(text: &Text, refusal: &Refusal, lang: Lang) -> Wrong {
     let Some(error) = broken else {
         return Wrong { place: text.place(place_in(json, &refusal.path)), why: refusal.sentence(lang) };
     };
-    let line: usize = json.split_inclusive('\n').take(error.line().saturating_sub(1)).map(str::len).sum();
-    let why = error.to_string();
-    let why = why.rsplit_once(" at line ").map_or(why.as_str(), |(why, _)| why);
-    Wrong {
-        place: text.place(line + error.column().saturating_sub(1)),
-        why: said!(lang, "This should be a scenario in JSON: {why}.", why),
-    }
+    let why = match slip::slip(json, &error) {
+        Some(slip) => said!(lang, "This should be a scenario in JSON, not {slip}.", slip = slip.get(lang)),
+        None => {
+            let why = error.to_string();
+            let why = why.rsplit_once(" at line ").map_or(why.as_str(), |(why, _)| why);
+            said!(lang, "This should be a scenario in JSON: {why}.", why)
+        }
+    };
+    Wrong { place: text.place(slip::place_of(json, &error)), why }
 }
 
 /// The position of a field such as `faults[2].until` in a JSON document, or of its closest ancestor that

@@ -244,6 +244,8 @@ pub(in crate::scenario) struct Late {
     pub unfit: fn(&str, crate::model::NodeId, &[String]) -> Option<Words>,
     /// Writes a value that is refused.
     pub written: fn(&Value) -> String,
+    /// Names the reason why a text is not JSON.
+    pub slip: fn(&str, &serde_json::Error) -> Option<crate::model::Text>,
 }
 
 static LATE: Late = Late {
@@ -252,6 +254,7 @@ static LATE: Late = Late {
     linked: |fragment| Some(super::link::from_link(fragment).ok()??.0),
     unfit: super::names::unfit,
     written: Value::to_string,
+    slip: super::slip::slip,
 };
 static KNOWN: OnceLock<&Late> = OnceLock::new();
 

@@ -1,5 +1,6 @@
 //! Parses JSON, and refuses an object that has a field twice: its author would lose one of the two.
 
+use super::document::late;
 use crate::scenario::DOCUMENT_MAX;
 use crate::scenario::error::{Found, Refusal};
 use crate::scenario::words;
@@ -11,6 +12,7 @@ pub(crate) fn parse(text: &str) -> Result<Value, Refusal> {
     if text.len() > DOCUMENT_MAX {
         return Err(too_large(text.len()));
     }
+    let text = text.trim_start_matches('\u{feff}');
     serde_json::from_str(text).map(|Single(value)| value).map_err(|error| {
         let (line, column) = (error.line(), error.column());
         let what = match error.classify() {
@@ -23,6 +25,7 @@ pub(crate) fn parse(text: &str) -> Result<Value, Refusal> {
                 text!("text that is broken")
             }
         };
+        let what = late().and_then(|late| (late.slip)(text, &error)).unwrap_or(what);
         let found = words!("{what} at line {line}, column {column}", what, line, column);
         Refusal { path: String::new(), expected: words!("JSON"), found: Found::Value(found) }
     })
@@ -114,7 +117,8 @@ mod tests {
                 "text that has the same field twice, at line 1, column 30",
             ),
             (r#"{"a": "#, "text that ends too early, at line 1, column 6"),
-            ("{\n 'a'}", "text that is broken at line 2, column 2"),
+            ("{\n 'a'}", "text with single quotes at line 2, column 2"),
+            ("{\n ?}", "text that is broken at line 2, column 2"),
         ] {
             let refusal = parse(text).expect_err("a mistake").sentence(Lang::En);
             assert_eq!(refusal, format!("The document should be JSON, not {said}."));

@@ -6,9 +6,13 @@
 //! #json={"version":1,"protocol":"raft"}   the same as it is, for programs that put links together
 //! #s=1.XY1…&goal=8&of=raft/leader-crash   what somebody tries for a goal, and the lesson that the goal is of
 //! ```
+//!
+//! A link is read as it arrives in a mail or a chat: wrapped, percent-encoded, or with punctuation after it.
 
 use super::document::late;
+use super::json::parse;
 use super::reader::clipped;
+use super::slip::is_document;
 use crate::model::{Span, Time, said};
 use crate::scenario::error::{Found, Refusal};
 use crate::scenario::words;
@@ -21,6 +25,8 @@ use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 pub const LINK_MAX: usize = 2 * DOCUMENT_MAX;
 
 const VERSION: &str = "1.";
+/// How often a link may have been percent-encoded on its way.
+const ENCODINGS_MAX: usize = 3;
 /// The slowest and smallest compression of `deflate`.
 const LEVEL: u8 = 9;
 /// The largest document, in bytes, that is compressed at [`LEVEL`]. A larger one could stop a page.
@@ -61,13 +67,53 @@ pub fn of_goal(lesson: &str, beat: usize) -> String {
 #[must_use]
 pub fn lesson_of(fragment: &str) -> Option<Scenario> {
     let value = field(fragment, "of")?;
-    if value.starts_with(VERSION) { unpack(&value).ok() } else { gallery::read(&value) }
+    if value.starts_with(VERSION) { unpack(&value).ok() } else { gallery::read(&bare(&value)) }
+}
+
+/// The fragment of an address; `None` if it has none. The address may be percent-encoded within another one, as mail
+/// filters and redirects do it.
+pub(crate) fn fragment_of(address: &str) -> Option<String> {
+    let mut address = address.to_owned();
+    for _ in 0..ENCODINGS_MAX {
+        if let Some((_, fragment)) = address.split_once('#') {
+            return Some(plain(fragment));
+        }
+        let inner = address.split('&').find(|field| field.contains("%23") || field.contains("%2523"))?;
+        // If only the `#` is encoded, the fields after it are the link's own.
+        let is_wrapped =
+            inner.rsplit("%23").next().is_some_and(|after| !after.contains('=')) || !inner.contains("%23");
+        address = if is_wrapped { decoded(inner) } else { address.replacen("%23", "#", 1) };
+    }
+    None
+}
+
+/// A fragment in which `=` and `&` stand as they are.
+fn plain(fragment: &str) -> String {
+    let mut fragment = fragment.trim_start_matches('#').replace("&amp;", "&");
+    for _ in 0..ENCODINGS_MAX {
+        if !fragment.contains('=') {
+            fragment = decoded(&fragment);
+        }
+    }
+    fragment
 }
 
 /// The value of a field of a fragment.
 fn field(fragment: &str, name: &str) -> Option<String> {
-    let mut fields = fragment.trim_start_matches('#').split('&').filter_map(|field| field.split_once('='));
+    let fragment = plain(fragment);
+    let mut fields = fragment.split('&').filter_map(|field| field.split_once('='));
     fields.find(|(known, _)| *known == name).map(|(_, value)| decoded(value))
+}
+
+/// A name, a number or a packed document without the breaks of wrapped and quoted lines, and without the punctuation of
+/// the sentence around the link.
+fn bare(value: &str) -> String {
+    let value =
+        value.trim_end_matches(|last: char| !last.is_ascii_alphanumeric() && last != '-' && last != '_');
+    value
+        .chars()
+        .filter(|letter| !matches!(letter, '\0'..=' ' | '>' | '\u{a0}' | '\u{ad}' | '\u{200b}'))
+        .collect()
 }
 
 /// The scenario of a fragment (with or without its `#`), and the moment if the fragment names one. `None` if
@@ -84,8 +130,8 @@ pub fn from_link(fragment: &str) -> Result<Option<(Scenario, Option<Time>)>, Ref
     let field = |name: &str| field(fragment, name);
     let scenario = match (field("s"), field("json"), field("scenario")) {
         (Some(packed), ..) => unpack(&packed)?,
-        (None, Some(document), _) => from_json(&document)?,
-        (None, None, Some(id)) => gallery::read(&id).ok_or_else(|| unknown(&id))?,
+        (None, Some(document), _) => from_json(document.trim_end_matches(['.', ')', '>', '!', '?', '。']))?,
+        (None, None, Some(id)) => gallery::read(&bare(&id)).ok_or_else(|| unknown(&id))?,
         (None, None, None) => return Ok(None),
     };
     let at = field("t").map(|text| moment(&text, &scenario)).transpose()?;
@@ -129,7 +175,7 @@ fn unpack(packed: &str) -> Result<Scenario, Refusal> {
         let start = quoted(packed.split('.').next().unwrap_or_default());
         return Err(refuse("#s", words!("a link of version 1 (\"1.…\")"), start));
     };
-    let bytes = Base64UrlUnpadded::decode_vec(body.trim_end_matches('=')).map_err(|_| damaged())?;
+    let bytes = Base64UrlUnpadded::decode_vec(&bare(body)).map_err(|_| damaged())?;
     let text = decompress_to_vec_with_limit(&bytes, DOCUMENT_MAX).map_err(|error| {
         if error.status != TINFLStatus::HasMoreOutput {
             return damaged();
@@ -146,7 +192,7 @@ fn unpack(packed: &str) -> Result<Scenario, Refusal> {
 
 /// Reads a moment in ms; one after the end of the run becomes the end.
 fn moment(text: &str, scenario: &Scenario) -> Result<Time, Refusal> {
-    let ms: Option<f64> = text.parse().ok().filter(|ms: &f64| ms.is_finite() && *ms >= 0.0);
+    let ms: Option<f64> = bare(text).parse().ok().filter(|ms: &f64| ms.is_finite() && *ms >= 0.0);
     let us = ms.map(|ms| (ms * 1e3).round().min(DURATION_MAX.0 as f64) as u64);
     let us = us.ok_or_else(|| refuse("#t", words!("a time in ms"), quoted(text)))?;
     Ok(Time(Span(us).min(scenario.duration).0))
@@ -156,6 +202,10 @@ fn moment(text: &str, scenario: &Scenario) -> Result<Time, Refusal> {
 const NAMED_MAX: usize = 4;
 
 fn unknown(id: &str) -> Refusal {
+    // An embed passes on as a name whatever does not begin like JSON.
+    if let Some(refusal) = parse(id).err().filter(|_| is_document(id)) {
+        return refusal;
+    }
     let mut names: Vec<&str> = gallery::documents().map(|(known, _)| known).collect();
     names.sort_by_cached_key(|known| mistakes(known, id) as u64);
     names.truncate(NAMED_MAX);
@@ -234,6 +284,43 @@ mod tests {
         assert_eq!((from_address(""), from_address("#")), (Ok(None), Ok(None)));
         assert!(from_address("#scenrio=raft/leader-crash").is_err());
         assert!(from_address("#scenario=raft/leader-crash&utm=1").is_ok_and(|found| found.is_some()));
+    }
+
+    #[test]
+    fn a_link_opens_as_mail_and_chat_deliver_it() {
+        let known = gallery::read("raft/leader-crash").expect("a scenario of the gallery");
+        let own = Scenario { seed: 77, ..known.clone() };
+        let encoded = |text: &str| {
+            let letter =
+                |c: char| if "%#&=/:".contains(c) { format!("%{:02X}", c as u8) } else { c.to_string() };
+            text.chars().map(letter).collect::<String>()
+        };
+        for (scenario, at) in
+            [(&known, None), (&own, None), (&known, Some(Time::ms(12))), (&own, Some(Time::ms(12)))]
+        {
+            let link = to_link(scenario, at);
+            let (head, tail) = link.split_at(16);
+            let endings = [".", ").", ",", "!", ">", "\"", "。", "%E3%80%82", "%20", "\r\n"];
+            let mut forms = endings.map(|end| format!("{link}{end}")).to_vec();
+            forms.extend(["\n", "\r\n> ", "%0A", "%20", "\u{200b}"].map(|gap| format!("{head}{gap}{tail}")));
+            forms.extend([
+                link.replace('&', "&amp;"),
+                link.replace('#', "%23"),
+                format!("#{}", encoded(&link[1..])),
+            ]);
+            forms.extend(
+                [encoded(&link), encoded(&encoded(&link))].map(|inner| format!("?url={inner}&t=x&s=y")),
+            );
+            for form in forms {
+                let fragment = fragment_of(&format!("https://example.org/{form}")).expect("a fragment");
+                assert_eq!(from_address(&fragment), Ok(Some((scenario.clone(), at))), "{form}");
+            }
+        }
+        let link = to_link(&own, None);
+        assert!(from_link(&format!("{}.", &link[..link.len() - 8])).is_err());
+        assert!(from_link(&format!("{link}&t=1,200")).is_err());
+        let yaml = from_link("#scenario=version%3A%201%0Aprotocol%3A%20raft").expect_err("no name");
+        assert!(yaml.to_string().starts_with("The document should be JSON, not YAML"), "{yaml}");
     }
 
     #[test]

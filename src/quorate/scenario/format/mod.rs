@@ -19,5 +19,6 @@ pub(super) mod reader;
 #[cfg(not(target_arch = "wasm32"))]
 pub(super) mod schema;
 pub(super) mod settings;
+pub(crate) mod slip;
 pub(super) mod votes;
 pub(super) mod writer;

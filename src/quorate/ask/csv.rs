@@ -1,0 +1,40 @@
+//! Writes cells of CSV that a spreadsheet shows as they are.
+
+/// A text in quotation marks. One that a spreadsheet would run as a formula gets a `'` in front.
+pub(crate) fn quoted(text: &str) -> String {
+    format!("\"{}{}\"", if is_formula(text) { "'" } else { "" }, text.replace('"', "\"\""))
+}
+
+/// A number or a text, [`quoted`] only if it has to be.
+pub(crate) fn cell(text: &str) -> String {
+    let is_number = text.trim_start_matches('-').bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
+    // Some spreadsheets also separate cells at semicolons and tabs.
+    let is_plain = is_number || !is_formula(text) && !text.contains([',', '"', '\n', '\r', ';', '\t']);
+    if is_plain { text.to_owned() } else { quoted(text) }
+}
+
+fn is_formula(text: &str) -> bool {
+    text.trim_start().starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠'])
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn text_stays_text_and_numbers_stay_numbers() {
+        for (text, written) in [
+            ("Append", "Append"),
+            ("-1.5", "-1.5"),
+            ("", ""),
+            ("Append(1, 2)", r#""Append(1, 2)""#),
+            ("a \"b\"", r#""a ""b""""#),
+            ("a\nb", "\"a\nb\""),
+            ("=1+1", r#""'=1+1""#),
+            ("-1+A1", r#""'-1+A1""#),
+            (" @A1", r#""' @A1""#),
+        ] {
+            assert_eq!(cell(text), written);
+        }
+    }
+}

@@ -1,0 +1,159 @@
+//! Reads a class list: lines of `name,link`, or a table as spreadsheets and forms export it.
+
+use super::heading::{Column, likeness};
+use super::links::{is_ours, split, unwrapped};
+use csv::{ReaderBuilder, StringRecord};
+
+/// The separators of columns; the first is the default.
+const SEPARATORS: [u8; 4] = *b",;\t|";
+
+/// What a person has handed in, in one row.
+pub(super) struct Entry {
+    pub(super) line: usize,
+    pub(super) name: String,
+    /// The mail address or number that tells people of the same name apart; may be empty.
+    pub(super) id: String,
+    /// The links to scenarios, or else whatever stands in their place; empty if nothing does.
+    pub(super) links: Vec<String>,
+}
+
+/// A quotation mark that is never closed, and so would swallow other rows.
+pub(super) struct Unclosed {
+    pub(super) line: usize,
+}
+
+struct Row {
+    line: usize,
+    cells: Vec<String>,
+    is_unclosed: bool,
+}
+
+impl Row {
+    /// The first column with a link to a scenario.
+    fn link_column(&self) -> Option<usize> {
+        self.cells.iter().position(|cell| split(cell).1.into_iter().any(is_ours))
+    }
+
+    /// Whether a separator stands right beside a link.
+    fn is_separated(&self) -> bool {
+        self.cells.len() > 1
+            && self.link_column().is_some_and(|column| split(&self.cells[column]).0.is_empty())
+    }
+}
+
+/// The entries of a list, without its titles, headings, blank rows, and comments that begin with `# `.
+pub(super) fn entries(text: &str) -> Result<Vec<Entry>, Unclosed> {
+    let is_note = |line: &str| {
+        line.starts_with("# ") || line.starts_with("```") || line.trim_matches('"').starts_with("sep=")
+    };
+    let lines: Vec<&str> = text.lines().map(|line| if is_note(line) { "" } else { line }).collect();
+    let text = unwrapped(&lines.join("\n").replace("&amp;", "&").replace('\u{feff}', ""));
+    let tables = SEPARATORS.iter().rev().map(|separator| rows(&text, *separator));
+    let separated = |rows: &Vec<Row>| rows.iter().filter(|row| row.is_separated()).count();
+    let heads = |rows: &Vec<Row>| rows.first().map_or(0, |row| likeness(&row.cells));
+    let rows = tables.max_by_key(|rows| (separated(rows), heads(rows))).unwrap_or_default();
+    if let Some(row) = rows.iter().find(|row| row.is_unclosed) {
+        return Err(Unclosed { line: row.line });
+    }
+    let above = rows.iter().take_while(|row| row.link_column().is_none());
+    let headings = above.enumerate().map(|(place, row)| (likeness(&row.cells), std::cmp::Reverse(place)));
+    let (heading, rows) = match headings.max().filter(|(likeness, _)| *likeness > 0) {
+        Some((_, place)) => (rows[place.0].cells.as_slice(), &rows[place.0 + 1..]),
+        None => (&[][..], rows.as_slice()),
+    };
+    let columns: Vec<Column> = heading.iter().map(|head| Column::of(head)).collect();
+    let headed = columns.iter().position(|column| *column == Column::Link);
+    let table = Table { link_column: headed.or_else(|| rows.iter().find_map(Row::link_column)), columns };
+    Ok(rows.iter().filter(|row| row.cells != heading).map(|row| table.entry(row)).collect())
+}
+
+/// The rows that are not blank, if this is the separator.
+fn rows(text: &str, separator: u8) -> Vec<Row> {
+    let mut builder = ReaderBuilder::new();
+    let mut reader =
+        builder.delimiter(separator).has_headers(false).flexible(true).from_reader(text.as_bytes());
+    let (mut rows, mut record, mut start, mut line) = (Vec::new(), StringRecord::new(), 0, 1);
+    // Valid UTF-8 in memory, with rows of any length, gives no error.
+    while reader.read_record(&mut record).unwrap_or(false) {
+        let end = reader.position().byte() as usize;
+        let written = text[start..end].trim_start_matches(['\r', '\n']);
+        line += text[start..end - written.len()].matches('\n').count();
+        let cells: Vec<String> = record.iter().map(|cell| cell.trim().to_owned()).collect();
+        if cells.iter().any(|cell| !cell.is_empty()) {
+            let is_unclosed = written.trim_end().contains('\n') && written.matches('"').count() % 2 == 1;
+            rows.push(Row { line, cells, is_unclosed });
+        }
+        line += written.matches('\n').count();
+        start = end;
+    }
+    rows
+}
+
+struct Table {
+    /// Empty without a heading.
+    columns: Vec<Column>,
+    /// The column in which links usually stand.
+    link_column: Option<usize>,
+}
+
+impl Table {
+    fn entry(&self, row: &Row) -> Entry {
+        let found = row.cells.iter().flat_map(|cell| split(cell).1);
+        let mut links: Vec<String> = found.filter(|link| is_ours(link)).map(str::to_owned).collect();
+        let usual = self.link_column.filter(|column| *column > 0 || !self.columns.is_empty());
+        let column = row.link_column().or(usual).unwrap_or((row.cells.len() - 1).max(1));
+        if links.is_empty() {
+            links.extend(row.cells.get(column).filter(|cell| !cell.is_empty()).map(|cell| one_line(cell)));
+        }
+        // A name with a comma and without quotes moves the cells after it.
+        let is_moved = row.cells.len() > self.columns.len() && Some(column) > self.link_column;
+        let under = |wanted: Column| {
+            let cells = row.cells.iter().zip(&self.columns).filter(move |(_, column)| **column == wanted);
+            cells.map(|(cell, _)| label(cell)).filter(move |cell| !cell.is_empty() && !is_moved)
+        };
+        let is_form = self.columns.contains(&Column::Time);
+        let ids = under(Column::Id).chain(under(Column::Number).filter(|_| !is_form));
+        let id = ids.chain(under(Column::Mail).filter(|mail| mail.contains('@'))).next().unwrap_or_default();
+        let names = [under(Column::Name).collect::<Vec<_>>().join(", "), id.clone()];
+        let name = names.into_iter().find(|name| !name.is_empty());
+        let name = name.or_else(|| beside(&row.cells, column)).unwrap_or_else(|| row.line.to_string());
+        Entry { line: row.line, name, id, links }
+    }
+}
+
+/// The name in a row that no heading explains: what stands before the link, or else the first cell after it.
+fn beside(cells: &[String], column: usize) -> Option<String> {
+    let is_name = |cell: &String| !cell.is_empty() && !is_time(cell);
+    let mut before: Vec<String> = cells.iter().take(column).map(|cell| label(cell)).filter(is_name).collect();
+    // In `Doe, Jo LINK` the name goes on; in `Ann,my answer: LINK` it does not.
+    if let Some((text, links)) = cells.get(column).map(|cell| split(cell))
+        && !links.is_empty()
+        && (before.is_empty() || !text.contains([':', '：']))
+    {
+        before.extend(Some(label(&cells[column])).filter(is_name));
+    }
+    if before.is_empty() {
+        return cells.iter().skip(column + 1).map(|cell| label(cell)).find(is_name);
+    }
+    Some(before.join(", "))
+}
+
+/// Whether a cell is a date or a time of day, which differs between the rows of one person.
+fn is_time(cell: &str) -> bool {
+    let numbers = cell.split(|letter: char| !letter.is_ascii_digit()).filter(|part| !part.is_empty());
+    let is_dated = cell.contains(['/', '-', '.', '年'])
+        && numbers.clone().count() >= 3
+        && numbers.clone().all(|number| number.len() <= 4);
+    cell.starts_with(|first: char| first.is_ascii_digit()) && (is_dated || cell.contains(':'))
+}
+
+/// The text of a cell before any link, without the punctuation that leads to one.
+fn label(cell: &str) -> String {
+    let (text, links) = split(cell);
+    let leads = |last: char| last.is_whitespace() || ",;:|<([-\"，；：、（".contains(last);
+    one_line(if links.is_empty() { text } else { text.trim_end_matches(leads) })
+}
+
+fn one_line(text: &str) -> String {
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}

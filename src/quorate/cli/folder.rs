@@ -1,0 +1,140 @@
+//! Sorts the files of a folder for `quorate verify`, so that no run is left out in silence.
+
+use super::input;
+use super::pages::Format;
+use crate::catalogue::PROTOCOLS;
+use crate::model::{Lang, Text};
+use crate::scenario::DOCUMENT_MAX;
+use ignore::WalkBuilder;
+use serde_json::{Deserializer, Value};
+use std::collections::BTreeSet;
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
+
+const JSON: [&str; 3] = ["json", "jsonc", "json5"];
+const YAML: [&str; 2] = ["yaml", "yml"];
+/// The endings of pages that may show runs, but in a format that is not read.
+const FOREIGN: [&str; 10] = ["adoc", "asciidoc", "astro", "jsx", "njk", "org", "svelte", "tsx", "txt", "vue"];
+/// The largest file that is parsed to tell whether it is a scenario, in bytes.
+const PARSED_MAX: usize = 16 * DOCUMENT_MAX;
+/// Fields that few other documents have.
+const TELLING: [&str; 4] = ["claims", "faults", "story", "weights"];
+
+/// What a file is to the check.
+pub(crate) enum Kind {
+    Page(Format),
+    /// A scenario, or what is meant as one.
+    Document,
+    /// A file that may contain a run but cannot be checked, with the reason.
+    Doubtful(Text),
+    /// A file or folder that cannot be read, with the message.
+    Unreadable(String),
+    /// A folder, page or JSON file that is hidden, or that git ignores.
+    Ignored,
+}
+
+/// The files in a folder that matter to the check, in the order of their names.
+pub(crate) fn files(folder: &Path, lang: Lang) -> Vec<(PathBuf, Kind)> {
+    let (mut files, mut unseen) = (Vec::new(), BTreeSet::new());
+    for entry in WalkBuilder::new(folder).follow_links(true).sort_by_file_name(Ord::cmp).build() {
+        let path = match entry {
+            Ok(entry) => entry.into_path(),
+            // Links that lead nowhere or in a circle hide no file.
+            Err(error) if error.io_error().is_none_or(|error| error.kind() == ErrorKind::NotFound) => {
+                continue;
+            }
+            Err(error) => {
+                files.push((folder.to_owned(), Kind::Unreadable(format!("{error}."))));
+                continue;
+            }
+        };
+        unseen.remove(&path);
+        if path.is_file() {
+            files.extend(kind(&path, lang).map(|kind| (path, kind)));
+        } else {
+            unseen.extend(path.read_dir().into_iter().flatten().flatten().map(|entry| entry.path()));
+        }
+    }
+    let matters = |path: &PathBuf| {
+        path.is_dir() && !path.is_symlink() && !path.ends_with(".git")
+            || Format::of(path).is_some()
+            || JSON.contains(&ending(path).as_str())
+    };
+    files.extend(unseen.into_iter().filter(matters).map(|path| (path, Kind::Ignored)));
+    files
+}
+
+fn ending(path: &Path) -> String {
+    path.extension().unwrap_or_default().to_string_lossy().to_lowercase()
+}
+
+/// `None` for a file that has nothing to do with runs.
+fn kind(path: &Path, lang: Lang) -> Option<Kind> {
+    if let Some(format) = Format::of(path) {
+        return Some(Kind::Page(format));
+    }
+    let ending = ending(path);
+    let is = |endings: &[&str]| endings.contains(&ending.as_str());
+    if !is(&JSON) && !is(&YAML) && !is(&FOREIGN) {
+        return None;
+    }
+    let text = match input::read(path, PARSED_MAX, lang) {
+        Ok(text) => text,
+        Err(failure) => return is(&JSON).then(|| Kind::Unreadable(failure.to_string())),
+    };
+    if is(&JSON) {
+        return of_json(&text);
+    }
+    let words = words(&text);
+    let is_scenario =
+        words.contains("version") && words.contains("protocol") && words.iter().any(|word| is_protocol(word));
+    if is(&YAML) && is_scenario {
+        return Some(Kind::Doubtful(text!("a scenario is written in JSON, not YAML")));
+    }
+    let has_run = ["<quorate-run", "```quorate", "source,quorate"].iter().any(|mark| text.contains(mark));
+    (is(&FOREIGN) && has_run).then_some(Kind::Doubtful(text!("pages in this format are not read")))
+}
+
+/// Tells a scenario from other JSON by two signs, so that one typo cannot hide it.
+fn of_json(text: &str) -> Option<Kind> {
+    let Some(Ok(value)) = Deserializer::from_str(text).into_iter::<Value>().next() else {
+        let words = words(text);
+        let has = |word: &str| words.contains(word);
+        let is_ours = words.iter().any(|word| is_protocol(word)) || TELLING.into_iter().any(has);
+        let is_scenario = has("version") && has("protocol") || (has("version") || has("protocol")) && is_ours;
+        return Some(if text.len() > PARSED_MAX {
+            Kind::Doubtful(text!("the file is too large for a scenario"))
+        } else if is_scenario {
+            Kind::Document
+        } else {
+            Kind::Doubtful(text!("this is not valid JSON, and does not look like a scenario"))
+        });
+    };
+    let fields = value.get(0).unwrap_or(&value).as_object()?;
+    let get = |name: &str| {
+        fields.iter().find(|(own, _)| own.trim().eq_ignore_ascii_case(name)).map(|(_, value)| value)
+    };
+    let has_schema =
+        get("$schema").and_then(Value::as_str).is_some_and(|url| url.ends_with("scenario.schema.json"));
+    let is_telling = TELLING.iter().any(|name| get(name).is_some());
+    let names_protocol = fields.values().filter_map(Value::as_str).any(is_protocol);
+    let is_scenario = match (get("version"), get("protocol")) {
+        (Some(_), Some(_)) => true,
+        (Some(version), None) => *version == 1 && (is_telling || names_protocol),
+        (None, Some(_)) => is_telling && names_protocol,
+        (None, None) => false,
+    };
+    if is_scenario || has_schema {
+        return Some(Kind::Document);
+    }
+    (names_protocol && (get("protocol").is_some() || is_telling))
+        .then_some(Kind::Doubtful(text!("this names a protocol, but has no `version` as a scenario does")))
+}
+
+fn words(text: &str) -> BTreeSet<&str> {
+    text.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '-').collect()
+}
+
+fn is_protocol(word: &str) -> bool {
+    PROTOCOLS.iter().any(|entry| entry.id == word)
+}

@@ -1,0 +1,144 @@
+//! Reads files as text, however they were saved. Every subcommand reads through here.
+
+use super::Failure;
+use crate::model::{Lang, Text, said};
+use crate::scenario::{beyond_ascii, encoding_of};
+use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
+use encoding_rs::{Encoding, GBK, UTF_8, WINDOWS_1252};
+use std::fs::File;
+use std::io::{self, Read};
+use std::path::Path;
+
+/// The first bytes of files that are mistaken for text files, and what they are.
+const SIGNATURES: [(&[u8], Text); 7] = [
+    (b"PK\x03\x04", text!("a workbook, an office document or a ZIP archive")),
+    (b"\xd0\xcf\x11\xe0", text!("a workbook or an office document")),
+    (b"\x1f\x8b", text!("a gzip archive")),
+    (b"%PDF-", text!("a PDF document")),
+    (b"{\\rtf", text!("rich text (RTF)")),
+    (b"\xff\xfe\0\0", text!("UTF-32")),
+    (b"\0\0\xfe\xff", text!("UTF-32")),
+];
+
+/// The name of a file in messages; `-` is standard input.
+pub(crate) fn name(path: &Path) -> String {
+    if path == Path::new("-") { "standard input".to_owned() } else { path.display().to_string() }
+}
+
+/// The text of a file of any size.
+pub(crate) fn whole(path: &Path, lang: Lang) -> Result<String, Failure> {
+    read(path, usize::MAX, lang)
+}
+
+/// The text of a file, without a byte order mark, and with `\n` for a `\r` that ends a line alone.
+///
+/// Of a text that is longer than `most` bytes, only a beginning is read. That is longer than `most` too, so that the
+/// caller can refuse it.
+pub(crate) fn read(path: &Path, most: usize, lang: Lang) -> Result<String, Failure> {
+    let name = name(path);
+    let read = if path == Path::new("-") {
+        beginning(io::stdin().lock(), most)
+    } else {
+        File::open(path).and_then(|file| beginning(file, most))
+    };
+    let (bytes, is_cut) = read.map_err(|error| Failure::Input(format!("{name}: {error}.")))?;
+    if let Some((_, what)) = SIGNATURES.iter().find(|(start, _)| bytes.starts_with(start)) {
+        return Err(Failure::Input(said!(
+            lang,
+            "{name}: this is {what}; save it as plain text in UTF-8, or a table as CSV.",
+            name,
+            what = what.get(lang)
+        )));
+    }
+    Ok(with_line_feeds(decoded(bytes, is_cut)))
+}
+
+/// The lines of a text that are not blank, with their numbers. Joined files have a byte order mark in each part.
+pub(crate) fn lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
+    let lines = text.lines().map(|line| line.trim_start_matches('\u{feff}').trim());
+    (1..).zip(lines).filter(|(_, line)| !line.is_empty())
+}
+
+/// Reads enough bytes for a text of more than `most`, and says whether the file may go on.
+fn beginning(mut from: impl Read, most: usize) -> io::Result<(Vec<u8>, bool)> {
+    let (mut bytes, most) = (Vec::new(), (most as u64).saturating_add(4));
+    let mut is_cut = from.by_ref().take(most).read_to_end(&mut bytes)? as u64 == most;
+    if is_cut && encoding_of(&bytes).starts_with("utf-16") {
+        is_cut = from.take(most).read_to_end(&mut bytes)? as u64 == most;
+    }
+    Ok((bytes, is_cut))
+}
+
+/// Decodes a file. UTF-8 is not copied, as a history may be large.
+fn decoded(mut bytes: Vec<u8>, is_cut: bool) -> String {
+    let encoding = match Encoding::for_label(encoding_of(&bytes).as_bytes()).unwrap_or(UTF_8) {
+        // The cut may be within a character, and other encodings may give a text that is short enough to pass as whole.
+        guess if (guess == GBK || guess == WINDOWS_1252) && is_cut => UTF_8,
+        guess if guess == GBK => detected(&bytes, b"cn"),
+        guess if guess == WINDOWS_1252 => detected(&bytes, b"fr"),
+        known => known,
+    };
+    if encoding != UTF_8 {
+        return encoding.decode(&bytes).0.into_owned();
+    }
+    if bytes.starts_with("\u{feff}".as_bytes()) {
+        bytes.drain(..'\u{feff}'.len_utf8());
+    }
+    String::from_utf8(bytes).unwrap_or_else(|error| String::from_utf8_lossy(error.as_bytes()).into_owned())
+}
+
+/// The legacy encoding of a file: the usual one in the country of this domain, unless the text speaks for another.
+fn detected(bytes: &[u8], domain: &[u8]) -> &'static Encoding {
+    let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
+    detector.feed(beyond_ascii(bytes), false);
+    detector.guess(Some(domain), Utf8Detection::Deny)
+}
+
+fn with_line_feeds(text: String) -> String {
+    let is_alone = |(place, _): (usize, &str)| text.as_bytes().get(place + 1) != Some(&b'\n');
+    if !text.match_indices('\r').any(is_alone) {
+        return text;
+    }
+    let mut bytes = text.into_bytes();
+    for place in 0..bytes.len() {
+        if bytes[place] == b'\r' && bytes.get(place + 1) != Some(&b'\n') {
+            bytes[place] = b'\n';
+        }
+    }
+    String::from_utf8(bytes).expect("only ASCII was replaced")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_few_names_are_enough_to_decode_a_list() {
+        let western =
+            ["Müller", "Søren", "José", "Conceição", "Åsa", "François", "Þór", "Œuvre – “x”", "Iñaki", "Zoë"];
+        let chinese =
+            ["张三", "李四", "王伟", "王喆", "刘洋", "陈静", "欧阳娜娜", "赵敏", "黄磊", "吴昊", "朱镕基"];
+        let others = [
+            (encoding_rs::WINDOWS_1251, "Иван Петров, Мария Смирнова, Алексей Кузнецов"),
+            (encoding_rs::SHIFT_JIS, "やまだ たろう、すずき はなこ、さとう けんじ"),
+        ];
+        let all = western.map(|name| (WINDOWS_1252, name)).into_iter().chain(chinese.map(|name| (GBK, name)));
+        for (encoding, name) in all.chain(others) {
+            let text = format!("{name},https://example.org/#s=1.abc\r\n");
+            assert_eq!(decoded(encoding.encode(&text).0.into_owned(), false), text);
+        }
+    }
+
+    #[test]
+    fn a_text_is_whole_or_longer_than_the_limit() {
+        for length in 90..120 {
+            let text = "a".repeat(length);
+            let wide = format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect();
+            for file in [text.clone().into_bytes(), format!("\u{feff}{text}").into_bytes(), wide] {
+                let (bytes, is_cut) = beginning(file.as_slice(), 100).expect("bytes");
+                let read = decoded(bytes, is_cut);
+                assert!(read == text || length > 100 && read.len() > 100, "{length}: {read}");
+            }
+        }
+    }
+}

@@ -1,0 +1,114 @@
+//! Rewrites the containers of MkDocs, MyST and MDX, so that a CommonMark parser finds the blocks in them.
+//!
+//! Every line keeps its length, and all but fences keep the positions of their letters.
+
+/// The beginnings of HTML in which a fence is only text.
+const LITERAL: [&str; 5] = ["<!", "<pre", "<script", "<style", "<textarea"];
+
+/// The page as CommonMark. In MDX, as in the components that a Markdown page may have, indentation means nothing.
+pub(super) fn flattened(page: &str, is_mdx: bool) -> String {
+    let mut flat: Vec<String> = Vec::new();
+    let (mut open, mut components) = (None::<Fence>, 0_usize);
+    // The lines that begin with a tag since the last blank line: they would make a fence part of their HTML.
+    let mut tags: Vec<(usize, usize)> = Vec::new();
+    for line in page.split_inclusive('\n') {
+        let text = line.trim_start_matches([' ', '\t']);
+        if let Some(fence) = &open {
+            let is_end = fence.ends_at(line);
+            flat.push(if is_end { fence.written(line) } else { line.to_owned() });
+            open = open.filter(|_| !is_end);
+            continue;
+        }
+        let is_free = is_mdx || components > 0;
+        if let Some(fence) = Fence::at(line, is_free || !tags.is_empty()) {
+            for (place, column) in tags.drain(..) {
+                flat[place].replace_range(column..=column, "x");
+            }
+            flat.push(fence.written(line));
+            open = Some(fence);
+            continue;
+        }
+        if text.trim().is_empty() {
+            tags.clear();
+        } else if text.starts_with('<') && !LITERAL.iter().any(|start| text.starts_with(start)) {
+            tags.push((flat.len(), line.len() - text.len()));
+        }
+        components = (components + opened(text)).saturating_sub(closed(text));
+        let is_prose =
+            is_free && text.len() < line.len() && !text.trim().is_empty() && !text.starts_with("<!");
+        flat.push(if is_prose { format!("x{}", &line[1..]) } else { as_list(line) });
+    }
+    flat.concat()
+}
+
+/// The number of components, such as `<Tabs>`, that begin in a line of tags.
+fn opened(line: &str) -> usize {
+    let tags = line.strip_prefix('<').into_iter().flat_map(|tags| tags.split('<'));
+    tags.filter(|tag| tag.starts_with(|first: char| first.is_ascii_uppercase()) && !tag.contains("/>"))
+        .count()
+}
+
+fn closed(line: &str) -> usize {
+    let tags =
+        line.split("</").skip(1).filter(|tag| tag.starts_with(|first: char| first.is_ascii_uppercase()));
+    tags.count() + usize::from(line.starts_with("/>"))
+}
+
+/// Rewrites MkDocs' `!!! note`, `??? note` and `=== "Tab"` as list items, because the indented text below them would
+/// otherwise be taken as code.
+fn as_list(line: &str) -> String {
+    let text = line.trim_start();
+    let indent = &line[..line.len() - text.len()];
+    let marker = ["!!! ", "??? ", "???+ ", "=== \"", "===+ \"", "===! \""];
+    match marker.iter().find(|marker| text.starts_with(**marker)) {
+        Some(marker) if marker.trim_end_matches(['"', ' ']).len() == 3 => {
+            format!("{indent}-   {}", &text[4..])
+        }
+        Some(_) => format!("{indent}-   .{}", &text[5..]),
+        None => line.to_owned(),
+    }
+}
+
+/// The fence of a block of code.
+struct Fence {
+    sign: char,
+    length: usize,
+    /// Whether its indentation is moved to the end of its line.
+    is_moved: bool,
+}
+
+impl Fence {
+    fn at(line: &str, may_move: bool) -> Option<Self> {
+        let text = line.trim_start_matches(|c: char| " \t>-*+.)".contains(c) || c.is_ascii_digit());
+        let sign = text.chars().next().filter(|sign| "`~:".contains(*sign))?;
+        let info = text.trim_start_matches(sign);
+        // MyST's other fences of colons are no obstacle: they are prose, like their contents.
+        let is_code =
+            sign != ':' || ["{quorate", "{code", "{eval-rst"].iter().any(|name| info.starts_with(name));
+        let length = text.len() - info.len();
+        let is_moved = may_move && line.trim_start_matches([' ', '\t']).len() == text.len();
+        (length >= 3 && is_code && !info.contains('`')).then_some(Self { sign, length, is_moved })
+    }
+
+    fn ends_at(&self, line: &str) -> bool {
+        let text = line.trim_start_matches([' ', '\t', '>']).trim_end();
+        text.len() >= self.length && text.chars().all(|letter| letter == self.sign)
+    }
+
+    /// A line that begins or ends this block, as CommonMark writes it.
+    fn written(&self, line: &str) -> String {
+        let line = match line.find(':').filter(|_| self.sign == ':') {
+            Some(start) => {
+                let rest = line[start..].trim_start_matches(':');
+                format!("{}{}{rest}", &line[..start], "~".repeat(line.len() - start - rest.len()))
+            }
+            None => line.to_owned(),
+        };
+        if !self.is_moved {
+            return line;
+        }
+        let text = line.trim_start_matches([' ', '\t']);
+        let (fence, end) = text.split_at(text.trim_end_matches(['\r', '\n']).len());
+        format!("{fence}{}{end}", " ".repeat(line.len() - text.len()))
+    }
+}

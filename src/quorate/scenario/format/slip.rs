@@ -1,0 +1,96 @@
+//! Names the usual reasons why a text that was meant as JSON is none.
+
+use crate::model::Text;
+
+const SMART_QUOTES: [char; 5] = ['“', '”', '„', '‘', '’'];
+
+/// Whether a text is meant as a document, however wrong, and not as a name in the gallery.
+pub(crate) fn is_document(text: &str) -> bool {
+    text.contains(['{', ':'])
+}
+
+/// The position of an error in its text, in bytes.
+pub(crate) fn place_of(text: &str, error: &serde_json::Error) -> usize {
+    let line: usize = text.split_inclusive('\n').take(error.line().saturating_sub(1)).map(str::len).sum();
+    let place = (line + error.column()).saturating_sub(1);
+    (0..=place).rfind(|place| text.is_char_boundary(*place)).unwrap_or(0)
+}
+
+/// What a text is instead of JSON, worded to follow "not"; `None` if the cause is no usual one.
+pub(crate) fn slip(text: &str, error: &serde_json::Error) -> Option<Text> {
+    if is_yaml(text) {
+        return Some(text!("YAML"));
+    }
+    if !error.is_syntax() {
+        return None;
+    }
+    let (before, rest) = text.split_at(place_of(text, error));
+    let (last, message) = (before.trim_end().chars().next_back(), error.to_string());
+    // A smart quote that should end a string is only noticed further on.
+    let line = before.rsplit('\n').next().unwrap_or_default();
+    let is_smart = line.rsplit('"').take(2).any(|part| part.matches('”').count() > part.matches('“').count());
+    Some(match rest.chars().next()? {
+        '}' | ']' if last == Some(',') => text!("text with a trailing comma"),
+        '/' | '#' if !before.ends_with(char::is_alphanumeric) => text!("text with a comment"),
+        '，' | '：' | '｛' | '｝' | '［' | '］' => text!("text with full-width punctuation"),
+        '\u{a0}' | '\u{200b}' | '\u{202f}' | '\u{3000}' | '\u{feff}' => {
+            text!("text with a no-break or invisible space")
+        }
+        '\'' => text!("text with single quotes"),
+        '`' if rest.starts_with("```") => text!("text with a Markdown fence"),
+        '"' | '{' | '[' if message.starts_with("expected `,`") => text!("text with a missing comma"),
+        first if SMART_QUOTES.contains(&first) || is_smart => text!("text with smart quotes (“ ”)"),
+        first if first.is_alphabetic() && message.starts_with("key must") => {
+            text!("text with a field name without quotes")
+        }
+        _ => return None,
+    })
+}
+
+/// Whether the first line that is no comment is `---` or `name: …`.
+fn is_yaml(text: &str) -> bool {
+    let first = text.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with('#'));
+    first.is_some_and(|line| {
+        let after = line.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || "_-$".contains(c));
+        line == "---" || after.len() < line.len() && (after == ":" || after.starts_with(": "))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::model::Lang;
+
+    #[test]
+    fn a_usual_slip_is_named_and_no_other() {
+        for (text, named) in [
+            ("{\"a\": 1,\n}", Some("trailing comma")),
+            (r#"{"a": [1, ]}"#, Some("trailing comma")),
+            ("{\"a\": 1, // one\n\"b\": 2}", Some("comment")),
+            ("/* mine */ {}", Some("comment")),
+            ("{} # mine", Some("comment")),
+            ("{“a”: 1}", Some("smart quotes")),
+            ("{\"a\": \"é”,\n\"b\": 1}", Some("smart quotes")),
+            (r#"{"a”: 1, "b": 1}"#, Some("smart quotes")),
+            ("{'a': 1}", Some("single quotes")),
+            ("{a: 1}", Some("without quotes")),
+            (r#"{"a": 1，"b": 2}"#, Some("full-width")),
+            ("{\u{a0}\"a\": 1}", Some("no-break")),
+            ("{\"a\": \"“b”\"\n \"b\": 2}", Some("missing comma")),
+            ("```json\n{}\n```", Some("fence")),
+            ("# mine\nversion: 1\nprotocol: raft", Some("YAML")),
+            ("---\nversion: 1", Some("YAML")),
+            (r#"{"a" "b"}"#, None),
+            (r#"{"a": "“b”", "c": x}"#, None),
+            (r#"{"a": 1/2}"#, None),
+            (r#"{"a": 1,,"#, None),
+            ("https://example.org", None),
+            ("", None),
+        ] {
+            let error = serde_json::from_str::<serde_json::Value>(text).expect_err("a mistake");
+            let said = slip(text, &error).map(|said| said.get(Lang::En));
+            assert_eq!(said.is_some(), named.is_some(), "{text}: {said:?}");
+            assert!(said.unwrap_or_default().contains(named.unwrap_or_default()), "{text}: {said:?}");
+        }
+    }
+}

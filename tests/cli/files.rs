@@ -1,0 +1,215 @@
+//! Files as people save them: encodings, class lists, and text that must stay text.
+#![cfg(feature = "cli")]
+
+use quorate::scenario::{find, from_json, of_goal, to_link};
+use std::fs;
+use std::path::PathBuf;
+use std::process::{Command, Stdio};
+
+const RUN: &str = "{\n  \"version\": 1,\n  \"protocol\": \"raft\",\n  \"title\": \"Café\"\n}\n";
+const LESSON: &str = "primary-backup/split-brain";
+
+/// The exit code, the output and the errors of a command whose last argument is a file with these bytes.
+fn with_file(args: &[&str], name: &str, bytes: impl AsRef<[u8]>) -> (i32, String, String) {
+    let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("files");
+    fs::create_dir_all(&folder).expect("the folder is made");
+    fs::write(folder.join(name), bytes).expect("the file is written");
+    let mut command = Command::new(env!("CARGO_BIN_EXE_quorate"));
+    let output = command.args(args).arg(name).current_dir(folder).stdin(Stdio::null()).output();
+    let output = output.expect("the command runs");
+    let text = |bytes| String::from_utf8(bytes).expect("UTF-8");
+    (output.status.code().expect("an exit code"), text(output.stdout), text(output.stderr))
+}
+
+/// A text of Latin letters in each way in which it may be saved.
+fn saved(text: &str) -> Vec<Vec<u8>> {
+    let marked = format!("\u{feff}{}", text.replace('\n', "\r\n"));
+    vec![
+        marked.clone().into_bytes(),
+        text.replace('\n', "\r").into_bytes(),
+        marked.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+        marked.encode_utf16().flat_map(u16::to_be_bytes).collect(),
+        text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+        text.chars().map(|letter| u8::try_from(letter).expect("a Latin letter")).collect(),
+    ]
+}
+
+/// The links of an answer to the first goal and to the second, as the page shares them.
+fn answers() -> [String; 2] {
+    let lesson = find(LESSON).expect("a lesson");
+    let mut links = lesson.goals().map(|(beat, goal)| {
+        let link = to_link(&lesson.solved(goal).expect("a scenario"), None);
+        format!("https://example.org/quorate/{link}{}", of_goal(&to_link(lesson, None), beat))
+    });
+    [(); 2].map(|()| links.next().expect("a goal"))
+}
+
+/// Grades a list in which `<1>` and `<2>` stand for the [`answers`].
+fn graded(name: &str, list: &str) -> (i32, String, String) {
+    let [one, two] = answers();
+    with_file(&["verify", LESSON, "--links"], name, list.replace("<1>", &one).replace("<2>", &two))
+}
+
+#[test]
+fn every_command_reads_a_file_however_it_was_saved() {
+    let recording = "{\"recording\": 1, \"system\": \"Toy\", \"nodes\": [\"é\", \"b\"]}\n\
+                     {\"at\": 1, \"type\": \"send\", \"from\": \"é\", \"to\": \"b\", \"message\": \"Café\", \"arrives\": 3}\n";
+    let history = "{\"process\": 0, \"type\": \"invoke\", \"f\": \"write\", \"value\": \"é\"}\n\
+                   {\"process\": 0, \"type\": \"ok\", \"f\": \"write\", \"value\": \"é\"}\n";
+    let (_, swept, _) = with_file(&["sweep", "--vary", "seed=1,2", "--lines"], "swept.json", RUN);
+    let (_, found, _) = with_file(&["find", "--schedules", "2"], "found.json", RUN);
+    for (args, name, text, wanted) in [
+        (&["unlink"][..], "saved.json", RUN.to_owned(), "Café"),
+        (&["verify"], "saved.json", RUN.to_owned(), "ok saved.json"),
+        (&["verify"], "saved.md", format!("# Café\n\n```quorate\n{RUN}```\n"), "ok saved.md:3"),
+        (&["run"], "saved.jsonl", recording.to_owned(), "S1 → S2 Café"),
+        (&["check"], "saved.jsonl", history.to_owned(), "\"verdict\":\"linearizable\""),
+        (
+            &["quorum"],
+            "saved.jsonl",
+            "{\"expr\": \"a\"}\n{\"expr\": \"é*b\"}\n".to_owned(),
+            "\"nodes\":[\"é\",\"b\"]",
+        ),
+        (&["sweep", "--csv", "--merge"], "saved.jsonl", swept, "\n2,1,"),
+        (&["find", "--merge"], "saved.jsonl", found, "\"tried\":2"),
+        (
+            &["verify", LESSON, "--links"],
+            "saved.csv",
+            format!("name,link\nMüller,{}\n", answers()[0]),
+            "✓·· Müller\n",
+        ),
+    ] {
+        for (way, bytes) in saved(&text).into_iter().enumerate() {
+            let (code, out, errors) = with_file(args, name, bytes);
+            assert!(code == 0 && out.contains(wanted), "{args:?}, way {way}: {out}{errors}");
+        }
+    }
+}
+
+#[test]
+fn a_refusal_names_its_cause() {
+    for (text, cause) in [
+        (RUN.replace("\"\n}", "\",\n}"), "a trailing comma"),
+        (RUN.replace("1,", "1, // always"), "a comment"),
+        (RUN.replace("\"raft\"", "“raft”"), "smart quotes"),
+        ("version: 1\nprotocol: raft\n".to_owned(), "YAML"),
+    ] {
+        let page = format!("```quorate\n{text}```\n");
+        for (command, name, text) in [
+            ("run", "slip.json", &text),
+            ("verify", "slip.json", &text),
+            ("quorum", "slip.json", &text),
+            ("verify", "slip.md", &page),
+        ] {
+            let (code, _, errors) = with_file(&[command], name, text);
+            assert!(
+                code == 2 && errors.contains(cause) && errors.lines().count() == 1,
+                "{command} {name}: {errors}"
+            );
+        }
+        let wrong = quorate::ask::scenario(&text).expect_err("a slip");
+        assert!(wrong.sentence.contains(cause), "{wrong:?}");
+    }
+    let (code, _, errors) = with_file(&["verify", LESSON, "--links"], "class.xlsx", b"PK\x03\x04\x14\0");
+    assert!(code == 2 && errors.contains("this is a workbook") && errors.contains("as CSV"), "{errors}");
+    assert!(quorate::ask::scenario(&format!("\u{feff}{RUN}")).is_ok());
+}
+
+#[test]
+fn quorum_reads_indented_objects_and_names_unknown_fields() {
+    let text = "{\n  \"threshold\": {\"n\": 3, \"r\": 4, \"w\": 2}\n}\n\n{\n  \"spec\":\n  {\"majority\": {\"n\": 3}},\n}\n\
+                {\"spec\": {\"expr\": \"reads=a*b writes=Dual\"}, \"zones\": 2}\n";
+    let (code, out, errors) = with_file(&["quorum"], "indented.json", text);
+    let valid: Vec<bool> = out.lines().map(|line| line.contains("\"valid\":true")).collect();
+    assert_eq!((code, valid), (2, vec![false, true]), "{out}");
+    assert_eq!(
+        errors,
+        "quorate: indented.json:5: line: expected a JSON object, found text with a trailing comma at line 4 column 1\n\
+         quorate: indented.json:9: warning: unknown and ignored: `zones`\n"
+    );
+    let answer = quorate::ask::quorum("\u{feff}{\"majority\": {\"n\": 3}, \"zones\": 2}").expect("an answer");
+    assert_eq!(answer["ignored"], serde_json::json!(["zones"]));
+}
+
+#[test]
+fn a_class_list_is_read_as_it_is_exported() {
+    for list in [
+        "Ann,<1>,<2>\nBo,<1>\n",
+        "Ann,<1> and <2>.\nBo,my answer: (<1>)\n",
+        "Ann: <1>\nAnn <<2>>\nBo，<1>。\n",
+        "name;link\r\nAnn;<1>\r\n;\r\nAnn;<2>\r\nBo;<1>\r\n",
+        "sep=;\nWeek 3;;\n;;\nStudent;Link;Comment\nAnn;<1>;late, sorry\nAnn;<2>;\nBo;<1>;see https://example.org/\n",
+        "Timestamp,Who are you?,Your run\n9:00,Ann,<1>\n9:05,Ann,<2>\n9:06,Bo,<1>\n",
+        "link\tname\n<1>\tAnn\n<2>\tAnn\n<1>\tBo\n",
+        "<1>,Ann\n<2>,Ann\n<1>,Bo\n",
+        "2026-03-01 9:00,Ann,<1>,late\n2026-03-01 9:05,Ann,<2>,\n2026-03-01 9:06,Bo,<1>,\n",
+        "Timestamp,Email Address,Your name,Goal 1,Goal 2,Comment\n\
+         3/1/2026 9:00,ann@example.org,Ann,<1>,,\"hard,\nreally\"\n\
+         3/1/2026 9:05,Ann@example.org,ann,,<2>,\n3/1/2026 9:06,bo@example.org,Bo,<1>,,\n",
+        "ID,Start time,Email,Name,Your name,Paste your link\n1,9:00,anonymous,,Ann,<1>\n2,9:05,anonymous,,Ann,\"<1>\n<2>\"\n\
+         3,9:06,anonymous,,Bo,<1>\n",
+        "序号,提交时间,学号,1、你的姓名,2、答案链接\n1,9:00,2601,Ann,<1>\n2,9:05,2601,Ann,<2>\n3,9:06,2602,Bo,<1>\n",
+    ] {
+        assert_eq!(
+            graded("exported.csv", list),
+            (0, "✓✓· Ann\n✓·· Bo\n".to_owned(), String::new()),
+            "{list}"
+        );
+    }
+}
+
+#[test]
+fn people_are_neither_merged_nor_lost() {
+    for (list, marks) in [
+        ("name,email,link\nWei,a@x.org,<1>\nWei,b@x.org,<2>\n", "✓·· Wei (a@x.org)\n·✓· Wei (b@x.org)\n"),
+        ("First name,Last name,Link\nJo,Doe,<1>\nJo,Roe,<2>\n", "✓·· Jo, Doe\n·✓· Jo, Roe\n"),
+        ("name,link\nDoe, Jo,<1>\nDoe, Al,<2>\n", "✓·· Doe, Jo\n·✓· Doe, Al\n"),
+        ("Doe, Jo;<1>\nDoe, Al;<2>\n", "✓·· Doe, Jo\n·✓· Doe, Al\n"),
+        ("Cy,I have lost my link\nAnn,<1>\nDi\nEd,,late\n", "??? Cy\n✓·· Ann\n??? Di\n??? Ed\n"),
+    ] {
+        assert_eq!(graded("people.csv", list).1, marks, "{list}");
+    }
+    for (list, told) in [
+        ("Ann,<1>\n\n\"Bo,<1>\nCy,<2>\n", "people.csv:3: a quotation mark is not closed."),
+        ("name,link\n", "people.csv: there is nobody in this list."),
+    ] {
+        assert_eq!(graded("people.csv", list), (2, String::new(), format!("quorate: {told}\n")));
+    }
+}
+
+#[test]
+fn answers_to_the_lesson_of_an_earlier_release_are_graded_by_its_goals() {
+    let editions = include_str!("../../src/quorate/cli/class/editions.jsonl");
+    let edition = from_json(editions.lines().find(|line| line.contains(LESSON)).expect("an edition"))
+        .expect("a lesson");
+    let (_, goal) = edition.goals().nth(1).expect("a goal");
+    let link = to_link(&edition.solved(goal).expect("a scenario"), None);
+    let (code, marks, errors) = graded("earlier.csv", &format!("Ann,{link}\n"));
+    assert!(code == 0 && marks == "·✓· Ann\n" && errors.contains("an earlier release"), "{marks}{errors}");
+    assert_eq!(graded("earlier.csv", &format!("Ann,{link}\nBo,<1>\n")).1, "??? Ann\n✓·· Bo\n");
+}
+
+#[test]
+fn a_wrapped_link_is_joined_at_any_width() {
+    let [one, _] = answers();
+    for (width, gap) in (60..80).zip(["\n", "\r\n", "\n> ", " "].into_iter().cycle()) {
+        let pieces: Vec<&str> =
+            one.as_bytes().chunks(width).map(|piece| str::from_utf8(piece).expect("ASCII")).collect();
+        let list = format!("Ann,{}\nCy\n", pieces.join(gap));
+        let line = list.lines().count();
+        let told = format!("quorate: wrapped.csv:{line}: Cy: there is no link.\n");
+        assert_eq!(graded("wrapped.csv", &list), (2, "✓·· Ann\n??? Cy\n".to_owned(), told), "{list}");
+    }
+}
+
+#[test]
+fn text_stays_text_in_a_table_and_in_a_terminal() {
+    let list = format!("=1+1,{0}\n-2,{0}\n\"A\u{1b}[2J\nB\",{0}\n\u{202e}C,\u{7}\n", answers()[0]);
+    let (_, table, errors) = with_file(&["verify", LESSON, "--csv", "--links"], "names.csv", list);
+    assert_eq!(table, "\"'=1+1\",1,0,0\n\"'-2\",1,0,0\n\"A\\u001b[2J B\",1,0,0\n\"\\u202eC\",,,\n");
+    assert_eq!(errors, "quorate: names.csv:5: \\u202eC: “\\u0007” is not a link to a scenario.\n");
+    let recording = r#"{"recording": 1, "system": "Toy", "nodes": ["a", "b"]}
+{"at": 1, "type": "send", "from": "a", "to": "b", "message": "=Put(1, 2)", "arrives": 3}"#;
+    let (_, table, _) = with_file(&["run", "--format", "csv"], "names.jsonl", recording);
+    assert!(table.contains(",send,S1,S2,\"'=Put(1, 2)\",\""), "{table}");
+}
