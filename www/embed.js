@@ -170,7 +170,9 @@
         if (file) {
           const answer = await fetch(file);
           if (!answer.ok) throw new Error(answer.status);
-          source = (await answer.text()).trim();
+          // PowerShell saves UTF-16.
+          const bytes = new Uint8Array(await answer.arrayBuffer());
+          source = new TextDecoder({ 255: "utf-16le", 254: "utf-16be" }[bytes[0]]).decode(bytes).trim();
         }
       } catch (error) {
         if (this.#frame === frame) this.#fail("lost", `${file}: ${error.message}`);

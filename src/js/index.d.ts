@@ -3,8 +3,8 @@ import type { Claim, Scenario } from "./scenario.js";
 
 export type * from "./scenario.js";
 
-/** A document, the name of a scenario of the gallery (`raft/leader-crash`), or a link. */
-export type Source = Scenario | string;
+/** A document, the name of a scenario of the gallery (`raft/leader-crash`), or a link; or the bytes of a file with one. */
+export type Source = Scenario | string | Uint8Array;
 
 /** The language of sentences. */
 export type Lang = "en" | "zh";
@@ -85,7 +85,7 @@ export interface Verified {
 }
 
 /** Says everything that is known of a read/write quorum system. */
-export function quorum(system: QuorumSystem | { spec: QuorumSystem; id?: string; nodes?: string[] }): Promise<Quorums>;
+export function quorum(system: QuorumSystem | Uint8Array | { spec: QuorumSystem; id?: string; nodes?: string[] }): Promise<Quorums>;
 
 export type QuorumSystem = { nodes?: string[] } & (
   | { threshold: { /** How many nodes. */ n: number; r: number; w: number } }
@@ -110,6 +110,8 @@ interface Both<Of> { read: Of; write: Of }
 /** Sizes are `null` where there is no quorum, lists where they would be too long. */
 export interface Quorums {
   id?: string;
+  /** The fields of the question that are unknown, and had no effect; absent if there are none. */
+  ignored?: string[];
   nodes: string[];
   /** The votes of each node; present if votes decide. */
   votes?: Record<string, number>;
@@ -160,7 +162,7 @@ export interface Quorums {
 
 /** Says whether a history of clients is linearizable: the text of an etcd log of Jepsen's, Knossos EDN or JSON lines, or
  * a list of the latter's objects. */
-export function check(history: string | Operation[], options?: CheckOptions): Promise<Checked>;
+export function check(history: string | Uint8Array | Operation[], options?: CheckOptions): Promise<Checked>;
 
 /** A call, or what became of it. */
 export interface Operation {

@@ -17,8 +17,17 @@ async function loaded() {
   return core;
 }
 
-/** As the core takes it: JSON, or what is a text already. */
-const text = (value) => (typeof value === "string" ? value : `${JSON.stringify(value)}`);
+/** The bytes of a file by which its encoding is recognised. A cut is made at a character of ASCII, and so within no other. */
+function head(bytes) {
+  const most = 1 << 20;
+  return bytes.length <= most ? bytes : bytes.subarray(0, bytes.subarray(0, most).findLastIndex((byte) => byte < 128) + 1);
+}
+
+/** As the core takes it: JSON, or a text, which may be the bytes of a file. Bytes need the core to be loaded. */
+function text(value) {
+  if (value instanceof Uint8Array) return text(new TextDecoder(core.encoding(head(value))).decode(value));
+  return typeof value === "string" ? value.replace(/\r(?!\n)/g, "\n") : `${JSON.stringify(value)}`;
+}
 
 export async function run(scenario, options = {}) {
   return (await loaded()).run(text(scenario), text(options));
@@ -33,8 +42,8 @@ export async function quorum(system) {
 }
 
 export async function check(history, options = {}) {
-  const lines = Array.isArray(history) ? history.map(text).join("\n") : text(history);
-  return (await loaded()).check(lines, text(options));
+  const { check } = await loaded();
+  return check(Array.isArray(history) ? history.map(text).join("\n") : text(history), text(options));
 }
 
 export async function compare(scenario, options = {}) {

@@ -79,6 +79,12 @@ fn hold(value: &mut Value) {
     }
 }
 
+/// See [`scenario::encoding_of`].
+#[wasm_bindgen]
+pub fn encoding(bytes: &[u8]) -> String {
+    scenario::encoding_of(bytes).to_owned()
+}
+
 /// See [`ask::run`].
 #[wasm_bindgen]
 pub async fn run(text: String, options: String) -> Result<Object, JsValue> {

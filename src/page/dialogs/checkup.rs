@@ -6,6 +6,7 @@ use super::search::{
 use crate::controls::Picker;
 use crate::controls::icons::{Icon, icon};
 use crate::host::searches::{Kind, Search, Stands, use_searches};
+use crate::platform::files;
 use crate::words::{self, say, search as texts};
 use quorate::check::linear::Model;
 use quorate::history::{BYTES_MAX, Format};
@@ -49,7 +50,8 @@ pub(crate) fn Checkup(props: &SearchProps) -> Html {
             let Some(file) = input.files().and_then(|files| files.get(0)) else { return };
             unreadable.set(is_too_large(&file));
             if !is_too_large(&file) {
-                searches.check(&file, format, model);
+                let searches = searches.clone();
+                files::as_utf8(&file, move |file| searches.check(&file, format, model));
             }
             // The same file may be chosen again with another model.
             input.set_value("");

@@ -8,10 +8,10 @@ use crate::embed::{Controls, View};
 use crate::host::mode::Mode;
 use crate::host::{Host, PanelProps};
 use crate::lesson::{Doubt, use_findings};
-use crate::platform::dom;
 use crate::platform::parts::{self, later};
 use crate::platform::sliced::in_slices;
 use crate::platform::storage;
+use crate::platform::{dom, files};
 use crate::setup::Shown;
 use crate::shell::address;
 use crate::words::{self, say};
@@ -323,10 +323,15 @@ const HEAD: i32 = 64 << 10;
 
 /// Opens a scenario or a recording, or checks a history. If the file is none of these, the open scenario stays.
 pub(crate) fn open_file(host: &Host, file: &web_sys::File) {
+    let host = host.clone();
+    files::as_utf8(file, move |file| open_text(&host, &file));
+}
+
+fn open_text(host: &Host, file: &web_sys::File) {
     let bytes = file.size() as usize;
     let Ok(head) = file.slice_with_i32_and_i32(0, HEAD) else { return };
     let (host, file) = (host.clone(), file.clone());
-    dom::read_file(&head, move |head| {
+    files::read_text(&head, move |head| {
         if head.as_deref().is_some_and(is_recording) {
             return spawn_local(crate::setup::recording::open(host, file));
         }
@@ -348,7 +353,7 @@ pub(crate) fn open_file(host: &Host, file: &web_sys::File) {
 
 fn read_whole(host: &Host, file: &web_sys::File) {
     let (host, history) = (host.clone(), file.clone());
-    dom::read_file(file, move |text| {
+    files::read_text(file, move |text| {
         let lang = host.lang();
         let Some(text) = text else { return host.complain(words::UNREADABLE.get(lang)) };
         match from_json(&text) {

@@ -53,8 +53,9 @@ impl Mode {
     }
 }
 
-/// The value of a field in the fragment of an address.
+/// The value of a field in the fragment of an address, without the punctuation of a sentence around the link.
 pub(crate) fn field<'a>(fragment: &'a str, name: &str) -> Option<&'a str> {
     let mut fields = fragment.trim_start_matches('#').split('&').filter_map(|field| field.split_once('='));
-    fields.find(|(known, _)| *known == name).map(|(_, value)| value)
+    let (_, value) = fields.find(|(known, _)| *known == name)?;
+    value.split(['.', ',', ';', ')', '!', '?', '%']).next().filter(|word| !word.is_empty()).or(Some(value))
 }

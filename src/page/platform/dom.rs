@@ -337,17 +337,6 @@ pub(crate) fn save_pieces(name: &str, kind: &str, pieces: &js_sys::Array) -> Opt
     Some(())
 }
 
-/// Reads a file as text; `None` if that fails.
-pub(crate) fn read_file(file: &web_sys::Blob, done: impl FnOnce(Option<String>) + 'static) {
-    let Ok(reader) = web_sys::FileReader::new() else { return done(None) };
-    let finished = reader.clone();
-    let closure = Closure::once_into_js(move || {
-        done(finished.result().ok().and_then(|result| result.as_string()));
-    });
-    reader.set_onloadend(Some(closure.unchecked_ref()));
-    let _ = reader.read_as_text(file);
-}
-
 /// Shows an element that reaches out of its parent. Otherwise nothing moves, as scrolling also changes where the Tab key
 /// continues.
 pub(crate) fn reveal(id: &str) {

@@ -56,3 +56,18 @@ test("a file that is none is refused in a sentence that names the place", { tag:
   await expect(alert(page)).toContainText("Not opened. The document should be");
   expect(await traceOf(page)).toBe(before);
 });
+
+test("a file is opened however it was saved", { tag: "@full" }, async ({ quorate: page }) => {
+  const around = (title) => [`{"version": 1,\r"protocol": "raft", "title": "`, title, `"}`];
+  const legacy = (bytes) => Buffer.concat(around(bytes).map((part) => Buffer.from(part)));
+  for (const [title, bytes] of [
+    ["Wide", Buffer.from(`\ufeff${around("Wide").join("")}`, "utf16le")],
+    ["Café", legacy([0x43, 0x61, 0x66, 0xe9])],
+    ["张三", legacy([0xd5, 0xc5, 0xc8, 0xfd])],
+  ]) {
+    await load(page, bytes);
+    await expect(page).toHaveTitle(`${title} · Quorate`);
+  }
+  await load(page, `{"version": 1, "protocol": "raft",}`);
+  await expect(alert(page)).toContainText("not text with a trailing comma");
+});

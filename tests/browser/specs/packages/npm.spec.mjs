@@ -46,6 +46,14 @@ plain("a run takes another seed, another end and another language", { tag: "@ful
   expect(why(short)).toMatch(/[\u4e00-\u9fff]/);
 });
 
+plain("the bytes of a file are read however it was saved", { tag: "@full" }, async () => {
+  const [text, { digest }] = [JSON.stringify({ ...SCENARIO, title: "Café" }), await run(SCENARIO)];
+  for (const saved of [`\ufeff${text}`, Buffer.from(`\ufeff${text}`, "utf16le"), Buffer.from(text, "latin1")]) {
+    expect((await run(saved)).digest).toBe(digest);
+  }
+  await expect(run(text.replace(/}$/, ",}"))).rejects.toThrow("trailing comma");
+});
+
 plain("a claim that is not kept is told, with what happened", { tag: "@full" }, async () => {
   const [clean, broken] = await verify({ ...SCENARIO, claims: ["clean", { role: "leader", by: 0 }] });
   expect(clean.ok).toBe(true);

@@ -1,0 +1,58 @@
+//! Reads the files that people open, however they were saved.
+
+use js_sys::{Array, JsString, RegExp, Uint8Array};
+use quorate::scenario::encoding_of;
+use wasm_bindgen::prelude::*;
+use web_sys::{Blob, File, FileReader};
+
+/// The number of bytes by which the encoding and the line ends of a file are recognised.
+const HEAD: i32 = 1 << 20;
+/// The largest file that is converted, in bytes: browsers have no longer strings.
+const CONVERTED_MAX: f64 = 5e8;
+
+/// Reads a file as UTF-8; `None` if that fails.
+pub(crate) fn read_text(file: &Blob, done: impl FnOnce(Option<String>) + 'static) {
+    read(|reader| reader.read_as_text(file), move |text| done(text.as_string()));
+}
+
+/// Gives a file in UTF-8, with `\n` for a `\r` that ends a line alone. One that is so already, or cannot be read, is
+/// passed on as it is.
+pub(crate) fn as_utf8(file: &File, done: impl FnOnce(File) + 'static) {
+    let file = file.clone();
+    let Ok(head) = file.slice_with_i32_and_i32(0, HEAD) else { return done(file) };
+    read(
+        |reader| reader.read_as_array_buffer(&head),
+        move |head| {
+            let mut head = if head.is_object() { Uint8Array::new(&head).to_vec() } else { Vec::new() };
+            if head.len() == HEAD as usize {
+                // The cut may be within a character.
+                head.truncate(head.iter().rposition(u8::is_ascii).unwrap_or(0));
+            }
+            let encoding = encoding_of(&head);
+            let has_returns = head.windows(2).any(|pair| pair[0] == b'\r' && pair[1] != b'\n');
+            if encoding == "utf-8" && !has_returns || file.size() > CONVERTED_MAX {
+                return done(file);
+            }
+            let saved = file.clone();
+            read(
+                |reader| reader.read_as_text_with_label(&saved, encoding),
+                move |text| done(with_line_feeds(text, &file.name()).unwrap_or(file)),
+            );
+        },
+    );
+}
+
+/// A file with this text, which stays outside the memory of wasm.
+fn with_line_feeds(text: JsValue, name: &str) -> Option<File> {
+    let text = text.dyn_into::<JsString>().ok()?.replace_by_pattern(&RegExp::new("\\r(?!\\n)", "g"), "\n");
+    File::new_with_str_sequence(&Array::of1(&text), name).ok()
+}
+
+/// Starts a `FileReader`, and passes on its result: `null` if it fails.
+fn read(start: impl FnOnce(&FileReader) -> Result<(), JsValue>, done: impl FnOnce(JsValue) + 'static) {
+    let Ok(reader) = FileReader::new() else { return done(JsValue::NULL) };
+    let finished = reader.clone();
+    let closure = Closure::once_into_js(move || done(finished.result().unwrap_or(JsValue::NULL)));
+    reader.set_onloadend(Some(closure.unchecked_ref()));
+    let _ = start(&reader);
+}
