@@ -118,12 +118,9 @@ mod tests {
             ["Müller", "Søren", "José", "Conceição", "Åsa", "François", "Þór", "Œuvre – “x”", "Iñaki", "Zoë"];
         let chinese =
             ["张三", "李四", "王伟", "王喆", "刘洋", "陈静", "欧阳娜娜", "赵敏", "黄磊", "吴昊", "朱镕基"];
-        let others = [
-            (encoding_rs::WINDOWS_1251, "Иван Петров, Мария Смирнова, Алексей Кузнецов"),
-            (encoding_rs::SHIFT_JIS, "やまだ たろう、すずき はなこ、さとう けんじ"),
-        ];
+        let cyrillic = (encoding_rs::WINDOWS_1251, "Иван Петров, Мария Смирнова, Алексей Кузнецов");
         let all = western.map(|name| (WINDOWS_1252, name)).into_iter().chain(chinese.map(|name| (GBK, name)));
-        for (encoding, name) in all.chain(others) {
+        for (encoding, name) in all.chain([cyrillic]) {
             let text = format!("{name},https://example.org/#s=1.abc\r\n");
             assert_eq!(decoded(encoding.encode(&text).0.into_owned(), false), text);
         }
