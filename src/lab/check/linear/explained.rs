@@ -8,20 +8,21 @@ use super::why::Why;
 use super::{Answer, Call, Doing, Model, Object};
 use std::collections::BTreeSet;
 
-/// The limits for explaining a wrong answer, and the lower ones while a run goes on, which take a few ms.
-pub(super) const EXPLANATION: Budget = Budget { looks: 1_000_000, words: 1 << 20 };
-const BRIEFLY: Budget = Budget { looks: 100_000, ..EXPLANATION };
+/// The number of operations that may be examined to find few that contradict each other.
+pub(super) const SHRINKING: u64 = 1_000_000;
+/// The limits for explaining a wrong answer while a run goes on, which take a few ms.
+const BRIEFLY: Budget = Budget { looks: 100_000, words: 1 << 20 };
 
 /// The history of one key, for asking whether it has an order if some answers are ignored.
-struct Question {
-    object: Object,
+struct Question<'a> {
+    object: &'a mut Object,
     calls: Vec<Call>,
     /// The time of each return, and the operation, in the order of time.
     returns: Vec<(u64, u32)>,
     spent: Spent,
 }
 
-impl Question {
+impl Question<'_> {
     /// Looks for an order of the history up to the return number `first`. If `counts` is given, only the
     /// answers of these operations count.
     fn ask(&mut self, first: usize, counts: Option<&[bool]>) -> Found {
@@ -45,14 +46,14 @@ impl Question {
         let guide = if ended.contains(&true) && !is_once {
             Guide::Ranks(None)
         } else {
-            Guide::new(&self.object, &calls, &places)
+            Guide::new(self.object, &calls, &places)
         };
         let mut search = match guide {
             Guide::Order(order) => return Found::Order(order),
             Guide::Never(_) => return Found::Nothing,
             Guide::Ranks(ranks) => {
                 let model = self.object.model();
-                let object = std::mem::replace(&mut self.object, Object::new(model));
+                let object = std::mem::replace(self.object, Object::new(model));
                 let free = |place: u32| ended[place as usize];
                 Search::Part(Box::new(Part::new(object, &calls, &places, ranks.as_ref(), free)))
             }
@@ -65,7 +66,7 @@ impl Question {
         let found = search.search(&mut spent);
         (self.spent.looks, self.spent.configurations) = (spent.looks, spent.configurations);
         if let Some(object) = search.into_object() {
-            self.object = object;
+            *self.object = object;
         }
         found
     }
@@ -85,7 +86,7 @@ pub(super) fn explained_briefly(
     let relevant = why.clash.as_ref().and_then(|clash| relevant(object, calls, places, clash));
     let places = relevant.as_deref().unwrap_or(places);
     if places.len() <= MANY {
-        return Some(explained(object, calls, places, why, BRIEFLY));
+        return Some(explained(&mut object.clone(), calls, places, why, BRIEFLY, SHRINKING));
     }
     // Without better knowledge, the operations that overlap the answer are named.
     let (key, stuck) = (calls[why.stuck? as usize].key, why.stuck?);
@@ -132,16 +133,25 @@ fn relevant(object: &Object, calls: &[Call], places: &[u32], clash: &[u32]) -> O
         clash.contains(place)
             || matches!(doing, Doing::Write(value) | Doing::Cas { value, .. } | Doing::Put(value) if wanted.contains(&value))
     };
-    Some(places.iter().copied().filter(is_relevant).collect())
+    let relevant: Vec<u32> = places.iter().copied().filter(is_relevant).collect();
+    relevant.iter().any(|place| calls[*place as usize].returned.is_some()).then_some(relevant)
 }
 
-/// Explains why a key has no order. No two of its events may be at the same time.
-pub(super) fn explained(object: &Object, all: &[Call], places: &[u32], why: Why, budget: Budget) -> Failure {
+/// Explains why a key has no order. No two of its events may be at the same time. Of the budget, at most
+/// `shrinking` operations are examined to make the contradicting operations few.
+pub(super) fn explained(
+    object: &mut Object,
+    all: &[Call],
+    places: &[u32],
+    why: Why,
+    budget: Budget,
+    shrinking: u64,
+) -> Failure {
     let calls: Vec<Call> = places.iter().map(|place| all[*place as usize]).collect();
     let returned = |(place, call): (usize, &Call)| Some((call.returned?.0.max(call.called), place as u32));
     let mut returns: Vec<(u64, u32)> = calls.iter().enumerate().filter_map(returned).collect();
     returns.sort_unstable();
-    let mut question = Question { object: object.clone(), calls, returns, spent: Spent::new(budget) };
+    let mut question = Question { object, calls, returns, spent: Spent::new(budget) };
     let local = |place: &u32| places.iter().position(|known| known == place);
     let known = why.stuck.and_then(|stuck| {
         let stuck = local(&stuck)? as u32;
@@ -167,15 +177,22 @@ pub(super) fn explained(object: &Object, all: &[Call], places: &[u32], why: Why,
     let prefix = prefix.into_iter().map(whole).collect();
     // If the contradicting operations are known, only a few others matter.
     if let (true, Some(clash)) = (is_sure && clash.is_some() && budget != BRIEFLY, &why.clash)
-        && let Some(few) = relevant(object, all, places, clash)
+        && let Some(few) = relevant(question.object, all, places, clash)
     {
-        let brief = explained(object, all, &few, why.clone(), BRIEFLY);
+        let brief = explained(question.object, all, &few, why.clone(), BRIEFLY, SHRINKING);
         // A clash may rest on others that show that an operation without an answer took effect.
         if brief.is_exact {
             return Failure { prefix, ..brief };
         }
     }
-    let unordered = if is_sure { unordered(&mut question, first, clash) } else { None };
+    question.spent.budget.looks = budget.looks.min(question.spent.looks + shrinking);
+    let mut unordered = if is_sure { unordered(&mut question, first, clash) } else { None };
+    // A brief explanation may have been given too few operations to contradict each other.
+    if is_sure && unordered.is_none() && budget != BRIEFLY {
+        let mut all: Vec<u32> = question.returns[..first].iter().map(|(_, place)| *place).collect();
+        all.sort_by_cached_key(|place| question.calls[*place as usize].called);
+        unordered = Some(all);
+    }
     let is_exact = unordered.is_some();
     let stuck = question.returns[first - 1].1;
     let unordered = unordered.unwrap_or_else(|| overlapping(&question, first));
@@ -190,7 +207,7 @@ pub(super) fn explained(object: &Object, all: &[Call], places: &[u32], why: Why,
 
 /// The length of the shortest prefix of returns that has no order, given that a prefix of length `good` has
 /// one and a prefix of length `bad` has none. Also returns whether this is certain.
-fn first_wrong(question: &mut Question, mut good: usize, mut bad: usize) -> (usize, bool) {
+fn first_wrong(question: &mut Question<'_>, mut good: usize, mut bad: usize) -> (usize, bool) {
     let mut step = 1;
     while good + 1 < bad {
         let next = good + step.min((bad - good) / 2);
@@ -204,7 +221,7 @@ fn first_wrong(question: &mut Question, mut good: usize, mut bad: usize) -> (usi
 }
 
 /// The operations that overlap the last return of a prefix.
-fn overlapping(question: &Question, first: usize) -> Vec<u32> {
+fn overlapping(question: &Question<'_>, first: usize) -> Vec<u32> {
     let (end, stuck) = question.returns[first - 1];
     let begin = question.calls[stuck as usize].called;
     let overlaps =
@@ -218,7 +235,7 @@ fn overlapping(question: &Question, first: usize) -> Vec<u32> {
 /// Given a prefix of returns that no order explains, finds its last return and a minimal set of operations
 /// that already contradict each other, whenever and however often the others happened. If `among` is given,
 /// only these operations are tried first. `None` if the search takes too long.
-fn unordered(question: &mut Question, first: usize, among: Option<Vec<u32>>) -> Option<Vec<u32>> {
+fn unordered(question: &mut Question<'_>, first: usize, among: Option<Vec<u32>>) -> Option<Vec<u32>> {
     let stuck = question.returns[first - 1].1;
     // The other operations, the latest call first, because those that are close in time explain most.
     let is_there = |place: &u32| among.as_ref().is_none_or(|among| among.contains(place));

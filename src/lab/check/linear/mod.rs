@@ -24,6 +24,7 @@ mod clients;
 mod configurations;
 mod elements;
 mod explained;
+mod growth;
 mod guide;
 mod items;
 mod leases;

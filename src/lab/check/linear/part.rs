@@ -6,12 +6,13 @@
 //! - An operation that only observes takes effect at once if it gets its answer now: given any order of the
 //!   rest, it can as well stand first.
 //! - Of two equal operations with equal answers, the one that returned first takes effect first.
-//! - If a text only grows, it must stay a prefix of the longest text that was read.
+//! - A text that is appended to must be able to become what is read next: see [growth](super::growth).
 //! - Operations that never returned are counted by kind and used in the order of their calls, because those
 //!   of a kind are interchangeable.
 //! - Such operations need not happen at all. So a configuration is skipped if one with the same state and the
 //!   same returned operations was tried, and had not used more of any kind.
 
+use super::growth::{Growth, UNREAD};
 use super::{Answer, Budget, Call, Datum, Doing, Object, State};
 use crate::model::Fingerprint;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
@@ -126,7 +127,7 @@ impl Happened {
         }
     }
 
-    fn has(&self, number: u32) -> bool {
+    pub(super) fn has(&self, number: u32) -> bool {
         self.words[number as usize / 64] & 1 << (number % 64) != 0
     }
 
@@ -166,8 +167,8 @@ pub(super) struct Part {
     /// For each returned operation, the number of operations that return before it.
     turns: Vec<u32>,
     deepest: u32,
-    /// If a text only grows: the longest text that was read, and the operation that read it.
-    longest: Option<(u32, Box<str>)>,
+    /// What the reads say, if a text is appended to.
+    growth: Option<Growth>,
     /// The operation that was undone last, if an alternative is to be tried.
     tried: Option<Next>,
     looks: u64,
@@ -262,7 +263,6 @@ impl Part {
         object.forget();
         let wanted = wanted(&object, calls, places);
         let owned = object.model().is_owned();
-        let longest = longest(&object, calls, places);
         let end = |place: &u32| {
             calls[*place as usize].returned.map(|(at, _)| at.max(calls[*place as usize].called))
         };
@@ -342,10 +342,9 @@ impl Part {
         for number in (0..returned.len()).rev() {
             soonest[number] = soonest[number + 1].min(at[entry(number as u32, false) as usize]);
         }
-        let longest = longest.and_then(|(place, text)| {
-            let number = returned.iter().position(|operation| operation.place == place)?;
-            Some((number as u32, text))
-        });
+        let returns = times.iter().filter(|(_, is_return, _)| *is_return);
+        let mut returns = returns.map(|(_, _, number)| (*number, returned[*number as usize].place));
+        let growth = Growth::new(&object, calls, &places, &mut returns);
         let order = times.iter().map(|(_, is_return, number)| entry(*number, *is_return));
         let state = object.first();
         Self {
@@ -363,7 +362,7 @@ impl Part {
             soonest,
             turns,
             deepest: 0,
-            longest,
+            growth,
             tried: None,
             looks: 0,
         }
@@ -383,6 +382,7 @@ impl Part {
     pub(super) fn search(&mut self, spent: &mut Spent) -> Found {
         loop {
             spent.looks += std::mem::take(&mut self.looks);
+            spent.looks += self.growth.as_mut().map_or(0, |growth| std::mem::take(&mut growth.looks));
             if spent.looks >= spent.pause {
                 return Found::Paused;
             }
@@ -414,7 +414,9 @@ impl Part {
             self.looks += 1;
             let number = (entry - 1) / 2;
             let Returned { process, key, doing, told, observes, .. } = self.returned[number as usize];
-            if observes && self.object.explain(self.state, process, key, doing, told).is_some() {
+            if observes && self.object.explain(self.state, process, key, doing, told).is_some()
+                || self.is_lost(doing, told)
+            {
                 self.take(Next::Returned(number), self.state, true);
                 // Its return may have been the first one that is left.
                 entry = self.times.next(END);
@@ -422,6 +424,14 @@ impl Part {
                 entry = self.times.next(entry);
             }
         }
+    }
+
+    /// Whether an operation is an append that nobody reads, to a text that nobody reads.
+    fn is_lost(&mut self, doing: Doing, told: Answer) -> bool {
+        let (Some(growth), Doing::Append(value), Answer::Done) = (&mut self.growth, doing, told) else {
+            return false;
+        };
+        self.state == UNREAD && growth.is_unseen(&self.object, value)
     }
 
     /// Takes the next possible step after the one that was tried last. Returns false if there is none.
@@ -451,8 +461,9 @@ impl Part {
             {
                 let next = calls.get(self.used[kind] as usize);
                 if next.is_some_and(|(called, _)| *called <= limit) {
-                    let (state, _) = self.object.apply(self.state, *process, *key, *doing);
-                    if state != self.state && self.may_be(state) {
+                    if let Some(state) = self.after(*process, *key, *doing, None, limit)
+                        && state != self.state
+                    {
                         self.take(Next::Kind(kind as u32), state, false);
                         return true;
                     }
@@ -468,8 +479,7 @@ impl Part {
             if !observes
                 && is_open(number)
                 && twin.is_none_or(|twin| self.happened.has(twin) || !is_open(twin))
-                && let Some(state) = self.object.explain(self.state, process, key, doing, told)
-                && self.may_be(state)
+                && let Some(state) = self.after(process, key, doing, Some(told), limit)
             {
                 self.take(Next::Returned(number), state, false);
                 return true;
@@ -477,11 +487,26 @@ impl Part {
         }
     }
 
-    /// Whether a text can still grow into the longest one that was read.
-    fn may_be(&mut self, state: State) -> bool {
-        let Some((reader, text)) = &self.longest else { return true };
-        self.looks += text.len() as u64 / 64;
-        self.happened.has(*reader) || text.starts_with(&self.object.text(Datum(state.0)))
+    /// The state after an operation; `None` if it cannot get its answer now, or no order can follow. `now` is
+    /// the time of the first return that is left.
+    fn after(
+        &mut self,
+        process: u32,
+        key: u32,
+        doing: Doing,
+        told: Option<Answer>,
+        now: u64,
+    ) -> Option<State> {
+        let stays = self.growth.is_some() && self.state == UNREAD && matches!(doing, Doing::Append(_));
+        let state = match told {
+            None | Some(Answer::Done) if stays => UNREAD,
+            None => self.object.apply(self.state, process, key, doing).0,
+            Some(told) => self.object.explain(self.state, process, key, doing, told)?,
+        };
+        match &mut self.growth {
+            Some(growth) => growth.after(&self.object, state, now, &self.happened),
+            None => Some(state),
+        }
     }
 
     /// The number of first returns that are explained, if some are not.
@@ -576,26 +601,6 @@ impl Part {
 /// The entry of an operation's call or return in the list of times.
 const fn entry(number: u32, is_return: bool) -> u32 {
     number * 2 + 1 + is_return as u32
-}
-
-/// The longest text that was read, and the operation that read it, if texts are only appended to.
-fn longest(object: &Object, calls: &[Call], places: &[u32]) -> Option<(u32, Box<str>)> {
-    let mut longest: Option<(u32, String)> = None;
-    let mut grows = false;
-    for place in places {
-        match (calls[*place as usize].doing, calls[*place as usize].returned) {
-            (Doing::Read, Some((_, Answer::Value(value)))) if value != Datum::NIL => {
-                let text = object.text(value);
-                if longest.as_ref().is_none_or(|(_, known)| known.len() < text.len()) {
-                    longest = Some((*place, text));
-                }
-            }
-            (Doing::Read, _) => {}
-            (Doing::Append(_), _) => grows = true,
-            _ => return None,
-        }
-    }
-    longest.filter(|_| grows).map(|(place, text)| (place, text.into()))
 }
 
 /// The values of a register that some answer depends on, directly or through a compare-and-set. A write of

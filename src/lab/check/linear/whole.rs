@@ -1,6 +1,6 @@
 //! Checks of complete histories.
 
-use super::explained::{EXPLANATION, explained};
+use super::explained::{SHRINKING, explained};
 use super::guide::{Guide, Search, element};
 use super::moments::{Event, in_order};
 use super::part::{Found, Part, Spent};
@@ -8,7 +8,7 @@ use super::running::Lineariser;
 use super::stretches::{Doubt, Ended, Stretches};
 use super::verdict::{Budget, Failure, Limit, Verdict};
 use super::why::Why;
-use super::{Call, Datum, Doing, Object};
+use super::{Call, Datum, Doing, Model, Object};
 use std::collections::{BTreeMap, VecDeque};
 
 /// The result of a check, with its cost.
@@ -102,6 +102,9 @@ pub struct Checking {
     /// The objects without an order, each with what is known about the reason.
     broken: Vec<(usize, Why)>,
     failures: Vec<Failure>,
+    /// Of several objects without an order, the one that fails first, with the index of its failure. Only its
+    /// explanation is made as short as possible.
+    first: Option<(usize, Why, usize)>,
     limit: Option<Limit>,
     doubts: Vec<Doubt>,
 }
@@ -141,9 +144,29 @@ impl Checking {
             orders: Vec::new(),
             broken: Vec::new(),
             failures: Vec::new(),
+            first: None,
             limit: None,
             doubts: Vec::new(),
         }
+    }
+
+    /// A check whose result was found in another way: an order of each key that has one, and the failures of
+    /// the others. `limit` is the resource that ran out, if some key has neither.
+    #[must_use]
+    pub fn decided(
+        calls: &[Call],
+        orders: Vec<Vec<u32>>,
+        failures: Vec<Failure>,
+        limit: Option<Limit>,
+    ) -> Self {
+        let all = Self::new(&Object::new(Model::Register), calls, Budget::default());
+        Self { open: VecDeque::new(), orders, failures, limit, ..all }
+    }
+
+    /// The failures of all objects that have no order, once the result is known. The verdict has the earliest.
+    #[must_use]
+    pub fn failures(&self) -> &[Failure] {
+        &self.failures
     }
 
     /// Examines about `looks` more operations. Returns the result once it is known.
@@ -156,10 +179,32 @@ impl Checking {
             }
         }
         if let Some((broken, why)) = self.broken.pop() {
-            let budget = Budget { looks: EXPLANATION.looks.min(self.budget.looks), ..EXPLANATION };
-            self.failures.push(explained(&self.object, &self.calls, &self.objects[broken], why, budget));
+            if self.broken.is_empty() && self.first.is_none() {
+                let failure = self.explain(broken, why, SHRINKING);
+                self.failures.push(failure);
+            } else {
+                let failure = self.explain(broken, why.clone(), 0);
+                let is_later =
+                    |(.., first): &(usize, Why, usize)| self.end(&self.failures[*first]) > self.end(&failure);
+                if self.first.as_ref().is_none_or(is_later) {
+                    self.first = Some((broken, why, self.failures.len()));
+                }
+                self.failures.push(failure);
+                return None;
+            }
+        } else if let Some((broken, why, first)) = self.first.take() {
+            self.failures[first] = self.explain(broken, why, SHRINKING);
         }
-        self.broken.is_empty().then(|| self.checked())
+        Some(self.checked())
+    }
+
+    fn explain(&mut self, broken: usize, why: Why, shrinking: u64) -> Failure {
+        explained(&mut self.object, &self.calls, &self.objects[broken], why, self.budget, shrinking)
+    }
+
+    /// The moment at which a failure shows.
+    fn end(&self, failure: &Failure) -> Option<u64> {
+        self.calls[failure.stuck as usize].returned.map(|(at, _)| at)
     }
 
     /// Continues with an object. `was_long`: a search for its order ran out before. Returns false if it is not
@@ -249,8 +294,7 @@ impl Checking {
 
     fn checked(&mut self) -> Checked {
         // If several keys fail, the earliest failure is reported.
-        let end = |failure: &Failure| self.calls[failure.stuck as usize].returned.map(|(at, _)| at);
-        let first = std::mem::take(&mut self.failures).into_iter().min_by_key(end);
+        let first = self.failures.iter().min_by_key(|failure| self.end(failure)).cloned();
         let verdict = match first {
             Some(failure) => Verdict::Not(failure),
             None if self.limit.is_some() => Verdict::Undecided,
@@ -322,7 +366,7 @@ fn merged(calls: &[Call], orders: &[Vec<u32>]) -> (Vec<u32>, Vec<Option<u64>>) {
 
 #[cfg(test)]
 mod tests {
-    use super::super::{Answer, Model};
+    use super::super::Answer;
     use super::*;
 
     fn call(doing: Doing, called: u64, returned: u64, told: Answer) -> Call {
@@ -405,10 +449,10 @@ mod tests {
 
     #[test]
     fn a_place_that_takes_too_much_to_find_is_said_to_be_about_there() {
-        let (object, calls) = (Object::new(Model::CasRegister), late());
+        let (mut object, calls) = (Object::new(Model::CasRegister), late());
         let why = Why { deepest: 1, ..Why::default() };
         let nothing = Budget { looks: 0, words: 0 };
-        let failure = explained(&object, &numbered(&calls).0, &[0, 1, 2, 3], why, nothing);
+        let failure = explained(&mut object, &numbered(&calls).0, &[0, 1, 2, 3], why, nothing, 0);
         assert!(!failure.is_exact && failure.unordered.contains(&failure.stuck), "{failure:?}");
     }
 }

@@ -260,9 +260,11 @@ impl Zones {
             | Doing::Tree(_) => return FITS,
         };
         let Some(cluster) = cluster else { return Err(Repeated) };
-        let Cluster { chain, first, .. } = self.clusters[cluster as usize];
+        let Cluster { chain, first, over, .. } = self.clusters[cluster as usize];
         if chain != NONE {
-            return Ok(Err(clash([place, first.place].into_iter())));
+            // If no read saw the value, an operation that replaced it did.
+            let seen = if first == NEVER { over } else { first };
+            return Ok(Err(clash([place, seen.place].into_iter())));
         }
         if let Doing::Append(_) = doing {
             self.appends.iter_mut().for_each(|appends| appends.unappend(object, value));
