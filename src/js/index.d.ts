@@ -158,8 +158,8 @@ export interface Quorums {
   live_sets_with_write_quorum_by_size: Count[];
 }
 
-/** Says whether a history of clients is linearizable: the text of an etcd log of Jepsen's, Knossos EDN or JSON lines, or
- * a list of the latter's objects. */
+/** Says whether a history of clients is linearizable: the text of Jepsen's EDN or logs, of elle-cli's JSON or of JSON
+ * lines, or a list of the latter's objects. */
 export function check(history: string | Operation[], options?: CheckOptions): Promise<Checked>;
 
 /** A call, or what became of it. */
@@ -173,9 +173,11 @@ export interface Operation {
 
 export interface CheckOptions {
   /** The format; by default it is recognised from the beginning of the text. */
-  format?: "etcd" | "knossos" | "jsonl";
+  format?: "etcd" | "knossos" | "jsonl" | "jepsen";
   /** The kind of object; by default it is recognised from the operations. */
-  model?: "register" | "cas-register" | "kv" | "queue" | "stack" | "set" | "lock" | "mutex" | "once";
+  model?: "register" | "cas-register" | "kv" | "queue" | "stack" | "set" | "lock" | "mutex" | "once" | "counter";
+  /** The value with which each register or counter starts; by default a register starts at `null`. */
+  initial?: unknown;
   lang?: Lang;
 }
 
@@ -195,6 +197,12 @@ export interface Checked {
   /** Those that cannot be ordered. */
   unordered?: CheckedOperation[];
   longest_prefix?: number;
+  /** Each key that is not linearizable, the earliest first: its first wrong answer, and the last write of what it read. */
+  failures?: { key: string | null; answer: CheckedOperation; writer: CheckedOperation | null }[];
+  /** The initial value of each register or counter, as sentences show it. */
+  initial?: string;
+  /** What the verdict takes for granted, and whether another initial value would change it. */
+  assumed?: string;
 }
 
 export interface CheckedOperation {

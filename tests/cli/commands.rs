@@ -381,8 +381,12 @@ fn check_tells_linearizable_histories_from_others() {
     assert!(out(&output).contains("没有任何操作顺序能解释"), "{}", out(&output));
 
     let edn = "{:process 0, :type :invoke, :f :read, :value nil} {:process 0, :type :ok, :f :read, :value 0}";
-    let output = fed(&["check", "-", "--format", "knossos", "--model", "register"], edn.as_bytes());
+    let args = ["check", "-", "--format", "knossos", "--model", "register", "--initial", "0"];
+    let output = fed(&args, edn.as_bytes());
     assert_eq!(code(&output), 0, "{}", err(&output));
+    let output = fed(&args[..6], edn.as_bytes());
+    assert_eq!(code(&output), 1, "{}", err(&output));
+    assert!(out(&output).contains("From 0 (--initial 0), the history would be linearizable."));
     assert_eq!(code(&fed(&["check", "-", "--format", "jsonl"], edn.as_bytes())), 2);
     let output = ran(&["check", &fine, "--model", "tree"]);
     assert!(

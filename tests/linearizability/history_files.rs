@@ -60,7 +60,7 @@ fn the_two_meanings_of_a_failed_cas() {
 fn what_a_register_holds_first_and_what_nil_is() {
     let zero = ["0 invoke cas [0 3]", "0 ok cas [0 3]"];
     assert!(!is_linearizable(&etcd(&zero)), "it holds nothing");
-    assert!(is_linearizable(&edn(&zero)), "it holds 0");
+    assert!(!is_linearizable(&edn(&zero)), "as in Knossos");
     let nil = ["0 invoke write 2", "0 ok write 2", "0 invoke read nil", "0 ok read nil"];
     assert!(!is_linearizable(&etcd(&nil)), "nothing was read");
     assert!(is_linearizable(&edn(&nil)), "what was read is not known");
@@ -175,8 +175,8 @@ fn keys_are_apart_and_texts_are_appended() {
         "0 ok cas [7 [1 2]]",
         "1 invoke read [7 nil]",
         "1 ok read [7 2]",
-        "1 invoke read [8 nil]",
-        "1 ok read [8 0]",
+        "1 invoke cas [8 [nil 0]]",
+        "1 ok cas [8 [nil 0]]",
     ]);
     assert_eq!(history(&tuples).check(Budget::default()).keys, 2);
     assert!(is_linearizable(&tuples));
@@ -270,7 +270,8 @@ fn what_nobody_can_order_leaves_only_its_own_stretch_undecided() {
         Some("Too many operations overlap to try every order: on x in lines 65–129.")
     );
     // Later operations are checked all the same, and so are other keys.
-    let known = ", which no order of the operations explains, given that P999 wrote 77 (lines 128–129).";
+    let known = ", which no order of the operations explains, given that P999 wrote 77 (lines 128–129). \
+        The last write of 3: P44 changed 2 to 3 (lines 46–109).";
     let never = ", and nothing that had been called by then can lead to that answer.";
     for (key, why) in [("x", known), ("y", never)] {
         let wrong = history(&(first.to_owned() + &knot("x") + &written_and_read(key, 77, 3)));
@@ -354,7 +355,7 @@ fn what_is_none_is_refused_in_a_sentence() {
     let refused = |text: &str| read(text.as_bytes(), None, None).expect_err(text).to_string();
     assert_eq!(
         refused("\n\nDear diary,\n"),
-        "Line 1: expected a history (an etcd log, Knossos EDN or JSON lines), found `Dear diary,`."
+        "Line 1: expected a history (a log of Jepsen's, EDN or JSON), found `Dear diary,`."
     );
     assert_eq!([refused(""), refused(" \n\n")], ["There is nothing in the file."; 2]);
     assert!(refused("INFO starting\nINFO done\n").starts_with("There is no operation in the file"));
@@ -397,20 +398,21 @@ fn values_stand_in_one_another_so_deep_and_no_deeper() {
         }
     }
     // A discarded value may itself begin with a discarded one.
-    let text = "#_#_1 2 [0 :invoke #_ #_ :cas [#_5 1 2] :read nil] #_3 #_[#_4] [0 :ok :read #_7 0]";
+    let text = "#_#_1 2 [0 :invoke #_ #_ :cas [#_5 1 2] :read nil] #_3 #_[#_4] [0 :ok :read #_7 nil]";
     assert!(is_linearizable(text));
 }
 
 #[test]
-fn more_than_a_hundred_thousand_operations_are_too_many() {
-    let one = edn(&["0 invoke read nil", "0 ok read nil"]);
+fn more_than_a_million_operations_are_too_many() {
+    let one = "[0 :invoke :read]\n[0 :ok :read]\n";
     let most = one.repeat(OPERATIONS_MAX);
-    assert_eq!(history(&most).calls.len(), OPERATIONS_MAX);
-    assert!(is_linearizable(&most));
-    let refused = read((most + &one).as_bytes(), None, None).expect_err("too many");
+    let history = history(&most);
+    assert_eq!(history.calls.len(), OPERATIONS_MAX);
+    assert!(matches!(history.check(Budget::default()).verdict, Verdict::Linearizable { .. }));
+    let refused = read((most + one).as_bytes(), None, None).expect_err("too many");
     assert_eq!(
         refused.to_string(),
-        "Line 200001: a history has at most 100000 operations, and this one goes on."
+        "Line 2000001: a history has at most 1000000 operations, and this one goes on."
     );
 }
 
@@ -446,7 +448,11 @@ fn a_return_that_does_not_go_with_its_call_is_refused() {
     }
     assert_eq!(refused(&edn(&["0 invoke enqueue 1", "0 ok enqueue 2"]), None), other("enqueue"));
     assert_eq!(
-        refused(&edn(&["0 invoke read nil", "0 ok read [1 2]"]), None),
+        refused(&edn(&["0 invoke read [0 nil]", "0 ok read [1 2]"]), None),
+        "Line 2: expected the key `0` as in the call on line 1, found the key `1`."
+    );
+    assert_eq!(
+        refused(&json("\"f\": \"read\"", "\"type\": \"ok\", \"f\": \"read\", \"key\": 1"), None),
         "Line 2: expected no key as in the call on line 1, found the key `1`."
     );
     let whole = etcd(&["0 invoke read nil", "0 ok read nil"]);
@@ -455,17 +461,6 @@ fn a_return_that_does_not_go_with_its_call_is_refused() {
         "Line 3: the file ends within the line `INFO  jeps`: it is cut off."
     );
     assert!(is_linearizable(&format!("{whole}INFO  jepsen.core - done\n")));
-}
-
-#[test]
-fn a_list_of_json_objects_is_refused_as_such() {
-    for text in ["[{\"process\": 0, \"type\": \"invoke\", \"f\": \"read\"}]", "[\n  {\"process\": 0}\n]\n"] {
-        let refused = read(text.as_bytes(), None, None).expect_err(text).to_string();
-        assert!(
-            refused.starts_with("Line 1: expected one JSON object a line, and not a list of them, found `["),
-            "{refused}"
-        );
-    }
 }
 
 proptest! {

@@ -1,12 +1,15 @@
 //! The linearizability checkers, and the histories that they read.
 
 mod figures;
+mod fuzz;
 mod guarantees;
 mod history_files;
 mod items;
+mod jepsen;
 mod long;
 mod machines;
 mod oracle;
 mod overlap;
 mod random;
 mod runs;
+mod totals;

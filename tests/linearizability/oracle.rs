@@ -2,7 +2,7 @@
 //! available. The histories in `history_files.rs` need no other folder.
 
 use quorate::check::linear::{Budget, Verdict};
-use quorate::history::{Format, read};
+use quorate::history::{Format, Options, read_with};
 use serde_json::Value;
 use std::fs;
 use std::path::Path;
@@ -22,7 +22,9 @@ fn verdicts_are_those_of_the_authors() {
         let format = if id.starts_with("jepsen-etcd") { Format::Etcd } else { Format::Knossos };
         assert_eq!(Format::sniff(&String::from_utf8_lossy(&bytes)), Some(format), "{id}");
         let start = Instant::now();
-        let history = read(&bytes, None, None).unwrap_or_else(|error| panic!("{id}: {error}"));
+        let is_from_zero = row["model"].as_str().is_some_and(|model| model.ends_with("init 0"));
+        let options = if is_from_zero { Options::default().with_initial("0") } else { Options::default() };
+        let history = read_with(&bytes, &options).unwrap_or_else(|error| panic!("{id}: {error}"));
         let checked = history.check(Budget::default());
         let took = start.elapsed();
         let linearizable = match &checked.verdict {

@@ -15,13 +15,13 @@
 
 mod event;
 mod export;
+mod history;
 
 pub use export::{Export, Format as TraceFormat};
+pub use history::{check, findings, verdict};
 
 use crate::catalogue::{Entry, PROTOCOLS};
-use crate::check::linear::{Budget, Checked, Model, Names as _, Verdict, deed};
 use crate::compare::{Comparison, Figures};
-use crate::history::{self, Format, History};
 use crate::model::Lang;
 use crate::quorum::Unanswered;
 use crate::quorum::spec::{Row, SpecError};
@@ -159,63 +159,6 @@ pub fn verify(scenario: &Scenario) -> Value {
 /// If the text is not a quorum system, or one that is too large to analyse.
 pub fn quorum(system: &str) -> Result<Value, Wrong> {
     Ok(Row::parse(system)?.report()?)
-}
-
-/// Checks whether a history of clients is linearizable: see [`verdict`]. Options: the `format` of the text,
-/// the `model` of the object that the clients used, and `lang`.
-///
-/// # Errors
-/// If the text is not a history, or an option is unknown or has a wrong value.
-pub fn check(text: &str, options: &str) -> Result<Value, Wrong> {
-    let options = parse(options)?;
-    let options = Place::named("options", &options).fields(&["format", "model", "lang"])?;
-    let lang = lang(&options)?;
-    let format = choice(&options, "format", &Format::ALL.map(Format::name))?.map(|place| Format::ALL[place]);
-    let model = choice(&options, "model", &Model::ALL.map(Model::name))?.map(|place| Model::ALL[place]);
-    let history = history::read(text.as_bytes(), format, model).map_err(|bad| Wrong {
-        path: bad.line.map_or_else(String::new, |line| format!("line {line}")),
-        sentence: bad.sentence(lang),
-    })?;
-    Ok(verdict(&history, &history.check(Budget::default()), lang))
-}
-
-/// The verdict on a history. If it is not linearizable, also the operations that cannot be ordered, and a
-/// sentence that says why.
-#[must_use]
-pub fn verdict(history: &History, checked: &Checked, lang: Lang) -> Value {
-    let model = history.object.model();
-    let operation = |place: &u32| {
-        let call = &history.calls[*place as usize];
-        let (from, to) = history.lines[*place as usize];
-        json!({
-            "process": history.process(call.process),
-            "key": history.key(call.key),
-            "what": deed(call, model, history, lang),
-            "lines": [from, to],
-        })
-    };
-    let mut answer = json!({
-        "format": history.format.name(),
-        "model": model.name(),
-        "verdict": match checked.verdict {
-            Verdict::Linearizable { .. } => "linearizable",
-            Verdict::Not(_) => "not linearizable",
-            Verdict::Undecided => "not decided",
-        },
-        "operations": history.calls.len(),
-        "never_returned": history.calls.iter().filter(|call| call.returned.is_none()).count(),
-        "keys": checked.keys,
-        "configurations": checked.configurations,
-    });
-    if let Verdict::Not(failure) = &checked.verdict {
-        answer["stuck"] = operation(&failure.stuck);
-        answer["unordered"] = failure.unordered.iter().map(operation).collect();
-        answer["longest_prefix"] = failure.prefix.len().into();
-    }
-    if let Some(sentence) = history.sentence(checked, lang) {
-        answer["sentence"] = sentence.into();
-    }
-    answer
 }
 
 /// Runs a scenario's conditions under several protocols and gives the [`figures`] of each. Option:

@@ -3,8 +3,8 @@
 use super::quorum::told;
 use super::{BAD_INPUT, BROKEN, Failure, complain, source};
 use crate::ask;
-use crate::check::linear::{Budget, Limit, Model, Verdict};
-use crate::history::{self, BYTES_MAX, Format};
+use crate::check::linear::{Budget, Limit, Verdict};
+use crate::history::{self, BYTES_MAX, Format, Options};
 use crate::model::{Lang, said};
 use clap::Args;
 use std::fs::File;
@@ -16,14 +16,18 @@ use std::time::Instant;
 #[derive(Args)]
 #[command(after_help = "\
 Formats:
-  etcd     INFO  jepsen.util - 0  :invoke  :cas  [3 4]
-           `:fail :cas` means that the value differed; registers are empty at first
   knossos  {:process 0, :type :invoke, :f :cas, :value [3 4]}
-           `:fail` means that the operation did not take effect; registers hold 0 at first
+           history.edn; `:fail` means that the operation did not take effect; a read answered
+           nil matches any value; a value may be [key value]
+  jepsen   0  :invoke  :cas  [3 4]
+           history.txt, jepsen.log or the console, with the same meaning
+  etcd     INFO  jepsen.util - 0  :invoke  :cas  [3 4]
+           old logs; `:fail :cas` means that the value differed, and nil that nothing was there
   jsonl    {\"process\": 0, \"type\": \"invoke\", \"f\": \"cas\", \"value\": [3, 4]}
            the type is invoke, ok, differs, fail or info; \"key\" is optional; an optional first line
            gives the model and initial value: {\"model\": \"cas-register\", \"initial\": 0}
-           the recording of a cluster is such a history too
+           the recording of a cluster is such a history too; one array of events is elle-cli's
+           form, and means what EDN means
 
 Models and their operations:
   register      read, write
@@ -31,7 +35,8 @@ Models and their operations:
   kv            read, write, cas, append
   queue         enqueue, dequeue
   stack         push, pop
-  set           add, remove, contains (each returns true or false)
+  set           add, remove, contains (each returns true or false); or add, and read of the whole set
+  counter       add, read
   lock, mutex   acquire, release
   once          write, read (a register that can be written once)
 
@@ -41,34 +46,39 @@ Exit codes:
   2  a file is not a history, or could not be decided within --budget and --memory
 
 Examples:
-  quorate check etcd_001.log
-  quorate check *.edn --format knossos --model cas-register
+  quorate check store/latest/history.edn
+  quorate check *.edn --model cas-register --initial 0
   quorate check - --format jsonl < history.jsonl")]
 pub(crate) struct Histories {
     /// Files, or `-` for standard input.
     #[arg(required = true, value_name = "HISTORY")]
     files: Vec<PathBuf>,
-    /// The format: etcd, knossos or jsonl. By default it is detected from the first lines.
+    /// The format: jepsen, etcd, knossos or jsonl. By default it is detected from the first lines.
     #[arg(long, value_parser = format)]
     format: Option<Format>,
     /// The kind of object that the clients used, such as register or queue. By default it is inferred from the
     /// operations.
     #[arg(long, value_parser = model)]
-    model: Option<Model>,
-    /// Give up after trying this many operations. An operation counts each time that it is tried.
-    #[arg(long, value_name = "N", default_value_t = Budget::default().looks)]
-    budget: u64,
+    model: Option<Options>,
+    /// The value with which each register or counter starts, such as 0, nil or '"text"'. By default a register
+    /// starts at nil.
+    #[arg(long, value_name = "VALUE", allow_hyphen_values = true)]
+    initial: Option<String>,
+    /// Give up after trying this many operations. An operation counts each time that it is tried. The
+    /// default is 8000000, or 100 for each operation of a longer history.
+    #[arg(long, value_name = "N")]
+    budget: Option<u64>,
     /// Give up if the search for one key needs more memory than this.
     #[arg(long, value_name = "MIB", default_value_t = Budget::default().words >> 17)]
     memory: u64,
 }
 
 fn format(name: &str) -> Result<Format, String> {
-    Format::named(name).ok_or_else(|| known(Format::ALL.map(Format::name).as_slice()))
+    Format::named(name).ok_or_else(|| known(&Format::NAMES))
 }
 
-fn model(name: &str) -> Result<Model, String> {
-    Model::named(name).ok_or_else(|| known(Model::ALL.map(Model::name).as_slice()))
+fn model(name: &str) -> Result<Options, String> {
+    Options::default().with_model(name).ok_or_else(|| known(&Options::models()))
 }
 
 fn known(names: &[&str]) -> String {
@@ -77,10 +87,14 @@ fn known(names: &[&str]) -> String {
 
 /// Checks files, with one line of output for each. A file that cannot be read is reported and skipped.
 pub(crate) fn histories(args: &Histories, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
-    let budget = Budget { looks: args.budget, words: args.memory.saturating_mul(1 << 17) };
+    let mut options = args.model.clone().unwrap_or_default();
+    options.format = args.format;
+    if let Some(initial) = &args.initial {
+        options = options.with_initial(initial);
+    }
     let mut code = 0;
     for path in &args.files {
-        code = code.max(told(history(path, args, budget, lang, out))?);
+        code = code.max(told(history(path, args, &options, lang, out))?);
     }
     Ok(code)
 }
@@ -88,7 +102,7 @@ pub(crate) fn histories(args: &Histories, lang: Lang, out: &mut impl Write) -> R
 fn history(
     path: &Path,
     args: &Histories,
-    budget: Budget,
+    options: &Options,
     lang: Lang,
     out: &mut impl Write,
 ) -> Result<u8, Failure> {
@@ -99,11 +113,14 @@ fn history(
         // A history skips the lines about nodes, which may be broken too.
         source::recorded(&name, &bytes, lang)?;
     }
-    let history = history::read(&bytes, args.format, args.model)
+    let history = history::read_with(&bytes, options)
         .map_err(|refusal| Failure::Input(format!("{name}: {}", refusal.sentence(lang))))?;
-    let checked = history.check(budget);
+    drop(bytes);
+    let looks = args.budget.unwrap_or(history.budget().looks);
+    let findings = history.examine(Budget { looks, words: args.memory.saturating_mul(1 << 17) });
+    let checked = &findings.checked;
     let ms = start.elapsed().as_secs_f64() * 1e3;
-    let mut answer = ask::verdict(&history, &checked, lang);
+    let mut answer = ask::findings(&history, &findings, lang);
     answer["file"] = name.as_str().into();
     answer["ms"] = ((ms * 1e3).round() / 1e3).into();
     writeln!(out, "{answer}")?;
@@ -111,7 +128,7 @@ fn history(
         Verdict::Linearizable { .. } => 0,
         Verdict::Not(_) => BROKEN,
         Verdict::Undecided => {
-            let sentence = history.sentence(&checked, lang).unwrap_or_default();
+            let sentence = history.sentence(checked, lang).unwrap_or_default();
             complain(&undecided(&name, checked.limit, &sentence, lang));
             BAD_INPUT
         }

@@ -3,47 +3,8 @@
 //! Tags are ignored (`#inst "…"` becomes a text), commas count as spaces, `#_` and comments are skipped.
 
 use super::error::{BadHistory, quoted};
+use super::value::Value;
 use crate::scenario::words;
-
-/// A value.
-#[derive(Clone, Debug, PartialEq)]
-pub(super) enum Edn {
-    Nil,
-    /// A number, symbol, character, `true`, `false` or string, as written but without quotes.
-    Text(String),
-    /// A keyword, without its colon.
-    Keyword(String),
-    /// A list, vector or set.
-    List(Vec<Self>),
-    Map(Vec<(Self, Self)>),
-}
-
-impl Edn {
-    /// The value of a keyword in a map; `None` if the map does not have it, or this is not a map.
-    pub(super) fn get(&self, name: &str) -> Option<&Self> {
-        let Self::Map(fields) = self else { return None };
-        let found = fields.iter().find(|(key, _)| matches!(key, Self::Keyword(key) if key == name));
-        found.map(|(_, value)| value)
-    }
-
-    /// The value as text.
-    pub(super) fn shown(&self) -> String {
-        match self {
-            Self::Nil => "nil".into(),
-            Self::Text(text) => text.clone(),
-            Self::Keyword(name) => format!(":{name}"),
-            Self::List(items) => {
-                let items: Vec<String> = items.iter().map(Self::shown).collect();
-                format!("[{}]", items.join(" "))
-            }
-            Self::Map(fields) => {
-                let shown = |(key, value): &(Self, Self)| format!("{} {}", key.shown(), value.shown());
-                let fields: Vec<String> = fields.iter().map(shown).collect();
-                format!("{{{}}}", fields.join(", "))
-            }
-        }
-    }
-}
 
 /// The greatest nesting depth of values.
 const DEEP: u32 = 32;
@@ -64,9 +25,19 @@ impl<'a> Reader<'a> {
         Self { text, at: 0, line: 1, open: None, closed: false }
     }
 
+    /// The first `count` values of a text as a list, and the rest of the text; `None` if it has fewer.
+    pub(super) fn first(text: &'a str, count: usize) -> Option<(Value<'a>, &'a str)> {
+        let mut reader = Self::new(text);
+        let mut values = Vec::with_capacity(count);
+        for _ in 0..count {
+            values.push(reader.value(0).ok()?);
+        }
+        Some((Value::List(values), &text[reader.at..]))
+    }
+
     /// The next value with its line; `None` at the end. If a list contains the whole history, its items are
     /// returned one by one. A list that begins with a number or a keyword is a single value.
-    pub(super) fn next(&mut self) -> Result<Option<(u32, Edn)>, BadHistory> {
+    pub(super) fn next(&mut self) -> Result<Option<(u32, Value<'a>)>, BadHistory> {
         loop {
             self.blank(0)?;
             let line = self.line;
@@ -111,8 +82,13 @@ impl<'a> Reader<'a> {
         ahead.peek().is_none_or(|c| matches!(c, '{' | '[' | '(' | ']' | ')' | '#'))
     }
 
+    // The release is compiled for size, and this is called for most characters of a file.
+    #[inline(always)]
     fn peek(&self) -> Option<char> {
-        self.text[self.at..].chars().next()
+        match *self.text.as_bytes().get(self.at)? {
+            byte @ ..0x80 => Some(char::from(byte)),
+            0x80.. => self.text[self.at..].chars().next(),
+        }
     }
 
     fn bump(&mut self) -> Option<char> {
@@ -131,7 +107,8 @@ impl<'a> Reader<'a> {
     fn blank(&mut self, depth: u32) -> Result<(), BadHistory> {
         loop {
             match self.peek() {
-                Some(c) if c.is_whitespace() || c == ',' => {
+                Some(' ' | ',') => self.at += 1,
+                Some(c) if c.is_whitespace() => {
                     self.bump();
                 }
                 Some(';') => while self.bump().is_some_and(|c| c != '\n') {},
@@ -148,7 +125,7 @@ impl<'a> Reader<'a> {
         BadHistory::at(self.line, words!("the file ends where `{close}` was expected: it is cut off", close))
     }
 
-    fn value(&mut self, depth: u32) -> Result<Edn, BadHistory> {
+    fn value(&mut self, depth: u32) -> Result<Value<'a>, BadHistory> {
         if depth > DEEP {
             return Err(BadHistory::at(
                 self.line,
@@ -163,8 +140,8 @@ impl<'a> Reader<'a> {
             ));
         };
         match c {
-            '[' => self.list(']', depth),
-            '(' => self.list(')', depth),
+            '[' => self.list(']', depth).map(Value::List),
+            '(' => self.list(')', depth).map(Value::List),
             '{' => self.map(depth),
             '"' => {
                 self.bump();
@@ -172,13 +149,15 @@ impl<'a> Reader<'a> {
             }
             ':' => {
                 self.bump();
-                Ok(Edn::Keyword(self.word()))
+                Ok(Value::Keyword(self.word()))
             }
             '#' => {
                 self.bump();
                 match self.peek() {
-                    Some('{') => self.list('}', depth),
-                    Some('[') => self.list(']', depth),
+                    Some('{') => self.list('}', depth).map(Value::Set),
+                    Some('[') => self.list(']', depth).map(Value::List),
+                    // `##Inf`, `##NaN`, or a variable.
+                    Some('#' | '\'') => Ok(Value::Word(format!("#{}", self.word()).into())),
                     Some('"') => self.value(depth + 1),
                     // A tag, which is ignored, and its value.
                     Some(_) | None => {
@@ -196,7 +175,7 @@ impl<'a> Reader<'a> {
             '\\' => {
                 self.bump();
                 let first = self.bump().map(String::from).unwrap_or_default();
-                Ok(Edn::Text(first + &self.word()))
+                Ok(Value::Word(format!("\\{first}{}", self.word()).into()))
             }
             ']' | ')' | '}' => Err(BadHistory::at(self.line, words!("expected a value, found `{c}`", c))),
             _ => {
@@ -205,31 +184,38 @@ impl<'a> Reader<'a> {
                     let found = quoted(&self.rest());
                     return Err(BadHistory::at(self.line, words!("expected a value, found {found}", found)));
                 }
-                Ok(if word == "nil" { Edn::Nil } else { Edn::Text(word) })
+                Ok(Value::of_word(word))
             }
         }
     }
 
-    fn word(&mut self) -> String {
-        let ends =
-            |c: char| c.is_whitespace() || matches!(c, ',' | ';' | '"' | '(' | ')' | '[' | ']' | '{' | '}');
-        let rest = &self.text[self.at..];
-        let word = &rest[..rest.find(ends).unwrap_or(rest.len())];
-        self.at += word.len();
-        word.to_owned()
+    fn word(&mut self) -> &'a str {
+        let (start, bytes) = (self.at, self.text.as_bytes());
+        while self.at < bytes.len()
+            && !matches!(
+                bytes[self.at],
+                b'\t'..=b'\r' | b' ' | b',' | b';' | b'"' | b'(' | b')' | b'[' | b']' | b'{' | b'}'
+            )
+        {
+            self.at += 1;
+        }
+        &self.text[start..self.at]
     }
 
-    fn string(&mut self) -> Result<Edn, BadHistory> {
+    fn string(&mut self) -> Result<Value<'a>, BadHistory> {
         let mut text = String::new();
         loop {
             match self.bump() {
                 None => return Err(self.cut_off('"')),
-                Some('"') => return Ok(Edn::Text(text)),
+                Some('"') => return Ok(Value::Text(text.into())),
                 Some('\\') => match self.bump() {
                     None => return Err(self.cut_off('"')),
                     Some('n') => text.push('\n'),
                     Some('t') => text.push('\t'),
                     Some('r') => text.push('\r'),
+                    Some('b') => text.push('\u{8}'),
+                    Some('f') => text.push('\u{c}'),
+                    Some('u') => text.push_str(&self.escaped()),
                     Some(c) => text.push(c),
                 },
                 Some(c) => text.push(c),
@@ -237,7 +223,20 @@ impl<'a> Reader<'a> {
         }
     }
 
-    fn list(&mut self, close: char, depth: u32) -> Result<Edn, BadHistory> {
+    /// The characters of one or more escapes such as `\u00e9`, of which the first `\u` was read.
+    fn escaped(&mut self) -> String {
+        let unit = |at: usize| u16::from_str_radix(self.text.get(at..at + 4)?, 16).ok();
+        let Some(first) = unit(self.at) else { return "u".into() };
+        let (mut units, mut end) = (vec![first], self.at + 4);
+        while let Some(next) = unit(end + 2).filter(|_| self.text[end..].starts_with("\\u")) {
+            units.push(next);
+            end += 6;
+        }
+        self.at = end;
+        String::from_utf16_lossy(&units)
+    }
+
+    fn list(&mut self, close: char, depth: u32) -> Result<Vec<Value<'a>>, BadHistory> {
         self.bump();
         let mut items = Vec::new();
         loop {
@@ -246,23 +245,23 @@ impl<'a> Reader<'a> {
                 None => return Err(self.cut_off(close)),
                 Some(c) if c == close => {
                     self.bump();
-                    return Ok(Edn::List(items));
+                    return Ok(items);
                 }
                 Some(_) => items.push(self.value(depth + 1)?),
             }
         }
     }
 
-    fn map(&mut self, depth: u32) -> Result<Edn, BadHistory> {
+    fn map(&mut self, depth: u32) -> Result<Value<'a>, BadHistory> {
         self.bump();
-        let mut fields = Vec::new();
+        let mut fields = Vec::with_capacity(8);
         loop {
             self.blank(depth)?;
             match self.peek() {
                 None => return Err(self.cut_off('}')),
                 Some('}') => {
                     self.bump();
-                    return Ok(Edn::Map(fields));
+                    return Ok(Value::Map(fields));
                 }
                 Some(_) => {
                     let key = self.value(depth + 1)?;

@@ -1,7 +1,7 @@
 //! Why a file was refused as a history: one sentence with the line, in any language.
 
-use crate::model::{Lang, said};
-use crate::scenario::Words;
+use crate::model::{Lang, Text, said};
+use crate::scenario::{Words, words};
 use std::fmt;
 
 /// The refusal of a history. The previously opened document stays open.
@@ -44,11 +44,16 @@ impl fmt::Display for BadHistory {
 
 impl std::error::Error for BadHistory {}
 
+/// The refusal of a line that has something else than expected.
+pub(super) fn expected(line: u32, what: Text, found: &str) -> BadHistory {
+    BadHistory::at(line, words!("expected {what}, found {found}", what, found = quoted(found)))
+}
+
 /// The beginning of a text, in backticks.
 pub(super) fn quoted(text: &str) -> String {
     const MOST: usize = 40;
     let mut short: String = text.chars().filter(|c| !c.is_control()).take(MOST).collect();
-    if text.chars().count() > MOST {
+    if text.chars().nth(MOST).is_some() {
         short.push('…');
     }
     format!("`{short}`")

@@ -1,100 +1,135 @@
-//! Reads our own format, one JSON object per line. The [module](super) describes the fields.
+//! Reads JSON: one object per line, as the [module](super) describes, or one array of them, as elle-cli has it.
 
-use super::builder::{Builder, Event, Function, Given, Type};
-use super::error::{BadHistory, quoted};
-use super::{Format, History};
-use crate::check::linear::{Datum, Model};
+use super::builder::Type;
+use super::entry::{Entry, Sink, value_of};
+use super::error::{BadHistory, expected};
+use super::options::Options;
+use super::value::Value;
 use crate::model::Text;
 use crate::scenario::words;
-use serde_json::{Map, Value};
-
-pub(super) fn read(text: &str, model: Option<Model>) -> Result<History, BadHistory> {
-    let mut builder = Builder::new(false);
-    let (mut named, mut initial, mut is_first) = (None, None, true);
-    let mut is_recording = false;
-    for (number, line) in (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty()) {
-        if line.trim_start().starts_with('[') {
-            let what = text!("one JSON object a line, and not a list of them");
-            return Err(expected(number, what, line));
-        }
-        let object: Value = serde_json::from_str(line).map_err(|_| expected(number, OBJECT, line))?;
-        let Value::Object(object) = object else { return Err(expected(number, OBJECT, line)) };
-        let is_head = is_first && !object.contains_key("type");
-        is_first = false;
-        if is_head {
-            if let Some(name) = object.get("model") {
-                let found = name.as_str().and_then(Model::named);
-                named = Some(
-                    found.ok_or_else(|| expected(number, text!("the name of a model"), &name.to_string()))?,
-                );
-            }
-            initial = text_of(object.get("initial"));
-            is_recording = object.contains_key("recording");
-            continue;
-        }
-        let kind = object.get("type").and_then(Value::as_str);
-        if is_recording
-            && !matches!(kind, Some("invoke" | "ok" | "differs" | "fail" | "info"))
-            && !object.contains_key("f")
-        {
-            continue;
-        }
-        let event = parse(number, &object, line, &mut builder)?;
-        builder.event(&event)?;
-    }
-    builder.finish(Format::Jsonl, model.or(named), |_, texts| {
-        initial.map_or(Datum::NIL, |initial| Datum(texts.number(&initial)))
-    })
-}
 
 /// The expected form of a line.
 const OBJECT: Text = text!("a JSON object with `process`, `type` and `f`");
 
-fn expected(line: u32, what: Text, found: &str) -> BadHistory {
-    BadHistory::at(line, words!("expected {what}, found {found}", what, found = quoted(found)))
+/// Whether the events stand in an array.
+pub(super) fn is_array(text: &str) -> bool {
+    text.trim_start().starts_with('[')
 }
 
-/// The value as text; `None` if it is missing or `null`.
-fn text_of(value: Option<&Value>) -> Option<String> {
-    match value {
-        None | Some(Value::Null) => None,
-        Some(Value::String(text)) => Some(text.clone()),
-        Some(value @ (Value::Bool(_) | Value::Number(_) | Value::Array(_) | Value::Object(_))) => {
-            Some(value.to_string())
+/// Reads objects one after the other.
+struct Objects<'a> {
+    rest: &'a str,
+    line: u32,
+    /// Whether the array around the objects is still to be closed.
+    is_open: bool,
+}
+
+impl<'a> Objects<'a> {
+    fn new(text: &'a str) -> Self {
+        let mut objects = Self { rest: text, line: 1, is_open: is_array(text) };
+        objects.blank();
+        objects.pass(objects.is_open.into());
+        objects
+    }
+
+    fn pass(&mut self, bytes: usize) {
+        let (passed, rest) = self.rest.split_at(bytes);
+        self.line += passed.matches('\n').count() as u32;
+        self.rest = rest;
+    }
+
+    fn blank(&mut self) {
+        let rest = self.rest.trim_start_matches(|c: char| c.is_whitespace() || self.is_open && c == ',');
+        self.pass(self.rest.len() - rest.len());
+    }
+
+    /// The next object, with its line and its text; `None` at the end.
+    fn next(&mut self) -> Result<Option<(u32, Value<'a>, &'a str)>, BadHistory> {
+        self.blank();
+        if self.is_open && self.rest.starts_with(']') {
+            self.is_open = false;
+            self.pass(1);
+            self.blank();
+        }
+        let (line, rest) = (self.line, self.rest);
+        let mut values = serde_json::Deserializer::from_str(rest).into_iter();
+        match values.next() {
+            Some(Ok(object @ Value::Map(_))) => {
+                self.pass(values.byte_offset());
+                Ok(Some((line, object, &rest[..values.byte_offset()])))
+            }
+            Some(_) => Err(expected(line, OBJECT, rest.lines().next().unwrap_or_default())),
+            None if self.is_open => Err(BadHistory::at(
+                line,
+                words!("the file ends where `{close}` was expected: it is cut off", close = ']'),
+            )),
+            None => Ok(None),
         }
     }
 }
 
-pub(super) fn parse(
-    number: u32,
-    object: &Map<String, Value>,
-    line: &str,
-    builder: &mut Builder,
-) -> Result<Event, BadHistory> {
-    let wrong = || expected(number, OBJECT, line);
+/// The first object, if it is not an event.
+fn head(text: &str) -> Result<Option<(u32, Value<'_>)>, BadHistory> {
+    let first = Objects::new(text).next()?.filter(|(_, object, _)| object.get("type").is_none());
+    Ok(first.map(|(line, object, _)| (line, object)))
+}
+
+/// The options, completed by what the first line says.
+pub(super) fn options(text: &str, given: &Options) -> Result<Options, BadHistory> {
+    let mut options = given.clone();
+    let Some((line, head)) = head(text)? else { return Ok(options) };
+    if let Some(name) = head.get("model") {
+        let named = name.name().and_then(|name| given.clone().with_model(name));
+        let named = named.ok_or_else(|| expected(line, text!("the name of a model"), &name.shown()))?;
+        if given.model.is_none() {
+            options = named;
+        }
+    }
+    options.initial = options.initial.or_else(|| head.get("initial").map(Value::given));
+    Ok(options)
+}
+
+pub(super) fn entries(text: &str, sink: Sink<'_>) -> Result<(), BadHistory> {
+    let mut objects = Objects::new(text);
+    let head = head(text)?;
+    if head.is_some() {
+        objects.next()?;
+    }
+    let is_recording = head.is_some_and(|(_, head)| head.get("recording").is_some());
+    while let Some((line, object, text)) = objects.next()? {
+        let name = |field| object.get(field).and_then(Value::name);
+        let is_other = if is_recording {
+            name("type").and_then(Type::named).is_none() && object.get("f").is_none()
+        } else {
+            matches!(name("process"), Some("nemesis" | ":nemesis"))
+        };
+        if !sink(if is_other { None } else { Some(parse(line, &object, text)?) })? {
+            break;
+        }
+    }
+    Ok(())
+}
+
+/// Parses the event of a client. `text` is the object as it was written.
+pub(super) fn parse<'a>(line: u32, object: &'a Value<'a>, text: &str) -> Result<Entry<'a>, BadHistory> {
+    let wrong = || expected(line, OBJECT, text);
     let process = match object.get("process") {
-        Some(process @ (Value::Number(_) | Value::String(_))) => text_of(Some(process)),
-        None | Some(Value::Null | Value::Bool(_) | Value::Array(_) | Value::Object(_)) => None,
+        Some(Value::Whole(number)) => number.to_string(),
+        Some(Value::Text(name)) => name.to_string(),
+        Some(Value::Word(number)) if !matches!(&**number, "true" | "false") => number.to_string(),
+        Some(_) | None => return Err(wrong()),
     };
-    let process = process.ok_or_else(wrong)?;
-    let kind = match object.get("type").and_then(Value::as_str).ok_or_else(wrong)? {
-        "invoke" => Type::Invoke,
-        "ok" => Type::Ok,
-        "differs" => Type::Differs,
-        "fail" => Type::Fail,
-        "info" => Type::Info,
-        other => {
-            let types = text!("invoke, ok, differs, fail or info");
-            return Err(expected(number, types, other));
-        }
-    };
-    let function = builder.function(number, object.get("f").and_then(Value::as_str).ok_or_else(wrong)?)?;
-    let given = match (function, object.get("value")) {
-        (Function::Cas, Some(Value::Array(pair))) if pair.len() == 2 => {
-            Given::Two(text_of(pair.first()), text_of(pair.get(1)))
-        }
-        (_, value) => text_of(value).map_or(Given::Nothing, Given::One),
-    };
-    let key = text_of(object.get("key"));
-    Ok(Event { line: number, process, kind, function, key, given })
+    let name = |field| object.get(field).and_then(Value::name).ok_or_else(wrong);
+    let kind = name("type")?;
+    let kind =
+        Type::named(kind).ok_or_else(|| expected(line, text!("invoke, ok, differs, fail or info"), kind))?;
+    let name = name("f")?;
+    Ok(Entry {
+        line,
+        process,
+        kind,
+        name,
+        key: object.get("key"),
+        value: value_of(line, object, kind, name)?,
+    })
 }

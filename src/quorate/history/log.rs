@@ -1,95 +1,112 @@
-//! Reads logs of Jepsen's tests of etcd, in the form in which porcupine distributes them.
+//! Reads the events that Jepsen prints as text: process, type, operation, value and perhaps an error.
 //!
-//! A failed compare-and-set found another value; a failed read did not take effect; an operation that timed
-//! out or never ended may take effect at any later time. Registers are empty at first.
+//! They stand alone in `history.txt`, and after the logger's name in `jepsen.log` and on the console, among
+//! other lines. They mean what they mean in EDN, except in the old logs of etcd that Porcupine distributes.
 
-use super::builder::{Builder, Event, Function, Given, Type};
+use super::builder::{Function, Type};
+use super::edn::Reader;
+use super::entry::{Entry, Sink};
 use super::error::{BadHistory, quoted};
-use super::{Format, History};
-use crate::check::linear::{Datum, Model};
+use super::knossos;
+use super::value::Value;
 use crate::scenario::words;
 
-/// The text before the process in every line of a history.
-const MARK: &str = "jepsen.util -";
+/// The loggers that print events.
+const LOGGERS: [&str; 2] = ["jepsen.util", "jepsen.print"];
+/// What stands before the events of the old logs.
+const OLD: &str = "jepsen.util -";
 
 /// Whether a line comes from some program's log.
 pub(super) fn is_log(line: &str) -> bool {
-    ["INFO", "WARN", "ERROR", "DEBUG", "TRACE"].iter().any(|level| line.starts_with(level))
+    let is_level = |word: &str| ["INFO", "WARN", "ERROR", "DEBUG", "TRACE"].contains(&word);
+    line.split(|c: char| !c.is_ascii_alphabetic()).filter(|word| !word.is_empty()).take(3).any(is_level)
 }
 
-pub(super) fn read(text: &str, model: Option<Model>) -> Result<History, BadHistory> {
-    let mut builder = Builder::new(false);
-    for (number, line) in (1..).zip(text.lines()) {
-        let Some((_, event)) = line.split_once(MARK) else {
-            // The file may have been cut off within the last line, which may have been an event.
-            if text.ends_with(line) && !line.trim().is_empty() {
+/// Whether a text begins like an event: with a process and a keyword.
+pub(super) fn is_event(text: &str) -> bool {
+    let mut words = text.split_ascii_whitespace();
+    let is_process = |word: &str| word.starts_with(':') || word.bytes().all(|byte| byte.is_ascii_digit());
+    words.next().is_some_and(is_process) && words.next().is_some_and(|word| word.starts_with(':'))
+}
+
+/// The event in a line of a log.
+pub(super) fn logged(line: &str) -> Option<&str> {
+    let (_, after) = LOGGERS.iter().find_map(|logger| line.split_once(logger))?;
+    let after = after.strip_prefix(':').or_else(|| after.strip_prefix(" -")).unwrap_or(after);
+    Some(after.trim()).filter(|event| is_event(event))
+}
+
+/// Whether a log has the old form, `INFO  jepsen.util - 0 :invoke :read nil`.
+pub(super) fn is_old(text: &str) -> bool {
+    !is_bare(text) && text.lines().find(|line| logged(line).is_some()).is_some_and(|line| line.contains(OLD))
+}
+
+/// Whether a text has only events, as `history.txt`.
+fn is_bare(text: &str) -> bool {
+    text.trim_start().lines().next().is_some_and(is_event)
+}
+
+pub(super) fn entries(text: &str, sink: Sink<'_>) -> Result<(), BadHistory> {
+    let (is_bare, is_old) = (is_bare(text), is_old(text));
+    // An error, or what the nemesis did, may take several lines.
+    let (mut may_go_on, mut has_begun) = (false, false);
+    for (number, whole) in (1..).zip(text.split_inclusive('\n')) {
+        let line = whole.trim();
+        let event = if is_bare { Some(line).filter(|line| is_event(line)) } else { logged(line) };
+        let Some(event) = event else {
+            if line.is_empty() {
+                continue;
+            } else if is_bare && !may_go_on {
+                return Err(wrong(number, line, is_old));
+            } else if is_old && !whole.ends_with('\n') {
                 return Err(BadHistory::at(
                     number,
                     words!("the file ends within the line {line}: it is cut off", line = quoted(line)),
                 ));
+            } else if has_begun && line.contains("jepsen.core") && line.contains("Running test") {
+                return Err(BadHistory::at(
+                    number,
+                    words!("a second test begins; check each test's own log"),
+                ));
             }
-            // Skips other lines of the same log.
-            if line.trim().is_empty() || is_log(line.trim_start()) {
-                continue;
-            }
-            return Err(expected(number, line));
+            continue;
         };
-        if let Some(event) = parse(number, line, event.trim(), &mut builder)? {
-            builder.event(&event)?;
+        has_begun = true;
+        // `:nemesis` is the process that injects faults.
+        if event.starts_with(':') {
+            may_go_on = true;
+            sink(None)?;
+            continue;
+        }
+        let (fields, error) = Reader::first(event, 4).ok_or_else(|| wrong(number, line, is_old))?;
+        may_go_on = !error.trim().is_empty();
+        let mut entry = knossos::parse(number, &fields)?;
+        if let Some(entry) = entry.as_mut().filter(|entry| is_old && entry.kind == Type::Fail) {
+            entry.kind = old_failure(entry, may_go_on);
+        }
+        if !sink(entry)? {
+            break;
         }
     }
-    builder.finish(Format::Etcd, model, |_, _| Datum::NIL)
+    Ok(())
 }
 
-fn expected(line: u32, found: &str) -> BadHistory {
+/// What `:fail` means in the old logs.
+fn old_failure(entry: &Entry<'_>, has_error: bool) -> Type {
+    match (Function::named(entry.name), entry.value.pair()) {
+        (Some(Function::Read), _) | (Some(Function::Cas), Some((_, Value::List(_)))) => Type::Fail,
+        (Some(Function::Cas), Some(_)) if has_error => Type::Fail,
+        (Some(Function::Cas), Some(_)) => Type::Differs,
+        // For other operations, a failure does not prove that they did not take effect.
+        _ => Type::Info,
+    }
+}
+
+fn wrong(line: u32, found: &str, is_old: bool) -> BadHistory {
+    let form = if is_old { "INFO  jepsen.util - " } else { "" };
     let found = quoted(found);
     BadHistory::at(
         line,
-        words!("expected `INFO  jepsen.util - PROCESS :TYPE :OPERATION VALUE`, found {found}", found),
+        words!("expected `{form}PROCESS :TYPE :OPERATION VALUE`, found {found}", form, found),
     )
-}
-
-/// Parses an event; `None` if it does not belong to a client.
-fn parse(number: u32, line: &str, event: &str, builder: &mut Builder) -> Result<Option<Event>, BadHistory> {
-    let wrong = || expected(number, line);
-    let (process, rest) = event.split_once(char::is_whitespace).ok_or_else(wrong)?;
-    // `:nemesis` is the process that injects faults.
-    if process.starts_with(':') {
-        return Ok(None);
-    }
-    if !process.bytes().all(|byte| byte.is_ascii_digit()) {
-        return Err(wrong());
-    }
-    let (kind, rest) = rest.trim_start().split_once(char::is_whitespace).ok_or_else(wrong)?;
-    let (name, rest) = rest.trim_start().split_once(char::is_whitespace).ok_or_else(wrong)?;
-    let function = builder.function(number, name.strip_prefix(':').ok_or_else(wrong)?)?;
-    let value = rest.trim();
-    let given = if let Some(inner) = value.strip_prefix('[') {
-        let (inner, _) = inner.split_once(']').ok_or_else(wrong)?;
-        let mut words = inner.split_whitespace().map(|word| (word != "nil").then(|| word.to_owned()));
-        match (words.next(), words.next(), words.next()) {
-            (Some(expect), Some(value), None) => Given::Two(expect, value),
-            _ => return Err(wrong()),
-        }
-    } else {
-        match value.split_whitespace().next() {
-            None => return Err(wrong()),
-            Some("nil") => Given::Nothing,
-            Some(word) if word.starts_with(':') => Given::Nothing,
-            Some(word) => Given::One(word.to_owned()),
-        }
-    };
-    let kind = match kind {
-        ":invoke" => Type::Invoke,
-        ":ok" => Type::Ok,
-        ":info" => Type::Info,
-        ":fail" => match (function, &given) {
-            (Function::Cas, Given::Two(..)) => Type::Differs,
-            (Function::Read, _) => Type::Fail,
-            // For other operations, a failure does not prove that they did not take effect.
-            _ => Type::Info,
-        },
-        _ => return Err(wrong()),
-    };
-    Ok(Some(Event { line: number, process: process.into(), kind, function, key: None, given }))
 }

@@ -1,12 +1,15 @@
 //! Histories of other systems: what their clients called, and the answers.
 //!
-//! Problem: logs of histories look alike but differ in meaning. In the etcd logs, a failed compare-and-set
-//! found another value, and registers are empty at first; in Knossos' EDN, a failed operation did not take
-//! effect, an answer `nil` is unknown, and a register holds 0 at first. Idea: each [`Format`] has its own
-//! reader, which turns lines into events. A common builder turns events into the calls that
-//! [`crate::check::linear`] checks.
+//! Problem: logs of histories look alike but differ in meaning. In what Jepsen, Maelstrom and elle-cli write,
+//! a failed operation did not take effect, and a read answered `nil` matches any value, as in Knossos. In the
+//! old logs of etcd, a failed compare-and-set found another value. There and in our own format, `nil` means
+//! that nothing was there. Idea: each [`Format`] has its own reader, which turns text into entries. A common
+//! builder turns them into the calls that [`crate::check::linear`] checks.
 //!
-//! What is left out: transactions over several keys.
+//! Registers start at nil, unless the [`Options`] say otherwise. Values are compared as values: `1` is not
+//! `"1"`, and the order within a set or a map does not matter.
+//!
+//! What is left out: transactions over several keys, and registers with versions.
 //!
 //! Our own format has one JSON object per line (`jsonl`):
 //!
@@ -29,6 +32,10 @@
 //!   `null` means that nothing was there. For `add`, `remove` and `contains` it is `true` or `false`: whether
 //!   the value was added, was removed, or is in the set. If a `write` is answered with another value than its
 //!   own, its proposal lost against that one.
+//! - A `value` may also be the pair of a key and the value, as in Jepsen, if reads are called with
+//!   `[key, null]`.
+//! - If an `add` is answered by its own value, and a `read` by a list, the object is a set that only grows. If
+//!   a `read` is answered by a number, it is a counter.
 //! - Other fields, such as `time`, are ignored. The order of the lines is the order in time.
 //! - A [`recording`] is such a history too: its lines without `process` or `f` are skipped.
 
@@ -36,28 +43,43 @@ crate::model::translations!(crate::history);
 
 mod builder;
 mod edn;
+mod entry;
 mod error;
-mod etcd;
 mod export;
+mod findings;
 mod jsonl;
 mod knossos;
+mod log;
+mod options;
+mod reasons;
 pub mod recording;
+mod totals;
+mod value;
 
 use crate::scenario::words;
 pub use error::BadHistory;
 pub use export::to_jsonl;
+pub use findings::{Findings, OtherStart};
+pub use options::Options;
+
+use builder::Builder;
+use entry::{Entries, Layout};
+use totals::Total;
 
 use crate::check::linear::moments::Event;
 use crate::check::linear::{
-    Budget, Call, Checked, Checking, Datum, Doubt, Model, Names, Object, Texts, Verdict, check,
+    Budget, Call, Checked, Checking, Datum, Doubt, Model, Names, Object, Texts, Verdict,
 };
 use crate::model::{Lang, Text, said};
 
 /// The most operations of a history.
-pub const OPERATIONS_MAX: usize = 100_000;
+pub const OPERATIONS_MAX: usize = 1_000_000;
 
-/// The largest file, in bytes; more than [`OPERATIONS_MAX`] operations need.
-pub const BYTES_MAX: usize = 64 << 20;
+/// The largest file, in bytes; more than [`OPERATIONS_MAX`] operations of Jepsen's need.
+pub const BYTES_MAX: usize = 256 << 20;
+
+/// The name of [`Format::Etcd`] for what Jepsen prints today.
+const JEPSEN: &str = "jepsen";
 
 /// The number of undecided stretches that a sentence names.
 const SHOWN: usize = 3;
@@ -65,11 +87,12 @@ const SHOWN: usize = 3;
 /// The format of a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
-    /// The log of a Jepsen test of etcd, in porcupine's form: `INFO  jepsen.util - 0 :invoke :read nil`.
+    /// Events as Jepsen prints them, `0 :invoke :read nil`: `history.txt`, `jepsen.log`, the console, and the
+    /// old logs of its test of etcd.
     Etcd,
     /// Knossos' EDN: `{:process 0, :type :invoke, :f :read, :value nil}`.
     Knossos,
-    /// One JSON object per line, as described in the [module](self).
+    /// One JSON object per line, as described in the [module](self), or an array of them.
     Jsonl,
 }
 
@@ -87,10 +110,14 @@ impl Format {
         }
     }
 
+    /// The names that [`Format::named`] knows.
+    pub const NAMES: [&'static str; 4] =
+        [Self::Etcd.name(), Self::Knossos.name(), Self::Jsonl.name(), JEPSEN];
+
     /// The format with this name.
     #[must_use]
     pub fn named(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|format| format.name() == name)
+        Self::ALL.into_iter().find(|format| format.name() == name).or((name == JEPSEN).then_some(Self::Etcd))
     }
 
     /// The format that a text seems to have, judged by its beginning; `None` if it is unknown.
@@ -101,15 +128,19 @@ impl Format {
         let after = text.trim_start_matches(|c: char| c.is_whitespace() || matches!(c, '[' | '('));
         let is_json =
             |text: &str| text.strip_prefix('{').is_some_and(|text| text.trim_start().starts_with(['"', '}']));
-        if first.contains("jepsen.util") || etcd::is_log(first) {
-            Some(Self::Etcd)
-        } else if is_json(first) || first.starts_with('[') && is_json(after) {
+        /// The number of lines within which a log must have an event, if it begins with something else.
+        const LINES: usize = 2_000;
+        let is_vector = first.starts_with(['(', '[']) && log::is_event(after);
+        if is_json(first) || first.starts_with('[') && is_json(after) {
             Some(Self::Jsonl)
-        } else if first.starts_with([';', '#', '(', '[']) || after.starts_with("{:") || after.starts_with('{')
-        {
+        } else if first.starts_with([';', '#']) || after.starts_with('{') || is_vector {
+            Some(Self::Knossos)
+        } else if log::is_log(first) || log::is_event(first) || log::logged(first).is_some() {
+            Some(Self::Etcd)
+        } else if first.starts_with(['(', '[']) {
             Some(Self::Knossos)
         } else {
-            None
+            lines.take(LINES).find_map(log::logged).map(|_| Self::Etcd)
         }
     }
 
@@ -134,21 +165,53 @@ pub struct History {
     pub calls: Vec<Call>,
     /// For each operation, the line of its call and of its end.
     pub lines: Vec<(u32, Option<u32>)>,
+    format_name: &'static str,
     processes: Texts,
     keys: Texts,
+    /// The operations that did not take effect, each with the line of its call.
+    failed: Vec<(Call, u32)>,
+    /// The kind of object, if it is only added to and read as a whole. The model is then [`Model::Set`].
+    total: Option<Total>,
 }
 
 impl History {
     /// Checks whether the history is linearizable.
     #[must_use]
     pub fn check(&self, budget: Budget) -> Checked {
-        check(&self.object, &self.calls, budget)
+        self.finished(budget).0
+    }
+
+    fn finished(&self, budget: Budget) -> (Checked, Checking) {
+        let mut checking = self.checking(budget);
+        loop {
+            if let Some(checked) = checking.advance(u64::MAX) {
+                return (checked, checking);
+            }
+        }
+    }
+
+    /// The name of the file's format. Unlike [`Format::name`], it tells today's logs from the old ones of etcd.
+    #[must_use]
+    pub const fn format_name(&self) -> &'static str {
+        self.format_name
+    }
+
+    /// The name of the model on the command line, and in sentences. Unlike [`Model`], it may be a counter.
+    #[must_use]
+    pub const fn model_names(&self) -> (&'static str, Text) {
+        match self.total {
+            Some(Total::Counter) => (options::COUNTER, text!("counter")),
+            Some(Total::Set(_)) | None => (self.object.model().name(), self.object.model().text()),
+        }
     }
 
     /// Starts the same check, to be carried out step by step.
     #[must_use]
     pub fn checking(&self, budget: Budget) -> Checking {
-        Checking::new(&self.object, &self.calls, budget)
+        match &self.total {
+            Some(total) => total.checking(&self.object, &self.calls, budget),
+            None => Checking::new(&self.object, &self.calls, budget),
+        }
     }
 
     /// Why the history is not linearizable, or where this is undecided; `None` if it is linearizable.
@@ -158,9 +221,9 @@ impl History {
     }
 
     /// The same sentence with other names.
-    pub(crate) fn sentence_with(&self, names: &dyn Names, checked: &Checked, lang: Lang) -> Option<String> {
+    fn sentence_with(&self, names: &dyn Names, checked: &Checked, lang: Lang) -> Option<String> {
         match &checked.verdict {
-            Verdict::Not(failure) => Some(failure.sentence(&self.calls, self.object.model(), names, lang)),
+            Verdict::Not(failure) => Some(self.reasons(failure, names, lang)),
             Verdict::Linearizable { .. } => None,
             Verdict::Undecided => Some(self.doubted(&checked.doubts, names, lang)),
         }
@@ -187,6 +250,7 @@ impl History {
         let said = doubts.iter().take(SHOWN).map(stretch).collect::<Vec<_>>().join(between);
         let more = doubts.len().saturating_sub(SHOWN);
         match more {
+            _ if doubts.is_empty() => said!(lang, "Too many operations overlap to try every order."),
             0 => said!(lang, "Too many operations overlap to try every order: {said}.", said),
             _ => said!(
                 lang,
@@ -205,7 +269,7 @@ impl Names for History {
     }
 
     fn key(&self, key: u32) -> Option<String> {
-        self.keys.get(key).filter(|key| !key.is_empty()).map(str::to_owned)
+        self.keys.get(key).filter(|key| !key.is_empty()).map(|key| value::unquoted(key).to_owned())
     }
 
     fn value(&self, value: Datum) -> String {
@@ -217,6 +281,11 @@ impl Names for History {
 
     fn span(&self, place: u32, lang: Lang) -> String {
         let (from, to) = self.lines.get(place as usize).copied().unwrap_or_default();
+        let events = self.calls.get(place as usize).and_then(|call| Some((call.called, call.returned?.0)));
+        // A JSON array may stand on a single line.
+        if let Some((from, to)) = events.filter(|_| to == Some(from)) {
+            return said!(lang, "events {from}–{to}", from, to);
+        }
         match to {
             Some(to) => said!(lang, "lines {from}–{to}", from, to),
             None => said!(lang, "line {from}", from),
@@ -240,6 +309,15 @@ impl Names for History {
 /// assert!(refused.to_string().starts_with("Line 1: expected a history"));
 /// ```
 pub fn read(bytes: &[u8], format: Option<Format>, model: Option<Model>) -> Result<History, BadHistory> {
+    read_with(bytes, &Options { format, model, ..Options::default() })
+}
+
+/// Reads a history with options, such as its initial value.
+///
+/// # Errors
+///
+/// As for [`read`].
+pub fn read_with(bytes: &[u8], options: &Options) -> Result<History, BadHistory> {
     if bytes.len() > BYTES_MAX {
         let most = BYTES_MAX >> 20;
         return Err(BadHistory::whole(words!(
@@ -257,16 +335,28 @@ pub fn read(bytes: &[u8], format: Option<Format>, model: Option<Model>) -> Resul
     let Some(first) = text.lines().find(|line| !line.trim().is_empty()) else {
         return Err(BadHistory::whole(words!("There is nothing in the file")));
     };
-    let Some(format) = format.or_else(|| Format::sniff(text)) else {
+    let Some(format) = options.format.or_else(|| Format::sniff(text)) else {
         let found = error::quoted(first);
         return Err(BadHistory::at(
             1,
-            words!("expected a history (an etcd log, Knossos EDN or JSON lines), found {found}", found),
+            words!("expected a history (a log of Jepsen's, EDN or JSON), found {found}", found),
         ));
     };
-    match format {
-        Format::Etcd => etcd::read(text, model),
-        Format::Knossos => knossos::read(text, model),
-        Format::Jsonl => jsonl::read(text, model),
-    }
+    let (entries, is_jepsen): (Entries, bool) = match format {
+        Format::Etcd => (log::entries, !log::is_old(text)),
+        Format::Knossos => (knossos::entries, true),
+        Format::Jsonl => (jsonl::entries, jsonl::is_array(text)),
+    };
+    let options = if format == Format::Jsonl { jsonl::options(text, options)? } else { options.clone() };
+    let layout = if recording::is_recording(first) { Layout::default() } else { Layout::of(text, entries)? };
+    let mut builder = Builder::new(is_jepsen);
+    entries(text, &mut |entry| {
+        match entry {
+            Some(entry) => layout.event(entry, &mut builder).and_then(|event| builder.event(&event))?,
+            None => builder.skip(),
+        }
+        Ok(true)
+    })?;
+    let history = builder.finish(format, &options)?;
+    Ok(if format == Format::Etcd && is_jepsen { History { format_name: JEPSEN, ..history } } else { history })
 }

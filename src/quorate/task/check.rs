@@ -1,8 +1,8 @@
 //! Checks whether a history is linearizable: whether some order of its operations explains every answer.
 
 use super::{Report, Work};
-use crate::check::linear::{Budget, Checked, Checking, Datum, Failure, Model, Names, Verdict, deed};
-use crate::history::{self, Format, History};
+use crate::check::linear::{Checking, Datum, Failure, Names, Verdict, deed};
+use crate::history::{self, Findings, Format, History, Options};
 use crate::model::Lang;
 use crate::scenario::{Words, clipped};
 use serde::{Deserialize, Serialize};
@@ -16,7 +16,31 @@ pub struct CheckOrder {
     /// The name of its format; `None`: detected from the text.
     pub format: Option<String>,
     /// The name of the model of the object that was used; `None`: chosen by format and operations.
+    /// [`CheckOrder::with_initial`] adds the initial value to it.
     pub model: Option<String>,
+}
+
+/// Stands between the name of a model, which may be empty, and an initial value.
+const FROM: &str = " from ";
+
+impl CheckOrder {
+    /// Sets the initial value: see [`Options::with_initial`].
+    #[must_use]
+    pub fn with_initial(self, initial: &str) -> Self {
+        Self { model: Some([self.model_and_initial().0, FROM, initial].concat()), ..self }
+    }
+
+    fn model_and_initial(&self) -> (&str, Option<&str>) {
+        let model = self.model.as_deref().unwrap_or_default();
+        model.split_once(FROM).map_or((model, None), |(model, initial)| (model, Some(initial)))
+    }
+
+    fn options(&self) -> Options {
+        let (model, initial) = self.model_and_initial();
+        let mut options = Options::default().with_model(model).unwrap_or_default();
+        options.format = self.format.as_deref().and_then(Format::named);
+        initial.into_iter().fold(options, Options::with_initial)
+    }
 }
 
 /// The verdict on a history.
@@ -48,7 +72,7 @@ pub struct CheckReport {
     pub keys: u32,
     /// Number of configurations examined.
     pub configurations: u64,
-    /// Why the history is not linearizable, or why that is unknown.
+    /// Why the history is not linearizable, or why that is unknown; and what the verdict assumes.
     pub sentence: Words,
     /// The operations as bars; for a failure, only the operations around the point where no order continues.
     pub bars: Vec<Bar>,
@@ -111,7 +135,8 @@ pub fn is_history(text: &str) -> bool {
         }
         Some(Format::Jsonl) => {
             let first = text.lines().find(|line| !line.trim().is_empty()).unwrap_or_default();
-            first.contains("\"process\"") || first.contains("\"model\"")
+            let is_array = first.trim_start().starts_with('[');
+            (if is_array { text } else { first }).contains("\"process\"") || first.contains("\"model\"")
         }
     }
 }
@@ -142,24 +167,21 @@ pub(super) fn begin(order: &CheckOrder) -> Box<dyn Work> {
 impl Work for Judging {
     fn advance(&mut self) -> bool {
         *self = match self {
-            Self::Unread(order) => {
-                let format = order.format.as_deref().and_then(Format::named);
-                let model = order.model.as_deref().and_then(Model::named);
-                match history::read(order.text.as_bytes(), format, model) {
-                    Ok(history) => {
-                        let checking = history.checking(Budget::default());
-                        Self::Read(Box::new((history, checking)))
-                    }
-                    Err(why) => {
-                        let words = Words::each(|lang| why.sentence(lang));
-                        Self::Over(Box::new(Report::Refused(words)))
-                    }
+            Self::Unread(order) => match history::read_with(order.text.as_bytes(), &order.options()) {
+                Ok(history) => {
+                    let checking = history.checking(history.budget());
+                    Self::Read(Box::new((history, checking)))
                 }
-            }
+                Err(why) => {
+                    let words = Words::each(|lang| why.sentence(lang));
+                    Self::Over(Box::new(Report::Refused(words)))
+                }
+            },
             Self::Read(judging) => {
                 let (history, checking) = &mut **judging;
                 let Some(checked) = checking.advance(LOOKS) else { return true };
-                Self::Over(Box::new(Report::Check(judged(history, &checked))))
+                let findings = history.findings(checked, checking, history.budget());
+                Self::Over(Box::new(Report::Check(judged(history, &findings))))
             }
             Self::Over(_) => return false,
         };
@@ -177,9 +199,9 @@ impl Work for Judging {
 
 /// The report before the check.
 fn of(history: &History) -> CheckReport {
-    let model = history.object.model().text();
+    let model = history.model_names().1;
     CheckReport {
-        format: history.format.name().to_owned(),
+        format: history.format_name().to_owned(),
         model: Words::from(model),
         operations: history.calls.len() as u32,
         ..CheckReport::default()
@@ -215,8 +237,13 @@ impl Names for Short<'_> {
     }
 }
 
-fn judged(history: &History, checked: &Checked) -> CheckReport {
-    let sentence = |lang| history.sentence_with(&Short(history), checked, lang).unwrap_or_default();
+fn judged(history: &History, findings: &Findings) -> CheckReport {
+    let checked = &findings.checked;
+    let sentence = |lang: Lang| {
+        let sentences =
+            [history.explanation(findings, &Short(history), lang), history.assumed(findings, lang)];
+        sentences.into_iter().flatten().collect::<Vec<_>>().join(lang.marks().space)
+    };
     let (answer, bars) = match &checked.verdict {
         Verdict::Linearizable { order, .. } => (Answer::Orderable, bars(history, order, None)),
         Verdict::Not(failure) => (Answer::NotOrderable, bars(history, &failure.prefix, Some(failure))),
@@ -233,6 +260,16 @@ fn judged(history: &History, checked: &Checked) -> CheckReport {
     }
 }
 
+/// The operations to mark as contradicting each other. If they are too many to tell anything, only the wrong
+/// answer is marked.
+fn marked(failure: &Failure) -> &[u32] {
+    if failure.unordered.len() <= BARS_MAX / 4 {
+        &failure.unordered
+    } else {
+        std::slice::from_ref(&failure.stuck)
+    }
+}
+
 /// The operations to draw. A failure limits them to its key, up to the point where it shows and a few after.
 fn shown(history: &History, failure: Option<&Failure>) -> Vec<u32> {
     let Some(failure) = failure else { return (0..history.calls.len().min(BARS_MAX) as u32).collect() };
@@ -243,9 +280,10 @@ fn shown(history: &History, failure: Option<&Failure>) -> Vec<u32> {
     own.sort_by_key(|place| call(place).called);
     let until = (own.partition_point(|place| call(place).called <= end) + AFTER).min(own.len());
     // Operations that cannot be ordered may have been called long before the others.
-    let room = BARS_MAX.saturating_sub(failure.unordered.len());
+    let unordered = marked(failure);
+    let room = BARS_MAX.saturating_sub(unordered.len());
     let from = until.saturating_sub(room);
-    let early = own[..from].iter().filter(|place| failure.unordered.contains(place)).copied();
+    let early = own[..from].iter().filter(|place| unordered.contains(place)).copied();
     let mut list: Vec<u32> = early.chain(own[from..until].iter().copied()).collect();
     list.truncate(BARS_MAX);
     list
@@ -264,6 +302,7 @@ fn bars(history: &History, order: &[u32], failure: Option<&Failure>) -> Vec<Bar>
     times.dedup();
     let axis = |at: u64| times.partition_point(|time| *time < at) as u32;
     let points = points(history, order);
+    let marked = failure.map(marked).unwrap_or_default();
     let end = times.len() as u32;
     let mut rows: Vec<(u32, Vec<u32>)> = Vec::new();
     let bar = |place: &u32| {
@@ -277,7 +316,7 @@ fn bars(history: &History, order: &[u32], failure: Option<&Failure>) -> Vec<Bar>
             from,
             until,
             point: points.get(place).map(|(at, part)| axis(*at) * 1_000 + part),
-            stuck: failure.is_some_and(|failure| failure.unordered.contains(place)),
+            stuck: marked.contains(place),
         }
     };
     shown.iter().map(bar).collect()

@@ -1,9 +1,12 @@
 //! Turns the events of a history, one after the other, into calls.
 
+mod finish;
+
+use super::OPERATIONS_MAX;
 use super::error::{BadHistory, quoted};
-use super::{Format, History, OPERATIONS_MAX};
-use crate::check::linear::{Answer, Call, Datum, Doing, Model, Object, Texts};
+use crate::check::linear::{Answer, Call, Datum, Doing, Texts};
 use crate::scenario::words;
+use std::collections::BTreeMap;
 
 /// How an operation begins or ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -17,6 +20,19 @@ pub(super) enum Type {
     Fail,
     /// It may have taken effect.
     Info,
+}
+
+impl Type {
+    pub(super) fn named(name: &str) -> Option<Self> {
+        Some(match name {
+            "invoke" => Self::Invoke,
+            "ok" => Self::Ok,
+            "differs" => Self::Differs,
+            "fail" => Self::Fail,
+            "info" => Self::Info,
+            _ => return None,
+        })
+    }
 }
 
 /// The name of an operation.
@@ -67,7 +83,7 @@ impl Function {
             "dequeue" => Self::Dequeue,
             "push" => Self::Push,
             "pop" => Self::Pop,
-            "add" => Self::Add,
+            "add" | "broadcast" => Self::Add,
             "remove" => Self::Remove,
             "contains" => Self::Contains,
             "acquire" | "lock" => Self::Acquire,
@@ -89,6 +105,8 @@ pub(super) enum Given {
     One(String),
     /// The expected and the new value of a compare-and-set.
     Two(Option<String>, Option<String>),
+    /// The values of a set.
+    Many(Vec<String>),
 }
 
 /// An event of a history.
@@ -129,11 +147,14 @@ fn yes_or_no(line: u32, function: Function, given: &Given) -> Result<Answer, Bad
     match given {
         Given::One(answer) if answer == "true" => Ok(Answer::Done),
         Given::One(answer) if answer == "false" => Ok(Answer::Differs),
-        Given::Nothing | Given::One(_) | Given::Two(..) => {
-            let name = function.name();
-            Err(BadHistory::at(line, words!("expected true or false for {name}, found something else", name)))
-        }
+        Given::Nothing | Given::One(_) | Given::Two(..) | Given::Many(_) => Err(neither(line, function)),
     }
+}
+
+/// The refusal of an answer that is neither `true` nor `false`.
+fn neither(line: u32, function: Function) -> BadHistory {
+    let name = function.name();
+    BadHistory::at(line, words!("expected true or false for {name}, found something else", name))
 }
 
 /// Builds calls from events.
@@ -150,6 +171,10 @@ pub(super) struct Builder {
     nil_is_unknown: bool,
     /// Whether the operations have names that are typical of maps.
     is_map: bool,
+    /// The sorted numbers of the values that each read of a set found, by the index of its draft.
+    sets: BTreeMap<usize, Vec<u32>>,
+    /// The first line on which an addition is answered by its own value or none, as Jepsen does.
+    echo: Option<u32>,
 }
 
 impl Builder {
@@ -163,6 +188,8 @@ impl Builder {
             clock: 0,
             nil_is_unknown,
             is_map: false,
+            sets: BTreeMap::new(),
+            echo: None,
         }
     }
 
@@ -186,6 +213,11 @@ impl Builder {
         text.map_or(Datum::NIL, |text| self.datum(text))
     }
 
+    /// Counts an event that is not a client's.
+    pub(super) fn skip(&mut self) {
+        self.clock += 1;
+    }
+
     /// Adds the next event.
     pub(super) fn event(&mut self, event: &Event) -> Result<(), BadHistory> {
         self.clock += 1;
@@ -203,7 +235,7 @@ impl Builder {
                 words!("expected a call of process {who} before its return", who),
             ));
         };
-        let told = self.told(event)?;
+        let told = self.told(event, place)?;
         let draft = &mut self.drafts[place];
         if draft.function != event.function {
             let (called, returned, line) = (draft.function.name(), event.function.name(), draft.lines.0);
@@ -261,7 +293,7 @@ impl Builder {
                 text.as_deref().map_or(Some(Datum::NIL), |text| self.texts.find(text).map(Datum))
             };
             let is_same = match (draft.call.doing, &event.given) {
-                (_, Given::Nothing) => true,
+                (_, Given::Nothing | Given::Many(_)) => true,
                 (Doing::Append(own) | Doing::Put(own), Given::One(value)) => {
                     self.texts.get(own.0) == Some(value.as_str())
                 }
@@ -354,102 +386,44 @@ impl Builder {
         Ok(())
     }
 
-    /// The answer to an operation; `None` if it did not take effect or its result is unknown.
-    fn told(&mut self, event: &Event) -> Result<Option<Answer>, BadHistory> {
+    /// The answer to the operation of a draft; `None` if it did not take effect or its result is unknown.
+    fn told(&mut self, event: &Event, place: usize) -> Result<Option<Answer>, BadHistory> {
+        let is_echo = |given: &Given| match (self.drafts[place].call.doing, given) {
+            (Doing::Add(own), Given::One(value)) => {
+                self.texts.get(own.0) == Some(value) && !matches!(value.as_str(), "true" | "false")
+            }
+            (_, given) => *given == Given::Nothing,
+        };
         Ok(match event.kind {
             Type::Invoke | Type::Fail | Type::Info => None,
             Type::Differs => Some(Answer::Differs),
             Type::Ok => Some(match (event.function, &event.given) {
-                (Function::Read, Given::One(value)) => Answer::Value(self.datum(value)),
-                (Function::Read, Given::Nothing | Given::Two(..)) if !self.nil_is_unknown => {
-                    Answer::Value(Datum::NIL)
-                }
+                (Function::Read, Given::Many(values)) => Answer::Value(self.set(place, values)),
                 // A proposal may be answered with another value that was decided.
-                (Function::Write, Given::One(value)) => Answer::Value(self.datum(value)),
-                (Function::Dequeue | Function::Pop, Given::One(value)) => Answer::Value(self.datum(value)),
-                (Function::Dequeue | Function::Pop, Given::Nothing | Given::Two(..)) => {
-                    Answer::Value(Datum::NIL)
+                (Function::Read | Function::Write | Function::Dequeue | Function::Pop, Given::One(value)) => {
+                    Answer::Value(self.datum(value))
+                }
+                (Function::Read, _) if !self.nil_is_unknown => Answer::Value(Datum::NIL),
+                (Function::Dequeue | Function::Pop, _) => Answer::Value(Datum::NIL),
+                (Function::Add, given) if is_echo(given) => {
+                    self.echo.get_or_insert(event.line);
+                    Answer::Done
                 }
                 (function, given) if function.is_question() => yes_or_no(event.line, function, given)?,
-                (
-                    Function::Read
-                    | Function::Write
-                    | Function::Cas
-                    | Function::Append
-                    | Function::Enqueue
-                    | Function::Push
-                    | Function::Add
-                    | Function::Remove
-                    | Function::Contains
-                    | Function::Acquire
-                    | Function::Release,
-                    _,
-                ) => Answer::Done,
+                _ => Answer::Done,
             }),
         })
     }
 
-    /// Finishes the history. Without a given model, the one that fits the operations is used.
-    pub(super) fn finish(
-        self,
-        format: Format,
-        model: Option<Model>,
-        initial: impl FnOnce(Model, &mut Texts) -> Datum,
-    ) -> Result<History, BadHistory> {
-        if self.drafts.is_empty() {
-            let what = format.expects();
-            return Err(BadHistory::whole(words!(
-                "There is no operation in the file: expected {what}",
-                what
-            )));
-        }
-        let model = model.unwrap_or_else(|| self.model(format));
-        if let Some(draft) = self.drafts.iter().find(|draft| !model.takes(draft.call.doing)) {
-            let (name, function) = (model.name(), draft.function.name());
-            return Err(BadHistory::at(
-                draft.lines.0,
-                words!("expected an operation of the model {name}, found {function}", name, function),
-            ));
-        }
-        let lost = |draft: &&Draft| {
-            matches!((draft.call.doing, draft.call.returned), (Doing::Write(_), Some((_, Answer::Value(_)))))
-        };
-        if model != Model::Once
-            && let Some(draft) = self.drafts.iter().find(lost)
-            && let (called, Some(returned)) = draft.lines
-        {
-            return Err(not_the_same(returned, called, draft.function));
-        }
-        let mut texts = self.texts;
-        let initial = initial(model, &mut texts);
-        let (mut calls, mut lines) = (Vec::new(), Vec::new());
-        for draft in self.drafts.into_iter().filter(|draft| !draft.void) {
-            calls.push(draft.call);
-            lines.push(draft.lines);
-        }
-        let object = Object::with(model, initial, texts);
-        Ok(History { format, object, calls, lines, processes: self.processes, keys: self.keys })
-    }
-
-    fn model(&self, format: Format) -> Model {
-        let has =
-            |functions: &[Function]| self.drafts.iter().any(|draft| functions.contains(&draft.function));
-        if self.is_map {
-            Model::Kv
-        } else if has(&[Function::Enqueue, Function::Dequeue]) {
-            Model::Queue
-        } else if has(&[Function::Push, Function::Pop]) {
-            Model::Stack
-        } else if has(&[Function::Add, Function::Remove, Function::Contains]) {
-            Model::Set
-        } else if has(&[Function::Acquire, Function::Release]) {
-            if format == Format::Knossos { Model::Mutex } else { Model::Lock }
-        } else if format == Format::Jsonl && self.keys.len() > 1 {
-            Model::Kv
-        } else if has(&[Function::Cas]) || format != Format::Jsonl {
-            Model::CasRegister
-        } else {
-            Model::Register
-        }
+    /// Keeps the values that the read of a draft found. Returns their set as it is shown.
+    fn set(&mut self, place: usize, values: &[String]) -> Datum {
+        const SHOWN: usize = 8;
+        let mut numbers: Vec<u32> = values.iter().map(|value| self.texts.number(value)).collect();
+        numbers.sort_unstable();
+        numbers.dedup();
+        self.sets.insert(place, numbers);
+        let more = values.len().saturating_sub(SHOWN);
+        let more = if more > 0 { format!(" … +{more}") } else { String::new() };
+        self.datum(&format!("#{{{}{more}}}", values[..values.len().min(SHOWN)].join(" ")))
     }
 }

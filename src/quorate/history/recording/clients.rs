@@ -3,9 +3,11 @@
 use super::MODEL;
 use super::head::Head;
 use super::line::{Line, limit};
-use crate::check::linear::{Datum, Texts};
+use crate::check::linear::Texts;
 use crate::history::builder::{Builder, Event, Function, Given, Type};
-use crate::history::{BadHistory, Format, jsonl};
+use crate::history::entry::Layout;
+use crate::history::value;
+use crate::history::{BadHistory, Format, Options, jsonl};
 use crate::model::{ClientId, Command, Key, NodeId, Op, Outcome, RequestId, Span, Value};
 use crate::scenario::{CLIENTS_MAX, KEYS_MAX, Legend, words};
 use crate::sim::Detail;
@@ -29,7 +31,10 @@ impl Clients {
 
     /// The call or the answer in a line, and the node that was asked.
     pub(super) fn read(&mut self, line: &Line<'_>, head: &Head) -> Result<(NodeId, Detail), BadHistory> {
-        let event = jsonl::parse(line.number, &line.fields, line.text, &mut self.history)?;
+        // The line is known to be JSON.
+        let object = serde_json::from_str(line.text).unwrap_or(value::Value::Nil);
+        let event =
+            Layout::default().event(jsonl::parse(line.number, &object, line.text)?, &mut self.history)?;
         self.history.event(&event)?;
         let client = ClientId(self.names.number(&event.process) as u16);
         limit(line.number, self.names.len(), CLIENTS_MAX, text!("clients"))?;
@@ -75,7 +80,7 @@ impl Clients {
     /// The names in the file, unless the history as a whole is refused.
     pub(super) fn finish(self, nodes: Vec<String>) -> Result<Legend, BadHistory> {
         if !self.names.is_empty() {
-            self.history.finish(Format::Jsonl, Some(MODEL), |_, _| Datum::NIL)?;
+            self.history.finish(Format::Jsonl, &Options { model: Some(MODEL), ..Options::default() })?;
         }
         Ok(Legend { nodes, clients: self.names, keys: self.keys, values: self.values })
     }

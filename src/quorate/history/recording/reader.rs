@@ -8,7 +8,7 @@ use super::names::Names;
 use super::player::Player;
 use super::tape::Tape;
 use crate::catalogue::Entry;
-use crate::history::{BYTES_MAX, BadHistory};
+use crate::history::BadHistory;
 use crate::model::{Lang, NodeId, Span, Text, Time};
 use crate::scenario::{DURATION_LEAST, FAULTS_MAX, Planned, Recording, Scenario, Words, words};
 use crate::sim::Health;
@@ -16,6 +16,8 @@ use std::sync::Arc;
 
 /// The most lines of a recording.
 const LINES_MAX: usize = 200_000;
+/// The largest recording, in bytes.
+const BYTES_MAX: usize = 64 << 20;
 /// The longest line, in bytes.
 const LINE_MAX: usize = 65_536;
 /// The most messages that are under way at once.

@@ -1,0 +1,97 @@
+//! The verdict on a history, as JSON.
+
+use super::{Place, Wrong, choice, lang, parse};
+use crate::check::linear::{Checked, Failure, Names, Verdict, deed};
+use crate::history::{self, Findings, Format, History, Options};
+use crate::model::Lang;
+use serde_json::{Value, json};
+
+/// The most operations that are listed as contradicting each other; those that were called last are kept.
+const UNORDERED_MAX: usize = 1_000;
+
+/// Checks whether a history of clients is linearizable: see [`findings`]. Options: the `format` of the text,
+/// the `model` of the object that the clients used, its `initial` value, and `lang`.
+///
+/// # Errors
+/// If the text is not a history, or an option is unknown or has a wrong value.
+pub fn check(text: &str, options: &str) -> Result<Value, Wrong> {
+    let given = parse(options)?;
+    let fields = Place::named("options", &given).fields(&["format", "model", "initial", "lang"])?;
+    let lang = lang(&fields)?;
+    let models = Options::models();
+    let model = choice(&fields, "model", &models)?;
+    let mut options =
+        model.and_then(|place| Options::default().with_model(models[place])).unwrap_or_default();
+    options.format =
+        choice(&fields, "format", &Format::NAMES)?.and_then(|place| Format::named(Format::NAMES[place]));
+    if let Some(initial) = given.get("initial") {
+        options = options.with_initial(&initial.to_string());
+    }
+    let history = history::read_with(text.as_bytes(), &options).map_err(|bad| Wrong {
+        path: bad.line.map_or_else(String::new, |line| format!("line {line}")),
+        sentence: bad.sentence(lang),
+    })?;
+    Ok(findings(&history, &history.examine(history.budget()), lang))
+}
+
+/// The verdict on a history. If it is not linearizable, also the operations that cannot be ordered, and a
+/// sentence that says why. [`findings`] also knows the other keys that fail.
+#[must_use]
+pub fn verdict(history: &History, checked: &Checked, lang: Lang) -> Value {
+    findings(history, &checked.clone().into(), lang)
+}
+
+/// The verdict on a history, and what it assumes. If the history is not linearizable, also the first wrong
+/// answer of each key, the operations that cannot be ordered, and a sentence that says why.
+#[must_use]
+pub fn findings(history: &History, findings: &Findings, lang: Lang) -> Value {
+    let checked = &findings.checked;
+    let operation = |place: u32| {
+        let call = &history.calls[place as usize];
+        let (from, to) = history.lines[place as usize];
+        json!({
+            "process": history.process(call.process),
+            "key": history.key(call.key),
+            "what": deed(call, history.object.model(), history, lang),
+            "lines": [from, to],
+        })
+    };
+    let mut answer = json!({
+        "format": history.format_name(),
+        "model": history.model_names().0,
+        "verdict": match checked.verdict {
+            Verdict::Linearizable { .. } => "linearizable",
+            Verdict::Not(_) => "not linearizable",
+            Verdict::Undecided => "not decided",
+        },
+        "operations": history.calls.len(),
+        "never_returned": history.calls.iter().filter(|call| call.returned.is_none()).count(),
+        "keys": checked.keys,
+        "configurations": checked.configurations,
+    });
+    if let Verdict::Not(failure) = &checked.verdict {
+        let unordered = &failure.unordered[failure.unordered.len().saturating_sub(UNORDERED_MAX)..];
+        answer["stuck"] = operation(failure.stuck);
+        answer["unordered"] = unordered.iter().copied().map(operation).collect();
+        answer["longest_prefix"] = failure.prefix.len().into();
+        let key = |failure: &Failure| {
+            json!({
+                "key": history.key(failure.key),
+                "answer": operation(failure.stuck),
+                "writer": history.writer(failure).map(operation),
+            })
+        };
+        answer["failures"] = findings.failures.iter().map(key).collect();
+    }
+    let texts = [
+        ("sentence", history.explanation(findings, history, lang)),
+        ("initial", history.initial()),
+        ("assumed", history.assumed(findings, lang)),
+    ];
+    for (name, text) in texts {
+        if let Some(text) = text {
+            answer[name] = text.into();
+        }
+    }
+    answer
+}

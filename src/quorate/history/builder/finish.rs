@@ -1,0 +1,205 @@
+//! Finishes a history: chooses its model and its initial value, and refuses operations that do not fit them.
+
+use super::{Builder, Draft, Function, neither, not_the_same};
+use crate::check::linear::{Answer, Datum, Doing, Model, Object, Texts};
+use crate::history::error::{BadHistory, expected};
+use crate::history::options::{COUNTER, Options};
+use crate::history::totals::Total;
+use crate::history::value::unquoted;
+use crate::history::{Format, History};
+use crate::scenario::words;
+use std::collections::BTreeMap;
+
+impl Draft {
+    /// The value that the operation read, and the line that has it.
+    fn read(&self) -> Option<(Datum, u32)> {
+        match (self.call.doing, self.call.returned, self.lines.1) {
+            (Doing::Read, Some((_, Answer::Value(value))), Some(line)) => Some((value, line)),
+            _ => None,
+        }
+    }
+}
+
+impl Builder {
+    /// Finishes the history. Without a given model, the one that fits the operations is used.
+    pub(in crate::history) fn finish(
+        mut self,
+        format: Format,
+        options: &Options,
+    ) -> Result<History, BadHistory> {
+        if self.drafts.is_empty() {
+            let what = format.expects();
+            return Err(BadHistory::whole(words!(
+                "There is no operation in the file: expected {what}",
+                what
+            )));
+        }
+        let model = options.model.unwrap_or_else(|| self.model(format));
+        let mut total = if model == Model::Set { self.total(options)? } else { None };
+        self.fits(model, total.as_ref())?;
+        let mut initial = match (&options.initial, &total) {
+            (None | Some(None), Some(Total::Counter)) => Some("0"),
+            (Some(initial), _) => initial.as_deref(),
+            // Porcupine's maps hold empty texts.
+            (None, _) => (self.is_map && format == Format::Knossos).then_some(""),
+        };
+        match (initial, &total) {
+            (Some(initial), Some(Total::Counter)) if initial.parse::<i64>().is_err() => {
+                return Err(BadHistory::whole(words!(
+                    "The initial value of a counter must be a whole number"
+                )));
+            }
+            (_, Some(Total::Counter)) => {}
+            _ if !model.takes(Doing::Read) => initial = None,
+            _ => {}
+        }
+        if self.has(&[Function::Append]) {
+            self.unquote()?;
+            initial = initial.map(unquoted);
+        }
+        let initial = self.maybe(initial);
+        let (mut calls, mut lines, mut failed) = (Vec::new(), Vec::new(), Vec::new());
+        for (place, draft) in self.drafts.into_iter().enumerate() {
+            if draft.void {
+                failed.push((draft.call, draft.lines.0));
+                continue;
+            }
+            if let (Some(Total::Set(reads)), Some(_)) = (&mut total, draft.read()) {
+                reads.insert(calls.len() as u32, self.sets.remove(&place).unwrap_or_default());
+            }
+            calls.push(draft.call);
+            lines.push(draft.lines);
+        }
+        let (object, processes, keys) = (Object::with(model, initial, self.texts), self.processes, self.keys);
+        Ok(History {
+            format,
+            object,
+            calls,
+            lines,
+            format_name: format.name(),
+            processes,
+            keys,
+            failed,
+            total,
+        })
+    }
+
+    fn has(&self, functions: &[Function]) -> bool {
+        self.drafts.iter().any(|draft| functions.contains(&draft.function))
+    }
+
+    fn model(&self, format: Format) -> Model {
+        let is_own = format == Format::Jsonl && !self.nil_is_unknown;
+        if self.is_map {
+            Model::Kv
+        } else if self.has(&[Function::Enqueue, Function::Dequeue]) {
+            Model::Queue
+        } else if self.has(&[Function::Push, Function::Pop]) {
+            Model::Stack
+        } else if self.has(&[Function::Add, Function::Remove, Function::Contains]) {
+            Model::Set
+        } else if self.has(&[Function::Acquire, Function::Release]) {
+            if self.nil_is_unknown { Model::Mutex } else { Model::Lock }
+        } else if is_own && self.keys.len() > 1 {
+            Model::Kv
+        } else if self.has(&[Function::Cas]) || !is_own {
+            Model::CasRegister
+        } else {
+            Model::Register
+        }
+    }
+
+    /// The kind of an object that is added to; `None` for a set that is asked for single values.
+    fn total(&self, options: &Options) -> Result<Option<Total>, BadHistory> {
+        if !options.is_counter && self.has(&[Function::Remove, Function::Contains]) {
+            return self.echo.map_or(Ok(None), |line| Err(neither(line, Function::Add)));
+        }
+        if !options.is_counter && self.echo.is_none() && !self.has(&[Function::Read]) {
+            return Ok(None);
+        }
+        let reads = self.drafts.iter().enumerate().filter_map(|(place, draft)| Some((place, draft.read()?)));
+        let mut single =
+            reads.filter(|(place, (value, _))| *value != Datum::NIL && !self.sets.contains_key(place));
+        let text = |value: Datum| self.texts.get(value.0).unwrap_or_default();
+        match single.next() {
+            None if !options.is_counter => return Ok(Some(Total::Set(BTreeMap::new()))),
+            Some((_, (value, line)))
+                if !options.is_counter && (options.model.is_some() || !self.sets.is_empty()) =>
+            {
+                return Err(expected(line, text!("the values of a set"), text(value)));
+            }
+            Some(_) | None => {}
+        }
+        for draft in &self.drafts {
+            let number = if let Doing::Add(value) = draft.call.doing {
+                Some((value, draft.lines.0))
+            } else {
+                draft.read()
+            };
+            if let Some((value, line)) = number
+                && value != Datum::NIL
+                && text(value).parse::<i64>().is_err()
+            {
+                return Err(expected(line, text!("a whole number for a counter"), text(value)));
+            }
+        }
+        Ok(Some(Total::Counter))
+    }
+
+    /// Refuses the first operation that the object does not have, or whose answer it cannot give.
+    fn fits(&self, model: Model, total: Option<&Total>) -> Result<(), BadHistory> {
+        let takes = |doing: Doing| match total {
+            Some(_) => matches!(doing, Doing::Add(_) | Doing::Read),
+            None => model.takes(doing),
+        };
+        if let Some(draft) = self.drafts.iter().find(|draft| !takes(draft.call.doing)) {
+            let name = if let Some(Total::Counter) = total { COUNTER } else { model.name() };
+            let function = draft.function.name();
+            return Err(BadHistory::at(
+                draft.lines.0,
+                words!("expected an operation of the model {name}, found {function}", name, function),
+            ));
+        }
+        let is_other = |draft: &&Draft| match (draft.call.doing, draft.call.returned) {
+            (Doing::Write(_), Some((_, Answer::Value(_)))) => model != Model::Once,
+            (Doing::Add(_), Some((_, Answer::Differs))) => total.is_some(),
+            _ => false,
+        };
+        match self.drafts.iter().find(is_other) {
+            Some(Draft { lines: (called, Some(returned)), function, .. }) => {
+                Err(not_the_same(*returned, *called, *function))
+            }
+            Some(_) | None => Ok(()),
+        }
+    }
+
+    /// Makes every value a plain text, as they are when they are appended to each other.
+    fn unquote(&mut self) -> Result<(), BadHistory> {
+        let old = std::mem::take(&mut self.texts);
+        let texts: &mut Texts = &mut self.texts;
+        let mut plain = |value: &mut Datum| {
+            if let Some(text) = old.get(value.0) {
+                *value = Datum(texts.number(unquoted(text)));
+            }
+        };
+        for draft in &mut self.drafts {
+            if let Some((value, line)) = draft.read()
+                && let Some(list) = old.get(value.0).filter(|text| text.starts_with('['))
+            {
+                return Err(expected(line, text!("a text that was appended to"), list));
+            }
+            if let Doing::Cas { expect, .. } = &mut draft.call.doing {
+                plain(expect);
+            }
+            if let Doing::Write(value) | Doing::Append(value) | Doing::Cas { value, .. } =
+                &mut draft.call.doing
+            {
+                plain(value);
+            }
+            if let Some((_, Answer::Value(value))) = &mut draft.call.returned {
+                plain(value);
+            }
+        }
+        Ok(())
+    }
+}

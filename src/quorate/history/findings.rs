@@ -1,0 +1,194 @@
+//! All that a check of a history finds: every key that fails, and what the verdict takes for granted.
+
+use super::History;
+use super::reasons::written;
+use super::totals::Total;
+use crate::check::linear::{
+    Answer, Budget, Call, Checked, Checking, Datum, Doing, Failure, Model, Names, Object, Verdict, check,
+};
+use crate::model::{Lang, said};
+use std::collections::BTreeMap;
+
+/// The number of keys that a sentence names, and for which a second start is tried if the first one fits.
+const KEYS_MAX: usize = 10;
+
+/// The result of checking a history.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Findings {
+    /// The verdict, with the earliest failure.
+    pub checked: Checked,
+    /// The first failure of each key that is not linearizable, the earliest first.
+    pub failures: Vec<Failure>,
+    /// The other usual initial value, if it changes the result.
+    pub other_start: Option<OtherStart>,
+}
+
+/// The result if registers start at 0 instead of nil, or at nil instead of another value.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct OtherStart {
+    /// The value, as it is shown.
+    pub initial: &'static str,
+    /// The operation with the first wrong answer; `None` if the history is then linearizable.
+    pub stuck: Option<u32>,
+}
+
+/// The findings that a verdict has by itself.
+impl From<Checked> for Findings {
+    fn from(checked: Checked) -> Self {
+        let failures =
+            if let Verdict::Not(failure) = &checked.verdict { vec![failure.clone()] } else { Vec::new() };
+        Self { checked, failures, other_start: None }
+    }
+}
+
+impl History {
+    /// The default budget, which grows with the number of operations.
+    #[must_use]
+    pub fn budget(&self) -> Budget {
+        let least = Budget::default();
+        Budget { looks: least.looks.max(100 * self.calls.len() as u64), ..least }
+    }
+
+    /// Checks whether the history is linearizable, on which keys it is not, and whether that depends on the
+    /// initial value.
+    #[must_use]
+    pub fn examine(&self, budget: Budget) -> Findings {
+        let (checked, checking) = self.finished(budget);
+        self.findings(checked, &checking, budget)
+    }
+
+    /// The same for a check that was carried out step by step.
+    #[must_use]
+    pub fn findings(&self, checked: Checked, checking: &Checking, budget: Budget) -> Findings {
+        let mut failures = checking.failures().to_vec();
+        let end = |failure: &Failure| self.calls[failure.stuck as usize].returned.map(|(at, _)| at);
+        // Each value of a set fails by itself.
+        failures.sort_by_key(|failure| (failure.key, end(failure)));
+        failures.dedup_by_key(|failure| failure.key);
+        failures.sort_by_key(end);
+        Findings { other_start: self.other_start(&checked.verdict, budget), checked, failures }
+    }
+
+    /// The value with which each register or counter starts, as it is shown; `None` for other objects.
+    #[must_use]
+    pub fn initial(&self) -> Option<String> {
+        let has_one = self.object.model().takes(Doing::Read) || matches!(self.total, Some(Total::Counter));
+        has_one.then(|| self.value(self.object.initial()))
+    }
+
+    fn other_start(&self, verdict: &Verdict, budget: Budget) -> Option<OtherStart> {
+        let (model, start) = (self.object.model(), self.object.initial());
+        let appends = self.calls.iter().any(|call| matches!(call.doing, Doing::Append(_)));
+        if !model.takes(Doing::Read) || model == Model::Once || appends {
+            return None;
+        }
+        let (initial, other) = match start {
+            Datum::NIL => ("0", self.object.texts().find("0").map(Datum)),
+            Datum(_) => ("nil", Some(Datum::NIL)),
+        };
+        let tells = |call: &Call| match (call.doing, call.returned) {
+            (Doing::Read, Some((_, Answer::Value(value)))) | (Doing::Cas { expect: value, .. }, _) => {
+                value == start || Some(value) == other
+            }
+            _ => false,
+        };
+        // Only an operation before the first write of a key can tell the two apart.
+        let mut keys = Vec::new();
+        let now = match verdict {
+            Verdict::Undecided => return None,
+            Verdict::Linearizable { order, .. } => {
+                let mut is_over = BTreeMap::new();
+                for call in order.iter().map(|place| &self.calls[*place as usize]) {
+                    let is_over = is_over.entry(call.key).or_insert(false);
+                    if !*is_over && tells(call) && keys.len() < KEYS_MAX {
+                        keys.push(call.key);
+                    }
+                    *is_over |= tells(call) || matches!(call.doing, Doing::Write(_));
+                }
+                keys.first()?;
+                None
+            }
+            Verdict::Not(failure) => {
+                let own = || self.calls.iter().filter(|call| call.key == failure.key);
+                let writes = own().filter(|call| written(call).is_some());
+                let end = writes.filter_map(|call| Some(call.returned?.0)).min().unwrap_or(u64::MAX);
+                own().find(|call| call.called < end && tells(call))?;
+                Some(failure.stuck)
+            }
+        };
+        let mut texts = self.object.texts().clone();
+        let other = other.unwrap_or_else(|| Datum(texts.number(initial)));
+        let object = Object::with(model, other, texts);
+        // The result for some keys, or for all if none is given; `None` if it is undecided.
+        let stuck = |keys: &[u32]| {
+            let all = (0..).zip(self.calls.iter().copied());
+            let (places, calls): (Vec<u32>, Vec<Call>) =
+                all.filter(|(_, call)| keys.is_empty() || keys.contains(&call.key)).unzip();
+            match check(&object, &calls, budget).verdict {
+                Verdict::Linearizable { .. } => Some(None),
+                Verdict::Not(failure) => Some(Some(places[failure.stuck as usize])),
+                Verdict::Undecided => None,
+            }
+        };
+        if now.is_some_and(|now| stuck(&[self.calls[now as usize].key]) == Some(Some(now))) {
+            return None;
+        }
+        stuck(&keys).filter(|stuck| *stuck != now).map(|stuck| OtherStart { initial, stuck })
+    }
+
+    /// Why the history is not linearizable and on which keys, or where this is undecided; `None` if it is
+    /// linearizable.
+    #[must_use]
+    pub fn explanation(&self, findings: &Findings, names: &dyn Names, lang: Lang) -> Option<String> {
+        let first = self.sentence_with(names, &findings.checked, lang)?;
+        let others = findings.failures.get(1..).unwrap_or_default();
+        let keys: Vec<String> =
+            others.iter().take(KEYS_MAX).filter_map(|other| names.key(other.key)).collect();
+        let (more, keys) = (others.len() - keys.len(), keys.join(lang.marks().list));
+        let also = match (others.len(), more) {
+            (0, _) => return Some(first),
+            (_, 0) => said!(lang, "Other keys that fail: {keys}.", keys),
+            _ => said!(lang, "Other keys that fail: {keys} and {more} more.", keys, more),
+        };
+        Some([first, also].join(lang.marks().space))
+    }
+
+    /// What the verdict takes for granted, and whether another start would change it; `None` if nothing.
+    #[must_use]
+    pub fn assumed(&self, findings: &Findings, lang: Lang) -> Option<String> {
+        let mut sentences = Vec::new();
+        sentences.extend(
+            self.initial().map(|initial| said!(lang, "The initial value is taken to be {initial}.", initial)),
+        );
+        if let Some(OtherStart { initial, stuck }) = findings.other_start {
+            let when = stuck.map(|stuck| self.span(stuck, lang));
+            sentences.push(match when {
+                None => said!(
+                    lang,
+                    "From {initial} (--initial {initial}), the history would be linearizable.",
+                    initial
+                ),
+                Some(when) => said!(
+                    lang,
+                    "From {initial} (--initial {initial}), the first wrong answer would be in {when}.",
+                    initial,
+                    when
+                ),
+            });
+        }
+        let is_blind =
+            |call: &Call| call.doing == Doing::Read && matches!(call.returned, Some((_, Answer::Done)));
+        if self.calls.iter().any(is_blind) {
+            sentences.push(said!(lang, "A read answered nil matches any value, as in Knossos."));
+        }
+        if self.total.is_some() && !findings.failures.is_empty() {
+            sentences.push(said!(
+                lang,
+                "Every read must be up to date; Jepsen's checkers of sets and counters ask for less."
+            ));
+        }
+        (!sentences.is_empty()).then(|| sentences.join(lang.marks().space))
+    }
+}

@@ -1,0 +1,57 @@
+//! What the reader of a history is told besides its text.
+
+use super::Format;
+use super::edn::Reader;
+use super::value::Value;
+use crate::check::linear::Model;
+
+/// The name of the model of a number that is added to and read.
+pub(super) const COUNTER: &str = "counter";
+
+/// How to read a history. By default, everything is inferred from the file.
+///
+/// ```
+/// use quorate::history::{Options, read_with};
+/// let text = "[0 :invoke :read nil] [0 :ok :read 0]";
+/// let history = read_with(text.as_bytes(), &Options::default().with_initial("0"))?;
+/// assert!(history.examine(history.budget()).failures.is_empty());
+/// # Ok::<(), quorate::history::BadHistory>(())
+/// ```
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Options {
+    /// The format of the file.
+    pub format: Option<Format>,
+    pub(super) model: Option<Model>,
+    /// Whether the model is a counter, which is read like a set.
+    pub(super) is_counter: bool,
+    /// The initial value as it is [shown](Value::shown), or `None` for nil, if one is given.
+    pub(super) initial: Option<Option<String>>,
+}
+
+impl Options {
+    /// The names that [`Options::with_model`] knows.
+    #[must_use]
+    pub fn models() -> Vec<&'static str> {
+        Model::ALL.into_iter().map(Model::name).chain([COUNTER]).collect()
+    }
+
+    /// Sets the model; `None` if none has this name.
+    #[must_use]
+    pub fn with_model(self, name: &str) -> Option<Self> {
+        let is_counter = name == COUNTER;
+        let model = if is_counter { Model::Set } else { Model::named(name)? };
+        Some(Self { model: Some(model), is_counter, ..self })
+    }
+
+    /// Sets the value with which each register or counter starts. It is written in JSON or EDN, such as `0`,
+    /// `nil` or `"0"`; anything else is a string.
+    #[must_use]
+    pub fn with_initial(self, written: &str) -> Self {
+        let edn = Reader::first(written, 1).filter(|(_, rest)| rest.trim().is_empty());
+        let edn = edn.and_then(|(list, _)| if let Value::List(mut one) = list { one.pop() } else { None });
+        let is_symbol = |value: &Value<'_>| matches!(value, Value::Word(word) if word.starts_with('\''));
+        let value = serde_json::from_str(written).ok().or(edn.filter(|value| !is_symbol(value)));
+        Self { initial: Some(value.unwrap_or(Value::Text(written.into())).given()), ..self }
+    }
+}

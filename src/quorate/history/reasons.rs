@@ -1,0 +1,118 @@
+//! Sentences that say why a history is not linearizable, beyond the operations that contradict each other.
+
+use super::History;
+use super::totals::{Total, range};
+use crate::check::linear::{Answer, Call, Datum, Doing, Failure, Model, Names, deed};
+use crate::model::{Lang, said};
+
+/// The most operations that one sentence sets against each other.
+const NAMED_MAX: usize = 7;
+
+/// The value that an operation found in a register.
+fn found(call: &Call) -> Option<Datum> {
+    match (call.doing, call.returned?.1) {
+        (Doing::Read, Answer::Value(value)) | (Doing::Cas { expect: value, .. }, Answer::Done) => Some(value),
+        _ => None,
+    }
+}
+
+/// The value that an operation wrote to a register, or may have.
+pub(super) fn written(call: &Call) -> Option<Datum> {
+    match (call.doing, call.returned) {
+        (Doing::Write(value) | Doing::Cas { value, .. }, None | Some((_, Answer::Done))) => Some(value),
+        _ => None,
+    }
+}
+
+fn end(call: &Call) -> u64 {
+    call.returned.map_or(u64::MAX, |(at, _)| at)
+}
+
+impl History {
+    /// The other operations on the key of a failure that were called before it showed.
+    fn before(&self, failure: &Failure) -> impl Iterator<Item = (u32, &Call)> {
+        let (place, stuck) = (failure.stuck, self.calls[failure.stuck as usize]);
+        let begun = (0..).zip(&self.calls).take_while(move |(_, call)| call.called < end(&stuck));
+        begun.filter(move |(other, call)| call.key == stuck.key && *other != place)
+    }
+
+    /// The last write of the value that the wrong answer found; `None` if nobody wrote it.
+    #[must_use]
+    pub fn writer(&self, failure: &Failure) -> Option<u32> {
+        let value = found(&self.calls[failure.stuck as usize])?;
+        self.before(failure).filter(|(_, call)| written(call) == Some(value)).last().map(|(place, _)| place)
+    }
+
+    /// The sentences about a failure.
+    pub(super) fn reasons(&self, failure: &Failure, names: &dyn Names, lang: Lang) -> String {
+        let model = self.object.model();
+        let told = |place: u32| {
+            let call = &self.calls[place as usize];
+            let (who, what) = (names.process(call.process), deed(call, model, names, lang));
+            said!(lang, "{who} {what} ({when})", who, what, when = names.span(place, lang))
+        };
+        let is_long = failure.is_exact && failure.unordered.len() > NAMED_MAX;
+        let mut sentences = vec![if is_long {
+            let what = told(failure.stuck);
+            let first = said!(lang, "{what}: this is the first answer that no order explains.", what);
+            names.key(failure.key).map_or(first.clone(), |key| said!(lang, "On {key}, {first}", key, first))
+        } else {
+            failure.sentence(&self.calls, model, names, lang)
+        }];
+        let is_named = |place: u32| failure.is_exact && !is_long && failure.unordered.contains(&place);
+        let stuck = &self.calls[failure.stuck as usize];
+        if let Some(writer) = self.writer(failure).filter(|writer| !is_named(*writer)) {
+            let write = &self.calls[writer as usize];
+            let (value, what) = (names.value(written(write).unwrap_or(Datum::NIL)), told(writer));
+            sentences.push(said!(lang, "The last write of {value}: {what}.", value, what));
+            let is_between = |(_, call): &(u32, &Call)| {
+                written(call).is_some() && end(write) < call.called && end(call) < stuck.called
+            };
+            if let Some((other, _)) =
+                self.before(failure).find(is_between).filter(|(other, _)| !is_named(*other))
+            {
+                sentences.push(said!(lang, "After it, {what}.", what = told(other)));
+            }
+        } else if self.writer(failure).is_none() {
+            sentences.extend(
+                self.total_reason(failure, names, lang).or_else(|| self.failed_writer(stuck, names, lang)),
+            );
+        }
+        sentences.join(lang.marks().space)
+    }
+
+    /// Names a write of the value that was found which was reported to have failed.
+    fn failed_writer(&self, stuck: &Call, names: &dyn Names, lang: Lang) -> Option<String> {
+        let value = found(stuck).filter(|value| *value != self.object.initial())?;
+        let is_writer =
+            |call: &Call| call.key == stuck.key && call.called < end(stuck) && written(call) == Some(value);
+        let (_, line) = self.failed.iter().rfind(|(call, _)| is_writer(call))?;
+        let value = names.value(value);
+        Some(said!(lang, "The write of {value} on line {line} was reported to have failed.", value, line))
+    }
+
+    /// What is wrong with the read of a whole set or counter.
+    fn total_reason(&self, failure: &Failure, names: &dyn Names, lang: Lang) -> Option<String> {
+        let stuck = &self.calls[failure.stuck as usize];
+        let value = found(stuck).filter(|_| self.object.model() == Model::Set)?;
+        let Total::Set(reads) = self.total.as_ref()? else {
+            let (least, most) = range(&self.object, &self.calls, stuck);
+            let found: i128 = self.object.text(value).parse().unwrap_or_default();
+            let allowed = if least == most { least.to_string() } else { format!("{least}…{most}") };
+            return (!(least..=most).contains(&found))
+                .then(|| said!(lang, "The additions allow only {allowed}.", allowed));
+        };
+        let read = reads.get(&failure.stuck)?;
+        let added = |call: &Call| if let Doing::Add(value) = call.doing { Some(value.0) } else { None };
+        let mut all: Vec<u32> = self.before(failure).filter_map(|(_, call)| added(call)).collect();
+        all.sort_unstable();
+        if let Some(value) = read.iter().find(|value| all.binary_search(value).is_err()) {
+            return Some(said!(lang, "Nobody had added {value}.", value = names.value(Datum(*value))));
+        }
+        let others = || failure.unordered.iter().filter(|place| **place != failure.stuck);
+        let shown = others().filter_map(|place| reads.get(place)).flatten().copied();
+        let mut due = others().filter_map(|place| added(&self.calls[*place as usize])).chain(shown);
+        let value = due.find(|value| read.binary_search(value).is_err())?;
+        Some(said!(lang, "The read lacks {value}.", value = names.value(Datum(value))))
+    }
+}

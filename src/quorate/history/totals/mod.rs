@@ -1,0 +1,95 @@
+//! Objects that are only added to, and read as a whole: Jepsen's [sets](set) and [counters](counter).
+//!
+//! Each has a check that decides the history of a key up to some moment. The first wrong answer is found by
+//! bisecting that moment.
+
+mod counter;
+mod set;
+
+pub(super) use counter::range;
+
+use crate::check::linear::{Budget, Call, Checking, Failure, Limit, Object};
+use std::collections::BTreeMap;
+
+/// The kind of object.
+#[derive(Clone, Debug)]
+pub(super) enum Total {
+    /// A set, with the sorted numbers of the values that each read found, by the index of the read.
+    Set(BTreeMap<u32, Vec<u32>>),
+    Counter,
+}
+
+/// The operations of one key, each with its index in the history.
+type Operations = [(u32, Call)];
+
+/// What a check found.
+enum Found {
+    Order(Vec<u32>),
+    /// There is no order. The operations contradict each other; there are none if it is not known which do.
+    Clash(Vec<u32>),
+    Exhausted(Limit),
+}
+
+impl Total {
+    /// Checks a history.
+    pub(super) fn checking(&self, object: &Object, calls: &[Call], mut budget: Budget) -> Checking {
+        let mut keys: BTreeMap<u32, Vec<(u32, Call)>> = BTreeMap::new();
+        for (place, call) in (0..).zip(calls) {
+            keys.entry(call.key).or_default().push((place, *call));
+        }
+        let (mut orders, mut failures, mut limit) = (Vec::new(), Vec::new(), None);
+        for (key, operations) in keys {
+            let mut check = |until: u64| {
+                let cut = |(place, call): &(u32, Call)| {
+                    (*place, Call { returned: call.returned.filter(|(at, _)| *at <= until), ..*call })
+                };
+                let begun: Vec<_> =
+                    operations.iter().filter(|(_, call)| call.called <= until).map(cut).collect();
+                match self {
+                    Self::Set(reads) => set::check(&begun, reads),
+                    Self::Counter => counter::check(&begun, object, &mut budget),
+                }
+            };
+            match check(u64::MAX) {
+                Found::Order(order) => orders.push(order),
+                Found::Clash(clash) => failures.push(failure(key, &operations, clash, &mut check)),
+                Found::Exhausted(reached) => limit = Some(reached),
+            }
+        }
+        Checking::decided(calls, orders, failures, limit)
+    }
+}
+
+/// The first answer of a key that no order explains, given that all answers together have none.
+fn failure(
+    key: u32,
+    operations: &Operations,
+    mut clash: Vec<u32>,
+    check: &mut dyn FnMut(u64) -> Found,
+) -> Failure {
+    let mut returns: Vec<(u64, u32)> =
+        operations.iter().filter_map(|(place, call)| Some((call.returned?.0, *place))).collect();
+    returns.sort_unstable();
+    // The first `good` answers have an order, and the first `bad` have none.
+    let last = returns.iter().rposition(|(_, place)| clash.contains(place));
+    let (mut good, mut bad) = (0, last.map_or(returns.len(), |last| last + 1));
+    let (mut prefix, mut is_exact) = (Vec::new(), true);
+    // The contradiction that was found is often the first one.
+    let mut next = bad - 1;
+    while good + 1 < bad {
+        match check(returns[next - 1].0) {
+            Found::Order(order) => (good, prefix, is_exact) = (next, order, true),
+            Found::Clash(earlier) => (bad, clash) = (next, earlier),
+            Found::Exhausted(_) => (good, is_exact) = (next, false),
+        }
+        next = good.midpoint(bad);
+    }
+    let stuck = returns[bad - 1].1;
+    if clash.is_empty() {
+        clash = returns[..bad].iter().map(|(_, place)| *place).collect();
+    }
+    clash.push(stuck);
+    clash.sort_unstable();
+    clash.dedup();
+    Failure { key, stuck, prefix, unordered: clash, is_exact }
+}

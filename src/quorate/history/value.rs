@@ -1,0 +1,201 @@
+//! A value of EDN or JSON, and the text by which it is compared and shown.
+
+use serde::de::{Deserialize, Deserializer, MapAccess, SeqAccess, Visitor};
+use std::borrow::Cow;
+use std::fmt;
+
+/// A value.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Value<'a> {
+    Nil,
+    Whole(i64),
+    /// Any other number, `true`, `false`, a character or a symbol, spelled in one way for each value.
+    Word(Cow<'a, str>),
+    Text(Cow<'a, str>),
+    /// A keyword, without its colon.
+    Keyword(&'a str),
+    /// A list or a vector; Clojure holds them equal.
+    List(Vec<Self>),
+    Set(Vec<Self>),
+    Map(Vec<(Self, Self)>),
+}
+
+impl<'a> Value<'a> {
+    /// The name of a keyword, or a text.
+    pub(super) fn name(&self) -> Option<&str> {
+        match self {
+            Self::Keyword(name) => Some(name),
+            Self::Text(name) => Some(name),
+            Self::Nil | Self::Whole(_) | Self::Word(_) | Self::List(_) | Self::Set(_) | Self::Map(_) => None,
+        }
+    }
+
+    /// The fields of a map; none if this is not a map.
+    pub(super) fn fields(&self) -> &[(Self, Self)] {
+        if let Self::Map(fields) = self { fields } else { &[] }
+    }
+
+    /// The value of a field; `None` if the map does not have it, or this is not a map.
+    pub(super) fn get(&self, name: &str) -> Option<&Self> {
+        self.fields().iter().find(|(key, _)| key.name() == Some(name)).map(|(_, value)| value)
+    }
+
+    /// The items of a list of two.
+    pub(super) fn pair(&self) -> Option<(&Self, &Self)> {
+        if let Self::List(items) = self
+            && let [first, second] = items.as_slice()
+        {
+            return Some((first, second));
+        }
+        None
+    }
+
+    /// The value as a text, which is the same for equal values only. A string has no quotes, unless it would
+    /// then look like another kind of value.
+    pub(super) fn shown(&self) -> String {
+        match self {
+            Self::Text(text) if is_ambiguous(text) => format!("\"{text}\""),
+            Self::Text(text) => text.to_string(),
+            Self::Nil
+            | Self::Whole(_)
+            | Self::Word(_)
+            | Self::Keyword(_)
+            | Self::List(_)
+            | Self::Set(_)
+            | Self::Map(_) => self.written(),
+        }
+    }
+
+    /// The same, but `None` for nil.
+    pub(super) fn given(&self) -> Option<String> {
+        (!matches!(self, Self::Nil)).then(|| self.shown())
+    }
+
+    /// The value in EDN, with sets and maps sorted.
+    fn written(&self) -> String {
+        let sorted = |mut items: Vec<String>, between: &str| {
+            items.sort_unstable();
+            items.join(between)
+        };
+        match self {
+            Self::Nil => "nil".into(),
+            Self::Whole(number) => number.to_string(),
+            Self::Word(word) => word.to_string(),
+            Self::Text(text) => format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\"")),
+            Self::Keyword(name) => format!(":{name}"),
+            Self::List(items) => {
+                format!("[{}]", items.iter().map(Self::written).collect::<Vec<_>>().join(" "))
+            }
+            Self::Set(items) => format!("#{{{}}}", sorted(items.iter().map(Self::written).collect(), " ")),
+            Self::Map(fields) => {
+                let field = |(key, value): &(Self, Self)| format!("{} {}", key.written(), value.written());
+                format!("{{{}}}", sorted(fields.iter().map(field).collect(), ", "))
+            }
+        }
+    }
+
+    /// A number, `nil`, `true`, `false` or a symbol of EDN. As in Clojure, `1N` is 1, and `1.0` is not.
+    pub(super) fn of_word(word: &'a str) -> Self {
+        if let Ok(number) = word.parse() {
+            return Self::Whole(number);
+        }
+        if !word.trim_start_matches(['+', '-']).starts_with(|c: char| c.is_ascii_digit()) {
+            return match word {
+                "nil" => Self::Nil,
+                "true" | "false" => Self::Word(word.into()),
+                _ => Self::Word(format!("'{word}").into()),
+            };
+        }
+        let word = word.strip_prefix('+').unwrap_or(word);
+        let word = word.strip_suffix('N').unwrap_or(word);
+        if let Ok(number) = word.parse() {
+            return Self::Whole(number);
+        }
+        let fraction = word.contains(['.', 'e', 'E']).then(|| serde_json::from_str::<f64>(word).ok());
+        match fraction.flatten() {
+            Some(number) => Self::fraction(number),
+            None if is_ambiguous(word) => Self::Word(word.into()),
+            None => Self::Word(format!("'{word}").into()),
+        }
+    }
+
+    fn fraction(number: f64) -> Self {
+        Self::Word(serde_json::Value::from(number).to_string().into())
+    }
+}
+
+/// Whether a string without quotes could be taken for another kind of value.
+fn is_ambiguous(text: &str) -> bool {
+    let is_number = text.trim_start_matches('-').starts_with(|c: char| c.is_ascii_digit())
+        && text.chars().all(|c| c.is_ascii_digit() || "+-./eEM".contains(c));
+    is_number
+        || matches!(text, "nil" | "true" | "false")
+        || text.starts_with([':', '[', '{', '#', '"', '\'', '\\'])
+}
+
+/// A [shown](Value::shown) value without the quotes that mark it as a string.
+pub(super) fn unquoted(shown: &str) -> &str {
+    shown.strip_prefix('"').and_then(|text| text.strip_suffix('"')).unwrap_or(shown)
+}
+
+/// Reads JSON, in which 2 and 2.0 are the same number.
+impl<'de> Deserialize<'de> for Value<'de> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_any(Json)
+    }
+}
+
+struct Json;
+
+impl<'de> Visitor<'de> for Json {
+    type Value = Value<'de>;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("JSON")
+    }
+
+    fn visit_unit<E>(self) -> Result<Self::Value, E> {
+        Ok(Value::Nil)
+    }
+
+    fn visit_bool<E>(self, flag: bool) -> Result<Self::Value, E> {
+        Ok(Value::Word(if flag { "true" } else { "false" }.into()))
+    }
+
+    fn visit_i64<E>(self, number: i64) -> Result<Self::Value, E> {
+        Ok(Value::Whole(number))
+    }
+
+    fn visit_u64<E>(self, number: u64) -> Result<Self::Value, E> {
+        Ok(i64::try_from(number).map_or_else(|_| Value::Word(number.to_string().into()), Value::Whole))
+    }
+
+    fn visit_f64<E>(self, number: f64) -> Result<Self::Value, E> {
+        let is_whole = number.fract() == 0.0 && number.abs() < i64::MAX as f64;
+        Ok(if is_whole { Value::Whole(number as i64) } else { Value::fraction(number) })
+    }
+
+    fn visit_borrowed_str<E>(self, text: &'de str) -> Result<Self::Value, E> {
+        Ok(Value::Text(text.into()))
+    }
+
+    fn visit_str<E>(self, text: &str) -> Result<Self::Value, E> {
+        Ok(Value::Text(text.to_owned().into()))
+    }
+
+    fn visit_seq<A: SeqAccess<'de>>(self, mut list: A) -> Result<Self::Value, A::Error> {
+        let mut items = Vec::new();
+        while let Some(item) = list.next_element()? {
+            items.push(item);
+        }
+        Ok(Value::List(items))
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Self::Value, A::Error> {
+        let mut fields = Vec::with_capacity(8);
+        while let Some(field) = map.next_entry()? {
+            fields.push(field);
+        }
+        Ok(Value::Map(fields))
+    }
+}

@@ -1,0 +1,318 @@
+//! Histories as Jepsen, Maelstrom and elle-cli write them, and what the verdict says about them.
+
+use quorate::ask;
+use quorate::task::{Answer, CheckOrder, Order, Report, Task, is_history};
+use serde_json::{Value, json};
+
+/// The process, type, operation and value of a line such as `0 invoke read nil`.
+fn fields(line: &str) -> [&str; 4] {
+    line.splitn(4, ' ').collect::<Vec<_>>().try_into().expect("four words")
+}
+
+/// Converts such lines to EDN.
+pub(super) fn edn(lines: &[impl AsRef<str>]) -> String {
+    let line = |[process, kind, f, value]: [&str; 4]| {
+        format!("{{:process {process}, :type :{kind}, :f :{f}, :value {value}}}\n")
+    };
+    lines.iter().map(|text| line(fields(text.as_ref()))).collect()
+}
+
+/// Converts them to the lines of a log, each after a prefix.
+pub(super) fn log(prefix: &str, lines: &[&str]) -> String {
+    let line = |[process, kind, f, value]: [&str; 4]| format!("{prefix}{process}\t:{kind}\t:{f}\t{value}\n");
+    lines.iter().map(|text| line(fields(text))).collect()
+}
+
+/// Converts them to JSON objects.
+pub(super) fn objects(lines: &[&str]) -> Vec<String> {
+    let object = |[process, kind, f, value]: [&str; 4]| {
+        let value = value.replace(' ', ",").replace("nil", "null");
+        let process = process.replace(":nemesis", "\"nemesis\"");
+        format!(r#"{{"process": {process}, "type": "{kind}", "f": "{f}", "value": {value}}}"#)
+    };
+    lines.iter().map(|text| object(fields(text))).collect()
+}
+
+/// The lines of operations that one process makes one after the other, each as its name, the value of its
+/// call and that of its answer.
+fn serial(operations: &[(&str, &str, &str)]) -> Vec<String> {
+    operations
+        .iter()
+        .flat_map(|(f, call, answer)| [format!("0 invoke {f} {call}"), format!("0 ok {f} {answer}")])
+        .collect()
+}
+
+fn checked_with(text: &str, options: &Value) -> Value {
+    ask::check(text, &options.to_string()).unwrap_or_else(|wrong| panic!("{}\n{text}", wrong.sentence))
+}
+
+pub(super) fn checked(text: &str) -> Value {
+    checked_with(text, &json!({}))
+}
+
+fn refused(text: &str) -> String {
+    ask::check(text, "{}").expect_err(text).sentence
+}
+
+/// The line of the first wrong answer; `None` if the history is linearizable.
+pub(super) fn wrong_line(answer: &Value) -> Option<u64> {
+    let line = answer["stuck"]["lines"][1].as_u64();
+    assert_eq!(answer["verdict"], if line.is_some() { "not linearizable" } else { "linearizable" });
+    line
+}
+
+#[test]
+fn registers_start_at_nil_and_the_verdict_says_where_that_matters() {
+    let assumed = |operations: &[_], options: Value| {
+        let answer = checked_with(&edn(&serial(operations)), &options);
+        let assumed = answer["assumed"].as_str().expect("a sentence");
+        let start =
+            format!("The initial value is taken to be {}.", answer["initial"].as_str().expect("a text"));
+        (wrong_line(&answer), assumed.strip_prefix(&start).expect(assumed).trim().to_owned())
+    };
+    let (create, zero, write) = (("cas", "[nil 7]", "[nil 7]"), ("read", "nil", "0"), ("write", "4", "4"));
+    let would = |start: &str, what: &str| format!("From {start} (--initial {start}), the {what}.");
+    let (fine, wrong) = ("history would be linearizable", "first wrong answer would be in lines");
+    assert_eq!(assumed(&[create], json!({})), (None, would("0", &format!("{wrong} 1–2"))));
+    assert_eq!(assumed(&[create], json!({"initial": 0})), (Some(2), would("nil", fine)));
+    assert_eq!(assumed(&[zero, write], json!({})), (Some(2), would("0", fine)));
+    assert_eq!(assumed(&[zero, write, zero], json!({})), (Some(2), would("0", &format!("{wrong} 5–6"))));
+    assert_eq!(assumed(&[zero, write, zero], json!({"initial": 0})).0, Some(6));
+    assert_eq!(assumed(&[zero], json!({"initial": "0"})).0, Some(2));
+    assert_eq!(assumed(&[write, zero], json!({})), (Some(4), String::new()));
+    let blind = "A read answered nil matches any value, as in Knossos.";
+    assert_eq!(assumed(&[write, ("read", "nil", "nil")], json!({})), (None, blind.to_owned()));
+}
+
+#[test]
+fn the_page_takes_an_initial_value_and_tells_the_same() {
+    let report = |order: CheckOrder| {
+        let mut task = Task::new(&Order::Check(order));
+        while task.advance() {}
+        let Report::Check(report) = task.report() else { panic!("a verdict") };
+        report
+    };
+    let order = CheckOrder { text: edn(&serial(&[("read", "nil", "0")])), format: None, model: None };
+    let from_nil = report(order.clone());
+    assert_eq!(from_nil.answer, Answer::NotOrderable);
+    assert!(from_nil.sentence.en.ends_with("the history would be linearizable."), "{from_nil:?}");
+    assert_eq!(report(order.clone().with_initial("0")).answer, Answer::Orderable);
+    let named = report(CheckOrder { model: Some("register".into()), ..order }.with_initial("0"));
+    assert_eq!((named.answer, named.model.en.as_str()), (Answer::Orderable, "register"));
+}
+
+#[test]
+fn values_are_compared_as_values() {
+    let is_read = |written: &str, read: &str| {
+        wrong_line(&checked(&edn(&serial(&[("write", written, written), ("read", "nil", read)])))).is_none()
+    };
+    for (one, other) in [
+        ("1", "1N"),
+        ("+1", "1"),
+        ("1.50", "1.5"),
+        ("#{1 2}", "#{2 1}"),
+        ("{:a 1, :b 2}", "{:b 2 :a 1}"),
+        ("[1 2 3]", "(1 2 3)"),
+        ("\"é😀\"", r#""\u00e9\ud83d\ude00""#),
+        ("##Inf", "##Inf"),
+    ] {
+        assert!(is_read(one, other), "{one} {other}");
+    }
+    for (one, other) in [
+        ("1", "\"1\""),
+        ("1", "1.0"),
+        (":a", "\":a\""),
+        ("a", "\"a\""),
+        ("true", "\"true\""),
+        ("[1]", "#{1}"),
+        ("[1]", "[\"1\"]"),
+        ("[1 2 3]", "[3 2 1]"),
+        ("[\"a b\"]", "[\"a\" \"b\"]"),
+        ("##Inf", "##-Inf"),
+    ] {
+        assert!(!is_read(one, other), "{one} {other}");
+    }
+    let json = |read| objects(&["0 invoke write 2", "0 ok write 2", "0 invoke read nil", read]).join("\n");
+    assert_eq!(wrong_line(&checked(&json("0 ok read 2.0"))), None);
+    assert_eq!(wrong_line(&checked(&json("0 ok read \"2\""))), Some(4));
+    let digits = [("append", "\"1\"", "\"1\""), ("append", "\"2\"", "\"2\""), ("get", "nil", "\"12\"")];
+    assert_eq!(wrong_line(&checked(&edn(&serial(&digits)))), None);
+}
+
+/// Two keys, a compare-and-set that did not happen, a time-out, and in the end a read.
+pub(super) const RUN: [&str; 11] = [
+    "0 invoke write [7 1]",
+    "0 ok write [7 1]",
+    ":nemesis info start nil",
+    "1 invoke cas [7 [1 5]]",
+    "1 fail cas [7 [1 5]]",
+    "1 invoke write [8 3]",
+    "1 info write [8 3]",
+    "0 invoke cas [7 [1 2]]",
+    "0 ok cas [7 [1 2]]",
+    "2 invoke read [7 nil]",
+    "2 ok read [7 2]",
+];
+
+#[test]
+fn every_file_of_a_run_gets_the_same_verdict() {
+    for (read, line) in [("2 ok read [7 2]", None), ("2 ok read [7 1]", Some(11))] {
+        let lines = [&RUN[..10], &[read]].concat();
+        for (format, text) in [
+            ("knossos", edn(&lines)),
+            ("jepsen", log("", &lines)),
+            ("jepsen", log("", &lines).replace('\t', "   ").replace('\n', "\r\n")),
+            ("jepsen", log("2030-05-06 07:08:09,100{GMT}\tINFO\t[jepsen worker 0] jepsen.util: ", &lines)),
+            ("jepsen", log("2030-05-06 07:08:09,100{GMT}\tINFO\t[jepsen worker 0] jepsen.print: ", &lines)),
+            ("jepsen", log("INFO [2030-05-06 07:08:09,100] jepsen worker 0 - jepsen.util ", &lines)),
+            ("etcd", log("INFO  jepsen.util - ", &lines)),
+            ("jsonl", objects(&lines).join("\n")),
+            ("jsonl", format!("[{}]", objects(&lines).join(",\n"))),
+        ] {
+            let answer = checked(&text);
+            assert_eq!((wrong_line(&answer), &answer["format"]), (line, &json!(format)), "{text}");
+            assert_eq!((&answer["keys"], &answer["operations"]), (&json!(2), &json!(4)), "{text}");
+            assert!(is_history(&text), "{text}");
+        }
+    }
+}
+
+#[test]
+fn what_stands_between_the_events_is_skipped() {
+    let events = log("INFO [2030-05-06 07:08:09,100] jepsen worker 0 - jepsen.util ", &RUN);
+    let start =
+        "INFO [2030-05-06 07:08:09,000] jepsen test runner - jepsen.core Running test:\n {:name \"x\"}\n";
+    let text = format!(
+        "Compiling demo\n{start}{events}\tat clojure.lang.AFn.run\n0\t:ok\t:read\t9\nEverything looks good!"
+    );
+    assert_eq!(wrong_line(&checked(&text)), None);
+    assert!(refused(&format!("{events}{start}{events}")).starts_with("Line 12: a second test begins"));
+    let error = "0\t:invoke\t:write\t1\n0\t:info\t:write\t1\tindeterminate: \"closed [\n\tat Socket.read\n";
+    assert_eq!(checked(error)["never_returned"], 1);
+    let broken = "0\t:invoke\t:write\t1\nok write 1\n";
+    assert_eq!(refused(broken), "Line 2: expected `PROCESS :TYPE :OPERATION VALUE`, found `ok write 1`.");
+    let pretty = serde_json::to_string_pretty(
+        &format!("[{}]", objects(&RUN).join(",")).parse::<Value>().expect("JSON"),
+    );
+    assert!(pretty.is_ok_and(|text| is_history(&text) && wrong_line(&checked(&text)).is_none()));
+}
+
+#[test]
+fn an_array_on_one_line_is_told_by_its_events() {
+    let text = format!("[{}]", objects(&[&RUN[..10], &["2 ok read [7 1]"]].concat()).join(","));
+    assert!(
+        checked(&text)["sentence"]
+            .as_str()
+            .is_some_and(|said| said.starts_with("On 7, P2 read 1 (events 10–11)"))
+    );
+    assert_eq!(
+        refused(&text[..text.len() - 1]),
+        "Line 1: the file ends where `]` was expected: it is cut off."
+    );
+}
+
+#[test]
+fn a_pair_is_a_value_if_reads_are_called_without_a_key() {
+    let stale = [("write", "[1 :a]", "[1 :a]"), ("write", "[2 :b]", "[2 :b]"), ("read", "nil", "[1 :a]")];
+    assert_eq!(wrong_line(&checked(&edn(&serial(&stale)))), Some(6));
+    let swap = "[[1 :a] [2 :b]]";
+    let fine = [stale[0], ("cas", swap, swap), ("read", "nil", "[2 :b]")];
+    assert_eq!(wrong_line(&checked(&edn(&serial(&fine)))), None);
+}
+
+#[test]
+fn what_would_be_misread_is_refused() {
+    for (write, read) in [("[0 [nil 3]]", "[0 [nil nil]]"), ("[nil 3]", "[nil nil]")] {
+        let text = edn(&serial(&[("write", write, write), ("read", read, read)]));
+        assert!(refused(&text).starts_with("Line 3: registers with versions"), "{text}");
+    }
+    let text =
+        objects(&["0 invoke read nil", "0 ok read 1"]).join("\n").replace("\"value\": 1", "\"result\": 1");
+    assert_eq!(refused(&text), "Line 2: expected the field `value`, found the field `result`.");
+    let mixed = edn(&serial(&[("read", "[1 nil]", "[1 nil]"), ("write", "3", "3")]));
+    assert_eq!(refused(&mixed), "Line 3: expected a key and a value, as in the other calls, found `3`.");
+}
+
+#[test]
+fn sets_and_counters_are_read_as_a_whole() {
+    let told = |read: &str| {
+        let answer =
+            checked(&edn(&serial(&[("add", "10", "10"), ("add", "20", "20"), ("read", "nil", read)])));
+        let last = answer["sentence"].as_str().and_then(|said| said.rsplit(". ").next()).unwrap_or_default();
+        format!("{} {last}", answer["model"].as_str().expect("a name"))
+    };
+    assert_eq!([told("#{20 10}"), told("[10 20]"), told("30")], ["set ", "set ", "counter "]);
+    assert_eq!(told("#{10}"), "set The read lacks 20.");
+    assert_eq!(told("#{10 20 30}"), "set Nobody had added 30.");
+    assert_eq!(told("20"), "counter The additions allow only 30.");
+    let keyed =
+        serial(&[("add", "[1 5]", "[1 5]"), ("add", "[2 6]", "[2 6]"), ("read", "[1 nil]", "[1 #{5}]")]);
+    assert_eq!(wrong_line(&checked(&edn(&keyed))), None);
+    let from_five = edn(&serial(&[("add", "-2", "-2"), ("read", "nil", "3")]));
+    assert_eq!(wrong_line(&checked_with(&from_five, &json!({"model": "counter", "initial": 5}))), None);
+}
+
+#[test]
+fn every_failing_key_is_named_with_the_write_that_was_read() {
+    let mut operations = Vec::new();
+    for (key, read) in [(5, 1), (6, 2), (3, 1), (4, 9)] {
+        let [first, second, found] = [1, 2, read].map(|value| format!("[{key} {value}]"));
+        operations.extend(serial(&[
+            ("write", &first, &first),
+            ("write", &second, &second),
+            ("read", &format!("[{key} nil]"), &found),
+        ]));
+    }
+    let answer = checked(&edn(&operations));
+    let failures = answer["failures"].as_array().expect("a list").iter();
+    let failures: Value =
+        failures.map(|one| json!([one["key"], one["answer"]["lines"], one["writer"]["lines"]])).collect();
+    assert_eq!(failures, json!([["5", [5, 6], [1, 2]], ["3", [17, 18], [13, 14]], ["4", [23, 24], null]]));
+    assert_eq!(
+        answer["sentence"],
+        "On 5, P0 read 1 (lines 5–6), which no order of the operations explains, given that P0 wrote 1 (lines 1–2) \
+         and P0 wrote 2 (lines 3–4). Other keys that fail: 3, 4."
+    );
+}
+
+#[test]
+fn the_sentence_names_where_a_value_came_from() {
+    let said = |lines: &[&str]| checked(&edn(lines))["sentence"].as_str().expect("a sentence").to_owned();
+    let swapped = said(&[
+        "0 invoke write 1",
+        "0 ok write 1",
+        "1 invoke cas [1 2]",
+        "2 invoke write 3",
+        "2 ok write 3",
+        "1 ok cas [1 2]",
+        "1 invoke read nil",
+        "1 ok read 2",
+    ]);
+    assert!(swapped.ends_with("The last write of 2: P1 changed 1 to 2 (lines 3–6)."), "{swapped}");
+    let failed = said(&["0 invoke write 1", "0 fail write 1", "1 invoke read nil", "1 ok read 1"]);
+    assert!(failed.ends_with("The write of 1 on line 1 was reported to have failed."), "{failed}");
+}
+
+#[test]
+fn a_stale_read_after_thousands_of_repeated_values_has_its_exact_place() {
+    let values = ["1", "2", "3"].into_iter().cycle().take(3_000);
+    let writes = values.flat_map(|value| [("write", value, value), ("read", "nil", value)]);
+    let answer = checked(&edn(&serial(&writes.chain([("read", "nil", "2")]).collect::<Vec<_>>())));
+    assert_eq!(
+        answer["sentence"],
+        "P0 read 2 (lines 12001–12002): this is the first answer that no order explains. The last write of 2: P0 \
+         wrote 2 (lines 11993–11994). After it, P0 wrote 3 (lines 11997–11998)."
+    );
+}
+
+#[test]
+fn appends_that_are_overwritten_unread_are_not_tried_in_every_order() {
+    let events = |kind: &'static str| (1..=40).map(move |n| format!("{n} {kind} append \"<{}>\"", n % 39));
+    let mut lines: Vec<String> = events("invoke").collect();
+    lines.extend(serial(&[("put", "\"p\"", "\"p\"")]));
+    lines.extend(events("ok"));
+    for (read, line) in [("\"p<7><1>\"", None), ("\"p<7><7>\"", Some(84))] {
+        let lines = [lines.clone(), serial(&[("get", "nil", read)])].concat();
+        assert_eq!(wrong_line(&checked(&edn(&lines))), line, "{read}");
+    }
+}
