@@ -30,12 +30,16 @@ const SAMPLES: [(Text, &str); 2] = [
     (texts::SAMPLE_BAD, include_str!("samples/stale-read.jsonl")),
 ];
 
+/// The initial values to choose from.
+const INITIALS: [&str; 2] = ["nil", "0"];
+
 #[component]
 pub(crate) fn Checkup(props: &SearchProps) -> Html {
     use_searches(&props.searches);
     let lang = props.panel.lang;
     let format = use_state(|| 0usize);
     let model = use_state(|| 0usize);
+    let initial = use_state(|| 0usize);
     let unreadable = use_state(|| false);
     let search = props.searches.look(Kind::Check);
     let open = {
@@ -43,13 +47,14 @@ pub(crate) fn Checkup(props: &SearchProps) -> Html {
         // The first choice means "detect automatically".
         let format = format.checked_sub(1).and_then(|place| Format::ALL.get(place)).map(|one| one.name());
         let model = model.checked_sub(1).and_then(|place| Model::ALL.get(place)).map(|one| one.name());
+        let initial = initial.checked_sub(1).and_then(|place| INITIALS.get(place)).copied();
         Callback::from(move |event: Event| {
             let input = event.target().and_then(|target| target.dyn_into::<web_sys::HtmlInputElement>().ok());
             let Some(input) = input else { return };
             let Some(file) = input.files().and_then(|files| files.get(0)) else { return };
             unreadable.set(is_too_large(&file));
             if !is_too_large(&file) {
-                searches.check(&file, format, model);
+                searches.check(&file, format, model, initial);
             }
             // The same file may be chosen again with another model.
             input.set_value("");
@@ -61,6 +66,7 @@ pub(crate) fn Checkup(props: &SearchProps) -> Html {
     };
     let formats = options(&mut Format::ALL.into_iter().map(Format::name));
     let models = options(&mut Model::ALL.into_iter().map(|model| model.text().get(lang)));
+    let initials = options(&mut INITIALS.into_iter());
     let pick = |state: &UseStateHandle<usize>| {
         let state = state.clone();
         Callback::from(move |place| state.set(place))
@@ -86,6 +92,10 @@ pub(crate) fn Checkup(props: &SearchProps) -> Html {
                     <span class="row">
                         <span class="row-label">{ texts::OBJECT.get(lang) }</span>
                         <Picker label={texts::OBJECT.get(lang)} options={models} chosen={*model} on_pick={pick(&model)} />
+                    </span>
+                    <span class="row">
+                        <span class="row-label">{ texts::INITIAL_VALUE.get(lang) }</span>
+                        <Picker label={texts::INITIAL_VALUE.get(lang)} options={initials} chosen={*initial} on_pick={pick(&initial)} />
                     </span>
                     <label class="btn file primary">
                         { icon(Icon::Upload) }

@@ -98,9 +98,16 @@ impl Searches {
     }
 
     /// Starts to check the history in a file. Only the worker reads it, as it may be large.
-    pub(crate) fn check(&self, file: &web_sys::File, format: Option<&str>, model: Option<&str>) {
+    pub(crate) fn check(
+        &self,
+        file: &web_sys::File,
+        format: Option<&str>,
+        model: Option<&str>,
+        initial: Option<&str>,
+    ) {
         let (format, model) = (format.map(str::to_owned), model.map(str::to_owned));
-        let order = Order::Check(CheckOrder { text: String::new(), format, model });
+        let order = CheckOrder { text: String::new(), format, model };
+        let order = Order::Check(initial.into_iter().fold(order, CheckOrder::with_initial));
         self.start_with(Kind::Check, order, Some(file), Words::new(file.name(), ""));
     }
 

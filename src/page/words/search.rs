@@ -65,6 +65,7 @@ super::words! {
     CHECKUP_LEAD: "Calls and returns recorded in a test of a real system: is there one order of the operations that explains every answer? You can also drop the file anywhere on the page.";
     FORMAT: "Format";
     OBJECT: "Model";
+    INITIAL_VALUE: "Initial value";
     AUTO_DETECT: "auto-detect";
     OPEN_HISTORY: "Open a history…";
     SAMPLES: "Or try a sample:";

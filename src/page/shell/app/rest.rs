@@ -264,7 +264,7 @@ fn on_wish(app: &mut App, wish: Wish) {
             app.shown = Some(Shown::Search(Kind::Find));
         }
         Wish::History(file) => {
-            app.searches.check(&file, None, None);
+            app.searches.check(&file, None, None, None);
             app.shown = Some(Shown::Search(Kind::Check));
         }
         Wish::Change | Wish::Frame | Wish::Toast(_) | Wish::Complaint(_) => {}

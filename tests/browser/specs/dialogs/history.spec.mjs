@@ -55,6 +55,15 @@ test("each format is detected", { tag: "@full" }, async ({ quorate: page }) => {
   }
 });
 
+test("a register starts at nil, unless another start is chosen", { tag: "@full" }, async ({ quorate: page }) => {
+  const zero = lines([0, "invoke", "read", null], [0, "ok", "read", 0]);
+  await choose(page, zero);
+  await expect(dialog(page).locator(".card")).toContainText("the history would be linearizable");
+  await dialog(page).getByLabel("Initial value").selectOption({ label: "0" });
+  await dialog(page).getByLabel("Open a history…").setInputFiles({ name: "h", mimeType: "text/plain", buffer: Buffer.from(zero) });
+  await expect(dialog(page).locator(".card")).toContainText("The initial value is taken to be 0.");
+});
+
 test("a bad history is refused in one sentence, and the session stays", { tag: "@full" }, async ({ page }) => {
   const before = await open(page, "./#scenario=raft/two-leaders");
   await choose(page, lines([0, "ok", "write", 1]));
