@@ -460,13 +460,12 @@ impl Part {
                 self.kinds.get(kind).filter(|kind| kind.rank < rank)
             {
                 let next = calls.get(self.used[kind] as usize);
-                if next.is_some_and(|(called, _)| *called <= limit) {
-                    if let Some(state) = self.after(*process, *key, *doing, None, limit)
-                        && state != self.state
-                    {
-                        self.take(Next::Kind(kind as u32), state, false);
-                        return true;
-                    }
+                if next.is_some_and(|(called, _)| *called <= limit)
+                    && let Some(state) = self.after(*process, *key, *doing, None, limit)
+                    && state != self.state
+                {
+                    self.take(Next::Kind(kind as u32), state, false);
+                    return true;
                 }
                 kind += 1;
                 continue;
