@@ -17,7 +17,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("history", &["model", "sim", "check", "catalogue", "scenario"]),
     ("search", &["model", "quorum", "sim", "check", "explore", "catalogue", "scenario"]),
     ("compare", &["model", "quorum", "sim", "check", "catalogue", "scenario"]),
-    ("sweep", &["model", "sim", "scenario", "compare"]),
+    ("sweep", &["model", "sim", "check", "scenario", "compare"]),
     (
         "task",
         &[

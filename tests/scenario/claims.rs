@@ -75,7 +75,7 @@ fn what_is_not_promised_where_links_are_cut_one_way_is_said() {
         });
         let kept = replay(&from_json(&document.to_string()).expect("a document")).remove(0);
         assert_eq!(kept.ok, checks, "{kept:?}");
-        let said = kept.reason.en.contains("promises progress only with CheckQuorum");
+        let said = kept.reason.en.contains("S1 hears no quorum and goes on leading");
         assert_eq!(said, !checks, "{kept:?}");
     }
 }

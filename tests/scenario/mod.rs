@@ -11,3 +11,4 @@ mod refusals;
 mod schema;
 mod session;
 mod stories;
+mod verdicts;

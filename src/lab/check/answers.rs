@@ -175,7 +175,8 @@ impl Eventually for Answers {
             ("at", Arg::Wide(called.0 / 1_000)),
             ("open", Arg::Packed(ArgKind::Number, open)),
         ];
-        let asked = Some(asked).filter(|_| self.of_one);
+        // If others are answered, what is wrong is wrong with the node that was asked.
+        let asked = Some(asked).filter(|_| self.of_one || self.answered > called);
         let keepers = self.ring.as_ref().zip(op.key()).map(|(ring, key)| ring.of(key));
         let keepers =
             keepers.map(|of| (of.keepers.iter().copied().collect::<NodeSet>(), of.under(nodes.rule())));

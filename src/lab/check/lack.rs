@@ -70,6 +70,8 @@ struct Lacking {
     weight: Weight,
     needed: Weight,
     phase: Text,
+    /// Whether a written rule decides, which no count of votes explains.
+    is_written: bool,
 }
 
 /// The groups of nodes that decide together: a single one of all nodes, unless shards
@@ -111,7 +113,8 @@ impl Ground {
         let pairs = self.phases.iter().flat_map(|phase| halves().map(move |half| (phase, half)));
         pairs.into_iter().find_map(|((phase, name), half)| {
             let (weight, needed) = half.own_count(*phase, circle);
-            (weight < needed).then_some(Lacking { group, circle, weight, needed, phase: *name })
+            let is_written = half.other(*phase).is_some();
+            (weight < needed).then_some(Lacking { group, circle, weight, needed, phase: *name, is_written })
         })
     }
 
@@ -149,7 +152,7 @@ impl Ground {
         let down = asked.filter(|node| nodes.in_touch(*node).is_empty());
         let apart = asked.filter(|node| nodes.in_touch(*node).len() < nodes.up().len());
         let now = highest(nodes);
-        let text = if let Some(Lacking { circle, weight, needed, phase, group }) = lacking {
+        let text = if let Some(Lacking { circle, weight, needed, phase, group, is_written }) = lacking {
             args.extend([
                 ("circle", Arg::Nodes(circle)),
                 ("weight", Arg::from(weight)),
@@ -157,7 +160,11 @@ impl Ground {
                 ("phase", Arg::Word(phase)),
                 ("group", Arg::Nodes(group)),
             ]);
-            if group.len() < nodes.count() {
+            if is_written {
+                text!(
+                    "{what} the nodes that are up and hear each other ({circle}) are no quorum for “{phase}”."
+                )
+            } else if group.len() < nodes.count() {
                 text!(
                     "{what} of {group} the nodes that are up and hear each other ({circle}) have {weight} \
                      of the {needed} votes needed for “{phase}”."

@@ -101,10 +101,11 @@ impl Eventually for Spreads {
         };
         let slot = self.followed.0.before();
         let has_log = nodes.inspect(first).log.is_some();
-        let what = if has_log {
-            text!("{missing} does not know what was committed at index {slot} by {at} ms:")
-        } else {
-            text!("{missing} does not know what was decided at {at} ms:")
+        let what = match (has_log, missing.len()) {
+            (true, 1) => text!("{missing} does not know what was committed at index {slot} by {at} ms:"),
+            (true, _) => text!("{missing} do not know what was committed at index {slot} by {at} ms:"),
+            (false, 1) => text!("{missing} does not know what was decided at {at} ms:"),
+            (false, _) => text!("{missing} do not know what was decided at {at} ms:"),
         };
         let args = vec![
             ("missing", Arg::Nodes(missing)),

@@ -312,7 +312,7 @@ pub fn shown(out: &mut String, arg: Arg, lang: Lang) {
 
 /// Plural phrases that follow a number, each with its singular. A phrase stands before all that it begins
 /// with.
-const COUNTED: [(&str, &str); 20] = [
+const COUNTED: [(&str, &str); 21] = [
     (" votes have", " vote has"),
     (" votes follow", " vote follows"),
     (" votes store", " vote stores"),
@@ -328,6 +328,7 @@ const COUNTED: [(&str, &str); 20] = [
     (" versions", " version"),
     (" commands", " command"),
     (" requests", " request"),
+    (" operations", " operation"),
     (" clients", " client"),
     (" nodes", " node"),
     (" runs", " run"),

@@ -126,6 +126,11 @@ pub trait Cluster {
         Card::default()
     }
 
+    /// Whether a node holds too much to go on with at the last moment computed: see [`Protocol::is_overgrown`].
+    fn is_overgrown(&self) -> bool {
+        false
+    }
+
     /// The quorums that were completed in the last few thousand events up to the cursor, in order. Empty in a run so
     /// long that its checkpoints are far apart.
     fn quorums(&self) -> Vec<Gathered> {
@@ -235,7 +240,7 @@ impl<P: Protocol> Timeline<P> {
             || head.scheduled() > PENDING_MAX
             // These take longer, so they are looked at only now and then; they grow little in between.
             || head.events().is_multiple_of(FIRST_SPACING)
-                && (head.pending() > PENDING_MAX || NodeId::all(head.count()).any(|node| head.node(node).is_overgrown()))
+                && (head.pending() > PENDING_MAX || self.is_overgrown())
     }
 
     /// The last checkpoint that satisfies a condition; the condition must hold for early checkpoints
@@ -441,6 +446,10 @@ impl<P: Protocol> Cluster for Timeline<P> {
 
     fn card(&self, node: NodeId) -> Card {
         self.cursor.card(node, self.at)
+    }
+
+    fn is_overgrown(&self) -> bool {
+        NodeId::all(self.head.count()).any(|node| self.head.node(node).is_overgrown())
     }
 
     fn quorums(&self) -> Vec<Gathered> {

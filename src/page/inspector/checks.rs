@@ -9,7 +9,7 @@ use crate::lesson::Claims;
 use crate::words::{self, braced, say};
 use quorate::model::{Fate, Lang, NodeSet, PropertyKind, Standing as Stands, Text, Time, Witness};
 use quorate::session::{Action, Selection, Session, Side};
-use quorate::view::{Check, Face, Summary, turning_point};
+use quorate::view::{Check, Face, Summary, behind, turning_point};
 use yew::prelude::*;
 
 /// A property with its status at the moment on show.
@@ -17,14 +17,27 @@ use yew::prelude::*;
 struct Seen {
     stands: Stands,
     check: Check,
+    /// The nodes that are left behind, if its missed deadline means no more than that.
+    behind: Option<NodeSet>,
     /// The event that decides it: its time, and the witness if there is one.
     turn: Option<(Time, Option<Witness>)>,
+}
+
+impl Seen {
+    fn face(&self) -> Face {
+        if self.behind.is_some() { Face::Open } else { self.check.face() }
+    }
+
+    fn sign(&self) -> Icon {
+        if self.behind.is_some() { Icon::Clock } else { sign(self.check) }
+    }
 }
 
 fn seen(session: &Session) -> Vec<Seen> {
     let (run, frame) = (session.run(), session.frame());
     let of = |stands: Stands| Seen {
         check: Check::of(&stands, run, frame),
+        behind: behind(&stands, run),
         turn: turning_point(&stands, run).map(|(at, witness)| (at, witness.cloned())),
         stands,
     };
@@ -171,7 +184,9 @@ const fn sign(check: Check) -> Icon {
 
 fn state(seen: &Seen, lang: Lang) -> String {
     let (text, at) = seen.check.text(seen.stands.kind);
-    say(text, lang, &[("at", &at.map(words::moment).unwrap_or_default())])
+    let (text, nodes) =
+        seen.behind.map_or((text, String::new()), |nodes| (words::LEFT_BEHIND, words::listed(nodes, lang)));
+    say(text, lang, &[("at", &at.map(words::moment).unwrap_or_default()), ("nodes", &nodes)])
 }
 
 /// A short list of properties for the space below the logs: those that must always hold, and those that did
@@ -188,8 +203,8 @@ pub(crate) fn Brief(props: &PanelProps) -> Html {
         let state = state(seen, lang);
         let later = if seen.check == Check::Holds { String::new() } else { state.clone() };
         html! {
-            <li key={seen.stands.word.id} class={classes!("check", class(seen.check.face()))} title={state.clone()}>
-                { icon(sign(seen.check)) }
+            <li key={seen.stands.word.id} class={classes!("check", class(seen.face()))} title={state.clone()}>
+                { icon(seen.sign()) }
                 <span>{ words::capital(seen.stands.word.name.get(lang)) }</span>
                 <span class="unseen">{ state }</span>
                 <small aria-hidden="true">{ later }</small>
@@ -286,7 +301,7 @@ fn card(props: &PanelProps, seen: &Seen, selected: Selection) -> Html {
     let classes = classes!(
         "card",
         "property",
-        class(check.face()),
+        class(seen.face()),
         chosen.then_some("chosen"),
         point.then_some("point"),
         (stands.kind != PropertyKind::Always).then_some("timed")
@@ -294,7 +309,7 @@ fn card(props: &PanelProps, seen: &Seen, selected: Selection) -> Html {
     html! {
         <li key={stands.word.id} class={classes}>
             <div class="check">
-                { icon(sign(*check)) }
+                { icon(seen.sign()) }
                 <b>{ words::capital(stands.word.name.get(lang)) }</b>
                 <span class="state">{ state(seen, lang) }</span>
                 <span class="check-jump">{ came(props, seen) }</span>

@@ -58,7 +58,7 @@ impl Trouble {
     fn of(run: &dyn Cluster) -> Option<Self> {
         let broken = run.violations().first();
         let broken = broken.map(|broken| Self { word: broken.property, at: broken.at, is_stuck: false });
-        let stuck = run.stuck().first();
+        let stuck = quorate::check::really_stuck(run);
         broken.or(stuck.map(|stuck| Self { word: stuck.property, at: stuck.at, is_stuck: true }))
     }
 }

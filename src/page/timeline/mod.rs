@@ -212,7 +212,13 @@ fn axis(host: &Host, lanes: &Lanes, lang: Lang) -> Html {
         let stuck = run.stuck().iter().take(FLAGS_MAX).enumerate().map(|(place, stuck)| Flag {
             at: stuck.at,
             goal: Selection::Stuck(place),
-            name: faults::stuck_name(stuck.property.name.get(lang), stuck.at, lang),
+            name: match quorate::check::left_behind(run, stuck) {
+                Some(nodes) => {
+                    let (at, nodes) = (crate::words::moment(stuck.at), crate::words::listed(nodes, lang));
+                    crate::words::say(crate::words::LEFT_BEHIND, lang, &[("at", &at), ("nodes", &nodes)])
+                }
+                None => faults::stuck_name(stuck.property.name.get(lang), stuck.at, lang),
+            },
         });
         broken.chain(stuck).filter(|flag| flag.at >= lanes.begin() && flag.at <= lanes.end()).collect()
     });

@@ -23,6 +23,7 @@ super::words! {
     HOLDS_NONE: "nothing to check";
     BROKEN: "{name}: broken";
     STUCK: "{name}: stuck";
+    LEFT_BEHIND: "left behind at {at}: {nodes}";
     UNDECIDED: "{name}: not decided";
     BREAKS_LATER: "{name}: breaks at {at}";
     STUCK_LATER: "{name}: stuck at {at}";

@@ -244,8 +244,13 @@ fn start<P: Protocol>(entry: &'static Entry, plan: Plan, settings: &Settings, en
     let rule = plan.rule.clone();
     let setup = Setup::new(&rule, settings);
     let (config, later) = configs::<P>(&setup, &plan);
-    let goals = (entry.goals)(&setup);
-    let calm = Calm { hasty: hasty(entry.spec, settings, &plan), ..Calm::of(&plan, end, P::RETRIES) };
+    let mut goals = (entry.goals)(&setup);
+    let mut calm = Calm { hasty: hasty(entry.spec, settings, &plan), ..Calm::of(&plan, end, P::RETRIES) };
+    // A starting log may be repaired term by term, and a deadline has room for about four such rounds.
+    let terms = plan.logs.iter().map(|log| log.chunk_by(PartialEq::eq).count()).max().unwrap_or(0);
+    for span in goals.eventually.iter_mut().map(|(_, patience)| patience).chain([&mut calm.ways]) {
+        span.0 *= 1 + terms as u64 / 4;
+    }
     let mut monitor = Monitor::new((entry.properties)());
     let model = entry.model_in(settings, &plan, end).filter(|_| P::linearizable(&setup));
     if let (Some(model), Some(with_clients)) = (model, entry::with_clients()) {

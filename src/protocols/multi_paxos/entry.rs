@@ -70,11 +70,9 @@ impl Listed for MultiPaxos {
                 let everybody = NodeSet::full(setup.rule.nodes());
                 let torn = text!(
                     "torn",
-                    "Where links are cut one way, or only some of them, Multi-Paxos promises progress only \
-                     with leases: without them, a node that hears only some of the others deposes one leader \
-                     after another."
+                    "Where links are cut one way, or only some of them, Multi-Paxos does not promise progress."
                 );
-                let ground = Ground { torn: Some(torn).filter(|_| !set.leases), ..GROUND };
+                let ground = Ground { torn: Some(torn), ..GROUND };
                 let answers = Answers::new(ground);
                 let answers = if set.window == 1 { answers.one_by_one() } else { answers };
                 vec![

@@ -1,6 +1,7 @@
 //! The guarantees and uses of the protocol, and the scenarios that show them.
 
 use super::spec::BackUpBy;
+use super::torn::Explained;
 use super::{COMMIT, ELECT, Raft, Set};
 use crate::catalogue::{About, Details, Listed, Problem, scenarios};
 use crate::check::linear::Model;
@@ -82,17 +83,17 @@ impl Listed for Raft {
                 let everybody = NodeSet::full(setup.rule.nodes());
                 let torn = text!(
                     "torn",
-                    "Where links are cut one way, or only some of them, Raft promises progress only with \
-                     CheckQuorum: without it, a leader that hears nobody goes on leading."
+                    "Where links are cut one way, or only some of them, Raft does not promise progress."
                 );
-                let ground = Ground { torn: Some(torn).filter(|_| !set.checkquorum), ..GROUND };
-                let leads = (Box::new(Leads::new(ground, COMMIT)) as _, Span(3 * election + heartbeat));
+                let ground = Ground { torn: Some(torn), ..GROUND };
+                let leads =
+                    (Box::new(Explained(Leads::new(ground, COMMIT))) as _, Span(3 * election + heartbeat));
                 match set.back_up {
                     // A repair takes a round trip for each entry, so no deadline fits all logs.
                     BackUpBy::Entry => vec![leads],
                     BackUpBy::Term => vec![
                         leads,
-                        (Box::new(Answers::new(ground)), Span(3 * election + heartbeat)),
+                        (Box::new(Explained(Answers::new(ground))), Span(3 * election + heartbeat)),
                         (Box::new(Spreads::new(ground, everybody)), Span(3 * election + 2 * heartbeat)),
                     ],
                 }

@@ -137,6 +137,7 @@ mod snapshots;
 mod spec;
 #[cfg(test)]
 mod tests;
+mod torn;
 mod transfer;
 mod vote;
 mod why;

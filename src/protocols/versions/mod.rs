@@ -197,7 +197,10 @@ pub struct VersionStore {
 pub fn ring(setup: &Setup<'_>) -> Ring {
     let (Set { copies, weak, .. }, dealt) = (Set::of(setup.settings), setup.dealt());
     let without_votes = NodeId::all(dealt.len()).filter(|node| dealt[node.index()] == 0);
-    Ring::new(setup.rule, dealt, copies).and(setup.rule, without_votes.take(weak as usize).collect())
+    // A node that a written rule names keeps a copy, whatever its weight.
+    let named = setup.rule.others().iter().flatten().flat_map(|rule| rule.nodes().iter());
+    Ring::new(setup.rule, dealt, copies)
+        .and(setup.rule, without_votes.take(weak as usize).chain(named).collect())
 }
 
 impl Protocol for VersionStore {

@@ -13,7 +13,7 @@ use std::io::Write;
 #[command(after_help = "\
 All protocols run with the scenario's nodes, weights, links, disks, clocks, clients, faults and seed. \
 A protocol that the scenario itself sets up keeps its settings. The others have their defaults, \
-except for thresholds of phases with the same name. Interventions on single messages and timers \
+except for thresholds of phases with the same name, as long as the quorums still meet. Interventions on single messages and timers \
 only apply to the protocol that they were made for.
 
 answered     answered requests, without refusals, of all requests
@@ -80,8 +80,16 @@ impl Compare {
             return Ok(0);
         }
         let mut table = vec![HEADS.map(str::to_owned).to_vec()];
-        table.extend(rows.map(|(id, figures)| line(id, figures)));
+        table.extend(rows.clone().map(|(id, figures)| line(id, figures)));
         table::print(&table, 1, out)?;
+        for (id, _) in rows.filter(|(_, figures)| figures.cut_short) {
+            let note = said!(
+                lang,
+                "{id}: the run grew too large and stopped early; its figures are of that part.",
+                id
+            );
+            unless_gone(writeln!(out, "{note}"))?;
+        }
         Ok(0)
     }
 }

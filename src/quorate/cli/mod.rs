@@ -408,6 +408,15 @@ fn run(
     if run.cut_short {
         out.flush()?;
         let at = run.cluster.computed();
+        if run.cluster.is_overgrown() {
+            return Err(Failure::Input(said!(
+                lang,
+                "{name}: the run stopped at {at} ms, as a node holds too much, such as 256 siblings of a key; use \
+                 --until to end it earlier.",
+                name,
+                at
+            )));
+        }
         return Err(Failure::Input(said!(
             lang,
             "{name}: the run reached the limit of events and stopped at {at} ms; use --until to end it \

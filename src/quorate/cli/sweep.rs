@@ -30,7 +30,7 @@ read was outdated; messages and disk, the mean numbers of messages between nodes
 With 30 runs or more, our figures have a 95 % confidence interval.
 
 A run is lost if no node has an acknowledged write in the end, else unsafe if a property broke that must always \
-hold, else stuck if something did not happen in time, else undecided if it was cut short or a check gave up. --from and \
+hold, else stuck if no client is answered any more, or one that can reach a quorum is not, else undecided if it was cut short or a check gave up. --from and \
 --to are claims as in documents; the time between the two is measured, and counts as endless if --to does not happen.
 
 The claims of --claim, or else those of a document that has a `sweep`, are checked in each run. The exit code is 1 if \

@@ -110,6 +110,8 @@ fn holdings(run: &dyn Cluster) -> Holdings {
             held.shown = true;
             held.requests.insert(command.request);
         }
+        // A write in doubt is in its prepared record, and takes effect when the outcome is known.
+        held.requests.extend(seen.transactions.iter().map(|open| open.command.request));
         run.cells_last(node, &mut cells);
         for cell in
             cells.iter().filter(|cell| matches!(cell.name, Arg::Key(_) | Arg::Packed(ArgKind::Key, _)))

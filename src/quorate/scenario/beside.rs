@@ -12,7 +12,7 @@ use super::format::votes::OtherWeights;
 use super::{Claim, Planned, Quorums, TITLE_MAX};
 use crate::catalogue::Entry;
 use crate::model::Settings;
-use crate::quorum::Rule;
+use crate::quorum::{Rule, apart};
 use crate::sim::{Change, Intervention, Network};
 use serde_json::Value;
 
@@ -72,7 +72,8 @@ impl Beside {
 
 impl Scenario {
     /// Another protocol under the same conditions: the same nodes, weights, links, disks, clocks, clients,
-    /// faults and seed. A phase with the same name keeps its threshold; the others get their usual one.
+    /// faults and seed. A phase with the same name keeps its threshold; the others get their usual one. If quorums would then miss
+    /// each other that did not before, all get their usual one.
     ///
     /// Interventions on messages and timers are dropped, as another protocol has others; requests proposed by
     /// hand are kept. Timers run on their own. Claims are dropped, as they are about the first protocol. A
@@ -107,7 +108,17 @@ impl Scenario {
             ..plain
         };
         // Votes decide where its quorums cannot.
-        if other.no_quorums().is_some() { Self { quorums: None, ..other } } else { other }
+        let other = if other.no_quorums().is_some() { Self { quorums: None, ..other } } else { other };
+        if other.quorums_meet() || !self.quorums_meet() {
+            return other;
+        }
+        Self { quorums: None, thresholds: entry.spec.usual(&self.weights), ..other }
+    }
+
+    /// Whether all quorums meet that must.
+    fn quorums_meet(&self) -> bool {
+        let rule = self.rule();
+        self.spec().must_meet.iter().all(|pair| apart(&rule, pair.a, &rule, pair.b).is_none())
     }
 
     /// Whether a protocol of this scenario can start with a log.

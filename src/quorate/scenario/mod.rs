@@ -23,6 +23,7 @@ mod recording;
 mod series;
 mod story;
 mod words;
+mod written;
 
 pub use beside::{Beside, Fork};
 pub use claims::census::Census;
@@ -52,6 +53,7 @@ pub use story::told::{Told, told};
 pub use story::{Beat, Cue, Goal, Question, Solution, Task};
 pub use words::Words;
 pub(crate) use words::words;
+pub use written::AsWritten;
 
 use crate::catalogue::{self, Entry};
 use crate::model::{Figure, NodeId, PhaseWord, Settings, Setup, Span, Spec, Term, Time};
@@ -88,6 +90,8 @@ pub struct Scenario {
     pub thresholds: Vec<u32>,
     /// The quorums, if votes do not decide all of them.
     pub quorums: Option<Quorums>,
+    /// How its document has put thresholds and quorums.
+    pub as_written: AsWritten,
     /// The protocol's settings, switches and flaws.
     pub settings: Settings,
     /// Seed of the random numbers.
@@ -145,6 +149,7 @@ impl Scenario {
             weights,
             names: Vec::new(),
             quorums: None,
+            as_written: AsWritten::default(),
             settings: Settings::defaults(entry.spec.settings),
             seed: 1,
             duration: Span::ms(3_000),

@@ -248,7 +248,8 @@ impl Schedules {
         }
         let mut scenario = draft.finish();
         if number % EXTRAS_EVERY == EXTRAS_EVERY - 1 {
-            let changes = self.reconfigures && scenario.changes.is_empty();
+            // New weights could make the quorums that they decide miss those of a written rule.
+            let changes = self.reconfigures && scenario.changes.is_empty() && scenario.quorums.is_none();
             let asked = scenario.entry.model == Some(Model::Kv);
             match number / EXTRAS_EVERY % 4 {
                 1 if changes && extras::contest(&mut scenario, seed, self.unit) => {}

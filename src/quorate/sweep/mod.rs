@@ -278,7 +278,7 @@ pub enum Outcome {
     Lost,
     /// A property broke that must always hold.
     Unsafe,
-    /// Something did not happen in time, such as an answer.
+    /// No client is answered any more, or one that can reach a quorum is not.
     Stuck,
     /// Nothing was found, but the run reached the limit of events, or a check gave up.
     Undecided,
@@ -297,7 +297,7 @@ impl Outcome {
             Self::Lost
         } else if !run.violations().is_empty() {
             Self::Unsafe
-        } else if !run.stuck().is_empty() {
+        } else if crate::check::really_stuck(run).is_some() {
             Self::Stuck
         } else if run.computed() < run.end() || !run.undecided().is_empty() {
             Self::Undecided

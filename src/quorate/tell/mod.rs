@@ -22,7 +22,7 @@ pub use won::{here, replayed_max, won};
 
 use crate::model::{Lang, NodeId, NodeSet, Notice, Spec, Text, Time};
 use crate::scenario::{Beat, Scenario, TOLD_MAX, Task, is_short, told};
-use crate::sim::{Cluster, Detail, FaultKind, Intervention, Kind, Moment, Record, Sieve, Trace};
+use crate::sim::{Cluster, Detail, Fault, FaultKind, Intervention, Kind, Moment, Record, Sieve, Trace};
 use crate::view::{self, Caption};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -206,7 +206,7 @@ impl Stop {
                 run.violations().get(place).map(|broken| view::of_violation(broken, lang)).unwrap_or_default()
             }
             Said::Stuck(place) => {
-                run.stuck().get(place).map(|stuck| view::of_stuck(stuck, lang)).unwrap_or_default()
+                run.stuck().get(place).map(|stuck| view::of_missed(stuck, run, lang)).unwrap_or_default()
             }
             Said::Changed => plain(CHANGED.get(lang), ""),
             Said::Plain(place) => {
@@ -311,7 +311,8 @@ fn events(run: &dyn Cluster, first: u32, least: Notice, tellings: u32) -> Vec<St
         }
         let told = often.entry(record.sort()).or_default();
         *told += 1;
-        if *told > LEADERS_MAX || (place >= soon && trace.notice(record, spec) < Notice::Notable) {
+        let stays = lasts(run, record);
+        if *told > LEADERS_MAX && !stays || (place >= soon && trace.notice(record, spec) < Notice::Notable) {
             if let Some(rule) = record.rule() {
                 wanted[usize::from(rule.code)] = false;
             }
@@ -319,7 +320,11 @@ fn events(run: &dyn Cluster, first: u32, least: Notice, tellings: u32) -> Vec<St
         }
         let (at, event) = (record.at(), trace.event_of(place));
         let finds_leader = || trace.event(event).iter().any(Record::leads) && is_orphaned(trace, place);
-        let is_due = *told <= tellings || loses_leader(trace, place) || finds_leader();
+        let is_due = *told <= tellings
+            || stays
+            || is_beside_a_crash(run, record)
+            || loses_leader(trace, place)
+            || finds_leader();
         if !is_due || view::of_record(record, run, Lang::En).text.is_empty() {
             continue;
         }
@@ -328,6 +333,25 @@ fn events(run: &dyn Cluster, first: u32, least: Notice, tellings: u32) -> Vec<St
             stops.push(Stop { at, event, said: Said::Record(place) });
         }
     }
+}
+
+/// Whether a record is the beginning of a fault that never ends.
+fn lasts(run: &dyn Cluster, record: &Record) -> bool {
+    let faults = &run.plan().faults;
+    if let Detail::Fault { which, .. } = record.detail() {
+        return faults.get(which).is_some_and(|fault| fault.until.is_none());
+    }
+    let is_own = |fault: &Fault| matches!(fault.kind, FaultKind::Crash { node, .. } if node == record.node);
+    record.kind == Kind::Crash
+        && faults.iter().any(|fault| is_own(fault) && (fault.from, fault.until) == (record.at(), None))
+}
+
+/// Whether a record is a crash while another node is down, which may end a quorum.
+fn is_beside_a_crash(run: &dyn Cluster, record: &Record) -> bool {
+    let is_open =
+        |fault: &Fault| fault.from <= record.at() && fault.until.is_none_or(|until| until > record.at());
+    let is_other = |fault: &Fault| matches!(fault.kind, FaultKind::Crash { node, .. } if node != record.node);
+    record.kind == Kind::Crash && run.plan().faults.iter().any(|fault| is_open(fault) && is_other(fault))
 }
 
 /// Whether the fault with the index `open` is a partition that severs all links of the cut with the index `which`. The

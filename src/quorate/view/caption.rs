@@ -58,7 +58,7 @@ pub fn caption(frame: &Frame, run: &dyn Cluster, told: Told, lang: Lang) -> Capt
     if let Some(stuck) = stuck
         && notable.is_none_or(|(record, _)| record.at() <= stuck.at)
     {
-        let mut caption = of_stuck(stuck, lang);
+        let mut caption = of_missed(stuck, run, lang);
         if let Some(violation) = broken {
             caption.alert = Some(alert(violation, lang));
         }
@@ -81,7 +81,10 @@ pub fn caption(frame: &Frame, run: &dyn Cluster, told: Told, lang: Lang) -> Capt
         caption.small.push_str(&short(ring, spec, lang));
     }
     caption.alert = broken.map(|violation| alert(violation, lang));
-    caption.alert = caption.alert.or_else(|| of_stuck(stuck?, lang).alert);
+    caption.alert = caption.alert.or_else(|| {
+        let mut missed = run.stuck().iter().rev().filter(|missed| missed.at <= frame.at);
+        missed.find_map(|missed| of_missed(missed, run, lang).alert)
+    });
     caption
 }
 
@@ -105,14 +108,22 @@ pub fn of_stuck(stuck: &Stuck, lang: Lang) -> Caption {
             1 => said!(lang, "{nodes} is cut off from {others}, and falls behind.", nodes, others),
             _ => said!(lang, "{nodes} are cut off from {others}, and fall behind.", nodes, others),
         };
-        let small = said!(lang, "A quorum is still in touch, and can go on deciding.");
-        return Caption { text, small, ..Caption::default() };
+        return Caption { text, ..Caption::default() };
     }
     Caption {
         text: stuck.witness.sentence(lang),
         small: stuck.property.statement.get(lang).to_owned(),
         alert: Some(stuck_since(stuck, lang)),
         mood: Mood::Broken,
+    }
+}
+
+/// The same, but without an alarm if the cluster works and only leaves nodes behind.
+pub(crate) fn of_missed(missed: &Stuck, run: &dyn Cluster, lang: Lang) -> Caption {
+    let caption = of_stuck(missed, lang);
+    match crate::check::left_behind(run, missed) {
+        Some(_) => Caption { text: caption.text, ..Caption::default() },
+        None => caption,
     }
 }
 

@@ -138,12 +138,13 @@ pub struct Summary {
 }
 
 impl Summary {
-    /// The summary of `run` at the moment of `frame`.
+    /// The summary of `run` at the moment of `frame`. Nodes that are only [`behind`] do not count.
     #[must_use]
     pub fn of(run: &dyn Cluster, frame: &Frame) -> Self {
         let checks: Vec<(Standing, Check)> = run
             .standings()
             .into_iter()
+            .filter(|standing| behind(standing, run).is_none())
             .map(|standing| {
                 let check = Check::of(&standing, run, frame);
                 (standing, check)
@@ -156,6 +157,13 @@ impl Summary {
         let always = |(standing, _): &(Standing, Check)| standing.kind == PropertyKind::Always;
         Self { face: Face::Good, of: checks.into_iter().filter(always).collect() }
     }
+}
+
+/// The nodes that are left behind, if a property has missed its deadline for no worse a reason.
+#[must_use]
+pub fn behind(standing: &Standing, run: &dyn Cluster) -> Option<crate::model::NodeSet> {
+    let Fate::Stuck(place) = standing.fate else { return None };
+    crate::check::left_behind(run, run.stuck().get(place)?)
 }
 
 /// The first event that decides a property, as a time to jump to, with the witness if there is one.

@@ -50,9 +50,9 @@ mod testing;
 mod windows;
 
 pub use arrows::{ARROWS_MAX, Arrow, PART, Traffic, arrows, traffic};
-pub(crate) use caption::sides;
 pub use caption::{Caption, Mood, Told, caption, of_record, of_stuck, of_violation, speaks};
-pub use checks::{Check, Face, Summary, turning_point};
+pub(crate) use caption::{of_missed, sides};
+pub use checks::{Check, Face, Summary, behind, turning_point};
 #[allow(deprecated, reason = "they keep their paths")]
 pub use compat::*;
 pub use flights::{Curve, FLIGHT_S, Ink, answer, ink, share};

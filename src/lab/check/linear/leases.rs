@@ -2,7 +2,7 @@
 //!
 //! The end of a lease is not visible in a history: the lock looks as before, but the next client that asks
 //! may get it. These rules are certain: a grant to another client, or after a release, has the next token. A
-//! holder that asks again gets the same token, or the next one if its lease was over. A free lock is never
+//! holder that asks again gets the same token or the next one. A free lock is never
 //! refused. Only the holder can release the lock, with its token. In
 //! [`Model::Fenced`](super::Model::Fenced), leases do not end.
 
@@ -50,12 +50,9 @@ impl Lease {
     /// The lock after an operation, and the answer. A lock is granted whenever this is possible; `expires`
     /// says whether a held lease may be over.
     pub(super) fn apply(self, process: u32, doing: Doing, expires: bool) -> (Self, Answer) {
-        if doing == Doing::Acquire && (expires || !self.is_held) {
+        if doing == Doing::Acquire && (expires || !self.is_held || self.is_of(process)) {
             let token = self.token.saturating_add(1);
             return (Self { token, owner: Some(process), is_held: true }, Answer::Value(Datum(token)));
-        }
-        if doing == Doing::Acquire && self.is_of(process) {
-            return (self, Answer::Value(Datum(self.token)));
         }
         if doing == Doing::Return(self.token) && self.is_of(process) {
             return (Self { is_held: false, ..self }, Answer::Done);

@@ -75,7 +75,11 @@ impl Eventually for LogsConverge {
         let (what, pair) = match apart(nodes) {
             (Some(leader), Some(other)) => (
                 text!("The logs of {one} and {other} differ:"),
-                vec![("one", Arg::from(leader)), ("other", Arg::from(other))],
+                vec![
+                    ("one", Arg::from(leader)),
+                    ("other", Arg::from(other)),
+                    ("missing", Arg::Nodes(crate::model::NodeSet::only(other))),
+                ],
             ),
             (Some(_), None) => return None,
             (None, _) => (text!("Nobody leads:"), Vec::new()),

@@ -73,7 +73,7 @@ document! {
     /// The weight that a quorum of each phase needs; by default more than half of the total, or of the usual number
     /// of copies if that is less.
     "thresholds" [RUN OWN]: Thresholds(usual_thresholds(run)) => thresholds,
-        written if run.thresholds != usual_thresholds(run);
+        written if run.thresholds != usual_thresholds(run) || run.as_written.thresholds != 0;
     /// Quorums that votes do not decide.
     "quorums" [RUN OWN RARE]: QuorumsForm => quorums;
     /// The protocol's settings.
@@ -152,6 +152,15 @@ pub(in crate::scenario) fn read_fields(fields: &Fields<'_>, run: &mut Scenario) 
     if !fields.has("thresholds") {
         run.thresholds = usual_thresholds(run);
     }
+    let phases = |field: &str, is_it: fn(&serde_json::Value) -> bool| {
+        let own = fields.get(field).and_then(|place| place.value());
+        let phases = run.spec().phases.iter().zip(0..u8::BITS);
+        phases
+            .map(|(phase, bit)| u8::from(own.and_then(|own| own.get(phase.id)).is_some_and(is_it)) << bit)
+            .sum()
+    };
+    let duals = phases("quorums", |rule| rule.as_str().map(str::trim) == Some(super::quorums::DUAL));
+    run.as_written = crate::scenario::AsWritten { thresholds: phases("thresholds", |_| true), duals };
     let first = |mark: u8| {
         FIELDS
             .iter()

@@ -19,7 +19,7 @@ use serde_json::{Map, Value};
 const RULE_MAX: usize = 2_000;
 
 /// The rule that follows from the first one.
-const DUAL: &str = "dual";
+pub(super) const DUAL: &str = "dual";
 
 /// The quorums of a run, if votes do not decide all of them.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -76,7 +76,12 @@ fn of_system(system: &System, spec: &Spec) -> Vec<Option<Expr>> {
     let mut sides: Vec<Option<bool>> = Vec::new();
     for phase in 0..spec.phases.len() {
         let near = |other: usize| {
-            spec.must_meet.iter().any(|pair| [(pair.a, pair.b), (pair.b, pair.a)].contains(&(phase, other)))
+            // A protocol that promises nothing of its quorums still has one phase to read and one to write.
+            spec.must_meet.is_empty() && other != phase
+                || spec
+                    .must_meet
+                    .iter()
+                    .any(|pair| [(pair.a, pair.b), (pair.b, pair.a)].contains(&(phase, other)))
         };
         let free = |side: bool| !(0..phase).any(|other| near(other) && sides[other] == Some(side));
         // For all of several phases that must meet each other, two sides do not suffice.
@@ -145,7 +150,7 @@ forms! {
             let changed = Scenario { quorums: read(place, run)?, ..run.clone() };
             changed.no_quorums().map_or(Ok(changed.quorums), |expected| Err(refuse(place, expected)))
         };
-        write(quorums, _) => quorums.as_ref().map_or(Object::default().into(), write);
+        write(quorums, run) => quorums.as_ref().map_or(Object::default().into(), |quorums| write(quorums, run));
         schema(run) => {
             let systems = System::KINDS.map(|(name, parts)| {
                 let parts = parts.iter().map(|part| {
@@ -264,10 +269,19 @@ fn system(kind: usize, place: &Place<'_>) -> Result<System, Refusal> {
 }
 
 /// Writes quorums.
-fn write(quorums: &Quorums) -> Json {
+fn write(quorums: &Quorums, run: &Scenario) -> Json {
     let mut out = Object::default();
     match quorums {
-        Quorums::Rules(own) => own.iter().for_each(|(phase, rule)| out.put(*phase, rule.to_string())),
+        Quorums::Rules(own) => {
+            for (place, (id, rule)) in own.iter().enumerate() {
+                let phase = run.spec().phases.iter().position(|phase| phase.id == *id);
+                let was_dual = place > 0 && phase.is_some_and(|phase| run.as_written.duals >> phase & 1 == 1);
+                out.put(
+                    *id,
+                    if was_dual && *rule == own[0].1.dual() { DUAL.to_owned() } else { rule.to_string() },
+                );
+            }
+        }
         Quorums::System(system) => {
             let (kind, parts) = system.parts();
             let (name, known) = System::KINDS[kind];

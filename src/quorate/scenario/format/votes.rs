@@ -57,8 +57,12 @@ forms! {
         };
         write(thresholds, run) => {
             let mut out = Object::default();
-            for ((phase, threshold), usual) in run.spec().phases.iter().zip(thresholds).zip(usual) {
-                THRESHOLD.or(usual).put(&mut out, phase.id, threshold, run);
+            for (((phase, threshold), usual), bit) in run.spec().phases.iter().zip(thresholds).zip(usual).zip(0..) {
+                if run.as_written.thresholds >> bit & 1 == 1 {
+                    out.put(phase.id, *threshold);
+                } else {
+                    THRESHOLD.or(usual).put(&mut out, phase.id, threshold, run);
+                }
             }
             out.into()
         };

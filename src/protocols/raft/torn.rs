@@ -1,0 +1,77 @@
+//! Says why Raft makes no progress although a quorum is in touch, where only some links are cut.
+
+use super::{COMMIT, ELECT};
+use crate::check::{Eventually, Wait};
+use crate::model::{Arg, NodeId, NodeSet, PropertyWord, Text, Time, Witness};
+use crate::sim::{Heard, Nodes, Step};
+
+/// A goal whose witness names the cause, if it is one that only Raft has.
+pub(super) struct Explained<G>(pub G);
+
+impl<G: Eventually> Eventually for Explained<G> {
+    fn word(&self) -> &'static PropertyWord {
+        self.0.word()
+    }
+
+    fn of_clients(&self) -> bool {
+        self.0.of_clients()
+    }
+
+    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>, calm: bool) -> bool {
+        self.0.observe(nodes, step, calm)
+    }
+
+    fn heard(&mut self, heard: &Heard<'_>, calm: Time) {
+        self.0.heard(heard, calm);
+    }
+
+    fn wait(&self) -> Wait {
+        self.0.wait()
+    }
+
+    fn in_vain(&self) -> bool {
+        self.0.in_vain()
+    }
+
+    fn lacks(&mut self, nodes: &dyn Nodes) -> Option<Witness> {
+        let mut witness = self.0.lacks(nodes)?;
+        if let Some(place) = witness.args.iter().position(|(name, _)| *name == "torn")
+            && let Some((text, who)) = cause(nodes)
+        {
+            witness.args[place].1 = Arg::Word(text);
+            witness.args.push(("who", Arg::Nodes(who)));
+            witness.nodes = witness.nodes.or(who);
+        }
+        Some(witness)
+    }
+}
+
+/// A sentence about the nodes `who`.
+fn cause(nodes: &dyn Nodes) -> Option<(Text, NodeSet)> {
+    let (up, is_quorum) = (nodes.up(), |node, phase, set| nodes.rule_of(node).is_quorum(phase, set));
+    let hubs: NodeSet = up.iter().filter(|node| is_quorum(*node, ELECT, nodes.in_touch(*node))).collect();
+    let last = |node| nodes.inspect(node).log.map(|log| log.last());
+    let voters = |hub: NodeId| nodes.in_touch(hub).iter().filter(|node| last(*node) <= last(hub)).collect();
+    let electable: NodeSet = hubs.iter().filter(|hub| is_quorum(*hub, ELECT, voters(*hub))).collect();
+    if electable.is_empty() {
+        let text = match hubs.len() {
+            0 => return None,
+            1 => text!(
+                "Only {who} reaches a quorum, and it gets no votes from servers whose logs are ahead of its own."
+            ),
+            _ => text!(
+                "Only {who} reach a quorum, and they get no votes from servers whose logs are ahead of theirs."
+            ),
+        };
+        return Some((text, hubs));
+    }
+    let epoch = up.iter().map(|node| nodes.inspect(node).epoch).max()?;
+    let leader = up.iter().find(|node| nodes.inspect(*node).leads && nodes.inspect(*node).epoch == epoch)?;
+    let is_deaf = !is_quorum(leader, COMMIT, nodes.in_touch(leader));
+    (is_deaf && electable.minus(nodes.reached_by(leader)).is_empty()).then(|| {
+        let text = text!(
+            "{who} hears no quorum and goes on leading; its heartbeats keep the others from an election. With CheckQuorum it would step down."
+        );
+        (text, NodeSet::only(leader))
+    })
+}

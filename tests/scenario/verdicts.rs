@@ -1,0 +1,204 @@
+//! A run is called stuck, unsafe or lost only if it is, for the reason that is given, and as its document is written.
+
+use quorate::ask::Run;
+use quorate::check::left_behind;
+use quorate::compare::Figures;
+use quorate::model::{Lang, NodeSet};
+use quorate::scenario::{Scenario, from_json, replay};
+use quorate::sweep::{Axis, Outcome, Sweep};
+use quorate::tell::Tale;
+use serde_json::{Value, json};
+
+fn read(mut document: Value) -> Scenario {
+    document["version"] = json!(1);
+    from_json(&document.to_string()).expect("a scenario")
+}
+
+/// The outcome, and the number of nodes that are left behind.
+fn verdict(document: Value) -> (Outcome, usize) {
+    let run = Run::of(&read(document)).cluster;
+    let behind = run.stuck().iter().filter_map(|missed| left_behind(&*run, missed));
+    (Outcome::of(&*run), behind.fold(NodeSet::EMPTY, NodeSet::or).len())
+}
+
+fn told(document: Value) -> String {
+    let scenario = read(document);
+    let run = Run::of(&scenario).cluster;
+    let tale = Tale::of(&scenario, &[], true, &*run);
+    tale.stops().iter().map(|stop| stop.caption(&scenario, &*run, Lang::En).text + "\n").collect()
+}
+
+fn claims_hold(document: Value) {
+    let kept = replay(&read(document));
+    assert!(!kept.is_empty() && kept.iter().all(|kept| kept.ok), "{kept:?}");
+}
+
+fn severed(one: &str, other: &str, from: u32) -> [Value; 2] {
+    [(one, other), (other, one)].map(|(a, b)| json!({"cut": {"from": [a], "to": [b]}, "from": from}))
+}
+
+#[test]
+fn a_node_that_is_cut_off_is_behind_and_the_cluster_is_not_stuck() {
+    let faults = json!([{"partition": [["S5"]], "from": 1000}]);
+    for protocol in ["raft", "multi-paxos", "zab"] {
+        let document = json!({"protocol": protocol, "duration": 6000, "faults": faults});
+        assert_eq!(verdict(document), (Outcome::Fine, 1), "{protocol}");
+    }
+    let bound = |clients: Value| {
+        verdict(json!({"protocol": "abd", "duration": 6000, "faults": faults, "clients": clients}))
+    };
+    assert_eq!(bound(json!([{"target": "S5"}, {"target": "S1"}])), (Outcome::Fine, 1));
+    assert_eq!(bound(json!([{"target": "S5"}])).0, Outcome::Stuck, "no client is answered");
+}
+
+#[test]
+fn a_client_that_reaches_a_quorum_and_gets_no_answer_is_stuck() {
+    let document = json!({"protocol": "raft", "nodes": 3, "duration": 6000, "settings": {"prevote": true},
+        "by_hand": [{"timeout": "S1", "timer": "Election", "at": 30}], "faults": severed("S1", "S2", 400),
+        "clients": [{"target": "S2"}, {"target": "S1"}]});
+    assert_eq!(verdict(document).0, Outcome::Stuck);
+}
+
+#[test]
+fn each_crash_that_ends_a_quorum_is_told() {
+    let faults = ["S3", "S4", "S5"].map(|node| json!({"crash": node, "from": 500}));
+    let document = json!({"protocol": "raft", "duration": 4000, "faults": faults});
+    assert_eq!(verdict(document.clone()).0, Outcome::Stuck);
+    let said = told(document);
+    assert!(["S3 crashes", "S4 crashes", "S5 crashes"].iter().all(|crash| said.contains(crash)), "{said}");
+}
+
+#[test]
+fn a_hub_whose_log_is_behind_is_named_with_or_without_check_quorum() {
+    let mut faults = severed("S2", "S5", 350).to_vec();
+    let links = [("S1", "S2"), ("S1", "S3"), ("S1", "S4"), ("S2", "S3"), ("S2", "S4"), ("S3", "S4")];
+    faults.extend(links.into_iter().flat_map(|(one, other)| severed(one, other, 480)));
+    for checks in [false, true] {
+        let said = told(
+            json!({"protocol": "raft", "duration": 4000, "faults": faults, "settings": {"checkquorum": checks},
+            "by_hand": [{"timeout": "S2", "timer": "Election", "at": 30}]}),
+        );
+        assert!(said.contains("Only S5 reaches a quorum") && !said.contains("CheckQuorum"), "{said}");
+    }
+}
+
+#[test]
+fn wherever_the_lack_of_check_quorum_is_blamed_more_is_answered_with_it() {
+    let mut blamed = 0;
+    // Each way to cut the six one-way links of three servers.
+    for cuts in 0..64_u32 {
+        let links = [(1, 2), (1, 3), (2, 1), (2, 3), (3, 1), (3, 2)].into_iter().zip(0..);
+        let cut = |((from, to), _)| json!({"cut": {"from": [format!("S{from}")], "to": [format!("S{to}")]}, "from": 500});
+        let faults: Vec<Value> = links.filter(|(_, bit)| cuts >> bit & 1 == 1).map(cut).collect();
+        let run = |checks: bool| {
+            Run::of(&read(
+                json!({"protocol": "raft", "nodes": 3, "duration": 4000, "settings": {"checkquorum": checks},
+                "by_hand": [{"timeout": "S1", "timer": "Election", "at": 20}], "faults": faults}),
+            ))
+            .cluster
+        };
+        let without = run(false);
+        if without.stuck().iter().any(|missed| missed.witness.sentence(Lang::En).contains("CheckQuorum")) {
+            blamed += 1;
+            assert!(Figures::of(&*run(true)).answered > Figures::of(&*without).answered, "{faults:?}");
+        }
+    }
+    assert!(blamed > 0);
+}
+
+#[test]
+fn a_written_rule_is_not_told_as_votes() {
+    let faults = ["S1", "S2", "S4", "S5"].map(|node| json!({"crash": node, "from": 700}));
+    let said = told(json!({"protocol": "raft", "nodes": 9, "duration": 3500, "faults": faults,
+        "quorums": {"hierarchy": {"branches": [3, 3]}}}));
+    assert!(said.contains("(S3, S6, S7, S8, S9) are no quorum") && !said.contains("votes needed"), "{said}");
+}
+
+#[test]
+fn a_write_in_doubt_is_not_lost() {
+    let document = json!({"protocol": "two-phase-commit", "nodes": 3, "settings": {"layout": "together"}, "duration": 4000,
+        "network": {"delay": 10}, "clients": [], "faults": [{"partition": [["S2"]], "from": 315}],
+        "by_hand": [{"propose": "S2", "at": 302, "write": {"key": "y", "value": "b"}}]});
+    let figures = Figures::of(&*Run::of(&read(document)).cluster);
+    assert_eq!((figures.answered, figures.lost), (1, Some(0)));
+}
+
+#[test]
+fn a_long_repair_is_not_stuck() {
+    let terms = |first: u32| (0..40).map(|entry| first + 2 * entry).collect::<Vec<_>>();
+    for protocol in ["zab", "raft"] {
+        claims_hold(
+            json!({"protocol": protocol, "nodes": 3, "duration": 6000, "claims": [{"stuck": "anything", "at_most": 0}],
+            "logs": {"S1": terms(1), "S2": terms(2), "S3": terms(2)}}),
+        );
+    }
+}
+
+#[test]
+fn a_holder_may_ask_for_its_lock_again() {
+    let asks = |at: u32| json!({"propose": "S1", "acquire": {}, "at": at});
+    claims_hold(
+        json!({"protocol": "raft", "nodes": 3, "settings": {"machine": "lock"}, "duration": 900, "clients": [],
+        "by_hand": [{"timeout": "S1", "timer": "Election", "at": 1}, asks(200), asks(400)],
+        "claims": ["clean", {"answered": "anyone", "at_least": 2}]}),
+    );
+}
+
+#[test]
+fn the_version_store_keeps_a_written_rule() {
+    claims_hold(
+        json!({"protocol": "version-store", "weights": [1, 1, 0], "quorums": {"read": "S3", "write": "S1*S2*S3"},
+        "settings": {"sloppy": false}, "faults": [{"crash": "S3", "from": 0}], "clients": [{"target": "S1"}],
+        "claims": [{"answered": "c1", "at_most": 0}]}),
+    );
+    let rule =
+        read(json!({"protocol": "version-store", "nodes": 4, "quorums": {"grid": {"rows": 2, "columns": 2}},
+        "settings": {"copies": 4}}))
+        .rule();
+    assert_eq!(quorate::quorum::apart(&rule, 0, &rule, 1), None);
+}
+
+#[test]
+fn another_protocol_gets_no_quorums_that_miss_each_other() {
+    let written =
+        json!({"protocol": "raft", "quorums": {"elect": "S1*S2*S3*S4 + S2*S3*S4*S5", "commit": "dual"}});
+    for document in [written, json!({"protocol": "raft", "thresholds": {"elect": 4, "commit": 2}})] {
+        for entry in quorate::catalogue::PROTOCOLS.iter() {
+            let rule = read(document.clone()).under(entry).rule();
+            let miss = entry
+                .spec
+                .must_meet
+                .iter()
+                .find_map(|pair| quorate::quorum::apart(&rule, pair.a, &rule, pair.b));
+            assert_eq!(miss, None, "{}", entry.spec.id);
+        }
+    }
+}
+
+#[test]
+fn a_varied_document_is_the_one_that_is_edited_by_hand() {
+    let ways = [
+        json!({}),
+        json!({"thresholds": {"read": 3}}),
+        json!({"thresholds": {"read": 3, "write": 3}}),
+        json!({"thresholds": {"read": 2, "write": 3}}),
+        json!({"quorums": {"read": "S1*S2 + S3*S4", "write": "dual"}}),
+        json!({"quorums": {"read": "S1*S2"}, "thresholds": {"write": 3}}),
+    ];
+    let edits = [
+        ("nodes", json!(6)),
+        ("nodes", json!(4)),
+        ("thresholds.write", json!(4)),
+        ("quorums.read", json!("S1*S3 + S2*S4")),
+    ];
+    for mut document in ways {
+        (document["protocol"], document["nodes"]) = (json!("abd"), json!(5));
+        for (path, value) in &edits {
+            let mut by_hand = document.clone();
+            *path.split('.').fold(&mut by_hand, |place, field| &mut place[field]) = value.clone();
+            let axis = Axis::parse(&format!("{path}={value}")).expect("an axis");
+            let sweep = Sweep::new(&read(document.clone()), vec![axis], 1, None).expect("a sweep");
+            assert_eq!(sweep.scenario(0).expect("a run").1, read(by_hand), "{document}, {path}");
+        }
+    }
+}
