@@ -47,15 +47,15 @@ fn a_node_that_is_cut_off_is_behind_and_the_cluster_is_not_stuck() {
     let bound = |clients: Value| {
         verdict(json!({"protocol": "abd", "duration": 6000, "faults": faults, "clients": clients}))
     };
-    assert_eq!(bound(json!([{"target": "S5"}, {"target": "S1"}])), (Outcome::Fine, 1));
-    assert_eq!(bound(json!([{"target": "S5"}])).0, Outcome::Stuck, "no client is answered");
+    assert_eq!(bound(json!([{"target": "S5", "local": true}, {"target": "S1"}])), (Outcome::Fine, 1));
+    assert_eq!(bound(json!([{"target": "S5", "local": true}])).0, Outcome::Stuck, "no client is answered");
 }
 
 #[test]
 fn a_client_that_reaches_a_quorum_and_gets_no_answer_is_stuck() {
     let document = json!({"protocol": "raft", "nodes": 3, "duration": 6000, "settings": {"prevote": true},
         "by_hand": [{"timeout": "S1", "timer": "Election", "at": 30}], "faults": severed("S1", "S2", 400),
-        "clients": [{"target": "S2"}, {"target": "S1"}]});
+        "clients": [{"target": "S2", "local": true}, {"target": "S1"}]});
     assert_eq!(verdict(document).0, Outcome::Stuck);
 }
 

@@ -23,12 +23,11 @@ pub fn really_stuck(run: &dyn Cluster) -> Option<&Stuck> {
     run.stuck().iter().find(|missed| left_behind(run, missed).is_none())
 }
 
-/// The nodes at which clients wait in vain at a deadline, if none of them is in touch with a quorum, the clients can ask
-/// no other, and other clients are answered.
+/// The nodes at which clients wait in vain at a deadline, if none of them is in touch with a quorum, the clients are
+/// located there, and other clients are answered.
 fn asked_in_vain(run: &dyn Cluster, due: Time) -> Option<NodeSet> {
     let (plan, operations) = (run.plan(), run.history().operations());
-    let turns = plan.faults.iter().flat_map(|fault| [Some(fault.from), fault.until]).flatten();
-    let calm = turns.filter(|at| *at <= due).max()?;
+    let calm = plan.calm_from(due);
     // Answers that were on their way when the last fault began do not count.
     let late = Time(calm.0.midpoint(due.0));
     let answered =
@@ -45,7 +44,7 @@ fn asked_in_vain(run: &dyn Cluster, due: Time) -> Option<NodeSet> {
         if is_over || plan_of(one).is_some() && is_served[usize::from(one.command.request.client.0)] {
             continue;
         }
-        nodes.insert(plan_of(one).map_or(Some(one.node), |own| own.target)?);
+        nodes.insert(plan_of(one).map_or(Some(one.node), |own| own.target.filter(|_| own.local))?);
     }
     let is_cut_off = |node| !reaches_quorum(run, node, due);
     (is_served.contains(&true) && !nodes.is_empty() && nodes.iter().all(is_cut_off)).then_some(nodes)

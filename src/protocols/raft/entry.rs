@@ -1,7 +1,7 @@
 //! The guarantees and uses of the protocol, and the scenarios that show them.
 
+use super::properties::Explained;
 use super::spec::BackUpBy;
-use super::torn::Explained;
 use super::{COMMIT, ELECT, Raft, Set};
 use crate::catalogue::{About, Details, Listed, Problem, scenarios};
 use crate::check::linear::Model;

@@ -131,13 +131,13 @@ mod members;
 mod messages;
 mod node;
 pub(crate) mod picture;
+mod properties;
 mod reads;
 mod server;
 mod snapshots;
 mod spec;
 #[cfg(test)]
 mod tests;
-mod torn;
 mod transfer;
 mod vote;
 mod why;
