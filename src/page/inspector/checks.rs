@@ -294,7 +294,7 @@ pub(crate) fn Checks(props: &PanelProps) -> Html {
 
 fn card(props: &PanelProps, seen: &Seen, selected: Selection) -> Html {
     let lang = props.lang;
-    let Seen { stands, check, .. } = seen;
+    let Seen { stands, .. } = seen;
     let own = selected_by(stands.fate);
     let chosen = own != Selection::Nothing && own == selected;
     let point = stands.kind == PropertyKind::Sometimes;
