@@ -131,6 +131,7 @@ mod members;
 mod messages;
 mod node;
 pub(crate) mod picture;
+mod properties;
 mod reads;
 mod server;
 mod snapshots;
