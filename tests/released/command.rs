@@ -23,6 +23,10 @@ struct Call {
     columns: Option<String>,
 }
 
+/// The input whose verdict was wrong, and the options that give the released one: its register starts at 0, which a
+/// history in EDN must now say.
+const CORRECTED: (&str, [&str; 2]) = ("inputs/knossos.edn", ["--initial", "0"]);
+
 fn called(release: &Path, args: &[impl AsRef<str>]) -> Output {
     let mut command = Command::new(env!("CARGO_BIN_EXE_quorate"));
     command.args(args.iter().map(AsRef::as_ref)).current_dir(release).output().expect("the command runs")
@@ -82,8 +86,11 @@ fn calls_keep_their_exit_codes_fields_and_columns() {
         let _ = fs::remove_dir_all(&scratch);
         fs::create_dir_all(&scratch).expect("a folder");
         for Call { args, exit, fields, columns } in values(&text(&file)) {
-            let args: Vec<_> =
+            let mut args: Vec<_> =
                 args.iter().map(|arg| arg.replace("TMP", &scratch.to_string_lossy())).collect();
+            if args.iter().any(|arg| arg == CORRECTED.0) {
+                args.extend(CORRECTED.1.map(str::to_owned));
+            }
             let ended = called(file.parent().expect("a release"), &args);
             let [output, errors] = [&ended.stdout, &ended.stderr].map(|bytes| String::from_utf8_lossy(bytes));
             assert_eq!(ended.status.code(), Some(exit), "{args:?}: {errors}");

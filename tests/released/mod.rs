@@ -1,6 +1,7 @@
 //! Holds today's code against what users of a release have. See `README.md`.
 
 mod command;
+mod numbers;
 mod stored;
 
 #[cfg(feature = "cli")]

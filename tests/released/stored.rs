@@ -11,12 +11,10 @@ use serde_json::Value;
 use std::path::{Path, PathBuf};
 
 /// The documents that open whole, but whose run has changed so that one of their claims is false.
-const OTHER_RUNS: [&str; 4] = [
+const OTHER_RUNS: [&str; 3] = [
     "788d53ce/documents/lock-service.fencing.json",
     "788d53ce/documents/lock-service.no-fencing.json",
     "788d53ce/documents/raft.cap.json",
-    // A defect: it names a message by number, and the numbers now count what a Raft leader sends to itself.
-    "788d53ce/documents/raft.truncates-always.json",
 ];
 
 fn documents() -> impl Iterator<Item = PathBuf> {

@@ -51,7 +51,14 @@ fn a_sieve_misses_nothing() {
 fn messages_are_found_by_number_in_slices() {
     for run in runs() {
         let (trace, spec) = (run.trace(), run.spec());
-        let sent: Vec<usize> = trace.of_kind(Kind::Send).map(|(place, _)| place).collect();
+        // The numbers that the vote leaves out are tested with the released documents.
+        if spec.id == "vote" {
+            continue;
+        }
+        let is_own_write =
+            |record: &Record| record.node == record.peer && trace.line(record, spec).contains(" Appended ");
+        let sent = trace.of_kind(Kind::Send).filter(|(_, record)| !is_own_write(record));
+        let sent: Vec<usize> = sent.map(|(place, _)| place).collect();
         let numbers = || (0..sent.len() as u32 + 100).step_by(47);
         let mut journeys = Journeys::new(&numbers().map(Which::Numbered).collect::<Vec<_>>(), trace, spec);
         while !journeys.follow(trace, spec, 100) {}

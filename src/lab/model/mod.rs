@@ -44,7 +44,7 @@ pub use log::{Base, Entry, EntryId, Log, Term};
 pub use names::Names;
 pub use operation::{ClientId, Command, Deed, Key, Op, Outcome, RequestId, Value};
 pub use protocol::{
-    Durable, Effect, Effects, InForce, Input, Message, Protocol, Setup, TimerKind, Turn, WithLog,
+    Durable, Effect, Effects, InForce, Input, Message, Numbering, Protocol, Setup, TimerKind, Turn, WithLog,
 };
 pub use rule::{Phase, Rule, WEIGHT_MAX};
 pub use settings::{

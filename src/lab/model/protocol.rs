@@ -124,6 +124,28 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
     /// Adds the rows that the picture shows at this node; `now` is the time on its clock. A node without rows shows
     /// its log, or else its first [cells](Protocol::cells).
     fn card(&self, _config: &Self::Config, _now: LocalTime, _card: &mut Card) {}
+
+    /// How a message counts for documents that give messages by number. Only protocols of release 788d53ce need it.
+    #[doc(hidden)]
+    fn numbering(_config: &Self::Config, _from: NodeId, _to: NodeId, _message: &Self::Message) -> Numbering {
+        Numbering::Next
+    }
+}
+
+/// How release 788d53ce numbered a message.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Numbering {
+    /// It got the next number.
+    Next,
+    /// It was not sent.
+    Without,
+    /// The first message of a round on each link is part of a broadcast that included the sender.
+    AlsoToItself {
+        /// From 1; a sender's rounds only grow.
+        round: u32,
+    },
 }
 
 /// The configuration a node uses, by its place in the run's list of configurations.

@@ -13,6 +13,7 @@ mod host;
 mod journeys;
 mod name;
 mod network;
+mod numbers;
 mod observe;
 mod plan;
 mod queue;

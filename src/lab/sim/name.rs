@@ -32,7 +32,7 @@ pub enum Which {
     /// A message given by its name.
     Named(MessageName),
     /// A message given by its number in the run, from 1, copies included. Documents written before
-    /// messages had names use it.
+    /// messages had names use it, so a message that a protocol did not send then has no number.
     Numbered(u32),
 }
 

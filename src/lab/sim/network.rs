@@ -3,17 +3,18 @@
 use super::delay::Delay;
 use super::faults::{Intervention, Weather};
 use super::name::{MessageName, Which};
+use super::numbers::Counter;
 use super::plan::{Network as Links, Plan};
 use super::random::{Force, Stream};
 use super::record::Loss;
-use crate::model::{Fact, NodeId, Span, Spec, Time};
+use crate::model::{Fact, NodeId, Numbering, Span, Spec, Time};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// A message under way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Envelope {
-    /// Its number in the run, from 1.
+    /// Its number for older documents, from 1; 0 if it has none.
     pub(super) number: u32,
     /// The sender.
     pub from: NodeId,
@@ -131,8 +132,7 @@ pub(super) struct Network {
     pub(super) echoes: bool,
     envelopes: Vec<Option<Envelope>>,
     free: Vec<u32>,
-    /// The number of messages sent so far, copies included.
-    numbers: u32,
+    numbers: Counter,
 }
 
 /// The arrival time of a message that is never released: after the end of every run.
@@ -160,7 +160,7 @@ impl Network {
             echoes: false,
             envelopes: Vec::new(),
             free: Vec::new(),
-            numbers: 0,
+            numbers: Counter::default(),
         }
     }
 
@@ -173,14 +173,13 @@ impl Network {
         hands: &Hands,
         (from, to): (NodeId, NodeId),
         sent: Time,
-        brief: &Fact,
+        (brief, numbering): (&Fact, Numbering),
     ) -> (u32, Option<u32>) {
         let (place, kind, slot) = (self.place(from, to), self.kinds[usize::from(brief.code)], self.vacancy());
         let counts = &mut self.sent[place * self.kinds.len() + usize::from(kind)];
-        self.numbers += 1;
         // An envelope is large, so it is filled in where it stays.
         let envelope = self.envelopes[slot as usize].insert(Envelope {
-            number: self.numbers,
+            number: self.numbers.of(numbering, (from, to), self.nodes),
             from,
             to,
             kind,
@@ -229,9 +228,8 @@ impl Network {
         let Touched { copied, dropped, alone } = hands.touch(envelope);
         let doubled = copied.or(by_chance).filter(|_| envelope.lost.is_none() && !alone);
         let mut twin = doubled.map(|later| {
-            self.numbers += 1;
             let (nth, arrives) = (next(counts, true), envelope.arrives + later);
-            Envelope { number: self.numbers, nth, copy: true, arrives, ..*envelope }
+            Envelope { number: self.numbers.next(), nth, copy: true, arrives, ..*envelope }
         });
         envelope.drop_at(dropped);
         link.take_on(envelope, network.fifo);
@@ -366,7 +364,7 @@ impl Hands {
 
     fn apply(&self, envelope: &mut Envelope) -> Touched {
         let mut touched = Touched::default();
-        let numbered = (!envelope.copy).then_some(Which::Numbered(envelope.number));
+        let numbered = (!envelope.copy && envelope.number > 0).then_some(Which::Numbered(envelope.number));
         let names = numbered.into_iter().chain([Which::Named(envelope.name())]);
         for hand in names.filter_map(|name| self.by_message.get(&name)).flatten() {
             match *hand {

@@ -39,6 +39,7 @@ impl Recorder {
         if envelope.from != envelope.to {
             trace.carry(bulk);
         }
+        trace.places.note(envelope.number);
         let sends = Detail::Send { message: envelope.brief, takes: envelope.arrives - envelope.sent };
         trace.push_coded(
             Record::new(envelope.sent, envelope.from, sends).about(envelope.name()),

@@ -9,6 +9,7 @@
 //! ```
 
 use super::name::MessageName;
+use super::numbers::Places;
 use super::record::{Detail, Kind, Record, Vain};
 use super::sieve::{BLOCK, Sieve, Summary};
 use crate::model::{
@@ -34,6 +35,7 @@ pub struct Trace {
     starts: Vec<u32>,
     /// For each block of records, its summary.
     blocks: Vec<Summary>,
+    pub(super) places: Places,
     digest: u64,
     bulk: u64,
 }
@@ -309,9 +311,10 @@ impl Trace {
         name.and_then(|name| spec.messages.get(usize::from(name.kind))).map_or("?", |word| word.name)
     }
 
-    /// The name of the message with this number, from 1; `None` if fewer messages are sent.
+    /// The name of the message that older documents give by this number; `None` if no such message is sent.
     #[must_use]
     pub fn numbered(&self, number: u32, spec: &Spec) -> Option<MessageName> {
+        let number = self.places.of(number)?;
         let block = self.blocks.partition_point(|block| block.sent < number);
         let before = self.blocks[..block].last().map_or(0, |block| block.sent);
         let mut sent = self.records.iter().skip(block * BLOCK).filter(|record| record.kind == Kind::Send);

@@ -9,8 +9,8 @@ use crate::locking::{self, Disk, Locking, Put, Role, SERVER, Storage, Terms, The
 use crate::machines::{MachineKind, MachineSetup};
 use crate::model::picture::{Body, Card, Chip, Frame, Group, Layout};
 use crate::model::{
-    self, Arg, ArgKind, Cell, Field, Gathering, Input, Inspection, NodeId, Protocol, SettingValue, Settings,
-    Setup, Spec,
+    self, Arg, ArgKind, Cell, Field, Gathering, Input, Inspection, NodeId, Numbering, Protocol, SettingValue,
+    Settings, Setup, Spec,
 };
 use crate::quorum::Rule;
 use crate::raft::{self, Raft};
@@ -65,6 +65,11 @@ impl Protocol for LockService {
 
     const SPEC: &'static Spec = &SPEC;
     const BY_QUORUM: bool = true;
+
+    fn numbering(config: &Config, from: NodeId, to: NodeId, message: &Message) -> Numbering {
+        let Message::Raft(message) = message else { return Numbering::Next };
+        Raft::numbering(&config.raft, from, to, message)
+    }
 
     fn configure(setup: &Setup<'_>) -> Config {
         let (set, flaws) = (Set::of(setup.settings), Flaws::of(setup.settings));

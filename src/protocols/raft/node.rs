@@ -11,7 +11,7 @@ use crate::machines::Machine;
 use crate::model::declare::fields;
 use crate::model::{
     Cell, Command, EntryId, Field, Gathering, InForce, Index, Input, Inspection, LocalTime, NodeId, NodeSet,
-    Op, Outcome, Protocol, RequestId, Setup, Spec, Term,
+    Numbering, Op, Outcome, Protocol, RequestId, Setup, Spec, Term,
 };
 use crate::quorum::{Rule, Standing, Tally};
 use std::cmp::Ordering;
@@ -51,6 +51,15 @@ impl Protocol for Raft {
 
     fn configure(setup: &Setup<'_>) -> Config {
         Config::new(setup)
+    }
+
+    /// A leader reported its own write only if it might commit alone.
+    fn numbering(config: &Config, from: NodeId, to: NodeId, message: &Message) -> Numbering {
+        let is_new = from == to
+            && matches!(message, Message::Appended(_))
+            && config.changes == 0
+            && !config.rule.is_quorum(super::COMMIT, NodeSet::only(from));
+        if is_new { Numbering::Without } else { Numbering::Next }
     }
 
     fn plan(config: &mut Config, changes: &[Rule]) {

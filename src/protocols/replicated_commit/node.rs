@@ -5,7 +5,8 @@ use super::{
 };
 use crate::model::declare::fields;
 use crate::model::{
-    Cell, Command, Field, Gathering, Input, Inspection, Key, NodeId, Op, Protocol, Rule, Setup, Spec, Value,
+    Cell, Command, Field, Gathering, Input, Inspection, Key, NodeId, Numbering, Op, Protocol, Rule, Setup,
+    Spec, Value,
 };
 
 /// A node.
@@ -33,6 +34,11 @@ impl Protocol for ReplicatedCommit {
     fn counts_by(config: &Config, node: NodeId) -> Option<&Rule> {
         let rule = &config.log_of(node).rule;
         Some(rule)
+    }
+
+    fn numbering(config: &Config, from: NodeId, to: NodeId, message: &Message) -> Numbering {
+        let Message::Raft(message) = message else { return Numbering::Next };
+        crate::raft::Raft::numbering(config.log_of(from), from, to, message)
     }
 
     /// A transaction over the first two shards.

@@ -80,8 +80,8 @@ pub use why::Why;
 
 use crate::model::declare::{fields, messages, variants};
 use crate::model::{
-    self, Ballot, Command, Fact, Field, Gathering, Input, Inspection, NodeId, NodeSet, Op, Outcome, Protocol,
-    Setup, Spec,
+    self, Ballot, Command, Fact, Field, Gathering, Input, Inspection, NodeId, NodeSet, Numbering, Op,
+    Outcome, Protocol, Setup, Spec,
 };
 use crate::quorum::Rule;
 use coordinator::Coordinator;
@@ -205,6 +205,18 @@ impl Protocol for Vote {
     type Config = Config;
 
     const SPEC: &'static Spec = &SPEC;
+
+    /// A coordinator sent the outcome to itself, too.
+    fn numbering(_: &Config, from: NodeId, _: NodeId, message: &Message) -> Numbering {
+        match message {
+            Message::Decision(Decision { motion, .. }) if motion.node() == from => {
+                Numbering::AlsoToItself { round: motion.round() }
+            }
+            Message::Decision(_) | Message::Ask(_) | Message::Answer(_) | Message::Inquire(_) => {
+                Numbering::Next
+            }
+        }
+    }
 
     fn configure(setup: &Setup<'_>) -> Config {
         let (rule, set) = (setup.rule.clone(), Set::of(setup.settings));

@@ -88,7 +88,9 @@ impl<P: Protocol> World<P> {
         if to.index() >= hosts.len() {
             return;
         }
-        let (slot, twin) = network.send(plan, weather, hands, (from, to), *now, &message.brief());
+        let numbering = P::numbering(&self.config, from, to, &message);
+        let (slot, twin) =
+            network.send(plan, weather, hands, (from, to), *now, (&message.brief(), numbering));
         let bulk = message.bulk();
         self.core.launch(slot, bulk, recorder.as_deref_mut());
         if let Some(twin) = twin {
