@@ -169,25 +169,18 @@ fn stand_on(ground: &str) {
     }
 }
 
-/// The options in the query. The first five are suggested for a mistyped name: `embed` is there already, and
-/// `view` is the old name of `open`.
-const OPTIONS: [&str; 7] = ["controls", "edits", "theme", "lang", "ground", "embed", "view"];
-
-/// Reports an unknown option or value in the query, in a sentence; a mistyped name must not silently show
-/// something else.
+/// Reports an unknown value of an option in the query, in a sentence. Unknown parameters are ignored, because other
+/// sites add their own to an address.
 fn mistyped(lang: Lang) -> Option<String> {
     let query = query()?;
-    if ["scenario", "s", "json", "open", "t"].iter().any(|name| query.has(name)) {
+    if opening::fragment().trim_start_matches('#').is_empty()
+        && ["scenario", "s", "json"].iter().any(|name| query.has(name))
+    {
         return Some(words::EMBED_AFTER_HASH.get(lang).to_owned());
     }
     let odd = |name: &str, values: &[&str], asked: &str| {
         say(words::EMBED_ODD, lang, &[("name", name), ("values", &values.join(", ")), ("asked", asked)])
     };
-    let search = dom::window()?.location().search().ok()?;
-    let mut names = search.trim_start_matches('?').split('&').filter_map(|option| option.split('=').next());
-    if let Some(name) = names.find(|name| !name.is_empty() && !OPTIONS.contains(name)) {
-        return Some(odd("?", &OPTIONS[..5], name));
-    }
     if let Err(name) = edits() {
         return Some(odd("edits", &[["all", "none"].as_slice(), &OF_RUN].concat(), &name));
     }

@@ -102,13 +102,20 @@ test("a view that does not know what it is asked for says so", { tag: "@full" },
   for (const [query, sentence] of [
     ["view=lane", "`view` should be one of split, stage, lanes, sequence, quorums, not “lane”."],
     ["controls=all", "`controls` should be one of full, play, none, not “all”."],
-    ["contrls=full", "`?` should be one of controls, edits, theme, lang, ground, not “contrls”."],
-    ["scenario=raft/two-leaders", "The scenario belongs behind the `#` of the address"],
   ]) {
     await page.goto(`./?embed&${query}#scenario=raft/leader-crash`);
     await expect(alert(page)).toContainText(sentence);
     await expect(page.locator("[data-trace]")).toHaveCount(0);
   }
+  await page.goto("./?embed&scenario=raft/two-leaders");
+  await expect(alert(page)).toContainText("The scenario belongs behind the `#` of the address");
+  await expect(page.locator("[data-trace]")).toHaveCount(0);
+});
+
+test("a view ignores parameters that other sites add to its address", async ({ page }) => {
+  await page.goto("./?embed&utm_source=slides&t=1700000000&s=20#scenario=raft/two-leaders&t=500");
+  await traceOf(page);
+  await expect(leaders(page)).toHaveCount(2);
 });
 
 for (const [what, link, sentence] of [
