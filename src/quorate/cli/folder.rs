@@ -118,10 +118,12 @@ fn of_json(text: &str) -> Option<Kind> {
         get("$schema").and_then(Value::as_str).is_some_and(|url| url.ends_with("scenario.schema.json"));
     let is_telling = TELLING.iter().any(|name| get(name).is_some());
     let names_protocol = fields.values().filter_map(Value::as_str).any(is_protocol);
+    // A mistyped `version`.
+    let has_slip = fields.iter().any(|(name, value)| name.starts_with('v') && *value == 1);
     let is_scenario = match (get("version"), get("protocol")) {
         (Some(_), Some(_)) => true,
         (Some(version), None) => *version == 1 && (is_telling || names_protocol),
-        (None, Some(_)) => is_telling && names_protocol,
+        (None, Some(_)) => (is_telling || has_slip) && names_protocol,
         (None, None) => false,
     };
     if is_scenario || has_schema {

@@ -79,7 +79,7 @@ impl Layout {
             }
             Ok(is_keyed.is_none() || collects.is_none())
         })?;
-        Ok(Self { is_keyed: is_keyed.unwrap_or(true), collects: collects.unwrap_or_default() })
+        Ok(Self { is_keyed: is_keyed.unwrap_or(true), collects: collects.unwrap_or(true) })
     }
 
     /// The meaning of an entry.
@@ -125,6 +125,8 @@ fn shows_key(call: &Entry<'_>, function: Function) -> Result<Option<bool>, BadHi
     }
     Ok(if function == Function::Cas && second.pair().is_none() {
         Some(false)
+    } else if function == Function::Cas && first.pair().is_none() && *first != Value::Nil {
+        Some(true)
     } else {
         let asks = !matches!(function, Function::Write | Function::Cas);
         (asks && *second == Value::Nil && *first != Value::Nil).then_some(true)

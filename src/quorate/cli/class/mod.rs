@@ -10,6 +10,7 @@ use crate::ask::csv::quoted;
 use crate::model::{Lang, said};
 use crate::scenario::{Scenario, fragment_of, from_link, graded};
 use list::{Entry, Unclosed};
+use std::collections::BTreeSet;
 use std::io::Write;
 use std::path::Path;
 
@@ -22,9 +23,17 @@ struct Person<'a> {
 }
 
 impl Person<'_> {
+    /// An id may be shared, such as a teacher's address or `n/a`, so the names must agree too: with an id, one may
+    /// leave out words of the other.
     fn wrote(&self, entry: &Entry) -> bool {
+        let [own, other] = [self.entry, entry].map(|entry| entry.name.to_lowercase());
+        let words =
+            |name: &str| name.split([' ', ',']).filter(|word| !word.is_empty()).map(str::to_owned).collect();
+        let [own, other]: [BTreeSet<String>; 2] = [words(&own), words(&other)];
+        let is_unnamed = [self.entry, entry].iter().any(|entry| entry.name == entry.id);
+        let is_alike = is_unnamed || own.is_subset(&other) || other.is_subset(&own);
         self.entry.id.eq_ignore_ascii_case(&entry.id)
-            && (!entry.id.is_empty() || self.entry.name == entry.name)
+            && (!entry.id.is_empty() && is_alike || self.entry.name == entry.name)
     }
 }
 

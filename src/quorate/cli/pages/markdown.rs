@@ -23,6 +23,7 @@ pub(super) fn nested(page: &str, is_mdx: bool, depth: usize) -> Vec<Run> {
     let mut markup = page.to_owned();
     let mut blank = |code: Range<usize>| markup.replace_range(code.clone(), &" ".repeat(code.len()));
     let (mut runs, mut block, mut directive) = (Vec::new(), None, None);
+    let (mut is_in_link, mut code_end) = (false, 0);
     for (event, range) in Parser::new(&text).into_offset_iter() {
         #[expect(clippy::wildcard_enum_match_arm, reason = "the rest is prose")]
         match event {
@@ -31,6 +32,7 @@ pub(super) fn nested(page: &str, is_mdx: bool, depth: usize) -> Vec<Run> {
                     block = Block::begin(&info, range.start);
                     directive = Contents::of(&info).map(|contents| (contents, Text::default()));
                 }
+                code_end = range.end;
                 blank(range);
             }
             Event::Text(_) => {
@@ -38,6 +40,8 @@ pub(super) fn nested(page: &str, is_mdx: bool, depth: usize) -> Vec<Run> {
                     block.take(&page[range.clone()], range.start);
                 } else if let Some((_, inner)) = &mut directive {
                     inner.push(&page[range.clone()], range.start);
+                } else if !is_in_link && range.start >= code_end {
+                    runs.extend(bare_links(page, range));
                 }
             }
             Event::End(TagEnd::CodeBlock) => match (block.take(), directive.take()) {
@@ -46,12 +50,29 @@ pub(super) fn nested(page: &str, is_mdx: bool, depth: usize) -> Vec<Run> {
                 (None, None) => {}
             },
             Event::Code(_) => blank(range),
-            Event::Start(Tag::Link { dest_url, .. }) => runs.extend(linked(&dest_url, range.start)),
+            Event::Start(Tag::Link { dest_url, .. }) => {
+                is_in_link = true;
+                runs.extend(linked(&dest_url, range.start));
+            }
+            Event::End(TagEnd::Link) => is_in_link = false,
             _ => {}
         }
     }
     runs.extend(html::runs(page, &markup));
     runs
+}
+
+/// The runs of the addresses that begin in a stretch of prose. GitHub and most site builders make links of them.
+fn bare_links(page: &str, prose: Range<usize>) -> impl Iterator<Item = Run> {
+    let starts = page.get(prose.clone()).unwrap_or_default().match_indices("http");
+    starts.filter_map(move |(start, _)| {
+        let (before, rest) = page.split_at(prose.start + start);
+        let address = rest.split(|c: char| c.is_whitespace() || "<|".contains(c)).next()?;
+        let address = address.trim_end_matches(['.', ',', ';', ':', '!', '?', ')', '*', '。']);
+        // In quotes, it is an attribute of an element.
+        linked(address, before.len())
+            .filter(|_| address.contains("://") && !before.ends_with(['"', '\'', '=']))
+    })
 }
 
 /// The language within a fence that becomes part of the page.

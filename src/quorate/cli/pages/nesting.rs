@@ -69,6 +69,11 @@ fn as_list(line: &str) -> String {
     }
 }
 
+/// A line without its indentation and the markers of lists and quotations.
+fn unmarked(line: &str) -> &str {
+    line.trim_start_matches(|c: char| " \t>-*+.)".contains(c) || c.is_ascii_digit())
+}
+
 /// The fence of a block of code.
 struct Fence {
     sign: char,
@@ -79,14 +84,16 @@ struct Fence {
 
 impl Fence {
     fn at(line: &str, may_move: bool) -> Option<Self> {
-        let text = line.trim_start_matches(|c: char| " \t>-*+.)".contains(c) || c.is_ascii_digit());
+        let text = unmarked(line);
         let sign = text.chars().next().filter(|sign| "`~:".contains(*sign))?;
         let info = text.trim_start_matches(sign);
         // MyST's other fences of colons are no obstacle: they are prose, like their contents.
         let is_code =
             sign != ':' || ["{quorate", "{code", "{eval-rst"].iter().any(|name| info.starts_with(name));
         let length = text.len() - info.len();
-        let is_moved = may_move && line.trim_start_matches([' ', '\t']).len() == text.len();
+        // CommonMark finds a fence in a list or a quotation by itself, unless these are indented like code.
+        let is_marked = line.trim_start_matches([' ', '\t']).len() > text.len();
+        let is_moved = may_move && (!is_marked || line.starts_with("    ") || line.starts_with('\t'));
         (length >= 3 && is_code && !info.contains('`')).then_some(Self { sign, length, is_moved })
     }
 
@@ -107,7 +114,7 @@ impl Fence {
         if !self.is_moved {
             return line;
         }
-        let text = line.trim_start_matches([' ', '\t']);
+        let text = unmarked(&line);
         let (fence, end) = text.split_at(text.trim_end_matches(['\r', '\n']).len());
         format!("{fence}{}{end}", " ".repeat(line.len() - text.len()))
     }
