@@ -1,30 +1,12 @@
 //! Damaged histories and recordings are read or refused, and never panic.
-//!
-//! The damage is the same in every run. `QUORATE_FUZZ_SECONDS` makes each test go on for that long.
 
 use super::jepsen::{RUN, edn, log, objects};
+use crate::support::fuzz::{Random, fuzz};
 use quorate::ask::{self, Run};
 use quorate::check::linear::{Budget, Verdict};
 use quorate::history::{Format, Options, read_with, recording};
 use quorate::model::Lang;
 use quorate::task::is_history;
-use std::time::{Duration, Instant};
-
-/// SplitMix64.
-struct Random(u64);
-
-impl Random {
-    fn below(&mut self, bound: usize) -> usize {
-        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        let bits = (self.0 ^ self.0 >> 30).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        let bits = (bits ^ bits >> 27).wrapping_mul(0x94d0_49bb_1331_11eb);
-        ((bits ^ bits >> 31) % bound.max(1) as u64) as usize
-    }
-
-    fn pick<'a, T>(&mut self, items: &'a [T]) -> &'a T {
-        &items[self.below(items.len())]
-    }
-}
 
 /// Pieces to insert, between spaces.
 const PIECES: &str = "[ ] { } ( ) \" : # #_ ## #{ \\ \\u \\ud83d \n \t \r ^ ' , ; ü 😀 - . 1e999 N";
@@ -65,20 +47,6 @@ fn damaged(text: &str, random: &mut Random) -> String {
     lines.concat()
 }
 
-/// Tries texts, and shows the one that panics.
-fn fuzz(text: impl Fn(&mut Random) -> String, attempt: impl Fn(&str, &mut Random)) {
-    let seconds = std::env::var("QUORATE_FUZZ_SECONDS").map_or(0, |text| text.parse().expect("a number"));
-    let (start, mut seed) = (Instant::now(), 0);
-    while seed < 3_000 || start.elapsed() < Duration::from_secs(seconds) {
-        let mut random = Random(seed);
-        let text = text(&mut random);
-        let ended = std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| attempt(&text, &mut random)));
-        assert!(ended.is_ok(), "seed {seed}:\n{text}");
-        seed += 1;
-    }
-    println!("{seed} texts");
-}
-
 /// Damages the given forms of several histories.
 fn histories(forms: &[fn(&[&str]) -> String]) {
     let adds =
@@ -92,6 +60,7 @@ fn histories(forms: &[fn(&[&str]) -> String]) {
     ];
     let samples = [&RUN[..], &adds("0 ok read [1 2]"), &adds("0 ok read 3"), &appends];
     fuzz(
+        3_000,
         |random| damaged(&random.pick(forms)(random.pick::<&[&str]>(&samples)), random),
         |text, random| {
             let _ = is_history(text);
@@ -177,7 +146,7 @@ fn damaged_recordings() {
         let text = recorded(random);
         if random.below(2) == 0 { text } else { damaged(&text, random) }
     };
-    fuzz(text, |text, _| _ = plays(text));
+    fuzz(3_000, text, |text, _| _ = plays(text));
 }
 
 #[test]

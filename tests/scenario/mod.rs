@@ -3,6 +3,7 @@
 mod acts;
 mod claims;
 mod documents;
+mod fuzz;
 mod gallery;
 mod names;
 mod pictures;

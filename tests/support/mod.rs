@@ -2,3 +2,4 @@
 
 pub mod any_scenario;
 pub mod folders;
+pub mod fuzz;
