@@ -159,9 +159,43 @@ fn a_class_list_is_read_as_it_is_exported() {
 }
 
 #[test]
+fn verify_finds_bare_links_and_blocks_in_lists_of_components() {
+    let listed = "<Tabs>\n  <TabItem>\n    - ```quorate\n      raft/none\n      ```\n  </TabItem>\n</Tabs>\n";
+    for (name, page) in
+        [("bare.md", "See https://example.org/#scenario=raft/none.\n"), ("listed.mdx", listed)]
+    {
+        let (code, _, said) = with_file(&["verify"], name, page);
+        assert!(code == 2 && said.contains("raft/none"), "{said}");
+        assert_eq!(with_file(&["verify"], name, page.replace("none", "cap")).0, 0);
+    }
+}
+
+#[test]
+fn a_history_whose_values_are_ambiguous_is_refused() {
+    let unquoted = "0\t:invoke\t:write\thello world\n0\t:ok\t:write\thello world\n";
+    let keyless = "{:process 0 :type :invoke :f :cas :value [1 [5 6]]}\n{:process 1 :type :invoke :f :read :value nil}\n";
+    for (history, cause) in [(unquoted, "no quotes"), (keyless, "a key and a value")] {
+        let (code, _, said) = with_file(&["check"], "ambiguous.txt", history);
+        assert!(code == 2 && said.contains(cause), "{said}");
+    }
+}
+
+#[test]
+fn a_sweep_counts_the_runs_that_leave_a_node_behind() {
+    let document = r#"{"version": 1, "protocol": "raft", "nodes": 3, "duration": 5000,
+        "faults": [{"partition": [["S3"]], "from": 0}]}"#;
+    let table =
+        with_file(&["sweep", "--csv", "--vary", "weights=[1,1,1],[2,1,1]"], "behind.json", document).1;
+    let last: Vec<_> = table.lines().filter_map(|row| row.rsplit(',').next()).collect();
+    assert_eq!(last, ["left behind", "1", "1"], "{table}");
+    assert!(with_file(&["sweep", "--lines"], "behind.json", document).1.contains(r#""behind":["S3"]"#));
+}
+
+#[test]
 fn people_are_neither_merged_nor_lost() {
     for (list, marks) in [
         ("name,email,link\nWei,a@x.org,<1>\nWei,b@x.org,<2>\n", "✓·· Wei (a@x.org)\n·✓· Wei (b@x.org)\n"),
+        ("Name,Student ID,Link\nAnn,n/a,<1>\nBen,n/a,<2>\n", "✓·· Ann\n·✓· Ben\n"),
         ("First name,Last name,Link\nJo,Doe,<1>\nJo,Roe,<2>\n", "✓·· Jo, Doe\n·✓· Jo, Roe\n"),
         ("name,link\nDoe, Jo,<1>\nDoe, Al,<2>\n", "✓·· Doe, Jo\n·✓· Doe, Al\n"),
         ("Doe, Jo;<1>\nDoe, Al;<2>\n", "✓·· Doe, Jo\n·✓· Doe, Al\n"),

@@ -1,9 +1,9 @@
 //! A run is called stuck, unsafe or lost only if it is, for the reason that is given, and as its document is written.
 
 use quorate::ask::Run;
-use quorate::check::left_behind;
+use quorate::check::all_left_behind;
 use quorate::compare::Figures;
-use quorate::model::{Lang, NodeSet};
+use quorate::model::Lang;
 use quorate::scenario::{Scenario, from_json, replay};
 use quorate::sweep::{Axis, Outcome, Sweep};
 use quorate::tell::Tale;
@@ -17,8 +17,7 @@ fn read(mut document: Value) -> Scenario {
 /// The outcome, and the number of nodes that are left behind.
 fn verdict(document: Value) -> (Outcome, usize) {
     let run = Run::of(&read(document)).cluster;
-    let behind = run.stuck().iter().filter_map(|missed| left_behind(&*run, missed));
-    (Outcome::of(&*run), behind.fold(NodeSet::EMPTY, NodeSet::or).len())
+    (Outcome::of(&*run), all_left_behind(&*run).len())
 }
 
 fn told(document: Value) -> String {
@@ -57,6 +56,44 @@ fn a_client_that_reaches_a_quorum_and_gets_no_answer_is_stuck() {
         "by_hand": [{"timeout": "S1", "timer": "Election", "at": 30}], "faults": severed("S1", "S2", 400),
         "clients": [{"target": "S2", "local": true}, {"target": "S1"}]});
     assert_eq!(verdict(document).0, Outcome::Stuck);
+}
+
+#[test]
+fn a_client_that_is_cut_off_hides_no_other_that_waits() {
+    let mut faults = severed("S1", "S2", 400).to_vec();
+    faults.push(json!({"partition": [["S5"]], "from": 400}));
+    let at = |node: &str, start: u32| json!({"target": node, "local": true, "start": start});
+    let document = json!({"protocol": "raft", "duration": 15_000, "settings": {"prevote": true}, "faults": faults,
+        "by_hand": [{"timeout": "S1", "timer": "Election", "at": 30}], "clients": [at("S1", 0), at("S2", 5000), at("S5", 0)]});
+    assert_eq!(verdict(document).0, Outcome::Stuck);
+}
+
+#[test]
+fn a_voter_in_doubt_is_behind_while_the_others_are_served() {
+    let document = json!({"protocol": "vote", "nodes": 5, "duration": 8000, "faults": [{"partition": [["S5"]], "from": 0}],
+        "clients": [{"target": "S5"}, {"target": "S1"}]});
+    assert_eq!(verdict(document), (Outcome::Fine, 1));
+}
+
+#[test]
+fn a_run_that_ends_without_service_is_stuck_before_its_deadline() {
+    let crashes = ["S1", "S2", "S3"].map(|node| json!({"crash": node, "from": 2000}));
+    let dead =
+        |duration: u32| json!({"protocol": "raft", "nodes": 3, "duration": duration, "faults": crashes});
+    assert_eq!(verdict(dead(2400)).0, Outcome::Stuck);
+    assert!(told(dead(10_000)).contains("no node is up"));
+}
+
+#[test]
+fn the_place_of_a_client_and_a_leader_without_a_quorum_are_named() {
+    let split = |side: Value, client: Value| {
+        told(json!({"protocol": "raft", "duration": 6000, "faults": [{"partition": [side], "from": 500}],
+            "by_hand": [{"timeout": "S1", "timer": "Election", "at": 30}], "clients": [client]}))
+    };
+    let said = split(json!(["S5"]), json!({"target": "S5", "local": true}));
+    assert!(said.contains("c1 is not answered: it is at S5"), "{said}");
+    let said = split(json!(["S1", "S2"]), json!({}));
+    assert!(said.contains("S1 still leads on its side"), "{said}");
 }
 
 #[test]
@@ -104,6 +141,42 @@ fn wherever_the_lack_of_check_quorum_is_blamed_more_is_answered_with_it() {
         }
     }
     assert!(blamed > 0);
+}
+
+#[test]
+fn wherever_a_short_time_out_is_blamed_more_is_answered_with_a_long_one() {
+    let mut blamed = 0;
+    // Each way to split five servers in two, with none or three of them down.
+    for (side, down) in (0..16_u32).flat_map(|side| [(side, 0), (side, 3)]) {
+        let apart: Vec<String> =
+            (0..4).filter(|bit| side >> bit & 1 == 1).map(|bit| format!("S{}", bit + 2)).collect();
+        let mut faults: Vec<Value> =
+            (1..=down).map(|node| json!({"crash": format!("S{node}"), "from": 0})).collect();
+        faults.extend((side > 0).then(|| json!({"partition": [apart], "from": 0})));
+        let run = |election: [u32; 2]| {
+            Run::of(&read(
+                json!({"protocol": "raft", "duration": 20_000, "network": {"delay": 100}, "faults": faults,
+                "settings": {"election": election}}),
+            ))
+            .cluster
+        };
+        let short = run([100, 110]);
+        if short.stuck().iter().any(|missed| missed.witness.sentence(Lang::En).contains("may run out")) {
+            blamed += 1;
+            assert!(Figures::of(&*run([1000, 2000])).answered > Figures::of(&*short).answered, "{faults:?}");
+        }
+    }
+    assert!(blamed > 0);
+}
+
+#[test]
+fn a_veto_is_told_without_weights() {
+    let said = told(
+        json!({"protocol": "vote", "weights": [1, 1, 1, 5, 0], "quorums": {"decide": "S5*(S1+S2+S3+S4)"},
+        "settings": {"no_voters": 1}, "duration": 300, "clients": [{"limit": 1, "target": "S1"}]}),
+    );
+    assert!(said.contains("S5 votes no") && said.contains("the rest are no quorum"), "{said}");
+    assert!(!said.contains("with 0 votes") && !said.contains("with 5 votes"), "{said}");
 }
 
 #[test]

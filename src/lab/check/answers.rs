@@ -2,6 +2,7 @@
 
 use super::goals::{Eventually, Wait};
 use super::lack::Ground;
+use super::lack::names_a_fault;
 use crate::model::{Arg, ArgKind, Command, NodeId, NodeSet, Outcome, PropertyWord, Time, Witness};
 use crate::quorum::Ring;
 use crate::sim::{Heard, Nodes};
@@ -175,12 +176,21 @@ impl Eventually for Answers {
             ("at", Arg::Wide(called.0 / 1_000)),
             ("open", Arg::Packed(ArgKind::Number, open)),
         ];
-        // If others are answered, what is wrong is wrong with the node that was asked.
-        let asked = Some(asked).filter(|_| self.of_one || self.answered > called);
+        let (rule, side) = (nodes.rule(), nodes.in_touch(asked));
+        let is_outside = !(0..rule.phases()).all(|phase| rule.is_quorum(phase, side));
+        let leader = side.iter().find(|node| is_outside && nodes.inspect(*node).leads);
+        // If others are answered, a node that is cut off from them is the cause.
+        let asked = Some(asked).filter(|_| self.of_one || is_outside && self.answered > called);
         let keepers = self.ring.as_ref().zip(op.key()).map(|(ring, key)| ring.of(key));
         let keepers =
             keepers.map(|of| (of.keepers.iter().copied().collect::<NodeSet>(), of.under(nodes.rule())));
-        Some(self.ground.stuck_among(nodes, keepers, what, args, asked, None))
+        let mut witness = self.ground.stuck_among(nodes, keepers, what, args, asked, None);
+        if let Some(leader) = leader.filter(|_| !names_a_fault(&witness) && side != nodes.up()) {
+            witness.args.push(("leader", Arg::from(leader)));
+            witness.nodes.insert(leader);
+            witness.text = text!("{what} {leader} still leads on its side, and reaches no quorum.");
+        }
+        Some(witness)
     }
 }
 

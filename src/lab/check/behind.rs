@@ -4,17 +4,27 @@
 //! Otherwise it works, without some of its nodes.
 
 use crate::model::{Arg, NodeId, NodeSet, Outcome, Stuck, Time};
-use crate::sim::{Cluster, Operation, Weather};
+use crate::sim::{Cluster, Fault, Operation, Weather};
 
 /// The nodes that are left behind, if a missed deadline means no more than that; `None` if the cluster is stuck.
 #[must_use]
 pub fn left_behind(run: &dyn Cluster, missed: &Stuck) -> Option<NodeSet> {
-    let arg = |name: &str| missed.witness.args.iter().find(|(own, _)| *own == name).map(|(_, arg)| *arg);
-    match (missed.property.id, arg("missing")) {
+    match (missed.property.id, arg(missed, "missing").or_else(|| arg(missed, "voter"))) {
         ("known-in-time" | "logs-converge", Some(Arg::Nodes(nodes))) => Some(nodes),
-        ("answered-in-time" | "served-in-time", _) => asked_in_vain(run, missed.at),
+        ("answered-in-time" | "served-in-time", _) => {
+            asked_in_vain(run, missed.at).filter(|nodes| !nodes.is_empty())
+        }
+        ("outcome-in-time" | "decided-by-all", Some(Arg::Packed(_, voter))) => {
+            Some(asked_in_vain(run, missed.at)?.or(NodeSet::only(NodeId(voter as u8))))
+        }
         _ => None,
     }
+}
+
+/// All nodes that a run leaves behind.
+#[must_use]
+pub fn all_left_behind(run: &dyn Cluster) -> NodeSet {
+    run.stuck().iter().filter_map(|missed| left_behind(run, missed)).fold(NodeSet::EMPTY, NodeSet::or)
 }
 
 /// The first missed deadline that means that the cluster is stuck.
@@ -23,13 +33,62 @@ pub fn really_stuck(run: &dyn Cluster) -> Option<&Stuck> {
     run.stuck().iter().find(|missed| left_behind(run, missed).is_none())
 }
 
-/// The nodes at which clients wait in vain at a deadline, if none of them is in touch with a quorum, the clients are
-/// located there, and other clients are answered.
+/// Whether a run ends without service, even if no deadline has passed yet: no request since the last fault has
+/// succeeded, and either no quorum is left, or a fault that lasts makes all requests fail.
+#[must_use]
+pub fn ends_without_service(run: &dyn Cluster) -> bool {
+    let (plan, end, operations) = (run.plan(), run.computed(), run.history().operations());
+    let calm = plan.calm_from(end);
+    let since = || operations.iter().filter(|one| one.called >= calm);
+    let lasts = |fault: &Fault| fault.from <= end && fault.until.is_none();
+    if since().any(|one| served(one).is_some()) || !plan.faults.iter().any(lasts) {
+        return false;
+    }
+    let waits =
+        operations.iter().any(|one| one.returned.is_none() && one.called < Time(calm.0.midpoint(end.0)));
+    let has_quorum = NodeId::all(run.rule().nodes()).any(|node| reaches_quorum(run, node, Time(u64::MAX)));
+    since().count() >= FAILURES || waits && !has_quorum
+}
+
+/// The number of requests in a row whose failure is no chance.
+const FAILURES: usize = 20;
+
+/// The client of a missed deadline, counted from 1, and its node, if it is located at one that reaches no quorum.
+#[must_use]
+pub fn stranded_client(run: &dyn Cluster, missed: &Stuck) -> Option<(u32, NodeId)> {
+    let Some(Arg::Packed(_, client)) = arg(missed, "client") else { return None };
+    let own = run.plan().clients.get(client.checked_sub(1)? as usize)?;
+    let node = own.target.filter(|node| own.local && !reaches_quorum(run, *node, missed.at))?;
+    // A witness that says which votes are missing explains more.
+    arg(missed, "circle").is_none().then_some((client, node))
+}
+
+fn arg(missed: &Stuck, name: &str) -> Option<Arg> {
+    missed.witness.args.iter().find(|(own, _)| *own == name).map(|(_, arg)| *arg)
+}
+
+/// The time at which a request succeeded.
+fn served(one: &Operation) -> Option<Time> {
+    Some(one.returned.filter(|(.., outcome)| !matches!(outcome, Outcome::Unknown | Outcome::Refused))?.0)
+}
+
+/// The nodes at which clients wait in vain, if none of them is in touch with a quorum, the clients are located there,
+/// and other clients are served.
 fn asked_in_vain(run: &dyn Cluster, due: Time) -> Option<NodeSet> {
-    let (plan, operations) = (run.plan(), run.history().operations());
-    let calm = plan.calm_from(due);
+    let calm = run.plan().calm_from(due);
     // Answers that were on their way when the last fault began do not count.
     let late = Time(calm.0.midpoint(due.0));
+    let works = run.history().operations().iter().any(|one| served(one) >= Some(late));
+    // A property misses only one deadline, so clients that begin to wait after it are looked for at the end.
+    let last = Time(run.computed().0.saturating_sub((due - calm).0)).max(late);
+    let nodes = waiting(run, calm, late)?.or(waiting(run, calm, last)?);
+    (works && nodes.iter().all(|node| !reaches_quorum(run, node, due))).then_some(nodes)
+}
+
+/// The nodes of the clients that asked before `late` in vain, and have had no answer since. `None` if one of them
+/// is not bound to a node.
+fn waiting(run: &dyn Cluster, calm: Time, late: Time) -> Option<NodeSet> {
+    let (plan, operations) = (run.plan(), run.history().operations());
     let answered =
         |one: &Operation| Some(one.returned.filter(|(.., outcome)| *outcome != Outcome::Unknown)?.0);
     let plan_of = |one: &Operation| plan.clients.get(usize::from(one.command.request.client.0));
@@ -46,8 +105,7 @@ fn asked_in_vain(run: &dyn Cluster, due: Time) -> Option<NodeSet> {
         }
         nodes.insert(plan_of(one).map_or(Some(one.node), |own| own.target.filter(|_| own.local))?);
     }
-    let is_cut_off = |node| !reaches_quorum(run, node, due);
-    (is_served.contains(&true) && !nodes.is_empty() && nodes.iter().all(is_cut_off)).then_some(nodes)
+    Some(nodes)
 }
 
 /// Whether a node and those that it can exchange messages with at a time are a quorum of every phase.

@@ -71,7 +71,7 @@ impl ChosenStable {
         } else if missed {
             text!(
                 "{first} was chosen in ballot {early} by {one}; then {second} was chosen in ballot {late} by {two}. \
-                 Its proposer needed no promise of {one}: {apart} suffice to prepare, and none of them had accepted {first}."
+                 Its proposer needed no promise of {one}: {apart} can prepare alone, and none of them had accepted {first}."
             )
         } else if may_miss {
             text!(

@@ -91,8 +91,11 @@ pub struct Hasty {
 }
 
 impl Hasty {
-    /// Adds a sentence about the time-out to the witness of a stuck goal.
+    /// Adds a sentence about the time-out to the witness of a stuck goal, unless it names a fault as the cause.
     pub(super) fn beside(self, mut witness: Witness) -> Witness {
+        if super::lack::names_a_fault(&witness) {
+            return witness;
+        }
         let said = std::mem::replace(
             &mut witness.text,
             text!(

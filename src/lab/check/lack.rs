@@ -83,6 +83,11 @@ fn groups(nodes: &dyn Nodes) -> Vec<NodeSet> {
     if groups.is_empty() { vec![NodeSet::full(nodes.count())] } else { groups }
 }
 
+/// Whether a witness says that nodes are down or cut off.
+pub(super) fn names_a_fault(witness: &Witness) -> bool {
+    witness.args.iter().any(|(name, _)| ["circle", "asked", "torn", "leader", "down"].contains(name))
+}
+
 /// Whether two connected nodes reach different sets of nodes, because links are cut in one direction or
 /// only between some nodes.
 fn is_torn(nodes: &dyn Nodes) -> bool {
@@ -152,7 +157,10 @@ impl Ground {
         let down = asked.filter(|node| nodes.in_touch(*node).is_empty());
         let apart = asked.filter(|node| nodes.in_touch(*node).len() < nodes.up().len());
         let now = highest(nodes);
-        let text = if let Some(Lacking { circle, weight, needed, phase, group, is_written }) = lacking {
+        let text = if nodes.up().is_empty() {
+            args.push(("circle", Arg::Nodes(NodeSet::EMPTY)));
+            text!("{what} no node is up.")
+        } else if let Some(Lacking { circle, weight, needed, phase, group, is_written }) = lacking {
             args.extend([
                 ("circle", Arg::Nodes(circle)),
                 ("weight", Arg::from(weight)),
@@ -195,6 +203,9 @@ impl Ground {
                 "{what} a quorum is in touch, but the {epoch} went from {first} to {last} meanwhile, and \
                  none came through."
             )
+        } else if self.phases.is_empty() && nodes.up().len() < nodes.count() {
+            args.push(("down", Arg::Nodes(NodeSet::full(nodes.count()).minus(nodes.up()))));
+            text!("{what} not all nodes are up. Down: {down}.")
         } else if self.phases.is_empty() {
             args.push(("up", Arg::Nodes(nodes.up())));
             text!("{what} {up} are up, so no crash is the reason.")

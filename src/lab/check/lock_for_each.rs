@@ -103,7 +103,7 @@ mod tests {
         );
         stage.alone = Some(NodeId(1));
         let said = goal.lacks(&stage).map(|witness| witness.sentence(Lang::En)).unwrap_or_default();
-        assert!(said.ends_with("S2 is cut off from S1, S3."), "{said}");
+        assert!(said.ends_with("S2 is cut off from S1 and S3."), "{said}");
         stage.waits(1, Some(Key(1)));
         goal.observe(&stage, &at(60, &stage, 1), true);
         assert_eq!(goal.wait(), Wait::Since(Time::ms(60)), "that is another one");

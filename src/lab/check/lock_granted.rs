@@ -106,7 +106,7 @@ mod tests {
         assert!(said.starts_with("Nobody is granted the lock wanted by S2:"), "{said}");
         stage.alone = Some(NodeId(1));
         let said = goal.lacks(&stage).map(|witness| witness.sentence(Lang::En)).unwrap_or_default();
-        assert!(said.ends_with("S2 is cut off from S1, S3."), "{said}");
+        assert!(said.ends_with("S2 is cut off from S1 and S3."), "{said}");
         stage.waits(1, None);
         assert!(goal.observe(&stage, &at(40, &stage, 1), true));
         assert_eq!(goal.wait(), Wait::Nothing);

@@ -49,7 +49,7 @@ mod versions;
 pub use agreement::{AGREEMENT, Agreement, STATE_MACHINE_SAFETY};
 pub use all_prepared::AllPrepared;
 pub use answers::Answers;
-pub use behind::{left_behind, really_stuck};
+pub use behind::{all_left_behind, ends_without_service, left_behind, really_stuck, stranded_client};
 pub use chosen_stable::ChosenStable;
 pub use commit_agreement::{COMMIT_AGREEMENT, CommitAgreement};
 pub use decides::Decides;

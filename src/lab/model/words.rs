@@ -373,6 +373,12 @@ pub fn fill(out: &mut String, template: &str, lang: Lang, put: &dyn Fn(&mut Stri
 /// Writes a value, or `{name}` if there is none.
 pub(super) fn put(out: &mut String, name: &str, value: Option<Arg>, lang: Lang) {
     match value {
+        // In brackets, the nodes are a set.
+        Some(Arg::Nodes(set)) if set.len() > 1 && !out.ends_with(['(', '（']) => {
+            let names: Vec<String> = set.iter().map(|node| node.to_string()).collect();
+            let (rest, last) = (names[..names.len() - 1].join(lang.marks().list), &names[names.len() - 1]);
+            out.push_str(&said!(lang, "{rest} and {last}", rest, last));
+        }
         Some(arg) => shown(out, arg, lang),
         None => {
             let _ = write!(out, "{{{name}}}");

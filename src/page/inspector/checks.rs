@@ -84,7 +84,7 @@ fn go_to(host: &Host, fate: Fate, at: Time) {
 pub(crate) fn ChecksPill(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
     let lang = *lang;
-    let (summary, goal, computed) = host.read(|session| {
+    let (summary, goal, computed, lagging) = host.read(|session| {
         let (here, beside) = match session.focus() {
             Side::First => (Side::First, Side::Second),
             Side::Second => (Side::Second, Side::First),
@@ -99,7 +99,7 @@ pub(crate) fn ChecksPill(props: &PanelProps) -> Html {
         let run = session.lab(side).map_or_else(|| session.run(), |lab| lab.run());
         let first = summary.of.first().filter(|_| summary.face > Face::Open).map(|(stands, _)| *stands);
         let goal = first.and_then(|stands| Some((side, stands.fate, turning_point(&stands, run)?.0)));
-        (summary, goal, session.computing().is_none())
+        (summary, goal, session.computing().is_none(), quorate::check::all_left_behind(run).len())
     });
     let click = {
         let host = host.clone();
@@ -128,6 +128,12 @@ pub(crate) fn ChecksPill(props: &PanelProps) -> Html {
                 say(words::AND_OTHERS, lang, &[("text", &text), ("n", &rest.len().to_string())])
             }
         }
+    };
+    let text = match lagging {
+        1.. if summary.face <= Face::Open => {
+            say(words::AND_BEHIND, lang, &[("text", &text), ("n", &lagging.to_string())])
+        }
+        _ => text,
     };
     let mark = match summary.face {
         Face::Good | Face::Open => Icon::Check,

@@ -234,7 +234,9 @@ pub(crate) fn hue_class(kind: quorate::model::ArgKind, epoch: u32) -> String {
 fn TryToBreak(props: &PanelProps) -> Html {
     let (host, lang) = (&props.host, props.lang);
     if host.is_embedded()
-        || host.read(|session| !session.run().violations().is_empty() || !session.run().stuck().is_empty())
+        || host.read(|session| {
+            !session.run().violations().is_empty() || quorate::check::really_stuck(session.run()).is_some()
+        })
     {
         return html! { <p class="hint" /> };
     }

@@ -61,7 +61,7 @@ impl ChangeChain {
         let text = if missed {
             text!(
                 "{key} = {first} was chosen in ballot {chosen} by {one}. Yet the state {second} of ballot {late} is made from that of {from}: \
-                 its proposer needed no promise of {one}, as {apart} suffice to prepare."
+                 its proposer needed no promise of {one}, as {apart} can prepare alone."
             )
         } else {
             text!(

@@ -72,7 +72,8 @@ impl Voter {
                     turn.set_timer(Timer::Doubt, turn.config.set.doubt);
                 }
                 self.doubts.insert(motion);
-                let (value, weight) = (command.op.value(), turn.config.rule.weight_of(turn.me));
+                let (value, weight) =
+                    (command.op.value(), turn.config.rule.votes(super::DECIDE).weight_of(turn.me));
                 turn.because(if yes {
                     Why::VoteYes { motion, value, weight }
                 } else {

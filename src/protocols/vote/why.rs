@@ -20,21 +20,21 @@ reasons! {
         /// {me} votes yes on {motion} ({value}), with {weight} votes. Until it hears the outcome, it is in
         /// doubt.
         VoteYes { motion: Ballot, value: Option<Value>, weight: Weight } Step "after Gifford 1979",
-        /// {me} votes no on {motion} ({value}), with {weight} votes. The others may outvote it, so it is in
-        /// doubt, too.
+        /// {me} votes no on {motion} ({value}), with {weight} votes. It, too, is in doubt until it hears the
+        /// outcome.
         VoteNo { motion: Ballot, value: Option<Value>, weight: Weight } Step "after Gifford 1979",
         /// {me} is asked again about {motion} and gives the same vote (yes: {yes}): a vote never changes.
         RepeatVote { motion: Ballot, yes: bool } Step "Thomas 1979",
         /// {from} votes yes on {motion}: {yes} of the {needed} votes needed.
         CountYes { from: NodeId, motion: Ballot, yes: Weight, needed: Weight } Step "after Gifford 1979",
-        /// {from} votes no on {motion}: {no} votes against it. The rest may still reach {needed}.
+        /// {from} votes no on {motion}: {no} votes against it. The rest may still carry it.
         CountNo { from: NodeId, motion: Ballot, no: Weight, needed: Weight } Step "after Gifford 1979",
         /// {from}'s vote on {motion} is counted already, and is not counted twice.
         CountedAlready { from: NodeId, motion: Ballot } Routine "Thomas 1979",
         /// Motion {motion} is carried: it has {yes} votes, and {needed} are needed. The mean vote is V =
         /// {mean}.
         Carried { motion: Ballot, yes: Weight, needed: Weight, mean: Milli } Notable "after Gifford 1979",
-        /// Motion {motion} is rejected: with {no} votes against it, it can no longer reach {needed}. The
+        /// Motion {motion} is rejected: with {no} votes against it, the rest are no quorum. The
         /// mean vote is V = {mean}.
         Rejected { motion: Ballot, no: Weight, needed: Weight, mean: Milli } Notable "after Gifford 1979",
         /// {me} counts {heads} heads for {motion} and calls it carried. But it has only {yes} votes, and

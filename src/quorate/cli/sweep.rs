@@ -3,7 +3,7 @@
 use super::find::{SAY_EVERY, shard};
 use super::{BROKEN, Failure, input, source, table, unless_gone};
 use crate::ask::csv;
-use crate::model::{Lang, said};
+use crate::model::{Lang, NodeSet, said};
 use crate::scenario::{Claim, Measure, Refusal, Scenario, Series, Words};
 use crate::sweep::{Axis, Clock, Drawn, Figure, Group, Outcome, Sample, Sweep, grouped};
 use clap::Args;
@@ -30,7 +30,8 @@ read was outdated; messages and disk, the mean numbers of messages between nodes
 With 30 runs or more, our figures have a 95 % confidence interval.
 
 A run is lost if no node has an acknowledged write in the end, else unsafe if a property broke that must always \
-hold, else stuck if no client is answered any more, or one that can reach a quorum is not, else undecided if it was cut short or a check gave up. --from and \
+hold, else stuck if no client is answered any more, or one that can reach a quorum is not, else undecided if it was cut \
+short or a check gave up. The column `left behind` counts the runs in which a node lags or is cut off. --from and \
 --to are claims as in documents; the time between the two is measured, and counts as endless if --to does not happen.
 
 The claims of --claim, or else those of a document that has a `sweep`, are checked in each run. The exit code is 1 if \
@@ -89,13 +90,13 @@ pub(crate) struct Arguments {
 impl Arguments {
     /// Carries out the sweep, or merges others, and prints the result.
     pub(crate) fn execute(&self, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
-        let (mut samples, mut published) = (Vec::new(), Vec::new());
+        let (mut lines, mut published) = (Vec::new(), Vec::new());
         let mut all = 0;
         for file in &self.merge {
-            all = all.max(read(file, lang, &mut samples)?);
+            all = all.max(read(file, lang, &mut lines)?);
         }
-        let merged = samples.iter().map(|sample| sample.point).collect::<BTreeSet<_>>().len() as u64;
-        let mut is_broken = samples.iter().any(|sample| sample.broken == Some(true));
+        let merged = lines.iter().map(|line| line.sample.point).collect::<BTreeSet<_>>().len() as u64;
+        let mut is_broken = lines.iter().any(|line| line.sample.broken == Some(true));
         if let Some(name) = &self.scenario {
             let (scenario, _) = source::scenario(name, lang)?;
             let series = self.series(&scenario, lang)?;
@@ -103,18 +104,22 @@ impl Arguments {
             let sweep = self.prepared(&scenario, &series, lang)?.and_then(|sweep| sweep.claiming(claims));
             let sweep = sweep.map_err(|refusal| Failure::refused(name, &refusal, lang))?;
             published = series.published;
-            self.carry_out(&sweep, lang, |sample| {
+            self.carry_out(&sweep, lang, |(sample, behind)| {
                 is_broken |= sample.broken == Some(true);
+                let behind = behind.iter().map(|node| node.to_string()).collect();
+                let line = Line { sample, behind, of: sweep.points() };
                 if self.lines {
-                    writeln!(out, "{}", serde_json::json!(Line { sample, of: sweep.points() }))?;
+                    writeln!(out, "{}", serde_json::json!(line))?;
                 } else {
-                    samples.push(sample);
+                    lines.push(line);
                 }
                 Ok(())
             })?;
         }
         if !self.lines {
-            self.print(&grouped(samples), &published, out)?;
+            let behind = lines.iter().filter(|line| !line.behind.is_empty());
+            let behind = grouped(behind.map(|line| line.sample.clone()));
+            self.print(&grouped(lines.into_iter().map(|line| line.sample)), &behind, &published, out)?;
         }
         if merged < all || merged == 0 && !self.merge.is_empty() {
             return Err(Failure::Input(said!(
@@ -130,11 +135,12 @@ impl Arguments {
     fn print(
         &self,
         groups: &[Group],
+        behind: &[Group],
         published: &[Vec<(Measure, f64)>],
         out: &mut impl Write,
     ) -> Result<(), Failure> {
         let (rows, fields) =
-            if published.is_empty() { rows(groups, &self.mean) } else { beside(groups, published) };
+            if published.is_empty() { rows(groups, behind, &self.mean) } else { beside(groups, published) };
         if self.csv {
             for row in rows {
                 let cells: Vec<String> = row.iter().map(|cell| csv::cell(cell)).collect();
@@ -198,13 +204,13 @@ impl Arguments {
         &self,
         sweep: &Sweep,
         lang: Lang,
-        mut take: impl FnMut(Sample) -> Result<(), Failure>,
+        mut take: impl FnMut((Sample, NodeSet)) -> Result<(), Failure>,
     ) -> Result<(), Failure> {
         let (index, of) = self.shard;
         let count = sweep.points().saturating_sub(index).div_ceil(of);
         let next = AtomicU64::new(0);
         let cores = thread::available_parallelism().map_or(1, usize::from);
-        let (sender, receiver) = sync_channel::<(u64, Result<Sample, Refusal>)>(cores * 16);
+        let (sender, receiver) = sync_channel::<(u64, Result<(Sample, NodeSet), Refusal>)>(cores * 16);
         let mut estimate = Estimate::new(count, of > 1);
         thread::scope(|scope| {
             for _ in 0..cores {
@@ -213,7 +219,9 @@ impl Arguments {
                     loop {
                         let number = next.fetch_add(1, Ordering::Relaxed);
                         // Nobody receives any more once something has failed.
-                        if number >= count || sender.send((number, sweep.run(index + number * of))).is_err() {
+                        if number >= count
+                            || sender.send((number, sweep.run_with_behind(index + number * of))).is_err()
+                        {
                             return;
                         }
                     }
@@ -278,16 +286,19 @@ impl Estimate {
 struct Line {
     #[serde(flatten)]
     sample: Sample,
+    /// The nodes that are left behind.
+    #[serde(default)]
+    behind: Vec<String>,
     /// The number of runs in all shards together.
     #[serde(default)]
     of: u64,
 }
 
 /// Reads the lines of a shard. Returns the number of runs in all shards together.
-fn read(file: &Path, lang: Lang, samples: &mut Vec<Sample>) -> Result<u64, Failure> {
+fn read(file: &Path, lang: Lang, lines: &mut Vec<Line>) -> Result<u64, Failure> {
     let (name, mut all) = (input::name(file), 0);
     for (number, line) in input::lines(&input::whole(file, lang)?) {
-        let Line { sample, of } = serde_json::from_str(line).map_err(|_| {
+        let line: Line = serde_json::from_str(line).map_err(|_| {
             Failure::Input(said!(
                 lang,
                 "{name}:{number}: expected a line that `quorate sweep --lines` prints.",
@@ -295,8 +306,8 @@ fn read(file: &Path, lang: Lang, samples: &mut Vec<Sample>) -> Result<u64, Failu
                 number
             ))
         })?;
-        samples.push(sample);
-        all = all.max(of);
+        all = all.max(line.of);
+        lines.push(line);
     }
     Ok(all)
 }
@@ -313,8 +324,8 @@ fn fields(groups: &[Group]) -> (Vec<String>, impl Fn(&Group) -> Vec<String>) {
     (fields, cells)
 }
 
-/// The rows of the table, and the number of columns for varied fields.
-fn rows(groups: &[Group], means: &[Figure]) -> (Vec<Vec<String>>, usize) {
+/// The rows of the table, and the number of columns for varied fields. `behind` has the runs that leave nodes behind.
+fn rows(groups: &[Group], behind: &[Group], means: &[Figure]) -> (Vec<Vec<String>>, usize) {
     let (mut heads, varied) = fields(groups);
     let count = heads.len();
     let is_timed = groups.iter().any(|group| !group.ms.is_empty());
@@ -325,6 +336,7 @@ fn rows(groups: &[Group], means: &[Figure]) -> (Vec<Vec<String>>, usize) {
     heads.extend(means.iter().map(|figure| format!("mean {figure:?}").to_lowercase()));
     let is_claimed = groups.iter().any(|group| group.broken.is_some());
     heads.extend(is_claimed.then(|| "claims broken".to_owned()));
+    heads.extend((!behind.is_empty()).then(|| "left behind".to_owned()));
     let row = |group: &Group| {
         let mut cells = varied(group);
         cells.push(group.runs.to_string());
@@ -336,6 +348,8 @@ fn rows(groups: &[Group], means: &[Figure]) -> (Vec<Vec<String>>, usize) {
         }
         cells.extend(means.iter().map(|mean| group.figure(*mean).map_or_else(|| "-".to_owned(), figure)));
         cells.extend(is_claimed.then(|| group.broken.unwrap_or(0).to_string()));
+        let lagging = behind.iter().find(|own| own.vary == group.vary).map_or(0, |own| own.runs);
+        cells.extend((!behind.is_empty()).then(|| lagging.to_string()));
         cells
     };
     let rows = std::iter::once(heads.clone()).chain(groups.iter().map(row)).collect();

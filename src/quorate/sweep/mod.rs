@@ -116,6 +116,9 @@ impl Axis {
             let nodes = fields.remove("nodes").and_then(|nodes| nodes.as_u64()).unwrap_or(NODES_USUAL as u64);
             fields.insert("weights".to_owned(), json!(vec![1; nodes as usize]));
         }
+        if let Some(fields) = document.as_object_mut().filter(|_| self.path == "weights") {
+            fields.remove("nodes");
+        }
         let names = document["names"].clone();
         let mut at = document;
         for step in &self.steps {
@@ -297,7 +300,7 @@ impl Outcome {
             Self::Lost
         } else if !run.violations().is_empty() {
             Self::Unsafe
-        } else if crate::check::really_stuck(run).is_some() {
+        } else if crate::check::really_stuck(run).is_some() || crate::check::ends_without_service(run) {
             Self::Stuck
         } else if run.computed() < run.end() || !run.undecided().is_empty() {
             Self::Undecided
@@ -549,6 +552,11 @@ impl Sweep {
     /// # Errors
     /// As for [`Sweep::scenario`].
     pub fn run(&self, point: u64) -> Result<Sample, Refusal> {
+        self.run_with_behind(point).map(|(sample, _)| sample)
+    }
+
+    /// The same, with the nodes that the run leaves behind.
+    pub(crate) fn run_with_behind(&self, point: u64) -> Result<(Sample, crate::model::NodeSet), Refusal> {
         let (vary, scenario) = self.scenario(point)?;
         let mut run = scenario.run();
         while run.advance(10_000) == Progress::Running {}
@@ -572,7 +580,7 @@ impl Sweep {
         let reads = operations.filter(|one| matches!(one.command.op, Op::Read { .. } | Op::ReadAt { .. }));
         let mut reads: Vec<u64> = reads.filter_map(|one| Some((one.returned?.0 - one.called).0)).collect();
         reads.sort_unstable();
-        Ok(Sample {
+        let sample = Sample {
             point,
             vary,
             seed: scenario.seed,
@@ -585,6 +593,7 @@ impl Sweep {
             written: count(Kind::Written),
             read_us: reads.get(reads.len().saturating_sub(1) / 2).copied(),
             figures,
-        })
+        };
+        Ok((sample, crate::check::all_left_behind(&*run)))
     }
 }

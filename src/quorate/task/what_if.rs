@@ -280,7 +280,7 @@ mod tests {
             r#"{"version": 1, "protocol": "raft", "nodes": 3, "duration": 1000, "faults": [
                 {"crash": "S1", "from": 990}, {"crash": "S2", "from": 990}, {"pause": "S3", "from": 0}]}"#,
         );
-        assert_eq!(outcome(&down.expect("a scenario"), 990_000), Outcome::Fine);
+        assert_eq!(outcome(&down.expect("a scenario"), 990_000), Outcome::Stuck, "no node is left");
     }
 
     #[test]

@@ -120,7 +120,11 @@ pub fn of_stuck(stuck: &Stuck, lang: Lang) -> Caption {
 
 /// The same, but without an alarm if the cluster works and only leaves nodes behind.
 pub(crate) fn of_missed(missed: &Stuck, run: &dyn Cluster, lang: Lang) -> Caption {
-    let caption = of_stuck(missed, lang);
+    let mut caption = of_stuck(missed, lang);
+    if let Some((client, node)) = crate::check::stranded_client(run, missed) {
+        caption.text =
+            said!(lang, "c{client} is not answered: it is at {node}, which reaches no quorum.", client, node);
+    }
     match crate::check::left_behind(run, missed) {
         Some(_) => Caption { text: caption.text, ..Caption::default() },
         None => caption,

@@ -449,10 +449,11 @@ mod tests {
 
     #[test]
     fn a_place_that_takes_too_much_to_find_is_said_to_be_about_there() {
-        let (mut object, calls) = (Object::new(Model::CasRegister), late());
-        let why = Why { deepest: 1, ..Why::default() };
+        let (mut object, mut calls) = (Object::new(Model::CasRegister), repeated());
+        calls.push(call(Doing::Read, 30, 31, Answer::Value(Datum(1))));
+        let why = Why::default();
         let nothing = Budget { looks: 0, words: 0 };
-        let failure = explained(&mut object, &numbered(&calls).0, &[0, 1, 2, 3], why, nothing, 0);
+        let failure = explained(&mut object, &numbered(&calls).0, &[0, 1, 2, 3, 4, 5, 6], why, nothing, 0);
         assert!(!failure.is_exact && failure.unordered.contains(&failure.stuck), "{failure:?}");
     }
 }
