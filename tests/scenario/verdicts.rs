@@ -81,6 +81,14 @@ fn a_run_that_ends_without_service_is_stuck_before_its_deadline() {
     let dead =
         |duration: u32| json!({"protocol": "raft", "nodes": 3, "duration": duration, "faults": crashes});
     assert_eq!(verdict(dead(2400)).0, Outcome::Stuck);
+    let split = json!([{"partition": [["S1"], ["S2"], ["S3"]], "from": 500}]);
+    assert_eq!(
+        verdict(json!({"protocol": "caspaxos", "nodes": 3, "duration": 3000, "faults": split})).0,
+        Outcome::Stuck
+    );
+    let busy = json!({"protocol": "raft", "duration": 3000, "faults": [{"crash": "S1", "from": 2990}],
+        "clients": [{"window": 40}]});
+    assert_eq!(verdict(busy).0, Outcome::Fine, "requests in flight have not failed");
     assert!(told(dead(10_000)).contains("no node is up"));
 }
 

@@ -4,7 +4,7 @@
 //! Otherwise it works, without some of its nodes.
 
 use crate::model::{Arg, NodeId, NodeSet, Outcome, Stuck, Time};
-use crate::sim::{Cluster, Fault, Operation, Weather};
+use crate::sim::{Cluster, Operation, Weather};
 
 /// The nodes that are left behind, if a missed deadline means no more than that; `None` if the cluster is stuck.
 #[must_use]
@@ -33,25 +33,39 @@ pub fn really_stuck(run: &dyn Cluster) -> Option<&Stuck> {
     run.stuck().iter().find(|missed| left_behind(run, missed).is_none())
 }
 
-/// Whether a run ends without service, even if no deadline has passed yet: no request since the last fault has
-/// succeeded, and either no quorum is left, or a fault that lasts makes all requests fail.
+/// The nodes that are up at the end of a run, and cut off from a quorum that others have.
+#[must_use]
+pub fn cut_off_at_end(run: &dyn Cluster) -> NodeSet {
+    let (faults, nodes, end) = (&run.plan().faults, run.rule().nodes(), run.computed());
+    let weather = weather_at(run, end);
+    let is_up = |node: &NodeId| !weather.holds(faults, *node, true) && !weather.holds(faults, *node, false);
+    let inside: NodeSet = NodeId::all(nodes).filter(|node| reaches_quorum(run, *node, end)).collect();
+    NodeId::all(nodes).filter(|node| is_up(node) && !inside.is_empty() && !inside.contains(*node)).collect()
+}
+
+/// Whether a run ends without service, even if no deadline has passed yet: a client asks in vain and no quorum is left
+/// for good, or a cluster that served before its last fault has come to refuse everything.
 #[must_use]
 pub fn ends_without_service(run: &dyn Cluster) -> bool {
     let (plan, end, operations) = (run.plan(), run.computed(), run.history().operations());
     let calm = plan.calm_from(end);
     let since = || operations.iter().filter(|one| one.called >= calm);
-    let lasts = |fault: &Fault| fault.from <= end && fault.until.is_none();
-    if since().any(|one| served(one).is_some()) || !plan.faults.iter().any(lasts) {
+    let has_quorum = |at| NodeId::all(run.rule().nodes()).any(|node| reaches_quorum(run, node, at));
+    if !plan.faults.iter().any(|fault| fault.from <= end && fault.until.is_none()) {
         return false;
     }
-    let waits =
-        operations.iter().any(|one| one.returned.is_none() && one.called < Time(calm.0.midpoint(end.0)));
-    let has_quorum = NodeId::all(run.rule().nodes()).any(|node| reaches_quorum(run, node, Time(u64::MAX)));
-    since().count() >= FAILURES || waits && !has_quorum
+    if !has_quorum(end) && !has_quorum(Time(u64::MAX)) {
+        let is_open =
+            |one: &Operation| served(one).is_none() && one.returned.is_none_or(|(at, ..)| at >= calm);
+        return operations.iter().any(is_open) && since().all(|one| served(one).is_none());
+    }
+    let outcomes = since().rev().filter_map(|one| Some(one.returned?.2));
+    outcomes.take_while(|outcome| *outcome == Outcome::Refused).count() >= REFUSALS
+        && operations.iter().any(|one| served(one).is_some_and(|at| at < calm))
 }
 
-/// The number of requests in a row whose failure is no chance.
-const FAILURES: usize = 20;
+/// The number of refusals in a row that is no chance.
+const REFUSALS: usize = 20;
 
 /// The client of a missed deadline, counted from 1, and its node, if it is located at one that reaches no quorum.
 #[must_use]
@@ -108,15 +122,20 @@ fn waiting(run: &dyn Cluster, calm: Time, late: Time) -> Option<NodeSet> {
     Some(nodes)
 }
 
-/// Whether a node and those that it can exchange messages with at a time are a quorum of every phase.
-fn reaches_quorum(run: &dyn Cluster, node: NodeId, at: Time) -> bool {
-    let (faults, rule) = (&run.plan().faults, run.rule());
-    let mut weather = Weather::new(rule.nodes());
+/// The faults that hold at a time.
+fn weather_at(run: &dyn Cluster, at: Time) -> Weather {
+    let (faults, mut weather) = (&run.plan().faults, Weather::new(run.rule().nodes()));
     for (fault, which) in faults.iter().zip(0..) {
         if fault.from <= at && fault.until.is_none_or(|until| until > at) {
             weather.turn(faults, which, true);
         }
     }
+    weather
+}
+
+/// Whether a node and those that it can exchange messages with at a time are a quorum of every phase.
+fn reaches_quorum(run: &dyn Cluster, node: NodeId, at: Time) -> bool {
+    let (faults, rule, weather) = (&run.plan().faults, run.rule(), weather_at(run, at));
     let is_up = |node| !weather.holds(faults, node, true) && !weather.holds(faults, node, false);
     let is_linked =
         |other: &NodeId| is_up(*other) && !weather.cuts(node, *other) && !weather.cuts(*other, node);

@@ -49,7 +49,9 @@ mod versions;
 pub use agreement::{AGREEMENT, Agreement, STATE_MACHINE_SAFETY};
 pub use all_prepared::AllPrepared;
 pub use answers::Answers;
-pub use behind::{all_left_behind, ends_without_service, left_behind, really_stuck, stranded_client};
+pub use behind::{
+    all_left_behind, cut_off_at_end, ends_without_service, left_behind, really_stuck, stranded_client,
+};
 pub use chosen_stable::ChosenStable;
 pub use commit_agreement::{COMMIT_AGREEMENT, CommitAgreement};
 pub use decides::Decides;

@@ -119,7 +119,9 @@ fn of_json(text: &str) -> Option<Kind> {
     let is_telling = TELLING.iter().any(|name| get(name).is_some());
     let names_protocol = fields.values().filter_map(Value::as_str).any(is_protocol);
     // A mistyped `version`.
-    let has_slip = fields.iter().any(|(name, value)| name.starts_with('v') && *value == 1);
+    let has_slip = fields.iter().any(|(name, value)| {
+        name.len() >= 5 && name.chars().all(|letter| "version".contains(letter)) && *value == 1
+    });
     let is_scenario = match (get("version"), get("protocol")) {
         (Some(_), Some(_)) => true,
         (Some(version), None) => *version == 1 && (is_telling || names_protocol),

@@ -345,6 +345,12 @@ impl Command {
             }
             Self::Unlink { link } => {
                 let (scenario, _) = source::scenario(&link, lang)?;
+                if scenario.has_numbers() {
+                    complain(&said!(
+                        lang,
+                        "warning: messages that are given by number get names; check them, as the run may have changed since."
+                    ));
+                }
                 let scenario = scenario.named();
                 out.write_all(scenario::to_json_pretty(&scenario).as_bytes())?;
                 Ok(0)

@@ -81,12 +81,12 @@ pub(super) fn entries(text: &str, sink: Sink<'_>) -> Result<(), BadHistory> {
         let (fields, error) = Reader::first(event, 4).ok_or_else(|| wrong(number, line, is_old))?;
         may_go_on = !error.trim().is_empty();
         let mut entry = knossos::parse(number, &fields)?;
-        // A call has no error, so this is the rest of a string without quotes.
-        let goes_on = error.trim_start().starts_with(char::is_alphanumeric);
+        // A call has no error, so anything but the end of a colour is the rest of a string without quotes.
+        let goes_on = error.trim_start().starts_with(|first| first != '\u{1b}');
         if goes_on && entry.as_ref().is_some_and(|entry| entry.kind == Type::Invoke) {
             return Err(BadHistory::at(
                 number,
-                words!("a value has spaces but no quotes; check the run's history.edn"),
+                words!("a string has no quotes, so its end is not clear; check the run's history.edn"),
             ));
         }
         if let Some(entry) = entry.as_mut().filter(|entry| is_old && entry.kind == Type::Fail) {

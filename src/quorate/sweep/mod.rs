@@ -594,6 +594,6 @@ impl Sweep {
             read_us: reads.get(reads.len().saturating_sub(1) / 2).copied(),
             figures,
         };
-        Ok((sample, crate::check::all_left_behind(&*run)))
+        Ok((sample, crate::check::all_left_behind(&*run).or(crate::check::cut_off_at_end(&*run))))
     }
 }

@@ -137,7 +137,9 @@ fn linked(address: &str, place: usize) -> Option<Run> {
     let (before, fragment) = address.split_once('#')?;
     let query = before.split_once('?').map_or("", |(_, query)| query);
     let is_embed = fields(query).any(|field| field == ("embed", "")) && !fragment.starts_with("open=");
-    let is_link = ["scenario=", "s=1.", "json="].iter().any(|start| fragment.starts_with(start));
+    let is_link = ["scenario=", "s=1.", "json="]
+        .iter()
+        .any(|start| fragment.split('&').any(|field| field.starts_with(start)));
     let attributes = fields(query).chain(fields(fragment)).map(|(name, value)| Attribute {
         name: if name == "t" { "at" } else { name }.to_owned(),
         value: percent_decode_str(value).decode_utf8_lossy().into_owned(),

@@ -1,5 +1,5 @@
 import { expect, test } from "../../support/page.mjs";
-import { inspector, open, press, seek, tab, timeOf } from "../../support/steps.mjs";
+import { inspector, linkTo, open, press, seek, tab, timeOf } from "../../support/steps.mjs";
 
 /** The card of a property. */
 const property = (page, name) => inspector(page).getByRole("listitem").filter({ has: page.getByText(name, { exact: true }) });
@@ -68,4 +68,10 @@ test("the checks are told in Chinese too", { tag: "@full" }, async ({ page }) =>
   await page.getByRole("banner").getByRole("button", { name: /Switch|切换|中文|language/i }).first().click();
   await page.getByRole("tab", { name: "检查", exact: true }).click();
   await expect(property(page, "不会长久存疑")).toContainText(/将于 [\d.\s]+ ms 判为停滞/);
+});
+
+test("a node that is cut off is behind, and all checks hold", async ({ page }) => {
+  await open(page, `./${linkTo({ version: 1, protocol: "raft", duration: 6000, faults: [{ partition: [["S5"]], from: 1000 }] })}`);
+  await page.getByRole("button", { name: /hold.*; 1 behind$/ }).click();
+  await expect(inspector(page)).toContainText(/left behind at [\d.\s]+ ms: S5/);
 });

@@ -24,3 +24,8 @@ test("a lesson with a bad solution opens, with a notice that names the place", a
   await open(page, lesson({ seed: 2 }));
   await expect(alert(page)).toContainText("`story[1].solution` does not reach the goal.");
 });
+
+test("a lesson whose story does not come true opens, with a notice that names the step", async ({ page }) => {
+  await open(page, run({ duration: 50, story: [{ say: "Look." }, { when: { rule: "BecomeLeader" }, say: "It leads." }] }));
+  await expect(alert(page)).toContainText("This lesson has a mistake: `story[1].when`");
+});
