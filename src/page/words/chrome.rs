@@ -27,7 +27,7 @@ super::words! {
     UNDECIDED: "{name}: not decided";
     BREAKS_LATER: "{name}: breaks at {at}";
     STUCK_LATER: "{name}: stuck at {at}";
-    AND_BEHIND: "{text}; {n} behind";
+    AND_BEHIND: "{text}; {n} nodes behind";
     AND_OTHERS: "{text} (+{n})";
     SCENARIOS: "Scenarios";
     BOOK: "Book";

@@ -72,6 +72,6 @@ test("the checks are told in Chinese too", { tag: "@full" }, async ({ page }) =>
 
 test("a node that is cut off is behind, and all checks hold", async ({ page }) => {
   await open(page, `./${linkTo({ version: 1, protocol: "raft", duration: 6000, faults: [{ partition: [["S5"]], from: 1000 }] })}`);
-  await page.getByRole("button", { name: /hold.*; 1 behind$/ }).click();
+  await page.getByRole("button", { name: /hold.*; 1 node behind$/ }).click();
   await expect(inspector(page)).toContainText(/left behind at [\d.\s]+ ms: S5/);
 });
