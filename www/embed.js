@@ -170,9 +170,7 @@
         if (file) {
           const answer = await fetch(file);
           if (!answer.ok) throw new Error(answer.status);
-          // PowerShell saves UTF-16.
-          const bytes = new Uint8Array(await answer.arrayBuffer());
-          source = new TextDecoder({ 255: "utf-16le", 254: "utf-16be" }[bytes[0]]).decode(bytes).trim();
+          source = (await answer.text()).trim();
         }
       } catch (error) {
         if (this.#frame === frame) this.#fail("lost", `${file}: ${error.message}`);
