@@ -1,7 +1,10 @@
 //! The command `quorate`.
 
-use quorate::cli;
+#[cfg(feature = "page")]
+const PAGE: Option<&[u8]> = Some(include_bytes!("../../page.tar.gz"));
+#[cfg(not(feature = "page"))]
+const PAGE: Option<&[u8]> = None;
 
 fn main() -> std::process::ExitCode {
-    cli::execute(&cli::command().get_matches())
+    quorate::cli::main(PAGE)
 }

@@ -205,7 +205,14 @@ fn a_bad_document_is_told_in_one_line_and_the_others_are_still_verified() {
 #[test]
 fn a_source_that_is_not_there_is_told() {
     for (source, told) in [
-        ("nowhere.json", "quorate: nowhere.json: no such file, and no such scenario in the gallery (raft/"),
+        (
+            "nowhere.json",
+            "quorate: nowhere.json: no such file, and no such scenario in the gallery; `quorate list`",
+        ),
+        (
+            "raft/leader-crsh",
+            "quorate: raft/leader-crsh: no such file, and no such scenario in the gallery; the nearest are raft/leader-crash, ",
+        ),
         ("https://example.org/", "quorate: https://example.org/: no such file"),
         ("https://example.org/#top", "quorate: link: it contains no scenario."),
         ("#s=1.zzz", "quorate: link: `#s` should be a whole link"),

@@ -4,6 +4,7 @@ mod commands;
 mod compare;
 mod files;
 mod find;
+mod installed;
 mod pages;
 mod render;
 mod sweep;

@@ -168,6 +168,27 @@ None of these is one::
 }
 
 #[test]
+fn the_directive_of_the_sphinx_extension_takes_a_name_a_file_or_a_document() {
+    let page = format!(
+        ".. quorate:: raft/first-election\n   :open: split\n\n.. quorate::\n   :src: a.json\n\n.. quorate::\n\n   {RUN}\n"
+    );
+    let folder = site(
+        "directive",
+        &[("a.rst", &page), ("a.md", "```{quorate}\n:src: a.json\n```\n"), ("a.json", RUN)],
+    );
+    for (page, runs) in [("a.rst", 3), ("a.md", 1)] {
+        let (code, lines, errors) = verified(&folder, page);
+        assert_eq!(
+            (code, lines.iter().filter(|line| line.starts_with("ok ")).count()),
+            (0, runs),
+            "{lines:?} {errors:?}"
+        );
+    }
+    let error = refused("option.rst", ".. quorate:: raft/first-election\n   :open: wide\n");
+    assert!(error.starts_with("quorate: option.rst:2:") && error.contains("wide"), "{error}");
+}
+
+#[test]
 fn runs_are_found_in_notebooks() {
     let run = RUN.replace('"', "\\\"");
     let page = format!(

@@ -1,6 +1,8 @@
 //! `quorate check`: checks histories of any system for linearizability.
 
+use super::progress::meanwhile;
 use super::quorum::told;
+use super::readable::{self, Output};
 use super::{BAD_INPUT, BROKEN, Failure, complain, input, source};
 use crate::ask;
 use crate::check::linear::{Budget, Limit, Verdict};
@@ -70,6 +72,8 @@ pub(crate) struct Histories {
     /// Give up if the search for one key needs more memory than this.
     #[arg(long, value_name = "MIB", default_value_t = Budget::default().words >> 17)]
     memory: u64,
+    #[command(flatten)]
+    output: Output,
 }
 
 fn format(name: &str) -> Result<Format, String> {
@@ -112,17 +116,22 @@ fn history(
         // A history skips the lines about nodes, which may be broken too.
         source::recorded(&name, &bytes, lang)?;
     }
-    let history = history::read_with(&bytes, options)
+    let reading = |seconds| said!(lang, "{name}: reading, for {seconds} s", name, seconds);
+    let history = meanwhile(reading, || history::read_with(&bytes, options))
         .map_err(|refusal| Failure::Input(format!("{name}: {}", refusal.sentence(lang))))?;
     drop(bytes);
     let looks = args.budget.unwrap_or(history.budget().looks);
-    let findings = history.examine(Budget { looks, words: args.memory.saturating_mul(1 << 17) });
+    let count = history.calls.len();
+    let checking =
+        |seconds| said!(lang, "{name}: checking {count} operations, for {seconds} s", name, count, seconds);
+    let findings =
+        meanwhile(checking, || history.examine(Budget { looks, words: args.memory.saturating_mul(1 << 17) }));
     let checked = &findings.checked;
     let ms = start.elapsed().as_secs_f64() * 1e3;
     let mut answer = ask::findings(&history, &findings, lang);
     answer["file"] = name.as_str().into();
     answer["ms"] = ((ms * 1e3).round() / 1e3).into();
-    writeln!(out, "{answer}")?;
+    args.output.print(&answer, readable::history, lang, out)?;
     Ok(match checked.verdict {
         Verdict::Linearizable { .. } => 0,
         Verdict::Not(_) => BROKEN,

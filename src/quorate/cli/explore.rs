@@ -1,8 +1,10 @@
 //! `quorate explore`: explores all states of a specification or a protocol.
 
+use super::progress::Ticker;
+use super::readable::{self, Output};
 use super::{BROKEN, Failure, OUT_OF_MEMORY, source};
 use crate::explore::{Bounds, Constants, Expect, Explorer, Limits, MODELS, Model, Progress, Refusal, model};
-use crate::model::Lang;
+use crate::model::{Lang, said};
 use crate::{scenario, search};
 use clap::Args;
 use serde_json::{Map, Value, json};
@@ -61,6 +63,8 @@ pub(crate) struct Arguments {
     /// Stop when the search needs more memory than this.
     #[arg(long, value_name = "MIB", default_value_t = 512, value_parser = clap::value_parser!(u32).range(1..=1 << 20))]
     memory: u32,
+    #[command(flatten)]
+    output: Output,
 }
 
 /// Describes the specifications and their constants.
@@ -99,9 +103,9 @@ pub(crate) fn explore(arguments: &Arguments, lang: Lang, out: &mut impl Write) -
         Some(model) => specification(model, arguments, limits, lang, &mut told)?,
         None => return protocol(arguments, limits, lang, told, out),
     };
-    run(&mut explorer, &mut told);
+    run(&mut explorer, lang, &mut told);
     tell(&mut explorer, lang, &mut told);
-    finish(&explorer, told, out)
+    finish(&explorer, told, arguments.output, lang, out)
 }
 
 fn specification(
@@ -164,7 +168,7 @@ fn protocol(
         }),
     );
     let mut explorer = search::explorer(&scenario, bounds, limits);
-    run(&mut explorer, &mut told);
+    run(&mut explorer, lang, &mut told);
     tell(&mut explorer, lang, &mut told);
     match search::shortest(&mut explorer, &scenario) {
         Some(Ok(made)) => {
@@ -178,11 +182,17 @@ fn protocol(
         }
         None => {}
     }
-    finish(&explorer, told, out)
+    finish(&explorer, told, arguments.output, lang, out)
 }
 
-fn finish(explorer: &Explorer, told: Map<String, Value>, out: &mut impl Write) -> Result<u8, Failure> {
-    writeln!(out, "{}", Value::Object(told))?;
+fn finish(
+    explorer: &Explorer,
+    told: Map<String, Value>,
+    output: Output,
+    lang: Lang,
+    out: &mut impl Write,
+) -> Result<u8, Failure> {
+    output.print(&Value::Object(told), readable::exploration, lang, out)?;
     Ok(match (explorer.violation(), explorer.progress()) {
         (Some(_), _) => BROKEN,
         (None, Progress::OutOfMemory) => OUT_OF_MEMORY,
@@ -191,9 +201,14 @@ fn finish(explorer: &Explorer, told: Map<String, Value>, out: &mut impl Write) -
 }
 
 /// Runs the exploration to its end and reports its speed.
-fn run(explorer: &mut Explorer, told: &mut Map<String, Value>) {
-    let start = Instant::now();
-    while explorer.advance(SLICE) == Progress::Running {}
+fn run(explorer: &mut Explorer, lang: Lang, told: &mut Map<String, Value>) {
+    let (start, mut ticker) = (Instant::now(), Ticker::start());
+    while explorer.advance(SLICE) == Progress::Running {
+        let (counts, mib) = (explorer.counts(), explorer.bytes() >> 20);
+        let (distinct, depth) = (counts.distinct, counts.depth);
+        ticker
+            .tick(|| said!(lang, "{distinct} states, to depth {depth}, in {mib} MiB", distinct, depth, mib));
+    }
     let seconds = start.elapsed().as_secs_f64();
     let rate = explorer.counts().distinct as f64 / seconds.max(1e-9);
     told.insert("seconds".into(), json!((seconds * 1e3).round() / 1e3));

@@ -1,6 +1,8 @@
 //! `quorate find`: searches for a schedule that violates a property of a scenario.
 
 use super::merged::merged;
+use super::progress::{Ticker, meanwhile};
+use super::readable::{self, Output};
 use super::{BROKEN, Failure, source, unless_gone};
 use crate::model::{Fingerprint, Lang, NodeSet, PropertyKind, said};
 use crate::scenario::{self, Scenario};
@@ -10,7 +12,7 @@ use clap::Args;
 use serde_json::{Value, json};
 use std::fs;
 use std::hash::{Hash, Hasher};
-use std::io::{self, IsTerminal, Write};
+use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
@@ -18,8 +20,6 @@ use std::time::{Duration, Instant};
 const SCHEDULES: u64 = 20_000;
 /// The work that is done between two looks at the clock.
 const SLICE: u32 = 20_000;
-/// The time between two progress messages.
-pub(crate) const SAY_EVERY: Duration = Duration::from_secs(2);
 /// The longest search in seconds, within the range of the clock.
 const SECONDS_MAX: f64 = 1e9;
 
@@ -74,6 +74,8 @@ pub(crate) struct Find {
     /// Read the reports of several shards, and print them as one.
     #[arg(long, value_name = "FILE", num_args = 1.., conflicts_with = "scenario")]
     merge: Vec<PathBuf>,
+    #[command(flatten)]
+    output: Output,
 }
 
 fn seconds(text: &str) -> Result<f64, String> {
@@ -99,7 +101,7 @@ impl Find {
     pub(crate) fn execute(self, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
         let Some(name) = &self.scenario else {
             let object = merged(&self.merge, lang)?;
-            unless_gone(writeln!(out, "{object}"))?;
+            unless_gone(self.output.print(&object, readable::search, lang, out))?;
             return Ok(if object["found"].is_null() { 0 } else { BROKEN });
         };
         let (mut scenario, _) = source::scenario(name, lang)?;
@@ -128,7 +130,9 @@ impl Find {
         let mut finder = Finder::new(&scenario, options);
         self.search(&mut finder, begun, lang);
         let spent = begun.elapsed().as_secs_f64();
-        let told = finder.found().map(|found| self.told(found));
+        let simplifying =
+            |seconds| said!(lang, "a failure is found; simplifying it, for {seconds} s", seconds);
+        let told = finder.found().map(|found| meanwhile(simplifying, || self.told(found)));
         if let Some(told) = &told {
             let document = scenario::to_json_pretty(&told.found.scenario);
             write_file(self.out.as_deref(), || document.clone())?;
@@ -146,22 +150,17 @@ impl Find {
             "found": told.as_ref().map(|told| object(told, lang)),
         });
         // The exit code matters even if nobody reads the output.
-        unless_gone(writeln!(out, "{object}"))?;
+        unless_gone(self.output.print(&object, readable::search, lang, out))?;
         Ok(if told.is_some() { BROKEN } else { 0 })
     }
 
     fn search(&self, finder: &mut Finder, begun: Instant, lang: Lang) {
-        // Progress is only for people at a terminal; the object at the end contains everything.
-        let is_watched = io::stderr().is_terminal();
-        let mut said = begun;
+        let mut ticker = Ticker::start();
         while finder.advance(SLICE) == Search::Running {
             if self.seconds.is_some_and(|most| begun.elapsed().as_secs_f64() >= most) {
                 return;
             }
-            if is_watched && said.elapsed() >= SAY_EVERY {
-                said = Instant::now();
-                say(finder, begun.elapsed(), lang);
-            }
+            ticker.tick(|| progress(finder, begun.elapsed(), lang));
         }
     }
 
@@ -191,20 +190,18 @@ fn known_name(option: &str, word: &str, known: &[&'static str], lang: Lang) -> R
     })
 }
 
-/// Prints a progress message. The search continues even if standard error is closed.
-fn say(finder: &Finder, spent: Duration, lang: Lang) {
+fn progress(finder: &Finder, spent: Duration, lang: Lang) -> String {
     let (tried, coverage) = (finder.tried(), finder.coverage());
     let rate = tried as f64 / spent.as_secs_f64().max(1e-6);
     let (fired, rules) = (coverage.fired(), coverage.rules());
-    let said = said!(
+    said!(
         lang,
         "{tried} schedules tried, {rate} per second; {fired} of {rules} rules have fired",
         tried,
         rate = format_args!("{rate:.0}"),
         fired,
         rules
-    );
-    let _ = writeln!(io::stderr(), "{said}");
+    )
 }
 
 fn write_file(path: Option<&Path>, text: impl FnOnce() -> String) -> Result<(), Failure> {

@@ -11,14 +11,21 @@ mod explore;
 mod find;
 mod folder;
 mod input;
+mod installed;
+mod list;
 mod merged;
 mod new;
+mod page;
 mod pages;
 #[cfg(feature = "png")]
 mod png;
+mod progress;
 mod protocols;
 mod quorum;
+mod readable;
 mod render;
+mod serve;
+mod site;
 mod source;
 mod survive;
 mod sweep;
@@ -27,6 +34,8 @@ mod tell;
 mod terminal;
 mod verify;
 pub mod www;
+
+pub use installed::main;
 
 use crate::ask::{self, Export, TraceFormat};
 use crate::model::{Lang, Span, Time, said};
@@ -46,6 +55,8 @@ use terminal::{Escaping, escaped};
     version,
     max_term_width = 100,
     after_help = "\
+At a terminal, check, quorum, find and explore print sentences in place of JSON.
+
 Exit codes:
   0  success
   1  a claim or a property is violated, a history is not linearizable, or a search found a failure
@@ -54,6 +65,7 @@ Exit codes:
   4  a search reached its memory limit
 
 Examples:
+  quorate serve my.json --open         the playground, following a file
   quorate run raft/first-election | head
   quorate run my.json --seed 7 --until 900 --json
   quorate run my.json --format shiviz > trace.log
@@ -141,6 +153,8 @@ enum Command {
     Quorum {
         /// Files, or `-` for standard input, which is the default.
         files: Vec<PathBuf>,
+        #[command(flatten)]
+        output: readable::Output,
     },
     /// Say what a real cluster survives: the loss of nodes, of sites and of the links between them.
     ///
@@ -149,19 +163,19 @@ enum Command {
     Survive(survive::Options),
     /// Explore every reachable state of a specification or a protocol.
     ///
-    /// Prints a JSON object: the number of states, the depth, the speed, the result for each property, and the
+    /// Into a pipe, prints a JSON object: the number of states, the depth, the speed, the result for each property, and the
     /// shortest run that violates one, step by step. The exit code is 1 if a property is violated, and 4 if the memory
     /// limit is reached first.
     #[command(after_help = explore::help())]
     Explore(explore::Arguments),
     /// Check histories of this or any other system for linearizability.
     ///
-    /// Prints a JSON object for each file: the verdict and, if the history is not linearizable, the operations that
+    /// Into a pipe, prints a JSON object for each file: the verdict and, if the history is not linearizable, the operations that
     /// cannot be ordered and a sentence that explains why.
     Check(check::Histories),
     /// Search for a schedule that makes a scenario violate a property, and simplify it.
     ///
-    /// Runs the scenario with other faults and timings. Prints a JSON object: the number of schedules tried, the speed,
+    /// Runs the scenario with other faults and timings. Into a pipe, prints a JSON object: the number of schedules tried, the speed,
     /// the rules of the protocol that never fired, and the failure found, or null. The exit code is 1 if one was found.
     Find(find::Find),
     /// Run a scenario under several protocols and compare the results.
@@ -286,8 +300,15 @@ pub fn command() -> clap::Command {
 #[must_use]
 pub fn execute(arguments: &ArgMatches) -> ExitCode {
     let cli = Cli::from_arg_matches(arguments).unwrap_or_else(|error| error.exit());
+    carry_out(|out| cli.command.execute(cli.lang, out))
+}
+
+/// Lets a subcommand write to standard output, and reports its failure.
+fn carry_out(
+    work: impl FnOnce(&mut Escaping<BufWriter<io::StdoutLock<'static>>>) -> Result<u8, Failure>,
+) -> ExitCode {
     let mut out = Escaping(BufWriter::new(io::stdout().lock()));
-    let done = cli.command.execute(cli.lang, &mut out);
+    let done = work(&mut out);
     let done = done.and_then(|code| unless_gone(out.flush()).map(|()| code));
     match done {
         Ok(code) => ExitCode::from(code),
@@ -332,7 +353,7 @@ impl Command {
                     "--links needs exactly one scenario: the lesson whose goals are graded."
                 ))),
             },
-            Self::Quorum { files } => quorum::answer(&files, lang, out),
+            Self::Quorum { files, output } => quorum::answer(&files, output, lang, out),
             Self::Survive(options) => survive::answer(options, lang, out),
             Self::Explore(arguments) => explore::explore(&arguments, lang, out),
             Self::Check(histories) => check::histories(&histories, lang, out),

@@ -1,6 +1,7 @@
 //! `quorate new`: writes a package for a protocol of one's own.
 
 use super::Failure;
+use super::page::SOURCE;
 use crate::catalogue;
 use crate::model::{Lang, Spec, said};
 use std::fs;
@@ -56,12 +57,38 @@ fn write(folder: &Path, id: &str) -> std::io::Result<()> {
     Ok(())
 }
 
-/// The dependency on the kit: the clone that this command was built from if it is still there, or else its release.
+/// The dependency on the kit: the commit or the clone that this command was built from, or else its release.
 fn kit() -> String {
-    let beside = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/kit");
-    if beside.is_dir() {
-        format!("{{ path = {} }}", serde_json::Value::from(beside.to_string_lossy()))
+    let (source, quoted) = (Path::new(SOURCE), |text: &str| serde_json::Value::from(text));
+    let installed = std::env::current_exe()
+        .ok()
+        .and_then(|program| fs::read_to_string(program.parent()?.with_file_name(".crates.toml")).ok());
+    if let Some((address, commit)) = installed.as_deref().and_then(commit) {
+        format!("{{ git = {}, rev = {} }}", quoted(address), quoted(commit))
+    } else if source.join("src/kit").is_dir() && !source.join(".cargo-ok").exists() {
+        // Cargo marks the folders of its cache with that file, and removes them in time.
+        format!("{{ path = {} }}", quoted(&source.join("src/kit").to_string_lossy()))
     } else {
         format!("\"{}\"", env!("CARGO_PKG_VERSION"))
+    }
+}
+
+/// The repository and the commit of this command in Cargo's list of installed packages, if it came from git.
+fn commit(installed: &str) -> Option<(&str, &str)> {
+    let line = installed.lines().find_map(|line| line.strip_prefix("\"quorate "))?;
+    let (address, commit) = line.split_once(" (git+")?.1.split_once(")\" =")?.0.rsplit_once('#')?;
+    Some((address.split('?').next()?, commit))
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn the_commit_is_that_of_an_install_from_git() {
+        let list = |source| {
+            format!("[v1]\n\"quorate-x 1.0.0 (git+a#b)\" = []\n\"quorate 0.1.0 ({source})\" = [\"quorate\"]")
+        };
+        let from_git = list("git+https://example.org/quorate?tag=v0.1.0#3aeb9aff");
+        assert_eq!(super::commit(&from_git), Some(("https://example.org/quorate", "3aeb9aff")));
+        assert_eq!(super::commit(&list("path+file:///quorate")), None);
     }
 }

@@ -1,5 +1,7 @@
 //! `quorate quorum`: analyses quorum systems, one per line.
 
+use super::progress::meanwhile;
+use super::readable::{self, Output};
 use super::{BAD_INPUT, Failure, complain, input};
 use crate::ask;
 use crate::model::{Lang, said};
@@ -36,13 +38,18 @@ Optional fields beside the system:
 A strategy says how often to use each quorum, for this share of "reads". It minimises "least" (load, network or latency), keeps the others within "most", and always asks enough nodes to have a quorum after this many "failures"."#;
 
 /// Answers every question in some files. An invalid one is reported and skipped.
-pub(crate) fn answer(files: &[PathBuf], lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
+pub(crate) fn answer(
+    files: &[PathBuf],
+    output: Output,
+    lang: Lang,
+    out: &mut impl Write,
+) -> Result<u8, Failure> {
     if files.is_empty() {
-        return questions(Path::new("-"), lang, out);
+        return questions(Path::new("-"), output, lang, out);
     }
     let mut code = 0;
     for path in files {
-        code = code.max(told(questions(path, lang, out))?);
+        code = code.max(told(questions(path, output, lang, out))?);
     }
     Ok(code)
 }
@@ -58,16 +65,18 @@ pub(crate) fn told(answered: Result<u8, Failure>) -> Result<u8, Failure> {
     }
 }
 
-fn questions(path: &Path, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
+fn questions(path: &Path, output: Output, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
     // Joined files have a byte order mark in each part.
     let (name, text) = (input::name(path), input::whole(path, lang)?.replace("\n\u{feff}", "\n"));
     let (mut code, mut rest, mut number) = (0, text.as_str(), 1);
     while !rest.is_empty() {
         let (question, after) = rest.split_at(first_length(rest));
         if !question.trim().is_empty() {
-            match report(question.trim()) {
+            let analysing =
+                |seconds| said!(lang, "{name}:{number}: analysing, for {seconds} s", name, number, seconds);
+            match meanwhile(analysing, || report(question.trim())) {
                 Ok((answer, ignored)) => {
-                    writeln!(out, "{answer}")?;
+                    output.print(&answer, readable::quorums, lang, out)?;
                     if !ignored.is_empty() {
                         let fields = format!("`{}`", ignored.join("`, `"));
                         complain(&said!(

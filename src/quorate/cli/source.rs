@@ -35,7 +35,7 @@ pub(crate) fn played(word: &str, lang: Lang) -> Result<(Scenario, Option<Time>),
     }
 }
 
-fn read(word: &str, lang: Lang) -> Result<(Scenario, Option<Time>), Failure> {
+pub(super) fn read(word: &str, lang: Lang) -> Result<(Scenario, Option<Time>), Failure> {
     let path = Path::new(word);
     if let Some(fragment) = fragment(word).filter(|_| !path.is_file()) {
         let opened =
@@ -50,20 +50,19 @@ fn read(word: &str, lang: Lang) -> Result<(Scenario, Option<Time>), Failure> {
         return Ok((run, Some(at)));
     }
     if word != "-" && path.try_exists().is_ok_and(|exists| !exists) {
-        let names: Vec<&str> = scenario::gallery().iter().map(|(id, _)| *id).collect();
-        let names = names.join(", ");
+        let offer = super::list::offer(word, lang);
         return Err(Failure::Input(said!(
             lang,
-            "{word}: no such file, and no such scenario in the gallery ({names}).",
+            "{word}: no such file, and no such scenario in the gallery; {offer}.",
             word,
-            names
+            offer
         )));
     }
     Ok((document(path, lang)?, None))
 }
 
 /// The fragment of an address, or the argument itself if it is only a fragment; `None` if it is not a link.
-fn fragment(word: &str) -> Option<String> {
+pub(super) fn fragment(word: &str) -> Option<String> {
     let is_fragment = word.starts_with("s=") || word.starts_with("scenario=");
     scenario::fragment_of(word).or_else(|| is_fragment.then(|| word.to_owned()))
 }

@@ -1,6 +1,7 @@
 //! `quorate sweep`: runs a scenario with many values of its fields, on all cores or as part of an array job.
 
-use super::find::{SAY_EVERY, shard};
+use super::find::shard;
+use super::progress::SAY_EVERY;
 use super::{BROKEN, Failure, input, source, table, unless_gone};
 use crate::ask::csv;
 use crate::model::{Lang, NodeSet, said};

@@ -6,7 +6,7 @@ use crate::model::Time;
 use crate::scenario::{self, Refusal, Scenario};
 
 /// The first part of the names of the ready-made clusters: `cluster/two-sites`.
-const FAMILY: &str = "cluster/";
+pub(crate) const FAMILY: &str = "cluster/";
 
 /// A scenario, and the moment that its link names.
 type Opened = Result<Option<(Scenario, Option<Time>)>, Refusal>;

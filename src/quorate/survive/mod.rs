@@ -48,7 +48,7 @@ pub use finding::{Answer, Outcome};
 pub use import::{Imported, import, is_cluster};
 pub(crate) use links::from_link;
 #[cfg(feature = "cli")]
-pub(crate) use links::named;
+pub(crate) use links::{FAMILY, named};
 pub use links::{from_address, from_json};
 pub use loss::{Loss, Step};
 pub use ready::{READY, Ready};

@@ -169,6 +169,10 @@ impl Block {
     }
 
     fn end(mut self) -> Run {
+        let file = self.run.attributes.iter().position(|own| own.name == "src" && self.directive.is_some());
+        if let Some(file) = file.map(|place| self.run.attributes.remove(place).value) {
+            return Run { source: Source::File(file), ..self.run };
+        }
         if let Some(name) = self.directive.filter(|_| self.text.text.trim().is_empty()) {
             self.text.push(&name, self.run.place);
         }

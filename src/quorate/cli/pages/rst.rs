@@ -1,10 +1,11 @@
-//! Finds runs in reStructuredText: blocks of code, links, and raw HTML.
+//! Finds runs in reStructuredText: the directive `quorate`, blocks of code, links, and raw HTML.
 
-use super::{Run, Source, Text, html, linked};
+use super::{Attribute, Run, Source, Text, html, linked};
 
 /// How the indented text below a line is read, if not as reStructuredText.
 enum Literal {
     Run,
+    Directive,
     Html,
     Other,
 }
@@ -34,6 +35,10 @@ pub(super) fn runs(page: &str) -> Vec<Run> {
                 text.push(&body[options..], place + options);
                 runs.push(Run::new(start, Source::Written(text)));
             }
+            Literal::Directive => {
+                let argument = start + line.find("::").map_or(line.len(), |at| at + 2);
+                runs.push(directive(start, &page[argument..end], argument));
+            }
             Literal::Html => {
                 markup.push_str(&" ".repeat(place - markup.len()));
                 markup.push_str(body);
@@ -43,6 +48,23 @@ pub(super) fn runs(page: &str) -> Vec<Run> {
     }
     runs.extend(html::runs(page, &markup));
     runs
+}
+
+/// The run of `.. quorate::`, from all that follows these words at `place`: a name or a document, and options.
+fn directive(start: usize, rest: &str, mut place: usize) -> Run {
+    let (mut text, mut file, mut attributes) = (Text::default(), None, Vec::new());
+    for line in rest.split_inclusive('\n') {
+        let option = line.trim().strip_prefix(':').and_then(|line| line.split_once(": "));
+        match option.filter(|_| !text.text.contains('{')) {
+            Some(("src", value)) => file = Some(value.trim().to_owned()),
+            Some((name, value)) => {
+                attributes.push(Attribute { name: name.into(), value: value.trim().into(), place })
+            }
+            None => text.push(line, place),
+        }
+        place += line.len();
+    }
+    Run { attributes, ..Run::new(start, file.map_or(Source::Written(text), Source::File)) }
 }
 
 impl Literal {
@@ -58,6 +80,7 @@ impl Literal {
         };
         match (name, argument.trim()) {
             ("code" | "code-block" | "sourcecode", "quorate") => Some(Self::Run),
+            ("quorate", _) => Some(Self::Directive),
             ("raw", "html") => Some(Self::Html),
             ("code" | "code-block" | "sourcecode" | "raw", _) => Some(Self::Other),
             _ => None,

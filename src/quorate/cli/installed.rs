@@ -1,0 +1,72 @@
+//! The subcommands that only `quorate` itself has. Programs that extend [`command`] may use their names.
+
+use super::page::Page;
+use super::{Failure, carry_out, command, execute, list, serve, site};
+use crate::model::Lang;
+use clap::{FromArgMatches, Subcommand};
+use clap_complete::Shell;
+use std::io::Write;
+use std::path::PathBuf;
+use std::process::ExitCode;
+
+#[derive(Subcommand)]
+enum Installed {
+    /// Serve the playground on this machine, and open a scenario, a lesson or a recording in it.
+    ///
+    /// The page follows each change of the file. Nothing is served but the page and that file. The first line of the
+    /// output is the address.
+    #[command(display_order = 0)]
+    Serve(serve::Options),
+    /// Write the page as plain files, for embedding runs in a site of your own.
+    Site {
+        /// A folder that is new or empty, or that this command has written before.
+        folder: PathBuf,
+    },
+    /// List the scenarios of the gallery and the ready-made clusters.
+    List {
+        /// List only those with this word in their name or title.
+        word: Option<String>,
+    },
+    /// Print a script that completes subcommands and options in a shell.
+    #[command(after_help = "\
+Examples:
+  quorate completions bash > ~/.local/share/bash-completion/completions/quorate
+  quorate completions fish > ~/.config/fish/completions/quorate.fish
+  source <(quorate completions zsh)")]
+    Completions { shell: Shell },
+}
+
+fn whole() -> clap::Command {
+    Installed::augment_subcommands(command())
+}
+
+/// The program `quorate`. `carried` is the page as a gzipped tar archive.
+#[doc(hidden)]
+#[must_use]
+pub fn main(carried: Option<&[u8]>) -> ExitCode {
+    let arguments = whole().get_matches();
+    if !arguments.subcommand_name().is_some_and(Installed::has_subcommand) {
+        return execute(&arguments);
+    }
+    let lang = arguments.get_one::<Lang>("lang").copied().unwrap_or_default();
+    let installed = Installed::from_arg_matches(&arguments).unwrap_or_else(|error| error.exit());
+    carry_out(|out| installed.execute(carried, lang, out))
+}
+
+impl Installed {
+    fn execute(self, carried: Option<&[u8]>, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
+        let page = || Page::find(carried, lang);
+        match self {
+            Self::Serve(options) => serve::serve(&options, page, lang, out)?,
+            Self::Site { folder } => site::write(&folder, page, lang, out)?,
+            Self::List { word } => list::print(word.as_deref().unwrap_or_default(), lang, out)?,
+            Self::Completions { shell } => {
+                // The generator panics if it cannot write.
+                let mut script = Vec::new();
+                clap_complete::generate(shell, &mut whole(), "quorate", &mut script);
+                out.write_all(&script)?;
+            }
+        }
+        Ok(0)
+    }
+}

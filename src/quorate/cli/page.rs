@@ -1,0 +1,142 @@
+//! The built page, from wherever this command has it.
+
+use super::{Failure, complain};
+use crate::model::{Lang, said};
+use flate2::read::GzDecoder;
+use std::collections::BTreeMap;
+use std::io::{self, Read};
+use std::path::Path;
+use std::process::Command;
+use std::{env, fs};
+
+/// Names a folder with a built page, which is used in place of any other.
+const VARIABLE: &str = "QUORATE_PAGE";
+/// The source from which this command was built. It may be gone, or on another machine.
+pub(super) const SOURCE: &str = env!("CARGO_MANIFEST_DIR");
+pub(super) const INDEX: &str = "index.html";
+/// The files by which a folder is known to have the page.
+const SIGNS: [&str; 3] = [INDEX, "embed.js", "licences.txt"];
+
+/// The files of the page, by their paths with `/`. The book is not among them.
+pub(super) struct Page(pub BTreeMap<String, Vec<u8>>);
+
+/// Whether a folder has the page.
+pub(super) fn is_in(folder: &Path) -> bool {
+    SIGNS.iter().all(|name| folder.join(name).is_file())
+}
+
+impl Page {
+    /// The page that [`VARIABLE`] names, or else the `carried` one, or else that of the source, which is built once.
+    pub fn find(carried: Option<&[u8]>, lang: Lang) -> Result<Self, Failure> {
+        let mut page = Self(BTreeMap::new());
+        let read = match (env::var_os(VARIABLE).filter(|folder| !folder.is_empty()), carried) {
+            (Some(folder), _) if is_in(Path::new(&folder)) => page.add_folder(Path::new(&folder), ""),
+            (Some(folder), _) => {
+                let folder = Path::new(&folder).display();
+                return Err(Failure::Input(said!(
+                    lang,
+                    "{VARIABLE}: there is no built page in {folder}.",
+                    VARIABLE,
+                    folder
+                )));
+            }
+            (None, Some(archive)) => page.add_archive(archive),
+            (None, None) => page.add_folder(&built(Path::new(SOURCE), lang)?, ""),
+        };
+        read.map_err(|error| {
+            Failure::Input(said!(lang, "the page cannot be read: {error}.", error = error.to_string()))
+        })?;
+        page.edit(" data-book", "");
+        Ok(page)
+    }
+
+    /// Replaces a text in the HTML of the page.
+    pub fn edit(&mut self, old: &str, new: &str) {
+        if let Some(index) = self.0.get_mut(INDEX) {
+            *index = String::from_utf8_lossy(index).replacen(old, new, 1).into_bytes();
+        }
+    }
+
+    fn add_folder(&mut self, folder: &Path, prefix: &str) -> io::Result<()> {
+        for entry in fs::read_dir(folder)? {
+            let entry = entry?;
+            let (name, kind) =
+                (format!("{prefix}{}", entry.file_name().to_string_lossy()), entry.file_type()?);
+            if kind.is_file() {
+                self.0.insert(name, fs::read(entry.path())?);
+            } else if kind.is_dir() && name != "book" {
+                self.add_folder(&entry.path(), &format!("{name}/"))?;
+            }
+        }
+        Ok(())
+    }
+
+    fn add_archive(&mut self, archive: &[u8]) -> io::Result<()> {
+        for entry in tar::Archive::new(GzDecoder::new(archive)).entries()? {
+            let (mut entry, mut bytes) = (entry?, Vec::new());
+            if entry.header().entry_type().is_file() {
+                entry.read_to_end(&mut bytes)?;
+                self.0.insert(
+                    String::from_utf8_lossy(&entry.path_bytes()).trim_start_matches("./").to_owned(),
+                    bytes,
+                );
+            }
+        }
+        Ok(())
+    }
+}
+
+/// The folder with the page of a source, which is built if it is not there.
+fn built(source: &Path, lang: Lang) -> Result<std::path::PathBuf, Failure> {
+    let (dist, folder) = (source.join("dist"), source.display());
+    if is_in(&dist) {
+        return Ok(dist);
+    } else if !source.join("xtask").is_dir() {
+        return Err(Failure::Input(said!(
+            lang,
+            "this command was built without the page, and its source is gone; install it again, or set {VARIABLE} to a \
+             folder with the page.",
+            VARIABLE
+        )));
+    }
+    complain(&said!(
+        lang,
+        "building the page once, in {folder}. This needs Rust, Node and a network, and takes 10 to 20 minutes.",
+        folder
+    ));
+    let status =
+        Command::new("cargo").args(["xtask", "build"]).current_dir(source).stdout(io::stderr()).status();
+    match status.is_ok_and(|status| status.success()) && is_in(&dist) {
+        true => Ok(dist),
+        false => Err(Failure::Input(said!(
+            lang,
+            "the page was not built: `cargo xtask build` failed in {folder}.",
+            folder
+        ))),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use flate2::{Compression, write::GzEncoder};
+
+    #[test]
+    fn a_carried_page_has_its_files_and_no_link_to_the_book() {
+        let mut archive = tar::Builder::new(GzEncoder::new(Vec::new(), Compression::fast()));
+        for (name, text) in [("./index.html", "<body data-book>"), ("snippets/a.wasm", "a")] {
+            let mut header = tar::Header::new_gnu();
+            header.set_size(text.len() as u64);
+            archive.append_data(&mut header, name, text.as_bytes()).expect("a file");
+        }
+        let archive = archive.into_inner().and_then(GzEncoder::finish).expect("an archive");
+        let files = Vec::from_iter(Page::find(Some(&archive), Lang::En).expect("a page").0);
+        assert_eq!(files, [(INDEX.into(), b"<body>".into()), ("snippets/a.wasm".into(), b"a".into())]);
+    }
+
+    #[test]
+    fn without_a_page_or_a_source_it_says_what_to_do() {
+        let failure = built(&Path::new(SOURCE).join("nowhere"), Lang::En).expect_err("no page");
+        assert!(failure.to_string().contains("set QUORATE_PAGE"), "{failure}");
+    }
+}

@@ -1,0 +1,196 @@
+//! Results for people at a terminal, worded from the JSON objects that programs get.
+
+use crate::model::{Lang, Text, said};
+use clap::Args;
+use serde_json::Value;
+use std::io::{self, IsTerminal, Write};
+
+/// The most nodes of a set, or quorums of a list, that are named.
+const NAMED_MAX: usize = 12;
+
+/// The lines for a result.
+type Wording = fn(&Value, Lang) -> Vec<String>;
+
+/// The choice between JSON and sentences.
+#[derive(Args, Clone, Copy)]
+pub(crate) struct Output {
+    /// Print JSON at a terminal too. A pipe or a file always gets JSON.
+    #[arg(long)]
+    json: bool,
+}
+
+impl Output {
+    pub(super) fn print(
+        self,
+        result: &Value,
+        wording: Wording,
+        lang: Lang,
+        out: &mut impl Write,
+    ) -> io::Result<()> {
+        if self.json || !io::stdout().is_terminal() {
+            return writeln!(out, "{result}");
+        }
+        writeln!(out, "{}", wording(result, lang).join("\n"))?;
+        out.flush()
+    }
+}
+
+/// A text without its quotation marks, or a number.
+fn plain(value: &Value) -> String {
+    value.as_str().map_or_else(|| value.to_string(), str::to_owned)
+}
+
+fn items(list: &Value) -> &[Value] {
+    list.as_array().map_or(&[], Vec::as_slice)
+}
+
+/// The first items of a list.
+fn listed(list: &Value, each: fn(&Value) -> String) -> String {
+    let more = (items(list).len() > NAMED_MAX).then(|| "…".to_owned());
+    items(list).iter().take(NAMED_MAX).map(each).chain(more).collect::<Vec<_>>().join(", ")
+}
+
+fn set(nodes: &Value) -> String {
+    format!("{{{}}}", listed(nodes, plain))
+}
+
+fn indented(lines: impl IntoIterator<Item = String>) -> impl Iterator<Item = String> {
+    lines.into_iter().map(|line| format!("  {line}"))
+}
+
+/// The result of `quorate check`.
+pub(super) fn history(result: &Value, lang: Lang) -> Vec<String> {
+    let verdict = match result["verdict"].as_str() {
+        Some("linearizable") => said!(lang, "linearizable"),
+        Some("not linearizable") => said!(lang, "NOT linearizable"),
+        _ => said!(lang, "not decided"),
+    };
+    let [file, model, operations, keys] =
+        ["file", "model", "operations", "keys"].map(|name| plain(&result[name]));
+    let mut lines = vec![said!(
+        lang,
+        "{file}: {verdict} ({model}; operations: {operations}; keys: {keys})",
+        file,
+        verdict,
+        model,
+        operations,
+        keys
+    )];
+    let sentences =
+        ["sentence", "assumed"].into_iter().filter_map(|name| result[name].as_str().map(str::to_owned));
+    let failed = Value::from_iter(items(&result["failures"]).iter().map(|failure| failure["key"].clone()));
+    let keys = (items(&failed).len() > 1)
+        .then(|| said!(lang, "Keys that fail: {keys}", keys = listed(&failed, plain)));
+    lines.extend(indented(sentences.chain(keys)));
+    lines
+}
+
+/// The result of `quorate find`.
+pub(super) fn search(result: &Value, lang: Lang) -> Vec<String> {
+    let (found, coverage) = (&result["found"], &result["coverage"]);
+    let [tried, seconds, undecided] = ["tried", "seconds", "undecided"].map(|name| plain(&result[name]));
+    let [fired, rules] = ["fired", "rules"].map(|name| plain(&coverage[name]));
+    let mut lines = Vec::new();
+    if found.is_null() {
+        lines.push(said!(lang, "No failure was found; that is no proof."));
+    } else {
+        let [property, at, sentence] = ["property", "at", "sentence"].map(|name| plain(&found[name]));
+        lines.push(said!(lang, "{property} is violated at {at} ms: {sentence}", property, at, sentence));
+    }
+    lines.push(said!(
+        lang,
+        "Schedules tried: {tried}, in {seconds} s. {fired} of {rules} rules fired.",
+        tried,
+        seconds,
+        fired,
+        rules
+    ));
+    if undecided != "0" {
+        lines.push(said!(lang, "In {undecided} of them, a check gave up.", undecided));
+    }
+    if found.is_null() && !items(&coverage["never"]).is_empty() {
+        lines.push(said!(lang, "Rules that never fired: {names}", names = listed(&coverage["never"], plain)));
+    }
+    lines.extend(to_watch(&found["link"], lang));
+    lines
+}
+
+fn to_watch(link: &Value, lang: Lang) -> Option<String> {
+    Some(format!("{}\n  quorate serve --open \"{}\"", said!(lang, "To watch it:"), link.as_str()?))
+}
+
+/// The result of `quorate explore`.
+pub(super) fn exploration(result: &Value, lang: Lang) -> Vec<String> {
+    let [distinct, depth, seconds] = ["distinct", "depth", "seconds"].map(|name| plain(&result[name]));
+    let mut lines = vec![
+        plain(&result["message"]),
+        said!(lang, "States: {distinct}, to depth {depth}, in {seconds} s.", distinct, depth, seconds),
+    ];
+    lines.extend(indented(items(&result["properties"]).iter().map(|property| {
+        let verdict = match (property["expect"] == "always", property["holds"].as_bool()) {
+            (true, Some(true)) => text!("holds"),
+            (true, Some(false)) => text!("VIOLATED"),
+            (true, None) => text!("not violated so far"),
+            (false, Some(true)) => text!("reached"),
+            (false, Some(false)) => text!("never reached"),
+            (false, None) => text!("not reached so far"),
+        };
+        said!(lang, "{label}: {value}", label = plain(&property["name"]), value = verdict.get(lang))
+    })));
+    let run = items(&result["violation"]["run"]);
+    if let Some(last) = run.last() {
+        lines.push(said!(lang, "The shortest run that violates it:"));
+        lines.extend(
+            (1..).zip(&run[1..]).map(|(number, step)| format!("{number:4}. {}", plain(&step["action"]))),
+        );
+        lines.push(said!(lang, "It ends in: {state}", state = plain(&last["state"])));
+    }
+    lines
+        .extend(result["odd"].as_str().map(str::to_owned).into_iter().chain(to_watch(&result["link"], lang)));
+    lines
+}
+
+/// The result of `quorate quorum`.
+pub(super) fn quorums(result: &Value, lang: Lang) -> Vec<String> {
+    let verdict = match (result["valid"].as_bool(), items(&result["witness"])) {
+        (Some(true), _) => said!(lang, "Every read quorum meets every write quorum."),
+        (_, [read, write]) => said!(
+            lang,
+            "The read quorum {read} MISSES the write quorum {write}.",
+            read = set(read),
+            write = set(write)
+        ),
+        (Some(false), _) => said!(lang, "Reads or writes have no quorum, or their quorums do not all meet."),
+        (None, _) => said!(lang, "It is not known whether all quorums meet."),
+    };
+    let mut facts = Vec::new();
+    let mut add = |label: Text, value: Option<String>| {
+        facts.extend(value.map(|value| said!(lang, "{label}: {value}", label = label.get(lang), value)));
+    };
+    let known = |pointer: &str| result.pointer(pointer).filter(|value| !value.is_null());
+    let rounded = |value: &Value| value.as_f64().map(|number| format!("{number:.4}"));
+    let yes = |value: &Value| if *value == true { said!(lang, "yes") } else { said!(lang, "no") };
+    add(text!("nodes"), Some(items(&result["nodes"]).len().to_string()));
+    add(text!("write quorums meet each other"), known("/every_write_meets_every_write").map(yes));
+    add(text!("minimal read quorums"), known("/min_read_quorums").map(|list| listed(list, set)));
+    add(text!("minimal write quorums"), known("/min_write_quorums").map(|list| listed(list, set)));
+    add(text!("fewest nodes for a read"), known("/min_read_size").map(plain));
+    add(text!("fewest nodes for a write"), known("/min_write_size").map(plain));
+    add(text!("failures that reads survive"), known("/read_resilience").map(plain));
+    add(text!("failures that writes survive"), known("/write_resilience").map(plain));
+    // Rounding must not promise a quorum for certain.
+    let down = |share: f64| {
+        format!("{:.4}", (share * 1e4 + 1e-9).floor().min(if share < 1.0 { 9999.0 } else { 1e4 }) / 1e4)
+    };
+    add(
+        text!("availability if each node is down 10 % of the time"),
+        known("/availability/0.1/both").and_then(Value::as_f64).map(down),
+    );
+    add(text!("load of the busiest node, with half reads"), known("/load/0.5").and_then(rounded));
+    add(text!("load under the strategy"), known("/strategy/load").and_then(rounded));
+    let left_out = result["left_out"].as_object().map(|fields| Value::from_iter(fields.keys().cloned()));
+    add(text!("too costly to compute"), left_out.map(|names| listed(&names, plain)));
+    facts.push(said!(lang, "--json prints all figures."));
+    let head = known("/id").map_or(verdict.clone(), |id| format!("{}: {verdict}", plain(id)));
+    std::iter::once(head).chain(indented(facts)).collect()
+}

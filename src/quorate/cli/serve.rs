@@ -1,0 +1,146 @@
+//! `quorate serve`: serves the page, and one file, to this machine.
+
+use super::page::{INDEX, Page};
+use super::{Failure, complain, input, source};
+use crate::model::{Lang, said};
+use crate::scenario::{DOCUMENT_MAX, from_json, to_link};
+use clap::Args;
+use oxhttp::Server;
+use oxhttp::model::header::{CACHE_CONTROL, CONTENT_TYPE, ETAG, IF_NONE_MATCH, X_CONTENT_TYPE_OPTIONS};
+use oxhttp::model::{Body, Method, Request, Response, StatusCode};
+use serde_json::{Value, json};
+use std::fs;
+use std::io::Write;
+use std::net::{Ipv4Addr, TcpListener};
+use std::path::{Path, PathBuf};
+use std::time::UNIX_EPOCH;
+
+/// The arguments of `quorate serve`.
+#[derive(Args)]
+pub(super) struct Options {
+    /// A scenario or a lesson in JSON, a recording or a cluster; or the name of a gallery scenario, or a link.
+    #[arg(value_name = "FILE")]
+    scenario: Option<String>,
+    /// The port on 127.0.0.1; 0 takes any free one.
+    #[arg(long, value_name = "N", default_value_t = 8080)]
+    port: u16,
+    /// Open the page in the browser.
+    #[arg(long)]
+    open: bool,
+}
+
+/// Serves until the program is stopped.
+pub(super) fn serve(
+    options: &Options,
+    page: impl FnOnce() -> Result<Page, Failure>,
+    lang: Lang,
+    out: &mut impl Write,
+) -> Result<(), Failure> {
+    let file = options.scenario.as_ref().map(PathBuf::from).filter(|path| path.is_file());
+    let named = options.scenario.as_deref().filter(|_| file.is_none());
+    let fragment = named.map(|name| fragment(name, lang)).transpose()?.unwrap_or_default();
+    let taken = |error: std::io::Error| {
+        let (port, error) = (options.port, error.to_string());
+        Failure::Input(said!(
+            lang,
+            "port {port} cannot be used ({error}); choose another with --port.",
+            port,
+            error
+        ))
+    };
+    // The server cannot tell which port it got, and the page may take long to build.
+    let address = TcpListener::bind((Ipv4Addr::LOCALHOST, options.port)).and_then(|free| free.local_addr());
+    let address = address.map_err(taken)?;
+    let mut page = page()?;
+    // A service worker would outlive this server, and answer for the next program on its port.
+    page.edit("data-offline=\"offline.js\"", "data-offline");
+    if file.is_some() {
+        page.0.insert("follow.js".into(), include_bytes!("follow.js").into());
+        page.edit("</head>", "<script type=\"module\" src=\"follow.js\"></script></head>");
+    }
+    let followed = options.scenario.as_deref().filter(|_| file.is_some());
+    let server = Server::new(move |request| answer(request, &page, file.as_deref()));
+    let server = server.bind(address).spawn().map_err(taken)?;
+    let query = if lang == Lang::En { String::new() } else { format!("?lang={}", lang.code()) };
+    let link = format!("http://{address}/{query}{fragment}");
+    writeln!(out, "{link}\n{}", said!(lang, "Open this address in a browser. Ctrl-C stops the server."))?;
+    if let Some(file) = followed {
+        writeln!(out, "{}", said!(lang, "The page follows each change of {file}.", file))?;
+    }
+    out.flush()?;
+    // The file may still be mended.
+    followed.and_then(|file| source::read(file, lang).err()).inspect(|failure| complain(failure));
+    if options.open && open::that_detached(&link).is_err() {
+        complain(&said!(lang, "warning: no browser could be opened."));
+    }
+    Ok(server.join()?)
+}
+
+fn answer(request: &Request<Body>, page: &Page, file: Option<&Path>) -> Response<Body> {
+    // Any other name is that of a foreign site, which has pointed it at this machine to read the file.
+    if !matches!(request.uri().host(), Some("127.0.0.1" | "localhost")) {
+        return empty(StatusCode::FORBIDDEN);
+    } else if request.method() != Method::GET {
+        return empty(StatusCode::METHOD_NOT_ALLOWED);
+    }
+    let name =
+        Some(request.uri().path().trim_start_matches('/')).filter(|name| !name.is_empty()).unwrap_or(INDEX);
+    match (name, file, page.0.get(name)) {
+        // Some editors remove a file for a moment while they save it.
+        ("file", Some(file), _) => changed(file, request).unwrap_or_else(|| empty(StatusCode::NO_CONTENT)),
+        ("link", Some(file), _) => {
+            contents("link.json", linked(file).unwrap_or_default().to_string().into_bytes())
+        }
+        (_, _, Some(bytes)) => contents(name, bytes.clone()),
+        (_, _, None) => empty(StatusCode::NOT_FOUND),
+    }
+}
+
+/// The part of the address from the `#` on that opens a name or a link.
+fn fragment(word: &str, lang: Lang) -> Result<String, Failure> {
+    let (scenario, at) = source::scenario(word, lang)?;
+    // A link may have more to say, such as the mode.
+    Ok(source::fragment(word)
+        .map_or_else(|| to_link(&scenario, at), |own| format!("#{}", own.trim_start_matches('#'))))
+}
+
+/// The link and the length of the scenario in a file. Recordings have no link, and that of a cluster lacks its notes.
+fn linked(file: &Path) -> Option<Value> {
+    let scenario = from_json(&input::read(file, DOCUMENT_MAX, Lang::En).ok()?).ok()?;
+    Some(json!({ "link": to_link(&scenario, None), "duration": scenario.duration.as_ms() }))
+}
+
+/// The file, unless the browser has this version.
+fn changed(file: &Path, request: &Request<Body>) -> Option<Response<Body>> {
+    let known = fs::metadata(file).ok()?;
+    let at = known.modified().ok()?.duration_since(UNIX_EPOCH).unwrap_or_default();
+    let version = format!("\"{}-{}\"", at.as_nanos(), known.len());
+    if request.headers().get(IF_NONE_MATCH).is_some_and(|own| *own == version) {
+        return Some(empty(StatusCode::NOT_MODIFIED));
+    }
+    // Others empty it.
+    let mut answer = contents("file", fs::read(file).ok().filter(|bytes| !bytes.is_empty())?);
+    answer.headers_mut().insert(ETAG, version.parse().ok()?);
+    Some(answer)
+}
+
+fn contents(name: &str, bytes: Vec<u8>) -> Response<Body> {
+    let kind = match name.rsplit('.').next().unwrap_or_default() {
+        "css" => "text/css",
+        "html" => "text/html; charset=utf-8",
+        "js" => "text/javascript",
+        "json" => "application/json",
+        "svg" => "image/svg+xml",
+        "wasm" => "application/wasm",
+        _ => "text/plain; charset=utf-8",
+    };
+    let answer = Response::builder().header(CONTENT_TYPE, kind).header(X_CONTENT_TYPE_OPTIONS, "nosniff");
+    let answer = answer.header(CACHE_CONTROL, "no-store").body(bytes.into());
+    answer.unwrap_or_else(|_| empty(StatusCode::INTERNAL_SERVER_ERROR))
+}
+
+fn empty(status: StatusCode) -> Response<Body> {
+    let mut answer = Response::new(Body::empty());
+    *answer.status_mut() = status;
+    answer
+}

@@ -1,0 +1,212 @@
+//! `serve`, `site`, `list` and `completions`, and what a person at a terminal reads.
+#![cfg(feature = "cli")]
+
+use std::fs;
+use std::io::{BufRead, BufReader, Read, Write};
+use std::net::TcpStream;
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Output, Stdio};
+
+const PROGRAM: &str = env!("CARGO_BIN_EXE_quorate");
+
+/// A new folder with a small page in `page`.
+fn scratch(name: &str) -> PathBuf {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("installed-{name}"));
+    let _ = fs::remove_dir_all(&folder);
+    let index = r#"<head><script data-offline="offline.js"></script></head><body data-book>"#;
+    for name in ["index.html", "embed.js", "licences.txt", "snippets/a.wasm", "book/index.html"] {
+        let file = folder.join("page").join(name);
+        fs::create_dir_all(file.parent().expect("a folder")).expect("a folder");
+        fs::write(file, if name == "index.html" { index } else { name }).expect("a file");
+    }
+    folder
+}
+
+fn quorate(folder: &Path, args: &[&str]) -> Command {
+    let mut command = Command::new(PROGRAM);
+    command.args(args).current_dir(folder).env("QUORATE_PAGE", "page").stdin(Stdio::null());
+    command
+}
+
+/// The exit code, and all that was printed.
+fn ran(folder: &Path, args: &[&str]) -> (i32, String) {
+    let Output { status, stdout, stderr } = quorate(folder, args).output().expect("the command runs");
+    (status.code().expect("a code"), String::from_utf8([stdout, stderr].concat()).expect("UTF-8"))
+}
+
+struct Server {
+    child: Child,
+    link: String,
+}
+
+impl Server {
+    fn start(folder: &Path, what: &str) -> Self {
+        let mut child = quorate(folder, &["serve", what, "--port", "0"])
+            .stdout(Stdio::piped())
+            .spawn()
+            .expect("a server");
+        let mut link = String::new();
+        BufReader::new(child.stdout.as_mut().expect("an output")).read_line(&mut link).expect("an address");
+        Self { child, link }
+    }
+
+    fn address(&self) -> &str {
+        self.link.split('/').nth(2).expect("an address")
+    }
+
+    fn ask(&self, path: &str, host: &str, more: &str) -> String {
+        let (mut stream, mut answer) = (TcpStream::connect(self.address()).expect("a server"), String::new());
+        let request = format!("GET {path} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n{more}\r\n");
+        stream
+            .write_all(request.as_bytes())
+            .and_then(|()| stream.read_to_string(&mut answer))
+            .expect("an answer");
+        answer
+    }
+
+    fn get(&self, path: &str) -> String {
+        self.ask(path, self.address(), "")
+    }
+}
+
+impl Drop for Server {
+    fn drop(&mut self) {
+        let _ = self.child.kill().and_then(|()| self.child.wait());
+    }
+}
+
+#[test]
+fn serve_gives_the_page_and_the_named_file_and_nothing_else() {
+    let folder = scratch("serve");
+    for name in ["my.json", "secret.json"] {
+        fs::write(folder.join(name), name).expect("a file");
+    }
+    let server = Server::start(&folder, "my.json");
+    assert!(server.link.starts_with("http://127.0.0.1:"), "{}", server.link);
+    let index =
+        r#"<script data-offline></script><script type="module" src="follow.js"></script></head><body>"#;
+    assert!(server.get("/?embed").ends_with(index));
+    assert!(server.get("/snippets/a.wasm").contains("content-type: application/wasm"));
+    for path in ["/secret.json", "/my.json", "/../secret.json", "/%2e%2e/secret.json", "/book/index.html"] {
+        assert!(server.get(path).starts_with("HTTP/1.1 404"), "{path}");
+    }
+    assert!(server.ask("/file", "example.org", "").starts_with("HTTP/1.1 403"));
+
+    let first = server.get("/file");
+    assert!(first.ends_with("my.json"));
+    let known = format!(
+        "If-None-Match: {}\r\n",
+        first.lines().find_map(|line| line.strip_prefix("etag: ")).expect("a version")
+    );
+    assert!(server.ask("/file", "localhost", &known).starts_with("HTTP/1.1 304"));
+    fs::write(folder.join("my.json"), "a new text").expect("a file");
+    assert!(server.ask("/file", "localhost", &known).ends_with("a new text"));
+
+    let (code, said) =
+        ran(&folder, &["serve", "--port", server.address().split(':').nth(1).expect("a port")]);
+    assert!(code == 2 && said.contains("choose another with --port"), "{said}");
+}
+
+#[test]
+fn serve_opens_a_name_by_its_link_and_refuses_a_missing_file() {
+    let folder = scratch("name");
+    let server = Server::start(&folder, "raft/leader-crash");
+    assert!(server.link.ends_with(&ran(&folder, &["link", "raft/leader-crash"]).1), "{}", server.link);
+    assert!(server.get("/file").starts_with("HTTP/1.1 404"));
+    let whole = "#scenario=raft/leader-crash&t=900&open=workbench";
+    assert!(
+        Server::start(&folder, &format!("https://example.org/{whole}"))
+            .link
+            .ends_with(&format!("/{whole}\n"))
+    );
+    assert_eq!(ran(&folder, &["serve", "nowhere.json"]).0, 2);
+}
+
+#[test]
+fn site_writes_the_page_again_but_over_nothing_else() {
+    let folder = scratch("site");
+    for _ in 0..2 {
+        assert_eq!(ran(&folder, &["site", "docs/quorate"]).0, 0);
+    }
+    assert!(
+        folder.join("docs/quorate/snippets/a.wasm").is_file() && !folder.join("docs/quorate/book").exists()
+    );
+    fs::write(folder.join("docs/index.html"), "mine").expect("a file");
+    let (code, said) = ran(&folder, &["site", "docs"]);
+    assert!(code == 2 && said.contains("could be overwritten"), "{said}");
+    assert_eq!(fs::read_to_string(folder.join("docs/index.html")).expect("a file"), "mine");
+}
+
+#[test]
+fn every_name_that_is_listed_opens() {
+    let folder = scratch("list");
+    let (code, all) = ran(&folder, &["list"]);
+    assert_eq!(
+        (code, all.lines().count()),
+        (0, quorate::scenario::gallery().len() + quorate::survive::READY.len())
+    );
+    let (_, some) = ran(&folder, &["list", "TWO-SITES"]);
+    assert!(some.starts_with("cluster/two-sites "), "{some}");
+    for line in some.lines().chain(all.lines().take(1)) {
+        assert_eq!(ran(&folder, &["link", line.split(' ').next().expect("a name")]).0, 0, "{line}");
+    }
+    let (code, none) = ran(&folder, &["list", "leader-crsh"]);
+    assert!(
+        code == 2 && none.contains("the nearest are raft/leader-crash, ") && none.matches('/').count() == 3,
+        "{none}"
+    );
+}
+
+#[test]
+fn completions_know_all_subcommands() {
+    let folder = scratch("completions");
+    for shell in ["bash", "fish", "zsh", "powershell"] {
+        let (code, script) = ran(&folder, &["completions", shell]);
+        assert!(
+            code == 0 && ["serve", "survive", "no-shrink"].iter().all(|word| script.contains(word)),
+            "{shell}"
+        );
+    }
+}
+
+/// What a line of the shell prints to a terminal, which util-linux's `script` provides.
+#[cfg(target_os = "linux")]
+fn at_a_terminal(line: &str) -> String {
+    let mut script = Command::new("script");
+    script.args(["--quiet", "--command", line, "/dev/null"]).env("SHELL", "/bin/sh").env("Q", PROGRAM);
+    String::from_utf8(script.stdin(Stdio::null()).output().expect("`script` runs").stdout).expect("UTF-8")
+}
+
+#[test]
+#[cfg(target_os = "linux")]
+fn a_terminal_gets_sentences_and_a_pipe_json() {
+    for (line, sentences) in [
+        (
+            r#"printf '0 :invoke :read nil\n0 :ok :read 2\n' | "$Q" check -"#,
+            ["standard input: NOT linearizable", "P0 read 2"],
+        ),
+        (
+            r#"echo '{"threshold": {"n": 4, "r": 2, "w": 2}}' | "$Q" quorum"#,
+            ["MISSES the write quorum", "failures that writes survive: 2"],
+        ),
+        (
+            r#""$Q" find raft/leader-crash --flaw votes-without-log --no-shrink"#,
+            ["is violated at", "quorate serve --open \"#s="],
+        ),
+        (
+            r#""$Q" explore paxos --constants acceptors=2,values=2,ballots=2,quorums=1"#,
+            ["At most one value is chosen: VIOLATED", "   8. Phase2b"],
+        ),
+    ] {
+        let said = at_a_terminal(line);
+        assert!(sentences.iter().all(|sentence| said.contains(sentence)), "{said}");
+        for end in [" --json", " | cat"] {
+            let said = at_a_terminal(&format!("{line}{end}"));
+            let last = said.lines().last().unwrap_or_default();
+            assert!(
+                serde_json::from_str::<serde_json::Value>(last).is_ok_and(|result| result.is_object()),
+                "{said}"
+            );
+        }
+    }
+}
