@@ -1,4 +1,4 @@
-import { compare, run } from "quorate";
+import { compare, run } from "quorate-playground";
 
 const [votes, answer, figures] = ["votes", "answer", "figures"].map((id) => document.getElementById(id));
 

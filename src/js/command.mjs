@@ -1,12 +1,13 @@
 #!/usr/bin/env node
-// `npx quorate`: starts the command, which npm installs from an optional package for each system.
+// Starts the command `quorate`, which npm installs from an optional package for each system.
 
 import { spawn } from "node:child_process";
 import { createRequire } from "node:module";
 import { constants } from "node:os";
+import { fileURLToPath } from "node:url";
 
 const { platform, arch } = process;
-const name = `quorate-${platform}-${arch}`;
+const name = `quorate-playground-${platform}-${arch}`;
 
 function missing() {
   console.error(`quorate: the optional package ${name} is missing or does not run here; \`cargo install quorate\` builds the command.`);
@@ -21,7 +22,9 @@ function program() {
   }
 }
 
-const command = spawn(program(), process.argv.slice(2), { stdio: "inherit" });
+// `quorate site` and `quorate serve` use the same files as those who copy the folder page/ themselves.
+const env = { QUORATE_PAGE: fileURLToPath(new URL("page", import.meta.url)), ...process.env };
+const command = spawn(program(), process.argv.slice(2), { stdio: "inherit", env });
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => command.kill(signal));
 command.on("error", missing);
 command.on("exit", (code, signal) => process.exit(code ?? 128 + constants.signals[signal]));

@@ -1,4 +1,5 @@
 //! The documentation hosts: each example for one is built by its own tool, and opened in Chromium.
+//! The wheel, which brings Quorate into MkDocs, Sphinx and Jupyter, is checked here too.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -10,16 +11,19 @@ use crate::process::{Failure, Outcome, output, run};
 use crate::project::Project;
 use crate::{browser, machine, tools};
 
-const REQUIREMENTS: [&str; 3] = [
+const REQUIREMENTS: [&str; 4] = [
     "examples/mkdocs-material/requirements.txt",
     "examples/notebook/requirements.txt",
     "examples/sphinx/requirements.txt",
+    "xtask/requirements.txt",
 ];
+/// The Python code that is linted and type-checked.
+const PYTHON_CODE: [&str; 2] = ["src/python", "tests/browser/specs/packages/wheel"];
 /// Written into `.tools/` once all [`REQUIREMENTS`] are installed.
 const INSTALLED: &str = "python/installed";
 const PYTHON_OF_CONDA: &str = "3.12";
 
-/// MkDocs, Sphinx and Jupyter, in a virtual environment.
+/// MkDocs, Sphinx, Jupyter and the tools for the wheel, in a virtual environment.
 pub const PYTHON_PACKAGES: Need = Need {
     name: "Python packages",
     way: "pip, with the system's Python or conda-forge's (about 1 minute)",
@@ -37,12 +41,22 @@ pub const PYTHON_PACKAGES: Need = Need {
     },
 };
 
-/// Runs the browser tests that are tagged `@hosts`.
+/// Checks the Python code, and runs the browser tests that are tagged `@hosts`.
 pub fn test(project: &Project, _: Tier) -> Outcome {
+    let checked = check_python(project);
     let mdbook = tools::mdbook(project).and_then(|program| program.parent().map(Path::to_owned));
     let mut tests = browser::tests(project)?;
     tests.env("PATH", machine::path_with([programs(project)].into_iter().chain(mdbook)));
-    run(tests.env("QUORATE_HOSTS", "1").args(["--grep", "@hosts"]))
+    checked.and(run(tests.env("QUORATE_HOSTS", "1").args(["--grep", "@hosts"])))
+}
+
+/// Runs ruff and mypy, which `pyproject.toml` configures.
+fn check_python(project: &Project) -> Outcome {
+    let check = |program: &str, arguments: &[&str]| {
+        let mut command = Command::new(programs(project).join(program));
+        run(command.args(arguments).args(PYTHON_CODE).current_dir(project.path("")))
+    };
+    check("ruff", &["check"]).and(check("ruff", &["format", "--check"])).and(check("mypy", &["--strict"]))
 }
 
 /// The folder of the virtual environment's programs.

@@ -132,7 +132,7 @@ plain("the types fit what the functions take and give", { tag: "@full" }, async 
     const asked = "const { trace } = await quorate.run(value0, { until: 2000 });\ntrace.filter((event) => event.kind === \"decide\").map(({ slot }) => slot + 1);";
     // An end that is no number is seen before anything runs.
     const wrong = "// @ts-expect-error\nquorate.run(value0, { until: \"soon\" });";
-    writeFileSync(join(folder, "given.mts"), ["import * as quorate from \"quorate\";", ...values, asked, wrong].join("\n"));
+    writeFileSync(join(folder, "given.mts"), ["import * as quorate from \"quorate-playground\";", ...values, asked, wrong].join("\n"));
     npx(`tsc --noEmit --strict --target es2022 --module nodenext "${join(folder, "given.mts")}"`);
   } finally {
     rmSync(folder, { recursive: true });

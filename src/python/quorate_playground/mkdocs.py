@@ -1,0 +1,84 @@
+"""The MkDocs plugin: `plugins: [search, quorate]`."""
+
+import posixpath
+from pathlib import Path
+
+from jinja2 import Environment
+from mkdocs.config.base import LegacyConfig
+from mkdocs.config.defaults import MkDocsConfig
+from mkdocs.exceptions import PluginError
+from mkdocs.plugins import BasePlugin
+from mkdocs.structure.files import File, Files, InclusionLevel
+from mkdocs.structure.pages import Page
+from mkdocs.utils import get_relative_url
+
+from .command import QuorateError, quorate
+from .fences import Fences
+from .page import Element, elements, place, rewrite, store
+from .run import image
+
+#: The folders of the built site for Quorate's page, and for the posters.
+PAGE = "assets/quorate"
+POSTERS = "assets/quorate-runs"
+UNPUBLISHED = (InclusionLevel.EXCLUDED, InclusionLevel.DRAFT)
+
+
+class QuoratePlugin(BasePlugin[LegacyConfig]):  # type: ignore[no-untyped-call]
+    """Adds Quorate's page to the site, checks each run, and draws its poster."""
+
+    def on_config(self, config: MkDocsConfig) -> None:
+        self._problems: list[str] = []
+        config["markdown_extensions"].append(Fences())
+        config.extra_javascript.append(f"{PAGE}/embed.js")
+
+    def on_page_content(self, html: str, /, *, page: Page, config: MkDocsConfig, files: Files) -> str:
+        if not elements(html):
+            return html
+        try:
+            # The source gives exact lines. What it includes from other files is checked run by run.
+            if page.file.abs_src_path:
+                quorate("verify", page.file.abs_src_path)
+            return rewrite(html, lambda element: _start_tag(element, page, config, files))
+        except QuorateError as error:
+            self._problems.append(str(error))
+            return html
+
+    def on_env(self, env: Environment, /, *, config: MkDocsConfig, files: Files) -> None:
+        """Fails once all pages are read, so that one build names the problems of all."""
+        if self._problems:
+            raise PluginError("\n".join(self._problems))
+
+    def on_post_build(self, *, config: MkDocsConfig) -> None:
+        try:
+            quorate("site", Path(config.site_dir, PAGE))
+        except QuorateError as error:
+            raise PluginError(str(error)) from None
+
+
+def _start_tag(element: Element, page: Page, config: MkDocsConfig, files: Files) -> str:
+    """Checks a run. Returns its start tag, with `src` as the built page needs it, followed by its poster."""
+    run, document = element.run, None
+    if run.is_remote:
+        return element.tag
+    where = place(Path(page.file.abs_src_path or page.file.src_uri), element.tag)
+    if run.path:
+        file = _published(run.path, page, files)
+        if file is None or file.abs_src_path is None:
+            raise QuorateError(f"{where}: the built site will not have {run.path}: it is excluded, or not in docs_dir.")
+        run, document = run.with_src(file.url_relative_to(page.file)), Path(file.abs_src_path)
+    run.verify(where, document)
+    if element.has_poster:
+        return run.start_tag()
+    lang = str(config.theme.get("language") or config.theme.locale)
+    svg = (run.with_document(document) if document else run).poster(lang)
+    return run.start_tag() + image(svg, get_relative_url(store(Path(config.site_dir), POSTERS, svg, ".svg"), page.url))
+
+
+def _published(path: str, page: Page, files: Files) -> File | None:
+    """The file of the site at `path`: from the page's source as for a link, or else from the built page."""
+    for base in (page.file.src_uri, page.file.dest_uri):
+        file = files.get_file_from_path(posixpath.normpath(posixpath.join(posixpath.dirname(base), path)).lstrip("/"))
+        # `mkdocs serve` shows drafts, which may use the files of other drafts.
+        if file and (file.inclusion not in UNPUBLISHED or file.inclusion == page.file.inclusion):
+            return file
+    return None

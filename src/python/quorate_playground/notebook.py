@@ -1,0 +1,116 @@
+"""Shows runs in a notebook, from a `quorate serve` that lives as long as the kernel."""
+
+import atexit
+import json
+import os
+import re
+import subprocess
+from collections.abc import Mapping
+from dataclasses import dataclass
+from html import escape
+from pathlib import Path
+from urllib.parse import quote, urlencode
+
+from .command import QuorateError, executable
+from .run import OPTIONS, Run
+
+#: Gives the frame the height that its run asks for.
+FOLLOW_HEIGHT = (
+    "window.addEventListener('message', ({ source, data }) => {"
+    " if (source === this.contentWindow && data.height) this.height = data.height; })"
+)
+
+
+class _Server:
+    """A `quorate serve` on a free port of the loopback interface."""
+
+    def __init__(self) -> None:
+        self._process: subprocess.Popen[str] | None = None
+        self._address = ""
+        atexit.register(self._stop)
+
+    def address(self) -> str:
+        """Starts the server unless it is running; interrupting a kernel ends it."""
+        if self._process is None or self._process.poll() is not None:
+            self._stop()
+            self._process = process = subprocess.Popen(
+                [executable(), "serve", "--port", "0"],
+                stdin=subprocess.DEVNULL,
+                stdout=subprocess.PIPE,
+                stderr=subprocess.PIPE,
+                encoding="utf-8",
+            )
+            found = re.search(r"http://[^/\s]+", process.stdout.readline() if process.stdout else "")
+            if found is None:
+                process.terminate()
+                self._process = None
+                raise QuorateError(f"`quorate serve` did not start: {process.communicate()[1].strip()}")
+            self._address = found[0]
+        return self._address
+
+    def _stop(self) -> None:
+        if self._process:
+            self._process.terminate()
+            self._process.communicate()
+            self._process = None
+
+
+_server = _Server()
+
+
+@dataclass(frozen=True, repr=False)
+class Display:
+    """A run as the output of a cell: a live frame, and a poster for viewers that show no HTML."""
+
+    #: The address of the live run.
+    address: str
+    #: The poster, as SVG.
+    poster: str
+
+    def __repr__(self) -> str:
+        return "<Quorate run>"
+
+    def _repr_html_(self) -> str:
+        return (
+            f'<iframe src="{escape(self.address)}" title="Quorate" width="100%" height="560" style="border: 0"'
+            f' allow="fullscreen" onload="{escape(FOLLOW_HEIGHT)}"></iframe>'
+        )
+
+    def _repr_svg_(self) -> str:
+        return self.poster
+
+
+def show(scenario: str | Mapping[str, object] | os.PathLike[str], **options: str | float) -> Display:
+    """Shows a live run, as the last expression of a cell or through `IPython.display.display`.
+
+    `scenario` is a name in the gallery, a document (a mapping, or JSON text), or the path of a `.json` file.
+    `options` are attributes of `<quorate-run>`: `at`, `open`, `controls`, `edits`, `theme` and `lang`.
+
+        show({"version": 1, "protocol": "raft", "weights": [3, 2, 1, 1, 1]}, open="split")
+
+    Raises `QuorateError` if the scenario or an option is invalid, or if a claim or the story does not come true.
+    The browser must run on the same computer as the kernel.
+    """
+    known = [name for name in OPTIONS if name != "load"]
+    if unknown := options.keys() - known:
+        raise TypeError(f"show() has no option {min(unknown)!r}; it takes {', '.join(known)}")
+    attributes = {name: str(value) for name, value in options.items()}
+    if isinstance(scenario, Mapping):
+        run = Run.of(json.dumps(dict(scenario)), attributes)
+    elif isinstance(scenario, os.PathLike) or scenario.endswith(".json"):
+        run = Run(attributes).with_document(Path(scenario))
+    else:
+        run = Run.of(scenario, attributes)
+    run.verify("show()")
+    return Display(f"{_server.address()}/{_query_and_fragment(run)}", run.poster("en"))
+
+
+def _query_and_fragment(run: Run) -> str:
+    query = {name: value for name, value in run.attributes.items() if name in ("controls", "edits", "lang", "theme")}
+    # A frame cannot see the colours of its host.
+    if query.get("theme") == "host":
+        del query["theme"]
+    fragment = {"json" if run.script else "scenario": run.scenario, "open": run.attributes.get("open", "watch")}
+    if at := run.attributes.get("at"):
+        fragment["t"] = at
+    return f"?{urlencode({'embed': '', **query})}#{urlencode(fragment, quote_via=quote)}"

@@ -1,0 +1,119 @@
+"""One embedded run: its element, its check and its poster."""
+
+import re
+import tempfile
+from dataclasses import dataclass, field, replace
+from html import escape
+from pathlib import Path
+from urllib.parse import unquote, urlsplit
+from xml.etree import ElementTree
+
+from .command import QuorateError, quorate
+
+#: The attributes of `<quorate-run>` that say how a run is shown.
+OPTIONS = ("at", "controls", "edits", "lang", "load", "open", "theme")
+POSTER_WIDTH_PX = 480
+#: The arguments of `quorate render` for the values of `open` that do not show the story's scene.
+POSTER_ARGUMENTS = {
+    "lanes": ["--show", "lanes"],
+    "quorums": ["--view", "quorums"],
+    "sequence": ["--view", "sequence"],
+    "stage": ["--show", "stage"],
+}
+
+
+@dataclass(frozen=True)
+class Run:
+    """A `<quorate-run>` element."""
+
+    attributes: dict[str, str] = field(default_factory=dict)
+    #: The text of its `<script>`: a scenario document, or a name in the gallery.
+    script: str = ""
+
+    @staticmethod
+    def of(scenario: str, attributes: dict[str, str]) -> "Run":
+        """The run of a code block, which contains a document or a name."""
+        scenario = scenario.strip()
+        if scenario.startswith("{"):
+            return Run(attributes, scenario)
+        return Run({"scenario": scenario, **attributes} if scenario else attributes)
+
+    @property
+    def scenario(self) -> str:
+        """The document or name that is written in the page. `src` takes precedence over it."""
+        return (self.script or self.attributes.get("scenario", "")).strip()
+
+    @property
+    def is_remote(self) -> bool:
+        """Whether `src` names another server, so that the run can be neither checked nor drawn."""
+        address = urlsplit(self.attributes.get("src", ""))
+        return bool(address.scheme or address.netloc)
+
+    @property
+    def path(self) -> str:
+        """The decoded path in `src`; empty unless it names a file of the site."""
+        return "" if self.is_remote else unquote(urlsplit(self.attributes.get("src", "")).path)
+
+    def with_src(self, src: str) -> "Run":
+        return replace(self, attributes={**self.attributes, "src": src})
+
+    def with_document(self, file: Path) -> "Run":
+        """The same run with the contents of `file` in place of `src`."""
+        try:
+            # A browser decodes a fetched document in the same way.
+            script = file.read_text(encoding="utf-8-sig", errors="replace")
+        except OSError as error:
+            raise QuorateError(f"cannot read {file}: {error.strerror}.") from None
+        if not script.lstrip().startswith("{"):
+            raise QuorateError(f"{file} should be a scenario in JSON, saved as UTF-8.")
+        return Run({name: value for name, value in self.attributes.items() if name != "src"}, script)
+
+    def start_tag(self) -> str:
+        attributes = "".join(f' {name}="{escape(value)}"' for name, value in self.attributes.items())
+        return f"<quorate-run{attributes}>"
+
+    def html(self) -> str:
+        # In JSON, `<` occurs only in strings. Escaped, it cannot close the script.
+        text = self.script.replace("<", "\\u003c")
+        script = f'<script type="application/json">{text}</script>' if text else ""
+        return f"<div>{self.start_tag()}{script}</quorate-run></div>"
+
+    def verify(self, place: str, file: Path | None = None) -> None:
+        """Checks the scenario, story, claims and attributes. `file` is the document that `src` names.
+
+        Raises `QuorateError`, with `place` (such as `guide.rst:12`) in each line.
+        """
+        if self.is_remote:
+            return
+        try:
+            run = self.with_document(file) if file else self
+        except QuorateError as error:
+            raise QuorateError(f"{place}: {error}") from None
+        if not run.scenario:
+            raise QuorateError(f"{place}: this run has no scenario.")
+        name = f"{place}: {file}" if file else place
+        with tempfile.TemporaryDirectory() as folder:
+            Path(folder, "run.html").write_text(run.html(), encoding="utf-8")
+            try:
+                quorate("verify", "run.html", cwd=Path(folder))
+            except QuorateError as error:
+                raise QuorateError(re.sub(r"run\.html(:\d+)*", lambda _: name, str(error))) from None
+
+    def poster(self, lang: str) -> str:
+        """Draws the written scenario as SVG. `lang` is the language of the page, such as `zh_CN`."""
+        is_chinese = self.attributes.get("lang", lang).lower().startswith("zh")
+        arguments = ["--width", str(POSTER_WIDTH_PX), "--lang", "zh" if is_chinese else "en"]
+        arguments += POSTER_ARGUMENTS.get(self.attributes.get("open", ""), [])
+        if at := self.attributes.get("at"):
+            arguments += ["--at", at]
+        if (theme := self.attributes.get("theme")) in ("light", "dark"):
+            arguments += ["--theme", theme]
+        is_document = self.scenario.startswith("{")
+        return quorate("render", *arguments, "--", "-" if is_document else self.scenario, stdin=self.scenario)
+
+
+def image(svg: str, address: str) -> str:
+    """The `<img>` for a poster at `address`, with the poster's own description for screen readers."""
+    root = ElementTree.fromstring(svg)
+    alt = ". ".join(filter(None, (root.findtext("{*}title"), root.findtext("{*}desc"))))
+    return f'<img src="{escape(address)}" alt="{escape(alt)}" width="{POSTER_WIDTH_PX}">'

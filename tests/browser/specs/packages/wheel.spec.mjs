@@ -1,0 +1,199 @@
+// The wheel: built, installed into an empty environment without Rust, and used from MkDocs, Sphinx and Jupyter.
+
+import { execFileSync, spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { appendFileSync, cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { createInterface } from "node:readline";
+import { fileURLToPath } from "node:url";
+import { serveHost } from "../../support/hosts.mjs";
+import { expect, test as base } from "../../support/page.mjs";
+import { traceOf } from "../../support/steps.mjs";
+
+const FIXTURES = fileURLToPath(new URL("wheel/", import.meta.url));
+const ROOT = resolve(FIXTURES, "../../../../..");
+const TAGS = { tag: ["@full", "@hosts"] };
+/** Where a site is published, below the root of its server. */
+const SUB_PATH = "team/docs/";
+const SCRIPTS = process.platform === "win32" ? "Scripts" : "bin";
+const SITE_PACKAGES = ["-c", "import sysconfig; print(sysconfig.get_path('purelib'))"];
+
+/** The temporary folder with the wheel, the environment and the sites. */
+let home = "";
+const installed = (program) => join(home, "venv", SCRIPTS, program);
+/** Without programs on `PATH` there is no Rust, and the plugins must find the command by themselves. */
+const bare = () => ({ PATH: "", HOME: home, SYSTEMROOT: process.env.SYSTEMROOT, NO_COLOR: "1" });
+
+/** Runs the environment's Python. Returns its exit code and all that it printed. */
+function python(words, cwd = home) {
+  const { status, stdout, stderr } = spawnSync(installed("python"), words, { cwd, env: bare(), encoding: "utf8" });
+  return { status, output: `${stdout}${stderr}`.replaceAll("\\", "/") };
+}
+
+/** A copy of a fixture, which its tool builds into `out/`, below the sub-path. */
+function project(name, command) {
+  const folder = mkdtempSync(join(home, `${name}-`));
+  cpSync(join(FIXTURES, name), folder, { recursive: true });
+  return {
+    out: join(folder, "out"),
+    build: (...more) => python(["-m", name, ...command, join("out", SUB_PATH), ...more], folder),
+    append: (file, text) => appendFileSync(join(folder, file), text),
+    edit: (file, from, to) => writeFileSync(join(folder, file), readFileSync(join(folder, file), "utf8").replace(from, to)),
+  };
+}
+const mkdocs = () => project("mkdocs", ["build", "--strict", "--site-dir"]);
+const sphinx = () => project("sphinx", ["--quiet", "."]);
+
+function expectFailure({ status, output }, ...messages) {
+  for (const message of messages) expect(output).toMatch(message);
+  expect(output).not.toContain("Traceback");
+  expect(status).toBe(1);
+}
+
+const test = base.extend({
+  /** Opens a page of a built site, and plays its first three runs: a document, a file and a name. */
+  play: async ({ page, baseURL }, use) => {
+    const hosts = [];
+    await use(async (site, path) => {
+      const host = await serveHost(site.out, baseURL);
+      hosts.push(host);
+      // Themes load fonts and highlighters from other sites.
+      await page.route((address) => address.hostname !== "localhost", (route) => route.fulfill({ body: "" }));
+      await page.goto(host.address + SUB_PATH + path);
+      const runs = page.locator("quorate-run");
+      for (const [place, nodes] of [4, 3, 5].entries()) {
+        const poster = runs.nth(place).getByRole("img", { name: new RegExp(`S${nodes}, `) });
+        await expect(poster).toHaveJSProperty("naturalWidth", 480);
+        await runs.nth(place).getByRole("button", { name: /Run it/ }).click();
+        const frame = runs.nth(place).locator("iframe").contentFrame();
+        await traceOf(frame);
+        if (place > 0) await expect(frame.locator(".lane-name")).toHaveCount(nodes);
+        await expect.poll(() => runs.nth(place).evaluate((run) => run.currentTime)).toBeGreaterThan(0);
+        await runs.nth(place).evaluate((run) => run.pause());
+      }
+    });
+    hosts.forEach((host) => host.close());
+  },
+});
+
+// One worker, so that the wheel is built once.
+test.describe.configure({ mode: "default" });
+test.skip(!process.env.QUORATE_HOSTS, "`cargo xtask test hosts` installs the tools");
+
+test.beforeAll(() => {
+  test.setTimeout(30 * 60_000);
+  home = mkdtempSync(join(tmpdir(), "quorate-wheel-"));
+  const tool = (program, words) => execFileSync(program, words, { cwd: ROOT, stdio: "pipe", encoding: "utf8" }).trim();
+  tool(process.execPath, [".github/release.mjs", "page"]);
+  // Only `main.rs` reads the feature `page`. Given to rustc alone, it does not make Cargo compile the library again.
+  tool("maturin", ["build", "--profile", "dev", "--features", "cli", "--out", home, "--", "--cfg", 'feature="page"']);
+  const wheels = readdirSync(home);
+  expect(wheels).toEqual([expect.stringMatching(/^quorate_playground-.*-py3-none-.*\.whl$/)]);
+  tool("python", ["-m", "venv", join(home, "venv")]);
+  expect(python(["-m", "pip", "install", "--no-index", wheels[0]])).toMatchObject({ status: 0 });
+  // It needs no other package, and leaves the name `quorate` to its owner.
+  expect(python(["-c", "import quorate_playground"])).toEqual({ status: 0, output: "" });
+  expect(python(["-c", "import quorate"]).output).toContain("ModuleNotFoundError");
+  // MkDocs, Sphinx and Jupyter are lent by the environment of the tools, which saves downloading them again.
+  writeFileSync(join(python(SITE_PACKAGES).output.trim(), "hosts.pth"), tool("python", SITE_PACKAGES));
+});
+
+test.afterAll(() => home && rmSync(home, { recursive: true }));
+
+test("the wheel's command carries the page", TAGS, () => {
+  execFileSync(installed("quorate"), ["site", "page"], { cwd: home, env: bare() });
+  expect(readdirSync(join(home, "page"))).toEqual(expect.arrayContaining(["embed.js", "index.html", "quorate.html"]));
+});
+
+const THEMES = {
+  "the plain theme": { settings: "theme: {name: mkdocs, highlightjs: false}\nuse_directory_urls: false\n", path: "guide/runs.html" },
+  Material: { settings: "theme: {name: material, font: false}\nmarkdown_extensions: [pymdownx.superfences]\n", path: "guide/runs/" },
+};
+
+for (const [theme, { settings, path }] of Object.entries(THEMES)) {
+  test(`MkDocs with ${theme} shows posters and plays runs at ${path}`, TAGS, async ({ page, play }) => {
+    const site = mkdocs();
+    site.append("mkdocs.yml", settings);
+    expect(site.build()).toMatchObject({ status: 0 });
+    await play(site, path);
+    await expect(page.locator("quorate-run")).toHaveCount(4);
+    await expect(page.locator("blockquote quorate-run")).toHaveCount(1);
+    await expect(page.locator("quorate-run").last()).toHaveJSProperty("innerHTML", "My own poster");
+    await expect(page.locator("pre")).toHaveText(/```quorate\s+raft\/no-such-run/);
+  });
+}
+
+test("MkDocs fails on a stale story, also in an included file", TAGS, () => {
+  const site = mkdocs();
+  site.edit("docs/guide/runs.md", '"by": 2000', '"by": 1');
+  site.append("mkdocs.yml", "markdown_extensions: [pymdownx.snippets]\n");
+  site.append("part.txt", '```quorate\n{"version": 1, "protocol": "raft", "claims": [{"role": "leader", "by": 1}]}\n```\n');
+  site.append("docs/index.md", '\n--8<-- "part.txt"\n');
+  expectFailure(site.build(), /broken \S*guide\/runs\.md:6: .*story/, /broken \S*index\.md: /);
+});
+
+test("MkDocs fails on a `src` that is missing, or that the site leaves out", TAGS, () => {
+  const site = mkdocs();
+  site.append("mkdocs.yml", "exclude_docs: three.json\n");
+  site.append("docs/index.md", '\n<quorate-run src="nowhere.json"></quorate-run>\n');
+  expectFailure(site.build(), /runs\.md:11: the built site will not have three\.json/, /index\.md:3:.*nowhere\.json/);
+});
+
+for (const [builder, path] of [["html", "guide/rest.html"], ["dirhtml", "guide/myst/"]]) {
+  test(`Sphinx shows posters and plays runs at ${path}`, TAGS, async ({ page, play }) => {
+    const site = sphinx();
+    expect(site.build("--builder", builder, "--fail-on-warning", "--jobs", "2")).toEqual({ status: 0, output: "" });
+    await play(site, path);
+    await expect(page.locator("quorate-run")).toHaveCount(3);
+  });
+}
+
+test("Sphinx fails on a stale story or a wrong `src` until it is corrected", TAGS, () => {
+  const site = sphinx();
+  const mistakes = [
+    ["guide/rest.rst", '"by": 2000', '"by": 1'],
+    ["guide/rest.rst", "three.json", "nowhere.json"],
+    ["guide/myst.md", '"by": 2000', '"by": 1'],
+    ["guide/myst.md", "three.json", "nowhere.json"],
+  ];
+  for (const [file, right, wrong] of mistakes) site.edit(file, right, wrong);
+  const messages = [/broken \S*rest\.rst:4: .*story/, /rest\.rst:10: .*nowhere\.json/, /broken \S*myst\.md:3: /, /myst\.md:8: .*nowhere\.json/];
+  expectFailure(site.build(), ...messages);
+  // The second build reads no document.
+  expectFailure(site.build(), ...messages);
+  for (const [file, right, wrong] of mistakes) site.edit(file, wrong, right);
+  expect(site.build()).toEqual({ status: 0, output: "" });
+  site.edit("guide/three.json", '"by": 2000', '"by": 1');
+  expectFailure(site.build(), /broken \S*rest\.rst:10: \S*three\.json/);
+});
+
+test("a notebook shows a live run while its kernel lives, and refuses a stale one", TAGS, async ({ page, baseURL }) => {
+  const cells = [
+    "from quorate_playground import show",
+    'show({"version": 1, "protocol": "raft", "title": "A & B + C", "nodes": 3}, open="split")',
+    'show({"version": 1, "protocol": "raft", "claims": [{"role": "leader", "by": 1}]})',
+  ];
+  const kernel = spawn(installed("python"), [join(FIXTURES, "kernel.py"), ...cells], { cwd: home, env: bare() });
+  const ended = once(kernel, "exit");
+  let host, address;
+  try {
+    const { value: line } = await createInterface(kernel.stdout)[Symbol.asyncIterator]().next();
+    const [{ data }, stale] = JSON.parse(line);
+    expect(stale).toMatchObject({ ename: "QuorateError", evalue: expect.stringMatching(/^broken show\(\): /) });
+    expect(data["image/svg+xml"]).toContain("<title>A &amp; B + C");
+    host = await serveHost(home, baseURL, { "/index.html": `<!DOCTYPE html><title>Notebook</title>${data["text/html"]}` });
+    await page.goto(host.address);
+    const frame = page.frameLocator("iframe");
+    await traceOf(frame);
+    await expect(frame.locator(".lane-name")).toHaveCount(3);
+    await expect(page.locator("iframe"), "the frame takes the run's height").not.toHaveAttribute("height", "560");
+    address = await page.locator("iframe").getAttribute("src");
+    await page.goto("about:blank");
+  } finally {
+    host?.close();
+    kernel.stdin.end();
+    await ended;
+  }
+  await expect(fetch(address), "the server ends with the kernel").rejects.toThrow();
+});

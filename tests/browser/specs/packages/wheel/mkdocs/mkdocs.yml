@@ -1,0 +1,2 @@
+site_name: Runs
+plugins: [search, quorate]

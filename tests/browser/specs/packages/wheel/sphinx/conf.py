@@ -1,0 +1,2 @@
+project = "Runs"
+extensions = ["myst_parser", "quorate_playground.sphinx"]
