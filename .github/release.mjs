@@ -1,19 +1,21 @@
 // Prepares the files of a release in target/out/, and publishes nothing. See docs/releasing.md.
 //
-// From the root of the repository: node .github/release.mjs notes | crates | site | command PROGRAM | npm
+// From the root of the repository: node .github/release.mjs notes | page | crates | site | command PROGRAM | npm
 
-import { execFileSync, execSync } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { GALLERY } from "../tests/browser/support/digests.mjs";
 import { writeLicences } from "../xtask/licences.mjs";
+import { copyPage, edit, packNpm } from "./packages.mjs";
 
 const OUT = "target/out";
+const PAGE = "page.tar.gz";
+/** The largest crate that crates.io accepts. */
+const CRATE_BYTES_MAX = 10 * 1024 * 1024;
 const read = (file) => readFileSync(file, "utf8");
-const edit = (file, change) => writeFileSync(file, change(read(file)));
-const json = (value) => `${JSON.stringify(value, null, 2)}\n`;
 const output = (program, words, cwd) => execFileSync(program, words, { cwd, encoding: "utf8" });
-const { version, license } = JSON.parse(read("src/js/package.json"));
+const { version } = JSON.parse(read("src/js/package.json"));
 
 function fail(sentence) {
   console.error(sentence);
@@ -23,7 +25,6 @@ function fail(sentence) {
 const variable = (name) => process.env[name] || fail(`The variable ${name} is not set: see docs/releasing.md.`);
 const repository = () => `${variable("GITHUB_SERVER_URL")}/${variable("GITHUB_REPOSITORY")}`;
 const homepage = () => variable("QUORATE_SITE").replace(/\/?$/, "/");
-const withAddress = (text) => text.replaceAll("https://example.org/quorate/", `${homepage()}1/`);
 
 /** An empty folder in OUT. */
 function fresh(name) {
@@ -45,17 +46,43 @@ function notes() {
   console.log(text.trim().replace(/\]\(([^)]+)\)/g, (_, link) => `](${new URL(link, docs)})`));
 }
 
-/** Gives each published crate its addresses and licence files. This changes the checkout. */
+/** Packs the page without the book into page.tar.gz, which the command includes with the Cargo feature `page`. */
+function page() {
+  if (!existsSync("dist/index.html")) fail("dist/ is missing: run `cargo xtask build`.");
+  const folder = fresh("page");
+  copyPage("dist", folder);
+  // Without the variable, the tar of macOS adds a file of attributes for each file.
+  const env = { ...process.env, COPYFILE_DISABLE: "1" };
+  execFileSync("tar", ["--format=ustar", "-czf", PAGE, "-C", folder, ...readdirSync(folder).sort()], { env });
+}
+
+/** Packs the crates with their addresses and licence files, and `quorate` with the page. This changes the checkout. */
 function crates() {
+  page();
+  // Cargo packs no file that git ignores.
+  edit(".gitignore", (text) => text.replace(`/${PAGE}\n`, ""));
+  edit("Cargo.toml", (text) => text.replace(/^default = \[(?!.*"page")/m, '$&"page", '));
   const { packages } = JSON.parse(output("cargo", ["metadata", "--no-deps", "--format-version", "1"]));
   const addresses = `[package]\nrepository = "${repository()}"\nhomepage = "${homepage()}"\n`;
-  for (const crate of packages.filter(({ publish }) => publish === null)) {
+  const published = packages.filter(({ publish }) => publish === null);
+  for (const crate of published) {
     if (!crate.repository) edit(crate.manifest_path, (text) => text.replace("[package]\n", addresses));
     for (const name of ["LICENSE-APACHE", "LICENSE-MIT"]) writeFileSync(join(dirname(crate.manifest_path), name), read(name));
   }
   // A reader of crates.io has no clone.
   const linked = (text) => text.replace(/^# Quorate\n/, `$&\n[Open the playground](${homepage()})\n`);
   edit("README.md", (text) => linked(text).replace("cargo install --path .", "cargo install quorate"));
+
+  if (!published.find(({ name }) => name === "quorate").features.default.includes("page")) {
+    fail("Cargo.toml: expected a line `default = […]`, to add the feature `page` to.");
+  }
+  const selection = published.flatMap(({ name }) => ["--package", name]);
+  output("cargo", ["package", "--locked", "--allow-dirty", "--no-verify", "--target-dir", "target", ...selection]);
+  const crate = `target/package/quorate-${version}.crate`;
+  if (!output("tar", ["-tzf", crate]).includes(`/${PAGE}\n`)) fail(`${crate} lacks ${PAGE}: see .gitignore and Cargo.toml.`);
+  const { size } = statSync(crate);
+  if (size > CRATE_BYTES_MAX) fail(`${crate} has ${size} bytes: crates.io accepts at most ${CRATE_BYTES_MAX}.`);
+  console.log(`${crate}: ${size} bytes, with the page.`);
 }
 
 /** Lays out the site: page, book and schema at the top, and again below the version of links and embeds. */
@@ -67,43 +94,37 @@ function site() {
   }
 }
 
-/** Packs the command of this system with its licences, if it gives the same traces as on every other system. */
+/** Packs the command of this system with its licences, if it carries the page and gives the same traces as on every other system. */
 function command(program) {
+  // Without the page, `site` would work all the same, with the dist/ of this checkout.
+  if (!readFileSync(program).includes(readFileSync(PAGE))) fail(`${program} lacks ${PAGE}: build it with the feature \`page\`.`);
+  const written = fresh("written");
+  execFileSync(resolve(program), ["site", written], { env: { ...process.env, QUORATE_PAGE: undefined } });
+  for (const file of ["embed.js", "offline.js"]) {
+    if (read(join(written, file)) !== read(join("dist", file))) fail(`${program} carries another ${file} than dist/.`);
+  }
   for (const { name: scenario, digest } of GALLERY) {
     const found = output(resolve(program), ["run", scenario, "--digest"]).trim();
     if (found !== digest) fail(`${scenario} has the digest ${found}: expected ${digest}.`);
   }
   const name = `quorate-${process.platform}-${process.arch}`;
   const folder = fresh(`commands/${name}`);
-  cpSync(program, join(folder, basename(program)));
-  writeLicences(join(folder, "licences.txt"), ["--package", "quorate", "--features", "png"]);
+  cpSync(program, join(folder, process.platform === "win32" ? "quorate.exe" : "quorate"));
+  writeLicences(join(folder, "licences.txt"), ["--package", "quorate", "--features", "png,page"]);
   output("tar", ["-czf", `${name}.tar.gz`, name], dirname(folder));
   console.log(`${folder}.tar.gz: ${GALLERY.length} scenarios give their known traces.`);
 }
 
-/** Packs an npm package for each command, and the package of target/npm/, which depends on them. */
+/** Packs an npm package for each command, and the package of target/npm/ with the page. */
 function npm() {
-  const common = { version, license, homepage: homepage(), repository: { type: "git", url: `git+${repository()}.git` } };
-  const pack = (folder, cwd) => execSync(`npm pack --silent "${resolve(folder)}"`, { cwd, stdio: "inherit" });
-  const [packed, systems, commands] = [fresh("npm"), fresh("npm/systems"), join(OUT, "commands")];
-  const optionalDependencies = {};
-  for (const archive of readdirSync(commands).filter((file) => file.endsWith(".tar.gz"))) {
-    const name = basename(archive, ".tar.gz");
-    const [, os, cpu] = name.split("-");
-    const description = `The command of Quorate for ${os} on ${cpu}`;
-    output("tar", ["-xzf", archive], commands);
-    writeFileSync(join(commands, name, "package.json"), json({ name, description, ...common, os: [os], cpu: [cpu] }));
-    pack(join(commands, name), systems);
-    optionalDependencies[name] = version;
-  }
-  const main = fresh("package");
-  cpSync("target/npm", main, { recursive: true });
-  edit(join(main, "package.json"), (text) => json({ ...JSON.parse(text), ...common, optionalDependencies }));
-  edit(join(main, "README.md"), withAddress);
-  pack(main, packed);
+  const folder = join(OUT, "commands");
+  const archives = readdirSync(folder).filter((file) => file.endsWith(".tar.gz"));
+  for (const archive of archives) output("tar", ["-xzf", archive], folder);
+  const commands = archives.map((archive) => join(folder, basename(archive, ".tar.gz")));
+  packNpm({ core: "target/npm", dist: "dist", commands, homepage: homepage(), repository: repository() }, fresh("npm"));
 }
 
-const STEPS = { notes, crates, site, command, npm };
+const STEPS = { notes, page, crates, site, command, npm };
 const [step, ...words] = process.argv.slice(2);
-if (STEPS[step]?.length !== words.length) fail("Expected one of: notes, crates, site, command PROGRAM, npm.");
+if (STEPS[step]?.length !== words.length) fail("Expected one of: notes, page, crates, site, command PROGRAM, npm.");
 STEPS[step](...words);

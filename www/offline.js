@@ -24,7 +24,8 @@ async function clear() {
 
 function newest(request) {
   const here = () => new Response(PAGE, { headers: { "content-type": "text/html; charset=utf-8" } });
-  const there = fetch(request).then((answer) => (answer.status >= 500 ? here() : answer), here);
+  // A page in the HTTP cache may name files that are gone. Unlike its URL, the request leaves redirects to the browser, as a navigation must.
+  const there = fetch(request, { cache: "reload" }).then((answer) => (answer.status >= 500 ? here() : answer), here);
   return Promise.race([there, new Promise((done) => setTimeout(done, PATIENCE_MS)).then(here)]);
 }
 

@@ -35,24 +35,69 @@ jobs:
     uses: ./.github/workflows/test.yml
 
   command:
-    needs: prepare
+    needs: test
     strategy:
       matrix:
-        # A program runs only where glibc is as new as where it was built, hence the older Ubuntu.
-        os: [ubuntu-22.04, ubuntu-22.04-arm, macos-15, macos-15-intel, windows-2025]
+        # A program runs only where glibc is as new as where it was built, hence the containers, which have glibc 2.28.
+        include:
+          - { os: ubuntu-24.04, container: quay.io/pypa/manylinux_2_28_x86_64 }
+          - { os: ubuntu-24.04-arm, container: quay.io/pypa/manylinux_2_28_aarch64 }
+          - { os: macos-15 }
+          - { os: macos-15-intel }
+          - { os: windows-2025 }
     runs-on: ${{ matrix.os }}
+    container: ${{ matrix.container }}
     steps:
       - uses: actions/checkout@v5
+      - name: Add rustup and Python to the container's path
+        if: matrix.container
+        run: |
+          curl --proto '=https' --tlsv1.2 -sSf https://sh.rustup.rs | sh -s -- -y --no-modify-path --default-toolchain none
+          printf '%s\n' "$HOME/.cargo/bin" /opt/python/cp312-cp312/bin >> "$GITHUB_PATH"
+      - uses: actions/setup-python@v6
+        if: ${{ !matrix.container }}
+        with:
+          python-version: "3.12"
       - uses: ./.github/actions/tools
-      - run: cargo build --locked --release --package quorate --features png
-      - run: node .github/release.mjs command target/release/quorate${{ runner.os == 'Windows' && '.exe' || '' }}
+      - uses: actions/download-artifact@v5
+        with:
+          name: tested
+      - run: node .github/release.mjs page
+      - name: Build the wheel
+        run: |
+          node xtask/licences.mjs src/python/quorate_playground/licences.txt --package quorate --features png,page
+          python -m pip install 'maturin>=1.9.3,<2'
+          maturin build --locked --release --features png,page --out target/out/wheels \
+            ${{ matrix.container && '--compatibility manylinux_2_28' || '' }}
+      # The download, the npm package and the image get the program that the wheel installs.
+      - name: Try the wheel's command, and pack it
+        run: |
+          python -m zipfile --list target/out/wheels/*.whl | grep quorate_playground/licences.txt
+          python -m pip install target/out/wheels/*.whl
+          node .github/release.mjs command "$(python -c 'import shutil; print(shutil.which("quorate"), end="")')"
       - uses: actions/upload-artifact@v4
         with:
           name: command-${{ matrix.os }}
-          path: target/out/commands/*.tar.gz
+          path: |
+            target/out/commands/*.tar.gz
+            target/out/wheels/*.whl
+
+  crates-with-page:
+    needs: [prepare, test]
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v5
+      - uses: ./.github/actions/tools
+      - uses: actions/download-artifact@v5
+        with:
+          name: tested
+      - run: node .github/release.mjs crates
+        env:
+          QUORATE_SITE: ${{ needs.prepare.outputs.site }}
+      - run: cargo publish --workspace --locked --allow-dirty --dry-run
 
   pack:
-    needs: [prepare, test, command]
+    needs: [prepare, test, command, crates-with-page]
     runs-on: ubuntu-24.04
     env:
       QUORATE_SITE: ${{ needs.prepare.outputs.site }}
@@ -65,19 +110,25 @@ jobs:
         with:
           pattern: command-*
           merge-multiple: true
-          path: target/out/commands
+          path: target/out
       - run: node .github/release.mjs site
       - run: node .github/release.mjs npm
       - name: Try npx
         run: |
           packed="$PWD/target/out/npm"
           cd "$(mktemp -d)"
-          npm install --offline "$packed"/systems/quorate-linux-x64-*.tgz "$packed"/*.tgz
-          npx --offline quorate verify raft/leader-crash
+          npm install --offline "$packed"/systems/quorate-playground-linux-x64-*.tgz "$packed"/*.tgz
+          npx --offline quorate-playground verify raft/leader-crash
+          npx --offline quorate-playground site public
+          test -s public/embed.js
       - name: Try the image
         run: |
           docker buildx build --file .github/Containerfile --tag quorate --load target/out/commands
           docker run --rm quorate verify raft/leader-crash
+          cd "$(mktemp -d)"
+          docker run --rm --volume "$PWD:/data" quorate render raft/leader-crash -o picture.png
+          test -s picture.png
+          test -O picture.png
       - name: Collect the downloads
         run: |
           mkdir target/out/downloads
@@ -94,6 +145,7 @@ jobs:
           path: |
             target/out/downloads
             target/out/npm
+            target/out/wheels
 
   # Each destination has a job of its own, with only its own permission, which can be repeated alone.
   site:
@@ -118,10 +170,13 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: ./.github/actions/tools
+      - uses: actions/download-artifact@v5
+        with:
+          name: tested
       - run: node .github/release.mjs crates
         env:
           QUORATE_SITE: ${{ needs.prepare.outputs.site }}
-      # The tests have built the packages already, so no build script gets to see the token.
+      # `crates-with-page` has built the packages already, so no build script gets to see the token.
       - run: cargo publish --workspace --locked --allow-dirty --no-verify
         env:
           CARGO_REGISTRY_TOKEN: ${{ secrets.CARGO_REGISTRY_TOKEN }}
@@ -134,22 +189,37 @@ jobs:
     permissions:
       id-token: write
     steps:
+      # Trusted publishing needs npm 11.5.1 or newer, which comes with this Node.
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: ^24.5.0
           registry-url: https://registry.npmjs.org
       - uses: actions/download-artifact@v5
         with:
           name: packed
-      # The commands come first: `quorate` must never depend on a name that belongs to somebody else.
+      # The commands come first: `quorate-playground` must never depend on a name that belongs to somebody else.
       # A second try skips the packages that the first one has published.
       - run: |
           for package in ./npm/systems/*.tgz ./npm/*.tgz; do
             name=$(tar -xzOf "$package" package/package.json | jq -r '.name + "@" + .version')
-            [ -n "$(npm view "$name" version 2>/dev/null)" ] || npm publish "$package" --provenance --access public
+            [ -n "$(npm view "$name" version 2>/dev/null)" ] || npm publish "$package" --access public
           done
-        env:
-          NODE_AUTH_TOKEN: ${{ secrets.NPM_TOKEN }}
+
+  pypi:
+    if: github.event_name == 'push'
+    needs: pack
+    runs-on: ubuntu-24.04
+    environment: release
+    permissions:
+      id-token: write
+    steps:
+      - uses: actions/download-artifact@v5
+        with:
+          name: packed
+      - uses: pypa/gh-action-pypi-publish@release/v1
+        with:
+          packages-dir: wheels
+          skip-existing: true
 
   image:
     if: github.event_name == 'push'

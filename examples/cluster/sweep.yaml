@@ -18,6 +18,7 @@ spec:
         - name: sweep
           # An image that has the command `quorate`, such as that of .github/Containerfile.
           image: example.org/quorate
+          securityContext: { runAsUser: 65534, runAsGroup: 65534 }
           command: [sh, -c]
           args:
             - >-

@@ -17,6 +17,7 @@ const test = base.extend({
     cpSync(DIST, now, { recursive: true });
     symlinkSync(now, live, "junction");
     const server = serve(0, new Map(), live);
+    asPublicHost(server);
     await new Promise((done) => server.once("listening", done));
     const update = () => {
       const next = join(folder, "next");
@@ -30,6 +31,19 @@ const test = base.extend({
     rmSync(folder, { recursive: true });
   },
 });
+
+/** Makes a server behave like public hosts: browsers may cache a page for ten minutes, and index.html redirects to its folder. */
+function asPublicHost(server) {
+  const [answer] = server.listeners("request");
+  server.removeAllListeners("request").on("request", (request, response) => {
+    if (request.url === `${SUB_PATH}index.html`) return void response.writeHead(302, { location: SUB_PATH }).end();
+    if (request.url === SUB_PATH) {
+      const writeHead = response.writeHead.bind(response);
+      response.writeHead = (status, headers) => writeHead(status, { ...headers, "cache-control": "max-age=600" });
+    }
+    answer(request, response);
+  });
+}
 
 /** Makes another version of a page: whatever is named after its contents has another name, and the title says so. */
 function changed(dist) {
@@ -124,4 +138,25 @@ test("an update leaves what is open whole, and is there at the next visit, also 
   await next.goto(site.address);
   await keeps(next, 1);
   await traceOf(next);
+});
+
+test("after an update, the page in the HTTP cache is not used, as its files are gone", { tag: "@full" }, async ({ visitor, site }) => {
+  const page = await visitor({ serviceWorkers: "allow" });
+  await open(page, site.address);
+  await page.evaluate(() => navigator.serviceWorker.ready);
+  site.update();
+  await page.evaluate(async () => {
+    const replaced = new Promise((done) => navigator.serviceWorker.addEventListener("controllerchange", done));
+    await (await navigator.serviceWorker.ready).update();
+    await replaced;
+  });
+  await keeps(page, 2);
+  for (const path of ["", "index.html"]) {
+    await page.goto("about:blank");
+    await page.goto(site.address + path);
+    expect(await page.locator("html").getAttribute("data-version")).toBe("next");
+    expect(page.url()).toBe(site.address);
+    await keeps(page, 1);
+    await traceOf(page);
+  }
 });
