@@ -558,6 +558,8 @@ impl Draft {
         let end = Time(scenario.duration.0);
         scenario.faults.retain(|planned| planned.enabled && planned.fault.from < end);
         scenario.retime(|fault| fault.until = fault.until.filter(|until| *until < end));
+        // A clean stop goes with its crash.
+        scenario.fit_topology();
         scenario
     }
 }
