@@ -2,6 +2,7 @@
 //! `cargo test --test all scenario::gallery::` runs the tests of `tests/scenario/gallery.rs`.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod class;
 mod cli;
 mod explorer;
 mod linearizability;

@@ -10,12 +10,13 @@
 //! The layers in this package, each of which only imports earlier ones: [`scenario`] (documents and links),
 //! [`survive`] (what real clusters survive), [`history`] (histories of other systems), [`search`] (finding and simplifying failures), [`compare`]
 //! (several protocols under one scenario), [`sweep`] (one scenario with many values of its
-//! fields), [`task`] (long computations in slices), [`ask`] (questions of
-//! programs, answered as JSON), [`view`] (pictures), [`tell`] (the narrator), [`draw`] (drawing for the page
-//! and for files), [`session`] (the actions of a person). Two more packages use the library: `src/page`, the
+//! fields), [`task`] (long computations in slices), [`view`] (pictures), [`tell`] (the narrator), [`draw`] (drawing
+//! for the page and for files), [`ask`] (questions of programs, answered as JSON), [`class`] (students' work and its
+//! grades), [`session`] (the actions of a person). Two more packages use the library: `src/page`, the
 //! page, and `src/js`, the core for JavaScript.
 
 pub mod ask;
+pub mod class;
 #[cfg(feature = "cli")]
 pub mod cli;
 pub mod compare;

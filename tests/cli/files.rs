@@ -213,7 +213,7 @@ fn people_are_neither_merged_nor_lost() {
 
 #[test]
 fn answers_to_the_lesson_of_an_earlier_release_are_graded_by_its_goals() {
-    let editions = include_str!("../../src/quorate/cli/class/editions.jsonl");
+    let editions = include_str!("../../src/quorate/class/editions.jsonl");
     let edition = from_json(editions.lines().find(|line| line.contains(LESSON)).expect("an edition"))
         .expect("a lesson");
     let (_, goal) = edition.goals().nth(1).expect("a goal");

@@ -61,6 +61,8 @@ pub const SAY_MAX: usize = 240;
 pub const TOLD_MAX: usize = 200_000;
 /// The most answers to a question.
 pub const ANSWERS_MAX: usize = 5;
+/// The longest name of a student, in characters.
+pub const STUDENT_MAX: usize = 255;
 /// The highest difficulty of a goal.
 pub const GRADE_MAX: u8 = 3;
 /// The most that a clock can be ahead at the start.

@@ -39,7 +39,7 @@ pub use format::document::{NODES_USUAL, OF_RUN, fill, from_json, to_json, to_jso
 pub(crate) use format::json::parse;
 pub use format::json::too_large;
 pub use format::link::{LINK_MAX, from_address, from_link, lesson_of, of_goal, of_moment, to_link};
-pub(crate) use format::link::{field as link_field, fragment_of, moment as link_moment};
+pub(crate) use format::link::{field as link_field, fragment_of, moment as link_moment, packed, unpacked};
 pub(crate) use format::names::fitted_names;
 pub use format::quorums::Quorums;
 pub(crate) use format::reader::{Fields, Place, clipped};
@@ -58,6 +58,8 @@ pub(crate) use saved::beyond_ascii;
 pub use saved::encoding_of;
 pub use series::{Measure, Series};
 pub(crate) use sites::{each_vote, of_site, site_member, stands_for};
+pub use story::handout::Handout;
+pub(crate) use story::handout::fingerprint;
 pub use story::told::{Told, told};
 pub use story::{Beat, Cue, Goal, Question, Solution, Task};
 pub use words::Words;
@@ -157,6 +159,8 @@ pub struct Scenario {
     pub sweep: Option<Box<Series>>,
     /// The next lesson: the name of a gallery scenario, or a link. Empty if it ends here.
     pub next: String,
+    /// What makes the lesson a student's copy, if it is one.
+    pub handout: Option<Handout>,
     /// The run of a real cluster, which is played instead of a simulation. A scenario that has one cannot be
     /// changed, searched, or written as a document or link.
     pub recording: Option<Arc<Recording>>,
@@ -204,6 +208,7 @@ impl Scenario {
             stagings: Vec::new(),
             sweep: None,
             next: String::new(),
+            handout: None,
             recording: None,
         }
     }

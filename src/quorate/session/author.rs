@@ -77,7 +77,7 @@ impl Session {
                     grade: 1,
                     hint: Words::default(),
                     secret: false,
-                    solution: Solution::untouched("weights"),
+                    solution: Solution::unrecorded(),
                 };
                 let say = words(TRY.get(lang));
                 (story.len(), Beat { cue: None, say, task: Task::Reach(goal), ..beat })
@@ -181,8 +181,8 @@ impl Session {
         }
     }
 
-    /// Stores the recorded changes as the goal's solution and restores the scenario. Fields that readers were
-    /// allowed to change stay allowed.
+    /// Stores the recorded changes as the goal's solution and restores the scenario. Readers may change what
+    /// it touches, and what the author has allowed beyond a solution.
     pub(super) fn keep_solution(&mut self) {
         let copy = Rc::clone(&self.scenario);
         let Some(Lesson { scenario, beat, .. }) = self.stop_recording() else { return };
@@ -190,7 +190,7 @@ impl Session {
         if let Some(Task::Reach(goal)) = story.get_mut(beat).map(|beat| &mut beat.task)
             && let Some(solution) = Solution::between(&scenario, &copy)
         {
-            goal.solution = solution.allowing_all_of(&goal.solution);
+            goal.solution = solution.allowing_all_of(&goal.solution.extras());
             self.edit(&Edit::Story(story), None);
         }
     }

@@ -5,7 +5,7 @@ use super::author::Ways;
 use super::lab::Lab;
 use super::playback::passed;
 use crate::model::{Lang, NodeSet, Text, Time};
-use crate::scenario::{Census, Goal, Question, Scenario, Task, Words};
+use crate::scenario::{Census, Goal, Question, Scenario, Task, Words, fingerprint};
 use crate::sim::{Cluster, Moment, Record};
 use crate::tell::{Reader, Said, Stop, Tale, reading_ms};
 use crate::view::{Caption, TallyRing};
@@ -335,9 +335,8 @@ fn known_as(lesson: &Scenario) -> String {
         return lesson.id.clone();
     }
     let words =
-        lesson.story.iter().flat_map(|beat| Lang::ALL.iter().flat_map(|lang| beat.say.own(*lang).bytes()));
-    let mix = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
-    format!("{:x}", words.fold(0xcbf2_9ce4_8422_2325, mix))
+        lesson.story.iter().flat_map(|beat| Lang::ALL.iter().map(|lang| beat.say.own(*lang).as_str()));
+    format!("{:x}", fingerprint(&words.collect::<String>()))
 }
 
 impl Standing {

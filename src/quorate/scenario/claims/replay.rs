@@ -252,6 +252,9 @@ fn checked(scenario: &Scenario, run: &dyn Cluster, census: &Census, solved: &[us
                 words!("The goal is open at first."),
                 words!("it is reached before anything is changed"),
             ));
+            if scenario.handout.is_some() && !goal.solution.is_recorded() {
+                continue;
+            }
             checked.push(line(
                 place,
                 "solution",

@@ -23,6 +23,7 @@ use crate::model::{NodeSet, Rule};
 use crate::scenario::beside::{Second, plain_second};
 use crate::scenario::claims::claim::CLAIMS;
 use crate::scenario::series::Sweep;
+use crate::scenario::story::handout::HandoutForm;
 use crate::scenario::story::{Story, stagings};
 use crate::scenario::{
     Beside, CHANGES_MAX, CLIENTS_MAX, DURATION_LEAST, DURATION_MAX, ID_MAX, INTERVENTIONS_MAX, LINK_MAX,
@@ -134,6 +135,8 @@ document! {
     "cluster" [RARE]: Modelled.optional() => cluster;
     /// The next lesson: the name of a gallery scenario, or a link.
     "next": Plain(LINK_MAX) => next;
+    /// Makes the lesson a student's copy: its goals need no solutions, and the page collects the student's answers.
+    "handout" [RARE]: HandoutForm.optional() => handout;
 }
 
 /// The fields of a document that determine the run, and that a solution may change.

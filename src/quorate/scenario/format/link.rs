@@ -40,13 +40,15 @@ pub fn to_link(scenario: &Scenario, at: Option<Time>) -> String {
     let document = to_json(scenario);
     let link = match gallery::read(&scenario.id) {
         Some(original) if to_json(&original) == document => format!("#scenario={}", scenario.id),
-        _ => {
-            let level = if document.len() <= THOROUGH_MAX { LEVEL } else { LEVEL_FAST };
-            let packed = Base64UrlUnpadded::encode_string(&compress_to_vec(document.as_bytes(), level));
-            format!("#s={VERSION}{packed}")
-        }
+        _ => format!("#s={}", packed(&document)),
     };
     link + &of_moment(at)
+}
+
+/// A text as the value of a link's field.
+pub(crate) fn packed(text: &str) -> String {
+    let level = if text.len() <= THOROUGH_MAX { LEVEL } else { LEVEL_FAST };
+    format!("{VERSION}{}", Base64UrlUnpadded::encode_string(&compress_to_vec(text.as_bytes(), level)))
 }
 
 /// The end of a link that names a moment; empty if there is none.
@@ -167,6 +169,11 @@ pub fn from_address(fragment: &str) -> Result<Option<(Scenario, Option<Time>)>, 
 }
 
 fn unpack(packed: &str) -> Result<Scenario, Refusal> {
+    from_json(&unpacked(packed)?)
+}
+
+/// The text that [`packed`] was given.
+pub(crate) fn unpacked(packed: &str) -> Result<String, Refusal> {
     let damaged = || {
         let expected = words!("a whole link of Quorate, copied to its last letter");
         refuse("#s", expected, words!("a damaged one"))
@@ -187,7 +194,7 @@ fn unpack(packed: &str) -> Result<Scenario, Refusal> {
             words!("one that unpacks to more"),
         )
     })?;
-    from_json(std::str::from_utf8(&text).map_err(|_| damaged())?)
+    String::from_utf8(text).map_err(|_| damaged())
 }
 
 /// Reads a moment in ms; one after the end of the run becomes the end.

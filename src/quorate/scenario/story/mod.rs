@@ -22,6 +22,7 @@
 //! counts (`3 + 2 = 5`, `3 of 5`). The later beats depend on it, so from there on the narrator continues
 //! alone.
 
+pub(super) mod handout;
 pub(super) mod said;
 pub(super) mod solution;
 pub(super) mod told;
@@ -90,6 +91,12 @@ pub struct Question {
 }
 
 impl Question {
+    /// Whether the answer with this index is the right one.
+    #[must_use]
+    pub fn is_right(&self, answer: usize) -> bool {
+        self.answers.get(answer).is_some_and(|(_, right)| *right)
+    }
+
     /// The right answer.
     #[must_use]
     pub fn right(&self) -> &Words {
@@ -118,7 +125,7 @@ pub struct Goal {
 /// Fields of a document with new values. A field that is `null` may be changed by a reader, but the solution
 /// leaves it as it is.
 #[derive(Clone, Debug, PartialEq, Default)]
-pub struct Solution(pub(super) Map<String, Value>);
+pub struct Solution(pub(crate) Map<String, Value>);
 
 impl Solution {
     /// The fields that a reader may change.
@@ -175,7 +182,7 @@ impl Scenario {
     /// The scenario without its story and the next lesson, for work that is about its run only.
     #[must_use]
     pub fn untold(&self) -> Self {
-        Self { story: Vec::new(), stagings: Vec::new(), next: String::new(), ..self.clone() }
+        Self { story: Vec::new(), stagings: Vec::new(), next: String::new(), handout: None, ..self.clone() }
     }
 
     /// The beats that fit this scenario: their nodes and clients exist.
@@ -199,11 +206,33 @@ impl Scenario {
         })
     }
 
+    /// The questions of the story, in order, each with the index of its beat.
+    pub fn questions(&self) -> impl Iterator<Item = (usize, &Question)> {
+        self.story.iter().enumerate().filter_map(|(place, beat)| match &beat.task {
+            Task::Answer(question) => Some((place, question)),
+            Task::Reach(_) | Task::Listen => None,
+        })
+    }
+
     /// The first field that differs in `copy` and that the goal does not allow to be changed; `None` if there
     /// is none.
     #[must_use]
     pub fn fixed(&self, goal: &Goal, copy: &Self) -> Option<&'static str> {
-        self.changed_beside(&goal.solution.fields().collect::<Vec<_>>(), copy)
+        let may: Vec<_> = goal.solution.fields().collect();
+        self.changed_beside(&may, copy).or_else(|| self.changed_topology(copy))
+    }
+
+    /// The first field about sites and duties that differs in `copy`, and not just because that has other nodes. No
+    /// goal allows these, but a link may change them.
+    pub(crate) fn changed_topology(&self, copy: &Self) -> Option<&'static str> {
+        let is_changed = |field: &&str| {
+            document::differs(field, self, copy) && {
+                let mut fitted = Self { weights: copy.weights.clone(), ..self.unsaid() };
+                fitted.fit_topology();
+                document::differs(field, &fitted, copy)
+            }
+        };
+        ["sites", "latencies", "arbiters", "priorities", "leader"].into_iter().find(is_changed)
     }
 
     /// The first field that differs in `copy` and is not in `may`.

@@ -23,6 +23,7 @@ impl Scenario {
             stagings: Vec::new(),
             sweep: None,
             next: String::new(),
+            handout: None,
             start: Time(0),
             beside: self.beside.as_deref().map(beside),
             ..self.clone()
@@ -60,6 +61,7 @@ impl Scenario {
             if self.next == original.next {
                 self.next.clear();
             }
+            self.handout = None;
         }
         self.named_after(original)
     }

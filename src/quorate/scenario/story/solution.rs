@@ -60,6 +60,18 @@ impl Solution {
         self
     }
 
+    /// The solution of a goal that has just been written. A goal must allow something, so this stands in until one is
+    /// recorded.
+    pub(crate) fn unrecorded() -> Self {
+        Self::untouched("weights")
+    }
+
+    /// The fields that the author has allowed although the solution does not change them.
+    pub(crate) fn extras(&self) -> Self {
+        let is_chosen = *self != Self::unrecorded();
+        Self(self.0.clone().into_iter().filter(|(_, value)| is_chosen && value.is_null()).collect())
+    }
+
     /// The same solution, with a reader's permission to change `field` added or removed. A field that the
     /// solution itself changes stays allowed.
     #[must_use]

@@ -280,6 +280,20 @@ fn a_recording_outlives_a_look_around_and_a_reload() {
     assert_eq!(other.recorded(), None, "without its lesson there is no goal");
 }
 
+#[test]
+fn a_new_goal_allows_only_what_its_solution_touches() {
+    let mut session = session();
+    let goal = add(&mut session, Step::Reach, 1_010);
+    ask(&mut session, goal, 1_010);
+    for (change, field) in [(Edit::Seed(77), "seed"), (Edit::Weight(crate::model::NodeId(4), 7), "weights")] {
+        session.apply(Action::Record(goal));
+        edit(&mut session, change);
+        session.apply(Action::KeepSolution(true));
+        session.settle();
+        assert_eq!(goal_of(&session, goal).solution.fields().collect::<Vec<_>>(), [field]);
+    }
+}
+
 fn with_solution(mut story: Vec<Beat>, place: usize, solution: Solution) -> Vec<Beat> {
     if let Task::Reach(goal) = &mut story[place].task {
         goal.solution = solution;

@@ -3,6 +3,7 @@
 use super::heading::{Column, likeness};
 use super::links::{is_ours, split, unwrapped};
 use csv::{ReaderBuilder, StringRecord};
+use std::collections::BTreeSet;
 
 /// The separators of columns; the first is the default.
 const SEPARATORS: [u8; 4] = *b",;\t|";
@@ -15,6 +16,39 @@ pub(super) struct Entry {
     pub(super) id: String,
     /// The links to scenarios, or else whatever stands in their place; empty if nothing does.
     pub(super) links: Vec<String>,
+}
+
+impl Entry {
+    /// Whether the list gives a name, and not only an address or a number.
+    pub(super) fn has_name(&self) -> bool {
+        self.name != self.id && !self.name.contains('@') && self.name.contains(char::is_alphabetic)
+    }
+
+    /// An id may be shared, such as a teacher's address or `n/a`, so the names must agree too: with an id, one may
+    /// leave out words of the other.
+    pub(super) fn is_of_same_person(&self, other: &Self) -> bool {
+        let is_unnamed = [self, other].iter().any(|entry| entry.name == entry.id);
+        self.id.eq_ignore_ascii_case(&other.id)
+            && (!other.id.is_empty() && (is_unnamed || is_alike(&self.name, &other.name))
+                || self.name == other.name)
+    }
+}
+
+/// Whether two names may be one person's: one has all words of the other, or they differ only in spaces.
+pub(super) fn is_alike(one: &str, other: &str) -> bool {
+    let names = [one, other].map(str::to_lowercase);
+    let [one, other]: [Vec<&str>; 2] =
+        names.each_ref().map(|name| name.split([' ', ',']).filter(|word| !word.is_empty()).collect());
+    let is_within = |one: &[&str], other: &[&str]| {
+        !one.is_empty() && BTreeSet::from_iter(one).is_subset(&BTreeSet::from_iter(other))
+    };
+    is_within(&one, &other) || is_within(&other, &one) || one.concat() == other.concat()
+}
+
+/// Whether two names differ at most in case, in spaces and in the order of their words.
+pub(super) fn is_same_name(one: &str, other: &str) -> bool {
+    let letters = |name: &str| name.chars().filter(|letter| ![' ', ','].contains(letter)).count();
+    is_alike(one, other) && letters(one) == letters(other)
 }
 
 /// A quotation mark that is never closed, and so would swallow other rows.

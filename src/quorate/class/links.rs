@@ -1,6 +1,7 @@
 //! Finds links in what people type and paste.
 
-use crate::scenario::{fragment_of, from_link, lesson_of};
+use super::work::{self, Work};
+use crate::scenario::{fragment_of, from_link, lesson_of, link_field};
 
 const SCHEMES: [&str; 5] = ["https://", "http://", "file://", "https%3A", "http%3A"];
 /// The fields that name a scenario.
@@ -22,6 +23,13 @@ pub(super) fn split(cell: &str) -> (&str, Vec<&str>) {
         rest = &rest[from + link.len()..];
     }
     (before, links)
+}
+
+/// Whether the beginning of a file is that of a class list: it has links to scenarios, and is no document.
+#[must_use]
+pub fn is_class_list(head: &str) -> bool {
+    !head.trim_start_matches('\u{feff}').trim_start().starts_with('{')
+        && split(head).1.into_iter().any(is_ours)
 }
 
 /// Whether a link is meant to open a scenario.
@@ -79,7 +87,8 @@ fn pieces(text: &str) -> (String, &str) {
 fn is_whole(link: &str) -> bool {
     let fragment = fragment_of(link).unwrap_or_default();
     let has_lesson = || !fragment.contains("&of=") || lesson_of(&fragment).is_some();
-    from_link(&fragment).is_ok_and(|found| found.is_some()) && has_lesson()
+    let has_work = || link_field(&fragment, work::FIELD).is_none_or(|work| Work::unpacked(&work).is_some());
+    from_link(&fragment).is_ok_and(|found| found.is_some()) && has_lesson() && has_work()
 }
 
 /// The position of the first link in a text.

@@ -1,0 +1,236 @@
+//! Grades a class list, a row at a time.
+
+use super::editions;
+use super::grades::{Attempt, Grades, Person, Problem, Source};
+use super::handed::{Handed, has_same_tasks};
+use super::list::{self, Entry, is_alike, is_same_name};
+use crate::scenario::{Scenario, Words, graded, of_goal, to_link, words};
+use std::collections::BTreeMap;
+
+/// The grading of a class list. It reads all links first, as they may decide which lesson is meant.
+pub struct Grading {
+    entries: Vec<Entry>,
+    rows: Vec<Row>,
+    /// The first entry of each person.
+    firsts: Vec<usize>,
+    /// The number of rows that are graded.
+    graded: usize,
+    /// Whether the links may name another lesson than the given one.
+    may_choose: bool,
+    /// Whether the class has got a handout that varies, so that only signed links count.
+    varies: bool,
+    /// The link to the lesson, once that is chosen.
+    link: String,
+    /// The goals that each copy reaches, by its link: many students make the same one.
+    known: BTreeMap<String, Vec<bool>>,
+    /// The questions that each person has answered or had shown, by person and question.
+    answered: Vec<(usize, usize)>,
+    grades: Grades,
+}
+
+/// The links of an entry, and the index of its person.
+struct Row {
+    person: usize,
+    links: Vec<Result<Handed, Words>>,
+}
+
+impl Grading {
+    /// Begins to grade a list by this lesson, or by an earlier edition of it.
+    ///
+    /// # Errors
+    /// If the list is empty or cannot be read. The sentence begins with `name`, that of its file.
+    pub fn new(lesson: Scenario, name: &str, list: &str) -> Result<Self, Words> {
+        let entries = list::entries(list).map_err(|list::Unclosed { line }| {
+            words!("{name}:{line}: a quotation mark is not closed.", name, line)
+        })?;
+        if entries.is_empty() {
+            return Err(words!("{name}: there is nobody in this list.", name));
+        }
+        Ok(Self {
+            entries,
+            rows: Vec::new(),
+            firsts: Vec::new(),
+            graded: 0,
+            may_choose: false,
+            varies: false,
+            link: String::new(),
+            known: BTreeMap::new(),
+            answered: Vec::new(),
+            grades: Grades { lesson, source: Source::Given, people: Vec::new(), problems: Vec::new() },
+        })
+    }
+
+    /// Grades by the lesson that the links carry, if more of them answer that than the given one.
+    #[must_use]
+    pub fn or_by_their_lesson(self) -> Self {
+        Self { may_choose: true, ..self }
+    }
+
+    /// How much is done, from 0 to 1.
+    #[must_use]
+    pub fn progress(&self) -> f64 {
+        (self.rows.len() + self.graded) as f64 / (2 * self.entries.len()) as f64
+    }
+
+    /// Reads or grades the next row, and returns whether all are graded.
+    pub fn advance(&mut self) -> bool {
+        if self.rows.len() < self.entries.len() {
+            self.read(self.rows.len());
+        } else if self.link.is_empty() {
+            self.choose_lesson();
+        } else if self.graded < self.rows.len() {
+            self.grade(self.graded);
+            self.graded += 1;
+        }
+        self.graded == self.entries.len()
+    }
+
+    /// Does the rest of the work.
+    #[must_use]
+    pub fn finish(mut self) -> Grades {
+        while !self.advance() {}
+        group_identical(&mut self.grades.people);
+        self.grades
+    }
+
+    fn read(&mut self, place: usize) {
+        let entry = &mut self.entries[place];
+        let links: Vec<_> = entry.links.iter().map(|link| Handed::read(link)).collect();
+        let signed = links.iter().flatten().find_map(Handed::handout).map(|handout| &handout.student);
+        if let Some(signed) =
+            signed.filter(|signed| !signed.is_empty() && entry.name == entry.line.to_string())
+        {
+            entry.name.clone_from(signed);
+        }
+        let entry = &self.entries[place];
+        let known = self.firsts.iter().position(|first| self.entries[*first].is_of_same_person(entry));
+        let person = known.unwrap_or_else(|| {
+            self.firsts.push(place);
+            self.firsts.len() - 1
+        });
+        self.rows.push(Row { person, links });
+    }
+
+    fn choose_lesson(&mut self) {
+        let links: Vec<&Handed> = self.rows.iter().flat_map(|row| row.links.iter().flatten()).collect();
+        let Grades { lesson, source, people, .. } = &mut self.grades;
+        let answers = |lesson: &Scenario, link: &Handed| lesson.has_tasks() && link.check(lesson).is_ok();
+        let own = |lesson: &Scenario| {
+            links.iter().filter(|link| link.has_tasks_of(lesson) && answers(lesson, link)).count()
+        };
+        if let Some(theirs) = most_carried(&links).filter(|_| self.may_choose)
+            && (own(theirs) > own(lesson) || own(lesson) == 0)
+        {
+            (*lesson, *source) = (theirs.signed(""), Source::Links);
+        }
+        let count = |edition: &Scenario| links.iter().filter(|link| answers(edition, link)).count();
+        if let Some(edition) = editions::earlier(lesson).into_iter().max_by_key(count)
+            && count(&edition) > count(lesson)
+        {
+            (*lesson, *source) = (edition, Source::Edition);
+        }
+        self.link = to_link(lesson, None);
+        let varied = links.iter().filter(|link| link.handout().is_some_and(|handout| handout.varies)).count();
+        self.varies = 2 * varied >= links.len();
+        let blank = |first: &usize| Person {
+            name: self.entries[*first].name.clone(),
+            id: self.entries[*first].id.clone(),
+            attempts: vec![None; lesson.goals().count()],
+            answers: vec![None; lesson.questions().count()],
+            ..Person::default()
+        };
+        *people = self.firsts.iter().map(blank).collect();
+    }
+
+    fn grade(&mut self, place: usize) {
+        let mut problems = Vec::new();
+        if self.rows[place].links.is_empty() {
+            problems.push(words!("there is no link."));
+        }
+        for link in 0..self.rows[place].links.len() {
+            problems.extend(self.grade_link(place, link).err());
+        }
+        let (entry, person) = (&self.entries[place], self.rows[place].person);
+        let problem = |why| Problem { line: entry.line, name: entry.name.clone(), person, why };
+        self.grades.problems.extend(problems.into_iter().map(problem));
+    }
+
+    fn grade_link(&mut self, place: usize, link: usize) -> Result<(), Words> {
+        let (entry, row) = (&self.entries[place], &self.rows[place]);
+        let handed = row.links[link].as_ref().map_err(Words::clone)?;
+        let (lesson, person) = (&self.grades.lesson, &mut self.grades.people[row.person]);
+        if let Some(handout) = handed.handout().filter(|handout| !is_same_name(&handout.student, &entry.name))
+        {
+            let student = &handout.student;
+            person.signed.clone_from(student);
+            let has_it = |other: &Row| {
+                other.links.iter().flatten().filter_map(Handed::handout).any(|own| own.student == *student)
+            };
+            let is_shared = || self.rows.iter().any(|other| other.person != row.person && has_it(other));
+            if handout.varies && (entry.has_name() && !is_alike(student, &entry.name) || is_shared()) {
+                return Err(words!(
+                    "this answer is signed “{student}”, and counts only under that name.",
+                    student
+                ));
+            }
+        }
+        if self.varies && !handed.handout().is_some_and(|handout| handout.varies) {
+            return Err(words!("this was not made from a student’s own copy, as the other links were."));
+        }
+        for (meant, copy) in handed.copies(lesson)? {
+            let copy = Scenario { names: lesson.names.clone(), start: lesson.start, ..copy.unsaid() };
+            let link = to_link(&copy, None);
+            let reached = self.known.entry(link.clone()).or_insert_with(|| graded(lesson, &copy));
+            for (((beat, goal), is_reached), kept) in lesson.goals().zip(&*reached).zip(&mut person.attempts)
+            {
+                let is_meant = meant == Some(beat) && lesson.fixed(goal, &copy).is_none();
+                // Of two that reach it, the one that was meant to is shown.
+                let is_better = match kept {
+                    Some(kept) if kept.is_reached => *is_reached && is_meant,
+                    Some(_) | None => *is_reached || is_meant,
+                };
+                if is_better {
+                    let link = link.clone() + &of_goal(&self.link, beat);
+                    *kept = Some(Attempt { is_reached: *is_reached, link });
+                }
+            }
+        }
+        for (number, (beat, question)) in lesson.questions().enumerate() {
+            if let Some(answer) =
+                handed.answer(beat).filter(|_| !self.answered.contains(&(row.person, number)))
+            {
+                person.answers[number] = answer.filter(|answer| *answer < question.answers.len());
+                self.answered.push((row.person, number));
+            }
+        }
+        person.is_graded = true;
+        Ok(())
+    }
+}
+
+/// The lesson that the most links carry; of several, the first.
+fn most_carried<'a>(links: &[&'a Handed]) -> Option<&'a Scenario> {
+    let mut counts: Vec<(&Scenario, usize)> = Vec::new();
+    for lesson in links.iter().filter_map(|link| link.lesson.as_ref()).filter(|lesson| lesson.has_tasks()) {
+        match counts.iter_mut().find(|(known, _)| has_same_tasks(known, lesson)) {
+            Some((_, count)) => *count += 1,
+            None => counts.push((lesson, 1)),
+        }
+    }
+    counts.into_iter().rev().max_by_key(|(_, count)| *count).map(|(lesson, _)| lesson)
+}
+
+/// Numbers the groups of people who have made the same attempts and given the same answers.
+fn group_identical(people: &mut [Person]) {
+    let mut alike: BTreeMap<_, Vec<usize>> = BTreeMap::new();
+    for (place, person) in
+        people.iter().enumerate().filter(|(_, one)| one.attempts.iter().any(Option::is_some))
+    {
+        alike.entry((&person.attempts, &person.answers)).or_default().push(place);
+    }
+    let mut groups: Vec<Vec<usize>> = alike.into_values().filter(|group| group.len() > 1).collect();
+    groups.sort();
+    for (number, group) in (1..).zip(groups) {
+        group.into_iter().for_each(|place| people[place].group = Some(number));
+    }
+}

@@ -1,0 +1,118 @@
+//! A link that a student has handed in: the work on a handout, or a single attempt at a goal.
+
+use super::work::{self, Work};
+use crate::scenario::{
+    Beat, Handout, Scenario, Task, Words, fragment_of, from_link, lesson_of, link_field, words,
+};
+
+/// What a link holds.
+pub(super) struct Handed {
+    /// The lesson that it carries along, if any.
+    pub(super) lesson: Option<Scenario>,
+    content: Content,
+}
+
+enum Content {
+    Work(Work),
+    /// A changed copy of the lesson, and the beat of the goal that it is meant for.
+    Attempt(Option<usize>, Box<Scenario>),
+}
+
+impl Handed {
+    /// Reads a link, or says why it holds no answer.
+    pub(super) fn read(link: &str) -> Result<Self, Words> {
+        let fragment = fragment_of(link).unwrap_or_else(|| link.to_owned());
+        let found = from_link(&fragment).map_err(|refusal| Words::each(|lang| refusal.sentence(lang)))?;
+        let (scenario, _) = found.ok_or_else(|| words!("“{link}” is not a link to a scenario.", link))?;
+        match link_field(&fragment, work::FIELD) {
+            Some(work) => {
+                let work = Work::unpacked(&work).ok_or_else(damaged)?;
+                Ok(Self { lesson: Some(scenario), content: Content::Work(work) })
+            }
+            None if scenario.handout.is_some() => {
+                Err(words!("this is the lesson without answers: they are in the link under “Hand in”."))
+            }
+            None => {
+                let beat = link_field(&fragment, "goal").and_then(|beat| beat.parse().ok());
+                Ok(Self { lesson: lesson_of(&fragment), content: Content::Attempt(beat, Box::new(scenario)) })
+            }
+        }
+    }
+
+    /// Whose copy it was made from, if it was made from a handout.
+    pub(super) fn handout(&self) -> Option<&Handout> {
+        self.lesson.as_ref()?.handout.as_ref()
+    }
+
+    /// The student's answer to the question of a beat: `Some(None)` if they had it shown.
+    pub(super) fn answer(&self, beat: usize) -> Option<Option<usize>> {
+        match &self.content {
+            Content::Work(work) => work.answers.get(&beat).copied(),
+            Content::Attempt(..) => None,
+        }
+    }
+
+    /// Whether the lesson that it carries, if any, sets the same tasks as this one.
+    pub(super) fn has_tasks_of(&self, lesson: &Scenario) -> bool {
+        self.lesson.as_ref().is_none_or(|own| has_same_tasks(own, lesson))
+    }
+
+    /// Says why it cannot be graded as an answer to this lesson, if that is so.
+    pub(super) fn check(&self, lesson: &Scenario) -> Result<(), Words> {
+        let is_work = matches!(self.content, Content::Work(_));
+        if (is_work || self.handout().is_some()) && !self.has_tasks_of(lesson) {
+            return Err(words!("this answers another lesson, or another version of it."));
+        }
+        if let (Some(own), Some(Handout { varies, student, .. })) = (&self.lesson, self.handout()) {
+            let is_own = match &self.content {
+                Content::Work(work) => work.student == *student,
+                Content::Attempt(_, copy) => !varies || work::has_names_of(copy, own),
+            };
+            if !is_own || own.signed(student).names != own.names {
+                return Err(words!("this was made from another student’s copy."));
+            }
+        }
+        let Content::Attempt(_, copy) = &self.content else { return Ok(()) };
+        if copy.entry != lesson.entry {
+            let (one, other) = (lesson.spec().name, copy.spec().name);
+            return Err(words!("this is a run of {other}, but the lesson is about {one}.", other, one));
+        }
+        let fixed: Option<Vec<&str>> = lesson.goals().map(|(_, goal)| lesson.fixed(goal, copy)).collect();
+        match fixed.and_then(|fields| fields.first().copied()) {
+            None => Ok(()),
+            Some(field) => {
+                Err(words!("this does not answer any goal of the lesson: its `{field}` was changed.", field))
+            }
+        }
+    }
+
+    /// Its attempts as changed copies of the lesson, each with the beat of the goal that it is meant for.
+    pub(super) fn copies(&self, lesson: &Scenario) -> Result<Vec<(Option<usize>, Scenario)>, Words> {
+        self.check(lesson)?;
+        match &self.content {
+            Content::Work(work) => work.copies(lesson).ok_or_else(damaged),
+            Content::Attempt(beat, copy) => Ok(vec![(*beat, (**copy).clone())]),
+        }
+    }
+}
+
+fn damaged() -> Words {
+    words!("the answers in this link are damaged: it may have been cut short.")
+}
+
+/// Whether two lessons have the same run, questions and goals. Their words may differ.
+pub(super) fn has_same_tasks(one: &Scenario, other: &Scenario) -> bool {
+    let is_same = |(one, other): (&Beat, &Beat)| match (&one.task, &other.task) {
+        (Task::Listen, Task::Listen) => true,
+        (Task::Answer(one), Task::Answer(other)) => {
+            one.answers.iter().map(|(_, right)| right).eq(other.answers.iter().map(|(_, right)| right))
+        }
+        (Task::Reach(one), Task::Reach(other)) => {
+            one.claims == other.claims && one.solution.fields().eq(other.solution.fields())
+        }
+        (Task::Listen | Task::Answer(_) | Task::Reach(_), _) => false,
+    };
+    one.story.len() == other.story.len()
+        && one.story.iter().zip(&other.story).all(is_same)
+        && one.changed_beside(&[], other).or_else(|| one.changed_topology(other)).is_none()
+}

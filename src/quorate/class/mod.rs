@@ -1,0 +1,20 @@
+//! A class: what a student does with a handout ([`Work`]), and the grades of all who hand that in ([`Grading`]).
+//!
+//! Nothing in an answer is believed but the student's choices: every attempt at a goal is run again, on the teacher's
+//! lesson.
+
+crate::model::translations!(crate::class);
+
+mod editions;
+mod grades;
+mod grading;
+mod handed;
+mod heading;
+mod links;
+mod list;
+mod work;
+
+pub use grades::{Attempt, Grades, Person, Problem, Source};
+pub use grading::Grading;
+pub use links::is_class_list;
+pub use work::Work;

@@ -1,0 +1,105 @@
+//! Handouts: the copy of a lesson that students get. It has no solutions, and each student puts their name on it.
+
+use super::{Solution, Task};
+use crate::model::{Lang, NodeId, NodeSet};
+use crate::scenario::format::form::*;
+use crate::scenario::{STUDENT_MAX, Staging};
+
+/// The names that nodes get in a handout that varies.
+const NAMES: [&str; 32] = [
+    "Ant", "Ape", "Auk", "Bat", "Bee", "Boa", "Cat", "Cod", "Cow", "Doe", "Dog", "Eel", "Elk", "Emu", "Ewe",
+    "Fox", "Gnu", "Hen", "Hog", "Jay", "Kea", "Koi", "Moa", "Owl", "Pig", "Pug", "Ram", "Rat", "Ray", "Roe",
+    "Tui", "Yak",
+];
+
+/// What makes a lesson a handout.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Handout {
+    /// Whether an answer counts only for the student who signed it.
+    pub varies: bool,
+    /// The nodes whose names are drawn from the student's.
+    pub renames: NodeSet,
+    /// The student whose copy this is; empty until it is signed.
+    pub student: String,
+}
+
+object! {
+    /// A student's copy of a lesson.
+    pub(in crate::scenario) struct HandoutForm: Handout, |fields, run|
+    [Handout { varies, renames, student }] => {
+        /// Whether an answer counts only for the student who signed it.
+        varies: Flag.or(false);
+        /// The nodes whose names are drawn from the student's.
+        renames: Nodes.or(NodeSet::EMPTY);
+        /// The student whose copy this is. The page asks for it.
+        student: Plain(STUDENT_MAX).or(String::new());
+    }
+}
+
+impl Scenario {
+    /// The lesson as students get it: without solutions and their explanations, and without the link to the next
+    /// lesson, which would contain that one's.
+    #[must_use]
+    pub fn handed_out(&self, varies: bool) -> Self {
+        let mut copy = Self { id: String::new(), next: String::new(), ..self.signed("") };
+        for beat in &mut copy.story {
+            if let Task::Reach(goal) = &mut beat.task {
+                goal.solution = Solution::default().allowing_all_of(&goal.solution);
+            }
+        }
+        copy.stagings.iter_mut().for_each(|staging| staging.why = Words::default());
+        copy.stagings
+            .retain(|staging| *staging != Staging { step: staging.step.clone(), ..Staging::default() });
+        let names = copy.names(Lang::En);
+        let is_bare = |node: &NodeId| varies && names.apply(&node.to_string()) == node.to_string();
+        let renames = copy.nodes().filter(is_bare).collect();
+        copy.handout = Some(Handout { varies, renames, student: String::new() });
+        copy
+    }
+
+    /// A student's own copy of a handout; with an empty name, the handout itself. Any other scenario stays as it is.
+    #[must_use]
+    pub fn signed(&self, student: &str) -> Self {
+        let mut copy = self.clone();
+        let Some(handout) = &mut copy.handout else { return copy };
+        let words: Vec<&str> =
+            student.split(|letter: char| letter.is_whitespace() || letter.is_control()).collect();
+        let name = words.into_iter().filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ");
+        handout.student = name.chars().take(STUDENT_MAX).collect::<String>().trim_end().to_owned();
+        if !handout.renames.is_empty() {
+            let (nodes, student) = (handout.renames, handout.student.to_lowercase());
+            copy.draw_names(nodes, &student);
+        }
+        copy
+    }
+
+    /// Names some nodes after a student. Names change no run, so the story stays true and every goal can be reached.
+    fn draw_names(&mut self, nodes: NodeSet, student: &str) {
+        self.names.resize(self.weights.len(), String::new());
+        let nodes = nodes.and(NodeSet::full(self.weights.len()));
+        nodes.iter().for_each(|node| self.names[node.index()].clear());
+        let sites = self.sites.iter().map(|site| &site.name);
+        let taken: Vec<String> = self.names.iter().chain(sites).map(|name| name.to_lowercase()).collect();
+        let mut free: Vec<&str> =
+            NAMES.into_iter().filter(|name| !taken.contains(&name.to_lowercase())).collect();
+        free.sort_by_cached_key(|name| fingerprint(&format!("{name}{student}")));
+        for (node, name) in nodes.iter().zip(free).filter(|_| !student.is_empty()) {
+            name.clone_into(&mut self.names[node.index()]);
+        }
+        let named = self.names.iter().rposition(|name| !name.is_empty());
+        self.names.truncate(named.map_or(0, |last| last + 1));
+    }
+
+    /// Whether the story has a question or a goal.
+    #[must_use]
+    pub fn has_tasks(&self) -> bool {
+        self.story.iter().any(|beat| beat.task != Task::Listen && !beat.is_draft())
+    }
+}
+
+/// A hash of a text (FNV-1a) that is the same on every machine and in every release.
+pub(crate) fn fingerprint(text: &str) -> u64 {
+    text.bytes()
+        .fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
+}

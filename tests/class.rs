@@ -1,0 +1,191 @@
+//! A lesson goes to a class and comes back as grades.
+
+use quorate::class::{Grades, Grading, Source, Work, is_class_list};
+use quorate::model::Lang;
+use quorate::scenario::{
+    Scenario, Task, find, from_json, from_link, gallery, lesson_of, of_goal, replay, to_json, to_link,
+};
+
+const SITE: &str = "https://example.org/";
+
+fn lesson() -> &'static Scenario {
+    find("raft/leader-crash").expect("a lesson of the gallery")
+}
+
+/// The work of a student who reaches the first goals as the teacher does, and always picks the same answer.
+fn work(lesson: &Scenario, copy: &Scenario, goals: usize, answer: Option<usize>) -> Work {
+    let mut work = Work::new(copy);
+    copy.questions().for_each(|(beat, _)| work.answer(beat, answer));
+    for (beat, goal) in lesson.goals().take(goals) {
+        work.attempt(copy, beat, &copy.solved(goal).expect("a scenario"), true);
+    }
+    work
+}
+
+fn link(varies: bool, student: &str, goals: usize, answer: Option<usize>) -> String {
+    let copy = lesson().handed_out(varies).signed(student);
+    format!("{SITE}{}", work(lesson(), &copy, goals, answer).link(&copy))
+}
+
+fn grades(list: &str) -> Grades {
+    Grading::new(lesson().clone(), "class.csv", list).expect("a list").finish()
+}
+
+fn reached(grades: &Grades) -> Vec<Option<usize>> {
+    let count = |person: &quorate::class::Person| person.reached().filter(|is_reached| *is_reached).count();
+    grades.people.iter().map(|person| person.is_graded.then(|| count(person))).collect()
+}
+
+fn right() -> usize {
+    let (_, question) = lesson().questions().next().expect("a question");
+    question.answers.iter().position(|(_, right)| *right).expect("a right answer")
+}
+
+#[test]
+fn every_lesson_of_the_gallery_can_be_handed_out_solved_and_graded() {
+    let mut lessons = 0;
+    for (id, lesson) in gallery().iter().filter(|(_, lesson)| lesson.goals().next().is_some()) {
+        let copy = lesson.handed_out(true).signed("Ann Lee");
+        assert_eq!(from_json(&to_json(&copy)).as_ref(), Ok(&copy), "{id}");
+        assert!(copy.goals().all(|(_, goal)| !goal.solution.is_recorded()), "{id}");
+        assert!(
+            copy.stagings.iter().all(|staging| staging.why.en.is_empty()) && copy.next.is_empty(),
+            "{id}"
+        );
+        assert!(replay(&copy).iter().all(|kept| kept.ok), "{id}: the story stays true");
+        assert_eq!(copy.signed(""), lesson.handed_out(true), "{id}");
+        let list = format!("Ann Lee,{SITE}{}", work(lesson, &copy, usize::MAX, None).link(&copy));
+        let grades = Grading::new(lesson.clone(), "list", &list).expect("a list").finish();
+        assert_eq!(reached(&grades), [Some(lesson.goals().count())], "{id}: {:?}", grades.problems);
+        lessons += 1;
+    }
+    assert!(lessons >= 16, "{lessons}");
+}
+
+#[test]
+fn the_table_has_goals_answers_identical_work_and_each_run() {
+    let (all, wrong) = (lesson().goals().count(), (right() + 1) % 2);
+    let rows = [
+        ("Ann", link(false, "Ann", all, Some(right()))),
+        ("Bob", link(false, "Bob", 1, Some(wrong))),
+        ("=Cy", link(false, "Ann", all, Some(right()))),
+        ("Di", link(false, "Di", 0, None)),
+        ("Ed", "I lost it".to_owned()),
+    ];
+    let list: String =
+        rows.iter().map(|(name, link)| format!("2026/01/02 10:00,{name},\"{link}\"\r\n")).collect();
+    let list = format!("Timestamp,Your name,Link\r\n{list}");
+    assert!(is_class_list(&list) && !is_class_list(&to_json(lesson())));
+    let grades = grades(&list);
+    assert_eq!(reached(&grades), [Some(all), Some(1), Some(all), Some(0), None]);
+    let of_each =
+        |of: fn(&quorate::class::Person) -> Option<usize>| grades.people.iter().map(of).collect::<Vec<_>>();
+    assert_eq!(of_each(|person| person.answers[0]), [Some(right()), Some(wrong), Some(right()), None, None]);
+    assert_eq!(of_each(|person| person.group), [Some(1), None, Some(1), None, None]);
+    assert_eq!(grades.people[2].signed, "Ann");
+    assert_eq!((grades.problems.len(), grades.problems[0].line), (1, 6));
+
+    let run = &grades.people[1].attempts[0].as_ref().expect("an attempt").link;
+    let solved = lesson().solved(lesson().goals().next().expect("a goal").1).expect("a scenario");
+    assert_eq!(from_link(run).expect("a link").map(|(copy, _)| copy.unsaid()), Some(solved.unsaid()));
+    assert_eq!(lesson_of(run).as_ref(), Some(lesson()));
+
+    let csv = grades.csv(Lang::En);
+    let lines: Vec<&str> = csv.lines().collect();
+    assert!(lines[0].starts_with("\u{feff}name,id,name in the link,goal 1,"), "{csv}");
+    assert!(lines[2].starts_with("Bob,,,1,0,") && lines[3].starts_with("\"'=Cy\",,Ann,1,1,"), "{csv}");
+    assert!(lines[1].ends_with(&format!(",{},1,", all + lesson().questions().count())), "{csv}");
+}
+
+#[test]
+fn a_copied_link_does_not_pass_if_the_lesson_varies() {
+    let (ann, bob) = (lesson().handed_out(true).signed("Ann Lee"), lesson().handed_out(true).signed("Bob"));
+    assert!(ann.names.len() == 5 && ann.names != bob.names, "{:?}", ann.names);
+    assert_eq!(ann.names, lesson().handed_out(true).signed(" ann  LEE ").names);
+    let (own, (beat, goal)) = (link(true, "Ann Lee", 1, None), lesson().goals().next().expect("a goal"));
+    let mut renamed = ann.clone();
+    renamed.handout.as_mut().expect("a handout").student = "Bob".to_owned();
+    let attempt = ann.solved(goal).expect("a scenario");
+    let copied = [
+        own.clone(),
+        format!("{SITE}{}", to_link(&attempt, None)),
+        format!("{SITE}{}", work(lesson(), &ann, 1, None).link(&bob)),
+        format!("{SITE}{}", work(lesson(), &renamed, 1, None).link(&renamed)),
+        format!("{SITE}{}{}", to_link(&attempt, None), of_goal(&to_link(&bob, None), beat)),
+    ];
+    for copied in copied {
+        let grades = grades(&format!("name,link\n\"Lee, Ann\",{own}\nBob,{copied}\n"));
+        assert_eq!(reached(&grades), [Some(1), None], "{:?}", grades.problems);
+    }
+    let group = link(true, "Ann Bob", 1, None);
+    assert_eq!(reached(&grades(&format!("Ann,{group}\nBob,{group}\n"))), [None; 2]);
+    let mut taken = Work::new(&bob);
+    taken.attempt(&bob, beat, &attempt, true);
+    assert!(!taken.is_done(beat), "nor does it when it is opened in the copier's page");
+    // Without names in the list, a link counts unless two hand it in.
+    assert_eq!(reached(&grades(&format!("email,link\nal@example.org,{own}\n"))), [Some(1)]);
+    assert_eq!(
+        reached(&grades(&format!("email,link\nal@example.org,{own}\nb@example.org,{own}\n"))),
+        [None; 2]
+    );
+    assert_eq!(grades(&format!("{own}\n")).people[0].name, "Ann Lee");
+}
+
+#[test]
+fn nothing_that_a_link_says_of_itself_is_believed() {
+    let copy = lesson().handed_out(false).signed("Eve");
+    let (beat, _) = copy.goals().next().expect("a goal");
+    let mut boast = Work::new(&copy);
+    let missed = Scenario { weights: vec![3, 3, 1, 1, 1], ..copy.untold() };
+    assert_eq!(quorate::scenario::graded(lesson(), &missed).first(), Some(&false));
+    boast.attempt(&copy, beat, &missed, true);
+    let graded = grades(&format!("Eve,{SITE}{}", boast.link(&copy)));
+    assert_eq!(graded.people[0].attempts[0].as_ref().map(|attempt| attempt.is_reached), Some(false));
+
+    let mut easy = copy.clone();
+    if let Task::Reach(goal) = &mut easy.story[beat].task {
+        goal.claims = vec![quorate::scenario::Claim::CLEAN];
+    }
+    let whole = link(false, "Eve", 1, None);
+    for (link, why) in [
+        (format!("{SITE}{}", boast.link(&easy)), "another lesson"),
+        (format!("{SITE}{}", to_link(&copy, None)), "without answers"),
+        (whole[..whole.len() - 9].to_owned(), "cut short"),
+    ] {
+        let graded = grades(&format!("Eve,{link}"));
+        assert_eq!(reached(&graded), [None]);
+        assert!(graded.problems[0].why.en.contains(why), "{:?}", graded.problems);
+    }
+    let led = Scenario { leader: Some(quorate::model::NodeId(2)), ..copy.untold() };
+    assert_eq!(copy.fixed(copy.goals().next().expect("a goal").1, &led), Some("leader"));
+}
+
+#[test]
+fn the_first_answer_and_a_reached_goal_stay() {
+    let copy = lesson().handed_out(false).signed("Ann");
+    let mut done = work(lesson(), &copy, 1, Some(right()));
+    let before = done.clone();
+    copy.questions().for_each(|(beat, _)| done.answer(beat, None));
+    let (beat, _) = copy.goals().next().expect("a goal");
+    done.attempt(&copy, beat, &Scenario { weights: vec![2; 5], ..copy.untold() }, false);
+    assert_eq!(done, before);
+    let mut stored = work(lesson(), &copy, 0, Some(right()));
+    stored.merge(&work(lesson(), &copy, 1, None));
+    assert_eq!(stored, before, "also if another tab has stored them");
+    let brief = Work::unpacked(&done.packed_within(0)).expect("work");
+    assert!(brief != done && brief.score(&copy) == done.score(&copy) && done.score(&copy) > 0.0);
+    let list = format!("Ann,{}\nAnn,{}", link(false, "Ann", 0, None), link(false, "Ann", 1, Some(right())));
+    let person = &grades(&list).people[0];
+    assert_eq!((person.answers[0], person.reached().next()), (None, Some(true)));
+}
+
+#[test]
+fn the_links_name_the_lesson_if_another_one_is_open() {
+    let list = format!("Ann,{}\nBob,{}", link(true, "Ann", 1, None), link(true, "Bob", 0, None));
+    for (open, source) in [("raft/in-both", Source::Links), ("raft/leader-crash", Source::Given)] {
+        let open = find(open).expect("a scenario").clone();
+        let grades = Grading::new(open, "list", &list).expect("a list").or_by_their_lesson().finish();
+        assert_eq!((grades.source, reached(&grades)), (source, vec![Some(1), Some(0)]));
+        assert_eq!((&grades.lesson.title, grades.lesson.names.len()), (&lesson().title, 0));
+    }
+}
