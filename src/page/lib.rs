@@ -12,6 +12,7 @@
 #![cfg(target_arch = "wasm32")]
 
 mod canvas;
+mod class;
 mod controls;
 mod dialogs;
 mod embed;

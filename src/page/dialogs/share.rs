@@ -2,6 +2,7 @@
 
 use super::checkup::is_too_large;
 use super::dialog::Dialog;
+use crate::class;
 use crate::controls::icons::{Icon, icon};
 use crate::controls::{Segments, Toggle};
 use crate::embed::{Controls, View};
@@ -15,6 +16,7 @@ use crate::platform::{dom, files};
 use crate::setup::Shown;
 use crate::shell::address;
 use crate::words::{self, say};
+use quorate::class::is_class_list;
 use quorate::draw::{Picture, Seen, Show, Theme};
 use quorate::history::recording::is_recording;
 use quorate::model::{Lang, Text};
@@ -81,16 +83,14 @@ fn ShareBody(props: &ShareProps) -> Html {
     let save_page = {
         let host = host.clone();
         Callback::from(move |_: MouseEvent| {
-            let host = host.clone();
-            spawn_local(async move {
-                let fragment = host.read(|session| address::link(session, None));
-                let Some(page) = dom::one_file(&fragment).await else {
-                    return host.complain(words::NO_PAGE.get(host.lang()));
-                };
-                let _ = dom::save_pieces(&format!("quorate-{name}.html"), "text/html", &page);
-            });
+            save_page(&host, host.read(|session| address::link(session, None)), name.to_owned());
         })
     };
+    let hand_out = host.read(|session| class::lesson(session).has_tasks()).then(|| {
+        let host = host.clone();
+        let onclick = Callback::from(move |_: MouseEvent| host.class(class::Step::HandOut));
+        html! { <button class="btn" type="button" {onclick}>{ class::words::HAND_OUT.get(lang) }</button> }
+    });
     let import = {
         let (host, on_close) = (host.clone(), props.on_close.clone());
         Callback::from(move |event: Event| {
@@ -121,6 +121,7 @@ fn ShareBody(props: &ShareProps) -> Html {
                 <Toggle label={at_text} on={*at_moment} on_switch={switch} />
                 <div class="buttons">
                     <button class="btn" type="button" onclick={embed}>{ words::EMBED_TITLE.get(lang) }</button>
+                    { for hand_out }
                 </div>
             }
             <h3>{ words::FILE.get(lang) }</h3>
@@ -134,7 +135,7 @@ fn ShareBody(props: &ShareProps) -> Html {
                 <label class="btn file">
                     { icon(Icon::Upload) }
                     <span>{ words::IMPORT.get(lang) }</span>
-                    <input type="file" accept=".json,.jsonl,.ndjson,application/json" aria-label={words::IMPORT.get(lang)} onchange={import} />
+                    <input type="file" accept=".json,.jsonl,.ndjson,.csv,application/json" aria-label={words::IMPORT.get(lang)} onchange={import} />
                 </label>
             </div>
             if has_document && dom::has_one_file() {
@@ -144,6 +145,17 @@ fn ShareBody(props: &ShareProps) -> Html {
             <SavePicture ..props.panel.clone() />
         </div>
     }
+}
+
+/// Saves the whole page as one file that opens with a fragment.
+pub(crate) fn save_page(host: &Host, fragment: String, name: String) {
+    let host = host.clone();
+    spawn_local(async move {
+        let Some(page) = dom::one_file(&fragment, "").await else {
+            return host.complain(words::NO_PAGE.get(host.lang()));
+        };
+        let _ = dom::save_pieces(&format!("quorate-{name}.html"), "text/html", &page);
+    });
 }
 
 /// The parts of a run that a picture can show.
@@ -276,16 +288,16 @@ fn EmbedBody(props: &ShareProps) -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct CopyBoxProps {
-    label: Text,
-    text: AttrValue,
-    lang: Lang,
-    lines: u32,
+pub(crate) struct CopyBoxProps {
+    pub(crate) label: Text,
+    pub(crate) text: AttrValue,
+    pub(crate) lang: Lang,
+    pub(crate) lines: u32,
 }
 
 /// A text with a button that copies it and shows whether that succeeded.
 #[component]
-fn CopyBox(props: &CopyBoxProps) -> Html {
+pub(crate) fn CopyBox(props: &CopyBoxProps) -> Html {
     let lang = props.lang;
     let outcome = use_state(|| None::<bool>);
     {
@@ -332,7 +344,7 @@ const HEAD: i32 = 64 << 10;
 /// The largest file of a cluster that is read, in bytes. A `genesis.json` holds the whole state of its chain.
 const CLUSTER_FILE_MAX: usize = 64 << 20;
 
-/// Opens a scenario, a cluster or a recording, or checks a history. If the file is none of these, the open scenario stays.
+/// Opens a scenario, a cluster, a recording or a class list, or checks a history. If the file is none of these, the open scenario stays.
 pub(crate) fn open_file(host: &Host, file: &web_sys::File) {
     let host = host.clone();
     files::as_utf8(file, move |file| open_text(&host, &file));
@@ -345,6 +357,9 @@ fn open_text(host: &Host, file: &web_sys::File) {
     files::read_text(&head, move |head| {
         if head.as_deref().is_some_and(is_recording) {
             return spawn_local(crate::setup::recording::open(host, file));
+        }
+        if head.as_deref().is_some_and(|head| is_class_list(head) || files::is_archive(head)) {
+            return class::open_list(&host, &file);
         }
         if bytes <= DOCUMENT_MAX || bytes <= CLUSTER_FILE_MAX && head.as_deref().is_some_and(is_cluster) {
             return read_whole(&host, &file);

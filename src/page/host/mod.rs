@@ -60,6 +60,8 @@ pub(crate) enum Wish {
     Lesson(Option<usize>),
     /// Check a history from a file.
     History(web_sys::File),
+    /// Show a dialog for a class.
+    Class(crate::class::Step),
 }
 
 /// The shortest and the longest reading time, relative to the usual.
@@ -414,6 +416,11 @@ impl Host {
     /// Shows the editor of the lesson, at this step if given.
     pub(crate) fn write_lesson(&self, step: Option<usize>) {
         self.inner.wish.emit(Wish::Lesson(step));
+    }
+
+    /// Shows a dialog for a class.
+    pub(crate) fn class(&self, step: crate::class::Step) {
+        self.inner.wish.emit(Wish::Class(step));
     }
 
     /// Checks a history in the background and shows the verdict.

@@ -224,8 +224,9 @@ pub(crate) fn has_address() -> bool {
     base_address().starts_with("http")
 }
 
-/// The pieces of the whole page as one file that opens with the given fragment; `None` if it could not be fetched.
-pub(crate) async fn one_file(fragment: &str) -> Option<js_sys::Array> {
+/// The pieces of the whole page as one file that opens with the given fragment, with `more` in its head; `None` if
+/// it could not be fetched.
+pub(crate) async fn one_file(fragment: &str, more: &str) -> Option<js_sys::Array> {
     const HEAD: &str = "<head>";
     let answer = JsFuture::from(window()?.fetch_with_str("quorate.html")).await.ok()?;
     let answer: web_sys::Response = answer.dyn_into().ok()?;
@@ -236,7 +237,7 @@ pub(crate) async fn one_file(fragment: &str) -> Option<js_sys::Array> {
     let before = &start[..start.find(HEAD)? + HEAD.len()];
     let home = base_address();
     let begins = format!(
-        "{before}<script>location.hash ||= {fragment:?}; document.documentElement.dataset.home = {home:?}</script>"
+        "{before}<script>location.hash ||= {fragment:?}; document.documentElement.dataset.home = {home:?}</script>{more}"
     );
     Some(js_sys::Array::of2(&begins.into(), &page.slice_with_i32(before.len() as i32).ok()?.into()))
 }

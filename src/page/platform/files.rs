@@ -15,6 +15,11 @@ pub(crate) fn read_text(file: &Blob, done: impl FnOnce(Option<String>) + 'static
     read(|reader| reader.read_as_text(file), move |text| done(text.as_string()));
 }
 
+/// Whether the beginning of a file is that of a ZIP archive, such as a workbook.
+pub(crate) fn is_archive(head: &str) -> bool {
+    head.starts_with("PK\u{3}\u{4}")
+}
+
 /// Gives a file in UTF-8, with `\n` for a `\r` that ends a line alone. One that is so already, or cannot be read, is
 /// passed on as it is.
 pub(crate) fn as_utf8(file: &File, done: impl FnOnce(File) + 'static) {

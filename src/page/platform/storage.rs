@@ -16,6 +16,8 @@ const THEME: &str = "quorate.theme";
 const MODE: &str = "quorate.open";
 const PACE: &str = "quorate.pace";
 const GOALS: &str = "quorate.goals";
+const STUDENT: &str = "quorate.student";
+const WORK: &str = "quorate.work.";
 
 /// An embedded page stores nothing.
 fn store() -> Option<web_sys::Storage> {
@@ -121,6 +123,26 @@ pub(crate) fn keep_goal(id: &str, goal: usize) {
     if !has_goal(id, goal) {
         set(GOALS, &format!("{}{id} {goal}\n", goals()));
     }
+}
+
+/// The name with which a handout was signed last.
+pub(crate) fn student() -> String {
+    get(STUDENT).unwrap_or_default()
+}
+
+/// Stores that name.
+pub(crate) fn keep_student(name: &str) {
+    set(STUDENT, name);
+}
+
+/// The work on the copy of a handout that has this key.
+pub(crate) fn work(key: &str) -> Option<String> {
+    get(&format!("{WORK}{key}"))
+}
+
+/// Stores that work.
+pub(crate) fn keep_work(key: &str, work: &str) {
+    set(&format!("{WORK}{key}"), work);
 }
 
 /// The mode that was used last.

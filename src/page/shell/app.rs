@@ -93,6 +93,8 @@ pub(crate) enum Shown {
     Embed,
     /// The table of a real cluster; it stands beside the stage, not over it.
     Survive,
+    /// A dialog for a class.
+    Class(crate::class::Step),
     /// The list of keys.
     Keys,
     /// The commands that have no room on a phone.

@@ -102,7 +102,7 @@ fn GoalCard(props: &GoalCardProps) -> Html {
     let next = (props.bench && reached && !trial.is_last).then(|| {
         html! { <button class="btn primary" type="button" onclick={act(Action::Tell(1))}>{ words::WATCH_NEXT.get(lang) }</button> }
     });
-    let share = (reached && !trial.is_shown && !host.is_embedded()).then(|| {
+    let share = (reached && !trial.is_shown && !host.is_embedded() && !host.read(super::is_handout)).then(|| {
         let host = host.clone();
         let onclick = Callback::from(move |_: MouseEvent| host.share());
         html! { <button class="text-button" type="button" {onclick}>{ words::GOAL_SHARE.get(lang) }</button> }

@@ -3,6 +3,8 @@
 mod code;
 mod goal;
 
+use crate::class::Step;
+use crate::class::words::HAND_IN;
 use crate::controls::icons::{Icon, icon};
 use crate::host::PanelProps;
 use crate::host::mode::Mode;
@@ -100,6 +102,10 @@ fn answer_of(session: &Session, lang: Lang) -> Option<String> {
     answer.filter(|_| session.frame().at >= quorate::survive::settled(run)).map(str::to_owned)
 }
 
+fn is_handout(session: &Session) -> bool {
+    session.opened().handout.is_some()
+}
+
 /// The title of a protocol's first story; `None` for others.
 pub(crate) fn in_a_minute(scenario: &Scenario, lang: Lang) -> Option<String> {
     let is_minute = !scenario.story.is_empty()
@@ -168,8 +174,12 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
     });
     let protocols = words::MORE_RUNS.get(lang);
     let has_table = host.read(crate::host::mode::has_table);
-    // Where the table is on show, its button shares it.
-    let survive = if has_table { words::SHARE } else { words::SURVIVE }.get(lang);
+    // Where the table is on show, its button shares it. A handout has its own in that place.
+    let (class, long, short, shown) = match (host.read(is_handout), has_table) {
+        (true, _) => ("btn to-survive", HAND_IN, HAND_IN, Shown::Class(Step::HandIn)),
+        (false, true) => ("btn quiet to-survive", words::SHARE, words::SHARE, Shown::Share),
+        (false, false) => ("btn quiet to-survive", words::SURVIVE, words::SURVIVE_SHORT, Shown::Survive),
+    };
     let movable = host.read(|session| {
         session.may_edit("faults") && (session.goal().is_some() || session.is_edited() || has_table)
     });
@@ -188,8 +198,8 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
                     <h1>{ words::APP.get(lang) }</h1>
                     <p>{ seen.title.clone() }</p>
                     <button class="btn quiet" type="button" onclick={show}>{ protocols }</button>
-                    <button class="btn quiet to-survive" type="button" onclick={on_show.reform(move |_| if has_table { Shown::Share } else { Shown::Survive })}>
-                        <span>{ survive }</span><span>{ if has_table { survive } else { words::SURVIVE_SHORT.get(lang) } }</span>
+                    <button {class} type="button" onclick={on_show.reform(move |_| shown)}>
+                        <span>{ long.get(lang) }</span><span>{ short.get(lang) }</span>
                     </button>
                     { crate::controls::book::link("btn quiet to-book", lang) }
                     if *mode == Mode::Present {
@@ -235,9 +245,7 @@ fn steps(seen: &Seen, lang: Lang) -> Html {
 fn verdict(question: &Question, answer: Answer, lang: Lang) -> String {
     let right = [("right", question.right().get(lang))];
     match answer {
-        Answer::Given(place) if question.answers.get(place).is_some_and(|(_, right)| *right) => {
-            words::ANSWER_RIGHT.get(lang).to_owned()
-        }
+        Answer::Given(place) if question.is_right(place) => words::ANSWER_RIGHT.get(lang).to_owned(),
         Answer::Given(_) => say(words::ANSWER_WRONG, lang, &right),
         Answer::Shown => say(words::ANSWER_SHOWN, lang, &right),
     }
@@ -294,9 +302,11 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
                 )
             }
             None => {
-                let on_show = props.on_show.clone();
-                let show = Callback::from(move |_: MouseEvent| on_show.emit(Shown::Gallery));
-                (words::GOAL_MORE.get(lang).to_owned(), show)
+                let (text, shown) = match host.read(is_handout) && !host.is_embedded() {
+                    true => (HAND_IN, Shown::Class(Step::HandIn)),
+                    false => (words::GOAL_MORE, Shown::Gallery),
+                };
+                (text.get(lang).to_owned(), props.on_show.reform(move |_: MouseEvent| shown))
             }
         }),
         (Some(trial), None) if !trial.is_reached() && !seen.playing => {

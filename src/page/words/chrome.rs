@@ -115,7 +115,7 @@ super::words! {
     SAVE_PAGE: "Save as a web page";
     SAVE_PAGE_HELP: "A web page opens without a network, from a disk or a course's zip.";
     NO_PAGE: "The web page was not saved, since it could not be fetched. Try again.";
-    IMPORT_HELP: "You can also drop a file anywhere on the page: a scenario, the recording of a real cluster, or a history to be checked.";
+    IMPORT_HELP: "You can also drop a file anywhere on the page: a scenario, the recording of a real cluster, a history to be checked, or the answers of a class.";
     PICTURE: "Picture of this moment";
     SAVE_PICTURE: "Save picture";
     NO_PICTURE: "The picture was not made, since a part of the page did not load. Try again.";

@@ -3,6 +3,7 @@
 //! idle.
 
 use super::{App, Msg, Shown};
+use crate::class::{self, BodyProps};
 use crate::controls::terms::Meaning;
 use crate::dialogs::catalogue::Catalogue;
 use crate::dialogs::find;
@@ -147,6 +148,7 @@ fn needs_simulation(msg: &Msg) -> bool {
 }
 
 fn follow(app: &mut App, ctx: &Context<App>, has_acted: bool) {
+    class::follow(&app.host, app.mode == Mode::Present);
     keep(app, ctx, has_acted);
     let opened = app.host.read(|session| Rc::clone(session.opened()));
     if !app.reviewed.ptr_eq(&Rc::downgrade(&opened)) {
@@ -264,6 +266,7 @@ fn on_wish(app: &mut App, wish: Wish) {
         }
         Wish::Catalogue => app.shown = Some(Shown::Catalogue),
         Wish::Share => app.shown = Some(Shown::Share),
+        Wish::Class(step) => app.shown = Some(Shown::Class(step)),
         Wish::Embed => app.shown = Some(Shown::Embed),
         Wish::Lesson(step) => {
             write(app, true);
@@ -422,6 +425,11 @@ fn dialog(app: &App, ctx: &Context<App>) -> Html {
         None | Some(Shown::Lesson | Shown::Survive) => html! { <span /> },
         Some(Shown::Gallery) => html! { <Gallery key="gallery" {panel} {on_close} /> },
         Some(Shown::Catalogue) => html! { <Catalogue key="catalogue" {panel} {on_close} /> },
+        Some(Shown::Class(step)) => class::dialog(step, BodyProps { panel, on_close }),
+        // What a student shares is their work.
+        Some(Shown::Share) if app.host.read(class::is_signed) => {
+            class::dialog(class::Step::HandIn, BodyProps { panel, on_close })
+        }
         Some(Shown::Share) => html! { <Share key="share" {panel} {on_close} embed=false /> },
         Some(Shown::Embed) => html! { <Share key="embed" {panel} {on_close} embed=true /> },
         Some(Shown::Keys) => html! { <KeysHelp key="keys" lang={panel.lang} mode={app.mode} {on_close} /> },

@@ -1,0 +1,139 @@
+//! Collects a student's work on the open handout, and keeps it: in the learning platform, or else in the browser.
+
+use super::scorm::Lms;
+use super::{Step, words};
+use crate::host::Host;
+use crate::platform::storage;
+use crate::shell::opening;
+use quorate::class::Work;
+use quorate::model::Lang;
+use quorate::scenario::Scenario;
+use quorate::session::{Action, Answer, Session};
+use std::cell::RefCell;
+use std::rc::{Rc, Weak};
+
+/// The work on a signed handout.
+struct Desk {
+    handout: Rc<Scenario>,
+    key: String,
+    work: Work,
+    /// The attempt that was noted last.
+    noted: Weak<Scenario>,
+    /// Whether the learning platform has refused the last report.
+    is_refused: bool,
+}
+
+thread_local! {
+    static DESK: RefCell<Option<Desk>> = const { RefCell::new(None) };
+    /// The handout for which the name was asked last, and whether that was at one of its tasks.
+    static ASKED: RefCell<(Weak<Scenario>, bool)> = const { RefCell::new((Weak::new(), false)) };
+}
+
+/// The work on the open handout, and whether a learning platform has it.
+pub(super) fn work() -> Option<(Work, bool)> {
+    DESK.with_borrow(|desk| {
+        desk.as_ref().map(|desk| (desk.merged(), !desk.is_refused && Lms::find().is_some()))
+    })
+}
+
+/// Opens a student's own copy of the open handout.
+pub(super) fn sign(host: &Host, student: &str) {
+    let copy = host.read(|session| session.opened().signed(student));
+    host.act(Action::Open(Box::new(copy), None));
+}
+
+/// Notes what the student has done since the last call. A handout without a name asks for one, unless it
+/// `is_presented`.
+pub(crate) fn follow(host: &Host, is_presented: bool) {
+    let handout = host.read(|session| Rc::clone(session.opened()));
+    if handout.handout.is_none() || host.is_embedded() {
+        return;
+    }
+    if !host.read(super::is_signed) {
+        return ask_name(host, &handout, is_presented);
+    }
+    let known = DESK.take().filter(|desk| Rc::ptr_eq(&desk.handout, &handout) || desk.handout == handout);
+    let before = known.as_ref().map_or_else(|| Work::new(&handout), |desk| desk.work.clone());
+    let mut desk = known.unwrap_or_else(|| Desk::open(host, &handout));
+    host.read(|session| desk.note(session));
+    if desk.work != before {
+        desk.keep(host);
+    }
+    DESK.set(Some(Desk { handout, ..desk }));
+}
+
+/// Asks when the handout is opened, and once more at its first task.
+fn ask_name(host: &Host, handout: &Rc<Scenario>, is_presented: bool) {
+    let is_at_task = host.read(|session| session.is_asked() || session.goal().is_some());
+    let is_asked = ASKED.with_borrow(|(asked, was_at_task)| {
+        asked.ptr_eq(&Rc::downgrade(handout)) && (*was_at_task || !is_at_task)
+    });
+    // A changed copy is an attempt that somebody looks at.
+    if host.read(Session::is_edited) || is_presented {
+        ASKED.set((Rc::downgrade(handout), !is_presented));
+    } else if let Some(lms) = Lms::find() {
+        sign(host, &lms.student());
+    } else if !is_asked {
+        ASKED.set((Rc::downgrade(handout), is_at_task));
+        host.class(Step::HandIn);
+    }
+}
+
+impl Desk {
+    fn open(host: &Host, handout: &Rc<Scenario>) -> Self {
+        if Lms::is_missing() {
+            host.complain(words::NO_LMS.get(host.lang()));
+        }
+        let work = Work::from_link(&opening::fragment(), handout).unwrap_or_else(|| Work::new(handout));
+        let (handout, key) = (Rc::clone(handout), Work::key(handout));
+        let desk = Self { handout, key, work, noted: Weak::new(), is_refused: false };
+        Self { work: desk.merged(), ..desk }
+    }
+
+    /// The work together with what is stored, which may come from another tab.
+    fn merged(&self) -> Work {
+        let stored = [Lms::find().map(|lms| lms.work()), storage::work(&self.key)];
+        let mut work = Work::new(&self.handout);
+        stored
+            .iter()
+            .flatten()
+            .filter_map(|text| Work::unpacked(text))
+            .for_each(|stored| work.merge(&stored));
+        work.merge(&self.work);
+        work
+    }
+
+    fn note(&mut self, session: &Session) {
+        // A lesson that the student has rewritten is not the teacher's. A goal may have put names for the numbers of
+        // messages.
+        let lesson = super::lesson(session);
+        let is_given = lesson.story == self.handout.story
+            && self.handout.changed_beside(&["by_hand"], &lesson).is_none();
+        if !is_given || session.computing().is_some() {
+            return;
+        }
+        if let Some(telling) = session.telling(Lang::En)
+            && let (Some(beat), Some(answer)) = (telling.stop.said.beat(), telling.answer)
+        {
+            self.work.answer(beat, if let Answer::Given(place) = answer { Some(place) } else { None });
+        }
+        let copy = session.scenario();
+        if let Some((_, trial)) = session.trial().filter(|_| !self.noted.ptr_eq(&Rc::downgrade(copy))) {
+            self.noted = Rc::downgrade(copy);
+            self.work.attempt(&lesson, trial.beat, copy, trial.is_reached());
+        }
+    }
+
+    /// The browser keeps only what no platform takes, so that a new attempt there starts afresh.
+    fn keep(&mut self, host: &Host) {
+        self.work = self.merged();
+        let is_reported = Lms::find().map(|lms| lms.report(&self.work, &self.handout));
+        if is_reported != Some(true) {
+            storage::keep_work(&self.key, &self.work.packed());
+        }
+        let was_refused = std::mem::replace(&mut self.is_refused, is_reported == Some(false));
+        if self.is_refused && !was_refused {
+            host.complain(words::NO_LMS.get(host.lang()));
+        }
+    }
+}

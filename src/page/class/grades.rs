@@ -1,0 +1,224 @@
+//! The table of a class, from the export of a form.
+
+use super::{BodyProps, Step, lesson, words};
+use crate::controls::icons::{Icon, icon};
+use crate::host::Host;
+use crate::platform::sliced::in_slices;
+use crate::platform::{dom, files};
+use crate::words::{UNREADABLE, say};
+use quorate::class::{Attempt, Grades, Grading, Person, Source};
+use quorate::model::{Lang, Text};
+use quorate::scenario::{Question, Words};
+use std::cell::RefCell;
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+/// The largest class list that is read, in bytes.
+const LIST_MAX: usize = 16 << 20;
+
+thread_local! {
+    /// The list that was opened last: a number that tells it from earlier ones, its name and its text.
+    static LIST: RefCell<(u32, String, String)> = RefCell::default();
+}
+
+/// Shows the grades of a class list, which must be in UTF-8.
+pub(crate) fn open_list(host: &Host, file: &web_sys::File) {
+    let (host, name, lang) = (host.clone(), file.name(), host.lang());
+    if file.size() as usize > LIST_MAX {
+        let most = (LIST_MAX >> 20).to_string();
+        return host.complain(say(words::TOO_LARGE, lang, &[("name", &name), ("most", &most)]));
+    }
+    files::read_text(file, move |text| match text {
+        None => host.complain(UNREADABLE.get(lang)),
+        Some(text) if files::is_archive(&text) => {
+            host.complain(say(words::ARCHIVE, lang, &[("name", &name)]))
+        }
+        Some(text) => {
+            LIST.set((host.gesture(), name, text));
+            host.class(Step::Grades);
+        }
+    });
+}
+
+enum State {
+    /// The progress in percent.
+    Grading(u8),
+    Refused(Words),
+    Done(Rc<Grades>),
+}
+
+/// Grades the list until that is done or nobody `is_waiting`.
+async fn grade(host: Host, state: UseStateSetter<State>, is_waiting: impl Fn() -> bool) {
+    let lesson = (*host.read(lesson)).clone();
+    let mut grading = match LIST.with_borrow(|(_, name, list)| Grading::new(lesson, name, list)) {
+        Ok(grading) => grading.or_by_their_lesson(),
+        Err(why) => return state.set(State::Refused(why)),
+    };
+    let mut shown = None;
+    in_slices(|| {
+        let percent = (grading.progress() * 100.0) as u8;
+        if is_waiting() && shown.replace(percent) != Some(percent) {
+            state.set(State::Grading(percent));
+        }
+        (!is_waiting() || grading.advance()).then_some(())
+    })
+    .await;
+    if is_waiting() {
+        state.set(State::Done(Rc::new(grading.finish())));
+    }
+}
+
+#[component]
+pub(super) fn GradesBody(props: &BodyProps) -> Html {
+    let (host, lang) = (props.panel.host.clone(), props.panel.lang);
+    let state = use_state(|| State::Grading(0));
+    let setter = state.setter();
+    use_effect_with(LIST.with_borrow(|(number, ..)| *number), move |_| {
+        let wanted = Rc::new(());
+        let waiting = Rc::downgrade(&wanted);
+        spawn_local(grade(host, setter, move || waiting.strong_count() > 0));
+        move || drop(wanted)
+    });
+    let body = match &*state {
+        State::Grading(percent) => html! {
+            <progress max="100" value={percent.to_string()} aria-label={words::GRADING.get(lang)} />
+        },
+        State::Refused(why) => html! { <p role="alert">{ why.get(lang) }</p> },
+        State::Done(grades) if !grades.lesson.has_tasks() => {
+            html! { <p role="alert">{ words::NO_LESSON.get(lang) }</p> }
+        }
+        State::Done(grades) => report(grades, lang),
+    };
+    html! { <div class="class">{ body }</div> }
+}
+
+fn numbered(text: Text, index: usize, lang: Lang) -> String {
+    say(text, lang, &[("n", &(index + 1).to_string())])
+}
+
+fn report(grades: &Rc<Grades>, lang: Lang) -> Html {
+    let Grades { lesson, people, problems, .. } = &**grades;
+    let save = {
+        let grades = Rc::clone(grades);
+        Callback::from(move |_: MouseEvent| {
+            _ = dom::save_file("quorate-grades.csv", "text/csv", &grades.csv(lang))
+        })
+    };
+    let title = Some(lesson.title.get(lang)).filter(|title| !title.is_empty());
+    let title = title.unwrap_or(lesson.spec().name.get(lang));
+    let graded = people.iter().filter(|person| person.is_graded).count();
+    let (n, all) = (graded.to_string(), people.len().to_string());
+    let source = [(Source::Links, words::BY_LINKS), (Source::Edition, words::BY_EDITION)];
+    let source = source.into_iter().find(|(source, _)| *source == grades.source);
+    let names = lesson.names(lang);
+    let said = |words: &Words| names.apply(words.get(lang));
+    let goals = lesson.goals().enumerate().map(|(goal, (beat, _))| {
+        let reached = people.iter().filter(|person| person.reached().nth(goal) == Some(true)).count();
+        html! {
+            <section key={beat}>
+                <h3>{ numbered(words::GOAL, goal, lang) }{ lang.marks().colon }{ said(&lesson.story[beat].say) }</h3>
+                <ul class="class-bars">{ bar(words::REACHED.get(lang), true, reached, graded) }</ul>
+            </section>
+        }
+    });
+    let questions = lesson.questions().enumerate().map(|(number, (beat, question))| {
+        let count = |answer| people.iter().filter(|one| one.is_graded && one.answers[number] == answer).count();
+        let answers = question.answers.iter().enumerate().map(|(place, (text, is_right))| {
+            bar(&format!("{}. {}", letter(place), said(text)), *is_right, count(Some(place)), graded)
+        });
+        let none = bar(words::UNANSWERED.get(lang), false, count(None), graded);
+        html! {
+            <section key={beat}>
+                <h3>{ numbered(words::QUESTION, number, lang) }{ lang.marks().colon }{ said(&lesson.story[beat].say) }</h3>
+                <ul class="class-bars">{ for answers.chain([none]) }</ul>
+            </section>
+        }
+    });
+    let problems = problems.iter().map(|problem| {
+        let values =
+            [("line", &*problem.line.to_string()), ("name", &problem.name), ("why", problem.why.get(lang))];
+        html! { <li>{ say(words::PROBLEM, lang, &values) }</li> }
+    });
+    html! {
+        <div>
+            <div class="class-head">
+                <p class="lead" role="status">
+                    { say(words::GRADED, lang, &[("title", title), ("n", &n), ("all", &all)]) }{ lang.marks().space }
+                    { source.map(|(_, text)| text.get(lang)) }
+                </p>
+                <button class="btn primary" type="button" onclick={save}>{ icon(Icon::Download) }{ words::SAVE_CSV.get(lang) }</button>
+            </div>
+            { table(grades, lang) }
+            <p class="hint">{ words::TABLE_HELP.get(lang) }</p>
+            <ul class="class-problems">{ for problems }</ul>
+            <div class="class-summary">{ for goals.chain(questions) }</div>
+        </div>
+    }
+}
+
+/// The letter of an answer.
+fn letter(place: usize) -> char {
+    char::from(b'A' + place as u8)
+}
+
+fn bar(label: &str, is_right: bool, count: usize, all: usize) -> Html {
+    html! {
+        <li class={is_right.then_some("good")}>
+            <span>{ label }{ if is_right { " ✓" } else { "" } }</span>
+            <progress max={all.max(1).to_string()} value={count.to_string()} aria-hidden="true" />
+            <b>{ count }</b>
+        </li>
+    }
+}
+
+fn table(grades: &Grades, lang: Lang) -> Html {
+    let (goals, questions) = (grades.lesson.goals().count(), grades.lesson.questions().count());
+    let points = say(words::POINTS, lang, &[("all", &(goals + questions).to_string())]);
+    let heads = [words::STUDENT.get(lang).to_owned(), points]
+        .into_iter()
+        .chain((0..goals).map(|goal| numbered(words::GOAL, goal, lang)))
+        .chain((0..questions).map(|question| numbered(words::QUESTION, question, lang)))
+        .chain([words::IDENTICAL.get(lang).to_owned()]);
+    html! {
+        <div class="class-table" role="region" tabindex="0" aria-label={words::GRADES.get(lang)}>
+            <table>
+                <thead><tr>{ for heads.map(|head| html! { <th scope="col">{ head }</th> }) }</tr></thead>
+                <tbody>{ for grades.people.iter().map(|person| row(grades, person, lang)) }</tbody>
+            </table>
+        </div>
+    }
+}
+
+fn row(grades: &Grades, person: &Person, lang: Lang) -> Html {
+    let blank = || html! { <td>{ if person.is_graded { "–" } else { "?" } }</td> };
+    let attempt = |(goal, attempt): (usize, &Option<Attempt>)| {
+        let Some(Attempt { is_reached, link, .. }) = attempt else { return blank() };
+        let (class, mark, text) =
+            if *is_reached { ("good", "✓", words::RUN_REACHED) } else { ("bad", "✗", words::RUN_MISSED) };
+        let name = say(text, lang, &[("name", &person.name), ("n", &(goal + 1).to_string())]);
+        html! { <td><a {class} href={link.clone()} target="_blank" aria-label={name.clone()} title={name}>{ mark }</a></td> }
+    };
+    let answer = |((_, question), answer): ((usize, &Question), &Option<usize>)| {
+        let Some(answer) = *answer else { return blank() };
+        let (class, mark) = if question.is_right(answer) { ("good", "✓") } else { ("bad", "✗") };
+        html! { <td {class}>{ format!("{} {mark}", letter(answer)) }</td> }
+    };
+    let head = html! {
+        <th scope="row">
+            { &person.name }
+            if !person.id.is_empty() && person.id != person.name { <small>{ &person.id }</small> }
+            if !person.signed.is_empty() { <small>{ say(words::SIGNED_AS, lang, &[("student", &person.signed)]) }</small> }
+        </th>
+    };
+    let points = grades.points(person).map_or_else(blank, |points| html! { <td><b>{ points }</b></td> });
+    let group = person
+        .group
+        .map(|group| html! { <span class="pill">{ numbered(words::GROUP, group - 1, lang) }</span> });
+    let cells = [head, points]
+        .into_iter()
+        .chain(person.attempts.iter().enumerate().map(attempt))
+        .chain(grades.lesson.questions().zip(&person.answers).map(answer))
+        .chain([html! { <td>{ for group }</td> }]);
+    html! { <tr>{ for cells }</tr> }
+}

@@ -1,0 +1,92 @@
+//! The student's dialog: their name, what they have done, and the link that they hand in.
+
+use super::scorm::Lms;
+use super::{BodyProps, desk, is_signed, words};
+use crate::controls::icons::{Icon, icon};
+use crate::dialogs::share::CopyBox;
+use crate::platform::{dom, storage};
+use crate::words::{named, number, say};
+use quorate::scenario::STUDENT_MAX;
+use std::rc::Rc;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+const NAME: &str = "student";
+
+#[component]
+pub(super) fn HandIn(props: &BodyProps) -> Html {
+    let (host, lang) = (&props.panel.host, props.panel.lang);
+    let renames = use_state(|| false);
+    let handout = host.read(|session| Rc::clone(session.opened()));
+    let Some((work, is_reported)) = desk::work().filter(|_| host.read(is_signed) && !*renames) else {
+        return html! { <div><Name ..props.clone() /></div> };
+    };
+    let student = handout.handout.as_ref().map_or("", |handout| &handout.student);
+    let questions = handout.questions().map(|(beat, _)| (beat, [words::UNANSWERED, words::ANSWERED]));
+    let goals = handout.goals().map(|(beat, _)| (beat, [words::UNREACHED, words::REACHED]));
+    let mut tasks: Vec<_> = questions.chain(goals).collect();
+    tasks.sort_by_key(|(beat, _)| *beat);
+    let tasks = tasks.into_iter().map(|(beat, states)| {
+        let is_done = work.is_done(beat);
+        html! {
+            <li key={beat} class={is_done.then_some("good")}>
+                { icon(if is_done { Icon::Check } else { Icon::Dash }) }
+                <span>{ named(handout.story[beat].say.get(lang)) }</span>
+                <small>{ states[usize::from(is_done)].get(lang) }</small>
+            </li>
+        }
+    });
+    let rename = Callback::from(move |_: MouseEvent| renames.set(true));
+    html! {
+        <div class="share">
+            <p class="lead">
+                { say(words::SIGNED, lang, &[("student", student)]) }{ " " }
+                if Lms::find().is_none() {
+                    <button class="text-button" type="button" onclick={rename}>{ words::RENAME.get(lang) }</button>
+                }
+            </p>
+            <ul class="class-tasks">{ for tasks }</ul>
+            if is_reported {
+                <p>{ say(words::REPORTED, lang, &[("score", &number(work.score(&handout).round(), 0))]) }</p>
+            } else {
+                <CopyBox label={words::YOUR_LINK} text={format!("{}{}", dom::base_address(), work.link(&handout))} {lang} lines=2 />
+                <p class="hint">{ words::YOUR_LINK_HELP.get(lang) }</p>
+            }
+        </div>
+    }
+}
+
+/// Asks for the student's name.
+#[component]
+fn Name(props: &BodyProps) -> Html {
+    let (host, lang) = (&props.panel.host, props.panel.lang);
+    let input = use_node_ref();
+    {
+        let input = input.clone();
+        use_effect_with((), move |()| {
+            input.cast::<HtmlInputElement>().inspect(|input| input.set_value(&storage::student()));
+            dom::select_soon(NAME.to_owned());
+        });
+    }
+    let onsubmit = {
+        let (host, input, on_close) = (host.clone(), input.clone(), props.on_close.clone());
+        Callback::from(move |event: SubmitEvent| {
+            event.prevent_default();
+            let student = input.cast::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
+            storage::keep_student(&student);
+            desk::sign(&host, &student);
+            on_close.emit(());
+            dom::focus_soon("go-on".to_owned());
+        })
+    };
+    html! {
+        <form class="share" {onsubmit}>
+            <p class="lead">{ words::WHO_LEAD.get(lang) }</p>
+            <div class="note">
+                <label for={NAME}>{ words::YOUR_NAME.get(lang) }</label>
+                <input ref={input} id={NAME} class="text-box" type="text" autocomplete="name" required=true pattern=".*\\S.*" maxlength={STUDENT_MAX.to_string()} />
+            </div>
+            <div class="buttons"><button class="btn primary" type="submit">{ words::BEGIN.get(lang) }</button></div>
+        </form>
+    }
+}

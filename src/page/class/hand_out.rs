@@ -1,0 +1,80 @@
+//! The teacher's dialog: the students' copy as a link, a page or a package, and the way to their answers.
+
+use super::{BodyProps, lesson, open_list, scorm, words};
+use crate::controls::Toggle;
+use crate::controls::icons::{Icon, icon};
+use crate::dialogs::share::{CopyBox, save_page};
+use crate::lesson::{Doubt, use_findings};
+use crate::platform::{dom, files};
+use crate::setup::Shown;
+use crate::words::{NO_PAGE, SAVE_PAGE};
+use quorate::scenario::to_link;
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+#[component]
+pub(super) fn HandOut(props: &BodyProps) -> Html {
+    let (host, lang) = (&props.panel.host, props.panel.lang);
+    let varies = use_state(|| false);
+    let made = use_memo((Shown(host.read(lesson)), *varies), |(Shown(lesson), varies)| {
+        let handout = lesson.handed_out(*varies);
+        (to_link(&handout, None), handout)
+    });
+    let findings = use_findings(host);
+    let on_switch = {
+        let varies = varies.setter();
+        Callback::from(move |on| varies.set(on))
+    };
+    let as_page = {
+        let (host, made) = (host.clone(), Rc::clone(&made));
+        Callback::from(move |_: MouseEvent| {
+            save_page(&host, made.0.clone(), format!("{}-students", made.1.spec().id));
+        })
+    };
+    let as_package = {
+        let (host, made) = (host.clone(), Rc::clone(&made));
+        Callback::from(move |_: MouseEvent| {
+            let (host, made) = (host.clone(), Rc::clone(&made));
+            spawn_local(async move {
+                if scorm::save(&made.1, lang).await.is_none() {
+                    host.complain(NO_PAGE.get(lang));
+                }
+            });
+        })
+    };
+    let on_file = {
+        let host = host.clone();
+        Callback::from(move |event: Event| {
+            let files = event.target_unchecked_into::<HtmlInputElement>().files();
+            if let (Some(file), host) = (files.and_then(|files| files.get(0)), host.clone()) {
+                files::as_utf8(&file, move |file| open_list(&host, &file));
+            }
+        })
+    };
+    html! {
+        <div class="share">
+            <p class="lead">{ words::HAND_OUT_LEAD.get(lang) }</p>
+            <Doubt panel={props.panel.clone()} found={findings.unfinished()} is_checking={findings.is_checking()} on_go={props.on_close.clone()} />
+            <Toggle label={words::VARIES.get(lang)} help={words::VARIES_HELP.get(lang)} on={*varies} {on_switch} />
+            <CopyBox label={words::THEIR_LINK} text={format!("{}{}", dom::base_address(), made.0)} {lang} lines=2 />
+            if dom::has_one_file() {
+                <div class="buttons">
+                    <button class="btn" type="button" onclick={as_package}>{ icon(Icon::Download) }{ words::SAVE_SCORM.get(lang) }</button>
+                    <button class="btn" type="button" onclick={as_page}>{ icon(Icon::Download) }{ SAVE_PAGE.get(lang) }</button>
+                </div>
+            }
+            <p class="hint">{ if dom::has_one_file() { words::SCORM_HELP } else { words::NO_SCORM }.get(lang) }</p>
+            <h3>{ words::GRADES.get(lang) }</h3>
+            <div class="buttons">
+                <label class="btn file">
+                    { icon(Icon::Upload) }
+                    <span>{ words::OPEN_LIST.get(lang) }</span>
+                    <input type="file" accept=".csv,.tsv,.txt" aria-label={words::OPEN_LIST.get(lang)} onchange={on_file} />
+                </label>
+            </div>
+            <p class="hint">{ words::OPEN_LIST_HELP.get(lang) }</p>
+        </div>
+    }
+}

@@ -1,0 +1,61 @@
+//! A lesson for a class: the teacher hands it out, a student hands it in, and the teacher sees the grades.
+
+quorate::model::translations!(crate::class);
+
+mod desk;
+mod grades;
+mod hand_in;
+mod hand_out;
+mod scorm;
+pub(crate) mod words;
+
+use crate::dialogs::dialog::Dialog;
+use crate::host::PanelProps;
+pub(crate) use desk::follow;
+use grades::GradesBody;
+pub(crate) use grades::open_list;
+use hand_in::HandIn;
+use hand_out::HandOut;
+use quorate::scenario::Scenario;
+use quorate::session::Session;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The dialogs of a class.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Step {
+    HandOut,
+    /// Asks for the student's name, if the handout has none yet.
+    HandIn,
+    Grades,
+}
+
+/// The lesson that is open: during an attempt at a goal, the one that sets it.
+pub(crate) fn lesson(session: &Session) -> Rc<Scenario> {
+    Rc::clone(if session.goal().is_some() { session.origin() } else { session.scenario() })
+}
+
+/// Whether a student's own copy of a handout was opened.
+pub(crate) fn is_signed(session: &Session) -> bool {
+    session.opened().handout.as_ref().is_some_and(|handout| !handout.student.is_empty())
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct BodyProps {
+    pub(crate) panel: PanelProps,
+    pub(crate) on_close: Callback<()>,
+}
+
+/// The dialog of a step.
+pub(crate) fn dialog(step: Step, props: BodyProps) -> Html {
+    let (lang, on_close) = (props.panel.lang, props.on_close.clone());
+    let (title, body) = match step {
+        Step::HandOut => (words::HAND_OUT, html! { <HandOut ..props /> }),
+        Step::HandIn if props.panel.host.read(is_signed) => (words::HAND_IN, html! { <HandIn ..props /> }),
+        Step::HandIn => (words::WHO, html! { <HandIn ..props /> }),
+        Step::Grades => (words::GRADES, html! { <GradesBody ..props /> }),
+    };
+    html! {
+        <Dialog key={title.en} title={title.get(lang)} {lang} wide={step == Step::Grades} {on_close}>{ body }</Dialog>
+    }
+}

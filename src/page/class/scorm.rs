@@ -1,0 +1,114 @@
+//! SCORM 1.2: the package for a learning platform, and the page's side of `scorm.js`, which talks to it.
+
+use crate::platform::dom;
+use crate::platform::parts::{self, later};
+use js_sys::{Array, Reflect, Uint8Array};
+use quorate::class::Work;
+use quorate::model::Lang;
+use quorate::scenario::{Scenario, to_link};
+use rawzip::{CompressionMethod, ZipArchiveWriter};
+use std::io::{self, Write as _};
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
+
+/// The longest `cmi.suspend_data` that a platform must keep.
+const SUSPEND_DATA_MAX: usize = 4_096;
+
+#[wasm_bindgen]
+extern "C" {
+    /// A learning platform, as `scorm.js` offers it.
+    pub(super) type Lms;
+
+    #[wasm_bindgen(method, getter)]
+    pub(super) fn student(this: &Lms) -> String;
+
+    #[wasm_bindgen(method, getter)]
+    pub(super) fn work(this: &Lms) -> String;
+
+    #[wasm_bindgen(method)]
+    fn save(this: &Lms, work: &str, score: f64, is_complete: bool) -> bool;
+}
+
+impl Lms {
+    fn value() -> Option<JsValue> {
+        Reflect::get(&dom::window()?.into(), &"quorateLms".into()).ok()
+    }
+
+    /// The platform in which the page runs, if any.
+    pub(super) fn find() -> Option<Self> {
+        Self::value().filter(JsValue::is_object).map(JsCast::unchecked_into)
+    }
+
+    /// Whether the page comes from a package, and no platform answers it.
+    pub(super) fn is_missing() -> bool {
+        Self::value().is_some_and(|value| value.is_null())
+    }
+
+    /// Reports the work and its score, and returns whether the platform has taken them.
+    pub(super) fn report(&self, work: &Work, handout: &Scenario) -> bool {
+        let mut tasks =
+            handout.questions().map(|(beat, _)| beat).chain(handout.goals().map(|(beat, _)| beat));
+        let is_complete = tasks.all(|beat| work.is_done(beat));
+        self.save(&work.packed_within(SUSPEND_DATA_MAX), work.score(handout), is_complete)
+    }
+}
+
+later! {
+    scorm: fn packer() -> fn(&Scenario, Lang, &[u8]) -> Option<Vec<u8>> {
+        package
+    }
+}
+
+/// Saves a handout as a package; `None` if the page could not be fetched.
+pub(super) async fn save(handout: &Scenario, lang: Lang) -> Option<()> {
+    let page = dom::one_file(&to_link(handout, None), r#"<script src="scorm.js"></script>"#).await?;
+    let page = web_sys::Blob::new_with_str_sequence(&page).ok()?;
+    let page = Uint8Array::new(&JsFuture::from(page.array_buffer()).await.ok()?).to_vec();
+    let bytes = parts::fetch(packer).await.ok()?(handout, lang, &page)?;
+    let name = format!("quorate-{}-scorm.zip", handout.spec().id);
+    dom::save_pieces(&name, "application/zip", &Array::of1(&Uint8Array::from(bytes.as_slice())))
+}
+
+fn package(handout: &Scenario, lang: Lang, page: &[u8]) -> Option<Vec<u8>> {
+    let mut zip = ZipArchiveWriter::new(Vec::new());
+    let (manifest, script) = (manifest(handout, lang), include_str!("scorm.js"));
+    for (name, bytes) in
+        [("imsmanifest.xml", manifest.as_bytes()), ("index.html", page), ("scorm.js", script.as_bytes())]
+    {
+        // Java, in which many platforms are written, refuses streamed entries that are not deflated.
+        let (mut entry, config) =
+            zip.new_file(name).compression_method(CompressionMethod::DEFLATE).start().ok()?;
+        let mut checksum = config.wrap(io::sink());
+        checksum.write_all(bytes).ok()?;
+        entry.write_all(&miniz_oxide::deflate::compress_to_vec(bytes, 1)).ok()?;
+        entry.finish(checksum.finish().ok()?.1).ok()?;
+    }
+    zip.finish().ok()
+}
+
+fn manifest(handout: &Scenario, lang: Lang) -> String {
+    let title = Some(handout.title.get(lang)).filter(|title| !title.trim().is_empty());
+    let title = title.unwrap_or(handout.spec().name.get(lang)).replace(char::is_control, " ");
+    let (title, key) =
+        (title.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;"), Work::key(handout));
+    format!(
+        r#"<?xml version="1.0" encoding="UTF-8"?>
+<manifest identifier="quorate-{key}" version="1"
+    xmlns="http://www.imsproject.org/xsd/imscp_rootv1p1p2" xmlns:adlcp="http://www.adlnet.org/xsd/adlcp_rootv1p2">
+  <metadata><schema>ADL SCORM</schema><schemaversion>1.2</schemaversion></metadata>
+  <organizations default="course">
+    <organization identifier="course">
+      <title>{title}</title>
+      <item identifier="lesson-{key}" identifierref="page" isvisible="true"><title>{title}</title></item>
+    </organization>
+  </organizations>
+  <resources>
+    <resource identifier="page" type="webcontent" adlcp:scormtype="sco" href="index.html">
+      <file href="index.html"/>
+      <file href="scorm.js"/>
+    </resource>
+  </resources>
+</manifest>
+"#
+    )
+}

@@ -1,0 +1,163 @@
+// A lesson goes from a teacher to a class, and comes back as a table of grades or as a score in a learning platform.
+
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { inflateRawSync } from "node:zlib";
+import { unzipSync } from "fflate";
+import { check } from "../../support/axe.mjs";
+import { expect, test } from "../../support/page.mjs";
+import { alert, linkTo, open } from "../../support/steps.mjs";
+
+const LESSON = {
+  version: 1,
+  title: "Votes & <leaders>",
+  protocol: "raft",
+  duration: 1000,
+  story: [
+    { say: "Five servers, and nobody leads." },
+    { say: "Can S1 and S2 elect a leader?", answers: [{ say: "Yes" }, { say: "No", right: true }], then: "They have two votes of five." },
+    { say: "Let nobody lead.", goal: [{ role: "leader", at_most: 0 }], solution: { weights: [0, 0, 0, 1, 1] }, why: "Two votes are too few." },
+  ],
+};
+const dialog = (page) => page.getByRole("dialog");
+const button = (within, name) => within.getByRole("button", { name, exact: true });
+const documentOf = (link) => JSON.parse(inflateRawSync(Buffer.from(link.match(/#s=1\.([\w-]+)/)[1], "base64url")));
+
+async function handOut(page, { varies = false } = {}) {
+  await open(page, `${linkTo(LESSON)}&open=workbench`);
+  await button(page.locator("header"), "Share link").click();
+  await button(dialog(page), "Give it to a class").click();
+  const link = dialog(page).getByRole("textbox", { name: "Link for students" });
+  if (varies) await dialog(page).getByRole("switch", { name: /^Vary it by student/ }).click();
+  await expect.poll(async () => documentOf(await link.inputValue()).handout.varies ?? false).toBe(varies);
+  return link.inputValue();
+}
+
+async function sign(page, link, name) {
+  await page.goto(link);
+  await expect(dialog(page).getByRole("textbox", { name: "Your name" })).toBeFocused();
+  await page.keyboard.type(name);
+  await page.keyboard.press("Enter");
+  await expect(dialog(page)).toHaveCount(0);
+}
+
+/** Answers the question, and takes the vote from some nodes. */
+async function work(page, answer, nodes) {
+  await page.getByRole("button", { name: /^Watch · / }).press("PageDown");
+  await button(page, answer).click();
+  await expect(page.getByRole("heading", { name: "Let nobody lead." })).toBeVisible();
+  await expect(button(page, "Show a solution")).toHaveCount(0);
+  for (let node = 0; node < nodes; node += 1) await page.getByRole("button", { name: /one vote fewer$/ }).nth(node).click();
+}
+
+async function handIn(page, goal) {
+  await button(page.locator("header"), "Hand in").click();
+  await expect(dialog(page).getByRole("listitem").last().locator("small")).toHaveText(goal);
+  return dialog(page).getByRole("textbox", { name: "Your answers" }).inputValue();
+}
+
+async function drop(page, name, text) {
+  const dataTransfer = await page.evaluateHandle(([name, text]) => {
+    const data = new DataTransfer();
+    data.items.add(new File([text], name));
+    return data;
+  }, [name, text]);
+  await page.dispatchEvent("body", "drop", { dataTransfer });
+}
+
+async function saved(page, name) {
+  const [download] = await Promise.all([page.waitForEvent("download"), button(dialog(page), name).click()]);
+  return readFileSync(await download.path());
+}
+
+test("a class's links become a table of grades", async ({ page, visitor }) => {
+  const link = await handOut(page, { varies: true });
+  expect(documentOf(link).story[2]).toEqual({ say: "Let nobody lead.", goal: LESSON.story[2].goal, solution: { weights: null } });
+  await check(page, "handing out", "dialog");
+
+  const student = await visitor();
+  await sign(student, link, "Ann Lee");
+  await work(student, "No", 3);
+  await expect(student.getByRole("heading", { name: "Reached!" })).toBeVisible();
+  const ann = await handIn(student, "reached");
+  await check(student, "handing in", "dialog");
+  await student.reload();
+  expect(await handIn(student, "reached"), "the work outlives a reload").toBe(ann);
+
+  await button(dialog(student), "That is not me").click();
+  await dialog(student).getByRole("textbox", { name: "Your name" }).fill("<b>Bob");
+  await button(dialog(student), "Begin").click();
+  await work(student, "Yes", 1);
+  const bob = await handIn(student, "not reached");
+  expect(documentOf(bob).names).not.toEqual(documentOf(ann).names);
+
+  // The lesson need not be open.
+  await button(dialog(page), "Close").click();
+  await open(page, "./#scenario=raft/in-both");
+  await drop(page, "form.csv", `Timestamp,Name,Link\n1/2/2026 9:00,"Lee, Ann",${ann}\n1/2/2026 9:01,<b>Bob,${bob}\n1/2/2026 9:02,Cy,${ann}\n`);
+  const grades = page.getByRole("dialog", { name: "Grades" });
+  await expect(grades.getByRole("status")).toContainText("“Votes & <leaders>”: 2 of 3 students are graded.");
+  await expect(grades.locator("tbody tr")).toHaveText(["Lee, Ann2✓B ✓", "<b>Bob0✗A ✗", "Cysigned “Ann Lee”???"]);
+  await expect(grades).toContainText("Line 4, Cy: this answer is signed “Ann Lee”");
+  await expect(grades.locator(".class-bars").last().getByRole("listitem")).toHaveText(["A. Yes1", "B. No ✓1", "no answer0"]);
+  await check(page, "the grades", "dialog");
+  const csv = String(await saved(page, "Save as CSV")).split("\r\n");
+  expect(csv.slice(1, 3)).toEqual(['"Lee, Ann",,,1,1,No,2,,', "<b>Bob,,,0,0,Yes,0,,"]);
+
+  const [run] = await Promise.all([page.context().waitForEvent("page"), grades.getByRole("link", { name: /^Lee, Ann has reached goal 1/ }).click()]);
+  await expect(run.getByRole("heading", { name: "Reached!" })).toBeVisible();
+  await expect(dialog(run)).toHaveCount(0);
+
+  await button(grades, "Close").click();
+  await drop(page, "form.xlsx", "PK\x03\x04");
+  await expect(alert(page)).toContainText("form.xlsx is a workbook or an archive.");
+});
+
+test("a SCORM package reports its score to a public runtime, and goes on where it was left", { tag: "@full" }, async ({ page, visitor }) => {
+  await handOut(page);
+  const files = unzipSync(await saved(page, "Save as a SCORM package"));
+  const manifest = await page.evaluate((text) => {
+    const xml = new DOMParser().parseFromString(text, "application/xml");
+    const all = (name) => [...xml.getElementsByTagName(name)];
+    return { title: all("title")[0].textContent, files: all("file").map((file) => file.getAttribute("href")), start: all("resource")[0].getAttribute("href") };
+  }, Buffer.from(files["imsmanifest.xml"]).toString());
+  expect(manifest.title).toBe(LESSON.title);
+  expect(Object.keys(files)).toEqual(["imsmanifest.xml", ...manifest.files]);
+
+  const lms = await visitor();
+  const home = new URL("lms/", page.url()).href;
+  const runtime = readFileSync(createRequire(import.meta.url).resolve("scorm-again/scorm12"));
+  await lms.route(`${home}**`, (route) => {
+    const name = new URL(route.request().url()).pathname.split("/").pop();
+    const body = { "": '<script src="runtime.js"></script><iframe width="1200" height="760"></iframe>', "runtime.js": runtime }[name] ?? Buffer.from(files[name]);
+    return route.fulfill({ body, contentType: name.endsWith(".js") ? "text/javascript" : "text/html" });
+  });
+  const launch = async (kept) => {
+    await lms.goto(home);
+    await lms.evaluate(([kept, start]) => {
+      window.API = new window.Scorm12API({ logLevel: 4 });
+      window.API.loadFromJSON({ cmi: { core: { student_name: "Lee, Ann", student_id: "7" }, ...kept } });
+      window.calls = [];
+      for (const name of ["LMSCommit", "LMSFinish"]) window.API.on(name, () => window.calls.push(name));
+      document.querySelector("iframe").src = start;
+    }, [kept, manifest.start]);
+    return lms.frameLocator("iframe");
+  };
+  const result = () => lms.evaluate(() => [window.API.cmi.core.score.raw, window.API.cmi.core.lesson_status]);
+  const lesson = await launch({});
+  await work(lesson, "Yes", 0);
+  await expect.poll(result).toEqual(["0", "incomplete"]);
+  for (const name of ["S1", "S2", "S3"]) await button(lesson, `${name}: one vote fewer`).click();
+  await expect.poll(result).toEqual(["50", "completed"]);
+  await lms.evaluate(() => (document.querySelector("iframe").src = "about:blank"));
+  await expect.poll(() => lms.evaluate(() => window.calls)).toEqual(expect.arrayContaining(["LMSCommit", "LMSFinish"]));
+
+  const again = await launch({ suspend_data: await lms.evaluate(() => window.API.cmi.suspend_data) });
+  await button(again.locator("header"), "Hand in").click();
+  await expect(dialog(again)).toContainText(/The work of Lee, Ann\..*Your score is 50 %/s);
+
+  await lms.goto(home + manifest.start);
+  await dialog(lms).getByRole("textbox", { name: "Your name" }).fill("Ann");
+  await button(dialog(lms), "Begin").click();
+  await expect(alert(lms)).toContainText("The learning platform does not answer");
+});
