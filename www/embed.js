@@ -3,17 +3,25 @@
 (() => {
   const script = document.currentScript;
   if (!script || customElements.get("quorate-run")) return;
-  const HOME = new URL(".", script.src);
+  const HOME = new URL(".", script.src).href;
+  // From a disk, browsers load neither modules nor wasm, but they do open the page in one file.
+  const PAGE = HOME.startsWith("file:") ? `${HOME}quorate.html` : HOME;
   const BLOCKS = "code.language-quorate, div.language-quorate, pre.quorate, .highlight-quorate";
   const TEXTS = {
     en: {
       run: "Run it",
-      lost: "Not reached, or not allowed by this page's policy (frame-src, connect-src, sandbox): ",
+      missing: "A file is missing: ",
+      lost: "Not reached, or a file is missing: ",
+      barred: "Not allowed by this page's policy (frame-src, connect-src, sandbox): ",
+      disk: "A page on disk cannot read this file: ",
       wrong: "A scenario in JSON is expected: ",
     },
     zh: {
       run: "运行",
-      lost: "无法访问，或被本页策略禁止 (frame-src, connect-src, sandbox)：",
+      missing: "文件缺失：",
+      lost: "无法访问，或文件缺失：",
+      barred: "被本页策略禁止 (frame-src, connect-src, sandbox)：",
+      disk: "本地页面无法读取此文件：",
       wrong: "此处应为 JSON 格式的场景：",
     },
   };
@@ -21,22 +29,23 @@
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(`
     :host { display: block; flex: auto; margin: 1em 0; column-rule-color: Canvas; background: none !important; box-shadow: none !important; }
-    :host([hidden]) { display: none; }
-    iframe { display: block; width: 100%; height: 480px; border: 0; }
+    iframe { display: block; width: 100%; height: 480px; }
     div, iframe { box-sizing: border-box; border: 1px solid color-mix(in srgb, currentColor 22%, transparent); border-radius: 10px; }
     div { display: grid; justify-items: center; gap: 10px; padding: 16px; overflow: hidden; cursor: pointer; }
-    ::slotted(*) { max-width: 100%; }
+    ::slotted(*) { max-width: 100%; max-height: 100%; }
     svg { width: 150px; fill: none; stroke: currentColor; opacity: .7; }
     p { margin: 0; text-align: center; overflow-wrap: anywhere; }
     button { padding: .6em 1.4em; border: 0; border-radius: 9px; background: #2457d6; color: #fff; font: 600 1em system-ui, sans-serif; cursor: pointer; }
     button:focus-visible { outline: 3px solid; outline-offset: 2px; }
-    [hidden] { display: none; }
-    @media print { iframe { display: none; } [hidden] { display: grid; } button { display: none; } }`);
+    :host([fit]) { height: 480px; contain: strict; }
+    :host([fit]) iframe { --size: calc(100% / var(--quorate-scale, 1)); width: var(--size); height: var(--size) !important; scale: var(--quorate-scale); transform-origin: 0 0; }
+    :host([fit]) div { height: 100%; grid-template-rows: minmax(0, 1fr); align-items: center; }
+    :host([hidden]), [hidden] { display: none; }
+    @media print { iframe, button { display: none; } [hidden] { display: grid; } }`);
 
   /** An element: strict policies refuse markup as text. */
   function make(name, attributes = {}, ...children) {
-    const space = /^(svg|circle)$/.test(name) ? "http://www.w3.org/2000/svg" : "http://www.w3.org/1999/xhtml";
-    const element = document.createElementNS(space, name);
+    const element = /^(svg|circle)$/.test(name) ? document.createElementNS("http://www.w3.org/2000/svg", name) : document.createElement(name);
     for (const [key, value] of Object.entries(attributes)) element.setAttribute(key, value);
     element.append(...children);
     return element;
@@ -66,11 +75,22 @@
     else act();
   }
 
+  /** The addresses that this page's policy has blocked; of another site, only the origin. */
+  const blocked = [];
+  addEventListener("securitypolicyviolation", ({ blockedURI }) => blockedURI && blocked.push(blockedURI));
+
+  /** Why an address gave no answer, as a key of `TEXTS`. */
+  function silence(address) {
+    if (address.startsWith("file:")) return address === PAGE ? "missing" : "disk";
+    // A sandboxed page has no origin; nor has a page on disk, which has no host either.
+    return (origin === "null" && location.host) || blocked.some((start) => address.startsWith(start)) ? "barred" : "lost";
+  }
+
   const runs = new Set();
   let asked = 0;
 
   class QuorateRun extends HTMLElement {
-    static observedAttributes = "scenario src at open controls edits theme lang load".split(" ");
+    static observedAttributes = "scenario src at open controls edits keys theme lang load".split(" ");
     #root = this.attachShadow({ mode: "open" });
     #given = null;
     #frame = null;
@@ -100,7 +120,8 @@
     #asked() {
       const theme = this.getAttribute("theme") ?? "host";
       const { lang } = this.closest("[lang]") ?? document.documentElement;
-      return { ...(theme === "host" ? standing(this) : { theme }), lang: /^zh/i.test(lang) ? "zh" : "en" };
+      const accent = getComputedStyle(this).accentColor;
+      return { ...(theme === "host" ? standing(this) : { theme }), accent, lang: /^zh/i.test(lang) ? "zh" : "en" };
     }
 
     /** A name, or a document as text. */
@@ -137,8 +158,10 @@
     }
 
     #poster(...picture) {
-      const { run } = TEXTS[this.#asked().lang];
-      const poster = make("div", {}, ...picture, make("button", { type: "button", "aria-label": `${run}: ${this.#name}` }, "\u25b6 ", run));
+      const { lang, accent } = this.#asked();
+      const { run } = TEXTS[lang];
+      const poster = make("div", {}, ...picture, make("button", { "aria-label": `${run}: ${this.#name}` }, "\u25b6 ", run));
+      poster.lastChild.style.background = `lch(from ${accent} min(l, 44) c h / 1)`;
       poster.addEventListener("click", () => {
         this.play().catch(() => {});
         this.#frame?.focus();
@@ -157,7 +180,7 @@
     #fail(what, why) {
       const sentence = TEXTS[this.#asked().lang][what] + why;
       const said = make("p", { role: "alert" }, sentence);
-      this.#end(new Error(sentence), what === "lost" ? this.#poster(said) : make("div", {}, said));
+      this.#end(new Error(sentence), what === "wrong" ? make("div", {}, said) : this.#poster(said));
       this.dispatchEvent(new CustomEvent("error", { detail: { error: sentence } }));
     }
 
@@ -166,14 +189,16 @@
       this.#frame = frame;
       const file = this.#given ? "" : this.getAttribute("src");
       let source = this.#source();
+      const fail = (what, why) => this.#frame === frame && this.#fail(what, why);
       try {
         if (file) {
           const answer = await fetch(file);
-          if (!answer.ok) throw new Error(answer.status);
+          if (!answer.ok) fail(answer.status === 404 ? "missing" : "lost", `${file}: ${answer.status}`);
           source = (await answer.text()).trim();
         }
-      } catch (error) {
-        if (this.#frame === frame) this.#fail("lost", `${file}: ${error.message}`);
+      } catch {
+        // A policy reports what it has blocked a moment later.
+        return setTimeout(() => fail(silence(make("a", { href: file }).href), file), 100);
       }
       if (this.#frame !== frame) return;
       if (!source || (file && !/^{/.test(source))) return this.#fail("wrong", file ? `src=${file}` : "<quorate-run>");
@@ -184,10 +209,11 @@
       const put = (part, name, short = name) => this.getAttribute(name) && part.set(short, this.getAttribute(name));
       put(query, "controls");
       put(query, "edits");
+      put(query, "keys");
       put(hash, "open");
       put(hash, "at", "t");
-      frame.src = `${HOME}?${query}#${`${hash}`.replaceAll("+", "%20")}`;
-      const wait = (time) => setTimeout(() => frame.heard || this.#frame !== frame || this.#fail("lost", HOME), time);
+      frame.src = `${PAGE}?${query}#${`${hash}`.replaceAll("+", "%20")}`;
+      const wait = (time) => setTimeout(() => frame.heard || fail(silence(PAGE), PAGE), time);
       frame.onload = frame.onerror = () => wait(3000);
       // Offline, Firefox fires no event.
       wait(30000);
@@ -239,6 +265,7 @@
     pause = () => this.#ask("pause");
     restart = () => this.#ask("restart");
     until = (claim) => this.#ask("until", { claim });
+    step = (by) => this.#ask("step", { by });
 
     get paused() { return !this.#state.playing; }
     get ended() { return !!this.#state.ended; }

@@ -44,6 +44,25 @@ addEventListener("stopped", () => {
   stopped(why);
 });
 
+/** Hands the keys of a presenter's clicker to the page around, which would not hear them while this one has the focus. */
+function handOverKeys() {
+  // A control keeps its arrow keys for somebody who has reached it with Tab. A click must not take them from the clicker.
+  let hasTabbed = false;
+  addEventListener("pointerdown", () => (hasTabbed = false), true);
+  const pressed = (event) => {
+    const { key, keyCode, shiftKey, altKey, target } = event;
+    hasTabbed ||= key === "Tab";
+    const isSteered = hasTabbed && key.startsWith("Arrow") && !target.matches("body, .btn, .go, .picks, a");
+    const isTyped = !key.startsWith("Page") && target.matches("input:not([type=checkbox], [type=range]), textarea, select");
+    if (!/^(Page|Arrow|[.b]$)/.test(key) || event.ctrlKey || event.metaKey || isSteered || isTyped) return;
+    event.preventDefault();
+    event.stopImmediatePropagation();
+    tell({ event: "key", key, keyCode, shiftKey, altKey });
+  };
+  addEventListener("keydown", pressed, true);
+}
+
+if (parent !== window && new URLSearchParams(location.search).get("keys") === "host") handOverKeys();
 tell({ event: "start" });
 showFirst();
 try {

@@ -12,7 +12,7 @@ import { writeLicences } from "./licences.mjs";
 /** Scripts that Trunk copies under their own names, each before those that name it. */
 const SCRIPTS = ["first.js", "worker.js", "start.js"];
 /** What lies beside the page, and is no part of it. */
-const BESIDE = ["book", "index.html", "embed.js", "offline.js", "quorate.html"];
+const BESIDE = ["book", "index.html", "embed.js", "slides.js", "offline.js", "quorate.html"];
 const TYPES = { ".css": "text/css", ".js": "text/javascript", ".svg": "image/svg+xml", ".txt": "text/plain", ".wasm": "application/wasm" };
 
 const digest = (text) => createHash("sha256").update(text).digest("hex").slice(0, 8);
@@ -36,6 +36,14 @@ function nameByContent(dist) {
       writeFileSync(join(dist, file), text.replaceAll(`"./${name}"`, `"./${named}"`));
     }
   }
+}
+
+/** Takes the lines of comment and the indentation out of embed.js, which every reader of an embedding page downloads. */
+export function trimEmbed(dist) {
+  const file = join(dist, "embed.js");
+  const lines = readFileSync(file, "utf8").split("\n").map((line) => line.trim());
+  const code = lines.filter((line) => !/^(\/\/.*|\/\*\*.*\*\/|)$/.test(line));
+  writeFileSync(file, `${code.join("\n")}\n`);
 }
 
 /** Writes licences.txt, and tells the page where it is. */
@@ -81,6 +89,8 @@ function unpacker(files, types) {
 /** What runs in the one file first: puts into the page what was taken from its head. */
 async function begin(links, script, worker) {
   const elements = async (tags) => document.createRange().createContextualFragment(await unpacked.addressed(tags));
+  // Unpacking may take longer than embed.js waits for a first message.
+  if (parent !== window) parent.postMessage({ quorate: 1 }, "*");
   try {
     const head = await elements(links);
     const sheets = [...head.querySelectorAll("[rel=stylesheet]:not([disabled])")];
@@ -117,6 +127,7 @@ function intoOneFile(dist) {
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const [dist] = process.argv.slice(2);
   nameByContent(dist);
+  trimEmbed(dist);
   addLicences(dist);
   intoOneFile(dist);
   // A page that is served from where offline.js lies can be kept.

@@ -162,7 +162,7 @@ fn a_picture_without_a_ground_covers_nothing() {
 }
 
 /// The pictures in the README and in `examples/`, with the arguments that draw them.
-const POSTERS: [(&str, &[&str]); 2] = [
+const POSTERS: [(&str, &[&str]); 4] = [
     (
         "docs/election.svg",
         &[
@@ -180,6 +180,8 @@ const POSTERS: [(&str, &[&str]); 2] = [
         ],
     ),
     ("examples/plain/leader-crash.svg", &["raft/leader-crash", "--at", "1250.482", "--width", "480"]),
+    ("examples/marp/in-both.svg", &["raft/in-both", "--width", "1100", "--ground", "none"]),
+    ("examples/reveal/in-both.svg", &["raft/in-both", "--width", "1100", "--ground", "none"]),
 ];
 
 #[test]

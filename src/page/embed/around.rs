@@ -3,7 +3,8 @@
 //! Both sides send objects with `quorate: 1`; `docs/book/en/embedding.md` lists them. Messages from any
 //! other window are ignored.
 
-use super::{Asked, Controls, LOOK, View, asked, stand_on};
+use super::step::step;
+use super::{Asked, Controls, LOOK, View, asked, stand_on, take_accent};
 use crate::controls::icons::{Icon, icon};
 use crate::host::mode::Mode;
 use crate::host::{Host, PanelProps, Theme};
@@ -60,18 +61,21 @@ enum Deed {
     /// Start again and undo all changes.
     Restart {},
     /// Change colours or language.
-    Look { theme: Option<String>, lang: Option<String>, ground: Option<String> },
+    Look { theme: Option<String>, lang: Option<String>, ground: Option<String>, accent: Option<String> },
+    /// Go to the next sentence of the story, or to the previous one.
+    Step { by: i32 },
 }
 
 /// The arguments of each request, for the answer to a wrong one.
-const DEEDS: [(&str, &str); 7] = [
+const DEEDS: [(&str, &str); 8] = [
     ("play", "nothing else"),
     ("pause", "nothing else"),
     ("restart", "nothing else"),
     ("seek", "only `at`, a time in ms"),
     ("until", "only `claim`, an object as in a scenario's claims"),
     ("open", "only `scenario`, a name or a document, and `at`, a time in ms"),
-    ("look", "only `theme`, `lang` and `ground`, which are texts"),
+    ("look", "only `theme`, `lang`, `ground` and `accent`, which are texts"),
+    ("step", "only `by`, 1 or -1"),
 ];
 
 /// The state of the run, as it is reported.
@@ -253,12 +257,14 @@ fn look(
     theme: Option<&str>,
     lang: Option<&str>,
     ground: Option<&str>,
+    accent: Option<&str>,
 ) -> Result<(Option<Theme>, Option<Lang>), String> {
     let theme =
         theme.map(|name| storage::theme_of(name).ok_or_else(|| odd("theme", "auto, light, dark", name)));
     let lang = lang.map(|tag| Lang::of(tag).ok_or_else(|| odd("lang", &Lang::CODES.join(", "), tag)));
     let (theme, lang) = (theme.transpose()?, lang.transpose()?);
     stand_on(ground.unwrap_or_default());
+    accent.into_iter().for_each(take_accent);
     let before = LOOK.get();
     LOOK.set((theme.or(before.0), lang.or(before.1)));
     Ok((theme, lang))
@@ -282,14 +288,15 @@ pub(super) fn Refused(props: &RefusedProps) -> Html {
                     open(&scenario, at);
                     return Ok(None);
                 }
-                Deed::Look { theme, lang, ground } => {
-                    look(theme.as_deref(), lang.as_deref(), ground.as_deref())?;
+                Deed::Look { theme, lang, ground, accent } => {
+                    look(theme.as_deref(), lang.as_deref(), ground.as_deref(), accent.as_deref())?;
                     update.force_update();
                 }
                 Deed::Play {}
                 | Deed::Pause {}
                 | Deed::Seek { .. }
                 | Deed::Until { .. }
+                | Deed::Step { .. }
                 | Deed::Restart {} => {
                     return Err(why.to_string());
                 }
@@ -434,8 +441,17 @@ async fn carry_out(props: &AroundProps, deed: Deed) -> Result<Option<Object>, St
             begin(&opening::fragment());
             return Ok(None);
         }
-        Deed::Look { theme, lang, ground } => {
-            let (theme, lang) = look(theme.as_deref(), lang.as_deref(), ground.as_deref())?;
+        Deed::Step { by: by @ (1 | -1) } => {
+            let moved = step(host, by).await;
+            let fields = host.read(|session| object(&State::of(session)));
+            put(&fields, "moved", &moved.into());
+            return Ok(Some(fields));
+        }
+        Deed::Step { by } => return Err(format!("`by` should be 1 or -1, not {by}.")),
+        Deed::Look { theme, lang, ground, accent } => {
+            let (theme, lang) =
+                look(theme.as_deref(), lang.as_deref(), ground.as_deref(), accent.as_deref())?;
+            host.recolour();
             theme.into_iter().for_each(|theme| props.on_theme.emit(theme));
             lang.into_iter().for_each(|lang| props.on_lang.emit(lang));
         }

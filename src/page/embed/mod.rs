@@ -1,6 +1,7 @@
 //! Reads how the page is to be shown: on its own, or embedded in another page.
 
 mod around;
+mod step;
 
 use super::host::Theme;
 use super::words::{self, say};
@@ -15,7 +16,8 @@ use quorate::model::Lang;
 use quorate::scenario::{self, OF_RUN};
 use quorate::survive::from_address;
 use std::cell::Cell;
-use web_sys::Element;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// A part of the workbench that an embedded page shows on its own.
@@ -170,6 +172,19 @@ fn stand_on(ground: &str) {
     }
 }
 
+/// Takes over the accent colour of the surrounding page, with its lightness limited so that it is readable on
+/// all [`GROUNDS`]. Anything but a CSS colour, such as `auto`, restores this page's own.
+fn take_accent(accent: &str) {
+    let root = dom::document().and_then(|document| document.document_element());
+    let Some(root) = root.and_then(|root| root.dyn_into::<HtmlElement>().ok()) else { return };
+    let readable =
+        format!("light-dark(lch(from {accent} min(l, 44) c h / 1), lch(from {accent} max(l, 66) c h / 1))");
+    // A custom property accepts any text, so the browser checks the colour in a standard one.
+    dom::set_root_property("accent-color", "");
+    dom::set_root_property("accent-color", &readable);
+    dom::set_root_property("--accent", &root.style().get_property_value("accent-color").unwrap_or_default());
+}
+
 /// Reports an unknown value of an option in the query, in a sentence. Unknown parameters are ignored, because other
 /// sites add their own to an address.
 fn mistyped(lang: Lang) -> Option<String> {
@@ -186,7 +201,7 @@ fn mistyped(lang: Lang) -> Option<String> {
         return Some(odd("edits", &[["all", "none"].as_slice(), &OF_RUN].concat(), &name));
     }
     let views = View::ALL.map(View::name);
-    let known: [(&str, Option<String>, &[&str]); 5] = [
+    let known: [(&str, Option<String>, &[&str]); 6] = [
         (
             "open",
             field(&opening::fragment(), "open").map(str::to_owned),
@@ -195,6 +210,7 @@ fn mistyped(lang: Lang) -> Option<String> {
         ("view", query.get("view"), &views),
         ("controls", query.get("controls"), &Controls::ALL.map(Controls::name)),
         ("theme", query.get("theme"), &["auto", "light", "dark"]),
+        ("keys", query.get("keys"), &["run", "host"]),
         ("lang", query.get("lang"), Lang::CODES),
     ];
     known.into_iter().find_map(|(name, asked, values)| {
@@ -206,7 +222,9 @@ fn mistyped(lang: Lang) -> Option<String> {
 
 /// Starts an embedded view in an element.
 pub(crate) fn begin(root: Element) {
-    stand_on(&query().and_then(|query| query.get("ground")).unwrap_or_default());
+    let get = |name: &str| query().and_then(|query| query.get(name)).unwrap_or_default();
+    stand_on(&get("ground"));
+    take_accent(&get("accent"));
     let first = named();
     root.set_inner_html("");
     yew::Renderer::<Embedded>::with_root_and_props(root, EmbeddedProps { first }).render();

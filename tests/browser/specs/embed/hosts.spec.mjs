@@ -243,7 +243,7 @@ test("only the page around is listened to, and only in the words that are known"
   });
   expect(answers.map(({ id, error }) => [id, error ?? "done"])).toEqual([
     [1, expect.stringContaining("`quorate` should be 1")],
-    [2, "`do` should be one of play, pause, restart, seek, until, open, look, not “format”."],
+    [2, "`do` should be one of play, pause, restart, seek, until, open, look, step, not “format”."],
     [3, "`seek` takes only `at`, a time in ms."],
     [4, "`seek` takes only `at`, a time in ms."],
     [5, "`seek` takes only `at`, a time in ms."],

@@ -1,0 +1,56 @@
+//! The request `step`: one press of a presenter's clicker. Every story comes to an end at which it is refused, so
+//! that the surrounding page can go on to its next slide.
+
+use crate::host::Host;
+use crate::platform::dom;
+use quorate::session::{Action, Selection, Session};
+
+/// Wall time for computing in one task, in ms.
+const SLICE_MS: f64 = 8.0;
+
+/// Goes to the next sentence of the story (`by` is 1) or to the previous one (-1), and returns whether there was one.
+/// A question takes a step of its own, which shows the answer. A goal is left, whether it is reached or not.
+pub(super) async fn step(host: &Host, by: i32) -> bool {
+    if host.read(|session| session.origin().story.is_empty()) {
+        return by > 0 && start(host);
+    }
+    host.act(Action::Pause);
+    // The selection belongs to the previous sentence.
+    host.act(Action::Select(Selection::Nothing));
+    catch_up(host).await;
+    if by > 0 && host.read(|session| session.trial().is_some_and(|(_, trial)| trial.is_last)) {
+        return false;
+    }
+    host.act(Action::LeaveGoal);
+    catch_up(host).await;
+    let has_step = host.read(|session| {
+        let stops = session.telling(host.lang()).map_or(0, |telling| telling.stops);
+        if by > 0 { session.is_asked() || session.stop() + 1 < stops } else { session.stop() > 0 }
+    });
+    if has_step {
+        host.act(Action::Tell(by));
+        catch_up(host).await;
+    }
+    has_step
+}
+
+/// Plays a run that has no story, and returns whether it stood still before its end. Such a run is told in hundreds
+/// of sentences, too many to click through.
+fn start(host: &Host) -> bool {
+    let waits = host.read(|session| !session.playback().playing && session.frame().at < session.run().end());
+    if waits {
+        host.act(Action::Play);
+    }
+    waits
+}
+
+/// Computes until the run and the moment that were asked for are on show. A hidden frame gets no animation frames.
+async fn catch_up(host: &Host) {
+    let is_behind = |session: &Session| session.computing().is_some() || session.is_awaited();
+    while host.read(is_behind) {
+        dom::sleep(0).await;
+        let begun = dom::now_ms();
+        host.tick(0.0, || dom::now_ms() - begun < SLICE_MS);
+        host.refresh();
+    }
+}
