@@ -275,6 +275,196 @@ export interface Figures {
   cut_short: boolean;
 }
 
+/** Gives the link that opens a scenario in the page. */
+export function link(scenario: Source, options?: LinkOptions): Promise<string>;
+
+export interface LinkOptions {
+  /** The time at which the run opens, in ms; by default that of a given link. */
+  at?: number;
+  /** The address of the page; without it, the link begins at the `#`. */
+  base?: string;
+}
+
+/** Draws a moment of a run, or an animation, as the text of an SVG file. It also takes a recording. */
+export function render(scenario: Source, options?: RenderOptions): Promise<string>;
+
+export interface RenderOptions {
+  /** The time in ms; by default that of a given link, or else the telling moment of the run. Of an animation, the still
+   * picture for readers who prefer reduced motion. */
+  at?: number;
+  /** The start of an animation, in ms. It needs `to`. */
+  from?: number;
+  /** The end of the animation, in ms. */
+  to?: number;
+  /** The stage as in Watch (the default), the stage with all details, the timeline, or the last two together. */
+  show?: "watch" | "stage" | "lanes" | "both";
+  /** By default the scene, or the view that the story chooses. An animation takes none. */
+  view?: "scene" | "sequence" | "quorums";
+  /** By default `auto`: as the reader's system is set. */
+  theme?: "light" | "dark" | "auto";
+  /** With `none`, the page around the picture shows through. */
+  ground?: "own" | "none";
+  /** In pixels, from 240 to 4000; 800 by default. The height follows from it. */
+  width?: number;
+  lang?: Lang;
+}
+
+/** The options of long work, which is done in slices of about 10 ms. */
+export interface JobOptions<Progress> {
+  /** An `AbortSignal`. It ends the work before the next slice, and the promise is rejected with its reason. */
+  signal?: { readonly aborted: boolean; throwIfAborted(): void };
+  /** Called after each slice, also the last. If it throws, the work ends with that error. */
+  onProgress?: (progress: Progress) => void;
+  /** Does only part I of N, counted from 0, to spread the work over several workers or machines: `"0/4"`. */
+  shard?: `${number}/${number}`;
+}
+
+/** Runs a scenario with many values of its fields, and also gives each run. */
+export function sweep(scenario: Source, options: SweepOptions & { lines: true }): Promise<Required<Swept>>;
+/** Runs a scenario with many values of its fields. Options replace those of the document's own `sweep`. */
+export function sweep(scenario: Source, options?: SweepOptions): Promise<Swept>;
+
+export interface SweepOptions extends JobOptions<SweepProgress> {
+  /** Fields by their paths, such as `faults[0].from`, each with a list of values or with evenly spaced numbers,
+   * `"0..100/11"`. Every combination is run. A number for a fault or a client moves it to that time. */
+  vary?: Record<string, readonly unknown[] | string>;
+  /** Fields that are drawn anew for each run, from a list or from a range, `"1000..1075"`; in the order of their paths. */
+  draw?: Record<string, readonly unknown[] | string>;
+  /** The number of runs with different seeds for each combination; 1 by default. */
+  seeds?: number;
+  /** The event that starts the measured time; by default the start of the run. It needs `to`. */
+  from?: Claim;
+  /** The event that ends the measured time. */
+  to?: Claim;
+  /** What must be true in every run; by default the claims of a document that has a `sweep`. */
+  claims?: readonly Claim[];
+  /** Whether the result also lists each run. */
+  lines?: boolean;
+}
+
+export interface SweepProgress {
+  done: number;
+  runs: number;
+}
+
+/** A result has at most 100,000 rows, and as many lines. */
+export interface Swept {
+  /** Whether a claim is false in some run. */
+  broken: boolean;
+  rows: SweepRow[];
+  lines?: SweepLine[];
+}
+
+/** The outcome of a run, the worst first: an acknowledged write is lost, a property broke, clients are no longer
+ * answered, the run was cut short or a check gave up, or none of these. */
+export type SweepOutcome = "lost" | "unsafe" | "stuck" | "undecided" | "fine";
+
+/** The runs with one combination of values, and how many of them had each outcome. */
+export interface SweepRow extends Record<SweepOutcome, number> {
+  vary: Record<string, unknown>;
+  runs: number;
+  /** The requests in all these runs, and those that were answered. */
+  asked: number;
+  answered: number;
+  /** Of the measured time; `null` if none is measured, or too many runs never reach `to`. */
+  median_ms: number | null;
+  mean_ms: number | null;
+  p90_ms: number | null;
+  /** Means per run; `null` if no run has the figure. `latency` and `unavailable` are in ms. */
+  mean: Record<"answered" | "refused" | "stale" | "lost" | "latency" | "messages" | "bytes" | "unavailable", number | null>;
+  /** The runs in which a claim is false; `null` without claims. */
+  claims_broken: number | null;
+  /** The runs in which a node lags or is cut off. */
+  left_behind: number;
+  /** The document's published figures beside ours, unless an option changes what is run or measured. From 30 runs on,
+   * ours has a 95 % confidence `interval`, with `null` for an end that the runs do not bound. */
+  published: { measure: string; ours: number | null; published: number; interval: [number | null, number | null] | null }[];
+}
+
+/** A run of a sweep. */
+export interface SweepLine extends Omit<Figures, "protocol"> {
+  /** Its number, from 0, and the number of runs in all shards. */
+  point: number;
+  of: number;
+  vary: Record<string, unknown>;
+  /** Above 2⁵³ as a text. */
+  seed: number | string;
+  outcome: SweepOutcome;
+  /** Whether a claim is false; absent without claims. */
+  broken?: boolean;
+  /** The measured time, and the messages and writes to disk in it. */
+  ms: number | null;
+  sent: number | null;
+  written: number | null;
+  /** The median latency of reads. */
+  read_us: number | null;
+  /** The nodes that lag or are cut off. */
+  behind: string[];
+}
+
+/** Searches for other faults and timings under which a scenario violates a property, and simplifies what it finds. */
+export function find(scenario: Source, options?: FindOptions): Promise<Searched>;
+
+export interface FindOptions extends JobOptions<FindProgress> {
+  /** Stops searching after this time. Simplifying a failure can take a few seconds more. */
+  seconds?: number;
+  /** Stops after this many schedules; without `seconds`, 20,000 by default. */
+  schedules?: number;
+  /** The seed of all schedules, 0 by default; above 2⁵³ as a text. */
+  seed?: number | string;
+  /** The flaws of the protocol to enable. */
+  flaws?: readonly string[];
+  /** The property to search for; all others are ignored. */
+  property?: string;
+  /** Ignores violations of properties that the protocol does not promise, unless a flaw causes them. Not with `property`. */
+  promised?: boolean;
+  /** With `false`, the failure is not simplified. */
+  shrink?: boolean;
+  lang?: Lang;
+}
+
+export interface FindProgress {
+  tried: number;
+  /** The most that are tried; `null` if only `seconds` ends the search. */
+  schedules: number | null;
+  /** Whether a failure is found, and is being simplified. */
+  simplifying: boolean;
+}
+
+export interface Searched {
+  /** The number of schedules, and of those in which a check gave up. */
+  tried: number;
+  undecided: number;
+  seconds: number;
+  per_second: number;
+  /** A fingerprint that the shards of one search have in common. */
+  search: string;
+  seed: number | string;
+  shard: string;
+  /** How many rules the protocol has, how many of them fired, and those that never did. */
+  coverage: { rules: number; fired: number; never: string[] };
+  /** `null` if no schedule violates a property, which is no proof. */
+  found: Found | null;
+}
+
+/** A run that violates a property. */
+export interface Found {
+  /** The number of its schedule. */
+  schedule: number;
+  property: string;
+  /** The time of the violation, in ms. */
+  at: number;
+  sentence: string;
+  /** The nodes involved, and two quorums if they show the violation. */
+  nodes: string[];
+  quorums: [string[], string[]] | null;
+  /** The number of notable events up to the violation. */
+  interesting: number;
+  /** The link to the run, from the `#` on. */
+  link: string;
+  scenario: Scenario;
+}
+
 /** Says what holds after some losses, by the system's own quorum rule. */
 export function survive(cluster: Cluster | string | Uint8Array, options: { lang?: Lang; steps: Losses[] }): Promise<AfterLosses>;
 /** Says what a cluster survives. A text may also be `zoo.cfg`, `corosync.conf`, `genesis.json`, or the output of `rs.conf()` or `etcdctl member list`. */

@@ -34,7 +34,7 @@ export async function run(scenario, options = {}) {
 }
 
 export async function verify(scenario) {
-  return (await loaded()).verify(text(scenario));
+  return (await loaded()).call("verify", text(scenario), "");
 }
 
 export async function quorum(system) {
@@ -42,14 +42,73 @@ export async function quorum(system) {
 }
 
 export async function survive(cluster, options = {}) {
-  return (await loaded()).survive(text(cluster), text(options));
+  return (await loaded()).call("survive", text(cluster), text(options));
 }
 
 export async function check(history, options = {}) {
-  const { check } = await loaded();
-  return check(Array.isArray(history) ? history.map(text).join("\n") : text(history), text(options));
+  return (await loaded()).call("check", Array.isArray(history) ? history.map(text).join("\n") : text(history), text(options));
 }
 
 export async function compare(scenario, options = {}) {
-  return (await loaded()).compare(text(scenario), text(options));
+  return (await loaded()).call("compare", text(scenario), text(options));
+}
+
+export async function link(scenario, options = {}) {
+  return (await loaded()).call("link", text(scenario), text(options));
+}
+
+export async function render(scenario, options = {}) {
+  return (await loaded()).call("render", text(scenario), text(options));
+}
+
+export async function sweep(scenario, options = {}) {
+  return carryOut("sweep", scenario, options);
+}
+
+export async function find(scenario, options = {}) {
+  return carryOut("find", scenario, options);
+}
+
+/** How long a job works before the event loop has its turn. */
+const SLICE_MS = 10;
+
+/** Waits for the event loop. A timer would be slowed to one a second in a hidden tab. */
+function yieldToEventLoop() {
+  return new Promise((resolve) => {
+    if (globalThis.setImmediate) return void globalThis.setImmediate(resolve);
+    const { port1, port2 } = new MessageChannel();
+    port1.onmessage = () => resolve(port1.close());
+    port2.postMessage(null);
+  });
+}
+
+function wrong(option, expected) {
+  const path = `options.${option}`;
+  return Object.assign(new Error(`\`${path}\` should be ${expected}.`), { path });
+}
+
+/** Begins a job of the core, and advances it in slices until it ends or is aborted. */
+async function carryOut(name, scenario, options) {
+  const { signal, onProgress } = options ?? {};
+  if (signal !== undefined && !signal?.throwIfAborted) throw wrong("signal", "an AbortSignal");
+  if (onProgress !== undefined && typeof onProgress !== "function") throw wrong("onProgress", "a function");
+  signal?.throwIfAborted();
+  // JSON leaves functions out, so a misspelt `onProgress` would go unnoticed.
+  const written = JSON.stringify(options, (_, value) => (typeof value === "function" ? null : value));
+  const job = await (await loaded()).call(name, text(scenario), written);
+  const begun = performance.now();
+  try {
+    for (let goesOn = true; goesOn; ) {
+      await yieldToEventLoop();
+      signal?.throwIfAborted();
+      const end = performance.now() + SLICE_MS;
+      do goesOn = job.advance(performance.now() - begun);
+      while (goesOn && performance.now() < end);
+      onProgress?.(job.progress());
+    }
+  } catch (error) {
+    job.free();
+    throw error;
+  }
+  return job.answer();
 }

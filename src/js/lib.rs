@@ -12,6 +12,8 @@ use quorate::scenario::{self, Scenario, from_json};
 use serde::Serialize;
 use serde_json::Value;
 use serde_wasm_bindgen::Serializer;
+use std::pin::Pin;
+use std::time::Duration;
 use wasm_bindgen::prelude::*;
 use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
@@ -21,33 +23,72 @@ pub fn start() {
     console_error_panic_hook::set_once();
 }
 
+/// An answer that may have to wait for a part.
+type Answer = Pin<Box<dyn Future<Output = Result<JsValue, JsValue>>>>;
+
 /// The functions that need the other protocols and the gallery.
 struct Rest {
     scenario: fn(&str) -> Result<Scenario, Wrong>,
-    verify: fn(&Scenario) -> Value,
-    check: fn(&str, &str) -> Result<Value, Wrong>,
-    compare: fn(&Scenario, &str) -> Result<Value, Wrong>,
-    survive: fn(&str, &str) -> Result<Value, Wrong>,
+    answer: fn(String, String, String) -> Answer,
 }
 
 #[wasm_split(rest, fallible)]
 fn open_rest() -> Result<Rest, SplitLoaderError> {
     catalogue::fill();
     scenario::fill();
-    Ok(Rest {
-        scenario: ask::scenario,
-        verify: ask::verify,
-        check: ask::check,
-        compare: ask::compare,
-        survive: ask::survive,
-    })
+    Ok(Rest { scenario: ask::scenario, answer: |name, text, options| Box::pin(answer(name, text, options)) })
 }
 
-type Quorum = fn(&str) -> Result<Value, Wrong>;
+/// Calls the function of [`ask`] that has this name.
+async fn answer(name: String, text: String, options: String) -> Result<JsValue, JsValue> {
+    let job = |job| JsValue::from(Job(job));
+    let value = match name.as_str() {
+        "link" => return part(open_link().await)?(&text, &options).map(JsValue::from).map_err(error),
+        "render" => return part(open_render().await)?(&text, &options).map(JsValue::from).map_err(error),
+        "sweep" => return part(open_sweep().await)?(&text, &options).map(job).map_err(error),
+        "find" => return part(open_find().await)?(&text, &options).map(job).map_err(error),
+        "verify" => ask::scenario(&text).map(|scenario| ask::verify(&scenario)),
+        "compare" => ask::scenario(&text).and_then(|scenario| ask::compare(&scenario, &options)),
+        "check" => ask::check(&text, &options),
+        "survive" => ask::survive(&text, &options),
+        _ => unreachable!("index.js has no function {name}"),
+    };
+    object(&value.map_err(error)?)
+}
+
+type Quorum = fn(&str) -> Result<JsValue, JsValue>;
 
 #[wasm_split(quorum, fallible)]
 fn open_quorum() -> Result<Quorum, SplitLoaderError> {
-    Ok(ask::quorum)
+    Ok(|system| {
+        let mut known = ask::quorum(system).map_err(error)?;
+        hold(&mut known);
+        object(&known)
+    })
+}
+
+/// A function of a scenario's text and options. Each is a part of its own.
+type Question<T> = fn(&str, &str) -> Result<T, Wrong>;
+
+#[wasm_split(link, fallible)]
+fn open_link() -> Result<Question<String>, SplitLoaderError> {
+    Ok(ask::link)
+}
+
+#[wasm_split(render, fallible)]
+fn open_render() -> Result<Question<String>, SplitLoaderError> {
+    quorate::draw::fill();
+    Ok(ask::render)
+}
+
+#[wasm_split(sweep, fallible)]
+fn open_sweep() -> Result<Question<ask::Job>, SplitLoaderError> {
+    Ok(ask::sweep)
+}
+
+#[wasm_split(find, fallible)]
+fn open_find() -> Result<Question<ask::Job>, SplitLoaderError> {
+    Ok(ask::find)
 }
 
 /// A part that was fetched, or an error if that failed.
@@ -108,39 +149,41 @@ pub async fn run(text: String, options: String) -> Result<Object, JsValue> {
     )
 }
 
-/// See [`ask::verify`].
-#[wasm_bindgen]
-pub async fn verify(text: String) -> Result<JsValue, JsValue> {
-    let verify = part(open_rest().await)?.verify;
-    object(&verify(&scenario(&text).await?))
-}
-
 /// See [`ask::quorum`].
 #[wasm_bindgen]
 pub async fn quorum(system: String) -> Result<JsValue, JsValue> {
-    let quorum = part(open_quorum().await)?;
-    let mut known = quorum(&system).map_err(error)?;
-    hold(&mut known);
-    object(&known)
+    part(open_quorum().await)?(&system)
 }
 
-/// See [`ask::survive`].
+/// Calls any other function of [`ask`] by its name. An export for each would make the main file larger.
 #[wasm_bindgen]
-pub async fn survive(cluster: String, options: String) -> Result<JsValue, JsValue> {
-    let survive = part(open_rest().await)?.survive;
-    object(&survive(&cluster, &options).map_err(error)?)
+pub async fn call(name: String, text: String, options: String) -> Result<JsValue, JsValue> {
+    (part(open_rest().await)?.answer)(name, text, options).await
 }
 
-/// See [`ask::check`].
+/// See [`ask::Job`]. `index.js` carries it out, and frees it unless it takes the answer.
 #[wasm_bindgen]
-pub async fn check(history: String, options: String) -> Result<JsValue, JsValue> {
-    let check = part(open_rest().await)?.check;
-    object(&check(&history, &options).map_err(error)?)
+pub struct Job(ask::Job);
+
+#[wasm_bindgen]
+impl Job {
+    /// See [`ask::Job::advance`].
+    pub fn advance(&mut self, elapsed_ms: f64) -> Result<bool, JsValue> {
+        self.0.advance(Duration::from_micros((elapsed_ms * 1e3) as u64)).map_err(error)
+    }
+
+    /// See [`ask::Job::progress`].
+    pub fn progress(&self) -> Result<JsValue, JsValue> {
+        parsed(self.0.progress())
+    }
+
+    /// See [`ask::Job::answer`].
+    pub fn answer(self) -> Result<JsValue, JsValue> {
+        parsed(self.0.answer())
+    }
 }
 
-/// See [`ask::compare`].
-#[wasm_bindgen]
-pub async fn compare(text: String, options: String) -> Result<JsValue, JsValue> {
-    let compare = part(open_rest().await)?.compare;
-    object(&compare(&scenario(&text).await?, &options).map_err(error)?)
+fn parsed(mut value: Value) -> Result<JsValue, JsValue> {
+    hold(&mut value);
+    JSON::parse(&value.to_string())
 }

@@ -27,10 +27,7 @@ pub fn check(text: &str, options: &str) -> Result<Value, Wrong> {
     if let Some(initial) = given.get("initial") {
         options = options.with_initial(&initial.to_string());
     }
-    let history = history::read_with(text.as_bytes(), &options).map_err(|bad| Wrong {
-        path: bad.line.map_or_else(String::new, |line| format!("line {line}")),
-        sentence: bad.sentence(lang),
-    })?;
+    let history = history::read_with(text.as_bytes(), &options).map_err(|bad| Wrong::of_line(&bad, lang))?;
     Ok(findings(&history, &history.examine(history.budget()), lang))
 }
 

@@ -16,14 +16,25 @@
 pub(crate) mod csv;
 mod event;
 mod export;
+pub(crate) mod find;
 mod history;
+pub(crate) mod job;
+pub(crate) mod link;
+pub(crate) mod render;
+pub(crate) mod sweep;
 
 pub use export::{Export, Format as TraceFormat};
+pub use find::find;
 pub use history::{check, findings, verdict};
+pub use job::Job;
+pub use link::link;
+pub use render::render;
+pub use sweep::sweep;
 
 use crate::catalogue::{Entry, PROTOCOLS};
 use crate::compare::{Comparison, Figures};
-use crate::model::Lang;
+use crate::history::{BadHistory, recording};
+use crate::model::{Lang, Span, Time};
 use crate::quorum::Unanswered;
 use crate::quorum::spec::{self, Question, SpecError};
 use crate::scenario::{
@@ -43,6 +54,16 @@ pub struct Wrong {
     pub path: String,
     /// The mistake, in a sentence.
     pub sentence: String,
+}
+
+impl Wrong {
+    /// A mistake in a history or a recording.
+    fn of_line(bad: &BadHistory, lang: Lang) -> Self {
+        Self {
+            path: bad.line.map_or_else(String::new, |line| format!("line {line}")),
+            sentence: bad.sentence(lang),
+        }
+    }
 }
 
 impl From<Refusal> for Wrong {
@@ -72,6 +93,21 @@ fn choice(options: &Fields<'_>, name: &str, names: &[&str]) -> Result<Option<usi
     options.get(name).map(|place| place.choice(names)).transpose()
 }
 
+/// Reads an option that is `true` or `false`; `None` if it is not given.
+fn flag(options: &Fields<'_>, name: &str) -> Result<Option<bool>, Refusal> {
+    options.get(name).map(|place| place.flag()).transpose()
+}
+
+/// Reads a moment in ms, up to `end`.
+fn moment(place: &Place<'_>, end: Span) -> Result<Time, Refusal> {
+    place.span(Span(0), end).map(|since_start| Time(since_start.0))
+}
+
+/// Reads an option that is a [`moment`]; `None` if it is not given.
+fn time(options: &Fields<'_>, name: &str, end: Span) -> Result<Option<Time>, Refusal> {
+    options.get(name).map(|place| moment(&place, end)).transpose()
+}
+
 /// Reads the language for texts in the answer; English by default.
 fn lang(options: &Fields<'_>) -> Result<Lang, Refusal> {
     Ok(choice(options, "lang", Lang::CODES)?.map(|place| Lang::ALL[place]).unwrap_or_default())
@@ -82,6 +118,22 @@ fn lang(options: &Fields<'_>) -> Result<Lang, Refusal> {
 /// # Errors
 /// If the text is none of these.
 pub fn scenario(text: &str) -> Result<Scenario, Wrong> {
+    opened(text).map(|(scenario, _)| scenario)
+}
+
+/// Like [`opened`], for what cannot be done with a recording, and says so.
+fn simulated(text: &str) -> Result<(Scenario, Option<Time>), Wrong> {
+    opened(text).map_err(|wrong| match recording::is_recording(text) {
+        true => Wrong {
+            path: String::new(),
+            sentence: "A recording cannot be changed, searched or linked.".into(),
+        },
+        false => wrong,
+    })
+}
+
+/// Like [`scenario`], with the moment if the text is a link that names one.
+fn opened(text: &str) -> Result<(Scenario, Option<Time>), Wrong> {
     let text = text.trim_start_matches('\u{feff}');
     // A link has no brace or space before its fragment, as a document with a `#` in it has.
     let is_address = !text.trim().split('#').next().is_some_and(|site| site.contains(['{', ' ', '\n']));
@@ -89,14 +141,14 @@ pub fn scenario(text: &str) -> Result<Scenario, Wrong> {
     let found = match fragment {
         Some(fragment) => from_link(&fragment),
         None if slip::is_document(text) && (!is_address || text.contains('\n')) => {
-            return Ok(from_json(text)?);
+            return Ok((from_json(text)?, None));
         }
         None => {
             from_link(&format!("scenario={text}")).map_err(|why| Refusal { path: "scenario".into(), ..why })
         }
     };
     let nothing = || Wrong { path: String::new(), sentence: "There is no scenario in the link.".into() };
-    Ok(found?.ok_or_else(nothing)?.0)
+    found?.ok_or_else(nothing)
 }
 
 /// A scenario's run, computed to its end.

@@ -4,24 +4,19 @@ use super::merged::merged;
 use super::progress::{Ticker, meanwhile};
 use super::readable::{self, Output};
 use super::{BROKEN, Failure, source, unless_gone};
-use crate::model::{Fingerprint, Lang, NodeSet, PropertyKind, said};
-use crate::scenario::{self, Scenario};
-use crate::search::{Coverage, Finder, Found, Options, Search, Shard, Shrinker, as_test, interesting};
-use crate::sim::Progress;
+use crate::ask::find::{Finding, Query, SECONDS_MAX, flaws, properties};
+use crate::ask::job::{SHARD_FORM, parse_shard};
+use crate::model::{Lang, said};
+use crate::scenario;
+use crate::search::{Finder, as_test};
 use clap::Args;
-use serde_json::{Value, json};
 use std::fs;
-use std::hash::{Hash, Hasher};
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
-/// The number of schedules that are tried if no limit is given.
-const SCHEDULES: u64 = 20_000;
 /// The work that is done between two looks at the clock.
 const SLICE: u32 = 20_000;
-/// The longest search in seconds, within the range of the clock.
-const SECONDS_MAX: f64 = 1e9;
 
 /// The arguments of `quorate find`.
 #[derive(Args)]
@@ -85,15 +80,7 @@ fn seconds(text: &str) -> Result<f64, String> {
 
 /// Reads a shard, `I/N`.
 pub(crate) fn shard(text: &str) -> Result<(u64, u64), String> {
-    let parts = text.split_once('/').and_then(|(i, n)| Some((i.parse().ok()?, n.parse().ok()?)));
-    let there = parts.filter(|(index, of)| Shard::new(*index, *of).is_some());
-    there.ok_or_else(|| "expected I/N, with I from 0 to N - 1 and N up to 4294967296, such as 0/4".into())
-}
-
-/// A failure as it is reported, with its number of notable events.
-struct Told {
-    found: Found,
-    interesting: u32,
+    parse_shard(text).ok_or_else(|| format!("expected {SHARD_FORM}"))
 }
 
 impl Find {
@@ -106,79 +93,35 @@ impl Find {
         };
         let (mut scenario, _) = source::scenario(name, lang)?;
         for flaw in &self.flaw {
-            let known: Vec<&'static str> = scenario.spec().flaws.iter().map(|flaw| flaw.id).collect();
-            scenario.settings.set_flaw(known_name("--flaw", flaw, &known, lang)?, true);
+            let flaw = known_name("--flaw", flaw, &flaws(&scenario), lang)?;
+            scenario.settings.set_flaw(flaw, true);
         }
-        let words = scenario.entry.words().into_iter();
-        let always = words.filter(|(kind, _)| *kind == PropertyKind::Always);
-        let known: Vec<&'static str> = always.map(|(_, word)| word.id).collect();
-        let property = self.property.as_deref();
-        let property = property.map(|name| known_name("--property", name, &known, lang)).transpose()?;
-        let no_end = self.seconds.is_none() && self.schedules.is_none();
-        let options = Options {
+        let (property, known) = (self.property.as_deref(), properties(&scenario));
+        let query = Query {
+            seconds: self.seconds,
+            schedules: self.schedules,
+            shard: self.shard,
             seed: self.seed,
-            shard: Shard::new(self.shard.0, self.shard.1).unwrap_or(Shard::WHOLE),
-            schedules: self.schedules.or(no_end.then_some(SCHEDULES)),
-            property,
-            promised_only: self.promised,
+            property: property.map(|name| known_name("--property", name, &known, lang)).transpose()?,
+            promised: self.promised,
+            shrink: !self.no_shrink,
+            lang,
         };
-        // Tells whether reports belong to the same search.
-        let mut search = Fingerprint::after(0);
-        (scenario::to_json(&scenario), property, self.promised).hash(&mut search);
-        let search = format!("{:016x}", search.finish());
-        let begun = Instant::now();
-        let mut finder = Finder::new(&scenario, options);
-        self.search(&mut finder, begun, lang);
-        let spent = begun.elapsed().as_secs_f64();
+        let (begun, mut ticker) = (Instant::now(), Ticker::start());
+        let mut finding = Finding::new(&scenario, query);
+        while finding.search(SLICE, || begun.elapsed()) {
+            ticker.tick(|| progress(finding.finder(), begun.elapsed(), lang));
+        }
         let simplifying =
             |seconds| said!(lang, "a failure is found; simplifying it, for {seconds} s", seconds);
-        let told = finder.found().map(|found| meanwhile(simplifying, || self.told(found)));
-        if let Some(told) = &told {
-            let document = scenario::to_json_pretty(&told.found.scenario);
-            write_file(self.out.as_deref(), || document.clone())?;
-            write_file(self.test.as_deref(), || as_test(&told.found.scenario))?;
+        meanwhile(simplifying, || while finding.simplify(SLICE) {});
+        if let Some((found, _)) = finding.failure() {
+            write_file(self.out.as_deref(), || scenario::to_json_pretty(&found.scenario))?;
+            write_file(self.test.as_deref(), || as_test(&found.scenario))?;
         }
-        let object = json!({
-            "tried": finder.tried(),
-            "undecided": finder.undecided(),
-            "seconds": (spent * 1e3).round() / 1e3,
-            "per_second": (finder.tried() as f64 / spent.max(1e-6)).round(),
-            "search": search,
-            "seed": self.seed,
-            "shard": format!("{}/{}", self.shard.0, self.shard.1),
-            "coverage": coverage(finder.coverage()),
-            "found": told.as_ref().map(|told| object(told, lang)),
-        });
         // The exit code matters even if nobody reads the output.
-        unless_gone(self.output.print(&object, readable::search, lang, out))?;
-        Ok(if told.is_some() { BROKEN } else { 0 })
-    }
-
-    fn search(&self, finder: &mut Finder, begun: Instant, lang: Lang) {
-        let mut ticker = Ticker::start();
-        while finder.advance(SLICE) == Search::Running {
-            if self.seconds.is_some_and(|most| begun.elapsed().as_secs_f64() >= most) {
-                return;
-            }
-            ticker.tick(|| progress(finder, begun.elapsed(), lang));
-        }
-    }
-
-    /// The failure as it was found, or simplified.
-    fn told(&self, found: &Found) -> Told {
-        if !self.no_shrink {
-            let mut shrinker = Shrinker::new(found);
-            while !shrinker.advance(SLICE) {}
-            if let Some(small) = shrinker.shrunk() {
-                let found =
-                    Found { scenario: small.scenario, violation: small.violation, schedule: found.schedule };
-                return Told { found, interesting: small.interesting };
-            }
-        }
-        let found = found.retold();
-        let mut run = found.scenario.run();
-        while run.advance(SLICE) == Progress::Running {}
-        Told { interesting: interesting(&*run, found.violation.event), found }
+        unless_gone(self.output.print(&finding.report(), readable::search, lang, out))?;
+        Ok(if finding.failure().is_some() { BROKEN } else { 0 })
     }
 }
 
@@ -207,32 +150,4 @@ fn progress(finder: &Finder, spent: Duration, lang: Lang) -> String {
 fn write_file(path: Option<&Path>, text: impl FnOnce() -> String) -> Result<(), Failure> {
     let Some(path) = path else { return Ok(()) };
     fs::write(path, text()).map_err(|error| Failure::Input(format!("{}: {error}.", path.display())))
-}
-
-fn coverage(coverage: &Coverage) -> Value {
-    let never: Vec<&str> = coverage.never().map(|rule| rule.name).collect();
-    json!({ "rules": coverage.rules(), "fired": coverage.fired(), "never": never })
-}
-
-fn names(set: NodeSet) -> Vec<String> {
-    set.iter().map(|node| node.to_string()).collect()
-}
-
-fn object(told: &Told, lang: Lang) -> Value {
-    let Told { found: Found { schedule, scenario, violation }, interesting } = told;
-    json!({
-        "schedule": schedule,
-        "property": violation.property.id,
-        "at": violation.at.as_ms(),
-        "sentence": violation.witness.sentence(lang),
-        "nodes": names(violation.witness.nodes),
-        "quorums": violation.witness.quorums.map(|(one, other)| [names(one), names(other)]),
-        "interesting": interesting,
-        "link": scenario::to_link(scenario, None),
-        "scenario": document(scenario),
-    })
-}
-
-fn document(scenario: &Scenario) -> Value {
-    serde_json::from_str(&scenario::to_json(scenario)).unwrap_or_default()
 }

@@ -368,8 +368,7 @@ impl Command {
                     .map(|ms| span("--at", ms, Span(0)..=DURATION_MAX, lang))
                     .transpose()?
                     .map(|at| Time(at.0));
-                let link = scenario::to_link(&scenario, at.or(named));
-                writeln!(out, "{}{link}", base.split('#').next().unwrap_or_default())?;
+                writeln!(out, "{}", ask::link::address(&base, &scenario, at.or(named)))?;
                 Ok(0)
             }
             Self::Unlink { link } => {

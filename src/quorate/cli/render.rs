@@ -1,11 +1,10 @@
 //! `quorate render`: a moment as a picture.
 
-use super::{Failure, SLICE, source, span};
-use crate::draw::{Picture, Seen, Show, Theme};
+use super::{Failure, source, span};
+use crate::ask::render::{Shot, WIDTH_MAX, WIDTH_MIN, WIDTH_USUAL};
+use crate::draw::{Picture, Show, Theme};
 use crate::model::{Lang, Span, Time, said};
-use crate::scenario::{Scenario, View};
-use crate::sim::{Cluster, Frame, Moment, Progress};
-use crate::tell::{Tale, poster};
+use crate::scenario::View;
 use clap::{Args, ValueEnum};
 use std::fs;
 use std::io::{self, Write};
@@ -43,7 +42,8 @@ pub(crate) struct Render {
     #[arg(long, value_enum, default_value = "own")]
     ground: Ground,
     /// The width in pixels. The height follows from it.
-    #[arg(long, value_name = "PIXELS", default_value = "800", value_parser = clap::value_parser!(u16).range(240..=4000))]
+    #[arg(long, value_name = "PIXELS", default_value_t = WIDTH_USUAL)]
+    #[arg(value_parser = clap::value_parser!(u16).range(i64::from(WIDTH_MIN)..=i64::from(WIDTH_MAX)))]
     width: u16,
 }
 
@@ -87,16 +87,14 @@ enum Ground {
 
 impl Render {
     pub(crate) fn execute(&self, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
-        let (scenario, named) = source::played(&self.scenario, lang)?;
+        let (scenario, linked) = source::played(&self.scenario, lang)?;
         let time = |option: &str, ms: Option<f64>| {
             let asked = ms.map(|ms| span(option, ms, Span(0)..=scenario.duration, lang)).transpose()?;
             Ok::<_, Failure>(asked.map(|at| Time(at.0)))
         };
         let film = time("--from", self.from)?.zip(time("--to", self.to)?);
-        let asked = time("--at", self.at)?.or(film.map(|(from, _)| from)).or(named);
-        let at = asked.unwrap_or(scenario.start);
-        let mut run = scenario.run();
-        while run.advance(SLICE) == Progress::Running {}
+        let view = self.view.map(|view| View::NAMED[view as usize].1);
+        let shot = Shot { at: time("--at", self.at)?, linked, film, view };
         let picture = Picture {
             show: match self.show {
                 Part::Watch => Show::Watch,
@@ -121,20 +119,12 @@ impl Render {
                 "Animations are always SVG: --output should not end in .png."
             )));
         }
-        let end = run.end();
-        let text = match film {
-            None => self.moment(&picture, &scenario, &mut *run, asked),
-            Some((from, until)) if from <= at && at <= until && from < until.min(end) => {
-                run.seek(Moment::Time(at));
-                picture.film(&scenario, &mut *run, from, until.min(end))
-            }
-            Some(_) => {
-                return Err(Failure::Input(said!(
-                    lang,
-                    "--from should be before --to and before the end of the run, and --at between them."
-                )));
-            }
-        };
+        let text = shot.draw(&picture, &scenario).ok_or_else(|| {
+            Failure::Input(said!(
+                lang,
+                "--from should be before --to and before the end of the run, and --at between them."
+            ))
+        })?;
         match &self.output {
             None => out.write_all(text.as_bytes())?,
             Some(file) => {
@@ -144,32 +134,6 @@ impl Render {
             }
         }
         Ok(0)
-    }
-
-    fn moment(
-        &self,
-        picture: &Picture,
-        scenario: &Scenario,
-        run: &mut dyn Cluster,
-        at: Option<Time>,
-    ) -> String {
-        // While a story is told, the picture stops at the event of the stop, not at the last event of that
-        // time.
-        let stop = match at {
-            None => poster(scenario, run),
-            Some(at) => {
-                let tale = Tale::of(scenario, &scenario.story, true, run);
-                tale.stops().iter().find(|stop| stop.at == at && picture.show == Show::Watch).copied()
-            }
-        };
-        run.seek(stop.map_or(Moment::Time(at.unwrap_or(scenario.start)), |stop| stop.moment(run)));
-        let mut frame = Frame::default();
-        run.frame(&mut frame);
-        let seen = Seen { scenario, run, frame: &frame, stop, won: None };
-        match self.view {
-            None => picture.draw(&seen),
-            Some(view) => picture.draw_as(&seen, Default::default(), View::NAMED[view as usize].1),
-        }
     }
 }
 

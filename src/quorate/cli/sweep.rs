@@ -4,11 +4,11 @@ use super::find::shard;
 use super::progress::SAY_EVERY;
 use super::{BROKEN, Failure, input, source, table, unless_gone};
 use crate::ask::csv;
+use crate::ask::sweep::{Line, Overrides};
 use crate::model::{Lang, NodeSet, said};
-use crate::scenario::{Claim, Measure, Refusal, Scenario, Series, Words};
+use crate::scenario::{Claim, Measure, Refusal, Scenario, Words};
 use crate::sweep::{Axis, Clock, Drawn, Figure, Group, Outcome, Sample, Sweep, grouped};
 use clap::Args;
-use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, IsTerminal, Write};
 use std::path::{Path, PathBuf};
@@ -100,15 +100,12 @@ impl Arguments {
         let mut is_broken = lines.iter().any(|line| line.sample.broken == Some(true));
         if let Some(name) = &self.scenario {
             let (scenario, _) = source::scenario(name, lang)?;
-            let series = self.series(&scenario, lang)?;
-            let claims = self.claims(&scenario, lang)?;
-            let sweep = self.prepared(&scenario, &series, lang)?.and_then(|sweep| sweep.claiming(claims));
-            let sweep = sweep.map_err(|refusal| Failure::refused(name, &refusal, lang))?;
-            published = series.published;
-            self.carry_out(&sweep, lang, |(sample, behind)| {
-                is_broken |= sample.broken == Some(true);
-                let behind = behind.iter().map(|node| node.to_string()).collect();
-                let line = Line { sample, behind, of: sweep.points() };
+            let prepared = self.overrides(&scenario, lang)?.apply(&scenario);
+            let sweep;
+            (sweep, published) = prepared.map_err(|refusal| Failure::refused(name, &refusal, lang))?;
+            self.carry_out(&sweep, lang, |measured| {
+                let line = Line::new(measured, &sweep);
+                is_broken |= line.sample.broken == Some(true);
                 if self.lines {
                     writeln!(out, "{}", serde_json::json!(line))?;
                 } else {
@@ -153,51 +150,26 @@ impl Arguments {
         Ok(())
     }
 
-    /// The claims about every run. Those of a document without a sweep are about its own run only.
-    fn claims(&self, scenario: &Scenario, lang: Lang) -> Result<Vec<Claim>, Failure> {
-        if self.claim.is_empty() && scenario.sweep.is_some() {
-            return Ok(scenario.claims.clone());
-        }
-        let claims = self.claim.iter().map(|text| Claim::from_json(text, scenario));
-        claims.collect::<Result<_, _>>().map_err(|refusal| Failure::refused("--claim", &refusal, lang))
-    }
-
-    /// The document's own sweep, as far as no option replaces it.
-    fn series(&self, scenario: &Scenario, lang: Lang) -> Result<Series, Failure> {
-        let mut series = scenario.sweep.as_deref().cloned().unwrap_or_default();
+    /// Reads the options that replace the document's own sweep.
+    fn overrides(&self, scenario: &Scenario, lang: Lang) -> Result<Overrides, Failure> {
         let claim = |option: &str, text: &String| {
             Claim::from_json(text, scenario).map_err(|refusal| Failure::refused(option, &refusal, lang))
         };
         let from = self.from.as_ref().map(|text| claim("--from", text)).transpose()?;
         let to = self.to.as_ref().map(|text| claim("--to", text)).transpose()?;
-        series.seeds = self.seeds.unwrap_or(series.seeds);
-        if to.is_some() {
-            (series.from, series.to) = (from, to);
-        }
-        let is_other = to.is_some() || !self.vary.is_empty() || !self.draw.is_empty();
-        // A shard may lack some combinations of values.
-        if is_other || !self.mean.is_empty() || !self.claim.is_empty() || self.shard.1 > 1 {
-            series.published.clear();
-        }
-        Ok(series)
-    }
-
-    fn prepared(
-        &self,
-        scenario: &Scenario,
-        series: &Series,
-        lang: Lang,
-    ) -> Result<Result<Sweep, Refusal>, Failure> {
-        if self.vary.is_empty() && self.draw.is_empty() {
-            return Ok(Sweep::of(scenario, series));
-        }
+        let claims = self.claim.iter().map(|text| claim("--claim", text)).collect::<Result<_, _>>()?;
         let refused =
             |option: &'static str| move |why: Words| Failure::Input(format!("{option}: {}", why.get(lang)));
         let vary = self.vary.iter().map(|text| Axis::parse(text)).collect::<Result<_, _>>();
         let draw = self.draw.iter().map(|text| Drawn::parse(text)).collect::<Result<_, _>>();
-        let (vary, draw) = (vary.map_err(refused("--vary"))?, draw.map_err(refused("--draw"))?);
-        let clock = series.to.map(|to| Clock { from: series.from, to });
-        Ok(Sweep::new(scenario, vary, series.seeds, clock).and_then(|sweep| sweep.drawing(draw)))
+        Ok(Overrides {
+            vary: vary.map_err(refused("--vary"))?,
+            draw: draw.map_err(refused("--draw"))?,
+            seeds: self.seeds,
+            clock: to.map(|to| Clock { from, to }),
+            claims,
+            is_comparable: self.mean.is_empty() && self.shard.1 == 1,
+        })
     }
 
     /// Carries out the runs of the shard on all cores, and passes them on in order.
@@ -208,7 +180,7 @@ impl Arguments {
         mut take: impl FnMut((Sample, NodeSet)) -> Result<(), Failure>,
     ) -> Result<(), Failure> {
         let (index, of) = self.shard;
-        let count = sweep.points().saturating_sub(index).div_ceil(of);
+        let count = sweep.points_in(self.shard);
         let next = AtomicU64::new(0);
         let cores = thread::available_parallelism().map_or(1, usize::from);
         let (sender, receiver) = sync_channel::<(u64, Result<(Sample, NodeSet), Refusal>)>(cores * 16);
@@ -280,19 +252,6 @@ impl Estimate {
             let _ = writeln!(io::stderr(), "{line}");
         }
     }
-}
-
-/// A line of `--lines`.
-#[derive(Serialize, Deserialize)]
-struct Line {
-    #[serde(flatten)]
-    sample: Sample,
-    /// The nodes that are left behind.
-    #[serde(default)]
-    behind: Vec<String>,
-    /// The number of runs in all shards together.
-    #[serde(default)]
-    of: u64,
 }
 
 /// Reads the lines of a shard. Returns the number of runs in all shards together.

@@ -53,7 +53,6 @@ pub use links::{from_address, from_json};
 pub use loss::{Loss, Step};
 pub use ready::{READY, Ready};
 pub use report::answer;
-#[cfg(feature = "cli")]
 pub(crate) use runs::lacks_run;
 pub use runs::{best_moment, figures, settled};
 pub use survey::{Group, Row, Survey};

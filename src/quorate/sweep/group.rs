@@ -106,12 +106,28 @@ fn at_share(sorted: &[f64], runs: u64, ppm: u32) -> Option<f64> {
 /// shards, in any order; one that occurs twice counts once.
 #[must_use]
 pub fn grouped(samples: impl IntoIterator<Item = Sample>) -> Vec<Group> {
-    let known = |sample: Sample| ((sample.point, Value::Object(sample.vary.clone()).to_string()), sample);
+    let known = |sample: Sample| ((sample.point, key(&sample.vary)), sample);
     let samples: BTreeMap<_, _> = samples.into_iter().map(known).collect();
-    let mut groups: BTreeMap<String, Group> = BTreeMap::new();
-    for ((point, key), sample) in samples {
-        let Sample { vary, outcome, broken, ms, sent, written, read_us, figures, .. } = sample;
-        let group = groups.entry(key).or_insert_with(|| Group { vary, first: point, ..Group::default() });
+    let mut groups = Groups::default();
+    samples.into_values().for_each(|sample| groups.add(sample));
+    groups.finish()
+}
+
+/// A text that is equal for runs with the same values of the varied fields.
+pub(crate) fn key(vary: &Map<String, Value>) -> String {
+    Value::Object(vary.clone()).to_string()
+}
+
+/// The groups of the runs so far, by their [`key`].
+#[derive(Default)]
+pub(crate) struct Groups(BTreeMap<String, Group>);
+
+impl Groups {
+    /// Counts a run. Runs come in the order of the sweep.
+    pub(crate) fn add(&mut self, sample: Sample) {
+        let Sample { point, vary, outcome, broken, ms, sent, written, read_us, figures, .. } = sample;
+        let group =
+            self.0.entry(key(&vary)).or_insert_with(|| Group { vary, first: point, ..Group::default() });
         group.runs += 1;
         group.outcomes[outcome as usize] += 1;
         if let Some(broken) = broken {
@@ -132,10 +148,14 @@ pub fn grouped(samples: impl IntoIterator<Item = Sample>) -> Vec<Group> {
         group.sent += u64::from(sent.unwrap_or_default());
         group.written += u64::from(written.unwrap_or_default());
     }
-    let mut groups: Vec<Group> = groups.into_values().collect();
-    groups.sort_by_key(|group| group.first);
-    for Group { ms, reads, writes, .. } in &mut groups {
-        [ms, reads, writes].into_iter().for_each(|list| list.sort_by(f64::total_cmp));
+
+    /// The groups in the order of the sweep.
+    pub(crate) fn finish(self) -> Vec<Group> {
+        let mut groups: Vec<Group> = self.0.into_values().collect();
+        groups.sort_by_key(|group| group.first);
+        for Group { ms, reads, writes, .. } in &mut groups {
+            [ms, reads, writes].into_iter().for_each(|list| list.sort_by(f64::total_cmp));
+        }
+        groups
     }
-    groups
 }

@@ -22,9 +22,10 @@ mod interval;
 
 pub use figure::Figure;
 pub use group::{Group, grouped};
+pub(crate) use group::{Groups, key};
 
 use crate::compare::{Figures, lost_values};
-use crate::model::{Op, Time};
+use crate::model::{NodeSet, Op, Time};
 use crate::scenario::{
     Claim, Found, NODES_USUAL, Refusal, Scenario, Series, VALUES_MAX, Words, clipped, from_json, to_json,
     words,
@@ -383,7 +384,7 @@ impl Sweep {
         let clock = series.to.map(|to| Clock { from: series.from, to });
         let sweep = Self::new(scenario, axes, series.seeds, clock)?.drawing(drawn)?;
         let sweep = Self { uncounted: series.uncounted.clone(), ..sweep };
-        let (rows, groups) = (series.published.len(), sweep.points() / sweep.seeds);
+        let (rows, groups) = (series.published.len(), sweep.combinations());
         if rows as u64 > groups {
             return Err(Refusal {
                 path: "sweep.published".to_owned(),
@@ -494,6 +495,16 @@ impl Sweep {
         values.fold(self.seeds, u64::saturating_mul)
     }
 
+    /// The number of runs in shard I of N, which has the runs I, I + N, I + 2N and so on.
+    pub(crate) fn points_in(&self, (index, of): (u64, u64)) -> u64 {
+        self.points().saturating_sub(index).div_ceil(of)
+    }
+
+    /// The number of combinations of values.
+    pub(crate) fn combinations(&self) -> u64 {
+        self.points() / self.seeds
+    }
+
     /// The most bytes that the varied values of a run take as JSON.
     pub(crate) fn varied_bytes(&self) -> usize {
         let longest = |axis: &Axis| axis.values.iter().map(|value| value.to_string().len()).max();
@@ -556,15 +567,26 @@ impl Sweep {
     }
 
     /// The same, with the nodes that the run leaves behind.
-    pub(crate) fn run_with_behind(&self, point: u64) -> Result<(Sample, crate::model::NodeSet), Refusal> {
+    pub(crate) fn run_with_behind(&self, point: u64) -> Result<(Sample, NodeSet), Refusal> {
         let (vary, scenario) = self.scenario(point)?;
         let mut run = scenario.run();
         while run.advance(10_000) == Progress::Running {}
-        let mut figures = Figures::of(&*run);
+        Ok(self.measure(point, vary, scenario.seed, &*run))
+    }
+
+    /// Measures a finished run, and finds the nodes that it leaves behind.
+    pub(crate) fn measure(
+        &self,
+        point: u64,
+        vary: Map<String, Value>,
+        seed: u64,
+        run: &dyn Cluster,
+    ) -> (Sample, NodeSet) {
+        let mut figures = Figures::of(run);
         // As in the outcome, a write that may be on the disk of a crashed node is not lost.
-        figures.lost = figures.lost.map(|lost| if lost == 0 { 0 } else { lost_values(&*run).len() as u32 });
-        let outcome = Outcome::of(&*run);
-        let time = self.clock.and_then(|clock| clock.read(&*run));
+        figures.lost = figures.lost.map(|lost| if lost == 0 { 0 } else { lost_values(run).len() as u32 });
+        let outcome = Outcome::of(run);
+        let time = self.clock.and_then(|clock| clock.read(run));
         let count = |kind: Kind| {
             let (from, to) = time?;
             let records = run.trace().records().iter().filter(|record| (from..to).contains(&record.at()));
@@ -583,17 +605,16 @@ impl Sweep {
         let sample = Sample {
             point,
             vary,
-            seed: scenario.seed,
+            seed,
             outcome,
-            broken: (!self.claims.is_empty()).then(|| {
-                run.computed() < run.end() || self.claims.iter().any(|claim| !claim.check(&*run).ok)
-            }),
+            broken: (!self.claims.is_empty())
+                .then(|| run.computed() < run.end() || self.claims.iter().any(|claim| !claim.check(run).ok)),
             ms: time.map(|(from, to)| (to - from).as_ms()),
             sent: count(Kind::Send),
             written: count(Kind::Written),
             read_us: reads.get(reads.len().saturating_sub(1) / 2).copied(),
             figures,
         };
-        Ok((sample, crate::check::all_left_behind(&*run).or(crate::check::cut_off_at_end(&*run))))
+        (sample, crate::check::all_left_behind(run).or(crate::check::cut_off_at_end(run)))
     }
 }

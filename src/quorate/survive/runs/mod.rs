@@ -320,7 +320,6 @@ fn slow_down(run: &mut Scenario, pace: u64) {
 }
 
 /// Why a scenario that only carries a cluster has no run; `None` for any other.
-#[cfg(feature = "cli")]
 pub(crate) fn lacks_run(scenario: &Scenario) -> Option<&Words> {
     (scenario.cluster.is_some() && scenario.names.is_empty()).then_some(&scenario.text)
 }

@@ -1,7 +1,7 @@
 // The package for JavaScript that `cargo xtask npm` builds: in Node, in a page without a bundler, and as tools see it.
 
 import { test as plain } from "@playwright/test";
-import { execSync } from "node:child_process";
+import { execSync, spawnSync } from "node:child_process";
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -12,22 +12,53 @@ import { expect, test } from "../../support/page.mjs";
 import { brotli } from "../../support/weight.mjs";
 
 const HERE = fileURLToPath(new URL(".", import.meta.url));
-const PACKAGE = resolve(HERE, "../../../../target/npm");
+const ROOT = resolve(HERE, "../../../..");
+const PACKAGE = join(ROOT, "target/npm");
+/** The command that the step `book` uses. */
+const PROGRAM = resolve(ROOT, process.env.QUORATE ?? join(process.env.CARGO_TARGET_DIR ?? "target", "debug/quorate"));
 
 // Playwright reads this file also when none of its tests runs, and there is no package.
-let check, compare, quorum, run, survive, verify;
+let check, compare, find, link, quorum, render, run, survive, sweep, verify;
 plain.beforeAll(async () => {
-  ({ check, compare, quorum, run, survive, verify } = await import(pathToFileURL(join(PACKAGE, "node.js")).href));
+  ({ check, compare, find, link, quorum, render, run, survive, sweep, verify } = await import(pathToFileURL(join(PACKAGE, "node.js")).href));
 });
 
 /** Runs a program of `node_modules`. On Windows, `npx` is a script for the shell. */
 const npx = (words) => execSync(`npx --no-install ${words}`, { cwd: HERE, stdio: "pipe" });
+
+/** What the native command prints for a scenario, which is a text or a document. */
+function command(name, scenario, ...words) {
+  const [source, input] = typeof scenario === "string" && !scenario.includes("\n") ? [scenario] : ["-", scenario];
+  const options = { input: typeof input === "object" ? JSON.stringify(input) : input, encoding: "utf8", maxBuffer: 1 << 26 };
+  const { status, stdout, stderr, error } = spawnSync(PROGRAM, [name, source, ...words], options);
+  expect([0, 1], `${error ?? stderr}`).toContain(status);
+  return stdout;
+}
+
+/** Options as the command takes them. */
+const flags = (options) => Object.entries(options).flatMap(([name, value]) => [`--${name}`, `${value}`]);
+
+/** The lines of the command's CSV, as objects. */
+function table(csv) {
+  const cells = (line) => [...`${line},`.matchAll(/("(?:[^"]|"")*"|[^,]*),/g)].map(([, cell]) => cell.replace(/^"|"$/g, ""));
+  const [heads, ...rows] = csv.trim().split("\n").map(cells);
+  return rows.map((row) => Object.fromEntries(heads.map((head, place) => [head, row[place]])));
+}
+
+/** Matches a number that a cell gives to one decimal or more: within 0.051. */
+const rounded = (cell) => (cell === "never" ? null : expect.closeTo(Number(cell), 0.99));
+
+/** How a promise is rejected. */
+const why = (asked) => asked.then(() => null, (error) => [error instanceof Error, error.path, error.message]);
 
 /** What a run of Raft takes, compressed with brotli, in KB: 250 were wanted. Whoever changes that on purpose says so here. */
 const CORE_KB = 259;
 
 const TWO_SITES = { system: "etcd", nodes: ["fra", "fra", "ams"].map((site, place) => ({ name: `n${place}`, site })) };
 const SCENARIO = { version: 1, protocol: "raft", weights: [3, 2, 1, 1, 1], faults: [{ crash: "S1", from: 500 }] };
+const RECORDING = readFileSync(join(EXAMPLES, "etcd/leader-killed.jsonl"), "utf8");
+const PUBLISHED = JSON.parse(readFileSync(join(EXAMPLES, "published/raft-elections.json"), "utf8"));
+const FLAWED = ["paxos/two-proposers", { flaws: ["ignores-accepted"] }];
 
 plain("every scenario of the gallery gives the trace that the command and the page give", { tag: "@full" }, async () => {
   for (const { name, lines, digest } of GALLERY) {
@@ -42,9 +73,9 @@ plain("a run takes another seed, another end and another language", { tag: "@ful
   expect((await run(SCENARIO, { seed: "7" })).digest).toBe((await run({ ...SCENARIO, seed: 7 })).digest);
   const short = await run(SCENARIO, { until: 400, lang: "zh" });
   expect(short.trace.at(-1).at).toBeLessThanOrEqual(400);
-  const why = ({ trace }) => trace.find(({ kind }) => kind === "because").why;
-  expect(why(first)).toMatch(/^[\x20-\x7e§–’“”×≥]+$/);
-  expect(why(short)).toMatch(/[\u4e00-\u9fff]/);
+  const reason = ({ trace }) => trace.find(({ kind }) => kind === "because").why;
+  expect(reason(first)).toMatch(/^[\x20-\x7e§–’“”×≥]+$/);
+  expect(reason(short)).toMatch(/[\u4e00-\u9fff]/);
 });
 
 plain("the bytes of a file are read however it was saved", { tag: "@full" }, async () => {
@@ -97,8 +128,166 @@ plain("protocols are compared under the same conditions", { tag: "@full" }, asyn
   expect(rows[0].answered).toBeGreaterThan(0);
 });
 
+plain("a link is the one that the command prints", { tag: "@full" }, async () => {
+  const base = "https://example.org/quorate/#old";
+  const asked = [[SCENARIO, {}], [SCENARIO, { at: 612.5, base }], ["#scenario=raft/leader-crash&t=700", {}], ["cluster/two-sites", {}]];
+  for (const [scenario, options] of asked) {
+    expect(`${await link(scenario, options)}\n`).toBe(command("link", scenario, ...flags(options)));
+  }
+  expect((await run(await link(SCENARIO, { base }))).digest).toBe((await run(SCENARIO)).digest);
+});
+
+plain("a picture is the one that the command draws", { tag: "@full" }, async () => {
+  const asked = [
+    [SCENARIO, {}],
+    ["raft/leader-crash", { at: 1010, show: "both", theme: "dark", width: 500, lang: "zh" }],
+    ["raft/leader-crash", { from: 900, to: 1200, at: 1000, ground: "none", theme: "light" }],
+    ["#scenario=raft/leader-crash&t=700", { show: "lanes" }],
+    ["paxos/two-proposers", { view: "sequence" }],
+    ["paxos/two-proposers", { view: "quorums", show: "stage" }],
+    ["cluster/two-sites", {}],
+    [RECORDING, {}],
+  ];
+  for (const [scenario, options] of asked) {
+    expect(await render(scenario, options)).toBe(command("render", scenario, ...flags(options)));
+  }
+});
+
+plain("a sweep has the runs and the table of the command", { tag: "@full" }, async () => {
+  const [from, to, claim] = [{ fault: "crash" }, { role: "leader" }, { role: "leader", by: 200 }];
+  const vary = { "faults[0]": "400..800/3", "settings.election": [[150, 155], [150, 300]] };
+  const options = { vary, draw: { "network.loss": "0..0.2" }, seeds: 4, from, to, claims: [claim], lines: true };
+  const words = [
+    "--vary", "faults[0]=400..800/3", "--vary", "settings.election=[150,155],[150,300]", "--draw", "network.loss=0..0.2",
+    ...flags({ seeds: 4, from: JSON.stringify(from), to: JSON.stringify(to), claim: JSON.stringify(claim) }),
+  ];
+  const printed = (...more) => command("sweep", SCENARIO, ...words, "--lines", ...more).trim().split("\n").map((line) => JSON.parse(line));
+  const { rows, lines, broken } = await sweep(SCENARIO, options);
+  expect([rows.length, lines.length, broken]).toEqual([6, 24, true]);
+  expect(lines).toEqual(printed());
+  expect((await sweep(SCENARIO, { ...options, shard: "2/5" })).lines).toEqual(printed("--shard", "2/5"));
+
+  const theirs = table(command("sweep", SCENARIO, ...words, "--csv", "--mean", "messages"));
+  expect(rows).toMatchObject(theirs.map((row) => ({
+    vary: Object.fromEntries(Object.keys(vary).map((path) => [path, JSON.parse(row[path])])),
+    ...Object.fromEntries(["runs", "lost", "unsafe", "stuck", "undecided"].map((name) => [name, Number(row[name])])),
+    answered: Number(row.answered.split(" of ")[0]),
+    asked: Number(row.answered.split(" of ")[1]),
+    median_ms: rounded(row["median ms"]),
+    mean_ms: rounded(row["mean ms"]),
+    p90_ms: rounded(row["90% ms"]),
+    mean: { messages: rounded(row["mean messages"]) },
+    claims_broken: Number(row["claims broken"]),
+    left_behind: Number(row["left behind"] ?? 0),
+  })));
+});
+
+plain("a document's own sweep has its published figures beside ours", { tag: "@full" }, async () => {
+  const swept = await sweep(PUBLISHED, { seeds: 30 });
+  const theirs = table(command("sweep", PUBLISHED, "--seeds", "30", "--csv"));
+  expect(theirs.length).toBeGreaterThan(1);
+  expect(swept.rows.flatMap(({ published }) => published)).toMatchObject(theirs.map(({ measured, ours, published }) => ({
+    measure: measured,
+    ours: rounded(ours),
+    published: rounded(published),
+  })));
+  expect(swept).not.toHaveProperty("lines");
+  expect((await sweep(PUBLISHED, { seeds: 1, claims: ["clean"] })).rows[0].published).toEqual([]);
+});
+
+plain("a search finds what the command finds", { tag: "@full" }, async () => {
+  const timeless = (report) => ({ ...report, seconds: typeof report.seconds, per_second: typeof report.per_second });
+  const [paxos, flawed] = FLAWED;
+  const asked = [
+    [paxos, flawed, ["--flaw", "ignores-accepted"], true],
+    [paxos, { ...flawed, seed: 3, shard: "1/2", shrink: false, lang: "zh" }, "--flaw ignores-accepted --seed 3 --shard 1/2 --no-shrink --lang zh".split(" "), true],
+    [SCENARIO, { schedules: 20, promised: true }, ["--schedules", "20", "--promised"], false],
+  ];
+  for (const [scenario, options, words, fails] of asked) {
+    const report = await find(scenario, options);
+    expect(report.found !== null).toBe(fails);
+    expect(timeless(report)).toEqual(timeless(JSON.parse(command("find", scenario, ...words))));
+  }
+  const { found } = await find(...FLAWED);
+  expect((await verify(found.scenario)).map(({ ok }) => ok)).toEqual([true]);
+  expect((await find(paxos, { ...flawed, property: found.property })).found.property).toBe(found.property);
+  expect((await find(SCENARIO, { seconds: 0.2, promised: true })).seconds).toBeGreaterThanOrEqual(0.2);
+  expect((await find(SCENARIO, { schedules: 1, seed: "18446744073709551615" })).seed).toBe("18446744073709551615");
+});
+
+plain("long work reports its progress, lets timers run, and can be cancelled", { tag: "@full" }, async () => {
+  const seen = [];
+  const onProgress = (progress) => seen.push(progress);
+  await sweep(SCENARIO, { seeds: 5, onProgress });
+  expect(seen.at(-1)).toEqual({ done: 5, runs: 5 });
+  const { tried } = await find(FLAWED[0], { ...FLAWED[1], onProgress });
+  expect(seen.at(-1)).toEqual({ tried, schedules: 20_000, simplifying: false });
+
+  // Each would take hours. Only a timer ends it, which is set once the work has begun.
+  const endless = [(options) => sweep(SCENARIO, { seeds: 100_000_000, ...options }), (options) => find(SCENARIO, { seconds: 1e5, promised: true, ...options })];
+  const reason = new Error("enough");
+  for (const work of endless) {
+    const controller = new AbortController();
+    let timer;
+    const onProgress = () => {
+      expect(controller.signal.aborted).toBe(false);
+      timer ??= setTimeout(() => controller.abort(reason), 50);
+    };
+    await expect(work({ signal: controller.signal, onProgress })).rejects.toBe(reason);
+    await expect(work({ signal: controller.signal, onProgress })).rejects.toBe(reason);
+    await expect(work({ onProgress: () => { throw reason; } })).rejects.toBe(reason);
+  }
+
+  // One long run is cut into slices too.
+  const controller = new AbortController();
+  const stop = (progress) => controller.abort(progress);
+  const long = { version: 1, protocol: "raft", nodes: 51, duration: 600_000 };
+  await expect(sweep(long, { signal: controller.signal, onProgress: stop })).rejects.toEqual({ done: 0, runs: 1 });
+
+  const [one, other] = await Promise.all([sweep(SCENARIO, { seeds: 40 }), sweep(SCENARIO, { seeds: 40 })]);
+  expect([one.rows[0].runs, one]).toEqual([40, other]);
+});
+
+plain("a wrong option of link, render, sweep or find is named", { tag: "@full" }, async () => {
+  const refused = [
+    [link, { at: -1 }, "options.at", "should be a time from 0 to 600000 ms, not -1."],
+    [link, { base: 7 }, "options.base", "should be a text"],
+    [render, { width: 10 }, "options.width", "should be a whole number from 240 to 4000, not 10."],
+    [render, { theme: "blue" }, "options.theme", "should be one of \"light\", \"dark\", \"auto\", not \"blue\"."],
+    [render, { from: 100 }, "options.to", "is missing"],
+    [render, { from: 200, to: 100 }, "options.from", "should be a time before `to`"],
+    [render, { from: 100, to: 200, at: 300 }, "options.at", "should be a time between `from` and `to`, not 300."],
+    [render, { from: 100, to: 200, view: "scene" }, "options.view", "should be left out of an animation"],
+    [sweep, null, "options", "should be an object"],
+    [sweep, { vary: ["seed=1,2"] }, "options.vary", "should be an object"],
+    [sweep, { vary: { seed: [] } }, "options.vary.seed", "should be a list of 1 to"],
+    [sweep, { draw: { seed: "" } }, "options.draw.seed", "needs values"],
+    [sweep, { vary: { "weights[0]": [1, -1] } }, "weights[0]", "not -1."],
+    [sweep, { seeds: 0 }, "options.seeds", "not 0."],
+    [sweep, { from: { role: "leader" } }, "options.to", "is missing"],
+    [sweep, { claims: ["clean", { role: "king" }] }, "options.claims[1].role", "\"leader\""],
+    [sweep, { seeds: 100_001, lines: true }, "options.lines", "at most 100000 rows or lines"],
+    [sweep, { onprogress() {} }, "options.onprogress", "`onProgress`"],
+    [sweep, { onProgress: true }, "options.onProgress", "should be a function."],
+    [find, { signal: new AbortController() }, "options.signal", "should be an AbortSignal."],
+    [find, { flaws: ["votes"] }, "options.flaws[0]", "\"votes-without-log\""],
+    [find, { property: "nice" }, "options.property", "should be one of"],
+    [find, { shard: "4/4" }, "options.shard", "should be I/N"],
+    [find, { seconds: -1 }, "options.seconds", "not -1."],
+  ];
+  for (const [ask, options, path, sentence] of refused) {
+    expect(await why(ask(SCENARIO, options))).toEqual([true, path, expect.stringContaining(sentence)]);
+  }
+  // Each of these values fits alone.
+  const together = { "faults[0].from": [300], "faults[0].until": [200] };
+  const early = { ...SCENARIO, faults: [{ crash: "S1", from: 100 }] };
+  expect(await why(sweep(early, { vary: together }))).toEqual([true, "faults[0].until", expect.stringContaining("after `from` (300 ms)")]);
+  for (const ask of [link, sweep, find]) {
+    expect(await why(ask(RECORDING))).toEqual([true, "", "A recording cannot be changed, searched or linked."]);
+  }
+});
+
 plain("what is wrong is an error that names the place", { tag: "@full" }, async () => {
-  const why = (asked) => asked.then(() => null, (error) => [error instanceof Error, error.path, error.message]);
   const late = { ...SCENARIO, faults: [{ crash: "S1", from: 9, until: 9 }] };
   expect(await why(run(late))).toEqual([true, "faults[0].until", "`faults[0].until` should be a time after `from` (9 ms), not 9."]);
   expect(await why(run(SCENARIO, { until: -1 }))).toEqual([true, "options.until", "`options.until` should be a time from 10 to 600000 ms, not -1."]);
@@ -125,6 +314,8 @@ plain("the types fit what the functions take and give", { tag: "@full" }, async 
     "Survey[]": [await survive(TWO_SITES)],
     "AfterLosses[]": [await survive(TWO_SITES, { steps: [{ stop: ["ams"] }] })],
     "Figures[]": await compare(SCENARIO),
+    "Swept[]": [await sweep(SCENARIO, { claims: ["clean"], lines: true }), await sweep(PUBLISHED, { seeds: 30 })],
+    "Searched[]": [await find(...FLAWED), await find(SCENARIO, { schedules: 1 })],
   };
   const folder = mkdtempSync(join(PACKAGE, "typed-"));
   try {
@@ -163,6 +354,20 @@ test("a page without a bundler has the same runs, and fetches other protocols wh
     expect(await digest("paxos/two-proposers")).toBe((await run("paxos/two-proposers")).digest);
     expect(fetched).toContain("split_rest.wasm");
     expect(fetched).not.toContain("split_quorum.wasm");
+    const ask = (...asked) => page.evaluate(([name, ...given]) => window.quorate[name](...given), asked);
+    for (const [name, inNode, options] of [["link", link, {}], ["render", render, {}], ["sweep", sweep, { seeds: 30 }]]) {
+      expect(fetched).not.toContain(`split_${name}.wasm`);
+      expect(await ask(name, SCENARIO, options)).toEqual(await inNode(SCENARIO, options));
+      expect(fetched).toContain(`split_${name}.wasm`);
+    }
+    expect(fetched).not.toContain("split_find.wasm");
+    expect((await ask("find", ...FLAWED)).found).toEqual((await find(...FLAWED)).found);
+    const cancelled = await page.evaluate((scenario) => {
+      const controller = new AbortController();
+      const onProgress = () => setTimeout(() => controller.abort());
+      return window.quorate.sweep(scenario, { seeds: 100_000_000, signal: controller.signal, onProgress }).catch(({ name }) => name);
+    }, SCENARIO);
+    expect(cancelled).toBe("AbortError");
   } finally {
     host.close();
   }

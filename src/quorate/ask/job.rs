@@ -1,0 +1,73 @@
+//! Long work that its caller carries out in slices.
+
+use super::Wrong;
+use crate::scenario::{Fields, Refusal, Words};
+use crate::search::Shard;
+use serde_json::Value;
+use std::time::Duration;
+
+/// The work of one slice, in the unit of [`crate::sim::Cluster::advance`]: a few ms.
+pub(super) const SLICE: u32 = 2_000;
+
+/// The options that belong to whoever calls [`Job::advance`]. They are accepted, and have no effect here.
+pub(super) const OF_CALLER: [&str; 2] = ["signal", "onProgress"];
+
+/// What a [`Job`] needs of a kind of work.
+pub(super) trait Work {
+    fn advance(&mut self, elapsed: Duration) -> Result<bool, Wrong>;
+    fn progress(&self) -> Value;
+    fn answer(self: Box<Self>) -> Value;
+}
+
+/// A [`sweep`](super::sweep()) or a [`find`](super::find()) in progress. Dropping it cancels it.
+///
+/// ```
+/// use quorate::ask;
+/// let mut job = ask::sweep("raft/leader-crash", r#"{"vary": {"faults[0]": "0..1500/4"}}"#)?;
+/// let begun = std::time::Instant::now();
+/// while job.advance(begun.elapsed())? {}
+/// assert_eq!(job.progress()["done"], 4);
+/// assert_eq!(job.answer()["rows"][3]["vary"]["faults[0]"], 1500);
+/// # Ok::<(), ask::Wrong>(())
+/// ```
+#[non_exhaustive]
+pub struct Job(pub(super) Box<dyn Work>);
+
+impl Job {
+    /// Works for a few ms, and returns whether work is left. The library reads no clock, so the caller says how much
+    /// time has `elapsed` since the job began.
+    ///
+    /// # Errors
+    /// If values of a sweep that fit alone do not fit together.
+    pub fn advance(&mut self, elapsed: Duration) -> Result<bool, Wrong> {
+        self.0.advance(elapsed)
+    }
+
+    /// How far the work has come, as an object.
+    #[must_use]
+    pub fn progress(&self) -> Value {
+        self.0.progress()
+    }
+
+    /// The result of the work that was done.
+    #[must_use]
+    pub fn answer(self) -> Value {
+        self.0.answer()
+    }
+}
+
+/// How a shard is written, worded to follow "should be".
+pub(crate) const SHARD_FORM: &str = "I/N, with I from 0 to N - 1 and N up to 4294967296, such as 0/4";
+
+/// Reads a shard, `I/N`.
+pub(crate) fn parse_shard(text: &str) -> Option<(u64, u64)> {
+    let (index, of) = text.split_once('/')?;
+    let (index, of) = (index.parse().ok()?, of.parse().ok()?);
+    Shard::new(index, of).map(|_| (index, of))
+}
+
+/// Reads the option `shard`; the whole by default.
+pub(super) fn shard(options: &Fields<'_>) -> Result<(u64, u64), Refusal> {
+    let Some(place) = options.get("shard") else { return Ok((0, 1)) };
+    parse_shard(place.word()).ok_or_else(|| place.refuse(Words::each(|_| SHARD_FORM.to_owned())))
+}

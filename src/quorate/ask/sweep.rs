@@ -1,0 +1,255 @@
+//! A sweep with options in place of the document's own, and its result as JSON.
+
+use super::job::{Job, OF_CALLER, SLICE, Work, shard};
+use super::{Place, Wrong, flag, parse, simulated};
+use crate::model::{Lang, NodeSet};
+use crate::scenario::{
+    CLAIMS_MAX, Claim, Fields, Measure, PATHS_MAX, Refusal, SEEDS_MAX, Scenario, VALUES_MAX, Words,
+};
+use crate::sim::{Cluster, Progress};
+use crate::sweep::{Axis, Clock, Drawn, Figure, Group, Groups, Outcome, Sample, Sweep, key};
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value, json};
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+/// The most rows, or lines, of an answer. All of it has to fit into the memory of wasm.
+const ENTRIES_MAX: u64 = 100_000;
+
+/// The published figures for each combination of values.
+pub(crate) type Published = Vec<Vec<(Measure, f64)>>;
+
+/// What replaces the `sweep` of a document, and its claims: the options of `quorate sweep`.
+pub(crate) struct Overrides {
+    pub vary: Vec<Axis>,
+    pub draw: Vec<Drawn>,
+    pub seeds: Option<u64>,
+    pub clock: Option<Clock>,
+    pub claims: Vec<Claim>,
+    /// Whether published figures can stand beside the result. A shard may lack some combinations of values.
+    pub is_comparable: bool,
+}
+
+impl Overrides {
+    /// The sweep, and the published figures if they are still about it.
+    pub(crate) fn apply(self, scenario: &Scenario) -> Result<(Sweep, Published), Refusal> {
+        let Self { vary, draw, seeds, clock, claims, is_comparable } = self;
+        let mut series = scenario.sweep.as_deref().cloned().unwrap_or_default();
+        series.seeds = seeds.unwrap_or(series.seeds);
+        if let Some(Clock { from, to }) = clock {
+            (series.from, series.to) = (from, Some(to));
+        }
+        let has_fields = !vary.is_empty() || !draw.is_empty();
+        if has_fields || clock.is_some() || !claims.is_empty() || !is_comparable {
+            series.published.clear();
+        }
+        let sweep = if has_fields {
+            let clock = series.to.map(|to| Clock { from: series.from, to });
+            Sweep::new(scenario, vary, series.seeds, clock)?.drawing(draw)?
+        } else {
+            Sweep::of(scenario, &series)?
+        };
+        // The claims of a document without a sweep are about its own run only.
+        let claims =
+            if claims.is_empty() && scenario.sweep.is_some() { scenario.claims.clone() } else { claims };
+        Ok((sweep.claiming(claims)?, series.published))
+    }
+}
+
+/// A run, as `quorate sweep --lines` prints it.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Line {
+    #[serde(flatten)]
+    pub sample: Sample,
+    /// The nodes that are left behind.
+    #[serde(default)]
+    pub behind: Vec<String>,
+    /// The number of runs in all shards together.
+    #[serde(default)]
+    pub of: u64,
+}
+
+impl Line {
+    pub(crate) fn new((sample, behind): (Sample, NodeSet), sweep: &Sweep) -> Self {
+        Self { sample, behind: behind.iter().map(|node| node.to_string()).collect(), of: sweep.points() }
+    }
+}
+
+/// Begins to run a scenario with many values of its fields. The options are those of `quorate sweep`: `vary` and
+/// `draw`, written as in a document's `sweep`; `seeds`, `from`, `to`, `claims`, `shard` and `lines`.
+///
+/// The answer has `rows`, one for each combination of values; whether a claim is `broken`; and on request `lines`,
+/// one for each run. Its progress has the number of `runs`, and how many are `done`.
+///
+/// # Errors
+/// If the text is no scenario, an option is unknown or has a wrong value, or a value does not fit its field.
+pub fn sweep(text: &str, options: &str) -> Result<Job, Wrong> {
+    let (scenario, _) = simulated(text)?;
+    let options = parse(options)?;
+    let own = ["vary", "draw", "seeds", "from", "to", "claims", "shard", "lines"];
+    let options = Place::named("options", &options).fields(&[&own[..], &OF_CALLER].concat())?;
+    let (shard, has_lines) = (shard(&options)?, flag(&options, "lines")?.unwrap_or(false));
+    let claims = options.get("claims").map_or(Ok(Vec::new()), |list| list.items(0, CLAIMS_MAX))?;
+    let overrides = Overrides {
+        vary: varied(&options, "vary", Axis::parse)?,
+        draw: varied(&options, "draw", Drawn::parse)?,
+        seeds: options.get("seeds").map(|place| place.count(1, SEEDS_MAX)).transpose()?.map(u64::from),
+        clock: clock(&options, &scenario)?,
+        claims: claims.iter().map(|place| claim(place, &scenario)).collect::<Result<_, _>>()?,
+        is_comparable: shard.1 == 1,
+    };
+    let (sweep, published) = overrides.apply(&scenario)?;
+    let runs = sweep.points_in(shard);
+    let (name, entries) = if has_lines { ("lines", runs) } else { ("vary", runs.min(sweep.combinations())) };
+    if entries > ENTRIES_MAX {
+        return Err(Wrong {
+            path: format!("options.{name}"),
+            sentence: format!(
+                "An answer has at most {ENTRIES_MAX} rows or lines, not {entries}: divide the sweep with `shard`."
+            ),
+        });
+    }
+    let (groups, behind, lines) = (Groups::default(), BTreeMap::new(), has_lines.then(Vec::new));
+    Ok(Job(Box::new(Sweeping { sweep, published, shard, done: 0, running: None, groups, behind, lines })))
+}
+
+/// Reads an object of paths, each with a list of values or with the text that the command takes after `=`.
+fn varied<T>(options: &Fields<'_>, name: &str, read: fn(&str) -> Result<T, Words>) -> Result<Vec<T>, Wrong> {
+    let Some(place) = options.get(name) else { return Ok(Vec::new()) };
+    let Some(paths) = place.value().and_then(Value::as_object).filter(|paths| paths.len() <= PATHS_MAX)
+    else {
+        let expected = format!(
+            "an object with up to {PATHS_MAX} paths of fields, such as {{\"network.loss\": [0, 0.1]}}"
+        );
+        return Err(place.refuse(Words::only(Lang::En, expected)).into());
+    };
+    let paths: Vec<&str> = paths.keys().map(String::as_str).collect();
+    let field = |(path, values): (&str, Place<'_>)| {
+        let values = if values.is(Value::is_string) {
+            values.word().to_owned()
+        } else {
+            let items = values.items(1, VALUES_MAX)?;
+            items.iter().filter_map(Place::value).map(Value::to_string).collect::<Vec<_>>().join(",")
+        };
+        read(&format!("{path}={values}")).map_err(|why| Wrong {
+            path: format!("options.{name}.{path}"),
+            sentence: why.get(Lang::En).to_owned(),
+        })
+    };
+    place.fields(&paths)?.iter().map(field).collect()
+}
+
+fn clock(options: &Fields<'_>, scenario: &Scenario) -> Result<Option<Clock>, Refusal> {
+    let from = options.get("from").map(|place| claim(&place, scenario)).transpose()?;
+    let to = options.get("to").map(|place| claim(&place, scenario)).transpose()?;
+    if from.is_some() && to.is_none() {
+        return Err(options
+            .need("to")
+            .refuse(Words::only(Lang::En, "the claim that ends the measured time")));
+    }
+    Ok(to.map(|to| Clock { from, to }))
+}
+
+fn claim(place: &Place<'_>, scenario: &Scenario) -> Result<Claim, Refusal> {
+    Claim::from_json(&place.value().map(Value::to_string).unwrap_or_default(), scenario).map_err(|refusal| {
+        let path = refusal.path.split_once('.').map_or("", |(_, inner)| inner).to_owned();
+        place.within(Refusal { path, ..refusal })
+    })
+}
+
+/// A sweep in progress. It keeps the sums of the runs, and the runs themselves only on request.
+struct Sweeping {
+    sweep: Sweep,
+    published: Published,
+    shard: (u64, u64),
+    done: u64,
+    running: Option<Running>,
+    groups: Groups,
+    /// The number of runs that leave nodes behind, by the [`key`] of their values.
+    behind: BTreeMap<String, u64>,
+    lines: Option<Vec<Value>>,
+}
+
+struct Running {
+    vary: Map<String, Value>,
+    seed: u64,
+    cluster: Box<dyn Cluster>,
+}
+
+impl Work for Sweeping {
+    fn advance(&mut self, _: Duration) -> Result<bool, Wrong> {
+        let (runs, point) = (self.sweep.points_in(self.shard), self.shard.0 + self.done * self.shard.1);
+        if self.done == runs {
+            return Ok(false);
+        }
+        let mut run = match self.running.take() {
+            Some(run) => run,
+            None => {
+                let (vary, scenario) = self.sweep.scenario(point)?;
+                Running { vary, seed: scenario.seed, cluster: scenario.run() }
+            }
+        };
+        if run.cluster.advance(SLICE) == Progress::Running {
+            self.running = Some(run);
+            return Ok(true);
+        }
+        let line = Line::new(self.sweep.measure(point, run.vary, run.seed, &*run.cluster), &self.sweep);
+        if let Some(lines) = &mut self.lines {
+            lines.push(json!(line));
+        }
+        if !line.behind.is_empty() {
+            *self.behind.entry(key(&line.sample.vary)).or_default() += 1;
+        }
+        self.groups.add(line.sample);
+        self.done += 1;
+        Ok(self.done < runs)
+    }
+
+    fn progress(&self) -> Value {
+        json!({ "done": self.done, "runs": self.sweep.points_in(self.shard) })
+    }
+
+    fn answer(self: Box<Self>) -> Value {
+        let Self { published, groups, behind, lines, .. } = *self;
+        let groups = groups.finish();
+        let rows = groups.iter().enumerate().map(|(place, group)| {
+            let behind = behind.get(&key(&group.vary)).copied().unwrap_or(0);
+            row(group, behind, published.get(place).map_or(&[], Vec::as_slice))
+        });
+        let mut answer = json!({ "broken": groups.iter().any(|group| group.broken > Some(0)) });
+        answer["rows"] = rows.collect();
+        if let Some(lines) = lines {
+            answer["lines"] = lines.into();
+        }
+        answer
+    }
+}
+
+fn row(group: &Group, left_behind: u64, published: &[(Measure, f64)]) -> Value {
+    let mean = |figure: Figure| (format!("{figure:?}").to_lowercase(), json!(group.figure(figure)));
+    let beside = |(measure, theirs): &(Measure, f64)| {
+        json!({
+            "measure": measure.to_string(),
+            "ours": group.measured(*measure),
+            "published": theirs,
+            "interval": group.interval(*measure),
+        })
+    };
+    let mut row = json!({
+        "vary": group.vary,
+        "runs": group.runs,
+        "asked": group.asked,
+        "answered": group.answered,
+        "median_ms": group.percentile(50),
+        "mean_ms": group.mean(),
+        "p90_ms": group.percentile(90),
+        "mean": Map::from_iter(Figure::ALL.map(mean)),
+        "claims_broken": group.broken,
+        "left_behind": left_behind,
+        "published": published.iter().map(beside).collect::<Value>(),
+    });
+    for (outcome, runs) in Outcome::ALL.into_iter().zip(group.outcomes) {
+        row[format!("{outcome:?}").to_lowercase()] = runs.into();
+    }
+    row
+}
