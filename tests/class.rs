@@ -132,6 +132,34 @@ fn a_copied_link_does_not_pass_if_the_lesson_varies() {
 }
 
 #[test]
+fn a_name_may_be_typed_with_or_without_accents_and_hyphens() {
+    let signed = |listed: &str, student: &str| {
+        grades(&format!("name,link\n{listed},{}\n", link(true, student, 0, None))).people[0].is_graded
+    };
+    assert!(
+        signed("José García", "Jose Garcia") && signed("Jose\u{301}", "José") && signed("Lukasz", "Łukasz")
+    );
+    assert!(signed("Mary-Jane Li", "Li Mary Jane") && signed("王 芳", "王芳"));
+    assert!(signed("Nguyễn", "Nguyên") && !signed("René Li", "Rena Li") && !signed("王芳", "王方"));
+}
+
+#[test]
+fn a_student_has_one_vote_on_what_was_handed_out_however_many_links_they_paste() {
+    let other = find("raft/in-both").expect("a lesson").handed_out(false).signed("Cy");
+    let of_other = format!("{SITE}{}", Work::new(&other).link(&other));
+    for (varies, odd) in
+        [(true, link(false, "Ann", 1, None)), (false, link(true, "Cy", 1, None)), (false, of_other)]
+    {
+        let (ann, bob) = (link(varies, "Ann", 1, None), link(varies, "Bob", 1, None));
+        let list = format!("Ann,{ann}\nBob,{bob}\nCy,{odd} {odd} {odd}\nCy,{odd}\n");
+        let grades =
+            Grading::new(lesson().clone(), "list", &list).expect("a list").or_by_their_lesson().finish();
+        assert_eq!((grades.source, &reached(&grades)[..2]), (Source::Given, &[Some(1); 2][..]));
+        assert!(!varies || !grades.people[2].is_graded);
+    }
+}
+
+#[test]
 fn nothing_that_a_link_says_of_itself_is_believed() {
     let copy = lesson().handed_out(false).signed("Eve");
     let (beat, _) = copy.goals().next().expect("a goal");
@@ -169,6 +197,8 @@ fn the_first_answer_and_a_reached_goal_stay() {
     let (beat, _) = copy.goals().next().expect("a goal");
     done.attempt(&copy, beat, &Scenario { weights: vec![2; 5], ..copy.untold() }, false);
     assert_eq!(done, before);
+    let (asked, _) = copy.questions().next().expect("a question");
+    assert!(!done.is_skipped(asked) && work(lesson(), &copy, 0, None).is_skipped(asked));
     let mut stored = work(lesson(), &copy, 0, Some(right()));
     stored.merge(&work(lesson(), &copy, 1, None));
     assert_eq!(stored, before, "also if another tab has stored them");

@@ -22,12 +22,13 @@ pub(super) fn HandIn(props: &BodyProps) -> Html {
         return html! { <div><Name ..props.clone() /></div> };
     };
     let student = handout.handout.as_ref().map_or("", |handout| &handout.student);
-    let questions = handout.questions().map(|(beat, _)| (beat, [words::UNANSWERED, words::ANSWERED]));
+    let unanswered = |beat| if work.is_skipped(beat) { words::SKIPPED } else { words::UNANSWERED };
+    let questions = handout.questions().map(|(beat, _)| (beat, [unanswered(beat), words::ANSWERED]));
     let goals = handout.goals().map(|(beat, _)| (beat, [words::UNREACHED, words::REACHED]));
     let mut tasks: Vec<_> = questions.chain(goals).collect();
     tasks.sort_by_key(|(beat, _)| *beat);
     let tasks = tasks.into_iter().map(|(beat, states)| {
-        let is_done = work.is_done(beat);
+        let is_done = work.is_done(beat) && !work.is_skipped(beat);
         html! {
             <li key={beat} class={is_done.then_some("good")}>
                 { icon(if is_done { Icon::Check } else { Icon::Dash }) }

@@ -21,6 +21,7 @@ crate::words::words! {
     RENAME: "That is not me";
     ANSWERED: "answered";
     UNANSWERED: "no answer";
+    SKIPPED: "skipped";
     REACHED: "reached";
     UNREACHED: "not reached";
     YOUR_LINK: "Your answers";
@@ -32,7 +33,7 @@ crate::words::words! {
     GRADING: "Grading";
     NO_LESSON: "No link in this list carries a lesson. Open the lesson first, and then the list.";
     GRADED: "“{title}”: {n} of {all} students are graded.";
-    BY_LINKS: "This is the lesson that most links carry, not the open one.";
+    BY_LINKS: "This is the lesson that most students answer, not the open one.";
     BY_EDITION: "The links answer an earlier edition of it, whose goals count.";
     SAVE_CSV: "Save as CSV";
     STUDENT: "Student";

@@ -358,7 +358,10 @@ fn open_text(host: &Host, file: &web_sys::File) {
         if head.as_deref().is_some_and(is_recording) {
             return spawn_local(crate::setup::recording::open(host, file));
         }
-        if head.as_deref().is_some_and(|head| is_class_list(head) || files::is_archive(head)) {
+        if head
+            .as_deref()
+            .is_some_and(|head| is_class_list(head) && !is_cluster(head) || files::is_archive(head))
+        {
             return class::open_list(&host, &file);
         }
         if bytes <= DOCUMENT_MAX || bytes <= CLUSTER_FILE_MAX && head.as_deref().is_some_and(is_cluster) {

@@ -26,7 +26,7 @@ pub enum Source {
     Given,
     /// It is a gallery lesson as an earlier release had it.
     Edition,
-    /// Most links carry it.
+    /// Most students answer it.
     Links,
 }
 

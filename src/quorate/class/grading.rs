@@ -3,9 +3,10 @@
 use super::editions;
 use super::grades::{Attempt, Grades, Person, Problem, Source};
 use super::handed::{Handed, has_same_tasks};
-use super::list::{self, Entry, is_alike, is_same_name};
+use super::list::{self, Entry};
+use super::names::{is_alike, is_same_name};
 use crate::scenario::{Scenario, Words, graded, of_goal, to_link, words};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The grading of a class list. It reads all links first, as they may decide which lesson is meant.
 pub struct Grading {
@@ -60,7 +61,7 @@ impl Grading {
         })
     }
 
-    /// Grades by the lesson that the links carry, if more of them answer that than the given one.
+    /// Grades by the lesson that the links carry, if more people answer that than the given one.
     #[must_use]
     pub fn or_by_their_lesson(self) -> Self {
         Self { may_choose: true, ..self }
@@ -112,25 +113,24 @@ impl Grading {
     }
 
     fn choose_lesson(&mut self) {
-        let links: Vec<&Handed> = self.rows.iter().flat_map(|row| row.links.iter().flatten()).collect();
+        let links = links_by_person(&self.rows);
         let Grades { lesson, source, people, .. } = &mut self.grades;
         let answers = |lesson: &Scenario, link: &Handed| lesson.has_tasks() && link.check(lesson).is_ok();
-        let own = |lesson: &Scenario| {
-            links.iter().filter(|link| link.has_tasks_of(lesson) && answers(lesson, link)).count()
-        };
+        let own =
+            |lesson: &Scenario| votes(&links, |link| link.has_tasks_of(lesson) && answers(lesson, link));
         if let Some(theirs) = most_carried(&links).filter(|_| self.may_choose)
             && (own(theirs) > own(lesson) || own(lesson) == 0)
         {
             (*lesson, *source) = (theirs.signed(""), Source::Links);
         }
-        let count = |edition: &Scenario| links.iter().filter(|link| answers(edition, link)).count();
+        let count = |edition: &Scenario| votes(&links, |link| answers(edition, link));
         if let Some(edition) = editions::earlier(lesson).into_iter().max_by_key(count)
             && count(&edition) > count(lesson)
         {
             (*lesson, *source) = (edition, Source::Edition);
         }
         self.link = to_link(lesson, None);
-        let varied = links.iter().filter(|link| link.handout().is_some_and(|handout| handout.varies)).count();
+        let varied = votes(&links, |link| link.handout().is_some_and(|handout| handout.varies));
         self.varies = 2 * varied >= links.len();
         let blank = |first: &usize| Person {
             name: self.entries[*first].name.clone(),
@@ -208,16 +208,30 @@ impl Grading {
     }
 }
 
-/// The lesson that the most links carry; of several, the first.
-fn most_carried<'a>(links: &[&'a Handed]) -> Option<&'a Scenario> {
-    let mut counts: Vec<(&Scenario, usize)> = Vec::new();
-    for lesson in links.iter().filter_map(|link| link.lesson.as_ref()).filter(|lesson| lesson.has_tasks()) {
-        match counts.iter_mut().find(|(known, _)| has_same_tasks(known, lesson)) {
-            Some((_, count)) => *count += 1,
-            None => counts.push((lesson, 1)),
+/// The readable links of each person who has any.
+fn links_by_person(rows: &[Row]) -> Vec<Vec<&Handed>> {
+    let mut links: BTreeMap<usize, Vec<&Handed>> = BTreeMap::new();
+    rows.iter().for_each(|row| links.entry(row.person).or_default().extend(row.links.iter().flatten()));
+    links.into_values().filter(|own| !own.is_empty()).collect()
+}
+
+/// The number of people with such a link. Each has one vote, however many links they hand in.
+fn votes(links: &[Vec<&Handed>], is_such: impl Fn(&Handed) -> bool) -> usize {
+    links.iter().filter(|own| own.iter().any(|link| is_such(link))).count()
+}
+
+/// The lesson that the links of the most people carry; of several, the first.
+fn most_carried<'a>(links: &[Vec<&'a Handed>]) -> Option<&'a Scenario> {
+    let mut carriers: Vec<(&Scenario, BTreeSet<usize>)> = Vec::new();
+    for (person, own) in links.iter().enumerate() {
+        for lesson in own.iter().filter_map(|link| link.lesson.as_ref()).filter(|lesson| lesson.has_tasks()) {
+            match carriers.iter_mut().find(|(known, _)| has_same_tasks(known, lesson)) {
+                Some((_, people)) => people.extend([person]),
+                None => carriers.push((lesson, BTreeSet::from([person]))),
+            }
         }
     }
-    counts.into_iter().rev().max_by_key(|(_, count)| *count).map(|(lesson, _)| lesson)
+    carriers.into_iter().rev().max_by_key(|(_, people)| people.len()).map(|(lesson, _)| lesson)
 }
 
 /// Numbers the groups of people who have made the same attempts and given the same answers.

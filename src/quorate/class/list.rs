@@ -2,8 +2,8 @@
 
 use super::heading::{Column, likeness};
 use super::links::{is_ours, split, unwrapped};
+use super::names::is_alike;
 use csv::{ReaderBuilder, StringRecord};
-use std::collections::BTreeSet;
 
 /// The separators of columns; the first is the default.
 const SEPARATORS: [u8; 4] = *b",;\t|";
@@ -32,23 +32,6 @@ impl Entry {
             && (!other.id.is_empty() && (is_unnamed || is_alike(&self.name, &other.name))
                 || self.name == other.name)
     }
-}
-
-/// Whether two names may be one person's: one has all words of the other, or they differ only in spaces.
-pub(super) fn is_alike(one: &str, other: &str) -> bool {
-    let names = [one, other].map(str::to_lowercase);
-    let [one, other]: [Vec<&str>; 2] =
-        names.each_ref().map(|name| name.split([' ', ',']).filter(|word| !word.is_empty()).collect());
-    let is_within = |one: &[&str], other: &[&str]| {
-        !one.is_empty() && BTreeSet::from_iter(one).is_subset(&BTreeSet::from_iter(other))
-    };
-    is_within(&one, &other) || is_within(&other, &one) || one.concat() == other.concat()
-}
-
-/// Whether two names differ at most in case, in spaces and in the order of their words.
-pub(super) fn is_same_name(one: &str, other: &str) -> bool {
-    let letters = |name: &str| name.chars().filter(|letter| ![' ', ','].contains(letter)).count();
-    is_alike(one, other) && letters(one) == letters(other)
 }
 
 /// A quotation mark that is never closed, and so would swallow other rows.

@@ -12,6 +12,7 @@ mod handed;
 mod heading;
 mod links;
 mod list;
+mod names;
 mod work;
 
 pub use grades::{Attempt, Grades, Person, Problem, Source};

@@ -70,10 +70,16 @@ impl Work {
         self.reached.extend(&later.reached);
     }
 
-    /// Whether the question of this beat is answered, or its goal is reached.
+    /// Whether the question of this beat is answered or skipped, or its goal is reached.
     #[must_use]
     pub fn is_done(&self, beat: usize) -> bool {
         self.answers.contains_key(&beat) || self.reached.contains(&beat)
+    }
+
+    /// Whether the student had the answer to the question of this beat shown, without giving one.
+    #[must_use]
+    pub fn is_skipped(&self, beat: usize) -> bool {
+        self.answers.get(&beat) == Some(&None)
     }
 
     /// The right answers and the goals reached, in percent of all.

@@ -1,0 +1,51 @@
+//! Compares people's names, which are typed a little differently each time.
+
+/// Each plain letter, followed by its accented forms in European languages, Vietnamese and pinyin. Unicode's own tables
+/// would be a large download, and do not decompose `ł` or `ø`.
+const LETTERS: &[&str] = &[
+    "aàáâãäåāăąǎạảấầẩẫậắằẳẵặ",
+    "cçćĉċč",
+    "dďđ",
+    "eèéêëēĕėęěẹẻẽếềểễệ",
+    "gĝğġģ",
+    "hĥħ",
+    "iìíîïĩīĭįǐỉịı",
+    "jĵ",
+    "kķ",
+    "lĺļľł",
+    "nñńņň",
+    "oòóôõöōŏőơǒọỏốồổỗộớờởỡợø",
+    "rŕŗř",
+    "sśŝşšș",
+    "tţťț",
+    "uùúûüũūŭůűųưǔǖǘǚǜụủứừửữự",
+    "wŵ",
+    "yýÿŷỳỵỷỹ",
+    "zźżž",
+];
+
+/// Whether two names may be one person's: one has all words of the other, or they differ only between the words.
+pub(super) fn is_alike(one: &str, other: &str) -> bool {
+    let (one, other) = (words(one), words(other));
+    let is_within = |one: &[Vec<char>], other: &[Vec<char>]| {
+        !one.is_empty() && one.iter().all(|word| other.contains(word))
+    };
+    is_within(&one, &other) || is_within(&other, &one) || one.concat() == other.concat()
+}
+
+/// Whether two names differ at most in case, accents, punctuation, spaces and the order of their words.
+pub(super) fn is_same_name(one: &str, other: &str) -> bool {
+    is_alike(one, other) && words(one).concat().len() == words(other).concat().len()
+}
+
+/// The words of a name, in lower case and without accents.
+fn words(name: &str) -> Vec<Vec<char>> {
+    let name = name.to_lowercase().replace(|mark| ('\u{300}'..='\u{36f}').contains(&mark), "");
+    let words = name.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
+    words.map(|word| word.chars().map(plain).collect()).collect()
+}
+
+fn plain(letter: char) -> char {
+    let forms = LETTERS.iter().find(|forms| !letter.is_ascii() && forms.contains(letter));
+    forms.and_then(|forms| forms.chars().next()).unwrap_or(letter)
+}
