@@ -55,6 +55,8 @@
   const stalled = new WeakSet();
   /** The runs that have a frame. Asking any other to pause would load it. */
   const started = new WeakSet();
+  /** The runs whose slide has been left. */
+  const left = new WeakSet();
   /** @type {Run[]} */
   let shown = [];
 
@@ -99,10 +101,12 @@
     const before = shown;
     shown = IS_SPEAKER_VIEW ? [] : runsOn(SHOWN);
     for (const run of before.filter((run) => !shown.includes(run) && run.isConnected)) {
+      left.add(run);
       if (started.has(run) && !stalled.has(run)) pause(run);
       if (document.activeElement === run) takeFocusFrom(run);
     }
     for (const run of shown.filter((run) => !before.includes(run))) {
+      left.delete(run);
       if (!started.has(run) && run.getAttribute("load") !== "click") pause(run);
     }
   }
@@ -157,7 +161,7 @@
     const runs = shown;
     if (by) {
       for (const run of by > 0 ? runs : [...runs].reverse()) {
-        if (hasTurn(run, by) && (await step(run, by))) return;
+        if (shown.includes(run) && hasTurn(run, by) && (await step(run, by))) return;
       }
     }
     // The slide may have been left in another way while its run was loading.
@@ -180,7 +184,7 @@
    */
   function enqueue(press) {
     waiting += 1;
-    delivered = delivered.then(() => deliver(press)).finally(() => (waiting -= 1));
+    delivered = delivered.then(() => deliver(press)).catch(reportError).finally(() => (waiting -= 1));
   }
 
   /** @param {KeyboardEvent} event */
@@ -198,12 +202,13 @@
   /**
    * Listens for an event of all runs on slides. Such events do not bubble, but they can be captured.
    * @param {string} name
-   * @param {(run: Element, detail: Press) => void} heard
+   * @param {(run: Run, detail: Press) => void} heard
    */
   function onRuns(name, heard) {
     const listener = (/** @type {Event} */ event) => {
       const { target } = event;
-      if (event instanceof CustomEvent && target instanceof Element && target.matches(`${SLIDE} quorate-run`)) heard(target, event.detail);
+      if (!(event instanceof CustomEvent && target instanceof Element && target.matches(`${SLIDE} quorate-run`))) return;
+      heard(/** @type {Run} */ (target), event.detail);
     };
     document.addEventListener(name, listener, true);
   }
@@ -211,7 +216,11 @@
   addEventListener("keydown", pressed, true);
   onRuns("key", (_, press) => enqueue(press));
   onRuns("start", (run) => started.add(run));
-  onRuns("ready", (run) => stalled.delete(run));
+  onRuns("ready", (run) => {
+    stalled.delete(run);
+    // A step that was asked for while the run was loading must not play it on a slide that was left.
+    if (left.has(run)) pause(run);
+  });
   onRuns("error", (run) => stalled.add(run));
 
   function update() {

@@ -90,7 +90,7 @@ function wrong(option, expected) {
 /** Begins a job of the core, and advances it in slices until it ends or is aborted. */
 async function carryOut(name, scenario, options) {
   const { signal, onProgress } = options ?? {};
-  if (signal !== undefined && !signal?.throwIfAborted) throw wrong("signal", "an AbortSignal");
+  if (signal != null && !signal.throwIfAborted) throw wrong("signal", "an AbortSignal");
   if (onProgress !== undefined && typeof onProgress !== "function") throw wrong("onProgress", "a function");
   signal?.throwIfAborted();
   // JSON leaves functions out, so a misspelt `onProgress` would go unnoticed.

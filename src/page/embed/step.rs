@@ -9,7 +9,8 @@ use quorate::session::{Action, Selection, Session};
 const SLICE_MS: f64 = 8.0;
 
 /// Goes to the next sentence of the story (`by` is 1) or to the previous one (-1), and returns whether there was one.
-/// A question takes a step of its own, which shows the answer. A goal is left, whether it is reached or not.
+/// A question takes a step of its own, which shows the answer. A goal is left, whether it is reached or not, and
+/// the presenter's changes are undone.
 pub(super) async fn step(host: &Host, by: i32) -> bool {
     if host.read(|session| session.origin().story.is_empty()) {
         return by > 0 && start(host);
@@ -23,6 +24,11 @@ pub(super) async fn step(host: &Host, by: i32) -> bool {
     }
     host.act(Action::LeaveGoal);
     catch_up(host).await;
+    // A changed run has lost its story.
+    if host.read(Session::is_edited) {
+        host.act(Action::Revert);
+        catch_up(host).await;
+    }
     let has_step = host.read(|session| {
         let stops = session.telling(host.lang()).map_or(0, |telling| telling.stops);
         if by > 0 { session.is_asked() || session.stop() + 1 < stops } else { session.stop() > 0 }

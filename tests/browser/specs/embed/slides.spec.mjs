@@ -117,6 +117,13 @@ test("steps lead through a story, past its question and its goals, and end on bo
     await expect(sentence(page)).toContainText(before);
   }
   expect(await step(-1)).toBe(false);
+  // A change outside a goal is undone, and the story goes on.
+  await step(1);
+  const trace = await traceOf(frameOf(page));
+  await node(frameOf(page), "S2").click();
+  await expect(frameOf(page).locator("[data-trace]")).not.toHaveAttribute("data-trace", trace);
+  await step(1);
+  await expect(frameOf(page).locator("[data-trace]")).toHaveAttribute("data-trace", trace);
   expect(await step(2)).toBe("`by` should be 1 or -1, not 2.");
 
   await run(page).evaluate((run) => (run.scenario = { version: 1, protocol: "raft", duration: 60_000 }));
