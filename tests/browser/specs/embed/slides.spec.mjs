@@ -121,6 +121,7 @@ test("steps lead through a story, past its question and its goals, and end on bo
   await step(1);
   const trace = await traceOf(frameOf(page));
   await node(frameOf(page), "S2").click();
+  await frameOf(page).getByRole("button", { name: "Crash", exact: true }).click();
   await expect(frameOf(page).locator("[data-trace]")).not.toHaveAttribute("data-trace", trace);
   await step(1);
   await expect(frameOf(page).locator("[data-trace]")).toHaveAttribute("data-trace", trace);
