@@ -29,11 +29,17 @@ pub struct Load {
 pub type Call = Box<dyn FnMut(u32) -> u64>;
 
 /// Every load but the peers'.
-pub const LOADS: [Load; 8] = [
+pub const LOADS: [Load; 10] = [
     Load { name: "10,000 commits, nothing kept", calls: 5, ready: || commits(Kept::Nothing) },
     Load { name: "10,000 commits, trace", calls: 5, ready: || commits(Kept::Trace) },
     Load { name: "10,000 commits, trace and checks", calls: 5, ready: || commits(Kept::TraceAndChecks) },
-    Load { name: "60 s of Raft, 5 nodes, 20 commands/s", calls: 5, ready: minute },
+    Load { name: "60 s of Raft, 5 nodes, 20 commands/s", calls: 5, ready: || minute("raft", 5) },
+    Load {
+        name: "60 s of Tendermint, 7 validators, 20 commands/s",
+        calls: 5,
+        ready: || minute("tendermint", 7),
+    },
+    Load { name: "60 s of PBFT, 7 replicas, 20 commands/s", calls: 5, ready: || minute("pbft", 7) },
     Load { name: "a fault moved in a run of 5 s", calls: 20, ready: drag },
     Load { name: "seek in a run of 1,000,000 events", calls: 50, ready: seek },
     Load { name: "every state of the synod, 44,815", calls: 5, ready: synod },
@@ -188,9 +194,12 @@ fn steady(duration: Span, every: Span) -> Scenario {
     Scenario { seed: SEED, duration, clients: vec![client], ..Scenario::plain(raft(), 5) }
 }
 
-fn minute() -> Call {
-    Box::new(|_| {
-        let mut run = steady(Span::ms(60_000), Span::ms(50)).run();
+fn minute(protocol: &str, nodes: usize) -> Call {
+    let Scenario { seed, duration, clients, .. } = steady(Span::ms(60_000), Span::ms(50));
+    let plain = Scenario::plain(catalogue::find(protocol).expect("a protocol"), nodes);
+    let scenario = Scenario { seed, duration, clients, ..plain };
+    Box::new(move |_| {
+        let mut run = scenario.run();
         while run.advance(10_000) == Progress::Running {}
         assert!(run.violations().is_empty(), "nothing broke");
         run.trace().digest()

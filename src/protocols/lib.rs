@@ -1,8 +1,9 @@
 //! The protocols, one per folder. Begin with [`vote`], the simplest. The [`catalogue`] lists them all; `locking`,
-//! `inside` and `sent_on` are shared by several.
+//! `byzantine`, `inside` and `sent_on` are shared by several.
 
 pub use quorate_lab::{check, explore, machines, model, quorum, sim};
 
+mod byzantine;
 pub mod catalogue;
 #[cfg(test)]
 mod disk_tests;
@@ -23,9 +24,11 @@ pub mod lock_service;
 pub mod majority_lock;
 pub mod multi_paxos;
 pub mod paxos;
+pub mod pbft;
 pub mod primary_backup;
 pub mod raft;
 pub mod replicated_commit;
+pub mod tendermint;
 pub mod versions;
 pub mod vote;
 pub mod zab;

@@ -50,7 +50,9 @@ fn a_protocol_takes_logs_if_it_keeps_one() {
     for scenario in with_figure_7() {
         let (run, id) = (scenario.run(), scenario.entry.id);
         let last = run.log(scenario.nodes().next().expect("a node")).map(|log| log.last_index());
-        assert_eq!(last, scenario.entry.takes_logs.then_some(Index(10)), "{id}");
+        // An entry without its quorum of signatures cannot be in a log that tolerates liars.
+        let empty = scenario.spec().byzantine.map(|_| Index(0));
+        assert_eq!(last, scenario.entry.takes_logs.then_some(Index(10)).or(empty), "{id}");
         let read = from_json(&to_json(&scenario)).unwrap_or_else(|refusal| panic!("{id}: {refusal}"));
         assert_eq!(read.logs == scenario.logs, scenario.entry.takes_logs, "{id}");
     }

@@ -1,6 +1,7 @@
 //! What must hold for every protocol of the catalogue, and whole runs of single ones.
 
 mod assumptions;
+mod byzantine;
 mod cap;
 mod catalogue;
 mod clock_jumps;

@@ -157,7 +157,10 @@ fn what_is_safe_and_without_flaw_is_clean_and_the_rest_says_what_breaks() {
     for (id, scenario) in gallery() {
         let broken = broken(&*finished(scenario));
         let claims_clean = scenario.claims.contains(&Claim::CLEAN);
-        if is_safe(scenario) && scenario.settings.flaws().next().is_none() && scenario.twins.is_empty() {
+        if is_safe(scenario)
+            && scenario.settings.flaws().next().is_none()
+            && scenario.entry.tolerates(&scenario.plan())
+        {
             // Properties that are not promised may break, and the scenario must then say so. The same holds
             // for properties that depend on clocks if a clock jumps.
             for property in &broken {

@@ -1,8 +1,8 @@
-//! Nodes that lie by running twice.
+//! Nodes that lie: by running twice, by changing their messages, and to clients.
 
 use quorate::catalogue::PROTOCOLS;
 use quorate::draw::{Sight, Stage, Target};
-use quorate::model::{Lang, NodeId, Time};
+use quorate::model::{Forgery, Lang, Lie, NodeId, Time};
 use quorate::scenario::{Refusal, Scenario, find, from_json, replay, to_json};
 use quorate::search::{Finder, Options, Schedules, Search};
 use quorate::session::{Action, Arrange, Edit, Session};
@@ -136,4 +136,84 @@ fn twins_come_and_go_with_what_names_them() {
     session.apply(Action::Edit(Edit::Nodes(5), None));
     assert!(session.scenario().twins.is_empty() && is_readable(&session));
     assert_eq!(session.scenario().interventions, story.interventions, "no new node inherits from a twin");
+}
+
+#[test]
+fn a_changed_message_arrives_changed_and_is_marked_in_the_trace() {
+    let scenario = holds(json!({
+        "duration": 100,
+        "by_hand": [{"timeout": "S1", "timer": "Election", "at": 10}],
+        "lies": [{"from": "S1", "to": "S2", "kind": "RequestVote", "change": "later"}],
+    }));
+    let mut run = scenario.run();
+    while run.advance(10_000) == Progress::Running {}
+    let lines: Vec<String> =
+        run.trace().records().iter().map(|record| run.trace().line(record, run.spec())).collect();
+    let sent = |to: &str| {
+        lines.iter().find(|line| line.contains(&format!("S1 → {to} RequestVote"))).expect("a request")
+    };
+    assert!(sent("S2").contains("term=2") && sent("S2").ends_with(" lie"), "{}", sent("S2"));
+    assert!(sent("S3").contains("term=1") && !sent("S3").ends_with(" lie"), "{}", sent("S3"));
+}
+
+#[test]
+fn a_message_that_a_liar_could_not_have_signed_is_refused() {
+    let lie = |from, kind| json!({"protocol": "tendermint", "lies": [{"from": from, "to": "S3", "kind": kind, "change": "value"}]});
+    holds(lie("S1'", "Prevote"));
+    for (more, path, said) in [
+        (lie("S2", "Prevote"), "lies[0].from", "liar"),
+        (lie("S2'", "Prevote"), "lies[0].from", "S2'"),
+        (lie("S1", "Gossip"), "lies[0].kind", "signs itself"),
+        (json!({"lies": [{"answers": "S2"}]}), "lies[0].answers", "liar"),
+    ] {
+        let refusal = read(more).expect_err(path);
+        assert!(refusal.path == path && refusal.to_string().contains(said), "{refusal}");
+    }
+}
+
+#[test]
+fn every_protocol_runs_with_every_message_of_a_liar_changed() {
+    for (entry, (_, how)) in PROTOCOLS.iter().flat_map(|entry| Forgery::NAMED.map(|how| (entry, how))) {
+        for liar in [0, 2].map(NodeId) {
+            let mut scenario =
+                read(json!({"protocol": entry.id, "nodes": 5, "liars": [{"twin": liar.to_string()}]}))
+                    .expect(entry.id);
+            let kinds = entry.spec.messages.iter().map(|word| word.name);
+            let lies = kinds.flat_map(|kind| {
+                [(0, 1), (1, 1), (1, 2), (3, 3), (4, 1)].map(|(to, nth)| Lie::Message {
+                    from: liar,
+                    to: NodeId(to),
+                    kind,
+                    nth,
+                    how,
+                })
+            });
+            scenario.lies =
+                lies.chain([Lie::Answers { from: liar }]).filter(|lie| scenario.can_tell(*lie)).collect();
+            let mut run = scenario.run();
+            while run.advance(10_000) == Progress::Running {}
+            let broken = run.violations().iter().find(|violation| scenario.promises(violation.property.id));
+            assert_eq!(broken, None, "{}, {how:?}", entry.id);
+        }
+    }
+}
+
+#[test]
+fn lies_are_told_and_retracted_and_go_with_their_liar() {
+    let mut session = Session::new(read(json!({"protocol": "pbft", "nodes": 4})).expect("a scenario"), None);
+    let lie = |from| Lie::Message {
+        from: NodeId(from),
+        to: NodeId(1),
+        kind: "Prepare",
+        nth: 1,
+        how: Forgery::Value,
+    };
+    for told in [lie(4), lie(4), lie(2), Lie::Answers { from: NodeId(0) }] {
+        _ = session.arrange(&Arrange::Tell(told));
+    }
+    assert_eq!(session.scenario().lies, [lie(4), Lie::Answers { from: NodeId(0) }]);
+    session.arrange(&Arrange::Retract(Lie::Answers { from: NodeId(0) })).expect("a change");
+    assert_eq!(from_json(&to_json(session.scenario())).expect("a scenario").lies, [lie(4)]);
+    session.arrange(&Arrange::Honest).expect("a change");
+    assert_eq!(session.scenario().lies, []);
 }

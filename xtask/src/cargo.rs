@@ -51,7 +51,8 @@ const WITHOUT_TIKV: &[&str] = &["--workspace", "--exclude", "tikv-raft", "--excl
 /// Results of other people's tools, which the repository does not contain.
 const ORACLES: &str = "../shared/oracles";
 /// The tests that are ignored because they read [`ORACLES`].
-const ORACLE_TESTS: [&str; 4] = [
+const ORACLE_TESTS: [&str; 5] = [
+    "protocols::byzantine::oracle::every_row_comes_out_right",
     "explorer::oracle::no_row_of_the_oracle_is_left_out",
     "linearizability::oracle::verdicts_are_those_of_the_authors",
     "survive::oracle::answers_are_those_of_the_sources",

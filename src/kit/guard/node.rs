@@ -9,7 +9,7 @@ use quorate::model::picture::{Card, Layout};
 use quorate::model::{
     Cell, Context, Durable, Effect, Effects, Field, Gathering, InForce, Input, Inspection, LocalTime,
     Message, NodeId, NodeSet, Op, Outcome, Protocol, RequestId, RoleWord, Rule, Setup, Spec, Text, TimerKind,
-    Turn,
+    Turn, Weight,
 };
 use std::hash::{Hash, Hasher};
 
@@ -205,6 +205,7 @@ impl<P: Protocol> Protocol for Guarded<P> {
             let config = P::configure(setup);
             P::linearizable(setup);
             // These are called without a guard later.
+            P::vouchers(&config);
             for node in NodeId::all(nodes) {
                 P::counts_by(&config, node);
                 P::neighbours(&config, node, NodeSet::full(nodes).minus(NodeSet::only(node)));
@@ -257,6 +258,14 @@ impl<P: Protocol> Protocol for Guarded<P> {
 
     fn leave(&mut self, turn: &mut Turn<'_, Self>) {
         self.handle("leave", turn, P::leave);
+    }
+
+    fn become_twin(&mut self, turn: &mut Turn<'_, Self>) {
+        self.handle("become_twin", turn, P::become_twin);
+    }
+
+    fn vouchers(config: &Config<P>) -> Weight {
+        config.own.as_ref().map_or(Weight(0), P::vouchers)
     }
 
     fn inspect(&self) -> Inspection<'_> {

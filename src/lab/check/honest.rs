@@ -2,7 +2,8 @@
 
 use super::{Memory, Property};
 use crate::model::{
-    Ballot, Command, Held, Inspection, LocalTime, NodeId, NodeSet, PropertyWord, Rule, Witness,
+    Ballot, Command, Evidence, Held, Index, Inspection, LocalTime, NodeId, NodeSet, PropertyWord, Rule,
+    SignedVote, Witness,
 };
 use crate::sim::{Nodes, Step};
 use std::hash::Hasher;
@@ -31,6 +32,10 @@ impl Property for OverHonest {
         }
         self.property.observe(&Honest { all, liars: self.liars }, step)
     }
+
+    fn evidence(&self) -> Option<Evidence> {
+        self.property.evidence()
+    }
 }
 
 impl Memory for OverHonest {
@@ -58,6 +63,10 @@ impl Nodes for Honest<'_> {
 
     fn held(&self, node: NodeId) -> Option<Held> {
         self.all.held(node).filter(|_| !self.liars.contains(node))
+    }
+
+    fn signed(&self, slot: Index) -> Vec<(SignedVote, NodeSet)> {
+        self.all.signed(slot)
     }
 
     fn up(&self) -> NodeSet {

@@ -14,6 +14,7 @@ mod agreement;
 mod all_prepared;
 mod answers;
 mod behind;
+mod blameless;
 mod chosen_stable;
 mod commit_agreement;
 mod decides;
@@ -33,6 +34,7 @@ mod log_matching;
 mod lost;
 mod monitor;
 mod mutual_exclusion;
+mod no_fork;
 mod no_gap;
 mod no_needless_abort;
 mod no_reversal;
@@ -53,6 +55,7 @@ pub use answers::Answers;
 pub use behind::{
     all_left_behind, cut_off_at_end, ends_without_service, left_behind, really_stuck, stranded_client,
 };
+pub use blameless::Blameless;
 pub use chosen_stable::ChosenStable;
 pub use commit_agreement::{COMMIT_AGREEMENT, CommitAgreement};
 pub use decides::Decides;
@@ -69,6 +72,7 @@ pub use log_matching::{LOG_MATCHING, LogMatching};
 pub use lost::lost;
 pub use monitor::{LINEARIZABLE, Monitor};
 pub use mutual_exclusion::{MUTUAL_EXCLUSION, MutualExclusion};
+pub use no_fork::NoFork;
 pub use no_gap::NoGap;
 pub use no_needless_abort::NoNeedlessAbort;
 pub use no_reversal::NoReversal;
@@ -81,7 +85,7 @@ pub use stale_read::StaleRead;
 pub use validity::Validity;
 pub use versions::{Versions, Written};
 
-use crate::model::{Inspection, PropertyWord, Witness};
+use crate::model::{Evidence, Inspection, PropertyWord, Witness};
 use crate::sim::{Nodes, Step};
 use std::hash::{Hash, Hasher};
 
@@ -108,6 +112,10 @@ pub trait Property: Memory {
     /// steps and sees them as empty. Any other is reported as undecided.
     fn is_of_honest_nodes(&self) -> bool {
         false
+    }
+    /// What signed votes prove about the violation that it has just reported.
+    fn evidence(&self) -> Option<Evidence> {
+        None
     }
 }
 

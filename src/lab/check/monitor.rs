@@ -5,7 +5,8 @@ use super::goals::{Calm, Eventually, Goals, Sometimes, Wait};
 use super::honest::OverHonest;
 use super::linear::{Clients, Fits, Model, SoFar};
 use crate::model::{
-    Fate, NodeSet, PropertyKind, PropertyWord, Span, Standing, Stuck, Time, Undecided, Violation, Witness,
+    Evidence, Fate, NodeSet, PropertyKind, PropertyWord, Span, Standing, Stuck, Time, Undecided, Violation,
+    Witness,
 };
 use crate::sim::{Heard, Nodes, Observer, Step};
 
@@ -48,6 +49,7 @@ pub struct Monitor {
     eventually: Vec<Awaited>,
     sometimes: Vec<Watched<dyn Sometimes>>,
     violations: Vec<Violation>,
+    evidence: Option<Evidence>,
     stuck: Vec<Stuck>,
     undecided: Vec<Undecided>,
     /// The number of properties that are not checked at all. They are the first in `undecided`.
@@ -73,6 +75,7 @@ impl Monitor {
             eventually: Vec::new(),
             sometimes: Vec::new(),
             violations: Vec::new(),
+            evidence: None,
             stuck: Vec::new(),
             undecided: Vec::new(),
             skipped: 0,
@@ -121,7 +124,7 @@ impl Monitor {
     }
 
     /// Checks the safety properties over the nodes that do not lie, as far as [that is
-    /// possible](Property::is_of_honest_nodes). None of the properties added so far is promised then.
+    /// possible](Property::is_of_honest_nodes).
     #[must_use]
     pub fn with_liars(mut self, liars: NodeSet) -> Self {
         if liars.is_empty() {
@@ -141,7 +144,7 @@ impl Monitor {
             }
         }
         self.skipped = self.undecided.len();
-        self.without_promise(|_| true)
+        self
     }
 
     fn stand(&mut self, word: &'static PropertyWord, kind: PropertyKind, of_clients: bool) -> usize {
@@ -288,10 +291,11 @@ impl Observer for Monitor {
     fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) {
         self.pass(nodes, step.at);
         let now = nodes.inspect(step.node);
-        let Self { always, violations, standings, .. } = self;
+        let Self { always, violations, standings, evidence, .. } = self;
         always.retain_mut(|Watched { place, property }| {
             let Some(witness) = property.observe_inspected(nodes, &now, step) else { return true };
             let word = property.word();
+            *evidence = evidence.take().or_else(|| property.evidence());
             standings[*place].fate = Fate::Broken(violations.len());
             violations.push(Violation { property: word, at: step.at, event: step.event, witness: *witness });
             false
@@ -358,6 +362,10 @@ impl Observer for Monitor {
 
     fn violations(&self) -> &[Violation] {
         &self.violations
+    }
+
+    fn evidence(&self) -> Option<&Evidence> {
+        self.evidence.as_ref()
     }
 
     fn stuck(&self) -> &[Stuck] {

@@ -72,7 +72,7 @@ impl Validity {
 /// Whether the command is one that a leader adds itself, without a client's request.
 fn is_own(command: &Command) -> bool {
     command.request == Command::NOOP.request
-        && matches!(command.op, Op::Noop | Op::Clock { .. } | Op::End { .. })
+        && (matches!(command.op, Op::Noop | Op::Clock { .. } | Op::End { .. }) || command.op.is_empty_block())
 }
 
 impl Property for Validity {

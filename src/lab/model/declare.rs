@@ -180,6 +180,17 @@ macro_rules! variants {
             }
         )+
 
+        impl $crate::model::Forge for $name {
+            #[allow(unused_imports, unused_variables, reason = "a message need not have a field that a liar can change")]
+            fn forge(&mut self, how: $crate::model::Forgery) -> bool {
+                use $crate::model::lie::{Fixed as _, Part};
+                match self {
+                    $( Self::$variant(variant) => $( Part(&mut variant.$field).changed(how) || )* false, )+
+                    $( Self::$inner(inner) => Part(inner).changed(how), )?
+                }
+            }
+        }
+
         $crate::model::declare::variants!(@shared $vis $name [$($variant)+]
             $( { $(#[$shared_says])+ $shared: $shared_kind } )*);
     };

@@ -1,8 +1,8 @@
 //! The visible state of a node: read by checkers after every event and by the picture at every frame.
 
 use super::{
-    Arg, Ballot, Command, Entry, Index, Key, LocalTime, Log, NodeId, NodeSet, RequestId, Stored, Text,
-    Transaction, Value, Version, Witness,
+    Arg, Ballot, Command, Entry, Index, Key, LocalTime, Log, NodeId, NodeSet, RequestId, SignedVote, Stored,
+    Text, Transaction, Value, Version, Witness,
 };
 use std::collections::BTreeMap;
 
@@ -62,6 +62,10 @@ pub struct Inspection<'a> {
     pub stored: &'a [Stored],
     /// The transactions that it advanced in its last step because it suspected a node of having failed.
     pub suspected: &'a [Ballot],
+    /// The votes that it has signed lately, in order, in protocols that tolerate liars.
+    pub signed: &'a [SignedVote],
+    /// The last votes that it has taken for a quorum, with their signers.
+    pub certificate: Option<&'a (SignedVote, NodeSet)>,
     /// The defect in its code that has stopped it, such as a panic. Protocols leave this to their host.
     pub defect: Option<&'a Witness>,
 }

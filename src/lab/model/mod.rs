@@ -13,6 +13,7 @@ mod ids;
 mod index;
 mod inspection;
 pub mod lang;
+pub mod lie;
 mod log;
 mod names;
 mod operation;
@@ -20,6 +21,7 @@ pub mod picture;
 mod protocol;
 mod rule;
 mod settings;
+mod signed;
 mod spec;
 mod standing;
 mod time;
@@ -41,6 +43,7 @@ pub use ids::{NODES_MAX, NodeId, NodeSet};
 pub use index::Index;
 pub use inspection::{Access, Field, Gathering, Held, Inspection, Lease, Mass};
 pub use lang::{Lang, Marks, Said, Text};
+pub use lie::{Forge, Forgery, Lie};
 pub use log::{Base, Entry, EntryId, Log, Term};
 pub use names::Names;
 pub use operation::{ClientId, Command, Deed, Key, Op, Outcome, RequestId, Value};
@@ -51,8 +54,9 @@ pub use rule::{Phase, Rule, WEIGHT_MAX};
 pub use settings::{
     ChoiceWord, LINKED_NODES, Setting, SettingGroup, SettingKind, SettingValue, Settings, link_bit,
 };
+pub use signed::{Evidence, Lock, SignedVote};
 pub use spec::{
-    COPIES, Epoch, Flaw, MeetRule, MessageWord, PhaseWord, RoleWord, Source, Spec, TimerWord, Tone,
+    Byzantine, COPIES, Epoch, Flaw, MeetRule, MessageWord, PhaseWord, RoleWord, Source, Spec, TimerWord, Tone,
 };
 pub use standing::{Fate, PropertyKind, Standing, Stuck, Undecided};
 pub use time::{LocalTime, Span, SpanRange, Time};

@@ -8,9 +8,35 @@ use std::fmt;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Debug, Serialize, Deserialize)]
 pub struct Key(pub u8);
 
-/// A value, shown as letters: `a` to `z`, then `aa`, `ab`…
+/// A value, shown as letters: `a` to `z`, then `aa`, `ab`… One that a node has made up is a capital, except with `{:#}`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Debug, Serialize, Deserialize)]
 pub struct Value(pub u32);
+
+impl Value {
+    /// The letters of the values that nodes make up: first those of nodes, then those of twins, then that of lies.
+    const CAPITALS: &[u8; 24] = b"ABCDEFGHIJKLMNOPZYWVUTSX";
+    /// The first of these values. No client gets that far.
+    const MADE_UP: u32 = u32::MAX - 27;
+
+    /// The value that a liar puts into a message or an answer: `X`.
+    pub const LIE: Self = Self(Self::MADE_UP + 23);
+
+    /// The name of the blocks that a node makes up: `A` for `S1`, `B` for `S2`…, and `Z`, `Y`… for their twins.
+    #[must_use]
+    pub const fn of_proposer(node: super::NodeId, is_twin: bool) -> Self {
+        Self(Self::MADE_UP + if is_twin { 16 + node.0 % 7 } else { node.0 % 16 } as u32)
+    }
+
+    /// The number of the epoch whose colour it has, in pictures that colour values.
+    #[must_use]
+    pub const fn colour(self) -> u32 {
+        self.0.wrapping_add(1)
+    }
+
+    fn capital(self) -> Option<char> {
+        Self::CAPITALS.get(self.0.checked_sub(Self::MADE_UP)? as usize).copied().map(char::from)
+    }
+}
 
 /// A client of the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Debug, Serialize, Deserialize)]
@@ -188,6 +214,12 @@ impl Command {
 
     /// A command that does nothing and belongs to no client.
     pub const NOOP: Self = Self { request: RequestId { client: ClientId(0), seq: 0 }, op: Op::Noop };
+
+    /// A block without a client's request. It has a name, so that two of them can differ, and changes nothing.
+    #[must_use]
+    pub const fn empty_block(name: Value) -> Self {
+        Self { op: Op::Write { key: Key(u8::MAX), value: name }, ..Self::NOOP }
+    }
 }
 
 impl Outcome {
@@ -220,6 +252,12 @@ impl Outcome {
 }
 
 impl Op {
+    /// Whether it is that of a [`Command::empty_block`] that a node has named.
+    #[must_use]
+    pub fn is_empty_block(self) -> bool {
+        matches!(self, Self::Write { key: Key(u8::MAX), value } if value.capital().is_some())
+    }
+
     /// The register or lock that the operation concerns, if any; for [`Op::Pair`], the first one.
     #[must_use]
     pub const fn key(self) -> Option<Key> {
@@ -345,6 +383,9 @@ impl fmt::Display for Key {
 
 impl fmt::Display for Value {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if let Some(capital) = self.capital().filter(|_| !f.alternate()) {
+            return write!(f, "{capital}");
+        }
         if self.0 >= 26 {
             Self(self.0 / 26 - 1).fmt(f)?;
         }
@@ -364,6 +405,7 @@ impl fmt::Display for Op {
         match self {
             Self::Noop => f.write_str("∅"),
             Self::Read { key } => write!(f, "{key}?"),
+            Self::Write { value, .. } if self.is_empty_block() => write!(f, "block {value}"),
             Self::Write { key, value } => write!(f, "{key}={value}"),
             Self::Cas { key, expect, value } => write!(f, "{key}:{expect}→{value}"),
             Self::ReadAt { key, version } => write!(f, "{key}?@{version}"),

@@ -3,8 +3,9 @@
 
 use super::picture::{Card, Layout};
 use super::{
-    Ballot, Cell, Command, Context, Entry, Fact, Field, Gathering, Held, Index, Inspection, Key, LocalTime,
-    Log, NodeId, NodeSet, Op, Outcome, RequestId, Rule, Settings, SpanRange, Spec, Term, Value,
+    Ballot, Cell, Command, Context, Entry, Fact, Field, Forgery, Gathering, Held, Index, Inspection, Key,
+    LocalTime, Log, NodeId, NodeSet, Op, Outcome, RequestId, Rule, Settings, SignedVote, SpanRange, Spec,
+    Term, Value, Weight,
 };
 use std::fmt::Debug;
 use std::hash::Hash;
@@ -86,6 +87,15 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
     /// Prepares for a clean stop. All writes then reach the disk, the messages that waited for them leave, and the node
     /// goes down.
     fn leave(&mut self, _turn: &mut Turn<'_, Self>) {}
+
+    /// Tells a twin, after each start, that it is one. It goes on following the protocol, but where it has a free
+    /// choice, it can choose differently from its node.
+    fn become_twin(&mut self, _turn: &mut Turn<'_, Self>) {}
+
+    /// The weight of the nodes whose equal answers a client waits for. With 0, it believes the first answer.
+    fn vouchers(_config: &Self::Config) -> Weight {
+        Weight(0)
+    }
 
     /// The node's state for checkers and the picture. It only borrows, so that it is cheap to call.
     fn inspect(&self) -> Inspection<'_>;
@@ -401,6 +411,15 @@ pub trait Message: Clone + Debug + Eq + Hash + 'static {
     /// besides its facts.
     fn bulk(&self) -> u32 {
         0
+    }
+    /// Changes the message as a liar would, and returns whether that is possible. For a message that `variants!`
+    /// declares, this is [`Forge::forge`](super::Forge::forge).
+    fn lie(&mut self, _how: Forgery) -> bool {
+        false
+    }
+    /// The vote that the sender signs with it, if any.
+    fn vote(&self) -> Option<SignedVote> {
+        None
     }
 }
 

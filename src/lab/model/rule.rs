@@ -78,6 +78,9 @@ impl Rule {
     /// ```
     #[must_use]
     pub fn with_twins(&self, twins: &[NodeId]) -> Self {
+        if *self.parts.twins == *twins {
+            return self.clone();
+        }
         let mut weights = self.weights()[..self.originals()].to_vec();
         let twins = &twins[..twins.len().min(NODES_MAX - weights.len())];
         weights.resize(weights.len() + twins.len(), 0);

@@ -1,7 +1,7 @@
 //! A protocol's description: all that menus, pictures and checks need to know of a protocol, so that none of
 //! them has to know its name.
 
-use super::{ArgKind, RuleWord, Setting, SettingKind, Text};
+use super::{ArgKind, Rule, RuleWord, Setting, SettingKind, Text};
 use std::fmt;
 
 /// The fixed description of a protocol.
@@ -33,6 +33,28 @@ pub struct Spec {
     pub settings: &'static [Setting],
     /// Classic mistakes that can be switched on.
     pub flaws: &'static [Flaw],
+    /// What it has for tolerating liars; `None` if it tolerates crashes only.
+    pub byzantine: Option<Byzantine>,
+}
+
+/// The description of a protocol that tolerates liars with less than a third of the weight.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct Byzantine {
+    /// Its word for the [slot](super::SignedVote::slot) of a vote: height, sequence number.
+    pub slot: Text,
+    /// Its word for the [round](super::SignedVote::round) of a vote: round, view.
+    pub round: Text,
+    /// The names of the messages that pass on what others have signed. A liar cannot change them.
+    pub passed_on: &'static [&'static str],
+}
+
+impl Byzantine {
+    /// A description with these fields.
+    #[must_use]
+    pub const fn new(slot: Text, round: Text, passed_on: &'static [&'static str]) -> Self {
+        Self { slot, round, passed_on }
+    }
 }
 
 /// The id of the setting for the number of nodes that keep a copy of a key, in protocols where not all nodes
@@ -58,6 +80,7 @@ impl Spec {
             timers: &[],
             settings: &[],
             flaws: &[],
+            byzantine: None,
         }
     }
 
@@ -84,10 +107,13 @@ impl Spec {
     }
 
     /// The default threshold of each phase for nodes with these weights: more than half of the total weight,
-    /// or of the default number of [`COPIES`] if that is less.
+    /// or of the default number of [`COPIES`] if that is less. A protocol that tolerates liars needs more than two thirds.
     #[must_use]
     pub fn usual(&self, weights: &[u8]) -> Vec<u32> {
         let total: u32 = weights.iter().copied().map(u32::from).sum();
+        if self.byzantine.is_some() {
+            return vec![2 * total / 3 + 1; self.phases.len()];
+        }
         let copies = self.settings.iter().find_map(|setting| match setting.kind {
             SettingKind::Number { default, .. } if setting.id == COPIES => Some(default),
             SettingKind::Number { .. }
@@ -98,6 +124,16 @@ impl Spec {
             | SettingKind::Links => None,
         });
         vec![copies.map_or(total, |copies| copies.min(total)) / 2 + 1; self.phases.len()]
+    }
+
+    /// Whether the protocol tolerates the liars of a rule: there are none, or they have less than a third of the weight,
+    /// and less than two quorums must share.
+    #[must_use]
+    pub fn tolerates(&self, rule: &Rule) -> bool {
+        let (lying, total) = (rule.weight(rule.liars()).0, rule.total().0);
+        let is_shared = |pair: &MeetRule| rule.threshold(pair.a).0 + rule.threshold(pair.b).0 > total + lying;
+        rule.liars().is_empty()
+            || self.byzantine.is_some() && 3 * lying < total && self.must_meet.iter().all(is_shared)
     }
 }
 

@@ -1,6 +1,6 @@
 //! Where the nodes of a cluster stand, and what each is there for.
 
-use super::{NodeId, NodeSet, Phase, SpanRange, Time};
+use super::{Lie, NodeId, NodeSet, Phase, SpanRange, Time};
 
 /// The priority of a node that was given none.
 pub const PRIORITY_USUAL: u16 = 1;
@@ -41,9 +41,11 @@ pub struct Topology {
     pub leader: Option<NodeId>,
     /// The crashes that are clean stops, each by its node and its start.
     pub stops: Vec<(NodeId, Time)>,
+    /// The lies that liars and their twins tell.
+    pub lies: Vec<Lie>,
 }
 
-/// The parts of a [`Topology`] that a protocol acts on. Sites, latencies and clean stops are the simulator's.
+/// The parts of a [`Topology`] that a protocol acts on. Sites, latencies, clean stops and lies are the simulator's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Heeds {

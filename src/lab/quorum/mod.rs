@@ -18,6 +18,7 @@
 //! | has the phase reached a quorum? | [`Tally::record`], [`Rule::quorum_value`] | adding weights |
 //! | can a quorum of one rule miss one of another? | [`apart`] | the largest weight that a quorum of one rule leaves to the other |
 //! | can two quorums miss each other? | [`meeting`] | is there a set with a weight in [t₁, total − t₂]? |
+//! | who can halt the cluster, and who can fork it? | [`thirds`], [`fork_sides`] | all sets of up to 20 nodes; subset sum |
 //! | which crashes are survived? | [`survival`] | removing the heaviest, or the lightest, nodes first |
 //! | which quorums have no superfluous node? | [`smallest_quorums`], [`minimal_quorums`], [`minimal_profile`] | a search that never enters a dead end |
 //! | does this vote ever matter? | [`power`], [`swings`] | the number of sets by weight, with one node divided out |
@@ -82,6 +83,7 @@ mod survive;
 mod tally;
 #[cfg(all(test, feature = "strategies"))]
 mod tests;
+mod thirds;
 mod verdict;
 mod wish;
 #[cfg(feature = "strategies")]
@@ -103,5 +105,6 @@ pub use stale::missed;
 pub use strategy::{Strategist, Strategy};
 pub use survive::{Survival, survival};
 pub use tally::{Standing, Tally};
+pub use thirds::{Thirds, fork_sides, thirds};
 pub use verdict::{MustMeet, PhaseVerdict, SMALLEST_SHOWN_MAX, Verdict, verdict};
 pub use wish::{Measure, NodeCost, Wish};

@@ -2,8 +2,8 @@
 
 use super::random::{Force, Stream};
 use crate::model::{
-    ClientId, Command, Context, Key, NAMES, NodeId, Op, Outcome, Path, RequestId, Span, SpanRange, Time,
-    TreeOp, Value,
+    ClientId, Command, Context, Key, NAMES, NodeId, NodeSet, Op, Outcome, Path, RequestId, Span, SpanRange,
+    Time, TreeOp, Value,
 };
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -162,6 +162,9 @@ pub struct Client {
     /// The context that each request under way carries, by number: the one the client had when it
     /// first made the request.
     handed: BTreeMap<u32, Arc<Context>>,
+    /// The answers so far to the requests under way, by number, each with the nodes that gave it. Empty unless the
+    /// protocol makes clients wait for several.
+    vouchers: BTreeMap<u32, Vec<(Outcome, NodeSet)>>,
 }
 
 impl Client {
@@ -186,6 +189,7 @@ impl Client {
             locks: BTreeMap::new(),
             given: BTreeMap::new(),
             handed: BTreeMap::new(),
+            vouchers: BTreeMap::new(),
         }
     }
 
@@ -331,6 +335,18 @@ impl Client {
         self.wait(Pending { node, tries: pending.tries + 1, deadline: now + self.plan.retry, ..pending })
     }
 
+    /// Notes an answer, and returns all nodes that have given it; none if the request is over.
+    pub(super) fn vouch(&mut self, seq: u32, node: NodeId, outcome: Outcome) -> NodeSet {
+        if !self.pending.contains_key(&seq) {
+            return NodeSet::EMPTY;
+        }
+        let answers = self.vouchers.entry(seq).or_default();
+        let place = answers.iter().position(|(known, _)| *known == outcome).unwrap_or(answers.len());
+        answers.resize(answers.len().max(place + 1), (outcome, NodeSet::EMPTY));
+        answers[place].1.insert(node);
+        answers[place].1
+    }
+
     /// Handles an answer. A redirect sends the request again.
     pub fn answered(
         &mut self,
@@ -376,7 +392,9 @@ impl Client {
                 }
                 // A node that does not know the outcome is not asked next.
                 let next = NodeId((pending.node.0 + 1) % self.nodes);
-                self.node = if outcome == Outcome::Unknown { next } else { node };
+                // If several nodes answer, the one that was asked is asked again.
+                let same = self.vouchers.remove(&seq).map_or(node, |_| pending.node);
+                self.node = if outcome == Outcome::Unknown { next } else { same };
                 match (pending.op, outcome) {
                     (
                         Op::Write { value, .. } | Op::Cas { value, .. } | Op::Pair { value, .. },

@@ -11,8 +11,8 @@ use super::random::{Force, Stream};
 use super::record::{Detail, Record};
 use super::recorder::Recorder;
 use crate::model::{
-    ClientId, Command, Context, InForce, LocalTime, NodeId, NodeSet, Op, Outcome, RequestId, Span, SpanRange,
-    Spec, Time,
+    ClientId, Command, Context, InForce, Lie, LocalTime, NodeId, NodeSet, Op, Outcome, RequestId, Span,
+    SpanRange, Spec, Time, Weight,
 };
 use crate::quorum::Rule;
 use std::collections::BTreeMap;
@@ -444,6 +444,20 @@ impl Core {
     /// on a link between nodes.
     pub(super) fn is_cut_off(&self, id: RequestId, node: NodeId, asking: bool, leg: Leg) -> bool {
         leg.cut || self.link_of(id.client, node, asking).is_some_and(|(from, to)| self.weather.cuts(from, to))
+    }
+
+    /// Records that a lie is told now.
+    pub(super) fn told_lie(&self, lie: Lie, recorder: Option<&mut Recorder>) {
+        if let Some(trace) = recorder.and_then(|recorder| recorder.trace.as_mut()) {
+            trace.note_lie(lie, self.now);
+        }
+    }
+
+    /// Counts an answer for a client that waits for several, and returns the weight of all that have given it.
+    pub(super) fn vouch(&mut self, id: RequestId, outcome: Outcome, node: NodeId) -> Weight {
+        let asker = self.clients.get_mut(usize::from(id.client.0));
+        let nodes = asker.map(|asker| asker.vouch(id.seq, node, outcome)).unwrap_or_default();
+        self.plan.rule_at(self.file).weight(nodes)
     }
 
     pub(super) fn answer(

@@ -247,6 +247,13 @@ impl Network {
         (slot, twin.map(|twin| self.hold(twin)))
     }
 
+    /// The [number](MessageName::nth) that a message with this code gets if it is sent now; `None` if it is counted among
+    /// the copies.
+    pub(super) fn next_nth(&self, from: NodeId, to: NodeId, code: u8) -> Option<u32> {
+        let kind = usize::from(self.kinds[usize::from(code)]);
+        (!self.echoes).then(|| self.sent[self.place(from, to) * self.kinds.len() + kind][0] + 1)
+    }
+
     /// A slot without an envelope.
     fn vacancy(&mut self) -> u32 {
         self.free.pop().unwrap_or_else(|| {

@@ -2,8 +2,8 @@
 
 use super::clients::Operation;
 use crate::model::{
-    Ballot, Command, Entry, Held, Index, Inspection, LocalTime, NodeId, NodeSet, Standing, Stuck, Time,
-    Undecided, Value, Violation,
+    Ballot, Command, Entry, Evidence, Held, Index, Inspection, LocalTime, NodeId, NodeSet, SignedVote,
+    Standing, Stuck, Time, Undecided, Value, Violation,
 };
 use crate::quorum::{Phase, Rule};
 
@@ -82,6 +82,11 @@ pub trait Nodes {
     fn quorums(&self) -> Option<Vec<Gathered>> {
         None
     }
+    /// All votes for a slot that were sent so far, each with its signers. The run is replayed for this, as for
+    /// [`Self::quorums`]; there are none if that is not possible.
+    fn signed(&self, _slot: Index) -> Vec<(SignedVote, NodeSet)> {
+        Vec::new()
+    }
     /// Whether every node can exchange messages with every other now.
     fn are_together(&self) -> bool {
         let everybody = NodeSet::full(self.count());
@@ -148,6 +153,10 @@ pub trait Observer {
     /// The stretches of the run so far in which a property could not be judged.
     fn undecided(&self) -> &[Undecided] {
         &[]
+    }
+    /// What signed votes prove about the first fork, if there is one so far.
+    fn evidence(&self) -> Option<&Evidence> {
+        None
     }
     /// All properties that are checked, and what became of each so far.
     fn standings(&self) -> Vec<Standing> {

@@ -10,6 +10,7 @@
 use super::clients::History;
 use super::frame::{Flight, Frame, NodeFrame};
 use super::host::Health;
+use super::name::MessageName;
 use super::observe::{Gathered, Nodes, Observer};
 use super::plan::Plan;
 use super::recorder::Recorder;
@@ -17,7 +18,8 @@ use super::trace::Trace;
 use super::world::World;
 use crate::model::picture::Card;
 use crate::model::{
-    Cell, Field, Log, NodeId, NodeSet, Protocol, Spec, Standing, Stuck, Time, Undecided, Violation,
+    Cell, Evidence, Field, Forgery, Log, NodeId, NodeSet, Protocol, Spec, Standing, Stuck, Time, Undecided,
+    Violation,
 };
 use crate::quorum::Rule;
 use std::cell::RefCell;
@@ -124,6 +126,16 @@ pub trait Cluster {
     /// The state that the picture shows at a node, at the cursor.
     fn card(&self, _node: NodeId) -> Card {
         Card::default()
+    }
+
+    /// What signed votes prove about the first fork, if the computed part of the run has one.
+    fn evidence(&self) -> Option<&Evidence> {
+        None
+    }
+
+    /// Whether a liar could change in this way a message that is in flight at the cursor.
+    fn can_forge(&self, _message: MessageName, _how: Forgery) -> bool {
+        false
     }
 
     /// Whether a node holds too much to go on with at the last moment computed: see [`Protocol::is_overgrown`].
@@ -451,6 +463,14 @@ impl<P: Protocol> Cluster for Timeline<P> {
 
     fn card(&self, node: NodeId) -> Card {
         self.cursor.card(node, self.at)
+    }
+
+    fn evidence(&self) -> Option<&Evidence> {
+        self.recorder.observer.as_deref()?.evidence()
+    }
+
+    fn can_forge(&self, message: MessageName, how: Forgery) -> bool {
+        self.cursor.can_forge(message, how)
     }
 
     fn is_overgrown(&self) -> bool {

@@ -13,7 +13,7 @@ use super::numbers::Places;
 use super::record::{Detail, Kind, Record, Vain};
 use super::sieve::{BLOCK, Sieve, Summary};
 use crate::model::{
-    Arg, ArgKind, ClientId, Command, Fact, Fingerprint, Lang, Notice, Span, Spec, Time, Tone, shown,
+    Arg, ArgKind, ClientId, Command, Fact, Fingerprint, Lang, Lie, Notice, Span, Spec, Time, Tone, shown,
 };
 use std::fmt::Write as _;
 use std::hash::Hasher as _;
@@ -38,9 +38,33 @@ pub struct Trace {
     pub(super) places: Places,
     digest: u64,
     bulk: u64,
+    lies: Vec<(Lie, Time)>,
 }
 
 impl Trace {
+    /// The lies that were told, each with the first time. A lie about a message that is never sent, or that has no such
+    /// part, is not among them.
+    #[must_use]
+    pub fn lies(&self) -> &[(Lie, Time)] {
+        &self.lies
+    }
+
+    /// Whether a liar has changed a message.
+    #[must_use]
+    pub fn is_lie(&self, name: MessageName, spec: &Spec) -> bool {
+        let word = spec.messages.get(usize::from(name.kind)).filter(|_| !name.copy);
+        self.lies.iter().any(|(lie, _)| {
+            matches!(*lie, Lie::Message { from, to, kind, nth, .. }
+                if (from, to, nth) == (name.from, name.to, name.nth) && word.is_some_and(|word| word.name == kind))
+        })
+    }
+
+    pub(super) fn note_lie(&mut self, lie: Lie, at: Time) {
+        if self.lies.iter().all(|(known, _)| *known != lie) {
+            self.lies.push((lie, at));
+        }
+    }
+
     /// All records.
     #[must_use]
     pub fn records(&self) -> &[Record] {
@@ -235,7 +259,8 @@ impl Trace {
                 out.push_str(word.name);
                 named_args(&mut out, word.args, &message);
                 place_words(&mut out, record);
-                Ok(())
+                let is_lie = self.message(record, spec).is_some_and(|name| self.is_lie(name, spec));
+                out.write_str(if is_lie { " lie" } else { "" })
             }
             Detail::Arrive { .. } => {
                 let _ = write!(out, "{node} ← {peer} {}", self.message_word(record, spec));

@@ -5,6 +5,7 @@
 
 mod effects;
 mod faults;
+mod liars;
 mod nodes;
 mod quorums;
 
@@ -113,6 +114,7 @@ impl<P: Protocol> World<P> {
             world.out = effects;
             world.carry_out(node, recorder.as_deref_mut());
             world.stepped(node, true, recorder.as_deref_mut());
+            world.tell_twin(node, recorder.as_deref_mut());
             if world.core.plan.rule.topology().leader == Some(world.identity(node)) {
                 world.prompt(node, P::lead, recorder.as_deref_mut());
             }
@@ -344,6 +346,10 @@ impl<P: Protocol> World<P> {
                         let lost = Detail::LostAnswer { request: id, outcome };
                         recorder.push(Record::new(self.core.now, node, lost));
                     }
+                    return;
+                }
+                let needed = P::vouchers(&self.config);
+                if needed.0 > 0 && self.core.vouch(id, outcome, node) < needed {
                     return;
                 }
                 if let Some(recorder) = recorder.as_deref_mut() {

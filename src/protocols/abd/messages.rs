@@ -1,7 +1,7 @@
 //! The messages between nodes.
 
 use crate::model::declare::{messages, variants};
-use crate::model::{self, Ballot, Command, Fact, Held, Key, RequestId, Value};
+use crate::model::{self, Ballot, Command, Fact, Forge, Forgery, Held, Key, RequestId, Value};
 
 /// A register at a replica: its value and tag. All replicas begin with [`Tagged::default`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -75,6 +75,10 @@ impl model::Message for Message {
         self.fact()
     }
 
+    fn lie(&mut self, how: Forgery) -> bool {
+        self.forge(how)
+    }
+
     fn promises(&self) -> bool {
         match self {
             // A read may return this value at once, if enough replicas have it.
@@ -91,5 +95,11 @@ impl model::Message for Message {
             Self::Answer(_) | Self::Store(_) => Command::BYTES,
             Self::Query(_) | Self::Stored(_) => 0,
         }
+    }
+}
+
+impl Forge for Tagged {
+    fn forge(&mut self, how: Forgery) -> bool {
+        self.value.forge(how)
     }
 }

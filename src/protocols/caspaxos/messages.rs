@@ -1,7 +1,7 @@
 //! The messages between nodes, and a register's state.
 
 use crate::model::declare::{messages, variants};
-use crate::model::{self, Ballot, Fact, Held, Key, RequestId, Value};
+use crate::model::{self, Ballot, Fact, Forge, Forgery, Held, Key, RequestId, Value};
 
 /// A state of a register: the result of a change to the previous state. [`State::default`] is the one before the
 /// first change.
@@ -113,6 +113,10 @@ impl model::Message for Message {
         self.fact()
     }
 
+    fn lie(&mut self, how: Forgery) -> bool {
+        self.forge(how)
+    }
+
     fn promises(&self) -> bool {
         match self {
             // A ballot is used once, also by a proposer that has crashed: one that rides along, too.
@@ -127,5 +131,11 @@ impl model::Message for Message {
             Self::Promise(_) | Self::Accept(_) => State::BYTES,
             Self::Prepare(_) | Self::Accepted(_) | Self::Nack(_) => 0,
         }
+    }
+}
+
+impl Forge for State {
+    fn forge(&mut self, how: Forgery) -> bool {
+        self.value.forge(how)
     }
 }

@@ -146,6 +146,9 @@ entry::entries! {
     multi_paxos::MultiPaxos,
     zab::Zab,
     dynamic_voting::DynamicVoting,
+    // One log, although some lie.
+    tendermint::Tendermint,
+    pbft::Pbft,
     // One value, or one register.
     paxos::Paxos,
     caspaxos::CasPaxos,
@@ -192,14 +195,24 @@ impl Entry {
     }
 
     /// Whether the protocol promises a property in this run: always, or because its assumptions hold here. Nothing is
-    /// promised if a node lies.
+    /// promised with more liars than it [tolerates](Self::tolerates).
     #[must_use]
     pub fn promises(&self, property: &str, plan: &Plan, settings: &Settings) -> bool {
-        plan.rule.liars().is_empty()
+        self.tolerates(plan)
             && self.unpromised(property).is_none_or(|known| {
                 let holds = |one: &Assumption| one.broken_by(plan, settings).is_none();
                 !known.assumes.is_empty() && known.assumes.iter().all(holds)
             })
+    }
+
+    /// Whether the liars of a run are within the protocol's bound, under all its rules.
+    #[must_use]
+    pub fn tolerates(&self, plan: &Plan) -> bool {
+        plan.changes
+            .iter()
+            .map(|change| &change.rule)
+            .chain([&plan.rule])
+            .all(|rule| self.spec.tolerates(rule))
     }
 
     /// Every property of the protocol, of every kind, in the order in which a run's standings list them.
@@ -264,7 +277,7 @@ fn start<P: Protocol>(entry: &'static Entry, plan: Plan, settings: &Settings, en
     if let (Some(model), Some(late)) = (model, late) {
         monitor = (late.with_clients)(monitor, model);
     }
-    let unpromised = |id: &str| entry.unpromised(id).is_some();
+    let unpromised = |id: &str| entry.unpromised(id).is_some() || !entry.tolerates(&plan);
     monitor = monitor.with_goals(goals, calm).without_promise(unpromised);
     if let Some(late) = late {
         monitor = (late.with_liars)(monitor, plan.rule.liars());

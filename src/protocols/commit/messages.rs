@@ -2,7 +2,7 @@
 
 use super::Deal;
 use crate::model::declare::{messages, variants};
-use crate::model::{self, Ballot, Command, Fact, NodeId, NodeSet, RequestId};
+use crate::model::{self, Ballot, Command, Fact, Forge, Forgery, NodeId, NodeSet, RequestId};
 
 variants! {
     /// The messages between nodes. `tx` names a transaction: by the round of the resource manager that began
@@ -207,6 +207,10 @@ impl model::Message for Message {
         self.fact()
     }
 
+    fn lie(&mut self, how: Forgery) -> bool {
+        self.forge(how)
+    }
+
     fn promises(&self) -> bool {
         match self {
             Self::Prepare(_)
@@ -255,5 +259,11 @@ impl model::Message for Message {
             | Self::Found(_)
             | Self::Drop(_) => 0,
         }
+    }
+}
+
+impl Forge for Deal {
+    fn forge(&mut self, how: Forgery) -> bool {
+        self.command.forge(how)
     }
 }

@@ -35,6 +35,7 @@ pub(super) const TWO_PHASE: &Spec = &Spec {
             breaks: "commit-agreement",
         },
     ],
+    byzantine: None,
 };
 
 /// The fixed properties of three-phase commit.
@@ -70,6 +71,7 @@ pub(super) const THREE_PHASE: &Spec = &Spec {
             breaks: "commit-agreement",
         },
     ],
+    byzantine: None,
 };
 
 /// The fixed properties of Paxos Commit.
@@ -110,6 +112,7 @@ pub(super) const PAXOS: &Spec = &Spec {
             breaks: "commit-agreement",
         },
     ],
+    byzantine: None,
 };
 
 const EPOCH: Epoch = Epoch { name: text!("epoch", "transaction"), kind: ArgKind::Ballot };

@@ -4,7 +4,7 @@ use super::component::{Component, Count, History, Lack};
 use super::detector::Bid;
 use super::store::Suffix;
 use crate::model::declare::{messages, variants};
-use crate::model::{self, Ballot, Entry, Fact, Index, NodeId, NodeSet};
+use crate::model::{self, Ballot, Entry, Fact, Forge, Forgery, Index, NodeId, NodeSet};
 
 /// How far a node is in the component of its epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -139,6 +139,10 @@ impl model::Message for Message {
         self.fact()
     }
 
+    fn lie(&mut self, how: Forgery) -> bool {
+        self.forge(how)
+    }
+
     fn promises(&self) -> bool {
         match self {
             Self::Gather(_) | Self::Report(_) | Self::Attempted(_) | Self::Stored(_) | Self::Leave(_) => true,
@@ -160,5 +164,11 @@ impl model::Message for Message {
             | Self::Stored(_)
             | Self::Leave(_) => 0,
         }
+    }
+}
+
+impl Forge for Suffix {
+    fn forge(&mut self, how: Forgery) -> bool {
+        self.entries.forge(how)
     }
 }

@@ -3,7 +3,7 @@
 
 use crate::inside::shifted;
 use crate::locking::{self, Disk, Put};
-use crate::model::{self, Fact, TimerKind};
+use crate::model::{self, Fact, Forgery, TimerKind};
 use crate::raft;
 
 /// The messages between nodes.
@@ -47,6 +47,13 @@ impl model::Message for Message {
         match self {
             Self::Lock(message) => message.brief(),
             Self::Raft(message) => shifted(message.brief(), locking::Message::WORDS.len() as u8),
+        }
+    }
+
+    fn lie(&mut self, how: Forgery) -> bool {
+        match self {
+            Self::Lock(message) => message.lie(how),
+            Self::Raft(message) => message.lie(how),
         }
     }
 

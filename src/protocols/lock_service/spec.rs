@@ -36,6 +36,7 @@ pub const SPEC: Spec = Spec {
     timers: TIMERS,
     settings: Set::SETTINGS,
     flaws: Flaws::FLAWS,
+    byzantine: None,
 };
 
 const RULES: &[RuleWord] = &joined_rules::<{ locking::Why::WORDS.len() + raft::Why::WORDS.len() }>(

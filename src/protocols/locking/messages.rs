@@ -1,7 +1,7 @@
 //! The messages between clients, servers and the storage.
 
 use crate::model::declare::{messages, variants};
-use crate::model::{self, Command, Fact, Key, NodeId, Outcome, RequestId, Value};
+use crate::model::{self, Command, Fact, Forge, Forgery, Key, NodeId, Outcome, RequestId, Value};
 
 variants! {
     /// The messages between clients, servers and the storage.
@@ -117,6 +117,10 @@ messages! {
 impl model::Message for Message {
     fn brief(&self) -> Fact {
         self.fact()
+    }
+
+    fn lie(&mut self, how: Forgery) -> bool {
+        self.forge(how)
     }
 
     fn promises(&self) -> bool {

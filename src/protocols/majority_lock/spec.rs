@@ -39,6 +39,7 @@ pub const SPEC: Spec = Spec {
     timers: locking::Timer::WORDS,
     settings: Set::SETTINGS,
     flaws: Flaws::FLAWS,
+    byzantine: None,
 };
 
 const RULES: &[RuleWord] =

@@ -2,7 +2,7 @@
 
 use crate::machines::Machine;
 use crate::model::declare::{messages, variants};
-use crate::model::{self, Ballot, Base, Command, Entry, Fact, Index};
+use crate::model::{self, Ballot, Base, Command, Entry, Fact, Forge, Forgery, Index};
 use std::sync::Arc;
 
 /// Some slots with their entries, in order. A single one, as under load, needs no allocation. Many are shared
@@ -164,6 +164,10 @@ impl model::Message for Message {
         self.fact()
     }
 
+    fn lie(&mut self, how: Forgery) -> bool {
+        self.forge(how)
+    }
+
     fn promises(&self) -> bool {
         match self {
             // Each ballot is used only once, also after a crash. Nodes that have any state on disk respect a
@@ -193,6 +197,15 @@ impl model::Message for Message {
             | Self::Heartbeat(_)
             | Self::Heard(_)
             | Self::Learn(_) => 0,
+        }
+    }
+}
+
+impl Forge for Slots {
+    fn forge(&mut self, how: Forgery) -> bool {
+        match self {
+            Self::One(slot) => slot.forge(how),
+            Self::Many(slots) => slots.forge(how),
         }
     }
 }

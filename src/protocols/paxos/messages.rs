@@ -1,7 +1,7 @@
 //! The messages between nodes.
 
 use crate::model::declare::{messages, variants};
-use crate::model::{self, Ballot, Command, Fact, Packed, Value};
+use crate::model::{self, Ballot, Command, Fact, Forge, Forgery, Packed, Value};
 
 variants! {
     /// The messages between nodes.
@@ -79,6 +79,10 @@ impl model::Message for Message {
             fact.args[2] = Option::<Value>::None.pack();
         }
         fact
+    }
+
+    fn lie(&mut self, how: Forgery) -> bool {
+        self.forge(how)
     }
 
     fn promises(&self) -> bool {

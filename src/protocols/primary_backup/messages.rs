@@ -1,7 +1,7 @@
 //! The messages between nodes.
 
 use crate::model::declare::{messages, variants};
-use crate::model::{self, Ballot, Entry, EntryId, Fact, Index};
+use crate::model::{self, Ballot, Entry, EntryId, Fact, Forge, Forgery, Index};
 
 variants! {
     /// A message.
@@ -57,6 +57,10 @@ messages! {
 impl model::Message for Message {
     fn brief(&self) -> Fact {
         self.fact()
+    }
+
+    fn lie(&mut self, how: Forgery) -> bool {
+        self.forge(how)
     }
 
     fn promises(&self) -> bool {

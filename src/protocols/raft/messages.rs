@@ -2,7 +2,7 @@
 
 use super::snapshots::Snapshot;
 use crate::model::declare::{messages, variants};
-use crate::model::{Entry, EntryId, Fact, Index, Message as MessageTrait, Term};
+use crate::model::{Entry, EntryId, Fact, Forge, Forgery, Index, Message as MessageTrait, Term};
 use std::sync::Arc;
 
 /// Successive entries of a log. A single one, as under load, needs no allocation. Many are shared by the
@@ -184,6 +184,10 @@ impl MessageTrait for Message {
         self.fact()
     }
 
+    fn lie(&mut self, how: Forgery) -> bool {
+        self.forge(how)
+    }
+
     fn promises(&self) -> bool {
         match self {
             Self::Voted(voted) => voted.granted,
@@ -213,6 +217,16 @@ impl MessageTrait for Message {
             | Self::Appended(_)
             | Self::Rejected(_)
             | Self::TimeoutNow(_) => 0,
+        }
+    }
+}
+
+impl Forge for Entries {
+    fn forge(&mut self, how: Forgery) -> bool {
+        match self {
+            Self::None => false,
+            Self::One(entry) => entry.forge(how),
+            Self::Many(entries) => entries.forge(how),
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::inside::shifted;
 use crate::model::declare::{messages, variants};
-use crate::model::{self, Ballot, Command, Fact, Message as _, Term};
+use crate::model::{self, Ballot, Command, Fact, Forge, Forgery, Message as _, Term};
 use crate::raft;
 
 variants! {
@@ -64,6 +64,10 @@ messages! {
 impl model::Message for Message {
     fn brief(&self) -> Fact {
         self.fact()
+    }
+
+    fn lie(&mut self, how: Forgery) -> bool {
+        self.forge(how)
     }
 
     fn promises(&self) -> bool {

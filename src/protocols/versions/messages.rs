@@ -1,7 +1,7 @@
 //! The messages between nodes.
 
 use crate::model::declare::{messages, variants};
-use crate::model::{self, Ballot, Fact, Key, NodeId, RequestId, Version};
+use crate::model::{self, Ballot, Fact, Forge, Forgery, Key, NodeId, RequestId, Version};
 
 /// The reason for which a version is sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -121,6 +121,10 @@ fn newest(versions: &[Version]) -> Ballot {
 impl model::Message for Message {
     fn brief(&self) -> Fact {
         self.fact()
+    }
+
+    fn lie(&mut self, how: Forgery) -> bool {
+        self.forge(how)
     }
 
     fn promises(&self) -> bool {

@@ -80,8 +80,8 @@ pub use why::Why;
 
 use crate::model::declare::{fields, messages, variants};
 use crate::model::{
-    self, Ballot, Command, Fact, Field, Gathering, Input, Inspection, NodeId, NodeSet, Numbering, Op,
-    Outcome, Protocol, Setup, Spec,
+    self, Ballot, Command, Fact, Field, Forge, Forgery, Gathering, Input, Inspection, NodeId, NodeSet,
+    Numbering, Op, Outcome, Protocol, Setup, Spec,
 };
 use crate::quorum::Rule;
 use coordinator::Coordinator;
@@ -375,6 +375,10 @@ const fn answer(carried: bool) -> Outcome {
 impl model::Message for Message {
     fn brief(&self) -> Fact {
         self.fact()
+    }
+
+    fn lie(&mut self, how: Forgery) -> bool {
+        self.forge(how)
     }
 
     fn promises(&self) -> bool {

@@ -40,6 +40,7 @@ pub const SPEC: Spec = Spec {
     timers: Timer::WORDS,
     settings: Set::SETTINGS,
     flaws: Flaws::FLAWS,
+    byzantine: None,
 };
 
 phases! {

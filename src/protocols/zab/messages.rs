@@ -4,7 +4,7 @@ use super::Epoch;
 use super::durable::{Snapshot, Summary, Zxid};
 use super::election::Vote;
 use crate::model::declare::{messages, variants};
-use crate::model::{Command, Entry, Fact, Message as MessageTrait};
+use crate::model::{Command, Entry, Fact, Forge, Forgery, Message as MessageTrait};
 use std::sync::Arc;
 
 /// The position of a server towards its vote.
@@ -180,6 +180,10 @@ impl MessageTrait for Message {
         self.fact()
     }
 
+    fn lie(&mut self, how: Forgery) -> bool {
+        self.forge(how)
+    }
+
     fn promises(&self) -> bool {
         match self {
             // No guarantee depends on an election, so these messages need not wait for the disk. If a
@@ -234,5 +238,15 @@ impl Body {
             | Self::Ack { .. }
             | Self::Pong => 0,
         }
+    }
+}
+
+impl Forge for Body {
+    fn forge(&mut self, how: Forgery) -> bool {
+        let (Self::Propose { command, .. } | Self::Inform { command, .. } | Self::Request(command)) = self
+        else {
+            return false;
+        };
+        command.forge(how)
     }
 }

@@ -72,7 +72,8 @@ impl Beside {
 
 impl Scenario {
     /// Another protocol under the same conditions: the same nodes, weights, links, disks, clocks, clients,
-    /// faults and seed. A phase with the same name keeps its threshold; the others get their usual one. If quorums would then miss
+    /// faults and seed. A phase with the same name keeps its threshold, unless only one of the two tolerates liars; the
+    /// others get their usual one. If quorums would then miss
     /// each other that did not before, all get their usual one.
     ///
     /// Interventions on messages and timers are dropped, as another protocol has others; requests proposed by
@@ -81,7 +82,8 @@ impl Scenario {
     #[must_use]
     pub fn under(&self, entry: &'static Entry) -> Self {
         let plain = Self::plain(entry, 0);
-        let known = |id| self.spec().phases.iter().position(|phase| phase.id == id);
+        let is_alike = self.spec().byzantine.is_some() == entry.spec.byzantine.is_some();
+        let known = |id| self.spec().phases.iter().position(|phase| is_alike && phase.id == id);
         let threshold = |id| known(id).and_then(|place| self.thresholds.get(place)).copied();
         let phases = entry.spec.phases.iter().zip(entry.spec.usual(&self.weights));
         let change = |change: &Change| {
@@ -90,11 +92,12 @@ impl Scenario {
         };
         let quorums = self.quorums.clone().and_then(|quorums| quorums.under(entry.spec));
         let by_asking = |hand: &&Intervention| matches!(hand, Intervention::Propose { .. });
-        let other = Self {
+        let mut other = Self {
             quorums,
             weights: self.weights.clone(),
             names: self.names.clone(),
             twins: self.twins.clone(),
+            lies: self.lies.clone(),
             sites: self.sites.clone(),
             latencies: self.latencies.clone(),
             arbiters: self.arbiters,
@@ -114,6 +117,7 @@ impl Scenario {
             interventions: self.interventions.iter().filter(by_asking).copied().collect(),
             ..plain
         };
+        other.fit_lies();
         // Votes decide where its quorums cannot.
         let other = if other.no_quorums().is_some() { Self { quorums: None, ..other } } else { other };
         if other.quorums_meet() || !self.quorums_meet() {
@@ -222,12 +226,10 @@ impl Scenario {
     /// The scenario without the second protocol.
     #[must_use]
     pub fn alone(&self) -> Self {
-        Self {
-            beside: None,
-            fork_stops: Vec::new(),
-            network: self.network_for(&[self.entry]),
-            ..self.clone()
-        }
+        let network = self.network_for(&[self.entry]);
+        let mut alone = Self { beside: None, fork_stops: Vec::new(), network, ..self.clone() };
+        alone.fit_lies();
+        alone
     }
 }
 

@@ -37,6 +37,8 @@ pub const UNTIL_MAX: Span = Span(DURATION_MAX.0 + 1_000_000);
 pub const CHANGES_MAX: usize = 8;
 /// The most interventions of a scenario.
 pub const INTERVENTIONS_MAX: usize = 500;
+/// The most lies of a scenario.
+pub const LIES_MAX: usize = 200;
 /// The most claims of a scenario.
 pub const CLAIMS_MAX: usize = 64;
 /// The most values of a field that a series of runs varies, or the most characters that give them.

@@ -15,6 +15,7 @@ mod claims;
 mod compat;
 mod error;
 mod gallery;
+mod liars;
 mod limits;
 mod paths;
 mod picture;
@@ -68,7 +69,7 @@ pub use written::AsWritten;
 
 use crate::catalogue::{self, Entry};
 use crate::model::{
-    Figure, Latency, NodeId, NodeSet, PhaseWord, Settings, Setup, Site, Span, Spec, Term, Time,
+    Figure, Latency, Lie, NodeId, NodeSet, PhaseWord, Settings, Setup, Site, Span, Spec, Term, Time,
 };
 use crate::quorum::Rule;
 use crate::sim::{Change, ClientPlan, Clock, Cluster, Delay, Fault, Intervention, Network, Plan};
@@ -101,6 +102,8 @@ pub struct Scenario {
     pub names: Vec<String>,
     /// The nodes that lie by running twice. Their twins have the ids after the last node's, in this order.
     pub twins: Vec<NodeId>,
+    /// The lies that they and their twins tell besides, in both protocols.
+    pub lies: Vec<Lie>,
     /// The sites at which nodes stand, in the order of their first nodes; empty ones come last, by name.
     pub sites: Vec<Site>,
     /// The latencies between sites.
@@ -182,6 +185,7 @@ impl Scenario {
             weights,
             names: Vec::new(),
             twins: Vec::new(),
+            lies: Vec::new(),
             sites: Vec::new(),
             latencies: Vec::new(),
             arbiters: NodeSet::EMPTY,
@@ -220,26 +224,6 @@ impl Scenario {
     #[must_use]
     pub fn spec(&self) -> &'static Spec {
         self.entry.spec
-    }
-
-    /// The number of nodes that run, twins included. Faults, claims and clients can name each of them.
-    #[must_use]
-    pub fn instances(&self) -> usize {
-        self.weights.len() + self.twins.len()
-    }
-
-    /// The twin of a node, if it has one.
-    #[must_use]
-    pub fn twin(&self, node: NodeId) -> Option<NodeId> {
-        self.twins.iter().position(|own| *own == node).map(|place| NodeId::at(self.weights.len() + place))
-    }
-
-    /// Whether a node has no twin and is none, and the run has room for another.
-    #[must_use]
-    pub fn can_get_twin(&self, node: NodeId) -> bool {
-        node.index() < self.weights.len()
-            && !self.twins.contains(&node)
-            && self.instances() < crate::model::NODES_MAX
     }
 
     /// Every node, without the twins.

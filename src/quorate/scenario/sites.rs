@@ -47,6 +47,7 @@ impl Scenario {
         topology.sites.clone_from(&self.sites);
         topology.latencies.clone_from(&self.latencies);
         topology.stops.clone_from(&self.stops);
+        topology.lies.clone_from(&self.lies);
         topology.leader = self.leader.filter(|_| heeds.leader);
         if heeds.priorities {
             topology.priorities.clone_from(&self.priorities);
@@ -180,6 +181,7 @@ impl Scenario {
         order(&mut self.sites);
         let sites = &self.sites;
         self.latencies.retain(|own| own.between.iter().all(|end| sites.iter().any(|site| site.name == *end)));
+        self.fit_lies();
         self.arbiters = self.arbiters.and(all);
         self.leader = self.leader.filter(|node| self.can_lead(*node));
         self.priorities.truncate(all.len());

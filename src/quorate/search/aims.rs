@@ -1,7 +1,7 @@
 //! Aimed faults: a first run shows when and where something happens, and faults are placed just before or
 //! after it, at that node or around it.
 
-use super::schedule::Draft;
+use super::draft::Draft;
 use crate::model::{Log, NodeId, NodeSet, Notice, Span, Time};
 use crate::scenario::Scenario;
 use crate::sim::{Cluster, Delay, FaultKind, Kind, Moment as SeekTo, Progress};

@@ -154,7 +154,7 @@ fn still(scenario: &mut Scenario, chance: &mut Stream, unit: u64, units: u64) ->
     scenario.disk = Delay::NONE;
     let begin = chance.below(scenario.duration.0 / 2 + 1) / 1_000 * 1_000;
     let end = (begin + unit * units) / 1_000 * 1_000 + 1_000;
-    scenario.duration = Span(scenario.duration.0.max(end.min(super::schedule::LENGTH_MAX)));
+    scenario.duration = Span(scenario.duration.0.max(end.min(super::draft::LENGTH_MAX)));
     begin
 }
 

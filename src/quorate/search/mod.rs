@@ -11,15 +11,18 @@
 //! cluster at that moment, and then delay, duplicate or lose one more thing. Sweeps (`sweeps`) are not
 //! random: they go through all changes of a run one by one. Each message arrives late, and twice, at each
 //! later turning point; each node restarts between a write and the messages that it sends next, and stops at
-//! each turning point.
+//! each turning point. Where nodes lie, some schedules (`liars`) put them and their twins on different sides, and
+//! change their messages.
 
 crate::model::translations!(crate::search);
 
 mod aims;
 mod as_test;
 mod change;
+mod draft;
 mod extras;
 mod find;
+mod liars;
 mod rounds;
 mod schedule;
 mod shrink;

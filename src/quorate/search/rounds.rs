@@ -4,7 +4,7 @@
 //! the others, or to one too few. So a schedule has a small *cast*: some acting nodes, and some groups, most
 //! of them close to a quorum. Every round picks from it.
 
-use super::schedule::Draft;
+use super::draft::Draft;
 use crate::model::{NodeId, NodeSet};
 use crate::quorum::Phase;
 use crate::sim::{Delay, FaultKind};

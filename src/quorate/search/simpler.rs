@@ -140,9 +140,9 @@ impl Cursor {
     }
 }
 
-/// The number of faults, interventions and changes of weights.
+/// The number of faults, interventions, changes of weights and lies.
 fn count(scenario: &Scenario) -> usize {
-    scenario.faults.len() + scenario.interventions.len() + scenario.changes.len()
+    scenario.faults.len() + scenario.interventions.len() + scenario.changes.len() + scenario.lies.len()
 }
 
 /// The most faults and interventions for which removing pairs is tried.
@@ -158,7 +158,7 @@ fn without_two(best: &Scenario, place: usize) -> Option<Scenario> {
     Some(if one < other { without(best, &[one, other]) } else { best.clone() })
 }
 
-/// The scenario without the faults, interventions and changes with these numbers, counted in the order of
+/// The scenario without the faults, interventions, changes and lies with these numbers, counted in the order of
 /// time.
 fn without(best: &Scenario, gone: &[usize]) -> Scenario {
     let mut order: Vec<(Time, usize)> = Vec::with_capacity(count(best));
@@ -169,6 +169,7 @@ fn without(best: &Scenario, gone: &[usize]) -> Scenario {
     let changes = best.changes.iter().enumerate();
     let hands = best.interventions.len();
     order.extend(changes.map(|(place, change)| (change.at, faults + hands + place)));
+    order.extend((order.len()..count(best)).map(|lie| (Time(0), lie)));
     order.sort_unstable();
     let mut gone: Vec<usize> = gone.iter().filter_map(|at| order.get(*at)).map(|(_, place)| *place).collect();
     gone.sort_unstable();
@@ -181,6 +182,7 @@ fn without(best: &Scenario, gone: &[usize]) -> Scenario {
     scenario.faults.retain(|_| stays());
     scenario.interventions.retain(|_| stays());
     scenario.changes.retain(|_| stays());
+    scenario.lies.retain(|_| stays());
     scenario
 }
 

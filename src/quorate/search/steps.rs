@@ -205,6 +205,7 @@ fn steps(scenario: &Scenario, choices: &[Choice], text: Words) -> Result<Scenari
         interventions: hands,
         // The steps were found without liars.
         twins: Vec::new(),
+        lies: Vec::new(),
         ..if scenario.twins.is_empty() { scenario.unsaid() } else { scenario.alone().unsaid() }
     })
 }

@@ -10,7 +10,7 @@
 //! turning points with the same kind of event. One change of each kind comes first, then a second one of
 //! each, and so on. At the end come pairs of changes.
 
-use super::schedule::Draft;
+use super::draft::Draft;
 use super::sight::{Deed, Sent, Sight};
 use crate::model::{NodeId, Span, Time};
 use crate::sim::{FaultKind, Force, Intervention, Stream};

@@ -8,8 +8,8 @@
 //! apply another test at the same moment; in the others, one more thing arrives late, twice or not at all around that
 //! time.
 
+use super::draft::Draft;
 use super::rounds;
-use super::schedule::Draft;
 use super::sight::{Deed, Habits, Sent, Sight, Turn};
 use crate::model::{Key, NodeId, NodeSet, Op, Span, Time};
 use crate::sim::{Delay, FaultKind, Intervention, MessageName, Stream};

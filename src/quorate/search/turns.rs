@@ -6,8 +6,8 @@
 //! after that it only reaches a few nodes.
 
 use super::aims;
+use super::draft::Draft;
 use super::rounds::{edge, quorum};
-use super::schedule::Draft;
 use crate::model::{NodeId, NodeSet, Span};
 use crate::sim::FaultKind;
 

@@ -1,9 +1,9 @@
 //! Changes of where the nodes stand and of what they are there for.
 
-use super::edit::drop_twins;
+use super::nodes::{drop_twins, keep_instances};
 use super::{Edit, Session, Side};
-use crate::model::{Lang, Latency, NodeId, NodeSet, PRIORITY_USUAL, Site, Span, SpanRange, said};
-use crate::scenario::{PRIORITY_MAX, Refusal, Scenario, Words};
+use crate::model::{Lang, Latency, Lie, NodeId, NodeSet, PRIORITY_USUAL, Site, Span, SpanRange, said};
+use crate::scenario::{LIES_MAX, PRIORITY_MAX, Refusal, Scenario, Words};
 use crate::sim::{DELAY_MAX, FaultKind};
 use crate::survive::{Cluster, best_moment};
 
@@ -29,6 +29,10 @@ pub enum Arrange {
     Twin(NodeId),
     /// Removes all twins, with their faults.
     Honest,
+    /// Makes a liar tell a lie, if it can.
+    Tell(Lie),
+    /// Takes a lie back.
+    Retract(Lie),
 }
 
 impl Session {
@@ -52,10 +56,7 @@ impl Session {
         // Like another seed, it changes the whole run and no words.
         self.edit_by(&Edit::Seed(after.seed), None, |before, _| {
             let mut after = Scenario { interventions: before.interventions.clone(), ..after };
-            if *change == Arrange::Honest {
-                after.twins.clone_from(&before.twins);
-                drop_twins(&mut after);
-            }
+            keep_instances(&mut after);
             Some(after)
         });
         Ok(())
@@ -166,6 +167,9 @@ impl Arrange {
             Self::Leader(node) => after.leader = *node,
             Self::Twin(node) => after.twins.extend(before.can_get_twin(*node).then_some(node)),
             Self::Honest => drop_twins(&mut after),
+            Self::Tell(lie) if before.lies.contains(lie) || before.lies.len() >= LIES_MAX => {}
+            Self::Tell(lie) => after.lies.push(*lie),
+            Self::Retract(lie) => after.lies.retain(|own| own != lie),
         }
         after.fit_topology();
         after.keep_site_claims(before);

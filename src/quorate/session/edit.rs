@@ -1,16 +1,16 @@
 //! Changes of a scenario. The result is always valid: values are clamped to their limits, and an edit of
 //! something that does not exist has no effect.
 
+use super::nodes::{drop_claims, set_nodes};
 use super::{Side, bounds};
 use crate::catalogue::Entry;
 use crate::model::{
-    COPIES, Key, LINKED_NODES, NODES_MAX, NodeId, Op, Setting, SettingKind, SettingValue, Span, Time, Value,
-    link_bit,
+    COPIES, Key, LINKED_NODES, NodeId, Op, Setting, SettingKind, SettingValue, Span, Time, Value, link_bit,
 };
 use crate::scenario::{
     BEATS_MAX, Beat, CHANGES_MAX, CLAIMS_MAX, CLIENTS_MAX, Claim, DOCUMENT_MAX, DURATION_LEAST, DURATION_MAX,
-    FAULTS_MAX, GOALS_MAX, INTERVENTIONS_MAX, LINK_MAX, NODES_MIN, Planned, Quorums, Scenario, TEXT_MAX,
-    TITLE_MAX, Task, Words, keep_nodes, to_json,
+    FAULTS_MAX, GOALS_MAX, INTERVENTIONS_MAX, LINK_MAX, Planned, Quorums, Scenario, TEXT_MAX, TITLE_MAX,
+    Task, Words, to_json,
 };
 use crate::sim::{
     Change, ClientPlan, Delay, Fault, FaultKind, Flight, Intervention, MessageName, Network, storm,
@@ -36,7 +36,7 @@ pub enum Edit {
     Weight(NodeId, u8),
     /// The threshold of a phase.
     Threshold(usize, u32),
-    /// Sets every threshold to the smallest majority of the total weight.
+    /// Sets every threshold to the smallest majority of the total weight; where liars are tolerated, to just over two thirds.
     Majorities,
     /// The quorums of all phases; `None`: votes decide them.
     Quorums(Option<Quorums>),
@@ -253,9 +253,7 @@ impl Edit {
                 fork.is_some_and(|fork| replace(&mut fork.name, name.chars().take(TITLE_MAX).collect()))
             }
             Self::Nodes(count) => set_nodes(scenario, *count),
-            Self::Weight(node, weight) => {
-                scenario.weights.get_mut(node.index()).is_some_and(|slot| replace(slot, *weight))
-            }
+            Self::Weight(node, weight) => scenario.set_weight(*node, *weight),
             Self::Threshold(phase, threshold) => {
                 let threshold = (*threshold).clamp(1, total(scenario).max(1));
                 scenario.thresholds.get_mut(*phase).is_some_and(|slot| replace(slot, threshold))
@@ -429,7 +427,9 @@ fn total(scenario: &Scenario) -> u32 {
 }
 
 fn set_majorities(scenario: &mut Scenario) -> bool {
-    let thresholds = vec![total(scenario) / 2 + 1; scenario.spec().phases.len()];
+    let spec = scenario.spec();
+    let majorities = vec![total(scenario) / 2 + 1; spec.phases.len()];
+    let thresholds = if spec.byzantine.is_some() { spec.usual(&scenario.weights) } else { majorities };
     replace(&mut scenario.thresholds, thresholds)
 }
 
@@ -455,7 +455,10 @@ fn set_protocol(scenario: &mut Scenario, entry: &'static Entry) -> bool {
     // The other protocol keeps the delays of its own messages.
     let network = scenario.network_for(&entries);
     let fork_stops = std::mem::take(&mut scenario.fork_stops);
-    *scenario = Scenario { beside: scenario.beside.take(), network, fork_stops, ..scenario.under(entry) };
+    let lies = std::mem::take(&mut scenario.lies);
+    *scenario =
+        Scenario { beside: scenario.beside.take(), network, fork_stops, lies, ..scenario.under(entry) };
+    scenario.fit_lies();
     true
 }
 
@@ -466,93 +469,6 @@ fn set_beside(scenario: &mut Scenario, entry: Option<&'static Entry>) -> bool {
     }
     *scenario = entry.map_or_else(|| scenario.alone(), |entry| scenario.with_beside(entry));
     true
-}
-
-/// Fits all changes to the present number of nodes and phases.
-fn keep_changes(scenario: &mut Scenario) {
-    let (weights, phases) = (&scenario.weights, scenario.thresholds.len());
-    scenario.changes.iter_mut().for_each(|change| *change = bounds::change(change, weights, phases));
-    if let Some(beside) = &mut scenario.beside {
-        let phases = beside.thresholds.len();
-        beside.changes.iter_mut().for_each(|change| *change = bounds::change(change, weights, phases));
-    }
-}
-
-fn set_nodes(scenario: &mut Scenario, count: usize) -> bool {
-    let count = count.clamp(NODES_MIN, NODES_MAX);
-    if scenario.weights.len() == count {
-        return false;
-    }
-    // The new nodes would get the ids of the twins.
-    drop_twins(scenario);
-    resize(&mut scenario.weights, count);
-    // Its quorums are those of another number of nodes.
-    scenario.quorums = None;
-    scenario.thresholds = scenario.spec().usual(&scenario.weights);
-    keep_changes(scenario);
-    keep_nodes(&mut scenario.clocks, count);
-    keep_nodes(&mut scenario.names, count);
-    keep_nodes(&mut scenario.logs, count);
-    if let Some(beside) = &mut scenario.beside {
-        if let Some(fork) = &mut beside.fork {
-            resize(&mut fork.weights, count);
-        }
-        let weights = beside.fork.as_ref().map_or(&scenario.weights, |fork| &fork.weights);
-        beside.thresholds = beside.entry.spec.usual(weights);
-        beside.quorums = None;
-    }
-    keep_instances(scenario);
-    true
-}
-
-/// Removes all twins, and what is about them.
-pub(super) fn drop_twins(scenario: &mut Scenario) {
-    if !std::mem::take(&mut scenario.twins).is_empty() {
-        keep_instances(scenario);
-        scenario.story = scenario.fitting(&scenario.story);
-        scenario.fit_topology();
-    }
-}
-
-/// Drops the faults, interventions, targets and claims of nodes that are gone.
-fn keep_instances(scenario: &mut Scenario) {
-    let (count, spec) = (scenario.instances(), scenario.spec());
-    keep_faults(&mut scenario.faults, count);
-    scenario.interventions.retain(|hand| bounds::hand(hand, count, spec).is_some());
-    if let Some(beside) = &mut scenario.beside {
-        beside.fork.iter_mut().for_each(|fork| keep_faults(&mut fork.faults, count));
-        let spec = beside.entry.spec;
-        beside.interventions.retain(|hand| bounds::hand(hand, count, spec).is_some());
-    }
-    for client in &mut scenario.clients {
-        client.target = client.target.filter(|node| node.index() < count);
-    }
-    drop_claims(scenario);
-}
-
-/// Fits weights to a number of nodes. At least one node keeps a vote.
-fn resize(weights: &mut Vec<u8>, nodes: usize) {
-    weights.resize(nodes, 1);
-    if weights.iter().all(|weight| *weight == 0) {
-        weights[0] = 1;
-    }
-}
-
-/// Drops faults that only hit removed nodes.
-fn keep_faults(faults: &mut Vec<Planned>, nodes: usize) {
-    let kept = std::mem::take(faults).into_iter();
-    let fitted = |planned: Planned| Some(Planned { fault: bounds::fault(&planned.fault, nodes)?, ..planned });
-    faults.extend(kept.filter_map(fitted));
-}
-
-/// Drops claims that mention removed nodes or clients.
-fn drop_claims(scenario: &mut Scenario) {
-    let (nodes, clients) = (scenario.instances(), scenario.clients.len());
-    scenario.claims.retain(|claim| claim.fits(nodes, clients));
-    scenario.sweep = scenario.sweep.take().filter(|sweep| sweep.fits(nodes, clients));
-    if let Some(beside) = &mut scenario.beside {
-        beside.claims.retain(|claim| claim.fits(nodes, clients));
-    }
 }
 
 fn set_setting(scenario: &mut Scenario, id: &str, value: SettingValue) -> bool {

@@ -23,6 +23,7 @@ mod lab;
 mod moments;
 mod moves;
 mod narrator;
+mod nodes;
 mod playback;
 mod selection;
 #[cfg(test)]

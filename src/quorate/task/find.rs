@@ -81,7 +81,7 @@ pub struct Size {
     pub events: u32,
     /// Number of nodes.
     pub nodes: u16,
-    /// Number of faults and interventions.
+    /// Number of faults, interventions and lies.
     pub faults: u16,
     /// Number of clients' requests up to the violation.
     pub commands: u32,
@@ -160,7 +160,7 @@ impl Size {
         Self {
             events: interesting(&*run, end),
             nodes: scenario.weights.len() as u16,
-            faults: (faults + scenario.interventions.len()) as u16,
+            faults: (faults + scenario.interventions.len() + scenario.lies.len()) as u16,
             commands: (0..=end).map(calls).sum::<usize>() as u32,
             length_us: scenario.duration.0,
         }

@@ -33,7 +33,10 @@ impl Varied {
                 changed.set_fault(place, scenario.faults.get(place)?.fault.moved_to(Time(value)));
                 changed.faults[scenario.together(place)].iter_mut().for_each(|own| own.enabled = true);
             }
-            Self::Weight(node) => *changed.weights.get_mut(node.index())? = u8::try_from(value).ok()?,
+            Self::Weight(node) => {
+                scenario.weights.get(node.index())?;
+                changed.set_weight(node, u8::try_from(value).ok()?);
+            }
             Self::Threshold(phase) => *changed.thresholds.get_mut(phase)? = u32::try_from(value).ok()?,
         }
         Some(changed)

@@ -1,7 +1,7 @@
 //! The colour and the path of a message, the same in every protocol.
 
 use super::hue;
-use crate::model::{Fact, Lang, Outcome, Spec, Time, Tone, said};
+use crate::model::{ArgKind, Fact, Lang, Outcome, Spec, Time, Tone, Value, said};
 use crate::sim::Flight;
 
 /// A colour of the picture.
@@ -40,10 +40,19 @@ impl Ink {
 #[must_use]
 pub fn ink(spec: &Spec, brief: &Fact) -> Ink {
     match spec.messages.get(usize::from(brief.code)).map(|word| word.tone) {
-        Some(Tone::Plain | Tone::Yes) => Ink::Hue(hue(spec.epoch.kind, brief.args[0])),
+        Some(Tone::Plain | Tone::Yes) => Ink::Hue(message_hue(spec, brief)),
         Some(Tone::No) => Ink::Red,
         Some(Tone::Routine) | None => Ink::Grey,
     }
+}
+
+/// The hue of a message: that of its epoch, or where liars are tolerated, that of its value.
+pub(crate) fn message_hue(spec: &Spec, brief: &Fact) -> u8 {
+    let facts = spec.messages.get(usize::from(brief.code)).map_or(&[][..], |word| word.args);
+    let value =
+        || facts.iter().position(|(_, kind)| *kind == ArgKind::Value).map(|place| Value(brief.args[place]));
+    let epoch = if spec.byzantine.is_some() { value().map_or(0, Value::colour) } else { brief.args[0] };
+    hue(spec.epoch.kind, epoch)
 }
 
 /// The path of a message: a quadratic Bézier curve.

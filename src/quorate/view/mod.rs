@@ -55,6 +55,7 @@ pub(crate) use caption::{of_missed, sides};
 pub use checks::{Check, Face, Summary, behind, turning_point};
 #[allow(deprecated, reason = "they keep their paths")]
 pub use compat::*;
+pub(crate) use flights::message_hue;
 pub use flights::{Curve, FLIGHT_S, Ink, answer, ink, share};
 pub use gist::Gist;
 pub use held::{Held, HeldCell, HeldGroup, HeldRow, held};

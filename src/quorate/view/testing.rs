@@ -44,6 +44,7 @@ pub(super) const SPEC: Spec = Spec {
     timers: &[],
     settings: &[],
     flaws: &[],
+    byzantine: None,
 };
 
 /// Followers with these weights, in term 3.

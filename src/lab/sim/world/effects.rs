@@ -49,6 +49,7 @@ impl<P: Protocol> Executor<P> for Around<'_, P> {
         if let Outcome::Redirect(Some(to)) = &mut outcome {
             *to = self.world.instances(NodeSet::only(*to), self.node).iter().next().unwrap_or(*to);
         }
+        self.world.lie_to_client(self.node, &mut outcome, self.recorder.as_deref_mut());
         self.world.core.reply(self.node, request, outcome, context);
     }
 
@@ -98,11 +99,20 @@ impl<P: Protocol> World<P> {
         Around { slow_disk: !self.core.plan.disk.is_none(), world: self, node, recorder }
     }
 
-    fn send(&mut self, from: NodeId, to: NodeId, message: P::Message, mut recorder: Option<&mut Recorder>) {
-        let Core { plan, hands, weather, network, hosts, now, .. } = &mut self.core;
-        if to.index() >= hosts.len() {
+    fn send(
+        &mut self,
+        from: NodeId,
+        to: NodeId,
+        mut message: P::Message,
+        mut recorder: Option<&mut Recorder>,
+    ) {
+        if to.index() >= self.core.hosts.len() {
             return;
         }
+        if !self.core.plan.rule.topology().lies.is_empty() {
+            self.lie_in((from, to), &mut message, recorder.as_deref_mut());
+        }
+        let Core { plan, hands, weather, network, now, .. } = &mut self.core;
         let numbering =
             P::numbering(&self.config, plan.rule.identity(from), plan.rule.identity(to), &message);
         let (slot, copy) =

@@ -132,7 +132,8 @@ impl<P: Protocol> World<P> {
         replica.state = P::boot(replica.disk.clone(), &mut turn);
         self.heed_file();
         self.carry_out(node, recorder.as_deref_mut());
-        self.stepped(node, true, recorder);
+        self.stepped(node, true, recorder.as_deref_mut());
+        self.tell_twin(node, recorder);
     }
 
     fn resume(&mut self, node: NodeId, recorder: Option<&mut Recorder>) {

@@ -1,7 +1,9 @@
 //! The cluster as observers see it.
 
 use super::World;
-use crate::model::{Ballot, Command, Durable, Held, Inspection, LocalTime, NodeId, NodeSet, Protocol};
+use crate::model::{
+    Ballot, Command, Durable, Held, Index, Inspection, LocalTime, NodeId, NodeSet, Protocol, SignedVote,
+};
 use crate::quorum::Rule;
 use crate::sim::host::Health;
 use crate::sim::observe::Nodes;
@@ -17,6 +19,10 @@ impl<P: Protocol> Nodes for World<P> {
 
     fn quorums(&self) -> Option<Vec<crate::sim::Gathered>> {
         Some(self.gathered())
+    }
+
+    fn signed(&self, slot: Index) -> Vec<(SignedVote, NodeSet)> {
+        self.votes_sent(slot)
     }
 
     fn accepted(&self, node: NodeId) -> Option<(Ballot, Command)> {
@@ -45,7 +51,6 @@ impl<P: Protocol> Nodes for World<P> {
 
     fn rule_of(&self, node: NodeId) -> Rule {
         match P::counts_by(&self.config, self.identity(node)) {
-            Some(rule) if self.rule().originals() == self.count() => rule.clone(),
             Some(rule) => rule.with_twins(&self.rule().twins().map(|(node, _)| node).collect::<Vec<_>>()),
             None => self.core.rule_of(self.node(node).in_force()),
         }

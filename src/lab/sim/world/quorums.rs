@@ -25,11 +25,16 @@ impl<P: Protocol> World<P> {
     /// All quorums so far; none if the run is too long to be replayed.
     pub(super) fn gathered(&self) -> Vec<Gathered> {
         let mut found = Vec::new();
-        if self.events() <= REPLAYED_MAX {
-            let start = Self::new(Arc::clone(self.plan()), Arc::clone(&self.first), None);
-            start.with_changes(Arc::clone(&self.later)).gather(self.events(), &mut found);
+        if let Some(mut replay) = self.replayed() {
+            replay.gather(self.events(), &mut found);
         }
         found
+    }
+
+    /// The start of this run; `None` if the run is too long to be replayed.
+    pub(super) fn replayed(&self) -> Option<Self> {
+        let start = || Self::new(Arc::clone(self.plan()), Arc::clone(&self.first), None);
+        (self.events() <= REPLAYED_MAX).then(|| start().with_changes(Arc::clone(&self.later)))
     }
 
     /// The message that arrives in an event, if it may complete a quorum of its receiver.

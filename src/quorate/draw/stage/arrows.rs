@@ -141,7 +141,11 @@ impl Arrows {
             .filter(|flight| sight.message == Some(flight.name()) && ink(spec, &flight.brief) == Ink::Grey);
         for flight in noted().filter(is_drawn).chain(chosen) {
             let seen = (flight.sent, flight.arrives + Span(1));
-            all.push(message(flight.from, flight.to, &flight.brief, seen, Motion::Flies(*flight)));
+            let mut arrow = message(flight.from, flight.to, &flight.brief, seen, Motion::Flies(*flight));
+            if trace.is_lie(flight.name(), spec) {
+                arrow.text = crate::model::said!(words.lang, "lie: {message}", message = arrow.text);
+            }
+            all.push(arrow);
         }
         label(&mut all, &old, room.clone(), frame.at);
         self.all = all;

@@ -21,6 +21,14 @@ impl Sheet<'_> {
                 Aside::Logs(table) => self.logs(table, &area),
                 Aside::Chosen(value) => self.chosen(value.as_ref(), &area),
                 Aside::Levels(lines, changes) => self.levels(lines, *changes, &area),
+                Aside::Stakes(stakes) => {
+                    let draw = if cfg!(feature = "parts") {
+                        super::STAKES.get().copied()
+                    } else {
+                        Some(super::stakes::DRAW)
+                    };
+                    draw.map(|draw| draw(self, stakes, &area)).unwrap_or_default()
+                }
             },
         )
     }

@@ -9,6 +9,7 @@ mod parts;
 mod room;
 mod sequence;
 mod sites;
+mod stakes;
 mod ties;
 
 pub(super) use arrows::Arrow;
@@ -35,12 +36,16 @@ static SEQUENCE: std::sync::OnceLock<fn(&Wording, &Sight) -> Drawing> = std::syn
 /// The same for sites.
 static SITES: std::sync::OnceLock<sites::Draw> = std::sync::OnceLock::new();
 
+/// The same for the bars of stakes.
+static STAKES: std::sync::OnceLock<stakes::Draw> = std::sync::OnceLock::new();
+
 /// Makes all views available in a page that is split into parts.
 #[doc(hidden)]
 pub fn fill() {
     // Hidden from the optimiser, which would call the only such function directly.
     SEQUENCE.get_or_init(|| std::hint::black_box(sequence::draw as _));
     SITES.get_or_init(|| std::hint::black_box(sites::DRAW));
+    STAKES.get_or_init(|| std::hint::black_box(stakes::DRAW));
     crate::view::scene::fill();
 }
 

@@ -1,5 +1,5 @@
-//! Draws a sequence diagram: the last steps up to the moment on show, each in a column of its own. Time runs to the right,
-//! or downwards in a narrow picture.
+//! Draws a sequence diagram: the last steps up to the moment on show, each in a column of its own; where all vote
+//! to all, a round of messages takes one column. Time runs to the right, or downwards in a narrow picture.
 
 use super::parts::{chip, chip_size, cross, fitted, head, rect, text, tie, way};
 use super::room::Room;
@@ -7,9 +7,10 @@ use super::{Clocks, Drawing, Sight, Target, Thing};
 use crate::draw::Shape;
 use crate::model::{NodeId, Tone, said};
 use crate::view::scene::geometry::{Point, Rect, along, distance, shortened, width};
-use crate::view::scene::sequence::{Arrow, Carried, Sequence};
+use crate::view::scene::sequence::{Arrow, Carried, Sequence, Step};
 use crate::view::scene::wording::{Fill, Tag, Wording};
 use crate::view::scene::{DETAILED_MAX, Scene};
+use std::collections::BTreeSet;
 
 const FONT: f64 = 14.0;
 /// The least distance between two lanes, and the room for the key at the lower edge.
@@ -19,7 +20,9 @@ const KEY: f64 = 24.0;
 /// The positions in a diagram.
 struct Grid {
     is_upright: bool,
-    /// The index of the first step on show.
+    /// The column of each step, the number of columns, and the first one on show.
+    columns: Vec<usize>,
+    count: usize,
     first: usize,
     /// Along time: the start of the lanes, the distance between two steps, and the present moment.
     start: f64,
@@ -37,9 +40,24 @@ impl Grid {
         if self.is_upright { (across, time) } else { (time, across) }
     }
 
-    /// The place of a step along time; earlier ones than those on show are at the start.
+    /// The column of a step, which may be the next one to come.
+    fn column(&self, step: usize) -> usize {
+        self.columns.get(step).copied().unwrap_or(self.count)
+    }
+
+    fn is_shown(&self, step: usize) -> bool {
+        self.column(step) >= self.first
+    }
+
+    /// The place of a step along time.
     fn time(&self, step: usize) -> f64 {
-        step.checked_sub(self.first)
+        self.place(self.column(step))
+    }
+
+    /// The place of a column; earlier ones than those on show are at the start.
+    fn place(&self, column: usize) -> f64 {
+        column
+            .checked_sub(self.first)
             .map_or(self.start, |place| self.start + self.pitch * (place as f64 + 0.6))
     }
 }
@@ -49,6 +67,8 @@ struct Diagram<'a> {
     words: &'a Wording<'a>,
     sequence: Sequence,
     grid: Grid,
+    /// Whether a column is a round of messages.
+    is_in_rounds: bool,
     /// For each step, whether it is in the past of the chosen one; empty if none is chosen.
     past: Vec<bool>,
     room: Room,
@@ -75,26 +95,47 @@ pub(super) fn draw(words: &Wording, sight: &Sight) -> Drawing {
     } else {
         (names + 28.0, size.0 - 30.0, size.1 - 2.0 * KEY)
     };
+    let is_in_rounds = words.spec.byzantine.is_some() && sight.clocks == Clocks::None;
+    let columns = if is_in_rounds { sequence.rounds() } else { (0..sequence.steps.len()).collect() };
+    let count = columns.iter().max().map_or(0, |last| last + 1);
     let least = match (is_upright, sight.clocks) {
+        (true, _) if is_in_rounds => 44.0,
+        (false, _) if is_in_rounds => 90.0,
         (true, _) => 27.0,
         (false, Clocks::Vector) => 62.0,
         (false, Clocks::None | Clocks::Lamport) => 48.0,
     };
     // The last columns are for the messages in flight.
-    let columns = (((end - start) / least) as usize).saturating_sub(2).clamp(1, sequence.steps.len().max(1));
-    let (first, pitch) = (
-        sequence.steps.len().saturating_sub(columns),
-        ((end - start) / (columns + 2) as f64).min(least * 2.0),
-    );
+    let spare = if is_in_rounds { 1 } else { 2 };
+    let shown = (((end - start) / least) as usize).saturating_sub(spare).clamp(1, count.max(1));
+    let (first, pitch) =
+        (count.saturating_sub(shown), ((end - start) / (shown + spare) as f64).min(least * 2.0));
     let gap = (room / lanes).min(130.0);
     let lane = (if is_upright { size.0 } else { size.1 } - gap * (lanes - 1.0)) / 2.0;
-    let grid = Grid { is_upright, first, start, pitch, now: start + pitch * (columns + 2) as f64, lane, gap };
+    let grid = Grid {
+        is_upright,
+        columns,
+        count,
+        first,
+        start,
+        pitch,
+        now: start + pitch * (shown + spare) as f64,
+        lane,
+        gap,
+    };
     let chosen =
         sight.step.and_then(|chosen| sequence.steps.iter().rposition(|step| (step.lane, step.at) == chosen));
     let past = chosen.map(|chosen| sequence.past(chosen)).unwrap_or_default();
     let room = Room::new(Rect::between((0.0, 0.0), size));
-    let mut diagram =
-        Diagram { words, sequence, grid, past, room, drawing: Drawing { zoom, ..Drawing::default() } };
+    let mut diagram = Diagram {
+        words,
+        sequence,
+        grid,
+        is_in_rounds,
+        past,
+        room,
+        drawing: Drawing { zoom, ..Drawing::default() },
+    };
     let lanes = diagram.lanes(sight, end, names);
     let clocks = diagram.steps(sight.clocks);
     let (bands, roles) = diagram.bands();
@@ -135,8 +176,11 @@ impl Diagram<'_> {
     /// The bands, and their labels.
     fn bands(&mut self) -> (Shape, Shape) {
         let (grid, mut shapes, mut labels) = (&self.grid, Vec::new(), Vec::new());
-        for band in
-            self.sequence.bands.iter().filter(|band| band.until.is_none_or(|until| until > grid.first))
+        for band in self
+            .sequence
+            .bands
+            .iter()
+            .filter(|band| band.until.is_none_or(|until| grid.column(until) > grid.first))
         {
             // A node goes down between two steps.
             let edge = |step: usize| {
@@ -187,9 +231,20 @@ impl Diagram<'_> {
             Clocks::None | Clocks::Lamport | Clocks::Vector => Vec::new(),
         };
         let mut shapes = Vec::new();
-        for (place, step) in sequence.steps.iter().enumerate().skip(self.grid.first) {
-            let (at, stamp) =
-                (self.grid.point(self.grid.time(place), step.lane), stamps.get(place - self.grid.first));
+        // Of the steps of a lane in one column, the last stands for all.
+        let is_hidden = |step: &Step, place| {
+            step.after[0].filter(|before| self.grid.column(*before) == self.grid.column(place))
+        };
+        let hidden: BTreeSet<usize> =
+            sequence.steps.iter().zip(0..).filter_map(|(step, place)| is_hidden(step, place)).collect();
+        for (place, step) in sequence.steps.iter().enumerate() {
+            if !self.grid.is_shown(place) || hidden.contains(&place) {
+                continue;
+            }
+            let (at, stamp) = (
+                self.grid.point(self.grid.time(place), step.lane),
+                stamps.get(self.grid.column(place) - self.grid.first),
+            );
             let (lane, time) = (&sequence.lanes[step.lane], step.at.as_ms().round());
             let mut name = said!(lang, "Step of {lane} at {time} ms", lane, time);
             if let Some(stamp) = stamp {
@@ -231,16 +286,23 @@ impl Diagram<'_> {
     fn arrows(&mut self) -> (Shape, Shape) {
         let Self { sequence, grid, .. } = &*self;
         let is_seen = |arrow: &&Arrow| {
-            arrow.to.map_or(!arrow.is_lost || arrow.from >= grid.first, |to| to >= grid.first)
+            arrow.to.map_or(!arrow.is_lost || grid.is_shown(arrow.from), |to| grid.is_shown(to))
         };
         let (mut lines, mut labels, mut room) = (Vec::new(), Vec::new(), self.room.clone());
-        let mut spoken = Vec::new();
+        let (mut spoken, mut labelled) = (Vec::new(), BTreeSet::new());
         for arrow in sequence.arrows.iter().filter(is_seen).rev().take(200) {
             let sender = sequence.steps[arrow.from].lane;
             let from = grid.point(grid.time(arrow.from), sender);
             let to = match arrow.to {
                 Some(to) => grid.point(grid.time(to), arrow.lane),
-                None if arrow.is_lost => along(from, grid.point(grid.time(arrow.from + 2), arrow.lane), 0.72),
+                None if arrow.is_lost => along(
+                    from,
+                    grid.point(
+                        grid.place(grid.column(arrow.from) + if self.is_in_rounds { 1 } else { 2 }),
+                        arrow.lane,
+                    ),
+                    0.72,
+                ),
                 None => {
                     let (end, lane) = (grid.point(grid.now, arrow.lane), grid.point(grid.now, sender));
                     along(lane, end, 0.8)
@@ -266,7 +328,11 @@ impl Diagram<'_> {
             ));
             let font = FONT - if grid.is_upright { 2.5 } else { 1.0 };
             let spots = [0.5, 0.62, 0.38, 0.74, 0.26, 0.84].map(|share| along(from, to, share));
-            let free = room.first(chip_size(&tag.text, font), spots);
+            // In a round, equal messages share a label.
+            let label = (grid.column(arrow.from), tag.text.clone());
+            let free =
+                if labelled.contains(&label) { None } else { room.first(chip_size(&tag.text, font), spots) };
+            labelled.extend(free.filter(|_| self.is_in_rounds).map(|_| label));
             labels.extend(free.map(|area| Shape::group(dimmed, vec![chip(&tag, area.centre(), font)])));
             spoken.push(format!(
                 "{} → {}{}{}",
@@ -291,7 +357,11 @@ impl Diagram<'_> {
                     Some(Tone::No) => Fill::Refused,
                     Some(Tone::Plain | Tone::Routine) | None => Fill::Solid,
                 };
-                Tag::new(self.words.message(*from, fact), self.words.hue(fact.args[0]), fill)
+                Tag::new(
+                    self.words.message(*from, fact),
+                    crate::view::message_hue(self.words.spec, fact),
+                    fill,
+                )
             }
         }
     }

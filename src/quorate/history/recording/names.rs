@@ -84,6 +84,7 @@ impl Names {
             timers: &[],
             settings: &[],
             flaws: &[],
+            byzantine: None,
         }))
     }
 }

@@ -11,7 +11,7 @@ use super::fault::{FAULTS, stops_of};
 use super::form::*;
 use super::hand::Hand;
 use super::law::Law;
-use super::liars::Liars;
+use super::liars::{LIES, Liars};
 use super::names::NodeNames;
 use super::quorums::QuorumsForm;
 #[cfg(not(target_arch = "wasm32"))]
@@ -77,6 +77,8 @@ document! {
     /// The nodes that lie. A twin stands wherever a node may in faults, interventions, claims and stories, and as a
     /// client's `target`. The explorer runs without liars.
     "liars": Liars => twins;
+    /// The lies that liars and their twins tell besides. To withhold a message, drop it in `by_hand`.
+    "lies" [RARE]: LIES => lies;
     /// The sites, each with its nodes. A site stands wherever a node may: in faults, in claims, and as a client's `target`.
     "sites": Sites => sites;
     /// The time that a message takes between two sites. Within a site it then takes 0.2 to 0.6 ms, unless the network
@@ -92,7 +94,7 @@ document! {
     /// The node that leads first: it stands for election as the run begins.
     "leader" [RARE]: FirstLeader.optional() => leader, written if run.leader.is_some() && run.heeds(|heeds| heeds.leader);
     /// The weight that a quorum of each phase needs; by default more than half of the total, or of the usual number
-    /// of copies if that is less.
+    /// of copies if that is less, and more than two thirds where liars are tolerated.
     "thresholds" [RUN OWN]: Thresholds(usual_thresholds(run)) => thresholds,
         written if run.thresholds != usual_thresholds(run) || run.as_written.thresholds != 0;
     /// Quorums that votes do not decide.

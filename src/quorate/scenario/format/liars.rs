@@ -1,8 +1,10 @@
-//! Liars in documents, and the names of their twins.
+//! Liars in documents: the names of their twins, and their lies.
 
 use super::document::needed;
 use super::form::*;
-use crate::model::{NODES_MAX, NodeId, NodeSet};
+use crate::model::{Forgery, Lie, NODES_MAX, NodeId, NodeSet};
+use crate::scenario::LIES_MAX;
+use crate::sim::NTH_MAX;
 
 /// The signs after a node's name that make it its twin's. Editors turn the first into the others.
 const PRIMES: [char; 3] = ['\'', '′', '’'];
@@ -32,6 +34,53 @@ forms! {
     }
 }
 
+pub(super) const LIES: List<LieForm> = List(LieForm, 0, LIES_MAX);
+
+variants! {
+    /// A lie.
+    pub(super) struct LieForm: Lie as "lie", |run|
+    [Lie::Message { from, to, kind, nth, how: change }] => {
+        /// This liar or twin changes one of its messages.
+        from: Teller;
+        /// The receiver.
+        to: Node, wrong if to == from => words!("another node than `from`");
+        /// The message, by its name in the trace.
+        kind: OwnMessage;
+        /// Its number among the messages of this kind between the two nodes, as in the trace: `#3`.
+        nth: Whole(1, NTH_MAX).or(1);
+        /// It gets the value `X`, or a round, view, term or ballot that is one more or one less.
+        change: Choice(Forgery::NAMED);
+    }
+    [Lie::Answers { from: answers }] => {
+        /// This liar or twin answers every read with the value `X`.
+        answers: Teller;
+    }
+    else _ => Object::default().into();
+}
+
+forms! {
+    /// A liar or its twin.
+    struct Teller: NodeId {
+        read(place, run) => match Node.read(place, run)? {
+            node if run.is_liar(node) => Ok(node),
+            _ => Err(place.refuse(words!("one of the `liars` or its twin (a liar cannot sign for an honest node)"))),
+        };
+        write(node, run) => Node.write(node, run);
+        schema(run) => Node.schema(run);
+    }
+
+    /// The name of a message that its sender signs.
+    struct OwnMessage: &'static str {
+        read(place, run) => {
+            let kinds = run.message_kinds();
+            let kind = kinds[place.choice(&kinds)?];
+            run.unsignable(kind).map_or(Ok(kind), |expected| Err(place.refuse(expected)))
+        };
+        write(kind, _) => (*kind).into();
+        schema(_) => json!({ "type": "string" });
+    }
+}
+
 pub(super) fn read(place: &Place<'_>, run: &Scenario) -> Result<Vec<NodeId>, Refusal> {
     let mut twins = Vec::new();
     for item in place.items(0, LIARS.2)? {
@@ -49,6 +98,12 @@ pub(super) fn read(place: &Place<'_>, run: &Scenario) -> Result<Vec<NodeId>, Ref
 
 /// Reads the name of a twin; `None` if it does not end like one.
 pub(super) fn twin_at(place: &Place<'_>, run: &Scenario) -> Option<Result<NodeId, Refusal>> {
+    // The trace numbers twins after the nodes.
+    let mut twins =
+        run.twins.iter().filter(|node| run.twin(**node).is_some_and(|twin| twin.to_string() == place.word()));
+    if let Some(node) = twins.next().filter(|_| !run.names.iter().any(|name| name == place.word())) {
+        return Some(Err(place.refuse(words!("the name of this twin, \"{node}'\"", node))));
+    }
     let name = place.word().strip_suffix(PRIMES)?;
     let is_named =
         |node: &&NodeId| [super::names::written(**node, run), node.to_string()].iter().any(|own| own == name);

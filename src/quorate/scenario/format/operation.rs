@@ -136,7 +136,7 @@ forms! {
     pub(in crate::scenario) struct ValueName: Value {
         read(place, _) => value(place.word())
             .ok_or_else(|| place.refuse(words!("a value in small letters: a, b… z, aa, ab…")));
-        write(value, _) => value.to_string().into();
+        write(value, _) => format!("{value:#}").into();
         schema(_) => schema::pattern("^[a-z]{1,7}$");
     }
 

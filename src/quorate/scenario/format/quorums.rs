@@ -128,6 +128,8 @@ impl Scenario {
         let named = rule.others().iter().flatten().fold(NodeSet::EMPTY, |nodes, rule| nodes.or(rule.nodes()));
         if named.is_empty() || deciding.is_empty() {
             Some(words!("left out, as in this protocol no quorum of the whole cluster decides"))
+        } else if self.spec().byzantine.is_some() {
+            Some(words!("left out, as this protocol counts thirds of the weight"))
         } else if !named.minus(deciding).is_empty() {
             Some(words!("about the nodes that decide, {nodes}", nodes = deciding))
         } else if copies < nodes {

@@ -44,9 +44,7 @@ impl Cluster {
     /// The reason why there is no such run, as a sentence.
     pub fn run(&self, steps: &[Step], leader: Option<usize>) -> Result<Scenario, Words> {
         self.check().map_err(|refusal| Words::each(|lang| refusal.sentence(lang)))?;
-        if self.system == System::CometBft {
-            return Err(words!("These rows open no runs: the playground has no Tendermint."));
-        } else if self.nodes.len() > NODES_MAX {
+        if self.nodes.len() > NODES_MAX {
             return Err(words!("These rows open no runs: a run has at most {NODES_MAX} nodes.", NODES_MAX));
         }
         let mut ids: Vec<NodeId> = NodeId::all(self.nodes.len()).collect();

@@ -37,7 +37,8 @@ pub(super) fn of(cluster: &Cluster, cast: &Cast, steps: &[Step]) -> Result<Scena
             }
             run
         }
-        System::Etcd | System::CometBft => voting("raft", &stakes)?,
+        System::Etcd => voting("raft", &stakes)?,
+        System::CometBft => ruled("tendermint", &more_than((2, 3), &stakes)?)?,
     };
     for switch in ["prevote", "checkquorum"].into_iter().filter(|_| run.entry.id == "raft") {
         run.settings.set(switch, SettingValue::Switch(true));
@@ -97,7 +98,12 @@ pub(super) fn plain(protocol: &str, nodes: usize) -> Result<Scenario, Words> {
 
 /// Small weights with the same majorities.
 fn majority(stakes: &[Stake]) -> Result<Rule, Words> {
-    let needed = Stake::new(stakes.iter().copied().sum::<Stake>().get() / 2 + 1);
+    more_than((1, 2), stakes)
+}
+
+/// Small weights with the same quorums as "more than this share of the stakes".
+fn more_than((parts, whole): (u128, u128), stakes: &[Stake]) -> Result<Rule, Words> {
+    let needed = Stake::new(stakes.iter().copied().sum::<Stake>().get() * parts / whole + 1);
     small_weights(stakes, &[needed]).ok_or_else(no_weights)
 }
 

@@ -57,7 +57,7 @@ fn every_row_with_a_sure_answer_opens_a_run_that_shows_it() {
         cluster("cassandra", "aaaab", json!({"options": {"replication": {"a": 3, "b": 1}}})),
     ];
     let mut wrong = Vec::new();
-    for cluster in ready.chain(others).filter(|cluster| cluster.system != System::CometBft) {
+    for cluster in ready.chain(others) {
         for row in cluster.survey().rows {
             let run = match cluster.run(&row.steps, row.leader) {
                 Ok(run) => run,
@@ -89,7 +89,7 @@ fn a_run_says_what_it_is() {
     let lost = heavy.run(&[Step::lose(vec![Loss::Site(0)])], None).expect("a run").text.en;
     assert!(lost.starts_with("Without a: stops. ") && lost.ends_with("with the same quorums."), "{lost}");
     let validators = cluster("cometbft", "abc", json!({}));
-    assert!(validators.run(&[], None).is_err());
+    assert_eq!(validators.run(&[], None).expect("a run").title.en, "Tendermint with CometBFT's votes");
     assert_eq!(validators.opening(None).cluster.as_deref(), Some(&validators.to_value()));
 }
 

@@ -1,4 +1,5 @@
-//! What stands beside the nodes: their logs aligned by index, the chosen value, or their levels over time.
+//! What stands beside the nodes: their logs aligned by index, the chosen value, their levels over time, or
+//! their signed votes.
 
 use super::DETAILED_MAX;
 use super::wording::{Fill, NOTHING, Tag, Wording};
@@ -21,6 +22,7 @@ pub(crate) enum Aside {
     Chosen(Option<Tag>),
     /// For each node, its levels so far; and the number of changes that fill the width.
     Levels(Vec<(NodeId, Vec<f64>)>, usize),
+    Stakes(super::stakes::Stakes),
 }
 
 /// The ends of some logs.
@@ -62,6 +64,8 @@ pub(super) fn of(words: &Wording, frame: &Frame) -> Aside {
     let apart = apart.fold(NodeSet::EMPTY, |nodes, group| nodes.or(group.nodes));
     if let Some(phase) = words.layout.chosen {
         Aside::Chosen(chosen(words, frame, phase))
+    } else if let Some(late) = super::late().filter(|_| words.spec.byzantine.is_some()) {
+        Aside::Stakes((late.stakes)(words, frame))
     } else if frame.nodes.len() > DETAILED_MAX {
         Aside::Nothing
     } else if words.run.inspect(NodeId(0)).level.is_some() {

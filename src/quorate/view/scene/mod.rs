@@ -7,6 +7,7 @@
 //! | clients and their requests | `clients` |
 //! | logs, aligned by index; the chosen value; levels | `aside` |
 //! | quorums of the run; the quorums alone | `quorums`; `trial` |
+//! | the weights behind signed votes, and evidence | `stakes` |
 //! | sides of a partition, cut and slow links | `network` |
 //! | sites and the links between them | `sites` |
 //! | positions | `places`, `pattern`, `plots`, `walls` |
@@ -23,6 +24,7 @@ mod plots;
 pub(crate) mod quorums;
 pub(crate) mod sequence;
 pub(crate) mod sites;
+pub(crate) mod stakes;
 mod trial;
 mod walls;
 pub(crate) mod wording;
@@ -40,21 +42,23 @@ use wording::Wording;
 /// The most nodes that are drawn with their state. More become plain circles.
 pub(crate) const DETAILED_MAX: usize = 15;
 
-/// The functions for sites, which the first picture of the page does without.
+/// The functions for sites and stakes, which the first picture of the page does without.
 struct Late {
     sites: fn(&Wording, &Frame, &mut Vec<Link>) -> sites::Sites,
     arrange: fn(NodeSet, plots::Room<'_>) -> Option<plots::Arrangement>,
+    stakes: fn(&Wording, &Frame) -> stakes::Stakes,
     settle: fn(&plots::Plot, geometry::Point, f64, &mut places::Places),
 }
 
-static LATE: Late = Late { sites: sites::of, arrange: plots::arrange, settle: plots::settle };
+static LATE: Late =
+    Late { sites: sites::of, arrange: plots::arrange, stakes: stakes::of, settle: plots::settle };
 static KNOWN: std::sync::OnceLock<&Late> = std::sync::OnceLock::new();
 
 fn late() -> Option<&'static Late> {
     if cfg!(feature = "parts") { KNOWN.get().copied() } else { Some(&LATE) }
 }
 
-/// Makes sites visible in a page that is split into parts.
+/// Makes sites and stakes visible in a page that is split into parts.
 pub(crate) fn fill() {
     _ = KNOWN.set(std::hint::black_box(&LATE));
 }

@@ -86,6 +86,7 @@ enum Beside {
     Logs(u8),
     Chosen,
     Levels,
+    Stakes,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -199,6 +200,7 @@ impl Needs {
                 }
                 Aside::Chosen(_) => Some((Beside::Chosen, 1)),
                 Aside::Levels(..) => Some((Beside::Levels, 1)),
+                Aside::Stakes(_) => Some((Beside::Stakes, 1)),
             },
             sides: scene.sides.iter().map(|side| side.nodes).collect(),
             sites: scene.sites.iter().map(|own| (own.site.nodes, width(&own.site.name, 1.0))).collect(),
@@ -216,8 +218,12 @@ impl Needs {
                 .filter(|_| self.nodes.len() <= DETAILED_MAX)
                 .find_map(|zoom| self.fit(zoom, has_aside, false))
         };
-        let plain = || zooms(self.zoom.max(1.4)).find_map(|zoom| self.fit(zoom, false, true));
-        let bare = || if self.aside.is_some() || !self.sites.is_empty() { detailed(false) } else { None };
+        // The bars of stakes are as easy to read for any number of nodes.
+        let has_bars = matches!(self.aside, Some((Beside::Stakes, _)));
+        let plain = || zooms(self.zoom.max(1.4)).find_map(|zoom| self.fit(zoom, has_bars, true));
+        let bare = || {
+            if self.aside.is_some() && !has_bars || !self.sites.is_empty() { detailed(false) } else { None }
+        };
         let mut places = detailed(true).or_else(bare).or_else(plain).unwrap_or_default();
         if places.bodies.len() == self.nodes.len() {
             let ring =
@@ -397,6 +403,8 @@ fn beside(kind: Beside, rows: usize, sizes: &Sizes, main: usize, room: f64) -> P
         (Beside::Chosen, _) => ([220.0, 36.0], 0.0),
         (Beside::Levels, 0) => ([260.0, room.min(320.0)], 140.0),
         (Beside::Levels, _) => ([room.min(480.0), 130.0], 60.0),
+        (Beside::Stakes, 0) => ([290.0, room.min(380.0)], 110.0),
+        (Beside::Stakes, _) => ([room.min(480.0), 200.0], 60.0),
     };
     Part::single(cell, want, (0.0, 0.0))
 }

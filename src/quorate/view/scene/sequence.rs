@@ -3,8 +3,8 @@
 
 use super::clients::{client_of, errand};
 use super::wording::Wording;
-use crate::model::{ClientId, Fact, NodeId, Notice, Time};
-use crate::sim::{Detail, Frame, Kind, Record, Sieve};
+use crate::model::{ClientId, Fact, NodeId, Notice, Time, said};
+use crate::sim::{Detail, Frame, Kind, Record, Sieve, Trace};
 use std::collections::BTreeMap;
 
 /// The most records that are read. In a longer run, only the last ones are, and there are no clocks.
@@ -13,6 +13,8 @@ const RECORDS_MAX: usize = 40_000;
 const RECENT_MAX: usize = 6_000;
 /// The most clients that get a lane.
 const CLIENTS_MAX: usize = 4;
+/// The most arrows that lie between a reply and its arrival.
+const REPLIES_BACK: usize = 200;
 
 /// A step of a client or a node.
 #[derive(Clone, Debug)]
@@ -107,6 +109,14 @@ impl Sequence {
                 out.arrows[arrow].is_lost = record.kind == Kind::Vanish;
                 out.arrows[arrow].to =
                     (record.kind == Kind::Arrive).then(|| out.step(own, at, Some(out.arrows[arrow].from)));
+            } else if let Some((_, command)) = record.decides().filter(|_| spec.byzantine.is_some()) {
+                // Every node answers as it executes, but not when it applies its log after a start.
+                let is_asked = command.request.seq > 0 && !is_start(trace, place);
+                if let Some(client) =
+                    clients.iter().position(|(id, _)| is_asked && *id == command.request.client)
+                {
+                    out.reply(words, at, own, client);
+                }
             } else if let Some(client) = clients.iter().position(|(id, _)| Some(*id) == client_of(record)) {
                 out.errand(words, record, (clients[client].0, client), own);
             } else if matches!(record.kind, Kind::Role | Kind::Crash | Kind::Pause | Kind::Resume) {
@@ -145,11 +155,28 @@ impl Sequence {
         if errand.is_lost && record.kind == Kind::Return {
             return;
         }
+        let is_reply = |arrow: &&mut Arrow| {
+            let is_plain =
+                matches!(&arrow.carries, Carried::Errand(text, _) if *text == said!(words.lang, "reply"));
+            is_plain && errand.is_answer && (self.steps[arrow.from].lane, arrow.lane) == (node, client)
+        };
+        if let Some(arrow) = self.arrows.iter_mut().rev().take(REPLIES_BACK).find(is_reply) {
+            (arrow.carries, arrow.is_lost) = (Carried::Errand(errand.text, true), errand.is_lost);
+            return;
+        }
         let (sender, lane) = if errand.is_answer { (node, client) } else { (client, node) };
         let from = self.step(sender, errand.at, None);
         let to = (!errand.is_lost).then(|| self.step(lane, errand.at, Some(from)));
         let carries = Carried::Errand(errand.text, errand.is_answer);
         self.arrows.push(Arrow { from, lane, to, is_lost: errand.is_lost, carries });
+    }
+
+    /// One of the several answers that a client waits for. The one that settles its request gets its text later.
+    fn reply(&mut self, words: &Wording, at: Time, node: usize, client: usize) {
+        let from = self.step(node, at, None);
+        let (to, carries) =
+            (Some(self.step(client, at, Some(from))), Carried::Errand(said!(words.lang, "reply"), true));
+        self.arrows.push(Arrow { from, lane: client, to, is_lost: false, carries });
     }
 
     /// Ends the band of a lane, and begins the one for the role or health in the record at a place.
@@ -186,6 +213,19 @@ impl Sequence {
         }));
     }
 
+    /// The column of each step if a round of messages takes one, as in a paper's figure: a step follows the one whose
+    /// message it receives, and a step without a message follows all before it.
+    pub(crate) fn rounds(&self) -> Vec<usize> {
+        let (mut columns, mut next) = (Vec::<usize>::with_capacity(self.steps.len()), 0);
+        for Step { after: [before, cause], .. } in &self.steps {
+            let earliest = before.map_or(0, |before| columns[before]);
+            let column = cause.map_or(next, |cause| earliest.max(columns[cause] + 1));
+            next = next.max(column + 1);
+            columns.push(column);
+        }
+        columns
+    }
+
     /// The Lamport clock of each step.
     pub(crate) fn lamport(&self) -> Vec<u32> {
         let mut clocks: Vec<u32> = Vec::with_capacity(self.steps.len());
@@ -219,4 +259,12 @@ impl Sequence {
         }
         past
     }
+}
+
+/// Whether a decision is one of those with which a node starts.
+fn is_start(trace: &Trace, place: usize) -> bool {
+    let mut before = trace.records()[..place].iter().rev();
+    before
+        .find(|record| !matches!(record.kind, Kind::Decide | Kind::Because))
+        .is_some_and(|record| record.kind == Kind::Boot)
 }

@@ -1,0 +1,115 @@
+//! An honest node never signs evidence against itself.
+
+use super::Property;
+use crate::model::{
+    Arg, Command, Index, Inspection, NodeId, NodeSet, PropertyWord, SignedVote, Spec, Witness,
+};
+use crate::sim::{Nodes, Step};
+use std::hash::{Hash, Hasher};
+
+/// No two votes of an honest node [contradict](SignedVote::contradicts) each other.
+#[derive(Clone, Debug)]
+pub struct Blameless {
+    spec: &'static Spec,
+    /// The last vote of each node that was examined.
+    last: Vec<Option<SignedVote>>,
+    /// For each node, the last slot for which it has lost votes with its disk.
+    lost: Vec<Index>,
+}
+
+static WORD: PropertyWord = PropertyWord {
+    id: "blameless",
+    name: text!("No evidence against the honest"),
+    statement: text!("an honest node never signs two votes that exclude each other"),
+};
+
+impl Blameless {
+    /// The property in the words of a protocol that tolerates liars.
+    #[must_use]
+    pub const fn new(spec: &'static Spec) -> Self {
+        Self { spec, last: Vec::new(), lost: Vec::new() }
+    }
+}
+
+impl Hash for Blameless {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (&self.last, &self.lost).hash(state);
+    }
+}
+
+impl Property for Blameless {
+    fn word(&self) -> &'static PropertyWord {
+        &WORD
+    }
+
+    fn is_of_honest_nodes(&self) -> bool {
+        true
+    }
+
+    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+        self.observe_inspected(nodes, &nodes.inspect(step.node), step).map(|witness| *witness)
+    }
+
+    fn observe_inspected(
+        &mut self,
+        nodes: &dyn Nodes,
+        now: &Inspection<'_>,
+        step: &Step<'_>,
+    ) -> Option<Box<Witness>> {
+        self.last.resize(nodes.count(), None);
+        self.lost.resize(nodes.count(), Index(0));
+        let (last, lost) = (self.last.get_mut(step.node.index())?, self.lost.get_mut(step.node.index())?);
+        if let Some(vote) = last.filter(|_| step.booted && now.signed.is_empty()) {
+            *lost = vote.slot.max(*lost);
+        }
+        let mut new = now.signed.iter().rev().take_while(|vote| Some(*vote) != last.as_ref());
+        let pair = new.find_map(|later| {
+            let sent = if later.slot <= *lost { nodes.signed(later.slot) } else { Vec::new() };
+            let sent = sent.iter().filter(|(_, signers)| signers.contains(step.node)).map(|(vote, _)| vote);
+            let earlier = *now.signed.iter().chain(sent).find(|own| own.contradicts(later))?;
+            Some([earlier.min(*later), earlier.max(*later)])
+        });
+        *last = now.signed.last().copied();
+        let votes = pair?;
+        Some(Box::new(Witness {
+            text: text!("{signed}. It does not lie, but the two votes would convict it."),
+            args: contradiction(self.spec, step.node, &votes).to_vec(),
+            nodes: NodeSet::only(step.node),
+            cells: Vec::new(),
+            quorums: None,
+        }))
+    }
+}
+
+/// What a vote is for, in a sentence.
+pub(super) fn voted_for(command: Option<Command>) -> Arg {
+    command.map_or(Arg::Word(text!("nil")), |command| Arg::Op(command.op))
+}
+
+/// The values of `{signed}`, a clause about two votes of a node.
+pub(super) fn contradiction(
+    spec: &Spec,
+    node: NodeId,
+    [one, other]: &[SignedVote; 2],
+) -> [(&'static str, Arg); 9] {
+    let phase = |vote: &SignedVote| {
+        Arg::Word(spec.phases.get(usize::from(vote.phase)).map_or(text!("proposal"), |word| word.name))
+    };
+    let signed = match one.step() == other.step() {
+        true => text!("{signer} signed a {phase} for {this} and one for {that} in {round} {early}"),
+        false => text!(
+            "{signer} signed a {phase} for {this} in {round} {early}, and against that lock a {next} for {that} in {round} {late}"
+        ),
+    };
+    [
+        ("signed", Arg::Word(signed)),
+        ("signer", Arg::from(node)),
+        ("round", Arg::Word(spec.byzantine.map_or(spec.epoch.name, |words| words.round))),
+        ("early", Arg::from(one.round)),
+        ("late", Arg::from(other.round)),
+        ("phase", phase(one)),
+        ("next", phase(other)),
+        ("this", voted_for(one.command)),
+        ("that", voted_for(other.command)),
+    ]
+}

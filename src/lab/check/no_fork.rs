@@ -1,0 +1,141 @@
+//! Agreement among honest nodes, and who is to blame if it fails.
+
+use super::Property;
+use super::blameless::{contradiction, voted_for};
+use crate::model::{
+    Arg, Command, Entry, Evidence, Index, NodeId, NodeSet, PropertyWord, SignedVote, Spec, Witness,
+};
+use crate::quorum::Rule;
+use crate::sim::{Nodes, Step};
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+use std::hash::{Hash, Hasher};
+
+/// No two honest nodes commit different commands in one slot. If they do, all votes that were signed for that slot
+/// are examined.
+#[derive(Clone, Debug)]
+pub struct NoFork {
+    spec: &'static Spec,
+    /// For each slot, the first command that was committed, and by whom.
+    slots: Vec<Option<(Command, NodeId)>>,
+    evidence: Option<Evidence>,
+}
+
+static WORD: PropertyWord = PropertyWord {
+    id: "no-fork",
+    name: text!("No fork"),
+    statement: text!("no two honest nodes commit different blocks at the same place in the log"),
+};
+
+impl NoFork {
+    /// The property in the words of a protocol that tolerates liars.
+    #[must_use]
+    pub const fn new(spec: &'static Spec) -> Self {
+        Self { spec, slots: Vec::new(), evidence: None }
+    }
+
+    /// Examines all votes of a slot in which two commands were committed.
+    fn examine(&self, votes: &[(SignedVote, NodeSet)], commands: [Command; 2], rule: &Rule) -> Evidence {
+        let phases = self.spec.phases.len();
+        let votes: Vec<_> = votes.iter().filter(|(vote, _)| usize::from(vote.phase) < phases).collect();
+        let certificate = |command: Command| {
+            let same = votes
+                .chunk_by(|one, other| one.0.joins(&other.0))
+                .filter(|same| same[0].0.command == Some(command));
+            let tallies =
+                same.map(|same| (same[0].0, same.iter().fold(NodeSet::EMPTY, |all, own| all.or(own.1))));
+            tallies.min_by_key(|(vote, signers)| Reverse((vote.phase, rule.weight(*signers))))
+        };
+        // Two votes for the two committed commands, in one step and in the last phase, are the easiest to read.
+        let plainness = |[one, other]: &[SignedVote; 2]| {
+            let committed = commands.iter().filter(|own| [one.command, other.command].contains(&Some(**own)));
+            (committed.count(), one.step() == other.step(), one.phase, Reverse(one.round))
+        };
+        let mut convicted = BTreeMap::new();
+        for (place, (one, first)) in votes.iter().enumerate() {
+            for (other, second) in votes[place..].iter().filter(|(other, _)| one.contradicts(other)) {
+                for node in first.and(*second).iter() {
+                    let known = convicted.entry(node).or_insert([*one, *other]);
+                    *known = std::cmp::max_by_key([*one, *other], *known, plainness);
+                }
+            }
+        }
+        let mut convicted: Vec<_> = convicted.into_iter().collect();
+        convicted.sort_by_key(|(node, _)| Reverse(rule.weight_of(*node)));
+        Evidence { event: 0, certificates: commands.into_iter().filter_map(certificate).collect(), convicted }
+    }
+
+    fn witness(
+        &mut self,
+        nodes: &dyn Nodes,
+        step: &Step<'_>,
+        slot: Index,
+        commands: [Command; 2],
+        by: NodeId,
+    ) -> Witness {
+        let rule = nodes.rule();
+        let evidence = Evidence { event: step.event, ..self.examine(&nodes.signed(slot), commands, rule) };
+        let guilty: NodeSet = evidence.convicted.iter().map(|(node, _)| *node).collect();
+        let fork = text!(
+            "The log has forked: at {place} {slot}, {one} committed {first} and {other} committed {second}."
+        );
+        let mut args = vec![
+            ("fork", Arg::Word(fork)),
+            ("place", Arg::Word(self.spec.byzantine.map_or(text!("index"), |words| words.slot))),
+            ("slot", Arg::from(slot)),
+            ("one", Arg::from(by)),
+            ("other", Arg::from(step.node)),
+            ("first", voted_for(Some(commands[0]))),
+            ("second", voted_for(Some(commands[1]))),
+            ("guilty", Arg::Nodes(guilty)),
+            ("weight", Arg::from(rule.weight(guilty))),
+            ("total", Arg::from(rule.total())),
+        ];
+        args.extend(
+            evidence
+                .convicted
+                .first()
+                .into_iter()
+                .flat_map(|(node, votes)| contradiction(self.spec, *node, votes)),
+        );
+        let text = match guilty.len() {
+            0 => fork,
+            1 => text!("{fork} The evidence: {signed}."),
+            _ => text!(
+                "{fork} The evidence: {signed}. Such pairs convict {guilty}, with a weight of {weight} of {total}."
+            ),
+        };
+        self.evidence = Some(evidence);
+        let cells = vec![(by, slot), (step.node, slot)];
+        Witness { text, args, nodes: [by, step.node].into_iter().collect(), cells, quorums: None }
+    }
+}
+
+impl Hash for NoFork {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self.slots.hash(state);
+    }
+}
+
+impl Property for NoFork {
+    fn word(&self) -> &'static PropertyWord {
+        &WORD
+    }
+
+    fn is_of_honest_nodes(&self) -> bool {
+        true
+    }
+
+    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+        step.decided.iter().find_map(|&(slot, Entry { command, .. })| {
+            let place = slot.0 as usize;
+            self.slots.resize(self.slots.len().max(place + 1), None);
+            let (first, by) = *self.slots[place].get_or_insert((command, step.node));
+            (first != command).then(|| self.witness(nodes, step, slot, [first, command], by))
+        })
+    }
+
+    fn evidence(&self) -> Option<Evidence> {
+        self.evidence.clone()
+    }
+}

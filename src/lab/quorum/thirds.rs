@@ -1,0 +1,192 @@
+//! Who can halt a cluster by staying silent, and who can fork it by lying.
+//!
+//! Liars can fork if two quorums share only them: the honest nodes then fall into two sides, each of which is a quorum
+//! with the liars. Only weights and thresholds count here, no written rules.
+
+use super::{Phase, Rule, subset_sum};
+use crate::model::{NodeId, NodeSet, Weight};
+use std::cmp::Reverse;
+
+/// The most nodes for which all sets are tried.
+const EXACT_MAX: usize = 20;
+
+/// The sets that can halt or fork a cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Thirds {
+    /// The lightest nodes without which some phase has no quorum; the fewest unless [`Self::is_exact`].
+    pub halt: NodeSet,
+    /// The lightest nodes that can make two honest ones disagree; `None` if there are none, or unless [`Self::is_exact`].
+    pub fork: Option<NodeSet>,
+    /// The weight that two quorums share at least, 2q − T. No lighter set can fork.
+    pub shared: Weight,
+    /// Whether the cluster is small enough for the lightest sets to be found.
+    pub is_exact: bool,
+}
+
+/// The weight that a quorum of a phase can do without; `None` if there is no quorum.
+fn spare(rule: &Rule, phase: Phase) -> Option<u32> {
+    rule.total().0.checked_sub(rule.threshold(phase).0)
+}
+
+/// Finds who can halt or fork. `must_meet` has the pairs of phases whose quorums must share an honest node.
+///
+/// ```
+/// use quorate_lab::model::NodeSet;
+/// use quorate_lab::quorum::{Rule, thirds};
+/// let seen = thirds(&Rule::new(&[40, 30, 18, 12], &[67]), &[(0, 0)]);
+/// assert_eq!((seen.fork, seen.shared.0), (Some(NodeSet::full(1)), 34));
+/// ```
+#[must_use]
+pub fn thirds(rule: &Rule, must_meet: &[(Phase, Phase)]) -> Thirds {
+    let (nodes, total) = (rule.originals(), rule.total().0);
+    let overlap =
+        |(a, b): &(Phase, Phase)| (rule.threshold(*a).0 + rule.threshold(*b).0).saturating_sub(total);
+    let shared = Weight(must_meet.iter().map(overlap).min().unwrap_or(0));
+    let least = (0..rule.phases()).map(|phase| spare(rule, phase)).min().flatten();
+    let halts = |set: NodeSet| least.is_none_or(|spare| rule.weight(set).0 > spare);
+    if nodes > EXACT_MAX {
+        let mut heaviest: Vec<NodeId> = NodeId::all(nodes).collect();
+        heaviest.sort_by_key(|node| Reverse(rule.weight_of(*node)));
+        let halt = heaviest
+            .into_iter()
+            .fold(NodeSet::EMPTY, |set, node| if halts(set) { set } else { set.or(NodeSet::only(node)) });
+        return Thirds { halt, fork: None, shared, is_exact: false };
+    }
+    let sets = Sets::of(rule);
+    let halting = (0..=sets.all).filter(|set| least.is_none_or(|spare| sets.weight(*set) > spare));
+    let honest =
+        must_meet.iter().filter_map(|(a, b)| sets.heaviest_sides([spare(rule, *a)?, spare(rule, *b)?]));
+    let named = |set: u32| NodeSet::from_bits(set.into());
+    Thirds {
+        halt: named(halting.min_by_key(|set| sets.size(*set)).unwrap_or(sets.all)),
+        fork: honest.max_by_key(|set| (sets.size(*set), *set)).map(|set| named(sets.all & !set)),
+        shared,
+        is_exact: true,
+    }
+}
+
+/// Two sides, each with an honest node, that are both quorums with these liars; `None` if the liars cannot fork.
+#[must_use]
+pub fn fork_sides(rule: &Rule, must_meet: &[(Phase, Phase)], liars: NodeSet) -> Option<[NodeSet; 2]> {
+    let honest = NodeSet::full(rule.originals()).minus(liars);
+    let nodes: Vec<NodeId> = honest.iter().collect();
+    let weights: Vec<u128> = nodes.iter().map(|node| rule.weight_of(*node).0.into()).collect();
+    let lightest = NodeSet::only(*nodes.iter().min_by_key(|node| rule.weight_of(**node))?);
+    must_meet.iter().find_map(|&(a, b)| {
+        let (most, other) = (spare(rule, a)?, spare(rule, b)?);
+        let least = rule.weight(honest).0.saturating_sub(other);
+        let places = subset_sum::within(&weights, least.into(), most.into()).ok()??;
+        let side: NodeSet = places.into_iter().map(|place| nodes[place]).collect();
+        let fits = |[one, two]: &[NodeSet; 2]| {
+            !one.is_empty() && !two.is_empty() && rule.weight(*one).0 <= most && rule.weight(*two).0 <= other
+        };
+        // If one side has all honest nodes, the lightest one changes sides.
+        [side, lightest, honest.minus(lightest)].into_iter().map(|side| [side, honest.minus(side)]).find(fits)
+    })
+}
+
+/// All sets of a few nodes, as bits.
+struct Sets {
+    all: u32,
+    weights: Vec<u16>,
+}
+
+impl Sets {
+    fn of(rule: &Rule) -> Self {
+        let mut weights = vec![0];
+        for weight in &rule.weights()[..rule.originals()] {
+            weights.extend_from_within(..);
+            let half = weights.len() / 2;
+            weights[half..].iter_mut().for_each(|sum| *sum += u16::from(*weight));
+        }
+        Self { all: weights.len() as u32 - 1, weights }
+    }
+
+    fn weight(&self, set: u32) -> u32 {
+        self.weights[set as usize].into()
+    }
+
+    /// Orders sets by their weight, and then by their number of nodes.
+    fn size(&self, set: u32) -> (u32, u32) {
+        (self.weight(set), set.count_ones())
+    }
+
+    /// The heaviest union of two sets that share no node, are not empty, and have at most these weights.
+    fn heaviest_sides(&self, most: [u32; 2]) -> Option<u32> {
+        // For each set, its heaviest subset that can be the second side.
+        let mut best: Vec<u32> =
+            (0..=self.all).map(|set| if self.weight(set) <= most[1] { set } else { 0 }).collect();
+        for node in (0..self.all.count_ones()).map(|place| 1 << place) {
+            for set in (0..best.len()).filter(|set| set & node != 0) {
+                best[set] = std::cmp::max_by_key(best[set], best[set ^ node], |own| self.size(*own));
+            }
+        }
+        let first = (1..=self.all).filter(|set| self.weight(*set) <= most[0]);
+        let both =
+            first.map(|set| (set, best[(self.all & !set) as usize])).filter(|(_, second)| *second != 0);
+        both.map(|(first, second)| first | second).max_by_key(|set| (self.size(*set), *set))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn usual(weights: &[u8]) -> Rule {
+        Rule::new(weights, &[2 * weights.iter().copied().map(u32::from).sum::<u32>() / 3 + 1])
+    }
+
+    #[test]
+    fn the_sets_are_those_that_trying_all_finds() {
+        for digits in 0..5_u32.pow(5) {
+            let weights = [1, 5, 25, 125, 625].map(|place| [0, 1, 2, 5, 9][(digits / place % 5) as usize]);
+            let (rule, all) = (usual(&weights), NodeSet::full(5));
+            let sets = || (0..32).map(NodeSet::from_bits);
+            let can_fork = |liars: &NodeSet| {
+                let sides = sets().filter(|side| side.and(*liars).is_empty());
+                let mut sides = sides.map(|side| [side, all.minus(side).minus(*liars)]);
+                sides.any(|sides| {
+                    sides.iter().all(|side| !side.is_empty() && rule.is_quorum(0, side.or(*liars)))
+                })
+            };
+            for liars in sets() {
+                assert_eq!(
+                    fork_sides(&rule, &[(0, 0)], liars).is_some(),
+                    can_fork(&liars),
+                    "{weights:?} {liars}"
+                );
+            }
+            let seen = thirds(&rule, &[(0, 0)]);
+            assert_eq!(
+                seen.fork.map(|set| rule.weight(set)),
+                sets().filter(can_fork).map(|set| rule.weight(set)).min()
+            );
+            assert!(
+                seen.fork.is_none_or(|set| can_fork(&set) && rule.weight(set) >= seen.shared),
+                "{weights:?}"
+            );
+            let halting = sets().filter(|set| !rule.is_quorum(0, all.minus(*set)));
+            assert_eq!(
+                Some(rule.weight(seen.halt)),
+                halting.map(|set| rule.weight(set)).min(),
+                "{weights:?}"
+            );
+        }
+    }
+
+    #[test]
+    fn a_third_is_not_always_enough() {
+        let forks = |weight| fork_sides(&usual(&[weight, 25, 25, 25]), &[(0, 0)], NodeSet::full(1)).is_some();
+        assert_eq!((1..=255).find(|weight| forks(*weight)), Some(76));
+    }
+
+    #[test]
+    fn a_large_cluster_gets_the_fewest_that_halt_and_a_bound() {
+        let seen = thirds(&usual(&[[1; 20].as_slice(), &[5, 9]].concat()), &[(0, 0)]);
+        assert_eq!(
+            seen,
+            Thirds { halt: NodeSet::from_bits(3 << 20), fork: None, shared: Weight(12), is_exact: false }
+        );
+    }
+}

@@ -1,0 +1,70 @@
+//! The signed votes that a node holds.
+
+use crate::model::{Index, NodeId, NodeSet, SignedVote};
+
+/// A vote, and the nodes that have signed it.
+pub type Tally = (SignedVote, NodeSet);
+
+/// The most different votes that a node holds before its run stops as too long.
+const VOTES_MAX: usize = 8_192;
+
+/// Votes in their order. A signer counts once for each, however often its vote arrives; one that signs two different
+/// votes counts for both.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Book(Vec<Tally>);
+
+impl Book {
+    /// Adds a signature. Returns whether it is new.
+    pub fn add(&mut self, vote: SignedVote, signer: NodeId) -> bool {
+        self.merge(&[(vote, NodeSet::only(signer))]) > 0
+    }
+
+    /// Adds signatures, and returns the number of new ones.
+    pub fn merge(&mut self, tallies: &[Tally]) -> u32 {
+        let add = |(vote, signers): &Tally| {
+            let found = self.0.binary_search_by(|(known, _)| known.cmp(vote));
+            let place = found.unwrap_or_else(|place| {
+                self.0.insert(place, (*vote, NodeSet::EMPTY));
+                place
+            });
+            let known = &mut self.0[place].1;
+            let new = signers.minus(*known).len() as u32;
+            *known = known.or(*signers);
+            new
+        };
+        tallies.iter().map(add).sum()
+    }
+
+    /// The votes for later slots than this one.
+    pub fn after(&self, slot: Index) -> &[Tally] {
+        &self.0[self.0.partition_point(|(vote, _)| vote.slot <= slot)..]
+    }
+
+    /// The votes for a slot.
+    pub fn at(&self, slot: Index) -> &[Tally] {
+        let later = self.after(slot.before());
+        &later[..later.partition_point(|(vote, _)| vote.slot == slot)]
+    }
+
+    /// The signers for each round, phase and command of a slot, in that order.
+    pub fn tallies(&self, slot: Index) -> impl DoubleEndedIterator<Item = Tally> {
+        let same = self.at(slot).chunk_by(|one, other| one.0.joins(&other.0));
+        same.map(|same| (same[0].0, same.iter().fold(NodeSet::EMPTY, |all, (_, signers)| all.or(*signers))))
+    }
+
+    /// The nodes that have signed any vote of a slot that fits.
+    pub fn signers(&self, slot: Index, fits: impl Fn(&SignedVote) -> bool) -> NodeSet {
+        let fitting = self.at(slot).iter().filter(|(vote, _)| fits(vote));
+        fitting.fold(NodeSet::EMPTY, |all, (_, signers)| all.or(*signers))
+    }
+
+    /// Drops the votes up to and including a slot.
+    pub fn drop_through(&mut self, slot: Index) {
+        self.0.drain(..self.0.len() - self.after(slot).len());
+    }
+
+    /// Whether it holds too much to go on with.
+    pub fn is_overgrown(&self) -> bool {
+        self.0.len() > VOTES_MAX
+    }
+}

@@ -1,0 +1,83 @@
+//! The guarantees and uses of the protocol, and the scenarios that show them.
+
+use super::{COMMIT, PREPARE, Pbft, SPEC, Set, VIEW_CHANGE};
+use crate::catalogue::{About, Details, Listed, Problem, scenarios};
+use crate::check::linear::Model;
+use crate::check::{
+    Answered, Answers, Blameless, Goals, Ground, LeaderReplaced, NoFork, Point, Spreads, Validity,
+};
+use crate::model::{NodeSet, Span};
+
+impl Listed for Pbft {
+    const DETAILS: Details = Details {
+        about: About {
+            problem: text!("about.problem", "one log for replicas of which some lie, the primary included"),
+            solves: &[Problem::Log, Problem::Register],
+            guarantees: text!(
+                "about.guarantees",
+                "one order of requests and linearizable answers, whatever the timing"
+            ),
+            cost: text!(
+                "about.cost",
+                "three message delays and 2n(n − 1) messages for a request at the primary, and a reply of every replica"
+            ),
+            tolerates: text!(
+                "about.tolerates",
+                "liars and crashes with less than a third of the weight together"
+            ),
+            misreadings: &[
+                text!(
+                    "misreading",
+                    "The commit phase is not there for the normal case: it makes sure that a new view finds every \
+                     request that a replica has executed."
+                ),
+                text!(
+                    "misreading-2",
+                    "Agreement among the replicas does not protect a client: it must compare the replies of more \
+                     than a third."
+                ),
+            ],
+        },
+        properties: || {
+            vec![Box::new(NoFork::new(&SPEC)), Box::new(Blameless::new(&SPEC)), Box::new(Validity::new())]
+        },
+        goals: |setup| {
+            let set = Set::of(setup.settings);
+            // A third of the primaries may fail in a row, after views that have doubled the time-out already.
+            let doublings = 2 + setup.rule.nodes().min(15) / 3;
+            let patience = Span((set.timeout.0 << doublings) + 3 * set.status.0);
+            Goals {
+                eventually: vec![
+                    (Box::new(Answers::new(GROUND).one_by_one()), patience),
+                    (Box::new(Spreads::new(GROUND, NodeSet::full(setup.rule.nodes()))), patience),
+                ],
+                sometimes: vec![
+                    Box::new(LeaderReplaced::default()),
+                    Box::new(Point::decided(true)),
+                    Box::new(Answered),
+                ],
+            }
+        },
+        model: Some(Model::Kv),
+        scenarios: scenarios![
+            "pbft/" in "scenarios/":
+            "lying-primary",
+            "three-phases",
+            "two-liars",
+            "no-commit-phase",
+            "ignores-prepared",
+            "trusts-one-reply",
+        ],
+        ..Details::of::<Self>()
+    };
+}
+
+const GROUND: Ground = Ground {
+    phases: &[
+        (PREPARE, SPEC.phases[PREPARE].name),
+        (COMMIT, SPEC.phases[COMMIT].name),
+        (VIEW_CHANGE, SPEC.phases[VIEW_CHANGE].name),
+    ],
+    epoch: SPEC.epoch,
+    torn: None,
+};

@@ -1,0 +1,27 @@
+//! The picture of PBFT: a ring of replicas, each with its last requests, beside the weights behind each vote.
+
+use super::{COMMIT, PREPARE, Pbft};
+use crate::byzantine::{chip, last_chips};
+use crate::model::Text;
+use crate::model::picture::{Card, Label, Layout};
+
+const LABELS: &[Label] = &[
+    Label::new("ViewChange", text!("view change {view}")),
+    Label::new("NewView", text!("new view {view}")),
+    Label::new("Checkpoint", text!("checkpoint {n}")),
+];
+
+pub(super) fn layout() -> Layout {
+    let layout = Layout::default().labels(LABELS);
+    layout.quorum(PREPARE, text!("prepares for {value}")).quorum(COMMIT, text!("commits for {value}"))
+}
+
+/// The last two requests; the next one counts among them if it is prepared.
+pub(super) fn card(node: &Pbft, card: &mut Card) {
+    let next = node.disk.prepared.get(&(node.executed() + 1));
+    let prepared = next.and_then(|vote| Some(chip(vote.slot, vote.command?).pending()));
+    card.row(
+        Text::same(""),
+        last_chips(&node.disk.log, if prepared.is_some() { 1 } else { 2 }).chain(prepared),
+    );
+}

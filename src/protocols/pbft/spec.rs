@@ -1,0 +1,92 @@
+//! The fixed properties of the protocol: its phases, roles, timers, settings and flaws, and their names.
+
+use super::messages::PASSED_ON;
+use super::{Message, Why};
+use crate::model::declare::{flaws, number, phases, roles, settings, span, timers};
+use crate::model::{ArgKind, Byzantine, Epoch, MeetRule, Source, Span, Spec};
+
+/// The fixed properties of PBFT.
+pub(super) const SPEC: Spec = Spec {
+    id: "pbft",
+    name: text!("name", "PBFT"),
+    summary: text!(
+        "summary",
+        "A primary orders requests, and two rounds of votes among all replicas check that it does not lie. It \
+         tolerates liars with less than a third of the weight: one of four."
+    ),
+    sources: &[
+        Source { by: "M. Castro, B. Liskov", title: "Practical Byzantine Fault Tolerance, OSDI", year: 1999 },
+        Source { by: "M. Castro", title: "Practical Byzantine Fault Tolerance, PhD thesis, MIT", year: 2001 },
+    ],
+    epoch: Epoch { name: text!("epoch", "view"), kind: ArgKind::Number },
+    phases: PHASES,
+    must_meet: &[
+        MeetRule {
+            a: PREPARE,
+            b: PREPARE,
+            why: text!("apart.prepare", "a lying primary could get two requests prepared for one number"),
+        },
+        MeetRule {
+            a: COMMIT,
+            b: VIEW_CHANGE,
+            why: text!("apart.commit", "a new view could miss an executed request"),
+        },
+    ],
+    roles: Role::WORDS,
+    messages: Message::WORDS,
+    rules: Why::WORDS,
+    timers: Timer::WORDS,
+    settings: Set::SETTINGS,
+    flaws: Flaws::FLAWS,
+    byzantine: Some(Byzantine::new(text!("slot", "number"), text!("epoch", "view"), PASSED_ON)),
+};
+
+phases! {
+    /// The replicas that have left a view, so that the next can begin.
+    pub(super) VIEW_CHANGE = "view-change" "view change";
+    /// The replicas that accept a number for a request.
+    pub(super) PREPARE = "prepare" "prepare";
+    /// The replicas that are prepared. A checkpoint needs such a quorum too.
+    pub(super) COMMIT = "commit" "commit";
+}
+
+roles! {
+    /// The roles of a replica.
+    pub enum Role {
+        Backup = "backup" "backup" 0,
+        Changing = "changing" "changing views" 1,
+        Primary = "primary" "primary" 3,
+    }
+}
+
+timers! {
+    /// Its timers.
+    pub enum Timer {
+        /// A request is not executed, or a view does not begin.
+        View "view" Shown,
+        /// Nothing is executed, so the replica says where it is.
+        Status "status" Hidden,
+    }
+}
+
+settings! {
+    /// What can be set.
+    pub struct Set {
+        /// How long a backup waits for a request to be executed before it leaves the view. It doubles with each view
+        /// that fails.
+        timeout: Span = ("timeout", "View time-out", Timing, span(1..=60_000, 200)),
+        /// How often a replica says where it is while it executes nothing, so that what was lost is sent again.
+        status: Span = ("status", "Status every", Timing, span(1..=60_000, 120)),
+        /// The number of requests between two checkpoints. Twice as many can be ordered after the last stable one.
+        checkpoint: u32 = ("checkpoint", "Checkpoint every", Switch, number(1..=128, 10)),
+    }
+}
+
+flaws! {
+    /// Classic mistakes.
+    pub struct Flaws {
+        no_commit_phase = "no-commit-phase" "No commit phase" breaks "no-fork",
+        ignores_prepared = "ignores-prepared" "A new view ignores prepared requests" breaks "no-fork",
+        trusts_one_reply = "trusts-one-reply" "The client trusts one reply" breaks "linearizable",
+    }
+}

@@ -1,0 +1,150 @@
+//! PBFT in the rig. S1 is the primary of view 0, S2 that of view 1; a liar's votes are handed in by the test.
+
+use super::messages::{PrePrepare, Signed};
+use super::*;
+use crate::model::{Key, Op, Phase, SettingValue, SignedVote, Value};
+use crate::rig::{Play, Rig, Storm, s, write};
+
+/// Four replicas, with a checkpoint after every second request.
+fn cluster() -> Rig<Pbft> {
+    Rig::new(&[1; 4], &[3; 3], |settings| settings.set("checkpoint", SettingValue::Number(2))).watch_all()
+}
+
+fn vote(n: u32, phase: Phase, value: u32) -> SignedVote {
+    SignedVote::new(Index(n), 0, phase as u8, Some(Command::empty_block(Value(value))))
+}
+
+fn restart(rig: &mut Rig<Pbft>, node: u8) {
+    rig.crash(s(node));
+    rig.restart(s(node));
+}
+
+/// The values that a replica has executed; `None` is a null request.
+fn executed(rig: &Rig<Pbft>, node: u8) -> Vec<Option<Value>> {
+    rig.disk(s(node)).log.iter_from(Index(1)).map(|entry| entry.command.op.value()).collect()
+}
+
+/// The primary goes down, and the others change views.
+fn replace_primary(rig: &mut Rig<Pbft>) {
+    rig.crash(s(1));
+    rig.drop_all();
+    (2..=4).for_each(|node| rig.fire(s(node), Timer::View));
+    rig.deliver_all();
+}
+
+#[test]
+fn a_replica_prepares_one_request_for_a_number_and_only_that_of_the_primary() {
+    let mut rig = cluster();
+    rig.inject(s(2), s(4), PrePrepare { vote: vote(1, PREPARE, 2) });
+    rig.inject(s(1), s(4), PrePrepare { vote: vote(1, PREPARE, 1) });
+    restart(&mut rig, 4);
+    rig.inject(s(1), s(4), PrePrepare { vote: vote(1, PREPARE, 2) });
+    rig.inject(s(1), s(4), PrePrepare { vote: vote(5, PREPARE, 3) });
+    assert_eq!(rig.disk(s(4)).signed, [vote(1, PREPARE, 1)], "number 5 is above the high water mark");
+    assert_eq!(rig.fired(s(4), "RefuseSecond"), 1);
+}
+
+#[test]
+fn a_doubled_vote_counts_once() {
+    let mut rig = cluster();
+    for from in [1, 1, 1] {
+        rig.inject(s(from), s(4), Signed { vote: vote(1, PREPARE, 1) });
+    }
+    for from in [1, 2, 2, 1] {
+        rig.inject(s(from), s(4), Signed { vote: vote(1, COMMIT, 1) });
+    }
+    assert!(rig.disk(s(4)).prepared.is_empty() && rig.decides().is_empty());
+    rig.inject(s(3), s(4), Signed { vote: vote(1, COMMIT, 1) });
+    assert_eq!(executed(&rig, 4), [Some(Value(1))]);
+}
+
+#[test]
+fn a_replica_that_has_left_a_view_signs_nothing_in_it() {
+    let mut rig = cluster();
+    rig.inject(s(1), s(4), PrePrepare { vote: vote(1, PREPARE, 1) });
+    rig.fire(s(4), Timer::View);
+    restart(&mut rig, 4);
+    rig.inject(s(2), s(4), Signed { vote: vote(1, PREPARE, 1) });
+    rig.inject(s(1), s(4), PrePrepare { vote: vote(2, PREPARE, 2) });
+    assert_eq!(rig.disk(s(4)).signed, [vote(1, PREPARE, 1)]);
+}
+
+#[test]
+fn a_new_view_keeps_what_one_replica_has_prepared_and_fills_the_gap() {
+    let mut rig = cluster();
+    [3, 4].into_iter().for_each(|to| rig.inject(s(1), s(to), PrePrepare { vote: vote(2, PREPARE, 7) }));
+    rig.deliver(s(3), s(4));
+    restart(&mut rig, 4);
+    replace_primary(&mut rig);
+    for node in 2..=4 {
+        assert_eq!(executed(&rig, node), [None, Some(Value(7))]);
+    }
+}
+
+#[test]
+fn one_replica_cannot_change_the_view_but_more_than_a_third_can() {
+    let mut rig = cluster();
+    rig.fire(s(4), Timer::View);
+    rig.double(s(4), s(2));
+    rig.deliver_all();
+    assert_eq!(rig.ids().map(|node| rig.disk(node).view).collect::<Vec<_>>(), [0, 0, 0, 1]);
+    rig.fire(s(3), Timer::View);
+    rig.deliver_all();
+    assert!(rig.ids().all(|node| rig.disk(node).view == 1 && !rig.disk(node).is_changing));
+}
+
+#[test]
+fn a_stable_checkpoint_drops_the_votes_and_a_replica_behind_it_catches_up() {
+    let mut rig = cluster();
+    rig.crash(s(4));
+    (1..=7).for_each(|value| _ = rig.request(s(1), write(value)));
+    rig.deliver_all();
+    assert_eq!(rig.disk(s(2)).stable, Index(6));
+    assert!(rig.disk(s(2)).signed.iter().all(|vote| vote.slot == Index(7)));
+    rig.restart(s(4));
+    replace_primary(&mut rig);
+    rig.timeout(s(4), Timer::Status);
+    rig.deliver_all();
+    assert_eq!(executed(&rig, 4), (1..=7).map(|value| Some(Value(value))).collect::<Vec<_>>());
+    assert!(rig.violations().is_empty());
+}
+
+fn tick(rig: &mut Rig<Pbft>) {
+    for timer in [Timer::Status, Timer::Status, Timer::View] {
+        for node in rig.ids() {
+            if rig.timer(node, timer).is_some() {
+                rig.timeout(node, timer);
+            }
+        }
+        rig.deliver_all();
+    }
+}
+
+#[test]
+fn no_slip_breaks_anything_and_everybody_is_answered() {
+    const ASKS: &[Op] = &[
+        Op::Write { key: Key(0), value: Value(1) },
+        Op::Cas { key: Key(0), expect: Value(1), value: Value(2) },
+    ];
+    let script: &[fn(&mut Rig<Pbft>)] = &[
+        |rig| rig.ask(0, ASKS[0]),
+        |rig| rig.deliver_where(|parcel| parcel.to != s(2) && (parcel.from == s(1) || parcel.to == s(4))),
+        |rig| [2, 3].into_iter().for_each(|node| rig.fire(s(node), Timer::View)),
+        |rig| rig.deliver_among(&[s(2), s(3), s(4)]),
+        |rig| rig.ask(1, ASKS[1]),
+        Rig::deliver_all,
+    ];
+    Play { cluster, asks: ASKS, script, calm: tick }.try_slips(300);
+}
+
+#[test]
+fn storms_break_nothing() {
+    let mut decisions = 0;
+    for seed in 0..40 {
+        let mut rig = cluster();
+        rig.storm(seed, 3_000, Storm { request: 10, timeout: 15, ..Storm::over_slow_disks() });
+        assert_eq!(rig.broken(), [] as [&str; 0], "seed {seed}");
+        decisions += rig.decides().len();
+    }
+    assert!(decisions > 100, "{decisions}");
+}

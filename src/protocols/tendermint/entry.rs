@@ -1,0 +1,84 @@
+//! The guarantees and uses of the protocol, and the scenarios that show them.
+
+use super::properties::Certified;
+use super::{PRECOMMIT, PREVOTE, SPEC, Set, Tendermint};
+use crate::catalogue::{About, Details, Listed, Problem, scenarios};
+use crate::check::linear::Model;
+use crate::check::{Answered, Answers, Blameless, Goals, Ground, NoFork, Point, Spreads, Validity};
+use crate::model::{NodeSet, Span};
+
+impl Listed for Tendermint {
+    const DETAILS: Details = Details {
+        about: About {
+            problem: text!(
+                "about.problem",
+                "one chain of blocks among validators with stakes, some of which lie"
+            ),
+            solves: &[Problem::Log, Problem::Register],
+            guarantees: text!(
+                "about.guarantees",
+                "no fork and linearizable answers, whatever the timing; after a fork, signed evidence against \
+                 more than a third of the stake"
+            ),
+            cost: text!(
+                "about.cost",
+                "three message delays and (2n + 1)(n − 1) messages for a block; a request is passed on to all first"
+            ),
+            tolerates: text!(
+                "about.tolerates",
+                "liars and crashes with less than a third of the stake together"
+            ),
+            misreadings: &[
+                text!(
+                    "misreading",
+                    "A third of the stake is the least that can fork, and is not always enough: the honest \
+                     validators must fall into two sides that are both quorums with the liars."
+                ),
+                text!(
+                    "misreading-2",
+                    "Halting is easier than forking: a third of the stake only has to stay silent, and leaves no evidence."
+                ),
+            ],
+        },
+        properties: || {
+            vec![
+                Box::new(NoFork::new(&SPEC)),
+                Box::new(Blameless::new(&SPEC)),
+                Box::new(Certified::default()),
+                Box::new(Validity::new()),
+            ]
+        },
+        goals: |setup| {
+            let set = Set::of(setup.settings);
+            // Proposers with a third of the stake may fail in a row, after rounds that have lengthened the time-outs.
+            let rounds = 3 + setup.rule.nodes().min(30) as u64 / 3;
+            let round = set.propose.0 + 2 * set.vote.0 + rounds * set.growth.0;
+            let patience = Span(rounds * round + 3 * set.gossip.0);
+            Goals {
+                eventually: vec![
+                    (Box::new(Answers::new(GROUND).one_by_one()), patience),
+                    (Box::new(Spreads::new(GROUND, NodeSet::full(setup.rule.nodes()))), patience),
+                ],
+                sometimes: vec![Box::new(Point::decided(true)), Box::new(Answered)],
+            }
+        },
+        model: Some(Model::Kv),
+        scenarios: scenarios![
+            "tendermint/" in "scenarios/":
+            "stakes",
+            "fork",
+            "hidden-lock",
+            "ignores-lock",
+            "simple-majority",
+            "counts-twice",
+            "forgets-vote",
+        ],
+        ..Details::of::<Self>()
+    };
+}
+
+const GROUND: Ground = Ground {
+    phases: &[(PREVOTE, SPEC.phases[PREVOTE].name), (PRECOMMIT, SPEC.phases[PRECOMMIT].name)],
+    epoch: SPEC.epoch,
+    torn: None,
+};

@@ -1,0 +1,104 @@
+//! The messages between validators.
+
+use super::spec::PROPOSAL;
+use super::{PRECOMMIT, PREVOTE};
+use crate::byzantine::Tally;
+use crate::model::declare::{messages, variants};
+use crate::model::{self, Command, Entry, Fact, Forge as _, Forgery, Index, Lock, SignedVote};
+use std::sync::Arc;
+
+variants! {
+    /// A message.
+    pub enum Message {
+        /// A proposal, prevote or precommit that the sender signs.
+        Signed {
+            /// What it signs.
+            vote: SignedVote,
+        },
+        /// A client's request, passed on.
+        Request {
+            /// The sender's height.
+            height: Index,
+            /// The request.
+            command: Command,
+        },
+        /// What the sender holds for its height.
+        Gossip {
+            /// That height.
+            height: Index,
+            /// The proposals and votes, with their signers.
+            votes: Arc<[Tally]>,
+            /// The request that has waited longest.
+            request: Option<Command>,
+        },
+        /// Committed blocks, each of which stands for itself and its quorum of precommits.
+        Blocks {
+            /// The height of the first.
+            first: Index,
+            /// The blocks.
+            blocks: Arc<[Entry]>,
+        },
+    }
+}
+
+/// The messages that a liar cannot change.
+pub(super) const PASSED_ON: &[&str] = &["Request", "Gossip", "Blocks"];
+
+const fn is_in(vote: &SignedVote, phase: usize) -> bool {
+    vote.phase as usize == phase
+}
+
+messages! {
+    impl Message {
+        Self::Signed(Signed { vote }) if vote.phase == PROPOSAL =>
+            Proposal "propose" Plain { height: vote.slot, round: vote.round, block: vote.value() },
+        Self::Signed(Signed { vote }) if is_in(vote, PREVOTE) && vote.command.is_some() =>
+            Prevote "prevote" Yes { height: vote.slot, round: vote.round, block: vote.value() },
+        Self::Signed(Signed { vote }) if is_in(vote, PREVOTE) =>
+            PrevoteNil as "Prevote" "prevote nil" No { height: vote.slot, round: vote.round, nil: true },
+        Self::Signed(Signed { vote }) if is_in(vote, PRECOMMIT) && vote.command.is_some() =>
+            Precommit "precommit" Yes { height: vote.slot, round: vote.round, block: vote.value() },
+        Self::Signed(Signed { vote }) =>
+            PrecommitNil as "Precommit" "precommit nil" No { height: vote.slot, round: vote.round, nil: true },
+        Self::Request(Request { height, command }) => Request "request" Plain { height, value: command.op.value() },
+        Self::Gossip(Gossip { height, votes, .. }) => Gossip "gossip" Routine { height, votes: signatures(votes) },
+        Self::Blocks(Blocks { first, blocks }) => Blocks "blocks" Plain { first, count: blocks.len() as u32 },
+    }
+}
+
+fn signatures(votes: &[Tally]) -> u32 {
+    votes.iter().map(|(_, signers)| signers.len() as u32).sum()
+}
+
+impl model::Message for Message {
+    fn brief(&self) -> Fact {
+        self.fact()
+    }
+
+    fn promises(&self) -> bool {
+        // All others may have a vote of the sender in them.
+        !matches!(self, Self::Request(_))
+    }
+
+    fn bulk(&self) -> u32 {
+        match self {
+            Self::Signed(Signed { vote }) => Command::BYTES * u32::from(vote.phase == PROPOSAL),
+            Self::Request(_) => Command::BYTES,
+            Self::Gossip(Gossip { votes, .. }) => Entry::BYTES * signatures(votes),
+            Self::Blocks(Blocks { blocks, .. }) => Entry::BYTES * blocks.len() as u32,
+        }
+    }
+
+    fn lie(&mut self, how: Forgery) -> bool {
+        let Self::Signed(Signed { vote }) = self else { return false };
+        if how == Forgery::Value {
+            // A vote for a block says what one for nil does not.
+            vote.lock = if is_in(vote, PRECOMMIT) { Lock::Taken } else { Lock::NoneAfter(None) };
+        }
+        vote.forge(how)
+    }
+
+    fn vote(&self) -> Option<SignedVote> {
+        if let Self::Signed(Signed { vote }) = self { Some(*vote) } else { None }
+    }
+}

@@ -1,0 +1,276 @@
+//! Tendermint: validators with stakes agree on a chain of blocks, while less than a third of the stake lies.
+//!
+//! # Problem
+//!
+//! Two majorities share a node, but that node may lie and tell each side something else.
+//!
+//! # Idea
+//!
+//! A quorum is more than two thirds of the stake, so two quorums share more than a third, and thus an honest
+//! validator. Each *height* has *rounds*, and each round a proposer and two votes. A validator that sees a quorum of
+//! *prevotes* for the proposed block *locks* on it, and *precommits* it. A quorum of precommits commits the block. A
+//! locked validator prevotes for another block only if that has had a quorum of prevotes since.
+//!
+//! # Messages
+//!
+//! | message | from, to | says |
+//! |---|---|---|
+//! | `Proposal(h, r, block, vr)` | proposer → all | I propose this block, which had a quorum of prevotes in round `vr` |
+//! | `Prevote(h, r, block or nil, vr)` | all → all | I accept the proposal, and have no lock from a round after `vr` |
+//! | `Precommit(h, r, block or nil)` | all → all | I have seen a quorum of prevotes, and am locked |
+//! | `Request(command)` | the node that was asked → all | a client has signed this request |
+//! | `Gossip(h, votes)` | all → all, while a height lasts | I am at this height, and hold these signed votes |
+//! | `Blocks(h, blocks)` | answer to `Gossip` | these blocks are committed, each with its quorum of precommits |
+//!
+//! # Invariants
+//!
+//! - An honest validator signs one vote of each kind in a round, and never denies a lock.
+//! - If a block is committed in a round, no other block gets a quorum of prevotes in that round or a later one.
+//!
+//! # What keeps its promises
+//!
+//! - *A vote or proposal* is on disk before it leaves, in one write with all votes that the validator holds for that
+//!   height. After a restart it has its round, its lock, and the votes that justify both.
+//! - *Late and doubled votes* do no harm: each names its height and round, and a signer counts once for it.
+//! - *A commit* is on disk before the client is answered. The client believes equal answers from more than a third of
+//!   the stake.
+//! - *Time-outs* only make a validator vote for nil or begin the next round. Safety depends on no clock.
+//! - *Gossip* hands every vote that one honest validator holds to all, so a lock that a liar has shown to only one does
+//!   not block the others.
+//!
+//! # What is left out
+//!
+//! Signatures and hashes, which are modelled (see `byzantine`); invalid blocks; more than one request in a block;
+//! changes of the validator set through the chain; slashing. Votes are passed on periodically, not one by one.
+//!
+//! Unlike in the paper, a prevote names the round that justifies it, so that a broken lock can be proved from two
+//! votes. The *valid value* is no variable, but the block of the latest quorum of prevotes that the proposer holds. As in
+//! CometBFT without empty blocks, a height begins when there is a request, or after a pause.
+//!
+//! # References
+//!
+//! - E. Buchman, J. Kwon, Z. Milosevic, *The latest gossip on BFT consensus*, 2018: Algorithm 1.
+//! - CometBFT, *Proposer Selection Procedure*: the rotation by stake.
+//! - Malachite, *Accountable Tendermint*: the round in a prevote.
+
+crate::model::translations!(crate::tendermint);
+
+pub(crate) mod entry;
+mod gossip;
+mod messages;
+mod picture;
+mod properties;
+mod rotation;
+mod round;
+mod spec;
+mod store;
+#[cfg(test)]
+mod tests;
+mod why;
+
+use crate::byzantine::{Book, Service, Tally, more_than_a_third};
+use crate::model::declare::fields;
+use crate::model::picture::{Card, Layout};
+use crate::model::{
+    self, Arg, Command, Field, Index, Input, Inspection, LocalTime, Lock, NodeId, NodeSet, Protocol, Setup,
+    SignedVote, Spec, Weight,
+};
+use crate::quorum::Rule;
+use messages::Message;
+use rotation::Rotation;
+use spec::{Flaws, PRECOMMIT, PREVOTE, Role, SPEC, Set, Timer};
+use store::Durable;
+use why::Why;
+
+type Turn<'a> = model::Turn<'a, Tendermint>;
+
+/// Everything fixed for a run.
+#[derive(Clone, Debug)]
+pub struct Config {
+    rule: Rule,
+    /// The stake that a quorum of prevotes needs, and one of precommits.
+    needed: [Weight; 2],
+    rotation: Rotation,
+    set: Set,
+    flaws: Flaws,
+}
+
+/// A validator.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Tendermint {
+    disk: Durable,
+    service: Service,
+    /// The proposals and votes for its height, and for later ones.
+    book: Book,
+    round: u32,
+    step: Step,
+    is_proposer: bool,
+    /// Its last precommit for a block at this height.
+    lock: Option<SignedVote>,
+    /// Whether the time-outs of the two votes have begun in this round.
+    is_timing: [bool; 2],
+    /// Whether it has asked a validator that is ahead for blocks, at this height.
+    has_asked: bool,
+    /// The last votes that it has taken for a quorum.
+    certificate: Option<Tally>,
+    /// With a flaw: the votes that it has counted a second time, and their stake.
+    doubles: Vec<(SignedVote, Weight)>,
+    is_twin: bool,
+}
+
+/// What a validator waits for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+enum Step {
+    /// A reason to begin the height.
+    Idle,
+    /// The proposal.
+    Propose,
+    /// Prevotes: it has sent its own.
+    Prevote,
+    /// Precommits: it has sent its own.
+    Precommit,
+}
+
+impl Protocol for Tendermint {
+    type Message = Message;
+    type Timer = Timer;
+    type Durable = Durable;
+    type Config = Config;
+
+    const SPEC: &'static Spec = &SPEC;
+
+    fn configure(setup: &Setup<'_>) -> Config {
+        let (rule, flaws) = (setup.rule.clone(), Flaws::of(setup.settings));
+        let majority = Weight(rule.total().0 / 2 + 1);
+        let needed = [PREVOTE, PRECOMMIT]
+            .map(|phase| if flaws.simple_majority { majority } else { rule.threshold(phase) });
+        Config { rotation: Rotation::new(rule.weights()), rule, needed, set: Set::of(setup.settings), flaws }
+    }
+
+    fn boot(disk: Durable, turn: &mut Turn<'_>) -> Self {
+        let mut node = Self {
+            service: Service::replay(&disk.log, turn),
+            disk,
+            book: Book::default(),
+            round: 0,
+            step: Step::Idle,
+            is_proposer: false,
+            lock: None,
+            is_timing: [false; 2],
+            has_asked: false,
+            certificate: None,
+            doubles: Vec::new(),
+            is_twin: false,
+        };
+        node.begin_height(turn);
+        node.resume(turn);
+        node
+    }
+
+    fn step(&mut self, input: Input<Self>, turn: &mut Turn<'_>) {
+        match input {
+            Input::Message { from, message } => match message {
+                Message::Signed(signed) => self.on_vote(turn, from, signed.vote),
+                Message::Request(request) => self.on_passed_request(turn, from, request.command),
+                Message::Gossip(gossip) => self.on_gossip(turn, from, &gossip),
+                Message::Blocks(blocks) => self.on_blocks(turn, from, &blocks),
+            },
+            Input::Timer(timer) => self.on_timer(turn, timer),
+            Input::Request { id, op } => self.on_request(turn, Command { request: id, op }),
+        }
+    }
+
+    fn become_twin(&mut self, _turn: &mut Turn<'_>) {
+        self.is_twin = true;
+    }
+
+    fn vouchers(config: &Config) -> Weight {
+        more_than_a_third(&config.rule)
+    }
+
+    fn is_overgrown(&self) -> bool {
+        self.book.is_overgrown() || self.service.is_overgrown()
+    }
+
+    fn inspect(&self) -> Inspection<'_> {
+        let role = match (self.is_proposer, self.lock) {
+            (true, _) => Role::Proposer,
+            (false, Some(_)) => Role::Locked,
+            (false, None) => Role::Validator,
+        };
+        Inspection {
+            role: role as u8,
+            epoch: self.height().0,
+            log: Some(&self.disk.log),
+            commit: self.disk.log.last_index(),
+            signed: &self.disk.signed,
+            certificate: self.certificate.as_ref(),
+            ..Inspection::default()
+        }
+    }
+
+    fn layout(_config: &Config) -> Layout {
+        picture::layout()
+    }
+
+    fn card(&self, _config: &Config, _now: LocalTime, card: &mut Card) {
+        picture::card(self, card);
+    }
+
+    fn fields(&self, config: &Config, out: &mut Vec<Field>) {
+        let none = Arg::from(None::<NodeId>);
+        let block =
+            |vote: Option<SignedVote>| vote.and_then(|vote| vote.command).map_or(none, |own| Arg::Op(own.op));
+        let round = |vote: Option<SignedVote>| vote.map_or(none, |vote| vote.round.into());
+        let valid = self.valid(config, u32::MAX);
+        fields! { out;
+            Disk "height" = self.height(),
+            Memory "round" = self.round,
+            Memory "proposer" = self.proposer(config, self.round),
+            Disk "locked block" = block(self.lock),
+            Disk "locked in round" = round(self.lock),
+            Memory "valid block" = block(valid),
+            Memory "valid in round" = round(valid),
+            Memory "requests that wait" = self.service.waiting.len() as u32,
+        }
+    }
+}
+
+impl Tendermint {
+    /// The height that it is deciding.
+    fn height(&self) -> Index {
+        self.disk.log.last_index() + 1
+    }
+
+    fn proposer(&self, config: &Config, round: u32) -> NodeId {
+        config.rotation.proposer(self.disk.log.last_index().0 as usize + round as usize)
+    }
+
+    /// Takes up the round, the step and the lock that the votes on its disk imply.
+    fn resume(&mut self, turn: &mut Turn<'_>) {
+        let height = self.height();
+        let Some(last) = self.disk.signed.last().copied().filter(|last| last.slot == height) else {
+            return turn.because(Why::Start { height });
+        };
+        if turn.config.flaws.forgets_vote {
+            return turn.because(Why::StartBlank { height });
+        }
+        turn.because(Why::Resume { height, round: last.round });
+        self.book.merge(&self.disk.seen);
+        self.lock = self.disk.signed.iter().rfind(|vote| vote.lock == Lock::Taken).copied();
+        self.enter(turn, last.round);
+        self.step = match usize::from(last.phase) {
+            PREVOTE => Step::Prevote,
+            PRECOMMIT => Step::Precommit,
+            _ => Step::Propose,
+        };
+        // If it has a quorum by itself, no message will come that makes it go on.
+        turn.set_timer(Timer::Idle, model::Span::ms(1));
+    }
+}
+
+impl Config {
+    fn others(&self, me: NodeId) -> NodeSet {
+        NodeSet::full(self.rule.nodes()).minus(NodeSet::only(me))
+    }
+}

@@ -1,0 +1,18 @@
+//! The picture of Tendermint: a ring of validators, each with the end of its chain, beside the stakes behind each vote.
+
+use super::{PRECOMMIT, PREVOTE, Tendermint};
+use crate::byzantine::{chip, last_chips};
+use crate::model::Text;
+use crate::model::picture::{Card, Layout};
+
+pub(super) fn layout() -> Layout {
+    Layout::default()
+        .quorum(PREVOTE, text!("prevotes for {value}"))
+        .quorum(PRECOMMIT, text!("precommits for {value}"))
+}
+
+/// The last two blocks; the one that the validator is locked on counts among them.
+pub(super) fn card(node: &Tendermint, card: &mut Card) {
+    let locked = node.lock.and_then(|lock| Some(chip(lock.slot, lock.command?).pending()));
+    card.row(Text::same(""), last_chips(&node.disk.log, if locked.is_some() { 1 } else { 2 }).chain(locked));
+}

@@ -1,0 +1,63 @@
+//! The property that only this protocol has. [`crate::check`] has those that it shares with others.
+
+use crate::check::Property;
+use crate::model::{Arg, Inspection, NodeSet, PropertyWord, SignedVote, Witness};
+use crate::sim::{Nodes, Step};
+
+/// The votes on which a validator precommits or commits are a quorum, if each signer counts once.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Certified {
+    /// The last certificate of each validator that was examined. The stakes may have changed since.
+    last: Vec<Option<(SignedVote, NodeSet)>>,
+}
+
+static WORD: PropertyWord = PropertyWord {
+    id: "certified",
+    name: text!("Every step has its quorum"),
+    statement: text!("a validator locks or commits only on the votes of a quorum of different validators"),
+};
+
+impl Property for Certified {
+    fn word(&self) -> &'static PropertyWord {
+        &WORD
+    }
+
+    fn is_of_honest_nodes(&self) -> bool {
+        true
+    }
+
+    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+        self.observe_inspected(nodes, &nodes.inspect(step.node), step).map(|witness| *witness)
+    }
+
+    fn observe_inspected(
+        &mut self,
+        nodes: &dyn Nodes,
+        now: &Inspection<'_>,
+        step: &Step<'_>,
+    ) -> Option<Box<Witness>> {
+        self.last.resize(nodes.count(), None);
+        let last = self.last.get_mut(step.node.index())?;
+        let &(vote, signers) = now.certificate.filter(|certificate| Some(*certificate) != last.as_ref())?;
+        *last = Some((vote, signers));
+        let (stake, needed) = nodes.rule().count(vote.phase.into(), signers);
+        (stake < needed).then(|| {
+            Box::new(Witness {
+                text: text!(
+                    "At height {height}, {node} took the votes of {signers} for a quorum. They have a stake of \
+                     {stake}, and a quorum needs {needed}."
+                ),
+                args: vec![
+                    ("height", Arg::from(vote.slot)),
+                    ("node", Arg::from(step.node)),
+                    ("signers", Arg::Nodes(signers)),
+                    ("stake", Arg::from(stake)),
+                    ("needed", Arg::from(needed)),
+                ],
+                nodes: NodeSet::only(step.node),
+                cells: Vec::new(),
+                quorums: None,
+            })
+        })
+    }
+}

@@ -1,0 +1,48 @@
+//! The disk of a validator.
+
+use crate::byzantine::Tally;
+use crate::model::{self, Entry, Log, SignedVote};
+use std::sync::Arc;
+
+/// The state that survives a crash.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Durable {
+    /// The committed blocks.
+    pub(super) log: Log,
+    /// All that it has signed at the last height at which it signed anything, in order.
+    pub(super) signed: Vec<SignedVote>,
+    /// The votes for that height that it held at its last signature.
+    pub(super) seen: Arc<[Tally]>,
+}
+
+/// One write to the disk.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Write {
+    /// A vote or proposal is signed.
+    Sign { vote: SignedVote, seen: Arc<[Tally]> },
+    /// A block is committed.
+    Commit(Entry),
+}
+
+impl model::Durable for Durable {
+    type Write = Write;
+
+    fn apply(&mut self, write: &Write) {
+        match write {
+            Write::Sign { vote, seen } => {
+                self.signed.retain(|earlier| earlier.slot == vote.slot);
+                self.signed.push(*vote);
+                self.seen = Arc::clone(seen);
+            }
+            Write::Commit(entry) => self.log.push(*entry),
+        }
+    }
+
+    fn share(&mut self, log: &Log) {
+        self.log.share(log);
+    }
+
+    fn weight(&self) -> usize {
+        size_of::<Self>() + size_of_val(self.signed.as_slice()) + size_of_val(&*self.seen) + self.log.weight()
+    }
+}

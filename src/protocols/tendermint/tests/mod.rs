@@ -1,0 +1,181 @@
+//! Tendermint in the rig. S1 proposes first, then S2, and so on; a liar's votes are handed in by the test.
+
+use super::messages::Signed;
+use super::spec::PROPOSAL;
+use super::*;
+use crate::model::{Key, Op, Phase, Settings, Value};
+use crate::rig::{Play, Rig, Storm, s, write};
+
+fn cluster(tune: impl FnOnce(&mut Settings)) -> Rig<Tendermint> {
+    Rig::new(&[1; 4], &[3, 3], tune).watch_all()
+}
+
+fn block(value: u32) -> Option<Command> {
+    Some(Command::empty_block(Value(value)))
+}
+
+/// Hands S4 a vote for height 1 from each of some validators.
+fn hand(rig: &mut Rig<Tendermint>, from: &[u8], round: u32, phase: Phase, block: Option<Command>) {
+    let vote = SignedVote::new(Index(1), round, phase as u8, block);
+    from.iter().for_each(|from| rig.inject(s(*from), s(4), Signed { vote }));
+}
+
+/// Hands S4 a proposal for height 1.
+fn propose(rig: &mut Rig<Tendermint>, from: u8, round: u32, block: Option<Command>, valid: Option<u32>) {
+    let vote = SignedVote::new(Index(1), round, PROPOSAL, block).with(Lock::NoneAfter(valid));
+    rig.inject(s(from), s(4), Signed { vote });
+}
+
+/// The round, phase and block of the last vote of S4.
+fn last(rig: &Rig<Tendermint>) -> Option<(u32, Phase, Option<Command>)> {
+    rig.disk(s(4)).signed.last().map(|vote| (vote.round, vote.phase.into(), vote.command))
+}
+
+/// S4 is locked on block 1 since round 0, and has gone on to round 1.
+fn locked() -> Rig<Tendermint> {
+    let mut rig = cluster(|_| {});
+    propose(&mut rig, 1, 0, block(1), None);
+    hand(&mut rig, &[1, 2], 0, PREVOTE, block(1));
+    assert_eq!(last(&rig), Some((0, PRECOMMIT, block(1))));
+    hand(&mut rig, &[2, 3], 0, PRECOMMIT, None);
+    rig.timeout(s(4), Timer::Precommit);
+    rig
+}
+
+#[test]
+fn the_priorities_are_those_of_the_specification() {
+    let (rotation, mut priorities) = (Rotation::new(&[1, 3]), [0; 2]);
+    let turns = [(); 4].map(|()| (rotation.turn(&mut priorities), priorities));
+    assert_eq!(turns, [(s(2), [1, -1]), (s(1), [-2, 2]), (s(2), [-1, 1]), (s(2), [0, 0])]);
+}
+
+#[test]
+fn only_the_proposer_is_heard_and_only_once() {
+    let mut rig = cluster(|_| {});
+    propose(&mut rig, 2, 0, block(2), None);
+    assert_eq!(last(&rig), None);
+    propose(&mut rig, 1, 0, block(1), None);
+    propose(&mut rig, 1, 0, block(3), None);
+    rig.crash(s(4));
+    rig.restart(s(4));
+    propose(&mut rig, 1, 0, block(3), None);
+    assert_eq!((last(&rig), rig.disk(s(4)).signed.len()), (Some((0, PREVOTE, block(1))), 1));
+}
+
+#[test]
+fn a_doubled_vote_counts_once() {
+    let mut rig = cluster(|_| {});
+    propose(&mut rig, 1, 0, block(1), None);
+    hand(&mut rig, &[1, 1, 1], 0, PREVOTE, block(1));
+    hand(&mut rig, &[1, 2, 2, 1], 0, PRECOMMIT, block(1));
+    assert_eq!((last(&rig), rig.decides()), (Some((0, PREVOTE, block(1))), [].as_slice()));
+}
+
+#[test]
+fn a_lock_outlasts_a_round_and_a_restart() {
+    let mut rig = locked();
+    rig.crash(s(4));
+    rig.restart(s(4));
+    hand(&mut rig, &[1, 3], 1, PREVOTE, block(2));
+    propose(&mut rig, 2, 1, block(2), None);
+    assert_eq!((last(&rig), rig.fired(s(4), "PrevoteNilLocked")), (Some((1, PREVOTE, None)), 1));
+}
+
+#[test]
+fn a_lock_yields_to_a_later_quorum_but_not_to_the_claim_of_one() {
+    let mut rig = locked();
+    hand(&mut rig, &[1], 2, PREVOTE, block(2));
+    propose(&mut rig, 3, 2, block(2), Some(1));
+    assert_eq!((rig.node(s(4)).round, last(&rig)), (2, Some((0, PRECOMMIT, block(1)))));
+    hand(&mut rig, &[1, 2, 3], 1, PREVOTE, block(2));
+    assert_eq!(last(&rig), Some((2, PREVOTE, block(2))));
+    assert!(rig.violations().is_empty());
+}
+
+#[test]
+fn it_skips_ahead_on_more_than_a_third_and_waits_longer_there() {
+    let mut rig = cluster(|_| {});
+    hand(&mut rig, &[1], 5, PREVOTE, None);
+    hand(&mut rig, &[1], 5, PRECOMMIT, None);
+    let first = rig.timer(s(4), Timer::Propose).expect("a time-out").least;
+    assert_eq!(rig.node(s(4)).round, 0);
+    hand(&mut rig, &[2], 5, PREVOTE, None);
+    assert_eq!(rig.node(s(4)).round, 5);
+    assert!(rig.timer(s(4), Timer::Propose).expect("a time-out").least > first);
+}
+
+#[test]
+fn late_precommits_of_an_earlier_round_commit() {
+    let mut rig = locked();
+    hand(&mut rig, &[1, 2], 0, PRECOMMIT, block(1));
+    assert_eq!(rig.decides(), [(s(4), Index(1), block(1).expect("a block"))]);
+}
+
+/// The liar S1 shows its prevote only to S4, which locks, and then falls silent.
+#[test]
+fn a_hidden_lock_is_passed_on() {
+    let mut rig = cluster(|_| {});
+    rig.crash(s(1));
+    let proposal = SignedVote::new(Index(1), 0, PROPOSAL, block(1)).with(Lock::NoneAfter(None));
+    [3, 4].into_iter().for_each(|to| rig.inject(s(1), s(to), Signed { vote: proposal }));
+    hand(&mut rig, &[1], 0, PREVOTE, block(1));
+    for timer in [Timer::Propose, Timer::Prevote, Timer::Precommit] {
+        rig.deliver_all();
+        fire_all(&mut rig, timer);
+    }
+    rig.deliver_all();
+    assert_eq!((rig.fired(s(4), "PrevoteNilLocked"), rig.decides().len()), (1, 0));
+    fire_all(&mut rig, Timer::Gossip);
+    for timer in [Timer::Prevote, Timer::Precommit] {
+        rig.deliver_all();
+        fire_all(&mut rig, timer);
+    }
+    rig.deliver_all();
+    assert_eq!(rig.fired(s(3), "ProposeAgain"), 1);
+    assert_eq!(rig.decides().iter().filter(|(.., command)| Some(*command) == block(1)).count(), 3);
+}
+
+fn fire_all(rig: &mut Rig<Tendermint>, timer: Timer) {
+    for node in rig.ids() {
+        if rig.timer(node, timer).is_some() {
+            rig.timeout(node, timer);
+        }
+    }
+}
+
+fn tick(rig: &mut Rig<Tendermint>) {
+    for timer in [Timer::Gossip, Timer::Propose, Timer::Prevote, Timer::Precommit] {
+        fire_all(rig, timer);
+        rig.deliver_all();
+    }
+}
+
+#[test]
+fn no_slip_breaks_anything_and_everybody_is_answered() {
+    const ASKS: &[Op] = &[
+        Op::Write { key: Key(0), value: Value(1) },
+        Op::Cas { key: Key(0), expect: Value(1), value: Value(2) },
+    ];
+    let script: &[fn(&mut Rig<Tendermint>)] = &[
+        |rig| rig.ask(0, ASKS[0]),
+        |rig| rig.deliver_where(|parcel| parcel.to != s(3) && parcel.from != s(4) || parcel.to == s(1)),
+        |rig| rig.ask(1, ASKS[1]),
+        |rig| fire_all(rig, Timer::Propose),
+        tick,
+        Rig::deliver_all,
+    ];
+    Play { cluster: || cluster(|_| {}), asks: ASKS, script, calm: tick }.try_slips(300);
+}
+
+#[test]
+fn storms_break_nothing() {
+    let mut decisions = 0;
+    for seed in 0..40 {
+        let mut rig = Rig::<Tendermint>::new(&[4, 3, 2, 1], &[7, 7], |_| {}).watch_all();
+        rig.request(s(1), write(0));
+        rig.storm(seed, 3_000, Storm { request: 5, timeout: 30, ..Storm::over_slow_disks() });
+        assert_eq!(rig.broken(), [] as [&str; 0], "seed {seed}");
+        decisions += rig.decides().len();
+    }
+    assert!(decisions > 100, "{decisions}");
+}

@@ -1,0 +1,93 @@
+//! Fits a scenario to other nodes: what is about those that are gone is dropped.
+
+use super::bounds;
+use crate::model::NODES_MAX;
+use crate::scenario::{NODES_MIN, Planned, Scenario, keep_nodes};
+
+/// Fits all changes to the present number of nodes and phases.
+fn keep_changes(scenario: &mut Scenario) {
+    let (weights, phases) = (&scenario.weights, scenario.thresholds.len());
+    scenario.changes.iter_mut().for_each(|change| *change = bounds::change(change, weights, phases));
+    if let Some(beside) = &mut scenario.beside {
+        let phases = beside.thresholds.len();
+        beside.changes.iter_mut().for_each(|change| *change = bounds::change(change, weights, phases));
+    }
+}
+
+/// Sets the number of nodes, and returns whether it differs.
+pub(super) fn set_nodes(scenario: &mut Scenario, count: usize) -> bool {
+    let count = count.clamp(NODES_MIN, NODES_MAX);
+    if scenario.weights.len() == count {
+        return false;
+    }
+    // The new nodes would get the ids of the twins.
+    drop_twins(scenario);
+    resize(&mut scenario.weights, count);
+    // Its quorums are those of another number of nodes.
+    scenario.quorums = None;
+    scenario.thresholds = scenario.spec().usual(&scenario.weights);
+    keep_changes(scenario);
+    keep_nodes(&mut scenario.clocks, count);
+    keep_nodes(&mut scenario.names, count);
+    keep_nodes(&mut scenario.logs, count);
+    if let Some(beside) = &mut scenario.beside {
+        if let Some(fork) = &mut beside.fork {
+            resize(&mut fork.weights, count);
+        }
+        let weights = beside.fork.as_ref().map_or(&scenario.weights, |fork| &fork.weights);
+        beside.thresholds = beside.entry.spec.usual(weights);
+        beside.quorums = None;
+    }
+    keep_instances(scenario);
+    true
+}
+
+/// Removes all twins, and what is about them.
+pub(super) fn drop_twins(scenario: &mut Scenario) {
+    if !std::mem::take(&mut scenario.twins).is_empty() {
+        keep_instances(scenario);
+        scenario.story = scenario.fitting(&scenario.story);
+        scenario.fit_topology();
+    }
+}
+
+/// Drops the faults, interventions, targets and claims of nodes that are gone.
+pub(super) fn keep_instances(scenario: &mut Scenario) {
+    let (count, spec) = (scenario.instances(), scenario.spec());
+    keep_faults(&mut scenario.faults, count);
+    scenario.interventions.retain(|hand| bounds::hand(hand, count, spec).is_some());
+    if let Some(beside) = &mut scenario.beside {
+        beside.fork.iter_mut().for_each(|fork| keep_faults(&mut fork.faults, count));
+        let spec = beside.entry.spec;
+        beside.interventions.retain(|hand| bounds::hand(hand, count, spec).is_some());
+    }
+    for client in &mut scenario.clients {
+        client.target = client.target.filter(|node| node.index() < count);
+    }
+    drop_claims(scenario);
+}
+
+/// Fits weights to a number of nodes. At least one node keeps a vote.
+fn resize(weights: &mut Vec<u8>, nodes: usize) {
+    weights.resize(nodes, 1);
+    if weights.iter().all(|weight| *weight == 0) {
+        weights[0] = 1;
+    }
+}
+
+/// Drops faults that only hit removed nodes.
+fn keep_faults(faults: &mut Vec<Planned>, nodes: usize) {
+    let kept = std::mem::take(faults).into_iter();
+    let fitted = |planned: Planned| Some(Planned { fault: bounds::fault(&planned.fault, nodes)?, ..planned });
+    faults.extend(kept.filter_map(fitted));
+}
+
+/// Drops claims that mention removed nodes or clients.
+pub(super) fn drop_claims(scenario: &mut Scenario) {
+    let (nodes, clients) = (scenario.instances(), scenario.clients.len());
+    scenario.claims.retain(|claim| claim.fits(nodes, clients));
+    scenario.sweep = scenario.sweep.take().filter(|sweep| sweep.fits(nodes, clients));
+    if let Some(beside) = &mut scenario.beside {
+        beside.claims.retain(|claim| claim.fits(nodes, clients));
+    }
+}

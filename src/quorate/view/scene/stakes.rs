@@ -1,0 +1,147 @@
+//! The weight behind each signed vote, and after a fork the votes that convict the liars.
+
+use super::wording::{Fill, NOTHING, Tag, Wording};
+use crate::model::{Arg, Evidence, NodeId, NodeSet, SignedVote, said};
+use crate::sim::Frame;
+use std::collections::BTreeMap;
+
+/// The most bars; after a fork, the evidence takes the place of the last two.
+pub(crate) const BARS_MAX: usize = 4;
+
+/// The votes for the latest height or sequence number, or for the one with a fork.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Stakes {
+    /// The height or number.
+    pub title: String,
+    pub bars: Vec<Bar>,
+    pub proof: Option<Proof>,
+}
+
+/// The signers of one vote.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Bar {
+    /// What they have signed, and the weight that they have.
+    pub title: String,
+    pub count: String,
+    pub hue: u8,
+    pub ties: String,
+    /// Each signer with its share of the total weight, and whether it lies. Liars come first.
+    pub signers: Vec<(NodeId, f64, bool)>,
+    /// The share that a quorum needs, and the same in words.
+    pub needed: (f64, String),
+    pub is_quorum: bool,
+}
+
+/// Two votes of one node that exclude each other.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Proof {
+    pub title: String,
+    pub votes: [(String, Tag); 2],
+    /// The other nodes that such votes convict.
+    pub others: String,
+}
+
+pub(super) fn of(words: &Wording, frame: &Frame) -> Stakes {
+    let evidence = words.run.evidence().filter(|evidence| evidence.event <= frame.event);
+    let evidence = evidence.filter(|evidence| evidence.certificates.len() == 2);
+    let tallies = evidence.map_or_else(|| latest(words, frame), |evidence| evidence.certificates.clone());
+    let (Some((first, _)), Some(own)) = (tallies.first(), words.spec.byzantine) else {
+        return Stakes { title: said!(words.lang, "no votes yet"), ..Stakes::default() };
+    };
+    let place = format!("{} {}", own.slot.get(words.lang), first.slot);
+    let mut bars: Vec<Bar> = tallies.iter().map(|(vote, signers)| bar(words, vote, *signers)).collect();
+    let Some(evidence) = evidence else {
+        return Stakes { title: said!(words.lang, "signed at {place}", place), bars, proof: None };
+    };
+    if bars[0].hue == bars[1].hue {
+        bars[1].hue = bars[0].hue % crate::view::HUES + 1;
+    }
+    Stakes { title: said!(words.lang, "fork at {place}", place), bars, proof: proof(words, evidence) }
+}
+
+/// The last votes that the nodes have signed for the first slot that none has committed, or else for the latest.
+fn latest(words: &Wording, frame: &Frame) -> Vec<(SignedVote, NodeSet)> {
+    let mut all: BTreeMap<SignedVote, NodeSet> = BTreeMap::new();
+    for node in &frame.nodes {
+        let signed = words.run.inspect(node.id).signed.iter();
+        for vote in signed.filter(|vote| usize::from(vote.phase) < words.spec.phases.len()) {
+            let plain = SignedVote::new(vote.slot, vote.round, vote.phase, vote.command);
+            all.entry(plain).or_default().insert(words.run.rule().identity(node.id));
+        }
+    }
+    let committed =
+        frame.nodes.iter().map(|node| words.run.inspect(node.id).commit).max().unwrap_or_default();
+    // Where a round is an epoch, it spans all slots, and only the latest one can still commit.
+    let is_epoch = words.spec.byzantine.is_some_and(|own| own.round == words.spec.epoch.name);
+    let live = all.keys().filter(|_| is_epoch).map(|vote| vote.round).max().unwrap_or(0);
+    let mut slots = all.keys().filter(|vote| vote.round >= live).map(|vote| vote.slot);
+    let slot = slots.clone().find(|slot| *slot > committed).or_else(|| slots.next_back());
+    let mut last: Vec<_> =
+        all.into_iter().rev().filter(|(vote, _)| Some(vote.slot) == slot).take(BARS_MAX).collect();
+    last.reverse();
+    last
+}
+
+/// What a vote is for: `a`, `read` or `nil`.
+fn subject(words: &Wording, vote: &SignedVote) -> Tag {
+    let text = match vote.command {
+        None => said!(words.lang, "nil"),
+        Some(command) if command == crate::model::Command::NOOP => NOTHING.to_owned(),
+        Some(command) => words.entry(NodeId(0), vote.slot, command),
+    };
+    let hue = vote.value().map_or(0, |value| words.hue(value.colour()));
+    Tag {
+        ties: Wording::key(Arg::from(vote.value())).unwrap_or_default(),
+        ..Tag::new(text, hue, Fill::Solid)
+    }
+}
+
+/// The round or view of a vote: `round 2`.
+fn round(words: &Wording, vote: &SignedVote) -> String {
+    let name = words.spec.byzantine.map_or(words.spec.epoch.name, |own| own.round);
+    format!("{} {}", name.get(words.lang), vote.round)
+}
+
+fn bar(words: &Wording, vote: &SignedVote, signers: NodeSet) -> Bar {
+    let (rule, lang, phase) = (words.run.rule(), words.lang, usize::from(vote.phase));
+    let Tag { text, hue, ties, .. } = subject(words, vote);
+    let did = words.layout.quorums.iter().find(|(own, _)| *own == phase);
+    let did = did.map_or_else(
+        || format!("{} {text}", words.phase(phase)),
+        |(_, did)| words.filled(*did, &|_| text.clone()),
+    );
+    let ((weight, needed), total) = (rule.count(phase, signers), rule.total());
+    let share = |weight: crate::model::Weight| (f64::from(weight.0) / f64::from(total.0.max(1))).min(1.0);
+    let in_order = signers.and(rule.liars()).iter().chain(signers.minus(rule.liars()).iter());
+    Bar {
+        title: format!("{did}{}{}", lang.marks().comma, round(words, vote)),
+        count: said!(lang, "{weight} of {total}", weight, total),
+        hue,
+        ties,
+        signers: in_order
+            .map(|node| (node, share(rule.weight_of(node)), rule.liars().contains(node)))
+            .collect(),
+        needed: (share(needed), said!(lang, "needs {needed}", needed)),
+        is_quorum: weight >= needed,
+    }
+}
+
+fn proof(words: &Wording, evidence: &Evidence) -> Option<Proof> {
+    let (lang, ((node, votes), others)) = (words.lang, evidence.convicted.split_first()?);
+    let row = |vote: &SignedVote| {
+        (
+            format!("{}{}{}", words.phase(vote.phase.into()), lang.marks().comma, round(words, vote)),
+            subject(words, vote),
+        )
+    };
+    let names = words.names.apply(&crate::view::names::nodes(others.iter().map(|(node, _)| *node), lang));
+    let node = words.names.of(*node);
+    Some(Proof {
+        title: match votes[0].round == votes[1].round {
+            true => said!(lang, "Evidence: {node} signed both", node),
+            false => said!(lang, "Evidence: {node} broke its lock", node),
+        },
+        votes: votes.each_ref().map(row),
+        others: if others.is_empty() { String::new() } else { said!(lang, "also convicted: {names}", names) },
+    })
+}
