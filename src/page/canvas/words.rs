@@ -21,6 +21,14 @@ crate::words::words! {
     STOP_CLEANLY: "Stop cleanly";
     GIVE_TWIN: "Make it lie: add a twin";
     NO_TWINS: "Remove all twins";
+    WITHHOLD: "Withhold it";
+    FORGE_VALUE: "Lie: another value";
+    FORGE_LATER: "Lie: the next {round}";
+    FORGE_EARLIER: "Lie: the {round} before";
+    RETRACT: "Take the lie back";
+    MISLEAD: "Lie to clients";
+    ANSWER_TRULY: "Answer clients truly";
+    ONLY_PASSED_ON: "A liar cannot change this message: it passes on what others have signed.";
     VIEW: "View";
     VIEW_SCENE: "Scene";
     VIEW_SEQUENCE: "Sequence";

@@ -175,8 +175,9 @@ fn row(props: &SearchProps, entry: &'static Entry, figures: Option<&Figures>) ->
     let cells: Vec<Html> = match figures {
         None => vec![html! { <td key="none" class="faint" colspan="10">{ "…" }</td> }],
         Some(figures) => {
-            let is_honest = props.panel.host.read(|session| session.scenario().twins.is_empty());
-            let cells = cells(figures, entry, is_honest, lang).into_iter().zip(COLUMNS);
+            let tolerates =
+                props.panel.host.read(|session| entry.tolerates(&session.scenario().under(entry).plan()));
+            let cells = cells(figures, entry, tolerates, lang).into_iter().zip(COLUMNS);
             cells
                 .map(|((text, class), (column, _))| html! { <td key={column.en} class={class}>{ text }</td> })
                 .collect()
@@ -185,7 +186,7 @@ fn row(props: &SearchProps, entry: &'static Entry, figures: Option<&Figures>) ->
     html! { <tr key={entry.spec.id}>{ for std::iter::once(head).chain(cells) }</tr> }
 }
 
-fn cells(figures: &Figures, entry: &Entry, is_honest: bool, lang: Lang) -> Vec<(String, &'static str)> {
+fn cells(figures: &Figures, entry: &Entry, tolerates: bool, lang: Lang) -> Vec<(String, &'static str)> {
     let number = |n: u32| count(n.into());
     let bad = |n: u32| (number(n), if n > 0 { "bad" } else { "" });
     let latency = match (figures.median_us, figures.p95_us) {
@@ -201,7 +202,7 @@ fn cells(figures: &Figures, entry: &Entry, is_honest: bool, lang: Lang) -> Vec<(
         .map(|(_, word)| word)
         .collect();
     // A violation only counts as a defect if the protocol promises the property.
-    let promised = is_honest && broken.iter().any(|word| entry.unpromised(word.id).is_none());
+    let promised = tolerates && broken.iter().any(|word| entry.unpromised(word.id).is_none());
     let broken: Vec<&str> = broken.into_iter().map(|word| word.name.get(lang)).collect();
     let broken = if figures.cut_short {
         (texts::CUT_SHORT_ROW.get(lang).to_owned(), "bad")

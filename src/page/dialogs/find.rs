@@ -12,7 +12,7 @@ use crate::host::searches::{Kind, Search, Searches, Stands, use_searches};
 use crate::platform::dom;
 use crate::words::{self, say, search as texts};
 use quorate::model::{Lang, Text, Time};
-use quorate::scenario::{Words, from_json, to_json, to_json_pretty, to_link};
+use quorate::scenario::{Scenario, Words, from_json, to_json, to_json_pretty, to_link};
 
 use quorate::search::as_test;
 use quorate::session::Action;
@@ -32,7 +32,7 @@ pub(crate) fn Find(props: &SearchProps) -> Html {
     let search = props.searches.look(Kind::Find);
     let start = {
         let (searches, host, limit) = (props.searches.clone(), props.panel.host.clone(), *limit);
-        Callback::from(move |_: MouseEvent| start(&host, &searches, LIMITS[limit]))
+        Callback::from(move |_: MouseEvent| start(&host, &searches, LIMITS[limit], Scenario::untold))
     };
     use_opening(props, search.as_ref());
     let going = search.as_ref().is_some_and(|search| search.stands == Stands::Going);
@@ -62,21 +62,29 @@ pub(crate) fn Find(props: &SearchProps) -> Html {
     }
 }
 
-/// Starts a search around the open scenario.
-fn start(host: &Host, searches: &Searches, schedules: u64) {
+/// Starts a search around what `around` makes of the open scenario.
+fn start(host: &Host, searches: &Searches, schedules: u64, around: fn(&Scenario) -> Scenario) {
     let (document, subject) = host.read(|session| {
         let title = |lang| crate::shell::header::title(session, lang);
-        (to_json(&session.focused().scenario().untold()), Words::each(title))
+        (to_json(&around(session.focused().scenario())), Words::each(title))
     });
     let last = searches.look(Kind::Find);
     let seed = following(last.as_ref().map(|last| &*last.order), &document);
     searches.start(Kind::Find, Order::Find(FindOrder { document, seed, schedules }), subject);
 }
 
-/// Starts a search whose failure opens by itself, if its dialog is still open by then.
+/// Starts a search whose failure opens by itself, if its dialog is still open by then. Where liars are tolerated, the
+/// nodes lie that the verdict names.
 pub(crate) fn start_and_open(host: &Host, searches: &Searches) {
     searches.set_opens_failure(true);
-    start(host, searches, LIMITS[USUAL]);
+    start(host, searches, LIMITS[USUAL], |scenario| {
+        let liars = scenario
+            .spec()
+            .byzantine
+            .and_then(|_| scenario.forkers(&scenario.thirds()))
+            .filter(|liars| scenario.has_room_for(*liars));
+        liars.map_or_else(|| scenario.untold(), |liars| scenario.with_liars(liars))
+    });
 }
 
 /// Opens the failure of a search from [`start_and_open`], paused at the violation. Once the dialog is closed nothing

@@ -335,9 +335,12 @@ fn unpromised(props: &PanelProps, stands: &Stands) -> String {
     let lang = props.lang;
     props.host.read(|session| {
         let scenario = session.focused().scenario();
-        let Some(known) = scenario.entry.unpromised(stands.word.id).filter(|_| scenario.twins.is_empty())
+        let plan = scenario.plan();
+        let Some(known) =
+            scenario.entry.unpromised(stands.word.id).filter(|_| scenario.entry.tolerates(&plan))
         else {
-            return words::NOT_WITH_LIARS.get(lang).to_owned();
+            let why = scenario.spec().byzantine.map_or(words::NOT_WITH_LIARS, |_| words::TOO_MANY_LIARS);
+            return why.get(lang).to_owned();
         };
         let text = say(words::NOT_PROMISED, lang, &[("why", &words::capital(known.why.get(lang)))]);
         if known.assumes.is_empty() {
@@ -347,7 +350,6 @@ fn unpromised(props: &PanelProps, stands: &Stands) -> String {
             let texts: Vec<&str> = texts.into_iter().map(|text| text.get(lang)).collect();
             texts.join(lang.marks().list)
         };
-        let plan = scenario.plan();
         let assumed = list(known.assumes.iter().map(|one| one.text()).collect());
         let broken =
             list(known.assumes.iter().filter_map(|one| one.broken_by(&plan, &scenario.settings)).collect());

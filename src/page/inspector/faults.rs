@@ -7,9 +7,10 @@ use crate::platform::sliced::use_sliced;
 use crate::setup::{DelayEditor, Shown};
 use crate::timeline::breaks::{BREAKS, Break};
 use crate::timeline::hands::{hand_text, hits};
+use crate::timeline::lies::{lie_text, retract, told_at};
 use crate::timeline::what_if::OtherTimes;
 use crate::words::{self, say};
-use quorate::model::{Lang, NodeId, NodeSet, Text, Time};
+use quorate::model::{Lang, Lie, NodeId, NodeSet, Text, Time};
 use quorate::scenario::JUMP_MAX;
 use quorate::session::{Action, Edit, Selection};
 use quorate::sim::{Fault, FaultKind, Intervention};
@@ -77,8 +78,27 @@ pub(crate) fn Faults(props: &PanelProps) -> Html {
             } else {
                 <ol class="hands">{ for named.interventions.iter().enumerate().map(hand) }</ol>
             }
+            if !scenario.lies.is_empty() {
+                <h2>{ words::LIES_TITLE.get(lang) }</h2>
+                <ol class="hands">{ for scenario.lies.iter().map(|own| lie(host, *own, lang)) }</ol>
+            }
         </section>
     }
+}
+
+/// A lie, and when it is told.
+fn lie(host: &Host, lie: Lie, lang: Lang) -> Html {
+    let (text, told, is_known) = host.read(|session| {
+        let run = session.run();
+        (lie_text(lie, run.spec(), lang), told_at(session, lie), run.computed() >= run.end())
+    });
+    let host = host.clone();
+    entry(
+        text,
+        (is_known || told.is_some()).then_some(told),
+        Callback::from(move |_| retract(&host, lie)),
+        lang,
+    )
 }
 
 #[derive(PartialEq, Properties)]
@@ -100,16 +120,21 @@ struct HandProps {
 fn Hand(props: &HandProps) -> Html {
     let HandProps { lang, place, hand, hit, .. } = *props;
     let text = props.host.read(|session| hand_text(&hand, session.focused().scenario().spec(), lang));
-    let name = say(words::REMOVE_WHAT, lang, &[("what", &text)]);
     let host = props.host.clone();
     let remove =
         Callback::from(move |_: MouseEvent| host.act(Action::Edit(Edit::RemoveIntervention(place), None)));
+    entry(text, hit.filter(|hit| hit.is_none() || hand.message().is_some()), remove, lang)
+}
+
+/// An item of a list of interventions or lies. `hit` is the time at which its message is sent: see [`HandProps::hit`].
+fn entry(text: String, hit: Option<Option<Time>>, remove: Callback<MouseEvent>, lang: Lang) -> Html {
+    let name = say(words::REMOVE_WHAT, lang, &[("what", &text)]);
     let note = match hit {
         Some(None) => html! { <small class="in-vain">{ words::HIT_NOTHING.get(lang) }</small> },
-        Some(Some(sent)) if hand.message().is_some() => {
+        Some(Some(sent)) => {
             html! { <small>{ say(words::HIT_SENT, lang, &[("at", &words::moment(sent))]) }</small> }
         }
-        Some(Some(_)) | None => html! { <small /> },
+        None => html! { <small /> },
     };
     html! {
         <li class="hand">

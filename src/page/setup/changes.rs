@@ -82,16 +82,14 @@ fn ChangeForm(props: &ChangeProps) -> Html {
         })
     };
     let weight = |node: NodeId| {
-        let (set, change) = (set.clone(), change.clone());
+        let (set, change, spec) = (set.clone(), change.clone(), scenario.spec());
         let label = format!("{name}: {}", say(words::WEIGHT_OF, lang, &[("node", &words::name(node))]));
         let value = f64::from(change.rule.weight_of(node).0);
         let on_change = Callback::from(move |value: Option<f64>| {
             let mut weights = change.rule.weights().to_vec();
             if let (Some(value), Some(slot)) = (value, weights.get_mut(node.index())) {
                 *slot = value as u8;
-                let total: u32 = weights.iter().copied().map(u32::from).sum();
-                let majorities = vec![total / 2 + 1; change.rule.phases()];
-                set(Change { rule: Rule::new(&weights, &majorities), ..change.clone() });
+                set(Change { rule: Rule::new(&weights, &spec.usual(&weights)), ..change.clone() });
             }
         });
         html! {

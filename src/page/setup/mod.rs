@@ -11,6 +11,7 @@ mod run;
 mod settings;
 mod strategy;
 mod systems;
+mod thirds;
 mod verdict;
 mod weights;
 

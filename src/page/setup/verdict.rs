@@ -1,6 +1,7 @@
 //! Evaluates the weights and thresholds, in sentences. The verdict only concerns the rule; if something
 //! breaks in the run anyway, it says so and shows no tick.
 
+use super::thirds::Thirds;
 use super::{PartProps, Trouble};
 use crate::controls::icons::{Icon, icon};
 use crate::controls::terms::explained;
@@ -28,7 +29,7 @@ pub(super) fn Verdict(props: &PartProps) -> Html {
     let change = change.map(|at| {
         html! { <p class="hint">{ say(words::VOTES_CHANGE, lang, &[("at", &words::moment(at))]) }</p> }
     });
-    html! { <>{ for each }{ for change }</> }
+    html! { <>if spec.byzantine.is_some() { <Thirds ..props.clone() /> }{ for each }{ for change }</> }
 }
 
 /// The description of a protocol, compared by its id.

@@ -48,6 +48,10 @@ pub(super) fn Weights(props: &PartProps) -> Html {
         }
     };
     let many = scenario.weights.len() > 9;
+    let usual = match scenario.spec().byzantine {
+        Some(_) => [words::TWO_THIRDS, words::TWO_THIRDS_HELP],
+        None => [words::MAJORITIES, words::MAJORITIES_HELP],
+    };
     let majorities = {
         let host = host.clone();
         Callback::from(move |_: MouseEvent| host.act(Action::Edit(Edit::Majorities, None)))
@@ -87,8 +91,8 @@ pub(super) fn Weights(props: &PartProps) -> Html {
                 if scenario.quorums.is_some() {
                     { back_to_votes(host, lang) }
                 } else if decides {
-                    <button class="text-button" type="button" title={words::MAJORITIES_HELP.get(lang)} onclick={majorities}>
-                        { words::MAJORITIES.get(lang) }
+                    <button class="text-button" type="button" title={usual[1].get(lang)} onclick={majorities}>
+                        { usual[0].get(lang) }
                     </button>
                 }
             </div>

@@ -162,7 +162,10 @@ impl<'a> Choices<'a> {
             false => (words::HOLD, Touch::Hold),
         };
         let all = [
-            (words::DROP, Touch::Drop),
+            (
+                if self.lab.scenario().is_liar(flight.from) { words::WITHHOLD } else { words::DROP },
+                Touch::Drop,
+            ),
             (words::DELAY, Touch::Delay(Touch::BY)),
             (words::DUPLICATE, Touch::Duplicate(Touch::BY)),
             (words::DELIVER, Touch::Deliver),

@@ -3,11 +3,12 @@
 pub(crate) mod choices;
 pub(crate) mod deeds;
 pub(crate) mod labs;
+mod liars;
 mod live;
 mod pointer;
 pub(crate) mod popover;
 mod sentence;
-mod sites;
+pub(crate) mod sites;
 mod things;
 pub(crate) mod ties;
 pub(crate) mod views;

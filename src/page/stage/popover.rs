@@ -1,7 +1,7 @@
 //! The menu beside a node, a link, a message or a client. It belongs to the part of the page that is fetched later.
 
 use super::choices::{self, Choice, Choices};
-use super::sites;
+use super::{liars, sites};
 use crate::canvas::words;
 use crate::controls::stepper::stepper;
 use crate::controls::terms::explained;
@@ -11,7 +11,7 @@ use crate::words::{VOTES_FEWER, VOTES_MORE, VOTES_OF, WHY_WAITS, name, named, sa
 use quorate::draw::Target;
 use quorate::model::{Lang, NodeId, NodeSet, Text};
 use quorate::quorum::WEIGHT_MAX;
-use quorate::session::{Action, Arrange, Edit, Session, Side};
+use quorate::session::{Action, Edit, Session, Side};
 use quorate::sim::{Health, NodeFrame};
 use quorate::tell::Topic;
 use quorate::view::names;
@@ -62,7 +62,7 @@ pub(crate) fn answer(host: &Host, place: &Place) -> Html {
     let own = node.map(|node| {
         [
             stop(host, place, node, lang),
-            lying(host, place, node, lang),
+            liars::of_node(host, node, &place.close, lang),
             links(host, place, node, lang),
             naming(host, node, lang),
             sites::of_node(host, node, lang),
@@ -71,6 +71,7 @@ pub(crate) fn answer(host: &Host, place: &Place) -> Html {
     let placed = match place.about {
         Target::Site(site) => sites::of_site(host, site, &place.close, lang),
         Target::Trunk(one, other) => sites::latency(host, [one, other], lang),
+        Target::Message(message) => liars::of_message(host, message, &place.close, lang),
         Target::Node(_) | Target::Link(..) | _ => None,
     };
     let own: Vec<Html> = own.into_iter().flatten().flatten().collect();
@@ -174,28 +175,6 @@ fn stop(host: &Host, place: &Place, node: NodeId, lang: Lang) -> Option<Html> {
         });
         html! { <div class="pic-popover-list"><button class="btn" type="button" {onclick}>{ words::STOP_CLEANLY.get(lang) }</button></div> }
     })
-}
-
-/// A button that gives a node a twin; for a liar, one that removes all twins.
-fn lying(host: &Host, place: &Place, node: NodeId, lang: Lang) -> Option<Html> {
-    let (text, change) = host.read(|session| {
-        let scenario =
-            Some(session.scenario()).filter(|scenario| session.may_rename() && scenario.cluster.is_none())?;
-        match scenario.can_get_twin(node) {
-            true => Some((words::GIVE_TWIN, Arrange::Twin(node))),
-            false => {
-                session.run().plan().rule.liars().contains(node).then_some((words::NO_TWINS, Arrange::Honest))
-            }
-        }
-    })?;
-    let (host, close) = (host.clone(), place.close.clone());
-    let onclick = Callback::from(move |_| {
-        close.emit(());
-        sites::arrange(&host, &change);
-    });
-    Some(
-        html! { <div class="pic-popover-list"><button class="btn" type="button" {onclick}>{ text.get(lang) }</button></div> },
-    )
 }
 
 /// Buttons to change a node's weight by one, which changes the run and possibly the node's role.

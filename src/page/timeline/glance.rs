@@ -165,7 +165,8 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
     };
     let (at, has_pins) = host.read(|session| {
         let is_own = |hand| !session.origin().interventions.contains(hand);
-        (session.frame().at, scenario.interventions.iter().any(is_own))
+        let has_lied = scenario.lies.iter().any(|lie| !session.origin().lies.contains(lie));
+        (session.frame().at, has_lied || scenario.interventions.iter().any(is_own))
     });
     let line = Some(height + row / 2.0);
     let pins = has_pins.then(|| host.pins(PinsProps { panel: panel.clone(), lanes, line }));

@@ -6,6 +6,7 @@ pub(crate) mod breaks;
 pub(crate) mod faults;
 pub(crate) mod glance;
 pub(crate) mod hands;
+pub(crate) mod lies;
 pub(crate) mod outcomes;
 pub(crate) mod overview;
 pub(crate) mod pins;
@@ -326,7 +327,7 @@ fn rows(panel: &PanelProps, lanes: &Lanes, marks: &[WindowMark], parted: Option<
                         }
                     }) }
                 </g>
-                if !scenario.interventions.is_empty() {
+                if !scenario.interventions.is_empty() || !scenario.lies.is_empty() {
                     { host.pins(pins::PinsProps { panel: panel.clone(), lanes: *lanes, line: None }) }
                 }
             </svg>

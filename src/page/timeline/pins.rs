@@ -119,7 +119,7 @@ fn Pins(props: &PinsProps) -> Html {
             </Pin>
         }
     });
-    html! { <g role="group" aria-label={words::HANDS_TITLE.get(*lang)}>{ for pins }</g> }
+    html! { <g role="group" aria-label={words::HANDS_TITLE.get(*lang)}>{ for pins }{ super::lies::pins(host, lanes, *line, *lang) }</g> }
 }
 
 #[derive(PartialEq, Properties)]

@@ -54,6 +54,12 @@ super::words! {
     MEMORY_BROKEN: "No single cell could have given the answers up to here.";
     MEMORY_NONE: "nothing yet";
     NOT_WITH_LIARS: "Not promised while a node lies: this protocol tolerates crashes only.";
+    TOO_MANY_LIARS: "Not promised here: the liars have more weight than this protocol tolerates.";
+    LIE_VALUE: "{message} gets the value X";
+    LIE_LATER: "{message} claims the next {round}";
+    LIE_EARLIER: "{message} claims the {round} before";
+    LIE_ANSWERS: "{node} answers every read with X";
+    LIES_TITLE: "Lies";
     NOT_PROMISED: "Not promised by this protocol. {why}";
     ASSUMED: "{text}. To hold, it needs: {assumed}.";
     ASSUMED_IN_VAIN: "{text}. To hold, it needs: {assumed}; in this scenario, {broken}.";

@@ -1,7 +1,8 @@
-// A node is made to lie from its menu, and its twin is a node like any other.
+// A node is made to lie from its menu, its twin is a node like any other, and stakes decide whether it can fork.
 
+import { check } from "../../support/axe.mjs";
 import { expect, test } from "../../support/page.mjs";
-import { linkTo, node, open, traceAfter } from "../../support/steps.mjs";
+import { expectTrace, linkTo, middleOf, node, open, setup, stage, traceAfter, verdict } from "../../support/steps.mjs";
 
 async function choose(page, name, choice) {
   await node(page, name).click();
@@ -22,4 +23,30 @@ test("a node gets a twin, which crashes alone and is kept in the address", async
   await expect(async () => expect(await open(page, page.url().replace("#", "?again#"))).toBe(crashed)).toPass();
   await choose(page, "S2′", "Remove all twins");
   expect(await traceAfter(page, crashed)).toBe(honest);
+});
+
+test("a stake is dragged until it can fork, and Show me opens the fork with its evidence", async ({ page }) => {
+  await open(page, "./#scenario=tendermint/stakes&open=workbench");
+  const thirds = verdict(page).filter({ hasText: "fork the log" });
+  await expect(thirds).toContainText("Mallory cannot fork the log");
+  const [x, y] = await middleOf(setup(page).getByRole("slider", { name: "Weight of Mallory" }));
+  await page.mouse.move(x, y);
+  await page.mouse.down();
+  await page.mouse.move(x + 60, y, { steps: 5 });
+  await expect(thirds).toContainText("Mallory can fork the log");
+  await page.mouse.up();
+  await thirds.getByRole("button", { name: "Show me" }).click();
+  await expect(page.getByRole("alert")).toContainText("This is the failure", { timeout: 90_000 });
+  await expect(stage(page).locator("svg").getByText("Evidence: Mallory signed both")).toBeVisible();
+  await check(page, "a fork with its evidence");
+});
+
+test("a liar's message is changed on the stage, and taken back on the timeline", async ({ page }) => {
+  const scenario = { version: 1, protocol: "pbft", nodes: 4, liars: [{ twin: "S1" }], network: { delay: 10 }, clients: [{ target: "S1" }] };
+  const before = await open(page, `./${linkTo(scenario)}&t=6&open=workbench`);
+  await page.getByRole("button", { name: /^Message from S1 to S3/ }).first().click();
+  await page.getByRole("dialog").getByRole("button", { name: "Lie: another value" }).click();
+  await traceAfter(page, before);
+  await page.getByRole("img", { name: "S1 → S3 PrePrepare #1 gets the value X" }).first().press("Delete");
+  await expectTrace(page, before);
 });

@@ -75,8 +75,9 @@ test("in any scenario, a site is made by dragging, named, and crashed as a whole
   await expect(site(page, "east")).toHaveAccessibleName("Site east, down");
 });
 
-test("validators have a table and no picture", async ({ page }) => {
+test("a row of validators opens a run of Tendermint", async ({ page }) => {
   await page.goto("./#scenario=cluster/validators");
-  await expect(table(page)).toContainText("no Tendermint");
-  await expect(node(page, "S1")).toBeHidden();
+  await row(page, "Birch").click();
+  await expect(page.locator(".pic-field .node.crashed")).toContainText("Birch", { timeout: 20_000 });
+  await expect(page.locator(".pic-field .sc-stake").first()).toBeVisible();
 });

@@ -1,0 +1,101 @@
+//! The verdict for a protocol that tolerates liars: who can halt the cluster, and who can fork it.
+
+use super::PartProps;
+use crate::controls::icons::{Icon, icon};
+use crate::words::{self, braced, listed, say};
+use quorate::draw::round;
+use quorate::model::{Lang, NodeId, NodeSet, Text};
+use quorate::quorum::Thirds as Sets;
+use quorate::scenario::Scenario;
+use yew::prelude::*;
+
+/// The width of the bar, in its own units.
+const WIDTH: f64 = 240.0;
+
+#[component]
+pub(super) fn Thirds(props: &PartProps) -> Html {
+    let (scenario, lang) = (&*props.scenario.0, props.lang);
+    let sets = use_memo((scenario.votes(), scenario.entry.id), |_| scenario.thirds());
+    let (rule, liars) = (scenario.votes(), scenario.twins.iter().copied().collect::<NodeSet>());
+    let of = |text: Text, nodes: NodeSet| {
+        let [weight, total] = [rule.weight(nodes), rule.total()].map(|weight| weight.to_string());
+        say(text, lang, &[("nodes", &listed(nodes, lang)), ("weight", &weight), ("total", &total)])
+    };
+    let forkers = scenario.forkers(&sets);
+    // If the quorums do not even meet, the verdict on the rule says so.
+    if forkers.is_some_and(NodeSet::is_empty) {
+        return Html::default();
+    }
+    let danger = forkers.filter(|nodes| *nodes == liars || nodes.len() == 1);
+    let (head, why) = match danger.and_then(|nodes| Some((nodes, scenario.fork_sides(nodes)?))) {
+        Some((nodes, sides)) => {
+            let [one, other] = sides.map(|side| braced(side.or(nodes)));
+            let head = of(if nodes == liars { words::LIARS_FORK } else { words::COULD_FORK }, nodes);
+            (head, say(words::SHARE_NO_HONEST, lang, &[("one", &one), ("other", &other)]))
+        }
+        None if liars.is_empty() => (words::NONE_FORKS_ALONE.get(lang).to_owned(), String::new()),
+        None if scenario.entry.tolerates(&scenario.plan()) => {
+            (of(words::LIARS_TOO_LIGHT, liars), String::new())
+        }
+        None => (of(words::LIARS_TOO_LIGHT, liars), words::BEYOND_BOUND.get(lang).to_owned()),
+    };
+    let Sets { halt, fork, shared, is_exact, .. } = *sets;
+    let notes = [
+        match fork {
+            Some(fork) if Some(fork) == danger => None,
+            Some(fork) => Some(of(words::LIGHTEST_FORK, fork)),
+            None if is_exact => Some(words::NO_FORK.get(lang).to_owned()),
+            None => Some(say(words::FORK_BOUND, lang, &[("weight", &shared.to_string())])),
+        },
+        (!halt.is_empty())
+            .then(|| of(if is_exact { words::LIGHTEST_HALT } else { words::FEWEST_HALT }, halt)),
+    ];
+    let host = props.host.clone();
+    let show = Callback::from(move |_: MouseEvent| host.show_failure());
+    let (class, mark) = match (danger, why.is_empty()) {
+        (Some(_), _) => ("bad", Icon::Cross),
+        (None, true) => ("good", Icon::Check),
+        (None, false) => ("aside", Icon::Scale),
+    };
+    let button = html! {
+        <button class="btn small show-me" type="button" hidden={!forkers.is_some_and(|nodes| scenario.has_room_for(nodes))} title={words::SHOW_FORK_HELP.get(lang)} onclick={show}>
+            { icon(Icon::Search) }{ if danger.is_some() { words::SHOW_ME } else { words::SHOW_FORK }.get(lang) }
+        </button>
+    };
+    html! {
+        <div class={classes!("verdict", "thirds", class)} role="status">
+            { icon(mark) }
+            <div>
+                <ul class="verdict-heads"><li>{ head }<small>{ why }</small></li></ul>
+                if danger.is_some() { { button.clone() } }
+                { bar(scenario, danger.unwrap_or(liars), lang) }
+                <ul class="verdict-notes">{ for notes.into_iter().flatten().map(|note| html! { <li>{ note }</li> }) }</ul>
+                if danger.is_none() { { button } }
+            </div>
+        </div>
+    }
+}
+
+/// All weights side by side, those of some nodes first, with marks at one third and at two thirds.
+fn bar(scenario: &Scenario, first: NodeSet, lang: Lang) -> Html {
+    let rule = scenario.votes();
+    let unit = WIDTH / f64::from(rule.total().0.max(1));
+    let mut x = 0.0;
+    let part = |node: NodeId| {
+        let wide = unit * f64::from(rule.weight_of(node).0);
+        x += wide;
+        let (left, wide) = (round(x - wide).to_string(), round(wide - (wide / 4.0).min(1.0)).to_string());
+        html! { <rect class={first.contains(node).then_some("lies")} x={left} y="4" width={wide} height="14"><title>{ words::name(node) }</title></rect> }
+    };
+    let parts: Html =
+        first.iter().chain(scenario.nodes().filter(|node| !first.contains(*node))).map(part).collect();
+    let mark = |(thirds, label): (f64, &str)| {
+        let x = round(WIDTH * thirds / 3.0);
+        html! { <><path d={format!("M{x} 0V22")} /><text x={x.to_string()} y="34">{ label }</text></> }
+    };
+    html! {
+        <svg class="thirds-bar" viewBox={format!("0 0 {WIDTH} 37")} role="img" aria-label={words::THIRDS_BAR.get(lang)}>
+            { parts }{ for [(1.0, "1/3"), (2.0, "2/3")].map(mark) }
+        </svg>
+    }
+}

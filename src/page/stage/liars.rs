@@ -1,0 +1,77 @@
+//! The parts of a menu that make a node lie, or change a liar's message. They belong to the part of the page that is
+//! fetched later.
+
+use super::sites::arrange;
+use crate::canvas::words;
+use crate::host::Host;
+use crate::timeline::lies::round_word;
+use crate::words::say;
+use quorate::model::{Forgery, Lang, Lie, NodeId};
+use quorate::session::{Arrange, Session};
+use quorate::sim::MessageName;
+use yew::prelude::*;
+
+/// Buttons that give a node a twin; for a liar, those that make it mislead clients, and remove all twins.
+pub(super) fn of_node(host: &Host, node: NodeId, close: &Callback<()>, lang: Lang) -> Option<Html> {
+    let offers = host.read(|session| {
+        let (scenario, answers) = (session.scenario(), Lie::Answers { from: node });
+        let offers = match (scenario.is_liar(node), scenario.lies.contains(&answers)) {
+            _ if !may_lie(session) => Vec::new(),
+            (false, _) => {
+                Vec::from_iter(scenario.can_get_twin(node).then_some((words::GIVE_TWIN, Arrange::Twin(node))))
+            }
+            (true, false) => {
+                vec![(words::MISLEAD, Arrange::Tell(answers)), (words::NO_TWINS, Arrange::Honest)]
+            }
+            (true, true) => {
+                vec![(words::ANSWER_TRULY, Arrange::Retract(answers)), (words::NO_TWINS, Arrange::Honest)]
+            }
+        };
+        offers.into_iter().map(|(text, change)| (text.get(lang).to_owned(), change)).collect()
+    });
+    buttons(host, offers, close)
+}
+
+/// Buttons that change a message in flight, if its sender lies.
+pub(super) fn of_message(host: &Host, name: MessageName, close: &Callback<()>, lang: Lang) -> Option<Html> {
+    let offers = host.read(|session| {
+        let (scenario, run) = (session.scenario(), session.run());
+        let kind = run.spec().messages.get(usize::from(name.kind))?.name;
+        let lie = |how| Lie::Message { from: name.from, to: name.to, kind, nth: name.nth, how };
+        let texts = [words::FORGE_VALUE, words::FORGE_LATER, words::FORGE_EARLIER];
+        let all = Forgery::NAMED.map(|(_, how)| how).into_iter().zip(texts);
+        if !may_lie(session) || !scenario.is_liar(name.from) || name.copy {
+            return None;
+        } else if !scenario.can_tell(lie(Forgery::Value)) {
+            return Some(Err(words::ONLY_PASSED_ON));
+        } else if let Some((how, _)) = all.clone().find(|(how, _)| scenario.lies.contains(&lie(*how))) {
+            return Some(Ok(vec![(words::RETRACT.get(lang).to_owned(), Arrange::Retract(lie(how)))]));
+        }
+        let round = round_word(run.spec()).get(lang);
+        let possible = all.filter(|(how, _)| run.can_forge(name, *how));
+        Some(Ok(possible
+            .map(|(how, text)| (say(text, lang, &[("round", round)]), Arrange::Tell(lie(how))))
+            .collect()))
+    })?;
+    offers.map_or_else(
+        |why| Some(html! { <small>{ why.get(lang) }</small> }),
+        |offers| buttons(host, offers, close),
+    )
+}
+
+fn may_lie(session: &Session) -> bool {
+    session.may_rename() && session.scenario().cluster.is_none()
+}
+
+fn buttons(host: &Host, offers: Vec<(String, Arrange)>, close: &Callback<()>) -> Option<Html> {
+    let button = |(text, change): (String, Arrange)| {
+        let (host, close) = (host.clone(), close.clone());
+        let onclick = Callback::from(move |_| {
+            close.emit(());
+            arrange(&host, &change);
+        });
+        html! { <button class="btn" type="button" {onclick}>{ text }</button> }
+    };
+    (!offers.is_empty())
+        .then(|| html! { <div class="pic-popover-list">{ for offers.into_iter().map(button) }</div> })
+}

@@ -1,0 +1,71 @@
+//! The lies of a scenario in words, and as pins on a timeline. They belong to the part of the page that is fetched later.
+
+use crate::host::Host;
+use crate::words::{self, say};
+use quorate::draw::round;
+use quorate::model::{Forgery, Lang, Lie, Spec, Text, Time};
+use quorate::session::{Arrange, Session};
+use quorate::view::Lanes;
+use yew::prelude::*;
+
+/// The protocol's word for what a lie makes one more or less.
+pub(crate) fn round_word(spec: &Spec) -> Text {
+    spec.byzantine.map_or(spec.epoch.name, |own| own.round)
+}
+
+/// A lie as a sentence.
+pub(crate) fn lie_text(lie: Lie, spec: &Spec, lang: Lang) -> String {
+    let Lie::Message { from, to, kind, nth, how } = lie else {
+        return say(words::LIE_ANSWERS, lang, &[("node", &words::name(lie.teller()))]);
+    };
+    let text = match how {
+        Forgery::Later => words::LIE_LATER,
+        Forgery::Earlier => words::LIE_EARLIER,
+        Forgery::Value | _ => words::LIE_VALUE,
+    };
+    let message = words::named(&format!("{from} → {to} {kind} #{nth}"));
+    say(text, lang, &[("message", &message), ("round", round_word(spec).get(lang))])
+}
+
+/// The time at which a lie is first told in the run on show.
+pub(crate) fn told_at(session: &Session, lie: Lie) -> Option<Time> {
+    session.run().trace().lies().iter().find(|(told, _)| *told == lie).map(|(_, at)| *at)
+}
+
+/// Takes a lie back.
+pub(crate) fn retract(host: &Host, lie: Lie) {
+    crate::stage::sites::arrange(host, &Arrange::Retract(lie));
+}
+
+/// A pin for each lie that is told, on the lane of its liar. With a `line`, only the reader's own lies stand on it.
+pub(super) fn pins(host: &Host, lanes: &Lanes, line: Option<f64>, lang: Lang) -> Html {
+    let told = host.read(|session| {
+        let is_shown = |(lie, at): &&(Lie, Time)| {
+            lanes.shows(at.0 as f64) && (line.is_none() || !session.origin().lies.contains(lie))
+        };
+        let shown = session.run().trace().lies().iter().filter(is_shown);
+        shown.map(|&(lie, at)| (lie, at, lie_text(lie, session.run().spec(), lang))).collect::<Vec<_>>()
+    });
+    let pin = |(lie, at, name): (Lie, Time, String)| {
+        let host = host.clone();
+        let onkeydown = Callback::from(move |event: KeyboardEvent| {
+            if ["Delete", "Backspace"].contains(&event.key().as_str()) {
+                event.stop_propagation();
+                retract(&host, lie);
+            }
+        });
+        let place = format!(
+            "translate({} {})",
+            round(lanes.x(at)),
+            round(line.unwrap_or_else(|| lanes.y(lie.teller())))
+        );
+        html! {
+            <g class="pic-pin lie" role="img" tabindex="0" aria-label={name.clone()} transform={place} {onkeydown}>
+                <title>{ name }</title>
+                <rect x="-12" y="-12" width="24" height="24" />
+                <path d="M-7 6 0-7 7 6Z" />
+            </g>
+        }
+    };
+    told.into_iter().map(pin).collect()
+}
