@@ -78,8 +78,9 @@ pub(crate) fn Faults(props: &PanelProps) -> Html {
             } else {
                 <ol class="hands">{ for named.interventions.iter().enumerate().map(hand) }</ol>
             }
-            if !scenario.lies.is_empty() {
+            if !scenario.twins.is_empty() {
                 <h2>{ words::LIES_TITLE.get(lang) }</h2>
+                { for scenario.twins.iter().map(|node| html! { <p class="hint">{ say(words::LIE_TWIN, lang, &[("node", &words::name(*node))]) }</p> }) }
                 <ol class="hands">{ for scenario.lies.iter().map(|own| lie(host, *own, lang)) }</ol>
             }
         </section>

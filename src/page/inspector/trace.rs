@@ -7,6 +7,7 @@ use crate::platform::sliced::{Work, in_slices, next_true, run_key, use_sliced};
 use crate::words::{self, say};
 use quorate::ask::{Export, TraceFormat};
 use quorate::model::{Lang, Notice, Time};
+use quorate::quorum::Rule;
 use quorate::scenario::{Claim, TOLD_MAX};
 use quorate::session::{Action, Session};
 use quorate::sim::{Kind, Record};
@@ -77,7 +78,10 @@ pub(crate) fn Lines(props: &PanelProps) -> Html {
         let (text, is_notable) = host.read(|session| {
             let (trace, spec) = (session.run().trace(), session.run().spec());
             let record = &trace.records()[record];
-            (trace.line(record, spec), trace.notice(record, spec) == Notice::Notable)
+            (
+                with_twins(&trace.line(record, spec), session.run().rule()),
+                trace.notice(record, spec) == Notice::Notable,
+            )
         });
         let (host, is_now) = (host.clone(), row + 1 == past);
         let onclick = Callback::from(move |_: MouseEvent| host.act(Action::SeekRecord(record)));
@@ -306,4 +310,13 @@ async fn save(host: &Host, format: TraceFormat, ending: &str, lang: Lang) {
     };
     in_slices(|| host.read(&mut step)).await;
     let _ = dom::save_pieces(&format!("quorate-trace.{ending}"), "text/plain", &pieces);
+}
+
+/// A line of the trace in which each twin is called after its node, and not by its own number.
+fn with_twins(line: &str, rule: &Rule) -> String {
+    let named = |word: &str| {
+        let node = rule.twins().find(|(_, twin)| twin.to_string() == word);
+        node.map_or_else(|| word.to_owned(), |(node, _)| format!("{node}′"))
+    };
+    line.split(' ').map(named).collect::<Vec<_>>().join(" ")
 }

@@ -1,6 +1,7 @@
 //! The verdict for a protocol that tolerates liars: who can halt the cluster, and who can fork it.
 
 use super::PartProps;
+use super::verdict::keep_focus;
 use crate::controls::icons::{Icon, icon};
 use crate::words::{self, braced, listed, say};
 use quorate::draw::round;
@@ -58,7 +59,7 @@ pub(super) fn Thirds(props: &PartProps) -> Html {
         (None, false) => ("aside", Icon::Scale),
     };
     let button = html! {
-        <button class="btn small show-me" type="button" hidden={!forkers.is_some_and(|nodes| scenario.has_room_for(nodes))} title={words::SHOW_FORK_HELP.get(lang)} onclick={show}>
+        <button class="btn small show-me" type="button" hidden={!forkers.is_some_and(|nodes| scenario.has_room_for(nodes))} title={words::SHOW_FORK_HELP.get(lang)} onclick={show} onmousedown={keep_focus}>
             { icon(Icon::Search) }{ if danger.is_some() { words::SHOW_ME } else { words::SHOW_FORK }.get(lang) }
         </button>
     };

@@ -134,7 +134,7 @@ fn RuleVerdict(props: &RuleProps) -> Html {
             <div class={classes!("verdict", class)} role="status">
                 { icon(mark) }
                 <div>
-                    <button class="btn small show-me" type="button" hidden={safe} title={words::SHOW_ME_HELP.get(lang)} onclick={show}>
+                    <button class="btn small show-me" type="button" hidden={safe} title={words::SHOW_ME_HELP.get(lang)} onclick={show} onmousedown={keep_focus}>
                         { icon(Icon::Search) }{ words::SHOW_ME.get(lang) }
                     </button>
                     <ul class="verdict-heads">{ for heads }</ul>
@@ -258,4 +258,11 @@ fn alive_text(alive: f64, lang: Lang) -> String {
     let time = say(unit, lang, &[("n", &words::number(n, usize::from(n < 10.0)))]);
     let down = say(words::DOWN_YEAR, lang, &[("time", &time)]);
     say(words::ALIVE_DOWN, lang, &[("alive", &text), ("down", &down)])
+}
+
+/// Leaves the focus on the slider that has it. Otherwise the sentence about its other values would go, and the button
+/// would move from under the pointer.
+#[allow(clippy::needless_pass_by_value, reason = "a listener owns its event")]
+pub(super) fn keep_focus(event: MouseEvent) {
+    event.prevent_default();
 }

@@ -59,6 +59,7 @@ super::words! {
     LIE_LATER: "{message} claims the next {round}";
     LIE_EARLIER: "{message} claims the {round} before";
     LIE_ANSWERS: "{node} answers every read with X";
+    LIE_TWIN: "{node} lies: it runs twice under one name";
     LIES_TITLE: "Lies";
     NOT_PROMISED: "Not promised by this protocol. {why}";
     ASSUMED: "{text}. To hold, it needs: {assumed}.";

@@ -93,7 +93,7 @@ super::words! {
     FEWEST_HALT: "The fewest that can halt by staying silent: {nodes} ({weight} of {total}).";
     THIRDS_BAR: "All weights side by side, with marks at one third and two thirds";
     SHOW_FORK: "Show that fork";
-    SHOW_FORK_HELP: "Make these nodes lie, search for a fork, and open the run at that moment";
+    SHOW_FORK_HELP: "Make these nodes lie, search for a fork, and play it";
     RULE_ALONE: "This verdict is about the quorums only. In this run, “{name}” breaks at {at}.";
     RULE_ALONE_STUCK: "This verdict is about the quorums only. In this run, “{name}” gets stuck at {at}.";
     IMPOSSIBLE: "Nobody can {phase}: all nodes together have only {total} votes";

@@ -237,7 +237,7 @@ impl Shrinker {
 pub(super) fn told(scenario: &Scenario, violation: &Violation, schedule: u64) -> Scenario {
     let word = violation.property;
     let short = |words: Words, most: usize| Words::each(|lang| words.get(lang).chars().take(most).collect());
-    let title = words!("Found by search: {name} is violated", name = word.name);
+    let title = words!("Found by search: “{name}” is violated", name = word.name);
     let why = Words::each(|lang| violation.witness.sentence(lang));
     let text =
         words!("{why} The search found it in run {schedule}, and made that run smaller.", why, schedule);

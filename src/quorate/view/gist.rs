@@ -134,7 +134,7 @@ impl Gist {
             },
             _ => self.answers_since(before, lang),
         };
-        text.replace("{office}", self.office.map_or("", |office| office.get(lang)))
+        text.replace("{office}", self.office.or(before.office).map_or("", |office| office.get(lang)))
     }
 
     /// The most important difference for the clients: successful requests, unanswered ones, waiting times.

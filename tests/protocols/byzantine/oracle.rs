@@ -41,7 +41,9 @@ fn every_row_comes_out_right() {
                         some.keys().map(|key| (key.clone(), answer[name][key].clone())).collect()
                     }
                     Value::Bool(_) if name == "commits" => answer["any_commit"].clone(),
-                    _ => answer[name].clone(),
+                    Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) | Value::Array(_) => {
+                        answer[name].clone()
+                    }
                 };
                 assert_eq!(&own, expected, "{id}: {name}");
             }

@@ -351,14 +351,15 @@ impl Diagram<'_> {
             Carried::Errand(text, is_answer) => {
                 Tag::new(text.clone(), 0, if *is_answer { Fill::Hollow } else { Fill::Solid })
             }
-            Carried::Message(from, fact) => {
+            Carried::Message(from, fact, is_lie) => {
                 let fill = match self.words.spec.messages.get(usize::from(fact.code)).map(|word| word.tone) {
                     Some(Tone::Yes) => Fill::Hollow,
                     Some(Tone::No) => Fill::Refused,
                     Some(Tone::Plain | Tone::Routine) | None => Fill::Solid,
                 };
+                let message = self.words.message(*from, fact);
                 Tag::new(
-                    self.words.message(*from, fact),
+                    if *is_lie { said!(self.words.lang, "lie: {message}", message) } else { message },
                     crate::view::message_hue(self.words.spec, fact),
                     fill,
                 )

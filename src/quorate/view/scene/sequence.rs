@@ -5,7 +5,7 @@ use super::clients::{client_of, errand};
 use super::wording::Wording;
 use crate::model::{ClientId, Fact, NodeId, Notice, Time, said};
 use crate::sim::{Detail, Frame, Kind, Record, Sieve, Trace};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The most records that are read. In a longer run, only the last ones are, and there are no clocks.
 const RECORDS_MAX: usize = 40_000;
@@ -39,7 +39,8 @@ pub(crate) struct Arrow {
 
 #[derive(Clone, Debug)]
 pub(crate) enum Carried {
-    Message(NodeId, Fact),
+    /// A message, its sender, and whether that has changed it.
+    Message(NodeId, Fact, bool),
     /// The text of a client's request, or of the answer.
     Errand(String, bool),
 }
@@ -95,7 +96,9 @@ impl Sequence {
             let (own, at) = (lane(record.node), record.at());
             if let Some(fact) = record.sends() {
                 if record.peer != record.node && trace.notice(record, spec) > Notice::Routine {
-                    let (from, carries) = (out.step(own, at, None), Carried::Message(record.node, fact));
+                    let is_lie = trace.message(record, spec).is_some_and(|name| trace.is_lie(name, spec));
+                    let (from, carries) =
+                        (out.step(own, at, None), Carried::Message(record.node, fact, is_lie));
                     flying.insert(place, out.arrows.len());
                     out.arrows.push(Arrow {
                         from,
@@ -214,12 +217,16 @@ impl Sequence {
     }
 
     /// The column of each step if a round of messages takes one, as in a paper's figure: a step follows the one whose
-    /// message it receives, and a step without a message follows all before it.
+    /// message it receives, and a step without a message follows all before it, unless it acts on a client's request.
     pub(crate) fn rounds(&self) -> Vec<usize> {
         let (mut columns, mut next) = (Vec::<usize>::with_capacity(self.steps.len()), 0);
-        for Step { after: [before, cause], .. } in &self.steps {
+        let requests = self.arrows.iter().filter(|arrow| matches!(arrow.carries, Carried::Errand(_, false)));
+        let asked: BTreeSet<usize> = requests.filter_map(|arrow| arrow.to).collect();
+        for (place, Step { after: [before, cause], .. }) in self.steps.iter().enumerate() {
             let earliest = before.map_or(0, |before| columns[before]);
-            let column = cause.map_or(next, |cause| earliest.max(columns[cause] + 1));
+            let is_asked = before.is_some_and(|before| before + 1 == place && asked.contains(&before));
+            let column = cause
+                .map_or(if is_asked { earliest } else { next }, |cause| earliest.max(columns[cause] + 1));
             next = next.max(column + 1);
             columns.push(column);
         }
