@@ -67,8 +67,8 @@ pub(super) fn Thirds(props: &PartProps) -> Html {
         <div class={classes!("verdict", "thirds", class)} role="status">
             { icon(mark) }
             <div>
-                <ul class="verdict-heads"><li>{ head }<small>{ why }</small></li></ul>
                 if danger.is_some() { { button.clone() } }
+                <ul class="verdict-heads"><li>{ head }<small>{ why }</small></li></ul>
                 { bar(scenario, danger.unwrap_or(liars), lang) }
                 <ul class="verdict-notes">{ for notes.into_iter().flatten().map(|note| html! { <li>{ note }</li> }) }</ul>
                 if danger.is_none() { { button } }

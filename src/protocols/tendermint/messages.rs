@@ -91,11 +91,12 @@ impl model::Message for Message {
 
     fn lie(&mut self, how: Forgery) -> bool {
         let Self::Signed(Signed { vote }) = self else { return false };
-        if how == Forgery::Value {
+        let is_changed = vote.forge(how);
+        if is_changed && how == Forgery::Value {
             // A vote for a block says what one for nil does not.
             vote.lock = if is_in(vote, PRECOMMIT) { Lock::Taken } else { Lock::NoneAfter(None) };
         }
-        vote.forge(how)
+        is_changed
     }
 
     fn vote(&self) -> Option<SignedVote> {

@@ -57,7 +57,7 @@ roles! {
     pub enum Role {
         Validator = "validator" "validator" 0,
         Locked = "locked" "locked" 0,
-        Proposer = "proposer" "proposer" 2,
+        Proposer = "proposer" "proposer" 1,
     }
 }
 

@@ -29,6 +29,7 @@ const TERMS: &[Term] = terms! {
     "follower, followers" "A node that takes over what its leader sends.";
     "grant, grants" "Leave to hold a lock for a while, numbered.";
     "heartbeat, heartbeats" "A short message that says: I am still here.";
+    "height, heights" "A block’s place in the chain.";
     "in doubt" "Having voted without knowing the outcome.";
     "index" "A place in the log.";
     "joint configuration" "For a change of votes: whatever is decided needs a quorum of the old and of the new ones.";
@@ -51,6 +52,7 @@ const TERMS: &[Term] = terms! {
     "sloppy quorum" "A quorum in which others may stand in for silent nodes.";
     "slot, slots" "A numbered place for one command.";
     "snapshot, snapshots" "What a log has led to, kept in place of its lines.";
+    "stake, stakes" "The votes that a validator has.";
     "tag, tags" "The number of a written value. The highest is the newest.";
     "term, terms" "The time of one leader, numbered. A term has one leader at most.";
     "time-out, time-outs" "How long a node waits before it acts on its own.";
@@ -58,6 +60,7 @@ const TERMS: &[Term] = terms! {
     "transaction, transactions" "Changes that are made as a whole or not at all.";
     "version, versions" "One written value, with what its writer had seen.";
     "version vector, version vectors" "How many writes of each node a version takes into account.";
+    "view, views" "The time of one primary, numbered.";
 };
 
 /// Splits a text into pieces. The first occurrence of each term is a piece of its own, with its explanation.

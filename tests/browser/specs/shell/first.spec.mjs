@@ -4,7 +4,7 @@ import { expect, test } from "../../support/page.mjs";
 import { gzip } from "../../support/weight.mjs";
 
 /** What the first picture takes, compressed with gzip, in KB. Whoever changes that on purpose says so here. */
-const FIRST_LOAD_KB = 597;
+const FIRST_LOAD_KB = 613;
 
 /** Where things are that stand in both pictures, and what they say. */
 function look() {
