@@ -17,7 +17,7 @@ const ROUNDS_MAX: u64 = 12;
 
 /// Draws the schedule with this number.
 pub(super) fn play(draft: &mut Draft, number: u64) {
-    let liars = draft.scenario.twins.iter().copied().collect();
+    let liars: NodeSet = draft.scenario.twins.iter().copied().collect();
     let is_split = number.is_multiple_of(SPLIT_EVERY) && draft.scenario.quorums.is_none();
     if let Some(sides) = draft.scenario.fork_sides(liars).filter(|_| is_split) {
         return split(draft, sides, number > 0);
@@ -49,7 +49,7 @@ pub(super) fn play(draft: &mut Draft, number: u64) {
     if draft.one_in(6) {
         mislead_clients(draft);
     }
-    if draft.one_in(8) {
+    if draft.one_in(8) && !liars.is_empty() {
         // The liars fall silent for good, and the others must go on without them.
         let (groups, from) = (vec![draft.rule.liars()], draft.quarters(0, 160));
         draft.fault(FaultKind::Partition { groups }, from, u64::MAX);
