@@ -13,6 +13,8 @@ pub struct Blameless {
     spec: &'static Spec,
     /// The last vote of each node that was examined.
     last: Vec<Option<SignedVote>>,
+    /// For each node, the highest slot for which it has voted. A replica of PBFT votes for slots in any order.
+    highest: Vec<Index>,
     /// For each node, the last slot for which it has lost votes with its disk.
     lost: Vec<Index>,
 }
@@ -27,12 +29,13 @@ impl Blameless {
     /// The property in the words of a protocol that tolerates liars.
     #[must_use]
     pub const fn new(spec: &'static Spec) -> Self {
-        Self { spec, last: Vec::new(), lost: Vec::new() }
+        Self { spec, last: Vec::new(), highest: Vec::new(), lost: Vec::new() }
     }
 }
 
 impl Hash for Blameless {
     fn hash<H: Hasher>(&self, state: &mut H) {
+        // `highest` only matters once a disk is lost, which the explorer never does.
         (&self.last, &self.lost).hash(state);
     }
 }
@@ -57,13 +60,16 @@ impl Property for Blameless {
         step: &Step<'_>,
     ) -> Option<Box<Witness>> {
         self.last.resize(nodes.count(), None);
+        self.highest.resize(nodes.count(), Index(0));
         self.lost.resize(nodes.count(), Index(0));
         let (last, lost) = (self.last.get_mut(step.node.index())?, self.lost.get_mut(step.node.index())?);
-        if let Some(vote) = last.filter(|_| step.booted && now.signed.is_empty()) {
-            *lost = vote.slot.max(*lost);
+        let highest = self.highest.get_mut(step.node.index())?;
+        if step.booted && now.signed.is_empty() {
+            *lost = *highest;
         }
         let mut new = now.signed.iter().rev().take_while(|vote| Some(*vote) != last.as_ref());
         let pair = new.find_map(|later| {
+            *highest = later.slot.max(*highest);
             let sent = if later.slot <= *lost { nodes.signed(later.slot) } else { Vec::new() };
             let sent = sent.iter().filter(|(_, signers)| signers.contains(step.node)).map(|(vote, _)| vote);
             let earlier = *now.signed.iter().chain(sent).find(|own| own.contradicts(later))?;
