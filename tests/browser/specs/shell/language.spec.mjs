@@ -7,8 +7,8 @@ function english(page) {
     // Keys, protocols and those they are called after, capitals such as those of Zab's TRUNC, and what papers
     // write in one word: AppendEntries.
     const keys = "Ctrl|Shift|Space|Home|End|Esc|Tab|Delete";
-    const called = "Quorate|Raft|Zab|Paxos Made Simple|Paxos Commit|(?:CAS|Multi-)?Paxos|Dynamo|zxid|push-sum|wait-die|lazy";
-    const people = "Boyd|Gifford|Metropolis|Ongaro|Xiao";
+    const called = "Quorate|Raft|Zab|Tendermint|Paxos Made Simple|Paxos Commit|(?:CAS|Multi-)?Paxos|Dynamo|zxid|push-sum|wait-die|lazy";
+    const people = "Ada|Boyd|Gifford|Mallory|Metropolis|Ongaro|Xiao";
     // What a run stores is data, the same in every language.
     const values = "milk|eggs";
     const names = new RegExp(`\\b(${keys}|${called}|${people}|${values}|[A-Z]{3,}|([A-Z][a-z]+){2,})\\b`, "g");
