@@ -1,0 +1,64 @@
+//! Realms in an interpreter that the host provides: on the web, `www/script/interpreter.js`.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use super::{Cause, Engine, Halt, MEMORY_MAX, POLLS_MAX, PRELUDE, TIME_MS_MAX};
+
+/// A binding of `www/script/interpreter.js`. Each method calls the function of its name; an error is the string
+/// that the function threw.
+pub trait Interpreter {
+    /// Opens a realm, and returns its number.
+    fn open(&self, prelude: &str, driver: &str, source: &str, limits: &[u32]) -> Result<u32, String>;
+    /// Hands an event to a realm, and returns its answer.
+    fn call(&self, realm: u32, input: &str) -> Result<String, String>;
+    /// The memory of a realm.
+    fn bytes(&self, realm: u32) -> usize;
+    /// Frees a realm.
+    fn close(&self, realm: u32);
+}
+
+thread_local! {
+    static INSTALLED: RefCell<Option<Rc<dyn Interpreter>>> = const { RefCell::new(None) };
+}
+
+/// Has the scripts of this thread run in `interpreter` from now on.
+pub fn install(interpreter: impl Interpreter + 'static) {
+    INSTALLED.set(Some(Rc::new(interpreter)));
+}
+
+pub(super) fn is_installed() -> bool {
+    INSTALLED.with_borrow(Option::is_some)
+}
+
+pub(super) struct Hosted {
+    interpreter: Rc<dyn Interpreter>,
+    realm: u32,
+}
+
+impl Hosted {
+    pub(super) fn open(driver: &str, source: &str) -> Result<Self, Halt> {
+        let interpreter =
+            INSTALLED.with_borrow(Clone::clone).ok_or(Halt { cause: Cause::NoInterpreter, line: 0 })?;
+        let limits = [POLLS_MAX, MEMORY_MAX as u32, TIME_MS_MAX];
+        let realm =
+            interpreter.open(PRELUDE, driver, source, &limits).map_err(|report| Halt::parse(&report))?;
+        Ok(Self { interpreter, realm })
+    }
+}
+
+impl Engine for Hosted {
+    fn call(&mut self, input: &str) -> Result<String, Halt> {
+        self.interpreter.call(self.realm, input).map_err(|report| Halt::parse(&report))
+    }
+
+    fn bytes(&self) -> usize {
+        self.interpreter.bytes(self.realm)
+    }
+}
+
+impl Drop for Hosted {
+    fn drop(&mut self) {
+        self.interpreter.close(self.realm);
+    }
+}

@@ -1,0 +1,183 @@
+//! Realms in the QuickJS that is linked in, each with a runtime of its own.
+//!
+//! This makes the same calls in the same order as `www/script/machine.js`. Every call is a step, so an endless
+//! loop stops on the same line in both.
+
+use std::cell::{Cell, OnceCell};
+use std::rc::Rc;
+use std::time::Instant;
+
+use rquickjs::context::intrinsic::{Eval, Json, MapSet, Promise, RegExp};
+use rquickjs::function::IntoArgs;
+use rquickjs::{Context, Ctx, Error, FromJs, Function, Module, Object, Runtime, Value};
+
+use super::{Cause, Engine, Halt, MEMORY_MAX, POLLS_MAX, PRELUDE, STEPS_PER_POLL, TIME_MS_MAX, stall};
+
+/// Half of the smallest stack of a thread, which is the main one on Windows.
+const STACK_BYTES: usize = 512 << 10;
+
+pub(super) struct Native {
+    context: Context,
+    watchdog: Rc<Watchdog>,
+}
+
+/// What a script has used up, kept where it cannot reach.
+#[derive(Default)]
+struct Watchdog {
+    is_armed: Cell<bool>,
+    polls: Cell<u32>,
+    first_poll: Cell<Option<Instant>>,
+    /// The first limit that was passed, as [`Halt::parse`] names it.
+    passed: OnceCell<String>,
+}
+
+impl Watchdog {
+    fn arm(&self) {
+        self.is_armed.set(true);
+        self.polls.set(0);
+        self.first_poll.set(None);
+    }
+
+    fn stop(&self, limit: &str) {
+        self.passed.get_or_init(|| limit.to_owned());
+    }
+
+    fn is_stopping(&self) -> bool {
+        self.is_armed.get() && self.passed.get().is_some()
+    }
+
+    /// Whether to interrupt the script. Time counts from the first poll, so that a suspended process does not
+    /// stop a short handler.
+    fn poll(&self) -> bool {
+        self.polls.set(self.polls.get() + 1);
+        let since = self.first_poll.get().unwrap_or_else(Instant::now);
+        self.first_poll.set(Some(since));
+        if self.polls.get() > POLLS_MAX || since.elapsed().as_millis() > TIME_MS_MAX.into() {
+            self.stop("steps");
+        }
+        self.is_stopping()
+    }
+}
+
+impl Native {
+    pub(super) fn open(driver: &str, source: &str) -> Result<Self, Halt> {
+        let realm = Self::new().map_err(|_| Halt { cause: Cause::Memory, line: 0 })?;
+        realm.run(|ctx| {
+            harden(ctx, &realm.watchdog, driver)?;
+            let (module, evaluated) = Module::declare(ctx.clone(), "node.js", source)?.eval()?;
+            invoke::<()>(ctx, "expect", (evaluated,))?;
+            drain_jobs(ctx)?;
+            invoke::<()>(ctx, "load", (module.namespace()?,))
+        })?;
+        Ok(realm)
+    }
+
+    fn new() -> rquickjs::Result<Self> {
+        let runtime = Runtime::new()?;
+        runtime.set_memory_limit(MEMORY_MAX);
+        runtime.set_max_stack_size(STACK_BYTES);
+        let watchdog = Rc::new(Watchdog::default());
+        let (polled, tracking) = (Rc::clone(&watchdog), Rc::clone(&watchdog));
+        runtime.set_interrupt_handler(Some(Box::new(move || polled.poll())));
+        runtime.set_host_promise_rejection_tracker(Some(Box::new(
+            move |ctx, promise, reason, is_handled| {
+                notify(
+                    &ctx,
+                    &tracking,
+                    if is_handled { "onHandled" } else { "onRejected" },
+                    (promise, reason),
+                );
+            },
+        )));
+        Ok(Self { context: Context::custom::<(Eval, RegExp, Json, MapSet, Promise)>(&runtime)?, watchdog })
+    }
+
+    /// Does `work` within the limits of one event.
+    fn run<T>(&self, work: impl FnOnce(&Ctx) -> rquickjs::Result<T>) -> Result<T, Halt> {
+        self.watchdog.arm();
+        self.context.with(|ctx| {
+            let outcome =
+                stall::watch(|| work(&ctx).map_err(|_| invoke::<String>(&ctx, "describe", (ctx.catch(),))));
+            self.watchdog.is_armed.set(false);
+            if let Some(limit) = self.watchdog.passed.get() {
+                return Err(Halt { line: invoke(&ctx, "lineOfStop", ()).unwrap_or(0), ..Halt::parse(limit) });
+            }
+            outcome.map_err(|report| Halt::parse(report.as_deref().unwrap_or("memory")))
+        })
+    }
+}
+
+impl Engine for Native {
+    fn call(&mut self, input: &str) -> Result<String, Halt> {
+        self.run(|ctx| {
+            invoke::<()>(ctx, "begin", (input,))?;
+            drain_jobs(ctx)?;
+            invoke(ctx, "end", ())
+        })
+    }
+
+    fn bytes(&self) -> usize {
+        self.context.runtime().memory_usage().malloc_size as usize
+    }
+}
+
+/// Runs the prelude and the driver.
+fn harden<'js>(ctx: &Ctx<'js>, watchdog: &Rc<Watchdog>, driver: &str) -> rquickjs::Result<()> {
+    let [stopping, before, after] = [(); 3].map(|()| Rc::clone(watchdog));
+    let stop = Function::new(ctx.clone(), move |limit: String| stopping.stop(&limit))?;
+    let hooks: Object = ctx.eval::<Function, _>(PRELUDE)?.call((stop,))?;
+    let frames: u32 = hooks.get("frames")?;
+    hooks.set("idle", Function::new(ctx.clone(), || ())?)?;
+    ctx.store_userdata(hooks).map_err(|_| Error::Unknown)?;
+    // Unlike functions in JavaScript, these two are called even when the stack is full.
+    let before = Function::new(ctx.clone(), move |ctx: Ctx<'js>| {
+        notify(&ctx, &before, "beforeTrace", ());
+        frames
+    })?;
+    let after = Function::new(ctx.clone(), move |ctx: Ctx<'js>, error: Value<'js>, sites: Value<'js>| {
+        notify(&ctx, &after, "afterTrace", (error, sites.clone()));
+        if after.is_stopping() {
+            unwind(&ctx, &sites)?;
+        }
+        Ok::<_, Error>(sites)
+    })?;
+    invoke(ctx, "start", (ctx.eval::<Value, _>(driver)?, before, after))
+}
+
+/// Notes where a script passed a limit, and uses up the steps until the next poll, so that its very next step
+/// is interrupted. Otherwise a loop around `new Promise`, which swallows interrupts, would never end.
+fn unwind<'js>(ctx: &Ctx<'js>, sites: &Value<'js>) -> rquickjs::Result<()> {
+    let hooks = hooks(ctx)?;
+    if hooks.get::<_, Value>("stoppedAt")?.is_null() {
+        hooks.set("stoppedAt", sites)?;
+    }
+    let idle: Function = hooks.get("idle")?;
+    while idle.call::<_, ()>(()).is_ok() {}
+    ctx.catch();
+    (1..STEPS_PER_POLL).try_for_each(|_| idle.call(()))
+}
+
+fn drain_jobs(ctx: &Ctx) -> rquickjs::Result<()> {
+    ctx.drain_jobs().or_else(|error| Err(ctx.throw(error.into_value(ctx)?)))
+}
+
+/// The object that the prelude returned.
+fn hooks<'js>(ctx: &Ctx<'js>) -> rquickjs::Result<Object<'js>> {
+    ctx.userdata::<Object>().map(|hooks| hooks.clone()).ok_or(Error::Unknown)
+}
+
+fn invoke<'js, T: FromJs<'js>>(
+    ctx: &Ctx<'js>,
+    hook: &str,
+    arguments: impl IntoArgs<'js>,
+) -> rquickjs::Result<T> {
+    hooks(ctx)?.get::<_, Function>(hook)?.call(arguments)
+}
+
+/// Invokes a hook that throws nothing by itself: if it fails, the stack or the memory is full.
+fn notify<'js>(ctx: &Ctx<'js>, watchdog: &Watchdog, hook: &str, arguments: impl IntoArgs<'js>) {
+    if !watchdog.is_stopping() && invoke::<()>(ctx, hook, arguments).is_err() {
+        let message = ctx.catch().as_exception().and_then(|error| error.message()).unwrap_or_default();
+        watchdog.stop(if message.contains("call stack") { "depth" } else { "memory" });
+    }
+}
