@@ -1,5 +1,5 @@
 // Has the page open without a network: a service worker. `cargo xtask build` puts in front of it PAGE, which is index.html, FILES, which
-// are all that the page fetches, and VERSION.
+// are all that every page fetches, BUNDLES, which only scripted nodes need and which are kept once used, and VERSION.
 //
 // Whoever opens the page gets the newest one that can be reached. What is open goes on with its own files: names come from
 // contents, and older files are cleared away only when no page is open.
@@ -12,7 +12,19 @@ const PATIENCE_MS = 3_000;
 async function store() {
   const files = await caches.open(OURS + VERSION);
   await files.addAll(FILES);
+  if (await hasUsedBundles()) await storeBundles();
   await skipWaiting();
+}
+
+async function hasUsedBundles() {
+  const names = (await caches.keys()).filter((name) => name.startsWith(OURS));
+  const kept = await Promise.all(names.map(async (name) => (await caches.open(name)).keys()));
+  return kept.flat().some(({ url }) => url.startsWith(`${SCOPE}script/`));
+}
+
+async function storeBundles() {
+  const files = await caches.open(OURS + VERSION);
+  if (!(await files.match(BUNDLES[0], { ignoreVary: true }))) await files.addAll(BUNDLES);
 }
 
 async function clear() {
@@ -35,6 +47,7 @@ async function file(request) {
 
 addEventListener("install", (event) => event.waitUntil(store()));
 addEventListener("activate", (event) => event.waitUntil(clients.claim()));
+addEventListener("message", (event) => event.data === "script" && event.waitUntil(storeBundles()));
 addEventListener("fetch", (event) => {
   const { request } = event;
   const address = request.url.replace(/[?#].*/, "");

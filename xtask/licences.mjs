@@ -28,10 +28,9 @@ export function isPermissive(expression) {
 }
 
 /** The crates of other authors that are linked. Macros and build scripts only run in the compiler. */
-function linked(selection) {
+function linked(packages, selection) {
   const tree = output("cargo", "tree", "--locked", "--edges", "normal,no-proc-macro", "--prefix", "none", ...selection);
   const names = new Set(tree.match(/^\S+ v\S+/gm));
-  const { packages } = JSON.parse(output("cargo", "metadata", "--locked", "--all-features", "--format-version", "1"));
   return packages.filter(({ name, version, source }) => source && names.has(`${name} v${version}`));
 }
 
@@ -56,12 +55,31 @@ function standardLibrary() {
   return [title, [APACHE, ...(existsSync(unicode) ? [read(unicode)] : [])]];
 }
 
+/** QuickJS is in every program: natively from this crate's sources, and on the web as a wasm of the same version. */
+function quickjs(packages) {
+  const { manifest_path } = packages.find(({ name }) => name === "rquickjs-sys");
+  return ["QuickJS-ng (MIT) https://github.com/quickjs-ng/quickjs", [read(dirname(manifest_path), "quickjs/LICENSE")]];
+}
+
+/** What xtask/bundle.mjs takes from npm: all for the page, and the interpreter for the npm package. */
+function bundled(selection) {
+  const isBundled = (path) => selection.includes("quorate-page") || (selection.includes("quorate-js") && path.endsWith("/quickjs-wasi"));
+  const locked = Object.entries(JSON.parse(read(ROOT, "package-lock.json")).packages);
+  const notices = locked.filter(([path, { dev }]) => path && !dev && isBundled(path)).map(([path, { version, license }]) => {
+    const name = path.replace(/.*node_modules\//, "");
+    return [`${name} ${version} (${license})`, textsOf({ name, license, manifest_path: join(ROOT, path, "package.json") })];
+  });
+  const libc = MIT.replace(/^Copyright.*/m, "Copyright (c) 2005-2020 Rich Felker, et al., and the wasi-libc contributors");
+  return notices.length ? [...notices, ["wasi-libc and musl, in quickjs-wasi (MIT) https://github.com/WebAssembly/wasi-libc", [libc]]] : [];
+}
+
 /** Writes the licences of a selection into a file, each distinct text once, and then the notices in `more` files. */
 export function writeLicences(file, selection, ...more) {
   const title = ({ name, version, license, repository }) => `${name} ${version} (${license}) ${repository ?? ""}`.trim();
-  const crates = linked(selection).map((crate) => [title(crate), textsOf(crate)]);
+  const { packages } = JSON.parse(output("cargo", "metadata", "--locked", "--all-features", "--format-version", "1"));
+  const crates = linked(packages, selection).map((crate) => [title(crate), textsOf(crate)]);
   const sections = new Map();
-  for (const [title, texts] of [["Quorate (MIT OR Apache-2.0)", [MIT, APACHE]], standardLibrary(), ...crates]) {
+  for (const [title, texts] of [["Quorate (MIT OR Apache-2.0)", [MIT, APACHE]], standardLibrary(), ...crates, quickjs(packages), ...bundled(selection)]) {
     for (const text of texts) {
       const key = text.replace(/\s/g, "");
       if (!sections.has(key)) sections.set(key, { text, titles: [] });

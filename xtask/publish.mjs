@@ -58,7 +58,8 @@ function addLicences(dist) {
 export function keepOffline(dist) {
   const page = readFileSync(join(dist, "index.html"), "utf8");
   const script = readFileSync(fileURLToPath(new URL("../www/offline.js", import.meta.url)), "utf8");
-  const kept = constant("VERSION", digest(page)) + constant("PAGE", page) + constant("FILES", filesOf(dist));
+  const files = (isBundle) => filesOf(dist).filter((name) => name.startsWith("script/") === isBundle);
+  const kept = constant("VERSION", digest(page)) + constant("PAGE", page) + constant("FILES", files(false)) + constant("BUNDLES", files(true));
   writeFileSync(join(dist, "offline.js"), kept + script);
 }
 

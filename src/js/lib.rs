@@ -5,6 +5,8 @@
 //! function needs them.
 #![cfg(target_arch = "wasm32")]
 
+mod script;
+
 use js_sys::{Array, Error, JSON, Object, Reflect};
 use quorate::ask::{self, Wrong};
 use quorate::catalogue;
@@ -42,6 +44,11 @@ fn open_rest() -> Result<Rest, SplitLoaderError> {
 /// Calls the function of [`ask`] that has this name.
 async fn answer(name: String, text: String, options: String) -> Result<JsValue, JsValue> {
     let job = |job| JsValue::from(Job(job));
+    if !matches!(name.as_str(), "check" | "survive" | "link")
+        && let Ok(scenario) = ask::scenario(&text)
+    {
+        script::prepare(&scenario).await?;
+    }
     let value = match name.as_str() {
         "link" => return part(open_link().await)?(&text, &options).map(JsValue::from).map_err(error),
         "render" => return part(open_render().await)?(&text, &options).map(JsValue::from).map_err(error),
@@ -136,7 +143,9 @@ pub fn encoding(bytes: &[u8]) -> String {
 /// See [`ask::run`].
 #[wasm_bindgen]
 pub async fn run(text: String, options: String) -> Result<Object, JsValue> {
-    let (run, lang) = ask::run(&scenario(&text).await?, &options).map_err(error)?;
+    let scenario = scenario(&text).await?;
+    script::prepare(&scenario).await?;
+    let (run, lang) = ask::run(&scenario, &options).map_err(error)?;
     // Parsing JSON in the browser is faster than creating many small objects one by one.
     let trace = Array::new();
     for event in run.events(lang) {

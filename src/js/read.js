@@ -5,3 +5,8 @@ export let read = (url) => fetch(url);
 export function readBy(other) {
   read = other;
 }
+
+/** Fetches the interpreter of scripted nodes. */
+export async function readInterpreter() {
+  return (await import("./core/interpreter.js")).loadInterpreter(read);
+}

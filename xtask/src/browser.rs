@@ -32,9 +32,9 @@ pub const NODE: Need = Need {
     },
 };
 
-/// Playwright, axe, ESLint and TypeScript, in the versions of `package-lock.json`.
+/// QuickJS, CodeMirror and esbuild for the page, and the tools of the tests, in the versions of `package-lock.json`.
 pub const NODE_PACKAGES: Need = Need {
-    name: "test packages",
+    name: "npm packages",
     way: "npm (a few seconds)",
     found: |project| {
         let changed = |inside: &str| modified(&project.path(inside));

@@ -7,6 +7,7 @@ mod arguments;
 mod bench;
 mod book;
 mod browser;
+mod bundle;
 mod cargo;
 mod check;
 mod debian;

@@ -5,6 +5,7 @@ use std::path::Path;
 use std::process::Command;
 
 use crate::browser::NODE;
+use crate::bundle;
 use crate::machine;
 use crate::needs::{self, Need};
 use crate::optimise;
@@ -52,6 +53,7 @@ pub fn build(project: &Project) -> Outcome {
     run(bind.arg(target.join(TARGET).join("release/quorate_js.wasm")))?;
     optimise::all(project, &core, "optimised-npm")?;
     read_as_the_rest(&core)?;
+    bundle::for_npm(project, &core)?;
 
     for file in AS_IT_IS {
         let from = project.path(file);

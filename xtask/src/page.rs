@@ -10,6 +10,7 @@ use std::process::Command;
 
 use crate::arguments::DEFAULT_PORT;
 use crate::browser::NODE;
+use crate::bundle;
 use crate::needs::{self, Need};
 use crate::optimise;
 use crate::process::{Failure, Outcome, line, run};
@@ -77,7 +78,7 @@ pub fn finish(project: &Project) -> Outcome {
     if env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release") {
         optimise::all(project, &staging, "optimised")?;
     }
-    Ok(())
+    bundle::for_page(project, &staging)
 }
 
 /// Lets the browser preload the parts that Trunk.toml names as `<!-- parts: NAME… -->`, together with the

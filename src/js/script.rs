@@ -1,0 +1,22 @@
+//! Fetches the interpreter when a question is about scripted nodes.
+
+#[path = "../page/platform/interpreter/binding.rs"]
+mod binding;
+
+use quorate::scenario::Scenario;
+use quorate::script::sandbox;
+use wasm_bindgen::prelude::*;
+
+#[wasm_bindgen(raw_module = "../read.js")]
+extern "C" {
+    #[wasm_bindgen(catch, js_name = readInterpreter)]
+    async fn read_interpreter() -> Result<JsValue, JsValue>;
+}
+
+/// Makes sure that the scripts of a scenario can run.
+pub(crate) async fn prepare(scenario: &Scenario) -> Result<(), JsValue> {
+    if scenario.has_script() && !sandbox::is_ready() {
+        binding::install(read_interpreter().await?);
+    }
+    Ok(())
+}

@@ -1,0 +1,50 @@
+//! Binds `www/script/interpreter.js` to the library. The npm package compiles this file too.
+//!
+//! Whatever the interpreter throws is caught, so nothing unwinds through this wasm.
+
+use quorate::script::sandbox::{self, Interpreter};
+use wasm_bindgen::prelude::*;
+
+#[wasm_bindgen]
+extern "C" {
+    type Realms;
+    #[wasm_bindgen(catch, method)]
+    fn open(this: &Realms, prelude: &str, driver: &str, source: &str, limits: &[u32])
+    -> Result<u32, JsValue>;
+    #[wasm_bindgen(catch, method)]
+    fn call(this: &Realms, realm: u32, input: &str) -> Result<String, JsValue>;
+    #[wasm_bindgen(method)]
+    fn bytes(this: &Realms, realm: u32) -> usize;
+    #[wasm_bindgen(method)]
+    fn close(this: &Realms, realm: u32);
+}
+
+/// Installs what `loadInterpreter` gave.
+pub(super) fn install(interpreter: JsValue) {
+    sandbox::install(Binding(interpreter.unchecked_into()));
+}
+
+struct Binding(Realms);
+
+impl Interpreter for Binding {
+    fn open(&self, prelude: &str, driver: &str, source: &str, limits: &[u32]) -> Result<u32, String> {
+        self.0.open(prelude, driver, source, limits).map_err(report)
+    }
+
+    fn call(&self, realm: u32, input: &str) -> Result<String, String> {
+        self.0.call(realm, input).map_err(report)
+    }
+
+    fn bytes(&self, realm: u32) -> usize {
+        self.0.bytes(realm)
+    }
+
+    fn close(&self, realm: u32) {
+        self.0.close(realm);
+    }
+}
+
+/// Anything but a string means that the browser had no room for an instance or an image.
+fn report(thrown: JsValue) -> String {
+    thrown.as_string().unwrap_or_else(|| "memory".to_owned())
+}

@@ -1,0 +1,28 @@
+//! Bundles the interpreter and the editor of scripted nodes: see `xtask/bundle.mjs`.
+
+use std::path::Path;
+use std::process::Command;
+
+use crate::browser::{NODE, NODE_PACKAGES};
+use crate::needs;
+use crate::process::{Outcome, run};
+use crate::project::Project;
+
+/// Adds the bundles to a built page. All else in the page works without them, and so without Node.
+pub fn for_page(project: &Project, folder: &Path) -> Outcome {
+    if (NODE.found)(project).is_none() {
+        println!("Node 20 or newer is missing, so this page cannot edit or run nodes written in JavaScript.");
+        return Ok(());
+    }
+    bundle(project, "page", folder)
+}
+
+/// Adds the interpreter to the core of the npm package.
+pub fn for_npm(project: &Project, folder: &Path) -> Outcome {
+    bundle(project, "npm", folder)
+}
+
+fn bundle(project: &Project, target: &str, folder: &Path) -> Outcome {
+    needs::ensure(project, &[&NODE_PACKAGES])?;
+    run(Command::new("node").arg(project.path("xtask/bundle.mjs")).arg(target).arg(folder))
+}
