@@ -2,6 +2,7 @@
 
 mod commands;
 mod compare;
+mod exec;
 mod files;
 mod find;
 mod installed;

@@ -75,7 +75,7 @@ const STEPS: &[Step] = &[
         name: "native",
         what: "unit, golden, property and documentation tests",
         tier: Tier::Quick,
-        needs: &[],
+        needs: &[&NODE],
         run: cargo::native,
     },
     Step {

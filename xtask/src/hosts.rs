@@ -18,7 +18,7 @@ const REQUIREMENTS: [&str; 4] = [
     "xtask/requirements.txt",
 ];
 /// The Python code that is linted and type-checked.
-const PYTHON_CODE: [&str; 2] = ["src/python", "tests/browser/specs/packages/wheel"];
+const PYTHON_CODE: [&str; 3] = ["examples/maelstrom", "src/python", "tests/browser/specs/packages/wheel"];
 /// Written into `.tools/` once all [`REQUIREMENTS`] are installed.
 const INSTALLED: &str = "python/installed";
 const PYTHON_OF_CONDA: &str = "3.12";

@@ -1,7 +1,7 @@
 //! The subcommands that only `quorate` itself has. Programs that extend [`command`] may use their names.
 
 use super::page::Page;
-use super::{Failure, carry_out, command, execute, list, serve, site};
+use super::{Failure, carry_out, command, course, exec, execute, list, serve, site};
 use crate::model::Lang;
 use clap::{FromArgMatches, Subcommand};
 use clap_complete::Shell;
@@ -27,6 +27,19 @@ enum Installed {
         /// List only those with this word in their name or title.
         word: Option<String>,
     },
+    /// Print the skeleton of an exercise of the course, in JavaScript.
+    Exercise(course::ExerciseOptions),
+    /// Test a node that is written in JavaScript, and find its smallest failure.
+    ///
+    /// A line such as `// exercise: election` selects the scenarios of that exercise. Other code is tested in its own
+    /// scenario. A search follows. The exit code is 0 if all pass, and 1 if not.
+    Test(course::TestOptions),
+    /// Run a program in any language as the nodes of a cluster, and check that it is linearizable.
+    ///
+    /// The nodes speak Maelstrom's protocol for the workload lin-kv. They run in real time, with the scenario's clients,
+    /// delays, partitions, crashes and pauses, so a run cannot be repeated exactly. Prints the verdict as `check` does, and
+    /// writes a recording that `serve` plays.
+    Exec(exec::Options),
     /// Print a script that completes subcommands and options in a shell.
     #[command(after_help = "\
 Examples:
@@ -60,6 +73,9 @@ impl Installed {
             Self::Serve(options) => serve::serve(&options, page, lang, out)?,
             Self::Site { folder } => site::write(&folder, page, lang, out)?,
             Self::List { word } => list::print(word.as_deref().unwrap_or_default(), lang, out)?,
+            Self::Exercise(options) => course::exercise(&options, lang, out)?,
+            Self::Test(options) => return course::test(&options, lang, out),
+            Self::Exec(options) => return exec::exec(&options, lang, out),
             Self::Completions { shell } => {
                 // The generator panics if it cannot write.
                 let mut script = Vec::new();

@@ -7,6 +7,8 @@ crate::model::translations!(crate::cli);
 mod check;
 mod class;
 mod compare;
+mod course;
+mod exec;
 mod explore;
 mod find;
 mod folder;
@@ -74,6 +76,7 @@ Examples:
   quorate verify                       check the claims of the whole gallery
   quorate verify docs/                 check every run embedded in these pages
   quorate check etcd_001.log           is this history linearizable?
+  quorate exec -- python3 node.py      run and check your own Maelstrom node
   quorate find my.json --seconds 60    search for a schedule that breaks it
   quorate compare my.json --protocols raft,paxos
   quorate sweep my.json --vary 'faults[0]=0..2000/41'   what if it began earlier, or later?
@@ -307,6 +310,13 @@ pub fn execute(arguments: &ArgMatches) -> ExitCode {
 fn carry_out(
     work: impl FnOnce(&mut Escaping<BufWriter<io::StdoutLock<'static>>>) -> Result<u8, Failure>,
 ) -> ExitCode {
+    #[cfg(not(target_arch = "wasm32"))]
+    crate::script::sandbox::on_stall(|| {
+        complain(
+            &"a script is stuck in a built-in function that cannot be interrupted. The page shows its line.",
+        );
+        std::process::exit(BAD_INPUT.into());
+    });
     let mut out = Escaping(BufWriter::new(io::stdout().lock()));
     let done = work(&mut out);
     let done = done.and_then(|code| unless_gone(out.flush()).map(|()| code));

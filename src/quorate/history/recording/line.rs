@@ -6,7 +6,7 @@ use crate::scenario::{DURATION_MAX, Words, words};
 use serde_json::{Map, Value};
 
 /// The longest name, in characters.
-const NAME_MAX: usize = 40;
+pub(crate) const NAME_MAX: usize = 40;
 
 /// A line that holds a JSON object.
 pub(super) struct Line<'a> {

@@ -18,6 +18,12 @@ mod reader;
 mod tape;
 
 pub use reader::Reader;
+#[cfg(feature = "cli")]
+pub(crate) use {
+    line::NAME_MAX,
+    names::CODES_MAX,
+    reader::{LINES_MAX, UNDER_WAY_MAX},
+};
 
 use super::BadHistory;
 use crate::check::linear::Model;

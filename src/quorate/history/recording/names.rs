@@ -10,7 +10,7 @@ use crate::scenario::words;
 use std::hash::{Hash, Hasher};
 
 /// The most roles, and the most kinds of messages: a record has one byte for either.
-const CODES_MAX: usize = 200;
+pub(crate) const CODES_MAX: usize = 200;
 
 const TONES: [(&str, Tone); 4] =
     [("plain", Tone::Plain), ("routine", Tone::Routine), ("yes", Tone::Yes), ("no", Tone::No)];

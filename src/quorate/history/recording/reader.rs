@@ -15,13 +15,13 @@ use crate::sim::Health;
 use std::sync::Arc;
 
 /// The most lines of a recording.
-const LINES_MAX: usize = 200_000;
+pub(crate) const LINES_MAX: usize = 200_000;
 /// The largest recording, in bytes.
 const BYTES_MAX: usize = 64 << 20;
 /// The longest line, in bytes.
 const LINE_MAX: usize = 65_536;
 /// The most messages that are under way at once.
-const UNDER_WAY_MAX: usize = 2_000;
+pub(crate) const UNDER_WAY_MAX: usize = 2_000;
 
 /// The conditions that a line may need a node to be in, and their names.
 type Condition = (&'static [Health], Text);

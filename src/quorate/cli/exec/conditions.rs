@@ -1,0 +1,123 @@
+//! The part of a scenario that applies to real processes.
+
+use super::{Options, group};
+use crate::catalogue::PROTOCOLS;
+use crate::cli::{Failure, complain, source, span};
+use crate::model::{Lang, NodeId, Span, SpanRange, Time, said};
+use crate::scenario::{CLIENTS_MAX, DURATION_LEAST, DURATION_MAX, Scenario};
+use crate::sim::{Asks, ClientPlan, FaultKind, Pace, Plan};
+use std::time::Duration;
+
+const NODES_USUAL: usize = 3;
+const DURATION_USUAL: Span = Span::ms(10_000);
+/// The simulator's usual `retry` is too short for real processes.
+const RETRY_USUAL: Span = Span::ms(1_000);
+
+pub(super) struct Conditions {
+    pub nodes: usize,
+    /// Its times include the warm-up.
+    pub plan: Plan,
+    pub end: Time,
+    /// The silence after which a node hangs.
+    pub timeout: Duration,
+}
+
+impl Conditions {
+    /// Reads the scenario and the options, and says what is not applied.
+    pub fn read(options: &Options, lang: Lang) -> Result<Self, Failure> {
+        let scenario = scenario(options, lang)?;
+        let length = |option, ms| span(option, ms, DURATION_LEAST..=DURATION_MAX, lang);
+        let duration = options.until.map_or(Ok(scenario.duration), |ms| length("--until", ms))?;
+        let timeout = Duration::from_micros(length("--timeout", options.timeout)?.0);
+        let warm_up = span("--warm-up", options.warm_up, Span(0)..=Span(DURATION_MAX.0 - duration.0), lang)?;
+        let (nodes, mut plan) = (scenario.weights.len(), scenario.plan());
+        if plan.clients.is_empty() || plan.clients == [ClientPlan::default()] {
+            plan.clients = usual_clients(nodes);
+        } else if plan.clients.iter().all(|client| (client.reads, client.cas, client.limit) == (0, 0, None)) {
+            // Writes alone are always linearizable.
+            plan.clients.iter_mut().for_each(|client| client.reads = 50);
+            complain(&said!(
+                lang,
+                "the scenario's clients only write; here, half of their requests are reads."
+            ));
+        }
+        let retry = RETRY_USUAL.max(Span(5 * plan.round_trip().0));
+        for client in &mut plan.clients {
+            client.start = client.start + warm_up;
+            client.asks = Asks::Registers;
+            client.target = client.target.filter(|node| node.index() < nodes);
+            if client.retry == ClientPlan::default().retry {
+                client.retry = retry;
+            }
+        }
+        let applied = plan.faults.iter().filter(|fault| unapplied_fault(&fault.kind).is_none());
+        plan.faults = applied.map(|fault| fault.moved_to(fault.from + warm_up)).collect();
+        Ok(Self { nodes, plan, end: Time(duration.0) + warm_up, timeout })
+    }
+}
+
+fn scenario(options: &Options, lang: Lang) -> Result<Scenario, Failure> {
+    let Some(name) = &options.scenario else {
+        let nodes = options.nodes.map_or(NODES_USUAL, usize::from);
+        return Ok(Scenario { duration: DURATION_USUAL, ..Scenario::plain(&PROTOCOLS[0], nodes) });
+    };
+    let (scenario, _) = source::scenario(name, lang)?;
+    if scenario.weights.len() < 2 {
+        return Err(Failure::Input(said!(lang, "{name}: a recording needs at least 2 nodes.", name)));
+    }
+    let fields = unapplied(&scenario).join(", ");
+    complain(&said!(lang, "these parts of the scenario are not applied to a program: {fields}.", fields));
+    Ok(scenario)
+}
+
+/// Clients on all nodes, which share keys.
+fn usual_clients(nodes: usize) -> Vec<ClientPlan> {
+    let client = |index| ClientPlan {
+        pace: Pace::Closed { window: 1, think: SpanRange { least: Span::ms(10), most: Span::ms(90) } },
+        target: (nodes <= CLIENTS_MAX).then(|| NodeId::at(index % nodes)),
+        reads: 50,
+        cas: 20,
+        keys: 3,
+        ..ClientPlan::default()
+    };
+    (0..nodes.clamp(6, CLIENTS_MAX)).map(client).collect()
+}
+
+fn unapplied_fault(kind: &FaultKind) -> Option<&'static str> {
+    let is_unpaused = matches!(kind, FaultKind::Pause { .. }) && !group::CAN_PAUSE;
+    matches!(kind, FaultKind::Jump { .. }).then_some("jump").or(is_unpaused.then_some("pause"))
+}
+
+/// The fields of the document that have no effect.
+fn unapplied(scenario: &Scenario) -> Vec<&'static str> {
+    let plain = Scenario::plain(scenario.entry, scenario.weights.len());
+    let fields = [
+        ("protocol", true),
+        ("settings", scenario.settings != plain.settings),
+        ("weights", scenario.weights != plain.weights),
+        ("thresholds", scenario.thresholds != scenario.spec().usual(&scenario.weights)),
+        ("quorums", scenario.quorums.is_some()),
+        ("changes", !scenario.changes.is_empty()),
+        ("names", !scenario.names.is_empty()),
+        ("liars", !scenario.twins.is_empty()),
+        ("arbiters", !scenario.arbiters.is_empty()),
+        ("priorities", !scenario.priorities.is_empty()),
+        ("leader", scenario.leader.is_some()),
+        ("disk", !scenario.disk.is_none()),
+        ("clocks", !scenario.clocks.is_empty()),
+        ("logs", !scenario.logs.is_empty()),
+        ("network.delays", !scenario.network.own.is_empty()),
+        ("asks", scenario.clients.iter().any(|client| client.asks != Asks::Registers)),
+        ("timers", scenario.timers_by_hand),
+        ("by_hand", !scenario.interventions.is_empty()),
+        ("claims", !scenario.claims.is_empty()),
+        ("beside", scenario.beside.is_some()),
+        ("story", !scenario.story.is_empty()),
+        ("sweep", scenario.sweep.is_some()),
+    ];
+    let mut names: Vec<_> = fields.into_iter().filter_map(|(name, is_set)| is_set.then_some(name)).collect();
+    names.extend(scenario.plan().faults.iter().filter_map(|fault| unapplied_fault(&fault.kind)));
+    names.sort_unstable();
+    names.dedup();
+    names
+}

@@ -1,0 +1,116 @@
+//! The ways in which a node misbehaves, and their limits.
+
+use crate::model::{Lang, Text, said};
+use std::process::ExitStatus;
+use std::time::{Duration, Instant};
+
+/// The longest line on standard output, in bytes.
+pub(super) const LINE_MAX: usize = 4 << 20;
+/// The most bytes that wait for a node to read them, and the most that it has under way.
+pub(super) const BACKLOG_MAX: usize = 16 << 20;
+/// The most characters of a node's line that are shown.
+const SHOWN_MAX: usize = 200;
+
+pub(super) enum Defect {
+    /// A line, and what is wrong with it.
+    Nonsense(String, Text),
+    LongLine,
+    Floods,
+    FloodsLog,
+    NoInit(Duration),
+    Silent(Duration),
+    NotReading,
+    Died(ExitStatus),
+}
+
+impl Defect {
+    pub fn sentence(&self, node: &str, lang: Lang) -> String {
+        match self {
+            Self::Nonsense(line, why) => {
+                said!(
+                    lang,
+                    "{node} printed an invalid line ({why}): {line}",
+                    node,
+                    why = *why,
+                    line = clipped(line)
+                )
+            }
+            Self::LongLine => {
+                said!(lang, "{node} printed a line of more than {mib} MiB.", node, mib = LINE_MAX >> 20)
+            }
+            Self::Floods => {
+                said!(lang, "{node} floods standard output; does it send in an endless loop?", node)
+            }
+            Self::FloodsLog => {
+                said!(lang, "{node} floods standard error; does it log in an endless loop?", node)
+            }
+            Self::NoInit(time) => said!(
+                lang,
+                "{node} hangs: no `init_ok` within {seconds} s. End each message with a newline and flush it, or raise --timeout.",
+                node,
+                seconds = time.as_secs_f64()
+            ),
+            Self::Silent(time) => {
+                said!(
+                    lang,
+                    "{node} hangs: it has sent nothing for {seconds} s after a request.",
+                    node,
+                    seconds = time.as_secs_f64()
+                )
+            }
+            Self::NotReading => said!(
+                lang,
+                "{node} does not read its input; {mib} MiB are waiting.",
+                node,
+                mib = BACKLOG_MAX >> 20
+            ),
+            Self::Died(status) => said!(lang, "{node} died ({status}).", node, status),
+        }
+    }
+}
+
+pub(super) fn clipped(line: &str) -> String {
+    line.char_indices()
+        .nth(SHOWN_MAX)
+        .map_or_else(|| line.to_owned(), |(end, _)| format!("{}…", &line[..end]))
+}
+
+/// Tells a flood from a burst.
+pub(super) struct TokenBucket {
+    tokens: f64,
+    burst: f64,
+    per_second: f64,
+    filled: Instant,
+}
+
+impl TokenBucket {
+    /// For the lines on standard output.
+    pub fn of_lines() -> Self {
+        Self::new(20_000, 2_000)
+    }
+
+    /// For the bytes on standard error.
+    pub fn of_log() -> Self {
+        Self::new(16 << 20, 2 << 20)
+    }
+
+    fn new(burst: u32, per_second: u32) -> Self {
+        Self {
+            tokens: burst.into(),
+            burst: burst.into(),
+            per_second: per_second.into(),
+            filled: Instant::now(),
+        }
+    }
+
+    pub fn add(&mut self, count: usize) {
+        self.tokens += count as f64;
+    }
+
+    /// Returns whether there were enough.
+    pub fn take(&mut self, count: usize) -> bool {
+        let passed = std::mem::replace(&mut self.filled, Instant::now()).elapsed();
+        self.tokens = self.burst.min(self.tokens + passed.as_secs_f64() * self.per_second) - count as f64;
+        self.tokens >= 0.0
+    }
+}

@@ -1,0 +1,109 @@
+//! `quorate exec`: runs a program as the nodes of a cluster, in real time, and checks what its clients saw.
+//!
+//! The nodes speak the protocol of Maelstrom's workload `lin-kv`. One thread, the [`router`], owns the clock, the
+//! network and the clients. Each pipe has a thread of its own, so that no node can block the router.
+
+mod clients;
+mod conditions;
+mod defect;
+mod disks;
+mod group;
+mod interrupt;
+mod network;
+mod node;
+mod output;
+mod pipes;
+mod process;
+mod recorder;
+mod report;
+mod router;
+mod services;
+mod wire;
+
+use super::readable::Output;
+use super::{Failure, complain};
+use crate::model::{Lang, NODES_MAX, said};
+use clap::{Args, value_parser};
+use conditions::Conditions;
+use interrupt::Interrupt;
+use process::Launcher;
+use router::Router;
+use std::ffi::OsString;
+use std::io::Write;
+use std::path::PathBuf;
+
+/// The arguments of `quorate exec`.
+#[derive(Args)]
+#[command(after_help = "\
+A node finds a folder that survives its crashes in the variable QUORATE_DATA.
+
+Exit codes:
+  0  the history is linearizable
+  1  the history is not linearizable
+  2  not decided: a node misbehaved, nothing succeeded, or an argument is invalid
+  3  the recording could not be written
+
+Examples:
+  quorate exec -- python3 node.py
+  quorate exec faults.json --warm-up 5000 -o run.jsonl -- ./raft
+  quorate serve run.jsonl --open")]
+pub(super) struct Options {
+    /// A scenario file, the name of a gallery scenario, or a link. By default three nodes run for ten seconds without
+    /// faults, with clients on all of them that share keys.
+    scenario: Option<String>,
+    /// The program of a node, and its arguments.
+    #[arg(last = true, required = true)]
+    program: Vec<OsString>,
+    /// Where to write the recording. Only an earlier recording of this command is replaced.
+    #[arg(short, long, value_name = "FILE", default_value = "quorate-exec.jsonl")]
+    out: PathBuf,
+    /// The number of nodes, if there is no scenario.
+    #[arg(long, value_name = "N", conflicts_with = "scenario", value_parser = value_parser!(u8).range(2..=NODES_MAX as i64))]
+    nodes: Option<u8>,
+    /// End the run at this time, in ms, instead of at the scenario's end.
+    #[arg(long, value_name = "MS", allow_negative_numbers = true)]
+    until: Option<f64>,
+    /// Let the nodes run for this long, in ms, before the scenario begins: time to elect a leader.
+    #[arg(long, value_name = "MS", default_value_t = 0.0, allow_negative_numbers = true)]
+    warm_up: f64,
+    /// A node hangs if it takes this long, in ms, to answer `init`, or to send anything after a request.
+    #[arg(long, value_name = "MS", default_value_t = 10_000.0, allow_negative_numbers = true)]
+    timeout: f64,
+    /// Append the standard error of the nodes to n1.log, n2.log, … in this folder.
+    #[arg(long, value_name = "FOLDER")]
+    logs: Option<PathBuf>,
+    #[command(flatten)]
+    output: Output,
+}
+
+/// Runs the nodes, writes the recording and prints the verdict.
+pub(super) fn exec(options: &Options, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
+    let conditions = Conditions::read(options, lang)?;
+    output::check(&options.out, lang)?;
+    let interrupt = Interrupt::catch()?;
+    let run = {
+        let (launcher, lines) = Launcher::new(options, lang)?;
+        let router = Router::start(&conditions, &launcher, lang)?;
+        complain(&said!(
+            lang,
+            "running for {seconds} s in real time (nodes: {nodes}); such a run cannot be repeated exactly.",
+            seconds = conditions.end.as_ms() / 1e3,
+            nodes = conditions.nodes
+        ));
+        router.run(&lines, &interrupt)?
+    };
+    let signal = interrupt.release();
+    if let Some(recording) = &run.recording {
+        output::write(&options.out, recording, lang)?;
+    }
+    let code = if let Some(signal) = signal {
+        complain(&said!(lang, "interrupted; all nodes are stopped."));
+        128 + signal
+    } else {
+        report::print(&run, options, lang, out)?
+    };
+    if run.recording.is_some() {
+        complain(&said!(lang, "to play the recording: quorate serve {file}", file = options.out.display()));
+    }
+    Ok(code)
+}

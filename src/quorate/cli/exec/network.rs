@@ -1,0 +1,102 @@
+//! The fate of messages, under the scenario's delays and the faults that are open.
+
+use crate::model::{NodeId, NodeSet, Span, Time};
+use crate::sim::{FaultKind, Force, Plan, Stream, Weather};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// As in the simulator, a loss on a FIFO link costs a round trip, so many times at most.
+const RESENDS_MAX: usize = 16;
+
+/// The sender and the recipient.
+pub(super) type Link = (NodeId, NodeId);
+
+#[derive(Clone, Copy)]
+pub(super) struct Fate {
+    /// The time at which the message arrives or is lost.
+    pub at: Time,
+    pub is_lost: bool,
+}
+
+pub(super) struct Network<'a> {
+    plan: &'a Plan,
+    nodes: usize,
+    pub weather: Weather,
+    /// The open faults, by their index.
+    open: BTreeSet<u16>,
+    stream: Stream,
+    last_arrivals: BTreeMap<Link, Time>,
+}
+
+impl<'a> Network<'a> {
+    pub fn new(plan: &'a Plan, nodes: usize) -> Self {
+        let (weather, stream) = (Weather::new(nodes), Stream::of(plan.seed, Force::Link, 0, 0));
+        Self { plan, nodes, weather, open: BTreeSet::new(), stream, last_arrivals: BTreeMap::new() }
+    }
+
+    /// Opens or closes a fault.
+    pub fn turn(&mut self, fault: u16, opens: bool) {
+        self.weather.turn(&self.plan.faults, fault, opens);
+        if opens {
+            self.open.insert(fault);
+        } else {
+            self.open.remove(&fault);
+        }
+    }
+
+    pub fn is_calm(&self) -> bool {
+        self.open.is_empty()
+    }
+
+    /// The groups into which all open partitions together split the nodes.
+    pub fn sides(&self) -> Vec<NodeSet> {
+        let mut sides = vec![NodeSet::full(self.nodes)];
+        for fault in &self.open {
+            let FaultKind::Partition { groups } = &self.plan.faults[usize::from(*fault)].kind else {
+                continue;
+            };
+            for group in groups {
+                sides = sides.iter().flat_map(|side| [side.and(*group), side.minus(*group)]).collect();
+                sides.retain(|side| !side.is_empty());
+            }
+        }
+        sides
+    }
+
+    /// The time between a client and a node.
+    pub fn client_delay(&mut self) -> Span {
+        self.plan.network.clients.draw(&mut self.stream)
+    }
+
+    /// The fate of a message, and of its duplicate if it has one.
+    pub fn send(&mut self, link @ (from, to): Link, now: Time) -> Vec<Fate> {
+        if from == to {
+            return vec![Fate { at: now, is_lost: false }];
+        }
+        let mut fate = Fate { at: now + self.delay(link), is_lost: self.weather.cuts(from, to) };
+        for extra in self.weather.extra(&self.plan.faults, from, to) {
+            fate.at = fate.at + extra.draw(&mut self.stream);
+        }
+        let loss_ppm = self.plan.network.loss_ppm.saturating_add(self.weather.loss_ppm());
+        if self.plan.network.fifo {
+            let resends = (0..RESENDS_MAX).take_while(|_| self.stream.chance(loss_ppm)).count() as u64;
+            let at = fate.at + Span(2 * resends * self.delay(link).0);
+            let last = self.last_arrivals.entry(link).or_default();
+            *last = at.max(*last);
+            return vec![Fate { at: *last, ..fate }];
+        }
+        fate.is_lost |= self.stream.chance(loss_ppm);
+        if !fate.is_lost && self.stream.chance(self.plan.network.duplicate_ppm) {
+            return vec![fate, Fate { at: fate.at + self.delay(link), ..fate }];
+        }
+        vec![fate]
+    }
+
+    fn delay(&mut self, (from, to): Link) -> Span {
+        let topology = self.plan.rule.topology();
+        let sites = topology.site_of(from).zip(topology.site_of(to));
+        match sites.and_then(|(one, other)| topology.latency(one, other)) {
+            Some(latency) => self.stream.span(latency),
+            None => self.plan.network.delay.draw(&mut self.stream),
+        }
+    }
+}

@@ -1,0 +1,99 @@
+//! The work on the three pipes of a process, in bounded memory.
+
+use super::defect::{Defect, LINE_MAX, TokenBucket, clipped};
+use std::fs::File;
+use std::io::{self, BufRead, BufReader, Read, Write};
+use std::process::ChildStdin;
+use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
+use std::sync::mpsc::{Sender, channel};
+use std::sync::{Arc, Mutex, PoisonError};
+use std::thread;
+
+const TAIL_BYTES: usize = 16 << 10;
+
+/// The end of an output.
+#[derive(Clone, Default)]
+pub(super) struct Tail(Arc<Mutex<Vec<u8>>>);
+
+impl Tail {
+    /// The last lines, of which the very last may be unfinished.
+    pub fn lines(&self, most: usize) -> Vec<String> {
+        let bytes = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let text = String::from_utf8_lossy(&bytes);
+        let lines: Vec<_> = text.lines().filter(|line| !line.trim().is_empty()).collect();
+        lines[lines.len().saturating_sub(most)..].iter().map(|line| clipped(line)).collect()
+    }
+}
+
+/// A reader that keeps the tail of what it reads.
+pub(super) struct Tee<R>(pub R, pub Tail);
+
+impl<R: Read> Read for Tee<R> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let Self(pipe, Tail(tail)) = self;
+        let count = pipe.read(buffer)?;
+        let mut tail = tail.lock().unwrap_or_else(PoisonError::into_inner);
+        tail.extend_from_slice(&buffer[..count]);
+        let excess = tail.len().saturating_sub(TAIL_BYTES);
+        tail.drain(..excess);
+        Ok(count)
+    }
+}
+
+/// Reads standard output until it ends, or `pass_on` returns false.
+pub(super) fn read_lines(pipe: &mut impl Read, pass_on: impl Fn(String) -> bool) -> Result<(), Defect> {
+    let (mut pipe, mut line) = (BufReader::new(pipe), Vec::new());
+    while let Ok(1..) = pipe.by_ref().take(LINE_MAX as u64 + 1).read_until(b'\n', &mut line) {
+        if line.len() > LINE_MAX {
+            return Err(Defect::LongLine);
+        }
+        if !pass_on(String::from_utf8_lossy(&line).trim_start_matches('\u{feff}').trim().to_owned()) {
+            break;
+        }
+        line.clear();
+    }
+    Ok(())
+}
+
+/// Reads standard error until it ends.
+pub(super) fn read_log(pipe: &mut impl Read, mut copy: Option<File>) -> Result<(), Defect> {
+    let (mut allowance, mut buffer) = (TokenBucket::of_log(), vec![0; 64 << 10]);
+    while let Ok(count @ 1..) = pipe.read(&mut buffer) {
+        if !allowance.take(count) {
+            return Err(Defect::FloodsLog);
+        }
+        copy.take_if(|file| file.write_all(&buffer[..count]).is_err());
+    }
+    Ok(())
+}
+
+/// Standard input. Writing to it never blocks.
+pub(super) struct Inbox {
+    lines: Sender<String>,
+    /// The bytes that are not yet in the pipe.
+    backlog: Arc<AtomicUsize>,
+}
+
+impl Inbox {
+    pub fn new(mut pipe: ChildStdin) -> io::Result<Self> {
+        let (lines, waiting) = channel::<String>();
+        let inbox = Self { lines, backlog: Arc::default() };
+        let backlog = Arc::clone(&inbox.backlog);
+        thread::Builder::new().spawn(move || {
+            for line in waiting.iter().take_while(|line| pipe.write_all(line.as_bytes()).is_ok()) {
+                backlog.fetch_sub(line.len(), Relaxed);
+            }
+        })?;
+        Ok(inbox)
+    }
+
+    pub fn backlog(&self) -> usize {
+        self.backlog.load(Relaxed)
+    }
+
+    pub fn push(&self, line: &str) {
+        self.backlog.fetch_add(line.len() + 1, Relaxed);
+        // A node that has closed its input is found when it dies or does not answer.
+        let _ = self.lines.send(format!("{line}\n"));
+    }
+}

@@ -1,0 +1,234 @@
+//! The event loop. Its clock stands at 0 until all nodes have answered `init`.
+
+mod faults;
+mod messages;
+mod requests;
+
+use super::clients::{Clients, Request};
+use super::conditions::Conditions;
+use super::defect::Defect;
+use super::interrupt::Interrupt;
+use super::network::Network;
+use super::node::Node;
+use super::process::{LINES_WAITING_MAX, Launcher, Printed};
+use super::recorder::{OPERATIONS_MAX, Recorder};
+use super::report::{Run, Tally};
+use super::services::Services;
+use super::wire::{Completion, node_name};
+use crate::cli::Failure;
+use crate::cli::progress::Ticker;
+use crate::model::{Lang, NodeId, Span, Time, said};
+use messages::Packet;
+use std::collections::BTreeMap;
+use std::sync::mpsc::Receiver;
+use std::time::{Duration, Instant};
+
+/// The time between two looks at signals and at the health of the nodes.
+const POLL: Duration = Duration::from_millis(20);
+/// A node is named if so many of its last requests have timed out.
+const UNANSWERED_LEAST: u32 = 2;
+
+enum Event {
+    Fault { index: u16, opens: bool },
+    Message(Packet),
+    Request(Request),
+    Reply(Request, Completion),
+    Timeout(Request),
+}
+
+/// Why a run ends early.
+enum Abort {
+    Node(NodeId, Defect),
+    Command(Failure),
+}
+
+pub(super) struct Router<'a> {
+    conditions: &'a Conditions,
+    launcher: &'a Launcher<'a>,
+    lang: Lang,
+    began: Option<Instant>,
+    /// By time, then in the order in which they were scheduled.
+    events: BTreeMap<(Time, u64), Event>,
+    scheduled: u64,
+    /// The number of beginnings and ends of faults that are still to come.
+    faults_ahead: usize,
+    /// The nodes that are not down.
+    nodes: BTreeMap<NodeId, Node>,
+    /// The bytes that each node has under way.
+    under_way: Vec<usize>,
+    network: Network<'a>,
+    clients: Clients,
+    services: Services,
+    recorder: Recorder,
+    tally: Tally,
+}
+
+impl<'a> Router<'a> {
+    /// Starts the nodes.
+    pub fn start(
+        conditions: &'a Conditions,
+        launcher: &'a Launcher<'a>,
+        lang: Lang,
+    ) -> Result<Self, Failure> {
+        let (plan, nodes) = (&conditions.plan, conditions.nodes);
+        let mut router = Self {
+            conditions,
+            launcher,
+            lang,
+            began: None,
+            events: BTreeMap::new(),
+            scheduled: 0,
+            faults_ahead: 0,
+            nodes: BTreeMap::new(),
+            under_way: vec![0; nodes],
+            network: Network::new(plan, nodes),
+            clients: Clients::new(plan, nodes),
+            services: Services::default(),
+            recorder: Recorder::new(&launcher.name(), nodes),
+            tally: Tally::default(),
+        };
+        router.schedule_faults();
+        NodeId::all(nodes).try_for_each(|id| router.launch(id))?;
+        Ok(router)
+    }
+
+    /// Runs to the end, and kills the nodes.
+    pub fn run(mut self, lines: &Receiver<Printed>, interrupt: &Interrupt) -> Result<Run, Failure> {
+        let defect = match self.route(lines, interrupt) {
+            Ok(()) => None,
+            Err(Abort::Node(id, defect)) => {
+                Some((defect.sentence(&node_name(id), self.lang), self.last_lines(id)))
+            }
+            Err(Abort::Command(failure)) => return Err(failure),
+        };
+        for request in Vec::from_iter(self.clients.pending()) {
+            self.on_timeout(request);
+        }
+        let mut warnings = self.warnings();
+        if defect.is_none() {
+            warnings.extend(NodeId::all(self.conditions.nodes).filter_map(|id| self.suspicion(id)));
+        }
+        Ok(Run { recording: self.began.map(|_| self.recorder.finish()), tally: self.tally, defect, warnings })
+    }
+
+    fn route(&mut self, lines: &Receiver<Printed>, interrupt: &Interrupt) -> Result<(), Abort> {
+        let (mut ticker, mut polled) = (Ticker::start(), Instant::now());
+        while interrupt.signal().is_none() && !self.is_over() {
+            let first = lines.recv_timeout(self.idle_time());
+            for printed in first.into_iter().chain(lines.try_iter().take(LINES_WAITING_MAX)) {
+                let id = printed.node;
+                self.on_printed(printed).map_err(|defect| Abort::Node(id, defect))?;
+            }
+            if self.began.is_some() {
+                self.advance().map_err(Abort::Command)?;
+            } else if self.nodes.values().all(Node::is_ready) {
+                self.began = Some(Instant::now());
+            }
+            if polled.elapsed() >= POLL {
+                polled = Instant::now();
+                self.check_nodes()?;
+                ticker.tick(|| self.progress());
+            }
+        }
+        self.check_nodes()
+    }
+
+    fn now(&self) -> Time {
+        Time(self.began.map_or(0, |began| began.elapsed().as_micros() as u64))
+    }
+
+    fn schedule(&mut self, at: Time, event: Event) {
+        self.scheduled += 1;
+        self.events.insert((at, self.scheduled), event);
+    }
+
+    fn idle_time(&self) -> Duration {
+        let next = self.events.keys().next().map(|(at, _)| *at).into_iter().chain(self.next_turn()).min();
+        let until = |at: Time| Duration::from_micros(at.0.saturating_sub(self.now().0));
+        self.began.and(next).map_or(POLL, until).min(POLL)
+    }
+
+    /// Does all that is due.
+    fn advance(&mut self) -> Result<(), Failure> {
+        let now = self.now();
+        while let Some(due) = self.events.first_entry().filter(|first| first.key().0 <= now) {
+            match due.remove() {
+                Event::Fault { index, opens } => self.on_fault(index, opens)?,
+                Event::Message(packet) => self.on_arrival(&packet),
+                Event::Request(request) => self.on_request(request),
+                Event::Reply(request, completion) => _ = self.complete(request, completion),
+                Event::Timeout(request) => self.on_timeout(request),
+            }
+        }
+        while self.next_turn().is_some_and(|at| at <= now) {
+            self.issue();
+        }
+        Ok(())
+    }
+
+    /// After the last request, the run waits for the answers, and until it knows whether a silent node hangs.
+    fn is_over(&self) -> bool {
+        let deadline = self.conditions.end + Span(self.conditions.timeout.as_micros() as u64);
+        self.began.is_some()
+            && self.next_turn().is_none()
+            && (self.faults_ahead == 0 || self.clients.issued == OPERATIONS_MAX)
+            && (self.clients.pending().next().is_none() || self.now() > deadline)
+            && self.nodes.values().all(|node| node.silence(self.network.is_calm()).is_none())
+    }
+
+    fn check_nodes(&mut self) -> Result<(), Abort> {
+        for (id, node) in &mut self.nodes {
+            node.check(self.conditions.timeout, self.network.is_calm())
+                .map_err(|defect| Abort::Node(*id, defect))?;
+        }
+        Ok(())
+    }
+
+    fn progress(&self) -> String {
+        if let Some((id, _)) = self.nodes.iter().find(|(_, node)| self.began.is_none() && !node.is_ready()) {
+            return said!(self.lang, "waiting for the `init_ok` of {node}", node = node_name(*id));
+        }
+        let (seconds, succeeded, count) =
+            (self.now().0 / 1_000_000, self.tally.succeeded, self.clients.issued);
+        said!(
+            self.lang,
+            "{seconds} s: {succeeded} of {count} operations have succeeded",
+            seconds,
+            succeeded,
+            count
+        )
+    }
+
+    fn last_lines(&mut self, id: NodeId) -> String {
+        self.nodes.remove(&id).map(|node| node.process.into_last_lines(self.lang)).unwrap_or_default()
+    }
+
+    /// Names a node that served no clients in the end. The cause may lie with another node, or with a fault.
+    fn suspicion(&mut self, id: NodeId) -> Option<String> {
+        let (count, node) = (self.nodes.get(&id).filter(|node| !node.is_paused)?.unanswered, node_name(id));
+        let sentence = if count >= UNANSWERED_LEAST {
+            said!(
+                self.lang,
+                "warning: the last {count} requests to {node} got no answer in time.",
+                count,
+                node
+            )
+        } else if self.tally.succeeded == 0 && id.index() == 0 {
+            said!(self.lang, "warning: no request to {node} succeeded.", node)
+        } else {
+            return None;
+        };
+        Some(sentence + &self.last_lines(id))
+    }
+
+    fn warnings(&self) -> Vec<String> {
+        let (lang, count) = (self.lang, self.recorder.left_out);
+        let warnings = [
+            (self.clients.issued == OPERATIONS_MAX)
+                .then(|| said!(lang, "warning: the run ended at the limit of {OPERATIONS_MAX} operations.", OPERATIONS_MAX)),
+            (count > 0).then(|| said!(lang, "warning: {count} messages or faults did not fit into the recording; it has all operations.", count)),
+            self.services.weak_store().map(|service| said!(lang, "warning: {service} is linearizable here; in Maelstrom it may return old values.", service)),
+        ];
+        warnings.into_iter().flatten().collect()
+    }
+}

@@ -1,0 +1,74 @@
+//! The way of a request, from its client to a node and back.
+
+use super::{Event, Router};
+use crate::cli::exec::clients::Request;
+use crate::cli::exec::recorder::OPERATIONS_MAX;
+use crate::cli::exec::wire::{self, Completion, client_name, node_name};
+use crate::model::{Text, Time};
+use serde_json::Value;
+
+impl Router<'_> {
+    /// The time of the next request, if the run has room for it.
+    pub(super) fn next_turn(&self) -> Option<Time> {
+        self.clients
+            .next_turn()
+            .filter(|at| *at < self.conditions.end && self.clients.issued < OPERATIONS_MAX)
+    }
+
+    pub(super) fn issue(&mut self) {
+        let now = self.now();
+        let Some(request) = self.clients.issue(now) else { return };
+        self.recorder.invoke(now, request);
+        let delay = self.network.client_delay();
+        self.schedule(now + delay, Event::Request(request));
+        self.schedule(request.deadline, Event::Timeout(request));
+    }
+
+    pub(super) fn on_request(&mut self, request: Request) {
+        let body = request.call.body(request.key, request.msg_id);
+        let line = wire::line(&client_name(request.lane), &node_name(request.node), &body);
+        if let Some(node) = self.nodes.get_mut(&request.node)
+            && node.deliver(&line)
+        {
+            node.on_request();
+        } else {
+            // Like a refused connection: no node has seen the request.
+            self.send_reply(request, Completion::Fail);
+        }
+    }
+
+    /// Any node may reply. A reply that is late or repeated is ignored.
+    pub(super) fn on_reply(&mut self, lane: usize, body: &Value) -> Result<(), Text> {
+        let msg_id = wire::whole(&body["in_reply_to"])
+            .filter(|msg_id| (1..=self.clients.issued).contains(msg_id))
+            .ok_or(text!("`in_reply_to` should be the `msg_id` of a request"))?;
+        let request = self.clients.pending().find(|open| (open.lane, open.msg_id) == (lane, msg_id));
+        if let Some(request) = request {
+            self.nodes.entry(request.node).and_modify(|node| node.unanswered = 0);
+            self.send_reply(request, request.call.completion(body)?);
+        }
+        Ok(())
+    }
+
+    fn send_reply(&mut self, request: Request, completion: Completion) {
+        let at = self.now() + self.network.client_delay();
+        self.schedule(at, Event::Reply(request, completion));
+    }
+
+    pub(super) fn on_timeout(&mut self, request: Request) {
+        if self.complete(request, Completion::Info) {
+            self.nodes.entry(request.node).and_modify(|node| node.unanswered += 1);
+        }
+    }
+
+    /// Returns whether the request was still open.
+    pub(super) fn complete(&mut self, request: Request, completion: Completion) -> bool {
+        let now = self.now();
+        let was_open = self.clients.complete(request, &completion, now);
+        if was_open {
+            self.tally.count(request.call, &completion);
+            self.recorder.complete(now, request, completion);
+        }
+        was_open
+    }
+}

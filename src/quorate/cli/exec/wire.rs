@@ -1,0 +1,148 @@
+//! Maelstrom's messages, as in `doc/protocol.md` and `doc/workloads.md` of jepsen-io/maelstrom.
+
+use super::defect::clipped;
+use super::services;
+use crate::model::{NodeId, Text};
+use serde_json::{Value, json};
+
+pub(super) const NOT_SUPPORTED: u64 = 10;
+pub(super) const UNAVAILABLE: u64 = 11;
+pub(super) const NO_SUCH_KEY: u64 = 20;
+pub(super) const PRECONDITION_FAILED: u64 = 22;
+/// The errors that promise that an operation has no effect.
+const DEFINITE: [u64; 9] = [1, 10, 11, 12, 14, 20, 21, 22, 30];
+
+pub(super) fn node_name(node: NodeId) -> String {
+    format!("n{}", node.index() + 1)
+}
+
+pub(super) fn client_name(lane: usize) -> String {
+    format!("c{}", lane + 1)
+}
+
+pub(super) fn line(src: &str, dest: &str, body: &Value) -> String {
+    json!({ "src": src, "dest": dest, "body": body }).to_string()
+}
+
+pub(super) fn init(node: NodeId, nodes: usize) -> String {
+    let (name, all) = (node_name(node), Vec::from_iter(NodeId::all(nodes).map(node_name)));
+    line("c0", &name, &json!({ "type": "init", "msg_id": 1, "node_id": name, "node_ids": all }))
+}
+
+#[derive(Clone, Copy)]
+pub(super) enum Address {
+    Node(NodeId),
+    /// `c0`, which sends `init`.
+    Init,
+    Client(usize),
+    Service(&'static str),
+}
+
+impl Address {
+    pub fn parse(name: &str, nodes: usize) -> Option<Self> {
+        let index = |prefix| name.strip_prefix(prefix)?.parse::<usize>().ok()?.checked_sub(1);
+        let node = index('n').filter(|index| *index < nodes).map(|index| Self::Node(NodeId::at(index)));
+        let service = services::NAMES.into_iter().find(|known| *known == name).map(Self::Service);
+        node.or(service).or(index('c').map(Self::Client)).or((name == "c0").then_some(Self::Init))
+    }
+}
+
+pub(super) struct Message {
+    /// Not always the node that printed it: a request that is passed on may keep its client here.
+    pub src: String,
+    pub dest: Address,
+    pub body: Value,
+}
+
+impl Message {
+    pub fn parse(line: &str, nodes: usize) -> Result<Self, Text> {
+        let mut object = serde_json::from_str(line)
+            .ok()
+            .filter(Value::is_object)
+            .ok_or(text!("expected one JSON object; logs belong on standard error"))?;
+        let src = object["src"].as_str().ok_or(text!("`src` should be the name of the sender"))?.to_owned();
+        let dest = object["dest"].as_str().and_then(|name| Address::parse(name, nodes));
+        let dest = dest.ok_or(text!("`dest` should be a node, a client or a service"))?;
+        let body = Some(object["body"].take())
+            .filter(Value::is_object)
+            .ok_or(text!("`body` should be an object"))?;
+        Ok(Self { src, dest, body })
+    }
+}
+
+/// An operation on a register.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Call {
+    Read,
+    Write(u32),
+    Cas(u32, u32),
+}
+
+/// The end of an operation, as in a history.
+pub(super) enum Completion {
+    /// With the value, if it is a read that found one.
+    Ok(Value),
+    Differs,
+    Fail,
+    Info,
+}
+
+impl Call {
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Read => "read",
+            Self::Write(_) => "write",
+            Self::Cas(..) => "cas",
+        }
+    }
+
+    pub fn body(self, key: u8, msg_id: u64) -> Value {
+        let mut body = json!({ "type": self.name(), "key": key, "msg_id": msg_id });
+        match self {
+            Self::Read => {}
+            Self::Write(value) => body["value"] = value.into(),
+            Self::Cas(from, to) => (body["from"], body["to"]) = (from.into(), to.into()),
+        }
+        body
+    }
+
+    /// The meaning of a reply.
+    pub fn completion(self, body: &Value) -> Result<Completion, Text> {
+        match (self, body["type"].as_str().unwrap_or_default()) {
+            (Self::Read, "read_ok") => {
+                Ok(Completion::Ok(found(body.get("value").ok_or(text!("`read_ok` needs a `value`"))?)))
+            }
+            (Self::Write(_), "write_ok") | (Self::Cas(..), "cas_ok") => Ok(Completion::Ok(Value::Null)),
+            (_, "error") => {
+                Ok(self.failed(whole(&body["code"]).ok_or(text!("`code` should be a whole number"))?))
+            }
+            _ => Err(text!("`type` should be that of the request with `_ok`, or `error`")),
+        }
+    }
+
+    fn failed(self, code: u64) -> Completion {
+        match (self, code) {
+            (Self::Read, NO_SUCH_KEY) => Completion::Ok(Value::Null),
+            (Self::Cas(..), NO_SUCH_KEY | PRECONDITION_FAILED) => Completion::Differs,
+            _ if DEFINITE.contains(&code) => Completion::Fail,
+            _ => Completion::Info,
+        }
+    }
+}
+
+/// Some languages print 3 as `3.0`.
+pub(super) fn whole(value: &Value) -> Option<u64> {
+    value
+        .as_f64()
+        .filter(|number| number.fract() == 0.0 && (0.0..1e15).contains(number))
+        .map(|number| number as u64)
+}
+
+/// Clients write whole numbers. Anything else becomes a text, which equals none of them.
+fn found(value: &Value) -> Value {
+    match whole(value) {
+        Some(number) => number.into(),
+        None if value.is_null() => Value::Null,
+        None => clipped(&value.to_string()).into(),
+    }
+}

@@ -1,0 +1,280 @@
+//! `quorate exec`, with real processes.
+//!
+//! No outcome depends on the speed of the machine: clients make a fixed number of requests, and wait a minute for each.
+#![cfg(all(feature = "cli", unix))]
+#![allow(clippy::unwrap_used, reason = "a helper that panics fails its test")]
+
+use serde_json::{Value, json};
+use std::fs;
+use std::path::PathBuf;
+use std::process::{Command, Stdio};
+use std::thread::sleep;
+use std::time::Duration;
+
+/// Answers `init` in the shell. `answer FIELDS` replies to the request in `$line`; all nodes but n1 then idle.
+const HANDSHAKE: &str = r#"
+say() { printf '{"src":"n1","dest":"%s","body":{%s}}\n' "$1" "$2"; }
+answer() { id=${line#*msg_id\":}; say c1 "\"in_reply_to\":${id%%[!0-9]*},$1"; }
+read -r line; say c0 '"type":"init_ok","in_reply_to":1'
+case $line in *'"node_id":"n1"'*) ;; *) exec cat >/dev/null;; esac
+"#;
+
+/// A folder with a scenario, in which the command runs.
+struct Folder(PathBuf);
+
+struct Ended {
+    code: i32,
+    answer: Value,
+    errors: String,
+}
+
+impl Folder {
+    fn new(name: &str, mut scenario: Value) -> Self {
+        let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("exec").join(name);
+        let _ = fs::remove_dir_all(&path);
+        fs::create_dir_all(&path).unwrap();
+        let usual = json!({"version": 1, "protocol": "raft", "nodes": 2, "duration": 300_000, "clients": write_then_read(1)});
+        for (field, value) in usual.as_object().unwrap() {
+            scenario.as_object_mut().unwrap().entry(field).or_insert(value.clone());
+        }
+        fs::write(path.join("s.json"), scenario.to_string()).unwrap();
+        Self(path)
+    }
+
+    fn command(&self, args: &[&str]) -> Command {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_quorate"));
+        command.args(args).current_dir(&self.0).env("TMPDIR", &self.0).stdin(Stdio::null());
+        command
+    }
+
+    fn run(&self, args: &[&str]) -> Ended {
+        let output = self.command(args).output().unwrap();
+        let answer = serde_json::from_slice(&output.stdout).unwrap_or_default();
+        Ended {
+            code: output.status.code().unwrap(),
+            answer,
+            errors: String::from_utf8(output.stderr).unwrap(),
+        }
+    }
+
+    fn exec(&self, program: &[&str]) -> Ended {
+        self.run(&[&["exec", "s.json", "--timeout", "120000", "--logs", ".", "--"], program].concat())
+    }
+
+    fn example(&self, file: &str) -> Ended {
+        let path = format!("{}/examples/maelstrom/{file}", env!("CARGO_MANIFEST_DIR"));
+        self.exec(&[if file.ends_with(".py") { "python3" } else { "node" }, &path])
+    }
+
+    fn shell(&self, script: &str) -> Ended {
+        self.exec(&["sh", "-c", &format!("{HANDSHAKE}{script}")])
+    }
+
+    fn read(&self, file: &str) -> String {
+        fs::read_to_string(self.0.join(file)).unwrap_or_default()
+    }
+
+    /// The events of the recording, which must play.
+    fn events(&self) -> Vec<Value> {
+        self.run(&["run", "quorate-exec.jsonl", "--digest"]).is(0, "");
+        self.read("quorate-exec.jsonl")
+            .lines()
+            .skip(1)
+            .map(|line| serde_json::from_str(line).unwrap())
+            .collect()
+    }
+
+    fn types(&self) -> String {
+        self.events().iter().map(|event| event["type"].as_str().unwrap()).collect::<Vec<_>>().join(" ")
+    }
+}
+
+impl Ended {
+    #[track_caller]
+    fn is(&self, code: i32, words: &str) -> &Self {
+        assert!(
+            self.code == code && self.errors.contains(words),
+            "{}: {}{}",
+            self.code,
+            self.errors,
+            self.answer
+        );
+        self
+    }
+}
+
+fn client(target: &str, reads: u8, limit: u32) -> Value {
+    json!({"target": target, "local": true, "reads": reads, "limit": limit, "in_turn": true, "think": 0, "retry": 60_000})
+}
+
+fn write_then_read(times: u32) -> Value {
+    json!([client("S1", 0, times), client("S2", 100, times)])
+}
+
+#[test]
+fn right_nodes_pass_and_check_agrees() {
+    for file in ["primary.py", "caspaxos.mjs"] {
+        let mut clients = write_then_read(8);
+        clients[0]["cas"] = 50.into();
+        let folder = Folder::new(file, json!({"clients": clients, "network": {"duplicates": 0.3}}));
+        let ended = folder.example(file);
+        ended.is(0, "cannot be repeated exactly");
+        assert_eq!(ended.answer["verdict"], "linearizable");
+        assert_eq!(folder.types().matches("invoke").count(), 16);
+        folder.run(&["check", "quorate-exec.jsonl"]).is(0, "");
+    }
+}
+
+#[test]
+fn wrong_nodes_fail_under_each_fault_of_the_network() {
+    for (file, mut scenario, fate) in [
+        ("stale_reads.py", json!({"faults": [{"partition": [["S1"], ["S2"]], "from": 0}]}), "lost"),
+        ("stale_reads.py", json!({"network": {"loss": 1}}), "lost"),
+        ("gossip.mjs", json!({"network": {"delay": 60_000}}), "arrives"),
+    ] {
+        scenario["clients"] = write_then_read(2);
+        let folder = Folder::new("wrong", scenario);
+        let (ended, checked) = (folder.example(file), folder.run(&["check", "quorate-exec.jsonl"]));
+        assert_eq!(ended.is(1, "").answer["sentence"], checked.is(1, "").answer["sentence"]);
+        assert!(folder.events().iter().any(|event| event[fate].is_number()));
+    }
+}
+
+#[test]
+fn a_restart_keeps_the_disk_unless_there_is_amnesia() {
+    let faults = json!([{"crash": "S1", "from": 0, "until": 20}, {"crash": "S2", "amnesia": true, "from": 0, "until": 20}]);
+    let folder = Folder::new("crash", json!({"faults": faults, "clients": [{"limit": 0}]}));
+    let script =
+        format!(r#"ls "$QUORATE_DATA" >> found; : > "$QUORATE_DATA/${{QUORATE_DATA##*/}}"{HANDSHAKE} cat"#);
+    folder.exec(&["sh", "-c", &script]).is(2, "No operation succeeded");
+    assert_eq!((folder.read("found"), folder.types()), ("n1\n".into(), "crash crash restart restart".into()));
+}
+
+#[test]
+fn a_paused_node_answers_when_it_resumes() {
+    let faults = json!([{"pause": "S1", "from": 0, "until": 400}]);
+    let folder = Folder::new("pause", json!({"faults": faults, "clients": [client("S1", 0, 1)], "disk": 5}));
+    let ended = folder.shell(r#"read -r line; answer '"type":"write_ok"'; cat"#);
+    ended.is(0, "not applied to a program: disk, protocol.").is(0, "did not both read and write");
+    assert_eq!(folder.types().replace(" invoke", ""), "pause resume ok");
+}
+
+#[test]
+fn errors_keep_their_meaning_and_are_no_pass() {
+    let folder = Folder::new("errors", json!({"clients": [client("S1", 0, 5)]}));
+    let ended = folder.shell(
+        r#"for code in 0 11 13 14 1000; do read -r line; answer '"type":"error","code":'$code; done; cat"#,
+    );
+    assert_eq!(ended.is(2, "No operation succeeded").answer["verdict"], "not decided");
+    assert_eq!(folder.types().replace("invoke ", ""), "info fail info fail info");
+}
+
+#[test]
+fn clients_read_even_if_the_scenario_has_no_reads() {
+    let folder = Folder::new("writers", json!({"clients": [{"target": "S1", "think": 0, "retry": 60_000}]}));
+    let ended = folder.shell(r#"while read -r line; do answer '"type":"write_ok"'; done"#);
+    ended.is(2, "half of their requests are reads").is(2, "`type` should be");
+    assert_eq!(folder.events().last().unwrap()["f"], "read");
+}
+
+#[test]
+fn without_a_scenario_each_of_three_nodes_has_clients() {
+    let folder = Folder::new("usual", json!({}));
+    let script = format!("{HANDSHAKE} read -r line");
+    folder.run(&["exec", "--timeout", "120000", "--", "sh", "-c", &script]).is(2, "running for 10 s");
+    let asked = Value::from_iter(folder.events()[..6].iter().map(|event| event["node"].clone()));
+    assert_eq!(asked, json!(["n1", "n2", "n3", "n1", "n2", "n3"]));
+}
+
+#[test]
+fn a_node_can_pass_requests_to_a_service() {
+    let mut mixed = client("S1", 30, 20);
+    mixed["cas"] = 30.into();
+    let folder = Folder::new("service", json!({"clients": [mixed]}));
+    let ended = folder.shell(r#"while read -r line; do echo "${line%%n1*}lin-kv${line#*n1}"; done"#);
+    assert_eq!(ended.is(0, "").answer["outcomes"]["unknown"], 0);
+}
+
+#[test]
+fn any_messages_fit_into_the_recording() {
+    let folder = Folder::new("kinds", json!({"clients": [client("S1", 0, 1)], "network": {"delay": 60_000}}));
+    let script = r#"read -r line; for n in $(seq 2100); do say n2 '"term":-1,"":1,"type":"{'$n'"'; done
+        answer '"type":"write_ok"'; cat"#;
+    folder.shell(script).is(0, "1100 messages or faults did not fit");
+    assert_eq!(folder.types().matches("send").count(), 1_000);
+}
+
+#[test]
+fn a_node_that_misbehaves_is_named_with_its_last_lines() {
+    let folder = Folder::new("defects", json!({}));
+    for (script, sentence, shown) in [
+        (r"printf 'hi\033[2J\n'", "n1 printed an invalid line (expected one JSON", r"| hi\u001b[2J"),
+        ("say n3 ''", "n1 printed an invalid line (`dest`", "| last words"),
+        ("say c1 ''", "n1 printed an invalid line (`in_reply_to`", "| last words"),
+        (r#"answer '"type":"cas_ok"'"#, "n1 printed an invalid line (`type`", "| last words"),
+        (r"yes | tr -d '\n'", "n1 printed a line of more than 4 MiB", "yyy…"),
+        ("yes ''", "n1 floods standard output", "| last words"),
+        ("yes again >&2", "n1 floods standard error", "| again"),
+        ("exit 7", "n1 died (exit status: 7)", "| last words"),
+    ] {
+        let ended = folder.shell(&format!("read -r line; echo last words >&2; {script}; cat"));
+        assert!(ended.is(2, sentence).is(2, shown).errors.len() < 4_000);
+        assert!(folder.read("n1.log").starts_with("last words"));
+    }
+}
+
+#[test]
+fn a_node_that_hangs_is_named() {
+    let folder = Folder::new("hangs", json!({}));
+    let run = |ms, script: &str| folder.run(&["exec", "s.json", "--timeout", ms, "--", "sh", "-c", script]);
+    run("50", "sleep 300").is(2, "n1 hangs: no `init_ok` within 0.05 s");
+    // The limit holds for `init` as well, for which a busy machine needs more.
+    let mut runs = ["500", "5000", "50000"].into_iter().map(|ms| run(ms, &format!("{HANDSHAKE} sleep 300")));
+    runs.find(|ended| !ended.errors.contains("no `init_ok`")).unwrap().is(2, "n1 hangs: it has sent nothing");
+}
+
+#[test]
+fn bad_arguments_are_refused_and_other_files_are_kept() {
+    let folder = Folder::new("arguments", json!({"nodes": 1, "clients": []}));
+    let before = folder.read("s.json");
+    folder.run(&["exec", "-o", "s.json", "--", "true"]).is(2, "s.json exists");
+    folder.run(&["exec", "-o", "no/such.jsonl", "--", "true"]).is(3, "no/such.jsonl");
+    folder.run(&["exec", "--", "./missing"]).is(2, "./missing cannot be started");
+    folder.run(&["exec", "--warm-up", "-1", "--", "true"]).is(2, "--warm-up should be");
+    folder.run(&["exec", "s.json", "--", "true"]).is(2, "at least 2 nodes");
+    assert_eq!((folder.read("s.json"), fs::read_dir(&folder.0).unwrap().count()), (before, 1));
+}
+
+#[track_caller]
+fn eventually(holds: impl Fn() -> bool) {
+    assert!((0..6_000).any(|_| {
+        sleep(Duration::from_millis(10));
+        holds()
+    }));
+}
+
+/// The letter for the state of a process, unless it has ended.
+fn state(pid: &str) -> Option<char> {
+    let stat = fs::read_to_string(format!("/proc/{pid}/stat")).ok()?;
+    stat.rsplit(") ").next()?.chars().next().filter(|state| *state != 'Z')
+}
+
+#[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "reads /proc")]
+fn no_process_is_left_behind() {
+    for (signal, code) in [("INT", Some(130)), ("TERM", Some(143)), ("HUP", Some(129)), ("KILL", None)] {
+        let folder = Folder::new(signal, json!({"faults": [{"pause": "S1", "from": 0}]}));
+        let daemon = if code.is_some() { "(setsid sleep 300 & echo $! >> pids)" } else { "" };
+        let script =
+            format!("trap '' INT TERM HUP; sleep 300 & echo $$ $! >> pids; {daemon}{HANDSHAKE} wait");
+        let mut command =
+            folder.command(&["exec", "s.json", "--timeout", "120000", "--", "sh", "-c", &script]);
+        let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+        drop((child.stdout.take(), child.stderr.take()));
+        let states = || folder.read("pids").split_whitespace().filter_map(state).collect::<String>();
+        eventually(|| states().matches('T').count() >= 2);
+        Command::new("sh").args(["-c", &format!("kill -s {signal} {}", child.id())]).status().unwrap();
+        assert_eq!(child.wait().unwrap().code(), code);
+        eventually(|| states().is_empty());
+    }
+}
