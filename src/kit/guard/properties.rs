@@ -2,39 +2,18 @@
 
 use super::{Place, attempt};
 use quorate::catalogue::Listed;
-use quorate::check::{Memory, Property};
+use quorate::check::{Memory, Property, WellBehaved};
 use quorate::model::{PropertyWord, Witness};
 use quorate::sim::{Nodes, Step};
 use std::hash::Hasher;
 use std::rc::Rc;
 
 pub(super) fn of<P: Listed>() -> Vec<Box<dyn Property>> {
-    let mut all: Vec<Box<dyn Property>> = vec![Box::new(WellBehaved)];
+    let mut all: Vec<Box<dyn Property>> = vec![Box::new(WellBehaved::default())];
     for property in (P::DETAILS.properties)() {
         all.push(Box::new(Own { word: property.word(), property: Some(property) }));
     }
     all
-}
-
-#[derive(Clone, Hash)]
-struct WellBehaved;
-
-impl Property for WellBehaved {
-    fn word(&self) -> &'static PropertyWord {
-        &PropertyWord {
-            id: "well-behaved",
-            name: text!("Well-behaved code"),
-            statement: text!("no node panics, loops for ever or draws its own random numbers"),
-        }
-    }
-
-    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
-        nodes.inspect(step.node).defect.cloned()
-    }
-
-    fn is_of_honest_nodes(&self) -> bool {
-        true
-    }
 }
 
 /// A property that the protocol lists. It is checked until the first defect, in its own code or in a node.

@@ -48,6 +48,7 @@ pub mod stage;
 mod stale_read;
 mod validity;
 mod versions;
+mod well_behaved;
 
 pub use agreement::{AGREEMENT, Agreement, STATE_MACHINE_SAFETY};
 pub use all_prepared::AllPrepared;
@@ -84,6 +85,7 @@ pub use spreads::Spreads;
 pub use stale_read::StaleRead;
 pub use validity::Validity;
 pub use versions::{Versions, Written};
+pub use well_behaved::WellBehaved;
 
 use crate::model::{Evidence, Inspection, PropertyWord, Witness};
 use crate::sim::{Nodes, Step};

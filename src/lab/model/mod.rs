@@ -19,6 +19,7 @@ mod names;
 mod operation;
 pub mod picture;
 mod protocol;
+mod quote;
 mod rule;
 mod settings;
 mod signed;
@@ -50,6 +51,7 @@ pub use operation::{ClientId, Command, Deed, Key, Op, Outcome, RequestId, Value}
 pub use protocol::{
     Durable, Effect, Effects, InForce, Input, Message, Numbering, Protocol, Setup, TimerKind, Turn, WithLog,
 };
+pub use quote::Quote;
 pub use rule::{Phase, Rule, WEIGHT_MAX};
 pub use settings::{
     ChoiceWord, LINKED_NODES, Setting, SettingGroup, SettingKind, SettingValue, Settings, link_bit,

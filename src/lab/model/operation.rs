@@ -36,6 +36,26 @@ impl Value {
     fn capital(self) -> Option<char> {
         Self::CAPITALS.get(self.0.checked_sub(Self::MADE_UP)? as usize).copied().map(char::from)
     }
+
+    /// Reads a value in small letters: `a` to `z`, `aa`…
+    #[must_use]
+    pub fn parse(letters: &str) -> Option<Self> {
+        let digit = |letter: u8| letter.is_ascii_lowercase().then(|| u64::from(letter - b'a') + 1);
+        let letters = Some(letters).filter(|letters| (1..=7).contains(&letters.len()))?;
+        let number = letters.bytes().try_fold(0u64, |sum, letter| Some(sum * 26 + digit(letter)?))?;
+        u32::try_from(number - 1).ok().map(Self)
+    }
+}
+
+impl Key {
+    /// Reads a key as it is shown: `x`, `y`, `z`, `k3`…
+    #[must_use]
+    pub fn parse(name: &str) -> Option<Self> {
+        let place = ["x", "y", "z"].iter().position(|letter| *letter == name);
+        let numbered =
+            || name.strip_prefix('k')?.parse().ok().map(Self).filter(|key| key.to_string() == name);
+        place.map(|place| Self(place as u8)).or_else(numbered)
+    }
 }
 
 /// A client of the cluster.

@@ -29,6 +29,15 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
     /// The protocol's names, phases, settings and texts.
     const SPEC: &'static Spec;
 
+    /// The description in one run, for a protocol whose messages, timers or roles depend on its configuration.
+    fn spec_in(_config: &Self::Config) -> &'static Spec {
+        Self::SPEC
+    }
+
+    /// The time that a step takes, as a multiple of an ordinary one. Above 1, a run is computed in smaller slices, and the
+    /// picture asks [`Protocol::awaits`] before it tries an answer on a copy of the node.
+    const STEP_COST: u32 = 1;
+
     /// Whether a client may repeat a request that changes state at another node when no answer comes: the
     /// protocol applies it at most once. If false, the client gives up and takes the outcome for unknown,
     /// because a second attempt might take effect after other clients have overwritten the first.
@@ -119,6 +128,11 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
 
     /// Appends the whole state to `out`, line by line, for the inspector.
     fn fields(&self, _config: &Self::Config, _out: &mut Vec<Field>) {}
+
+    /// The state that has no fixed [fields](Protocol::fields): each name, its value as text, and whether it is on disk.
+    fn variables(&self, _config: &Self::Config) -> Vec<(String, String, bool)> {
+        Vec::new()
+    }
 
     /// The operation that a client requests when all states of a small system are explored: it writes `a` for
     /// `count` 0, then `b`, and so on.

@@ -2,6 +2,7 @@
 
 use super::{Span, SpanRange, Text};
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 /// A setting of a protocol.
 #[derive(Clone, Copy, Debug)]
@@ -133,6 +134,7 @@ impl SettingKind {
 pub struct Settings {
     values: BTreeMap<&'static str, SettingValue>,
     flaws: BTreeSet<&'static str>,
+    script: Option<Arc<str>>,
 }
 
 impl Settings {
@@ -158,6 +160,17 @@ impl Settings {
         } else {
             self.flaws.remove(id);
         }
+    }
+
+    /// Sets the source code that the nodes run.
+    pub fn set_script(&mut self, source: &str) {
+        self.script = Some(source.into());
+    }
+
+    /// The source code that the nodes run, if their protocol is a script.
+    #[must_use]
+    pub fn script(&self) -> Option<&str> {
+        self.script.as_deref()
     }
 
     /// The value of a setting; `None` if there is no such setting.

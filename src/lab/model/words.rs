@@ -420,8 +420,12 @@ impl RuleWord {
             let is_after = || text.find(&format!("{{{name}}}")).is_some_and(|place| place > named);
             Some(if arg == own && is_after() { Arg::Word(ITSELF) } else { arg })
         };
-        fill(&mut out, text, lang, &|out, name| put(out, name, value(name), lang));
-        if lang == Lang::En && out.contains(ITSELF.en) {
+        let quote = fact.quote();
+        fill(&mut out, text, lang, &|out, name| match &quote {
+            Some(quote) if name == "quote" => out.push_str(quote),
+            _ => put(out, name, value(name), lang),
+        });
+        if lang == Lang::En && quote.is_none() && out.contains(ITSELF.en) {
             return FORMS.iter().fold(out, |out, (form, right)| out.replace(form, right));
         }
         out

@@ -128,6 +128,11 @@ pub trait Cluster {
         Card::default()
     }
 
+    /// The [variables](Protocol::variables) of a node at the cursor.
+    fn variables(&self, _node: NodeId) -> Vec<(String, String, bool)> {
+        Vec::new()
+    }
+
     /// What signed votes prove about the first fork, if the computed part of the run has one.
     fn evidence(&self) -> Option<&Evidence> {
         None
@@ -293,7 +298,7 @@ fn every_other<T>(list: &mut Vec<T>) {
 
 impl<P: Protocol> Cluster for Timeline<P> {
     fn spec(&self) -> &'static Spec {
-        P::SPEC
+        P::spec_in(self.head.config())
     }
 
     fn plan(&self) -> &Plan {
@@ -315,7 +320,7 @@ impl<P: Protocol> Cluster for Timeline<P> {
                 self.recorder.end(&self.head, self.end);
                 return Progress::Done;
             }
-            work += 1 + (self.trace().records().len() - before) as u32;
+            work += P::STEP_COST + (self.trace().records().len() - before) as u32;
             work += self.effort().saturating_sub(effort) as u32;
             if self.head.events().is_multiple_of(FIRST_SPACING) {
                 work += self.checkpoint();
@@ -402,7 +407,7 @@ impl<P: Protocol> Cluster for Timeline<P> {
             let weight = rule.as_ref().unwrap_or(world.rule()).shown_weight(identity).0 as u8;
             let rule = rule.filter(|rule| rule != &world.plan().rule);
             let up = world.health(node) != Health::Crashed;
-            let timers = P::SPEC.timers.iter().zip(world.timers(node)).enumerate();
+            let timers = self.spec().timers.iter().zip(world.timers(node)).enumerate();
             let shown = timers.filter(|(_, (word, timer))| word.shown && timer.armed);
             frame.nodes.push(NodeFrame {
                 id: node,
@@ -463,6 +468,10 @@ impl<P: Protocol> Cluster for Timeline<P> {
 
     fn card(&self, node: NodeId) -> Card {
         self.cursor.card(node, self.at)
+    }
+
+    fn variables(&self, node: NodeId) -> Vec<(String, String, bool)> {
+        self.cursor.node(node).variables(self.cursor.config())
     }
 
     fn evidence(&self) -> Option<&Evidence> {

@@ -328,6 +328,10 @@ impl Trace {
             }
             Detail::Change { which, .. } => write!(out, "☞ weights {}", which + 1),
         };
+        if let Some(quote) = record.sends().or(record.rule()).and_then(|fact| fact.quote()) {
+            out.push(' ');
+            out.push_str(&quote);
+        }
         out
     }
 

@@ -72,7 +72,7 @@ impl<P: Protocol> World<P> {
     /// A cluster in which all nodes have just started, before any other event.
     #[must_use]
     pub fn new(plan: Arc<Plan>, config: Arc<P::Config>, recorder: Option<&mut Recorder>) -> Self {
-        let core = Core::new(plan, P::SPEC, P::RETRIES);
+        let core = Core::new(plan, P::spec_in(&config), P::RETRIES);
         let mut out = Effects::default();
         let latest = core.plan.logs.iter().filter_map(|log| log.last().copied()).max();
         let identity = |node| core.plan.rule.identity(node);
@@ -266,7 +266,7 @@ impl<P: Protocol> World<P> {
     /// Whether a message is an answer of a gathering's epoch, from a node that is not counted yet.
     fn may_count(&self, envelope: &Envelope, gathering: &Gathering) -> bool {
         let Envelope { from, to, brief, .. } = envelope;
-        let tone = P::SPEC.messages.get(usize::from(brief.code)).map(|word| word.tone);
+        let tone = P::spec_in(&self.config).messages.get(usize::from(brief.code)).map(|word| word.tone);
         matches!(tone, Some(Tone::Yes | Tone::No))
             && self.health(*to) != Health::Crashed
             && gathering.epoch == brief.args[0]
@@ -277,7 +277,9 @@ impl<P: Protocol> World<P> {
         let Envelope { from, to, .. } = *envelope;
         let (node, now) = (self.node(to), self.core.local_now(to));
         let Some(message) = &self.messages[slot] else { return false };
-        if crowded && let Some(awaited) = node.awaits(message) {
+        if (crowded || P::STEP_COST > 1)
+            && let Some(awaited) = node.awaits(message)
+        {
             return awaited;
         }
         let mut later = node.clone();

@@ -51,7 +51,7 @@ impl Runnable {
 /// The additions to the entry of a protocol from another crate.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Guest {
-    path: &'static str,
+    path: Option<&'static str>,
     pub(super) explore: Explore,
 }
 
@@ -71,9 +71,17 @@ impl Entry {
     #[must_use]
     pub fn guest<P: Listed>(path: &'static str) -> Self {
         Self {
-            guest: Some(Guest { path, explore: Bounded::new::<P> }),
+            guest: Some(Guest { path: Some(path), explore: Bounded::new::<P> }),
             ..Self::new(Runnable::of::<P>(), true)
         }
+    }
+
+    /// The entry of a protocol whose details are made at run time, such as a script. It is in no list, and never freed.
+    #[must_use]
+    pub fn unlisted<P: Listed>(details: Details) -> &'static Self {
+        let protocol = Runnable { details: Box::leak(Box::new(details)), ..Runnable::of::<P>() };
+        let guest = Some(Guest { path: None, explore: Bounded::new::<P> });
+        Box::leak(Box::new(Self { guest, ..Self::new(protocol, true) }))
     }
 
     /// The entry of a system that is only known from a recording. It is in no list and has no code, so it must not
@@ -91,7 +99,7 @@ impl Entry {
 
     /// The path of its type in Rust, if it comes from another crate.
     pub fn guest_path(&self) -> Option<&'static str> {
-        self.guest.map(|guest| guest.path)
+        self.guest?.path
     }
 
     /// Its details, if they are there.

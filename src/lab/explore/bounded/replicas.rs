@@ -242,7 +242,7 @@ impl<P: Protocol> Of<P> {
 
 impl<P: Protocol> Replicas for Of<P> {
     fn spec(&self) -> &'static Spec {
-        P::SPEC
+        P::spec_in(&self.config)
     }
 
     fn blank(&mut self, node: NodeId) -> u32 {

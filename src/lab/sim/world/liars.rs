@@ -26,7 +26,7 @@ impl<P: Protocol> World<P> {
     ) {
         let code = message.brief().code;
         let Some(nth) = self.core.network.next_nth(from, to, code) else { return };
-        let kind = P::SPEC.messages[usize::from(code)].name;
+        let kind = P::spec_in(&self.config).messages[usize::from(code)].name;
         for &lie in &self.core.plan.rule.topology().lies {
             if let Lie::Message { how, .. } = lie
                 && lie == (Lie::Message { from, to, kind, nth, how })

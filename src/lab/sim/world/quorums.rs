@@ -42,7 +42,7 @@ impl<P: Protocol> World<P> {
         let Event::Arrive { slot } = event else { return None };
         let envelope = self.core.network.get(slot)?;
         let (from, to) = (envelope.from, envelope.to);
-        let tone = P::SPEC.messages.get(usize::from(envelope.brief.code))?.tone;
+        let tone = P::spec_in(&self.config).messages.get(usize::from(envelope.brief.code))?.tone;
         let gathering = self.node(to).gathering(&self.config)?;
         let (seen, rule) = (self.inspect(to), self.rule_of(to));
         let (phase, members) =

@@ -126,7 +126,7 @@ variants! {
 forms! {
     /// A key: `x`, `y`, `z`, `k3`…
     pub(in crate::scenario) struct KeyName: Key {
-        read(place, _) => (0..=u8::MAX).map(Key).find(|key| key.to_string() == place.word())
+        read(place, _) => Key::parse(place.word())
             .ok_or_else(|| place.refuse(words!("a key: x, y, z, k3, k4… k255")));
         write(key, _) => key.to_string().into();
         schema(_) => schema::pattern("^([xyz]|k[1-9][0-9]{0,2})$");
@@ -134,7 +134,7 @@ forms! {
 
     /// A value: `a` to `z`, `aa`…
     pub(in crate::scenario) struct ValueName: Value {
-        read(place, _) => value(place.word())
+        read(place, _) => Value::parse(place.word())
             .ok_or_else(|| place.refuse(words!("a value in small letters: a, b… z, aa, ab…")));
         write(value, _) => format!("{value:#}").into();
         schema(_) => schema::pattern("^[a-z]{1,7}$");
@@ -154,11 +154,4 @@ forms! {
         write(_, _) => true.into();
         schema(_) => json!({ "const": true });
     }
-}
-
-fn value(letters: &str) -> Option<Value> {
-    let digit = |letter: u8| letter.is_ascii_lowercase().then(|| u64::from(letter - b'a') + 1);
-    let letters = Some(letters).filter(|letters| (1..=7).contains(&letters.len()))?;
-    let number = letters.bytes().try_fold(0u64, |sum, letter| Some(sum * 26 + digit(letter)?))?;
-    u32::try_from(number - 1).ok().map(Value)
 }

@@ -1,0 +1,105 @@
+//! Texts that a node makes up during a run, such as the body of a script's message.
+//!
+//! A record has no room for a text, so its [`Fact`] carries the text's fingerprint. The text can be looked up, on the
+//! thread of the run, for as long as the run holds the [`Quote`].
+
+use super::{Fact, Fingerprint};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::hash::Hasher;
+use std::rc::Rc;
+
+/// The most characters of a quote that are shown.
+const SHOWN_MAX: usize = 400;
+
+thread_local! {
+    /// The texts by fingerprint, each with the number of its quotes.
+    static HELD: RefCell<BTreeMap<u64, (Rc<str>, usize)>> = const { RefCell::new(BTreeMap::new()) };
+}
+
+/// A text that facts can refer to while it is held.
+#[derive(Debug, PartialEq, Eq, Hash)]
+pub struct Quote {
+    fingerprint: u64,
+    text: Rc<str>,
+}
+
+impl Quote {
+    /// Holds a text.
+    #[must_use]
+    pub fn new(text: &str) -> Self {
+        let mut fingerprint = Fingerprint::after(0);
+        fingerprint.write(text.as_bytes());
+        let fingerprint = fingerprint.finish();
+        HELD.with_borrow_mut(|held| {
+            let (known, holders) = held.entry(fingerprint).or_insert_with(|| (text.into(), 0));
+            *holders += 1;
+            Self { fingerprint, text: if **known == *text { Rc::clone(known) } else { text.into() } }
+        })
+    }
+
+    /// The whole text.
+    #[must_use]
+    pub fn text(&self) -> &str {
+        &self.text
+    }
+
+    /// A fact with two words of its own that refers to the text. A rule's sentence shows it as `{quote}`.
+    #[must_use]
+    pub const fn fact(&self, code: u8, [first, second]: [u32; 2]) -> Fact {
+        Fact { code, args: [first, second, (self.fingerprint >> 32) as u32, self.fingerprint as u32] }
+    }
+
+    /// A text as one line of at most `most` characters, without those that control a terminal or reorder a line.
+    #[must_use]
+    pub fn one_line(text: &str, most: usize) -> String {
+        let is_control = |c| matches!(c, '\0'..' ' | '\u{7f}'..='\u{9f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+        let mut line = String::new();
+        for (place, c) in text.chars().enumerate() {
+            if place == most {
+                line.pop();
+                line.push('…');
+                break;
+            }
+            line.push(if is_control(c) { ' ' } else { c });
+        }
+        line
+    }
+}
+
+impl Drop for Quote {
+    fn drop(&mut self) {
+        // The table is gone if the thread is ending.
+        _ = HELD.try_with(|held| {
+            let mut held = held.borrow_mut();
+            match held.get_mut(&self.fingerprint) {
+                Some((_, holders @ 2..)) => *holders -= 1,
+                _ => _ = held.remove(&self.fingerprint),
+            }
+        });
+    }
+}
+
+impl Fact {
+    /// The [text](Quote) that the fact refers to, fit to be shown; `None` if it refers to none.
+    #[must_use]
+    pub fn quote(&self) -> Option<Rc<str>> {
+        let fingerprint = u64::from(self.args[2]) << 32 | u64::from(self.args[3]);
+        HELD.with_borrow(|held| Some(Quote::one_line(&held.get(&fingerprint)?.0, SHOWN_MAX).into()))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_text_is_known_until_its_last_holder_is_gone() {
+        let (one, other) = (Quote::new("a\u{1b}[2J\nb"), Quote::new("a\u{1b}[2J\nb"));
+        let fact = one.fact(0, [0, 0]);
+        drop(one);
+        assert_eq!(fact.quote().as_deref(), Some("a [2J b"));
+        drop(other);
+        assert_eq!(fact.quote(), None);
+    }
+}
