@@ -10,6 +10,7 @@ mod project;
 mod protocols;
 mod released;
 mod scenario;
+mod script;
 mod search;
 mod simulator;
 mod support;

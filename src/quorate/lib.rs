@@ -7,7 +7,8 @@
 //! [`quorum`], [`machines`], [`sim`], [`check`], [`explore`]) and `quorate-protocols` ([`protocols`], and the
 //! [`catalogue`] that lists them).
 //!
-//! The layers in this package, each of which only imports earlier ones: [`scenario`] (documents and links),
+//! The layers in this package, each of which only imports earlier ones: [`script`] (nodes in JavaScript),
+//! [`scenario`] (documents and links),
 //! [`survive`] (what real clusters survive), [`history`] (histories of other systems), [`search`] (finding and simplifying failures), [`compare`]
 //! (several protocols under one scenario), [`sweep`] (one scenario with many values of its
 //! fields), [`task`] (long computations in slices), [`view`] (pictures), [`tell`] (the narrator), [`draw`] (drawing
@@ -20,9 +21,11 @@ pub mod class;
 #[cfg(feature = "cli")]
 pub mod cli;
 pub mod compare;
+pub mod course;
 pub mod draw;
 pub mod history;
 pub mod scenario;
+pub mod script;
 pub mod search;
 pub mod session;
 pub mod survive;

@@ -31,7 +31,7 @@ pub use link::link;
 pub use render::render;
 pub use sweep::sweep;
 
-use crate::catalogue::{Entry, PROTOCOLS};
+use crate::catalogue::Entry;
 use crate::compare::{Comparison, Figures};
 use crate::history::{BadHistory, recording};
 use crate::model::{Lang, Span, Time};
@@ -253,11 +253,12 @@ pub(crate) fn quorum_row(text: &str) -> Result<(Question, Vec<String>), SpecErro
 pub fn compare(scenario: &Scenario, options: &str) -> Result<Value, Wrong> {
     let options = parse(options)?;
     let options = Place::named("options", &options).fields(&["protocols"])?;
-    let ids: Vec<&str> = PROTOCOLS.iter().map(|entry| entry.id).collect();
-    let named = |place: &Place<'_>| Ok(&PROTOCOLS[place.choice(&ids)?]);
+    let all = scenario.comparable();
+    let ids: Vec<&str> = all.iter().map(|entry| entry.id).collect();
+    let named = |place: &Place<'_>| Ok(all[place.choice(&ids)?]);
     let entries: Vec<&'static Entry> = match options.get("protocols") {
         Some(place) => place.items(1, ids.len())?.iter().map(named).collect::<Result<_, Refusal>>()?,
-        None => PROTOCOLS.iter().collect(),
+        None => all,
     };
     let mut comparison = Comparison::new(scenario, &entries);
     while comparison.advance(SLICE) {}

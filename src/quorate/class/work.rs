@@ -1,7 +1,7 @@
 //! What a student has done with a handout, and the link in which it is handed in.
 
 use crate::scenario::{
-    Goal, OF_RUN, Scenario, Solution, fingerprint, link_field, packed, to_json, to_link, unpacked,
+    EDITABLE, Goal, Scenario, Solution, fingerprint, link_field, packed, to_json, to_link, unpacked,
 };
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -131,7 +131,7 @@ impl Work {
     pub(super) fn copies(&self, lesson: &Scenario) -> Option<Vec<(Option<usize>, Scenario)>> {
         let copy = |(beat, fields): (&usize, &Map<String, Value>)| {
             let (_, goal) = lesson.goals().find(|(own, _)| own == beat)?;
-            let is_of_run = fields.keys().all(|field| OF_RUN.contains(&field.as_str()));
+            let is_of_run = fields.keys().all(|field| EDITABLE.contains(&field.as_str()));
             let goal = is_of_run.then(|| Goal { solution: Solution(fields.clone()), ..goal.clone() })?;
             Some((Some(*beat), lesson.solved(&goal)?))
         };

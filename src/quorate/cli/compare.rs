@@ -2,7 +2,7 @@
 
 use super::{Failure, source, table, unless_gone};
 use crate::ask;
-use crate::catalogue::{self, Entry, PROTOCOLS};
+use crate::catalogue::Entry;
 use crate::compare::{Comparison, Figures};
 use crate::model::{Lang, said};
 use clap::Args;
@@ -65,9 +65,12 @@ impl Compare {
     pub(crate) fn execute(&self, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
         let (scenario, _) = source::scenario(&self.scenario, lang)?;
         let entries: Vec<&'static Entry> = if self.protocols.is_empty() {
-            PROTOCOLS.iter().collect()
+            scenario.comparable()
         } else {
-            self.protocols.iter().map(|id| named(id, lang)).collect::<Result<_, _>>()?
+            self.protocols
+                .iter()
+                .map(|id| named(id, &scenario.comparable(), lang))
+                .collect::<Result<_, _>>()?
         };
         let mut comparison = Comparison::new(&scenario, &entries);
         while comparison.advance(SLICE) {}
@@ -94,9 +97,9 @@ impl Compare {
     }
 }
 
-fn named(id: &str, lang: Lang) -> Result<&'static Entry, Failure> {
-    catalogue::find(id).ok_or_else(|| {
-        let names: Vec<&str> = PROTOCOLS.iter().map(|entry| entry.spec.id).collect();
+fn named(id: &str, all: &[&'static Entry], lang: Lang) -> Result<&'static Entry, Failure> {
+    all.iter().copied().find(|entry| entry.id == id).ok_or_else(|| {
+        let names: Vec<&str> = all.iter().map(|entry| entry.spec.id).collect();
         let names = names.join(", ");
         Failure::Input(said!(lang, "--protocols should list some of {names}, not {id}.", names, id))
     })

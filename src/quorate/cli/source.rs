@@ -82,5 +82,9 @@ fn document(path: &Path, lang: Lang) -> Result<Scenario, Failure> {
     if is_recording(text.as_bytes()) {
         return recorded(&name, text.as_bytes(), lang);
     }
-    survive::from_json(&text).map_err(|refusal| Failure::refused(&name, &refusal, lang))
+    let is_script = path
+        .extension()
+        .is_some_and(|ending| ["js", "mjs"].iter().any(|own| ending.eq_ignore_ascii_case(own)));
+    let scenario = if is_script { Scenario::of_script(&text) } else { survive::from_json(&text) };
+    scenario.map_err(|refusal| Failure::refused(&name, &refusal, lang))
 }

@@ -5,7 +5,7 @@
 //! claims. Everything else comes from the scenario and is the same for both. A [`Fork`] also has weights and faults of
 //! its own, so that two futures of one cluster can be compared.
 
-use super::format::document::{self, OF_PROTOCOL, PROTOCOL, Protocol};
+use super::format::document::{self, OF_PROTOCOL, Protocol};
 use super::format::fault::FAULTS;
 use super::format::form::*;
 use super::format::votes::OtherWeights;
@@ -81,7 +81,10 @@ impl Scenario {
     /// protocol that needs ordered links gets them.
     #[must_use]
     pub fn under(&self, entry: &'static Entry) -> Self {
-        let plain = Self::plain(entry, 0);
+        let mut plain = Self::plain(entry, 0);
+        if let Some(source) = self.script().filter(|_| self.entry == entry) {
+            plain.settings.set_script(source);
+        }
         let is_alike = self.spec().byzantine.is_some() == entry.spec.byzantine.is_some();
         let known = |id| self.spec().phases.iter().position(|phase| is_alike && phase.id == id);
         let threshold = |id| known(id).and_then(|place| self.thresholds.get(place)).copied();
@@ -303,8 +306,10 @@ fn own_fields<'a>(place: &Place<'a>) -> Result<Fields<'a>, Refusal> {
 
 /// Reads only the name of the second protocol, and gives its plain scenario with the usual thresholds for `run`.
 pub(super) fn plain_second(place: &Place<'_>, run: &Scenario) -> Result<Scenario, Refusal> {
-    let name = if place.is(Value::is_object) { &own_fields(place)?.need(PROTOCOL) } else { place };
-    let mut second = Scenario::plain(Protocol.read(name, run)?, run.weights.len());
+    let mut second = match place.is(Value::is_object) {
+        true => document::plain(&own_fields(place)?, run.weights.len())?,
+        false => Scenario::plain(document::entry(place)?, run.weights.len()),
+    };
     second.thresholds = second.spec().usual(&run.weights);
     Ok(second)
 }

@@ -10,3 +10,7 @@ pub fn read_ahead() -> bool {
     _ = super::gallery();
     false
 }
+
+/// The fields of a document that determine the run, without `script`.
+#[deprecated = "use `EDITABLE`, which can grow"]
+pub const OF_RUN: [&str; 15] = *super::EDITABLE.first_chunk().expect("the list only grows");

@@ -1,6 +1,7 @@
-//! The gallery: the scenarios that come with each protocol.
+//! The gallery: the scenarios that come with each protocol. Exercises are not in it, but are found by name too.
 
-use super::{Scenario, from_json};
+use super::format::document::late;
+use super::{Scenario, exercises, from_json};
 use crate::catalogue::{Entry, PROTOCOLS};
 use std::sync::OnceLock;
 
@@ -25,12 +26,16 @@ pub(super) fn documents() -> impl Iterator<Item = (&'static str, &'static str)> 
 /// Reads the scenario with this name and no other, which is faster than building the whole gallery.
 #[must_use]
 pub fn read(id: &str) -> Option<Scenario> {
-    let (_, text) = documents().find(|(known, _)| *known == id)?;
+    let Some((_, text)) = documents().find(|(known, _)| *known == id) else { return (late()?.exercise)(id) };
     from_json(text).ok()
 }
 
 /// The scenario of this name, from the gallery that is kept in memory.
 #[must_use]
 pub fn find(id: &str) -> Option<&'static Scenario> {
-    gallery().iter().find(|(known, _)| *known == id).map(|(_, scenario)| scenario)
+    gallery()
+        .iter()
+        .find(|(known, _)| *known == id)
+        .map(|(_, scenario)| scenario)
+        .or_else(|| exercises::find(id))
 }

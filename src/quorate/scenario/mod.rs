@@ -5,6 +5,9 @@
 //! gallery entries are read into one or refused in a sentence that names the path and what was
 //! expected there.
 
+// It has translations of its own, so it stands before these.
+pub(crate) mod exercises;
+
 crate::model::translations!(crate::scenario);
 
 #[macro_use]
@@ -22,6 +25,7 @@ mod picture;
 mod published;
 mod recording;
 mod saved;
+mod script;
 mod series;
 mod sites;
 mod story;
@@ -36,7 +40,7 @@ pub use compat::*;
 pub use error::{Found, Refusal};
 pub(crate) use format::conditions::keep_nodes;
 pub(crate) use format::document::seed;
-pub use format::document::{NODES_USUAL, OF_RUN, fill, from_json, to_json, to_json_pretty};
+pub use format::document::{EDITABLE, NODES_USUAL, fill, from_json, to_json, to_json_pretty};
 pub(crate) use format::json::parse;
 pub use format::json::too_large;
 pub use format::link::{LINK_MAX, from_address, from_link, lesson_of, of_goal, of_moment, to_link};

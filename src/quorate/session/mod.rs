@@ -25,6 +25,7 @@ mod moves;
 mod narrator;
 mod nodes;
 mod playback;
+mod script;
 mod selection;
 #[cfg(test)]
 mod tests;

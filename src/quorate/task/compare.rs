@@ -1,7 +1,6 @@
 //! Compares several protocols under the same scenario.
 
 use super::{Report, Work};
-use crate::catalogue;
 use crate::compare::{Comparison, Figures};
 use crate::scenario::{Words, from_json, words};
 use serde::{Deserialize, Serialize};
@@ -36,7 +35,7 @@ pub(super) fn begin(order: &CompareOrder) -> Result<Box<dyn Work>, Words> {
     let mut entries = Vec::new();
     for name in &order.protocols {
         let unknown = || words!("No protocol is called {name}.", name);
-        entries.push(catalogue::find(name).ok_or_else(unknown)?);
+        entries.push(scenario.comparable().into_iter().find(|entry| entry.id == name).ok_or_else(unknown)?);
     }
     Ok(Box::new(Comparison::new(&scenario, &entries)))
 }

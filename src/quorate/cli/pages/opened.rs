@@ -3,7 +3,7 @@
 use super::{Attribute, Run, Source, Text};
 use crate::cli::source;
 use crate::model::{Lang, said};
-use crate::scenario::{DOCUMENT_MAX, Found, OF_RUN, Refusal, Scenario, Words, slip};
+use crate::scenario::{DOCUMENT_MAX, EDITABLE, Found, Refusal, Scenario, Words, slip};
 use crate::survive::{from_address, from_json, from_link};
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use serde_json::Value;
@@ -143,8 +143,8 @@ pub(crate) fn refused<'a>(attributes: &'a [Attribute], scenario: &Scenario) -> V
                 Some(Words::each(|lang| said!(lang, "a time from 0 to {end} ms, the end of the run", end)))
             }
             "edits" if !["all", "none"].contains(&value.as_str()) => {
-                let is_known = value.split(',').all(|field| OF_RUN.contains(&field));
-                (!is_known).then(|| one_of(&[&["all", "none"][..], &OF_RUN].concat()))
+                let is_known = value.split(',').all(|field| EDITABLE.contains(&field));
+                (!is_known).then(|| one_of(&[&["all", "none"][..], EDITABLE].concat()))
             }
             _ => None,
         }

@@ -16,6 +16,7 @@ use super::names::NodeNames;
 use super::quorums::QuorumsForm;
 #[cfg(not(target_arch = "wasm32"))]
 use super::schema::{Shapes, with, with_default};
+use super::script::Source;
 use super::settings::{Flaws, SettingsForm};
 use super::sites::{Arbiters, FirstLeader, Latencies, Learners, Modelled, Priorities, Sites};
 use super::votes::{ChangeForm, EqualWeights, Thresholds, WEIGHTS};
@@ -30,6 +31,7 @@ use crate::scenario::{
     Beside, CHANGES_MAX, CLIENTS_MAX, DURATION_LEAST, DURATION_MAX, ID_MAX, INTERVENTIONS_MAX, LINK_MAX,
     TEXT_MAX, TITLE_MAX,
 };
+use crate::script;
 use serde_json::Value;
 use std::sync::OnceLock;
 
@@ -40,7 +42,7 @@ const SEED_NUMBER_MAX: u64 = 1 << 53;
 /// The number of nodes if a document gives neither `nodes` nor `weights`.
 pub const NODES_USUAL: usize = 5;
 /// The field that is read before all others, as their defaults depend on it.
-pub(in crate::scenario) const PROTOCOL: &str = "protocol";
+const PROTOCOL: &str = "protocol";
 
 /// Marks a field that every document has.
 const REQUIRED: u8 = 1;
@@ -143,10 +145,12 @@ document! {
     "next": Plain(LINK_MAX) => next;
     /// Makes the lesson a student's copy: its goals need no solutions, and the page collects the student's answers.
     "handout" [RARE]: HandoutForm.optional() => handout;
+    /// The JavaScript that the nodes run if the protocol is `script`: a text, or a list of its lines.
+    "script" [RUN OWN RARE]: Source => settings, equal if |a, b| a.script() == b.script();
 }
 
 /// The fields of a document that determine the run, and that a solution may change.
-pub const OF_RUN: [&str; count(RUN)] = marked(RUN);
+pub const EDITABLE: &[&str] = &marked::<{ count(RUN) }>(RUN);
 /// The fields of a document that a second protocol has for itself.
 pub(in crate::scenario) const OF_PROTOCOL: [&str; count(OWN)] = marked(OWN);
 
@@ -162,7 +166,7 @@ pub fn from_json(text: &str) -> Result<Scenario, Refusal> {
 pub(in crate::scenario) fn read(value: &Value) -> Result<Scenario, Refusal> {
     let fields = Place::root(value).fields(FIELDS)?;
     version(&fields.need("version"))?;
-    let mut run = Scenario::plain(entry(&fields.need(PROTOCOL))?, NODES_USUAL);
+    let mut run = plain(&fields, NODES_USUAL)?;
     if fields.has("weights") {
         fields.forbid("nodes", words!("left out, as `weights` has one for each node"))?;
     }
@@ -175,6 +179,16 @@ pub(in crate::scenario) fn read(value: &Value) -> Result<Scenario, Refusal> {
         run.fork_stops = stops_of(fork.get("faults").unwrap_or(&value["faults"]), &run);
     }
     Ok(run)
+}
+
+/// The plain scenario of the protocol that these fields name.
+pub(in crate::scenario) fn plain(fields: &Fields<'_>, nodes: usize) -> Result<Scenario, Refusal> {
+    let name = fields.need(PROTOCOL);
+    if name.word() == script::ID {
+        (needed(&name)?.script)(fields, nodes)
+    } else {
+        Ok(Scenario::plain(entry(&name)?, nodes))
+    }
 }
 
 /// Reads the fields that are present into a plain scenario.
@@ -302,8 +316,14 @@ pub(in crate::scenario) struct Late {
     story: fn(&Fields<'_>, &mut Scenario) -> Result<(), Refusal>,
     /// Reads the scenario that a link leads to.
     pub linked: fn(&str) -> Option<Scenario>,
+    /// Reads the exercise of a name.
+    pub exercise: fn(&str) -> Option<Scenario>,
     /// Checks a node's name. This needs the tables of Unicode.
     pub unfit: fn(&str, crate::model::NodeId, &[String]) -> Option<Words>,
+    /// Reads a script.
+    script: fn(&Fields<'_>, usize) -> Result<Scenario, Refusal>,
+    /// Gives a scenario another script.
+    pub rewritten: fn(&Scenario, &str) -> Result<Scenario, Refusal>,
     /// Reads the liars.
     pub liars: Reader<Vec<crate::model::NodeId>>,
     /// Reads the sites.
@@ -326,7 +346,10 @@ static LATE: Late = Late {
     rare: read_stage::<RARE>,
     story: read_story,
     linked: |fragment| Some(super::link::from_link(fragment).ok()??.0),
+    exercise: crate::scenario::exercises::read,
     unfit: super::names::unfit,
+    script: super::script::read,
+    rewritten: Scenario::with_script,
     liars: super::liars::read,
     sites: super::sites::read,
     client: |place, run| ClientForm.read(place, run),
@@ -379,7 +402,7 @@ forms! {
 
     /// The name of a protocol.
     pub(in crate::scenario) struct Protocol: &'static Entry {
-        read(place, _) => entry(place);
+        read(place, run) => if run.script().is_some() { Ok(run.entry) } else { entry(place) };
         write(entry, _) => entry.spec.id.into();
         schema(_) => schema::names(&protocol_names());
     }
@@ -398,12 +421,15 @@ fn version(place: &Place<'_>) -> Result<(), Refusal> {
 }
 
 fn protocol_names() -> Vec<&'static str> {
-    PROTOCOLS.iter().map(|entry| entry.id).collect()
+    PROTOCOLS.iter().map(|entry| entry.id).chain([script::ID]).collect()
 }
 
-fn entry(place: &Place<'_>) -> Result<&'static Entry, Refusal> {
+pub(in crate::scenario) fn entry(place: &Place<'_>) -> Result<&'static Entry, Refusal> {
     let names = protocol_names();
     let found = place.choice(&names)?;
+    if names[found] == script::ID {
+        return Err(place.refuse(words!("an object with `protocol` and `script`")));
+    }
     let entry = catalogue::find(names[found]).filter(|entry| entry.details().is_some());
     entry.ok_or_else(|| place.refuse(words!("a protocol that is loaded")))
 }

@@ -19,6 +19,7 @@ pub(super) mod quorums;
 pub(super) mod reader;
 #[cfg(not(target_arch = "wasm32"))]
 pub(super) mod schema;
+mod script;
 pub(super) mod settings;
 pub(super) mod sites;
 pub(crate) mod slip;

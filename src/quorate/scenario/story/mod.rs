@@ -28,10 +28,11 @@ pub(super) mod solution;
 pub(super) mod told;
 
 use super::claims::claim::{CLAIMS, ClaimForm};
-use super::format::document::{self, OF_RUN, to_json};
+use super::format::document::{self, EDITABLE, to_json};
 use super::format::form::*;
 use super::{ANSWERS_MAX, BEATS_MAX, Claim, Found, GOALS_MAX, GRADE_MAX, SAY_MAX, Staging, View};
 use crate::model::{Lang, NodeSet};
+use crate::script;
 use serde_json::{Map, Value, json};
 
 /// A step of a story.
@@ -141,6 +142,9 @@ impl Solution {
 
     /// `scenario` with the solution applied, without its story and everything else that is said about it.
     pub(super) fn applied(&self, scenario: &Scenario) -> Result<Scenario, Refusal> {
+        let source = self.0.get(script::ID).filter(|source| !source.is_null());
+        let rewritten = source.and_then(|source| scenario.with_script_of(&super::script::bare(source).ok()?));
+        let scenario = rewritten.as_ref().unwrap_or(scenario);
         // Reading cannot fail: the text was written a moment ago.
         let mut document = serde_json::from_str(&to_json(&scenario.unsaid())).unwrap_or_default();
         if let Value::Object(fields) = &mut document {
@@ -219,7 +223,8 @@ impl Scenario {
     #[must_use]
     pub fn fixed(&self, goal: &Goal, copy: &Self) -> Option<&'static str> {
         let may: Vec<_> = goal.solution.fields().collect();
-        self.changed_beside(&may, copy).or_else(|| self.changed_topology(copy))
+        let fixed = self.changed_beside(&may, copy).or_else(|| self.changed_topology(copy));
+        fixed.or_else(|| self.has_other_roles(goal, copy).then_some(script::ID))
     }
 
     /// The first field about sites and duties that differs in `copy`, and not just because that has other nodes. No
@@ -243,10 +248,13 @@ impl Scenario {
 
     /// The fields in which two scenarios make different runs.
     pub(super) fn changed_fields(&self, other: &Self) -> Vec<&'static str> {
+        if let Some(rewritten) = self.with_script_of(other).filter(|own| own.script() == other.script()) {
+            return [rewritten.changed_fields(&other.unsaid()), vec![script::ID]].concat();
+        }
         let differs = |name: &&str| {
             document::differs(name, self, other) || *name == "faults" && self.stops != other.stops
         };
-        let mut fields: Vec<&'static str> = OF_RUN.into_iter().filter(differs).collect();
+        let mut fields: Vec<&'static str> = EDITABLE.iter().copied().filter(differs).collect();
         if self.entry != other.entry || self.beside != other.beside || self.fork_stops != other.fork_stops {
             fields.push("protocol");
         }
@@ -412,7 +420,7 @@ forms! {
     /// New values for fields of the document. [`Story`] checks that it is still valid with them.
     struct SolutionForm: Solution {
         read(place, _) => {
-            place.fields(&OF_RUN)?;
+            place.fields(EDITABLE)?;
             let solution = Solution(place.value().and_then(Value::as_object).cloned().unwrap_or_default());
             if solution.0.is_empty() {
                 return Err(place.refuse(words!("an object that changes something")));
@@ -421,11 +429,11 @@ forms! {
         };
         write(solution, _) => {
             let mut out = Object::default();
-            let fields = OF_RUN.iter().filter_map(|name| Some((*name, solution.0.get(*name)?)));
+            let fields = EDITABLE.iter().filter_map(|name| Some((*name, solution.0.get(*name)?)));
             fields.for_each(|(name, value)| out.put(name, Json::from(value.clone())));
             out.into()
         };
-        schema(_) => schema::object(OF_RUN.map(|name| (name, format!("The new `{name}`, or `null`."), json!({}))), false);
+        schema(_) => schema::object(EDITABLE.iter().map(|&name| (name, format!("The new `{name}`, or `null`."), json!({}))), false);
     }
 }
 

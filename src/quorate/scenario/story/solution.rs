@@ -4,7 +4,7 @@
 use super::Solution;
 use crate::model::{NodeId, PropertyKind, Time};
 use crate::scenario::claims::claim::properties;
-use crate::scenario::format::document::{OF_RUN, write_field};
+use crate::scenario::format::document::{EDITABLE, write_field};
 use crate::scenario::{Census, Claim, Scenario, What};
 use crate::sim::Cluster;
 use serde_json::Value;
@@ -18,7 +18,7 @@ impl Solution {
     #[must_use]
     pub fn between(lesson: &Scenario, copy: &Scenario) -> Option<Self> {
         let changed = lesson.changed_fields(copy);
-        let can = changed.iter().all(|field| OF_RUN.contains(field));
+        let can = changed.iter().all(|field| EDITABLE.contains(field));
         let fields =
             changed.into_iter().map(|field| (field.to_owned(), write_field(field, &copy.unsaid()).value()));
         let solution = Self(fields.collect());
@@ -30,7 +30,7 @@ impl Solution {
         let mut out = self.clone();
         if let Some(solved) = self.applied(lesson).ok().filter(|_| !lesson.names.is_empty()) {
             let solved = Scenario { names: Vec::new(), ..solved };
-            for field in OF_RUN {
+            for &field in EDITABLE {
                 if let Some(value) = out.0.get_mut(field).filter(|value| !value.is_null()) {
                     *value = write_field(field, &solved).value();
                 }
@@ -90,7 +90,7 @@ impl Solution {
     /// The fields that cannot be removed: those that the solution changes, or the only one.
     #[must_use]
     pub fn needed(&self, lesson: &Scenario) -> Vec<&'static str> {
-        let mut own: Vec<_> = OF_RUN.into_iter().filter(|field| self.0.contains_key(*field)).collect();
+        let mut own: Vec<_> = EDITABLE.iter().copied().filter(|field| self.0.contains_key(*field)).collect();
         if own.len() > 1 {
             let changed = self.applied(lesson).map(|solved| lesson.changed_fields(&solved));
             // The values of a solution that is not valid all stay, so that its author can mend them.
@@ -105,7 +105,7 @@ impl Scenario {
     /// none.
     #[must_use]
     pub fn fixed_for_all(&self, copy: &Self) -> Option<&'static str> {
-        self.changed_fields(copy).into_iter().find(|field| !OF_RUN.contains(field))
+        self.changed_fields(copy).into_iter().find(|field| !EDITABLE.contains(field))
     }
 
     /// Claims to choose a goal from: those that `run` does not fulfil yet, for the whole run and from the

@@ -1,0 +1,37 @@
+//! The source of a script in documents.
+
+use super::form::*;
+use crate::model::Settings;
+use crate::script::{self, ID, SOURCE_MAX};
+use serde_json::Value;
+
+forms! {
+    /// A text, or a list of its lines. It is read by [`read`], before all fields that name its messages.
+    pub(super) struct Source: Settings {
+        read(place, run) => match run.script() {
+            Some(_) => Ok(run.settings.clone()),
+            None => Err(place.refuse(words!("left out, unless `protocol` is \"script\""))),
+        };
+        write(settings, _) => Json::list(settings.script().unwrap_or_default().split('\n'));
+        schema(_) => json!({ "anyOf": [{ "type": "string" }, { "type": "array", "items": { "type": "string" } }] });
+    }
+}
+
+/// The plain scenario of the script in these fields.
+pub(super) fn read(fields: &Fields<'_>, nodes: usize) -> Result<Scenario, Refusal> {
+    let place = fields.need(ID);
+    let lines =
+        place.value().map(|value| value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice));
+    let lines: Option<Vec<&str>> = lines.and_then(|lines| lines.iter().map(Value::as_str).collect());
+    // An editor and the interpreter must count the same lines.
+    let source = lines.map(|lines| lines.join("\n").replace("\r\n", "\n").replace('\r', "\n"));
+    let source = source.filter(|source| source.len() <= SOURCE_MAX).ok_or_else(|| {
+        place.refuse(words!(
+            "JavaScript of at most {most} KB, as a text or a list of lines",
+            most = SOURCE_MAX / 1024
+        ))
+    })?;
+    let mut run = Scenario::plain(script::entry(&source), nodes);
+    run.settings.set_script(source.trim_start_matches('\u{feff}'));
+    Ok(run)
+}

@@ -1,0 +1,102 @@
+//! Scenarios whose nodes run a script.
+
+use super::format::document::{late, read};
+use super::{Goal, Refusal, Scenario, What, to_json};
+use crate::catalogue::{Entry, PROTOCOLS};
+use crate::script::ID;
+use serde_json::{Value, json};
+
+impl Scenario {
+    /// The source that the nodes run, if the protocol is a script.
+    #[must_use]
+    pub fn script(&self) -> Option<&str> {
+        self.settings.script()
+    }
+
+    /// Whether this run or the one beside it needs the interpreter.
+    #[must_use]
+    pub fn has_script(&self) -> bool {
+        self.script().is_some()
+            || self.beside.as_ref().is_some_and(|beside| beside.settings.script().is_some())
+    }
+
+    /// The protocols that it can be compared under: its own script, if it has one, and the catalogue.
+    #[must_use]
+    pub fn comparable(&self) -> Vec<&'static Entry> {
+        let mut own = std::iter::once(self.entry).chain(self.beside.as_ref().map(|beside| beside.entry));
+        own.find(|entry| entry.id == ID).into_iter().chain(PROTOCOLS).collect()
+    }
+
+    /// Three nodes that run a script without faults, and two clients that read and write.
+    ///
+    /// ```
+    /// let source = r#"export function start(node) { node.broadcast({ type: "hello" }); }"#;
+    /// let scenario = quorate::scenario::Scenario::of_script(source)?;
+    /// assert!(scenario.spec().message_kinds().any(|(_, name)| name == "hello"));
+    /// # Ok::<(), quorate::scenario::Refusal>(())
+    /// ```
+    ///
+    /// # Errors
+    /// If the source is too long. A mistake in it shows when it runs.
+    pub fn of_script(source: &str) -> Result<Self, Refusal> {
+        let clients = ["S1", "S2"].map(|target| json!({ "target": target, "reads": 50 }));
+        read(&json!({ "version": 1, "protocol": ID, ID: source, "nodes": 3, "clients": clients }))
+    }
+
+    /// The same conditions for another source. What names a message, timer or role that it lacks is left out.
+    ///
+    /// # Errors
+    /// If the source is too long.
+    pub fn with_script(&self, source: &str) -> Result<Self, Refusal> {
+        if self.script().is_some() {
+            return self.rewritten(source);
+        }
+        let Self { entry, settings, .. } = bare(&source.into())?;
+        Ok(Self { settings, ..self.under(entry) })
+    }
+
+    /// The same for a scenario that has a script. A document has names where a scenario has codes, so it goes through one.
+    fn rewritten(&self, source: &str) -> Result<Self, Refusal> {
+        // Parsing cannot fail: the text has just been written.
+        let mut document: Value = serde_json::from_str(&to_json(self)).unwrap_or_default();
+        document[ID] = source.into();
+        loop {
+            match read(&document) {
+                Err(refusal) if refusal.path != ID && remove(&mut document, &refusal.path).is_some() => {}
+                result => return result,
+            }
+        }
+    }
+
+    /// These conditions with the script of `other`, if both have one and the two differ. Codes of messages and timers can
+    /// only be compared under the same script.
+    pub(super) fn with_script_of(&self, other: &Self) -> Option<Self> {
+        let source = other.script().filter(|source| self.script().is_some_and(|own| own != *source))?;
+        (late()?.rewritten)(&self.unsaid(), source).ok()
+    }
+
+    /// Whether a role that a goal's claims name has another code in a copy, whose script has other roles.
+    pub(super) fn has_other_roles(&self, goal: &Goal, copy: &Self) -> bool {
+        let id = |of: &Self, role| of.spec().roles.get(usize::from(role)).map(|word| word.id);
+        goal.claims
+            .iter()
+            .any(|claim| matches!(claim.what, What::Role { role, .. } if id(self, role) != id(copy, role)))
+    }
+}
+
+/// The scenario that has nothing but this value of the field `script`.
+pub(super) fn bare(source: &Value) -> Result<Scenario, Refusal> {
+    read(&json!({ "version": 1, "protocol": ID, ID: source.clone() }))
+}
+
+/// Removes the item of the first list on a path such as `by_hand[2].drop.kind`, or else the field at its end.
+fn remove(value: &mut Value, path: &str) -> Option<Value> {
+    if let Some(field) = value.as_object_mut()?.remove(path) {
+        return Some(field);
+    }
+    let (name, rest) = path.split_once(['.', '['])?;
+    let inner = value.get_mut(name)?;
+    let Value::Array(items) = inner else { return remove(inner, rest) };
+    let place = rest.split_once(']')?.0.parse().ok().filter(|place| *place < items.len())?;
+    Some(items.remove(place))
+}

@@ -1,0 +1,61 @@
+//! The reason for which a node is stopped.
+
+use super::sandbox::{Cause, Halt};
+use super::spec::kept;
+use crate::model::{Arg, NodeId, NodeSet, Quote, Text, Witness};
+use std::fmt::Display;
+
+/// The most characters of a script's own words in the sentence.
+const DETAIL_MAX: usize = 200;
+/// The name of the line among the values of a witness.
+pub(super) const LINE: &str = "line";
+
+/// A mistake of a script, or a limit that it has passed.
+#[derive(Debug)]
+pub(super) struct Defect {
+    /// The end of a sentence, with `{detail}`.
+    cause: Text,
+    detail: String,
+    /// 0 if it is not known.
+    line: u32,
+}
+
+impl Defect {
+    pub(super) fn new(cause: Text, detail: impl Display) -> Self {
+        Self { cause, detail: Quote::one_line(&detail.to_string(), DETAIL_MAX), line: 0 }
+    }
+
+    /// The same defect in a line, unless it has one.
+    pub(super) fn at(self, line: u32) -> Self {
+        Self { line: if self.line == 0 { line } else { self.line }, ..self }
+    }
+
+    pub(super) fn witness(&self, node: NodeId) -> Witness {
+        let text = match self.line {
+            0 => text!("{node} is stopped: {cause}"),
+            _ => text!("{node} is stopped in line {line}: {cause}"),
+        };
+        // A sentence is filled in three times. The detail comes last, so that its own braces stay as they are.
+        let args = vec![
+            ("node", node.into()),
+            (LINE, Arg::Wide(self.line.into())),
+            ("cause", self.cause.into()),
+            ("detail", Text::same("{verbatim}").into()),
+            ("verbatim", Text::same(kept(&self.detail)).into()),
+        ];
+        Witness { args, nodes: NodeSet::only(node), ..Witness::plain(text) }
+    }
+}
+
+impl From<Halt> for Defect {
+    fn from(Halt { cause, line }: Halt) -> Self {
+        let cause = match cause {
+            Cause::Error(error) => return Self::new(Text::same("{detail}"), error).at(line),
+            Cause::Steps => text!("a single step takes too long, as in an endless loop."),
+            Cause::Memory => text!("it needs more memory than a script may use."),
+            Cause::Depth => text!("its calls or data are nested too deeply, as in an endless recursion."),
+            Cause::NoInterpreter => text!("the interpreter for scripts is not available here."),
+        };
+        Self::new(cause, "").at(line)
+    }
+}

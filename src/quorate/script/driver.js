@@ -1,0 +1,164 @@
+// Runs in the interpreter, beside a script: gives it its `node`, and lists what it does in a step. Each line of the list has
+// a name, a line of the script and JSON values, with tabs between them. `step.rs` checks them.
+
+/** @typedef {string | {0: number, 1: Rule[]}} Rule A node, or at least so many of these rules. */
+
+/** @param {() => number} lineOfCaller */
+(lineOfCaller) => {
+  "use strict";
+  const { parse, stringify } = JSON;
+  /** @type {Record<string, any>} */
+  let script = {};
+  let calls = "";
+  /** @type {[unknown] | undefined} */
+  let thrown;
+  /** @type {number | Rule} */
+  let rule = 0;
+  /** @type {Record<string, unknown>} */
+  const shown = Object.create(null);
+  /** @type {unknown} */
+  let log;
+  /** What was last listed. */
+  const listed = { disk: "{}", shown: "{}", log: "null" };
+  let lineOfShow = 0;
+
+  /** @type {(name: string, values: string) => void} */
+  const note = (name, values) => void (calls += `${name}\t${lineOfCaller()}\t${values}\n`);
+
+  /** @type {(value: unknown) => string} */
+  const json = (value) => stringify(value) ?? "null";
+
+  /** @type {(key: string, value: unknown) => unknown} */
+  const spelledOut = (_, value) => {
+    if (value instanceof Set) return [...value];
+    if (value instanceof Map) return Object.fromEntries(value);
+    return typeof value === "bigint" || value instanceof Error ? String(value) : value;
+  };
+
+  /** Any value, for people to read. @type {(value: unknown) => string} */
+  const described = (value) => {
+    try {
+      return typeof value === "object" ? stringify(value, spelledOut) : String(value);
+    } catch {
+      return "[circular]";
+    }
+  };
+
+  /** JSON would silently empty a Set or a Map. @type {(value: unknown, text: string, name: string) => void} */
+  const refuseCollections = (value, text, name) => {
+    if (!text.includes("{}")) return;
+    stringify(value, (_, part) => (part instanceof Set || part instanceof Map ? note(name, "") : part));
+  };
+
+  /** @type {(body: unknown) => string} */
+  const message = (body) => {
+    const text = json(body);
+    refuseCollections(body, text, "set-in-message");
+    return text;
+  };
+
+  /** @type {(rule: Rule, names: Set<string>) => boolean} */
+  const satisfies = (rule, names) =>
+    typeof rule === "string" ? names.has(rule) : rule[1].filter((part) => satisfies(part, names)).length >= rule[0];
+
+  /** @type {(name: string) => (...parts: unknown[]) => void} */
+  const printer = (name) => (...parts) => note(name, json(parts.map(described).join(" ")));
+
+  const node = {
+    me: "",
+    nodes: /** @type {readonly string[]} */ ([]),
+    others: /** @type {readonly string[]} */ ([]),
+    weights: /** @type {Record<string, number>} */ ({}),
+    now: 0,
+    state: /** @type {any} */ ({}),
+    disk: /** @type {any} */ ({}),
+    /** @param {Iterable<string>} names */
+    isQuorum(names) {
+      const set = new Set(typeof names === "object" && names?.[Symbol.iterator] ? names : [""]);
+      let weight = 0;
+      for (const name of set) weight += node.weights[name];
+      if (!(weight >= 0)) note("no-names", json(described(names)));
+      return typeof rule === "number" ? weight >= rule : satisfies(rule, set);
+    },
+    /** @type {(to: unknown, body: unknown) => void} */
+    send: (to, body) => note("send", `${json(to)}\t${message(body)}`),
+    /** @type {(body: unknown) => void} */
+    broadcast: (body) => note("broadcast", message(body)),
+    /** @type {(name: unknown, least: unknown, most?: unknown) => void} */
+    setTimer: (name, least, most = least) => note("set", `${json(name)}\t${json([least, most])}`),
+    /** @type {(name: unknown) => void} */
+    cancelTimer: (name) => note("cancel", json(name)),
+    /** @type {(id: unknown, answer?: any) => void} */
+    reply(id, answer = {}) {
+      const knowsNobody = answer instanceof Object && "redirect" in answer && answer.redirect === undefined;
+      note("reply", `${json(id)}\t${json(knowsNobody ? { redirect: null } : answer)}`);
+    },
+    /** @param {Record<string, unknown>} facts */
+    show(facts) {
+      if (typeof facts !== "object" || !facts) return note("no-facts", json(described(facts)));
+      const { role, term } = shown;
+      for (const name in facts) {
+        if (name === "log") log = facts.log;
+        else shown[name] = facts[name];
+      }
+      const isNew = role !== shown.role || term !== shown.term;
+      if (isNew && !("votes" in facts)) shown.votes = undefined;
+      if (isNew || !lineOfShow) lineOfShow = lineOfCaller();
+    },
+    say: printer("say"),
+  };
+
+  const print = printer("print");
+  Object.assign(globalThis, { console: { log: print, info: print, debug: print, warn: print, error: print } });
+
+  /** Keeps an error for the input `throw`, so that what was printed before it is listed. @param {unknown} error */
+  const keep = (error) => void (thrown ??= [error]);
+
+  /** Lists the disk, the log and what is shown, if they have changed. */
+  function changes() {
+    const disk = json(node.disk);
+    const isWritten = disk !== listed.disk;
+    if (isWritten) refuseCollections(node.disk, disk, "set-on-disk");
+    let lines = isWritten ? `disk\t0\t${(listed.disk = disk)}\n` : "";
+    // Writing JSON takes most of a step's time, so a log that is `disk.log` is not written twice.
+    const entries = log && log === node.disk?.log ? "disk" : json(log);
+    if (entries !== listed.log || (entries === "disk" && isWritten)) lines += `log\t${lineOfShow}\t${(listed.log = entries)}\n`;
+    let facts = json(shown);
+    if (facts.includes("{}")) facts = stringify(shown, spelledOut);
+    return facts === listed.shown ? lines : `${lines}show\t${lineOfShow}\t${(listed.shown = facts)}\n`;
+  }
+
+  return {
+    /** @param {Record<string, unknown>} exports */
+    load(exports) {
+      script = exports;
+      const handlers = ["start", "message", "timer", "request"];
+      if (!handlers.some((name) => typeof script[name] === "function")) note("no-handler", "");
+    },
+    /** @param {string} input The name of a handler, the time, new weights if any, and two arguments. */
+    begin(input) {
+      const [name, now, quorums, first, second] = parse(input);
+      if (name === "throw") throw thrown?.[0];
+      if (name === "inspect") return note("state", json(Object.entries(node.state).map(([key, value]) => [key, described(value)])));
+      node.now = now / 1000;
+      lineOfShow = 0;
+      if (quorums) [node.weights, rule] = [Object.freeze(Object.fromEntries(quorums[0])), quorums[1]];
+      if (name === "start") {
+        const nodes = Object.keys(node.weights);
+        Object.assign(node, { me: first, nodes, others: nodes.filter((other) => other !== first), disk: parse(second) });
+        listed.disk = second;
+      }
+      try {
+        const result = name === "start" ? script.start?.(node) : script[name]?.(node, first, second);
+        if (result instanceof Promise) result.catch(keep);
+      } catch (error) {
+        keep(error);
+      }
+    },
+    end() {
+      const list = thrown ? `${calls}thrown\t0\t\n` : changes() + calls;
+      calls = "";
+      return list;
+    },
+  };
+}

@@ -1,0 +1,164 @@
+//! The steps that the nodes of a run have taken, and the interpreters that can take further ones.
+
+use super::defect::Defect;
+use super::node::Timer;
+use super::sandbox::{Halt, Realm};
+use super::step::{Member, Outcome, State};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+const DRIVER: &str = include_str!("driver.js");
+
+/// The size of a journal at which its run stops as too long, in bytes.
+const BYTES_MAX: usize = 128 << 20;
+/// The size that counts for a step, and for each of its effects and timers. It must not depend on the target.
+const STEP_BYTES: usize = 512;
+const EFFECT_BYTES: usize = 96;
+/// The most steps in a row that a node takes at one moment.
+const SPINS_MAX: u32 = 2_000;
+/// The most steps that are replayed to show `node.state`.
+const INSPECTED_MAX: usize = 3_000;
+
+/// An input of a node.
+pub(super) struct Stimulus {
+    /// The input as the driver takes it.
+    pub(super) json: Rc<str>,
+    pub(super) fired: Option<Timer>,
+    /// The number of timers, requests and own messages in a row since time last passed.
+    pub(super) spins: u32,
+}
+
+/// A step after a certain history.
+#[derive(Debug)]
+pub(super) struct Page {
+    /// Its index in the journal.
+    pub(super) number: usize,
+    /// The step before it; `None` for a start.
+    earlier: Option<usize>,
+    input: Rc<str>,
+    pub(super) outcome: Outcome,
+}
+
+/// Realms, each with the step that it took last. The one that was used last comes last.
+type Realms = Vec<(usize, Realm)>;
+
+/// All steps of a run.
+#[derive(Default)]
+pub(super) struct Journal {
+    source: String,
+    pages: Vec<Rc<Page>>,
+    known: BTreeMap<(Option<usize>, Rc<str>), usize>,
+    realms: Realms,
+    /// Looking at a state can run the script's getters, so it has a realm that the run never uses.
+    inspected: Realms,
+    bytes: usize,
+}
+
+impl Journal {
+    pub(super) fn new(source: &str) -> Self {
+        Self { source: source.to_owned(), ..Self::default() }
+    }
+
+    pub(super) const fn is_full(&self) -> bool {
+        self.bytes > BYTES_MAX
+    }
+
+    /// The step that follows another, after which the node was in the state `before`.
+    pub(super) fn step(
+        &mut self,
+        member: Member,
+        earlier: Option<usize>,
+        before: &State,
+        input: Stimulus,
+    ) -> Rc<Page> {
+        let number = *self.known.entry((earlier, Rc::clone(&input.json))).or_insert(self.pages.len());
+        if number == self.pages.len() {
+            let mut outcome = Outcome::new(member, before.clone(), input.fired);
+            match self.interpret(earlier, &input, &mut outcome) {
+                Ok(realm) => self.realms.push((number, realm)),
+                Err(defect) => outcome.stop(before, &defect),
+            }
+            // Each node may have a twin. The others belong to lives that have ended.
+            if self.realms.len() > 2 * member.nodes {
+                self.realms.remove(0);
+            }
+            let parts = outcome.effects.len() + outcome.state.timers.len();
+            self.bytes += STEP_BYTES + input.json.len() + EFFECT_BYTES * parts;
+            self.pages.push(Rc::new(Page { number, earlier, input: input.json, outcome }));
+        }
+        Rc::clone(&self.pages[number])
+    }
+
+    fn interpret(
+        &mut self,
+        earlier: Option<usize>,
+        input: &Stimulus,
+        outcome: &mut Outcome,
+    ) -> Result<Realm, Defect> {
+        if input.spins > SPINS_MAX {
+            return Err(Defect::new(
+                text!("it keeps waking itself with messages, timers or redirects, so that no time passes."),
+                "",
+            ));
+        }
+        // The run only asks now and then whether the journal is full.
+        if self.bytes > 2 * BYTES_MAX {
+            return Err(Defect::new(
+                text!("the nodes have sent, stored and printed more than {detail} MB."),
+                BYTES_MAX >> 20,
+            ));
+        }
+        let (realm, missed) = nearest(&mut self.realms, &self.pages, earlier);
+        let mut realm = replayed(realm, &missed, &self.source)?;
+        let list = realm.call(&input.json)?;
+        self.bytes += list.len();
+        outcome.read(&list)?;
+        if list.lines().next_back().is_some_and(|call| call.starts_with("thrown")) {
+            realm.call(r#"["throw"]"#)?;
+        }
+        Ok(realm)
+    }
+
+    /// The fields of `node.state` after a step, as texts; `None` if that takes too long, or fails.
+    pub(super) fn state(&mut self, page: &Page) -> Option<Vec<(String, String)>> {
+        let number = if page.outcome.state.defect.is_some() { page.earlier? } else { page.number };
+        let (realm, missed) = nearest(&mut self.inspected, &self.pages, Some(number));
+        if missed.len() > INSPECTED_MAX {
+            return None;
+        }
+        let mut realm = replayed(realm, &missed, &self.source).ok()?;
+        let list = realm.call(r#"["inspect"]"#).ok()?;
+        self.inspected = vec![(number, realm)];
+        let fields = list.lines().find_map(|call| call.strip_prefix("state\t")?.split_once('\t'))?;
+        serde_json::from_str(fields.1).ok()
+    }
+}
+
+/// Takes the realm that is nearest before a step, if there is one, and lists the inputs since, the latest first.
+fn nearest<'a>(
+    realms: &mut Realms,
+    pages: &'a [Rc<Page>],
+    mut step: Option<usize>,
+) -> (Option<Realm>, Vec<&'a str>) {
+    let mut missed = Vec::new();
+    while let Some(number) = step {
+        if let Some(place) = realms.iter().rposition(|(last, _)| *last == number) {
+            return (Some(realms.remove(place).1), missed);
+        }
+        missed.push(&*pages[number].input);
+        step = pages[number].earlier;
+    }
+    (None, missed)
+}
+
+fn replayed(realm: Option<Realm>, missed: &[&str], source: &str) -> Result<Realm, Halt> {
+    let mut realm = realm.map_or_else(|| Realm::open(DRIVER, source), Ok)?;
+    missed.iter().rev().try_for_each(|input| realm.call(input).map(drop))?;
+    Ok(realm)
+}
+
+impl std::fmt::Debug for Journal {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "Journal({} steps)", self.pages.len())
+    }
+}

@@ -1,0 +1,118 @@
+//! A script's message: any JSON, of which a few fields decide how it is drawn.
+
+use super::defect::Defect;
+use super::wire;
+use crate::model::{Fact, Forgery, Message, Quote, Spec, Tone, Value};
+use serde_json::Value as Json;
+use std::cell::RefCell;
+use std::hash::{Hash, Hasher};
+use std::rc::Rc;
+
+/// The largest message, in KB of JSON.
+const BODY_KB_MAX: usize = 64;
+
+/// A message with the line that sent it.
+#[derive(Clone, Debug)]
+pub(super) struct Body(Rc<Sent>);
+
+#[derive(Debug)]
+struct Sent {
+    brief: Fact,
+    json: Quote,
+    /// What liars have made of it. The trace quotes these after they have arrived.
+    forged: RefCell<Vec<Body>>,
+}
+
+impl Body {
+    pub(super) fn read(text: &str, line: u32, spec: &Spec) -> Result<Self, Defect> {
+        if text.len() > BODY_KB_MAX * 1024 {
+            return Err(Defect::new(text!("a message is larger than {detail} KB."), BODY_KB_MAX));
+        }
+        let body = wire::parse(text)?;
+        if !body.is_object() {
+            return Err(Defect::new(text!("a message is an object with a `type`, not {detail}."), text));
+        }
+        let (name, tone) = (body["type"].as_str().unwrap_or_default(), tone(&body));
+        let code = |name| spec.messages.iter().position(|word| word.tone == tone && word.name == name);
+        let code = code(name).or_else(|| code(spec.messages[0].name)).unwrap_or_default();
+        Ok(Self::new(text, code as u8, [wire::whole(&body["term"]).unwrap_or(0), line]))
+    }
+
+    fn new(text: &str, code: u8, term_and_line: [u32; 2]) -> Self {
+        let json = Quote::new(text);
+        Self(Rc::new(Sent { brief: json.fact(code, term_and_line), json, forged: RefCell::default() }))
+    }
+
+    pub(super) fn json(&self) -> &str {
+        self.0.json.text()
+    }
+}
+
+fn tone(body: &Json) -> Tone {
+    match ["ok", "granted", "success"].iter().find_map(|field| body[field].as_bool()) {
+        Some(true) => Tone::Yes,
+        Some(false) => Tone::No,
+        None if body["type"] == "heartbeat" || body["entries"].as_array().is_some_and(Vec::is_empty) => {
+            Tone::Routine
+        }
+        None => Tone::Plain,
+    }
+}
+
+/// Changes the last `value` in a message that is a client's. Returns whether there is one.
+fn forge_value(part: &mut Json) -> bool {
+    if wire::value(&part["value"]).is_some_and(|value| value != Value::LIE) {
+        part["value"] = Value::LIE.to_string().into();
+        return true;
+    }
+    match part {
+        Json::Array(items) => items.iter_mut().rev().any(forge_value),
+        Json::Object(fields) => fields.values_mut().rev().any(forge_value),
+        Json::Null | Json::Bool(_) | Json::Number(_) | Json::String(_) => false,
+    }
+}
+
+impl Message for Body {
+    fn brief(&self) -> Fact {
+        self.0.brief
+    }
+
+    fn promises(&self) -> bool {
+        true
+    }
+
+    fn bulk(&self) -> u32 {
+        self.json().len() as u32
+    }
+
+    fn lie(&mut self, how: Forgery) -> bool {
+        let Fact { code, args: [mut term, line, ..] } = self.0.brief;
+        let Ok(mut body) = wire::parse(self.json()) else { return false };
+        if body["term"] == term && how.shift(&mut term, 0) {
+            body["term"] = term.into();
+        } else if how != Forgery::Value || !forge_value(&mut body) {
+            return false;
+        }
+        let (lie, truth) = (Self::new(&body.to_string(), code, [term, line]), Rc::clone(&self.0));
+        let mut forged = truth.forged.borrow_mut();
+        *self = forged.iter().find(|known| **known == lie).cloned().unwrap_or_else(|| {
+            forged.push(lie.clone());
+            lie
+        });
+        true
+    }
+}
+
+impl PartialEq for Body {
+    fn eq(&self, other: &Self) -> bool {
+        self.0.brief == other.0.brief
+    }
+}
+
+impl Eq for Body {}
+
+impl Hash for Body {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self.0.brief.hash(state);
+    }
+}

@@ -1,0 +1,34 @@
+//! Nodes that people write in JavaScript, as a protocol like any other.
+//!
+//! Problem: the simulator copies nodes and replays them, and a live interpreter can do neither. Idea: a node is its place
+//! in a journal of the run, which has the outcome of each input after each history. Only a new input reaches the
+//! interpreter, so a rewind runs no JavaScript, and closures and promises stay alive between steps.
+//!
+//! `driver.js` gives the script its `node`, and lists the calls of a step. That list comes out of the [`sandbox`], so
+//! nothing in it is trusted. `docs/book/en/scripts.md` describes the interface.
+
+crate::model::translations!(crate::script);
+
+mod defect;
+mod journal;
+mod lines;
+mod message;
+mod node;
+mod properties;
+pub mod sandbox;
+mod shown;
+mod spec;
+mod step;
+mod vocabulary;
+mod wire;
+
+pub use lines::{defect, line_of, line_of_message};
+pub(crate) use spec::entry;
+
+/// The name of the protocol in documents.
+pub const ID: &str = "script";
+/// The longest source, in bytes.
+pub const SOURCE_MAX: usize = 64 * 1024;
+
+/// The only phase.
+const QUORUM: crate::model::Phase = 0;

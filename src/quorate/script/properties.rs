@@ -1,0 +1,117 @@
+//! What is checked in a script's run. The shared properties explain a violation by what a correct protocol would have
+//! done; here their sentences say only what was seen.
+
+use super::QUORUM;
+use super::node::Script;
+use crate::catalogue::{About, Details, Listed, Problem};
+use crate::check::linear::Model;
+use crate::check::{
+    AGREEMENT, Agreement, Answered, ElectionSafety, Goals, LeaderCompleteness, LeaderReplaced, LogMatching,
+    Point, Property, WellBehaved,
+};
+use crate::model::{Arg, NodeId, NodeSet, PropertyWord, Term, Witness};
+use crate::sim::{Nodes, Step};
+use std::hash::Hash;
+
+impl Listed for Script {
+    const DETAILS: Details = Details {
+        about: About { solves: &[Problem::Register], ..Details::of::<Self>().about },
+        properties: || {
+            vec![
+                Box::new(WellBehaved::default()),
+                Box::new(Adapted(ElectionSafety::new(QUORUM), two_leaders)),
+                Box::new(Adapted(LogMatching::new(), of_terms)),
+                Box::new(Adapted(LeaderCompleteness::new(QUORUM, QUORUM), of_terms)),
+                Box::new(Adapted(Agreement::new(&AGREEMENT), two_decisions)),
+            ]
+        },
+        goals: |_| Goals {
+            // The deadlines of liveness come from a protocol's time-outs, which a script does not declare.
+            eventually: Vec::new(),
+            sometimes: vec![
+                Box::new(Point::leader_elected()),
+                Box::new(LeaderReplaced::default()),
+                Box::new(Point::decided(false)),
+                Box::new(Answered),
+            ],
+        },
+        model: Some(Model::Kv),
+        ..Details::of::<Self>()
+    };
+}
+
+/// A shared property, and what becomes of its witness.
+#[derive(Clone)]
+struct Adapted<P>(P, fn(Witness, &dyn Nodes, &Step<'_>) -> Option<Witness>);
+
+impl<P: Hash> Hash for Adapted<P> {
+    fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
+        self.0.hash(state);
+    }
+}
+
+impl<P: Property + Clone + Hash + 'static> Property for Adapted<P> {
+    fn word(&self) -> &'static PropertyWord {
+        self.0.word()
+    }
+
+    fn is_of_honest_nodes(&self) -> bool {
+        self.0.is_of_honest_nodes()
+    }
+
+    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+        self.1(self.0.observe(nodes, step)?, nodes, step)
+    }
+}
+
+fn two_leaders(mut witness: Witness, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+    let (term, all) = (nodes.inspect(step.node).epoch, nodes.quorums().unwrap_or_default());
+    let voters =
+        |leader| Some(all.iter().find(|quorum| (quorum.by, quorum.epoch) == (leader, term))?.members);
+    let both = witness
+        .nodes
+        .iter()
+        .try_fold(NodeSet::full(nodes.count()), |both, leader| Some(both.and(voters(leader)?)));
+    match both {
+        Some(NodeSet::EMPTY) if witness.quorums.is_some() => return Some(witness),
+        _ if term == 0 => {
+            witness.text =
+                text!("{first} and {second} have both led, and neither shows a `term` that tells them apart.")
+        }
+        None | Some(NodeSet::EMPTY) => {
+            witness.text = text!("{first} and {second} both became the leader of term {epoch}.")
+        }
+        Some(both) => {
+            witness.text = text!(
+                "{first} and {second} both became the leader of term {epoch}: each counted a vote of {both}."
+            );
+            witness.args.push(("both", both.into()));
+        }
+    }
+    Some(Witness { quorums: None, ..witness })
+}
+
+/// Raft's properties of logs are only expected of entries with terms. A node that is a quorum alone shows a term or a
+/// commit before it is on disk, and may rightly forget it in a crash.
+fn of_terms(witness: Witness, nodes: &dyn Nodes, _: &Step<'_>) -> Option<Witness> {
+    let has_terms = |node| nodes.inspect(node).log.is_some_and(|log| log.last_term() > Term(0));
+    let is_quorum = |node| nodes.rule().is_quorum(QUORUM, NodeSet::only(node));
+    let all = || NodeId::all(nodes.count());
+    (all().any(has_terms) && !all().any(is_quorum)).then_some(witness)
+}
+
+fn two_decisions(mut witness: Witness, _: &dyn Nodes, _: &Step<'_>) -> Option<Witness> {
+    let value = |(_, arg): &(_, Arg)| if let Arg::Op(op) = arg { op.value() } else { None };
+    let values: Vec<_> = witness.args.iter().filter_map(value).collect();
+    witness.cells.retain(|(_, slot)| slot.0 > 0);
+    let has_values = matches!(values[..], [one, other] if one != other);
+    witness.text = match (witness.cells.is_empty(), witness.nodes.len(), has_values) {
+        (true, 1, _) => text!("{one} changed what it had decided."),
+        (true, _, true) => text!("{one} decided {first}, and {other} decided {second}."),
+        (true, _, false) => text!("{one} and {other} decided differently."),
+        (false, 1, _) => text!("{one} changed its committed entry at index {slot}."),
+        (false, _, true) => text!("At index {slot}, {one} committed {first} and {other} committed {second}."),
+        (false, _, false) => text!("{one} and {other} committed different entries at index {slot}."),
+    };
+    Some(witness)
+}

@@ -1,0 +1,109 @@
+//! What a script has passed to `node.show`, for the picture and the properties.
+
+use super::defect::Defect;
+use super::spec::{LEADER, kept};
+use super::wire;
+use crate::model::picture::{Card, Chip};
+use crate::model::{
+    Command, Entry, Fingerprint, Index, Key, Log, NodeSet, Op, Quote, RequestId, Spec, Term, Text,
+};
+use serde_json::Value as Json;
+use std::hash::Hasher;
+
+/// The most fields of its own that a node's card has.
+const ROWS_MAX: usize = 4;
+/// The most characters of a name or a value there.
+const CHIP_MAX: usize = 18;
+
+/// All that is shown but the log.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Shown {
+    pub(super) role: u8,
+    pub(super) role_name: String,
+    pub(super) term: u32,
+    pub(super) leads: bool,
+    pub(super) votes: Option<NodeSet>,
+    pub(super) commit: Index,
+    pub(super) decided: Option<Command>,
+    rows: Vec<(String, Json)>,
+}
+
+impl Shown {
+    pub(super) fn read(facts: &Json, spec: &Spec, nodes: usize) -> Result<Self, Defect> {
+        let mut shown = Self::default();
+        for (name, value) in facts.as_object().into_iter().flatten() {
+            let wrong = |cause| Defect::new(cause, format_args!("`{name}: {value}`"));
+            let count = || {
+                wire::whole(value)
+                    .ok_or_else(|| wrong(text!("`show` needs a whole number from 0 in {detail}.")))
+            };
+            match name.as_str() {
+                "role" | "term" | "commit" | "votes" | "leads" if value.is_null() => {}
+                "role" => shown.role_name = plain(value),
+                "term" => shown.term = count()?,
+                "commit" => shown.commit = Index(count()?),
+                "votes" if value.is_array() => {
+                    let names = value.as_array().into_iter().flatten();
+                    shown.votes = Some(names.map(|name| wire::node(name, nodes)).collect::<Result<_, _>>()?);
+                }
+                "leads" if value.is_boolean() => {}
+                "leads" => return Err(wrong(text!("`show` needs true or false in {detail}."))),
+                _ if shown.rows.len() < ROWS_MAX => shown.rows.push((name.clone(), value.clone())),
+                _ => {}
+            }
+        }
+        let code = spec.roles.iter().position(|role| role.id.eq_ignore_ascii_case(&shown.role_name));
+        shown.role = code.unwrap_or_default() as u8;
+        shown.leads = facts["leads"].as_bool().unwrap_or(shown.role == LEADER);
+        shown.decided = Some(&facts["decided"]).filter(|value| !value.is_null()).map(command);
+        Ok(shown)
+    }
+
+    pub(super) fn card(&self, card: &mut Card) {
+        let short = |text: &str| Text::same(kept(&Quote::one_line(text, CHIP_MAX)));
+        for (name, value) in &self.rows {
+            let chip = || wire::value(value).map_or_else(|| Chip::of(short(&plain(value))), Chip::of);
+            card.row(short(name), (!value.is_null()).then(chip));
+        }
+    }
+}
+
+/// A value as people write it: a text without quotes.
+pub(super) fn plain(value: &Json) -> String {
+    value.as_str().map_or_else(|| value.to_string(), str::to_owned)
+}
+
+/// The log with these entries, which shares its memory with the log before, and the number of entries that both begin with.
+pub(super) fn log(entries: Json, before: Option<&Log>) -> Result<(Log, Index), Defect> {
+    let Json::Array(entries) = entries else {
+        return Err(Defect::new(text!("the `log` of `show` is an array, not {detail}."), entries));
+    };
+    let (entries, mut log): (Vec<Entry>, _) =
+        (entries.into_iter().map(entry).collect(), before.cloned().unwrap_or_default());
+    let same = log.iter_from(Index(1)).zip(&entries).take_while(|(old, new)| old == new).count();
+    log.truncate(Index(same as u32));
+    entries[same..].iter().for_each(|entry| log.push(*entry));
+    Ok((log, Index(same as u32)))
+}
+
+fn entry(mut entry: Json) -> Entry {
+    let term = entry.as_object_mut().and_then(|fields| fields.remove("term"));
+    Entry { term: Term(term.as_ref().and_then(wire::whole).unwrap_or(0)), command: command(&entry) }
+}
+
+/// The command that an entry or a decision stands for. One that is no client's operation is told from others by its
+/// fingerprint, and drawn as its value if it has one.
+fn command(entry: &Json) -> Command {
+    if let Some(op) = [&entry["op"], &entry["command"], entry].into_iter().find_map(wire::op) {
+        let request = entry["id"].as_str().and_then(wire::request_id).map(|(request, _)| request);
+        return Command { request: request.unwrap_or_default(), op };
+    }
+    let mut fingerprint = Fingerprint::after(0);
+    fingerprint.write(entry.to_string().as_bytes());
+    let value = wire::value(&entry["value"])
+        .or_else(|| wire::value(&plain(entry).into()).filter(|_| !entry.is_null()));
+    Command {
+        request: RequestId { seq: fingerprint.finish() as u32, ..RequestId::default() },
+        op: value.map_or(Op::Noop, |value| Op::Write { key: Key(0), value }),
+    }
+}

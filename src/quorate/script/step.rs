@@ -1,0 +1,248 @@
+//! One step of a node: checks the calls that the driver has listed, and turns them into effects.
+
+use super::defect::Defect;
+use super::message::Body;
+use super::node::{Disk, Script, Timer};
+use super::shown::{self, Shown, plain};
+use super::spec::{COMPUTED, COMPUTED_TIMERS, DEFECTIVE, Why};
+use super::wire::{self, parse};
+use crate::model::{Effect, Fact, Index, Log, NodeId, Quote, Span, SpanRange, Spec, Witness};
+use std::rc::Rc;
+
+/// The most calls of `node` and `console` in a step.
+const CALLS_MAX: usize = 2_000;
+/// The largest disk, and the most of any other value but a message, in KB of JSON.
+const VALUE_KB_MAX: usize = 256;
+/// The longest timer, in ms. No run lasts as long.
+const TIMER_MS_MAX: f64 = 3_600_000.0;
+
+/// A node between two steps, as far as it is known outside the interpreter.
+#[derive(Clone, Debug, Default)]
+pub(super) struct State {
+    pub(super) disk: Disk,
+    pub(super) shown: Rc<Shown>,
+    pub(super) log: Option<Rc<Log>>,
+    pub(super) timers: Vec<Running>,
+    pub(super) defect: Option<Rc<Witness>>,
+}
+
+/// A timer that is set.
+#[derive(Clone, Debug)]
+pub(super) struct Running {
+    pub(super) timer: Timer,
+    /// Its name as JSON.
+    pub(super) name: Rc<str>,
+    /// The line that set it.
+    line: u32,
+}
+
+impl State {
+    pub(super) fn commit(&self) -> Index {
+        self.log.as_ref().map_or(Index(0), |log| self.shown.commit.min(log.last_index()))
+    }
+}
+
+/// A node's place in its cluster.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Member {
+    pub(super) me: NodeId,
+    pub(super) nodes: usize,
+    pub(super) spec: &'static Spec,
+}
+
+/// The outcome of an input.
+#[derive(Debug)]
+pub(super) struct Outcome {
+    pub(super) state: State,
+    pub(super) effects: Vec<Effect<Script>>,
+    /// The texts that the effects refer to.
+    quotes: Vec<Quote>,
+    member: Member,
+    /// The number of entries that were committed before, and are still the same.
+    settled: Index,
+    line_of_show: u32,
+}
+
+impl Outcome {
+    /// A step that has done nothing yet. `fired` is the timer that causes it, if one does.
+    pub(super) fn new(member: Member, state: State, fired: Option<Timer>) -> Self {
+        let settled = state.commit();
+        let mut step =
+            Self { state, effects: Vec::new(), quotes: Vec::new(), member, settled, line_of_show: 0 };
+        if let Some(place) = step.state.timers.iter().position(|running| Some(running.timer) == fired) {
+            let Running { name, line, .. } = step.state.timers.remove(place);
+            step.quote(Why::Timeout, line, name.trim_matches('"'));
+        }
+        step
+    }
+
+    /// Carries out the driver's list.
+    pub(super) fn read(&mut self, list: &str) -> Result<(), Defect> {
+        let before = Rc::clone(&self.state.shown);
+        for (count, call) in list.lines().enumerate() {
+            let mut parts = call.split('\t');
+            let [name, line, first, second] = [(); 4].map(|()| parts.next().unwrap_or_default());
+            let line = line.parse().unwrap_or(0);
+            if count == CALLS_MAX {
+                let cause = text!("it calls `node` or `console` more than {detail} times in a single step.");
+                return Err(Defect::new(cause, CALLS_MAX).at(line));
+            }
+            self.call(name, line, first, second).map_err(|defect| defect.at(line))?;
+        }
+        self.announce(&before);
+        Ok(())
+    }
+
+    fn call(&mut self, name: &str, line: u32, first: &str, second: &str) -> Result<(), Defect> {
+        let Member { me, nodes, spec } = self.member;
+        let is_large = first.len().max(second.len()) > VALUE_KB_MAX * 1024;
+        match name {
+            "send" => {
+                let (to, message) = (wire::node(&parse(first)?, nodes)?, Body::read(second, line, spec)?);
+                self.effects.push(Effect::Send { to, message });
+            }
+            "broadcast" => {
+                let (others, body) =
+                    (NodeId::all(nodes).filter(|to| *to != me), Body::read(first, line, spec)?);
+                self.effects.extend(others.map(|to| Effect::Send { to, message: body.clone() }));
+            }
+            "disk" if is_large => {
+                return Err(Defect::new(text!("`node.disk` is larger than {detail} KB."), VALUE_KB_MAX));
+            }
+            _ if is_large => {
+                return Err(Defect::new(
+                    text!("it passes on a value of more than {detail} KB."),
+                    VALUE_KB_MAX,
+                ));
+            }
+            "disk" => {
+                self.state.disk = Disk(first.into());
+                self.effects.push(Effect::Persist(self.state.disk.clone()));
+            }
+            "log" if first == "null" => self.state.log = None,
+            "log" => {
+                let entries = match first {
+                    "disk" => {
+                        parse(&self.state.disk.0)?.get_mut("log").map(std::mem::take).unwrap_or_default()
+                    }
+                    _ => parse(first)?,
+                };
+                let (log, same) = shown::log(entries, self.state.log.as_deref())?;
+                (self.state.log, self.settled) = (Some(Rc::new(log)), self.settled.min(same));
+            }
+            "show" => {
+                (self.state.shown, self.line_of_show) =
+                    (Rc::new(Shown::read(&parse(first)?, spec, nodes)?), line)
+            }
+            "set" => self.set_timer(first, second, line)?,
+            "cancel" => {
+                let cancelled = self.take_timer(first);
+                self.effects.extend(cancelled.map(Effect::CancelTimer));
+            }
+            "reply" => self.reply(first, second, line)?,
+            "say" => self.quote(Why::Say, line, &unquoted(first)),
+            "print" => self.quote(Why::Print, line, &unquoted(first)),
+            "thrown" => {}
+            _ => return Err(misuse(name, first)),
+        }
+        Ok(())
+    }
+
+    fn set_timer(&mut self, name: &str, range: &str, line: u32) -> Result<(), Defect> {
+        let ends = parse(range)?;
+        let ends =
+            ends[0].as_f64().zip(ends[1].as_f64()).filter(|(least, most)| (0.0..=*most).contains(least));
+        let cause =
+            text!("`setTimer` takes a name, a time in ms and perhaps a longer one, not the times {detail}.");
+        let (least, most) = ends.ok_or_else(|| Defect::new(cause, range))?;
+        let [least, most] = [least, most].map(|ms| Span((ms.min(TIMER_MS_MAX) * 1e3).round() as u64));
+        let timer = self.take_timer(name).map_or_else(|| self.free_timer(name), Ok)?;
+        self.state.timers.push(Running { timer, name: name.into(), line });
+        self.effects.push(Effect::SetTimer { timer, range: SpanRange { least, most } });
+        Ok(())
+    }
+
+    fn take_timer(&mut self, name: &str) -> Option<Timer> {
+        let place = self.state.timers.iter().position(|running| *running.name == *name)?;
+        Some(self.state.timers.remove(place).timer)
+    }
+
+    /// The timer of this name, or else one for computed names that is not running.
+    fn free_timer(&self, name: &str) -> Result<Timer, Defect> {
+        let is_free = |timer| self.state.timers.iter().all(|running| running.timer != timer);
+        let mut timers = self.member.spec.timers.iter().zip((0..).map(Timer));
+        let found = timers.find(|(word, timer)| {
+            (word.name == name.trim_matches('"') || word.name.starts_with(COMPUTED)) && is_free(*timer)
+        });
+        let cause = text!("it has more than {detail} timers running.");
+        found.map(|(_, timer)| timer).ok_or_else(|| Defect::new(cause, COMPUTED_TIMERS))
+    }
+
+    fn reply(&mut self, id: &str, answer: &str, line: u32) -> Result<(), Defect> {
+        let cause = text!("`reply` takes the id of a request, not {detail}.");
+        let (request, f) = wire::request_id(id.trim_matches('"')).ok_or_else(|| Defect::new(cause, id))?;
+        let outcome = wire::outcome(f, &parse(answer)?, self.member.nodes)?;
+        self.quote(Why::Reply, line, &request.to_string());
+        self.effects.push(Effect::Reply { request, outcome, context: None });
+        Ok(())
+    }
+
+    /// Reports a new role, and new decisions. A committed entry that was changed is decided again.
+    fn announce(&mut self, before: &Shown) {
+        let (now, line) = (Rc::clone(&self.state.shown), self.line_of_show);
+        if (&now.role_name, now.term, now.leads) != (&before.role_name, before.term, before.leads) {
+            match self.member.spec.roles[usize::from(now.role)].id {
+                _ if now.leads => self.because(Why::Lead, line),
+                "candidate" => self.because(Why::Stand, line),
+                "follower" => self.because(Why::Follow, line),
+                _ if now.role_name == before.role_name || now.role_name.is_empty() => {}
+                _ => self.quote(Why::Become, line, &now.role_name),
+            }
+        }
+        if let Some(command) = now.decided.filter(|_| now.decided != before.decided) {
+            self.effects.push(Effect::Decide { slot: Index(0), entry: command.into() });
+        }
+        let decide = |slot| Some(Effect::Decide { slot, entry: *self.state.log.as_ref()?.get(slot)? });
+        self.effects.extend((self.settled + 1).through(self.state.commit()).filter_map(decide));
+    }
+
+    fn because(&mut self, why: Why, line: u32) {
+        self.effects.push(Effect::Because(Fact::of(why as u8, &[self.state.shown.term, line])));
+    }
+
+    fn quote(&mut self, why: Why, line: u32, text: &str) {
+        let quote = Quote::new(text);
+        self.effects.push(Effect::Because(quote.fact(why as u8, [self.state.shown.term, line])));
+        self.quotes.push(quote);
+    }
+
+    /// Stops the node as it was before the step. Of the step, only what it printed is left.
+    pub(super) fn stop(&mut self, before: &State, defect: &Defect) {
+        self.effects
+            .retain(|effect| matches!(effect, Effect::Because(rule) if rule.code == Why::Print as u8));
+        self.effects.extend(before.timers.iter().map(|running| Effect::CancelTimer(running.timer)));
+        let defect = Some(Rc::new(defect.witness(self.member.me)));
+        self.state = State { defect, timers: Vec::new(), ..before.clone() };
+        let shown = Rc::make_mut(&mut self.state.shown);
+        (shown.role, shown.leads, shown.votes) = (DEFECTIVE, false, None);
+        // The line in which a loop is stopped may differ between interpreters, so it stays out of the trace.
+        self.because(Why::Stop, 0);
+    }
+}
+
+fn unquoted(json: &str) -> String {
+    parse(json).map_or_else(|_| json.to_owned(), |text| plain(&text))
+}
+
+/// A mistake that the driver has noticed.
+fn misuse(name: &str, detail: &str) -> Defect {
+    let cause = match name {
+        "set-in-message" => text!("a message is JSON, which has no Set or Map; use an array or an object."),
+        "set-on-disk" => text!("`node.disk` is JSON, which has no Set or Map; use an array or an object."),
+        "no-names" => text!("`isQuorum` takes an array or a Set of the names of nodes, not {detail}."),
+        "no-facts" => text!("`show` takes an object, not {detail}."),
+        "no-handler" => text!("the script needs `export function` before start, message, timer or request."),
+        _ => text!("it has changed a built-in function that `node` relies on."),
+    };
+    Defect::new(cause, unquoted(detail))
+}

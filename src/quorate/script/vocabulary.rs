@@ -1,0 +1,92 @@
+//! The names of a script's messages, timers and roles.
+//!
+//! A document refers to them before anything has run, so they are read from the string literals of the source. This is
+//! no parser: it finds the same names in code that is half typed, and a name too many does no harm.
+
+use crate::model::NodeId;
+
+/// The most names of each kind. A message has four codes, and a record has one byte for a code.
+const NAMES_MAX: usize = 60;
+/// The longest name, in bytes.
+const NAME_MAX: usize = 48;
+const QUOTES: [char; 3] = ['"', '\'', '`'];
+const SET_TIMER: &str = "setTimer";
+
+/// The names in a source.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Vocabulary {
+    pub(super) messages: Vec<String>,
+    pub(super) timers: Vec<String>,
+    pub(super) roles: Vec<String>,
+    /// Whether it may set timers besides `timers`.
+    pub(super) computes_timers: bool,
+}
+
+impl Vocabulary {
+    pub(super) fn of(source: &str) -> Self {
+        let (mut names, mut unclear, mut plain_timers) = (Self::default(), Vec::new(), 0);
+        for (before, name, after) in literals(source) {
+            match last_word(before) {
+                "type" => add(&mut names.messages, name),
+                "role" => add(&mut names.roles, name),
+                SET_TIMER if after.trim_start().starts_with(',') => {
+                    add(&mut names.timers, name);
+                    plain_timers += usize::from(names.timers.len() < NAMES_MAX);
+                }
+                SET_TIMER | "cancelTimer" | "say" | "log" | "f" | "name" => {}
+                _ if name.contains(' ') || NodeId::parse(name).is_some() => {}
+                _ => unclear.push(name),
+            }
+        }
+        names.computes_timers = source.matches(SET_TIMER).count() > plain_timers;
+        // The claims of a goal name roles by their codes, which should survive an edit.
+        names.roles.sort_unstable();
+        unclear.retain(|name| names.messages.iter().chain(&names.roles).all(|known| known != name));
+        for name in unclear {
+            add(&mut names.messages, name);
+            add(&mut names.roles, name);
+        }
+        names
+    }
+}
+
+fn add(names: &mut Vec<String>, name: &str) {
+    if names.len() < NAMES_MAX && names.iter().all(|known| known != name) {
+        names.push(name.to_owned());
+    }
+}
+
+/// The quoted texts that could be names, each between the source before and after it.
+fn literals(source: &str) -> impl Iterator<Item = (&str, &str, &str)> {
+    source.match_indices(QUOTES).filter_map(|(place, quote)| {
+        let (before, rest) = (&source[..place], &source[place + 1..]);
+        let (name, after) =
+            rest.split_at(rest.find(|c: char| !c.is_alphanumeric() && !"_-.:?! ".contains(c))?);
+        let is_name = name.len() <= NAME_MAX && name.starts_with(char::is_alphanumeric);
+        Some((before, name, after.strip_prefix(quote)?)).filter(|_| is_name)
+    })
+}
+
+/// The field that a literal is assigned to or compared with, or the function whose first argument it is.
+fn last_word(before: &str) -> &str {
+    let before = before.trim_end_matches(|c: char| c.is_whitespace() || ":=!(".contains(c));
+    before.rsplit(|c: char| !c.is_alphanumeric() && c != '_').next().unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_are_sorted_by_where_they_stand() {
+        let names = Vocabulary::of(
+            r#"// It's half typed: /* `
+            node.send("S1", { type: 'vote?' }); node.setTimer("tick", 5); node.say("hello");
+            if (body.type !== `ack` && op.f === "read") become("boss"); node.show({ role: "idle" });"#,
+        );
+        assert_eq!(names.messages, ["vote?", "ack", "boss"]);
+        assert_eq!(names.roles, ["idle", "boss"]);
+        assert_eq!((names.timers, names.computes_timers), (vec!["tick".to_owned()], false));
+        assert!(Vocabulary::of(r#"node.setTimer("retry:" + id, 5)"#).computes_timers);
+    }
+}

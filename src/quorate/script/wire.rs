@@ -1,0 +1,95 @@
+//! Rules, requests, answers and values as a script sees them.
+
+use super::QUORUM;
+use super::defect::Defect;
+use crate::model::{ClientId, Expr, Key, NodeId, Op, Outcome, RequestId, Rule, Value};
+use serde_json::{Value as Json, json};
+
+/// Reads a value that the driver has written.
+pub(super) fn parse(text: &str) -> Result<Json, Defect> {
+    let cause = text!("a value is nested more than 127 deep, or is not valid text: {detail}");
+    serde_json::from_str(text).map_err(|_| Defect::new(cause, text))
+}
+
+/// The weights, and the threshold or the rule that decides in its place.
+pub(super) fn quorums(rule: &Rule) -> String {
+    let weights = NodeId::all(rule.nodes()).map(|node| json!([node.to_string(), rule.weight_of(node).0]));
+    let decides = rule.other(QUORUM).map_or_else(|| rule.threshold(QUORUM).0.into(), expression);
+    json!([weights.collect::<Json>(), decides]).to_string()
+}
+
+fn expression(rule: &Expr) -> Json {
+    match rule {
+        Expr::Node(node) => node.to_string().into(),
+        Expr::Choose(least, of) => json!([least, of.iter().map(expression).collect::<Json>()]),
+    }
+}
+
+/// The arguments of the handler `request`; `None` if scripts have no such operation. The id names the operation, because
+/// the meaning of an answer depends on it, and any node may give the answer.
+pub(super) fn request(id: RequestId, op: Op) -> Option<String> {
+    let (f, rest) = match (op, op.key()?) {
+        (Op::Read { .. }, _) => ("read", String::new()),
+        (Op::Write { value, .. }, _) => ("write", format!(r#","value":"{value}""#)),
+        (Op::Cas { expect, value, .. }, _) => ("cas", format!(r#","from":"{expect}","to":"{value}""#)),
+        _ => return None,
+    };
+    Some(format!(r#""{id}:{f}",{{"f":"{f}","key":"{}"{rest}}}"#, op.key()?))
+}
+
+/// The request with this id, and the name of its operation.
+pub(super) fn request_id(id: &str) -> Option<(RequestId, &str)> {
+    let (numbers, f) = id.strip_prefix('c')?.split_once(':')?;
+    let (client, seq) = numbers.split_once('.')?;
+    let client = ClientId(client.parse::<u16>().ok()?.checked_sub(1)?);
+    Some((RequestId { client, seq: seq.parse().ok()? }, f))
+}
+
+/// The outcome that an answer to the operation `f` stands for.
+pub(super) fn outcome(f: &str, answer: &Json, nodes: usize) -> Result<Outcome, Defect> {
+    let is_known = |field: &String| ["value", "refused", "redirect"].contains(&field.as_str());
+    if !answer.as_object().is_some_and(|fields| fields.keys().all(is_known)) {
+        let cause = text!(
+            "an answer is an object that is empty or has `value`, `refused` or `redirect`, not {detail}."
+        );
+        return Err(Defect::new(cause, answer));
+    }
+    Ok(match (f, answer.get("redirect"), &answer["value"]) {
+        (_, Some(Json::Null), _) => Outcome::Redirect(None),
+        (_, Some(to), _) => Outcome::Redirect(Some(node(to, nodes)?)),
+        ("cas", ..) if answer["refused"] == true => Outcome::Differs,
+        _ if answer["refused"] == true => Outcome::Refused,
+        ("read", _, Json::Null) => Outcome::Value(None),
+        ("read", _, read) => {
+            let cause =
+                text!("a read returns a value that a client wrote, such as \"a\", or null, not {detail}.");
+            Outcome::Value(Some(value(read).ok_or_else(|| Defect::new(cause, read))?))
+        }
+        _ => Outcome::Done,
+    })
+}
+
+pub(super) fn node(name: &Json, nodes: usize) -> Result<NodeId, Defect> {
+    let node = name.as_str().and_then(NodeId::parse).filter(|node| node.index() < nodes);
+    node.ok_or_else(|| Defect::new(text!("{detail} is not one of `node.nodes`."), name))
+}
+
+pub(super) fn value(letters: &Json) -> Option<Value> {
+    let letters = letters.as_str()?;
+    Value::parse(letters).or_else(|| (letters == Value::LIE.to_string()).then_some(Value::LIE))
+}
+
+/// Reads an operation as [`request`] has written it.
+pub(super) fn op(op: &Json) -> Option<Op> {
+    let key = Key::parse(op["key"].as_str()?)?;
+    match op["f"].as_str()? {
+        "read" => Some(Op::Read { key }),
+        "write" => Some(Op::Write { key, value: value(&op["value"])? }),
+        "cas" => Some(Op::Cas { key, expect: value(&op["from"])?, value: value(&op["to"])? }),
+        _ => None,
+    }
+}
+
+pub(super) fn whole(number: &Json) -> Option<u32> {
+    number.as_u64()?.try_into().ok()
+}

@@ -1,0 +1,6 @@
+//! Nodes in JavaScript.
+
+mod course;
+mod node;
+mod sandbox;
+mod together;

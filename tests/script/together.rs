@@ -1,0 +1,82 @@
+//! Scripts with liars, edits, goals, comparisons and pictures.
+
+use super::node::{finished, lines, scenario};
+use quorate::ask;
+use quorate::model::Time;
+use quorate::scenario::{Scenario, from_json, graded, to_json};
+use quorate::session::{Action, Session};
+use serde_json::json;
+
+const GREETS: &str = "export function start(node) { node.broadcast({type: 'hello', term: 1, value: 'a'}); }
+export function message(node, from, body) { node.show({decided: body.value}); }";
+
+fn with_a_drop(more: serde_json::Value) -> Scenario {
+    let by_hand = json!([{"drop": {"from": "S1", "to": "S2", "kind": "hello", "nth": 1}, "at": 1}]);
+    scenario(GREETS, json!({"by_hand": by_hand, "story": more}))
+}
+
+#[test]
+fn a_twin_runs_the_script_and_a_lie_changes_its_body() {
+    let liars = json!([{"twin": "S1"}]);
+    assert!(finished(&scenario(GREETS, json!({"liars": liars}))).violations().is_empty());
+    let lie = json!({"from": "S1'", "to": "S2", "kind": "hello", "change": "value"});
+    let run = finished(&scenario(GREETS, json!({"liars": liars, "lies": [lie]})));
+    assert_eq!(lines(&*run).iter().filter(|line| line.contains(r#""value":"X""#)).count(), 1);
+    assert_eq!(run.violations()[0].property.id, "agreement");
+}
+
+#[test]
+fn an_edit_keeps_the_moment_and_the_interventions_that_still_have_a_message() {
+    let original = with_a_drop(json!([]));
+    let mut session = Session::new(original.clone(), Some(Time::ms(7)));
+    session.set_script(&format!("const other = {{type: 'first'}};\n{GREETS}")).expect("a short source");
+    assert!(lines(&*finished(session.scenario())).iter().any(|line| line.ends_with("hello #1 dropped")));
+    session.set_script(&GREETS.replace("hello", "hi")).expect("a short source");
+    assert_eq!((session.scenario().interventions.len(), session.take_left_out()), (0, 1));
+    assert_eq!(session.set_script(&" ".repeat(70_000)).map_err(|refusal| refusal.path), Err("script".into()));
+    assert_eq!(session.wanted(), Time::ms(7));
+    session.apply(Action::Undo);
+    assert_eq!(**session.scenario(), original);
+}
+
+#[test]
+fn a_goal_is_graded_by_the_students_code() {
+    let leads =
+        "export const start = (node) => node.show({type: 'first', role: 'leader', term: +node.me[1]})";
+    let goal =
+        |solution| json!({"say": "Lead.", "goal": [{"role": "leader"}, "clean"], "solution": solution});
+    let lesson = with_a_drop(json!([goal(json!({"script": leads})), goal(json!({"seed": 2}))]));
+    assert_eq!(lesson.invalid_solution(), None);
+    let grade = |source: &str| graded(&lesson, &lesson.unsaid().with_script(source).expect("a short source"));
+    assert_eq!(grade(GREETS), [false, false]);
+    assert_eq!(grade(leads), [true, false]);
+    assert_eq!(grade(&format!("{leads} // type: 'hello'")), [true, false]);
+    assert_eq!(grade(&leads.replace("+node.me[1]", "1")), [false, false]);
+}
+
+#[test]
+fn a_script_stands_beside_others() {
+    let both = scenario(GREETS, json!({"beside": "raft"}));
+    for run in [both.swapped().expect("two"), both.alone().forked()] {
+        assert!(run.has_script());
+        assert_eq!(from_json(&to_json(&run)).as_ref(), Ok(&run));
+        let rows = ask::compare(&run, r#"{"protocols": ["script", "paxos"]}"#).expect("a comparison");
+        assert_eq!((&rows[0]["protocol"], &rows[0]["messages"]), (&json!("script"), &json!(6)));
+    }
+}
+
+#[test]
+fn a_source_belongs_to_the_protocol_script_alone() {
+    for (fields, path) in [
+        (r#""protocol": "script""#, "script"),
+        (r#""protocol": "script", "script": ["", 7]"#, "script"),
+        (r#""protocol": "raft", "script": """#, "script"),
+        (r#""protocol": "script", "script": "", "beside": "script""#, "beside"),
+    ] {
+        assert_eq!(from_json(&format!(r#"{{"version": 1, {fields}}}"#)).expect_err(fields).path, path);
+    }
+    assert_eq!(
+        Scenario::of_script(&format!("\u{feff}{}", GREETS.replace('\n', "\r\n"))),
+        Scenario::of_script(GREETS)
+    );
+}
