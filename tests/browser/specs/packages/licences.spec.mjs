@@ -17,7 +17,7 @@ for (const [form, address] of Object.entries(FORMS)) {
     const opened = page.context().waitForEvent("page");
     await page.getByRole("link", { name: /^Licences/ }).click();
     const text = (await opened).locator("pre");
-    for (const part of ["许可证", "The Quorate authors", /^yew \d/m, "Copyright (c) Project Nayuki"]) await expect(text).toContainText(part);
+    for (const part of ["许可证", "The Quorate authors", /^yew \d/m, "Fabrice Bellard", "Marijn Haverbeke", "Copyright (c) Project Nayuki"]) await expect(text).toContainText(part);
   });
 }
 

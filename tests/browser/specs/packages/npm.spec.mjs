@@ -67,6 +67,14 @@ plain("every scenario of the gallery gives the trace that the command and the pa
   }
 });
 
+plain("a script gives the command's trace, and its claims are verified", { tag: "@full" }, async () => {
+  const endless = { version: 1, protocol: "script", script: "export function start() { for (;;); }", claims: ["clean"] };
+  expect(await verify(endless)).toMatchObject([{ ok: false, reason: { en: expect.stringContaining("endless loop") } }]);
+  for (const scenario of [endless, "script/reads-solved"]) {
+    expect((await run(scenario)).digest).toBe(command("run", scenario, "--digest").trim());
+  }
+});
+
 plain("a run takes another seed, another end and another language", { tag: "@full" }, async () => {
   const first = await run(SCENARIO);
   expect((await run({ ...SCENARIO, seed: 7 })).digest).not.toBe(first.digest);
@@ -335,8 +343,8 @@ plain("publint and attw find nothing, and the core with Raft is small", { tag: "
   npx(`publint "${PACKAGE}" --strict`);
   npx(`attw --pack "${PACKAGE}" --profile esm-only`);
   const files = readdirSync(PACKAGE, { recursive: true });
-  // What the first question fetches: all but the parts.
-  const first = files.filter((file) => file.endsWith(".js") && file !== "node.js").concat("core/quorate_bg.wasm");
+  // What the first question fetches: all but the parts and the interpreter.
+  const first = files.filter((file) => file.endsWith(".js") && !/(node|interpreter)\.js$/.test(file)).concat("core/quorate_bg.wasm");
   const weight = first.reduce((sum, file) => sum + brotli(file, readFileSync(join(PACKAGE, file))), 0);
   expect(weight).toBeLessThan(1.03 * CORE_KB * 1000);
 });
@@ -355,6 +363,9 @@ test("a page without a bundler has the same runs, and fetches other protocols wh
     expect(await digest("paxos/two-proposers")).toBe((await run("paxos/two-proposers")).digest);
     expect(fetched).toContain("split_rest.wasm");
     expect(fetched).not.toContain("split_quorum.wasm");
+    expect(fetched).not.toContain("quickjs.wasm");
+    expect(await digest("script/example")).toBe((await run("script/example")).digest);
+    expect(fetched).toContain("quickjs.wasm");
     const ask = (...asked) => page.evaluate(([name, ...given]) => window.quorate[name](...given), asked);
     for (const [name, inNode, options] of [["link", link, {}], ["render", render, {}], ["sweep", sweep, { seeds: 30 }]]) {
       expect(fetched).not.toContain(`split_${name}.wasm`);
