@@ -53,7 +53,7 @@ function handOverKeys() {
     const { key, keyCode, shiftKey, altKey, target } = event;
     hasTabbed ||= key === "Tab";
     const isSteered = hasTabbed && key.startsWith("Arrow") && !target.matches("body, .btn, .go, .picks, a");
-    const isTyped = !key.startsWith("Page") && target.matches("input:not([type=checkbox], [type=range]), textarea, select");
+    const isTyped = !key.startsWith("Page") && target.matches("input:not([type=checkbox], [type=range]), textarea, select, .code-editor");
     if (!/^(Page|Arrow|[.b]$)/.test(key) || event.ctrlKey || event.metaKey || isSteered || isTyped) return;
     event.preventDefault();
     event.stopImmediatePropagation();

@@ -20,6 +20,7 @@ mod host;
 mod inspector;
 mod lesson;
 mod platform;
+mod script;
 mod setup;
 mod shell;
 mod stage;

@@ -5,6 +5,7 @@ use crate::controls::icons::{Icon, icon};
 use crate::host::Host;
 use crate::platform::sliced::in_slices;
 use crate::platform::{dom, files};
+use crate::script;
 use crate::words::{UNREADABLE, say};
 use quorate::class::{Attempt, Grades, Grading, Person, Source};
 use quorate::model::{Lang, Text};
@@ -56,14 +57,20 @@ async fn grade(host: Host, state: UseStateSetter<State>, is_waiting: impl Fn() -
         Err(why) => return state.set(State::Refused(why)),
     };
     let mut shown = None;
-    in_slices(|| {
+    let mut step = |grading: &mut Grading| {
         let percent = (grading.progress() * 100.0) as u8;
         if is_waiting() && shown.replace(percent) != Some(percent) {
             state.set(State::Grading(percent));
         }
-        (!is_waiting() || grading.advance()).then_some(())
-    })
-    .await;
+        (!is_waiting() || script::waits(grading.lesson()) || grading.advance()).then_some(())
+    };
+    in_slices(|| step(&mut grading)).await;
+    if script::waits(grading.lesson()) {
+        if let Err(why) = script::fetch().await {
+            return state.set(State::Refused(Words::each(|lang| why.get(lang).to_owned())));
+        }
+        in_slices(|| step(&mut grading)).await;
+    }
     if is_waiting() {
         state.set(State::Done(Rc::new(grading.finish())));
     }

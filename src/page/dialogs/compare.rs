@@ -29,7 +29,10 @@ pub(crate) fn Compare(props: &SearchProps) -> Html {
                 (to_json(session.scenario()), Words::each(title))
             });
             let picked = PROTOCOLS.iter().zip(chosen.iter()).filter(|(_, on)| **on);
-            let protocols = picked.map(|(entry, _)| entry.spec.id.to_owned()).collect();
+            // A script is not in the catalogue, and always takes part.
+            let own = host.read(|session| session.scenario().script().map(|_| quorate::script::ID));
+            let protocols =
+                own.into_iter().chain(picked.map(|(entry, _)| entry.spec.id)).map(str::to_owned).collect();
             searches.start(Kind::Compare, Order::Compare(CompareOrder { document, protocols }), subject);
         })
     };
@@ -133,7 +136,9 @@ const COLUMNS: [(Text, Option<Text>); 10] = [
 
 fn table(props: &SearchProps, rows: &[(String, Option<Figures>)]) -> Html {
     let lang = props.panel.lang;
-    let known = rows.iter().filter_map(|(id, figures)| Some((catalogue::find(id)?, figures.as_ref())));
+    let open = props.panel.host.read(|session| session.scenario().entry);
+    let find = |id: &str| if id == open.spec.id { Some(open) } else { catalogue::find(id) };
+    let known = rows.iter().filter_map(|(id, figures)| Some((find(id)?, figures.as_ref())));
     let head = COLUMNS.iter().map(
         |(name, help)| html! { <th key={name.en} scope="col" title={help.map(|help| help.get(lang))}>{ name.get(lang) }</th> },
     );

@@ -137,7 +137,7 @@ fn ShareBody(props: &ShareProps) -> Html {
                 <label class="btn file">
                     { icon(Icon::Upload) }
                     <span>{ words::IMPORT.get(lang) }</span>
-                    <input type="file" accept=".json,.jsonl,.ndjson,.csv,application/json" aria-label={words::IMPORT.get(lang)} onchange={import} />
+                    <input type="file" accept=".json,.jsonl,.ndjson,.csv,.js,.mjs,application/json" aria-label={words::IMPORT.get(lang)} onchange={import} />
                 </label>
             </div>
             if has_document && dom::has_one_file() {
@@ -346,7 +346,7 @@ const HEAD: i32 = 64 << 10;
 /// The largest file of a cluster that is read, in bytes. A `genesis.json` holds the whole state of its chain.
 const CLUSTER_FILE_MAX: usize = 64 << 20;
 
-/// Opens a scenario, a cluster, a recording or a class list, or checks a history. If the file is none of these, the open scenario stays.
+/// Opens a scenario, a script, a cluster, a recording or a class list, or checks a history. If the file is none of these, the open scenario stays.
 pub(crate) fn open_file(host: &Host, file: &web_sys::File) {
     let host = host.clone();
     files::as_utf8(file, move |file| open_text(&host, &file));
@@ -354,6 +354,9 @@ pub(crate) fn open_file(host: &Host, file: &web_sys::File) {
 
 fn open_text(host: &Host, file: &web_sys::File) {
     let bytes = file.size() as usize;
+    if bytes <= DOCUMENT_MAX && [".js", ".mjs"].iter().any(|end| file.name().to_lowercase().ends_with(end)) {
+        return read_script(host, file);
+    }
     let Ok(head) = file.slice_with_i32_and_i32(0, HEAD) else { return };
     let (host, file) = (host.clone(), file.clone());
     files::read_text(&head, move |head| {
@@ -379,6 +382,15 @@ fn open_text(host: &Host, file: &web_sys::File) {
         }
         let (lang, why) = (host.lang(), too_large(bytes));
         host.complain(say(words::NOT_OPENED, lang, &[("why", &why.sentence(lang))]));
+    });
+}
+
+fn read_script(host: &Host, file: &web_sys::File) {
+    let host = host.clone();
+    files::read_text(file, move |text| match text.map(|code| crate::script::open_code(&host, &code)) {
+        Some(Ok(())) => {}
+        Some(Err(refusal)) => refuse(&host, &refusal.sentence(host.lang())),
+        None => host.complain(words::UNREADABLE.get(host.lang())),
     });
 }
 

@@ -574,6 +574,8 @@ fn wanted(asked: Asked, nodes: usize) -> (i32, i32) {
         (Some(View::Stage | View::Sequence | View::Quorums), _) => caption + stage + transport,
         (Some(View::Lanes), _) => lanes + transport,
         (Some(View::Split), _) => caption + stage + lanes + transport,
+        // As in `script.css`, the code is below the run in a narrow frame.
+        (None, Mode::Watch) if width <= 760 && dom::has(".code-panel") => STACKED + own(".code-panel"),
         (None, Mode::Watch | Mode::Present) => {
             let (run, table) = (stage + own(".say") + own(".watch-time"), own(".survive-all"));
             // As in `survive.css`, the table is beside the run if there is room.

@@ -13,10 +13,12 @@ use crate::shell::opening::{self, Opened};
 use around::Refused;
 pub(crate) use around::{Around, open_whole};
 use quorate::model::Lang;
-use quorate::scenario::{self, OF_RUN};
+use quorate::scenario::{self, EDITABLE};
 use quorate::survive::from_address;
 use std::cell::Cell;
+use std::rc::Rc;
 use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
@@ -142,7 +144,8 @@ pub(crate) fn asked() -> Asked {
 /// The name that is not such a field.
 fn edits() -> Result<Option<Vec<&'static str>>, String> {
     let names = query().and_then(|query| query.get("edits")).unwrap_or_else(|| "all".to_owned());
-    let known = |name: &str| OF_RUN.into_iter().find(|known| *known == name).ok_or_else(|| name.to_owned());
+    let known =
+        |name: &str| EDITABLE.iter().copied().find(|known| *known == name).ok_or_else(|| name.to_owned());
     match names.as_str() {
         "all" => Ok(None),
         "none" => Ok(Some(Vec::new())),
@@ -198,7 +201,7 @@ fn mistyped(lang: Lang) -> Option<String> {
         say(words::EMBED_ODD, lang, &[("name", name), ("values", &values.join(", ")), ("asked", asked)])
     };
     if let Err(name) = edits() {
-        return Some(odd("edits", &[["all", "none"].as_slice(), &OF_RUN].concat(), &name));
+        return Some(odd("edits", &[["all", "none"].as_slice(), EDITABLE].concat(), &name));
     }
     let views = View::ALL.map(View::name);
     let known: [(&str, Option<String>, &[&str]); 6] = [
@@ -221,21 +224,21 @@ fn mistyped(lang: Lang) -> Option<String> {
 }
 
 /// Starts an embedded view in an element.
-pub(crate) fn begin(root: Element) {
+pub(crate) async fn begin(root: Element) {
     let get = |name: &str| query().and_then(|query| query.get(name)).unwrap_or_default();
     stand_on(&get("ground"));
     take_accent(&get("accent"));
-    let first = named();
+    let first = named().await;
     root.set_inner_html("");
     yew::Renderer::<Embedded>::with_root_and_props(root, EmbeddedProps { first }).render();
 }
 
 /// The run named by the address, or a sentence that says why it cannot be shown; never another run instead.
-fn named() -> Result<Begun, String> {
+async fn named() -> Result<Begun, String> {
     let lang = first_lang();
     mistyped(lang).map_or(Ok(()), Err)?;
     let found = from_address(&opening::fragment()).map_err(|refusal| refusal.sentence(lang))?;
-    Ok(restricted(opening::opening(Ok(found), lang).expect("the catalogue has a protocol")))
+    Ok(restricted(opening::opening(Ok(found), lang).await.map_err(|why| why.get(lang))?))
 }
 
 /// Restricts a session to the fields that may be edited.
@@ -258,11 +261,18 @@ fn Embedded(props: &EmbeddedProps) -> Html {
     let set = shown.setter();
     // Not an effect, as the address could change before that runs.
     let _heard = use_memo((), move |()| {
-        let mut key = 0;
+        let latest = Rc::new(Cell::new(0));
         dom::window().map(|window| {
             Listener::new(&window, "hashchange", move |_| {
-                key += 1;
-                set.set((key, named()));
+                latest.set(latest.get() + 1);
+                let (key, latest, set) = (latest.get(), Rc::clone(&latest), set.clone());
+                spawn_local(async move {
+                    let begun = named().await;
+                    // The address may have changed again while a script waited for its interpreter.
+                    if latest.get() == key {
+                        set.set((key, begun));
+                    }
+                });
             })
         })
     });

@@ -103,6 +103,10 @@ struct Inner {
     answers: Cell<bool>,
     /// Whether the open cluster comes from a file of the person's own.
     is_imported: Cell<bool>,
+    /// Whether somebody waits for the interpreter.
+    is_fetching: Cell<bool>,
+    /// The record of the trace that was sought last.
+    sought: Cell<Option<usize>>,
     embedded: bool,
     wish: Callback<Wish>,
     /// The functions of the rest of the page, once it is there.
@@ -113,7 +117,7 @@ struct Inner {
 #[derive(Clone, Copy)]
 pub(crate) struct Rest {
     /// Carries out an action that changes the scenario.
-    pub(crate) change: fn(&mut Session, Action),
+    pub(crate) change: fn(&Host, &mut Session, Action),
     /// Splits or heals the network.
     pub(crate) part: fn(&Host, Parting),
     /// Draws the menu beside something in the picture.
@@ -158,6 +162,8 @@ impl Host {
             pace: Cell::new(storage::pace()),
             answers: Cell::new(false),
             is_imported: Cell::new(false),
+            is_fetching: Cell::new(false),
+            sought: Cell::new(None),
             embedded,
             wish,
             rest: Cell::new(None),
@@ -189,9 +195,12 @@ impl Host {
         // The lesson whose goal's solution is being recorded, if any.
         let recorded = session.recorded().map(|_| Rc::clone(session.opened()));
         for action in self.inner.waiting.take() {
+            if let Action::SeekRecord(record) = action {
+                self.inner.sought.set(Some(record));
+            }
             match (session.steer(action), self.inner.rest.get()) {
                 (None, _) => {}
-                (Some(action), Some(rest)) => (rest.change)(&mut session, action),
+                (Some(action), Some(rest)) => (rest.change)(self, &mut session, action),
                 (Some(action), None) => {
                     self.inner.later.borrow_mut().push(action);
                     self.inner.wish.emit(Wish::Change);
@@ -249,6 +258,21 @@ impl Host {
     /// Whether the open cluster comes from a file of the person's own, so that the page asks for its sites.
     pub(crate) fn is_imported(&self) -> &Cell<bool> {
         &self.inner.is_imported
+    }
+
+    /// The record of the trace that was sought last. The session only knows its event.
+    pub(crate) fn sought(&self) -> Option<usize> {
+        self.inner.sought.get()
+    }
+
+    /// Whether somebody waits for the interpreter.
+    pub(crate) fn is_fetching(&self) -> bool {
+        self.inner.is_fetching.get()
+    }
+
+    pub(crate) fn set_fetching(&self, is_fetching: bool) {
+        self.inner.is_fetching.set(is_fetching);
+        self.refresh();
     }
 
     /// Shows the run as it is watched.

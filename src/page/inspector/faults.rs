@@ -58,7 +58,7 @@ pub(crate) fn Faults(props: &PanelProps) -> Html {
     let named = run.as_deref().map_or(&*scenario, |(named, _)| named);
     let hand = |(place, hand): (usize, &Intervention)| {
         let hit = run.as_deref().and_then(|(_, hits)| hits.get(place).copied());
-        html! { <Hand key={place} host={host.clone()} {lang} protocol={scenario.spec().id} {place} hand={*hand} {hit} /> }
+        html! { <Hand key={place} host={host.clone()} {lang} spec={std::ptr::from_ref(scenario.spec()).addr()} {place} hand={*hand} {hit} /> }
     };
     html! {
         <section class="part" aria-label={words::TAB_FAULTS.get(lang)}>
@@ -106,8 +106,8 @@ fn lie(host: &Host, lie: Lie, lang: Lang) -> Html {
 struct HandProps {
     host: Host,
     lang: Lang,
-    /// The protocol whose words are used.
-    protocol: &'static str,
+    /// The address of the `Spec` whose words are used: all scripts have the same id.
+    spec: usize,
     place: usize,
     hand: Intervention,
     /// When the message or node that it affects was there; `None` outside if that is unknown, inside if it affects

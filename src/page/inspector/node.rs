@@ -25,6 +25,8 @@ struct Seen {
     telling: bool,
     node: NodeFrame,
     fields: Vec<Field>,
+    /// The state of a script: each name, its value, and whether it is on disk.
+    variables: Vec<(String, String, bool)>,
 }
 
 fn seen(session: &Session) -> Option<Seen> {
@@ -34,7 +36,14 @@ fn seen(session: &Session) -> Option<Seen> {
     session.run().fields(node, &mut fields);
     let (spec, plan) = (session.run().spec(), session.run().plan());
     let telling = !plan.network.fifo && session.frame().flights.iter().any(|flight| flight.from == node);
-    Some(Seen { spec, by_hand: plan.timers_by_hand, telling, node: frame, fields })
+    Some(Seen {
+        spec,
+        by_hand: plan.timers_by_hand,
+        telling,
+        node: frame,
+        fields,
+        variables: session.run().variables(node),
+    })
 }
 
 #[component]
@@ -95,9 +104,7 @@ fn details(props: &PanelProps, seen: &Seen) -> Html {
                 <dt>{ words::capital(field.name.get(lang)) }</dt>
                 <dd>
                     <span class={value_class}>{ words::named(&value) }</span>
-                    if field.durable {
-                        <span class="durable" title={words::DURABLE_HELP.get(lang)}>{ icon(Icon::Disk) }<span class="unseen">{ words::DURABLE.get(lang) }</span></span>
-                    }
+                    if field.durable { { durable(lang) } }
                 </dd>
             </div>
         }
@@ -126,9 +133,23 @@ fn details(props: &PanelProps, seen: &Seen) -> Html {
                 { actions(props, seen) }
             }
             <h3>{ words::STATE.get(lang) }</h3>
-            <dl class="fields">{ for fields.iter().enumerate().map(field) }</dl>
+            <dl class="fields">{ for fields.iter().enumerate().map(field) }{ for seen.variables.iter().map(|one| variable(one, lang)) }</dl>
         </div>
     }
+}
+
+fn variable((name, value, is_durable): &(String, String, bool), lang: Lang) -> Html {
+    html! {
+        <div class="field variable mono">
+            <dt>{ name }</dt>
+            <dd><span>{ value }</span>if *is_durable { { durable(lang) } }</dd>
+        </div>
+    }
+}
+
+/// The mark of what is on disk.
+fn durable(lang: Lang) -> Html {
+    html! { <span class="durable" title={words::DURABLE_HELP.get(lang)}>{ icon(Icon::Disk) }<span class="unseen">{ words::DURABLE.get(lang) }</span></span> }
 }
 
 fn timer_text(spec: &Spec, code: u8, timer: Timer, lang: Lang) -> String {

@@ -13,7 +13,7 @@ use crate::watch::field_text;
 use crate::words::{self, lesson as texts, say};
 use quorate::model::{Lang, Text, Time};
 use quorate::scenario::{
-    Bound, CLAIMS_MAX, Census, Claim, Goal, OF_RUN, SAY_MAX, Scenario, Task, What, Where, Words,
+    Bound, CLAIMS_MAX, Census, Claim, EDITABLE, Goal, SAY_MAX, Scenario, Task, What, Where, Words,
 };
 use quorate::session::{Action, Session};
 use std::rc::Rc;
@@ -70,7 +70,7 @@ pub(super) fn GoalFields(props: &GoalProps) -> Html {
         let Some(goal) = goal_at(scenario, *place) else { return Vec::new() };
         let is_other =
             |field: &&str| !FIELDS.contains(field) && goal.solution.fields().any(|own| own == *field);
-        let fields = FIELDS.into_iter().chain(OF_RUN.into_iter().filter(is_other));
+        let fields = FIELDS.into_iter().chain(EDITABLE.iter().copied().filter(is_other));
         let needed = goal.solution.needed(scenario);
         fields.map(|field| (field, needed.contains(&field))).collect()
     });

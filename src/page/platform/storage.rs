@@ -18,6 +18,8 @@ const PACE: &str = "quorate.pace";
 const GOALS: &str = "quorate.goals";
 const STUDENT: &str = "quorate.student";
 const WORK: &str = "quorate.work.";
+const DRAFT: &str = "quorate.draft.";
+const PASSED: &str = "quorate.passed.";
 
 /// An embedded page stores nothing.
 fn store() -> Option<web_sys::Storage> {
@@ -143,6 +145,26 @@ pub(crate) fn work(key: &str) -> Option<String> {
 /// Stores that work.
 pub(crate) fn keep_work(key: &str, work: &str) {
     set(&format!("{WORK}{key}"), work);
+}
+
+/// The student's code for an exercise.
+pub(crate) fn draft(exercise: &str) -> Option<String> {
+    get(&format!("{DRAFT}{exercise}"))
+}
+
+/// Stores that code.
+pub(crate) fn keep_draft(exercise: &str, source: &str) {
+    set(&format!("{DRAFT}{exercise}"), source);
+}
+
+/// Whether the student's code has passed the test of an exercise.
+pub(crate) fn has_passed(exercise: &str) -> bool {
+    get(&format!("{PASSED}{exercise}")).is_some()
+}
+
+/// Stores that it has.
+pub(crate) fn keep_passed(exercise: &str) {
+    set(&format!("{PASSED}{exercise}"), "true");
 }
 
 /// The mode that was used last.

@@ -4,10 +4,13 @@
 //! with the order. Both are sent as JavaScript values, not as text. The worker answers with a few reports per
 //! second. To stop it, the page terminates it, which works at any time and frees its memory at once.
 
-use super::dom;
 use super::parts::later;
+use super::{dom, interpreter};
+use crate::script::words::NO_INTERPRETER;
 use js_sys::{Object, Reflect};
-use quorate::task::{Order, Said, Task};
+use quorate::course::{Test, TestReport};
+use quorate::scenario::{Words, from_json};
+use quorate::task::{ExploreOrder, Order, Report, Said, Task, What};
 use serde::Serialize;
 use serde_wasm_bindgen::{Serializer, from_value};
 use std::cell::RefCell;
@@ -55,17 +58,30 @@ impl Job {
         file: Option<&File>,
         heard: impl Fn(Heard) + 'static,
     ) -> Option<Self> {
+        Self::spawn(value(order)?, file, move |said| {
+            heard(from_value(said).map_or(Heard::Failed, |said| Heard::Said(Box::new(said))))
+        })
+    }
+
+    /// Starts a worker that tests the script of a document. `heard` gets each report and whether more will follow, or
+    /// `None` if the worker has failed.
+    pub(crate) fn test(document: &str, heard: impl Fn(Option<(TestReport, bool)>) + 'static) -> Option<Self> {
+        Self::spawn(document.into(), None, move |said| heard(from_value(said).ok()))
+    }
+
+    /// `heard` gets `null` if the worker has failed.
+    fn spawn(order: JsValue, file: Option<&File>, heard: impl Fn(JsValue) + 'static) -> Option<Self> {
         let address = dom::document()?.query_selector("[data-worker]").ok()??.get_attribute("data-worker")?;
         let worker = Worker::new(&address).ok()?;
         let heard = Rc::new(heard);
         let failed = Rc::clone(&heard);
         let heard = Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
-            heard(from_value(event.data()).map_or(Heard::Failed, |said| Heard::Said(Box::new(said))));
+            heard(event.data());
         });
         let failed = Closure::<dyn FnMut(Event)>::new(move |event: Event| {
             // The error is handled here, so the browser need not report it.
             event.prevent_default();
-            failed(Heard::Failed);
+            failed(JsValue::NULL);
         });
         worker.set_onmessage(Some(heard.as_ref().unchecked_ref()));
         worker.set_onerror(Some(failed.as_ref().unchecked_ref()));
@@ -74,7 +90,7 @@ impl Job {
         let parts: [(&str, JsValue); 4] = [
             ("script", script.into()),
             ("wasm", wasm_bindgen::module()),
-            ("order", value(order)?),
+            ("order", order),
             ("file", file.cloned().into()),
         ];
         for (name, value) in parts {
@@ -100,10 +116,70 @@ fn value(crosses: &impl Serialize) -> Option<JsValue> {
     crosses.serialize(&Serializer::new().serialize_large_number_types_as_bigints(true)).ok()
 }
 
+/// What a worker does.
+enum Work {
+    Task(Task),
+    Test(Box<Test>),
+    /// The order has a script, whose interpreter could not be fetched.
+    NoInterpreter,
+}
+
+impl Work {
+    /// Reads the order that `worker.js` has stored: an [`Order`], or a document to test.
+    async fn ordered(scope: &DedicatedWorkerGlobalScope) -> Option<Self> {
+        let order = Reflect::get(scope, &"order".into()).ok()?;
+        if let Some(document) = order.as_string() {
+            interpreter::load().await.ok()?;
+            return Some(Self::Test(Box::new(Test::new(&from_json(&document).ok()?))));
+        }
+        let mut order: Order = from_value(order).ok()?;
+        if let Order::Check(order) = &mut order
+            && let Some(text) = Reflect::get(scope, &"text".into()).ok().and_then(|text| text.as_string())
+        {
+            order.text = text;
+        }
+        if runs_script(&order) && interpreter::load().await.is_err() {
+            return Some(Self::NoInterpreter);
+        }
+        Some(Self::Task(Task::new(&order)))
+    }
+
+    /// Computes a slice, and returns whether there is more to do.
+    fn advance(&mut self) -> bool {
+        match self {
+            Self::Task(task) => task.advance(),
+            Self::Test(test) => test.advance(),
+            Self::NoInterpreter => false,
+        }
+    }
+
+    fn report(&self, goes_on: bool, ms: u32) -> Option<JsValue> {
+        let report = match self {
+            Self::Task(task) => task.report(),
+            Self::Test(test) => return value(&(test.report(), goes_on)),
+            Self::NoInterpreter => Report::Refused(Words::each(|lang| NO_INTERPRETER.get(lang).to_owned())),
+        };
+        value(&Said { report, goes_on, ms })
+    }
+}
+
+fn runs_script(order: &Order) -> bool {
+    let document = match order {
+        Order::Find(order) => &order.document,
+        Order::Compare(order) => &order.document,
+        Order::Sweep(order) => &order.document,
+        Order::WhatIf(order) => &order.document,
+        Order::Systems(order) => &order.document,
+        Order::Explore(ExploreOrder { what: What::Scenario { document, .. }, .. }) => document,
+        Order::Explore(_) | Order::Check(_) | Order::Strategy(_) => return false,
+    };
+    from_json(document).is_ok_and(|scenario| scenario.has_script())
+}
+
 /// The state of the worker.
 struct Working {
     scope: DedicatedWorkerGlobalScope,
-    task: Task,
+    work: Work,
     began: f64,
     reported: f64,
     again: Option<js_sys::Function>,
@@ -123,30 +199,17 @@ later! {
     work: fn work() -> () {
         quorate::catalogue::fill();
         quorate::scenario::fill();
-        begin();
+        spawn_local(begin());
     }
 }
 
-/// Begins the order that `worker.js` has stored.
-fn begin() {
+async fn begin() {
     let scope: DedicatedWorkerGlobalScope = js_sys::global().unchecked_into();
-    let order = Reflect::get(&scope, &"order".into()).ok();
-    let Some(mut order) = order.and_then(|order| from_value::<Order>(order).ok()) else {
+    let Some(work) = Work::ordered(&scope).await else {
         let _ = scope.post_message(&JsValue::NULL);
         return;
     };
-    if let Order::Check(order) = &mut order
-        && let Some(text) = Reflect::get(&scope, &"text".into()).ok().and_then(|text| text.as_string())
-    {
-        order.text = text;
-    }
-    let working = Rc::new(RefCell::new(Working {
-        scope,
-        task: Task::new(&order),
-        began: 0.0,
-        reported: 0.0,
-        again: None,
-    }));
+    let working = Rc::new(RefCell::new(Working { scope, work, began: 0.0, reported: 0.0, again: None }));
     let turn = {
         let working = Rc::clone(&working);
         Closure::<dyn FnMut()>::new(move || working.borrow_mut().turn())
@@ -164,13 +227,13 @@ impl Working {
         }
         let mut goes_on = true;
         while goes_on && self.now_ms() - start < SLICE_MS {
-            goes_on = self.task.advance();
+            goes_on = self.work.advance();
         }
         let now = self.now_ms();
         if !goes_on || now - self.reported >= REPORT_MS {
             self.reported = now;
-            let said = Said { report: self.task.report(), goes_on, ms: (now - self.began) as u32 };
-            let _ = self.scope.post_message(&value(&said).unwrap_or(JsValue::NULL));
+            let said = self.work.report(goes_on, (now - self.began) as u32);
+            let _ = self.scope.post_message(&said.unwrap_or(JsValue::NULL));
         }
         if let (true, Some(again)) = (goes_on, &self.again) {
             let _ = self.scope.set_timeout_with_callback(again);

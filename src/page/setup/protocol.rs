@@ -2,6 +2,7 @@
 
 use super::PartProps;
 use crate::controls::{NumberBox, Picker, Segments};
+use crate::script::{self, words::OWN_NODE};
 use crate::words::{self, compare as texts, say};
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::NODES_MAX;
@@ -24,6 +25,8 @@ pub(super) fn Protocol(props: &PartProps) -> Html {
         Callback::from(move |place: usize| {
             if let Some(entry) = PROTOCOLS.get(place) {
                 host.act(Action::Edit(Edit::Protocol(entry), None));
+            } else {
+                script::adopt(&host);
             }
         })
     };
@@ -44,8 +47,9 @@ pub(super) fn Protocol(props: &PartProps) -> Html {
             }
         })
     };
-    let names = PROTOCOLS.iter().map(|entry| AttrValue::from(entry.spec.name.get(lang))).collect::<Vec<_>>();
-    let chosen = PROTOCOLS.iter().position(|entry| entry == scenario.entry).unwrap_or(0);
+    let mut names =
+        PROTOCOLS.iter().map(|entry| AttrValue::from(entry.spec.name.get(lang))).collect::<Vec<_>>();
+    let chosen = PROTOCOLS.iter().position(|entry| entry == scenario.entry).unwrap_or(PROTOCOLS.len());
     let mut options: Vec<AttrValue> = COUNTS.iter().map(|count| count.to_string().into()).collect();
     options.push(words::OTHER_COUNT.get(lang).into());
     let typed = own.then(|| {
@@ -68,10 +72,19 @@ pub(super) fn Protocol(props: &PartProps) -> Html {
     let mut others: Vec<AttrValue> =
         [texts::BESIDE_NONE, texts::BESIDE_FORK].map(|text| text.get(lang).into()).to_vec();
     others.extend(names.iter().cloned());
+    names.push(OWN_NODE.get(lang).into());
+    // A script beside the first protocol comes from a document.
+    others.extend(
+        beside
+            .filter(|(entry, is_fork)| !is_fork && !PROTOCOLS.iter().any(|known| known == *entry))
+            .map(|_| OWN_NODE.get(lang).into()),
+    );
     let other = match beside {
         None => 0,
         Some((_, true)) => 1,
-        Some((beside, false)) => 2 + PROTOCOLS.iter().position(|entry| entry == beside).unwrap_or(0),
+        Some((beside, false)) => {
+            2 + PROTOCOLS.iter().position(|entry| entry == beside).unwrap_or(PROTOCOLS.len())
+        }
     };
     let pick_other = {
         let host = host.clone();

@@ -11,7 +11,7 @@ use super::keys;
 use super::nav::Sheet;
 use super::opening::{self, Opened};
 use crate::embed::{self, Asked};
-use crate::host::mode::{Mode, has_table};
+use crate::host::mode::Mode;
 use crate::host::searches::{Kind as Searched, Searches};
 use crate::host::{Host, PanelProps, Theme, Wish};
 use crate::inspector::Tab;
@@ -20,7 +20,7 @@ use crate::platform::storage;
 use crate::watch::{Veil, Watch};
 use crate::words;
 use listeners::listeners;
-use quorate::model::Lang;
+use quorate::model::{Lang, Text};
 use quorate::scenario::Scenario;
 use quorate::session::{Action, Selection, Session, Side, Speed};
 use std::cell::Cell;
@@ -40,18 +40,24 @@ pub fn run() {
     spawn_local(async move {
         let is_light = opening::is_first_visit() && !embed::asked().embed;
         if !is_light && rest::fetch().await.is_err() {
-            root.set_text_content(Some(words::NOT_FETCHED.get(storage::lang())));
-            // `start.js` says why, in the page and to the page around.
-            return dom::dispatch("stopped");
+            return stop(&root, words::NOT_FETCHED);
         }
-        if let Some(rest) = rest::rest().filter(|_| embed::asked().embed) {
-            return (rest.embed)(root);
+        match rest::rest() {
+            Some(rest) => (rest.begin)(root),
+            None => render(root, opening::first()),
         }
-        let opened = rest::rest().map_or_else(opening::first, |rest| (rest.opening)(first_lang()));
-        let begun = Begun::new(opened.expect("the catalogue has a protocol"));
-        root.set_inner_html("");
-        yew::Renderer::<App>::with_root_and_props(root, begun).render();
     });
+}
+
+fn render(root: web_sys::Element, opened: Opened) {
+    root.set_inner_html("");
+    yew::Renderer::<App>::with_root_and_props(root, Begun::new(opened)).render();
+}
+
+/// Gives up before the page is drawn. `start.js` says why, in the page and to the page around.
+fn stop(root: &web_sys::Element, why: Text) {
+    root.set_text_content(Some(why.get(storage::lang())));
+    dom::dispatch("stopped");
 }
 
 /// The language with which the page starts.
@@ -93,6 +99,8 @@ pub(crate) enum Shown {
     Embed,
     /// The table of a real cluster; it stands beside the stage, not over it.
     Survive,
+    /// The code of a node of one's own; it stands beside the stage too.
+    Code,
     /// A dialog for a class.
     Class(crate::class::Step),
     /// The list of keys.
@@ -402,10 +410,7 @@ impl Component for App {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        if self.mode == Mode::Workbench || self.asked.embed || self.host.read(has_table) {
-            return rest::rest().map_or_else(Html::default, |rest| (rest.view)(self, ctx));
-        }
-        self.view_told(ctx, None, None)
+        rest::rest().map_or_else(|| self.view_told(ctx, None, None), |rest| (rest.view)(self, ctx))
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
@@ -452,7 +457,7 @@ impl App {
             <>
                 { for rest::rest().map(|rest| (rest.over)(self, ctx)) }
                 <div class="toasts" role="alert">
-                    if self.waiting.is_some() { <p class="toast"><span>{ words::FETCHING.get(lang) }</span></p> }
+                    if self.waiting.is_some() || self.host.is_fetching() { <p class="toast"><span>{ words::FETCHING.get(lang) }</span></p> }
                     { self.toasts.view(lang) }
                 </div>
                 <div class={classes!("drop-hint", self.dropping.then_some("on"))} aria-hidden="true">{ words::DROP_HERE.get(lang) }</div>

@@ -31,7 +31,9 @@ pub(crate) fn title(session: &Session, lang: Lang) -> String {
     let scenario = session.scenario();
     match (scenario.title.get(lang), session.opened().title.get(lang)) {
         ("", original)
-            if !original.is_empty() && session.is_edited() && scenario.entry == session.opened().entry =>
+            if !original.is_empty()
+                && session.is_edited()
+                && scenario.spec().id == session.opened().spec().id =>
         {
             say(words::VARIANT, lang, &[("title", original)])
         }
@@ -95,7 +97,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
     let (theme_icon, theme_name) = theme_words(host.theme());
     html! {
         <header class="header">
-            <h1 class="brand">{ brand() }<span>{ words::APP.get(lang) }</span></h1>
+            <h1 class="brand" aria-label={words::APP.get(lang)}>{ brand() }<span>{ words::APP.get(lang) }</span></h1>
             <div class="crumb">
                 <span class="crumb-protocol">{ protocol }</span>
                 <span class="crumb-between" aria-hidden="true">{ "›" }</span>
@@ -116,6 +118,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
                     { tool("", words::SCENARIOS, Shown::Gallery) }
                     { tool("catalogue-button", compare::CATALOGUE, Shown::Catalogue) }
                     { tool("catalogue-button", words::SURVIVE_SHORT, Shown::Survive) }
+                    { tool("to-code", crate::script::words::WRITE_SHORT, Shown::Code) }
                 </span>
                 <span>{ for Kind::ALL.map(search) }</span>
                 <span>

@@ -48,6 +48,7 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
                 { go(words::SCENARIOS, Shown::Gallery) }
                 { go(words::compare::CATALOGUE, Shown::Catalogue) }
                 { go(words::SURVIVE, Shown::Survive) }
+                { go(crate::script::words::WRITE, Shown::Code) }
                 { book::link("btn", lang) }
                 <div class="menu-group">{ for Kind::ALL.map(|kind| go(kind.name(), Shown::Search(kind))) }</div>
                 { go(words::lesson::LESSON, Shown::Lesson) }

@@ -1,7 +1,10 @@
 //! Navigation on a phone, which shows a single panel at a time.
 
+use crate::controls::Segments;
 use crate::controls::icons::{Icon, icon};
 use crate::inspector::Tab;
+use crate::platform::dom;
+use crate::script::words::{CODE, PANELS};
 use crate::words;
 use quorate::model::{Lang, Text};
 use yew::prelude::*;
@@ -74,4 +77,16 @@ pub(crate) fn Nav(props: &NavProps) -> Html {
         }
     };
     html! { <nav class="nav" aria-label={words::PLACES.get(props.lang)}>{ for places.into_iter().map(place) }</nav> }
+}
+
+/// Chooses the panel that has the column of a script's code. As in `script.css`, the inspector has its own if there is room.
+pub(crate) fn code_switch(sheet: Sheet, on_go: &Callback<(Sheet, Option<Tab>)>, lang: Lang) -> Html {
+    const SHEETS: [(Text, Sheet); 3] =
+        [(CODE, Sheet::Stage), (words::SETUP, Sheet::Setup), (words::INSPECTOR, Sheet::Inspector)];
+    let sheets = if dom::media("(max-width: 1199px)") { &SHEETS } else { &SHEETS[..2] };
+    let sheet = if sheet == Sheet::Lesson { Sheet::Inspector } else { sheet };
+    let chosen = sheets.iter().position(|(_, known)| *known == sheet).or(Some(0));
+    let options: Vec<AttrValue> = sheets.iter().map(|(name, _)| name.get(lang).into()).collect();
+    let on_pick = on_go.reform(|place: usize| (SHEETS[place].1, None));
+    html! { <div class="code-switch"><Segments label={PANELS.get(lang)} {options} {chosen} {on_pick} /></div> }
 }

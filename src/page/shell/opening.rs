@@ -4,9 +4,10 @@
 use crate::host::mode::field;
 use crate::platform::dom;
 use crate::platform::storage::{self, Kept};
+use crate::script;
 use crate::words::{self, say};
 use quorate::catalogue::PROTOCOLS;
-use quorate::model::{Lang, Time};
+use quorate::model::{Lang, Text, Time};
 use quorate::scenario::{Refusal, Scenario, from_link, lesson_of, read};
 use quorate::session::{Action, Session, Starting};
 
@@ -38,12 +39,12 @@ pub(crate) fn is_first_visit() -> bool {
     fragment().is_empty() && !storage::has_session()
 }
 
-/// The first scenario of the gallery; `None` if there is no protocol.
-pub(crate) fn first() -> Option<Opened> {
-    let entry = PROTOCOLS.first()?;
+/// The first scenario of the gallery.
+pub(crate) fn first() -> Opened {
+    let entry = PROTOCOLS.first().expect("the catalogue has a protocol");
     let known = entry.scenarios.first().and_then(|(id, _)| read(id));
     let scenario = known.unwrap_or_else(|| Scenario::plain(entry, 5));
-    Some(Opened { session: start((scenario, None)), asked: false, complaint: None })
+    Opened { session: start((scenario, None)), asked: false, complaint: None }
 }
 
 /// The original of the scenario in the address, if that is a changed copy.
@@ -63,22 +64,32 @@ pub(crate) fn task(fragment: &str) -> Option<Action> {
     beat("goal").map(Action::Try).or_else(|| beat("record").map(Action::RecordOn))
 }
 
-/// The session at the start, given what the address names; `None` if there is no protocol.
-pub(crate) fn opening(named: Result<Option<Found>, Refusal>, lang: Lang) -> Option<Opened> {
-    let resumed = |found, original: Option<Box<Scenario>>, task: Option<Action>, asked, complaint| {
-        let mut session = start(found);
-        original.map(Action::MadeFrom).into_iter().chain(task).for_each(|action| session.apply(action));
-        Some(Opened { session, asked, complaint })
-    };
+/// Whether a scenario or its original needs the interpreter, which is not there yet.
+pub(crate) fn waits(scenario: &Scenario, original: Option<&Scenario>) -> bool {
+    script::waits(scenario) || original.is_some_and(script::waits)
+}
+
+/// The session at the start, given what the address names. It fails if a script's interpreter cannot be fetched: opening
+/// something else would replace the address.
+pub(crate) async fn opening(named: Result<Option<Found>, Refusal>, lang: Lang) -> Result<Opened, Text> {
+    let resumed =
+        async |found: Found, original: Option<Box<Scenario>>, task: Option<Action>, asked, complaint| {
+            if waits(&found.0, original.as_deref()) {
+                script::fetch().await?;
+            }
+            let mut session = start(found);
+            original.map(Action::MadeFrom).into_iter().chain(task).for_each(|action| session.apply(action));
+            Ok(Opened { session, asked, complaint })
+        };
     let mut complaint = None;
     match named {
-        Ok(Some(found)) => return resumed(found, original(), task(&fragment()), true, None),
+        Ok(Some(found)) => return resumed(found, original(), task(&fragment()), true, None).await,
         Ok(None) => {}
         Err(refusal) => complaint = Some(say(words::NOT_OPENED, lang, &[("why", &refusal.sentence(lang))])),
     }
     match storage::session() {
         Some(Kept { found: Ok(found), made_from, task }) => {
-            return resumed(found, linked(&made_from), task, false, complaint);
+            return resumed(found, linked(&made_from), task, false, complaint).await;
         }
         Some(Kept { found: Err(refusal), .. }) => {
             storage::forget_session();
@@ -87,5 +98,5 @@ pub(crate) fn opening(named: Result<Option<Found>, Refusal>, lang: Lang) -> Opti
         }
         None => {}
     }
-    Some(Opened { complaint, ..first()? })
+    Ok(Opened { complaint, ..first() })
 }

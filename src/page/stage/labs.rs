@@ -141,7 +141,7 @@ fn head(props: &PanelProps, side: Side, name: &str, looked_at: bool) -> Html {
             let beside = session.scenario().beside.as_ref();
             let chosen = PROTOCOLS.iter().position(|entry| beside.is_some_and(|beside| beside.entry == entry));
             let fork = session.scenario().fork().map(|fork| fork.name.clone());
-            (chosen.unwrap_or(0), fork)
+            (chosen, fork)
         });
         let options: Vec<AttrValue> = PROTOCOLS.iter().map(|entry| entry.spec.name.get(lang).into()).collect();
         let (on_pick, close) = (host.clone(), host.clone());
@@ -160,7 +160,7 @@ fn head(props: &PanelProps, side: Side, name: &str, looked_at: bool) -> Html {
             <>
                 if let Some(value) = fork {
                     <input type="text" class="text-box fork-name" aria-label={texts::FORK_NAME.get(lang)} placeholder={texts::FORK_NAME.get(lang)} maxlength={TITLE_MAX.to_string()} autocomplete="off" {value} onchange={rename} />
-                } else {
+                } else if let Some(chosen) = chosen {
                     <Picker label={texts::BESIDE.get(lang)} {options} {chosen} {on_pick} class={classes!("lab-picker")} />
                 }
                 <button class="btn icon-only" type="button" aria-label={end.clone()} title={end} onclick={close}>{ icon(Icon::Close) }</button>

@@ -82,6 +82,7 @@ pub(crate) fn answer(host: &Host, place: &Place) -> Html {
     html! {
         <Popover place={place.clone()} {title} {lang}>
             <small>{ named(&sub) }</small>
+            { host.read(|session| body(session, place, lang)) }
             <div class="pic-popover-list">{ for buttons(false) }</div>
             { node.and_then(|node| votes(host, node, lang)) }
             { placed }
@@ -89,6 +90,12 @@ pub(crate) fn answer(host: &Host, place: &Place) -> Html {
             { more }
         </Popover>
     }
+}
+
+/// The body of a script's message.
+fn body(session: &Session, place: &Place, lang: Lang) -> Option<Html> {
+    let flights = &session.lab(place.side)?.frame().flights;
+    crate::script::body(flights.iter().find(|flight| place.about == Target::Message(flight.name()))?, lang)
 }
 
 /// The contents of a menu.

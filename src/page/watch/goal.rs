@@ -39,6 +39,7 @@ pub(crate) fn field_text(field: &str) -> Text {
         "clocks" => words::FIELD_CLOCKS,
         "logs" => words::FIELD_LOGS,
         "quorums" => words::FIELD_QUORUMS,
+        "script" => words::FIELD_SCRIPT,
         _ => words::FIELD_TIMERS,
     }
 }
@@ -182,8 +183,9 @@ fn Tools(props: &ToolsProps) -> Html {
         let obstacle = session.trial().and_then(|(_, trial)| trial.obstacle.as_ref());
         Some(obstacle.map_or(reply.clone(), |obstacle| format!("{reply} {}", obstacle.get(lang))))
     });
-    // Votes, thresholds, faults and single messages are changed on the picture.
-    let here = |field: &String| ["weights", "thresholds", "faults", "by_hand"].contains(&field.as_str());
+    // Votes, thresholds, faults and single messages are changed on the picture, and code beside it.
+    let here =
+        |field: &String| ["weights", "thresholds", "faults", "by_hand", "script"].contains(&field.as_str());
     let elsewhere = !fields.iter().all(here);
     let bench = {
         let on_mode = props.on_mode.clone();

@@ -9,6 +9,7 @@ use crate::controls::icons::{Icon, icon};
 use crate::host::PanelProps;
 use crate::host::mode::Mode;
 use crate::platform::dom;
+use crate::script::words::WRITE;
 use crate::setup;
 use crate::shell::app::Shown;
 use crate::shell::header::{LangButton, title};
@@ -201,6 +202,7 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
                     <h1>{ words::APP.get(lang) }</h1>
                     <p>{ seen.title.clone() }</p>
                     <button class="btn quiet" type="button" onclick={show}>{ protocols }</button>
+                    <button class="btn quiet to-code" type="button" onclick={on_show.reform(|_| Shown::Code)}>{ WRITE.get(lang) }</button>
                     <button {class} type="button" onclick={on_show.reform(move |_| shown)}>
                         <span>{ long.get(lang) }</span><span>{ short.get(lang) }</span>
                     </button>
@@ -357,8 +359,9 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
         });
         html! { <button key="past" class="btn" type="button" {onclick}>{ words::GOAL_ON.get(lang) }</button> }
     });
-    // The story does not describe a run that was changed, so it is one click away.
-    let back = seen.reply.is_some().then(|| {
+    // The story does not describe a run that was changed, so it is one click away, unless that would take back code.
+    let has_same_code = host.read(|session| session.scenario().script() == session.opened().script());
+    let back = (seen.reply.is_some() && has_same_code).then(|| {
         html! { <button key="back" class="btn" type="button" onclick={act(Action::Revert)}>{ words::BACK_TO_LESSON.get(lang) }</button> }
     });
     let undo = (seen.reply.is_some() || seen.goal.is_none() && host.read(Session::is_edited)).then(|| {

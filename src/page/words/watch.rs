@@ -53,6 +53,7 @@ super::words! {
     FIELD_FLAWS: "the protocol’s flaws";
     FIELD_NETWORK: "the network";
     FIELD_CLIENTS: "the clients";
+    FIELD_SCRIPT: "the code";
     FIELD_SEED: "the seed";
     FIELD_DURATION: "how long the run is";
     FIELD_DISK: "the disks";

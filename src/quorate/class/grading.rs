@@ -67,6 +67,12 @@ impl Grading {
         Self { may_choose: true, ..self }
     }
 
+    /// The lesson by which rows are graded. The links may replace it, in a step that runs nothing yet.
+    #[must_use]
+    pub const fn lesson(&self) -> &Scenario {
+        &self.grades.lesson
+    }
+
     /// How much is done, from 0 to 1.
     #[must_use]
     pub fn progress(&self) -> f64 {

@@ -4,7 +4,8 @@
 use super::dialog::Dialog;
 use crate::controls::book;
 use crate::host::PanelProps;
-use crate::platform::storage;
+use crate::platform::{dom, storage};
+use crate::script::words::WRITE;
 use crate::watch::in_a_minute;
 use crate::words::{self, say};
 use quorate::catalogue::{Entry, PROTOCOLS};
@@ -66,7 +67,9 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
         n => say(words::GALLERY_FOUND_N, lang, &[("n", &n.to_string())]),
     };
     let shown = if search.trim().is_empty() {
-        html! { <div key="paths">{ for Path::ALL.map(|path| way(props, path)) }{ protocols(props) }</div> }
+        let [first, others @ ..] = Path::ALL.map(|path| way(props, path));
+        let course = crate::script::cards(&props.panel.host, &props.on_close, lang);
+        html! { <div key="paths">{ first }{ course }{ for others }{ protocols(props) }</div> }
     } else {
         html! {
             <section key="found" class="gallery-group" aria-label={words::GALLERY_FOUND.get(lang)}>
@@ -88,6 +91,9 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
                     {onkeydown}
                 />
                 <button class="text-button" type="button" onclick={catalogue}>{ words::compare::CATALOGUE_MATRIX.get(lang) }</button>
+                if search.trim().is_empty() {
+                    <button class="text-button" type="button" onclick={|_| dom::go_to_heading("course")}>{ WRITE.get(lang) }</button>
+                }
                 { book::link("btn", lang) }
             </div>
             { shown }

@@ -18,13 +18,14 @@ use crate::inspector::{Inspector, keeps_logs};
 use crate::lesson::{Lesson, Recorder};
 use crate::platform::dom::{self, Timeout};
 use crate::platform::parts::{self, Missing, later};
+use crate::script;
 use crate::setup::Setup;
 use crate::shell::address::Address;
 use crate::shell::header::{Header, HeaderProps};
 use crate::shell::keys::KeysHelp;
 use crate::shell::menu::Menu;
-use crate::shell::nav::{Nav, Sheet};
-use crate::shell::opening::{self, Opened};
+use crate::shell::nav::{Nav, Sheet, code_switch};
+use crate::shell::opening;
 use crate::shell::review;
 use crate::stage::labs::Labs;
 use crate::stage::popover::answer;
@@ -33,7 +34,6 @@ use crate::timeline::Timeline;
 use crate::timeline::what_if::Foresight;
 use crate::watch::{Code, fields_words, goal, tools};
 use crate::words::{self, say};
-use quorate::model::Lang;
 use quorate::session::{Action, Session};
 use quorate::survive::from_address;
 use std::cell::OnceCell;
@@ -58,12 +58,10 @@ pub(super) struct Rest {
     pub(super) view: fn(&App, &Context<App>) -> Html,
     /// Draws what lies over the page: a dialog, or the tools of a presenter.
     pub(super) over: fn(&App, &Context<App>) -> Html,
-    /// Opens the scenario with which the page starts, if the address or a stored scenario asks for one.
-    pub(super) opening: fn(Lang) -> Option<Opened>,
     /// Follows the session, given whether somebody has just acted.
     pub(super) follow: fn(&mut App, &Context<App>, bool),
-    /// Starts a view for another page in an element.
-    pub(super) embed: fn(Element),
+    /// Starts the page, or a view for another page, in an element.
+    pub(super) begin: fn(Element),
 }
 
 thread_local! {
@@ -90,9 +88,19 @@ later! {
         quorate::catalogue::fill();
         quorate::scenario::fill();
         quorate::draw::fill();
-        let opening = |lang| opening::opening(from_address(&opening::fragment()), lang);
-        let host = Hosted { change: Session::apply, part: crate::stage::choices::part, answer, pins: crate::timeline::pins::pins, goal, tools, fields: fields_words };
-        Rest { host, update, view, over, opening, follow, embed: embed::begin }
+        let host = Hosted { change: script::apply, part: crate::stage::choices::part, answer, pins: crate::timeline::pins::pins, goal, tools, fields: fields_words };
+        Rest { host, update, view, over, follow, begin: |root| spawn_local(begin(root)) }
+    }
+}
+
+/// Opens the scenario that the address or an earlier visit names.
+async fn begin(root: Element) {
+    if embed::asked().embed {
+        return embed::begin(root).await;
+    }
+    match opening::opening(from_address(&opening::fragment()), super::first_lang()).await {
+        Ok(opened) => super::render(root, opened),
+        Err(why) => super::stop(&root, why),
     }
 }
 
@@ -120,6 +128,10 @@ fn update(app: &mut App, msg: Msg) {
             survive::begin(&app.host);
             on_wish(app, Wish::Watch);
         }
+        Msg::Show(Some(Shown::Code)) => {
+            app.shown = None;
+            script::begin(&app.host);
+        }
         Msg::Show(shown) => show(app, shown),
         Msg::Tab(tab) => app.tab = tab,
         Msg::Go(sheet, tab) => {
@@ -131,7 +143,10 @@ fn update(app: &mut App, msg: Msg) {
         Msg::Address => on_address(app),
         Msg::Keep => {
             app.keep = None;
-            app.address.write();
+            // The address may name the script that waits.
+            if !app.host.is_fetching() {
+                app.address.write();
+            }
         }
         Msg::Drop(file) => open_file(&app.host, &file),
         Msg::Frame(_) | Msg::Lang(_) | Msg::Theme(_) | Msg::Key(_) | Msg::Drag(_) => {}
@@ -174,11 +189,15 @@ fn keep(app: &mut App, ctx: &Context<App>, soon: bool) {
 /// Handles a change of the fragment in the address.
 fn on_address(app: &mut App) {
     let fragment = opening::fragment();
+    let original = opening::original();
     match from_address(&fragment) {
+        Ok(Some((scenario, _))) if opening::waits(&scenario, original.as_deref()) => {
+            return script::when_ready(&app.host, |_| dom::dispatch("hashchange"));
+        }
         Ok(Some((scenario, at))) => {
             app.host.read(|session| app.address.leave(session, app.mode));
             app.host.act(Action::Open(Box::new(scenario), at));
-            if let Some(original) = opening::original() {
+            if let Some(original) = original {
                 app.host.act(Action::MadeFrom(original));
             }
             if let Some(task) = opening::task(&fragment) {
@@ -300,16 +319,17 @@ fn header(app: &App) -> HeaderProps {
 
 fn view(app: &App, ctx: &Context<App>) -> Html {
     let table = app.host.read(has_table).then(|| html! { <Survive ..app.panel() /> });
+    let side = table.or_else(|| script::view(app.panel()).filter(|_| app.mode == Mode::Watch));
     if !app.asked.embed && app.mode == Mode::Workbench {
         return view_bench(app, ctx, html! { <Header ..header(app) /> });
     } else if !app.asked.embed {
-        return app.view_told(ctx, None, table);
+        return app.view_told(ctx, None, side);
     }
     let top = html! { <Around panel={app.panel()} asked={app.asked} on_theme={&app.calls.theme} on_lang={&app.calls.lang} /> };
     match (app.asked.view, app.mode) {
         (Some(view), _) => view_part(app, ctx, view, top),
         (None, Mode::Workbench) => view_bench(app, ctx, top),
-        (None, Mode::Watch | Mode::Present) => app.view_told(ctx, Some(top), table),
+        (None, Mode::Watch | Mode::Present) => app.view_told(ctx, Some(top), side),
     }
 }
 
@@ -319,16 +339,20 @@ fn view_bench(app: &App, ctx: &Context<App>, top: Html) -> Html {
     let lang = panel.lang;
     let has_logs = app.host.read(keeps_logs);
     let is_recording = app.host.read(Session::plays_recording);
+    let code = script::view(panel.clone())
+        .map(|code| html! { <>{ code_switch(app.sheet, &app.calls.go, lang) }{ code }</> });
+    let events = app.host.read(|session| session.run().trace().events().to_string());
     // Moves the focus without changing the fragment, as that describes the open scenario.
     let skip = Callback::from(|event: MouseEvent| {
         event.prevent_default();
         dom::focus_soon("timeline".to_owned());
     });
     html! {
-        <div class={classes!("page", app.sheet.class(), is_recording.then_some("recorded"))} data-trace={app.trace()}>
+        <div class={classes!("page", app.sheet.class(), is_recording.then_some("recorded"))} data-trace={app.trace()} data-events={events}>
             <a class="skip" href="#timeline" onclick={skip}>{ words::SKIP.get(lang) }</a>
             { top }
             <main class="page-main">
+                <>{ code }</>
                 <Foresight panel={panel.clone()}>
                     <section class="panel page-setup" aria-label={words::SETUP.get(lang)} tabindex="-1">
                         <Setup ..panel.clone() />
@@ -422,7 +446,7 @@ fn dialog(app: &App, ctx: &Context<App>) -> Html {
     let on_close = ctx.link().callback(|()| Msg::Show(None));
     let panel = app.panel();
     match app.shown {
-        None | Some(Shown::Lesson | Shown::Survive) => html! { <span /> },
+        None | Some(Shown::Lesson | Shown::Survive | Shown::Code) => html! { <span /> },
         Some(Shown::Gallery) => html! { <Gallery key="gallery" {panel} {on_close} /> },
         Some(Shown::Catalogue) => html! { <Catalogue key="catalogue" {panel} {on_close} /> },
         Some(Shown::Class(step)) => class::dialog(step, BodyProps { panel, on_close }),

@@ -1,0 +1,82 @@
+//! The course around the editor: the choice of an exercise, its task, and the way back to one's own draft.
+
+use super::{click, drafts, source, ways, words};
+use crate::controls::Picker;
+use crate::host::Host;
+use crate::platform::dom;
+use quorate::course::Exercise;
+use quorate::model::{Lang, Text};
+use quorate::session::Action;
+use yew::prelude::*;
+
+/// The menu of exercises.
+pub(super) fn picker(host: &Host, exercise: Option<&Exercise>, lang: Lang) -> Html {
+    let option = |exercise| ways::title(exercise, lang) + if ways::is_passed(exercise) { " ✓" } else { "" };
+    let options: Vec<AttrValue> = ways::all().map(option).map(AttrValue::from).collect();
+    let host = host.clone();
+    let on_pick = Callback::from(move |place| ways::open(&host, ways::all().nth(place).flatten()));
+    html! { <Picker label={words::EXERCISE.get(lang)} {options} chosen={ways::place_of(exercise)} {on_pick} /> }
+}
+
+/// The task, which is folded while the result of a test needs the room.
+pub(super) fn task(host: &Host, exercise: Option<&'static Exercise>, is_folded: bool, lang: Lang) -> Html {
+    let button = |text: Text, onclick: Callback<MouseEvent>| {
+        html! { <button class="text-button" type="button" {onclick}>{ text.get(lang) }</button> }
+    };
+    let reset = click(host, move |host| {
+        if drafts::edit(host, ways::skeleton(exercise, lang).script().unwrap_or_default()) {
+            host.notify(words::WAS_RESET.get(lang));
+        }
+    });
+    let usual = click(host, move |host| ways::open_with(host, exercise, Some(host.read(source))));
+    let solve = exercise.map(|exercise| click(host, move |host| show_solution(host, exercise)));
+    let task = exercise.map_or(words::FREE_TASK, |exercise| exercise.task).get(lang);
+    let piece = |(place, piece): (usize, &str)| match place % 2 {
+        0 => Html::from(piece),
+        _ => html! { <code>{ piece }</code> },
+    };
+    html! {
+        <details class="code-task" open={!is_folded}>
+            <summary>{ words::TASK.get(lang) }</summary>
+            <p>{ for task.split('`').enumerate().map(piece) }</p>
+            if !host.is_embedded() {
+                <div class="buttons">
+                    { button(words::RESET, reset) }
+                    { button(words::USUAL_RUN, usual) }
+                    { for solve.map(|solve| button(words::SOLUTION, solve)) }
+                </div>
+            }
+        </details>
+    }
+}
+
+fn show_solution(host: &Host, exercise: &Exercise) {
+    // With a draft there is a way back, even if nothing has been typed yet.
+    if drafts::of(Some(exercise)).is_none() {
+        host.read(drafts::keep);
+    }
+    host.act(Action::Open(Box::new(exercise.solution(host.lang())), None));
+}
+
+/// A note if the open code is not the student's draft.
+pub(super) fn note(host: &Host, exercise: Option<&'static Exercise>, lang: Lang) -> Option<Html> {
+    // The buttons go with the note, so the panel takes the focus.
+    let back = click(host, move |host| {
+        ways::open(host, exercise);
+        dom::focus("#code");
+    });
+    let keep = click(host, |host| {
+        host.read(drafts::keep);
+        host.refresh();
+        dom::focus("#code");
+    });
+    host.read(|session| !drafts::is_open(session, exercise)).then(|| {
+        html! {
+            <p class="code-note">
+                <span>{ words::NOT_DRAFT.get(lang) }</span>
+                <button class="btn small" type="button" onclick={back}>{ words::TO_DRAFT.get(lang) }</button>
+                <button class="btn small" type="button" onclick={keep}>{ words::AS_DRAFT.get(lang) }</button>
+            </p>
+        }
+    })
+}

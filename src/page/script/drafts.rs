@@ -1,0 +1,56 @@
+//! The student's own code: one draft for each exercise, and one for free play.
+//!
+//! Only an edit of a draft replaces it. Code from a link, a file or a solution can be changed freely, and becomes the
+//! draft when the student says so.
+
+use super::source;
+use crate::host::Host;
+use crate::platform::storage;
+use quorate::course::{Exercise, exercise_of};
+use quorate::scenario::Scenario;
+use quorate::session::Session;
+use std::cell::RefCell;
+use std::rc::{Rc, Weak};
+
+thread_local! {
+    /// The opened scenario in which a draft was stored last, and the draft's name. What *Undo* brings back there is the
+    /// student's too.
+    static EDITED: RefCell<(Weak<Scenario>, &'static str)> = const { RefCell::new((Weak::new(), "")) };
+}
+
+fn name(exercise: Option<&Exercise>) -> &'static str {
+    exercise.map_or("own", |exercise| exercise.id)
+}
+
+/// The draft of an exercise, or that of free play.
+pub(super) fn of(exercise: Option<&Exercise>) -> Option<String> {
+    storage::draft(name(exercise)).filter(|draft| !draft.trim().is_empty())
+}
+
+/// Whether the open code may replace this draft.
+pub(super) fn is_open(session: &Session, exercise: Option<&Exercise>) -> bool {
+    let opened = Rc::downgrade(session.opened());
+    EDITED.with_borrow(|(edited, draft)| edited.ptr_eq(&opened) && *draft == name(exercise))
+        || of(exercise).is_none_or(|draft| draft == source(session))
+}
+
+/// Makes the open code the draft.
+pub(super) fn keep(session: &Session) {
+    let source = source(session);
+    let name = name(exercise_of(&source));
+    storage::keep_draft(name, &source);
+    EDITED.set((Rc::downgrade(session.opened()), name));
+}
+
+/// Runs the open scenario with other code, or says why not. Returns whether it does.
+pub(super) fn edit(host: &Host, code: &str) -> bool {
+    let is_draft = host.read(|session| session.goal().is_none() && is_open(session, exercise_of(code)));
+    if let Err(refusal) = host.change(|session| session.set_script(code)) {
+        host.complain(refusal.sentence(host.lang()));
+    }
+    let is_taken = host.read(source) == code;
+    if is_taken && is_draft {
+        host.read(keep);
+    }
+    is_taken
+}

@@ -1,0 +1,134 @@
+//! Keeps the editor of `www/script/editor.js` in step with the session. There is one editor, which moves between the
+//! workbench and *Watch* with its cursor and its undo history.
+
+use super::{drafts, help, lines, source, testing, words};
+use crate::host::{Host, PanelProps};
+use crate::platform::interpreter;
+use quorate::model::Lang;
+use quorate::scenario::Scenario;
+use quorate::script::defect;
+use quorate::session::Speed;
+use serde::Serialize;
+use std::cell::{OnceCell, RefCell};
+use std::rc::{Rc, Weak};
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::Element;
+use yew::prelude::*;
+
+#[wasm_bindgen]
+extern "C" {
+    type Bundle;
+    #[wasm_bindgen(method)]
+    fn mount(this: &Bundle, on_change: JsValue, on_test: JsValue) -> Handle;
+
+    #[derive(Clone)]
+    pub(super) type Handle;
+    #[wasm_bindgen(method)]
+    fn attach(this: &Handle, parent: &Element);
+    #[wasm_bindgen(method)]
+    fn configure(this: &Handle, options: JsValue);
+    #[wasm_bindgen(method, js_name = setSource)]
+    fn set_source(this: &Handle, source: &str, is_another: bool);
+    #[wasm_bindgen(method)]
+    fn mark(this: &Handle, defect: u32, cause: u32, follows: bool);
+    #[wasm_bindgen(method)]
+    fn reveal(this: &Handle, line: u32);
+    #[wasm_bindgen(method)]
+    pub(super) fn flush(this: &Handle);
+    #[wasm_bindgen(method, js_name = goTo)]
+    pub(super) fn go_to(this: &Handle, line: u32);
+}
+
+#[derive(Serialize)]
+struct Options {
+    label: &'static str,
+    completions: &'static str,
+    fixed: bool,
+    help: Vec<(&'static str, &'static str)>,
+}
+
+thread_local! {
+    static EDITOR: OnceCell<Handle> = const { OnceCell::new() };
+    /// The host whose code is in the editor. An embedded page has another one for each run.
+    static HOST: RefCell<Option<Host>> = const { RefCell::new(None) };
+    /// The opened scenario to which that code belongs.
+    static OPENED: RefCell<Weak<Scenario>> = const { RefCell::new(Weak::new()) };
+}
+
+/// The editor, once it is fetched.
+pub(super) fn handle() -> Option<Handle> {
+    EDITOR.with(|editor| editor.get().cloned())
+}
+
+/// The host, unless it has opened something that the editor does not show.
+fn host() -> Option<Host> {
+    let is_shown = |host: &Host| {
+        host.read(|session| OPENED.with_borrow(|opened| opened.ptr_eq(&Rc::downgrade(session.opened()))))
+    };
+    HOST.with_borrow(Clone::clone).filter(is_shown)
+}
+
+async fn fetch() -> Result<(), ()> {
+    let bundle: Bundle = interpreter::import("editor").await?.unchecked_into();
+    let mount = || {
+        let change = |code: String| host().is_some_and(|host| drafts::edit(&host, &code));
+        let on_change = Closure::<dyn Fn(String) -> bool>::new(change);
+        let on_test = Closure::<dyn Fn()>::new(|| host().iter().for_each(testing::start));
+        bundle.mount(on_change.into_js_value(), on_test.into_js_value())
+    };
+    EDITOR.with(|editor| _ = editor.get_or_init(mount));
+    Ok(())
+}
+
+fn options(lang: Lang, fixed: bool) -> JsValue {
+    let (label, completions) = (words::EDITOR.get(lang), words::COMPLETIONS.get(lang));
+    let help = help::INTERFACE.iter().map(|(signature, help)| (*signature, help.get(lang))).collect();
+    serde_wasm_bindgen::to_value(&Options { label, completions, fixed, help }).unwrap_or_default()
+}
+
+/// Shows the session's code, and marks its lines once their run is on show.
+fn follow(editor: &Handle, host: &Host) {
+    HOST.set(Some(host.clone()));
+    let opened = host.read(|session| Rc::downgrade(session.opened()));
+    editor.set_source(&host.read(source), !OPENED.replace(opened.clone()).ptr_eq(&opened));
+    let marks = host.read(|session| {
+        let cause = lines::of_selection(session).or_else(|| lines::of_step(session, host.sought()));
+        // A run that is told rests at its steps; any other would make the code jump about.
+        let follows = !session.playback().playing || session.playback().speed == Speed::Auto;
+        let defect = defect(session.run()).map_or(0, |(line, _)| line);
+        session.computing().is_none().then_some((defect, cause.unwrap_or(0), follows))
+    });
+    if let Some((defect, cause, follows)) = marks {
+        editor.mark(defect, cause, follows);
+    }
+}
+
+#[component]
+pub(super) fn Editor(props: &PanelProps) -> Html {
+    let (host, lang) = (props.host.clone(), props.lang);
+    let room = use_node_ref();
+    let fetched = use_state_eq(|| handle().map(|_| Ok(())));
+    let setter = fetched.setter();
+    use_effect_with((), move |()| spawn_local(async move { setter.set(Some(fetch().await)) }));
+    use_effect_with((*fetched, room.clone()), |(_, room)| {
+        handle().zip(room.cast::<Element>()).inspect(|(editor, room)| editor.attach(room));
+    });
+    use_effect_with(
+        (*fetched, lang, host.read(|session| !session.may_edit("script"))),
+        |(_, lang, fixed)| {
+            handle().inspect(|editor| editor.configure(options(*lang, *fixed)));
+        },
+    );
+    use_effect_with(host.read(lines::of_selection), |line| {
+        handle().zip(*line).inspect(|(editor, line)| editor.reveal(*line));
+    });
+    use_effect(move || _ = handle().inspect(|editor| follow(editor, &host)));
+    html! {
+        <div class="code-room">
+            <div ref={room} />
+            if fetched.is_none() { <p class="hint">{ words::FETCHING_EDITOR.get(lang) }</p> }
+            if *fetched == Some(Err(())) { <p role="alert">{ words::NO_EDITOR.get(lang) }</p> }
+        </div>
+    }
+}

@@ -1,0 +1,104 @@
+//! A node of one's own, in JavaScript: its editor, the course, and the tests.
+//!
+//! The panel, the editor and the interpreter are fetched when the first script is opened. No scenario that [`waits`] may
+//! be run before [`fetch`] has succeeded.
+
+quorate::model::translations!(crate::script);
+
+mod course;
+mod drafts;
+mod editor;
+mod help;
+mod lines;
+mod panel;
+mod testing;
+mod ways;
+pub(crate) mod words;
+
+use crate::host::{Host, PanelProps};
+use crate::platform::interpreter;
+use crate::platform::parts::{self, later};
+use quorate::model::{Lang, Text};
+use quorate::scenario::Scenario;
+use quorate::session::{Action, Session};
+use quorate::sim::Flight;
+use std::cell::Cell;
+use wasm_bindgen_futures::spawn_local;
+pub(crate) use ways::{adopt, begin, cards, open_code};
+use yew::prelude::*;
+
+type View = fn(PanelProps) -> Html;
+
+thread_local! {
+    /// Draws the panel, once that and the interpreter are there.
+    static PANEL: Cell<Option<View>> = const { Cell::new(None) };
+}
+
+later! {
+    script: fn part() -> View {
+        |props| html! { <panel::Panel ..props /> }
+    }
+}
+
+/// Whether a scenario cannot be run yet.
+pub(crate) fn waits(scenario: &Scenario) -> bool {
+    scenario.has_script() && PANEL.get().is_none()
+}
+
+/// Fetches what scripts need, or says that it could not.
+pub(crate) async fn fetch() -> Result<(), Text> {
+    interpreter::load().await.map_err(|()| words::NO_INTERPRETER)?;
+    PANEL.set(Some(parts::fetch(part).await.map_err(|_| words::NO_INTERPRETER)?));
+    Ok(())
+}
+
+/// Fetches what scripts need, and goes on unless something else has been opened meanwhile.
+pub(crate) fn when_ready(host: &Host, then: impl FnOnce(&Host) + 'static) {
+    let host = host.clone();
+    spawn_local(async move {
+        let opened = || host.read(|session| crate::setup::Shown(session.opened().clone()));
+        let before = opened();
+        host.set_fetching(true);
+        let fetched = fetch().await;
+        host.set_fetching(false);
+        match fetched {
+            Ok(()) if before == opened() => then(&host),
+            Ok(()) => {}
+            Err(why) => host.complain(why.get(host.lang())),
+        }
+    });
+}
+
+/// Carries out an action. One that opens the first script waits for the interpreter.
+pub(crate) fn apply(host: &Host, session: &mut Session, action: Action) {
+    if matches!(&action, Action::Open(scenario, _) if waits(scenario)) {
+        when_ready(host, |host| host.act(action));
+    } else {
+        session.apply(action);
+    }
+}
+
+/// The panel with the code, if the lab with the focus runs a script.
+pub(crate) fn view(props: PanelProps) -> Option<Html> {
+    let has_code = props.host.read(|session| session.focused().scenario().script().is_some());
+    PANEL.get().filter(|_| has_code).map(|view| view(props))
+}
+
+/// The body of a message that a script has sent.
+pub(crate) fn body(flight: &Flight, lang: Lang) -> Option<Html> {
+    let body = flight.brief.quote()?;
+    Some(
+        html! { <pre class="quote mono" tabindex="0" role="group" aria-label={words::BODY.get(lang)}>{ body }</pre> },
+    )
+}
+
+/// The code of the lab with the focus.
+fn source(session: &Session) -> String {
+    session.focused().scenario().script().unwrap_or_default().to_owned()
+}
+
+/// A click handler that acts on the host.
+fn click(host: &Host, act: impl Fn(&Host) + 'static) -> Callback<MouseEvent> {
+    let host = host.clone();
+    Callback::from(move |_| act(&host))
+}

@@ -1,0 +1,82 @@
+//! The panel with the code: the task above the editor, and below it what went wrong.
+
+use super::editor::{self, Editor};
+use super::{click, course, source, testing, words};
+use crate::controls::icons::{Icon, icon};
+use crate::dialogs::share::open_file;
+use crate::host::{Host, PanelProps};
+use crate::platform::dom;
+use crate::words::{SHARE, named, say};
+use quorate::course::{Exercise, exercise_of};
+use quorate::model::Lang;
+use quorate::session::Session;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+#[component]
+pub(super) fn Panel(props: &PanelProps) -> Html {
+    let (host, lang) = (&props.host, props.lang);
+    let exercise = exercise_of(&host.read(source));
+    let is_free = host.read(testing::is_offered);
+    let has_course = is_free && !host.is_embedded();
+    let has_task = has_course || is_free && exercise.is_some();
+    let result = testing::result(host, lang).filter(|_| is_free);
+    let keys = if host.read(|session| session.may_edit("script")) { words::KEYS } else { words::READ_ONLY };
+    html! {
+        <section class="code-panel" id="code" tabindex="-1" aria-label={words::CODE.get(lang)}>
+            <div class="code-bar">
+                if has_course { { course::picker(host, exercise, lang) } } else { <span>{ words::CODE.get(lang) }</span> }
+                if !host.is_embedded() { { files(host, exercise, lang) } }
+                if is_free { { testing::button(host, lang) } }
+            </div>
+            <div>if has_task { { course::task(host, exercise, result.is_some(), lang) } }</div>
+            <div>if has_course { { course::note(host, exercise, lang) } }</div>
+            <Editor ..props.clone() />
+            <div class="code-defect" role="status">{ host.read(|session| defect(session, lang)) }</div>
+            <div>{ result }</div>
+            <p class="code-keys">{ keys.get(lang) }</p>
+        </section>
+    }
+}
+
+/// The buttons that open, save and share code.
+fn files(host: &Host, exercise: Option<&'static Exercise>, lang: Lang) -> Html {
+    let save = click(host, move |host| {
+        let name = format!("{}.js", exercise.map_or("node", |exercise| exercise.id));
+        _ = dom::save_file(&name, "text/javascript", &host.read(source));
+    });
+    let (share, host) = (click(host, Host::share), host.clone());
+    let onchange = Callback::from(move |event: Event| {
+        let input: HtmlInputElement = event.target_unchecked_into();
+        input.files().and_then(|files| files.get(0)).inspect(|file| open_file(&host, file));
+        // The same file may be opened again, after a change in another editor.
+        input.set_value("");
+    });
+    let button = |name: &'static str, mark, onclick: Callback<MouseEvent>| {
+        html! { <button class="btn icon-only" type="button" aria-label={name} title={name} {onclick}>{ icon(mark) }</button> }
+    };
+    html! {
+        <>
+            <label class="btn icon-only file" title={words::OPEN.get(lang)}>
+                { icon(Icon::Upload) }
+                <input type="file" accept=".js,.mjs,.json" aria-label={words::OPEN.get(lang)} {onchange} />
+            </label>
+            { button(words::SAVE.get(lang), Icon::Download, save) }
+            { button(SHARE.get(lang), Icon::Link, share) }
+        </>
+    }
+}
+
+/// Why a node was stopped, with a way to the line.
+fn defect(session: &Session, lang: Lang) -> Option<Html> {
+    let (line, violation) = quorate::script::defect(session.run())?;
+    let onclick = Callback::from(move |_| _ = editor::handle().inspect(|editor| editor.go_to(line)));
+    Some(html! {
+        <p>
+            if line > 0 {
+                <button class="btn small" type="button" {onclick}>{ say(words::LINE, lang, &[("n", &line.to_string())]) }</button>
+            }
+            { named(&violation.witness.sentence(lang)) }
+        </p>
+    })
+}

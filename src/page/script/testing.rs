@@ -1,0 +1,209 @@
+//! The *Test* button: runs the checks of the open code in the worker, lists them, and plays the smallest failure.
+
+use super::{click, editor, source, ways, words};
+use crate::controls::icons::{Icon, icon};
+use crate::dialogs::search::bar;
+use crate::host::Host;
+use crate::host::searches::Stands;
+use crate::platform::worker::Job;
+use crate::platform::{dom, storage};
+use crate::words::search::{CANCEL, CANCELLED};
+use crate::words::{NOT_OPENED, say};
+use quorate::course::{Check, Exercise, TestReport, exercise_of};
+use quorate::model::{Lang, Time};
+use quorate::scenario::{Scenario, from_json, to_json};
+use quorate::session::{Action, Session};
+use std::cell::RefCell;
+use std::rc::{Rc, Weak};
+use yew::prelude::*;
+
+/// A test with its latest state.
+#[derive(Clone)]
+struct Tested {
+    code: Rc<str>,
+    exercise: Option<&'static Exercise>,
+    report: Option<Rc<TestReport>>,
+    stands: Stands,
+}
+
+thread_local! {
+    /// The last test. It outlives the panel, which is made anew when the mode changes.
+    static LAST: RefCell<Option<Tested>> = const { RefCell::new(None) };
+    /// The failure that was opened last.
+    static PLAYED: RefCell<Weak<Scenario>> = const { RefCell::new(Weak::new()) };
+    static JOB: RefCell<Option<Job>> = const { RefCell::new(None) };
+}
+
+impl Tested {
+    /// The last test, if it is of the open exercise.
+    fn of(host: &Host) -> Option<Self> {
+        let open = ways::place_of(exercise_of(&host.read(source)));
+        LAST.with_borrow(Clone::clone).filter(|test| ways::place_of(test.exercise) == open)
+    }
+
+    fn checks(&self) -> &[Check] {
+        self.report.as_ref().map_or(&[], |report| &report.checks)
+    }
+
+    /// The document of the smallest failing run.
+    fn failure(&self) -> Option<&str> {
+        Some(&self.report.as_ref()?.failure.as_ref()?.document)
+    }
+
+    fn is_passed(&self) -> bool {
+        let is_clean = self.checks().iter().all(|check| check.passed == Some(true));
+        self.stands == Stands::Done && self.failure().is_none() && is_clean
+    }
+
+    fn is_solution(&self, exercise: &Exercise) -> bool {
+        [Lang::En, Lang::Zh].into_iter().any(|lang| exercise.solution(lang).script() == Some(&self.code))
+    }
+
+    /// The state in a sentence, and its class.
+    fn verdict(&self, lang: Lang) -> (String, &'static str) {
+        let report = self.report.as_deref();
+        let (text, class) = match (self.stands, report.and_then(|report| report.failure.as_ref())) {
+            (Stands::Going, _) if report.is_some_and(|report| report.is_shrinking) => (words::SHRINKING, ""),
+            (Stands::Going, _) => (words::TESTING, ""),
+            (Stands::Cancelled, _) => (CANCELLED, ""),
+            (Stands::Done, Some(failure)) => return (failure.sentence.get(lang).to_owned(), "bad"),
+            (Stands::Done, None) if self.is_passed() => (words::ALL_PASSED, "good"),
+            (Stands::Done | Stands::Failed, _) => (words::TEST_BROKE, "bad"),
+        };
+        (say(text, lang, &[("n", &report.map_or(0, |report| report.tried).to_string())]), class)
+    }
+}
+
+/// Whether the code can be tested. A lesson's goal is its own test, and a failure would replace the lesson.
+pub(super) fn is_offered(session: &Session) -> bool {
+    session.may_edit("script") && session.origin().goals().next().is_none()
+}
+
+/// Tests the code in the editor.
+pub(super) fn start(host: &Host) {
+    if !host.read(is_offered) {
+        return;
+    }
+    editor::handle().inspect(|editor| editor.flush());
+    let (code, document) = host.read(|session| (source(session), to_json(session.focused().scenario())));
+    let hearer = host.clone();
+    let job = Job::test(&document, move |heard| match heard {
+        Some((report, true)) => update(&hearer, Stands::Going, Some(report)),
+        Some((report, false)) => finish(&hearer, report),
+        None => update(&hearer, Stands::Failed, None),
+    });
+    let stands = if job.is_some() { Stands::Going } else { Stands::Failed };
+    LAST.set(Some(Tested { exercise: exercise_of(&code), code: code.into(), report: None, stands }));
+    JOB.set(job);
+    host.refresh();
+}
+
+fn update(host: &Host, stands: Stands, report: Option<TestReport>) {
+    if let Some(test) = LAST.take() {
+        LAST.set(Some(Tested { stands, report: report.map(Rc::new).or(test.report), ..test }));
+    }
+    if stands != Stands::Going {
+        JOB.take();
+    }
+    host.refresh();
+}
+
+fn finish(host: &Host, report: TestReport) {
+    update(host, Stands::Done, Some(report));
+    let Some(test) = LAST.with_borrow(Clone::clone) else { return };
+    if let Some(exercise) = test.exercise.filter(|exercise| test.is_passed() && !test.is_solution(exercise)) {
+        storage::keep_passed(exercise.id);
+    }
+    editor::handle().inspect(|editor| editor.flush());
+    if test.is_passed()
+        && test.exercise.is_some()
+        && host.read(is_at_failure)
+        && host.read(source) == *test.code
+    {
+        // Its title says that the test has failed.
+        ways::open_with(host, test.exercise, Some(test.code.to_string()));
+    } else if !dom::has_dialog() {
+        play_failure(host, &test);
+    }
+}
+
+fn is_at_failure(session: &Session) -> bool {
+    PLAYED.with_borrow(|played| played.ptr_eq(&Rc::downgrade(session.opened())))
+}
+
+/// Plays the failure of a test. Its document holds the tested code, so it must not replace what was typed since.
+fn play_failure(host: &Host, test: &Tested) {
+    let Some(document) = test.failure().filter(|_| host.read(source) == *test.code) else { return };
+    let lang = host.lang();
+    match from_json(document) {
+        Ok(scenario) => host.act(Action::Open(Box::new(Scenario { start: Time(0), ..scenario }), None)),
+        Err(why) => return host.complain(say(NOT_OPENED, lang, &[("why", &why.sentence(lang))])),
+    }
+    if !host.is_embedded() {
+        host.watch();
+    }
+    // Unlike `Play`, this leaves time to read the first sentence.
+    host.act(Action::Replay);
+    PLAYED.set(host.read(|session| Rc::downgrade(session.opened())));
+    dom::focus_soon("go-on".to_owned());
+    // On a phone, the picture is above the code.
+    dom::find(".page").inspect(|page| page.set_scroll_top(0));
+}
+
+/// *Test*, or *Cancel* during a test. It stays one element, so that it keeps the focus.
+pub(super) fn button(host: &Host, lang: Lang) -> Html {
+    let (name, mark, onclick) = match Tested::of(host).filter(|test| test.stands == Stands::Going) {
+        Some(_) => (CANCEL, Icon::Close, click(host, |host| update(host, Stands::Cancelled, None))),
+        None => (words::TEST, Icon::Play, click(host, start)),
+    };
+    html! { <button class="btn primary" type="button" title={words::TEST_HELP.get(lang)} {onclick}>{ icon(mark) }{ name.get(lang) }</button> }
+}
+
+/// The progress or the result of the last test.
+pub(super) fn result(host: &Host, lang: Lang) -> Option<Html> {
+    let test = Tested::of(host)?;
+    let (verdict, class) = test.verdict(lang);
+    let part = test.report.as_ref().filter(|report| !report.is_shrinking);
+    let part = part.map(|report| f64::from(report.tried) / f64::from(report.total.max(1)));
+    let is_current = host.read(source) == *test.code;
+    // Somebody who mends the code needs the room more than the checks that have passed.
+    let checks = test.checks().iter().filter(|check| is_current || check.passed == Some(false));
+    let next = match test.stands {
+        Stands::Going => Some(bar(lang, words::TEST, part)),
+        Stands::Done if is_current => onward(host, &test, lang),
+        Stands::Done => Some(html! { <p class="hint">{ words::OUTDATED.get(lang) }</p> }),
+        Stands::Cancelled | Stands::Failed => None,
+    };
+    Some(html! {
+        <div class="code-test" role="group" aria-label={words::RESULT.get(lang)}>
+            <p class={classes!("code-verdict", class)} role="status">{ verdict }</p>
+            <ul>{ for checks.map(|one| check(one, lang)) }</ul>
+            <div>{ next }</div>
+        </div>
+    })
+}
+
+fn check(check: &Check, lang: Lang) -> Html {
+    let (class, mark, said) = match check.passed {
+        Some(true) => ("good", Icon::Check, words::PASSED),
+        Some(false) => ("bad", Icon::Cross, words::FAILED),
+        None => ("", Icon::Dash, words::NOT_RUN),
+    };
+    html! { <li {class}><span role="img" aria-label={said.get(lang)}>{ icon(mark) }</span>{ check.name.get(lang).to_owned() }</li> }
+}
+
+/// The button after a test: to its failure, or to the next exercise.
+fn onward(host: &Host, test: &Tested, lang: Lang) -> Option<Html> {
+    let (name, onclick) = if test.failure().is_some() {
+        let test = test.clone();
+        (words::WATCH_FAILURE.get(lang).to_owned(), click(host, move |host| play_failure(host, &test)))
+    } else {
+        let next = ways::all().nth(ways::place_of(test.exercise) + 1);
+        let next = next.filter(|_| test.is_passed() && !host.is_embedded())?;
+        (
+            say(words::NEXT, lang, &[("title", &ways::title(next, lang))]),
+            click(host, move |host| ways::enter(host, next)),
+        )
+    };
+    Some(html! { <button class="btn" type="button" {onclick}>{ name }</button> })
+}

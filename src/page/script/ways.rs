@@ -1,0 +1,125 @@
+//! The ways to one's own code: from the header, the gallery and the menu of protocols.
+
+use super::{click, drafts, when_ready, words};
+use crate::controls::icons::{Icon, icon};
+use crate::host::Host;
+use crate::platform::{dom, storage};
+use quorate::course::{EXERCISES, Exercise, example, exercise_of};
+use quorate::model::Lang;
+use quorate::scenario::{Refusal, Scenario};
+use quorate::session::Action;
+use yew::prelude::*;
+
+/// The exercises in their order, and then free play, which is `None`.
+pub(super) fn all() -> impl Iterator<Item = Option<&'static Exercise>> {
+    EXERCISES.iter().map(Some).chain([None])
+}
+
+/// The index of an exercise in [`all`].
+pub(super) fn place_of(exercise: Option<&Exercise>) -> usize {
+    all().position(|known| known.map(|it| it.id) == exercise.map(|it| it.id)).unwrap_or_default()
+}
+
+/// The title of an exercise with its number.
+pub(super) fn title(exercise: Option<&Exercise>, lang: Lang) -> String {
+    match exercise {
+        Some(known) => format!("{}. {}", place_of(exercise) + 1, known.title.get(lang)),
+        None => words::FREE_PLAY.get(lang).to_owned(),
+    }
+}
+
+pub(super) fn is_passed(exercise: Option<&Exercise>) -> bool {
+    exercise.is_some_and(|exercise| storage::has_passed(exercise.id))
+}
+
+/// The scenario with which an exercise begins.
+pub(super) fn skeleton(exercise: Option<&Exercise>, lang: Lang) -> Scenario {
+    exercise.map_or_else(|| example(lang), |exercise| exercise.skeleton(lang))
+}
+
+/// Opens an exercise with the student's draft.
+pub(super) fn open(host: &Host, exercise: Option<&Exercise>) {
+    open_with(host, exercise, drafts::of(exercise));
+}
+
+/// Opens the scenario of an exercise, with this code if there is any.
+pub(super) fn open_with(host: &Host, exercise: Option<&Exercise>, code: Option<String>) {
+    let skeleton = skeleton(exercise, host.lang());
+    let own = code.and_then(|code| skeleton.with_script(&code).ok());
+    host.act(Action::Open(Box::new(own.unwrap_or(skeleton)), None));
+}
+
+fn show_code(host: &Host) {
+    host.show_stage();
+    dom::focus_soon("code".to_owned());
+}
+
+/// Opens an exercise in the workbench.
+pub(super) fn enter(host: &Host, exercise: Option<&'static Exercise>) {
+    when_ready(host, move |host| {
+        open(host, exercise);
+        show_code(host);
+    });
+}
+
+/// Shows the open code, or else the first exercise that is not passed.
+pub(crate) fn begin(host: &Host) {
+    if host.read(|session| session.focused().scenario().script().is_some()) {
+        return show_code(host);
+    }
+    enter(host, all().find(|exercise| !is_passed(*exercise)).flatten());
+}
+
+/// Opens the code of a file, in the scenario of its exercise if it names one.
+pub(crate) fn open_code(host: &Host, code: &str) -> Result<(), Refusal> {
+    let scenario = match exercise_of(code) {
+        Some(exercise) => exercise.skeleton(host.lang()).with_script(code)?,
+        None => Scenario::of_script(code)?,
+    };
+    when_ready(host, |host| {
+        host.act(Action::Open(Box::new(scenario), None));
+        show_code(host);
+    });
+    Ok(())
+}
+
+/// Replaces the protocol of the open scenario by the code of free play.
+pub(crate) fn adopt(host: &Host) {
+    when_ready(host, |host| {
+        let code = drafts::of(None).or_else(|| example(host.lang()).script().map(str::to_owned));
+        match host.change(|session| session.set_script(&code.unwrap_or_default())) {
+            Ok(()) => show_code(host),
+            Err(refusal) => host.complain(refusal.sentence(host.lang())),
+        }
+    });
+}
+
+/// The course, for the gallery.
+pub(crate) fn cards(host: &Host, on_close: &Callback<()>, lang: Lang) -> Html {
+    let card = |exercise| {
+        let on_close = on_close.clone();
+        let onclick = click(host, move |host| {
+            on_close.emit(());
+            enter(host, exercise);
+        });
+        html! {
+            <li>
+                <button type="button" class="gallery-card" {onclick}>
+                    <span class="gallery-title">
+                        <b>{ title(exercise, lang) }</b>
+                        if is_passed(exercise) {
+                            <span class="pill good">{ icon(Icon::Check) }{ words::PASSED.get(lang) }</span>
+                        }
+                    </span>
+                </button>
+            </li>
+        }
+    };
+    html! {
+        <section class="gallery-group" aria-label={words::WRITE.get(lang)}>
+            <h3 id="course" tabindex="-1">{ words::WRITE.get(lang) }</h3>
+            <p class="hint">{ words::WRITE_HELP.get(lang) }</p>
+            <ul class="gallery-cards">{ for all().map(card) }</ul>
+        </section>
+    }
+}
