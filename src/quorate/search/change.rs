@@ -1,8 +1,8 @@
 //! Changes of a scenario's times, windows and nodes that keep it valid.
 
-use crate::model::{NodeId, NodeSet, Spec, Time};
+use crate::model::{NodeId, NodeSet, Span, Spec, Time};
 use crate::quorum::Rule;
-use crate::scenario::Scenario;
+use crate::scenario::{DURATION_MAX, Scenario};
 use crate::sim::{FaultKind, Intervention, Which};
 
 /// The shortest window of a fault, in µs.
@@ -57,6 +57,17 @@ pub(super) fn each_time(scenario: &mut Scenario, mut change: impl FnMut(usize, T
     for client in &mut scenario.clients {
         changed(&mut client.start);
     }
+}
+
+/// The scenario with all its times later, and as much longer.
+pub(crate) fn postponed(scenario: &Scenario, by: Span) -> Scenario {
+    let duration = Span(scenario.duration.0 + by.0);
+    if duration > DURATION_MAX {
+        return scenario.clone();
+    }
+    let mut later = Scenario { duration, ..scenario.clone() };
+    each_time(&mut later, |_, at| at + by);
+    later
 }
 
 /// Rounds a time to the nearest multiple of `grid` ms.

@@ -12,12 +12,13 @@
 //! random: they go through all changes of a run one by one. Each message arrives late, and twice, at each
 //! later turning point; each node restarts between a write and the messages that it sends next, and stops at
 //! each turning point. Where nodes lie, some schedules (`liars`) put them and their twins on different sides, and
-//! change their messages.
+//! change their messages. The test of a script can afford few runs, and has schedules of its own (`brief`).
 
 crate::model::translations!(crate::search);
 
 mod aims;
 mod as_test;
+mod brief;
 mod change;
 mod draft;
 mod extras;
@@ -34,7 +35,9 @@ mod themes;
 mod turns;
 
 pub use as_test::as_test;
+pub(crate) use change::postponed;
 pub use find::{Coverage, Finder, Found, Options, Search, Shard};
 pub use schedule::Schedules;
+pub(crate) use shrink::end_at;
 pub use shrink::{Shrinker, Shrunk, interesting};
 pub use steps::{Odd, explorer, shortest, way_to};

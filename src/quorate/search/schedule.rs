@@ -9,7 +9,7 @@ use super::draft::{Draft, LENGTH_MAX};
 use super::sight::{Habits, Sight};
 use super::sweeps::Sweep;
 use super::themes::{self, Theme};
-use super::{extras, liars, rounds, turns};
+use super::{brief, extras, liars, rounds, turns};
 use crate::check::linear::Model;
 use crate::model::Span;
 use crate::quorum::Rule;
@@ -195,6 +195,13 @@ impl Schedules {
             return self.variation(block / 2, place);
         }
         self.storm(if number < STORMS { number } else { STORMS + block / 2 * VARIATIONS + place })
+    }
+
+    /// The brief schedule with this number. These are numbered apart from the others.
+    pub(crate) fn brief(&self, number: u64) -> Scenario {
+        let mut draft = self.draft(Stream::of(self.chance(number), Force::Search, 11, 0));
+        brief::play(&mut draft, number, self.stands.is_some());
+        draft.finish()
     }
 
     /// The storm with this number.

@@ -89,7 +89,7 @@ fn meets(scenario: &Scenario) -> Vec<bool> {
 }
 
 /// Removes everything after a time.
-fn end_at(scenario: &mut Scenario, at: Time) {
+pub(crate) fn end_at(scenario: &mut Scenario, at: Time) {
     // A little longer, so that the last event can be seen.
     let end = Span((at.0 / 10_000 + 2) * 10_000);
     scenario.duration = scenario.duration.min(end.max(DURATION_LEAST));
