@@ -11,6 +11,7 @@ mod causes;
 mod pace;
 mod plain;
 mod poster;
+mod steps;
 mod why;
 mod won;
 
@@ -96,6 +97,10 @@ impl Tale {
         stops.retain(|stop| stop.said.beat().is_none_or(|beat| story.get(beat).is_some_and(is_told)));
         if story.is_empty() {
             stops.push(Stop { at, event: first, said: Said::Title });
+            if let Some(steps) = steps::steps(scenario, run, first) {
+                stops.extend(steps);
+                return Self::in_order(stops, run);
+            }
         }
         // Events before the first moment shown are not told.
         let own = own(run, first).filter(|stop| stop.event > first && is_wanted(story, &stops, stop));
@@ -211,6 +216,9 @@ impl Stop {
             Said::Changed => plain(CHANGED.get(lang), ""),
             Said::Plain(place) => {
                 let record = run.trace().records().get(place);
+                if let Some(caption) = record.and_then(|record| steps::caption(record, run, lang)) {
+                    return caption;
+                }
                 let text = record.map(|record| plain::sentence(record, run, lang)).unwrap_or_default();
                 plain(&text, &plain::below(place, run, lang))
             }

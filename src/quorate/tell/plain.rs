@@ -98,7 +98,7 @@ fn held(run: &dyn Cluster, node: NodeId, place: usize) -> Option<u8> {
 }
 
 /// Whether an outcome is an answer that can be told: a success or a refusal.
-fn is_plain(outcome: Outcome) -> bool {
+pub(super) fn is_plain(outcome: Outcome) -> bool {
     outcome.is_yes() || outcome == Outcome::Refused
 }
 

@@ -1,0 +1,92 @@
+//! Tells a short test run of a script step by step. A script has no rules that explain it, so its answers are told.
+
+use super::{Said, Stop, breaks};
+use crate::model::{Lang, Notice, Time, Tone, said};
+use crate::scenario::Scenario;
+use crate::sim::{Cluster, Detail, Kind, Record};
+use crate::view::{self, Caption};
+
+/// The most events of the run, and the most stops before its violation.
+const EVENTS_MAX: u32 = 300;
+const STOPS_MAX: usize = 40;
+
+/// The stops from the event `first` on, up to a violation; `None` unless a script has a short run with one, or with claims.
+pub(super) fn steps(scenario: &Scenario, run: &dyn Cluster, first: u32) -> Option<Vec<Stop>> {
+    let trace = run.trace();
+    let violated = run.violations().first().map(|violation| violation.event);
+    let is_test = scenario.script().is_some() && (violated.is_some() || !scenario.claims.is_empty());
+    if !is_test || scenario.start > Time(0) || trace.events() > EVENTS_MAX {
+        return None;
+    }
+    let mut stops = Vec::new();
+    for event in 1..=violated.unwrap_or(trace.events()) {
+        let records = trace.event(event);
+        for (record, place) in records.iter().zip(trace.records_until(event - 1)..) {
+            stops.extend(subject(run, records, record).map(|said| Stop {
+                at: record.at(),
+                event: event.max(first),
+                said: said(place),
+            }));
+        }
+    }
+    let is_short = stops.len() <= STOPS_MAX;
+    stops.extend(breaks(run).map(|stop| Stop { event: stop.event.max(first), ..stop }));
+    stops.extend(violated.is_none().then(|| Stop { at: run.end(), event: trace.events(), said: Said::End }));
+    is_short.then_some(stops)
+}
+
+/// The way in which a record of an event is told, if it is.
+fn subject(run: &dyn Cluster, event: &[Record], record: &Record) -> Option<fn(usize) -> Said> {
+    let (trace, spec) = (run.trace(), run.spec());
+    let tone = |record| Some(spec.messages.get(usize::from(trace.sending(record)?.sends()?.code))?.tone);
+    let is_plain = if record.kind == Kind::Send {
+        // An answer: neither a broadcast, nor routine, nor caused by a copy.
+        let is_original = |record| trace.message(record, spec).is_some_and(|name| !name.copy);
+        let mut sent = event.iter().filter(|other| other.kind == Kind::Send);
+        is_original(record)
+            && sent.all(|other| other.peer == record.peer)
+            && event.iter().all(|other| !matches!(tone(other), Some(Tone::Routine | Tone::No)))
+    } else if record.kind == Kind::Arrive {
+        event.iter().any(Record::leads)
+    } else if let Detail::Return { outcome, .. } = record.detail() {
+        super::plain::is_plain(outcome)
+    } else {
+        record.kind == Kind::Call || record.decides().is_some_and(|(_, command)| command.op.value().is_some())
+    };
+    if is_plain {
+        return Some(Said::Plain);
+    }
+    let is_notable = view::speaks(record) && trace.notice(record, spec) == Notice::Notable;
+    (is_notable && !view::of_record(record, run, Lang::En).text.is_empty()).then_some(Said::Record)
+}
+
+/// The caption of a decision, or of a message that is sent or arrives, with its body below.
+pub(super) fn caption(record: &Record, run: &dyn Cluster, lang: Lang) -> Option<Caption> {
+    let (trace, me, peer) = (run.trace(), record.node, record.peer);
+    if let Some((_, command)) = record.decides() {
+        return Some(Caption {
+            text: said!(lang, "{me} takes {op} as decided.", me, op = command.op),
+            ..Caption::default()
+        });
+    }
+    let body = trace.sending(record).filter(|_| record.kind != Kind::Vanish)?.sends()?;
+    let message = run.spec().messages.get(usize::from(body.code))?.label;
+    let text = if record.kind == Kind::Send {
+        said!(lang, "{me} sends “{message}” to {peer}.", me, message, peer)
+    } else if trace.message(record, run.spec())?.copy {
+        said!(
+            lang,
+            "{me} gets “{message}” from {peer}: the network has doubled a message.",
+            me,
+            message,
+            peer
+        )
+    } else {
+        said!(lang, "{me} gets “{message}” from {peer}.", me, message, peer)
+    };
+    Some(Caption {
+        text,
+        small: body.quote().as_deref().unwrap_or_default().to_owned(),
+        ..Caption::default()
+    })
+}
