@@ -141,9 +141,11 @@ fn site_writes_the_page_again_but_over_nothing_else() {
 fn every_name_that_is_listed_opens() {
     let folder = scratch("list");
     let (code, all) = ran(&folder, &["list"]);
+    // The example, and the skeleton and the solution of each exercise.
+    let scripts = 1 + 2 * quorate::course::EXERCISES.len();
     assert_eq!(
         (code, all.lines().count()),
-        (0, quorate::scenario::gallery().len() + quorate::survive::READY.len())
+        (0, quorate::scenario::gallery().len() + quorate::survive::READY.len() + scripts)
     );
     let (_, some) = ran(&folder, &["list", "TWO-SITES"]);
     assert!(some.starts_with("cluster/two-sites "), "{some}");

@@ -22,12 +22,18 @@ fn every_line_of_a_language_file_is_asked_for_once() {
     for language in languages {
         let mut sources = Vec::new();
         files(language.parent().expect("a folder"), "rs", &mut sources);
+        // The comments of exercises are translated too.
+        let has_comments = language.parent().is_some_and(|folder| folder.ends_with("exercises"));
+        if has_comments {
+            files(language.parent().expect("a folder"), "js", &mut sources);
+        }
         let source: String = sources.iter().map(|file| fs::read_to_string(file).expect("a source")).collect();
         let words: BTreeSet<&str> = source.split(|c: char| !c.is_alphanumeric() && c != '_').collect();
         // A text may go on in the next line.
         let texts: String =
             source.split("\\\n").map(str::trim_start).collect::<String>().replace("\\\"", "\"");
-        let is_text = |name: &str| texts.contains(&format!("\"{name}\""));
+        let is_comment = |name: &str| has_comments && source.contains(&format!(" {name}\n"));
+        let is_text = |name: &str| texts.contains(&format!("\"{name}\"")) || is_comment(name);
         // Rules, messages and timers are looked up by the name of their variant, texts of the page by that of their
         // constant, and everything else by a string.
         let is_asked = |name: &&str| {

@@ -148,7 +148,7 @@ fn progress(finder: &Finder, spent: Duration, lang: Lang) -> String {
     )
 }
 
-fn write_file(path: Option<&Path>, text: impl FnOnce() -> String) -> Result<(), Failure> {
+pub(super) fn write_file(path: Option<&Path>, text: impl FnOnce() -> String) -> Result<(), Failure> {
     let Some(path) = path else { return Ok(()) };
     fs::write(path, text()).map_err(|error| Failure::Input(format!("{}: {error}.", path.display())))
 }

@@ -2,7 +2,7 @@
 
 use super::{Failure, table};
 use crate::model::{Lang, said};
-use crate::scenario::gallery;
+use crate::scenario::{exercises, gallery};
 use crate::survive::{FAMILY, READY};
 use std::io::Write;
 use strsim::normalized_damerau_levenshtein as likeness;
@@ -16,6 +16,7 @@ const LIKENESS_LEAST: f64 = 0.5;
 fn named(lang: Lang) -> Vec<(String, &'static str)> {
     let scenarios = gallery().iter().map(|(name, scenario)| ((*name).to_owned(), scenario.title.get(lang)));
     scenarios
+        .chain(exercises::names(lang))
         .chain(READY.iter().map(|ready| (format!("{FAMILY}{}", ready.id), ready.name.get(lang))))
         .collect()
 }

@@ -1,0 +1,96 @@
+//! `quorate test` and `quorate exercise`: the course, without the page.
+
+use super::find::write_file;
+use super::progress::Ticker;
+use super::{BROKEN, Failure, source, unless_gone};
+use crate::course::{EXERCISES, Test, TestReport};
+use crate::model::{Lang, said};
+use clap::Args;
+use clap::builder::PossibleValuesParser;
+use std::io::{self, Write};
+use std::path::PathBuf;
+
+/// The arguments of `quorate exercise`.
+#[derive(Args)]
+pub(super) struct ExerciseOptions {
+    /// The exercise. Without one, all tasks are printed.
+    #[arg(value_parser = PossibleValuesParser::new(EXERCISES.iter().map(|exercise| exercise.id)))]
+    name: Option<String>,
+    /// Print the reference solution.
+    #[arg(long, requires = "name")]
+    solution: bool,
+}
+
+/// The arguments of `quorate test`.
+#[derive(Args)]
+#[command(after_help = "\
+Examples:
+  quorate exercise election > election.js
+  quorate test election.js --out failure.json
+  quorate tell failure.json")]
+pub(super) struct TestOptions {
+    /// A .js file, or a scenario with a script: a file, a name or a link.
+    script: String,
+    /// Write the smallest failure to this file, as a scenario.
+    #[arg(long, value_name = "FILE")]
+    out: Option<PathBuf>,
+    /// Print the report as JSON.
+    #[arg(long)]
+    json: bool,
+}
+
+pub(super) fn exercise(options: &ExerciseOptions, lang: Lang, out: &mut impl Write) -> io::Result<()> {
+    let Some(exercise) = EXERCISES.iter().find(|exercise| options.name.as_deref() == Some(exercise.id))
+    else {
+        return EXERCISES.iter().try_for_each(|exercise| {
+            writeln!(out, "{}: {}\n  {}", exercise.id, exercise.title.get(lang), exercise.task.get(lang))
+        });
+    };
+    let scenario = if options.solution { exercise.solution(lang) } else { exercise.skeleton(lang) };
+    write!(out, "{}", scenario.script().unwrap_or_default())
+}
+
+pub(super) fn test(options: &TestOptions, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
+    let name = &options.script;
+    let (scenario, _) = source::scenario(name, lang)?;
+    if scenario.script().is_none() {
+        let why = said!(lang, "{name}: it has no script; `verify` and `find` test other scenarios.", name);
+        return Err(Failure::Input(why));
+    }
+    let (mut test, mut ticker) = (Test::new(&scenario), Ticker::start());
+    // It fails at once if it cannot begin.
+    if let Some(failure) = test.report().failure {
+        return Err(Failure::Input(format!("{name}: {}", failure.sentence.get(lang))));
+    }
+    while test.advance() {
+        ticker.tick(|| progress(&test.report(), lang));
+    }
+    let report = test.report();
+    unless_gone(if options.json {
+        writeln!(out, "{}", serde_json::json!(report))
+    } else {
+        print(&report, lang, out)
+    })?;
+    let Some(failure) = report.failure else { return Ok(0) };
+    write_file(options.out.as_deref(), || failure.document)?;
+    Ok(BROKEN)
+}
+
+fn progress(report: &TestReport, lang: Lang) -> String {
+    if report.is_shrinking {
+        return said!(lang, "a failure is found; simplifying it");
+    }
+    said!(lang, "{tried} of {total} schedules tried", tried = report.tried, total = report.total)
+}
+
+fn print(report: &TestReport, lang: Lang, out: &mut impl Write) -> io::Result<()> {
+    for check in &report.checks {
+        let mark = check.passed.map_or('-', |passed| if passed { '✓' } else { '✗' });
+        writeln!(out, "{mark} {}", check.name.get(lang))?;
+    }
+    let verdict = match &report.failure {
+        Some(failure) => said!(lang, "Failed. {why}", why = failure.sentence),
+        None => said!(lang, "Passed, with {tried} schedules tried.", tried = report.tried),
+    };
+    writeln!(out, "\n{verdict}")
+}

@@ -1,0 +1,45 @@
+//! A course in five exercises, whose solutions are [scripts](crate::script), and the test of a script.
+//!
+//! A [`Test`] runs the scenarios of an exercise (`suites/`), searches for a schedule that violates a property, and
+//! shrinks the shortest one that it finds. It sees only what nodes show and what clients are told, so a solution may
+//! have any messages and timers.
+//!
+//! ```
+//! use quorate::{course::{EXERCISES, Test}, model::Lang};
+//! let mut test = Test::new(&EXERCISES[0].skeleton(Lang::En));
+//! while test.advance() {}
+//! assert!(test.report().failure.is_some());
+//! ```
+
+crate::model::translations!(crate::course);
+
+mod report;
+mod suite;
+mod test;
+mod trial;
+
+pub use crate::scenario::exercises::{EXERCISES, Exercise};
+pub use report::{Check, Failure, TestReport};
+pub use test::Test;
+
+use crate::model::Lang;
+use crate::scenario::{Scenario, exercises};
+
+/// The exercise that a source names in a line such as `// exercise: election`.
+#[must_use]
+pub fn exercise_of(source: &str) -> Option<&'static Exercise> {
+    let id = named_in(source)?;
+    EXERCISES.iter().find(|exercise| exercise.id == id)
+}
+
+/// The name in such a line, which may be that of no exercise.
+fn named_in(source: &str) -> Option<&str> {
+    let mut comments = source.lines().filter_map(|line| line.trim_start().strip_prefix("//"));
+    comments.find_map(|comment| comment.trim_start().strip_prefix("exercise:")).map(str::trim)
+}
+
+/// A small script that works, for free play.
+#[must_use]
+pub fn example(lang: Lang) -> Scenario {
+    exercises::EXAMPLE.skeleton(lang)
+}

@@ -1,0 +1,74 @@
+//! The progress and the result of a test.
+
+use crate::model::{Span, Time, Violation};
+use crate::scenario::{Claim, DURATION_LEAST, Scenario, TEXT_MAX, TITLE_MAX, What, Words, to_json, words};
+use crate::search::end_at;
+use serde::{Deserialize, Serialize};
+
+/// The progress and the result of a test. A finished test has passed if it has no failure.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct TestReport {
+    /// The scenarios in their order, and then the search.
+    pub checks: Vec<Check>,
+    /// The number of schedules that the search has tried.
+    pub tried: u32,
+    /// The number that it tries if nothing fails.
+    pub total: u32,
+    /// Whether a failure is being made smaller.
+    pub is_shrinking: bool,
+    /// The smallest failure, once the test is finished.
+    pub failure: Option<Failure>,
+}
+
+/// A part of a test.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Check {
+    /// The requirement, in one line.
+    pub name: Words,
+    /// The result; `None` while there is none, and if the test has ended without one.
+    pub passed: Option<bool>,
+}
+
+/// A run in which a script fails.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Failure {
+    /// What goes wrong.
+    pub sentence: Words,
+    /// The scenario as a JSON document, with the script.
+    pub document: String,
+    /// The violated property, by its name in claims; `None` if another requirement is not met.
+    pub property: Option<String>,
+    /// The time at which it goes wrong, in µs.
+    pub at_us: u64,
+}
+
+impl Failure {
+    pub(super) fn of_violation(scenario: &Scenario, violation: &Violation) -> Self {
+        let Violation { property, at, witness, .. } = violation;
+        let sentence = Words::each(|lang| witness.sentence(lang));
+        let mut told = told(scenario, &property.name.into(), &sentence, *at);
+        told.claims.push(Claim::once(What::Violated(Some(property))));
+        Self { sentence, document: to_json(&told), property: Some(property.id.to_owned()), at_us: at.0 }
+    }
+
+    /// The failure of the requirement in a scenario's title. The run keeps its claims.
+    pub(super) fn of_check(scenario: &Scenario, sentence: Words, at: Time) -> Self {
+        let mut told = told(scenario, &scenario.title, &sentence, at);
+        told.claims.extend(scenario.claims.iter().filter(|claim| claim.from <= at));
+        Self { sentence, document: to_json(&told), property: None, at_us: at.0 }
+    }
+}
+
+/// A failed run with a title and a text. It gets no story: the narrator's sentences stay true when the code is changed.
+fn told(scenario: &Scenario, name: &Words, sentence: &Words, at: Time) -> Scenario {
+    let short = |words: &Words, most| Words::each(|lang| words.get(lang).chars().take(most).collect());
+    let title = short(&words!("Test failed: “{name}”", name = *name), TITLE_MAX);
+    let mut told = Scenario { title, text: short(sentence, TEXT_MAX), start: Time(0), ..scenario.unsaid() };
+    end_at(&mut told, at);
+    // The last picture shows the failure, and not what the nodes make of it.
+    told.duration = told.duration.min(Span(at.0 / 1_000 * 1_000 + 1_000).max(DURATION_LEAST));
+    told
+}

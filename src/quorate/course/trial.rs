@@ -1,0 +1,107 @@
+//! One run of a test, and its verdict.
+
+use super::Failure;
+use crate::model::{Op, Outcome, Time};
+use crate::scenario::{Census, Claim, Kept, Scenario, What, Words, words};
+use crate::search::Found;
+use crate::sim::{Cluster, Progress};
+
+/// The work of a slice, in the unit of [`Cluster::advance`].
+pub(super) const SLICE: u32 = 1_024;
+/// The most events in a run of an exercise.
+const EVENTS_MAX: u32 = 20_000;
+
+pub(super) enum Verdict {
+    Passed,
+    Violated(Box<Found>),
+    /// No property is violated, but something else is not as required.
+    Unmet(Failure),
+    /// A node has stopped, or floods the run. The test ends, as each further run could take as long as the limits allow.
+    Fatal(Failure),
+}
+
+pub(super) struct Trial {
+    scenario: Scenario,
+    run: Box<dyn Cluster>,
+    is_exercise: bool,
+}
+
+impl Trial {
+    pub fn new(scenario: Scenario, is_exercise: bool) -> Self {
+        Self { run: scenario.run(), scenario, is_exercise }
+    }
+
+    /// Computes a slice of the run. Returns the verdict once there is one.
+    pub fn advance(&mut self) -> Option<Verdict> {
+        let progress = self.run.advance(SLICE);
+        if let Some(violation) = self.run.violations().first().cloned() {
+            if crate::script::defect(&*self.run).is_some_and(|(_, defect)| *defect == violation) {
+                return Some(Verdict::Fatal(Failure::of_violation(&self.scenario, &violation)));
+            }
+            return Some(Verdict::Violated(Box::new(Found {
+                schedule: 0,
+                scenario: self.scenario.clone(),
+                violation,
+            })));
+        }
+        let unmet = match progress {
+            Progress::Done => self.refusal().or_else(|| self.false_claim()),
+            Progress::Running if !self.is_exercise || self.run.trace().events() <= EVENTS_MAX => return None,
+            Progress::Running | Progress::TooLong => return Some(Verdict::Fatal(self.flood())),
+        };
+        Some(
+            unmet.map_or(Verdict::Passed, |(why, at)| {
+                Verdict::Unmet(Failure::of_check(&self.scenario, why, at))
+            }),
+        )
+    }
+
+    /// Computes the whole run, and returns its violation.
+    pub fn violation(mut self) -> Option<Box<Found>> {
+        let verdict = std::iter::repeat_with(|| self.advance()).flatten().next()?;
+        if let Verdict::Violated(found) = verdict { Some(found) } else { None }
+    }
+
+    fn flood(&self) -> Failure {
+        let (events, at) = (self.run.trace().events(), self.run.computed());
+        let ms = at.0 / 1_000;
+        let why = words!(
+            "The nodes send too many messages or set too many timers: {events} events in {ms} ms.",
+            events,
+            ms
+        );
+        Failure::of_check(&self.scenario, why, at)
+    }
+
+    /// A write that was refused where answers are required. To refuse all would be linearizable, and count as answers.
+    fn refusal(&self) -> Option<(Words, Time)> {
+        let needs_answers = |claim: &Claim| matches!(claim.what, What::Answered { .. });
+        if !self.is_exercise || !self.scenario.claims.iter().any(needs_answers) {
+            return None;
+        }
+        self.run.history().operations().iter().find_map(|operation| {
+            let ((at, node, outcome), op) = (operation.returned?, operation.command.op);
+            let is_wrong =
+                matches!(outcome, Outcome::Refused | Outcome::Differs) && !matches!(op, Op::Cas { .. });
+            is_wrong.then(|| {
+                (words!("{node} refuses {op}, but only a compare-and-set may be refused.", node, op), at)
+            })
+        })
+    }
+
+    /// The first claim that is false, and the time from which that is certain.
+    fn false_claim(&self) -> Option<(Words, Time)> {
+        let (run, claims) = (&*self.run, &self.scenario.claims);
+        let census = Census::of(claims, run);
+        let claim = claims.iter().find(|claim| !claim.is_true(&census, run))?;
+        let Kept { text, reason, .. } = claim.check_by(&census, run);
+        let exceeded =
+            claim.exceeded(&census, run).and_then(|event| Some(run.trace().event(event).first()?.at()));
+        let why = if self.is_exercise {
+            self.scenario.text.clone()
+        } else {
+            words!("Expected: {text} In this run, {reason}.", text, reason)
+        };
+        Some((why, exceeded.or(claim.by).unwrap_or(run.end())))
+    }
+}

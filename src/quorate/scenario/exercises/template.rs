@@ -1,0 +1,66 @@
+//! Makes the skeleton and the solution of an exercise from one file, which is the solution with some marks:
+//!
+//! ```js
+//! // TODO: The task. In the solution it is a plain comment.
+//! // STUB: onlyInTheSkeleton();
+//! onlyInTheSolution();
+//! // END
+//! ```
+//!
+//! Comments are translated line by line, and wrapped. Type annotations are left out.
+
+use super::TRANSLATIONS;
+use crate::model::Lang;
+
+/// The width of the editor, in columns.
+const COLUMNS: usize = 76;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Variant {
+    Skeleton,
+    Solution,
+}
+
+pub(super) fn source(template: &str, variant: Variant, lang: Lang) -> String {
+    let is_skeleton = variant == Variant::Skeleton;
+    let (mut source, mut is_hidden) = (String::new(), false);
+    for line in template.lines().filter(|line| !line.starts_with("/** @")) {
+        let (indent, code) = line.split_at(line.len() - line.trim_start().len());
+        let shown = if let Some(task) = code.strip_prefix("// TODO: ") {
+            is_hidden = is_skeleton;
+            Some([if is_skeleton { "// TODO: " } else { "// " }, translated(task, lang)])
+        } else if let Some(stub) = code.strip_prefix("// STUB: ") {
+            is_skeleton.then_some(["", stub])
+        } else if code == "// END" {
+            is_hidden = false;
+            None
+        } else {
+            let comment = code.strip_prefix("// ").map(|comment| ["// ", translated(comment, lang)]);
+            (!is_hidden).then_some(comment.unwrap_or(["", code]))
+        };
+        match shown {
+            Some(["", code]) => source.extend([indent, code, "\n"]),
+            Some([mark, comment]) => push_wrapped(&mut source, indent, mark, comment),
+            None => {}
+        }
+    }
+    source
+}
+
+fn translated(comment: &str, lang: Lang) -> &str {
+    let mut lines = TRANSLATIONS[lang as usize].iter();
+    lines.find_map(|line| line.strip_prefix(comment)?.strip_prefix(" = ")).unwrap_or(comment)
+}
+
+fn push_wrapped(source: &mut String, indent: &str, mark: &str, comment: &str) {
+    let width = |text: &str| text.chars().map(|c| if c.is_ascii() { 1 } else { 2 }).sum::<usize>();
+    let mut line = [indent, mark].concat();
+    for word in comment.split_inclusive([' ', '，', '。', '：', '；']) {
+        if width(&line) + width(word.trim_end()) > COLUMNS {
+            source.extend([line.trim_end(), "\n"]);
+            line = [indent, "// "].concat();
+        }
+        line.push_str(word);
+    }
+    source.extend([&line, "\n"]);
+}

@@ -1,0 +1,211 @@
+//! The course: solutions pass, and skeletons and the typical mistakes of `mistakes.json` fail in short runs.
+
+use quorate::course::{EXERCISES, Exercise, Failure, Test, TestReport, example, exercise_of};
+use quorate::model::Lang;
+use quorate::scenario::{Scenario, find, from_json, from_link, replay, to_link};
+use quorate::search::{Finder, Options, Search};
+use quorate::sim::Progress;
+use quorate::tell::Tale;
+use serde::Deserialize;
+
+#[derive(Deserialize)]
+struct Mistake {
+    exercise: String,
+    name: String,
+    /// `None`: it is safe, but misses a requirement.
+    violates: Option<String>,
+    /// Texts of the solution, each with its replacement.
+    replace: Vec<[String; 2]>,
+}
+
+fn mistakes(id: &str) -> Vec<Mistake> {
+    let mut all: Vec<Mistake> = serde_json::from_str(include_str!("mistakes.json")).expect("a list");
+    all.retain(|mistake| mistake.exercise == id);
+    assert!(all.len() >= 5, "{id}");
+    all
+}
+
+fn exercise(id: &str) -> &'static Exercise {
+    EXERCISES.iter().find(|exercise| exercise.id == id).expect("an exercise")
+}
+
+fn source(scenario: &Scenario) -> &str {
+    scenario.script().expect("a script")
+}
+
+fn changed(scenario: &Scenario, replace: &[[impl AsRef<str>; 2]]) -> Scenario {
+    let source = replace.iter().fold(source(scenario).to_owned(), |source, [old, new]| {
+        assert!(source.contains(old.as_ref()), "{}", old.as_ref());
+        source.replace(old.as_ref(), new.as_ref())
+    });
+    scenario.with_script(&source).expect("a scenario")
+}
+
+fn tested(scenario: &Scenario) -> TestReport {
+    let mut test = Test::new(scenario);
+    while test.advance() {}
+    test.report()
+}
+
+fn assert_passes(scenario: &Scenario) {
+    let report = tested(scenario);
+    assert_eq!(report.failure, None);
+    assert!(report.checks.iter().all(|check| check.passed == Some(true)));
+    assert_eq!(report.tried, report.total);
+}
+
+/// The failure of a script. It has that script, and a true claim of a violation or else a false claim.
+fn failure(scenario: &Scenario, name: &str) -> (Failure, Scenario) {
+    let report = tested(scenario);
+    assert!(report.checks.iter().any(|check| check.passed == Some(false)), "{name} passes");
+    let failure = report.failure.expect("a failure");
+    let run = from_json(&failure.document).expect("a document");
+    assert_eq!(run.script(), scenario.script(), "{name}");
+    assert_eq!(replay(&run).iter().all(|kept| kept.ok), failure.property.is_some(), "{name}");
+    (failure, run)
+}
+
+fn sentences(scenario: &Scenario) -> Vec<String> {
+    let mut run = scenario.run();
+    while run.advance(10_000) == Progress::Running {}
+    let tale = Tale::of(scenario, &[], false, &*run);
+    tale.stops().iter().map(|stop| stop.caption(scenario, &*run, Lang::En).text).collect()
+}
+
+/// The solution passes, and each mistake fails. Violations, which are shrunk, are told in at most so many sentences.
+fn assert_judged(id: &str, most: usize) {
+    let solution = exercise(id).solution(Lang::En);
+    assert_passes(&solution);
+    for Mistake { name, violates, replace, .. } in mistakes(id) {
+        let (failure, run) = failure(&changed(&solution, &replace), &name);
+        assert_eq!(failure.property, violates, "{name}: {}", failure.sentence.en);
+        let told = sentences(&run);
+        assert!(violates.is_none() || told.len() <= most, "{name}: {told:#?}");
+    }
+}
+
+#[test]
+fn registers_are_judged() {
+    assert_judged("register", 12);
+}
+
+#[test]
+#[ignore = "slow: runs with `cargo xtask test --full`"]
+fn votes_are_judged() {
+    assert_judged("weighted-vote", 16);
+}
+
+#[test]
+#[ignore = "slow: runs with `cargo xtask test --full`"]
+fn elections_are_judged() {
+    assert_judged("election", 16);
+}
+
+#[test]
+#[ignore = "slow: runs with `cargo xtask test --full`"]
+fn logs_are_judged() {
+    assert_judged("log", 44);
+}
+
+#[test]
+#[ignore = "slow: runs with `cargo xtask test --full`"]
+fn reads_are_judged() {
+    assert_judged("reads", 44);
+}
+
+#[test]
+#[ignore = "slow: runs with `cargo xtask test --full`"]
+fn solutions_survive_the_general_search() {
+    for exercise in EXERCISES {
+        let options = Options { schedules: Some(4), ..Options::default() };
+        let mut finder = Finder::new(&exercise.solution(Lang::En), options);
+        while finder.advance(10_000) == Search::Running {}
+        assert_eq!(finder.found(), None, "{}", exercise.id);
+    }
+}
+
+#[test]
+fn skeletons_run_without_a_defect_and_fail() {
+    for exercise in EXERCISES {
+        let (failure, _) = failure(&exercise.skeleton(Lang::Zh), exercise.id);
+        assert_ne!(failure.property.as_deref(), Some("well-behaved"), "{}", failure.sentence.en);
+    }
+}
+
+#[test]
+#[ignore = "slow: runs with `cargo xtask test --full`"]
+fn an_election_of_another_design_is_judged_alike() {
+    let other = Scenario::of_script(include_str!("other-election.js")).expect("a scenario");
+    assert_passes(&other);
+    let forgetful = changed(&other, &[["node.disk.choices", "node.state.choices"]]);
+    assert_eq!(failure(&forgetful, "forgetful").0.property.as_deref(), Some("election-safety"));
+}
+
+#[test]
+fn a_forgotten_vote_is_told_step_by_step_and_the_solution_mends_its_run() {
+    let solution = exercise("election").solution(Lang::En);
+    let (_, run) = failure(&changed(&solution, &[["disk.votedFor", "state.votedFor"]]), "forgetful");
+    let told = sentences(&run);
+    let count = |part| told.iter().filter(|sentence| sentence.contains(part)).count();
+    assert_eq!([" sends “vote", " crashes", "becomes the leader"].map(count), [2, 1, 2], "{told:#?}");
+    let mended = run.with_script(source(&solution)).expect("a scenario");
+    assert!(replay(&mended).iter().any(|kept| !kept.ok), "the violation is gone");
+}
+
+#[test]
+fn code_without_an_exercise_is_tested_around_its_scenario() {
+    let example = example(Lang::En);
+    assert_passes(&example);
+    let stale = changed(&example, &[["if (node.me !== ", r#"if (op.f !== "read" && node.me !== "#]]);
+    let (failure, run) = failure(&stale, "reading copies");
+    assert_eq!(failure.property.as_deref(), Some("linearizable"));
+    assert_passes(&run.with_script(source(&example)).expect("a scenario"));
+}
+
+#[test]
+fn exercises_open_by_name_with_the_same_code_in_each_language() {
+    let lines = |scenario: &Scenario, comments: bool| -> Vec<String> {
+        let all = source(scenario).lines().skip(1);
+        all.filter(|line| line.trim().starts_with("//") == comments).map(str::to_owned).collect()
+    };
+    for exercise in EXERCISES {
+        let skeletons = [Lang::En, Lang::Zh].map(|lang| exercise.skeleton(lang));
+        let solutions = [Lang::En, Lang::Zh].map(|lang| exercise.solution(lang));
+        for ([en, zh], end) in [(skeletons, ""), (solutions, "-solved")] {
+            assert_eq!(lines(&en, false), lines(&zh, false));
+            assert_eq!(lines(&zh, true).iter().find(|comment| comment.is_ascii()), None);
+            assert_eq!(source(&en).contains("TODO"), end.is_empty());
+            for (scenario, lang) in [(en, ""), (zh, "-zh")] {
+                let (name, link) = (format!("script/{}{end}{lang}", exercise.id), to_link(&scenario, None));
+                assert_eq!(link, format!("#scenario={name}"));
+                assert_eq!(find(&name), Some(&scenario));
+                assert_eq!(exercise_of(source(&scenario)), Some(exercise));
+                assert_eq!(from_link(&link), Ok(Some((scenario, None))));
+            }
+        }
+    }
+}
+
+#[test]
+#[cfg(feature = "cli")]
+fn the_command_prints_a_skeleton_tests_it_and_writes_the_failure() {
+    let folder = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("course");
+    _ = std::fs::remove_dir_all(&folder);
+    std::fs::create_dir_all(&folder).expect("a folder");
+    let ran = |line: &str, code: i32| {
+        let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_quorate"));
+        let output = command.args(line.split(' ')).current_dir(&folder).output().expect("it runs");
+        let text = String::from_utf8([output.stdout, output.stderr].concat()).expect("UTF-8");
+        assert_eq!(output.status.code(), Some(code), "{line}: {text}");
+        text
+    };
+    let write = |source: &str| std::fs::write(folder.join("node.js"), source).expect("a file");
+    write(&ran("exercise register", 0));
+    assert!(ran("test node.js --out failure.json", 1).contains("✗ A write survives a crash"));
+    assert!(ran("tell failure.json", 0).contains("S1 crashes"));
+    write(&ran("exercise register --solution", 0));
+    assert!(ran("test node.js", 0).contains("Passed"));
+    write("// exercise: elction\nexport function start() {}");
+    assert!(ran("test node.js", 2).contains("not “elction”"));
+    assert!(ran("test raft/leader-crash", 2).contains("it has no script"));
+}
