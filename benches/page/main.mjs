@@ -14,6 +14,7 @@ import { opening, sizes } from "./loading.mjs";
 import { hour, memory } from "./memory.mjs";
 import { lines } from "./report.mjs";
 import { PORT } from "./scenarios.mjs";
+import { scripts } from "./scripts.mjs";
 import { actions, large } from "./tasks.mjs";
 import { browser } from "./visit.mjs";
 import { serve } from "../../tests/browser/support/server.mjs";
@@ -34,6 +35,7 @@ const PARTS = {
   playing: atEachSpeed(playing),
   dragging: atEachSpeed(dragging),
   clusters: atEachSpeed(clusters),
+  scripts: atEachSpeed(scripts),
   actions: atEachSpeed(actions),
   large: atEachSpeed(large),
   ...(process.platform === "linux" ? { memory, hour } : {}),

@@ -11,7 +11,7 @@ import { marks, setMarks, startOf } from "./editor-marks.js";
 import { theme } from "./editor-theme.js";
 
 /** A change is reported when no other has followed for this long. */
-const PAUSE_MS = 100;
+const PAUSE_MS = 50;
 
 /**
  * @typedef {object} Options

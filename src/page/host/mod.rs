@@ -197,6 +197,8 @@ impl Host {
         for action in self.inner.waiting.take() {
             if let Action::SeekRecord(record) = action {
                 self.inner.sought.set(Some(record));
+            } else if let Action::Select(_) = action {
+                self.inner.sought.set(None);
             }
             match (session.steer(action), self.inner.rest.get()) {
                 (None, _) => {}
@@ -260,7 +262,7 @@ impl Host {
         &self.inner.is_imported
     }
 
-    /// The record of the trace that was sought last. The session only knows its event.
+    /// The record of the trace that was sought since the last selection. The session only knows its event.
     pub(crate) fn sought(&self) -> Option<usize> {
         self.inner.sought.get()
     }

@@ -93,7 +93,7 @@ fn follow(editor: &Handle, host: &Host) {
     let opened = host.read(|session| Rc::downgrade(session.opened()));
     editor.set_source(&host.read(source), !OPENED.replace(opened.clone()).ptr_eq(&opened));
     let marks = host.read(|session| {
-        let cause = lines::of_selection(session).or_else(|| lines::of_step(session, host.sought()));
+        let cause = lines::cause(session, host.sought());
         // A run that is told rests at its steps; any other would make the code jump about.
         let follows = !session.playback().playing || session.playback().speed == Speed::Auto;
         let defect = defect(session.run()).map_or(0, |(line, _)| line);

@@ -12,13 +12,15 @@ pub(super) fn of_selection(session: &Session) -> Option<u32> {
     line_of_message(&flight.brief)
 }
 
-/// The line of the last step: that of the record that was `sought`, if it belongs to the step, or else the last line
-/// that sent a message in it, or did anything. Before the run has begun there is none, so that code opens at its top.
-pub(super) fn of_step(session: &Session, sought: Option<usize>) -> Option<u32> {
+/// The line of the record that was `sought`, while its step is on show; or else that of the selected message; or else the
+/// last one that sent a message in the step, or did anything.
+pub(super) fn cause(session: &Session, sought: Option<usize>) -> Option<u32> {
     let (run, event) = (session.run(), session.frame().event);
     let records = run.trace().records_until(event.checked_sub(1)?)..run.trace().records_until(event);
-    let sought = sought.filter(|record| records.contains(record));
-    let own = records.rev().filter(|_| session.frame().at > Time(0));
-    let sends = own.clone().filter(|record| run.trace().records()[*record].kind == Kind::Send);
-    sought.into_iter().chain(sends).chain(own).find_map(|record| line_of(run, record))
+    let line = |record| line_of(run, record);
+    let chosen = sought.filter(|record| records.contains(record)).and_then(line);
+    // No step is marked before the run has begun, so that code opens at its top.
+    let step = records.rev().filter(|_| session.frame().at > Time(0));
+    let sends = step.clone().filter(|record| run.trace().records()[*record].kind == Kind::Send);
+    chosen.or_else(|| of_selection(session)).or_else(|| sends.chain(step).find_map(line))
 }

@@ -20,6 +20,7 @@ use yew::prelude::*;
 /// A test with its latest state.
 #[derive(Clone)]
 struct Tested {
+    scenario: Rc<Scenario>,
     code: Rc<str>,
     exercise: Option<&'static Exercise>,
     report: Option<Rc<TestReport>>,
@@ -29,8 +30,8 @@ struct Tested {
 thread_local! {
     /// The last test. It outlives the panel, which is made anew when the mode changes.
     static LAST: RefCell<Option<Tested>> = const { RefCell::new(None) };
-    /// The failure that was opened last.
-    static PLAYED: RefCell<Weak<Scenario>> = const { RefCell::new(Weak::new()) };
+    /// The failure that was opened last, and the scenario that was tested.
+    static PLAYED: RefCell<Option<(Weak<Scenario>, Rc<Scenario>)>> = const { RefCell::new(None) };
     static JOB: RefCell<Option<Job>> = const { RefCell::new(None) };
 }
 
@@ -85,15 +86,24 @@ pub(super) fn start(host: &Host) {
         return;
     }
     editor::handle().inspect(|editor| editor.flush());
-    let (code, document) = host.read(|session| (source(session), to_json(session.focused().scenario())));
+    let code = host.read(source);
+    // A shrunk run has lost most clients and faults, so a search around it would find little.
+    let before = host.read(before_failure).and_then(|before| before.with_script(&code).ok()).map(Rc::new);
+    let scenario = before.unwrap_or_else(|| host.read(|session| Rc::clone(session.focused().scenario())));
     let hearer = host.clone();
-    let job = Job::test(&document, move |heard| match heard {
+    let job = Job::test(&to_json(&scenario), move |heard| match heard {
         Some((report, true)) => update(&hearer, Stands::Going, Some(report)),
         Some((report, false)) => finish(&hearer, report),
         None => update(&hearer, Stands::Failed, None),
     });
     let stands = if job.is_some() { Stands::Going } else { Stands::Failed };
-    LAST.set(Some(Tested { exercise: exercise_of(&code), code: code.into(), report: None, stands }));
+    LAST.set(Some(Tested {
+        scenario,
+        exercise: exercise_of(&code),
+        code: code.into(),
+        report: None,
+        stands,
+    }));
     JOB.set(job);
     host.refresh();
 }
@@ -115,20 +125,22 @@ fn finish(host: &Host, report: TestReport) {
         storage::keep_passed(exercise.id);
     }
     editor::handle().inspect(|editor| editor.flush());
-    if test.is_passed()
-        && test.exercise.is_some()
-        && host.read(is_at_failure)
-        && host.read(source) == *test.code
-    {
-        // Its title says that the test has failed.
-        ways::open_with(host, test.exercise, Some(test.code.to_string()));
+    let is_mended = test.is_passed() && host.read(source) == *test.code;
+    if is_mended && host.read(before_failure).is_some() {
+        // The title of the open run says that the test has failed.
+        match test.exercise {
+            Some(_) => ways::open_with(host, test.exercise, Some(test.code.to_string())),
+            None => host.act(Action::Open(Box::new((*test.scenario).clone()), None)),
+        }
     } else if !dom::has_dialog() {
         play_failure(host, &test);
     }
 }
 
-fn is_at_failure(session: &Session) -> bool {
-    PLAYED.with_borrow(|played| played.ptr_eq(&Rc::downgrade(session.opened())))
+/// If a failure is open: the scenario whose test has found it.
+fn before_failure(session: &Session) -> Option<Rc<Scenario>> {
+    let (failure, tested) = PLAYED.with_borrow(Clone::clone)?;
+    failure.ptr_eq(&Rc::downgrade(session.opened())).then_some(tested)
 }
 
 /// Plays the failure of a test. Its document holds the tested code, so it must not replace what was typed since.
@@ -144,7 +156,7 @@ fn play_failure(host: &Host, test: &Tested) {
     }
     // Unlike `Play`, this leaves time to read the first sentence.
     host.act(Action::Replay);
-    PLAYED.set(host.read(|session| Rc::downgrade(session.opened())));
+    PLAYED.set(Some((host.read(|session| Rc::downgrade(session.opened())), Rc::clone(&test.scenario))));
     dom::focus_soon("go-on".to_owned());
     // On a phone, the picture is above the code.
     dom::find(".page").inspect(|page| page.set_scroll_top(0));

@@ -9,6 +9,8 @@ use yew::Callback;
 
 /// Wall time for computing in a frame, in ms.
 const COMPUTE_MS: f64 = 8.0;
+/// The same for a script while nothing plays: its author waits for the run, and typing still keeps up.
+const SCRIPT_MS: f64 = 30.0;
 /// The time between two renderings of the panels while the session is busy, in ms.
 const PANELS_MS: f64 = 125.0;
 
@@ -41,7 +43,9 @@ impl Frames {
     pub(super) fn run(&mut self, host: &Host, now: f64, has_acted: bool) -> bool {
         self.requested = None;
         let (elapsed, start) = (self.last_frame.map_or(0.0, |last| now - last), dom::now_ms());
-        self.panels_dirty |= host.tick(elapsed, || dom::now_ms() - start < COMPUTE_MS).any();
+        let is_awaited = host.read(|session| session.scenario().has_script() && !session.playback().playing);
+        let budget = if is_awaited { SCRIPT_MS } else { COMPUTE_MS };
+        self.panels_dirty |= host.tick(elapsed, || dom::now_ms() - start < budget).any();
         host.paint();
         let is_busy = host.read(Session::is_busy);
         self.last_frame = is_busy.then_some(now);

@@ -1,0 +1,73 @@
+import { check } from "../../support/axe.mjs";
+import { button, editor, panel, saved, sign, write } from "../../support/code.mjs";
+import { expect, test } from "../../support/page.mjs";
+import { gallery, open, settled } from "../../support/steps.mjs";
+
+const exercises = (page) => panel(page).getByRole("combobox", { name: "Exercise" });
+const result = (page) => panel(page).getByRole("group", { name: "Result of the test" });
+
+test("a student's election has two leaders, is watched, mended, and passes", { tag: "@heavy" }, async ({ quorate: page }) => {
+  await gallery(page, /^3\. /);
+  await button(page, "Show the solution").click();
+  const right = `// mine\n${await saved(page)}`;
+  await button(page, "Back to my code").click();
+  await expect(editor(page)).toContainText("TODO");
+  const forgetful = right.replaceAll("disk.votedFor", "state.votedFor");
+  await write(page, forgetful);
+  await editor(page).press("ControlOrMeta+Enter");
+
+  await expect(page.locator("html")).toHaveAttribute("data-open", "watch");
+  await expect(result(page).getByRole("img", { name: "failed" })).toHaveCount(1);
+  await page.getByRole("button", { name: "Pause", exact: true }).click();
+  await expect(async () => {
+    await page.keyboard.press("ArrowRight");
+    await settled(page);
+    expect(await page.getByRole("button", { name: /^S\d, leader/ }).count()).toBe(2);
+  }).toPass({ intervals: [100] });
+  expect(await saved(page)).toBe(forgetful);
+  await check(page, "a failure");
+
+  await write(page, right);
+  await expect(result(page)).toContainText("The code has changed since.");
+  await button(page, "Test").click();
+  await expect(result(page)).toContainText("All checks passed.");
+  await expect(page).toHaveTitle(/^A leader election/);
+  await result(page).getByRole("button", { name: /^Next: 4\. / }).click();
+  await expect(editor(page)).toContainText("exercise: log");
+  await page.reload();
+  await expect(exercises(page).getByRole("option", { name: /✓/ })).toHaveText([/^3\. /]);
+});
+
+test("a draft outlasts other exercises, the solution, a link and a reset", async ({ page }) => {
+  await page.goto("./");
+  await page.getByRole("button", { name: "Write your own node" }).click();
+  await sign(page, "register", "// mine");
+  await exercises(page).selectOption({ index: 1 });
+  await expect(editor(page)).toContainText("exercise: weighted-vote");
+  await exercises(page).selectOption({ index: 0 });
+  await expect(editor(page)).toContainText("// mine");
+
+  for (const leave of [() => button(page, "Show the solution").click(), () => page.goto("./#scenario=script/register")]) {
+    await leave();
+    await expect(editor(page)).not.toContainText("// mine");
+    await editor(page).pressSequentially("/* tried */\n");
+    await button(page, "Back to my code").click();
+    await expect(editor(page)).toContainText("// mine");
+  }
+  await button(page, "Reset the code").click();
+  await expect(editor(page)).not.toContainText("// mine");
+  await editor(page).press("ControlOrMeta+z");
+  expect(await saved(page)).toContain("// mine");
+});
+
+test("a test shows its progress, and can be cancelled", async ({ page }) => {
+  await open(page, "./#scenario=script/log-solved");
+  // A worker that never answers, so that the test cannot end first.
+  await page.route(/worker.*\.js/, (route) => route.fulfill({ contentType: "text/javascript", body: "" }));
+  await button(page, "Test").click();
+  await expect(result(page).getByRole("progressbar")).toBeVisible();
+  await button(page, "Cancel").click();
+  await expect(result(page)).toContainText("Cancelled.");
+  await expect(button(page, "Test")).toBeFocused();
+  await expect.poll(() => page.workers().length).toBe(0);
+});
