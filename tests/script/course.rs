@@ -159,6 +159,7 @@ fn code_without_an_exercise_is_tested_around_its_scenario() {
     let stale = changed(&example, &[["if (node.me !== ", r#"if (op.f !== "read" && node.me !== "#]]);
     let (failure, run) = failure(&stale, "reading copies");
     assert_eq!(failure.property.as_deref(), Some("linearizable"));
+    assert!(tested(&run).failure.is_some());
     assert_passes(&run.with_script(source(&example)).expect("a scenario"));
 }
 
@@ -205,7 +206,10 @@ fn the_command_prints_a_skeleton_tests_it_and_writes_the_failure() {
     assert!(ran("tell failure.json", 0).contains("S1 crashes"));
     write(&ran("exercise register --solution", 0));
     assert!(ran("test node.js", 0).contains("Passed"));
-    write("// exercise: elction\nexport function start() {}");
+    assert!(ran("test node.js --out ./node.js", 2).contains("would overwrite"));
+    assert!(!ran("run node.js", 0).contains("S2"), "it runs in its exercise, on one node");
+    ran("verify node.js", 0);
+    write("// Exercise: elction\nexport function start() {}");
     assert!(ran("test node.js", 2).contains("not “elction”"));
     assert!(ran("test raft/leader-crash", 2).contains("it has no script"));
 }

@@ -4,7 +4,7 @@ use super::{click, drafts, when_ready, words};
 use crate::controls::icons::{Icon, icon};
 use crate::host::Host;
 use crate::platform::{dom, storage};
-use quorate::course::{EXERCISES, Exercise, example, exercise_of};
+use quorate::course::{EXERCISES, Exercise, example, scenario_of};
 use quorate::model::Lang;
 use quorate::scenario::{Refusal, Scenario};
 use quorate::session::Action;
@@ -72,10 +72,7 @@ pub(crate) fn begin(host: &Host) {
 
 /// Opens the code of a file, in the scenario of its exercise if it names one.
 pub(crate) fn open_code(host: &Host, code: &str) -> Result<(), Refusal> {
-    let scenario = match exercise_of(code) {
-        Some(exercise) => exercise.skeleton(host.lang()).with_script(code)?,
-        None => Scenario::of_script(code)?,
-    };
+    let scenario = scenario_of(code, host.lang())?;
     when_ready(host, |host| {
         host.act(Action::Open(Box::new(scenario), None));
         show_code(host);

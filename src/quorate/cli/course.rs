@@ -3,10 +3,11 @@
 use super::find::write_file;
 use super::progress::Ticker;
 use super::{BROKEN, Failure, source, unless_gone};
-use crate::course::{EXERCISES, Test, TestReport};
+use crate::course::{EXERCISES, Test, TestReport, exercise_of};
 use crate::model::{Lang, said};
 use clap::Args;
 use clap::builder::PossibleValuesParser;
+use std::fs::canonicalize;
 use std::io::{self, Write};
 use std::path::PathBuf;
 
@@ -57,6 +58,11 @@ pub(super) fn test(options: &TestOptions, lang: Lang, out: &mut impl Write) -> R
         let why = said!(lang, "{name}: it has no script; `verify` and `find` test other scenarios.", name);
         return Err(Failure::Input(why));
     }
+    let is_input =
+        |path: &PathBuf| canonicalize(path).is_ok_and(|path| canonicalize(name).is_ok_and(|own| own == path));
+    if options.out.as_ref().is_some_and(is_input) {
+        return Err(Failure::Input(said!(lang, "{name}: --out would overwrite this file.", name)));
+    }
     let (mut test, mut ticker) = (Test::new(&scenario), Ticker::start());
     // It fails at once if it cannot begin.
     if let Some(failure) = test.report().failure {
@@ -71,6 +77,10 @@ pub(super) fn test(options: &TestOptions, lang: Lang, out: &mut impl Write) -> R
     } else {
         print(&report, lang, out)
     })?;
+    if !options.json && scenario.script().and_then(exercise_of).is_none() {
+        let note = said!(lang, "The code names no exercise, so the requirements of none were tested.");
+        unless_gone(writeln!(out, "{note}"))?;
+    }
     let Some(failure) = report.failure else { return Ok(0) };
     write_file(options.out.as_deref(), || failure.document)?;
     Ok(BROKEN)

@@ -77,14 +77,16 @@ pub(crate) fn recorded(name: &str, bytes: &[u8], lang: Lang) -> Result<Scenario,
     recording::read(bytes).map_err(|bad| Failure::Input(format!("{name}: {}", bad.sentence(lang))))
 }
 
+pub(super) fn is_script(path: &Path) -> bool {
+    path.extension().is_some_and(|ending| ["js", "mjs"].iter().any(|own| ending.eq_ignore_ascii_case(own)))
+}
+
 fn document(path: &Path, lang: Lang) -> Result<Scenario, Failure> {
     let (name, text) = (input::name(path), input::read(path, BYTES_MAX, lang)?);
     if is_recording(text.as_bytes()) {
         return recorded(&name, text.as_bytes(), lang);
     }
-    let is_script = path
-        .extension()
-        .is_some_and(|ending| ["js", "mjs"].iter().any(|own| ending.eq_ignore_ascii_case(own)));
-    let scenario = if is_script { Scenario::of_script(&text) } else { survive::from_json(&text) };
+    let scenario =
+        if is_script(path) { crate::course::scenario_of(&text, lang) } else { survive::from_json(&text) };
     scenario.map_err(|refusal| Failure::refused(&name, &refusal, lang))
 }

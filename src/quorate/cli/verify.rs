@@ -110,7 +110,7 @@ impl<W: Write> Verifier<'_, W> {
             }
             return Ok(());
         }
-        if find(word).is_none() && path.is_file() {
+        if find(word).is_none() && path.is_file() && !source::is_script(path) {
             return self.document(path);
         }
         match source::scenario(word, self.lang) {

@@ -23,19 +23,33 @@ pub use report::{Check, Failure, TestReport};
 pub use test::Test;
 
 use crate::model::Lang;
-use crate::scenario::{Scenario, exercises};
+use crate::scenario::{Refusal, Scenario, exercises};
 
 /// The exercise that a source names in a line such as `// exercise: election`.
 #[must_use]
 pub fn exercise_of(source: &str) -> Option<&'static Exercise> {
     let id = named_in(source)?;
-    EXERCISES.iter().find(|exercise| exercise.id == id)
+    EXERCISES.iter().find(|exercise| exercise.id.eq_ignore_ascii_case(id))
+}
+
+/// The scenario for a file of code: that of its exercise, if it names one.
+///
+/// # Errors
+/// If the source is too long.
+pub fn scenario_of(source: &str, lang: Lang) -> Result<Scenario, Refusal> {
+    match exercise_of(source) {
+        Some(exercise) => exercise.skeleton(lang).with_script(source),
+        None => Scenario::of_script(source),
+    }
 }
 
 /// The name in such a line, which may be that of no exercise.
 fn named_in(source: &str) -> Option<&str> {
     let mut comments = source.lines().filter_map(|line| line.trim_start().strip_prefix("//"));
-    comments.find_map(|comment| comment.trim_start().strip_prefix("exercise:")).map(str::trim)
+    comments.find_map(|comment| {
+        let (key, name) = comment.split_once(':')?;
+        key.trim().eq_ignore_ascii_case("exercise").then(|| name.trim())
+    })
 }
 
 /// A small script that works, for free play.

@@ -35,7 +35,8 @@ impl Suite {
     pub fn of(scenario: &Scenario) -> Result<Self, Words> {
         let source = scenario.script().unwrap_or_default();
         let Some(name) = named_in(source) else { return Ok(Self::free(scenario)) };
-        let (_, text) = SUITES.iter().find(|(id, _)| *id == name).ok_or_else(|| unknown(name))?;
+        let (_, text) =
+            SUITES.iter().find(|(id, _)| id.eq_ignore_ascii_case(name)).ok_or_else(|| unknown(name))?;
         let Suite { checks, around, schedules, .. } =
             serde_json::from_str(text).expect("a suite is valid JSON");
         let read = |list: Vec<Map<String, Value>>| {

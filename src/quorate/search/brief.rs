@@ -17,13 +17,23 @@ struct Brief<'a> {
     /// Whether the scenario's clients write, and read. Nodes get no other kinds of requests.
     writes: bool,
     reads: bool,
+    /// The time from a timeout to the election, in µs: a round trip if nodes ask first, as in a pre-vote.
+    lag: u64,
 }
 
-/// Draws a schedule; the kinds alternate with its number. `elects`: whether a timer starts elections.
-pub(super) fn play(draft: &mut Draft, number: u64, elects: bool) {
+/// Draws a schedule; the kinds alternate with its number. `elects`: whether nodes hold elections;
+/// `asks_first`: whether these begin with a message, not with a timer.
+pub(super) fn play(draft: &mut Draft, number: u64, elects: bool, asks_first: bool) {
     let clients = &draft.scenario.clients;
-    let (writes, reads) = (!clients.is_empty(), clients.iter().any(|client| client.reads > 0));
-    let mut brief = Brief { draft, writes, reads };
+    let (mut writes, mut reads) = (!clients.is_empty(), clients.iter().any(|client| client.reads > 0));
+    for hand in &draft.scenario.interventions {
+        if let Intervention::Propose { op, .. } = hand {
+            writes = true;
+            reads |= matches!(op, Op::Read { .. });
+        }
+    }
+    let lag = if asks_first { 2 * draft.unit } else { 0 };
+    let mut brief = Brief { draft, writes, reads, lag };
     brief.draft.reseed();
     match number % 8 {
         7 => brief.storm(),
@@ -85,11 +95,11 @@ impl Brief<'_> {
                 // Usually a voter, just after the actor's message has arrived.
                 let draws = [self.draft.any_node(), self.draft.any_node(), self.draft.any_node()];
                 let node = draws.into_iter().find(|node| !rivals.contains(node)).unwrap_or(draws[0]);
-                self.restart(node, now + unit + unit / 8);
+                self.restart(node, now + self.lag + unit + unit / 8);
             }
             now += self.draft.quarters(0, 6);
         }
-        now += 4 * unit;
+        now += self.lag + 4 * unit;
         if self.reads {
             rivals.into_iter().for_each(|node| self.write(node, now));
             now += 3 * unit;
@@ -148,7 +158,7 @@ impl Brief<'_> {
         for _ in 0..=turn.min(1) {
             self.draft.stand(actor, now + unit / 2);
         }
-        now + 3 * unit
+        now + self.lag + 3 * unit
     }
 
     /// Sends requests to a new leader, and reads at the old one. Returns the end of the turn.

@@ -11,7 +11,7 @@ use super::sweeps::Sweep;
 use super::themes::{self, Theme};
 use super::{brief, extras, liars, rounds, turns};
 use crate::check::linear::Model;
-use crate::model::Span;
+use crate::model::{Span, Time};
 use crate::quorum::Rule;
 use crate::scenario::Scenario;
 use crate::sim::{Delay, Force, Stream};
@@ -63,6 +63,8 @@ pub struct Schedules {
     reconfigures: bool,
     /// The code of the timer after which a node starts an election or the like, if there is one.
     stands: Option<u8>,
+    /// Whether a node comes to lead after the start.
+    elects: bool,
     habits: OnceCell<Habits>,
     /// The latest theme with its number, kept because the next schedule is usually a variation of it.
     theme: Last<Theme>,
@@ -93,9 +95,11 @@ impl Schedules {
         let unit = typical(&base.network.delay);
         let moments = aims::survey(&base);
         let reconfigures = base.run().reconfigures();
-        let (rule, stands) = (base.plan().rule, Sight::of(&base).stands);
+        let sight = Sight::of(&base);
+        let (rule, stands) = (base.plan().rule, sight.stands);
+        let elects = sight.leader(Time(base.duration.0)).is_some_and(|(since, _)| since > Time(0));
         let (habits, theme, open, odd) = Default::default();
-        Self { rule, base, seed, unit, moments, reconfigures, stands, habits, theme, open, odd }
+        Self { rule, base, seed, unit, moments, reconfigures, stands, elects, habits, theme, open, odd }
     }
 
     fn draft(&self, chance: Stream) -> Draft {
@@ -200,7 +204,12 @@ impl Schedules {
     /// The brief schedule with this number. These are numbered apart from the others.
     pub(crate) fn brief(&self, number: u64) -> Scenario {
         let mut draft = self.draft(Stream::of(self.chance(number), Force::Search, 11, 0));
-        brief::play(&mut draft, number, self.stands.is_some());
+        brief::play(
+            &mut draft,
+            number,
+            self.elects || self.stands.is_some(),
+            self.elects && self.stands.is_none(),
+        );
         draft.finish()
     }
 
