@@ -154,9 +154,11 @@ fn a_mistake_stops_its_node_with_one_sentence_and_only_prints_are_left() {
 }
 
 #[test]
-fn what_has_no_line_is_stopped_too() {
+fn a_mistake_that_is_no_single_call_stops_its_node_too() {
     for (source, words) in [
         ("function start() {}", "needs `export function`"),
+        ("export function start() {}\nfunction timer() {}", "line 2: `function timer` needs `export`"),
+        ("export const start = (node) => node.show({term: node.disk.term + 1})", "NaN"),
         ("export const start = (node) => { node.disk.votes = new Set() }", "`node.disk` is JSON"),
         ("export const start = (node) => { node.disk.x = 'x'.repeat(300000) }", "larger than 256 KB"),
         ("export const start = (node) => node.setTimer('t', 0), timer = start", "no time passes"),

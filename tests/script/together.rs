@@ -33,6 +33,8 @@ fn an_edit_keeps_the_moment_and_the_interventions_that_still_have_a_message() {
     assert!(lines(&*finished(session.scenario())).iter().any(|line| line.ends_with("hello #1 dropped")));
     session.set_script(&GREETS.replace("hello", "hi")).expect("a short source");
     assert_eq!((session.scenario().interventions.len(), session.take_left_out()), (0, 1));
+    session.set_script(&format!("{GREETS};")).expect("a short source");
+    assert_eq!(session.scenario().interventions, original.interventions, "they come back with the name");
     assert_eq!(session.set_script(&" ".repeat(70_000)).map_err(|refusal| refusal.path), Err("script".into()));
     assert_eq!(session.wanted(), Time::ms(7));
     session.apply(Action::Undo);
@@ -79,4 +81,40 @@ fn a_source_belongs_to_the_protocol_script_alone() {
         Scenario::of_script(&format!("\u{feff}{}", GREETS.replace('\n', "\r\n"))),
         Scenario::of_script(GREETS)
     );
+}
+
+#[test]
+fn a_goal_knows_a_role_by_its_name() {
+    let becomes = |role: &str| {
+        format!(
+            "const roles = ['idle', 'boss']; export const start = (node) => node.show({{role: '{role}'}})"
+        )
+    };
+    let story =
+        json!([{"say": "Rule.", "goal": [{"role": "boss"}], "solution": {"script": becomes("boss")}}]);
+    let lesson = scenario(&becomes("idle"), json!({"story": story}));
+    for (source, is_reached) in
+        [(becomes("boss"), true), (format!("// role: 'new'\n{}", becomes("idle")), false)]
+    {
+        assert_eq!(
+            graded(&lesson, &lesson.unsaid().with_script(&source).expect("a short source")),
+            [is_reached]
+        );
+    }
+}
+
+#[test]
+fn an_election_that_never_reached_the_disk_has_not_happened() {
+    let solution =
+        quorate::scenario::find("script/election-solved").and_then(Scenario::script).expect("a script");
+    let stands = |node, at| json!({"timeout": node, "timer": "election", "at": at});
+    let run = finished(&scenario(
+        solution,
+        json!({
+            "weights": [3, 1, 1], "disk": 20, "faults": [{"crash": "S1", "from": 35, "until": 40}],
+            "by_hand": [stands("S1", 30), stands("S2", 45)],
+        }),
+    ));
+    assert_eq!(lines(&*run).iter().filter(|line| line.ends_with("⇨ leader 1")).count(), 2);
+    assert_eq!(run.violations(), []);
 }

@@ -290,8 +290,6 @@ pub const BAD_INPUT: u8 = 2;
 const BAD_OUTPUT: u8 = 3;
 /// Exit code if a search reached its memory limit.
 const OUT_OF_MEMORY: u8 = 4;
-/// Events computed per call of `advance`.
-const SLICE: u32 = 10_000;
 
 /// The description of all subcommands. Another program can add its own.
 #[must_use]
@@ -454,10 +452,14 @@ fn run(
     } else {
         writeln!(out, "{}", run.digest())?;
     }
+    if let Some((_, defect)) = crate::script::defect(&*run.cluster) {
+        out.flush()?;
+        complain(&format_args!("{name}: {}", defect.witness.sentence(lang)));
+    }
     if run.cut_short {
         out.flush()?;
         let at = run.cluster.computed();
-        if run.cluster.is_overgrown() {
+        if run.cluster.is_overgrown() && scenario.script().is_none() {
             return Err(Failure::Input(said!(
                 lang,
                 "{name}: the run stopped at {at} ms, as a node holds too much, such as 256 siblings of a key; use \

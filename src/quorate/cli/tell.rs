@@ -1,16 +1,15 @@
 //! `quorate tell`: prints a run as the page tells it.
 
-use super::{Failure, SLICE, source};
-use crate::model::Lang;
-use crate::sim::Progress;
+use super::{Failure, complain, source};
+use crate::ask::Run;
+use crate::model::{Lang, said};
 use crate::tell::{Tale, reading_ms};
 use std::io::Write;
 
 /// Prints a line per stop: the time in the run, the reading time, and the sentence.
 pub(crate) fn tell(name: &str, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
     let (scenario, _) = source::played(name, lang)?;
-    let mut run = scenario.run();
-    while run.advance(SLICE) == Progress::Running {}
+    let Run { cluster: run, cut_short } = Run::of(&scenario);
     let names = scenario.names(lang);
     for stop in Tale::of(&scenario, &scenario.story, true, &*run).stops() {
         let caption = stop.caption(&scenario, &*run, lang);
@@ -19,6 +18,15 @@ pub(crate) fn tell(name: &str, lang: Lang, out: &mut impl Write) -> Result<u8, F
         if !caption.small.is_empty() {
             writeln!(out, "{:22}{}", "", names.apply(&caption.small))?;
         }
+    }
+    if cut_short {
+        out.flush()?;
+        complain(&said!(
+            lang,
+            "{name}: the run is too large, and stopped at {at} ms.",
+            name,
+            at = run.computed()
+        ));
     }
     Ok(0)
 }

@@ -4,6 +4,7 @@ use super::format::document::{late, read};
 use super::{Goal, Refusal, Scenario, What, to_json};
 use crate::catalogue::{Entry, PROTOCOLS};
 use crate::script::ID;
+use crate::sim::Cluster;
 use serde_json::{Value, json};
 
 impl Scenario {
@@ -74,13 +75,24 @@ impl Scenario {
         let source = other.script().filter(|source| self.script().is_some_and(|own| own != *source))?;
         (late()?.rewritten)(&self.unsaid(), source).ok()
     }
+}
 
-    /// Whether a role that a goal's claims name has another code in a copy, whose script has other roles.
-    pub(super) fn has_other_roles(&self, goal: &Goal, copy: &Self) -> bool {
-        let id = |of: &Self, role| of.spec().roles.get(usize::from(role)).map(|word| word.id);
-        goal.claims
-            .iter()
-            .any(|claim| matches!(claim.what, What::Role { role, .. } if id(self, role) != id(copy, role)))
+impl Goal {
+    /// The goal of a lesson for the run of an attempt, whose script may have other codes for its roles, or lack one.
+    pub(crate) fn recoded(&self, lesson: &Scenario, run: &dyn Cluster) -> Self {
+        let mut goal = self.clone();
+        for claim in goal.claims.iter_mut().filter(|_| lesson.script().is_some()) {
+            if let What::Role { role, .. } = &mut claim.what {
+                let id = lesson.spec().roles.get(usize::from(*role)).map(|word| word.id);
+                *role = run
+                    .spec()
+                    .roles
+                    .iter()
+                    .position(|word| Some(word.id) == id)
+                    .map_or(u8::MAX, |code| code as u8);
+            }
+        }
+        goal
     }
 }
 

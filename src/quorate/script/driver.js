@@ -99,7 +99,7 @@
       const { role, term } = shown;
       for (const name in facts) {
         if (name === "log") log = facts.log;
-        else shown[name] = facts[name];
+        else shown[name] = Number.isNaN(facts[name]) ? "NaN" : facts[name];
       }
       const isNew = role !== shown.role || term !== shown.term;
       if (isNew && !("votes" in facts)) shown.votes = undefined;
@@ -133,7 +133,9 @@
     load(exports) {
       script = exports;
       const handlers = ["start", "message", "timer", "request"];
-      if (!handlers.some((name) => typeof script[name] === "function")) note("no-handler", "");
+      const missing = handlers.filter((name) => typeof script[name] !== "function");
+      if (missing.length === handlers.length) note("no-handler", "");
+      for (const name of missing) note("missing", name);
     },
     /** @param {string} input The name of a handler, the time, new weights if any, and two arguments. */
     begin(input) {

@@ -113,6 +113,10 @@ impl Journal {
         let list = realm.call(&input.json)?;
         self.bytes += list.len();
         outcome.read(&list)?;
+        if earlier.is_none() {
+            let mut missing = list.lines().filter_map(|call| call.strip_prefix("missing\t0\t"));
+            missing.try_for_each(|handler| refuse_unexported(handler, &self.source))?;
+        }
         if list.lines().next_back().is_some_and(|call| call.starts_with("thrown")) {
             realm.call(r#"["throw"]"#)?;
         }
@@ -131,6 +135,19 @@ impl Journal {
         self.inspected = vec![(number, realm)];
         let fields = list.lines().find_map(|call| call.strip_prefix("state\t")?.split_once('\t'))?;
         serde_json::from_str(fields.1).ok()
+    }
+}
+
+/// A function that is named like a handler which the script lacks, and that nothing calls, was meant to be exported.
+fn refuse_unexported(handler: &str, source: &str) -> Result<(), Defect> {
+    let call = format!("{handler}(");
+    let declares = |line: &str| line.trim_start_matches("async ").starts_with(&format!("function {call}"));
+    match source.lines().position(declares).filter(|_| source.matches(&call).count() == 1) {
+        Some(line) => {
+            Err(Defect::new(text!("`function {detail}` needs `export` before it."), handler)
+                .at(line as u32 + 1))
+        }
+        None => Ok(()),
     }
 }
 

@@ -19,8 +19,8 @@ impl Listed for Script {
         properties: || {
             vec![
                 Box::new(WellBehaved::default()),
-                Box::new(Adapted(ElectionSafety::new(QUORUM), two_leaders)),
-                Box::new(Adapted(LogMatching::new(), of_terms)),
+                Box::new(Adapted(Elections::new(), two_leaders)),
+                Box::new(Adapted(LogMatching::new(), two_logs)),
                 Box::new(Adapted(LeaderCompleteness::new(QUORUM, QUORUM), of_terms)),
                 Box::new(Adapted(Agreement::new(&AGREEMENT), two_decisions)),
             ]
@@ -62,6 +62,58 @@ impl<P: Property + Clone + Hash + 'static> Property for Adapted<P> {
     fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
         self.1(self.0.observe(nodes, step)?, nodes, step)
     }
+}
+
+/// Election safety. A node that is a quorum alone shows that it leads before its term is on disk, and so before any other
+/// can know. If it restarts without that term, the election has not happened.
+#[derive(Clone, Hash)]
+struct Elections {
+    safety: ElectionSafety,
+    /// The last leader that was a quorum alone, with its term.
+    sole: Option<(NodeId, u32)>,
+}
+
+impl Elections {
+    const fn new() -> Self {
+        Self { safety: ElectionSafety::new(QUORUM), sole: None }
+    }
+}
+
+impl Property for Elections {
+    fn word(&self) -> &'static PropertyWord {
+        self.safety.word()
+    }
+
+    fn is_of_honest_nodes(&self) -> bool {
+        true
+    }
+
+    fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+        let now = nodes.inspect(step.node);
+        if step.booted && self.sole.is_some_and(|(node, term)| node == step.node && now.epoch < term) {
+            *self = Self::new();
+        }
+        if now.leads && nodes.rule().is_quorum(QUORUM, NodeSet::only(step.node)) {
+            self.sole = Some((step.node, now.epoch));
+        }
+        self.safety.observe(nodes, step)
+    }
+}
+
+fn two_logs(mut witness: Witness, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
+    let entry = |(node, index): &(NodeId, _)| {
+        nodes.inspect(*node).held(*index).map(|entry| (entry.term, entry.command.op))
+    };
+    if let [one, other, ..] = &witness.cells[..]
+        && one.1 == other.1
+        && entry(one) == entry(other)
+    {
+        witness.text = text!(
+            "The entries of {both} at index {place} have the same term, but differ in their `id` or another field."
+        );
+        witness.args.extend([("both", witness.nodes.into()), ("place", one.1.into())]);
+    }
+    of_terms(witness, nodes, step)
 }
 
 fn two_leaders(mut witness: Witness, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {

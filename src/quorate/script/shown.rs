@@ -55,7 +55,9 @@ impl Shown {
         let code = spec.roles.iter().position(|role| role.id.eq_ignore_ascii_case(&shown.role_name));
         shown.role = code.unwrap_or_default() as u8;
         shown.leads = facts["leads"].as_bool().unwrap_or(shown.role == LEADER);
-        shown.decided = Some(&facts["decided"]).filter(|value| !value.is_null()).map(command);
+        shown.decided = Some(&facts["decided"])
+            .filter(|value| !value.is_null())
+            .map(|value| Command { request: fingerprint(value), ..command(value) });
         Ok(shown)
     }
 
@@ -98,12 +100,16 @@ fn command(entry: &Json) -> Command {
         let request = entry["id"].as_str().and_then(wire::request_id).map(|(request, _)| request);
         return Command { request: request.unwrap_or_default(), op };
     }
-    let mut fingerprint = Fingerprint::after(0);
-    fingerprint.write(entry.to_string().as_bytes());
     let value = wire::value(&entry["value"])
         .or_else(|| wire::value(&plain(entry).into()).filter(|_| !entry.is_null()));
     Command {
-        request: RequestId { seq: fingerprint.finish() as u32, ..RequestId::default() },
+        request: fingerprint(entry),
         op: value.map_or(Op::Noop, |value| Op::Write { key: Key(0), value }),
     }
+}
+
+fn fingerprint(value: &Json) -> RequestId {
+    let mut fingerprint = Fingerprint::after(0);
+    fingerprint.write(value.to_string().as_bytes());
+    RequestId { seq: fingerprint.finish() as u32, ..RequestId::default() }
 }

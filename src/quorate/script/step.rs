@@ -142,7 +142,7 @@ impl Outcome {
             "reply" => self.reply(first, second, line)?,
             "say" => self.quote(Why::Say, line, &unquoted(first)),
             "print" => self.quote(Why::Print, line, &unquoted(first)),
-            "thrown" => {}
+            "thrown" | "missing" => {}
             _ => return Err(misuse(name, first)),
         }
         Ok(())

@@ -39,8 +39,6 @@ impl Vocabulary {
             }
         }
         names.computes_timers = source.matches(SET_TIMER).count() > plain_timers;
-        // The claims of a goal name roles by their codes, which should survive an edit.
-        names.roles.sort_unstable();
         unclear.retain(|name| names.messages.iter().chain(&names.roles).all(|known| known != name));
         for name in unclear {
             add(&mut names.messages, name);

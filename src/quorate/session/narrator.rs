@@ -301,6 +301,11 @@ impl Lesson {
         self.scenario.fixed(self.goal()?, scenario)
     }
 
+    /// The goal, to be checked in this run.
+    pub(super) fn goal_for(&self, run: &dyn Cluster) -> Option<Goal> {
+        Some(self.goal()?.recoded(&self.scenario, run))
+    }
+
     /// The next beat that is told after the goal.
     pub(super) fn next(&self) -> Option<usize> {
         let mut later = self.scenario.story.iter().enumerate().skip(self.beat + 1);
@@ -341,7 +346,8 @@ fn known_as(lesson: &Scenario) -> String {
 
 impl Standing {
     pub(super) fn of(lesson: &Lesson, trial: &Trial, census: &Census, run: &dyn Cluster) -> Option<Self> {
-        let against = lesson.goal()?.claims.iter().filter_map(|claim| claim.exceeded(census, run)).collect();
+        let against =
+            lesson.goal_for(run)?.claims.iter().filter_map(|claim| claim.exceeded(census, run)).collect();
         Some(Self { is_reached: trial.is_reached(), against })
     }
 }
@@ -355,7 +361,7 @@ impl Trial {
         run: &dyn Cluster,
     ) -> Option<Self> {
         let (story, beat) = (&lesson.scenario.story, lesson.beat);
-        let claims = &lesson.goal()?.claims;
+        let claims = &lesson.goal_for(run)?.claims;
         let kept: Vec<bool> = claims.iter().map(|claim| claim.is_true(census, run)).collect();
         let missed = claims.iter().zip(&kept).find(|(_, ok)| !**ok);
         let (said, goals) = (story.get(beat)?, || lesson.scenario.goals());

@@ -2,8 +2,9 @@
 
 use super::{Edit, Session, Side};
 use crate::scenario::{Refusal, Scenario};
+use std::rc::Rc;
 
-/// The gesture of typing: an editor has its own, finer undo.
+/// The gesture of typing in the first run: an editor has its own, finer undo.
 const TYPING: u32 = u32::MAX;
 
 impl Session {
@@ -19,9 +20,17 @@ impl Session {
         let (is_second, mut result) = (self.focus == Side::Second, Ok(()));
         let turned =
             |scenario: &Scenario| if is_second { scenario.swapped() } else { Some(scenario.clone()) };
+        // Half-typed code may lack a name, so what was left out for that comes back from where the typing began.
+        let gesture = Some(TYPING - u32::from(is_second));
+        let is_typing = self.gesture == gesture && self.allowed.is_none();
+        let began = self.undo.last().filter(|_| is_typing).map(|state| Rc::clone(&state.scenario));
+        let (opened, is_written) = (Rc::clone(&self.opened), self.is_written);
         // Like another protocol, it changes the whole run, and may leave interventions out.
-        self.edit_by(&Edit::Protocol(self.scenario.entry), Some(TYPING), |before, _| {
-            turned(&turned(before)?.with_script(source).map_err(|refusal| result = Err(refusal)).ok()?)
+        self.edit_by(&Edit::Protocol(self.scenario.entry), gesture, |before, _| {
+            let before = began.as_deref().unwrap_or(before);
+            let after =
+                turned(&turned(before)?.with_script(source).map_err(|refusal| result = Err(refusal)).ok()?)?;
+            Some(if is_written { after } else { after.said_anew(before, &opened) })
         });
         result
     }

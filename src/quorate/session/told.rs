@@ -57,7 +57,7 @@ impl Session {
         if task.records.is_empty() && Rc::ptr_eq(&task.scenario, &self.scenario) {
             task.records = run.trace().records().to_vec();
         }
-        let Some(goal) = task.goal() else { return };
+        let Some(goal) = task.goal_for(run) else { return };
         let census = Census::of(&goal.claims, run);
         self.trial = Trial::of(task, &self.scenario, &census, run);
         self.narrator.outcome = self.trial.as_ref().and_then(|trial| Standing::of(task, trial, &census, run));
@@ -227,7 +227,7 @@ impl Session {
         // Once something is changed, a number could mean another message.
         let scenario = self.with_names().map_or_else(|| Rc::clone(&self.scenario), Rc::new);
         if scenario.goals().any(|(known, _)| known == beat) {
-            self.scenario = Rc::clone(&scenario);
+            (self.scenario, self.gesture) = (Rc::clone(&scenario), None);
             self.task = Some(Lesson::new(scenario, beat));
             self.tell_anew();
         }

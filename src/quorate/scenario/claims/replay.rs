@@ -154,11 +154,13 @@ impl Review {
             Some((run, census @ None)) => {
                 let progress = run.advance(SLICE);
                 if progress == Progress::Done {
-                    *census = Some(Census::new(&goal.claims, &**run));
+                    *census = Some(Census::new(&goal.recoded(scenario, &**run).claims, &**run));
                 }
                 (progress == Progress::TooLong || !is_short(&**run)).then_some(false)
             }
-            Some((run, Some(census))) => census.advance(&**run).then(|| goal.is_reached_by(census, &**run)),
+            Some((run, Some(census))) => {
+                census.advance(&**run).then(|| goal.recoded(scenario, &**run).is_reached_by(census, &**run))
+            }
         }
     }
 
@@ -346,7 +348,8 @@ impl Checked {
 pub fn graded(lesson: &Scenario, copy: &Scenario) -> Vec<bool> {
     let run = judged(copy);
     let is_reached = |(_, goal): (usize, &Goal)| {
-        lesson.fixed(goal, copy).is_none() && run.as_ref().is_some_and(|run| goal.is_reached(&**run))
+        lesson.fixed(goal, copy).is_none()
+            && run.as_ref().is_some_and(|run| goal.recoded(lesson, &**run).is_reached(&**run))
     };
     lesson.goals().map(is_reached).collect()
 }

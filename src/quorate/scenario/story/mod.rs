@@ -223,8 +223,7 @@ impl Scenario {
     #[must_use]
     pub fn fixed(&self, goal: &Goal, copy: &Self) -> Option<&'static str> {
         let may: Vec<_> = goal.solution.fields().collect();
-        let fixed = self.changed_beside(&may, copy).or_else(|| self.changed_topology(copy));
-        fixed.or_else(|| self.has_other_roles(goal, copy).then_some(script::ID))
+        self.changed_beside(&may, copy).or_else(|| self.changed_topology(copy))
     }
 
     /// The first field about sites and duties that differs in `copy`, and not just because that has other nodes. No
