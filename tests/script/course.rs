@@ -148,6 +148,9 @@ fn a_forgotten_vote_is_told_step_by_step_and_the_solution_mends_its_run() {
     let told = sentences(&run);
     let count = |part| told.iter().filter(|sentence| sentence.contains(part)).count();
     assert_eq!([" sends “vote", " crashes", "becomes the leader"].map(count), [2, 1, 2], "{told:#?}");
+    let ended = super::node::finished(&run);
+    let leaders = run.nodes().filter(|node| ended.inspect_last(*node).is_some_and(|seen| seen.leads));
+    assert_eq!(leaders.count(), 2, "the last picture has both");
     let mended = run.with_script(source(&solution)).expect("a scenario");
     assert!(replay(&mended).iter().any(|kept| !kept.ok), "the violation is gone");
 }

@@ -4,8 +4,9 @@ use super::suite::Suite;
 use super::trial::{SLICE, Trial, Verdict};
 use super::{Check, Failure, TestReport};
 use crate::model::{Span, Time, Violation};
-use crate::scenario::{Scenario, Words, words};
+use crate::scenario::{INTERVENTIONS_MAX, Scenario, Words, words};
 use crate::search::{Found, Schedules, Shrinker, postponed};
+use crate::sim::{Intervention, Progress, Which};
 
 /// The number of schedules that are still tried after a failure, as they may show a shorter one.
 const SCHEDULES_AFTER: u32 = 48;
@@ -144,11 +145,32 @@ impl Test {
 /// The failure of a shrunk run. Its first picture would already show what was moved to 0 ms, so all begins a little
 /// later, if the violation stays.
 fn with_lead_in(run: &Scenario, violation: &Violation) -> Failure {
-    let later = Trial::new(postponed(run, Span::ms(10)), false).violation();
-    match later.filter(|found| found.violation.property == violation.property) {
+    let fails = |run| {
+        Trial::new(run, false).violation().filter(|found| found.violation.property == violation.property)
+    };
+    match fails(postponed(run, Span::ms(10))).map(|later| fails(undisturbed(&later)).unwrap_or(later)) {
         Some(found) => Failure::of_violation(&found.scenario, &found.violation),
         None => Failure::of_violation(run, violation),
     }
+}
+
+/// Delays the messages that change a culprit's role within a ms of the violation, so that the last picture still shows it.
+fn undisturbed(Found { scenario, violation, .. }: &Found) -> Scenario {
+    let (mut run, mut scenario, by) = (scenario.run(), scenario.clone(), Span::ms(1));
+    while run.advance(SLICE) == Progress::Running && run.computed() <= violation.at + by {}
+    let trace = run.trace();
+    for event in (violation.event + 1..=trace.events_until(violation.at + by)).map(|event| trace.event(event))
+    {
+        if event.iter().any(|record| record.role().is_some() && violation.witness.nodes.contains(record.node))
+            && let Some(name) = trace.message(&event[0], run.spec())
+        {
+            scenario
+                .interventions
+                .push(Intervention::Delay { message: Which::Named(name), by: Span(2 * by.0) });
+        }
+    }
+    scenario.interventions.truncate(INTERVENTIONS_MAX);
+    scenario
 }
 
 /// The stage that runs a scenario of a suite; `None` after the last.
