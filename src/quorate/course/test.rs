@@ -36,7 +36,7 @@ enum Stage {
 }
 
 fn search_name() -> Words {
-    words!("A search of faults and timings finds nothing wrong")
+    words!("Search with other faults and timings")
 }
 
 impl Test {
