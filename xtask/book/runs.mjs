@@ -10,7 +10,7 @@ export const fragment = (source) => (isDocument(source) ? quorate(["link", "-"],
 
 function titleOf(source) {
   const protocols = asked("protocols", "--json", "--lang", LANG);
-  if (source.startsWith("cluster/") || /^{\s*"system"/.test(source)) return titleOf(quorate(["unlink", isDocument(source) ? "-" : source], source));
+  if (/^(cluster|script)\//.test(source) || /^{\s*"system"/.test(source)) return titleOf(quorate(["unlink", isDocument(source) ? "-" : source], source));
   if (!isDocument(source)) return protocols.flatMap(({ scenarios }) => scenarios).find(({ id }) => id === source).name;
   const { title, protocol } = JSON.parse(source);
   return title?.[LANG] ?? title?.en ?? title ?? protocols.find(({ id }) => id === protocol).name;
