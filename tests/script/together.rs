@@ -23,6 +23,13 @@ fn a_twin_runs_the_script_and_a_lie_changes_its_body() {
     let run = finished(&scenario(GREETS, json!({"liars": liars, "lies": [lie]})));
     assert_eq!(lines(&*run).iter().filter(|line| line.contains(r#""value":"X""#)).count(), 1);
     assert_eq!(run.violations()[0].property.id, "agreement");
+    let story = json!([{"say": "Agree.", "goal": ["clean"], "solution": {"script": null}}]);
+    let lesson = scenario(GREETS, json!({"liars": liars, "lies": [lie], "story": story}));
+    assert_eq!(
+        graded(&lesson, &Scenario { lies: Vec::new(), ..lesson.unsaid() }),
+        [false],
+        "the lie must stay"
+    );
 }
 
 #[test]

@@ -260,6 +260,9 @@ impl Scenario {
         if self.changes != other.changes {
             fields.push("changes");
         }
+        if self.lies != other.lies {
+            fields.push("lies");
+        }
         fields
     }
 }
