@@ -211,6 +211,7 @@ fn the_command_prints_a_skeleton_tests_it_and_writes_the_failure() {
     assert!(ran("test node.js", 0).contains("Passed"));
     assert!(ran("test node.js --out ./node.js", 2).contains("would overwrite"));
     assert!(!ran("run node.js", 0).contains("S2"), "it runs in its exercise, on one node");
+    assert!(ran("find node.js --out node.js", 2).contains("would overwrite"));
     ran("verify node.js", 0);
     write("// Exercise: elction\nexport function start() {}");
     assert!(ran("test node.js", 2).contains("not “elction”"));

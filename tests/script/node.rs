@@ -178,6 +178,7 @@ fn what_is_shown_or_answered_is_checked() {
         (shows("{role: 'leader', term: +node.me[1]}"), &[]),
         (shows("{decided: node.me}"), &["agreement"]),
         (shows("{decided: {any: 1}}"), &[]),
+        (shows("{}") + "\n/*\nfunction timer() {}\n*/\nfunction message() {}\nconst own = {message};", &[]),
         (shows("{log: [{by: node.me}]}"), &[]),
         (shows("{log: [{by: node.me}], commit: 1}"), &["agreement"]),
         (shows("{log: [{by: node.me, term: 1}]}"), &["log-matching"]),

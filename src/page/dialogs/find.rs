@@ -28,7 +28,7 @@ const USUAL: usize = 1;
 pub(crate) fn Find(props: &SearchProps) -> Html {
     use_searches(&props.searches);
     let lang = props.panel.lang;
-    let limit = use_state(|| USUAL);
+    let limit = use_state(|| if is_script(props) { 0 } else { USUAL });
     let search = props.searches.look(Kind::Find);
     let start = {
         let (searches, host, limit) = (props.searches.clone(), props.panel.host.clone(), *limit);
@@ -60,6 +60,11 @@ pub(crate) fn Find(props: &SearchProps) -> Html {
             <div>{ search.map(|search| state(props, &search)) }</div>
         </div>
     }
+}
+
+/// A script is slow to search, and has no flaws to switch on.
+fn is_script(props: &SearchProps) -> bool {
+    props.panel.host.read(|session| session.focused().scenario().script().is_some())
 }
 
 /// Starts a search around what `around` makes of the open scenario.
@@ -145,7 +150,7 @@ fn varied(props: &SearchProps) -> Html {
         <ul class="plain-list">
             <li>{ texts::FIND_VARIES.get(lang) }</li>
             <li>{ texts::FIND_KEEPS.get(lang) }</li>
-            <li>{ flaws }</li>
+            <li hidden={is_script(props)}>{ flaws }</li>
         </ul>
     }
 }

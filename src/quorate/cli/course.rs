@@ -1,13 +1,12 @@
 //! `quorate test` and `quorate exercise`: the course, without the page.
 
-use super::find::write_file;
+use super::find::{spare_input, write_file};
 use super::progress::Ticker;
 use super::{BROKEN, Failure, source, unless_gone};
 use crate::course::{EXERCISES, Test, TestReport, exercise_of};
 use crate::model::{Lang, said};
 use clap::Args;
 use clap::builder::PossibleValuesParser;
-use std::fs::canonicalize;
 use std::io::{self, Write};
 use std::path::PathBuf;
 
@@ -58,11 +57,7 @@ pub(super) fn test(options: &TestOptions, lang: Lang, out: &mut impl Write) -> R
         let why = said!(lang, "{name}: it has no script; `verify` and `find` test other scenarios.", name);
         return Err(Failure::Input(why));
     }
-    let is_input =
-        |path: &PathBuf| canonicalize(path).is_ok_and(|path| canonicalize(name).is_ok_and(|own| own == path));
-    if options.out.as_ref().is_some_and(is_input) {
-        return Err(Failure::Input(said!(lang, "{name}: --out would overwrite this file.", name)));
-    }
+    spare_input(name, "--out", options.out.as_deref(), lang)?;
     let (mut test, mut ticker) = (Test::new(&scenario), Ticker::start());
     // It fails at once if it cannot begin.
     if let Some(failure) = test.report().failure {

@@ -93,6 +93,10 @@ impl Find {
             return Ok(if object["found"].is_null() { 0 } else { BROKEN });
         };
         let (mut scenario, _) = source::scenario(name, lang)?;
+        if scenario.has_script() {
+            spare_input(name, "--out", self.out.as_deref(), lang)?;
+            spare_input(name, "--test", self.test.as_deref(), lang)?;
+        }
         for flaw in &self.flaw {
             let flaw = known_name("--flaw", flaw, &flaws(&scenario), lang)?;
             scenario.settings.set_flaw(flaw, true);
@@ -146,6 +150,16 @@ fn progress(finder: &Finder, spent: Duration, lang: Lang) -> String {
         fired,
         rules
     )
+}
+
+/// Refuses an option that would write over the file `name`.
+pub(super) fn spare_input(name: &str, option: &str, path: Option<&Path>, lang: Lang) -> Result<(), Failure> {
+    match (Path::new(name).canonicalize(), path.map(Path::canonicalize)) {
+        (Ok(input), Some(Ok(output))) if input == output => {
+            Err(Failure::Input(said!(lang, "{name}: {option} would overwrite this file.", name, option)))
+        }
+        _ => Ok(()),
+    }
 }
 
 pub(super) fn write_file(path: Option<&Path>, text: impl FnOnce() -> String) -> Result<(), Failure> {

@@ -88,7 +88,7 @@ impl Goal {
                     .spec()
                     .roles
                     .iter()
-                    .position(|word| Some(word.id) == id)
+                    .position(|word| id.is_some_and(|id| id.eq_ignore_ascii_case(word.id)))
                     .map_or(u8::MAX, |code| code as u8);
             }
         }

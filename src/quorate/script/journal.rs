@@ -138,11 +138,21 @@ impl Journal {
     }
 }
 
-/// A function that is named like a handler which the script lacks, and that nothing calls, was meant to be exported.
+/// A function that is named like a handler which the script lacks, and that nothing uses, was meant to be exported.
 fn refuse_unexported(handler: &str, source: &str) -> Result<(), Defect> {
-    let call = format!("{handler}(");
-    let declares = |line: &str| line.trim_start_matches("async ").starts_with(&format!("function {call}"));
-    match source.lines().position(declares).filter(|_| source.matches(&call).count() == 1) {
+    let code = source.lines().map(|line| line.split("//").next().unwrap_or_default());
+    let uses = code
+        .flat_map(|line| line.split(|c: char| !c.is_alphanumeric()))
+        .filter(|word| *word == handler)
+        .count();
+    let mut is_comment = false;
+    let declares = |line: &str| {
+        let was_comment = is_comment;
+        is_comment = line.rfind("/*") > line.rfind("*/") || was_comment && !line.contains("*/");
+        let head = line.trim_start_matches("async ").split('(').next().unwrap_or_default();
+        !was_comment && head.trim_end().strip_prefix("function ") == Some(handler)
+    };
+    match source.lines().position(declares).filter(|_| uses == 1) {
         Some(line) => {
             Err(Defect::new(text!("`function {detail}` needs `export` before it."), handler)
                 .at(line as u32 + 1))

@@ -65,12 +65,12 @@ impl<P: Property + Clone + Hash + 'static> Property for Adapted<P> {
 }
 
 /// Election safety. A node that is a quorum alone shows that it leads before its term is on disk, and so before any other
-/// can know. If it restarts without that term, the election has not happened.
+/// can know. If it restarts, and no node has that term, the election has not happened.
 #[derive(Clone, Hash)]
 struct Elections {
     safety: ElectionSafety,
-    /// The last leader that was a quorum alone, with its term.
-    sole: Option<(NodeId, u32)>,
+    /// The last leader that was a quorum alone, with its term and the elections before it.
+    sole: Option<(NodeId, u32, ElectionSafety)>,
 }
 
 impl Elections {
@@ -90,11 +90,16 @@ impl Property for Elections {
 
     fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
         let now = nodes.inspect(step.node);
-        if step.booted && self.sole.is_some_and(|(node, term)| node == step.node && now.epoch < term) {
-            *self = Self::new();
+        let is_unknown = |term| NodeId::all(nodes.count()).all(|node| nodes.inspect(node).epoch < term);
+        let lost =
+            self.sole.take_if(|(node, term, _)| step.booted && *node == step.node && is_unknown(*term));
+        if let Some((.., before)) = lost {
+            self.safety = before;
         }
-        if now.leads && nodes.rule().is_quorum(QUORUM, NodeSet::only(step.node)) {
-            self.sole = Some((step.node, now.epoch));
+        let is_new =
+            self.sole.as_ref().is_none_or(|(node, term, _)| (*node, *term) != (step.node, now.epoch));
+        if now.leads && is_new && nodes.rule().is_quorum(QUORUM, NodeSet::only(step.node)) {
+            self.sole = Some((step.node, now.epoch, self.safety.clone()));
         }
         self.safety.observe(nodes, step)
     }

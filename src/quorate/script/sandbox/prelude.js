@@ -89,9 +89,10 @@
     let error;
     try {
       isLocating = true;
-      error = new Error();
+      // QuickJS keeps the last trace until something is caught, and meanwhile traces no `throw` of a plain value.
+      throw (error = new Error());
     } catch (failure) {
-      stop(limitOf(failure) ?? "memory");
+      if (!error) stop(limitOf(failure) ?? "memory");
     }
     isLocating = false;
     return lineOf(apply(sitesOf, error, []));
