@@ -9,7 +9,6 @@ use crate::controls::icons::{Icon, icon};
 use crate::host::PanelProps;
 use crate::host::mode::Mode;
 use crate::platform::dom;
-use crate::script::words::WRITE;
 use crate::setup;
 use crate::shell::app::Shown;
 use crate::shell::header::{LangButton, title};
@@ -202,7 +201,6 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
                     <h1>{ words::APP.get(lang) }</h1>
                     <p>{ seen.title.clone() }</p>
                     <button class="btn quiet" type="button" onclick={show}>{ protocols }</button>
-                    <button class="btn quiet to-code" type="button" onclick={on_show.reform(|_| Shown::Code)}>{ WRITE.get(lang) }</button>
                     <button {class} type="button" onclick={on_show.reform(move |_| shown)}>
                         <span>{ long.get(lang) }</span><span>{ short.get(lang) }</span>
                     </button>

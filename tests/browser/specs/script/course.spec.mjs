@@ -39,8 +39,8 @@ test("a student's election has two leaders, is watched, mended, and passes", { t
 });
 
 test("a draft outlasts other exercises, the solution, a link and a reset", async ({ page }) => {
-  await page.goto("./");
-  await page.getByRole("button", { name: "Write your own node" }).click();
+  await page.goto("./#scenario=raft/leader-crash&open=workbench");
+  await page.getByRole("button", { name: "Write a node" }).click();
   await sign(page, "register", "// mine");
   await exercises(page).selectOption({ index: 1 });
   await expect(editor(page)).toContainText("exercise: weighted-vote");
