@@ -2,7 +2,8 @@
 //!
 //! The engine is QuickJS-ng, in the same version everywhere: linked in natively (feature `scripts`), and a wasm
 //! of its own on the web, which the host hands to [`install`]. Both start from `prelude.js`, which removes what
-//! would make runs differ. No script can catch a limit and go on.
+//! would make runs differ. No script can catch a limit and go on, with one exception: while QuickJS holds the trace of
+//! an uncaught `Error`, it may not report a failed allocation.
 //!
 //! Steps are counted alike in both. Memory and stack are counted in bytes, which depend on the machine, so a
 //! script close to one of these limits may pass in one place and be stopped in another. The operator `**`
