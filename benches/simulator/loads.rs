@@ -16,7 +16,7 @@ use std::sync::Arc;
 
 /// Something to be timed.
 pub struct Load {
-    /// The name of the row in `docs/measurements.md`.
+    /// The name of its row in the printed table.
     pub name: &'static str,
     /// The number of timed calls per round.
     pub calls: u32,

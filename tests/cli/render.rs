@@ -1,6 +1,6 @@
 //! `quorate render`, run as from a shell. Its pictures are parsed as XML.
 //!
-//! `QUORATE_BLESS=1 cargo test --test all cli::render::` updates the pictures of the README and the examples.
+//! `QUORATE_BLESS=1 cargo test --test all cli::render::` updates the pictures of the examples.
 #![cfg(feature = "cli")]
 
 use roxmltree::{Document, Node};
@@ -161,24 +161,8 @@ fn a_picture_without_a_ground_covers_nothing() {
     }
 }
 
-/// The pictures in the README and in `examples/`, with the arguments that draw them.
-const POSTERS: [(&str, &[&str]); 4] = [
-    (
-        "docs/election.svg",
-        &[
-            "raft/in-both",
-            "--from",
-            "490",
-            "--to",
-            "530",
-            "--at",
-            "518",
-            "--width",
-            "900",
-            "--ground",
-            "none",
-        ],
-    ),
+/// The pictures in `examples/`, with the arguments that draw them.
+const POSTERS: [(&str, &[&str]); 3] = [
     ("examples/plain/leader-crash.svg", &["raft/leader-crash", "--at", "1250.482", "--width", "480"]),
     ("examples/marp/in-both.svg", &["raft/in-both", "--width", "1100", "--ground", "none"]),
     ("examples/reveal/in-both.svg", &["raft/in-both", "--width", "1100", "--ground", "none"]),

@@ -38,6 +38,11 @@ pub struct Spec {
 }
 
 /// The description of a protocol that tolerates liars with less than a third of the weight.
+///
+/// Its thresholds are more than two thirds by default, and the page shows stakes and thirds. Such a protocol also implements
+/// [`vouchers`](super::Protocol::vouchers) for its clients, and [`Message::vote`](super::Message::vote) for the evidence of a
+/// fork. It fills in [`signed`](super::Inspection::signed) for the bars of stakes and `check::Blameless`, and
+/// [`certificate`](super::Inspection::certificate), so that a property can count the votes again.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Byzantine {

@@ -1,7 +1,7 @@
 //! The time that a cluster is without a leader, against published measurements: Figure 16 of the Raft paper
 //! (extended version), and the wide-area simulation in Ongaro's dissertation.
 //!
-//! `cargo test --test all raft:: -- --nocapture --test-threads 1` prints the table in `docs/measurements.md`.
+//! `cargo test --test all raft:: -- --nocapture --test-threads 1` prints our figures beside theirs.
 
 use quorate::model::NodeId;
 use quorate::scenario::{Scenario, from_json};
