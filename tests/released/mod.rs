@@ -10,6 +10,12 @@ mod stored;
 #[path = "3aeb9aff/programs/mod.rs"]
 mod programs_3aeb9aff;
 
+#[cfg(feature = "cli")]
+#[rustfmt::skip]
+#[allow(warnings, clippy::all, reason = "frozen")]
+#[path = "ea51be13/programs/mod.rs"]
+mod programs_ea51be13;
+
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use std::fs;

@@ -1,5 +1,6 @@
 // Writes a Rust module that names every public item of some crates with its type, from rustdoc's JSON of them.
-// Usage: node surface.mjs quorate_lab.json quorate_protocols.json quorate.json > surface.rs
+// Usage: node surface.mjs quorate_lab.json quorate_protocols.json quorate.json [EARLIER.rs…] > surface.rs
+// It leaves out what the modules of earlier releases already name in the same way.
 
 import { readFileSync } from "node:fs";
 
@@ -9,7 +10,9 @@ const GROWING = ["Scenario", "Spec", "Details", "Inspection", "Goals"];
 const IGNORED = /^(Structural|Trivial|Freeze|Unpin|UnsafeUnpin|UnwindSafe|RefUnwindSafe|Drop|Deserialize)/;
 const PRELUDE = /^(Option|Result|Vec|String|Box|Fn|FnMut|FnOnce|From|Into|Default|Clone|Copy|Send|Sync|Sized|AsRef|(Partial)?(Eq|Ord)|\w*Iterator)$/;
 
-const crates = process.argv.slice(2).map((file) => JSON.parse(readFileSync(file, "utf8")));
+/** @param {string} ending @returns {string[]} The texts of the given files with this ending. */
+const textsOf = (ending) => process.argv.slice(2).filter((file) => file.endsWith(ending)).map((file) => readFileSync(file, "utf8"));
+const crates = textsOf(".json").map((text) => JSON.parse(text));
 const kindOf = (item) => Object.keys(item.inner)[0];
 const isOpen = (item) => item.attrs.includes("non_exhaustive");
 
@@ -204,11 +207,29 @@ for (const { crate, item, name } of items.values()) {
 }
 
 const types = [...items.values()].filter(({ item, path, name }) => name === path && !item.inner.function);
+const uses = [...imports.values()].map((path) => `use ${path};`);
+
+/**
+ * What a line of a module demands: its text without its number, and with the paths of imported names.
+ * @param {string[]} module Its lines.
+ * @returns {(line: string) => string}
+ */
+function meaningIn(module) {
+  const imported = module.map((line) => line.match(/^use (\S+::(\w+));$/)).filter(Boolean);
+  const paths = new Map(imported.map(([, path, name]) => [name, path]));
+  return (line) => line.replace(/fn _\d+/, "fn").replace(/(?<!::)\b\w+/g, (name) => paths.get(name) ?? name);
+}
+
+const earlier = new Set(textsOf(".rs").map((text) => text.split("\n")).flatMap((module) => module.map(meaningIn(module))));
+const meaning = meaningIn(uses);
+/** @param {string} line */
+const isNew = (line) => !earlier.has(meaning(line));
+
 console.log([
   "// Written by surface.mjs. Nothing here is called: it only has to compile.\n",
-  ...[...imports.values()].map((path) => `use ${path};`),
-  ...[...types.map(({ path }) => path), ...aliases].map((path) => `use ${path} as _;`),
+  ...uses,
+  ...[...types.map(({ path }) => path), ...aliases].map((path) => `use ${path} as _;`).filter(isNew),
   "\nconst fn is<T>(value: T) { std::mem::forget(value) }",
   "fn any<T>() -> T { unreachable!() }\n",
-  ...lines,
+  ...lines.filter(isNew),
 ].join("\n"));
