@@ -310,18 +310,19 @@ impl<P: Protocol> Cluster for Timeline<P> {
     }
 
     fn advance(&mut self, events: u32) -> Progress {
-        let mut work = 0;
+        let (mut work, mut effort) = (0, self.effort());
         while work < events {
             if self.is_too_long() {
                 return Progress::TooLong;
             }
-            let (before, effort) = (self.trace().records().len(), self.effort());
+            let before = self.trace().records().len();
             if !self.head.step(self.end, Some(&mut self.recorder)) {
                 self.recorder.end(&self.head, self.end);
                 return Progress::Done;
             }
             work += P::STEP_COST + (self.trace().records().len() - before) as u32;
-            work += self.effort().saturating_sub(effort) as u32;
+            let earlier = std::mem::replace(&mut effort, self.effort());
+            work += effort.saturating_sub(earlier) as u32;
             if self.head.events().is_multiple_of(FIRST_SPACING) {
                 work += self.checkpoint();
                 if let Some(trace) = &mut self.recorder.trace {

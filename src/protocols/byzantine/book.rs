@@ -1,6 +1,6 @@
 //! The signed votes that a node holds.
 
-use crate::model::{Index, NodeId, NodeSet, SignedVote};
+use crate::model::{Index, NodeId, NodeSet, Phase, SignedVote};
 
 /// A vote, and the nodes that have signed it.
 pub type Tally = (SignedVote, NodeSet);
@@ -40,15 +40,18 @@ impl Book {
         &self.0[self.0.partition_point(|(vote, _)| vote.slot <= slot)..]
     }
 
-    /// The votes for a slot.
+    /// The votes for a slot. Every message asks for them several times, and mostly for those of the last slot.
     pub fn at(&self, slot: Index) -> &[Tally] {
-        let later = self.after(slot.before());
-        &later[..later.partition_point(|(vote, _)| vote.slot == slot)]
+        let is_last = self.0.last().is_none_or(|(vote, _)| vote.slot <= slot);
+        let end = self.0.len() - if is_last { 0 } else { self.after(slot).len() };
+        let count = self.0[..end].iter().rev().take_while(|(vote, _)| vote.slot == slot).count();
+        &self.0[end - count..end]
     }
 
-    /// The signers for each round, phase and command of a slot, in that order.
-    pub fn tallies(&self, slot: Index) -> impl DoubleEndedIterator<Item = Tally> {
+    /// The signers for each round and command of a slot in one phase, in that order.
+    pub fn tallies(&self, slot: Index, phase: Phase) -> impl DoubleEndedIterator<Item = Tally> {
         let same = self.at(slot).chunk_by(|one, other| one.0.joins(&other.0));
+        let same = same.filter(move |same| usize::from(same[0].0.phase) == phase);
         same.map(|same| (same[0].0, same.iter().fold(NodeSet::EMPTY, |all, (_, signers)| all.or(*signers))))
     }
 

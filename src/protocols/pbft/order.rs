@@ -31,11 +31,11 @@ impl Pbft {
         if !self.book.add(vote, from) {
             return turn.because(Why::IgnoredDouble { from });
         }
-        let rival = self.own(n, PREPARE).filter(|own| own.round == view && own.command != vote.command);
+        let is_rival = |own: SignedVote| own.round == view && own.command != vote.command;
         turn.because(match usize::from(vote.phase) {
             COMMIT => Why::CountCommit { from, n },
             _ if from != turn.config.primary(view) => Why::CountPrepare { from, n },
-            _ if rival.is_some() => Why::RefuseSecond { from, n },
+            _ if self.own(n, PREPARE).is_some_and(is_rival) => Why::RefuseSecond { from, n },
             _ => Why::HearPrePrepare { from, n, view },
         });
         self.consider(turn, n);
@@ -75,16 +75,17 @@ impl Pbft {
         if self.disk.is_changing || n > self.high_water(config) {
             return;
         }
-        let prepares = |(vote, _): &Tally| vote.step() == (n, view, PREPARE as u8);
-        if self.own(n, PREPARE).is_none() && !self.is_primary {
-            let is_given = |tally: &Tally| prepares(tally) && tally.1.contains(config.primary(view));
-            let Some(command) = self.book.tallies(n).find(is_given).and_then(|(vote, _)| vote.command) else {
-                return;
-            };
+        let mut own = self.own(n, PREPARE);
+        if own.is_none() && !self.is_primary {
+            let is_given =
+                |(vote, signers): &Tally| vote.round == view && signers.contains(config.primary(view));
+            let given = self.book.tallies(n, PREPARE).find(is_given);
+            let Some(command) = given.and_then(|(vote, _)| vote.command) else { return };
             turn.because(Why::Prepare { n, view });
             self.prepare(turn, n, command);
+            own = self.own(n, PREPARE);
         }
-        let Some(own @ SignedVote { command: Some(command), .. }) = self.own(n, PREPARE) else { return };
+        let Some(own @ SignedVote { command: Some(command), .. }) = own else { return };
         if self.disk.prepared.get(&n) != Some(&own) {
             let signers = self.book.signers(n, |vote| *vote == own);
             if !config.rule.is_quorum(PREPARE, signers) {
@@ -127,19 +128,13 @@ impl Pbft {
     /// Executes the next number if it is committed, in whatever view. Returns whether it was.
     pub(super) fn execute_next(&mut self, turn: &mut Turn<'_>) -> bool {
         let (n, rule) = (self.executed() + 1, &turn.config.rule);
-        let is_committed =
-            |(vote, signers): &Tally| usize::from(vote.phase) == COMMIT && rule.is_quorum(COMMIT, *signers);
-        let hasty = || {
-            self.disk
-                .prepared
-                .get(&n)
-                .filter(|vote| turn.config.flaws.no_commit_phase && vote.round == self.disk.view)
-        };
-        let (vote, why) = match self.book.tallies(n).find(is_committed) {
+        let is_committed = |(_, signers): &Tally| rule.is_quorum(COMMIT, *signers);
+        let prepared = || self.disk.prepared.get(&n).filter(|vote| vote.round == self.disk.view);
+        let (vote, why) = match self.book.tallies(n, COMMIT).find(is_committed) {
             Some((vote, signers)) => {
                 (vote, Why::Execute { n, weight: rule.weight(signers), total: rule.total() })
             }
-            None => match hasty() {
+            None => match turn.config.flaws.no_commit_phase.then(prepared).flatten() {
                 Some(vote) => (*vote, Why::ExecuteEarly { n }),
                 None => return false,
             },

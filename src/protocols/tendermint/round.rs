@@ -277,8 +277,7 @@ impl Tendermint {
 
     /// The quorums of a phase at its height, in the order of the rounds.
     fn quorums(&self, config: &Config, phase: Phase) -> impl Iterator<Item = Tally> {
-        let tallies =
-            self.book.tallies(self.height()).filter(move |(vote, _)| usize::from(vote.phase) == phase);
+        let tallies = self.book.tallies(self.height(), phase);
         tallies.filter(move |tally| self.stake(config, tally) >= config.needed[phase])
     }
 
