@@ -2,12 +2,14 @@
 //! history is checked against it.
 
 use super::leases::Lease;
+use super::part::Hashes;
 use super::queues::Queues;
 use super::shapes::{Shapes, held, hold};
 use super::stacks::Stacks;
 use super::{Answer, Datum, Doing, tree};
 use crate::model::{Text, TreeOp};
-use std::collections::BTreeMap;
+use std::collections::HashMap;
+use std::sync::Arc;
 
 /// The kinds of objects. If a model has several keys, each key is an object of its own, and is checked
 /// separately: a history is linearizable if and only if its part for each key is (locality, Herlihy and Wing
@@ -146,8 +148,8 @@ impl Model {
 /// values are not just numbers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Texts {
-    texts: Vec<Box<str>>,
-    known: BTreeMap<Box<str>, u32>,
+    texts: Vec<Arc<str>>,
+    known: HashMap<Arc<str>, u32, Hashes>,
 }
 
 impl Texts {
@@ -156,9 +158,9 @@ impl Texts {
         if let Some(number) = self.known.get(text) {
             return *number;
         }
-        let number = self.texts.len() as u32;
-        self.texts.push(text.into());
-        self.known.insert(text.into(), number);
+        let (number, text) = (self.texts.len() as u32, Arc::from(text));
+        self.known.insert(Arc::clone(&text), number);
+        self.texts.push(text);
         number
     }
 
