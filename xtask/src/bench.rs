@@ -16,6 +16,9 @@ pub fn measure(project: &Project, arguments: &[String]) -> Outcome {
     if arguments.is_empty() {
         run(cargo::command(project, "bench").args(["--locked", "--bench", "simulator"]))?;
         run(separate(project, "run", "peers").arg("--release"))?;
+        needs::ensure(project, &[&NODE])?;
+        run(cargo::command(project, "build").args(["--locked", "--release"]))?;
+        run(Command::new("node").arg("benches/history.mjs").current_dir(project.path("")))?;
     }
     page::build(project, Effort::Full)?;
     needs::ensure(project, &[&NODE, &NODE_PACKAGES, &CHROMIUM])?;

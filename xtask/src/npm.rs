@@ -36,7 +36,7 @@ pub fn build(project: &Project) -> Outcome {
     needs::ensure(project, &PACKAGE)?;
     let target = project.path("target");
     let mut cargo = Command::new("cargo");
-    cargo.args(["rustc", "--locked", "--release", "--package", "quorate-js", "--target", TARGET]);
+    cargo.args(["rustc", "--locked", "--profile", "web", "--package", "quorate-js", "--target", TARGET]);
     cargo.arg("--target-dir").arg(&target).current_dir(project.path(""));
     // The splitter needs the relocations to see which function uses which.
     run(cargo.args(["--crate-type", "cdylib", "--", "-C", "link-arg=--emit-relocs"]))?;
@@ -50,7 +50,7 @@ pub fn build(project: &Project) -> Outcome {
     let mut bind = Command::new(program.ok_or_else(|| Failure::new("wasm-bindgen has gone."))?);
     bind.args(["--target=web", "--no-typescript", "--out-name=quorate"]);
     bind.arg(format!("--out-dir={}", core.display()));
-    run(bind.arg(target.join(TARGET).join("release/quorate_js.wasm")))?;
+    run(bind.arg(target.join(TARGET).join("web/quorate_js.wasm")))?;
     optimise::all(project, &core, "optimised-npm")?;
     read_as_the_rest(&core)?;
     bundle::for_npm(project, &core)?;
