@@ -4,6 +4,9 @@
 //! One component owns the session and wall time. All panels read the session and act on it through a `Host`.
 //! `stage` and `timeline` draw outside the virtual DOM, once per animation frame.
 //!
+//! The folders are floors: each imports only those before it in the list of `tests/project/layers.rs`, and reaches
+//! the others through the `Host`.
+//!
 //! Long computations run in a worker, which loads the same wasm: see `platform::worker`.
 //!
 //! The page is a separate package, so that it is compiled for size and the library for speed, and so that the
@@ -15,7 +18,6 @@ mod canvas;
 mod class;
 mod controls;
 mod dialogs;
-mod embed;
 mod host;
 mod inspector;
 mod lesson;

@@ -1,5 +1,9 @@
-//! Checks that imports point in one direction: each layer only uses the layers listed for it.
+//! Checks that imports point in one direction: each layer only uses the layers listed for it, and each
+//! folder of the page only those before it.
 
+mod source;
+
+use source::{imports, lines, reached, rust_files};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -115,15 +119,28 @@ const LAYERS: &[(&str, &[&str])] = &[
 /// The layers that are separate packages and see the library as another crate.
 const OUTSIDE: [&str; 2] = ["page", "js"];
 
-fn rust_files(path: &Path, found: &mut Vec<PathBuf>) {
-    if path.is_dir() {
-        for entry in fs::read_dir(path).expect("a readable folder") {
-            rust_files(&entry.expect("a readable entry").path(), found);
-        }
-    } else if path.extension().is_some_and(|extension| extension == "rs") {
-        found.push(path.to_owned());
-    }
-}
+/// The folders of the page. Each imports only those before it.
+const FLOORS: &[&str] = &[
+    "words",
+    "platform",
+    "host",
+    "controls",
+    "canvas",
+    "script",
+    "stage",
+    "timeline",
+    "setup",
+    "lesson",
+    "survive",
+    "inspector",
+    "class",
+    "watch",
+    "dialogs",
+    "shell",
+];
+
+/// The ways to use another folder's code without a path to it.
+const BYPASSES: [&str; 4] = ["macro_use", "macro_export", "#[path", "include!"];
 
 /// The files of a layer, except those that only contain tests, which may import anything. A protocol's entry
 /// and its own properties are in the protocol's folder, but belong to the catalogue.
@@ -160,135 +177,6 @@ fn files_of(layer: &str) -> Vec<PathBuf> {
     files
 }
 
-/// A source in which comments, and unless `texts` also strings, are replaced by spaces. Lengths and lines
-/// stay the same.
-fn blanked(source: &str, texts: bool) -> String {
-    let chars: Vec<char> = source.chars().collect();
-    let at = |place: usize| chars.get(place).copied().unwrap_or('\0');
-    let find = |from: usize, end: &[char]| {
-        (from..chars.len())
-            .find(|place| chars[*place..].starts_with(end))
-            .map_or(chars.len(), |p| p + end.len())
-    };
-    let mut out = String::new();
-    let mut place = 0;
-    while place < chars.len() {
-        let in_word = place > 0 && (at(place - 1).is_alphanumeric() || at(place - 1) == '_');
-        let marks = (place + 1..).take_while(|mark| at(*mark) == '#').count();
-        let (end, kept) = match at(place) {
-            '/' if at(place + 1) == '/' => (find(place, &['\n']) - 1, false),
-            '/' if at(place + 1) == '*' => (find(place, &['*', '/']), false),
-            'r' if !in_word && at(place + 1 + marks) == '"' => {
-                let close: Vec<char> = std::iter::once('"').chain(vec!['#'; marks]).collect();
-                (find(place + 2 + marks, &close), texts)
-            }
-            '"' => {
-                let mut end = place + 1;
-                while end < chars.len() && at(end) != '"' {
-                    end += if at(end) == '\\' { 2 } else { 1 };
-                }
-                (end + 1, texts)
-            }
-            '\'' if at(place + 1) == '\\' => (find(place + 3, &['\'']), texts),
-            '\'' if at(place + 2) == '\'' => (place + 3, texts),
-            _ => (place + 1, true),
-        };
-        let end = end.clamp(place + 1, chars.len());
-        out.extend(chars[place..end].iter().map(|c| if kept || *c == '\n' { *c } else { ' ' }));
-        place = end;
-    }
-    out
-}
-
-/// The lines of a source outside of items with `#[cfg(test)]`, numbered from 1.
-fn lines(source: &str, texts: bool) -> Vec<(usize, String)> {
-    let bare = blanked(source, false);
-    let shown = blanked(source, texts);
-    let (mut out, mut skips, mut depth) = (Vec::new(), false, 0i32);
-    for (number, (bare, shown)) in bare.lines().zip(shown.lines()).enumerate() {
-        let mut rest = bare;
-        if !skips && let Some((_, item)) = bare.split_once("#[cfg(test)]") {
-            (skips, depth, rest) = (true, 0, item);
-        }
-        if !skips {
-            out.push((number + 1, shown.to_owned()));
-            continue;
-        }
-        for c in rest.chars() {
-            match c {
-                '{' | '(' | '[' => depth += 1,
-                '}' | ')' | ']' => depth -= 1,
-                _ => {}
-            }
-            if depth == 0 && matches!(c, ';' | '}') {
-                skips = false;
-            }
-        }
-    }
-    out
-}
-
-/// The first segment of a path, or of each path in a group.
-fn heads(rest: &str) -> Vec<String> {
-    let word = |text: &str| text.trim().chars().take_while(|c| c.is_alphanumeric() || *c == '_').collect();
-    let Some(group) = rest.strip_prefix('{') else { return vec![word(rest)] };
-    let mut heads = Vec::new();
-    let (mut depth, mut start) = (0, 0);
-    for (at, c) in group.char_indices() {
-        match c {
-            '{' => depth += 1,
-            '}' if depth > 0 => depth -= 1,
-            ',' | '}' if depth == 0 => {
-                heads.push(word(&group[start..at]));
-                start = at + 1;
-                if c == '}' {
-                    break;
-                }
-            }
-            _ => {}
-        }
-    }
-    heads
-}
-
-/// The modules that a source imports from `root`, with their lines.
-fn imports(source: &str, root: &str) -> Vec<(usize, String)> {
-    let lines = lines(source, false);
-    let mut found = Vec::new();
-    for (place, (number, line)) in lines.iter().enumerate() {
-        for (at, _) in line.match_indices(root) {
-            // A group may continue on the next lines.
-            let rest: Vec<&str> = lines[place + 1..].iter().map(|(_, line)| line.as_str()).collect();
-            let rest = format!("{}\n{}", &line[at + root.len()..], rest.join("\n"));
-            found.extend(heads(&rest).into_iter().map(|head| (*number, head)));
-        }
-    }
-    found
-}
-
-#[test]
-fn imports_are_found() {
-    let source = "\
-#[cfg(test)]
-use crate::ui::Hidden;
-use crate::model::{NodeId, Time}; // crate::view::Comment
-#[cfg(test)]
-mod tests {
-    const ODD: [char; 2] = ['}', '\\''];
-    use crate::session::Hidden;
-}
-use crate::{
-    quorum::{Rule, Tally},
-    sim, check::Monitor,
-};
-const TEXT: &str = \"crate::catalogue\";
-fn last<'a>(at: &'a crate::scenario::Scenario) {}
-";
-    let found: Vec<(usize, String)> = imports(source, "crate::");
-    let found: Vec<(usize, &str)> = found.iter().map(|(line, name)| (*line, name.as_str())).collect();
-    assert_eq!(found, [(3, "model"), (9, "quorum"), (9, "sim"), (9, "check"), (9, ""), (14, "scenario")]);
-}
-
 #[test]
 fn imports_point_one_way() {
     let mut checked = 0;
@@ -310,6 +198,68 @@ fn imports_point_one_way() {
         }
     }
     assert!(checked > 200, "the search for imports finds them: {checked}");
+}
+
+/// What a file, given by its path in `src/page`, uses of anything but its own floor and those before it.
+fn above_its_floor(file: &Path, source: &str) -> Vec<(usize, String)> {
+    let module = file.with_extension("");
+    let floor = FLOORS.iter().position(|floor| module.starts_with(floor));
+    let allowed = &FLOORS[..=floor.unwrap_or_else(|| panic!("{} is on no floor", file.display()))];
+    let mut found = reached(source, module.iter().count() - usize::from(module.ends_with("mod")));
+    found.retain(|(_, name)| !allowed.contains(&name.as_str()));
+    for (number, line) in lines(source, false) {
+        found
+            .extend(BYPASSES.iter().filter(|way| line.contains(*way)).map(|way| (number, (*way).to_owned())));
+    }
+    found
+}
+
+#[test]
+fn the_page_has_floors() {
+    let page = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/page");
+    for floor in FLOORS {
+        assert!(page.join(floor).is_dir(), "the page has no folder `{floor}`");
+    }
+    let mut faults = Vec::new();
+    for path in files_of("page") {
+        let source = fs::read_to_string(&path).expect("readable source");
+        let file = path.strip_prefix(&page).expect("a file of the page");
+        if ["lib.rs", "main.rs", "build.rs"].iter().any(|root| file == Path::new(root)) {
+            assert!(!source.contains("macro_use"), "{} gives macros to other floors", file.display());
+            continue;
+        }
+        for (line, name) in above_its_floor(file, &source) {
+            faults.push(format!("src/page/{}:{line}: must not use `{name}`", file.display()));
+        }
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+#[test]
+fn every_way_to_a_higher_floor_is_found() {
+    let cases: [(&str, &str, &[&str]); 14] = [
+        ("host/mod.rs", "pub(crate) use crate::{host::Tab, words::say,};", &[]),
+        ("host/mod.rs", "pub(super) use super::platform::dom; // crate::shell", &[]),
+        ("host/mod.rs", "use crate::{words, controls::{Dialog, Slider}};", &["controls"]),
+        ("host/mod.rs", "pub(crate) use crate::stage::Stage;", &["stage"]),
+        ("host/mod.rs", "enum Wish { Reveal(super::inspector::Tab) }", &["inspector"]),
+        // This is `host::inspector`.
+        ("host/tab.rs", "use super::inspector::Tab;", &[]),
+        ("host/tab.rs", "use super::super::inspector::Tab;", &["inspector"]),
+        ("host/tab.rs", "use self::super::{Host, super::{shell, words}};", &["shell"]),
+        ("dialogs/sweep/mod.rs", "html! { <super::super::shell::Menu /> }", &["shell"]),
+        ("words/mod.rs", "macro_rules! up { () => { $crate::canvas::words::PLAY } }", &["canvas"]),
+        ("watch/mod.rs", "#[macro_export]\nmacro_rules! down { () => {} }", &["macro_export"]),
+        // What `lib.rs` re-exports may come from any floor.
+        ("stage/mod.rs", "use crate::App;", &["App"]),
+        ("stage/mod.rs", "use super::*;", &["*"]),
+        ("stage/live.rs", "use crate as page;", &["*"]),
+    ];
+    for (file, source, expected) in cases {
+        let found: Vec<String> =
+            above_its_floor(Path::new(file), source).into_iter().map(|(_, name)| name).collect();
+        assert_eq!(found, expected, "{file}: {source}");
+    }
 }
 
 #[test]

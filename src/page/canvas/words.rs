@@ -17,7 +17,6 @@ crate::words::words! {
     LEARNER: "Learner";
     PRIORITY: "Priority";
     PRIORITY_OF: "Priority of {node}";
-    CLEAN_STOP: "clean stop";
     STOP_CLEANLY: "Stop cleanly";
     GIVE_TWIN: "Make it lie: add a twin";
     NO_TWINS: "Remove all twins";

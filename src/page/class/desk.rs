@@ -1,10 +1,9 @@
 //! Collects a student's work on the open handout, and keeps it: in the learning platform, or else in the browser.
 
 use super::scorm::Lms;
-use super::{Step, words};
-use crate::host::Host;
-use crate::platform::storage;
-use crate::shell::opening;
+use super::words;
+use crate::host::{Host, Step, storage};
+use crate::platform::dom;
 use quorate::class::Work;
 use quorate::model::Lang;
 use quorate::scenario::Scenario;
@@ -84,7 +83,7 @@ impl Desk {
         if Lms::is_missing() {
             host.complain(words::NO_LMS.get(host.lang()));
         }
-        let work = Work::from_link(&opening::fragment(), handout).unwrap_or_else(|| Work::new(handout));
+        let work = Work::from_link(&dom::fragment(), handout).unwrap_or_else(|| Work::new(handout));
         let (handout, key) = (Rc::clone(handout), Work::key(handout));
         let desk = Self { handout, key, work, noted: Weak::new(), is_refused: false };
         Self { work: desk.merged(), ..desk }

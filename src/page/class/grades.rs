@@ -1,9 +1,9 @@
 //! The table of a class, from the export of a form.
 
-use super::{BodyProps, Step, lesson, words};
+use super::{BodyProps, lesson, words};
 use crate::controls::icons::{Icon, icon};
-use crate::host::Host;
-use crate::platform::sliced::in_slices;
+use crate::host::sliced::in_slices;
+use crate::host::{Host, Step};
 use crate::platform::{dom, files};
 use crate::script;
 use crate::words::{UNREADABLE, say};

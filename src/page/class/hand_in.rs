@@ -2,9 +2,10 @@
 
 use super::scorm::Lms;
 use super::{BodyProps, desk, is_signed, words};
+use crate::controls::CopyBox;
 use crate::controls::icons::{Icon, icon};
-use crate::dialogs::share::CopyBox;
-use crate::platform::{dom, storage};
+use crate::host::storage;
+use crate::platform::dom;
 use crate::words::{named, number, say};
 use quorate::scenario::STUDENT_MAX;
 use std::rc::Rc;

@@ -1,12 +1,12 @@
 //! The teacher's dialog: the students' copy as a link, a page or a package, and the way to their answers.
 
 use super::{BodyProps, lesson, open_list, scorm, words};
-use crate::controls::Toggle;
 use crate::controls::icons::{Icon, icon};
-use crate::dialogs::share::{CopyBox, save_page};
+use crate::controls::{CopyBox, Toggle};
+use crate::host::ByAddress;
+use crate::host::links::save_page;
 use crate::lesson::{Doubt, use_findings};
 use crate::platform::{dom, files};
-use crate::setup::Shown;
 use crate::words::{NO_PAGE, SAVE_PAGE};
 use quorate::scenario::to_link;
 use std::rc::Rc;
@@ -18,7 +18,7 @@ use yew::prelude::*;
 pub(super) fn HandOut(props: &BodyProps) -> Html {
     let (host, lang) = (&props.panel.host, props.panel.lang);
     let varies = use_state(|| false);
-    let made = use_memo((Shown(host.read(lesson)), *varies), |(Shown(lesson), varies)| {
+    let made = use_memo((ByAddress(host.read(lesson)), *varies), |(ByAddress(lesson), varies)| {
         let handout = lesson.handed_out(*varies);
         (to_link(&handout, None), handout)
     });

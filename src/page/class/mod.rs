@@ -9,8 +9,8 @@ mod hand_out;
 mod scorm;
 pub(crate) mod words;
 
-use crate::dialogs::dialog::Dialog;
-use crate::host::PanelProps;
+use crate::controls::Dialog;
+use crate::host::{PanelProps, Step};
 pub(crate) use desk::follow;
 use grades::GradesBody;
 pub(crate) use grades::open_list;
@@ -20,15 +20,6 @@ use quorate::scenario::Scenario;
 use quorate::session::Session;
 use std::rc::Rc;
 use yew::prelude::*;
-
-/// The dialogs of a class.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Step {
-    HandOut,
-    /// Asks for the student's name, if the handout has none yet.
-    HandIn,
-    Grades,
-}
 
 /// The lesson that is open: during an attempt at a goal, the one that sets it.
 pub(crate) fn lesson(session: &Session) -> Rc<Scenario> {

@@ -1,6 +1,6 @@
 //! A table in which links between nodes are drawn by clicking.
 
-use super::super::words::{self, say};
+use crate::words::{self, say};
 use quorate::model::{LINKED_NODES, Lang, NodeId, link_bit};
 use yew::prelude::*;
 

@@ -3,11 +3,15 @@
 
 pub(crate) mod book;
 pub(crate) mod icons;
+pub(crate) mod progress;
 pub(crate) mod stepper;
 pub(crate) mod terms;
 
 mod choice;
+mod copy_box;
+mod dialog;
 mod filled;
+mod lang;
 mod matrix;
 mod nodes;
 mod number;
@@ -17,7 +21,10 @@ mod slider;
 mod virtual_list;
 
 pub(crate) use choice::{Picker, Segments, Toggle};
+pub(crate) use copy_box::CopyBox;
+pub(crate) use dialog::Dialog;
 pub(crate) use filled::Filled;
+pub(crate) use lang::LangButton;
 pub(crate) use matrix::LinkMatrix;
 pub(crate) use nodes::NodeChecks;
 pub(crate) use number::NumberBox;

@@ -1,6 +1,6 @@
 //! The catalogue: for each protocol, its purpose, its costs, and common misunderstandings.
 
-use super::dialog::Dialog;
+use crate::controls::Dialog;
 use crate::controls::icons::{Icon, icon};
 use crate::host::PanelProps;
 use crate::host::searches::Kind;

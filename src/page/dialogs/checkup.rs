@@ -1,10 +1,9 @@
 //! Checks a history from a file or a sample, and shows the verdict and the operations as bars.
 
-use super::search::{
-    Figure, SearchProps, bar, cancel_button, count, elapsed, figures, heard, subject, trouble,
-};
+use super::search::{Figure, SearchProps, cancel_button, count, elapsed, figures, heard, subject, trouble};
 use crate::controls::Picker;
 use crate::controls::icons::{Icon, icon};
+use crate::controls::progress::bar;
 use crate::host::searches::{Kind, Search, Stands, use_searches};
 use crate::platform::files;
 use crate::words::{self, say, search as texts};

@@ -1,8 +1,9 @@
 //! Compares several protocols under one scenario, in a table that is filled while they run.
 
-use super::search::{SearchProps, bar, button, cancel_button, count, heard, subject, trouble};
+use super::search::{SearchProps, button, cancel_button, count, heard, subject, trouble};
 use crate::controls::Toggle;
 use crate::controls::icons::Icon;
+use crate::controls::progress::bar;
 use crate::host::searches::{Kind, Search, Stands, use_searches};
 use crate::words::{self, compare as texts, say};
 use quorate::catalogue::{self, Entry, PROTOCOLS, Problem};
@@ -25,7 +26,7 @@ pub(crate) fn Compare(props: &SearchProps) -> Html {
         let (searches, host, chosen) = (props.searches.clone(), props.panel.host.clone(), chosen.clone());
         Callback::from(move |_: MouseEvent| {
             let (document, subject) = host.read(|session| {
-                let title = |lang| crate::shell::header::title(session, lang);
+                let title = |lang| words::title(session, lang);
                 (to_json(session.scenario()), Words::each(title))
             });
             let picked = PROTOCOLS.iter().zip(chosen.iter()).filter(|(_, on)| **on);
@@ -55,7 +56,7 @@ pub(crate) fn Compare(props: &SearchProps) -> Html {
         let click = Callback::from(move |_: MouseEvent| chosen.set(list.clone()));
         html! { <button class="text-button" type="button" onclick={click}>{ name.get(lang) }</button> }
     };
-    let title = props.panel.host.read(|session| crate::shell::header::title(session, lang));
+    let title = props.panel.host.read(|session| words::title(session, lang));
     let name = if search.is_none() { texts::COMPARE_START } else { texts::COMPARE_AGAIN };
     html! {
         <div class="search-body">

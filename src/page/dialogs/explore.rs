@@ -1,10 +1,11 @@
 //! The dialog for exploring all states of a system: the form, the progress and the result.
 
 use super::search::{
-    Figure, SearchProps, bar, button, cancel_button, count, elapsed, figures, heard, rate, subject, trouble,
+    Figure, SearchProps, button, cancel_button, count, elapsed, figures, heard, rate, subject, trouble,
 };
 use super::steps::Steps;
 use crate::controls::icons::{Icon, icon};
+use crate::controls::progress::bar;
 use crate::controls::{NumberBox, Picker, Segments, Toggle, input_value};
 use crate::host::Host;
 use crate::host::searches::{Kind, Search, Stands, use_searches};

@@ -2,11 +2,12 @@
 //! first that breaks it.
 
 use super::search::{
-    CopyButton, Figure, SearchProps, bar, button, cancel_button, count, elapsed, figures, heard, rate,
-    subject, trouble,
+    CopyButton, Figure, SearchProps, button, cancel_button, count, elapsed, figures, heard, rate, subject,
+    trouble,
 };
 use crate::controls::Segments;
 use crate::controls::icons::{Icon, icon};
+use crate::controls::progress::bar;
 use crate::host::Host;
 use crate::host::searches::{Kind, Search, Searches, Stands, use_searches};
 use crate::platform::dom;
@@ -43,7 +44,7 @@ pub(crate) fn Find(props: &SearchProps) -> Html {
     };
     let name = if search.is_none() { texts::FIND_START } else { texts::FIND_AGAIN };
     let primary = search.as_ref().is_none_or(|one| found(one).is_none());
-    let around = props.panel.host.read(|session| crate::shell::header::title(session, lang));
+    let around = props.panel.host.read(|session| words::title(session, lang));
     html! {
         <div class="search-body">
             <p class="lead">{ say(texts::FIND_LEAD, lang, &[("title", &around)]) }</p>
@@ -70,7 +71,7 @@ fn is_script(props: &SearchProps) -> bool {
 /// Starts a search around what `around` makes of the open scenario.
 fn start(host: &Host, searches: &Searches, schedules: u64, around: fn(&Scenario) -> Scenario) {
     let (document, subject) = host.read(|session| {
-        let title = |lang| crate::shell::header::title(session, lang);
+        let title = |lang| words::title(session, lang);
         (to_json(&around(session.focused().scenario())), Words::each(title))
     });
     let last = searches.look(Kind::Find);

@@ -3,7 +3,6 @@
 pub(crate) mod catalogue;
 pub(crate) mod checkup;
 pub(crate) mod compare;
-pub(crate) mod dialog;
 pub(crate) mod explore;
 pub(crate) mod find;
 pub(crate) mod gallery;

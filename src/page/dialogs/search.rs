@@ -3,12 +3,11 @@
 
 use super::checkup::Checkup;
 use super::compare::Compare;
-use super::dialog::Dialog;
 use super::explore::Explore;
 use super::find::Find;
 use super::sweep::Sweep;
-use crate::controls::Segments;
 use crate::controls::icons::{Icon, icon};
+use crate::controls::{Dialog, Segments};
 use crate::host::PanelProps;
 use crate::host::searches::{Kind, Search, Searches, Stands, use_searches};
 use crate::platform::dom;
@@ -112,17 +111,6 @@ pub(crate) fn elapsed(search: &Search) -> Figure {
 
 fn say_seconds(ms: f64) -> String {
     format!("{} s", words::number(ms / 1e3, 1))
-}
-
-/// A progress bar; without a known share it only shows that the search is running.
-pub(crate) fn bar(lang: Lang, name: Text, part: Option<f64>) -> Html {
-    let label = name.get(lang);
-    match part {
-        Some(part) => {
-            html! { <progress class="bar" max="1" value={format!("{part:.4}")} aria-label={label} /> }
-        }
-        None => html! { <progress class="bar" aria-label={label} /> },
-    }
 }
 
 /// A button with an icon.

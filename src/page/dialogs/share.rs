@@ -1,29 +1,20 @@
 //! The dialog for sharing: links, code for embedding, and files.
 
-use super::checkup::is_too_large;
-use super::dialog::Dialog;
 use crate::class;
 use crate::controls::icons::{Icon, icon};
-use crate::controls::{Segments, Toggle};
-use crate::embed::{Controls, View};
+use crate::controls::{CopyBox, Dialog, Segments, Toggle};
+use crate::host::asked::{Controls, View};
 use crate::host::mode::Mode;
-use crate::host::{Host, PanelProps};
+use crate::host::sliced::in_slices;
+use crate::host::{ByAddress, PanelProps, Step, links, storage};
 use crate::lesson::{Doubt, use_findings};
+use crate::platform::dom;
 use crate::platform::parts::{self, later};
-use crate::platform::sliced::in_slices;
-use crate::platform::storage;
-use crate::platform::{dom, files};
-use crate::setup::Shown;
-use crate::shell::address;
 use crate::words::{self, say};
-use quorate::class::is_class_list;
 use quorate::draw::{Picture, Seen, Show, Theme};
-use quorate::history::recording::is_recording;
-use quorate::model::{Lang, Text};
-use quorate::scenario::{DOCUMENT_MAX, from_json, to_json, to_json_pretty, too_large};
-use quorate::session::{Action, Session};
-use quorate::survive::is_cluster;
-use quorate::task::is_history;
+use quorate::model::Text;
+use quorate::scenario::{to_json, to_json_pretty};
+use quorate::session::Session;
 use quorate::view::History;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -62,7 +53,7 @@ fn ShareBody(props: &ShareProps) -> Html {
     let has_document = !host.read(Session::plays_recording);
     let (link, at, name) = host.read(|session| {
         let at = session.frame().at;
-        let link = has_document.then(|| address::link(session, at_moment.then_some(at)));
+        let link = has_document.then(|| links::link(session, at_moment.then_some(at)));
         (link, at, session.scenario().spec().id)
     });
     let switch = {
@@ -83,12 +74,12 @@ fn ShareBody(props: &ShareProps) -> Html {
     let save_page = {
         let host = host.clone();
         Callback::from(move |_: MouseEvent| {
-            save_page(&host, host.read(|session| address::link(session, None)), name.to_owned());
+            links::save_page(&host, host.read(|session| links::link(session, None)), name.to_owned());
         })
     };
     let hand_out = host.read(|session| class::lesson(session).has_tasks()).then(|| {
         let host = host.clone();
-        let onclick = Callback::from(move |_: MouseEvent| host.class(class::Step::HandOut));
+        let onclick = Callback::from(move |_: MouseEvent| host.class(Step::HandOut));
         html! { <button class="btn" type="button" {onclick}>{ class::words::HAND_OUT.get(lang) }</button> }
     });
     let import = {
@@ -96,7 +87,7 @@ fn ShareBody(props: &ShareProps) -> Html {
         Callback::from(move |event: Event| {
             let input = event.target().and_then(|target| target.dyn_into::<web_sys::HtmlInputElement>().ok());
             if let Some(file) = input.and_then(|input| input.files()?.get(0)) {
-                open_file(&host, &file);
+                host.open_file(file);
                 on_close.emit(());
             }
         })
@@ -147,17 +138,6 @@ fn ShareBody(props: &ShareProps) -> Html {
             <SavePicture ..props.panel.clone() />
         </div>
     }
-}
-
-/// Saves the whole page as one file that opens with a fragment.
-pub(crate) fn save_page(host: &Host, fragment: String, name: String) {
-    let host = host.clone();
-    spawn_local(async move {
-        let Some(page) = dom::one_file(&fragment, "").await else {
-            return host.complain(words::NO_PAGE.get(host.lang()));
-        };
-        let _ = dom::save_pieces(&format!("quorate-{name}.html"), "text/html", &page);
-    });
 }
 
 /// The parts of a run that a picture can show.
@@ -236,9 +216,10 @@ fn EmbedBody(props: &ShareProps) -> Html {
     let view = use_state(|| 0usize);
     let controls = use_state(|| 1usize);
     let scenario = host.read(|session| Rc::clone(session.scenario()));
-    let link = address::link_to(&scenario, &scenario);
+    let link = links::link_to(&scenario, &scenario);
     // `<` is escaped, as a document must not end the script in which it stands.
-    let document = use_memo(Shown(scenario), |Shown(scenario)| to_json(scenario).replace('<', "\\u003c"));
+    let document =
+        use_memo(ByAddress(scenario), |ByAddress(scenario)| to_json(scenario).replace('<', "\\u003c"));
     let (open, _, height) = VIEWS[*view];
     let controlled = Controls::ALL[*controls].name();
     let base = dom::base_address();
@@ -287,127 +268,4 @@ fn EmbedBody(props: &ShareProps) -> Html {
             </div>
         </div>
     }
-}
-
-#[derive(Clone, PartialEq, Properties)]
-pub(crate) struct CopyBoxProps {
-    pub(crate) label: Text,
-    pub(crate) text: AttrValue,
-    pub(crate) lang: Lang,
-    pub(crate) lines: u32,
-}
-
-/// A text with a button that copies it and shows whether that succeeded.
-#[component]
-pub(crate) fn CopyBox(props: &CopyBoxProps) -> Html {
-    let lang = props.lang;
-    let outcome = use_state(|| None::<bool>);
-    {
-        let outcome = outcome.clone();
-        use_effect_with(props.text.clone(), move |_| outcome.set(None));
-    }
-    let area = use_node_ref();
-    let copy = {
-        let (outcome, text, area) = (outcome.clone(), props.text.clone(), area.clone());
-        Callback::from(move |_: MouseEvent| {
-            let outcome = outcome.clone();
-            dom::copy(&text, move |done| outcome.set(Some(done)));
-            // Some systems paste a selection without a `copy` event.
-            if let Some(area) = area.cast::<web_sys::HtmlTextAreaElement>() {
-                area.select();
-            }
-        })
-    };
-    let label = props.label.get(lang);
-    let (mark, word) = match *outcome {
-        Some(true) => (Icon::Check, words::COPIED),
-        Some(false) | None => (Icon::Copy, words::COPY),
-    };
-    let said = match *outcome {
-        Some(true) => words::COPIED.get(lang),
-        Some(false) => words::COPY_FAILED.get(lang),
-        None => "",
-    };
-    html! {
-        <div class="copy-box">
-            <div class="part-head">
-                <h3>{ label }</h3>
-                <button class="btn primary" type="button" onclick={copy}>{ icon(mark) }{ word.get(lang) }</button>
-            </div>
-            <textarea ref={area} readonly=true aria-label={label} rows={props.lines.to_string()} value={&props.text} spellcheck="false" />
-            <p class={if *outcome == Some(false) { "hint" } else { "unseen" }} role="status">{ said }</p>
-        </div>
-    }
-}
-
-/// The number of bytes that are read to recognise a recording or a history.
-const HEAD: i32 = 64 << 10;
-
-/// The largest file of a cluster that is read, in bytes. A `genesis.json` holds the whole state of its chain.
-const CLUSTER_FILE_MAX: usize = 64 << 20;
-
-/// Opens a scenario, a script, a cluster, a recording or a class list, or checks a history. If the file is none of these, the open scenario stays.
-pub(crate) fn open_file(host: &Host, file: &web_sys::File) {
-    let host = host.clone();
-    files::as_utf8(file, move |file| open_text(&host, &file));
-}
-
-fn open_text(host: &Host, file: &web_sys::File) {
-    let bytes = file.size() as usize;
-    if bytes <= DOCUMENT_MAX && [".js", ".mjs"].iter().any(|end| file.name().to_lowercase().ends_with(end)) {
-        return read_script(host, file);
-    }
-    let Ok(head) = file.slice_with_i32_and_i32(0, HEAD) else { return };
-    let (host, file) = (host.clone(), file.clone());
-    files::read_text(&head, move |head| {
-        if head.as_deref().is_some_and(is_recording) {
-            return spawn_local(crate::setup::recording::open(host, file));
-        }
-        if head
-            .as_deref()
-            .is_some_and(|head| is_class_list(head) && !is_cluster(head) || files::is_archive(head))
-        {
-            return class::open_list(&host, &file);
-        }
-        if bytes <= DOCUMENT_MAX || bytes <= CLUSTER_FILE_MAX && head.as_deref().is_some_and(is_cluster) {
-            return read_whole(&host, &file);
-        }
-        // A file too large for a scenario is only read if its beginning looks like a history.
-        if head.is_some_and(|head| is_history(&head)) {
-            return if is_too_large(&file) {
-                host.complain(words::UNREADABLE.get(host.lang()))
-            } else {
-                host.judge(file)
-            };
-        }
-        let (lang, why) = (host.lang(), too_large(bytes));
-        host.complain(say(words::NOT_OPENED, lang, &[("why", &why.sentence(lang))]));
-    });
-}
-
-fn read_script(host: &Host, file: &web_sys::File) {
-    let host = host.clone();
-    files::read_text(file, move |text| match text.map(|code| crate::script::open_code(&host, &code)) {
-        Some(Ok(())) => {}
-        Some(Err(refusal)) => refuse(&host, &refusal.sentence(host.lang())),
-        None => host.complain(words::UNREADABLE.get(host.lang())),
-    });
-}
-
-fn read_whole(host: &Host, file: &web_sys::File) {
-    let (host, history) = (host.clone(), file.clone());
-    files::read_text(file, move |text| {
-        let lang = host.lang();
-        let Some(text) = text else { return host.complain(words::UNREADABLE.get(lang)) };
-        match from_json(&text) {
-            Ok(scenario) => host.act(Action::Open(Box::new(scenario), None)),
-            Err(_) if is_cluster(&text) => drop(crate::survive::import(&host, &text)),
-            Err(_) if is_history(&text) => host.judge(history),
-            Err(refusal) => refuse(&host, &refusal.sentence(lang)),
-        }
-    });
-}
-
-fn refuse(host: &Host, why: &str) {
-    host.complain(say(words::NOT_OPENED, host.lang(), &[("why", why)]));
 }

@@ -1,21 +1,30 @@
 //! The state shared by all panels: the open session, and the page's language and colours.
 
+pub(crate) mod asked;
+pub(crate) mod links;
 pub(crate) mod mode;
+mod props;
+mod rest;
 pub(crate) mod searches;
+mod shown;
+pub(crate) mod sliced;
+pub(crate) mod storage;
+mod tab;
 
-use super::words::{self, number, say};
+pub(crate) use props::{ByAddress, PanelProps};
+pub(crate) use rest::{Parting, PinsProps, Place, Rest};
+pub(crate) use shown::{Shown, Step};
+pub(crate) use tab::Tab;
+
 use crate::host::mode::Mode;
-use crate::platform::storage;
-use crate::stage::choices::Parting;
-use crate::stage::popover::Place;
-use crate::timeline::pins::PinsProps;
+use crate::words::{self, number, say};
 use quorate::model::Lang;
 use quorate::scenario::View;
 use quorate::session::{Action, Changed, Session};
 use quorate::tell::Reader;
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
-use yew::{AttrValue, Callback, Html, Properties};
+use yew::{AttrValue, Callback, Html};
 
 /// The colours of the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
@@ -41,7 +50,7 @@ pub(crate) enum Wish {
     /// Fetch the part of the page that can change a scenario.
     Change,
     /// Show a tab of the inspector; on a phone, its sheet.
-    Reveal(super::inspector::Tab),
+    Reveal(Tab),
     /// Show the dialog of a search.
     Search(crate::host::searches::Kind),
     /// Search for a failure, and open it when it is found.
@@ -58,10 +67,12 @@ pub(crate) enum Wish {
     Embed,
     /// Show the editor of the lesson, at this step if given.
     Lesson(Option<usize>),
+    /// Open a file of any kind.
+    Open(web_sys::File),
     /// Check a history from a file.
     History(web_sys::File),
     /// Show a dialog for a class.
-    Class(crate::class::Step),
+    Class(Step),
 }
 
 /// The shortest and the longest reading time, relative to the usual.
@@ -111,25 +122,6 @@ struct Inner {
     wish: Callback<Wish>,
     /// The functions of the rest of the page, once it is there.
     rest: Cell<Option<Rest>>,
-}
-
-/// Functions of the rest of the page that the first part calls.
-#[derive(Clone, Copy)]
-pub(crate) struct Rest {
-    /// Carries out an action that changes the scenario.
-    pub(crate) change: fn(&Host, &mut Session, Action),
-    /// Splits or heals the network.
-    pub(crate) part: fn(&Host, Parting),
-    /// Draws the menu beside something in the picture.
-    pub(crate) answer: fn(&Host, &Place) -> Html,
-    /// Draws the interventions on a timeline.
-    pub(crate) pins: fn(PinsProps) -> Html,
-    /// Draws the reader's goal; in the workbench with its sentence.
-    pub(crate) goal: fn(&PanelProps, bool) -> Html,
-    /// Draws the tools for changing what the goal allows.
-    pub(crate) tools: fn(&PanelProps, &Callback<Mode>) -> Html,
-    /// Lists in words what the goal allows to be changed.
-    pub(crate) fields: fn(&Host, Lang) -> String,
 }
 
 impl PartialEq for Host {
@@ -405,7 +397,7 @@ impl Host {
     }
 
     /// Shows a tab of the inspector.
-    pub(crate) fn reveal(&self, tab: super::inspector::Tab) {
+    pub(crate) fn reveal(&self, tab: Tab) {
         self.inner.wish.emit(Wish::Reveal(tab));
     }
 
@@ -445,8 +437,13 @@ impl Host {
     }
 
     /// Shows a dialog for a class.
-    pub(crate) fn class(&self, step: crate::class::Step) {
+    pub(crate) fn class(&self, step: Step) {
         self.inner.wish.emit(Wish::Class(step));
+    }
+
+    /// Opens a file of any kind, or says why not.
+    pub(crate) fn open_file(&self, file: web_sys::File) {
+        self.inner.wish.emit(Wish::Open(file));
     }
 
     /// Checks a history in the background and shows the verdict.
@@ -527,15 +524,4 @@ impl Drop for PaintGuard {
             inner.painters.borrow_mut().retain(|(id, _)| *id != self.id);
         }
     }
-}
-
-/// The properties common to all panels.
-#[derive(Clone, PartialEq, Properties)]
-pub(crate) struct PanelProps {
-    /// The session and the settings of the page.
-    pub(crate) host: Host,
-    /// Changes whenever the panel may have to be drawn again.
-    pub(crate) version: u32,
-    /// The language.
-    pub(crate) lang: Lang,
 }

@@ -2,9 +2,9 @@
 
 use crate::controls::icons::{Icon, icon};
 use crate::controls::{NodeChecks, NumberBox, Picker, Scale, Slider, Toggle};
-use crate::host::{Host, PanelProps};
-use crate::platform::sliced::use_sliced;
-use crate::setup::{DelayEditor, Shown};
+use crate::host::sliced::use_sliced;
+use crate::host::{ByAddress, Host, PanelProps};
+use crate::setup::DelayEditor;
 use crate::timeline::breaks::{BREAKS, Break};
 use crate::timeline::hands::{hand_text, hits};
 use crate::timeline::lies::{lie_text, retract, told_at};
@@ -54,7 +54,7 @@ pub(crate) fn Faults(props: &PanelProps) -> Html {
             </li>
         }
     };
-    let run = use_sliced(host, Shown(Rc::clone(&scenario)), hits);
+    let run = use_sliced(host, ByAddress(Rc::clone(&scenario)), hits);
     let named = run.as_deref().map_or(&*scenario, |(named, _)| named);
     let hand = |(place, hand): (usize, &Intervention)| {
         let hit = run.as_deref().and_then(|(_, hits)| hits.get(place).copied());

@@ -1,7 +1,6 @@
 //! The figures that theory predicts, beside those measured in the run.
 
-use crate::host::Host;
-use crate::setup::Shown;
+use crate::host::{ByAddress, Host};
 use crate::words;
 use quorate::model::{Arg, Figure, Lang, shown};
 use quorate::session::Session;
@@ -12,7 +11,7 @@ use yew::prelude::*;
 #[hook]
 pub(super) fn use_tables(host: &Host, is_shown: bool, lang: Lang) -> Rc<(Html, Html)> {
     let key = host.read(|session| {
-        let (scenario, run) = (Shown(Rc::clone(session.focused().scenario())), session.run());
+        let (scenario, run) = (ByAddress(Rc::clone(session.focused().scenario())), session.run());
         is_shown.then(|| (scenario, run.trace().digest(), run.computed(), run.moment(), lang))
     });
     let host = host.clone();

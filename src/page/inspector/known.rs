@@ -1,7 +1,7 @@
 //! Searches for an order that explains the clients' answers, once per run and between frames.
 
 use crate::host::Host;
-use crate::platform::sliced::{Work, use_sliced};
+use crate::host::sliced::{Work, use_sliced};
 use quorate::session::Session;
 use quorate::view::{Known, Ordering};
 use std::rc::Rc;

@@ -1,8 +1,7 @@
 //! A plot of the nodes' numbers over time.
 
-use crate::host::PanelProps;
-use crate::platform::sliced::{Work, use_sliced};
-use crate::setup::Shown;
+use crate::host::sliced::{Work, use_sliced};
+use crate::host::{ByAddress, PanelProps};
 use crate::words::{self, say};
 use quorate::model::{Arg, NodeId, Time, shown};
 use quorate::session::{Action, Session};
@@ -50,8 +49,8 @@ pub(crate) fn LevelPlot(props: &PanelProps) -> Html {
     let lang = *lang;
     let (end, now) = host.read(|session| (session.run().end(), session.frame().at));
     // The beginning of a run is plotted at once. The rest follows when the run is complete.
-    let run =
-        host.read(|session| (Shown(Rc::clone(session.focused().scenario())), session.computing().is_none()));
+    let run = host
+        .read(|session| (ByAddress(Rc::clone(session.focused().scenario())), session.computing().is_none()));
     let (wide, high) = SIZE;
     let beginning = use_memo(run, |_| {
         host.read(|session| {

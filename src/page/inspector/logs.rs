@@ -4,9 +4,9 @@
 use super::hue_class;
 use super::log_tools::{LogTools, cell_text, length};
 use crate::controls::{Axis, use_virtual_list};
-use crate::host::{Host, PanelProps};
+use crate::host::{ByAddress, Host, PanelProps};
 use crate::platform::dom;
-use crate::setup::{ByName, Shown};
+use crate::setup::ByName;
 use crate::words::{self, say};
 use quorate::model::{ArgKind, Entry, Index, Lang, NodeId, NodeSet, Term};
 use quorate::session::{Action, Selection, Session};
@@ -96,7 +96,7 @@ pub(crate) fn Logs(props: &PanelProps) -> Html {
     let grid = host.read(|session| grid(session, list.shown.clone()));
     let found = use_state_eq(|| None::<u32>);
     let (scenario, forget) = (host.read(|session| Rc::clone(session.focused().scenario())), found.setter());
-    use_effect_with(Shown(scenario), move |_| forget.set(None));
+    use_effect_with(ByAddress(scenario), move |_| forget.set(None));
     // The list scrolls near to a column; only the browser knows where it is exactly.
     use_effect_with(*found, |_| dom::scroll_into_sight(FOUND));
     let on_found = {

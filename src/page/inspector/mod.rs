@@ -19,86 +19,13 @@ mod why;
 
 pub(crate) use checks::ChecksPill;
 
-use super::host::{Host, PanelProps};
-use super::words::{self, search as texts};
 use crate::host::searches::Kind;
+use crate::host::{Host, PanelProps, Tab};
 use crate::platform::dom;
-use quorate::model::{Lang, Text};
+use crate::words::{self, search as texts};
+use quorate::model::Lang;
 use quorate::session::{Selection, Session};
 use yew::prelude::*;
-
-/// The tabs of the inspector.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
-pub(crate) enum Tab {
-    /// The logs, or what each node of a single-decree protocol holds.
-    #[default]
-    Logs,
-    /// The selected node.
-    Node,
-    /// The messages in flight.
-    Messages,
-    /// The properties and their status.
-    Checks,
-    /// The requests of the clients and their answers.
-    Clients,
-    /// Faults and interventions.
-    Faults,
-    /// The trace, one line per event.
-    Trace,
-    /// The causes of the last step; a separate tab only on a phone.
-    Why,
-}
-
-impl Tab {
-    /// All tabs in their order.
-    const ALL: [Self; 8] = [
-        Self::Logs,
-        Self::Node,
-        Self::Messages,
-        Self::Checks,
-        Self::Clients,
-        Self::Faults,
-        Self::Trace,
-        Self::Why,
-    ];
-
-    const fn id(self) -> &'static str {
-        match self {
-            Self::Logs => "logs",
-            Self::Node => "node",
-            Self::Messages => "messages",
-            Self::Checks => "checks",
-            Self::Clients => "clients",
-            Self::Faults => "faults",
-            Self::Trace => "trace",
-            Self::Why => "why",
-        }
-    }
-
-    const fn name(self) -> Text {
-        match self {
-            Self::Logs => words::TAB_LOGS,
-            Self::Node => words::TAB_NODE,
-            Self::Messages => words::TAB_MESSAGES,
-            Self::Checks => words::TAB_CHECKS,
-            Self::Clients => words::TAB_CLIENTS,
-            Self::Faults => words::TAB_FAULTS,
-            Self::Trace => words::TAB_TRACE,
-            Self::Why => words::TAB_WHY,
-        }
-    }
-
-    /// The tab with details of a selection.
-    pub(crate) const fn of(selection: Selection) -> Option<Self> {
-        match selection {
-            Selection::Nothing => None,
-            Selection::Node(_) => Some(Self::Node),
-            Selection::Message(_) => Some(Self::Messages),
-            Selection::Fault(_) => Some(Self::Faults),
-            Selection::Violation(_) | Selection::Stuck(_) => Some(Self::Checks),
-        }
-    }
-}
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct InspectorProps {

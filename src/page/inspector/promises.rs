@@ -2,8 +2,8 @@
 //! outdated their reads were.
 
 use crate::controls::icons::{Icon, icon};
+use crate::host::sliced::{Work, use_sliced};
 use crate::host::{Host, PanelProps};
-use crate::platform::sliced::{Work, use_sliced};
 use crate::words::{self, say};
 use quorate::check::guarantees::{GUARANTEES, Judging, Lapse, Sessions, Staleness};
 use quorate::model::{Command, Lang, Outcome, Text, Time};

@@ -1,9 +1,9 @@
 //! The trace, one line per event. It follows the moment on show, and can be searched, and saved as a file.
 
 use crate::controls::{Axis, Toggle, input_value, use_virtual_list};
+use crate::host::sliced::{Work, in_slices, next_true, run_key, use_sliced};
 use crate::host::{Host, PanelProps};
 use crate::platform::dom;
-use crate::platform::sliced::{Work, in_slices, next_true, run_key, use_sliced};
 use crate::words::{self, say};
 use quorate::ask::{Export, TraceFormat};
 use quorate::model::{Lang, Notice, Time};

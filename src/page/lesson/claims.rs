@@ -2,9 +2,8 @@
 
 use crate::controls::icons::{Icon, icon};
 use crate::controls::input_value;
-use crate::host::PanelProps;
-use crate::platform::sliced::{run_key, use_sliced};
-use crate::setup::Shown;
+use crate::host::sliced::{run_key, use_sliced};
+use crate::host::{ByAddress, PanelProps};
 use crate::words::{self, lesson, say};
 use quorate::model::{Lang, Text};
 use quorate::scenario::{Census, Claim, Kept};
@@ -15,7 +14,7 @@ use yew::prelude::*;
 /// The scenario with the focus, and the results of its claims, once these are known.
 /// The claims are checked again only if they or the run have changed.
 #[hook]
-fn use_claims(props: &PanelProps) -> (Shown, Option<Rc<Vec<Kept>>>) {
+fn use_claims(props: &PanelProps) -> (ByAddress, Option<Rc<Vec<Kept>>>) {
     let (scenario, run) =
         props.host.read(|session| (Rc::clone(session.focused().scenario()), run_key(session, session.run())));
     let kept: Option<Rc<Vec<Kept>>> = use_sliced(&props.host, (scenario.claims.clone(), run), |session| {
@@ -26,11 +25,11 @@ fn use_claims(props: &PanelProps) -> (Shown, Option<Rc<Vec<Kept>>>) {
             census.advance(run).then(|| claims.iter().map(|claim| claim.check_by(&census, run)).collect())
         }))
     });
-    (Shown(scenario), kept)
+    (ByAddress(scenario), kept)
 }
 
 /// A claim in words, with its result.
-fn line(claim: &Claim, kept: Option<&Kept>, scenario: &Shown, lang: Lang, buttons: Html) -> Html {
+fn line(claim: &Claim, kept: Option<&Kept>, scenario: &ByAddress, lang: Lang, buttons: Html) -> Html {
     let (class, mark, state) = match kept {
         None => ("open", Icon::Clock, words::CLAIM_OPEN.get(lang).to_owned()),
         Some(Kept { ok: true, .. }) => ("good", Icon::Check, words::CLAIM_KEPT.get(lang).to_owned()),

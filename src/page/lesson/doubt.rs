@@ -2,8 +2,8 @@
 //! there.
 
 use super::steps::{trouble_text, unworded};
+use crate::host::sliced::{run_key, use_sliced};
 use crate::host::{Host, PanelProps};
-use crate::platform::sliced::{run_key, use_sliced};
 use crate::words::{lesson as texts, say};
 use quorate::scenario::{Beat, Told, Trouble};
 use quorate::session::Troubles;

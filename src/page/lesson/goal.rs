@@ -5,12 +5,10 @@ use super::record;
 use super::steps::rewrite;
 use crate::controls::icons::{Icon, icon};
 use crate::controls::{NumberBox, Picker, Segments, Toggle};
-use crate::host::{Host, PanelProps};
+use crate::host::sliced::{run_key, use_sliced};
+use crate::host::{ByAddress, Host, PanelProps};
 use crate::platform::dom;
-use crate::platform::sliced::{run_key, use_sliced};
-use crate::setup::Shown;
-use crate::watch::field_text;
-use crate::words::{self, lesson as texts, say};
+use crate::words::{self, field_text, lesson as texts, say};
 use quorate::model::{Lang, Text, Time};
 use quorate::scenario::{
     Bound, CLAIMS_MAX, Census, Claim, EDITABLE, Goal, SAY_MAX, Scenario, Task, What, Where, Words,
@@ -66,7 +64,7 @@ pub(super) fn GoalFields(props: &GoalProps) -> Html {
     let scenario = host.read(|session| Rc::clone(session.scenario()));
     let goal = goal_at(&scenario, place).cloned();
     // The fields that can be ticked, and whether the solution needs each of them.
-    let needed = use_memo((Shown(Rc::clone(&scenario)), place), |(Shown(scenario), place)| {
+    let needed = use_memo((ByAddress(Rc::clone(&scenario)), place), |(ByAddress(scenario), place)| {
         let Some(goal) = goal_at(scenario, *place) else { return Vec::new() };
         let is_other =
             |field: &&str| !FIELDS.contains(field) && goal.solution.fields().any(|own| own == *field);

@@ -9,14 +9,12 @@ mod goal;
 mod record;
 mod steps;
 
-use super::controls::Picker;
-use super::host::PanelProps;
-use super::words::{self, lesson as texts, say};
+use crate::controls::Picker;
 use crate::controls::icons::{Icon, icon};
-
 use crate::host::mode::Mode;
+use crate::host::{PanelProps, Shown};
 use crate::platform::dom;
-use crate::shell::app::Shown as Dialogs;
+use crate::words::{self, lesson as texts, say};
 use claims::ClaimEditor;
 pub(crate) use claims::Claims;
 pub(crate) use doubt::{Doubt, use_findings};
@@ -33,7 +31,7 @@ use yew::prelude::*;
 pub(crate) struct LessonProps {
     pub(crate) panel: PanelProps,
     pub(crate) on_mode: Callback<Mode>,
-    pub(crate) on_show: Callback<Dialogs>,
+    pub(crate) on_show: Callback<Shown>,
     /// The step to which the editor should scroll, and the gesture that asked for it.
     pub(crate) led: Option<(usize, u32)>,
 }
@@ -70,7 +68,7 @@ pub(crate) fn Lesson(props: &LessonProps) -> Html {
             host.act(Action::Edit(edit(words), Some(gesture)));
         })
     };
-    let show = |which: Dialogs| {
+    let show = |which: Shown| {
         let on_show = props.on_show.clone();
         Callback::from(move |_: MouseEvent| on_show.emit(which))
     };
@@ -127,8 +125,8 @@ pub(crate) fn Lesson(props: &LessonProps) -> Html {
             <div class="lesson-head">
                 <h2 id="lesson" tabindex="-1">{ texts::LESSON.get(lang) }</h2>
                 <button class="btn small primary" type="button" onclick={attempt}>{ icon(Icon::Play) }{ attempt_text.get(lang) }</button>
-                <button class="btn small" type="button" onclick={show(Dialogs::Share)}>{ words::SHARE.get(lang) }</button>
-                <button class="btn icon-only" type="button" aria-label={close} title={close} onclick={show(Dialogs::Lesson)}>{ icon(Icon::Close) }</button>
+                <button class="btn small" type="button" onclick={show(Shown::Share)}>{ words::SHARE.get(lang) }</button>
+                <button class="btn icon-only" type="button" aria-label={close} title={close} onclick={show(Shown::Lesson)}>{ icon(Icon::Close) }</button>
             </div>
             <Doubt panel={props.panel.clone()} found={*doubt} on_go={settle} />
             <div class="tab-panel lesson">

@@ -272,6 +272,11 @@ pub(crate) fn is_framed() -> bool {
     window().is_some_and(|window| window.parent().ok().flatten() != Some(window.clone()))
 }
 
+/// The fragment of the address, with its `#`.
+pub(crate) fn fragment() -> String {
+    window().and_then(|window| window.location().hash().ok()).unwrap_or_default()
+}
+
 /// Sets the fragment of the address and a text stored with it: as a new entry of the history, or replacing
 /// the present one.
 pub(crate) fn set_fragment(fragment: &str, state: Option<&str>, is_new: bool) {

@@ -6,7 +6,7 @@
 
 use super::parts::later;
 use super::{dom, interpreter};
-use crate::script::words::NO_INTERPRETER;
+use crate::words::NO_INTERPRETER;
 use js_sys::{Object, Reflect};
 use quorate::course::{Test, TestReport};
 use quorate::scenario::{Words, from_json};

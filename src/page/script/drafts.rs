@@ -4,8 +4,7 @@
 //! draft when the student says so.
 
 use super::source;
-use crate::host::Host;
-use crate::platform::storage;
+use crate::host::{Host, storage};
 use quorate::course::{Exercise, exercise_of};
 use quorate::scenario::Scenario;
 use quorate::session::Session;

@@ -15,9 +15,10 @@ mod testing;
 mod ways;
 pub(crate) mod words;
 
-use crate::host::{Host, PanelProps};
+use crate::host::{ByAddress, Host, PanelProps};
 use crate::platform::interpreter;
 use crate::platform::parts::{self, later};
+use crate::words::NO_INTERPRETER;
 use quorate::model::{Lang, Text};
 use quorate::scenario::Scenario;
 use quorate::session::{Action, Session};
@@ -47,8 +48,8 @@ pub(crate) fn waits(scenario: &Scenario) -> bool {
 
 /// Fetches what scripts need, or says that it could not.
 pub(crate) async fn fetch() -> Result<(), Text> {
-    interpreter::load().await.map_err(|()| words::NO_INTERPRETER)?;
-    PANEL.set(Some(parts::fetch(part).await.map_err(|_| words::NO_INTERPRETER)?));
+    interpreter::load().await.map_err(|()| NO_INTERPRETER)?;
+    PANEL.set(Some(parts::fetch(part).await.map_err(|_| NO_INTERPRETER)?));
     Ok(())
 }
 
@@ -56,7 +57,7 @@ pub(crate) async fn fetch() -> Result<(), Text> {
 pub(crate) fn when_ready(host: &Host, then: impl FnOnce(&Host) + 'static) {
     let host = host.clone();
     spawn_local(async move {
-        let opened = || host.read(|session| crate::setup::Shown(session.opened().clone()));
+        let opened = || host.read(|session| ByAddress(session.opened().clone()));
         let before = opened();
         host.set_fetching(true);
         let fetched = fetch().await;

@@ -3,7 +3,6 @@
 use super::editor::{self, Editor};
 use super::{click, course, source, testing, words};
 use crate::controls::icons::{Icon, icon};
-use crate::dialogs::share::open_file;
 use crate::host::{Host, PanelProps};
 use crate::platform::dom;
 use crate::words::{SHARE, named, say};
@@ -48,7 +47,9 @@ fn files(host: &Host, exercise: Option<&'static Exercise>, lang: Lang) -> Html {
     let (share, host) = (click(host, Host::share), host.clone());
     let onchange = Callback::from(move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
-        input.files().and_then(|files| files.get(0)).inspect(|file| open_file(&host, file));
+        if let Some(file) = input.files().and_then(|files| files.get(0)) {
+            host.open_file(file);
+        }
         // The same file may be opened again, after a change in another editor.
         input.set_value("");
     });

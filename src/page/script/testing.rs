@@ -2,11 +2,11 @@
 
 use super::{click, editor, source, ways, words};
 use crate::controls::icons::{Icon, icon};
-use crate::dialogs::search::bar;
-use crate::host::Host;
+use crate::controls::progress::bar;
 use crate::host::searches::Stands;
+use crate::host::{Host, storage};
+use crate::platform::dom;
 use crate::platform::worker::Job;
-use crate::platform::{dom, storage};
 use crate::words::search::{CANCEL, CANCELLED};
 use crate::words::{NOT_OPENED, say};
 use quorate::course::{Check, Exercise, TestReport, exercise_of};

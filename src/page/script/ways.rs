@@ -2,8 +2,8 @@
 
 use super::{click, drafts, when_ready, words};
 use crate::controls::icons::{Icon, icon};
-use crate::host::Host;
-use crate::platform::{dom, storage};
+use crate::host::{Host, storage};
+use crate::platform::dom;
 use quorate::course::{EXERCISES, Exercise, example, scenario_of};
 use quorate::model::Lang;
 use quorate::scenario::{Refusal, Scenario};

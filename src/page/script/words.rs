@@ -5,7 +5,6 @@ crate::words::words! {
     WRITE_SHORT: "Write a node";
     WRITE_HELP: "Five exercises in JavaScript, here in the page. A test finds the shortest run in which your code fails.";
     OWN_NODE: "Your own node (JavaScript)";
-    NO_INTERPRETER: "The JavaScript interpreter could not be fetched; check the connection and try again.";
     NO_EDITOR: "The editor could not be fetched; check the connection and reload the page.";
     FETCHING_EDITOR: "Fetching the editor…";
     CODE: "Code";

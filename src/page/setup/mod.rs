@@ -18,29 +18,19 @@ mod weights;
 pub(crate) use delay::DelayEditor;
 pub(crate) use verdict::ByName;
 
-use super::host::{Host, PanelProps};
+use crate::host::{ByAddress, Host, PanelProps};
 use crate::platform::dom;
 use quorate::model::{Lang, PropertyWord, Time};
-use quorate::scenario::{Goal, Scenario};
+use quorate::scenario::Goal;
 use quorate::sim::Cluster;
 use std::rc::Rc;
 use yew::prelude::*;
-
-/// A scenario that is compared by address, which is fast.
-#[derive(Clone)]
-pub(crate) struct Shown(pub(crate) Rc<Scenario>);
-
-impl PartialEq for Shown {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-    }
-}
 
 /// The properties of a part of the panel. It is rendered again only if the scenario changes.
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct PartProps {
     pub(crate) host: Host,
-    pub(crate) scenario: Shown,
+    pub(crate) scenario: ByAddress,
     pub(crate) lang: Lang,
     /// The first problem in the run, for the verdict on the rule.
     #[prop_or_default]
@@ -66,7 +56,7 @@ impl Trouble {
 
 #[component]
 pub(crate) fn Setup(props: &PanelProps) -> Html {
-    let scenario = Shown(props.host.read(|session| Rc::clone(session.focused().scenario())));
+    let scenario = ByAddress(props.host.read(|session| Rc::clone(session.focused().scenario())));
     let part = PartProps { host: props.host.clone(), scenario, lang: props.lang, trouble: None };
     let trouble = props.host.read(|session| Trouble::of(session.run()));
     // For a reader with a goal, the panel scrolls to the first part that the goal allows to be changed.

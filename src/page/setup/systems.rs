@@ -1,9 +1,9 @@
 //! Quorum systems that are no votes: a choice of well-known ones with what they cost, and rules of one's own.
 
 use super::strategy::Strategy;
-use super::{PartProps, Shown, fold};
+use super::{PartProps, fold};
 use crate::controls::input_value;
-use crate::host::Host;
+use crate::host::{ByAddress, Host};
 use crate::platform::worker::{Heard, Job};
 use crate::words::{self, say};
 use quorate::draw::round;
@@ -246,7 +246,7 @@ fn Own(props: &PartProps) -> Html {
     let rule = scenario.rule();
     let written = |place: usize| rule.other(place).map(ToString::to_string).unwrap_or_default();
     let row = |(place, phase): (usize, &quorate::model::PhaseWord)| {
-        let (host, trouble, shown) = (props.host.clone(), trouble.setter(), Shown(Rc::clone(scenario)));
+        let (host, trouble, shown) = (props.host.clone(), trouble.setter(), ByAddress(Rc::clone(scenario)));
         let onchange = Callback::from(move |event: Event| {
             let text = input_value(&event);
             match Quorums::with_rule(&shown.0, place, &text) {

@@ -2,39 +2,14 @@
 //! returns to what was open before. Opening another scenario adds an entry to the browser's history; changing
 //! a scenario does not.
 
+use crate::host::links::{self, link_to};
 use crate::host::mode::Mode;
-use crate::platform::{dom, storage};
+use crate::host::storage;
+use crate::platform::dom;
 use quorate::model::Time;
-use quorate::scenario::{Scenario, of_goal, of_moment, to_link};
-use quorate::session::{Session, titled};
-use std::cell::RefCell;
+use quorate::scenario::{Scenario, of_moment};
+use quorate::session::Session;
 use std::rc::Rc;
-
-/// The number of links that are kept: that of the open scenario, with and without a title, and its original's.
-const LINKS_KEPT: usize = 3;
-
-/// A scenario and its original, and the link to the scenario.
-type Link = ([Rc<Scenario>; 2], String);
-
-thread_local! {
-    /// The links that were used last.
-    static LINKS: RefCell<Vec<Link>> = const { RefCell::new(Vec::new()) };
-}
-
-/// The link to a scenario that was made from `original`. It is kept, as writing a large one takes long.
-pub(crate) fn link_to(scenario: &Rc<Scenario>, original: &Rc<Scenario>) -> String {
-    LINKS.with_borrow_mut(|links| {
-        let known =
-            links.iter().position(|([one, of], _)| Rc::ptr_eq(one, scenario) && Rc::ptr_eq(of, original));
-        let link = match known {
-            Some(place) => links.remove(place).1,
-            None => to_link(&titled(scenario, original), None),
-        };
-        links.truncate(LINKS_KEPT - 1);
-        links.insert(0, ([Rc::clone(scenario), Rc::clone(original)], link.clone()));
-        link
-    })
-}
 
 /// The present state of the page, and the one last written to the address.
 pub(super) struct Address {
@@ -43,23 +18,6 @@ pub(super) struct Address {
     written: Option<(String, Open)>,
     /// The time of writing, in ms since the page was opened.
     at_ms: f64,
-}
-
-/// The end of a link that continues a goal. It includes the lesson if the scenario is a changed copy of it.
-pub(crate) fn goal(scenario: &Rc<Scenario>, lesson: &Rc<Scenario>, beat: usize) -> String {
-    if Rc::ptr_eq(scenario, lesson) {
-        format!("&goal={beat}")
-    } else {
-        of_goal(&link_to(lesson, lesson), beat)
-    }
-}
-
-/// The link to the open scenario, at the moment `at` if given. An attempt at a goal includes its lesson.
-pub(crate) fn link(session: &Session, at: Option<Time>) -> String {
-    let lesson = session.origin();
-    let link = link_to(session.scenario(), lesson) + &of_moment(at);
-    let goal = session.goal().filter(|_| !Rc::ptr_eq(lesson, session.scenario()));
-    link + &goal.map(|goal| of_goal(&link_to(lesson, lesson), goal)).unwrap_or_default()
 }
 
 /// The state of the page, as a reload should restore it.
@@ -113,7 +71,7 @@ impl Open {
             link.push_str(&format!("&open={}", mode.name()));
         }
         let is_copy = !Rc::ptr_eq(scenario, original);
-        link.extend(goal.map(|beat| self::goal(scenario, original, beat)));
+        link.extend(goal.map(|beat| links::goal(scenario, original, beat)));
         if let Some(recorded) = recorded {
             link.push_str(&format!("&record={recorded}"));
         }

@@ -6,19 +6,16 @@ mod toasts;
 
 use super::address::Address;
 use super::frames::Frames;
-use super::header::title;
 use super::keys;
 use super::nav::Sheet;
 use super::opening::{self, Opened};
-use crate::embed::{self, Asked};
+use crate::host::asked::{Asked, View, asked, is_embedded};
 use crate::host::mode::Mode;
-use crate::host::searches::{Kind as Searched, Searches};
-use crate::host::{Host, PanelProps, Theme, Wish};
-use crate::inspector::Tab;
+use crate::host::searches::Searches;
+use crate::host::{Host, PanelProps, Shown, Tab, Theme, Wish, storage};
 use crate::platform::dom::{self, Listener, Timeout};
-use crate::platform::storage;
 use crate::watch::{Veil, Watch};
-use crate::words;
+use crate::words::{self, title};
 use listeners::listeners;
 use quorate::model::{Lang, Text};
 use quorate::scenario::Scenario;
@@ -38,7 +35,7 @@ const AGAIN_MS: i32 = 30_000;
 pub fn run() {
     let Some(root) = dom::document().and_then(|document| document.get_element_by_id("app")) else { return };
     spawn_local(async move {
-        let is_light = opening::is_first_visit() && !embed::asked().embed;
+        let is_light = opening::is_first_visit() && !is_embedded();
         if !is_light && rest::fetch().await.is_err() {
             return stop(&root, words::NOT_FETCHED);
         }
@@ -62,7 +59,7 @@ fn stop(root: &web_sys::Element, why: Text) {
 
 /// The language with which the page starts.
 pub(crate) fn first_lang() -> Lang {
-    let asked = embed::asked();
+    let asked = asked();
     asked.lang.unwrap_or_else(|| if asked.embed { Lang::En } else { storage::lang() })
 }
 
@@ -84,33 +81,6 @@ impl PartialEq for Begun {
     }
 }
 
-/// A dialog over the page, or a panel that is opened like one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Shown {
-    /// The gallery with every scenario.
-    Gallery,
-    /// The editor of the lesson; it stands beside the stage, not over it.
-    Lesson,
-    /// The catalogue of protocols.
-    Catalogue,
-    /// The link of the scenario, and files.
-    Share,
-    /// The code for embedding the run in another page.
-    Embed,
-    /// The table of a real cluster; it stands beside the stage, not over it.
-    Survive,
-    /// The code of a node of one's own; it stands beside the stage too.
-    Code,
-    /// A dialog for a class.
-    Class(crate::class::Step),
-    /// The list of keys.
-    Keys,
-    /// The commands that have no room on a phone.
-    Menu,
-    /// A search that runs in the background.
-    Search(Searched),
-}
-
 pub(crate) enum Msg {
     Frame(f64),
     Wish(Wish),
@@ -125,8 +95,6 @@ pub(crate) enum Msg {
     Key(web_sys::KeyboardEvent),
     Address,
     Drag(bool),
-    /// A file that was dropped on the page, to be opened.
-    Drop(web_sys::File),
     Keep,
     ToastOver(u32),
     /// Fetches the rest of the page before it is needed.
@@ -280,7 +248,7 @@ impl Component for App {
     type Properties = Begun;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let asked = embed::asked();
+        let asked = asked();
         let lang = first_lang();
         let theme = asked.theme.unwrap_or_else(storage::theme);
         let Opened { session, asked: held, complaint } =
@@ -290,11 +258,11 @@ impl Component for App {
         } else {
             // On a first visit no mode is stored yet, and the workbench is not loaded.
             let kept = || if held || rest::rest().is_none() { None } else { storage::mode() };
-            Mode::asked(&opening::fragment()).or_else(kept).unwrap_or_else(|| Mode::usual(&session))
+            Mode::asked(&dom::fragment()).or_else(kept).unwrap_or_else(|| Mode::usual(&session))
         };
-        let address = Address::of(&session, mode, held.then(opening::fragment));
+        let address = Address::of(&session, mode, held.then(dom::fragment));
         let host = Host::new(session, lang, theme, asked.embed, ctx.link().callback(Msg::Wish));
-        host.set_view(asked.view.and_then(crate::embed::View::staged));
+        host.set_view(asked.view.and_then(View::staged));
         dom::set_root("lang", lang.tag());
         dom::set_root("data-theme", storage::theme_name(theme));
         if let Some(complaint) = complaint {
@@ -394,14 +362,13 @@ impl Component for App {
                 }
             }
             Msg::ToastOver(id) => self.toasts.close(id),
-            Msg::Address if self.address.holds(&opening::fragment()) => return false,
+            Msg::Address if self.address.holds(&dom::fragment()) => return false,
             msg @ (Msg::Wish(_)
             | Msg::Show(_)
             | Msg::Mode(_)
             | Msg::Tab(_)
             | Msg::Go(..)
             | Msg::Address
-            | Msg::Drop(_)
             | Msg::Keep) => {
                 self.with_rest(ctx, msg);
             }

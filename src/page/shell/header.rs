@@ -1,15 +1,14 @@
 //! The header of the workbench: title and status of the properties, and below them a bar with the tools.
 
-use super::app::Shown;
-use crate::controls::book;
 use crate::controls::icons::{Icon, brand, icon};
+use crate::controls::{LangButton, book};
 use crate::dialogs::search::SearchChip;
 use crate::host::mode::Mode;
 use crate::host::searches::{Kind, Searches};
-use crate::host::{Host, Theme};
+use crate::host::{Host, Shown, Theme};
 use crate::inspector::ChecksPill;
 use crate::platform::dom;
-use crate::words::{self, compare, say};
+use crate::words::{self, compare, say, title};
 use quorate::model::{Lang, Text};
 use quorate::session::{Action, Session, Side};
 use yew::prelude::*;
@@ -24,22 +23,6 @@ pub(crate) struct HeaderProps {
     pub(crate) on_mode: Callback<Mode>,
     pub(crate) on_lang: Callback<Lang>,
     pub(crate) on_theme: Callback<Theme>,
-}
-
-/// The title of the scenario: its own, or that of its original, or its protocol and size.
-pub(crate) fn title(session: &Session, lang: Lang) -> String {
-    let scenario = session.scenario();
-    match (scenario.title.get(lang), session.opened().title.get(lang)) {
-        ("", original)
-            if !original.is_empty()
-                && session.is_edited()
-                && scenario.spec().id == session.opened().spec().id =>
-        {
-            say(words::VARIANT, lang, &[("title", original)])
-        }
-        ("", _) => say(words::UNTITLED, lang, &[("n", &scenario.weights.len().to_string())]),
-        (title, _) => title.to_owned(),
-    }
 }
 
 #[component]
@@ -130,7 +113,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
                 <span>
                     { small(Icon::Undo, words::UNDO, act(Action::Undo), undo) }
                     { small(Icon::Redo, words::REDO, act(Action::Redo), redo) }
-                    <LangButton host={host.clone()} {lang} on_lang={props.on_lang.clone()} />
+                    <LangButton {lang} on_lang={props.on_lang.clone()} />
                     { small(theme_icon, theme_name, theme_click(props), true) }
                     { small(Icon::Help, words::KEYS_HELP, show(Shown::Keys), true) }
                 </span>
@@ -174,25 +157,4 @@ pub(crate) fn theme_click(props: &HeaderProps) -> Callback<MouseEvent> {
         Theme::Dark => Theme::Auto,
     };
     Callback::from(move |_: MouseEvent| on_theme.emit(next))
-}
-
-#[derive(Clone, PartialEq, Properties)]
-pub(crate) struct LangButtonProps {
-    pub(crate) host: Host,
-    pub(crate) lang: Lang,
-    pub(crate) on_lang: Callback<Lang>,
-}
-
-/// A button for the next language, labelled in that language.
-#[component]
-pub(crate) fn LangButton(props: &LangButtonProps) -> Html {
-    let next = props.lang.next();
-    let (short, label) = next.label();
-    let on_lang = props.on_lang.clone();
-    let click = Callback::from(move |_: MouseEvent| on_lang.emit(next));
-    html! {
-        <button class="btn lang" type="button" lang={next.tag()} aria-label={label} title={label} onclick={click}>
-            { short }
-        </button>
-    }
 }

@@ -1,10 +1,10 @@
 //! Keyboard commands for the whole page. Inputs keep their own keys.
 
-use crate::dialogs::dialog::Dialog;
+use crate::controls::Dialog;
 use crate::host::Host;
 use crate::host::mode::Mode;
 use crate::platform::dom;
-use crate::watch::Veil;
+use crate::watch::{Veil, answer};
 use crate::words;
 use quorate::model::{Lang, Text, Time};
 use quorate::session::{Action, Edit, Selection, Session, Speed};
@@ -124,15 +124,6 @@ pub(crate) fn pressed(host: &Host, mode: Mode, veil: Veil, event: &KeyboardEvent
         "Escape" => act(host, Action::Select(Selection::Nothing)),
         "?" => Asked::Help,
         _ => Asked::Nothing,
-    }
-}
-
-/// Answers the question at which the run waits. While presenting, the run stays paused, so that the speaker
-/// decides when to continue.
-pub(crate) fn answer(host: &Host, mode: Mode, place: usize) {
-    host.act(Action::Answer(place));
-    if mode == Mode::Present {
-        host.act(Action::Pause);
     }
 }
 

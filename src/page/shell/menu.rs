@@ -1,10 +1,9 @@
 //! The menu with the commands that have no room in the header on a phone.
 
-use super::app::Shown;
-use super::header::{HeaderProps, LangButton, theme_click, theme_words};
-use crate::controls::book;
+use super::header::{HeaderProps, theme_click, theme_words};
 use crate::controls::icons::{Icon, icon};
-use crate::dialogs::dialog::Dialog;
+use crate::controls::{Dialog, LangButton, book};
+use crate::host::Shown;
 use crate::host::mode::Mode;
 use crate::host::searches::Kind;
 use crate::platform::dom;
@@ -59,7 +58,7 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
                 { act(words::UNDO, Icon::Undo, undo, Action::Undo) }
                 { act(words::REDO, Icon::Redo, redo, Action::Redo) }
                 { act(words::EDITED_HELP, Icon::Close, edited, Action::Revert) }
-                <LangButton host={header.host.clone()} {lang} on_lang={header.on_lang.clone()} />
+                <LangButton {lang} on_lang={header.on_lang.clone()} />
                 <button class="btn" type="button" onclick={theme_click(header)}>{ icon(theme_icon) }{ theme_name.get(lang) }</button>
                 { go(words::KEYS_HELP, Shown::Keys) }
             </div>

@@ -2,7 +2,7 @@
 
 use crate::controls::Segments;
 use crate::controls::icons::{Icon, icon};
-use crate::inspector::Tab;
+use crate::host::Tab;
 use crate::platform::dom;
 use crate::script::words::{CODE, PANELS};
 use crate::words;

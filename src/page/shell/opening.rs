@@ -2,8 +2,8 @@
 //! the gallery.
 
 use crate::host::mode::field;
+use crate::host::storage::{self, Kept};
 use crate::platform::dom;
-use crate::platform::storage::{self, Kept};
 use crate::script;
 use crate::words::{self, say};
 use quorate::catalogue::PROTOCOLS;
@@ -29,14 +29,9 @@ fn start((scenario, at): Found) -> Session {
     starting.finish()
 }
 
-/// The fragment of the address, with its `#`.
-pub(crate) fn fragment() -> String {
-    dom::window().and_then(|window| window.location().hash().ok()).unwrap_or_default()
-}
-
 /// Whether neither the address nor an earlier visit names a scenario, so that the [`first`] one is opened.
 pub(crate) fn is_first_visit() -> bool {
-    fragment().is_empty() && !storage::has_session()
+    dom::fragment().is_empty() && !storage::has_session()
 }
 
 /// The first scenario of the gallery.
@@ -51,7 +46,7 @@ pub(crate) fn first() -> Opened {
 pub(crate) fn original() -> Option<Box<Scenario>> {
     let known = dom::entry_state().and_then(|link| linked(&link));
     // The link to an attempt at a goal contains its lesson.
-    known.or_else(|| lesson_of(&fragment()).map(Box::new))
+    known.or_else(|| lesson_of(&dom::fragment()).map(Box::new))
 }
 
 fn linked(link: &str) -> Option<Box<Scenario>> {
@@ -83,13 +78,13 @@ pub(crate) async fn opening(named: Result<Option<Found>, Refusal>, lang: Lang) -
         };
     let mut complaint = None;
     match named {
-        Ok(Some(found)) => return resumed(found, original(), task(&fragment()), true, None).await,
+        Ok(Some(found)) => return resumed(found, original(), task(&dom::fragment()), true, None).await,
         Ok(None) => {}
         Err(refusal) => complaint = Some(say(words::NOT_OPENED, lang, &[("why", &refusal.sentence(lang))])),
     }
     match storage::session() {
-        Some(Kept { found: Ok(found), made_from, task }) => {
-            return resumed(found, linked(&made_from), task, false, complaint).await;
+        Some(Kept { found: Ok(found), made_from, link }) => {
+            return resumed(found, linked(&made_from), task(&link), false, complaint).await;
         }
         Some(Kept { found: Err(refusal), .. }) => {
             storage::forget_session();

@@ -2,7 +2,7 @@
 //! scenario stays open, so that its author can mend it.
 
 use crate::host::Host;
-use crate::platform::sliced::in_slices;
+use crate::host::sliced::in_slices;
 use crate::words::{self, say};
 use quorate::scenario::{Review, Scenario, Words, is_short, read};
 use quorate::sim::Progress;

@@ -2,26 +2,14 @@
 //! fetched later.
 
 use crate::canvas::words;
-use crate::host::Host;
+use crate::host::{Host, Parting};
 use crate::words::{say, span};
-use quorate::draw::Target;
 use quorate::model::{Key, Lang, NodeId, NodeSet, Span, Text};
 use quorate::session::{Action, Edit, Lab, Session, Touch};
 use quorate::sim::{Delay, FaultKind, Flight, Health, NodeFrame};
 
 /// The additional delay of a link that is slowed down.
 const SLOWER: Span = Span::ms(100);
-
-/// A change of the network's sides, or of the sites.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Parting {
-    /// These nodes are split from the others.
-    Split(NodeSet),
-    /// All nodes reach each other again.
-    Heal,
-    /// A node was dragged onto a site or a node, or into the open.
-    Drop(NodeId, Option<Target>),
-}
 
 /// Changes the sides of the network from now on.
 pub(crate) fn part(host: &Host, parting: Parting) {

@@ -4,8 +4,7 @@
 use super::sites::arrange;
 use crate::canvas::words;
 use crate::host::Host;
-use crate::timeline::lies::round_word;
-use crate::words::say;
+use crate::words::{round_word, say};
 use quorate::model::{Forgery, Lang, Lie, NodeId};
 use quorate::session::{Arrange, Session};
 use quorate::sim::MessageName;

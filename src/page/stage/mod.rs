@@ -15,13 +15,11 @@ pub(crate) mod views;
 
 use crate::canvas::surface::{Size, use_size};
 use crate::canvas::words;
-use crate::host::{Host, PanelProps};
+use crate::host::{Host, PanelProps, Parting, Place};
 use crate::platform::dom;
 use crate::words::named;
-use choices::Parting;
 use live::Live;
 use pointer::Pointer;
-use popover::Place;
 use quorate::draw::Target;
 use quorate::model::{Lang, NodeId};
 use quorate::scenario::View;

@@ -1,8 +1,8 @@
 //! Mouse and finger on the picture: a swipe splits the network, a node is dragged to a site, and a tap finds a message, a link or the wall.
 
 use super::Hands;
-use super::choices::Parting;
 use super::things::Deed;
+use crate::host::Parting;
 use quorate::draw::Target;
 
 use quorate::scenario::View;

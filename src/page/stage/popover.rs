@@ -5,13 +5,13 @@ use super::{liars, sites};
 use crate::canvas::words;
 use crate::controls::stepper::stepper;
 use crate::controls::terms::explained;
-use crate::host::Host;
+use crate::host::{Host, Place};
 use crate::platform::dom;
 use crate::words::{VOTES_FEWER, VOTES_MORE, VOTES_OF, WHY_WAITS, name, named, say};
 use quorate::draw::Target;
 use quorate::model::{Lang, NodeId, NodeSet, Text};
 use quorate::quorum::WEIGHT_MAX;
-use quorate::session::{Action, Edit, Session, Side};
+use quorate::session::{Action, Edit, Session};
 use quorate::sim::{Health, NodeFrame};
 use quorate::tell::Topic;
 use quorate::view::names;
@@ -23,27 +23,6 @@ use yew::prelude::*;
 const GAP: f64 = 8.0;
 /// The most links of a node that its menu lists.
 const LINKS_MAX: usize = 14;
-
-/// The subject and the position of the menu.
-#[derive(Clone, PartialEq)]
-pub(crate) struct Place {
-    pub(super) about: Target,
-    /// The lab.
-    pub(super) side: Side,
-    /// The area of the subject: left, top, width and height.
-    pub(super) area: [f64; 4],
-    /// The size of the picture.
-    pub(super) size: (f64, f64),
-    /// The sides of the partition on show.
-    pub(super) sides: Vec<NodeSet>,
-    /// Whether a story is told; the reason is then folded.
-    pub(super) told: bool,
-    /// Whether it was opened by keyboard; then the first button gets the focus.
-    pub(super) by_key: bool,
-    pub(super) close: Callback<()>,
-    /// Opens another menu in its place.
-    pub(super) turn: Callback<Target>,
-}
 
 /// The menu, as long as its subject exists.
 pub(crate) fn answer(host: &Host, place: &Place) -> Html {

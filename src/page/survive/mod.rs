@@ -7,8 +7,7 @@ mod source;
 mod table;
 mod words;
 
-use crate::host::{Host, PanelProps};
-use crate::setup::Shown;
+use crate::host::{ByAddress, Host, PanelProps};
 use crate::words::say;
 use editor::Editor;
 use quorate::model::Lang;
@@ -76,7 +75,7 @@ pub(crate) fn Survive(props: &PanelProps) -> Html {
     let (scenario, may) = host.read(|session| (Rc::clone(session.scenario()), session.may_rename()));
     let known = use_memo(scenario.cluster.clone(), |_| host.read(answered));
     let is_computed = host.read(|session| session.computing().is_none());
-    let figures = use_memo((Shown(Rc::clone(&scenario)), is_computed), |_| {
+    let figures = use_memo((ByAddress(Rc::clone(&scenario)), is_computed), |_| {
         host.read(|session| is_computed.then(|| quorate::survive::figures(session.run())).flatten())
     });
     let (has_run, answer) = match &*known {

@@ -2,7 +2,6 @@
 
 use super::{open, words};
 use crate::controls::Picker;
-use crate::dialogs::share::open_file;
 use crate::host::Host;
 use crate::words::{NOT_OPENED, say};
 use quorate::model::Lang;
@@ -68,7 +67,9 @@ pub(super) fn Source(props: &SourceProps) -> Html {
         Callback::from(move |event: Event| {
             let file =
                 event.target_unchecked_into::<HtmlInputElement>().files().and_then(|files| files.get(0));
-            file.inspect(|file| open_file(&host, file));
+            if let Some(file) = file {
+                host.open_file(file);
+            }
             is_pasting.set(false);
         })
     };

@@ -345,7 +345,7 @@ pub(super) fn stuck_name(name: &str, at: Time, lang: Lang) -> String {
 pub(super) fn marks(scenario: &Scenario, lanes: &Lanes, lang: Lang) -> Vec<WindowMark> {
     let faults = scenario.faults.iter().map(|planned| (&planned.fault, planned.enabled));
     let named = |mark: WindowMark| {
-        let (fault, stop) = (&scenario.faults[mark.place].fault, crate::canvas::words::CLEAN_STOP.get(lang));
+        let (fault, stop) = (&scenario.faults[mark.place].fault, crate::words::CLEAN_STOP.get(lang));
         let label = if scenario.is_stop(fault) { stop.to_owned() } else { named(&mark.label) };
         WindowMark {
             name: crate::words::fault_name(&mark.name, scenario.is_stop(fault), lang),

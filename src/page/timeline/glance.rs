@@ -2,11 +2,10 @@
 //! that is allowed.
 
 use super::faults::{PlannedFault, Window, capture, times};
-use super::pins::PinsProps;
 use crate::canvas::shapes::element;
 use crate::canvas::surface::{Size, use_size};
 use crate::canvas::words;
-use crate::host::PanelProps;
+use crate::host::{PanelProps, PinsProps};
 use crate::platform::dom;
 use crate::words::{listed, moment, named};
 use quorate::draw::{Shape, pane_label, round};

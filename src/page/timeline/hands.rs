@@ -1,6 +1,6 @@
 //! The interventions of the run on show: what each of them affects, and its words.
 
-use crate::platform::sliced::Work;
+use crate::host::sliced::Work;
 use crate::words::{self, say};
 use quorate::model::{Lang, Span, Spec, Text, Time};
 use quorate::scenario::Scenario;

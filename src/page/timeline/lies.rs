@@ -1,17 +1,12 @@
 //! The lies of a scenario in words, and as pins on a timeline. They belong to the part of the page that is fetched later.
 
 use crate::host::Host;
-use crate::words::{self, say};
+use crate::words::{self, round_word, say};
 use quorate::draw::round;
-use quorate::model::{Forgery, Lang, Lie, Spec, Text, Time};
+use quorate::model::{Forgery, Lang, Lie, Spec, Time};
 use quorate::session::{Arrange, Session};
 use quorate::view::Lanes;
 use yew::prelude::*;
-
-/// The protocol's word for what a lie makes one more or less.
-pub(crate) fn round_word(spec: &Spec) -> Text {
-    spec.byzantine.map_or(spec.epoch.name, |own| own.round)
-}
 
 /// A lie as a sentence.
 pub(crate) fn lie_text(lie: Lie, spec: &Spec, lang: Lang) -> String {

@@ -18,9 +18,8 @@ pub(crate) mod what_if;
 use crate::canvas::shapes::{element, elements};
 use crate::canvas::surface::{Size, use_size};
 use crate::canvas::words;
-use crate::host::{Host, PanelProps};
+use crate::host::{ByAddress, Host, PanelProps, PinsProps};
 use crate::platform::dom;
-use crate::setup::Shown;
 use crate::stage::labs::use_parting;
 use faults::{Chip, PlannedFault, Window};
 use outcomes::Outcomes;
@@ -51,7 +50,7 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
 
     let (whole, nodes, opened) = host.read(|session| {
         let scenario = session.scenario();
-        let opened = Shown(Rc::clone(session.opened()));
+        let opened = ByAddress(Rc::clone(session.opened()));
         (scenario.duration.0.max(1) as f64, scenario.instances(), opened)
     });
     let (faults, fault) =
@@ -65,8 +64,8 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
     let shown = (*window).filter(|(_, until)| *until <= whole).unwrap_or((0.0, whole));
     let parted = use_parting(host).flatten();
     let lanes = Lanes::new(width, height, nodes, shown, letters);
-    let scenario = host.read(|session| Shown(Rc::clone(session.focused().scenario())));
-    let marks = use_memo((scenario, lanes, lang), |(Shown(scenario), lanes, lang)| {
+    let scenario = host.read(|session| ByAddress(Rc::clone(session.focused().scenario())));
+    let marks = use_memo((scenario, lanes, lang), |(ByAddress(scenario), lanes, lang)| {
         faults::marks(scenario, lanes, *lang)
     });
 
@@ -328,7 +327,7 @@ fn rows(panel: &PanelProps, lanes: &Lanes, marks: &[WindowMark], parted: Option<
                     }) }
                 </g>
                 if !scenario.interventions.is_empty() || !scenario.lies.is_empty() {
-                    { host.pins(pins::PinsProps { panel: panel.clone(), lanes: *lanes, line: None }) }
+                    { host.pins(PinsProps { panel: panel.clone(), lanes: *lanes, line: None }) }
                 }
             </svg>
             <div class="pic-chips">

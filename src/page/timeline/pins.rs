@@ -4,29 +4,18 @@
 use super::faults::{Drag, KEY_STEP, capture, remove};
 use super::hands::{hand_text, hits};
 use crate::controls::Gestures;
-use crate::host::{Host, PanelProps};
-use crate::platform::sliced::use_sliced;
-use crate::setup::Shown;
+use crate::host::sliced::use_sliced;
+use crate::host::{ByAddress, Host, PanelProps, PinsProps};
 use crate::words::{self, say};
 use quorate::draw::round;
 use quorate::model::{Lang, NodeId, Time};
 use quorate::session::Edit;
 use quorate::sim::{Intervention, Which};
-use quorate::view::Lanes;
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// The room that a label needs beside its pin, in px at the usual size of letters.
 const LABEL: f64 = 150.0;
-
-#[derive(Clone, PartialEq, Properties)]
-pub(crate) struct PinsProps {
-    pub(crate) panel: PanelProps,
-    pub(crate) lanes: Lanes,
-    /// The height of the one line on which the reader's own pins stand, with labels; `None`: all pins stand on the
-    /// lanes of their nodes.
-    pub(crate) line: Option<f64>,
-}
 
 pub(crate) fn pins(props: PinsProps) -> Html {
     html! { <Pins ..props /> }
@@ -76,7 +65,7 @@ fn Pins(props: &PinsProps) -> Html {
     });
     // While a pin is dragged its run is computed again, and the last result stands in.
     let known = use_mut_ref(|| None);
-    if let Some(run) = use_sliced(host, Shown(Rc::clone(&scenario)), hits) {
+    if let Some(run) = use_sliced(host, ByAddress(Rc::clone(&scenario)), hits) {
         *known.borrow_mut() = Some(run);
     }
     let known = known.borrow();

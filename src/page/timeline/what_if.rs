@@ -1,10 +1,9 @@
 //! Foretells what a change would do: while a fault, weight or threshold is selected, its other values are tried in
 //! the background, and a strip of bars shows what came of each.
 
-use crate::host::{Host, PanelProps};
+use crate::host::{ByAddress, Host, PanelProps};
 use crate::platform::dom::Timeout;
 use crate::platform::worker::{Heard, Job};
-use crate::setup::Shown;
 use crate::words::{self, latency, moment, say};
 use quorate::draw::round;
 use quorate::model::{Lang, Span, Text, Time};
@@ -65,7 +64,7 @@ pub(crate) fn Foresight(props: &ForesightProps) -> Html {
     let held = use_state_eq(|| None::<(Varied, (u64, u64))>);
     let known = use_state(|| Known::None);
     let (scenario, selection, may) = host.read(|session| {
-        let scenario = Shown(Rc::clone(session.focused().scenario()));
+        let scenario = ByAddress(Rc::clone(session.focused().scenario()));
         (scenario, session.selection(), session.may_change())
     });
     let order = use_memo((scenario, selection, *held, may), |(scenario, selection, held, may)| {

@@ -1,9 +1,8 @@
 //! A presenter's covers for the picture: a black screen, or a QR code with the link.
 
 use super::Veil;
-use crate::host::PanelProps;
+use crate::host::{ByAddress, PanelProps};
 use crate::platform::dom;
-use crate::setup::Shown;
 use crate::words;
 use qrcodegen::{QrCode, QrCodeEcc};
 use quorate::scenario::to_link;
@@ -29,7 +28,7 @@ pub(crate) fn Code(props: &CodeProps) -> Html {
     // While a goal is tried, the code opens the lesson and not the attempt.
     let scenario = host.read(|session| {
         let is_lesson = session.goal().is_some();
-        Shown(Rc::clone(if is_lesson { session.origin() } else { session.scenario() }))
+        ByAddress(Rc::clone(if is_lesson { session.origin() } else { session.scenario() }))
     });
     // Computed once per scenario, and only if it is wanted.
     let code = use_memo((scenario, wanted), |(scenario, wanted)| {

@@ -2,10 +2,9 @@
 
 use crate::controls::stepper::stepper;
 use crate::host::mode::Mode;
-use crate::host::{Host, PanelProps};
-use crate::platform::storage;
+use crate::host::{Host, PanelProps, storage};
 use crate::stage::views::thresholds;
-use crate::words::{self, say};
+use crate::words::{self, field_text, say};
 use quorate::model::{Lang, NodeId, Text};
 use quorate::quorum::WEIGHT_MAX;
 use quorate::session::{Action, Edit, Side, Trial};
@@ -20,28 +19,6 @@ pub(crate) fn fields_words(host: &Host, lang: Lang) -> String {
     });
     let words: Vec<&str> = fields.iter().map(|text| text.get(lang)).collect();
     words.join(lang.marks().list)
-}
-
-/// A field of a scenario in words.
-pub(crate) fn field_text(field: &str) -> Text {
-    match field {
-        "weights" => words::FIELD_WEIGHTS,
-        "thresholds" => words::FIELD_THRESHOLDS,
-        "faults" => words::FIELD_FAULTS,
-        "by_hand" => words::FIELD_HANDS,
-        "settings" => words::FIELD_SETTINGS,
-        "flaws" => words::FIELD_FLAWS,
-        "network" => words::FIELD_NETWORK,
-        "clients" => words::FIELD_CLIENTS,
-        "seed" => words::FIELD_SEED,
-        "duration" => words::FIELD_DURATION,
-        "disk" => words::FIELD_DISK,
-        "clocks" => words::FIELD_CLOCKS,
-        "logs" => words::FIELD_LOGS,
-        "quorums" => words::FIELD_QUORUMS,
-        "script" => words::FIELD_SCRIPT,
-        _ => words::FIELD_TIMERS,
-    }
 }
 
 /// The reader's goal; in the workbench with its sentence.

@@ -3,21 +3,17 @@
 mod code;
 mod goal;
 
-use crate::class::Step;
 use crate::class::words::HAND_IN;
+use crate::controls::LangButton;
 use crate::controls::icons::{Icon, icon};
-use crate::host::PanelProps;
 use crate::host::mode::Mode;
+use crate::host::{ByAddress, Host, PanelProps, Shown, Step};
 use crate::platform::dom;
-use crate::setup;
-use crate::shell::app::Shown;
-use crate::shell::header::{LangButton, title};
-use crate::shell::keys::answer;
 use crate::stage::{Stage, ties};
 use crate::timeline::glance::Glance;
-use crate::words::{self, say};
+use crate::words::{self, say, title};
 pub(crate) use code::Code;
-pub(crate) use goal::{field_text, fields_words, goal, tools};
+pub(crate) use goal::{fields_words, goal, tools};
 use quorate::model::{Lang, Time};
 use quorate::scenario::{Question, Scenario};
 use quorate::session::{Action, Answer, Session, Telling, Trial};
@@ -137,7 +133,7 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
     };
     // Read only once, when the last goal is reached.
     let next = {
-        let lesson = setup::Shown(host.read(|session| Rc::clone(session.origin())));
+        let lesson = ByAddress(host.read(|session| Rc::clone(session.origin())));
         let is_over = seen.goal.as_ref().is_some_and(|trial| trial.is_reached() && trial.is_last);
         use_memo((lesson, is_over), |(lesson, is_over)| if *is_over { lesson.0.leads_to() } else { None })
     };
@@ -208,7 +204,7 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
                         <button class="btn" type="button" onclick={props.on_veil.reform(|_| Veil::Code)}>{ words::PRESENT_CODE.get(lang) }</button>
                     }
                     { for others }
-                    <LangButton host={host.clone()} {lang} on_lang={props.on_lang.clone()} />
+                    <LangButton {lang} on_lang={props.on_lang.clone()} />
                 </header>
             }
             <main class="watch-main" ref={main}>
@@ -240,6 +236,15 @@ fn steps(seen: &Seen, lang: Lang) -> Html {
         <div class="watch-steps" role="img" aria-label={name}>
             { for (0..steps).map(|step| html! { <i key={step} class={(step * stops / steps <= place).then_some("on")}></i> }) }
         </div>
+    }
+}
+
+/// Answers the question at which the run waits. While presenting, the run stays paused, so that the speaker
+/// decides when to continue.
+pub(crate) fn answer(host: &Host, mode: Mode, place: usize) {
+    host.act(Action::Answer(place));
+    if mode == Mode::Present {
+        host.act(Action::Pause);
     }
 }
 

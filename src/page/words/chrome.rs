@@ -34,6 +34,7 @@ super::words! {
     BOOK_HELP: "The protocols explained, lessons for teachers, and the reference";
     EMBED: "Embed";
     FETCHING: "Fetching the rest of the page…";
+    NO_INTERPRETER: "The JavaScript interpreter could not be fetched; check the connection and try again.";
     NOT_FETCHED: "The rest of the page could not be fetched. Is there a connection? Then try again.";
     SHARE: "Share link";
     THEME_AUTO: "Colours: as the system";

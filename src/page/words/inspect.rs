@@ -179,6 +179,7 @@ super::words! {
     ADD_CRASH: "Crash";
     ADD_PAUSE: "Pause";
     ADD_PARTITION: "Partition";
+    CLEAN_STOP: "clean stop";
     ADD_CUT: "Cut a link";
     ADD_SLOW: "Slow link";
     ADD_LOSS: "Loss";

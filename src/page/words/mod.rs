@@ -11,12 +11,14 @@ pub(crate) mod recording;
 pub(crate) mod search;
 mod setup;
 pub(crate) mod sweep;
+mod terms;
 mod watch;
 
 pub(crate) use chrome::*;
 pub(crate) use inspect::*;
 pub(crate) use names::{name, named, take_names};
 pub(crate) use setup::*;
+pub(crate) use terms::{field_text, round_word, title};
 pub(crate) use watch::*;
 
 use quorate::model::{Lang, NodeSet, Span, Text, Time, fill};
@@ -56,7 +58,7 @@ pub(crate) fn unbroken(text: &str) -> String {
 
 /// The name of a fault, with the names of its nodes. That of a crash says if it is a clean stop.
 pub(crate) fn fault_name(name: &str, is_stop: bool, lang: Lang) -> String {
-    let note = is_stop.then(|| format!(" ({})", crate::canvas::words::CLEAN_STOP.get(lang)));
+    let note = is_stop.then(|| format!(" ({})", CLEAN_STOP.get(lang)));
     named(name) + &note.unwrap_or_default()
 }
 

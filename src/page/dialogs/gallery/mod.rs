@@ -1,10 +1,9 @@
 //! The gallery: selections of scenarios for newcomers first, then all scenarios by protocol. A search covers
 //! all of them.
 
-use super::dialog::Dialog;
-use crate::controls::book;
-use crate::host::PanelProps;
-use crate::platform::{dom, storage};
+use crate::controls::{Dialog, book};
+use crate::host::{PanelProps, storage};
+use crate::platform::dom;
 use crate::script::words::WRITE;
 use crate::watch::in_a_minute;
 use crate::words::{self, say};

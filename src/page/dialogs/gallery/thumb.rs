@@ -1,7 +1,7 @@
 //! The telling moment of a run as a small picture. It is computed when the card becomes visible.
 
 use crate::canvas::shapes::element;
-use crate::platform::sliced::in_slices;
+use crate::host::sliced::in_slices;
 use quorate::draw::{self, Shape, Stage};
 use quorate::model::Lang;
 use quorate::scenario::Scenario;

@@ -7,8 +7,9 @@ mod tables;
 use self::bars::Bars;
 use self::curves::curves;
 use self::tables::{grid, sides, table};
-use super::search::{SearchProps, bar, button, cancel_button, count, heard, subject, trouble};
+use super::search::{SearchProps, button, cancel_button, count, heard, subject, trouble};
 use crate::controls::icons::Icon;
+use crate::controls::progress::bar;
 use crate::controls::{NumberBox, Picker, input_value};
 use crate::host::Host;
 use crate::host::searches::{Kind, Search, Stands, use_searches};
@@ -141,7 +142,7 @@ pub(crate) fn Sweep(props: &SearchProps) -> Html {
         let (searches, host, form, is_own) = (props.searches.clone(), host.clone(), (*form).clone(), *is_own);
         Callback::from(move |_: MouseEvent| {
             let (document, subject) = host.read(|session| {
-                let title = |lang| crate::shell::header::title(session, lang);
+                let title = |lang| words::title(session, lang);
                 let scenario = session.focused().scenario();
                 let document = if is_own { to_json(&fewer(scenario)) } else { form.document(scenario) };
                 (document, Words::each(title))

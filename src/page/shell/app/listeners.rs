@@ -1,7 +1,7 @@
 //! Listeners for events outside the page's own elements.
 
 use super::{App, Msg};
-use crate::host::Host;
+use crate::host::{Host, Wish};
 use crate::platform::dom::{self, Listener};
 use wasm_bindgen::JsCast as _;
 use yew::Context;
@@ -46,7 +46,7 @@ pub(super) fn listeners(ctx: &Context<App>, host: &Host) -> Vec<Listener> {
         // Browsers reveal the dropped file only in this event.
         let data = event.dyn_into::<web_sys::DragEvent>().ok().and_then(|event| event.data_transfer());
         if let Some(file) = data.and_then(|data| data.files()).and_then(|files| files.get(0)) {
-            link.send_message(Msg::Drop(file));
+            link.send_message(Msg::Wish(Wish::Open(file)));
         }
     }));
     list

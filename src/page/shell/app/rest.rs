@@ -2,18 +2,18 @@
 //! pages, and every protocol except the first. It is fetched when it is needed, or earlier while the page is
 //! idle.
 
-use super::{App, Msg, Shown};
+use super::{App, Msg};
 use crate::class::{self, BodyProps};
 use crate::controls::terms::Meaning;
 use crate::dialogs::catalogue::Catalogue;
 use crate::dialogs::find;
 use crate::dialogs::gallery::Gallery;
 use crate::dialogs::search::SearchDialog;
-use crate::dialogs::share::{Share, open_file};
-use crate::embed::{self, Around, Controls, View};
+use crate::dialogs::share::Share;
+use crate::host::asked::{Controls, View, is_embedded};
 use crate::host::mode::{Mode, has_table};
 use crate::host::searches::Kind;
-use crate::host::{Rest as Hosted, Wish};
+use crate::host::{Rest as Hosted, Shown, Step, Wish};
 use crate::inspector::{Inspector, keeps_logs};
 use crate::lesson::{Lesson, Recorder};
 use crate::platform::dom::{self, Timeout};
@@ -21,6 +21,8 @@ use crate::platform::parts::{self, Missing, later};
 use crate::script;
 use crate::setup::Setup;
 use crate::shell::address::Address;
+use crate::shell::embed::{self, Around};
+use crate::shell::files::open_file;
 use crate::shell::header::{Header, HeaderProps};
 use crate::shell::keys::KeysHelp;
 use crate::shell::menu::Menu;
@@ -95,10 +97,10 @@ later! {
 
 /// Opens the scenario that the address or an earlier visit names.
 async fn begin(root: Element) {
-    if embed::asked().embed {
+    if is_embedded() {
         return embed::begin(root).await;
     }
-    match opening::opening(from_address(&opening::fragment()), super::first_lang()).await {
+    match opening::opening(from_address(&dom::fragment()), super::first_lang()).await {
         Ok(opened) => super::render(root, opened),
         Err(why) => super::stop(&root, why),
     }
@@ -148,7 +150,6 @@ fn update(app: &mut App, msg: Msg) {
                 app.address.write();
             }
         }
-        Msg::Drop(file) => open_file(&app.host, &file),
         Msg::Frame(_) | Msg::Lang(_) | Msg::Theme(_) | Msg::Key(_) | Msg::Drag(_) => {}
         Msg::Veil(_) | Msg::Ahead | Msg::Fetched | Msg::ToastOver(_) => {}
     }
@@ -188,7 +189,7 @@ fn keep(app: &mut App, ctx: &Context<App>, soon: bool) {
 
 /// Handles a change of the fragment in the address.
 fn on_address(app: &mut App) {
-    let fragment = opening::fragment();
+    let fragment = dom::fragment();
     let original = opening::original();
     match from_address(&fragment) {
         Ok(Some((scenario, _))) if opening::waits(&scenario, original.as_deref()) => {
@@ -296,6 +297,7 @@ fn on_wish(app: &mut App, wish: Wish) {
             find::start_and_open(&app.host, &app.searches);
             app.shown = Some(Shown::Search(Kind::Find));
         }
+        Wish::Open(file) => open_file(&app.host, &file),
         Wish::History(file) => {
             app.searches.check(&file, None, None, None);
             app.shown = Some(Shown::Search(Kind::Check));
@@ -452,7 +454,7 @@ fn dialog(app: &App, ctx: &Context<App>) -> Html {
         Some(Shown::Class(step)) => class::dialog(step, BodyProps { panel, on_close }),
         // What a student shares is their work.
         Some(Shown::Share) if app.host.read(class::is_signed) => {
-            class::dialog(class::Step::HandIn, BodyProps { panel, on_close })
+            class::dialog(Step::HandIn, BodyProps { panel, on_close })
         }
         Some(Shown::Share) => html! { <Share key="share" {panel} {on_close} embed=false /> },
         Some(Shown::Embed) => html! { <Share key="embed" {panel} {on_close} embed=true /> },

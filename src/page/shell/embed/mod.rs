@@ -1,19 +1,18 @@
-//! Reads how the page is to be shown: on its own, or embedded in another page.
+//! The page inside another page: the run that its address names, and the colours that it takes over.
 
 mod around;
 mod step;
 
-use super::host::Theme;
-use super::words::{self, say};
+use crate::host::asked::{Controls, View, query};
 use crate::host::mode::{Mode, field};
 use crate::platform::dom::{self, Listener};
-use crate::platform::storage;
 use crate::shell::app::{App, Begun, first_lang};
 use crate::shell::opening::{self, Opened};
+use crate::words::{self, say};
 use around::Refused;
 pub(crate) use around::{Around, open_whole};
 use quorate::model::Lang;
-use quorate::scenario::{self, EDITABLE};
+use quorate::scenario::EDITABLE;
 use quorate::survive::from_address;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -21,122 +20,6 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
-
-/// A part of the workbench that an embedded page shows on its own.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum View {
-    /// Stage and timeline.
-    Split,
-    /// The stage alone.
-    Stage,
-    /// The timeline alone.
-    Lanes,
-    /// The stage alone, as a sequence diagram.
-    Sequence,
-    /// The stage alone, with nothing but the quorums.
-    Quorums,
-}
-
-/// The controls of an embedded page.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
-pub(crate) enum Controls {
-    /// The complete transport.
-    Full,
-    /// Play, steps and time.
-    #[default]
-    Play,
-    /// No controls.
-    None,
-}
-
-/// The options in the address:
-/// `?embed&controls=play&theme=dark&lang=zh#scenario=raft/leader-crash&open=stage`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Asked {
-    /// Whether the page is embedded in another one.
-    pub(crate) embed: bool,
-    /// The part of the workbench to show; `None`: the run in its `mode`.
-    pub(crate) view: Option<View>,
-    /// The mode in which the run is shown.
-    pub(crate) mode: Mode,
-    /// The controls.
-    pub(crate) controls: Controls,
-    /// The colours, if the address names them.
-    pub(crate) theme: Option<Theme>,
-    /// The language, if the address names one.
-    pub(crate) lang: Option<Lang>,
-}
-
-impl View {
-    /// All parts, in the order in which they are offered.
-    pub(crate) const ALL: [Self; 5] = [Self::Split, Self::Stage, Self::Lanes, Self::Sequence, Self::Quorums];
-
-    /// The view with which the stage starts, if it is not the scene.
-    pub(crate) const fn staged(self) -> Option<scenario::View> {
-        match self {
-            Self::Sequence => Some(scenario::View::Sequence),
-            Self::Quorums => Some(scenario::View::Quorums),
-            Self::Split | Self::Stage | Self::Lanes => None,
-        }
-    }
-
-    fn find(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|view| view.name() == name)
-    }
-
-    /// The name in the address.
-    pub(crate) const fn name(self) -> &'static str {
-        match self {
-            Self::Split => "split",
-            Self::Stage => "stage",
-            Self::Lanes => "lanes",
-            Self::Sequence => "sequence",
-            Self::Quorums => "quorums",
-        }
-    }
-}
-
-impl Controls {
-    /// All choices, in the order in which they are offered.
-    pub(crate) const ALL: [Self; 3] = [Self::Full, Self::Play, Self::None];
-
-    /// The name in the address.
-    pub(crate) const fn name(self) -> &'static str {
-        match self {
-            Self::Full => "full",
-            Self::Play => "play",
-            Self::None => "none",
-        }
-    }
-}
-
-thread_local! {
-    /// Colours and language that the surrounding page has set by a message.
-    static LOOK: Cell<(Option<Theme>, Option<Lang>)> = const { Cell::new((None, None)) };
-}
-
-/// The query of the address.
-fn query() -> Option<web_sys::UrlSearchParams> {
-    web_sys::UrlSearchParams::new_with_str(&dom::window()?.location().search().ok()?).ok()
-}
-
-/// The options in the address, with later changes by the surrounding page.
-pub(crate) fn asked() -> Asked {
-    let query = query();
-    let get = |name: &str| query.as_ref().and_then(|query| query.get(name)).unwrap_or_default();
-    let fragment = opening::fragment();
-    let mode = Mode::asked(&fragment);
-    let view = field(&fragment, "open").and_then(View::find).or_else(|| View::find(&get("view")));
-    let (theme, lang) = LOOK.get();
-    Asked {
-        embed: query.as_ref().is_some_and(|query| query.has("embed")),
-        view: if mode.is_some() { None } else { view.or(Some(View::Split)) },
-        mode: mode.unwrap_or(Mode::Workbench),
-        controls: Controls::ALL.into_iter().find(|kind| kind.name() == get("controls")).unwrap_or_default(),
-        theme: theme.or_else(|| storage::theme_of(&get("theme"))),
-        lang: lang.or_else(|| Lang::of(&get("lang"))),
-    }
-}
 
 /// The fields of the scenario that may be edited, from `edits=weights,faults`; `None`: all.
 ///
@@ -192,7 +75,7 @@ fn take_accent(accent: &str) {
 /// sites add their own to an address.
 fn mistyped(lang: Lang) -> Option<String> {
     let query = query()?;
-    if opening::fragment().trim_start_matches('#').is_empty()
+    if dom::fragment().trim_start_matches('#').is_empty()
         && ["scenario", "s", "json"].iter().any(|name| query.has(name))
     {
         return Some(words::EMBED_AFTER_HASH.get(lang).to_owned());
@@ -207,7 +90,7 @@ fn mistyped(lang: Lang) -> Option<String> {
     let known: [(&str, Option<String>, &[&str]); 6] = [
         (
             "open",
-            field(&opening::fragment(), "open").map(str::to_owned),
+            field(&dom::fragment(), "open").map(str::to_owned),
             &[&Mode::ALL.map(Mode::name), views.as_slice()].concat(),
         ),
         ("view", query.get("view"), &views),
@@ -237,7 +120,7 @@ pub(crate) async fn begin(root: Element) {
 async fn named() -> Result<Begun, String> {
     let lang = first_lang();
     mistyped(lang).map_or(Ok(()), Err)?;
-    let found = from_address(&opening::fragment()).map_err(|refusal| refusal.sentence(lang))?;
+    let found = from_address(&dom::fragment()).map_err(|refusal| refusal.sentence(lang))?;
     Ok(restricted(opening::opening(Ok(found), lang).await.map_err(|why| why.get(lang))?))
 }
 

@@ -1,7 +1,7 @@
 //! Does long work in slices, between frames.
 
-use super::dom;
-use crate::host::Host;
+use super::Host;
+use crate::platform::dom;
 use quorate::model::Time;
 use quorate::scenario::{Census, Claim};
 use quorate::session::{Lab, Session};

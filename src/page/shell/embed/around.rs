@@ -4,18 +4,14 @@
 //! other window are ignored.
 
 use super::step::step;
-use super::{Asked, Controls, LOOK, View, asked, stand_on, take_accent};
+use super::{stand_on, take_accent};
 use crate::controls::icons::{Icon, icon};
+use crate::host::asked::{Asked, Controls, LOOK, View, asked};
 use crate::host::mode::Mode;
-use crate::host::{Host, PanelProps, Theme};
+use crate::host::sliced::next_true;
+use crate::host::{ByAddress, Host, PanelProps, Theme, links, storage};
 use crate::platform::dom::{self, Listener, Timeout};
-use crate::platform::sliced::next_true;
-use crate::platform::storage;
-use crate::setup::Shown;
-use crate::shell::address;
-use crate::shell::header::title;
-use crate::shell::opening;
-use crate::words::{self, say};
+use crate::words::{self, say, title};
 use js_sys::{JSON, Object, Reflect};
 use quorate::model::{Lang, PropertyKind, Time};
 use quorate::scenario::{Claim, LINK_MAX, Scenario, to_json, to_link, too_large};
@@ -371,14 +367,14 @@ pub(crate) fn Around(props: &AroundProps) -> Html {
             });
         });
     }
-    let (name, at, scenario) =
-        host.read(|session| (title(session, lang), session.frame().at, Shown(Rc::clone(session.scenario()))));
+    let (name, at, scenario) = host
+        .read(|session| (title(session, lang), session.frame().at, ByAddress(Rc::clone(session.scenario()))));
     let link = use_memo(scenario, |scenario| to_link(&scenario.0, None));
     if asked.controls == Controls::None {
         return html! { <header class="ways"><h1 class="unseen">{ name }</h1></header> };
     }
     let restart = Callback::from(|_: MouseEvent| {
-        begin(&opening::fragment());
+        begin(&dom::fragment());
         dom::focus_soon("restart".to_owned());
     });
     let text = words::EMBED_RESTART.get(lang);
@@ -399,8 +395,8 @@ fn whole(link: &str, at: Time, mode: Mode) -> String {
 /// Opens the whole page in a new tab, at the goal that the reader is trying.
 pub(crate) fn open_whole(host: &Host, mode: Mode) {
     let address = host.read(|session| {
-        let goal = session.goal().map(|goal| address::goal(session.scenario(), session.origin(), goal));
-        whole(&address::link_to(session.scenario(), session.scenario()), session.frame().at, mode)
+        let goal = session.goal().map(|goal| links::goal(session.scenario(), session.origin(), goal));
+        whole(&links::link_to(session.scenario(), session.scenario()), session.frame().at, mode)
             + &goal.unwrap_or_default()
     });
     if let Some(window) = dom::window() {
@@ -438,7 +434,7 @@ async fn carry_out(props: &AroundProps, deed: Deed) -> Result<Option<Object>, St
             return Ok(None);
         }
         Deed::Restart {} => {
-            begin(&opening::fragment());
+            begin(&dom::fragment());
             return Ok(None);
         }
         Deed::Step { by: by @ (1 | -1) } => {

@@ -1,13 +1,10 @@
 //! Stores settings and the open scenario in the browser. Access may be denied; then nothing is stored.
 
-use super::dom;
-use crate::embed;
-use crate::host::Theme;
-use crate::host::mode::Mode;
-use crate::shell::opening;
+use super::mode::Mode;
+use super::{Theme, asked};
+use crate::platform::dom;
 use quorate::model::{Lang, Time};
 use quorate::scenario::{Refusal, Scenario, from_link};
-use quorate::session::Action;
 
 const SESSION: &str = "quorate.session";
 const ORIGINAL: &str = "quorate.original";
@@ -23,7 +20,7 @@ const PASSED: &str = "quorate.passed.";
 
 /// An embedded page stores nothing.
 fn store() -> Option<web_sys::Storage> {
-    if embed::asked().embed {
+    if asked::is_embedded() {
         return None;
     }
     dom::window()?.local_storage().ok().flatten()
@@ -46,8 +43,8 @@ pub(crate) struct Kept {
     pub(crate) found: Result<(Scenario, Option<Time>), Refusal>,
     /// The link to the original if the scenario was changed; empty otherwise.
     pub(crate) made_from: String,
-    /// The action that continues the reader's goal, if there was one.
-    pub(crate) task: Option<Action>,
+    /// The link to the scenario, which also names the reader's goal.
+    pub(crate) link: String,
 }
 
 /// The scenario that was changed last, or else the one open last, in any tab. It is used if the address is
@@ -55,7 +52,7 @@ pub(crate) struct Kept {
 pub(crate) fn session() -> Option<Kept> {
     let link = get(SESSION)?;
     let found = from_link(&link).transpose()?;
-    Some(Kept { found, made_from: get(ORIGINAL).unwrap_or_default(), task: opening::task(&link) })
+    Some(Kept { found, made_from: get(ORIGINAL).unwrap_or_default(), link })
 }
 
 /// Whether a scenario from an earlier visit is stored.

@@ -1,0 +1,15 @@
+//! The progress of a search or a test.
+
+use quorate::model::{Lang, Text};
+use yew::prelude::*;
+
+/// A progress bar; without a known share it only shows that something is running.
+pub(crate) fn bar(lang: Lang, name: Text, part: Option<f64>) -> Html {
+    let label = name.get(lang);
+    match part {
+        Some(part) => {
+            html! { <progress class="bar" max="1" value={format!("{part:.4}")} aria-label={label} /> }
+        }
+        None => html! { <progress class="bar" aria-label={label} /> },
+    }
+}

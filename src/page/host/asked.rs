@@ -1,0 +1,129 @@
+//! Reads how the page is to be shown: on its own, or embedded in another page.
+
+use super::mode::{Mode, field};
+use super::{Theme, storage};
+use crate::platform::dom;
+use quorate::model::Lang;
+use quorate::scenario;
+use std::cell::Cell;
+
+/// A part of the workbench that an embedded page shows on its own.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum View {
+    /// Stage and timeline.
+    Split,
+    /// The stage alone.
+    Stage,
+    /// The timeline alone.
+    Lanes,
+    /// The stage alone, as a sequence diagram.
+    Sequence,
+    /// The stage alone, with nothing but the quorums.
+    Quorums,
+}
+
+/// The controls of an embedded page.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
+pub(crate) enum Controls {
+    /// The complete transport.
+    Full,
+    /// Play, steps and time.
+    #[default]
+    Play,
+    /// No controls.
+    None,
+}
+
+/// The options in the address:
+/// `?embed&controls=play&theme=dark&lang=zh#scenario=raft/leader-crash&open=stage`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Asked {
+    /// Whether the page is embedded in another one.
+    pub(crate) embed: bool,
+    /// The part of the workbench to show; `None`: the run in its `mode`.
+    pub(crate) view: Option<View>,
+    /// The mode in which the run is shown.
+    pub(crate) mode: Mode,
+    /// The controls.
+    pub(crate) controls: Controls,
+    /// The colours, if the address names them.
+    pub(crate) theme: Option<Theme>,
+    /// The language, if the address names one.
+    pub(crate) lang: Option<Lang>,
+}
+
+impl View {
+    /// All parts, in the order in which they are offered.
+    pub(crate) const ALL: [Self; 5] = [Self::Split, Self::Stage, Self::Lanes, Self::Sequence, Self::Quorums];
+
+    /// The view with which the stage starts, if it is not the scene.
+    pub(crate) const fn staged(self) -> Option<scenario::View> {
+        match self {
+            Self::Sequence => Some(scenario::View::Sequence),
+            Self::Quorums => Some(scenario::View::Quorums),
+            Self::Split | Self::Stage | Self::Lanes => None,
+        }
+    }
+
+    fn find(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|view| view.name() == name)
+    }
+
+    /// The name in the address.
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::Split => "split",
+            Self::Stage => "stage",
+            Self::Lanes => "lanes",
+            Self::Sequence => "sequence",
+            Self::Quorums => "quorums",
+        }
+    }
+}
+
+impl Controls {
+    /// All choices, in the order in which they are offered.
+    pub(crate) const ALL: [Self; 3] = [Self::Full, Self::Play, Self::None];
+
+    /// The name in the address.
+    pub(crate) const fn name(self) -> &'static str {
+        match self {
+            Self::Full => "full",
+            Self::Play => "play",
+            Self::None => "none",
+        }
+    }
+}
+
+thread_local! {
+    /// Colours and language that the surrounding page has set by a message.
+    pub(crate) static LOOK: Cell<(Option<Theme>, Option<Lang>)> = const { Cell::new((None, None)) };
+}
+
+/// The query of the address.
+pub(crate) fn query() -> Option<web_sys::UrlSearchParams> {
+    web_sys::UrlSearchParams::new_with_str(&dom::window()?.location().search().ok()?).ok()
+}
+
+/// Whether the page is embedded in another one.
+pub(crate) fn is_embedded() -> bool {
+    query().is_some_and(|query| query.has("embed"))
+}
+
+/// The options in the address, with later changes by the surrounding page.
+pub(crate) fn asked() -> Asked {
+    let query = query();
+    let get = |name: &str| query.as_ref().and_then(|query| query.get(name)).unwrap_or_default();
+    let fragment = dom::fragment();
+    let mode = Mode::asked(&fragment);
+    let view = field(&fragment, "open").and_then(View::find).or_else(|| View::find(&get("view")));
+    let (theme, lang) = LOOK.get();
+    Asked {
+        embed: is_embedded(),
+        view: if mode.is_some() { None } else { view.or(Some(View::Split)) },
+        mode: mode.unwrap_or(Mode::Workbench),
+        controls: Controls::ALL.into_iter().find(|kind| kind.name() == get("controls")).unwrap_or_default(),
+        theme: theme.or_else(|| storage::theme_of(&get("theme"))),
+        lang: lang.or_else(|| Lang::of(&get("lang"))),
+    }
+}

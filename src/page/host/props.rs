@@ -1,0 +1,28 @@
+//! The properties that components of several folders take.
+
+use super::Host;
+use quorate::model::Lang;
+use quorate::scenario::Scenario;
+use std::rc::Rc;
+use yew::Properties;
+
+/// The properties common to all panels.
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct PanelProps {
+    /// The session and the settings of the page.
+    pub(crate) host: Host,
+    /// Changes whenever the panel may have to be drawn again.
+    pub(crate) version: u32,
+    /// The language.
+    pub(crate) lang: Lang,
+}
+
+/// A scenario that is compared by address, which is fast.
+#[derive(Clone)]
+pub(crate) struct ByAddress(pub(crate) Rc<Scenario>);
+
+impl PartialEq for ByAddress {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}

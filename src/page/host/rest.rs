@@ -1,0 +1,70 @@
+//! The functions of the rest of the page that the first picture calls, and their arguments.
+
+use super::mode::Mode;
+use super::{Host, PanelProps};
+use quorate::draw::Target;
+use quorate::model::{Lang, NodeId, NodeSet};
+use quorate::session::{Action, Session, Side};
+use quorate::view::Lanes;
+use yew::{Callback, Html, Properties};
+
+/// Functions of the rest of the page that the first part calls.
+#[derive(Clone, Copy)]
+pub(crate) struct Rest {
+    /// Carries out an action that changes the scenario.
+    pub(crate) change: fn(&Host, &mut Session, Action),
+    /// Splits or heals the network.
+    pub(crate) part: fn(&Host, Parting),
+    /// Draws the menu beside something in the picture.
+    pub(crate) answer: fn(&Host, &Place) -> Html,
+    /// Draws the interventions on a timeline.
+    pub(crate) pins: fn(PinsProps) -> Html,
+    /// Draws the reader's goal; in the workbench with its sentence.
+    pub(crate) goal: fn(&PanelProps, bool) -> Html,
+    /// Draws the tools for changing what the goal allows.
+    pub(crate) tools: fn(&PanelProps, &Callback<Mode>) -> Html,
+    /// Lists in words what the goal allows to be changed.
+    pub(crate) fields: fn(&Host, Lang) -> String,
+}
+
+/// A change of the network's sides, or of the sites.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Parting {
+    /// These nodes are split from the others.
+    Split(NodeSet),
+    /// All nodes reach each other again.
+    Heal,
+    /// A node was dragged onto a site or a node, or into the open.
+    Drop(NodeId, Option<Target>),
+}
+
+/// The subject and the position of a menu in the picture.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Place {
+    pub(crate) about: Target,
+    /// The lab.
+    pub(crate) side: Side,
+    /// The area of the subject: left, top, width and height.
+    pub(crate) area: [f64; 4],
+    /// The size of the picture.
+    pub(crate) size: (f64, f64),
+    /// The sides of the partition on show.
+    pub(crate) sides: Vec<NodeSet>,
+    /// Whether a story is told; the reason is then folded.
+    pub(crate) told: bool,
+    /// Whether it was opened by keyboard; then the first button gets the focus.
+    pub(crate) by_key: bool,
+    pub(crate) close: Callback<()>,
+    /// Opens another menu in its place.
+    pub(crate) turn: Callback<Target>,
+}
+
+/// The properties of the interventions on a timeline.
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct PinsProps {
+    pub(crate) panel: PanelProps,
+    pub(crate) lanes: Lanes,
+    /// The height of the one line on which the reader's own pins stand, with labels; `None`: all pins stand on the
+    /// lanes of their nodes.
+    pub(crate) line: Option<f64>,
+}

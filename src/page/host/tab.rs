@@ -1,0 +1,78 @@
+//! The tabs of the inspector, which other panels ask for too.
+
+use crate::words;
+use quorate::model::Text;
+use quorate::session::Selection;
+
+/// The tabs of the inspector.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
+pub(crate) enum Tab {
+    /// The logs, or what each node of a single-decree protocol holds.
+    #[default]
+    Logs,
+    /// The selected node.
+    Node,
+    /// The messages in flight.
+    Messages,
+    /// The properties and their status.
+    Checks,
+    /// The requests of the clients and their answers.
+    Clients,
+    /// Faults and interventions.
+    Faults,
+    /// The trace, one line per event.
+    Trace,
+    /// The causes of the last step; a separate tab only on a phone.
+    Why,
+}
+
+impl Tab {
+    /// All tabs in their order.
+    pub(crate) const ALL: [Self; 8] = [
+        Self::Logs,
+        Self::Node,
+        Self::Messages,
+        Self::Checks,
+        Self::Clients,
+        Self::Faults,
+        Self::Trace,
+        Self::Why,
+    ];
+
+    pub(crate) const fn id(self) -> &'static str {
+        match self {
+            Self::Logs => "logs",
+            Self::Node => "node",
+            Self::Messages => "messages",
+            Self::Checks => "checks",
+            Self::Clients => "clients",
+            Self::Faults => "faults",
+            Self::Trace => "trace",
+            Self::Why => "why",
+        }
+    }
+
+    pub(crate) const fn name(self) -> Text {
+        match self {
+            Self::Logs => words::TAB_LOGS,
+            Self::Node => words::TAB_NODE,
+            Self::Messages => words::TAB_MESSAGES,
+            Self::Checks => words::TAB_CHECKS,
+            Self::Clients => words::TAB_CLIENTS,
+            Self::Faults => words::TAB_FAULTS,
+            Self::Trace => words::TAB_TRACE,
+            Self::Why => words::TAB_WHY,
+        }
+    }
+
+    /// The tab with details of a selection.
+    pub(crate) const fn of(selection: Selection) -> Option<Self> {
+        match selection {
+            Selection::Nothing => None,
+            Selection::Node(_) => Some(Self::Node),
+            Selection::Message(_) => Some(Self::Messages),
+            Selection::Fault(_) => Some(Self::Faults),
+            Selection::Violation(_) | Selection::Stuck(_) => Some(Self::Checks),
+        }
+    }
+}

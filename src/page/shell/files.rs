@@ -1,0 +1,86 @@
+//! Opens a file of any kind, by what it contains.
+
+use crate::class;
+use crate::dialogs::checkup::is_too_large;
+use crate::host::Host;
+use crate::platform::files;
+use crate::words::{self, say};
+use quorate::class::is_class_list;
+use quorate::history::recording::is_recording;
+use quorate::scenario::{DOCUMENT_MAX, from_json, too_large};
+use quorate::session::Action;
+use quorate::survive::is_cluster;
+use quorate::task::is_history;
+use wasm_bindgen_futures::spawn_local;
+
+/// The number of bytes that are read to recognise a recording or a history.
+const HEAD: i32 = 64 << 10;
+
+/// The largest file of a cluster that is read, in bytes. A `genesis.json` holds the whole state of its chain.
+const CLUSTER_FILE_MAX: usize = 64 << 20;
+
+/// Opens a scenario, a script, a cluster, a recording or a class list, or checks a history. If the file is none of these, the open scenario stays.
+pub(super) fn open_file(host: &Host, file: &web_sys::File) {
+    let host = host.clone();
+    files::as_utf8(file, move |file| open_text(&host, &file));
+}
+
+fn open_text(host: &Host, file: &web_sys::File) {
+    let bytes = file.size() as usize;
+    if bytes <= DOCUMENT_MAX && [".js", ".mjs"].iter().any(|end| file.name().to_lowercase().ends_with(end)) {
+        return read_script(host, file);
+    }
+    let Ok(head) = file.slice_with_i32_and_i32(0, HEAD) else { return };
+    let (host, file) = (host.clone(), file.clone());
+    files::read_text(&head, move |head| {
+        if head.as_deref().is_some_and(is_recording) {
+            return spawn_local(crate::setup::recording::open(host, file));
+        }
+        if head
+            .as_deref()
+            .is_some_and(|head| is_class_list(head) && !is_cluster(head) || files::is_archive(head))
+        {
+            return class::open_list(&host, &file);
+        }
+        if bytes <= DOCUMENT_MAX || bytes <= CLUSTER_FILE_MAX && head.as_deref().is_some_and(is_cluster) {
+            return read_whole(&host, &file);
+        }
+        // A file too large for a scenario is only read if its beginning looks like a history.
+        if head.is_some_and(|head| is_history(&head)) {
+            return if is_too_large(&file) {
+                host.complain(words::UNREADABLE.get(host.lang()))
+            } else {
+                host.judge(file)
+            };
+        }
+        let (lang, why) = (host.lang(), too_large(bytes));
+        host.complain(say(words::NOT_OPENED, lang, &[("why", &why.sentence(lang))]));
+    });
+}
+
+fn read_script(host: &Host, file: &web_sys::File) {
+    let host = host.clone();
+    files::read_text(file, move |text| match text.map(|code| crate::script::open_code(&host, &code)) {
+        Some(Ok(())) => {}
+        Some(Err(refusal)) => refuse(&host, &refusal.sentence(host.lang())),
+        None => host.complain(words::UNREADABLE.get(host.lang())),
+    });
+}
+
+fn read_whole(host: &Host, file: &web_sys::File) {
+    let (host, history) = (host.clone(), file.clone());
+    files::read_text(file, move |text| {
+        let lang = host.lang();
+        let Some(text) = text else { return host.complain(words::UNREADABLE.get(lang)) };
+        match from_json(&text) {
+            Ok(scenario) => host.act(Action::Open(Box::new(scenario), None)),
+            Err(_) if is_cluster(&text) => drop(crate::survive::import(&host, &text)),
+            Err(_) if is_history(&text) => host.judge(history),
+            Err(refusal) => refuse(&host, &refusal.sentence(lang)),
+        }
+    });
+}
+
+fn refuse(host: &Host, why: &str) {
+    host.complain(say(words::NOT_OPENED, host.lang(), &[("why", why)]));
+}

@@ -1,0 +1,48 @@
+//! What the page calls a scenario, its fields, and a protocol's rounds.
+
+use super::say;
+use quorate::model::{Lang, Spec, Text};
+use quorate::session::Session;
+
+/// The title of the scenario: its own, or that of its original, or its protocol and size.
+pub(crate) fn title(session: &Session, lang: Lang) -> String {
+    let scenario = session.scenario();
+    match (scenario.title.get(lang), session.opened().title.get(lang)) {
+        ("", original)
+            if !original.is_empty()
+                && session.is_edited()
+                && scenario.spec().id == session.opened().spec().id =>
+        {
+            say(super::VARIANT, lang, &[("title", original)])
+        }
+        ("", _) => say(super::UNTITLED, lang, &[("n", &scenario.weights.len().to_string())]),
+        (title, _) => title.to_owned(),
+    }
+}
+
+/// A field of a scenario in words.
+pub(crate) fn field_text(field: &str) -> Text {
+    match field {
+        "weights" => super::FIELD_WEIGHTS,
+        "thresholds" => super::FIELD_THRESHOLDS,
+        "faults" => super::FIELD_FAULTS,
+        "by_hand" => super::FIELD_HANDS,
+        "settings" => super::FIELD_SETTINGS,
+        "flaws" => super::FIELD_FLAWS,
+        "network" => super::FIELD_NETWORK,
+        "clients" => super::FIELD_CLIENTS,
+        "seed" => super::FIELD_SEED,
+        "duration" => super::FIELD_DURATION,
+        "disk" => super::FIELD_DISK,
+        "clocks" => super::FIELD_CLOCKS,
+        "logs" => super::FIELD_LOGS,
+        "quorums" => super::FIELD_QUORUMS,
+        "script" => super::FIELD_SCRIPT,
+        _ => super::FIELD_TIMERS,
+    }
+}
+
+/// The protocol's word for what a lie makes one more or less.
+pub(crate) fn round_word(spec: &Spec) -> Text {
+    spec.byzantine.map_or(spec.epoch.name, |own| own.round)
+}
