@@ -2,7 +2,7 @@
 
 use super::scorm::Lms;
 use super::words;
-use crate::host::{Host, Step, storage};
+use crate::host::{Host, Shown, Step, storage};
 use crate::platform::dom;
 use quorate::class::Work;
 use quorate::model::Lang;
@@ -74,7 +74,7 @@ fn ask_name(host: &Host, handout: &Rc<Scenario>, is_presented: bool) {
         sign(host, &lms.student());
     } else if !is_asked {
         ASKED.set((Rc::downgrade(handout), is_at_task));
-        host.class(Step::HandIn);
+        host.show(Shown::Class(Step::HandIn));
     }
 }
 

@@ -3,7 +3,7 @@
 use super::{BodyProps, lesson, words};
 use crate::controls::icons::{Icon, icon};
 use crate::host::sliced::in_slices;
-use crate::host::{Host, Step};
+use crate::host::{Host, Shown, Step};
 use crate::platform::{dom, files};
 use crate::script;
 use crate::words::{UNREADABLE, say};
@@ -37,7 +37,7 @@ pub(crate) fn open_list(host: &Host, file: &web_sys::File) {
         }
         Some(text) => {
             LIST.set((host.gesture(), name, text));
-            host.class(Step::Grades);
+            host.show(Shown::Class(Step::Grades));
         }
     });
 }

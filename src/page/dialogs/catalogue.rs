@@ -2,8 +2,8 @@
 
 use crate::controls::Dialog;
 use crate::controls::icons::{Icon, icon};
-use crate::host::PanelProps;
 use crate::host::searches::Kind;
+use crate::host::{PanelProps, Shown};
 use crate::platform::dom;
 use crate::words::{self, compare as texts, say};
 use quorate::catalogue::{Entry, PROBLEMS, PROTOCOLS};
@@ -21,10 +21,7 @@ pub(crate) struct CatalogueProps {
 #[component]
 pub(crate) fn Catalogue(props: &CatalogueProps) -> Html {
     let lang = props.panel.lang;
-    let compare = {
-        let host = props.panel.host.clone();
-        Callback::from(move |_: MouseEvent| host.search(Kind::Compare))
-    };
+    let compare = props.panel.host.shows(Shown::Search(Kind::Compare));
     html! {
         <Dialog title={texts::CATALOGUE_TITLE.get(lang)} {lang} wide=true on_close={props.on_close.clone()}>
             <p class="lead">{ texts::CATALOGUE_LEAD.get(lang) }</p>

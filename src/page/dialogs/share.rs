@@ -6,7 +6,7 @@ use crate::controls::{CopyBox, Dialog, Segments, Toggle};
 use crate::host::asked::{Controls, View};
 use crate::host::mode::Mode;
 use crate::host::sliced::in_slices;
-use crate::host::{ByAddress, PanelProps, Step, links, storage};
+use crate::host::{ByAddress, PanelProps, Shown, Step, links, storage};
 use crate::lesson::{Doubt, use_findings};
 use crate::platform::dom;
 use crate::platform::parts::{self, later};
@@ -67,10 +67,7 @@ fn ShareBody(props: &ShareProps) -> Html {
             let _ = dom::save_file(&format!("quorate-{name}.json"), "application/json", &text);
         })
     };
-    let embed = {
-        let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.embed())
-    };
+    let embed = host.shows(Shown::Embed);
     let save_page = {
         let host = host.clone();
         Callback::from(move |_: MouseEvent| {
@@ -78,8 +75,7 @@ fn ShareBody(props: &ShareProps) -> Html {
         })
     };
     let hand_out = host.read(|session| class::lesson(session).has_tasks()).then(|| {
-        let host = host.clone();
-        let onclick = Callback::from(move |_: MouseEvent| host.class(Step::HandOut));
+        let onclick = host.shows(Shown::Class(Step::HandOut));
         html! { <button class="btn" type="button" {onclick}>{ class::words::HAND_OUT.get(lang) }</button> }
     });
     let import = {

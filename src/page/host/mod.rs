@@ -24,7 +24,7 @@ use quorate::session::{Action, Changed, Session};
 use quorate::tell::Reader;
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
-use yew::{AttrValue, Callback, Html};
+use yew::{AttrValue, Callback, Html, MouseEvent};
 
 /// The colours of the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
@@ -49,30 +49,22 @@ pub(crate) enum Wish {
     Complaint(AttrValue),
     /// Fetch the part of the page that can change a scenario.
     Change,
+    /// Show a dialog.
+    Show(Shown),
     /// Show a tab of the inspector; on a phone, its sheet.
     Reveal(Tab),
-    /// Show the dialog of a search.
-    Search(crate::host::searches::Kind),
     /// Search for a failure, and open it when it is found.
     Failure,
     /// Show the stage of the workbench, with nothing over it.
     Stage,
     /// Show the run as it is watched, with nothing over it.
     Watch,
-    /// Show the catalogue of protocols.
-    Catalogue,
-    /// Show the dialog with the link.
-    Share,
-    /// Show the dialog with the code for embedding.
-    Embed,
     /// Show the editor of the lesson, at this step if given.
     Lesson(Option<usize>),
     /// Open a file of any kind.
     Open(web_sys::File),
     /// Check a history from a file.
     History(web_sys::File),
-    /// Show a dialog for a class.
-    Class(Step),
 }
 
 /// The shortest and the longest reading time, relative to the usual.
@@ -396,14 +388,19 @@ impl Host {
         self.inner.wish.emit(Wish::Complaint(message.into()));
     }
 
+    /// Shows a dialog. Asking for the editor of the lesson while it is in sight closes it.
+    pub(crate) fn show(&self, shown: Shown) {
+        self.inner.wish.emit(Wish::Show(shown));
+    }
+
+    /// A click handler that shows a dialog.
+    pub(crate) fn shows(&self, shown: Shown) -> Callback<MouseEvent> {
+        self.inner.wish.reform(move |_| Wish::Show(shown))
+    }
+
     /// Shows a tab of the inspector.
     pub(crate) fn reveal(&self, tab: Tab) {
         self.inner.wish.emit(Wish::Reveal(tab));
-    }
-
-    /// Shows the dialog of a search.
-    pub(crate) fn search(&self, kind: crate::host::searches::Kind) {
-        self.inner.wish.emit(Wish::Search(kind));
     }
 
     /// Searches for a failure, and opens it when it is found.
@@ -416,29 +413,9 @@ impl Host {
         self.inner.wish.emit(Wish::Stage);
     }
 
-    /// Shows the catalogue.
-    pub(crate) fn show_catalogue(&self) {
-        self.inner.wish.emit(Wish::Catalogue);
-    }
-
-    /// Shows the dialog with the link.
-    pub(crate) fn share(&self) {
-        self.inner.wish.emit(Wish::Share);
-    }
-
-    /// Shows the dialog with the code for embedding.
-    pub(crate) fn embed(&self) {
-        self.inner.wish.emit(Wish::Embed);
-    }
-
     /// Shows the editor of the lesson, at this step if given.
     pub(crate) fn write_lesson(&self, step: Option<usize>) {
         self.inner.wish.emit(Wish::Lesson(step));
-    }
-
-    /// Shows a dialog for a class.
-    pub(crate) fn class(&self, step: Step) {
-        self.inner.wish.emit(Wish::Class(step));
     }
 
     /// Opens a file of any kind, or says why not.

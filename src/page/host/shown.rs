@@ -1,4 +1,5 @@
-//! The dialogs, by name.
+//! The dialogs, by name. Each has an arm in `dialog` of `shell/app/rest.rs`, and a row in `shell/tools.rs` if the header
+//! and the menu offer it.
 
 use super::searches::Kind;
 

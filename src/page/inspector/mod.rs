@@ -20,7 +20,7 @@ mod why;
 pub(crate) use checks::ChecksPill;
 
 use crate::host::searches::Kind;
-use crate::host::{Host, PanelProps, Tab};
+use crate::host::{Host, PanelProps, Shown, Tab};
 use crate::platform::dom;
 use crate::words::{self, search as texts};
 use quorate::model::Lang;
@@ -167,10 +167,7 @@ fn TryToBreak(props: &PanelProps) -> Html {
     {
         return html! { <p class="hint" /> };
     }
-    let click = {
-        let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.search(Kind::Find))
-    };
+    let click = host.shows(Shown::Search(Kind::Find));
     html! {
         <p class="hint try-to-break">
             { texts::NOTHING_BROKEN.get(lang) }{ " " }

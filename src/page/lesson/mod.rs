@@ -31,7 +31,6 @@ use yew::prelude::*;
 pub(crate) struct LessonProps {
     pub(crate) panel: PanelProps,
     pub(crate) on_mode: Callback<Mode>,
-    pub(crate) on_show: Callback<Shown>,
     /// The step to which the editor should scroll, and the gesture that asked for it.
     pub(crate) led: Option<(usize, u32)>,
 }
@@ -67,10 +66,6 @@ pub(crate) fn Lesson(props: &LessonProps) -> Html {
             let words = host.read(|session| rewritten(words, of(session.opened())));
             host.act(Action::Edit(edit(words), Some(gesture)));
         })
-    };
-    let show = |which: Shown| {
-        let on_show = props.on_show.clone();
-        Callback::from(move |_: MouseEvent| on_show.emit(which))
     };
     let open = use_state_eq(|| None::<usize>);
     {
@@ -125,8 +120,8 @@ pub(crate) fn Lesson(props: &LessonProps) -> Html {
             <div class="lesson-head">
                 <h2 id="lesson" tabindex="-1">{ texts::LESSON.get(lang) }</h2>
                 <button class="btn small primary" type="button" onclick={attempt}>{ icon(Icon::Play) }{ attempt_text.get(lang) }</button>
-                <button class="btn small" type="button" onclick={show(Shown::Share)}>{ words::SHARE.get(lang) }</button>
-                <button class="btn icon-only" type="button" aria-label={close} title={close} onclick={show(Shown::Lesson)}>{ icon(Icon::Close) }</button>
+                <button class="btn small" type="button" onclick={host.shows(Shown::Share)}>{ words::SHARE.get(lang) }</button>
+                <button class="btn icon-only" type="button" aria-label={close} title={close} onclick={host.shows(Shown::Lesson)}>{ icon(Icon::Close) }</button>
             </div>
             <Doubt panel={props.panel.clone()} found={*doubt} on_go={settle} />
             <div class="tab-panel lesson">

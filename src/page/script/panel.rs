@@ -3,7 +3,7 @@
 use super::editor::{self, Editor};
 use super::{click, course, source, testing, words};
 use crate::controls::icons::{Icon, icon};
-use crate::host::{Host, PanelProps};
+use crate::host::{Host, PanelProps, Shown};
 use crate::platform::dom;
 use crate::words::{SHARE, named, say};
 use quorate::course::{Exercise, exercise_of};
@@ -44,7 +44,7 @@ fn files(host: &Host, exercise: Option<&'static Exercise>, lang: Lang) -> Html {
         let name = format!("{}.js", exercise.map_or("node", |exercise| exercise.id));
         _ = dom::save_file(&name, "text/javascript", &host.read(source));
     });
-    let (share, host) = (click(host, Host::share), host.clone());
+    let (share, host) = (host.shows(Shown::Share), host.clone());
     let onchange = Callback::from(move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
         if let Some(file) = input.files().and_then(|files| files.get(0)) {

@@ -84,7 +84,8 @@ impl PartialEq for Begun {
 pub(crate) enum Msg {
     Frame(f64),
     Wish(Wish),
-    Show(Option<Shown>),
+    /// Closes the dialog.
+    Close,
     Mode(Mode),
     /// A presenter's cover for the picture; the same again takes it away.
     Veil(Veil),
@@ -105,7 +106,6 @@ pub(crate) enum Msg {
 
 /// The callbacks for the panels. They are made once, as a panel that gets another one is rendered again.
 struct Calls {
-    show: Callback<Shown>,
     mode: Callback<Mode>,
     lang: Callback<Lang>,
     theme: Callback<Theme>,
@@ -116,7 +116,6 @@ struct Calls {
 impl Calls {
     fn new(send: &Callback<Msg>) -> Self {
         Self {
-            show: send.reform(|which| Msg::Show(Some(which))),
             mode: send.reform(Msg::Mode),
             lang: send.reform(Msg::Lang),
             theme: send.reform(Msg::Theme),
@@ -298,7 +297,7 @@ impl Component for App {
         app.see(mode);
         if app.host.read(|session| session.recorded().is_some()) {
             // The recorded solution belongs to a lesson that was being written.
-            ctx.link().send_message(Msg::Show(Some(Shown::Lesson)));
+            app.host.show(Shown::Lesson);
         }
         app
     }
@@ -312,7 +311,7 @@ impl Component for App {
                 self.frames.request();
                 return false;
             }
-            Msg::Show(None) => self.shown = None,
+            Msg::Close => self.shown = None,
             Msg::Mode(mode) if mode != Mode::Workbench && !self.asked.embed => self.see(mode),
             Msg::Lang(lang) => {
                 self.host.set_lang(lang);
@@ -326,8 +325,8 @@ impl Component for App {
             }
             Msg::Key(event) => match keys::pressed(&self.host, self.mode, self.veil, &event) {
                 keys::Asked::Nothing => return false,
-                keys::Asked::Help => ctx.link().send_message(Msg::Show(Some(Shown::Keys))),
-                keys::Asked::Lesson => ctx.link().send_message(Msg::Show(Some(Shown::Lesson))),
+                keys::Asked::Help => self.host.show(Shown::Keys),
+                keys::Asked::Lesson => self.host.show(Shown::Lesson),
                 keys::Asked::Mode(mode) => ctx.link().send_message(Msg::Mode(mode)),
                 keys::Asked::Veil(veil) => ctx.link().send_message(Msg::Veil(veil)),
                 keys::Asked::Done => {
@@ -363,13 +362,7 @@ impl Component for App {
             }
             Msg::ToastOver(id) => self.toasts.close(id),
             Msg::Address if self.address.holds(&dom::fragment()) => return false,
-            msg @ (Msg::Wish(_)
-            | Msg::Show(_)
-            | Msg::Mode(_)
-            | Msg::Tab(_)
-            | Msg::Go(..)
-            | Msg::Address
-            | Msg::Keep) => {
+            msg @ (Msg::Wish(_) | Msg::Mode(_) | Msg::Tab(_) | Msg::Go(..) | Msg::Address | Msg::Keep) => {
                 self.with_rest(ctx, msg);
             }
         }
@@ -407,7 +400,6 @@ impl App {
                     panel={self.panel()}
                     mode={self.mode}
                     on_mode={&self.calls.mode}
-                    on_show={&self.calls.show}
                     on_lang={&self.calls.lang}
                     on_veil={ctx.link().callback(Msg::Veil)}
                 />

@@ -1,14 +1,14 @@
 //! The header of the workbench: title and status of the properties, and below them a bar with the tools.
 
+use super::tools::{Group, Tool, offered};
 use crate::controls::icons::{Icon, brand, icon};
 use crate::controls::{LangButton, book};
 use crate::dialogs::search::SearchChip;
 use crate::host::mode::Mode;
-use crate::host::searches::{Kind, Searches};
+use crate::host::searches::Searches;
 use crate::host::{Host, Shown, Theme};
 use crate::inspector::ChecksPill;
-use crate::platform::dom;
-use crate::words::{self, compare, say, title};
+use crate::words::{self, say, title};
 use quorate::model::{Lang, Text};
 use quorate::session::{Action, Session, Side};
 use yew::prelude::*;
@@ -19,7 +19,6 @@ pub(crate) struct HeaderProps {
     pub(crate) version: u32,
     pub(crate) lang: Lang,
     pub(crate) searches: Searches,
-    pub(crate) on_show: Callback<Shown>,
     pub(crate) on_mode: Callback<Mode>,
     pub(crate) on_lang: Callback<Lang>,
     pub(crate) on_theme: Callback<Theme>,
@@ -27,7 +26,7 @@ pub(crate) struct HeaderProps {
 
 #[component]
 pub(crate) fn Header(props: &HeaderProps) -> Html {
-    let HeaderProps { host, lang, on_show, .. } = props;
+    let HeaderProps { host, lang, .. } = props;
     let lang = *lang;
     let (protocol, title, edited, (undo, redo), progress) = host.read(|session| {
         let labs = [Side::First, Side::Second].into_iter().filter_map(|side| session.lab(side));
@@ -52,10 +51,6 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
         [words::lesson::LESSON, words::lesson::LESSON_HELP]
     }
     .map(|text| text.get(lang));
-    let show = |which: Shown| {
-        let on_show = on_show.clone();
-        Callback::from(move |_: MouseEvent| on_show.emit(which))
-    };
     let small = |which: Icon, name: Text, click: Callback<MouseEvent>, enabled: bool| {
         let name = name.get(lang);
         html! { <button class="btn icon-only" type="button" disabled={!enabled} aria-label={name} title={name} onclick={click}>{ icon(which) }</button> }
@@ -64,15 +59,17 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
         let onclick = props.on_mode.reform(move |_: MouseEvent| mode);
         html! { <button class="btn" type="button" {onclick}>{ mode.text().get(lang) }</button> }
     };
-    let tool = |class: &'static str, name: Text, which: Shown| {
-        html! { <button key={name.en} class={classes!("btn", class)} type="button" onclick={show(which)}>{ name.get(lang) }</button> }
+    let tool = |tool: Tool| {
+        let (name, class) = tool.in_bar?;
+        let class = classes!("btn", tool.simulates.then_some("simulates"), class);
+        Some(
+            html! { <button key={name.en} {class} type="button" onclick={host.shows(tool.shown)}>{ name.get(lang) }</button> },
+        )
     };
-    let search = |kind: Kind| {
-        tool(if kind == Kind::Check { "" } else { "simulates" }, kind.name(), Shown::Search(kind))
-    };
+    let tools = |group| offered(group).filter_map(tool).collect::<Html>();
     let show_search = {
-        let on_show = on_show.clone();
-        Callback::from(move |kind| on_show.emit(Shown::Search(kind)))
+        let host = host.clone();
+        Callback::from(move |kind| host.show(Shown::Search(kind)))
     };
     let edited = edited.then(|| {
         html! { <button class="pill edited" type="button" title={words::EDITED_HELP.get(lang)} onclick={act(Action::Revert)}>{ words::EDITED.get(lang) }</button> }
@@ -86,7 +83,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
                 <span class="crumb-between" aria-hidden="true">{ "›" }</span>
                 <b class="crumb-title" title={title.clone()}>{ title.clone() }</b>
                 <span class="crumb-edited">{ edited }</span>
-                <button class="btn small crumb-lesson" id="write-lesson" type="button" aria-label={lesson} title={lesson_help} onclick={show(Shown::Lesson)}>{ icon(Icon::Pencil) }<span>{ lesson }</span></button>
+                <button class="btn small crumb-lesson" id="write-lesson" type="button" aria-label={lesson} title={lesson_help} onclick={host.shows(Shown::Lesson)}>{ icon(Icon::Pencil) }<span>{ lesson }</span></button>
             </div>
             <span class="computing-slot" role="status">{ progress }</span>
             <span class="search-slot"><SearchChip {lang} searches={props.searches.clone()} on_show={show_search} /></span>
@@ -94,20 +91,13 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
             <span class="header-modes">
                 { see(Mode::Watch) }
                 { see(Mode::Present) }
-                <button class="btn primary" type="button" onclick={show(Shown::Share)}>{ words::SHARE.get(lang) }</button>
+                <button class="btn primary" type="button" onclick={host.shows(Shown::Share)}>{ words::SHARE.get(lang) }</button>
             </span>
             <div class="header-tools" role="group" aria-label={words::TOOLS.get(lang)}>
+                <span>{ tools(Group::Open) }</span>
+                <span>{ tools(Group::Search) }</span>
                 <span>
-                    { tool("", words::SCENARIOS, Shown::Gallery) }
-                    { tool("catalogue-button", compare::CATALOGUE, Shown::Catalogue) }
-                    { tool("catalogue-button", words::SURVIVE_SHORT, Shown::Survive) }
-                    { tool("to-code", crate::script::words::WRITE_SHORT, Shown::Code) }
-                </span>
-                <span>{ for Kind::ALL.map(search) }</span>
-                <span>
-                    if dom::has_address() {
-                        { tool("simulates embed-button", words::EMBED, Shown::Embed) }
-                    }
+                    { tools(Group::Publish) }
                     { book::link("btn book-button", lang) }
                 </span>
                 <span>
@@ -115,10 +105,10 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
                     { small(Icon::Redo, words::REDO, act(Action::Redo), redo) }
                     <LangButton {lang} on_lang={props.on_lang.clone()} />
                     { small(theme_icon, theme_name, theme_click(props), true) }
-                    { small(Icon::Help, words::KEYS_HELP, show(Shown::Keys), true) }
+                    { small(Icon::Help, words::KEYS_HELP, host.shows(Shown::Keys), true) }
                 </span>
             </div>
-            <span class="header-more">{ small(Icon::More, words::MORE, show(Shown::Menu), true) }</span>
+            <span class="header-more">{ small(Icon::More, words::MORE, host.shows(Shown::Menu), true) }</span>
         </header>
     }
 }

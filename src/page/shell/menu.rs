@@ -1,12 +1,11 @@
 //! The menu with the commands that have no room in the header on a phone.
 
 use super::header::{HeaderProps, theme_click, theme_words};
+use super::tools::{Group, offered};
 use crate::controls::icons::{Icon, icon};
 use crate::controls::{Dialog, LangButton, book};
 use crate::host::Shown;
 use crate::host::mode::Mode;
-use crate::host::searches::Kind;
-use crate::platform::dom;
 use crate::words;
 use quorate::model::Text;
 use quorate::session::Action;
@@ -23,9 +22,9 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
     let MenuProps { header, on_close } = props;
     let lang = header.lang;
     let go = |name: Text, which: Shown| {
-        let on_show = header.on_show.clone();
-        html! { <button class="btn" type="button" onclick={Callback::from(move |_: MouseEvent| on_show.emit(which))}>{ name.get(lang) }</button> }
+        html! { <button class="btn" type="button" onclick={header.host.shows(which)}>{ name.get(lang) }</button> }
     };
+    let tools = |group| offered(group).map(|tool| go(tool.name, tool.shown)).collect::<Html>();
     let see = |mode: Mode| {
         let (on_mode, on_close) = (header.on_mode.clone(), on_close.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
@@ -44,17 +43,10 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
         <Dialog title={words::MORE.get(lang)} {lang} on_close={on_close.clone()}>
             <div class="menu">
                 { see(Mode::Watch) }
-                { go(words::SCENARIOS, Shown::Gallery) }
-                { go(words::compare::CATALOGUE, Shown::Catalogue) }
-                { go(words::SURVIVE, Shown::Survive) }
-                { go(crate::script::words::WRITE, Shown::Code) }
+                { tools(Group::Open) }
                 { book::link("btn", lang) }
-                <div class="menu-group">{ for Kind::ALL.map(|kind| go(kind.name(), Shown::Search(kind))) }</div>
-                { go(words::lesson::LESSON, Shown::Lesson) }
-                { go(words::SHARE, Shown::Share) }
-                if dom::has_address() {
-                    { go(words::EMBED, Shown::Embed) }
-                }
+                <div class="menu-group">{ tools(Group::Search) }</div>
+                { tools(Group::Publish) }
                 { act(words::UNDO, Icon::Undo, undo, Action::Undo) }
                 { act(words::REDO, Icon::Redo, redo, Action::Redo) }
                 { act(words::EDITED_HELP, Icon::Close, edited, Action::Revert) }

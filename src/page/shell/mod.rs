@@ -11,3 +11,4 @@ pub(crate) mod menu;
 pub(crate) mod nav;
 pub(crate) mod opening;
 mod review;
+mod tools;

@@ -2,7 +2,7 @@
 
 use crate::controls::stepper::stepper;
 use crate::host::mode::Mode;
-use crate::host::{Host, PanelProps, storage};
+use crate::host::{Host, PanelProps, Shown, storage};
 use crate::stage::views::thresholds;
 use crate::words::{self, field_text, say};
 use quorate::model::{Lang, NodeId, Text};
@@ -81,8 +81,7 @@ fn GoalCard(props: &GoalCardProps) -> Html {
         html! { <button class="btn primary" type="button" onclick={act(Action::Tell(1))}>{ words::WATCH_NEXT.get(lang) }</button> }
     });
     let share = (reached && !trial.is_shown && !host.is_embedded() && !host.read(super::is_handout)).then(|| {
-        let host = host.clone();
-        let onclick = Callback::from(move |_: MouseEvent| host.share());
+        let onclick = host.shows(Shown::Share);
         html! { <button class="text-button" type="button" {onclick}>{ words::GOAL_SHARE.get(lang) }</button> }
     });
     let hint = words::named(goal.hint.get(lang));

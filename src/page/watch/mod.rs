@@ -29,7 +29,6 @@ pub(crate) struct WatchProps {
     pub(crate) panel: PanelProps,
     pub(crate) mode: Mode,
     pub(crate) on_mode: Callback<Mode>,
-    pub(crate) on_show: Callback<Shown>,
     pub(crate) on_lang: Callback<Lang>,
     pub(crate) on_veil: Callback<Veil>,
 }
@@ -114,7 +113,7 @@ pub(crate) fn in_a_minute(scenario: &Scenario, lang: Lang) -> Option<String> {
 
 #[component]
 pub(crate) fn Watch(props: &WatchProps) -> Html {
-    let WatchProps { panel, mode, on_mode, on_show, .. } = props;
+    let WatchProps { panel, mode, on_mode, .. } = props;
     let PanelProps { host, version, lang } = panel;
     let (lang, version) = (*lang, *version);
     let seen = host.read(|session| Seen::of(session, lang));
@@ -162,10 +161,6 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
             }
         });
     }
-    let show = {
-        let on_show = on_show.clone();
-        Callback::from(move |_: MouseEvent| on_show.emit(Shown::Gallery))
-    };
     let others = Mode::ALL.into_iter().filter(|other| other != mode).map(|other| {
         let on_mode = on_mode.clone();
         let onclick = Callback::from(move |_: MouseEvent| on_mode.emit(other));
@@ -196,8 +191,8 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
                 <header class="watch-top">
                     <h1>{ words::APP.get(lang) }</h1>
                     <p>{ seen.title.clone() }</p>
-                    <button class="btn quiet" type="button" onclick={show}>{ protocols }</button>
-                    <button {class} type="button" onclick={on_show.reform(move |_| shown)}>
+                    <button class="btn quiet" type="button" onclick={host.shows(Shown::Gallery)}>{ protocols }</button>
+                    <button {class} type="button" onclick={host.shows(shown)}>
                         <span>{ long.get(lang) }</span><span>{ short.get(lang) }</span>
                     </button>
                     if *mode == Mode::Present {
@@ -313,7 +308,7 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
                     true => (HAND_IN, Shown::Class(Step::HandIn)),
                     false => (words::GOAL_MORE, Shown::Gallery),
                 };
-                (text.get(lang).to_owned(), props.on_show.reform(move |_: MouseEvent| shown))
+                (text.get(lang).to_owned(), host.shows(shown))
             }
         }),
         (Some(trial), None) if !trial.is_reached() && !seen.playing => {

@@ -2,7 +2,7 @@
 //! all of them.
 
 use crate::controls::{Dialog, book};
-use crate::host::{PanelProps, storage};
+use crate::host::{PanelProps, Shown, storage};
 use crate::platform::dom;
 use crate::script::words::WRITE;
 use crate::watch::in_a_minute;
@@ -55,10 +55,7 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
             }
         })
     };
-    let catalogue = {
-        let host = props.panel.host.clone();
-        Callback::from(move |_: MouseEvent| host.show_catalogue())
-    };
+    let catalogue = props.panel.host.shows(Shown::Catalogue);
     let found: Vec<_> =
         gallery().iter().map(|(_, scenario)| scenario).filter(|it| it.is_about(&search)).collect();
     let count = match found.len() {

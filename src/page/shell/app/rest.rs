@@ -29,6 +29,7 @@ use crate::shell::menu::Menu;
 use crate::shell::nav::{Nav, Sheet, code_switch};
 use crate::shell::opening;
 use crate::shell::review;
+use crate::shell::tools::simulates;
 use crate::stage::labs::Labs;
 use crate::stage::popover::answer;
 use crate::survive::{self, Survive};
@@ -119,22 +120,12 @@ fn update(app: &mut App, msg: Msg) {
     match msg {
         Msg::Wish(wish) => on_wish(app, wish),
         Msg::Mode(mode) if app.asked.embed => embed::open_whole(&app.host, mode),
-        Msg::Show(Some(Shown::Gallery)) if app.asked.embed => embed::open_whole(&app.host, app.mode),
         Msg::Mode(mode) => {
             app.see(mode);
             if app.writes {
                 leave_goal(app);
             }
         }
-        Msg::Show(Some(Shown::Survive)) => {
-            survive::begin(&app.host);
-            on_wish(app, Wish::Watch);
-        }
-        Msg::Show(Some(Shown::Code)) => {
-            app.shown = None;
-            script::begin(&app.host);
-        }
-        Msg::Show(shown) => show(app, shown),
         Msg::Tab(tab) => app.tab = tab,
         Msg::Go(sheet, tab) => {
             app.sheet = sheet;
@@ -151,16 +142,16 @@ fn update(app: &mut App, msg: Msg) {
             }
         }
         Msg::Frame(_) | Msg::Lang(_) | Msg::Theme(_) | Msg::Key(_) | Msg::Drag(_) => {}
-        Msg::Veil(_) | Msg::Ahead | Msg::Fetched | Msg::ToastOver(_) => {}
+        Msg::Close | Msg::Veil(_) | Msg::Ahead | Msg::Fetched | Msg::ToastOver(_) => {}
     }
 }
 
 /// Whether a message asks for something that cannot be done with a recording.
 fn needs_simulation(msg: &Msg) -> bool {
-    if let Msg::Show(Some(Shown::Search(kind))) | Msg::Wish(Wish::Search(kind)) = msg {
-        return *kind != Kind::Check;
+    if let Msg::Wish(Wish::Show(shown)) = msg {
+        return simulates(*shown);
     }
-    matches!(msg, Msg::Show(Some(Shown::Lesson | Shown::Embed)) | Msg::Wish(Wish::Lesson(_) | Wish::Failure))
+    matches!(msg, Msg::Wish(Wish::Lesson(_) | Wish::Failure))
 }
 
 fn follow(app: &mut App, ctx: &Context<App>, has_acted: bool) {
@@ -225,16 +216,29 @@ fn on_address(app: &mut App) {
     app.address.insist();
 }
 
-/// Shows a dialog, or the editor of the lesson. Asking for the editor a second time closes it.
-fn show(app: &mut App, shown: Option<Shown>) {
-    app.shown = shown.filter(|shown| *shown != Shown::Lesson);
-    if shown == Some(Shown::Lesson) && !app.writes && app.host.read(|session| session.goal().is_some()) {
-        // A reader who tries to reach a goal returns to the story.
-        return app.see(Mode::Watch);
-    }
-    if shown == Some(Shown::Lesson) {
-        let is_seen = app.writes && app.mode == Mode::Workbench && app.sheet != Sheet::Stage;
-        write(app, !is_seen);
+/// Shows a dialog, or a panel that is opened like one.
+#[expect(clippy::wildcard_enum_match_arm, reason = "a new dialog needs nothing here")]
+fn show(app: &mut App, shown: Shown) {
+    match shown {
+        Shown::Gallery if app.asked.embed => embed::open_whole(&app.host, app.mode),
+        Shown::Survive => {
+            survive::begin(&app.host);
+            on_wish(app, Wish::Watch);
+        }
+        Shown::Code => {
+            app.shown = None;
+            script::begin(&app.host);
+        }
+        Shown::Lesson => {
+            app.shown = None;
+            if !app.writes && app.host.read(|session| session.goal().is_some()) {
+                // A reader who tries to reach a goal returns to the story.
+                return app.see(Mode::Watch);
+            }
+            let is_seen = app.writes && app.mode == Mode::Workbench && app.sheet != Sheet::Stage;
+            write(app, !is_seen);
+        }
+        dialog => app.shown = Some(dialog),
     }
 }
 
@@ -269,6 +273,7 @@ fn leave_goal(app: &App) {
 
 fn on_wish(app: &mut App, wish: Wish) {
     match wish {
+        Wish::Show(shown) => show(app, shown),
         Wish::Reveal(tab) => {
             app.tab = tab;
             app.sheet = Sheet::Inspector;
@@ -284,15 +289,10 @@ fn on_wish(app: &mut App, wish: Wish) {
             set_writes(app, false);
             app.see(Mode::Watch);
         }
-        Wish::Catalogue => app.shown = Some(Shown::Catalogue),
-        Wish::Share => app.shown = Some(Shown::Share),
-        Wish::Class(step) => app.shown = Some(Shown::Class(step)),
-        Wish::Embed => app.shown = Some(Shown::Embed),
         Wish::Lesson(step) => {
             write(app, true);
             app.led = step.map(|step| (step, app.host.gesture()));
         }
-        Wish::Search(kind) => app.shown = Some(Shown::Search(kind)),
         Wish::Failure => {
             find::start_and_open(&app.host, &app.searches);
             app.shown = Some(Shown::Search(Kind::Find));
@@ -312,7 +312,6 @@ fn header(app: &App) -> HeaderProps {
         version: app.version,
         lang: app.host.lang(),
         searches: app.searches.clone(),
-        on_show: app.calls.show.clone(),
         on_mode: app.calls.mode.clone(),
         on_lang: app.calls.lang.clone(),
         on_theme: app.calls.theme.clone(),
@@ -393,7 +392,6 @@ fn beside(app: &App) -> Html {
                 <Lesson
                     panel={panel.clone()}
                     on_mode={&app.calls.mode}
-                    on_show={&app.calls.show}
                     led={app.led}
                 />
             </section>
@@ -445,7 +443,7 @@ fn over(app: &App, ctx: &Context<App>) -> Html {
 }
 
 fn dialog(app: &App, ctx: &Context<App>) -> Html {
-    let on_close = ctx.link().callback(|()| Msg::Show(None));
+    let on_close = ctx.link().callback(|()| Msg::Close);
     let panel = app.panel();
     match app.shown {
         None | Some(Shown::Lesson | Shown::Survive | Shown::Code) => html! { <span /> },
@@ -461,7 +459,7 @@ fn dialog(app: &App, ctx: &Context<App>) -> Html {
         Some(Shown::Keys) => html! { <KeysHelp key="keys" lang={panel.lang} mode={app.mode} {on_close} /> },
         Some(Shown::Menu) => html! { <Menu key="menu" header={header(app)} {on_close} /> },
         Some(Shown::Search(kind)) => {
-            let on_kind = ctx.link().callback(|kind| Msg::Show(Some(Shown::Search(kind))));
+            let on_kind = ctx.link().callback(|kind| Msg::Wish(Wish::Show(Shown::Search(kind))));
             html! { <SearchDialog key="search" {panel} {kind} {on_kind} {on_close} searches={app.searches.clone()} /> }
         }
     }
