@@ -22,17 +22,19 @@ struct Desk {
     is_refused: bool,
 }
 
-thread_local! {
-    static DESK: RefCell<Option<Desk>> = const { RefCell::new(None) };
+/// What the page remembers of handouts.
+#[derive(Default)]
+struct Handouts {
+    desk: RefCell<Option<Desk>>,
     /// The handout for which the name was asked last, and whether that was at one of its tasks.
-    static ASKED: RefCell<(Weak<Scenario>, bool)> = const { RefCell::new((Weak::new(), false)) };
+    asked: RefCell<(Weak<Scenario>, bool)>,
 }
 
 /// The work on the open handout, and whether a learning platform has it.
-pub(super) fn work() -> Option<(Work, bool)> {
-    DESK.with_borrow(|desk| {
-        desk.as_ref().map(|desk| (desk.merged(), !desk.is_refused && Lms::find().is_some()))
-    })
+pub(super) fn work(host: &Host) -> Option<(Work, bool)> {
+    let state = host.state::<Handouts>();
+    let desk = state.desk.borrow();
+    desk.as_ref().map(|desk| (desk.merged(), !desk.is_refused && Lms::find().is_some()))
 }
 
 /// Opens a student's own copy of the open handout.
@@ -51,29 +53,31 @@ pub(crate) fn follow(host: &Host, is_presented: bool) {
     if !host.read(super::is_signed) {
         return ask_name(host, &handout, is_presented);
     }
-    let known = DESK.take().filter(|desk| Rc::ptr_eq(&desk.handout, &handout) || desk.handout == handout);
+    let state = host.state::<Handouts>();
+    let known =
+        state.desk.take().filter(|desk| Rc::ptr_eq(&desk.handout, &handout) || desk.handout == handout);
     let before = known.as_ref().map_or_else(|| Work::new(&handout), |desk| desk.work.clone());
     let mut desk = known.unwrap_or_else(|| Desk::open(host, &handout));
     host.read(|session| desk.note(session));
     if desk.work != before {
         desk.keep(host);
     }
-    DESK.set(Some(Desk { handout, ..desk }));
+    state.desk.replace(Some(Desk { handout, ..desk }));
 }
 
 /// Asks when the handout is opened, and once more at its first task.
 fn ask_name(host: &Host, handout: &Rc<Scenario>, is_presented: bool) {
     let is_at_task = host.read(|session| session.is_asked() || session.goal().is_some());
-    let is_asked = ASKED.with_borrow(|(asked, was_at_task)| {
-        asked.ptr_eq(&Rc::downgrade(handout)) && (*was_at_task || !is_at_task)
-    });
+    let state = host.state::<Handouts>();
+    let (asked, was_at_task) = state.asked.borrow().clone();
+    let is_asked = asked.ptr_eq(&Rc::downgrade(handout)) && (was_at_task || !is_at_task);
     // A changed copy is an attempt that somebody looks at.
     if host.read(Session::is_edited) || is_presented {
-        ASKED.set((Rc::downgrade(handout), !is_presented));
+        state.asked.replace((Rc::downgrade(handout), !is_presented));
     } else if let Some(lms) = Lms::find() {
         sign(host, &lms.student());
     } else if !is_asked {
-        ASKED.set((Rc::downgrade(handout), is_at_task));
+        state.asked.replace((Rc::downgrade(handout), is_at_task));
         host.show(Shown::Class(Step::HandIn));
     }
 }

@@ -18,10 +18,9 @@ use yew::prelude::*;
 /// The largest class list that is read, in bytes.
 const LIST_MAX: usize = 16 << 20;
 
-thread_local! {
-    /// The list that was opened last: a number that tells it from earlier ones, its name and its text.
-    static LIST: RefCell<(u32, String, String)> = RefCell::default();
-}
+/// The list that was opened last: a number that tells it from earlier ones, its name and its text.
+#[derive(Default)]
+struct List(RefCell<(u32, String, String)>);
 
 /// Shows the grades of a class list, which must be in UTF-8.
 pub(crate) fn open_list(host: &Host, file: &web_sys::File) {
@@ -36,7 +35,7 @@ pub(crate) fn open_list(host: &Host, file: &web_sys::File) {
             host.complain(say(words::ARCHIVE, lang, &[("name", &name)]))
         }
         Some(text) => {
-            LIST.set((host.gesture(), name, text));
+            host.state::<List>().0.replace((host.gesture(), name, text));
             host.show(Shown::Class(Step::Grades));
         }
     });
@@ -52,7 +51,12 @@ enum State {
 /// Grades the list until that is done or nobody `is_waiting`.
 async fn grade(host: Host, state: UseStateSetter<State>, is_waiting: impl Fn() -> bool) {
     let lesson = (*host.read(lesson)).clone();
-    let mut grading = match LIST.with_borrow(|(_, name, list)| Grading::new(lesson, name, list)) {
+    let grading = {
+        let list = host.state::<List>();
+        let (_, name, text) = &*list.0.borrow();
+        Grading::new(lesson, name, text)
+    };
+    let mut grading = match grading {
         Ok(grading) => grading.or_by_their_lesson(),
         Err(why) => return state.set(State::Refused(why)),
     };
@@ -81,7 +85,8 @@ pub(super) fn GradesBody(props: &BodyProps) -> Html {
     let (host, lang) = (props.panel.host.clone(), props.panel.lang);
     let state = use_state(|| State::Grading(0));
     let setter = state.setter();
-    use_effect_with(LIST.with_borrow(|(number, ..)| *number), move |_| {
+    let number = host.state::<List>().0.borrow().0;
+    use_effect_with(number, move |_| {
         let wanted = Rc::new(());
         let waiting = Rc::downgrade(&wanted);
         spawn_local(grade(host, setter, move || waiting.strong_count() > 0));

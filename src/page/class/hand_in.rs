@@ -19,7 +19,7 @@ pub(super) fn HandIn(props: &BodyProps) -> Html {
     let (host, lang) = (&props.panel.host, props.panel.lang);
     let renames = use_state(|| false);
     let handout = host.read(|session| Rc::clone(session.opened()));
-    let Some((work, is_reported)) = desk::work().filter(|_| host.read(is_signed) && !*renames) else {
+    let Some((work, is_reported)) = desk::work(host).filter(|_| host.read(is_signed) && !*renames) else {
         return html! { <div><Name ..props.clone() /></div> };
     };
     let student = handout.handout.as_ref().map_or("", |handout| &handout.student);

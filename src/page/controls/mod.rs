@@ -33,50 +33,44 @@ pub(crate) use scale::Scale;
 pub(crate) use slider::Slider;
 pub(crate) use virtual_list::{Axis, use_virtual_list};
 
+use crate::host::Host;
 use crate::platform::dom;
 use std::cell::Cell;
-use std::rc::Rc;
 
 /// Changes closer together than this, in ms, belong to the same gesture.
 const PAUSE_MS: f64 = 800.0;
 
 /// Numbers the gestures of a control.
-#[derive(Clone, Default)]
-pub(crate) struct Gestures(Rc<Cell<(u32, f64, bool)>>);
-
-thread_local! {
-    // Counts down, so that the numbers never collide with those of `Host::gesture`, which count up.
-    static NEXT: Cell<u32> = const { Cell::new(u32::MAX) };
+pub(crate) struct Gestures {
+    host: Host,
+    /// The number of the last gesture or 0, the time of its last change, and whether the pointer is down.
+    last: Cell<(u32, f64, bool)>,
 }
 
 impl Gestures {
+    pub(crate) fn new(host: &Host) -> Self {
+        Self { host: host.clone(), last: Cell::default() }
+    }
+
     /// Begins a new gesture when the pointer goes down.
     pub(crate) fn down(&self) {
-        self.0.set((fresh(), dom::now_ms(), true));
+        self.last.set((self.host.gesture(), dom::now_ms(), true));
     }
 
     /// Notes that the pointer is up again.
     pub(crate) fn up(&self) {
-        let (id, last, _) = self.0.get();
-        self.0.set((id, last, false));
+        let (id, last, _) = self.last.get();
+        self.last.set((id, last, false));
     }
 
     /// The number of the gesture to which a change at this moment belongs.
     pub(crate) fn now(&self) -> u32 {
-        let (id, last, held) = self.0.get();
+        let (id, last, held) = self.last.get();
         let now = dom::now_ms();
-        let id = if id == 0 || (!held && now - last > PAUSE_MS) { fresh() } else { id };
-        self.0.set((id, now, held));
+        let id = if id == 0 || (!held && now - last > PAUSE_MS) { self.host.gesture() } else { id };
+        self.last.set((id, now, held));
         id
     }
-}
-
-fn fresh() -> u32 {
-    NEXT.with(|next| {
-        let id = next.get();
-        next.set(id.wrapping_sub(1));
-        id
-    })
 }
 
 /// The value of an input element.

@@ -1,11 +1,13 @@
 //! A slider for a range, with two thumbs that cannot pass each other.
 
 use super::{Gestures, Scale, arrow, input_value};
+use crate::host::Host;
 use crate::platform::dom;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct RangeSliderProps {
+    pub(crate) host: Host,
     /// Accessible name of the lower thumb.
     pub(crate) low_label: AttrValue,
     /// Accessible name of the upper thumb.
@@ -24,7 +26,7 @@ pub(crate) struct RangeSliderProps {
 #[component]
 pub(crate) fn RangeSlider(props: &RangeSliderProps) -> Html {
     let node = use_node_ref();
-    let gestures = use_memo((), |()| Gestures::default());
+    let gestures = use_memo((), |()| Gestures::new(&props.host));
     let part = |value| (props.scale.filled(value) * 1e4).round() as u32;
     {
         let node = node.clone();

@@ -1,6 +1,7 @@
 //! A slider for a single value.
 
 use super::{Gestures, Scale, arrow, input_value};
+use crate::host::Host;
 use crate::platform::dom;
 use yew::prelude::*;
 
@@ -9,6 +10,7 @@ const KEYS_MS: f64 = 400.0;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct SliderProps {
+    pub(crate) host: Host,
     /// Accessible name.
     pub(crate) label: AttrValue,
     /// The value.
@@ -26,7 +28,7 @@ pub(crate) struct SliderProps {
 #[component]
 pub(crate) fn Slider(props: &SliderProps) -> Html {
     let node = use_node_ref();
-    let gestures = use_memo((), |()| Gestures::default());
+    let gestures = use_memo((), |()| Gestures::new(&props.host));
     let filled = (props.scale.filled(props.value) * 1e4).round() as u32;
     {
         let node = node.clone();

@@ -53,7 +53,7 @@ fn ShareBody(props: &ShareProps) -> Html {
     let has_document = !host.read(Session::plays_recording);
     let (link, at, name) = host.read(|session| {
         let at = session.frame().at;
-        let link = has_document.then(|| links::link(session, at_moment.then_some(at)));
+        let link = has_document.then(|| links::link(host, session, at_moment.then_some(at)));
         (link, at, session.scenario().spec().id)
     });
     let switch = {
@@ -71,7 +71,7 @@ fn ShareBody(props: &ShareProps) -> Html {
     let save_page = {
         let host = host.clone();
         Callback::from(move |_: MouseEvent| {
-            links::save_page(&host, host.read(|session| links::link(session, None)), name.to_owned());
+            links::save_page(&host, host.read(|session| links::link(&host, session, None)), name.to_owned());
         })
     };
     let hand_out = host.read(|session| class::lesson(session).has_tasks()).then(|| {
@@ -212,7 +212,7 @@ fn EmbedBody(props: &ShareProps) -> Html {
     let view = use_state(|| 0usize);
     let controls = use_state(|| 1usize);
     let scenario = host.read(|session| Rc::clone(session.scenario()));
-    let link = links::link_to(&scenario, &scenario);
+    let link = links::link_to(host, &scenario, &scenario);
     // `<` is escaped, as a document must not end the script in which it stands.
     let document =
         use_memo(ByAddress(scenario), |ByAddress(scenario)| to_json(scenario).replace('<', "\\u003c"));

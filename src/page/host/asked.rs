@@ -5,7 +5,6 @@ use super::{Theme, storage};
 use crate::platform::dom;
 use quorate::model::Lang;
 use quorate::scenario;
-use std::cell::Cell;
 
 /// A part of the workbench that an embedded page shows on its own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,6 +51,28 @@ pub(crate) struct Asked {
     pub(crate) lang: Option<Lang>,
 }
 
+impl Asked {
+    /// The options in the address.
+    pub(super) fn read() -> Self {
+        let query = query();
+        let get = |name: &str| query.as_ref().and_then(|query| query.get(name)).unwrap_or_default();
+        let fragment = dom::fragment();
+        let mode = Mode::asked(&fragment);
+        let view = field(&fragment, "open").and_then(View::find).or_else(|| View::find(&get("view")));
+        Self {
+            embed: is_embedded(),
+            view: if mode.is_some() { None } else { view.or(Some(View::Split)) },
+            mode: mode.unwrap_or(Mode::Workbench),
+            controls: Controls::ALL
+                .into_iter()
+                .find(|kind| kind.name() == get("controls"))
+                .unwrap_or_default(),
+            theme: storage::theme_of(&get("theme")),
+            lang: Lang::of(&get("lang")),
+        }
+    }
+}
+
 impl View {
     /// All parts, in the order in which they are offered.
     pub(crate) const ALL: [Self; 5] = [Self::Split, Self::Stage, Self::Lanes, Self::Sequence, Self::Quorums];
@@ -95,11 +116,6 @@ impl Controls {
     }
 }
 
-thread_local! {
-    /// Colours and language that the surrounding page has set by a message.
-    pub(crate) static LOOK: Cell<(Option<Theme>, Option<Lang>)> = const { Cell::new((None, None)) };
-}
-
 /// The query of the address.
 pub(crate) fn query() -> Option<web_sys::UrlSearchParams> {
     web_sys::UrlSearchParams::new_with_str(&dom::window()?.location().search().ok()?).ok()
@@ -108,22 +124,4 @@ pub(crate) fn query() -> Option<web_sys::UrlSearchParams> {
 /// Whether the page is embedded in another one.
 pub(crate) fn is_embedded() -> bool {
     query().is_some_and(|query| query.has("embed"))
-}
-
-/// The options in the address, with later changes by the surrounding page.
-pub(crate) fn asked() -> Asked {
-    let query = query();
-    let get = |name: &str| query.as_ref().and_then(|query| query.get(name)).unwrap_or_default();
-    let fragment = dom::fragment();
-    let mode = Mode::asked(&fragment);
-    let view = field(&fragment, "open").and_then(View::find).or_else(|| View::find(&get("view")));
-    let (theme, lang) = LOOK.get();
-    Asked {
-        embed: is_embedded(),
-        view: if mode.is_some() { None } else { view.or(Some(View::Split)) },
-        mode: mode.unwrap_or(Mode::Workbench),
-        controls: Controls::ALL.into_iter().find(|kind| kind.name() == get("controls")).unwrap_or_default(),
-        theme: theme.or_else(|| storage::theme_of(&get("theme"))),
-        lang: lang.or_else(|| Lang::of(&get("lang"))),
-    }
 }

@@ -16,41 +16,39 @@ const LINKS_KEPT: usize = 3;
 /// A scenario and its original, and the link to the scenario.
 type Link = ([Rc<Scenario>; 2], String);
 
-thread_local! {
-    /// The links that were used last.
-    static LINKS: RefCell<Vec<Link>> = const { RefCell::new(Vec::new()) };
-}
+/// The links that were used last.
+#[derive(Default)]
+struct Recent(RefCell<Vec<Link>>);
 
 /// The link to a scenario that was made from `original`. It is kept, as writing a large one takes long.
-pub(crate) fn link_to(scenario: &Rc<Scenario>, original: &Rc<Scenario>) -> String {
-    LINKS.with_borrow_mut(|links| {
-        let known =
-            links.iter().position(|([one, of], _)| Rc::ptr_eq(one, scenario) && Rc::ptr_eq(of, original));
-        let link = match known {
-            Some(place) => links.remove(place).1,
-            None => to_link(&titled(scenario, original), None),
-        };
-        links.truncate(LINKS_KEPT - 1);
-        links.insert(0, ([Rc::clone(scenario), Rc::clone(original)], link.clone()));
-        link
-    })
+pub(crate) fn link_to(host: &Host, scenario: &Rc<Scenario>, original: &Rc<Scenario>) -> String {
+    let recent = host.state::<Recent>();
+    let mut links = recent.0.borrow_mut();
+    let known = links.iter().position(|([one, of], _)| Rc::ptr_eq(one, scenario) && Rc::ptr_eq(of, original));
+    let link = match known {
+        Some(place) => links.remove(place).1,
+        None => to_link(&titled(scenario, original), None),
+    };
+    links.truncate(LINKS_KEPT - 1);
+    links.insert(0, ([Rc::clone(scenario), Rc::clone(original)], link.clone()));
+    link
 }
 
 /// The end of a link that continues a goal. It includes the lesson if the scenario is a changed copy of it.
-pub(crate) fn goal(scenario: &Rc<Scenario>, lesson: &Rc<Scenario>, beat: usize) -> String {
+pub(crate) fn goal(host: &Host, scenario: &Rc<Scenario>, lesson: &Rc<Scenario>, beat: usize) -> String {
     if Rc::ptr_eq(scenario, lesson) {
         format!("&goal={beat}")
     } else {
-        of_goal(&link_to(lesson, lesson), beat)
+        of_goal(&link_to(host, lesson, lesson), beat)
     }
 }
 
 /// The link to the open scenario, at the moment `at` if given. An attempt at a goal includes its lesson.
-pub(crate) fn link(session: &Session, at: Option<Time>) -> String {
+pub(crate) fn link(host: &Host, session: &Session, at: Option<Time>) -> String {
     let lesson = session.origin();
-    let link = link_to(session.scenario(), lesson) + &of_moment(at);
+    let link = link_to(host, session.scenario(), lesson) + &of_moment(at);
     let goal = session.goal().filter(|_| !Rc::ptr_eq(lesson, session.scenario()));
-    link + &goal.map(|goal| of_goal(&link_to(lesson, lesson), goal)).unwrap_or_default()
+    link + &goal.map(|goal| of_goal(&link_to(host, lesson, lesson), goal)).unwrap_or_default()
 }
 
 /// Saves the whole page as one file that opens with a fragment.

@@ -3,6 +3,7 @@
 pub(crate) mod asked;
 pub(crate) mod links;
 pub(crate) mod mode;
+mod page;
 mod props;
 mod rest;
 pub(crate) mod searches;
@@ -11,6 +12,7 @@ pub(crate) mod sliced;
 pub(crate) mod storage;
 mod tab;
 
+pub(crate) use page::Page;
 pub(crate) use props::{ByAddress, PanelProps};
 pub(crate) use rest::{Parting, PinsProps, Place, Rest};
 pub(crate) use shown::{Shown, Step};
@@ -82,6 +84,7 @@ pub(crate) struct Host {
 }
 
 struct Inner {
+    page: Page,
     session: RefCell<Session>,
     /// Actions that arrived while the session was being read.
     waiting: RefCell<Vec<Action>>,
@@ -124,6 +127,7 @@ impl PartialEq for Host {
 
 impl Host {
     pub(super) fn new(
+        page: Page,
         session: Session,
         lang: Lang,
         theme: Theme,
@@ -131,6 +135,7 @@ impl Host {
         wish: Callback<Wish>,
     ) -> Self {
         let inner = Inner {
+            page,
             session: RefCell::new(session),
             waiting: RefCell::default(),
             later: RefCell::default(),
@@ -155,6 +160,16 @@ impl Host {
         let host = Self { inner: Rc::new(inner) };
         host.say_who_reads();
         host
+    }
+
+    /// The page to which the host belongs.
+    pub(crate) fn page(&self) -> &Page {
+        &self.inner.page
+    }
+
+    /// State that outlives the components that use it: see [`Page::state`].
+    pub(crate) fn state<T: Default + 'static>(&self) -> Rc<T> {
+        self.inner.page.state()
     }
 
     /// Reads the session.

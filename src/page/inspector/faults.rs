@@ -297,7 +297,7 @@ fn target(props: &FaultCardProps) -> Html {
                 <div>
                     { set_picker(words::SENDERS, from, Rc::new(move |from| FaultKind::Slow { from, to, extra: one.clone() })) }
                     { set_picker(words::RECEIVERS, to, Rc::new(move |to| FaultKind::Slow { from, to, extra: other.clone() })) }
-                    <DelayEditor label={words::SLOWER_BY.get(lang)} delay={extra} {lang} on_change={change} />
+                    <DelayEditor host={props.host.clone()} label={words::SLOWER_BY.get(lang)} delay={extra} {lang} on_change={change} />
                 </div>
             }
         }
@@ -311,7 +311,7 @@ fn target(props: &FaultCardProps) -> Html {
                     <span class="row-label">{ words::LOSS.get(lang) }</span>
                     <span class="row-value">{ text.clone() }</span>
                     <span class="row-control">
-                        <Slider label={words::LOSS.get(lang)} value={u64::from(ppm) / 10_000} scale={Scale::Whole { least: 0, most: 100 }} {text} on_change={slide} />
+                        <Slider host={props.host.clone()} label={words::LOSS.get(lang)} value={u64::from(ppm) / 10_000} scale={Scale::Whole { least: 0, most: 100 }} {text} on_change={slide} />
                     </span>
                 </div>
             }

@@ -66,7 +66,7 @@ pub(super) fn Answers(props: &AnswersProps) -> Html {
         html! {
             <li key={row} class="lesson-answer">
                 <input type="radio" name="lesson-right" aria-label={named(texts::ANSWER_IS_RIGHT)} checked={*right} onchange={Callback::from(move |_: Event| mark())} />
-                <Field id={format!("lesson-answer-{row}")} label={named(texts::ANSWER)} {lang} words={words.clone()} most={SAY_MAX} needed=true bare=true {on_write} />
+                <Field host={host.clone()} id={format!("lesson-answer-{row}")} label={named(texts::ANSWER)} {lang} words={words.clone()} most={SAY_MAX} needed=true bare=true {on_write} />
                 <button class="btn icon-only" type="button" disabled={question.answers.len() <= ANSWERS_LEAST} aria-label={name.clone()} title={name} onclick={Callback::from(move |_: MouseEvent| remove())}>{ icon(Icon::Trash) }</button>
             </li>
         }
@@ -97,7 +97,7 @@ pub(super) fn Answers(props: &AnswersProps) -> Html {
                 <ul>{ for rows }</ul>
                 <button class="text-button" type="button" disabled={question.answers.len() >= ANSWERS_MAX} onclick={add}>{ texts::ANSWER_ADD.get(lang) }</button>
             </fieldset>
-            <Field id="lesson-then" label={texts::ANSWER_THEN.get(lang)} {lang} words={question.then.clone()} most={SAY_MAX} lines=2 on_write={then} />
+            <Field host={host.clone()} id="lesson-then" label={texts::ANSWER_THEN.get(lang)} {lang} words={question.then.clone()} most={SAY_MAX} lines=2 on_write={then} />
         </>
     }
 }

@@ -1,6 +1,7 @@
 //! An input for a text in the language of the page.
 
 use crate::controls::{Gestures, input_value};
+use crate::host::Host;
 use crate::words::{lesson as texts, say};
 use quorate::model::Lang;
 use quorate::scenario::Words;
@@ -10,6 +11,7 @@ use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct FieldProps {
+    pub(super) host: Host,
     pub(super) id: AttrValue,
     pub(super) label: AttrValue,
     pub(super) lang: Lang,
@@ -31,8 +33,8 @@ pub(super) struct FieldProps {
 
 #[component]
 pub(super) fn Field(props: &FieldProps) -> Html {
-    let FieldProps { id, label, lang, words, most, lines, needed, bare, on_write } = props.clone();
-    let gestures = use_memo((), |()| Gestures::default());
+    let FieldProps { id, label, lang, words, most, lines, needed, bare, on_write, .. } = props.clone();
+    let gestures = use_memo((), |()| Gestures::new(&props.host));
     // The text being typed, which may be newer than the one in the session.
     let typed = use_mut_ref(|| None::<String>);
     // Whether a required text is empty at the moment. Until something is typed, the old one stays in the

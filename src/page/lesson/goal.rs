@@ -124,7 +124,7 @@ pub(super) fn GoalFields(props: &GoalProps) -> Html {
                 <Segments label={texts::TASK_GRADE.get(lang)} options={grades} chosen={usize::from(goal.grade).checked_sub(1)} {on_pick} />
             </div>
             <Toggle label={texts::TASK_SHOWN.get(lang)} on={!goal.secret} on_switch={on_shown} />
-            <Field id="lesson-hint" label={texts::TASK_HINT.get(lang)} {lang} words={goal.hint.clone()} most={SAY_MAX} on_write={hint} />
+            <Field host={host.clone()} id="lesson-hint" label={texts::TASK_HINT.get(lang)} {lang} words={goal.hint.clone()} most={SAY_MAX} on_write={hint} />
         </>
     }
 }

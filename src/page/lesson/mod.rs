@@ -126,13 +126,13 @@ pub(crate) fn Lesson(props: &LessonProps) -> Html {
             <Doubt panel={props.panel.clone()} found={*doubt} on_go={settle} />
             <div class="tab-panel lesson">
                 { original(&props.panel, &scenario) }
-                <Field id="lesson-title" label={texts::LESSON_TITLE.get(lang)} {lang} words={scenario.title.clone()} most={TITLE_MAX} bare=true on_write={write(Edit::Title, |scenario| &scenario.title)} />
+                <Field host={host.clone()} id="lesson-title" label={texts::LESSON_TITLE.get(lang)} {lang} words={scenario.title.clone()} most={TITLE_MAX} bare=true on_write={write(Edit::Title, |scenario| &scenario.title)} />
                 <p class="hint">{ texts::LESSON_LANG.get(lang) }</p>
                 <Steps panel={props.panel.clone()} open={open.clone()} {findings} />
                 <Next ..props.panel.clone() />
                 <details class="fold">
                     <summary><h2>{ texts::LESSON_TEXT.get(lang) }</h2></summary>
-                    <Field id="lesson-text" label={texts::LESSON_TEXT.get(lang)} {lang} words={scenario.text.clone()} most={TEXT_MAX} lines=4 bare=true on_write={write(Edit::Text, |scenario| &scenario.text)} />
+                    <Field host={host.clone()} id="lesson-text" label={texts::LESSON_TEXT.get(lang)} {lang} words={scenario.text.clone()} most={TEXT_MAX} lines=4 bare=true on_write={write(Edit::Text, |scenario| &scenario.text)} />
                 </details>
                 <details class="fold" ontoggle={fold}>
                     <summary><h2>{ words::CLAIMS.get(lang) }</h2></summary>
@@ -220,7 +220,7 @@ fn Next(props: &PanelProps) -> Html {
             <h2>{ texts::NEXT.get(lang) }</h2>
             <Picker label={texts::NEXT.get(lang)} {options} {chosen} {on_pick} class="wide" />
             if is_linked {
-                <Field id="lesson-next" label={texts::NEXT_ADDRESS.get(lang)} {lang} words={Words::new(next.clone(), next)} most={LINK_MAX} {on_write} />
+                <Field host={props.host.clone()} id="lesson-next" label={texts::NEXT_ADDRESS.get(lang)} {lang} words={Words::new(next.clone(), next)} most={LINK_MAX} {on_write} />
             }
         </section>
     }

@@ -311,7 +311,7 @@ fn Fields(props: &FieldsProps) -> Html {
     let (label, task) = match &beat.task {
         Task::Listen => (
             texts::SAY,
-            html! { <Field id="lesson-more" label={texts::SAY_MORE.get(lang)} {lang} words={beat.more.clone()} most={SAY_MAX} on_write={write(|beat| &mut beat.more)} /> },
+            html! { <Field host={host.clone()} id="lesson-more" label={texts::SAY_MORE.get(lang)} {lang} words={beat.more.clone()} most={SAY_MAX} on_write={write(|beat| &mut beat.more)} /> },
         ),
         Task::Answer(question) => (
             texts::QUESTION,
@@ -340,7 +340,7 @@ fn Fields(props: &FieldsProps) -> Html {
     let name = texts::STEP_REMOVE.get(lang);
     html! {
         <div class="lesson-fields">
-            <Field id={SAID} label={label.get(lang)} {lang} words={beat.say.clone()} most={SAY_MAX} lines=3 needed=true on_write={write(|beat| &mut beat.say)} />
+            <Field host={host.clone()} id={SAID} label={label.get(lang)} {lang} words={beat.say.clone()} most={SAY_MAX} lines=3 needed=true on_write={write(|beat| &mut beat.say)} />
             { task }
             <NodeChecks label={texts::SHOW.get(lang)} nodes={beat.show} count={nodes} on_change={point} />
             <div class="buttons">

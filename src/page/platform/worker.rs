@@ -26,7 +26,7 @@ const REPORT_MS: f64 = 120.0;
 
 #[wasm_bindgen]
 extern "C" {
-    /// The address of this script.
+    /// The address of this script. wasm-bindgen imports a JavaScript value only as a thread-local.
     #[wasm_bindgen(thread_local_v2, js_namespace = ["import", "meta"], js_name = url)]
     static SCRIPT: String;
 }

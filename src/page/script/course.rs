@@ -53,7 +53,7 @@ pub(super) fn task(host: &Host, exercise: Option<&'static Exercise>, is_folded: 
 fn show_solution(host: &Host, exercise: &Exercise) {
     // With a draft there is a way back, even if nothing has been typed yet.
     if drafts::of(Some(exercise)).is_none() {
-        host.read(drafts::keep);
+        drafts::keep(host);
     }
     host.act(Action::Open(Box::new(exercise.solution(host.lang())), None));
 }
@@ -66,11 +66,11 @@ pub(super) fn note(host: &Host, exercise: Option<&'static Exercise>, lang: Lang)
         dom::focus("#code");
     });
     let keep = click(host, |host| {
-        host.read(drafts::keep);
+        drafts::keep(host);
         host.refresh();
         dom::focus("#code");
     });
-    host.read(|session| !drafts::is_open(session, exercise)).then(|| {
+    (!drafts::is_open(host, exercise)).then(|| {
         html! {
             <p class="code-note">
                 <span>{ words::NOT_DRAFT.get(lang) }</span>

@@ -7,15 +7,13 @@ use super::source;
 use crate::host::{Host, storage};
 use quorate::course::{Exercise, exercise_of};
 use quorate::scenario::Scenario;
-use quorate::session::Session;
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
-thread_local! {
-    /// The opened scenario in which a draft was stored last, and the draft's name. What *Undo* brings back there is the
-    /// student's too.
-    static EDITED: RefCell<(Weak<Scenario>, &'static str)> = const { RefCell::new((Weak::new(), "")) };
-}
+/// The opened scenario in which a draft was stored last, and the draft's name. What *Undo* brings back there is the
+/// student's too.
+#[derive(Default)]
+struct Edited(RefCell<(Weak<Scenario>, &'static str)>);
 
 fn name(exercise: Option<&Exercise>) -> &'static str {
     exercise.map_or("own", |exercise| exercise.id)
@@ -27,29 +25,30 @@ pub(super) fn of(exercise: Option<&Exercise>) -> Option<String> {
 }
 
 /// Whether the open code may replace this draft.
-pub(super) fn is_open(session: &Session, exercise: Option<&Exercise>) -> bool {
-    let opened = Rc::downgrade(session.opened());
-    EDITED.with_borrow(|(edited, draft)| edited.ptr_eq(&opened) && *draft == name(exercise))
-        || of(exercise).is_none_or(|draft| draft == source(session))
+pub(super) fn is_open(host: &Host, exercise: Option<&Exercise>) -> bool {
+    let opened = host.read(|session| Rc::downgrade(session.opened()));
+    let (edited, draft) = host.state::<Edited>().0.borrow().clone();
+    edited.ptr_eq(&opened) && draft == name(exercise)
+        || of(exercise).is_none_or(|draft| draft == host.read(source))
 }
 
 /// Makes the open code the draft.
-pub(super) fn keep(session: &Session) {
-    let source = source(session);
+pub(super) fn keep(host: &Host) {
+    let (source, opened) = host.read(|session| (source(session), Rc::downgrade(session.opened())));
     let name = name(exercise_of(&source));
     storage::keep_draft(name, &source);
-    EDITED.set((Rc::downgrade(session.opened()), name));
+    host.state::<Edited>().0.replace((opened, name));
 }
 
 /// Runs the open scenario with other code, or says why not. Returns whether it does.
 pub(super) fn edit(host: &Host, code: &str) -> bool {
-    let is_draft = host.read(|session| session.goal().is_none() && is_open(session, exercise_of(code)));
+    let is_draft = host.read(|session| session.goal().is_none()) && is_open(host, exercise_of(code));
     if let Err(refusal) = host.change(|session| session.set_script(code)) {
         host.complain(refusal.sentence(host.lang()));
     }
     let is_taken = host.read(source) == code;
     if is_taken && is_draft {
-        host.read(keep);
+        keep(host);
     }
     is_taken
 }

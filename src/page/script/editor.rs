@@ -48,36 +48,38 @@ struct Options {
     help: Vec<(&'static str, &'static str)>,
 }
 
-thread_local! {
-    static EDITOR: OnceCell<Handle> = const { OnceCell::new() };
+/// The page's one editor, and whose code it shows.
+#[derive(Default)]
+struct Mounted {
+    editor: OnceCell<Handle>,
     /// The host whose code is in the editor. An embedded page has another one for each run.
-    static HOST: RefCell<Option<Host>> = const { RefCell::new(None) };
+    host: RefCell<Option<Host>>,
     /// The opened scenario to which that code belongs.
-    static OPENED: RefCell<Weak<Scenario>> = const { RefCell::new(Weak::new()) };
+    opened: RefCell<Weak<Scenario>>,
+}
+
+impl Mounted {
+    /// The host, unless it has opened something that the editor does not show.
+    fn host(&self) -> Option<Host> {
+        let host = self.host.borrow().clone()?;
+        host.read(|session| self.opened.borrow().ptr_eq(&Rc::downgrade(session.opened()))).then_some(host)
+    }
 }
 
 /// The editor, once it is fetched.
-pub(super) fn handle() -> Option<Handle> {
-    EDITOR.with(|editor| editor.get().cloned())
+pub(super) fn handle(host: &Host) -> Option<Handle> {
+    host.state::<Mounted>().editor.get().cloned()
 }
 
-/// The host, unless it has opened something that the editor does not show.
-fn host() -> Option<Host> {
-    let is_shown = |host: &Host| {
-        host.read(|session| OPENED.with_borrow(|opened| opened.ptr_eq(&Rc::downgrade(session.opened()))))
-    };
-    HOST.with_borrow(Clone::clone).filter(is_shown)
-}
-
-async fn fetch() -> Result<(), ()> {
+async fn fetch(mounted: Rc<Mounted>) -> Result<(), ()> {
     let bundle: Bundle = interpreter::import("editor").await?.unchecked_into();
-    let mount = || {
-        let change = |code: String| host().is_some_and(|host| drafts::edit(&host, &code));
+    mounted.editor.get_or_init(|| {
+        let (changed, tested) = (Rc::clone(&mounted), Rc::clone(&mounted));
+        let change = move |code: String| changed.host().is_some_and(|host| drafts::edit(&host, &code));
         let on_change = Closure::<dyn Fn(String) -> bool>::new(change);
-        let on_test = Closure::<dyn Fn()>::new(|| host().iter().for_each(testing::start));
+        let on_test = Closure::<dyn Fn()>::new(move || tested.host().iter().for_each(testing::start));
         bundle.mount(on_change.into_js_value(), on_test.into_js_value())
-    };
-    EDITOR.with(|editor| _ = editor.get_or_init(mount));
+    });
     Ok(())
 }
 
@@ -89,9 +91,10 @@ fn options(lang: Lang, fixed: bool) -> JsValue {
 
 /// Shows the session's code, and marks its lines once their run is on show.
 fn follow(editor: &Handle, host: &Host) {
-    HOST.set(Some(host.clone()));
+    let mounted = host.state::<Mounted>();
+    mounted.host.replace(Some(host.clone()));
     let opened = host.read(|session| Rc::downgrade(session.opened()));
-    editor.set_source(&host.read(source), !OPENED.replace(opened.clone()).ptr_eq(&opened));
+    editor.set_source(&host.read(source), !mounted.opened.replace(opened.clone()).ptr_eq(&opened));
     let marks = host.read(|session| {
         let cause = lines::cause(session, host.sought());
         // A run that is told rests at its steps; any other would make the code jump about.
@@ -108,22 +111,22 @@ fn follow(editor: &Handle, host: &Host) {
 pub(super) fn Editor(props: &PanelProps) -> Html {
     let (host, lang) = (props.host.clone(), props.lang);
     let room = use_node_ref();
-    let fetched = use_state_eq(|| handle().map(|_| Ok(())));
-    let setter = fetched.setter();
-    use_effect_with((), move |()| spawn_local(async move { setter.set(Some(fetch().await)) }));
-    use_effect_with((*fetched, room.clone()), |(_, room)| {
-        handle().zip(room.cast::<Element>()).inspect(|(editor, room)| editor.attach(room));
+    let fetched = use_state_eq(|| handle(&host).map(|_| Ok(())));
+    let (setter, mounted) = (fetched.setter(), host.state());
+    use_effect_with((), move |()| spawn_local(async move { setter.set(Some(fetch(mounted).await)) }));
+    use_effect_with((host.clone(), *fetched, room.clone()), |(host, _, room)| {
+        handle(host).zip(room.cast::<Element>()).inspect(|(editor, room)| editor.attach(room));
     });
     use_effect_with(
-        (*fetched, lang, host.read(|session| !session.may_edit("script"))),
-        |(_, lang, fixed)| {
-            handle().inspect(|editor| editor.configure(options(*lang, *fixed)));
+        (host.clone(), *fetched, lang, host.read(|session| !session.may_edit("script"))),
+        |(host, _, lang, fixed)| {
+            handle(host).inspect(|editor| editor.configure(options(*lang, *fixed)));
         },
     );
-    use_effect_with(host.read(lines::of_selection), |line| {
-        handle().zip(*line).inspect(|(editor, line)| editor.reveal(*line));
+    use_effect_with((host.clone(), host.read(lines::of_selection)), |(host, line)| {
+        handle(host).zip(*line).inspect(|(editor, line)| editor.reveal(*line));
     });
-    use_effect(move || _ = handle().inspect(|editor| follow(editor, &host)));
+    use_effect(move || _ = handle(&host).inspect(|editor| follow(editor, &host)));
     html! {
         <div class="code-room">
             <div ref={room} />

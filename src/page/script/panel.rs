@@ -8,7 +8,6 @@ use crate::platform::dom;
 use crate::words::{SHARE, named, say};
 use quorate::course::{Exercise, exercise_of};
 use quorate::model::Lang;
-use quorate::session::Session;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -31,7 +30,7 @@ pub(super) fn Panel(props: &PanelProps) -> Html {
             <div>if has_task { { course::task(host, exercise, result.is_some(), lang) } }</div>
             <div>if has_course { { course::note(host, exercise, lang) } }</div>
             <Editor ..props.clone() />
-            <div class="code-defect" role="status">{ host.read(|session| defect(session, lang)) }</div>
+            <div class="code-defect" role="status">{ defect(host, lang) }</div>
             <div>{ result }</div>
             <p class="code-keys">{ keys.get(lang) }</p>
         </section>
@@ -69,15 +68,18 @@ fn files(host: &Host, exercise: Option<&'static Exercise>, lang: Lang) -> Html {
 }
 
 /// Why a node was stopped, with a way to the line.
-fn defect(session: &Session, lang: Lang) -> Option<Html> {
-    let (line, violation) = quorate::script::defect(session.run())?;
-    let onclick = Callback::from(move |_| _ = editor::handle().inspect(|editor| editor.go_to(line)));
+fn defect(host: &Host, lang: Lang) -> Option<Html> {
+    let (line, why) = host.read(|session| {
+        quorate::script::defect(session.run())
+            .map(|(line, violation)| (line, violation.witness.sentence(lang)))
+    })?;
+    let onclick = click(host, move |host| _ = editor::handle(host).inspect(|editor| editor.go_to(line)));
     Some(html! {
         <p>
             if line > 0 {
                 <button class="btn small" type="button" {onclick}>{ say(words::LINE, lang, &[("n", &line.to_string())]) }</button>
             }
-            { named(&violation.witness.sentence(lang)) }
+            { named(&why) }
         </p>
     })
 }

@@ -27,19 +27,24 @@ struct Tested {
     stands: Stands,
 }
 
-thread_local! {
-    /// The last test. It outlives the panel, which is made anew when the mode changes.
-    static LAST: RefCell<Option<Tested>> = const { RefCell::new(None) };
+/// The tests of the page. They outlive the panel, which is made anew when the mode changes.
+#[derive(Default)]
+struct Tests {
+    last: RefCell<Option<Tested>>,
     /// The failure that was opened last, and the scenario that was tested.
-    static PLAYED: RefCell<Option<(Weak<Scenario>, Rc<Scenario>)>> = const { RefCell::new(None) };
-    static JOB: RefCell<Option<Job>> = const { RefCell::new(None) };
+    played: RefCell<Option<(Weak<Scenario>, Rc<Scenario>)>>,
+    job: RefCell<Option<Job>>,
+}
+
+fn last(host: &Host) -> Option<Tested> {
+    host.state::<Tests>().last.borrow().clone()
 }
 
 impl Tested {
     /// The last test, if it is of the open exercise.
     fn of(host: &Host) -> Option<Self> {
         let open = ways::place_of(exercise_of(&host.read(source)));
-        LAST.with_borrow(Clone::clone).filter(|test| ways::place_of(test.exercise) == open)
+        last(host).filter(|test| ways::place_of(test.exercise) == open)
     }
 
     fn checks(&self) -> &[Check] {
@@ -85,10 +90,10 @@ pub(super) fn start(host: &Host) {
     if !host.read(is_offered) {
         return;
     }
-    editor::handle().inspect(|editor| editor.flush());
+    editor::handle(host).inspect(|editor| editor.flush());
     let code = host.read(source);
     // A shrunk run has lost most clients and faults, so a search around it would find little.
-    let before = host.read(before_failure).and_then(|before| before.with_script(&code).ok()).map(Rc::new);
+    let before = before_failure(host).and_then(|before| before.with_script(&code).ok()).map(Rc::new);
     let scenario = before.unwrap_or_else(|| host.read(|session| Rc::clone(session.focused().scenario())));
     let hearer = host.clone();
     let job = Job::test(&to_json(&scenario), move |heard| match heard {
@@ -97,36 +102,38 @@ pub(super) fn start(host: &Host) {
         None => update(&hearer, Stands::Failed, None),
     });
     let stands = if job.is_some() { Stands::Going } else { Stands::Failed };
-    LAST.set(Some(Tested {
+    let tests = host.state::<Tests>();
+    tests.last.replace(Some(Tested {
         scenario,
         exercise: exercise_of(&code),
         code: code.into(),
         report: None,
         stands,
     }));
-    JOB.set(job);
+    tests.job.replace(job);
     host.refresh();
 }
 
 fn update(host: &Host, stands: Stands, report: Option<TestReport>) {
-    if let Some(test) = LAST.take() {
-        LAST.set(Some(Tested { stands, report: report.map(Rc::new).or(test.report), ..test }));
+    let tests = host.state::<Tests>();
+    if let Some(test) = tests.last.take() {
+        tests.last.replace(Some(Tested { stands, report: report.map(Rc::new).or(test.report), ..test }));
     }
     if stands != Stands::Going {
-        JOB.take();
+        tests.job.take();
     }
     host.refresh();
 }
 
 fn finish(host: &Host, report: TestReport) {
     update(host, Stands::Done, Some(report));
-    let Some(test) = LAST.with_borrow(Clone::clone) else { return };
+    let Some(test) = last(host) else { return };
     if let Some(exercise) = test.exercise.filter(|exercise| test.is_passed() && !test.is_solution(exercise)) {
         storage::keep_passed(exercise.id);
     }
-    editor::handle().inspect(|editor| editor.flush());
+    editor::handle(host).inspect(|editor| editor.flush());
     let is_mended = test.is_passed() && host.read(source) == *test.code;
-    if is_mended && host.read(before_failure).is_some() {
+    if is_mended && before_failure(host).is_some() {
         // The title of the open run says that the test has failed.
         match test.exercise {
             Some(_) => ways::open_with(host, test.exercise, Some(test.code.to_string())),
@@ -138,9 +145,9 @@ fn finish(host: &Host, report: TestReport) {
 }
 
 /// If a failure is open: the scenario whose test has found it.
-fn before_failure(session: &Session) -> Option<Rc<Scenario>> {
-    let (failure, tested) = PLAYED.with_borrow(Clone::clone)?;
-    failure.ptr_eq(&Rc::downgrade(session.opened())).then_some(tested)
+fn before_failure(host: &Host) -> Option<Rc<Scenario>> {
+    let (failure, tested) = host.state::<Tests>().played.borrow().clone()?;
+    host.read(|session| failure.ptr_eq(&Rc::downgrade(session.opened()))).then_some(tested)
 }
 
 /// Plays the failure of a test. Its document holds the tested code, so it must not replace what was typed since.
@@ -156,7 +163,8 @@ fn play_failure(host: &Host, test: &Tested) {
     }
     // Unlike `Play`, this leaves time to read the first sentence.
     host.act(Action::Replay);
-    PLAYED.set(Some((host.read(|session| Rc::downgrade(session.opened())), Rc::clone(&test.scenario))));
+    let opened = host.read(|session| Rc::downgrade(session.opened()));
+    host.state::<Tests>().played.replace(Some((opened, Rc::clone(&test.scenario))));
     dom::focus_soon("go-on".to_owned());
     // On a phone, the picture is above the code.
     dom::find(".page").inspect(|page| page.set_scroll_top(0));

@@ -69,7 +69,7 @@ fn Client(props: &ClientProps) -> Html {
             what,
             text.clone(),
             html! {
-                <Slider label={label(what)} {value} scale={Scale::Whole { least, most }} {text}
+                <Slider host={props.host.clone()} label={label(what)} {value} scale={Scale::Whole { least, most }} {text}
                     on_change={Callback::from(move |(value, gesture)| sender.change(Some(gesture), |plan| set(plan, value)))} />
             },
         )
@@ -82,6 +82,7 @@ fn Client(props: &ClientProps) -> Html {
             words::span_range(low, high),
             html! {
                 <RangeSlider
+                    host={props.host.clone()}
                     low_label={say(words::SHORTEST, lang, &[("what", &label(what))])}
                     high_label={say(words::LONGEST, lang, &[("what", &label(what))])}
                     {low} {high}
@@ -215,14 +216,14 @@ fn Client(props: &ClientProps) -> Html {
 }
 
 fn retry(sender: &Sender, plan: &ClientPlan, lang: quorate::model::Lang, label: String) -> Html {
-    let sender = sender.clone();
+    let (sender, host) = (sender.clone(), sender.props.host.clone());
     let value = plan.retry.0;
     let text = words::span(value);
     super::row(
         words::RETRY.get(lang),
         text.clone(),
         html! {
-            <Slider {label} {value} scale={Scale::Fine { least: 1_000, most: (SLIDER_MOST * 2).max(value) }} {text}
+            <Slider {host} {label} {value} scale={Scale::Fine { least: 1_000, most: (SLIDER_MOST * 2).max(value) }} {text}
                 on_change={Callback::from(move |(us, gesture)| sender.change(Some(gesture), |plan| plan.retry = Span(us)))} />
         },
     )

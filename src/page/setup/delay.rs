@@ -2,6 +2,7 @@
 
 use super::row;
 use crate::controls::{Picker, RangeSlider, Scale, Slider};
+use crate::host::Host;
 use crate::words::{self, say};
 use quorate::model::Lang;
 use quorate::sim::Delay;
@@ -9,6 +10,7 @@ use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct DelayEditorProps {
+    pub(crate) host: Host,
     /// The name of the delay.
     pub(crate) label: AttrValue,
     pub(crate) delay: Delay,
@@ -35,7 +37,7 @@ const SLIDER_MOST: u64 = 500_000;
 
 #[component]
 pub(crate) fn DelayEditor(props: &DelayEditorProps) -> Html {
-    let DelayEditorProps { label, delay, lang, on_change } = props;
+    let DelayEditorProps { label, delay, lang, on_change, .. } = props;
     let lang = *lang;
     // Measured values and mixtures only come with a scenario, so they are offered only if they are in use.
     let own = LAWS.get(place_of(delay)).filter(|_| place_of(delay) >= OFFERED);
@@ -65,7 +67,7 @@ pub(crate) fn DelayEditor(props: &DelayEditorProps) -> Html {
 }
 
 fn parameters(props: &DelayEditorProps) -> Html {
-    let DelayEditorProps { label, delay, lang, on_change } = props;
+    let DelayEditorProps { label, delay, lang, on_change, .. } = props;
     let lang = *lang;
     let time = |name: quorate::model::Text, us: f64, make: fn(&Delay, f64) -> Delay| {
         let value = us.max(0.0) as u64;
@@ -80,6 +82,7 @@ fn parameters(props: &DelayEditorProps) -> Html {
             text.clone(),
             html! {
                 <Slider
+                    host={props.host.clone()}
                     label={format!("{label}: {name}")}
                     {value}
                     scale={Scale::Fine { least: 0, most: SLIDER_MOST.max(value) }}
@@ -103,6 +106,7 @@ fn parameters(props: &DelayEditorProps) -> Html {
                 text.clone(),
                 html! {
                     <Slider
+                        host={props.host.clone()}
                         label={format!("{label}: {name}")}
                         value={(shape * 100.0).round().max(0.0) as u64}
                         scale={Scale::Whole { least, most }}
@@ -124,6 +128,7 @@ fn parameters(props: &DelayEditorProps) -> Html {
             html! {
                 <div>{ row(words::BETWEEN.get(lang), words::span_range(*least, *most), html! {
                     <RangeSlider
+                        host={props.host.clone()}
                         low_label={say(words::SHORTEST, lang, &[("what", label)])}
                         high_label={say(words::LONGEST, lang, &[("what", label)])}
                         low={*least}

@@ -28,6 +28,7 @@ pub(super) fn Network(props: &PartProps) -> Html {
             text.clone(),
             html! {
                 <Slider
+                    host={props.host.clone()}
                     label={name.get(lang)}
                     {value}
                     scale={Scale::Fine { least: 0, most: SHARE_MOST }}
@@ -56,13 +57,13 @@ pub(super) fn Network(props: &PartProps) -> Html {
     };
     let body = html! {
         <>
-            <DelayEditor label={words::DELAY.get(lang)} delay={links.delay.clone()} {lang} on_change={set_delay} />
+            <DelayEditor host={props.host.clone()} label={words::DELAY.get(lang)} delay={links.delay.clone()} {lang} on_change={set_delay} />
             { share(words::LOSS, links.loss_ppm, |links, value| Links { loss_ppm: value as u32 * 100, ..links }) }
             { share(words::DUPLICATES, links.duplicate_ppm, |links, value| {
                 Links { duplicate_ppm: value as u32 * 100, ..links }
             }) }
             <Toggle label={words::FIFO.get(lang)} help={words::FIFO_HELP.get(lang)} on={links.fifo} on_switch={set_fifo} />
-            <DelayEditor label={words::DISK.get(lang)} delay={scenario.disk.clone()} {lang} on_change={set_disk} />
+            <DelayEditor host={props.host.clone()} label={words::DISK.get(lang)} delay={scenario.disk.clone()} {lang} on_change={set_disk} />
         </>
     };
     fold(words::NETWORK.get(lang), true, Html::default(), body)

@@ -46,6 +46,7 @@ pub(super) fn Run(props: &PartProps) -> Html {
         <>
             { row(words::LENGTH.get(lang), text.clone(), html! {
                 <Slider
+                    host={props.host.clone()}
                     label={words::LENGTH.get(lang)}
                     value={length}
                     scale={Scale::Fine { least: 100_000, most: SLIDER_MOST.max(length).min(DURATION_MAX.0) }}

@@ -45,7 +45,7 @@ fn control(props: &PartProps, setting: &'static Setting) -> Html {
                 name,
                 text.clone(),
                 html! {
-                    <Slider label={name} value={now.0} scale={Scale::Fine { least: least.0, most: most.0 }} {text} on_change={slide} />
+                    <Slider host={props.host.clone()} label={name} value={now.0} scale={Scale::Fine { least: least.0, most: most.0 }} {text} on_change={slide} />
                 },
             )
         }
@@ -59,6 +59,7 @@ fn control(props: &PartProps, setting: &'static Setting) -> Html {
                 words::span_range(now.least.0, now.most.0),
                 html! {
                     <RangeSlider
+                        host={props.host.clone()}
                         low_label={say(words::SHORTEST, lang, &[("what", name)])}
                         high_label={say(words::LONGEST, lang, &[("what", name)])}
                         low={now.least.0}
@@ -83,7 +84,7 @@ fn control(props: &PartProps, setting: &'static Setting) -> Html {
                 name,
                 text.clone(),
                 html! {
-                    <Slider label={name} value={u64::from(now)} {scale} {text} on_change={slide} />
+                    <Slider host={props.host.clone()} label={name} value={u64::from(now)} {scale} {text} on_change={slide} />
                 },
             )
         }

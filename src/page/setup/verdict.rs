@@ -147,6 +147,7 @@ fn RuleVerdict(props: &RuleProps) -> Html {
                     <span class="row-value">{ up_text.clone() }</span>
                     <span class="row-control">
                         <Slider
+                            host={props.host.clone()}
                             label={words::AVAILABILITY.get(lang)}
                             value={place}
                             scale={Scale::Whole { least: 0, most: UP.len() as u64 - 1 }}

@@ -73,6 +73,7 @@ pub(super) fn Weights(props: &PartProps) -> Html {
                     <span class="slider-room">
                         <OtherValues {varied} {ends} />
                         <Slider
+                            host={props.host.clone()}
                             {label}
                             value={u64::from(threshold)}
                             scale={Scale::Whole { least: ends.0, most: ends.1 }}
@@ -148,6 +149,7 @@ fn Weight(props: &WeightProps) -> Html {
             <span class="slider-room">
                 <OtherValues {varied} {ends} />
                 <Slider
+                    host={props.host.clone()}
                     label={label.clone()}
                     value={u64::from(weight)}
                     scale={Scale::Whole { least: 0, most }}

@@ -4,7 +4,7 @@
 
 use crate::host::links::{self, link_to};
 use crate::host::mode::Mode;
-use crate::host::storage;
+use crate::host::{Host, storage};
 use crate::platform::dom;
 use quorate::model::Time;
 use quorate::scenario::{Scenario, of_moment};
@@ -64,18 +64,18 @@ impl Open {
     }
 
     /// The link to this state, and the link to the original if the scenario was changed.
-    fn links(&self) -> (String, Option<String>) {
+    fn links(&self, host: &Host) -> (String, Option<String>) {
         let Self { scenario, original, at, mode, goal, recorded, .. } = self;
-        let mut link = link_to(scenario, original) + &of_moment((*at != scenario.start).then_some(*at));
+        let mut link = link_to(host, scenario, original) + &of_moment((*at != scenario.start).then_some(*at));
         if let Some(mode) = mode {
             link.push_str(&format!("&open={}", mode.name()));
         }
         let is_copy = !Rc::ptr_eq(scenario, original);
-        link.extend(goal.map(|beat| links::goal(scenario, original, beat)));
+        link.extend(goal.map(|beat| links::goal(host, scenario, original, beat)));
         if let Some(recorded) = recorded {
             link.push_str(&format!("&record={recorded}"));
         }
-        (link, is_copy.then(|| link_to(original, original)))
+        (link, is_copy.then(|| link_to(host, original, original)))
     }
 }
 
@@ -93,18 +93,18 @@ impl Address {
 
     /// Takes over the present state. Another scenario is written at once, as a new entry. Returns whether a
     /// change is still to be written.
-    pub(super) fn follow(&mut self, session: &Session, mode: Mode) -> bool {
+    pub(super) fn follow(&mut self, host: &Host, session: &Session, mode: Mode) -> bool {
         if session.plays_recording() {
             // A recording has no link. The address keeps what was open before, so that a reload restores it.
-            self.write();
+            self.write(host);
             return false;
         }
         let open = Open::of(session, mode);
         if !open.is_made_from_that_of(&self.open) {
             // The entry that is left must contain its final state.
-            self.write();
+            self.write(host);
             self.open = open;
-            self.put(true);
+            self.put(host, true);
             return false;
         }
         self.open = open;
@@ -122,30 +122,30 @@ impl Address {
     }
 
     /// Writes the present state unless it is written already.
-    pub(super) fn write(&mut self) {
+    pub(super) fn write(&mut self, host: &Host) {
         if self.is_behind() {
-            self.put(false);
+            self.put(host, false);
         }
     }
 
     /// Writes the present state even if the address was changed by somebody else.
-    pub(super) fn insist(&mut self) {
-        self.put(false);
+    pub(super) fn insist(&mut self, host: &Host) {
+        self.put(host, false);
     }
 
     /// Stores a change that is not written yet. The address already names something else, so it stays as it is.
-    pub(super) fn leave(&mut self, session: &Session, mode: Mode) {
+    pub(super) fn leave(&mut self, host: &Host, session: &Session, mode: Mode) {
         if !session.plays_recording() {
             self.open = Open::of(session, mode);
         }
         if self.is_behind() {
-            let (link, made_from) = self.open.links();
+            let (link, made_from) = self.open.links(host);
             store(&link, made_from.as_deref());
         }
     }
 
-    fn put(&mut self, is_another: bool) {
-        let (link, made_from) = self.open.links();
+    fn put(&mut self, host: &Host, is_another: bool) {
+        let (link, made_from) = self.open.links(host);
         // In a frame, new entries would be steps back in the surrounding page.
         let is_another = is_another && !self.holds(&link) && !dom::is_framed();
         dom::set_fragment(&link, made_from.as_deref(), is_another);

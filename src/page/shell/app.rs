@@ -9,10 +9,10 @@ use super::frames::Frames;
 use super::keys;
 use super::nav::Sheet;
 use super::opening::{self, Opened};
-use crate::host::asked::{Asked, View, asked, is_embedded};
+use crate::host::asked::{Asked, View, is_embedded};
 use crate::host::mode::Mode;
 use crate::host::searches::Searches;
-use crate::host::{Host, PanelProps, Shown, Tab, Theme, Wish, storage};
+use crate::host::{Host, Page, PanelProps, Shown, Tab, Theme, Wish, storage};
 use crate::platform::dom::{self, Listener, Timeout};
 use crate::watch::{Veil, Watch};
 use crate::words::{self, title};
@@ -41,14 +41,14 @@ pub fn run() {
         }
         match rest::rest() {
             Some(rest) => (rest.begin)(root),
-            None => render(root, opening::first()),
+            None => render(root, Page::default(), opening::first()),
         }
     });
 }
 
-fn render(root: web_sys::Element, opened: Opened) {
+fn render(root: web_sys::Element, page: Page, opened: Opened) {
     root.set_inner_html("");
-    yew::Renderer::<App>::with_root_and_props(root, Begun::new(opened)).render();
+    yew::Renderer::<App>::with_root_and_props(root, Begun::new(page, opened)).render();
 }
 
 /// Gives up before the page is drawn. `start.js` says why, in the page and to the page around.
@@ -58,20 +58,20 @@ fn stop(root: &web_sys::Element, why: Text) {
 }
 
 /// The language with which the page starts.
-pub(crate) fn first_lang() -> Lang {
-    let asked = asked();
+pub(crate) fn first_lang(asked: Asked) -> Lang {
     asked.lang.unwrap_or_else(|| if asked.embed { Lang::En } else { storage::lang() })
 }
 
 /// A session that was opened before the page is drawn.
 #[derive(Clone, Properties)]
 pub(crate) struct Begun {
+    page: Page,
     opened: Rc<Cell<Option<Opened>>>,
 }
 
 impl Begun {
-    pub(crate) fn new(opened: Opened) -> Self {
-        Self { opened: Rc::new(Cell::new(Some(opened))) }
+    pub(crate) fn new(page: Page, opened: Opened) -> Self {
+        Self { page, opened: Rc::new(Cell::new(Some(opened))) }
     }
 }
 
@@ -247,8 +247,9 @@ impl Component for App {
     type Properties = Begun;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let asked = asked();
-        let lang = first_lang();
+        let page = ctx.props().page.clone();
+        let asked = page.asked();
+        let lang = first_lang(asked);
         let theme = asked.theme.unwrap_or_else(storage::theme);
         let Opened { session, asked: held, complaint } =
             ctx.props().opened.take().expect("a session for each page");
@@ -260,7 +261,7 @@ impl Component for App {
             Mode::asked(&dom::fragment()).or_else(kept).unwrap_or_else(|| Mode::usual(&session))
         };
         let address = Address::of(&session, mode, held.then(dom::fragment));
-        let host = Host::new(session, lang, theme, asked.embed, ctx.link().callback(Msg::Wish));
+        let host = Host::new(page, session, lang, theme, asked.embed, ctx.link().callback(Msg::Wish));
         host.set_view(asked.view.and_then(View::staged));
         dom::set_root("lang", lang.tag());
         dom::set_root("data-theme", storage::theme_name(theme));

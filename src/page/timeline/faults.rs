@@ -120,7 +120,7 @@ pub(super) fn Window(props: &WindowProps) -> Html {
     let WindowProps { host, mark, planned, lanes, end, chosen, lang } = props;
     let place = mark.place;
     let drag = use_mut_ref(|| None::<Drag<(Part, Fault)>>);
-    let gestures = use_memo((), |()| Gestures::default());
+    let gestures = use_memo((), |()| Gestures::new(&props.host));
     let fault = planned.get().cloned();
     let (end, scale) = (*end, lanes.pixels());
 

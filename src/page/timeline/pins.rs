@@ -131,7 +131,7 @@ struct PinProps {
 fn Pin(props: &PinProps) -> Html {
     let PinProps { place, hand, at, end, may, pixels, is_in_vain, .. } = *props;
     let drag = use_mut_ref(|| None::<Drag<Intervention>>);
-    let gestures = use_memo((), |()| Gestures::default());
+    let gestures = use_memo((), |()| Gestures::new(&props.host));
     let onpointerdown = {
         let (host, drag) = (props.host.clone(), drag.clone());
         Callback::from(move |event: PointerEvent| {

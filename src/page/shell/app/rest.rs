@@ -13,7 +13,7 @@ use crate::dialogs::share::Share;
 use crate::host::asked::{Controls, View, is_embedded};
 use crate::host::mode::{Mode, has_table};
 use crate::host::searches::Kind;
-use crate::host::{Rest as Hosted, Shown, Step, Wish};
+use crate::host::{Page, Rest as Hosted, Shown, Step, Wish};
 use crate::inspector::{Inspector, keeps_logs};
 use crate::lesson::{Lesson, Recorder};
 use crate::platform::dom::{self, Timeout};
@@ -98,11 +98,12 @@ later! {
 
 /// Opens the scenario that the address or an earlier visit names.
 async fn begin(root: Element) {
+    let page = Page::default();
     if is_embedded() {
-        return embed::begin(root).await;
+        return embed::begin(root, page).await;
     }
-    match opening::opening(from_address(&dom::fragment()), super::first_lang()).await {
-        Ok(opened) => super::render(root, opened),
+    match opening::opening(from_address(&dom::fragment()), super::first_lang(page.asked())).await {
+        Ok(opened) => super::render(root, page, opened),
         Err(why) => super::stop(&root, why),
     }
 }
@@ -138,7 +139,7 @@ fn update(app: &mut App, msg: Msg) {
             app.keep = None;
             // The address may name the script that waits.
             if !app.host.is_fetching() {
-                app.address.write();
+                app.address.write(&app.host);
             }
         }
         Msg::Frame(_) | Msg::Lang(_) | Msg::Theme(_) | Msg::Key(_) | Msg::Drag(_) => {}
@@ -169,8 +170,9 @@ fn keep(app: &mut App, ctx: &Context<App>, soon: bool) {
     if app.host.is_embedded() {
         return;
     }
-    let (behind, playing) =
-        app.host.read(|session| (app.address.follow(session, app.mode), session.playback().playing));
+    let (behind, playing) = app
+        .host
+        .read(|session| (app.address.follow(&app.host, session, app.mode), session.playback().playing));
     if behind && (soon || app.keep.is_none()) {
         let link = ctx.link().clone();
         let wait = app.address.wait(if playing { KEEP_PLAYING_MS } else { KEEP_MS });
@@ -187,7 +189,7 @@ fn on_address(app: &mut App) {
             return script::when_ready(&app.host, |_| dom::dispatch("hashchange"));
         }
         Ok(Some((scenario, at))) => {
-            app.host.read(|session| app.address.leave(session, app.mode));
+            app.host.read(|session| app.address.leave(&app.host, session, app.mode));
             app.host.act(Action::Open(Box::new(scenario), at));
             if let Some(original) = original {
                 app.host.act(Action::MadeFrom(original));
@@ -213,7 +215,7 @@ fn on_address(app: &mut App) {
         }
     }
     // The open scenario stays, so its address is restored.
-    app.address.insist();
+    app.address.insist(&app.host);
 }
 
 /// Shows a dialog, or a panel that is opened like one.

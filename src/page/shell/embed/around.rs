@@ -6,10 +6,10 @@
 use super::step::step;
 use super::{stand_on, take_accent};
 use crate::controls::icons::{Icon, icon};
-use crate::host::asked::{Asked, Controls, LOOK, View, asked};
+use crate::host::asked::{Asked, Controls, View};
 use crate::host::mode::Mode;
 use crate::host::sliced::next_true;
-use crate::host::{ByAddress, Host, PanelProps, Theme, links, storage};
+use crate::host::{ByAddress, Host, Page, PanelProps, Theme, links, storage};
 use crate::platform::dom::{self, Listener, Timeout};
 use crate::words::{self, say, title};
 use js_sys::{JSON, Object, Reflect};
@@ -33,11 +33,13 @@ const VERSION: f64 = 1.0;
 /// The shortest time between two messages that only report the time, in ms.
 const TIME_MS: f64 = 100.0;
 
-thread_local! {
+/// The messages that are not answered yet. They outlive the run that received them.
+#[derive(Default)]
+struct Inbox {
     /// Requests that wait for an earlier one.
-    static WAITING: RefCell<VecDeque<JsValue>> = const { RefCell::new(VecDeque::new()) };
-    /// Messages that will be answered when the run that they ask for is ready.
-    static LATER: RefCell<Vec<JsValue>> = const { RefCell::new(Vec::new()) };
+    waiting: RefCell<VecDeque<JsValue>>,
+    /// The ids of messages that will be answered when the run that they ask for is ready.
+    later: RefCell<Vec<JsValue>>,
 }
 
 /// A request of the surrounding page.
@@ -163,12 +165,16 @@ fn refusal(why: &str) -> Object {
 
 /// Listens for requests of the surrounding page and answers them in order: when `act` is done, or if it returns `None`,
 /// when the next run is ready. Messages from other windows, or without the field `quorate`, are ignored.
-fn listen(act: impl AsyncFn(Deed) -> Result<Option<Object>, String> + 'static) -> Option<Listener> {
+fn listen(
+    page: &Page,
+    act: impl AsyncFn(Deed) -> Result<Option<Object>, String> + 'static,
+) -> Option<Listener> {
     let around = JsValue::from(around()?);
     let window = dom::window()?;
     let get = |data: &JsValue, name: &str| Reflect::get(data, &name.into()).unwrap_or(JsValue::UNDEFINED);
+    let inbox = page.state::<Inbox>();
     // Only the listener keeps this alive, so that a run that is gone takes no further request.
-    let state = Rc::new((act, Cell::new(false)));
+    let state = Rc::new((act, Cell::new(false), Rc::clone(&inbox)));
     let go_on = move || {
         if state.1.replace(true) {
             return;
@@ -176,14 +182,14 @@ fn listen(act: impl AsyncFn(Deed) -> Result<Option<Object>, String> + 'static) -
         let state = Rc::downgrade(&state);
         spawn_local(async move {
             while let Some(state) = state.upgrade() {
-                let (act, is_busy) = &*state;
-                let Some(data) = WAITING.with_borrow_mut(VecDeque::pop_front) else {
+                let (act, is_busy, inbox) = &*state;
+                let Some(data) = inbox.waiting.borrow_mut().pop_front() else {
                     return is_busy.set(false);
                 };
                 match async { act(read(&data)?).await }.await {
                     Ok(Some(state)) => answer(&get(&data, "id"), state),
                     // All further requests are for the next run.
-                    Ok(None) => return LATER.with_borrow_mut(|later| later.push(get(&data, "id"))),
+                    Ok(None) => return inbox.later.borrow_mut().push(get(&data, "id")),
                     Err(why) => answer(&get(&data, "id"), refusal(&why)),
                 }
             }
@@ -194,7 +200,7 @@ fn listen(act: impl AsyncFn(Deed) -> Result<Option<Object>, String> + 'static) -
         let Ok(event) = event.dyn_into::<MessageEvent>() else { return };
         let is_asked = event.source().is_some_and(|source| JsValue::from(source) == around);
         if is_asked && !get(&event.data(), "quorate").is_undefined() {
-            WAITING.with_borrow_mut(|waiting| waiting.push_back(event.data()));
+            inbox.waiting.borrow_mut().push_back(event.data());
             go_on();
         }
     }))
@@ -236,20 +242,21 @@ fn begin(fragment: &str) {
 }
 
 /// Opens a scenario in the present mode.
-fn open(scenario: &Value, at: Option<f64>) {
+fn open(page: &Page, scenario: &Value, at: Option<f64>) {
     let text = scenario.as_str().map_or_else(|| scenario.to_string(), str::to_owned);
     let field = if text.trim_start().starts_with('{') { "json" } else { "scenario" };
     let mut fragment = format!("#{field}={}", js_sys::encode_uri_component(&text));
     if let Some(at) = at {
         fragment.push_str(&format!("&t={at}"));
     }
-    let Asked { view, mode, .. } = asked();
+    let Asked { view, mode, .. } = page.asked();
     fragment.push_str(&format!("&open={}", view.map_or(mode.name(), View::name)));
     begin(&fragment);
 }
 
 /// Applies colours and language from the surrounding page, and keeps them for later runs.
 fn look(
+    page: &Page,
     theme: Option<&str>,
     lang: Option<&str>,
     ground: Option<&str>,
@@ -261,13 +268,13 @@ fn look(
     let (theme, lang) = (theme.transpose()?, lang.transpose()?);
     stand_on(ground.unwrap_or_default());
     accent.into_iter().for_each(take_accent);
-    let before = LOOK.get();
-    LOOK.set((theme.or(before.0), lang.or(before.1)));
+    page.set_look(theme, lang);
     Ok((theme, lang))
 }
 
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct RefusedProps {
+    pub(super) page: Page,
     pub(super) why: AttrValue,
 }
 
@@ -277,15 +284,15 @@ pub(super) fn Refused(props: &RefusedProps) -> Html {
     let update = use_force_update();
     // Not an effect, for the same reason as in `Around`.
     let _heard = use_memo(props.why.clone(), |why| {
-        let why = why.clone();
-        listen(async move |deed| {
+        let (why, page) = (why.clone(), props.page.clone());
+        listen(&props.page, async move |deed| {
             match deed {
                 Deed::Open { scenario, at } => {
-                    open(&scenario, at);
+                    open(&page, &scenario, at);
                     return Ok(None);
                 }
                 Deed::Look { theme, lang, ground, accent } => {
-                    look(theme.as_deref(), lang.as_deref(), ground.as_deref(), accent.as_deref())?;
+                    look(&page, theme.as_deref(), lang.as_deref(), ground.as_deref(), accent.as_deref())?;
                     update.force_update();
                 }
                 Deed::Play {}
@@ -300,12 +307,13 @@ pub(super) fn Refused(props: &RefusedProps) -> Html {
             Ok(Some(Object::new()))
         })
     });
-    use_effect_with(props.why.clone(), |why| {
+    let inbox = props.page.state::<Inbox>();
+    use_effect_with(props.why.clone(), move |why| {
         post("error", refusal(why));
-        LATER.take().iter().for_each(|id| answer(id, refusal(why)));
+        inbox.later.take().iter().for_each(|id| answer(id, refusal(why)));
         want(own(".embed-refusal p") + 40);
     });
-    let Asked { lang, theme, .. } = asked();
+    let Asked { lang, theme, .. } = props.page.asked();
     let lang = lang.unwrap_or_default();
     dom::set_root("lang", lang.tag());
     dom::set_root("data-theme", storage::theme_name(theme.unwrap_or_default()));
@@ -347,7 +355,7 @@ pub(crate) fn Around(props: &AroundProps) -> Html {
     // Not an effect, as the next message could arrive before that runs.
     let _heard = use_memo((), |()| {
         let props = props.clone();
-        listen(async move |deed| carry_out(&props, deed).await)
+        listen(host.page(), async move |deed| carry_out(&props, deed).await)
     });
     {
         let update = update.clone();
@@ -362,7 +370,7 @@ pub(crate) fn Around(props: &AroundProps) -> Html {
         use_effect(move || {
             let mut told = told.borrow_mut();
             host.read(|session| {
-                told.tell(session, lang, &update);
+                told.tell(&host, session, lang, &update);
                 told.want(asked, session.scenario().instances());
             });
         });
@@ -395,8 +403,8 @@ fn whole(link: &str, at: Time, mode: Mode) -> String {
 /// Opens the whole page in a new tab, at the goal that the reader is trying.
 pub(crate) fn open_whole(host: &Host, mode: Mode) {
     let address = host.read(|session| {
-        let goal = session.goal().map(|goal| links::goal(session.scenario(), session.origin(), goal));
-        whole(&links::link_to(session.scenario(), session.scenario()), session.frame().at, mode)
+        let goal = session.goal().map(|goal| links::goal(host, session.scenario(), session.origin(), goal));
+        whole(&links::link_to(host, session.scenario(), session.scenario()), session.frame().at, mode)
             + &goal.unwrap_or_default()
     });
     if let Some(window) = dom::window() {
@@ -430,7 +438,7 @@ async fn carry_out(props: &AroundProps, deed: Deed) -> Result<Option<Object>, St
             seek(host, at).await;
         }
         Deed::Open { scenario, at } => {
-            open(&scenario, at);
+            open(host.page(), &scenario, at);
             return Ok(None);
         }
         Deed::Restart {} => {
@@ -446,7 +454,7 @@ async fn carry_out(props: &AroundProps, deed: Deed) -> Result<Option<Object>, St
         Deed::Step { by } => return Err(format!("`by` should be 1 or -1, not {by}.")),
         Deed::Look { theme, lang, ground, accent } => {
             let (theme, lang) =
-                look(theme.as_deref(), lang.as_deref(), ground.as_deref(), accent.as_deref())?;
+                look(host.page(), theme.as_deref(), lang.as_deref(), ground.as_deref(), accent.as_deref())?;
             host.recolour();
             theme.into_iter().for_each(|theme| props.on_theme.emit(theme));
             lang.into_iter().for_each(|lang| props.on_lang.emit(lang));
@@ -472,7 +480,7 @@ async fn next(host: &Host, claim: &Value) -> Result<Time, String> {
 
 impl Told {
     /// Reports all changes since the last call. Nothing is reported before the run is complete.
-    fn tell(&mut self, session: &Session, lang: Lang, update: &UseForceUpdateHandle) {
+    fn tell(&mut self, host: &Host, session: &Session, lang: Lang, update: &UseForceUpdateHandle) {
         if session.computing().is_some() || self.run.is_none() && session.is_awaited() {
             return;
         }
@@ -487,7 +495,7 @@ impl Told {
         let stop = session.stop();
         let Some((before, opened)) = self.run.as_mut() else {
             say_scenario("ready");
-            LATER.take().iter().for_each(|id| answer(id, object(&now)));
+            host.state::<Inbox>().later.take().iter().for_each(|id| answer(id, object(&now)));
             (self.run, self.stop, self.goal) = (Some((now, Rc::clone(scenario))), stop, goal);
             return;
         };

@@ -3,6 +3,7 @@
 mod around;
 mod step;
 
+use crate::host::Page;
 use crate::host::asked::{Controls, View, query};
 use crate::host::mode::{Mode, field};
 use crate::platform::dom::{self, Listener};
@@ -107,33 +108,34 @@ fn mistyped(lang: Lang) -> Option<String> {
 }
 
 /// Starts an embedded view in an element.
-pub(crate) async fn begin(root: Element) {
+pub(crate) async fn begin(root: Element, page: Page) {
     let get = |name: &str| query().and_then(|query| query.get(name)).unwrap_or_default();
     stand_on(&get("ground"));
     take_accent(&get("accent"));
-    let first = named().await;
+    let first = named(&page).await;
     root.set_inner_html("");
-    yew::Renderer::<Embedded>::with_root_and_props(root, EmbeddedProps { first }).render();
+    yew::Renderer::<Embedded>::with_root_and_props(root, EmbeddedProps { page, first }).render();
 }
 
 /// The run named by the address, or a sentence that says why it cannot be shown; never another run instead.
-async fn named() -> Result<Begun, String> {
-    let lang = first_lang();
+async fn named(page: &Page) -> Result<Begun, String> {
+    let lang = first_lang(page.asked());
     mistyped(lang).map_or(Ok(()), Err)?;
     let found = from_address(&dom::fragment()).map_err(|refusal| refusal.sentence(lang))?;
-    Ok(restricted(opening::opening(Ok(found), lang).await.map_err(|why| why.get(lang))?))
+    Ok(restricted(page, opening::opening(Ok(found), lang).await.map_err(|why| why.get(lang))?))
 }
 
 /// Restricts a session to the fields that may be edited.
-fn restricted(mut opened: Opened) -> Begun {
+fn restricted(page: &Page, mut opened: Opened) -> Begun {
     if let Ok(Some(fields)) = edits() {
         opened.session.allow(fields);
     }
-    Begun::new(opened)
+    Begun::new(page.clone(), opened)
 }
 
 #[derive(PartialEq, Properties)]
 struct EmbeddedProps {
+    page: Page,
     first: Result<Begun, String>,
 }
 
@@ -141,16 +143,16 @@ struct EmbeddedProps {
 #[component]
 fn Embedded(props: &EmbeddedProps) -> Html {
     let shown = use_state(|| (0_u32, props.first.clone()));
-    let set = shown.setter();
+    let (set, page) = (shown.setter(), props.page.clone());
     // Not an effect, as the address could change before that runs.
     let _heard = use_memo((), move |()| {
         let latest = Rc::new(Cell::new(0));
         dom::window().map(|window| {
             Listener::new(&window, "hashchange", move |_| {
                 latest.set(latest.get() + 1);
-                let (key, latest, set) = (latest.get(), Rc::clone(&latest), set.clone());
+                let (key, latest, set, page) = (latest.get(), Rc::clone(&latest), set.clone(), page.clone());
                 spawn_local(async move {
-                    let begun = named().await;
+                    let begun = named(&page).await;
                     // The address may have changed again while a script waited for its interpreter.
                     if latest.get() == key {
                         set.set((key, begun));
@@ -160,7 +162,7 @@ fn Embedded(props: &EmbeddedProps) -> Html {
         })
     });
     match (*shown).clone() {
-        (key, Err(why)) => html! { <Refused {key} {why} /> },
+        (key, Err(why)) => html! { <Refused {key} page={props.page.clone()} {why} /> },
         (key, Ok(begun)) => html! { <App {key} ..begun /> },
     }
 }
