@@ -13,6 +13,8 @@ mod ids;
 mod index;
 mod inspection;
 pub mod lang;
+#[doc(hidden)]
+pub mod late;
 pub mod lie;
 mod log;
 mod names;

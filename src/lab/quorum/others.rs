@@ -3,10 +3,10 @@
 use super::diagram::{ALWAYS, Diagram, Root, Table};
 use super::meet::lean;
 use super::{Phase, Rule, System, Unanswered};
+use crate::model::late::{Functions, Late};
 use crate::model::{Expr, NODES_MAX, NodeId, NodeSet};
 use std::cell::RefCell;
 use std::rc::Rc;
-use std::sync::OnceLock;
 
 /// The largest [effort](Table::effort) for a rule that is [`answerable`]. The page waits for it.
 const EFFORT_MAX: u64 = 100_000;
@@ -26,17 +26,16 @@ struct Answers {
 /// Two quorums that share no node, if there are any.
 type Apart = Option<(NodeSet, NodeSet)>;
 
-static LATER: OnceLock<&Answers> = OnceLock::new();
-static ANSWERS: Answers =
-    Answers { apart: find_apart, meeting: find_meeting, answerable: try_all, rules: all_rules };
-
-fn answers() -> Option<&'static Answers> {
-    if cfg!(feature = "parts") { LATER.get().copied() } else { Some(&ANSWERS) }
+impl Functions for Answers {
+    const TABLE: &'static Self =
+        &Self { apart: find_apart, meeting: find_meeting, answerable: try_all, rules: all_rules };
 }
+
+static ANSWERS: Late<Answers> = Late::empty();
 
 /// Enables rules other than weighted votes, in a page that is loaded in parts.
 pub fn fill() {
-    _ = LATER.set(&ANSWERS);
+    ANSWERS.fill();
 }
 
 fn all_rules(system: &System) -> [Expr; 3] {
@@ -47,7 +46,7 @@ fn all_rules(system: &System) -> [Expr; 3] {
 /// The rules of a system for reads and for writes, and one whose quorums meet all others; `None` before [`fill`].
 #[must_use]
 pub fn rules(system: &System) -> Option<[Expr; 3]> {
-    answers().map(|answers| (answers.rules)(system))
+    ANSWERS.get().map(|answers| (answers.rules)(system))
 }
 
 /// Whether two phases, each of its own rule, are decided by the same expression or by the same votes.
@@ -152,7 +151,7 @@ impl Analysis {
 ///
 /// If the diagrams of the rule take too much work.
 pub fn answerable(rule: &Rule) -> Result<(), Unanswered> {
-    answers().filter(|_| !rule.others().is_empty()).map_or(Ok(()), |answers| (answers.answerable)(rule))
+    ANSWERS.get().filter(|_| !rule.others().is_empty()).map_or(Ok(()), |answers| (answers.answerable)(rule))
 }
 
 fn try_all(rule: &Rule) -> Result<(), Unanswered> {
@@ -190,13 +189,13 @@ pub(super) fn minimal(rule: &Rule, phase: Phase) -> Option<Diagram> {
 /// empty: the quorums must not be assumed to meet. The outer `None` means that votes decide both phases.
 pub(super) fn apart(one: (&Rule, Phase), other: (&Rule, Phase)) -> Option<Apart> {
     one.0.other(one.1).or_else(|| other.0.other(other.1))?;
-    Some(answers().map_or(UNKNOWN, |answers| (answers.apart)(one, other)))
+    Some(ANSWERS.get().map_or(UNKNOWN, |answers| (answers.apart)(one, other)))
 }
 
 /// Like [`apart`], for two phases of one rule. If the rule is [`answerable`], the quorums are the smallest and earliest.
 pub(super) fn meeting(rule: &Rule, a: Phase, b: Phase) -> Option<Apart> {
     rule.other(a).or_else(|| rule.other(b))?;
-    Some(answers().map_or(UNKNOWN, |answers| (answers.meeting)(rule, a, b)))
+    Some(ANSWERS.get().map_or(UNKNOWN, |answers| (answers.meeting)(rule, a, b)))
 }
 
 const UNKNOWN: Apart = Some((NodeSet::EMPTY, NodeSet::EMPTY));

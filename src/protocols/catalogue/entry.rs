@@ -9,10 +9,10 @@ use super::{Details, ENTRIES, Explore, Listed};
 use crate::check::Monitor;
 use crate::check::linear::Model;
 use crate::explore::Bounded;
+use crate::model::late::{Functions, Late};
 use crate::model::picture::Layout;
 use crate::model::{NodeSet, Rule, Settings, Setup, Spec, Text, Time};
 use crate::sim::{Cluster, Plan};
-use std::hint::black_box;
 use std::ops::Deref;
 use std::sync::OnceLock;
 
@@ -175,25 +175,22 @@ impl Deref for Entry {
 }
 
 /// The checks that the first picture of the page does without.
-pub(super) struct LateChecks {
+pub(super) struct Checks {
     /// The check of the answers to clients takes as much code as a protocol and its simulator.
     pub(super) with_clients: fn(Monitor, Model) -> Monitor,
     pub(super) with_liars: fn(Monitor, NodeSet) -> Monitor,
 }
 
-static LATE: LateChecks = LateChecks { with_clients: Monitor::with_clients, with_liars: Monitor::with_liars };
-static KNOWN: OnceLock<&LateChecks> = OnceLock::new();
-
-/// The late checks, if they are loaded.
-pub(super) fn late_checks() -> Option<&'static LateChecks> {
-    if cfg!(feature = "parts") { KNOWN.get().copied() } else { Some(&LATE) }
+impl Functions for Checks {
+    const TABLE: &'static Self =
+        &Self { with_clients: Monitor::with_clients, with_liars: Monitor::with_liars };
 }
+
+pub(super) static CHECKS: Late<Checks> = Late::empty();
 
 /// Hands in the details of every protocol, and the late checks.
 pub fn fill() {
-    // Hidden from the optimiser: it would see that there is but one such function, and call that directly, so that
-    // it would have to be there from the start.
-    KNOWN.get_or_init(|| black_box(&LATE));
+    CHECKS.fill();
     for (entry, protocol) in ENTRIES.iter().zip(super::ALL) {
         entry.fetched.get_or_init(|| *protocol);
     }

@@ -273,7 +273,7 @@ fn start<P: Protocol>(entry: &'static Entry, plan: Plan, settings: &Settings, en
     }
     let mut monitor = Monitor::new((entry.properties)());
     let model = entry.model_in(settings, &plan, end).filter(|_| P::linearizable(&setup));
-    let late = entry::late_checks();
+    let late = entry::CHECKS.get();
     if let (Some(model), Some(late)) = (model, late) {
         monitor = (late.with_clients)(monitor, model);
     }

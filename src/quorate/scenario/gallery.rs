@@ -1,6 +1,6 @@
 //! The gallery: the scenarios that come with each protocol. Exercises are not in it, but are found by name too.
 
-use super::format::document::late;
+use super::format::document::READERS;
 use super::{Scenario, exercises, from_json};
 use crate::catalogue::{Entry, PROTOCOLS};
 use std::sync::OnceLock;
@@ -26,7 +26,9 @@ pub(super) fn documents() -> impl Iterator<Item = (&'static str, &'static str)> 
 /// Reads the scenario with this name and no other, which is faster than building the whole gallery.
 #[must_use]
 pub fn read(id: &str) -> Option<Scenario> {
-    let Some((_, text)) = documents().find(|(known, _)| *known == id) else { return (late()?.exercise)(id) };
+    let Some((_, text)) = documents().find(|(known, _)| *known == id) else {
+        return (READERS.get()?.exercise)(id);
+    };
     from_json(text).ok()
 }
 

@@ -1,6 +1,6 @@
 //! Sites and duties in a scenario: what its run gets to know of them, and faults that hit a whole site.
 
-use super::format::document::late;
+use super::format::document::READERS;
 use super::{Beat, Planned, Scenario};
 use crate::model::{Expr, Heeds, NodeId, NodeSet, PRIORITY_USUAL, Rule, Site, Time, Topology};
 use crate::sim::{Fault, FaultKind};
@@ -56,7 +56,7 @@ impl Scenario {
             topology.arbiters = self.arbiters;
         }
         let storing = heeds.storing.filter(|phase| !self.arbiters.is_empty() && rule.other(*phase).is_none());
-        let stored = storing.and_then(|phase| (late()?.without_arbiters)(&rule, phase, self.arbiters));
+        let stored = storing.and_then(|phase| (READERS.get()?.without_arbiters)(&rule, phase, self.arbiters));
         stored.unwrap_or(rule).with_topology(topology)
     }
 

@@ -1,7 +1,7 @@
 //! Draws what stands beside the nodes: their logs, the chosen value, or their levels.
 
-use super::Sheet;
 use super::parts::{chip, chip_class, chip_size, chips, chips_width, fitted, rect, text, tie, way};
+use super::{PAINTERS, Sheet};
 use crate::draw::Shape;
 use crate::model::picture::Logs;
 use crate::model::{NodeId, said};
@@ -22,12 +22,7 @@ impl Sheet<'_> {
                 Aside::Chosen(value) => self.chosen(value.as_ref(), &area),
                 Aside::Levels(lines, changes) => self.levels(lines, *changes, &area),
                 Aside::Stakes(stakes) => {
-                    let draw = if cfg!(feature = "parts") {
-                        super::STAKES.get().copied()
-                    } else {
-                        Some(super::stakes::DRAW)
-                    };
-                    draw.map(|draw| draw(self, stakes, &area)).unwrap_or_default()
+                    PAINTERS.get().map(|late| (late.stakes)(self, stakes, &area)).unwrap_or_default()
                 }
             },
         )

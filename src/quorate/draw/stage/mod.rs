@@ -16,12 +16,14 @@ pub(super) use arrows::Arrow;
 pub use ties::{Tie, tied};
 
 use super::{Pen, Shape, round};
+use crate::model::late::{Functions, Late};
 use crate::model::picture::Layout;
 use crate::model::{ClientId, Lang, NodeId, NodeSet};
 use crate::scenario::View;
 use crate::sim::{Cluster, Frame, MessageName};
 use crate::view::scene::geometry::{Point, Rect, along, beside};
 use crate::view::scene::places::{Needs, Places};
+use crate::view::scene::stakes::Stakes;
 use crate::view::scene::wording::Wording;
 use crate::view::scene::{DETAILED_MAX, Scene};
 use arrows::Arrows;
@@ -30,22 +32,27 @@ use room::Room;
 /// The distance within which a link or the wall can be tapped, in pixels.
 const REACH: f64 = 14.0;
 
-/// Draws sequence diagrams, in a page with parts: the first picture does without them.
-static SEQUENCE: std::sync::OnceLock<fn(&Wording, &Sight) -> Drawing> = std::sync::OnceLock::new();
+/// The drawings that the first picture of the page does without.
+struct Painters {
+    sequence: fn(&Wording, &Sight) -> Drawing,
+    sites: fn(&mut Sheet) -> (Vec<Shape>, Vec<Thing>),
+    stakes: fn(&mut Sheet, &Stakes, &Rect) -> Vec<Shape>,
+}
 
-/// The same for sites.
-static SITES: std::sync::OnceLock<sites::Draw> = std::sync::OnceLock::new();
+impl Functions for Painters {
+    const TABLE: &'static Self = &Self {
+        sequence: sequence::draw,
+        sites: |sheet| sheet.sites(),
+        stakes: |sheet, stakes, area| sheet.stakes(stakes, area),
+    };
+}
 
-/// The same for the bars of stakes.
-static STAKES: std::sync::OnceLock<stakes::Draw> = std::sync::OnceLock::new();
+static PAINTERS: Late<Painters> = Late::empty();
 
 /// Makes all views available in a page that is split into parts.
 #[doc(hidden)]
 pub fn fill() {
-    // Hidden from the optimiser, which would call the only such function directly.
-    SEQUENCE.get_or_init(|| std::hint::black_box(sequence::draw as _));
-    SITES.get_or_init(|| std::hint::black_box(sites::DRAW));
-    STAKES.get_or_init(|| std::hint::black_box(stakes::DRAW));
+    PAINTERS.fill();
     crate::view::scene::fill();
 }
 
@@ -205,9 +212,7 @@ impl Stage {
     pub fn set(&mut self, sight: &Sight) -> bool {
         let words = Wording::new(sight.run, sight.layout, sight.lang);
         if sight.view == View::Sequence {
-            let draw =
-                if cfg!(feature = "parts") { SEQUENCE.get().copied() } else { Some(sequence::draw as _) };
-            let drawing = draw.map(|draw| draw(&words, sight)).unwrap_or_default();
+            let drawing = PAINTERS.get().map(|late| (late.sequence)(&words, sight)).unwrap_or_default();
             let is_new = drawing != self.drawing;
             *self = Self { drawing, ..Self::default() };
             return is_new;
@@ -248,8 +253,7 @@ impl Stage {
             Sheet { words, scene, places, room: Room::new(places.whole()), drawing: Drawing::default() };
         if places.bodies.len() == scene.actors.len() {
             let mut groups = sheet.groups();
-            let draw_sites = if cfg!(feature = "parts") { SITES.get().copied() } else { Some(sites::DRAW) };
-            let (sites, of_sites) = draw_sites.map(|draw| draw(&mut sheet)).unwrap_or_default();
+            let (sites, of_sites) = PAINTERS.get().map(|late| (late.sites)(&mut sheet)).unwrap_or_default();
             let notes = sheet.nodes(*shown, *accused, has_steppers);
             sheet.clients();
             let aside = sheet.aside();

@@ -7,13 +7,9 @@ use crate::model::said;
 use crate::view::scene::geometry::{Rect, along, direction, width};
 use crate::view::scene::places::{INSET, TITLE};
 
-pub(super) type Draw = fn(&mut Sheet<'_>) -> (Vec<Shape>, Vec<Thing>);
-
-pub(super) const DRAW: Draw = |sheet| sheet.sites();
-
 impl Sheet<'_> {
     /// The boxes and their links, and the things among them. The title of a box, and a link, can be tapped.
-    fn sites(&mut self) -> (Vec<Shape>, Vec<Thing>) {
+    pub(super) fn sites(&mut self) -> (Vec<Shape>, Vec<Thing>) {
         let (font, lang) = (self.places.sizes.font + 1.0, self.words.lang);
         let (mut shapes, mut things) = (Vec::new(), Vec::new());
         for trunk in &self.scene.trunks {

@@ -6,13 +6,8 @@ use crate::draw::Shape;
 use crate::view::scene::geometry::{Rect, width};
 use crate::view::scene::stakes::{BARS_MAX, Bar, Proof, Stakes};
 
-/// The type of [`DRAW`].
-pub(super) type Draw = fn(&mut Sheet, &Stakes, &Rect) -> Vec<Shape>;
-
-pub(super) const DRAW: Draw = |sheet, stakes, area| sheet.stakes(stakes, area);
-
 impl Sheet<'_> {
-    fn stakes(&mut self, stakes: &Stakes, area: &Rect) -> Vec<Shape> {
+    pub(super) fn stakes(&mut self, stakes: &Stakes, area: &Rect) -> Vec<Shape> {
         let font = self.places.sizes.font;
         let head = font * 1.7;
         let class = if stakes.proof.is_some() { "failed hued bold start" } else { "dim bold start" };

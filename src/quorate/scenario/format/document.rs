@@ -21,6 +21,7 @@ use super::settings::{Flaws, SettingsForm};
 use super::sites::{Arbiters, FirstLeader, Latencies, Learners, Modelled, Priorities, Sites};
 use super::votes::{ChangeForm, EqualWeights, Thresholds, WEIGHTS};
 use crate::catalogue::{self, Entry, PROTOCOLS};
+use crate::model::late::{Functions, Late};
 use crate::model::{NodeSet, Rule};
 use crate::scenario::beside::{Second, plain_second};
 use crate::scenario::claims::claim::CLAIMS;
@@ -33,7 +34,6 @@ use crate::scenario::{
 };
 use crate::script;
 use serde_json::Value;
-use std::sync::OnceLock;
 
 /// The document version that is written and accepted.
 const VERSION: u32 = 1;
@@ -288,8 +288,8 @@ fn usual_thresholds(run: &Scenario) -> Vec<u32> {
 
 pub(in crate::scenario) type Reader<T> = fn(&Place<'_>, &Scenario) -> Result<T, Refusal>;
 
-/// A form that the first story of the page does without, and whose reader is therefore among the [`Late`] ones there.
-struct Fetched<F: Form>(F, fn(&Late) -> Reader<F::Value>);
+/// A form that the first story of the page does without, and whose reader is therefore among the late [`Readers`] there.
+struct Fetched<F: Form>(F, fn(&Readers) -> Reader<F::Value>);
 
 impl<F: Form> Form for Fetched<F> {
     type Value = F::Value;
@@ -309,7 +309,7 @@ impl<F: Form> Form for Fetched<F> {
 }
 
 /// The readers that the first picture of the page does without.
-pub(in crate::scenario) struct Late {
+pub(in crate::scenario) struct Readers {
     /// Reads the [`RARE`] fields into a scenario.
     rare: fn(&Fields<'_>, &mut Scenario) -> Result<(), Refusal>,
     /// Reads the story into a scenario.
@@ -342,39 +342,38 @@ pub(in crate::scenario) struct Late {
     pub slip: fn(&str, &serde_json::Error) -> Option<crate::model::Text>,
 }
 
-static LATE: Late = Late {
-    rare: read_stage::<RARE>,
-    story: read_story,
-    linked: |fragment| Some(super::link::from_link(fragment).ok()??.0),
-    exercise: crate::scenario::exercises::read,
-    unfit: super::names::unfit,
-    script: super::script::read,
-    rewritten: Scenario::with_script,
-    liars: super::liars::read,
-    sites: super::sites::read,
-    client: |place, run| ClientForm.read(place, run),
-    settings: |place, run| SettingsForm.read(place, run),
-    flaws: |place, run| Flaws.read(place, run),
-    law: super::law::read_any,
-    without_arbiters: crate::scenario::sites::without_arbiters,
-    written: Value::to_string,
-    slip: super::slip::slip,
-};
-static KNOWN: OnceLock<&Late> = OnceLock::new();
-
-/// The late readers. In a page with parts they come with [`fill`], and their code with the part that calls that.
-pub(in crate::scenario) fn late() -> Option<&'static Late> {
-    if cfg!(feature = "parts") { KNOWN.get().copied() } else { Some(&LATE) }
+impl Functions for Readers {
+    const TABLE: &'static Self = &Self {
+        rare: read_stage::<RARE>,
+        story: read_story,
+        linked: |fragment| Some(super::link::from_link(fragment).ok()??.0),
+        exercise: crate::scenario::exercises::read,
+        unfit: super::names::unfit,
+        script: super::script::read,
+        rewritten: Scenario::with_script,
+        liars: super::liars::read,
+        sites: super::sites::read,
+        client: |place, run| ClientForm.read(place, run),
+        settings: |place, run| SettingsForm.read(place, run),
+        flaws: |place, run| Flaws.read(place, run),
+        law: super::law::read_any,
+        without_arbiters: crate::scenario::sites::without_arbiters,
+        written: Value::to_string,
+        slip: super::slip::slip,
+    };
 }
 
+/// The late readers. In a page with parts they come with [`fill`], and their code with the part that calls that.
+pub(in crate::scenario) static READERS: Late<Readers> = Late::empty();
+
 /// The late readers, or the refusal of a field that needs them.
-pub(super) fn needed(place: &Place<'_>) -> Result<&'static Late, Refusal> {
-    late().ok_or_else(|| place.refuse(words!("left out until the page is loaded")))
+pub(super) fn needed(place: &Place<'_>) -> Result<&'static Readers, Refusal> {
+    READERS.get().ok_or_else(|| place.refuse(words!("left out until the page is loaded")))
 }
 
 /// Makes all documents readable in a page that is split into parts.
 pub fn fill() {
-    _ = KNOWN.set(&LATE);
+    READERS.fill();
     crate::quorum::fill();
 }
 

@@ -1,6 +1,6 @@
 //! Parses JSON, and refuses an object that has a field twice: its author would lose one of the two.
 
-use super::document::late;
+use super::document::READERS;
 use crate::scenario::DOCUMENT_MAX;
 use crate::scenario::error::{Found, Refusal};
 use crate::scenario::words;
@@ -25,7 +25,7 @@ pub(crate) fn parse(text: &str) -> Result<Value, Refusal> {
                 text!("text that is broken")
             }
         };
-        let what = late().and_then(|late| (late.slip)(text, &error)).unwrap_or(what);
+        let what = READERS.get().and_then(|late| (late.slip)(text, &error)).unwrap_or(what);
         let found = words!("{what} at line {line}, column {column}", what, line, column);
         Refusal { path: String::new(), expected: words!("JSON"), found: Found::Value(found) }
     })

@@ -9,7 +9,7 @@
 //!
 //! A link is read as it arrives in a mail or a chat: wrapped, percent-encoded, or with punctuation after it.
 
-use super::document::late;
+use super::document::READERS;
 use super::json::parse;
 use super::reader::clipped;
 use super::slip::is_document;
@@ -146,7 +146,7 @@ impl Scenario {
     pub fn leads_to(&self) -> Option<Self> {
         let fragment = self.next.split_once('#').map(|(_, fragment)| fragment);
         match fragment {
-            Some(fragment) => (late()?.linked)(fragment),
+            Some(fragment) => (READERS.get()?.linked)(fragment),
             None => gallery::read(&self.next),
         }
     }

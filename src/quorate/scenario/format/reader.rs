@@ -358,7 +358,7 @@ fn shown(value: &Value) -> Words {
         Value::Array(_) => words!("a list"),
         Value::Object(_) => words!("an object"),
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => Words::each(|_| {
-            super::document::late().map(|late| clipped(&(late.written)(value))).unwrap_or_default()
+            super::document::READERS.get().map(|late| clipped(&(late.written)(value))).unwrap_or_default()
         }),
     }
 }

@@ -64,7 +64,7 @@ pub(super) fn of(words: &Wording, frame: &Frame) -> Aside {
     let apart = apart.fold(NodeSet::EMPTY, |nodes, group| nodes.or(group.nodes));
     if let Some(phase) = words.layout.chosen {
         Aside::Chosen(chosen(words, frame, phase))
-    } else if let Some(late) = super::late().filter(|_| words.spec.byzantine.is_some()) {
+    } else if let Some(late) = super::BUILDERS.get().filter(|_| words.spec.byzantine.is_some()) {
         Aside::Stakes((late.stakes)(words, frame))
     } else if frame.nodes.len() > DETAILED_MAX {
         Aside::Nothing

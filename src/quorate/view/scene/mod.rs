@@ -29,6 +29,7 @@ mod trial;
 mod walls;
 pub(crate) mod wording;
 
+use crate::model::late::{Functions, Late};
 use crate::model::picture::{Body, Frame as Framed, Group};
 use crate::model::{NodeSet, Rule};
 use crate::sim::{Frame, NodeFrame};
@@ -43,24 +44,23 @@ use wording::Wording;
 pub(crate) const DETAILED_MAX: usize = 15;
 
 /// The functions for sites and stakes, which the first picture of the page does without.
-struct Late {
+struct Builders {
     sites: fn(&Wording, &Frame, &mut Vec<Link>) -> sites::Sites,
     arrange: fn(NodeSet, plots::Room<'_>) -> Option<plots::Arrangement>,
     stakes: fn(&Wording, &Frame) -> stakes::Stakes,
     settle: fn(&plots::Plot, geometry::Point, f64, &mut places::Places),
 }
 
-static LATE: Late =
-    Late { sites: sites::of, arrange: plots::arrange, stakes: stakes::of, settle: plots::settle };
-static KNOWN: std::sync::OnceLock<&Late> = std::sync::OnceLock::new();
-
-fn late() -> Option<&'static Late> {
-    if cfg!(feature = "parts") { KNOWN.get().copied() } else { Some(&LATE) }
+impl Functions for Builders {
+    const TABLE: &'static Self =
+        &Self { sites: sites::of, arrange: plots::arrange, stakes: stakes::of, settle: plots::settle };
 }
+
+static BUILDERS: Late<Builders> = Late::empty();
 
 /// Makes sites and stakes visible in a page that is split into parts.
 pub(crate) fn fill() {
-    _ = KNOWN.set(std::hint::black_box(&LATE));
+    BUILDERS.fill();
 }
 
 /// The contents of a picture.
@@ -109,7 +109,8 @@ impl Scene {
         let has_figures = groups.iter().all(|crew| crew.group.body != Body::Client);
         let sides = network::sides(words, frame);
         let mut links = network::links(words, frame, &sides);
-        let (sites, trunks) = late().map(|late| (late.sites)(words, frame, &mut links)).unwrap_or_default();
+        let (sites, trunks) =
+            BUILDERS.get().map(|late| (late.sites)(words, frame, &mut links)).unwrap_or_default();
         let down = sites.iter().filter(|ground| ground.is_down);
         let lost = down.fold(NodeSet::EMPTY, |lost, ground| lost.or(ground.site.nodes));
         Self {

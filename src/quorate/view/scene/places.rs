@@ -7,7 +7,7 @@ use super::aside::Aside;
 use super::geometry::{Point, Rect, width};
 use super::pattern::{self, Spot};
 use super::plots::{Plot, Room};
-use super::{Crew, DETAILED_MAX, Scene, late, walls};
+use super::{BUILDERS, Crew, DETAILED_MAX, Scene, walls};
 use crate::model::NodeSet;
 use crate::model::picture::{Body, Frame, Places as Pattern};
 
@@ -289,7 +289,7 @@ impl Needs {
         }
         for ((need, part), area) in self.groups.iter().zip(&parts[first..]).zip(&areas[first..]) {
             for ((plot, point), late) in
-                part.plots.iter().zip(&part.points).filter_map(|own| Some((own, late()?)))
+                part.plots.iter().zip(&part.points).filter_map(|own| Some((own, BUILDERS.get()?)))
             {
                 (late.settle)(plot, centre(part, area, point), part.drop, &mut places);
             }
@@ -340,7 +340,7 @@ impl Needs {
         let (groups, is_first) = (self.groups.len(), self.groups.first() == Some(need));
         let by_sites = Room { sites: &self.sites, places, cell, main, groups, is_first };
         let mut plots = Vec::new();
-        if let Some(arranged) = late().and_then(|late| (late.arrange)(need.nodes, by_sites)) {
+        if let Some(arranged) = BUILDERS.get().and_then(|late| (late.arrange)(need.nodes, by_sites)) {
             (plots, cell, pattern) = arranged;
             count = plots.len();
         }
