@@ -3,7 +3,7 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { DIST } from "../../tests/browser/support/server.mjs";
-import { first, gzip } from "../../tests/browser/support/weight.mjs";
+import { FIRST_LOAD_KB_MAX, first, gzip } from "../../tests/browser/support/weight.mjs";
 import { say, slowed } from "./report.mjs";
 import { HOME } from "./scenarios.mjs";
 import { quantile } from "./trace.mjs";
@@ -19,7 +19,7 @@ export function sizes() {
   }
   say("wasm + JS + CSS, as built", sums.raw / 1e3, "KB");
   say("wasm + JS + CSS, gzip", sums.gzip / 1e3, "KB");
-  say("of this before the first picture", [...first().values()].reduce((sum, weight) => sum + weight), "KB", 600);
+  say("of this before the first picture", [...first().values()].reduce((sum, weight) => sum + weight), "KB", FIRST_LOAD_KB_MAX);
 }
 
 const LINE = { offline: false, latency: 100, downloadThroughput: 5e5, uploadThroughput: 5e5 };

@@ -22,8 +22,9 @@ export default defineConfig({
   // A busy machine makes a test longer, never red: these limits only catch what hangs.
   timeout: 15 * MINUTE,
   expect: { timeout: 3 * MINUTE },
-  // A browser that died is told from a defect by a second try, which is reported as flaky.
+  // A second try tells a race from a defect, and records a trace. Either fails the run.
   retries: 1,
+  failOnFlakyTests: true,
   forbidOnly: true,
   reporter: [["list"]],
   projects: [

@@ -4,12 +4,16 @@
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { expect } from "@playwright/test";
+import { settled } from "./steps.mjs";
 
 const builder = createRequire(import.meta.url).resolve("@axe-core/playwright");
 const AXE = readFileSync(createRequire(builder).resolve("axe-core/axe.min.js"), "utf8");
 
 /** No violation, serious or not: in the whole page, or in a part of it that alone has changed. */
 export async function check(page, view, part) {
+  // What an action changes is rendered in the next frame, and axe does not wait for it.
+  if (part) await expect(page.locator(part).first()).toBeAttached();
+  await settled(page);
   if (await page.evaluate(() => !window.axe)) await page.evaluate(AXE);
   const violations = await page.evaluate(async (part) => {
     return (await window.axe.run(part ?? document, { resultTypes: ["violations"] })).violations;

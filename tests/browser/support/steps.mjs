@@ -5,7 +5,8 @@ import { expect } from "@playwright/test";
 
 /** Goes to an address (`./#scenario=raft/leader-crash&t=900`) and waits for the run in the workbench; its trace. */
 export async function open(page, address = "./#scenario=raft/leader-crash") {
-  await page.goto(address);
+  // If only the fragment changes, there is no response, and the last run is on show until the page has noticed.
+  if (!(await page.goto(address))) await settled(page);
   const trace = await traceOf(page);
   // What has a story is told at first.
   const bench = page.locator("header").getByRole("button", { name: /^(Workbench|工作台)$/ });
@@ -46,11 +47,30 @@ export function linkTo(document) {
   return `#s=1.${deflateRawSync(text).toString("base64url")}`;
 }
 
+/**
+ * The document in a link, unless it has none or only names one.
+ * @param {string | null} link
+ */
+function documentIn(link) {
+  const packed = link?.match(/#s=1\.([\w-]+)/)?.[1];
+  return packed && JSON.parse(inflateRawSync(Buffer.from(packed, "base64url")));
+}
+
 /** The document that the browser keeps for the next visit, once there is one. */
 export async function kept(page) {
-  const stored = await page.evaluate(() => localStorage.getItem("quorate.session"));
-  const packed = stored?.match(/s=1\.([\w-]+)/)?.[1];
-  return packed && JSON.parse(inflateRawSync(Buffer.from(packed, "base64url")));
+  return documentIn(await page.evaluate(() => localStorage.getItem("quorate.session")));
+}
+
+/**
+ * Waits until the document in the address fits; the address. The page writes it a moment after a change, so that
+ * another address than before may still be that of an earlier change.
+ * @param {import("@playwright/test").Page} page
+ * @param {(document: Record<string, any>) => boolean} fits
+ * @returns {Promise<string>}
+ */
+export async function addressWith(page, fits) {
+  await expect.poll(() => fits(documentIn(page.url()) ?? {}), `an address with ${fits}`).toBe(true);
+  return page.url();
 }
 
 /** A node on the stage. */

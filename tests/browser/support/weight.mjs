@@ -6,6 +6,9 @@ import { fileURLToPath } from "node:url";
 import { brotliCompressSync, constants, gzipSync } from "node:zlib";
 import { DIST } from "./server.mjs";
 
+/** The limit of what the first picture takes, in KB of gzip. It is never raised: what does not fit goes into a later part. */
+export const FIRST_LOAD_KB_MAX = 620;
+
 /** What goes over the wire from GitHub Pages. */
 export const gzip = (bytes) => gzipSync(bytes, { level: 6 });
 

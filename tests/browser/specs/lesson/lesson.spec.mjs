@@ -1,7 +1,7 @@
 // A lesson is written in the page, by somebody who knows no JSON.
 
 import { expect, test } from "../../support/page.mjs";
-import { caption, expectTrace, faults, gallery, inspector, open, seek, setup, stage, tab, timeOf, traceAfter, traceOf, weigh } from "../../support/steps.mjs";
+import { addressWith, caption, expectTrace, faults, gallery, inspector, open, seek, setup, stage, tab, timeOf, traceAfter, traceOf, weigh } from "../../support/steps.mjs";
 
 const lesson = (page) => page.getByRole("region", { name: "Lesson", exact: true });
 const steps = (page) => lesson(page).getByRole("region", { name: "Steps" }).getByRole("list").first().locator("> li");
@@ -57,7 +57,7 @@ test("title, text and claims are written in the page, and a link carries them", 
   await expect(page).toHaveTitle(/^Nine votes for S5/);
   expect(await traceOf(page), "words change no run").toBe(changed);
 
-  await expect.poll(() => page.evaluate(() => location.hash)).toContain("#s=1.");
+  await addressWith(page, ({ title, claims }) => JSON.stringify(title ?? "").includes("Nine votes for S5") && claims?.length === 2);
   await tab(page, "Checks").click();
   await expect(inspector(page).getByRole("region", { name: "Claims" }).getByRole("listitem")).toHaveCount(2);
   await page.reload();
@@ -187,6 +187,7 @@ test("what a goal asks for is its author's choice; until then it is kept, and vi
   await pupil.goto(link);
   await expect(pupil.getByRole("heading", { name: "Nobody leads yet." })).toBeVisible();
   await expect(pupil.getByRole("img", { name: "Step 1 of 1" })).toBeVisible();
+  await addressWith(page, ({ story = [] }) => JSON.stringify(story).includes("Have S1 lead."));
   await page.reload();
   await page.locator("header").getByRole("button", { name: "Lesson", exact: true }).click();
   await steps(page).last().getByRole("button", { name: /Have S1 lead/ }).click();
@@ -260,6 +261,7 @@ test("who opens another scenario while recording finds their attempt again", { t
 test("who opened a lesson can begin one of their own", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=two-phase-commit/both-or-neither");
   await write(page);
+  await expect(steps(page)).not.toHaveCount(0);
   const before = await steps(page).count();
   expect(before).toBeGreaterThan(4);
   await lesson(page).getByRole("button", { name: "Begin with none" }).click();

@@ -1,5 +1,5 @@
 import { expect, test } from "../../support/page.mjs";
-import { overflows, playhead, traceOf } from "../../support/steps.mjs";
+import { addressWith, overflows, playhead, traceOf } from "../../support/steps.mjs";
 
 const sentence = (page) => page.getByRole("heading", { level: 2 });
 const said = async (page) => (await sentence(page).innerText()).trim();
@@ -78,9 +78,8 @@ test("a goal outlives a reload, and what it does not allow stays", async ({ page
     await expect(sentence(page)).not.toHaveText(before);
   }
   await expect(page).toHaveURL(/&goal=\d+/);
-  const before = page.url();
   await page.getByRole("button", { name: "S5: one vote more" }).click();
-  await expect(page).not.toHaveURL(before);
+  await addressWith(page, ({ weights }) => weights?.[4] === 2);
   await page.reload();
   await traceOf(page);
   await expect(goal).toBeVisible();

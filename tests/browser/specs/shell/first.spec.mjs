@@ -1,10 +1,7 @@
 // What is seen before the wasm is there, how much the first picture takes, and how the rest follows.
 
 import { expect, test } from "../../support/page.mjs";
-import { gzip } from "../../support/weight.mjs";
-
-/** What the first picture takes, compressed with gzip, in KB. Whoever changes that on purpose says so here. */
-const FIRST_LOAD_KB = 613;
+import { FIRST_LOAD_KB_MAX, gzip } from "../../support/weight.mjs";
 
 /** Where things are that stand in both pictures, and what they say. */
 function look() {
@@ -44,7 +41,7 @@ for (const locale of ["en-GB", "zh-CN"]) {
   }
 }
 
-test("the first picture takes no more than is said", { tag: "@full" }, async ({ page }) => {
+test("the first picture takes no more than its limit", { tag: "@full" }, async ({ page }) => {
   const answers = [];
   page.on("response", (response) => answers.push(response));
   // What the page fetches ahead is none of it: the picture comes without.
@@ -56,7 +53,7 @@ test("the first picture takes no more than is said", { tag: "@full" }, async ({ 
   );
   const sum = sizes.reduce((sum, [, size]) => sum + size, 0);
   const list = sizes.map(([name, size]) => `${name} ${size.toFixed(1)}`).join(", ");
-  expect(sum, list).toBeLessThan(1.03 * FIRST_LOAD_KB);
+  expect(sum, list).toBeLessThanOrEqual(FIRST_LOAD_KB_MAX);
 });
 
 test("what the first picture does without is fetched again until it is there, and asked for again", { tag: "@full" }, async ({ visitor, complaints }) => {

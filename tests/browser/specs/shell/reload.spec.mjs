@@ -1,20 +1,24 @@
 import { expect, test } from "../../support/page.mjs";
 import {
-  alert, expectTrace, gallery, open, playhead, seek, settled, setup, traceAfter, traceOf, weigh,
+  addressWith, alert, expectTrace, gallery, open, playhead, seek, settled, setup, traceAfter, traceOf, weigh,
 } from "../../support/steps.mjs";
 
-/** Waits until the address holds what was changed. */
-async function kept(page, change) {
-  const before = page.url();
-  await change();
-  await expect.poll(() => page.url()).not.toBe(before);
+/**
+ * Types a weight, and waits until the address holds it.
+ * @param {import("@playwright/test").Page} page
+ * @param {string} name
+ * @param {number} weight
+ */
+async function weighAndKeep(page, name, weight) {
+  await weigh(page, name, weight);
+  await addressWith(page, ({ weights }) => weights?.[Number(name.slice(1)) - 1] === weight);
 }
 
 test("a reload keeps what is open, and where, and what it was made from", async ({ quorate: page }) => {
   const before = await traceOf(page);
-  await kept(page, () => weigh(page, "S5", 6));
+  await weighAndKeep(page, "S5", 6);
   const trace = await traceAfter(page, before);
-  await kept(page, () => seek(page, 740));
+  await seek(page, 740);
   await expect(page).toHaveURL(/&t=740(&open=workbench)?$/);
   await page.reload();
   expect(await traceOf(page)).toBe(trace);
@@ -29,7 +33,7 @@ test("the address names what is open from the start, and a changed link does not
   await open(page);
   await expect(page).toHaveURL(/#scenario=raft\/leader-crash(&open=workbench)?$/);
   const before = await open(page, "./#scenario=raft/two-leaders");
-  await kept(page, () => weigh(page, "S5", 6));
+  await weighAndKeep(page, "S5", 6);
   const trace = await traceAfter(page, before);
   await page.reload();
   expect(await traceOf(page)).toBe(trace);
@@ -38,9 +42,9 @@ test("the address names what is open from the start, and a changed link does not
 test("Back goes to what was open before, as it was left, and many changes are one entry", async ({ page }) => {
   const first = await open(page, "./#scenario=raft/leader-crash");
   const entries = await page.evaluate(() => history.length);
-  await kept(page, () => weigh(page, "S5", 6));
+  await weighAndKeep(page, "S5", 6);
   const changed = await traceAfter(page, first);
-  await kept(page, () => weigh(page, "S4", 6));
+  await weighAndKeep(page, "S4", 6);
   const left = await traceAfter(page, changed);
   expect(await page.evaluate(() => history.length)).toBe(entries);
   await gallery(page, "Half is not a majority");
@@ -69,11 +73,11 @@ test("a link that is refused is no step on the way back", { tag: "@full" }, asyn
 
 test("two tabs keep each their own", { tag: "@full" }, async ({ page, context }) => {
   const before = await open(page);
-  await kept(page, () => weigh(page, "S5", 6));
+  await weighAndKeep(page, "S5", 6);
   const one = await traceAfter(page, before);
   const second = await context.newPage();
   const start = await open(second, "./#scenario=paxos/duel");
-  await kept(second, () => weigh(second, "S1", 3));
+  await weighAndKeep(second, "S1", 3);
   const two = await traceAfter(second, start);
   await page.reload();
   expect(await traceOf(page)).toBe(one);
@@ -83,7 +87,7 @@ test("two tabs keep each their own", { tag: "@full" }, async ({ page, context })
 
 test("who comes back without an address finds what was changed last", { tag: "@full" }, async ({ page, context }) => {
   const before = await open(page);
-  await kept(page, () => weigh(page, "S5", 6));
+  await weighAndKeep(page, "S5", 6);
   const trace = await traceAfter(page, before);
   await open(page, "./#scenario=paxos/duel");
   const later = await context.newPage();
@@ -92,7 +96,7 @@ test("who comes back without an address finds what was changed last", { tag: "@f
 
 test("a change made just before the address changes is kept, and the new address stays", { tag: "@full" }, async ({ page, context }) => {
   await open(page, "./#scenario=raft/leader-crash");
-  await kept(page, () => weigh(page, "S5", 6));
+  await weighAndKeep(page, "S5", 6);
   // The address was just written, so this change has to wait.
   await weigh(page, "S4", 7);
   await settled(page);

@@ -1,7 +1,7 @@
 // What is open is put beside itself, changed there, and compared.
 
 import { expect, test } from "../../support/page.mjs";
-import { faults, kept, open, setup, stage, timeOf, traceOf } from "../../support/steps.mjs";
+import { addressWith, faults, open, setup, stage, timeOf, traceOf } from "../../support/steps.mjs";
 
 test("a fork is changed alone, says when it parts, goes into the link, and is thrown away", async ({ page, visitor }) => {
   await open(page, "./#scenario=raft/leader-crash&t=900");
@@ -22,10 +22,9 @@ test("a fork is changed alone, says when it parts, goes into the link, and is th
   await stage(page).getByRole("button", { name: "Raft", exact: true }).click();
   await expect(crash).toHaveAttribute("aria-valuenow", "1010");
   const trace = await traceOf(page);
-  // The address is written together with the stored scenario. An earlier one may lack the name.
-  await expect.poll(async () => JSON.stringify((await kept(page)) ?? {})).toContain('"later"');
+  const address = await addressWith(page, (document) => JSON.stringify(document).includes('"later"'));
   const other = await visitor();
-  await other.goto(page.url());
+  await other.goto(address);
   await expect(other.getByRole("region", { name: "Stage of later" })).toBeVisible();
   expect(await traceOf(other)).toBe(trace);
 

@@ -2,7 +2,7 @@
 
 import { check } from "../../support/axe.mjs";
 import { expect, test } from "../../support/page.mjs";
-import { expectTrace, kept, linkTo, middleOf, node, open, setup, stage, traceAfter, verdict } from "../../support/steps.mjs";
+import { addressWith, expectTrace, linkTo, middleOf, node, open, setup, stage, traceAfter, verdict } from "../../support/steps.mjs";
 
 async function choose(page, name, choice) {
   await node(page, name).click();
@@ -20,9 +20,8 @@ test("a node gets a twin, which crashes alone and is kept in the address", async
   const crashed = await traceAfter(page, lying);
   await expect(page.locator(".pic-field .node.crashed")).toContainText("S2′");
 
-  // The page writes its address and its storage together, a moment after a change.
-  await expect.poll(async () => (await kept(page))?.faults ?? []).toHaveLength(1);
-  expect(await open(page, page.url().replace("#", "?again#"))).toBe(crashed);
+  const address = await addressWith(page, ({ faults }) => faults?.length === 1);
+  expect(await open(page, address.replace("#", "?again#"))).toBe(crashed);
   await choose(page, "S2′", "Remove all twins");
   expect(await traceAfter(page, crashed)).toBe(honest);
 });

@@ -2,7 +2,7 @@
 
 import { check } from "../../support/axe.mjs";
 import { expect, test } from "../../support/page.mjs";
-import { linkTo, middleOf, node, traceAfter, traceOf } from "../../support/steps.mjs";
+import { addressWith, linkTo, middleOf, node, traceAfter, traceOf } from "../../support/steps.mjs";
 
 const button = (page, name) => page.getByRole("button", { name, exact: typeof name === "string" });
 const table = (page) => page.getByRole("complementary", { name: "Will my cluster survive?" });
@@ -28,7 +28,7 @@ test("one click asks, a row plays its run, and the advice mends two sites", asyn
   await button(page, "Apply").click();
   await expect(site(page, "")).toHaveCount(3);
   await expect(row(page, "Frankfurt")).toContainText("keeps writing");
-  await expect.poll(() => page.url()).toContain("#s=");
+  await addressWith(page, ({ sites = {} }) => Object.keys(sites).length === 3);
   await page.reload();
   await expect(row(page, "Frankfurt")).toContainText("keeps writing");
 });
