@@ -6,7 +6,7 @@ use crate::controls::CopyBox;
 use crate::controls::icons::{Icon, icon};
 use crate::host::storage;
 use crate::platform::dom;
-use crate::words::{named, number, say};
+use crate::words::{number, say};
 use quorate::scenario::STUDENT_MAX;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
@@ -33,7 +33,7 @@ pub(super) fn HandIn(props: &BodyProps) -> Html {
         html! {
             <li key={beat} class={is_done.then_some("good")}>
                 { icon(if is_done { Icon::Check } else { Icon::Dash }) }
-                <span>{ named(handout.story[beat].say.get(lang)) }</span>
+                <span>{ host.named(handout.story[beat].say.get(lang)) }</span>
                 <small>{ states[usize::from(is_done)].get(lang) }</small>
             </li>
         }

@@ -1,11 +1,13 @@
 //! A table in which links between nodes are drawn by clicking.
 
+use crate::host::Host;
 use crate::words::{self, say};
 use quorate::model::{LINKED_NODES, Lang, NodeId, link_bit};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct MatrixProps {
+    pub(crate) host: Host,
     pub(crate) label: AttrValue,
     /// The number of nodes, at most [`LINKED_NODES`].
     pub(crate) nodes: usize,
@@ -22,7 +24,7 @@ pub(crate) fn LinkMatrix(props: &MatrixProps) -> Html {
     let place = |b: usize, a: usize| {
         let bit = link_bit(a, b);
         let on = links & bit != 0;
-        let (from, to) = (crate::words::name(NodeId::at(a)), crate::words::name(NodeId::at(b)));
+        let (from, to) = (props.host.name(NodeId::at(a)), props.host.name(NodeId::at(b)));
         let name = say(words::LINK_BETWEEN, *lang, &[("a", &from), ("b", &to)]);
         let (on_draw, after) = (on_draw.clone(), links ^ bit);
         html! {
@@ -40,13 +42,13 @@ pub(crate) fn LinkMatrix(props: &MatrixProps) -> Html {
     };
     let row = |b: usize| {
         let name =
-            std::iter::once(html! { <th key="name" scope="row">{ crate::words::name(NodeId::at(b)) }</th> });
+            std::iter::once(html! { <th key="name" scope="row">{ props.host.name(NodeId::at(b)) }</th> });
         html! { <tr key={b}>{ for name.chain((0..b).map(|a| place(b, a))) }</tr> }
     };
     html! {
         <table class="link-matrix" aria-label={props.label.clone()}>
             <tbody>{ for (1..nodes).map(row) }</tbody>
-            <tfoot><tr><td />{ for (0..nodes.saturating_sub(1)).map(|a| html! { <th scope="col">{ crate::words::name(NodeId::at(a)) }</th> }) }</tr></tfoot>
+            <tfoot><tr><td />{ for (0..nodes.saturating_sub(1)).map(|a| html! { <th scope="col">{ props.host.name(NodeId::at(a)) }</th> }) }</tr></tfoot>
         </table>
     }
 }

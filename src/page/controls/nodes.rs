@@ -1,10 +1,12 @@
 //! Checkboxes to choose some of the nodes.
 
+use crate::host::Host;
 use quorate::model::{NodeId, NodeSet};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct NodeChecksProps {
+    pub(crate) host: Host,
     pub(crate) label: AttrValue,
     pub(crate) nodes: NodeSet,
     /// The number of nodes in the cluster.
@@ -27,7 +29,7 @@ pub(crate) fn NodeChecks(props: &NodeChecksProps) -> Html {
             }
             on_change.emit(nodes);
         });
-        html! { <button key={node.0} type="button" class="node-check" aria-pressed={on.to_string()} onclick={click}>{ crate::words::name(node) }</button> }
+        html! { <button key={node.0} type="button" class="node-check" aria-pressed={on.to_string()} onclick={click}>{ props.host.name(node) }</button> }
     };
     html! {
         <div class="row wrap" role="group" aria-label={props.label.clone()}>

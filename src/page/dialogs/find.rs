@@ -232,7 +232,7 @@ fn result(props: &SearchProps, search: &Search, report: &FindReport, found: &Fou
     let lang = props.panel.lang;
     let quorums = found.quorums.as_ref().map(|[one, other]| {
         html! {
-            <p class="two-quorums">{ words::TWO_QUORUMS.get(lang) }{ lang.marks().colon }<b>{ words::named(one) }</b>{ " · " }<b>{ words::named(other) }</b></p>
+            <p class="two-quorums">{ words::TWO_QUORUMS.get(lang) }{ lang.marks().colon }<b>{ props.panel.host.named(one) }</b>{ " · " }<b>{ props.panel.host.named(other) }</b></p>
         }
     });
     let schedule = say(texts::SCHEDULE_NO, lang, &[("n", &count(found.schedule))]);
@@ -241,7 +241,7 @@ fn result(props: &SearchProps, search: &Search, report: &FindReport, found: &Fou
         <section class="found" aria-label={texts::FIND_FOUND_NAME.get(lang)}>
             <div class="card property bad">
                 <div class="check">{ icon(Icon::Cross) }<b>{ name }</b><span class="state">{ schedule }</span></div>
-                <p>{ words::named(found.sentence.get(lang)) }</p>
+                <p>{ props.panel.host.named(found.sentence.get(lang)) }</p>
                 <div>{ quorums }</div>
             </div>
             { sizes(report, found, lang) }

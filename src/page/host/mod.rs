@@ -3,6 +3,7 @@
 pub(crate) mod asked;
 pub(crate) mod links;
 pub(crate) mod mode;
+mod names;
 mod page;
 mod props;
 mod rest;
@@ -100,6 +101,7 @@ struct Inner {
     stale: Cell<bool>,
     /// Whether painters must be called although the moment is the same.
     repaint: Cell<bool>,
+    naming: RefCell<names::Naming>,
     lang: Cell<Lang>,
     theme: Cell<Theme>,
     colours: Cell<u32>,
@@ -145,6 +147,7 @@ impl Host {
             next: Cell::new(1),
             stale: Cell::new(true),
             repaint: Cell::new(true),
+            naming: RefCell::default(),
             lang: Cell::new(lang),
             theme: Cell::new(theme),
             colours: Cell::new(0),
@@ -220,7 +223,7 @@ impl Host {
     fn report(&self) {
         let mut session = self.inner.session.borrow_mut();
         let (fixed, is_cut, left_out) = (session.take_fixed(), session.take_cut(), session.take_left_out());
-        words::take_names(session.focused().layout(), self.lang());
+        self.take_names(session.focused().layout());
         drop(session);
         self.refresh();
         let lang = self.lang();
@@ -484,7 +487,7 @@ impl Host {
     pub(super) fn tick(&self, wall_ms: f64, in_time: impl FnMut() -> bool) -> Changed {
         let Ok(mut session) = self.inner.session.try_borrow_mut() else { return Changed::default() };
         let changed = session.tick(wall_ms, in_time);
-        words::take_names(session.focused().layout(), self.lang());
+        self.take_names(session.focused().layout());
         self.inner.repaint.set(self.inner.repaint.get() || changed.moment || changed.run);
         changed
     }

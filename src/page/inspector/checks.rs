@@ -6,7 +6,7 @@ use crate::controls::icons::{Icon, icon};
 use crate::controls::terms::explained;
 use crate::host::{Host, PanelProps};
 use crate::lesson::Claims;
-use crate::words::{self, braced, say};
+use crate::words::{self, say};
 use quorate::model::{Fate, Lang, NodeSet, PropertyKind, Standing as Stands, Text, Time, Witness};
 use quorate::session::{Action, Selection, Session, Side};
 use quorate::view::{Check, Face, Summary, behind, turning_point};
@@ -188,10 +188,10 @@ const fn sign(check: Check) -> Icon {
     }
 }
 
-fn state(seen: &Seen, lang: Lang) -> String {
+fn state(host: &Host, seen: &Seen, lang: Lang) -> String {
     let (text, at) = seen.check.text(seen.stands.kind);
     let (text, nodes) =
-        seen.behind.map_or((text, String::new()), |nodes| (words::LEFT_BEHIND, words::listed(nodes, lang)));
+        seen.behind.map_or((text, String::new()), |nodes| (words::LEFT_BEHIND, host.listed(nodes, lang)));
     say(text, lang, &[("at", &at.map(words::moment).unwrap_or_default()), ("nodes", &nodes)])
 }
 
@@ -206,7 +206,7 @@ pub(crate) fn Brief(props: &PanelProps) -> Html {
         (_, Fate::Open | Fate::Broken(_) | Fate::True { .. }) => false,
     };
     let line = |seen: &Seen| {
-        let state = state(seen, lang);
+        let state = state(&props.host, seen, lang);
         let later = if seen.check == Check::Holds { String::new() } else { state.clone() };
         html! {
             <li key={seen.stands.word.id} class={classes!("check", class(seen.face()))} title={state.clone()}>
@@ -317,10 +317,10 @@ fn card(props: &PanelProps, seen: &Seen, selected: Selection) -> Html {
             <div class="check">
                 { icon(seen.sign()) }
                 <b>{ words::capital(stands.word.name.get(lang)) }</b>
-                <span class="state">{ state(seen, lang) }</span>
+                <span class="state">{ state(&props.host, seen, lang) }</span>
                 <span class="check-jump">{ came(props, seen) }</span>
             </div>
-            <p>{ explained(&words::capital(stands.word.statement.get(lang)), lang) }</p>
+            <p>{ explained(&props.host, &words::capital(stands.word.statement.get(lang)), lang) }</p>
             <p class="unpromised">{ unpromised(props, stands) }</p>
             <div>{ witness(props, seen) }</div>
         </li>
@@ -377,19 +377,19 @@ fn witness(props: &PanelProps, seen: &Seen) -> Html {
     let quorums = witness.quorums.map(|(one, other)| {
         html! {
             <p class="two-quorums">
-                { words::TWO_QUORUMS.get(lang) }{ lang.marks().colon }<b>{ braced(one) }</b>{ " · " }<b>{ braced(other) }</b>
+                { words::TWO_QUORUMS.get(lang) }{ lang.marks().colon }<b>{ props.host.braced(one) }</b>{ " · " }<b>{ props.host.braced(other) }</b>
             </p>
         }
     });
     let nodes = (witness.nodes != NodeSet::EMPTY)
-        .then(|| say(words::CONCERNS, lang, &[("nodes", &words::listed(witness.nodes, lang))]));
+        .then(|| say(words::CONCERNS, lang, &[("nodes", &props.host.listed(witness.nodes, lang))]));
     let go = match seen.stands.kind {
         PropertyKind::Eventually => words::JUMP_TO_STUCK,
         PropertyKind::Always | PropertyKind::Sometimes => words::JUMP_TO,
     };
     html! {
         <div class="witness">
-            <p>{ words::named(&witness.sentence(lang)) }</p>
+            <p>{ props.host.named(&witness.sentence(lang)) }</p>
             <div>{ quorums }</div>
             <small>{ nodes }</small>
             <div><button class="btn small" type="button" onclick={jump(&props.host, seen.stands.fate, *at)}>{ go.get(lang) }</button></div>

@@ -2,7 +2,7 @@
 
 use super::known::use_known;
 use super::promises::Promises;
-use crate::host::PanelProps;
+use crate::host::{Host, PanelProps};
 use crate::words::{self, say};
 use quorate::model::{Fate, Lang, Outcome, PropertyKind, Span, Time};
 use quorate::session::{Action, Session};
@@ -35,7 +35,7 @@ struct Seen {
     verdict: Option<(Check, String)>,
 }
 
-fn seen(session: &Session, known: &Known, zoom: f64, lang: Lang) -> Seen {
+fn seen(host: &Host, session: &Session, known: &Known, zoom: f64, lang: Lang) -> Seen {
     let (run, frame) = (session.run(), session.frame());
     let (at, all) = (frame.at, run.history().operations());
     let window = operations_window(all, at, run.end(), zoom);
@@ -48,7 +48,7 @@ fn seen(session: &Session, known: &Known, zoom: f64, lang: Lang) -> Seen {
             Fate::Broken(place) => run
                 .violations()
                 .get(place)
-                .map(|broken| words::named(&broken.witness.sentence(lang)))
+                .map(|broken| host.named(&broken.witness.sentence(lang)))
                 .unwrap_or_default(),
             Fate::Open => {
                 let doubt = run.undecided().iter().find(|doubt| doubt.property == stands.word);
@@ -82,7 +82,7 @@ pub(crate) fn Clients(props: &PanelProps) -> Html {
     let lang = props.lang;
     let zoom = use_state_eq(|| 0_i32);
     let known = use_known(&props.host);
-    let seen = props.host.read(|session| seen(session, &known, 2f64.powi(*zoom), lang));
+    let seen = props.host.read(|session| seen(&props.host, session, &known, 2f64.powi(*zoom), lang));
     let row = |operation: &Operation| row(props, operation, seen.at);
     let mut head = say(
         words::OPERATIONS_HEAD,

@@ -80,7 +80,7 @@ pub(crate) fn Faults(props: &PanelProps) -> Html {
             }
             if !scenario.twins.is_empty() {
                 <h2>{ words::LIES_TITLE.get(lang) }</h2>
-                { for scenario.twins.iter().map(|node| html! { <p class="hint">{ say(words::LIE_TWIN, lang, &[("node", &words::name(*node))]) }</p> }) }
+                { for scenario.twins.iter().map(|node| html! { <p class="hint">{ say(words::LIE_TWIN, lang, &[("node", &host.name(*node))]) }</p> }) }
                 <ol class="hands">{ for scenario.lies.iter().map(|own| lie(host, *own, lang)) }</ol>
             }
         </section>
@@ -91,7 +91,7 @@ pub(crate) fn Faults(props: &PanelProps) -> Html {
 fn lie(host: &Host, lie: Lie, lang: Lang) -> Html {
     let (text, told, is_known) = host.read(|session| {
         let run = session.run();
-        (lie_text(lie, run.spec(), lang), told_at(session, lie), run.computed() >= run.end())
+        (lie_text(host, lie, run.spec(), lang), told_at(session, lie), run.computed() >= run.end())
     });
     let host = host.clone();
     entry(
@@ -120,7 +120,8 @@ struct HandProps {
 #[component]
 fn Hand(props: &HandProps) -> Html {
     let HandProps { lang, place, hand, hit, .. } = *props;
-    let text = props.host.read(|session| hand_text(&hand, session.focused().scenario().spec(), lang));
+    let text =
+        props.host.read(|session| hand_text(&props.host, &hand, session.focused().scenario().spec(), lang));
     let host = props.host.clone();
     let remove =
         Callback::from(move |_: MouseEvent| host.act(Action::Edit(Edit::RemoveIntervention(place), None)));
@@ -167,7 +168,7 @@ fn FaultCard(props: &FaultCardProps) -> Html {
     let FaultCardProps { host, lang, place, chosen, fault, enabled, .. } = props;
     let (place, chosen, lang) = (*place, *chosen, *lang);
     let is_stop = host.read(|session| session.scenario().is_stop(fault));
-    let name = words::fault_name(&names::window(fault, props.nodes, true, lang), is_stop, lang);
+    let name = host.fault_name(&names::window(fault, props.nodes, true, lang), is_stop, lang);
     let select = {
         let host = host.clone();
         let next = if chosen { Selection::Nothing } else { Selection::Fault(place) };
@@ -238,7 +239,7 @@ fn target(props: &FaultCardProps) -> Html {
     let node_picker = |node: NodeId, make: Rc<dyn Fn(NodeId) -> FaultKind>| {
         let set = set.clone();
         let options =
-            NodeId::all(props.nodes).map(|node| AttrValue::from(words::name(node))).collect::<Vec<_>>();
+            NodeId::all(props.nodes).map(|node| AttrValue::from(props.host.name(node))).collect::<Vec<_>>();
         let pick = Callback::from(move |place| set(make(NodeId::at(place)), None));
         html! {
             <div class="row">
@@ -250,7 +251,7 @@ fn target(props: &FaultCardProps) -> Html {
     let set_picker = |label: quorate::model::Text, nodes: NodeSet, make: Rc<dyn Fn(NodeSet) -> FaultKind>| {
         let set = set.clone();
         let change = Callback::from(move |nodes| set(make(nodes), None));
-        html! { <NodeChecks label={label.get(lang)} {nodes} count={props.nodes} on_change={change} /> }
+        html! { <NodeChecks host={props.host.clone()} label={label.get(lang)} {nodes} count={props.nodes} on_change={change} /> }
     };
     match kind {
         FaultKind::Crash { node, amnesia } => {

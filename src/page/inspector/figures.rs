@@ -15,15 +15,14 @@ pub(super) fn use_tables(host: &Host, is_shown: bool, lang: Lang) -> Rc<(Html, H
         is_shown.then(|| (scenario, run.trace().digest(), run.computed(), run.moment(), lang))
     });
     let host = host.clone();
-    use_memo(
-        key,
-        move |_| if is_shown { host.read(|session| tables(session, lang)) } else { Default::default() },
-    )
+    use_memo(key, move |_| {
+        if is_shown { host.read(|session| tables(&host, session, lang)) } else { Default::default() }
+    })
 }
 
 /// The table for the upper and for the lower place in the panel; at least one is empty. If all figures have a
 /// prediction, they are the point of a run and stand higher.
-fn tables(session: &Session, lang: Lang) -> (Html, Html) {
+fn tables(host: &Host, session: &Session, lang: Lang) -> (Html, Html) {
     let (scenario, run) = (session.focused().scenario(), session.run());
     let nothing = || html! { <div hidden=true /> };
     if scenario.entry.figures.is_some() && session.is_large() {
@@ -34,13 +33,13 @@ fn tables(session: &Session, lang: Lang) -> (Html, Html) {
     }
     match scenario.figures(run).as_slice() {
         [] => (nothing(), nothing()),
-        all if all.iter().all(|figure| figure.predicted.is_some()) => (table(all, lang), nothing()),
-        all => (nothing(), table(all, lang)),
+        all if all.iter().all(|figure| figure.predicted.is_some()) => (table(host, all, lang), nothing()),
+        all => (nothing(), table(host, all, lang)),
     }
 }
 
 /// A table with a row for each figure.
-fn table(figures: &[Figure], lang: Lang) -> Html {
+fn table(host: &Host, figures: &[Figure], lang: Lang) -> Html {
     let row = |(place, figure): (usize, &Figure)| {
         let (class, sign) = match figure.agrees {
             Some(true) => ("yes", "✓ "),
@@ -50,8 +49,8 @@ fn table(figures: &[Figure], lang: Lang) -> Html {
         html! {
             <tr key={place}>
                 <th scope="row">{ words::capital(figure.name.get(lang)) }</th>
-                <td>{ text(figure.predicted, lang) }</td>
-                <td {class}>{ sign }{ text(figure.measured, lang) }</td>
+                <td>{ text(host, figure.predicted, lang) }</td>
+                <td {class}>{ sign }{ text(host, figure.measured, lang) }</td>
             </tr>
         }
     };
@@ -72,9 +71,9 @@ fn table(figures: &[Figure], lang: Lang) -> Html {
     }
 }
 
-fn text(arg: Option<Arg>, lang: Lang) -> String {
+fn text(host: &Host, arg: Option<Arg>, lang: Lang) -> String {
     let Some(arg) = arg else { return "–".to_owned() };
     let mut out = String::new();
     shown(&mut out, arg, lang);
-    words::named(&out)
+    host.named(&out)
 }

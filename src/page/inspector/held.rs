@@ -1,7 +1,7 @@
 //! The state of the nodes apart from their logs: registers, versions, locks, transactions.
 
 use crate::controls::{Axis, use_virtual_list};
-use crate::host::PanelProps;
+use crate::host::{Host, PanelProps};
 use crate::words::{self, say};
 use quorate::model::{CellState, Lang, NodeId};
 use quorate::view::{Held, HeldCell, HeldGroup, held};
@@ -23,13 +23,14 @@ pub(crate) fn HeldTable(props: &PanelProps) -> Html {
     let groups = host.read(|session| held(session.run(), lang));
     let table = |group: HeldGroup| {
         let key = group.title.en;
-        html! { <Table {key} {group}  {lang} /> }
+        html! { <Table {key} host={host.clone()} {group} {lang} /> }
     };
     html! { <div class="held-groups">{ for groups.into_iter().map(table) }</div> }
 }
 
 #[derive(PartialEq, Properties)]
 struct TableProps {
+    host: Host,
     group: HeldGroup,
     lang: Lang,
 }
@@ -43,7 +44,7 @@ fn Table(props: &TableProps) -> Html {
     let stands = nodes <= COLUMNS_MAX && group.stands(LETTERS);
     let list = use_virtual_list(Axis::Down, if stands { 0 } else { group.rows.len() }, nodes, None);
     let rows = if stands { &group.rows } else { &group.rows[list.shown.clone()] };
-    let nodes: Vec<String> = NodeId::all(nodes).map(words::name).collect();
+    let nodes: Vec<String> = NodeId::all(nodes).map(|node| props.host.name(node)).collect();
     let version =
         |cell: &HeldCell| cell.version.as_ref().map(|version| html! { <small>{ version.clone() }</small> });
     let cell = |cell: &HeldCell| {

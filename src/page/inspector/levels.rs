@@ -81,7 +81,7 @@ pub(crate) fn LevelPlot(props: &PanelProps) -> Html {
         let level = host.read(|session| session.run().inspect(line.node).level);
         let class = format!("tag hue-{}", hue(line.node));
         html! {
-            <li key={line.node.index()}><span {class}>{ words::name(line.node) }</span>{ " " }<b>{ level.map(number) }</b></li>
+            <li key={line.node.index()}><span {class}>{ host.name(line.node) }</span>{ " " }<b>{ level.map(number) }</b></li>
         }
     };
     let seek = {

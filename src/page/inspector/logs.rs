@@ -115,7 +115,7 @@ pub(crate) fn Logs(props: &PanelProps) -> Html {
         let why = session.why().filter(|why| matches!(why.topic(), Topic::Slot(..)));
         let waits = session.question().filter(|topic| matches!(topic, Topic::Slot(..)));
         let waits = waits.map(|topic| (topic, words::WHY_WAITS.get(lang).to_owned()));
-        why.map(|why| (why.topic(), words::named(&why.text(spec, lang)))).or(waits)
+        why.map(|why| (why.topic(), host.named(&why.text(spec, lang)))).or(waits)
     });
     let asked = why
         .as_ref()
@@ -152,7 +152,7 @@ pub(crate) fn Logs(props: &PanelProps) -> Html {
     let (reached, slot) = asked.unwrap_or(first);
     let row = |row: &Row| {
         let (key, stop) = (row.node.0, (reached == row.node).then_some(slot));
-        html! { <Log name={words::name(row.node)} {key} host={host.clone()} {lang} spec={ByName(spec)} row={row.clone()} first={grid.first} {stop} /> }
+        html! { <Log name={host.name(row.node)} {key} host={host.clone()} {lang} spec={ByName(spec)} row={row.clone()} first={grid.first} {stop} /> }
     };
     let empty = length == 0;
     let compacted = grid.rows.iter().any(|row| row.base > 0);
@@ -210,14 +210,14 @@ fn Log(props: &LogProps) -> Html {
     };
     let cells = row.cells.iter().zip(*first..).map(|(cell, index)| match cell {
         None if index <= row.base => {
-            let title = say(words::COMPACTED, lang, &[("node", &words::name(node)), ("index", &index.to_string())]);
+            let title = say(words::COMPACTED, lang, &[("node", &host.name(node)), ("index", &index.to_string())]);
             html! { <td key={index} class="cell gone" title={title.clone()}><span role="img" aria-label={title} /></td> }
         }
         // An empty cell stays in its column while the others move on.
         None => html! { <td key={-1 - i64::from(index - first)} class="cell none" /> },
         Some(cell) => {
             let is_stop = *stop == Some(index);
-            html! { <Slot key={index} {lang} spec={ByName(spec)} {node} {index} cell={cell.clone()} {is_stop} /> }
+            html! { <Slot key={index} host={host.clone()} {lang} spec={ByName(spec)} {node} {index} cell={cell.clone()} {is_stop} /> }
         }
     });
     let name = html! {
@@ -230,6 +230,7 @@ fn Log(props: &LogProps) -> Html {
 
 #[derive(PartialEq, Properties)]
 struct SlotProps {
+    host: Host,
     lang: Lang,
     spec: ByName,
     node: NodeId,
@@ -242,8 +243,8 @@ struct SlotProps {
 /// An entry of a log. It is rendered again only if it changes.
 #[component]
 fn Slot(props: &SlotProps) -> Html {
-    let &SlotProps { lang, spec: ByName(spec), node, index, ref cell, is_stop } = props;
-    let title = AttrValue::from(cell_title(cell, node, index, spec, lang));
+    let &SlotProps { ref host, lang, spec: ByName(spec), node, index, ref cell, is_stop } = props;
+    let title = AttrValue::from(cell_title(host, cell, node, index, spec, lang));
     let class = classes!(
         "cell",
         hue_class(spec.epoch.kind, cell.entry.term.0),
@@ -322,13 +323,20 @@ fn grid(session: &Session, columns: Range<usize>) -> Grid {
     Grid { first, last, rows }
 }
 
-fn cell_title(cell: &Cell, node: NodeId, index: u32, spec: &quorate::model::Spec, lang: Lang) -> String {
+fn cell_title(
+    host: &Host,
+    cell: &Cell,
+    node: NodeId,
+    index: u32,
+    spec: &quorate::model::Spec,
+    lang: Lang,
+) -> String {
     let state = if cell.committed { words::COMMITTED } else { words::NOT_YET };
     let mut text = say(
         words::CELL,
         lang,
         &[
-            ("node", &words::name(node)),
+            ("node", &host.name(node)),
             ("index", &index.to_string()),
             ("op", &cell.entry.command.op.to_string()),
             ("epoch", &names::epoch(spec, cell.entry.term.0, lang)),

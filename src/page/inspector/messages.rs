@@ -66,8 +66,8 @@ fn item(props: &PanelProps, spec: &'static Spec, flight: &Flight, at: Time, chos
         lang,
         &[
             ("name", names::message_word(spec, &flight.brief)),
-            ("from", &words::name(flight.from)),
-            ("to", &words::name(flight.to)),
+            ("from", &props.host.name(flight.from)),
+            ("to", &props.host.name(flight.to)),
             ("epoch", &names::epoch(spec, flight.brief.args[0], lang)),
             ("percent", &percent),
         ],
@@ -112,7 +112,7 @@ fn details(props: &PanelProps, spec: &Spec, flight: &Flight, at: Time) -> Html {
     for ((name, kind), word) in args.iter().zip(flight.brief.args) {
         let mut value = String::new();
         shown(&mut value, Arg::Packed(*kind, word), lang);
-        fields.push((name.replace('_', " "), words::named(&value)));
+        fields.push((name.replace('_', " "), props.host.named(&value)));
     }
     fields.push((words::SENT_AT.get(lang).to_owned(), words::moment(flight.sent)));
     if flight.is_held(at) {

@@ -43,7 +43,7 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
     let panel = PanelProps { host: host.clone(), version, lang };
     let (selected, has_logs) = host.read(|session| (session.selection(), keeps_logs(session)));
     let title = |which: Tab| match (which, selected) {
-        (Tab::Node, Selection::Node(node)) => crate::words::name(node),
+        (Tab::Node, Selection::Node(node)) => host.name(node),
         (Tab::Logs, _) if !has_logs => words::TAB_STATE.get(lang).to_owned(),
         _ => which.name().get(lang).to_owned(),
     };

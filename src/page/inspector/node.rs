@@ -4,7 +4,7 @@ use super::hue_class;
 use crate::controls::Picker;
 use crate::controls::icons::{Icon, icon};
 use crate::host::{Host, PanelProps};
-use crate::words::{self, listed, say};
+use crate::words::{self, say};
 use quorate::model::{Arg, Field, Key, Lang, NodeId, Span, Spec, Value, shown};
 use quorate::session::{Action, Edit, Selection, Session};
 use quorate::sim::{Health, NodeFrame, Timer};
@@ -60,7 +60,7 @@ pub(crate) fn Node(props: &PanelProps) -> Html {
         })
     };
     let mut options = vec![AttrValue::from("–")];
-    options.extend(NodeId::all(count).map(|node| AttrValue::from(words::name(node))));
+    options.extend(NodeId::all(count).map(|node| AttrValue::from(host.name(node))));
     let chosen = seen.as_ref().map_or(0, |seen| seen.node.id.index() + 1);
     let body = match &seen {
         None => html! { <p class="hint">{ words::NO_NODE.get(lang) }</p> },
@@ -103,7 +103,7 @@ fn details(props: &PanelProps, seen: &Seen) -> Html {
             <div key={place} class="field">
                 <dt>{ words::capital(field.name.get(lang)) }</dt>
                 <dd>
-                    <span class={value_class}>{ words::named(&value) }</span>
+                    <span class={value_class}>{ props.host.named(&value) }</span>
                     if field.durable { { durable(lang) } }
                 </dd>
             </div>
@@ -111,7 +111,7 @@ fn details(props: &PanelProps, seen: &Seen) -> Html {
     };
     let weight = say(words::WEIGHT, lang, &[("n", &node.weight.to_string())]);
     let cut = (!node.unreachable.is_empty() && node.health == Health::Up)
-        .then(|| say(words::CUT_OFF_FROM, lang, &[("nodes", &listed(node.unreachable, lang))]));
+        .then(|| say(words::CUT_OFF_FROM, lang, &[("nodes", &props.host.listed(node.unreachable, lang))]));
     let log = (node.last > 0).then(|| {
         say(words::LOG_LINE, lang, &[("last", &node.last.to_string()), ("commit", &node.commit.to_string())])
     });
@@ -121,9 +121,9 @@ fn details(props: &PanelProps, seen: &Seen) -> Html {
     html! {
         <div class={classes!("node-card", down.then_some("down"))}>
             <p class="node-title">
-                <b>{ words::name(node.id) }</b>
+                <b>{ props.host.name(node.id) }</b>
                 if node.epoch > 0 {
-                    <span class={classes!("tag", hue_class(spec.epoch.kind, node.epoch))}>{ words::named(&names::epoch(spec, node.epoch, lang)) }</span>
+                    <span class={classes!("tag", hue_class(spec.epoch.kind, node.epoch))}>{ props.host.named(&names::epoch(spec, node.epoch, lang)) }</span>
                 }
                 <span>{ names::role(spec, node, lang) }</span>
             </p>

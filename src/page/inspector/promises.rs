@@ -111,7 +111,7 @@ pub(crate) fn Promises(props: &PanelProps) -> Html {
         let why = first.map(|(at, lapse)| {
             html! {
                 <div class="witness">
-                    <p>{ words::named(&lapse.witness.sentence(lang)) }</p>
+                    <p>{ host.named(&lapse.witness.sentence(lang)) }</p>
                     <div>{ go(host, *at, lang, name) }</div>
                 </div>
             }

@@ -1,7 +1,7 @@
 //! The state of each node in a protocol without logs: promised, accepted, decided.
 
 use super::hue_class;
-use crate::host::PanelProps;
+use crate::host::{Host, PanelProps};
 use crate::words;
 use quorate::check::linear::Model;
 use quorate::model::{Arg, ArgKind, Command, Inspection, Lang, NodeId, Spec, shown};
@@ -44,9 +44,9 @@ pub(crate) fn States(props: &PanelProps) -> Html {
     let decides = !registers && (!holds || !decided.is_empty());
     let agree = decided.windows(2).all(|pair| pair[0] == pair[1]);
     let name = |node: NodeId| {
-        let host = host.clone();
+        let (name, host) = (host.name(node), host.clone());
         let select = Callback::from(move |_: MouseEvent| host.act(Action::Select(Selection::Node(node))));
-        html! { <button type="button" class="plain" onclick={select}>{ words::name(node) }</button> }
+        html! { <button type="button" class="plain" onclick={select}>{ name }</button> }
     };
     // If only roles are left, a list is enough.
     if !(promises || accepts || decides) {
@@ -60,10 +60,10 @@ pub(crate) fn States(props: &PanelProps) -> Html {
                 <th scope="row">{ name(row.node) }</th>
                 <td class="role">{ row.role }</td>
                 if promises {
-                    <td>{ ballot(spec, row.promised, lang) }</td>
+                    <td>{ ballot(host, spec, row.promised, lang) }</td>
                 }
                 if accepts {
-                    <td>{ accepted(spec, row.accepted, lang) }</td>
+                    <td>{ accepted(host, spec, row.accepted, lang) }</td>
                 }
                 if decides {
                     <td>{ decision(row.decided, agree, lang) }</td>
@@ -112,21 +112,21 @@ fn rows(session: &Session, lang: Lang) -> Vec<Row> {
         .collect()
 }
 
-fn ballot(spec: &Spec, bits: Option<u32>, lang: Lang) -> Html {
+fn ballot(host: &Host, spec: &Spec, bits: Option<u32>, lang: Lang) -> Html {
     match bits.filter(|bits| *bits != 0) {
         None => html! { <span class="faint">{ "–" }</span> },
         Some(bits) => {
             let mut text = String::new();
             shown(&mut text, Arg::Packed(ArgKind::Ballot, bits), lang);
-            html! { <span class={classes!("tag", hue_class(spec.epoch.kind, bits))}>{ words::named(&text) }</span> }
+            html! { <span class={classes!("tag", hue_class(spec.epoch.kind, bits))}>{ host.named(&text) }</span> }
         }
     }
 }
 
-fn accepted(spec: &Spec, accepted: Option<(u32, Command)>, lang: Lang) -> Html {
+fn accepted(host: &Host, spec: &Spec, accepted: Option<(u32, Command)>, lang: Lang) -> Html {
     let Some((bits, command)) = accepted else { return html! { <span class="faint">{ "–" }</span> } };
     html! {
-        <span class="accepted">{ ballot(spec, Some(bits), lang) }<b>{ if command == Command::NOOP { String::new() } else { value(command) } }</b></span>
+        <span class="accepted">{ ballot(host, spec, Some(bits), lang) }<b>{ if command == Command::NOOP { String::new() } else { value(command) } }</b></span>
     }
 }
 

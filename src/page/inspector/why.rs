@@ -1,7 +1,7 @@
 //! The last step of the run and the chain of its causes, with their sections in the paper.
 
 use super::hue_class;
-use crate::host::PanelProps;
+use crate::host::{Host, PanelProps};
 use crate::words::{self, say};
 use quorate::model::{Lang, Time};
 use quorate::session::{Action, Session};
@@ -27,7 +27,7 @@ pub(crate) fn Why(props: &PanelProps) -> Html {
     let lang = *lang;
     let (reasons, earlier) = host.read(|session| {
         let chain = causes(session.run(), session.frame().event);
-        let shown = chain.iter().take(SHOWN).filter_map(|cause| reason(session, *cause, lang));
+        let shown = chain.iter().take(SHOWN).filter_map(|cause| reason(host, session, *cause, lang));
         (shown.collect::<Vec<_>>(), chain.len().saturating_sub(SHOWN))
     });
     let item = |(place, reason): (usize, &Reason)| {
@@ -64,7 +64,7 @@ pub(crate) fn Why(props: &PanelProps) -> Html {
     }
 }
 
-fn reason(session: &Session, cause: Cause, lang: Lang) -> Option<Reason> {
+fn reason(host: &Host, session: &Session, cause: Cause, lang: Lang) -> Option<Reason> {
     let run = session.run();
     let record = run.trace().records().get(cause.record)?;
     let caption = of_record(record, run, lang);
@@ -72,8 +72,8 @@ fn reason(session: &Session, cause: Cause, lang: Lang) -> Option<Reason> {
     let epoch = session.frame().nodes.get(record.node.index()).map_or(0, |node| node.epoch);
     Some(Reason {
         record: cause.record,
-        sentence: words::named(&caption.text),
-        notes: notes.flat_map(|note| [" · ".to_owned(), words::named(&note)]).collect(),
+        sentence: host.named(&caption.text),
+        notes: notes.flat_map(|note| [" · ".to_owned(), host.named(&note)]).collect(),
         at: record.at(),
         hue: hue_class(run.spec().epoch.kind, epoch),
     })

@@ -230,7 +230,7 @@ fn Condition(props: &ConditionProps) -> Html {
         let remove = Callback::from(move |_: MouseEvent| remove.emit(None));
         (
             html! { <button class="btn icon-only" type="button" aria-label={name.clone()} title={name} onclick={remove}>{ icon(Icon::Trash) }</button> },
-            html! { <Bounds claim={*claim} {nodes} {lang} name={named(texts::TASK_CLAIM)} on_change={put.reform(Some)} /> },
+            html! { <Bounds host={host.clone()} claim={*claim} {nodes} {lang} name={named(texts::TASK_CLAIM)} on_change={put.reform(Some)} /> },
         )
     });
     let (remove, bounds) = own.unzip();
@@ -250,6 +250,7 @@ fn Condition(props: &ConditionProps) -> Html {
 
 #[derive(Clone, PartialEq, Properties)]
 struct BoundsProps {
+    host: Host,
     claim: Claim,
     /// The number of nodes.
     nodes: usize,
@@ -262,7 +263,7 @@ struct BoundsProps {
 /// Inputs for the place, the count and the time window of a claim.
 #[component]
 fn Bounds(props: &BoundsProps) -> Html {
-    let BoundsProps { claim, nodes, lang, name, on_change } = props;
+    let BoundsProps { host, claim, nodes, lang, name, on_change } = props;
     let (claim, lang) = (*claim, *lang);
     let number = |text: Text, value: Option<f64>, bound: fn(Option<f64>) -> Bound, empty: Text| {
         let on_change = on_change.clone();
@@ -277,7 +278,7 @@ fn Bounds(props: &BoundsProps) -> Html {
     };
     let places = claim.what.places(*nodes);
     let place = places.iter().position(|what| *what == claim.what).map(|chosen| {
-        let options: Vec<AttrValue> = places.iter().map(|what| place_text(*what, lang).into()).collect();
+        let options: Vec<AttrValue> = places.iter().map(|what| place_text(host, *what, lang).into()).collect();
         let (on_change, places) = (on_change.clone(), places.clone());
         let on_pick = Callback::from(move |place: usize| {
             if let Some(what) = places.get(place) {
@@ -318,9 +319,9 @@ fn time(typed: Option<f64>) -> Option<Time> {
 }
 
 /// The place of an event, in words.
-fn place_text(what: What, lang: Lang) -> String {
+fn place_text(host: &Host, what: What, lang: Lang) -> String {
     match (what, what.node()) {
-        (_, Some(node)) => words::name(node),
+        (_, Some(node)) => host.name(node),
         (What::Decided { at: Where::Everywhere, .. }, None) => texts::TASK_EVERYWHERE.get(lang).to_owned(),
         (_, None) => texts::TASK_ANYWHERE.get(lang).to_owned(),
     }

@@ -342,7 +342,7 @@ fn Fields(props: &FieldsProps) -> Html {
         <div class="lesson-fields">
             <Field host={host.clone()} id={SAID} label={label.get(lang)} {lang} words={beat.say.clone()} most={SAY_MAX} lines=3 needed=true on_write={write(|beat| &mut beat.say)} />
             { task }
-            <NodeChecks label={texts::SHOW.get(lang)} nodes={beat.show} count={nodes} on_change={point} />
+            <NodeChecks host={host.clone()} label={texts::SHOW.get(lang)} nodes={beat.show} count={nodes} on_change={point} />
             <div class="buttons">
                 { for tell_now }
                 { tool(UP, texts::STEP_UP, Icon::Up, place.checked_sub(1)) }

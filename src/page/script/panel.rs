@@ -5,7 +5,7 @@ use super::{click, course, source, testing, words};
 use crate::controls::icons::{Icon, icon};
 use crate::host::{Host, PanelProps, Shown};
 use crate::platform::dom;
-use crate::words::{SHARE, named, say};
+use crate::words::{SHARE, say};
 use quorate::course::{Exercise, exercise_of};
 use quorate::model::Lang;
 use web_sys::HtmlInputElement;
@@ -79,7 +79,7 @@ fn defect(host: &Host, lang: Lang) -> Option<Html> {
             if line > 0 {
                 <button class="btn small" type="button" {onclick}>{ say(words::LINE, lang, &[("n", &line.to_string())]) }</button>
             }
-            { named(&why) }
+            { host.named(&why) }
         </p>
     })
 }

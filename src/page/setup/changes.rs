@@ -83,7 +83,7 @@ fn ChangeForm(props: &ChangeProps) -> Html {
     };
     let weight = |node: NodeId| {
         let (set, change, spec) = (set.clone(), change.clone(), scenario.spec());
-        let label = format!("{name}: {}", say(words::WEIGHT_OF, lang, &[("node", &words::name(node))]));
+        let label = format!("{name}: {}", say(words::WEIGHT_OF, lang, &[("node", &host.name(node))]));
         let value = f64::from(change.rule.weight_of(node).0);
         let on_change = Callback::from(move |value: Option<f64>| {
             let mut weights = change.rule.weights().to_vec();
@@ -94,7 +94,7 @@ fn ChangeForm(props: &ChangeProps) -> Html {
         });
         html! {
             <label key={node.0} class="change-weight">
-                <span aria-hidden="true">{ words::name(node) }</span>
+                <span aria-hidden="true">{ host.name(node) }</span>
                 <NumberBox {label} value={Some(value)} min={0.0} max={f64::from(WEIGHT_MAX)} {on_change} />
             </label>
         }

@@ -153,7 +153,7 @@ fn Client(props: &ClientProps) -> Html {
     };
     let mut targets = vec![AttrValue::from(words::ANY.get(lang))];
     targets.extend(
-        quorate::model::NodeId::all(scenario.instances()).map(|node| AttrValue::from(words::name(node))),
+        quorate::model::NodeId::all(scenario.instances()).map(|node| AttrValue::from(props.host.name(node))),
     );
     let (kind, paced) = match plan.pace {
         Pace::Closed { window, think } => (

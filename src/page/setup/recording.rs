@@ -121,7 +121,7 @@ pub(crate) fn Faults(props: &PanelProps) -> Html {
     let item = |Planned { fault, .. }: &Planned| {
         let (host, at) = (props.host.clone(), fault.from);
         let onclick = Callback::from(move |_: MouseEvent| host.act(Action::Seek(at)));
-        let name = words::named(&names::window(fault, scenario.weights.len(), true, lang));
+        let name = props.host.named(&names::window(fault, scenario.weights.len(), true, lang));
         html! { <li><button class="text-button" type="button" {onclick}>{ name }</button></li> }
     };
     html! {

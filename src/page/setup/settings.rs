@@ -91,7 +91,7 @@ fn control(props: &PartProps, setting: &'static Setting) -> Html {
         (SettingKind::Links, SettingValue::Links(links)) => {
             let on_draw = Callback::from(move |links| host.act(set(SettingValue::Links(links), None)));
             let nodes = props.scenario.0.weights.len();
-            let matrix = html! { <LinkMatrix label={name} {nodes} {links} {lang} {on_draw} /> };
+            let matrix = html! { <LinkMatrix host={props.host.clone()} label={name} {nodes} {links} {lang} {on_draw} /> };
             row(name, links.count_ones().to_string(), matrix)
         }
         (SettingKind::Choice { options, .. }, SettingValue::Choice(now)) => {

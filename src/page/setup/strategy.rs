@@ -3,6 +3,7 @@
 use super::PartProps;
 use super::systems::{arranged, bare};
 use crate::controls::{Filled, NumberBox};
+use crate::host::Host;
 use crate::platform::worker::{Heard, Job};
 use crate::words::{self, say};
 use quorate::model::{Lang, NodeId};
@@ -33,7 +34,7 @@ pub(super) fn Strategy(props: &PartProps) -> Html {
         move || drop(job)
     });
     let shown = match answer.as_ref().filter(|(of, _)| *of == order) {
-        Some((_, Report::Strategy(best))) => drawn(best, scenario, lang),
+        Some((_, Report::Strategy(best))) => drawn(&props.host, best, scenario, lang),
         Some((_, Report::Refused(why))) => {
             html! { <p class="hint" role="status">{ why.get(lang).to_owned() }</p> }
         }
@@ -63,7 +64,7 @@ fn number(label: String, value: &UseStateHandle<f64>, max: f64) -> Html {
     }
 }
 
-fn drawn(best: &Best, scenario: &Scenario, lang: Lang) -> Html {
+fn drawn(host: &Host, best: &Best, scenario: &Scenario, lang: Lang) -> Html {
     let percent = |share: f64| format!("{} %", words::number(share * 100.0, usize::from(share < 0.1)));
     let groups = match &scenario.quorums {
         Some(Quorums::System(system)) => system.groups(),
@@ -73,14 +74,14 @@ fn drawn(best: &Best, scenario: &Scenario, lang: Lang) -> Html {
         let load = best.load_of(node);
         html! {
             <span key={node.0} class="strategy-node">
-                <Filled class="node-chip" share={load}>{ words::name(node) }</Filled>{ " " }{ percent(load) }
+                <Filled class="node-chip" share={load}>{ host.name(node) }</Filled>{ " " }{ percent(load) }
             </span>
         }
     };
     let row = |turns: &Turns| {
         html! {
             <tr>
-                <td>{ words::added(turns.nodes.iter().copied().collect()) }</td>
+                <td>{ host.added(turns.nodes.iter().copied().collect()) }</td>
                 <td>{ scenario.spec().phases.get(turns.phase).map(|phase| phase.name.get(lang)) }</td>
                 <td>{ percent(turns.share) }</td>
             </tr>

@@ -74,7 +74,7 @@ pub(super) fn bare(scenario: &Scenario) -> Scenario {
 #[component]
 pub(super) fn Drawn(props: &PartProps) -> Html {
     let (scenario, lang) = (&props.scenario.0, props.lang);
-    let node = |node: NodeId| html! { <span key={node.0} class="node-chip">{ words::name(node) }</span> };
+    let node = |node: NodeId| html! { <span key={node.0} class="node-chip">{ props.host.name(node) }</span> };
     match &scenario.quorums {
         Some(Quorums::System(system)) => {
             html! {

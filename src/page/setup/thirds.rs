@@ -3,7 +3,8 @@
 use super::PartProps;
 use super::verdict::keep_focus;
 use crate::controls::icons::{Icon, icon};
-use crate::words::{self, braced, listed, say};
+use crate::host::Host;
+use crate::words::{self, say};
 use quorate::draw::round;
 use quorate::model::{Lang, NodeId, NodeSet, Text};
 use quorate::quorum::Thirds as Sets;
@@ -20,7 +21,7 @@ pub(super) fn Thirds(props: &PartProps) -> Html {
     let (rule, liars) = (scenario.votes(), scenario.twins.iter().copied().collect::<NodeSet>());
     let of = |text: Text, nodes: NodeSet| {
         let [weight, total] = [rule.weight(nodes), rule.total()].map(|weight| weight.to_string());
-        say(text, lang, &[("nodes", &listed(nodes, lang)), ("weight", &weight), ("total", &total)])
+        say(text, lang, &[("nodes", &props.host.listed(nodes, lang)), ("weight", &weight), ("total", &total)])
     };
     let forkers = scenario.forkers(&sets);
     // If the quorums do not even meet, the verdict on the rule says so.
@@ -30,7 +31,7 @@ pub(super) fn Thirds(props: &PartProps) -> Html {
     let danger = forkers.filter(|nodes| *nodes == liars || nodes.len() == 1);
     let (head, why) = match danger.and_then(|nodes| Some((nodes, scenario.fork_sides(nodes)?))) {
         Some((nodes, sides)) => {
-            let [one, other] = sides.map(|side| braced(side.or(nodes)));
+            let [one, other] = sides.map(|side| props.host.braced(side.or(nodes)));
             let head = of(if nodes == liars { words::LIARS_FORK } else { words::COULD_FORK }, nodes);
             (head, say(words::SHARE_NO_HONEST, lang, &[("one", &one), ("other", &other)]))
         }
@@ -69,7 +70,7 @@ pub(super) fn Thirds(props: &PartProps) -> Html {
             <div>
                 if danger.is_some() { { button.clone() } }
                 <ul class="verdict-heads"><li>{ head }<small>{ why }</small></li></ul>
-                { bar(scenario, danger.unwrap_or(liars), lang) }
+                { bar(&props.host, scenario, danger.unwrap_or(liars), lang) }
                 <ul class="verdict-notes">{ for notes.into_iter().flatten().map(|note| html! { <li>{ note }</li> }) }</ul>
                 if danger.is_none() { { button } }
             </div>
@@ -78,7 +79,7 @@ pub(super) fn Thirds(props: &PartProps) -> Html {
 }
 
 /// All weights side by side, those of some nodes first, with marks at one third and at two thirds.
-fn bar(scenario: &Scenario, first: NodeSet, lang: Lang) -> Html {
+fn bar(host: &Host, scenario: &Scenario, first: NodeSet, lang: Lang) -> Html {
     let rule = scenario.votes();
     let unit = WIDTH / f64::from(rule.total().0.max(1));
     let mut x = 0.0;
@@ -86,7 +87,7 @@ fn bar(scenario: &Scenario, first: NodeSet, lang: Lang) -> Html {
         let wide = unit * f64::from(rule.weight_of(node).0);
         x += wide;
         let (left, wide) = (round(x - wide).to_string(), round(wide - (wide / 4.0).min(1.0)).to_string());
-        html! { <rect class={first.contains(node).then_some("lies")} x={left} y="4" width={wide} height="14"><title>{ words::name(node) }</title></rect> }
+        html! { <rect class={first.contains(node).then_some("lies")} x={left} y="4" width={wide} height="14"><title>{ host.name(node) }</title></rect> }
     };
     let parts: Html =
         first.iter().chain(scenario.nodes().filter(|node| !first.contains(*node))).map(part).collect();

@@ -7,7 +7,7 @@ use crate::controls::icons::{Icon, icon};
 use crate::controls::terms::explained;
 use crate::controls::{Scale, Slider};
 use crate::host::Host;
-use crate::words::{self, added, braced, listed, say};
+use crate::words::{self, say};
 use quorate::model::{Lang, NodeSet, Spec};
 use quorate::quorum::{self, MustMeet, Rule};
 use yew::prelude::*;
@@ -68,7 +68,10 @@ fn RuleVerdict(props: &RuleProps) -> Html {
     let mut notes: Vec<String> = Vec::new();
     let pairs = || seen.meetings.iter().zip(spec.must_meet);
     for (pair, must) in pairs().filter(|(pair, _)| !pair.meeting.meets) {
-        heads.push((pair_head(pair, spec, lang), say(words::SO_WRONG, lang, &[("why", must.why.get(lang))])));
+        heads.push((
+            pair_head(host, pair, spec, lang),
+            say(words::SO_WRONG, lang, &[("why", must.why.get(lang))]),
+        ));
     }
     for (pair, _) in pairs().filter(|(pair, _)| pair.meeting.meets) {
         let note = if pair.meeting.rule_holds || !rule.others().is_empty() {
@@ -76,7 +79,7 @@ fn RuleVerdict(props: &RuleProps) -> Html {
         } else {
             rule_note(pair, rule, lang)
         };
-        heads.push((pair_head(pair, spec, lang), note));
+        heads.push((pair_head(host, pair, spec, lang), note));
     }
     let quorums = rule.phases() > 0;
     if !quorums {
@@ -91,11 +94,11 @@ fn RuleVerdict(props: &RuleProps) -> Html {
             .insert(0, (say(words::IMPOSSIBLE, lang, &[("phase", &name), ("total", &total)]), String::new()));
     }
     if quorums && impossible.is_none() {
-        notes.push(survival_text(&seen.survival, among, lang));
-        notes.extend(smallest_text(&seen, spec, lang));
+        notes.push(survival_text(host, &seen.survival, among, lang));
+        notes.extend(smallest_text(host, &seen, spec, lang));
     }
     if quorums {
-        notes.extend(idle_text(&seen, among, lang));
+        notes.extend(idle_text(host, &seen, among, lang));
     }
 
     let p = UP.get(*up as usize).copied().unwrap_or(0.99);
@@ -106,7 +109,10 @@ fn RuleVerdict(props: &RuleProps) -> Html {
     let place = UP.iter().position(|known| *known == p).unwrap_or(0) as u64;
     let good = safe && impossible.is_none();
     let fine = |head: &(String, String)| {
-        good || seen.meetings.iter().any(|pair| pair.meeting.meets && pair_head(pair, spec, lang) == head.0)
+        good || seen
+            .meetings
+            .iter()
+            .any(|pair| pair.meeting.meets && pair_head(host, pair, spec, lang) == head.0)
     };
     let aside = trouble.filter(|_| good).map(|Trouble { word, at, is_stuck }| {
         let text = if is_stuck { words::RULE_ALONE_STUCK } else { words::RULE_ALONE };
@@ -119,7 +125,7 @@ fn RuleVerdict(props: &RuleProps) -> Html {
     };
     notes.extend(aside);
     let heads = heads.iter().map(|head| html! {
-        <li key={head.0.clone()} class={fine(head).then_some("fine")}>{ explained(&head.0, lang) }<small>{ head.1.clone() }</small></li>
+        <li key={head.0.clone()} class={fine(head).then_some("fine")}>{ explained(host, &head.0, lang) }<small>{ head.1.clone() }</small></li>
     });
     let notes = notes.iter().map(|note| html! { <li key={note.clone()}>{ note }</li> });
     let show = {
@@ -129,7 +135,7 @@ fn RuleVerdict(props: &RuleProps) -> Html {
     html! {
         <div class="verdict-block">
             if let Some(group) = group {
-                <p>{ say(words::AMONG, lang, &[("nodes", &listed(*group, lang))]) }</p>
+                <p>{ say(words::AMONG, lang, &[("nodes", &host.listed(*group, lang))]) }</p>
             }
             <div class={classes!("verdict", class)} role="status">
                 { icon(mark) }
@@ -162,7 +168,7 @@ fn RuleVerdict(props: &RuleProps) -> Html {
     }
 }
 
-fn pair_head(pair: &MustMeet, spec: &Spec, lang: Lang) -> String {
+fn pair_head(host: &Host, pair: &MustMeet, spec: &Spec, lang: Lang) -> String {
     let name = |phase: usize| {
         spec.phases.get(phase).map_or_else(String::new, |word| words::within(word.name.get(lang)))
     };
@@ -171,7 +177,7 @@ fn pair_head(pair: &MustMeet, spec: &Spec, lang: Lang) -> String {
         (None, true) => say(words::MEET_SELF, lang, &[("a", a)]),
         (None, false) => say(words::MEET_BOTH, lang, &[("a", a), ("b", b)]),
         (Some((one, other)), same) => {
-            let (one, other) = (braced(*one), braced(*other));
+            let (one, other) = (host.braced(*one), host.braced(*other));
             let text = if same { words::APART_SELF } else { words::APART_BOTH };
             say(text, lang, &[("one", &one), ("other", &other), ("a", a), ("b", b)])
         }
@@ -183,10 +189,10 @@ fn rule_note(pair: &MustMeet, rule: &Rule, lang: Lang) -> String {
     say(words::RULE_NOTE, lang, &[("r", &r), ("w", &w), ("total", &total)])
 }
 
-fn survival_text(survival: &quorum::Survival, among: NodeSet, lang: Lang) -> String {
+fn survival_text(host: &Host, survival: &quorum::Survival, among: NodeSet, lang: Lang) -> String {
     let largest = survival.largest.and(among);
     let (any, n) = (survival.any as usize, survival.any.to_string());
-    let nodes = listed(largest, lang);
+    let nodes = host.listed(largest, lang);
     let text = match (any, largest.len()) {
         (0, 0) => words::SURVIVES_NONE,
         (0, 1) => words::SURVIVES_SOME,
@@ -199,9 +205,9 @@ fn survival_text(survival: &quorum::Survival, among: NodeSet, lang: Lang) -> Str
     say(text, lang, &[("n", &n), ("nodes", &nodes)])
 }
 
-fn smallest_text(seen: &quorum::Verdict, spec: &Spec, lang: Lang) -> Vec<String> {
+fn smallest_text(host: &Host, seen: &quorum::Verdict, spec: &Spec, lang: Lang) -> Vec<String> {
     let set_text = |phase: &quorum::PhaseVerdict| {
-        let first = added(phase.smallest.first().copied().unwrap_or(NodeSet::EMPTY));
+        let first = host.added(phase.smallest.first().copied().unwrap_or(NodeSet::EMPTY));
         let others = phase.smallest.len().saturating_sub(1);
         match (others, phase.smallest_more) {
             (0, _) => first,
@@ -229,11 +235,11 @@ fn smallest_text(seen: &quorum::Verdict, spec: &Spec, lang: Lang) -> Vec<String>
 }
 
 /// Names the nodes whose votes matter in no phase; `None` if there are none.
-fn idle_text(seen: &quorum::Verdict, among: NodeSet, lang: Lang) -> Option<String> {
+fn idle_text(host: &Host, seen: &quorum::Verdict, among: NodeSet, lang: Lang) -> Option<String> {
     let mut phases = seen.phases.iter().filter(|phase| phase.possible);
     let first = phases.next()?.idle;
     let idle = phases.fold(first, |idle, phase| idle.and(phase.idle)).and(among);
-    (!idle.is_empty()).then(|| say(words::IDLE_ONE, lang, &[("nodes", &listed(idle, lang))]))
+    (!idle.is_empty()).then(|| say(words::IDLE_ONE, lang, &[("nodes", &host.listed(idle, lang))]))
 }
 
 fn alive_text(alive: f64, lang: Lang) -> String {

@@ -37,13 +37,13 @@ pub(super) fn Weights(props: &PartProps) -> Html {
     let node_row = |node: NodeId| {
         let weight = scenario.weights.get(node.index()).copied().unwrap_or(0);
         let power = decides.then(|| PowerProps {
-            text: power_text(&words::name(node), node, &powers, scenario, lang).into(),
+            text: power_text(&host.name(node), node, &powers, scenario, lang).into(),
             share: strictest(&powers, node, scenario),
         });
         let onfocusin = hold(what_if.as_ref(), Varied::Weight(node), (0, most));
         html! {
             <div key={node.0} class="row weight-row" {onfocusin} onfocusout={let_go(what_if.as_ref())}>
-                <Weight host={host.clone()} {lang} {node} name={words::name(node)} {weight} {most} {power} />
+                <Weight host={host.clone()} {lang} {node} name={host.name(node)} {weight} {most} {power} />
             </div>
         }
     };

@@ -17,7 +17,6 @@ use crate::canvas::surface::{Size, use_size};
 use crate::canvas::words;
 use crate::host::{Host, PanelProps, Parting, Place};
 use crate::platform::dom;
-use crate::words::named;
 use live::Live;
 use pointer::Pointer;
 use quorate::draw::Target;
@@ -235,7 +234,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     let class = classes!("pic-field", live.has_parted.then_some("parting"), is_scene.then_some("swiped"));
     html! {
         <div class={classes!("pic-stage", told.then_some("told"))}>
-            if !told { { host.read(|session| live.sentence.view(session, side, is_fresh, lang)) } }
+            if !told { { host.read(|session| live.sentence.view(host, session, side, is_fresh, lang)) } }
             <div class="pic-room">
                 <div
                     {class}
@@ -267,7 +266,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                 <div class="pic-over">{ for menu }</div>
             </div>
             <div class="pic-bar">
-                if !told { <p class="pic-reply" role="status">{ named(&reply) }</p> }
+                if !told { <p class="pic-reply" role="status">{ host.named(&reply) }</p> }
                 { bar }
             </div>
             if !told { { host.goal(&PanelProps { host: host.clone(), version: props.version, lang }, true) } }

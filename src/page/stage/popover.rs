@@ -7,7 +7,7 @@ use crate::controls::stepper::stepper;
 use crate::controls::terms::explained;
 use crate::host::{Host, Place};
 use crate::platform::dom;
-use crate::words::{VOTES_FEWER, VOTES_MORE, VOTES_OF, WHY_WAITS, name, named, say};
+use crate::words::{VOTES_FEWER, VOTES_MORE, VOTES_OF, WHY_WAITS, say};
 use quorate::draw::Target;
 use quorate::model::{Lang, NodeId, NodeSet, Text};
 use quorate::quorum::WEIGHT_MAX;
@@ -27,7 +27,8 @@ const LINKS_MAX: usize = 14;
 /// The menu, as long as its subject exists.
 pub(crate) fn answer(host: &Host, place: &Place) -> Html {
     let lang = host.lang();
-    let Some(About { title, sub, why, choices, node }) = host.read(|session| about(session, place, lang))
+    let Some(About { title, sub, why, choices, node }) =
+        host.read(|session| about(host, session, place, lang))
     else {
         return Html::default();
     };
@@ -36,7 +37,7 @@ pub(crate) fn answer(host: &Host, place: &Place) -> Html {
         own.map(|choice| button(host, place, choice)).collect()
     };
     let folded = |text: Text, inside: Html| html! { <details key={text.en}><summary>{ text.get(lang) }</summary>{ inside }</details> };
-    let why = (!why.is_empty()).then(|| html! { <p class="pic-why">{ explained(&why, lang) }</p> });
+    let why = (!why.is_empty()).then(|| html! { <p class="pic-why">{ explained(host, &why, lang) }</p> });
     let rare = buttons(true);
     let own = node.map(|node| {
         [
@@ -60,7 +61,7 @@ pub(crate) fn answer(host: &Host, place: &Place) -> Html {
     });
     html! {
         <Popover place={place.clone()} {title} {lang}>
-            <small>{ named(&sub) }</small>
+            <small>{ host.named(&sub) }</small>
             { host.read(|session| body(session, place, lang)) }
             <div class="pic-popover-list">{ for buttons(false) }</div>
             { node.and_then(|node| votes(host, node, lang)) }
@@ -86,7 +87,7 @@ struct About {
     node: Option<NodeId>,
 }
 
-fn about(session: &Session, place: &Place, lang: Lang) -> Option<About> {
+fn about(host: &Host, session: &Session, place: &Place, lang: Lang) -> Option<About> {
     let lab = session.lab(place.side)?;
     let (frame, spec) = (lab.frame(), lab.run().spec());
     let why = |topic: Topic| {
@@ -104,7 +105,7 @@ fn about(session: &Session, place: &Place, lang: Lang) -> Option<About> {
             let node = frame.nodes.get(id.index())?;
             choices.node(node, &place.sides);
             let sub = format!("{} · {}", names::role(spec, node, lang), names::epoch(spec, node.epoch, lang));
-            (name(id), sub, why(Topic::Node(id)), Some(id))
+            (host.name(id), sub, why(Topic::Node(id)), Some(id))
         }
         Target::Message(message) => {
             let flight = frame.flights.iter().find(|flight| flight.name() == message)?;
@@ -113,13 +114,13 @@ fn about(session: &Session, place: &Place, lang: Lang) -> Option<About> {
             (title, names::message(spec, flight, lang), why(Topic::Message(message)), None)
         }
         Target::Link(one, other) => {
-            choices.link((NodeSet::only(one), &name(one)), (NodeSet::only(other), &name(other)));
-            (format!("{} ↔ {}", name(one), name(other)), String::new(), String::new(), None)
+            choices.link((NodeSet::only(one), &host.name(one)), (NodeSet::only(other), &host.name(other)));
+            (format!("{} ↔ {}", host.name(one), host.name(other)), String::new(), String::new(), None)
         }
         Target::Site(site) => {
             let site = lab.scenario().sites.get(site)?;
             choices.site(site.nodes, &place.sides);
-            (site.name.clone(), crate::words::listed(site.nodes, lang), String::new(), None)
+            (site.name.clone(), host.listed(site.nodes, lang), String::new(), None)
         }
         Target::Trunk(one, other) => {
             let (one, other) = (lab.scenario().sites.get(one)?, lab.scenario().sites.get(other)?);
@@ -133,7 +134,7 @@ fn about(session: &Session, place: &Place, lang: Lang) -> Option<About> {
             let likely = || frame.nodes.iter().rev().max_by_key(fitness).map(|node| node.id);
             let node = plan.and_then(|plan| plan.target).or_else(likely)?;
             choices.client(node, plan.map(|plan| plan.key).unwrap_or_default());
-            let through = say(words::THROUGH, lang, &[("node", &name(node))]);
+            let through = say(words::THROUGH, lang, &[("node", &host.name(node))]);
             (words::CLIENT_NAME.get(lang).to_owned(), through, String::new(), None)
         }
         Target::Wall | Target::Votes(..) | Target::Step(_) | _ => return None,
@@ -172,7 +173,7 @@ fn votes(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
             && !session.run().spec().phases.is_empty();
         session.focused().scenario().weights.get(node.index()).copied().filter(|_| may)
     })?;
-    let label = |text: Text| say(text, lang, &[("node", &name(node))]);
+    let label = |text: Text| say(text, lang, &[("node", &host.name(node))]);
     let host = host.clone();
     let on_step = Callback::from(move |to| {
         host.act(Action::Edit(Edit::Weight(node, to as u8), None));
@@ -192,8 +193,8 @@ fn links(host: &Host, place: &Place, node: NodeId, lang: Lang) -> Option<Html> {
     let others = Some(others.minus(NodeSet::only(node))).filter(|others| others.len() <= LINKS_MAX)?;
     let buttons = others.iter().map(|other| {
         let onclick = place.turn.reform(move |_| Target::Link(node, other));
-        let label = say(words::LINK_TO, lang, &[("node", &name(other))]);
-        html! { <button class="btn" type="button" aria-label={label} {onclick}>{ name(other) }</button> }
+        let label = say(words::LINK_TO, lang, &[("node", &host.name(other))]);
+        html! { <button class="btn" type="button" aria-label={label} {onclick}>{ host.name(other) }</button> }
     });
     Some(
         html! { <div class="pic-popover-list"><span aria-hidden="true">{ words::LINKS.get(lang) }</span>{ for buttons }</div> },
@@ -209,7 +210,7 @@ fn naming(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
     };
     let own =
         host.read(|session| may(session).then(|| session.scenario().names.get(node.index()).cloned()))?;
-    let host = host.clone();
+    let (placeholder, host) = (host.name(node), host.clone());
     let onchange = Callback::from(move |event: Event| {
         let typed = event.target_unchecked_into::<HtmlInputElement>().value();
         if let Err(refusal) = host.change(|session| session.rename(node, &typed)) {
@@ -219,7 +220,7 @@ fn naming(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
     Some(html! {
         <label class="pic-votes">
             { words::NAME.get(lang) }
-            <input key={node.index()} type="text" value={own.unwrap_or_default()} placeholder={name(node)} {onchange} />
+            <input key={node.index()} type="text" value={own.unwrap_or_default()} {placeholder} {onchange} />
         </label>
     })
 }

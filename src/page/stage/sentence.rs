@@ -2,8 +2,8 @@
 
 use super::live::lab;
 use super::ties::tied;
+use crate::host::Host;
 use crate::platform::dom;
-use crate::words::named;
 use quorate::model::Lang;
 use quorate::scenario::Scenario;
 use quorate::session::{Session, Side, Speed};
@@ -73,7 +73,14 @@ impl Sentence {
         true
     }
 
-    pub(super) fn view(&self, session: &Session, side: Side, is_fresh: bool, lang: Lang) -> Html {
+    pub(super) fn view(
+        &self,
+        host: &Host,
+        session: &Session,
+        side: Side,
+        is_fresh: bool,
+        lang: Lang,
+    ) -> Html {
         let Caption { text, small, alert, mood, .. } = &self.caption;
         let class = match mood {
             Mood::Telling => "pic-caption",
@@ -82,9 +89,9 @@ impl Sentence {
         };
         html! {
             <div class={classes!(class, is_fresh.then_some("intro"))} role="status" aria-live="polite" aria-atomic="true">
-                <p>{ tied(text, lab(session, side), lang) }</p>
-                <small>{ named(small) }</small>
-                <strong class="pic-alert">{ alert.as_deref().map(named) }</strong>
+                <p>{ tied(host, text, lab(session, side), lang) }</p>
+                <small>{ host.named(small) }</small>
+                <strong class="pic-alert">{ alert.as_deref().map(|text| host.named(text)) }</strong>
             </div>
         }
     }

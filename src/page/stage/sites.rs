@@ -4,7 +4,7 @@
 use crate::canvas::words;
 use crate::controls::{NumberBox, input_value};
 use crate::host::Host;
-use crate::words::{name, say};
+use crate::words::say;
 use quorate::draw::Target;
 use quorate::model::{Lang, NodeId, NodeSet, Span, Text};
 use quorate::scenario::PRIORITY_MAX;
@@ -71,7 +71,7 @@ pub(super) fn of_node(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
     let priority = heeds.filter(|heeds| heeds.priorities && !is_arbiter).map(|_| {
         let value = Some(f64::from(scenario.rule().topology().priority(node)));
         let on_change = send.reform(move |to: Option<f64>| Arrange::Priority(node, to.unwrap_or(1.0) as u16));
-        let label = say(words::PRIORITY_OF, lang, &[("node", &name(node))]);
+        let label = say(words::PRIORITY_OF, lang, &[("node", &host.name(node))]);
         field(
             words::PRIORITY,
             lang,

@@ -5,7 +5,6 @@ use crate::canvas::shapes::element;
 use crate::canvas::words;
 use crate::controls::Gestures;
 use crate::host::Host;
-use crate::words::named;
 use quorate::draw::{self, pane_label, round};
 use quorate::model::{Lang, Span, Time, said};
 use quorate::scenario::{Planned, Scenario};
@@ -342,16 +341,12 @@ pub(super) fn stuck_name(name: &str, at: Time, lang: Lang) -> String {
 }
 
 /// The windows of all faults of a scenario.
-pub(super) fn marks(scenario: &Scenario, lanes: &Lanes, lang: Lang) -> Vec<WindowMark> {
+pub(super) fn marks(host: &Host, scenario: &Scenario, lanes: &Lanes, lang: Lang) -> Vec<WindowMark> {
     let faults = scenario.faults.iter().map(|planned| (&planned.fault, planned.enabled));
     let named = |mark: WindowMark| {
         let (fault, stop) = (&scenario.faults[mark.place].fault, crate::words::CLEAN_STOP.get(lang));
-        let label = if scenario.is_stop(fault) { stop.to_owned() } else { named(&mark.label) };
-        WindowMark {
-            name: crate::words::fault_name(&mark.name, scenario.is_stop(fault), lang),
-            label,
-            ..mark
-        }
+        let label = if scenario.is_stop(fault) { stop.to_owned() } else { host.named(&mark.label) };
+        WindowMark { name: host.fault_name(&mark.name, scenario.is_stop(fault), lang), label, ..mark }
     };
     quorate::view::windows(faults, lanes, Time(scenario.duration.0), lang).into_iter().map(named).collect()
 }

@@ -5,9 +5,9 @@ use super::faults::{PlannedFault, Window, capture, times};
 use crate::canvas::shapes::element;
 use crate::canvas::surface::{Size, use_size};
 use crate::canvas::words;
-use crate::host::{PanelProps, PinsProps};
+use crate::host::{Host, PanelProps, PinsProps};
 use crate::platform::dom;
-use crate::words::{listed, moment, named};
+use crate::words::moment;
 use quorate::draw::{Shape, pane_label, round};
 use quorate::model::{Lang, Time};
 use quorate::session::{Action, Session};
@@ -90,13 +90,14 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
         let names = names.filter_map(|same| {
             let ((reign, first), (_, last)) = (same.first()?, same.last()?);
             let pane = Pane { width: last.x + last.width - first.x, ..*first };
-            let node = crate::words::name(reign.node);
+            let node = host.name(reign.node);
             let name = format!("{node} {}", leads(reign.role));
             let text = pane_label(&pane, scale, [name.as_str(), node.as_str()].into_iter());
             Some(element(Shape { class: "reign-name".into(), ..text }))
         });
         let bars: Vec<Html> = bars.chain(names).collect();
-        let windows = |seen| windows(session, &lanes, (f64::from(lines) * row, row), seen, *movable, lang);
+        let windows =
+            |seen| windows(host, session, &lanes, (f64::from(lines) * row, row), seen, *movable, lang);
         let all = windows(end).into_iter().flat_map(|mark| mark.panes);
         let low = all.map(|pane| pane.y + pane.height + 2.0);
         (bars, windows(seen), low.fold(row * f64::from(lines), f64::max))
@@ -205,6 +206,7 @@ fn body(class: &'static str, pane: &Pane) -> Html {
 
 /// The faults that have begun, on lines of their own. If they can be moved, their times are shown.
 fn windows(
+    host: &Host,
     session: &Session,
     lanes: &Lanes,
     (top, row): (f64, f64),
@@ -238,7 +240,7 @@ fn windows(
             FaultKind::Partition { groups } => {
                 let few = groups.iter().min_by_key(|group| group.len()).copied().unwrap_or_default();
                 // A narrow box keeps the first word, which must be all of these nodes.
-                format!("{} {}", listed(few, lang).replace(' ', "\u{a0}"), words::IS_CUT_OFF.get(lang))
+                format!("{} {}", host.listed(few, lang).replace(' ', "\u{a0}"), words::IS_CUT_OFF.get(lang))
             }
             FaultKind::Cut { .. }
             | FaultKind::Slow { .. }
@@ -246,7 +248,12 @@ fn windows(
             | FaultKind::Jump { .. } => mark.label,
         };
         let label = if movable { format!("{label} · {}", times(fault)) } else { label };
-        Some(WindowMark { label: named(&label), name: named(&mark.name), panes: vec![pane], ..mark })
+        Some(WindowMark {
+            label: host.named(&label),
+            name: host.named(&mark.name),
+            panes: vec![pane],
+            ..mark
+        })
     });
     shown.collect()
 }

@@ -1,5 +1,6 @@
 //! The interventions of the run on show: what each of them affects, and its words.
 
+use crate::host::Host;
 use crate::host::sliced::Work;
 use crate::words::{self, say};
 use quorate::model::{Lang, Span, Spec, Text, Time};
@@ -24,11 +25,11 @@ pub(crate) fn hits(session: &Session) -> Option<Work<(Scenario, Vec<Option<Time>
 }
 
 /// An intervention as a sentence.
-pub(crate) fn hand_text(hand: &Intervention, spec: &Spec, lang: Lang) -> String {
+pub(crate) fn hand_text(host: &Host, hand: &Intervention, spec: &Spec, lang: Lang) -> String {
     let at = |at: Time| words::moment(at);
     let by = |by: Span| words::span(by.0);
     let touched = |text: Text, message: Which, name: &str, value: String| {
-        say(text, lang, &[("message", &words::named(&names::touched(spec, message, lang))), (name, &value)])
+        say(text, lang, &[("message", &host.named(&names::touched(spec, message, lang))), (name, &value)])
     };
     match *hand {
         Intervention::Drop { message, at: when } => touched(words::HAND_DROP, message, "at", at(when)),
@@ -40,7 +41,7 @@ pub(crate) fn hand_text(hand: &Intervention, spec: &Spec, lang: Lang) -> String 
             words::HAND_HOLD_UNTIL,
             lang,
             &[
-                ("message", &words::named(&names::touched(spec, message, lang))),
+                ("message", &host.named(&names::touched(spec, message, lang))),
                 ("at", &at(from)),
                 ("until", &at(until)),
             ],
@@ -51,22 +52,18 @@ pub(crate) fn hand_text(hand: &Intervention, spec: &Spec, lang: Lang) -> String 
         }
         Intervention::Timeout { node, timer, at: when } => {
             let timer = spec.timers.get(usize::from(timer)).map_or("?", |word| word.label.get(lang));
-            say(
-                words::HAND_TIMEOUT,
-                lang,
-                &[("node", &words::name(node)), ("timer", timer), ("at", &at(when))],
-            )
+            say(words::HAND_TIMEOUT, lang, &[("node", &host.name(node)), ("timer", timer), ("at", &at(when))])
         }
         Intervention::PutOff { node, timer, by: length, at: when } => {
             let timer = spec.timers.get(usize::from(timer)).map_or("?", |word| word.label.get(lang));
             let values =
-                [("node", &*words::name(node)), ("timer", timer), ("by", &by(length)), ("at", &at(when))];
+                [("node", &*host.name(node)), ("timer", timer), ("by", &by(length)), ("at", &at(when))];
             say(words::HAND_PUT_OFF, lang, &values)
         }
         Intervention::Propose { node, op, at: when } => say(
             words::HAND_PROPOSE,
             lang,
-            &[("node", &words::name(node)), ("op", &op.to_string()), ("at", &at(when))],
+            &[("node", &host.name(node)), ("op", &op.to_string()), ("at", &at(when))],
         ),
     }
 }

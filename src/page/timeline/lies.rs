@@ -9,16 +9,16 @@ use quorate::view::Lanes;
 use yew::prelude::*;
 
 /// A lie as a sentence.
-pub(crate) fn lie_text(lie: Lie, spec: &Spec, lang: Lang) -> String {
+pub(crate) fn lie_text(host: &Host, lie: Lie, spec: &Spec, lang: Lang) -> String {
     let Lie::Message { from, to, kind, nth, how } = lie else {
-        return say(words::LIE_ANSWERS, lang, &[("node", &words::name(lie.teller()))]);
+        return say(words::LIE_ANSWERS, lang, &[("node", &host.name(lie.teller()))]);
     };
     let text = match how {
         Forgery::Later => words::LIE_LATER,
         Forgery::Earlier => words::LIE_EARLIER,
         Forgery::Value | _ => words::LIE_VALUE,
     };
-    let message = words::named(&format!("{from} → {to} {kind} #{nth}"));
+    let message = host.named(&format!("{from} → {to} {kind} #{nth}"));
     say(text, lang, &[("message", &message), ("round", round_word(spec).get(lang))])
 }
 
@@ -39,7 +39,7 @@ pub(super) fn pins(host: &Host, lanes: &Lanes, line: Option<f64>, lang: Lang) ->
             lanes.shows(at.0 as f64) && (line.is_none() || !session.origin().lies.contains(lie))
         };
         let shown = session.run().trace().lies().iter().filter(is_shown);
-        shown.map(|&(lie, at)| (lie, at, lie_text(lie, session.run().spec(), lang))).collect::<Vec<_>>()
+        shown.map(|&(lie, at)| (lie, at, lie_text(host, lie, session.run().spec(), lang))).collect::<Vec<_>>()
     });
     let pin = |(lie, at, name): (Lie, Time, String)| {
         let host = host.clone();

@@ -66,7 +66,7 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
     let lanes = Lanes::new(width, height, nodes, shown, letters);
     let scenario = host.read(|session| ByAddress(Rc::clone(session.focused().scenario())));
     let marks = use_memo((scenario, lanes, lang), |(ByAddress(scenario), lanes, lang)| {
-        faults::marks(scenario, lanes, *lang)
+        faults::marks(host, scenario, lanes, *lang)
     });
 
     {
@@ -214,7 +214,7 @@ fn axis(host: &Host, lanes: &Lanes, lang: Lang) -> Html {
             goal: Selection::Stuck(place),
             name: match quorate::check::left_behind(run, stuck) {
                 Some(nodes) => {
-                    let (at, nodes) = (crate::words::moment(stuck.at), crate::words::listed(nodes, lang));
+                    let (at, nodes) = (crate::words::moment(stuck.at), host.listed(nodes, lang));
                     crate::words::say(crate::words::LEFT_BEHIND, lang, &[("at", &at), ("nodes", &nodes)])
                 }
                 None => faults::stuck_name(stuck.property.name.get(lang), stuck.at, lang),
@@ -300,7 +300,7 @@ fn rows(panel: &PanelProps, lanes: &Lanes, marks: &[WindowMark], parted: Option<
                 </defs>
                 <g class="pic-names" font-size={round(draw::name_size(lanes))} aria-hidden="true">
                     { for weights_now.iter().zip(NodeId::all(lanes.nodes)).map(|(weight, id)| html! {
-                        <Name key={id.index()} lanes={*lanes} node={id} name={crate::words::name(id)} weight={*weight} is_chosen={node == Some(id)} />
+                        <Name key={id.index()} lanes={*lanes} node={id} name={host.name(id)} weight={*weight} is_chosen={node == Some(id)} />
                     }) }
                 </g>
                 <g clip-path="url(#pic-lanes-clip)" aria-hidden="true">

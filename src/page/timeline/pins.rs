@@ -44,16 +44,16 @@ fn stand(hand: &Intervention, hit: Option<Time>) -> Option<(NodeId, Time, Time)>
 }
 
 /// An intervention in a few words.
-fn label(hand: &Intervention, node: NodeId, lang: Lang) -> String {
+fn label(host: &Host, hand: &Intervention, node: NodeId, lang: Lang) -> String {
     let text = match hand {
         Intervention::Drop { .. } => text!("lost on its way to {node}"),
         Intervention::Deliver { .. } => text!("delivered to {node}"),
         Intervention::Hold { .. } | Intervention::Delay { .. } => text!("delayed on its way to {node}"),
         Intervention::Duplicate { .. } => text!("twice to {node}"),
         Intervention::Timeout { .. } | Intervention::PutOff { .. } => text!("timer of {node}"),
-        Intervention::Propose { op, .. } => return words::named(&format!("{node}: {op}")),
+        Intervention::Propose { op, .. } => return host.named(&format!("{node}: {op}")),
     };
-    words::named(&say(text, lang, &[("node", &node.to_string())]))
+    host.named(&say(text, lang, &[("node", &node.to_string())]))
 }
 
 #[component]
@@ -86,7 +86,7 @@ fn Pins(props: &PinsProps) -> Html {
     let xs: Vec<f64> = shown.iter().map(|(.., at, _)| lanes.x(*at)).collect();
     let room = LABEL * lanes.scale;
     let pins = shown.iter().zip(&xs).map(|(&(place, hand, node, from, at, is_in_vain), &x)| {
-        let mut name = hand_text(&hand, scenario.spec(), *lang);
+        let mut name = hand_text(host, &hand, scenario.spec(), *lang);
         if is_in_vain {
             name = format!("{name}{}{}", lang.marks().colon, words::HIT_NOTHING.get(*lang));
         }
@@ -94,7 +94,7 @@ fn Pins(props: &PinsProps) -> Html {
         let is_in_way = |other: &f64| if is_left { x - 2.0 * room..x } else { x + 0.01..x + room }.contains(other);
         // Of pins in one place, the last is on top.
         let is_covered = shown.iter().zip(&xs).any(|((other, ..), own)| *other > place && (own - x).abs() <= 0.01);
-        let label = (line.is_some() && !is_covered && !xs.iter().any(is_in_way)).then(|| label(&hand, node, *lang));
+        let label = (line.is_some() && !is_covered && !xs.iter().any(is_in_way)).then(|| label(host, &hand, node, *lang));
         let y = line.unwrap_or_else(|| lanes.y(node));
         html! {
             <Pin key={place} host={host.clone()} {place} {hand} {name} {at} {end} {may} pixels={lanes.pixels()} {is_in_vain}>

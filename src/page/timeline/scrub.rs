@@ -122,7 +122,7 @@ impl Scrub {
     /// Shows a description of what is under the pointer.
     pub(super) fn tell(&self, event: &PointerEvent, tip: &NodeRef, lang: Lang) {
         let Some((x, y)) = self.point(event) else { return };
-        let told = self.host.read(|session| self.strip.borrow().tell(x, y, session.run(), lang));
+        let told = self.host.read(|session| self.strip.borrow().tell(&self.host, x, y, session.run(), lang));
         show_tip(tip, x, told.as_deref());
     }
 }

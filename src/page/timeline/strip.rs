@@ -3,6 +3,7 @@
 use crate::canvas::brush::Brush;
 use crate::canvas::palette::Palette;
 use crate::canvas::surface::Surface;
+use crate::host::Host;
 use crate::platform::dom;
 use quorate::draw::{Bars, mark_at};
 use quorate::model::{Lang, NodeId, Time};
@@ -158,7 +159,7 @@ impl Strip {
     }
 
     /// Describes what is at a point: `412.3 ms · S1 · leader · term 2`.
-    pub(super) fn tell(&self, x: f64, y: f64, run: &dyn Cluster, lang: Lang) -> Option<String> {
+    pub(super) fn tell(&self, host: &Host, x: f64, y: f64, run: &dyn Cluster, lang: Lang) -> Option<String> {
         let lanes = self.lanes.as_ref()?;
         if x < lanes.left {
             return None;
@@ -166,7 +167,7 @@ impl Strip {
         let at = lanes.time(x).min(run.end());
         let mut out = format!("{:.1} ms", at.as_ms());
         if let Some(node) = lanes.node(y) {
-            out.push_str(&format!(" · {}", crate::words::name(node)));
+            out.push_str(&format!(" · {}", host.name(node)));
             if let Some(doing) = self.doing(node, at) {
                 let spec = run.spec();
                 match doing {

@@ -76,7 +76,7 @@ fn GoalCard(props: &GoalCardProps) -> Html {
     };
     // While the attempt is played, its events are told where the goal stood.
     let is_told = host.read(|session| session.playback().playing);
-    let sentence = (props.bench || is_told).then(|| html! { <p>{ words::named(trial.say.0.get(lang)) }</p> });
+    let sentence = (props.bench || is_told).then(|| html! { <p>{ host.named(trial.say.0.get(lang)) }</p> });
     let next = (props.bench && reached && !trial.is_last).then(|| {
         html! { <button class="btn primary" type="button" onclick={act(Action::Tell(1))}>{ words::WATCH_NEXT.get(lang) }</button> }
     });
@@ -84,7 +84,7 @@ fn GoalCard(props: &GoalCardProps) -> Html {
         let onclick = host.shows(Shown::Share);
         html! { <button class="text-button" type="button" {onclick}>{ words::GOAL_SHARE.get(lang) }</button> }
     });
-    let hint = words::named(goal.hint.get(lang));
+    let hint = host.named(goal.hint.get(lang));
     let is_valid = || host.read(|session| session.origin().solved(&goal).is_some());
     let solve = (goal.solution.is_recorded() && !goal.secret && is_valid()).then(|| {
         // This button goes when the goal is reached.
@@ -144,11 +144,12 @@ fn Tools(props: &ToolsProps) -> Html {
     let has = |name: &str| fields.iter().any(|field| field == name);
     let votes = weights.iter().enumerate().map(|(place, weight)| {
         let node = NodeId::at(place);
-        let (host, label) = (host.clone(), |text: Text| say(text, lang, &[("node", &words::name(node))]));
+        let (name, host) = (host.name(node), host.clone());
+        let label = |text: Text| say(text, lang, &[("node", &name)]);
         let on_step = Callback::from(move |to| host.act(Action::Edit(Edit::Weight(node, to as u8), None)));
         html! {
             <div key={place} role="group" aria-label={label(words::VOTES_OF)}>
-                <b>{ words::name(node) }</b>
+                <b>{ &name }</b>
                 { stepper((*weight).into(), 0..=WEIGHT_MAX.into(), [words::VOTES_FEWER, words::VOTES_MORE].map(label), &on_step) }
             </div>
         }
@@ -169,7 +170,7 @@ fn Tools(props: &ToolsProps) -> Html {
     };
     html! {
         <div class="tools">
-            <p class="tools-reply" role="status">{ reply.as_deref().map(words::named) }</p>
+            <p class="tools-reply" role="status">{ reply.as_deref().map(|text| host.named(text)) }</p>
             if has("weights") { <div class="tools-votes">{ for votes }</div> }
             if has("thresholds") { <div class="tools-votes">{ thresholds(host, Side::First, lang) }</div> }
             if has("faults") && breaks { <p>{ words::GOAL_FAULTS.get(lang) }</p> }

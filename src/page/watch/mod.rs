@@ -287,9 +287,9 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
     let question = question.and_then(|telling| telling.ask.as_ref());
     let answers = question.map(|question| {
         let answers = question.answers.iter().enumerate().map(|(place, (text, _))| {
-            let (host, mode) = (host.clone(), props.mode);
+            let (text, host, mode) = (host.named(text.get(lang)), host.clone(), props.mode);
             let onclick = Callback::from(move |_: MouseEvent| answer(&host, mode, place));
-            html! { <button key={place} class="btn" type="button" {onclick}>{ words::named(text.get(lang)) }</button> }
+            html! { <button key={place} class="btn" type="button" {onclick}>{ text }</button> }
         });
         html! { <div id="picks" class="picks" role="group" tabindex="-1" aria-label={caption.text.clone()}>{ for answers }</div> }
     });
@@ -373,7 +373,7 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
         let name = words::WATCH_PAUSE.get(lang);
         html! { <button key="pause" class="btn icon-only" type="button" aria-label={name} title={name} onclick={act(Action::Pause)}>{ icon(Icon::Pause) }</button> }
     });
-    let tied = |text: &str| host.read(|session| ties::tied(text, session.focused(), lang));
+    let tied = |text: &str| host.read(|session| ties::tied(host, text, session.focused(), lang));
     let broken = (caption.mood == view::Mood::Broken).then_some("broken");
     let long = (caption.text.len() > LONG_BYTES).then_some("long");
     html! {
@@ -383,7 +383,7 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
                     <h2>{ tied(&words::unbroken(&caption.text)) }</h2>
                     <p>{ tied(&caption.small) }</p>
                 </div>
-                if let Some(reply) = &seen.reply { <p class="say-reply" role="status">{ words::named(reply) }</p> }
+                if let Some(reply) = &seen.reply { <p class="say-reply" role="status">{ host.named(reply) }</p> }
                 { for answers }
                 if seen.goal.is_some() { { host.tools(&props.panel, &props.on_mode) } }
             </div>

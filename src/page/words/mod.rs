@@ -6,7 +6,6 @@ mod chrome;
 pub(crate) mod compare;
 mod inspect;
 pub(crate) mod lesson;
-mod names;
 pub(crate) mod recording;
 pub(crate) mod search;
 mod setup;
@@ -16,12 +15,11 @@ mod watch;
 
 pub(crate) use chrome::*;
 pub(crate) use inspect::*;
-pub(crate) use names::{name, named, take_names};
 pub(crate) use setup::*;
 pub(crate) use terms::{field_text, round_word, title};
 pub(crate) use watch::*;
 
-use quorate::model::{Lang, NodeSet, Span, Text, Time, fill};
+use quorate::model::{Lang, Span, Text, Time, fill};
 pub(crate) use quorate::view::names::within;
 
 /// Declares texts: name, English.
@@ -52,38 +50,6 @@ pub(crate) fn unbroken(text: &str) -> String {
         }
         out.push_str(word);
         last = word;
-    }
-    out
-}
-
-/// The name of a fault, with the names of its nodes. That of a crash says if it is a clean stop.
-pub(crate) fn fault_name(name: &str, is_stop: bool, lang: Lang) -> String {
-    let note = is_stop.then(|| format!(" ({})", CLEAN_STOP.get(lang)));
-    named(name) + &note.unwrap_or_default()
-}
-
-/// A list of nodes: `S3, S4, S5` or `S3、S4、S5`. Long lists are cut.
-pub(crate) fn listed(nodes: NodeSet, lang: Lang) -> String {
-    joined(nodes, lang.marks().list)
-}
-
-/// A sum of nodes: `S1 + S2`. Long ones are cut.
-pub(crate) fn added(nodes: NodeSet) -> String {
-    joined(nodes, " + ")
-}
-
-/// A set of nodes: `{S1, S2}`. Long ones are cut.
-pub(crate) fn braced(nodes: NodeSet) -> String {
-    format!("{{{}}}", joined(nodes, ", "))
-}
-
-/// The most nodes that are named.
-const NAMED_MAX: usize = 12;
-
-fn joined(nodes: NodeSet, between: &str) -> String {
-    let mut out = nodes.iter().take(NAMED_MAX).map(name).collect::<Vec<_>>().join(between);
-    if nodes.len() > NAMED_MAX {
-        out.push_str(&format!(" … (+{})", nodes.len() - NAMED_MAX));
     }
     out
 }

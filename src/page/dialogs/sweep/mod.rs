@@ -74,7 +74,7 @@ impl Form {
 type Offer<T> = (String, T);
 
 /// The fields that are worth varying, with values to begin with.
-fn fields(scenario: &Scenario, lang: Lang) -> Vec<Offer<String>> {
+fn fields(host: &Host, scenario: &Scenario, lang: Lang) -> Vec<Offer<String>> {
     let (spec, nodes) = (scenario.spec(), scenario.weights.len());
     let end = scenario.duration.as_ms();
     let mut list = vec![(texts::ONLY_SEEDS.get(lang).to_owned(), String::new())];
@@ -105,7 +105,7 @@ fn fields(scenario: &Scenario, lang: Lang) -> Vec<Offer<String>> {
         list.push((words::capital(&name), format!("thresholds.{}=1..{most}/{most}", phase.id)));
     }
     for node in scenario.nodes().take(9) {
-        let name = say(words::WEIGHT_OF, lang, &[("node", &words::name(node))]);
+        let name = say(words::WEIGHT_OF, lang, &[("node", &host.name(node))]);
         list.push((name, format!("weights[{}]=0..5/6", node.index())));
     }
     list.push((words::DELAY.get(lang).to_owned(), "network.delay=1,5,10,20,50".to_owned()));
@@ -162,7 +162,7 @@ pub(crate) fn Sweep(props: &SearchProps) -> Html {
                 <p>{ scenario.text.get(lang).to_owned() }</p>
                 <p class="hint">{ texts::OWN.get(lang) }{ " " }<button class="text-button" type="button" onclick={other}>{ texts::OTHER.get(lang) }</button></p>
             } else {
-                { fill_in(&form, &scenario, lang) }
+                { fill_in(&props.panel.host, &form, &scenario, lang) }
             }
             <div class="search-line">
                 // The button stays the same element, so that it keeps the focus when its meaning changes.
@@ -227,7 +227,7 @@ fn fewer(scenario: &Scenario) -> Scenario {
 }
 
 /// The form.
-fn fill_in(form: &UseStateHandle<Form>, scenario: &Scenario, lang: Lang) -> Html {
+fn fill_in(host: &Host, form: &UseStateHandle<Form>, scenario: &Scenario, lang: Lang) -> Html {
     let set = |change: fn(&mut Form, String)| {
         let form = form.clone();
         Callback::from(move |text: String| {
@@ -240,7 +240,7 @@ fn fill_in(form: &UseStateHandle<Form>, scenario: &Scenario, lang: Lang) -> Html
         let oninput = put.reform(|event: InputEvent| input_value(&event));
         html! { <input type="text" class="text-box" aria-label={label.get(lang)} spellcheck="false" autocomplete="off" autocapitalize="off" value={value.clone()} {oninput} /> }
     };
-    let fields = fields(scenario, lang);
+    let fields = fields(host, scenario, lang);
     let names = |offers: &[Offer<String>]| {
         offers.iter().map(|(name, _)| name.clone().into()).collect::<Vec<AttrValue>>()
     };
@@ -344,7 +344,7 @@ fn state(props: &SearchProps, search: &Search) -> Html {
             { subject(search, lang) }
             <p class="search-said" aria-hidden="true">{ said.clone() }</p>
             <div class="search-line">{ going.then(|| bar(lang, texts::SWEEP, Some(*done as f64 / (*of).max(1) as f64))) }</div>
-            <Results rows={rows.clone()} {document} {open} {lang} />
+            <Results host={props.panel.host.clone()} rows={rows.clone()} {document} {open} {lang} />
             <p class="hint">{ texts::ELSEWHERE.get(lang) }{ " " }<button class="text-button" type="button" onclick={save}>{ texts::SAVE.get(lang) }</button></p>
         </div>
     }
@@ -352,6 +352,7 @@ fn state(props: &SearchProps, search: &Search) -> Html {
 
 #[derive(PartialEq, Properties)]
 struct ResultsProps {
+    host: Host,
     rows: Vec<SweepRow>,
     /// The document of the sweep.
     document: AttrValue,
@@ -363,9 +364,9 @@ struct ResultsProps {
 /// The results so far: as a grid, or as curves, bars and a table.
 #[component]
 fn Results(props: &ResultsProps) -> Html {
-    let &ResultsProps { ref rows, ref document, ref open, lang } = props;
+    let &ResultsProps { ref host, ref rows, ref document, ref open, lang } = props;
     let known = use_memo((document.clone(), lang), |(document, lang)| {
-        from_json(document).map_or_else(|_| Vec::new(), |of| fields(&of, *lang))
+        from_json(document).map_or_else(|_| Vec::new(), |of| fields(host, &of, *lang))
     });
     // Fields are named as in the form; others by their paths.
     let named = |path: &str| {

@@ -518,7 +518,7 @@ impl Told {
             && let Some(telling) = session.telling(lang)
         {
             let fields = object(&now);
-            put(&fields, "say", &words::named(&telling.caption.text).into());
+            put(&fields, "say", &host.named(&telling.caption.text).into());
             post("beat", fields);
         }
         (self.stop, self.goal) = (stop, goal);

@@ -1,0 +1,67 @@
+//! The names of the nodes on show. Sentences are made with `S1`, `S2`…, and get these names on their way into the page.
+
+use super::Host;
+use crate::words::CLEAN_STOP;
+use quorate::model::picture::Layout;
+use quorate::model::{Lang, Names, NodeId, NodeSet};
+use std::rc::Rc;
+
+/// The most nodes that are named.
+const NAMED_MAX: usize = 12;
+
+/// The names, and what they were made from.
+#[derive(Default)]
+pub(super) struct Naming {
+    source: Option<(Rc<Layout>, Lang)>,
+    names: Names,
+}
+
+impl Host {
+    /// Takes the names from the layout of the run on show.
+    pub(super) fn take_names(&self, layout: &Rc<Layout>) {
+        let (lang, mut naming) = (self.lang(), self.inner.naming.borrow_mut());
+        if !naming.source.as_ref().is_some_and(|source| Rc::ptr_eq(&source.0, layout) && source.1 == lang) {
+            *naming = Naming { source: Some((Rc::clone(layout), lang)), names: layout.names(lang) };
+        }
+    }
+
+    /// The name of a node.
+    pub(crate) fn name(&self, node: NodeId) -> String {
+        self.inner.naming.borrow().names.of(node)
+    }
+
+    /// A text about the run on show, with the name of each node in place of its id.
+    pub(crate) fn named(&self, text: &str) -> String {
+        self.inner.naming.borrow().names.apply(text)
+    }
+
+    /// The name of a fault, with the names of its nodes. That of a crash says if it is a clean stop.
+    pub(crate) fn fault_name(&self, name: &str, is_stop: bool, lang: Lang) -> String {
+        let note = is_stop.then(|| format!(" ({})", CLEAN_STOP.get(lang)));
+        self.named(name) + &note.unwrap_or_default()
+    }
+
+    /// A list of nodes: `S3, S4, S5` or `S3、S4、S5`. Long lists are cut.
+    pub(crate) fn listed(&self, nodes: NodeSet, lang: Lang) -> String {
+        self.joined(nodes, lang.marks().list)
+    }
+
+    /// A sum of nodes: `S1 + S2`. Long ones are cut.
+    pub(crate) fn added(&self, nodes: NodeSet) -> String {
+        self.joined(nodes, " + ")
+    }
+
+    /// A set of nodes: `{S1, S2}`. Long ones are cut.
+    pub(crate) fn braced(&self, nodes: NodeSet) -> String {
+        format!("{{{}}}", self.joined(nodes, ", "))
+    }
+
+    fn joined(&self, nodes: NodeSet, between: &str) -> String {
+        let mut out =
+            nodes.iter().take(NAMED_MAX).map(|node| self.name(node)).collect::<Vec<_>>().join(between);
+        if nodes.len() > NAMED_MAX {
+            out.push_str(&format!(" … (+{})", nodes.len() - NAMED_MAX));
+        }
+        out
+    }
+}
