@@ -118,7 +118,7 @@ struct Inner {
     embedded: bool,
     wish: Callback<Wish>,
     /// The functions of the rest of the page, once it is there.
-    rest: Cell<Option<Rest>>,
+    rest: Cell<Option<&'static Rest>>,
 }
 
 impl PartialEq for Host {
@@ -333,7 +333,7 @@ impl Host {
     }
 
     /// Takes the functions of the rest of the page, and carries out the changes that waited for it.
-    pub(crate) fn take_rest(&self, rest: Rest) {
+    pub(crate) fn take_rest(&self, rest: &'static Rest) {
         self.inner.rest.set(Some(rest));
         self.refresh();
         self.inner.waiting.borrow_mut().extend(self.inner.later.take());

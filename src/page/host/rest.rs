@@ -9,7 +9,6 @@ use quorate::view::Lanes;
 use yew::{Callback, Html, Properties};
 
 /// Functions of the rest of the page that the first part calls.
-#[derive(Clone, Copy)]
 pub(crate) struct Rest {
     /// Carries out an action that changes the scenario.
     pub(crate) change: fn(&Host, &mut Session, Action),

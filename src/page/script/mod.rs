@@ -19,38 +19,42 @@ use crate::host::{ByAddress, Host, PanelProps};
 use crate::platform::interpreter;
 use crate::platform::parts::{self, later};
 use crate::words::NO_INTERPRETER;
+use quorate::model::late::{Functions, Late};
 use quorate::model::{Lang, Text};
 use quorate::scenario::Scenario;
 use quorate::session::{Action, Session};
 use quorate::sim::Flight;
-use std::cell::Cell;
 use wasm_bindgen_futures::spawn_local;
 pub(crate) use ways::{adopt, begin, cards, open_code};
 use yew::prelude::*;
 
-type View = fn(PanelProps) -> Html;
-
-thread_local! {
-    /// Draws the panel, once that and the interpreter are there.
-    static PANEL: Cell<Option<View>> = const { Cell::new(None) };
+/// The functions that are fetched with the first script.
+struct Scripting {
+    panel: fn(PanelProps) -> Html,
 }
 
+impl Functions for Scripting {
+    const TABLE: &'static Self = &Self { panel: |props| html! { <panel::Panel ..props /> } };
+}
+
+/// Filled once the interpreter is there too.
+static SCRIPTING: Late<Scripting> = Late::empty();
+
 later! {
-    script: fn part() -> View {
-        |props| html! { <panel::Panel ..props /> }
+    script: fn part() -> () {
+        SCRIPTING.fill();
     }
 }
 
 /// Whether a scenario cannot be run yet.
 pub(crate) fn waits(scenario: &Scenario) -> bool {
-    scenario.has_script() && PANEL.get().is_none()
+    scenario.has_script() && SCRIPTING.filled().is_none()
 }
 
 /// Fetches what scripts need, or says that it could not.
 pub(crate) async fn fetch() -> Result<(), Text> {
     interpreter::load().await.map_err(|()| NO_INTERPRETER)?;
-    PANEL.set(Some(parts::fetch(part).await.map_err(|_| NO_INTERPRETER)?));
-    Ok(())
+    parts::fetch(part).await.map_err(|_| NO_INTERPRETER)
 }
 
 /// Fetches what scripts need, and goes on unless something else has been opened meanwhile.
@@ -82,7 +86,7 @@ pub(crate) fn apply(host: &Host, session: &mut Session, action: Action) {
 /// The panel with the code, if the lab with the focus runs a script.
 pub(crate) fn view(props: PanelProps) -> Option<Html> {
     let has_code = props.host.read(|session| session.focused().scenario().script().is_some());
-    PANEL.get().filter(|_| has_code).map(|view| view(props))
+    SCRIPTING.filled().filter(|_| has_code).map(|scripting| (scripting.panel)(props))
 }
 
 /// The body of a message that a script has sent.

@@ -293,7 +293,7 @@ impl Component for App {
             host,
         };
         if let Some(rest) = rest::rest() {
-            app.host.take_rest(rest.host);
+            app.host.take_rest(&rest.host);
         }
         app.see(mode);
         if app.host.read(|session| session.recorded().is_some()) {
@@ -348,7 +348,7 @@ impl Component for App {
             Msg::Fetched => {
                 let waiting = self.waiting.take();
                 if let Some(rest) = rest::rest() {
-                    self.host.take_rest(rest.host);
+                    self.host.take_rest(&rest.host);
                     // From now on the address is updated.
                     self.host.refresh();
                     waiting.into_iter().for_each(|msg| ctx.link().send_message(msg));

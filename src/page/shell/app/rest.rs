@@ -37,9 +37,9 @@ use crate::timeline::Timeline;
 use crate::timeline::what_if::Foresight;
 use crate::watch::{Code, fields_words, goal, tools};
 use crate::words::{self, say};
+use quorate::model::late::{Functions, Late};
 use quorate::session::{Action, Session};
 use quorate::survive::from_address;
-use std::cell::OnceCell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
@@ -51,7 +51,6 @@ const KEEP_MS: f64 = 400.0;
 const KEEP_PLAYING_MS: f64 = 2_000.0;
 
 /// The functions through which the rest of the page is called.
-#[derive(Clone, Copy)]
 pub(super) struct Rest {
     /// The functions for panels, which need a session.
     pub(super) host: Hosted,
@@ -67,32 +66,49 @@ pub(super) struct Rest {
     pub(super) begin: fn(Element),
 }
 
-thread_local! {
-    static REST: OnceCell<Rest> = const { OnceCell::new() };
+impl Functions for Rest {
+    const TABLE: &'static Self = &Self {
+        host: Hosted {
+            change: script::apply,
+            part: crate::stage::choices::part,
+            answer,
+            pins: crate::timeline::pins::pins,
+            goal,
+            tools,
+            fields: fields_words,
+        },
+        update,
+        view,
+        over,
+        follow,
+        begin: |root| spawn_local(begin(root)),
+    };
 }
 
-/// The rest of the page, if it is there.
-pub(super) fn rest() -> Option<Rest> {
-    REST.with(|rest| rest.get().copied())
+static REST: Late<Rest> = Late::empty();
+
+/// The rest of the page, if it is there with its style sheets.
+pub(super) fn rest() -> Option<&'static Rest> {
+    REST.filled()
 }
 
 /// Fetches the rest of the page, unless it is there.
 pub(super) async fn fetch() -> Result<(), Missing> {
     let styles = dom::late_styles();
-    let rest = parts::fetch(open).await?;
+    let fill = parts::fetch(open).await?;
     // Continues even if a style sheet failed: a page that looks odd is better than none.
     _ = styles.await;
-    _ = REST.with(|known| known.set(rest));
+    fill();
     Ok(())
 }
 
 later! {
-    rest: fn open() -> Rest {
+    rest: fn open() -> fn() {
         quorate::catalogue::fill();
         quorate::scenario::fill();
         quorate::draw::fill();
-        let host = Hosted { change: script::apply, part: crate::stage::choices::part, answer, pins: crate::timeline::pins::pins, goal, tools, fields: fields_words };
-        Rest { host, update, view, over, follow, begin: |root| spawn_local(begin(root)) }
+        // `fetch` is in the first file, so it must not name the table itself.
+        || REST.fill()
     }
 }
 
