@@ -18,6 +18,7 @@ use crate::sim::{Nodes, Observer, Writes};
 use std::collections::{BTreeMap, VecDeque};
 
 mod effects;
+pub mod invariants;
 mod slips;
 
 pub use slips::Play;

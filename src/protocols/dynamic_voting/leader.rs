@@ -17,15 +17,15 @@ const ENTRIES_MAX: usize = 64;
 /// The state of a leader.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Leader {
-    epoch: Ballot,
-    members: NodeSet,
-    phase: Phase,
+    pub(super) epoch: Ballot,
+    pub(super) members: NodeSet,
+    pub(super) phase: Phase,
     /// The heartbeats since the phase began, up to [`SETTLING_BEATS`].
     age_beats: u8,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-enum Phase {
+pub(super) enum Phase {
     Gathering(BTreeMap<NodeId, Report>),
     Refused {
         lack: Lack,
@@ -49,7 +49,7 @@ enum Phase {
 
 /// How far a member has stored the log, and applied it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-struct Confirmed {
+pub(super) struct Confirmed {
     upto: Index,
     commit: Index,
 }

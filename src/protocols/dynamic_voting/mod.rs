@@ -74,6 +74,8 @@ crate::model::translations!(crate::dynamic_voting);
 mod component;
 mod detector;
 pub(crate) mod entry;
+#[cfg(test)]
+mod invariants;
 mod leader;
 mod member;
 mod messages;
@@ -160,6 +162,8 @@ impl Protocol for DynamicVoting {
         } else {
             node.send_beats(turn);
         }
+        #[cfg(test)]
+        node.invariants();
         node
     }
 
@@ -169,6 +173,8 @@ impl Protocol for DynamicVoting {
             Input::Timer(Timer::Heartbeat) => self.on_heartbeat(turn),
             Input::Request { id, op } => self.on_request(turn, Command { request: id, op }),
         }
+        #[cfg(test)]
+        self.invariants();
     }
 
     fn leave(&mut self, turn: &mut Turn<'_>) {
@@ -177,6 +183,8 @@ impl Protocol for DynamicVoting {
         turn.persist(&mut self.store.disk, Write::Left { epoch, node: turn.me });
         turn.tell(turn.config.others(turn.me), Leave { epoch });
         self.become_outsider();
+        #[cfg(test)]
+        self.invariants();
     }
 
     fn inspect(&self) -> Inspection<'_> {

@@ -1,13 +1,15 @@
 //! The counting rule against an enumeration, and hand-made schedules for the promises of a node.
 
-use super::component::{Component, Electorate, History};
+use super::component::{Component, Count, Electorate, History, Lack};
+use super::leader::{Leader, Phase};
 use super::messages::Message;
 use super::properties::PrimaryChain;
-use super::{DynamicVoting, Office, SPEC, Timer};
+use super::{DynamicVoting, Office, SPEC, Stage, Timer};
 use crate::model::{
-    Ballot, Index, Key, NodeId, NodeSet, Op, Outcome, SettingValue, Settings, Setup, Span, Value,
+    Ballot, Index, Key, NodeId, NodeSet, Op, Outcome, SettingValue, Settings, Setup, Span, Value, Weight,
 };
 use crate::quorum::Rule;
+use crate::rig::invariants::{assert_noticed, run_among_liars};
 use crate::rig::{Rig, Storm, s, write};
 use std::collections::BTreeMap;
 
@@ -25,7 +27,7 @@ fn electorate(weights: &[u8], tie_breaker: bool) -> Electorate {
 
 /// A cluster that has formed its first primary component.
 fn rig(weights: &[u8], tune: impl FnOnce(&mut Settings)) -> Rig<DynamicVoting> {
-    let mut rig = Rig::new(weights, &[], tune).watch_all();
+    let mut rig = Rig::new(weights, &[], tune).watch_all().after_each(DynamicVoting::invariants_among_honest);
     rig.deliver_all();
     rig
 }
@@ -205,4 +207,80 @@ fn storms_with_hasty_suspicions_and_slow_disks_break_nothing() {
         in_doubt += rig.ids().map(|node| rig.fired(node, "InDoubt")).sum::<usize>();
     }
     assert!(formed > 400 && in_doubt > 0, "{formed} components, {in_doubt} in doubt");
+}
+
+#[test]
+fn each_invariant_can_fail() {
+    fn history(node: &mut DynamicVoting) -> &mut History {
+        &mut node.store.disk.history
+    }
+    fn set_stage(node: &mut DynamicVoting, stage: Stage) {
+        node.seat.as_mut().expect("a seat").stage = stage;
+    }
+    fn leader(node: &mut DynamicVoting) -> &mut Leader {
+        node.leader.as_mut().expect("a leader")
+    }
+    const COUNT: Count = Count { votes: Weight(3), total: Weight(3) };
+    // S1 leads, and a request waits for the others.
+    let mut rig = rig(&[1; 3], |_| {});
+    rig.request(s(1), write(1));
+    let check = |node: &DynamicVoting| {
+        node.invariants();
+        node.invariants_among_honest(rig.config());
+    };
+    assert_noticed(
+        rig.node(s(1)),
+        check,
+        &[
+            ("attempts twice in an epoch, or goes back", |node| {
+                history(node).attempts = vec![history(node).last]
+            }),
+            ("has attempted a component without taking its log", |node| {
+                node.store.disk.log_epoch = Ballot::ZERO
+            }),
+            ("has the log of an epoch that it has not joined", |node| node.store.disk.joined = Ballot::ZERO),
+            ("counts by a component that it is no member of", |node| {
+                history(node).last.members = set(&[2, 3])
+            }),
+            ("notes that a stranger has left", |node| history(node).last.left = set(&[4])),
+            ("stays with a leader that it does not back", |node| {
+                node.store.disk.joined = Ballot::new(9, s(2))
+            }),
+            ("is at another stage than its disk says", |node| set_stage(node, Stage::Reported)),
+            ("is at another stage than its disk says", |node| set_stage(node, Stage::Attempted(COUNT))),
+            ("is at another stage than its disk says", |node| history(node).last.members = set(&[1, 2])),
+            ("leads an epoch that is not its own", |node| leader(node).epoch = Ballot::new(9, s(1))),
+            ("leads a component that it is not in", |node| node.seat = None),
+            ("leads as an arbiter", |node| node.store.holds_data = false),
+            ("has applied entries that it does not hold", |node| node.store.commit = Index(2)),
+            ("serves without its own attempt", |node| set_stage(node, Stage::Refused(Lack::Data))),
+            ("counts a stranger's answer", |node| {
+                let Phase::Serving { confirmed, .. } = &mut leader(node).phase else { return };
+                confirmed.entry(s(4)).or_default();
+            }),
+            ("would answer a request with the outcome of another", |node| {
+                node.store.disk.log.truncate(Index(0))
+            }),
+            ("has applied a request without answering it", |node| node.store.commit = Index(1)),
+        ],
+    );
+}
+
+#[test]
+fn the_invariants_hold_in_storms_with_each_flaw() {
+    for (flaw, seed) in SPEC.flaws.iter().flat_map(|flaw| (0..8).map(move |seed| (flaw.id, seed))) {
+        let mut rig = rig(&[1; 4], |settings| {
+            settings.set("suspect", SettingValue::Span(Span::ms(80)));
+            settings.set_flaw(flaw, true);
+        })
+        // A storm would end at the first violation.
+        .watch(Vec::new());
+        rig.storm(seed, 4_000, Storm { timeout: 120, lose: 150, crash: 4, ..Storm::over_slow_disks() });
+        assert!(rig.ids().any(|node| rig.fired(node, "Propose") > 1), "{flaw}, seed {seed}");
+    }
+}
+
+#[test]
+fn the_invariants_hold_among_liars() {
+    run_among_liars::<DynamicVoting>(0);
 }

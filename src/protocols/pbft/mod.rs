@@ -57,6 +57,8 @@ crate::model::translations!(crate::pbft);
 
 mod catch_up;
 pub(crate) mod entry;
+#[cfg(test)]
+mod invariants;
 mod messages;
 mod order;
 mod picture;
@@ -144,6 +146,8 @@ impl Protocol for Pbft {
             node.adopt_view(turn);
         }
         turn.set_timer(Timer::Status, turn.config.set.status);
+        #[cfg(test)]
+        node.invariants(turn.me, turn.config);
         node
     }
 
@@ -164,6 +168,8 @@ impl Protocol for Pbft {
             Input::Request { id, op } => self.on_request(turn, Command { request: id, op }),
         }
         self.advance(turn);
+        #[cfg(test)]
+        self.invariants(turn.me, turn.config);
     }
 
     fn become_twin(&mut self, _turn: &mut Turn<'_>) {

@@ -16,7 +16,7 @@ impl NewView {
 
     /// The numbers after that checkpoint up to the last prepared one. Each gets the request that was prepared in the
     /// latest view, or else a null request.
-    fn carried(&self, config: &Config) -> impl Iterator<Item = (Index, Command)> {
+    pub(super) fn carried(&self, config: &Config) -> impl Iterator<Item = (Index, Command)> {
         let is_heeded = !config.flaws.ignores_prepared;
         let prepared = move || {
             self.changes.iter().flat_map(|(_, change)| change.prepared.iter()).filter(move |_| is_heeded)

@@ -57,6 +57,8 @@ crate::model::translations!(crate::tendermint);
 
 pub(crate) mod entry;
 mod gossip;
+#[cfg(test)]
+mod invariants;
 mod messages;
 mod picture;
 mod properties;
@@ -164,6 +166,8 @@ impl Protocol for Tendermint {
         };
         node.begin_height(turn);
         node.resume(turn);
+        #[cfg(test)]
+        node.invariants(turn.me, turn.config.flaws);
         node
     }
 
@@ -178,6 +182,8 @@ impl Protocol for Tendermint {
             Input::Timer(timer) => self.on_timer(turn, timer),
             Input::Request { id, op } => self.on_request(turn, Command { request: id, op }),
         }
+        #[cfg(test)]
+        self.invariants(turn.me, turn.config.flaws);
     }
 
     fn become_twin(&mut self, _turn: &mut Turn<'_>) {

@@ -1,8 +1,10 @@
 //! PBFT in the rig. S1 is the primary of view 0, S2 that of view 1; a liar's votes are handed in by the test.
 
 use super::messages::{PrePrepare, Signed};
+use super::store::Write;
 use super::*;
-use crate::model::{Key, Op, Phase, SettingValue, SignedVote, Value};
+use crate::model::{Durable as _, Key, Op, Phase, SettingValue, SignedVote, Value};
+use crate::rig::invariants::{assert_noticed, run_among_liars};
 use crate::rig::{Play, Rig, Storm, s, write};
 
 /// Four replicas, with a checkpoint after every second request.
@@ -147,4 +149,48 @@ fn storms_break_nothing() {
         decisions += rig.decides().len();
     }
     assert!(decisions > 100, "{decisions}");
+}
+
+#[test]
+fn each_invariant_can_fail() {
+    fn later(view: u32, n: u32, phase: Phase) -> SignedVote {
+        SignedVote::new(Index(n), view, phase as u8, Some(Command::NOOP))
+    }
+    // S4 has prepared and committed number 1 in view 0, and again in view 1.
+    let mut rig = cluster();
+    rig.request(s(1), write(1));
+    rig.deliver_all();
+    replace_primary(&mut rig);
+    assert_noticed(
+        rig.node(s(4)),
+        |node| node.invariants(s(4), rig.config()),
+        &[
+            ("signs twice in a step", |node| node.disk.signed.push(later(1, 1, PREPARE))),
+            ("signs in a view that it has left", |node| node.disk.signed.push(later(0, 2, PREPARE))),
+            ("signs in a view that has not begun", |node| node.disk.signed.push(later(2, 2, PREPARE))),
+            ("signs in a view that has not begun", |node| node.disk.is_changing = true),
+            ("signs outside the water marks", |node| node.disk.signed.push(later(1, 5, PREPARE))),
+            ("signs outside the water marks", |node| node.disk.stable = Index(2)),
+            ("commits without a prepared certificate on disk", |node| node.disk.prepared.clear()),
+            ("commits without a prepared certificate on disk", |node| {
+                node.disk.prepared.insert(Index(1), node.disk.signed[0]);
+            }),
+            ("does not count its own vote", |node| node.book = Book::default()),
+            ("is prepared for what it has not signed", |node| node.disk.signed.clear()),
+            ("keeps votes from before the stable checkpoint", |node| {
+                node.disk.apply(&Write::Stable(Index(2)))
+            }),
+            ("is wrong about being the primary", |node| node.is_primary = true),
+            ("does not count its own view change", |node| node.disk.apply(&Write::Leave(2))),
+            ("is in a view without its new-view message", |node| node.disk.start = None),
+            ("has not prepared what the new view carries over", |node| {
+                (node.disk.signed, node.disk.prepared) = Default::default();
+            }),
+        ],
+    );
+}
+
+#[test]
+fn the_invariants_hold_among_liars() {
+    run_among_liars::<Pbft>(3);
 }

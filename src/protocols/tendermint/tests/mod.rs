@@ -3,7 +3,8 @@
 use super::messages::Signed;
 use super::spec::PROPOSAL;
 use super::*;
-use crate::model::{Key, Op, Phase, Settings, Value};
+use crate::model::{Key, Log, Op, Phase, Settings, Term, Value};
+use crate::rig::invariants::{assert_noticed, complaint, run_among_liars};
 use crate::rig::{Play, Rig, Storm, s, write};
 
 fn cluster(tune: impl FnOnce(&mut Settings)) -> Rig<Tendermint> {
@@ -33,7 +34,11 @@ fn last(rig: &Rig<Tendermint>) -> Option<(u32, Phase, Option<Command>)> {
 
 /// S4 is locked on block 1 since round 0, and has gone on to round 1.
 fn locked() -> Rig<Tendermint> {
-    let mut rig = cluster(|_| {});
+    locked_with(|_| {})
+}
+
+fn locked_with(tune: impl FnOnce(&mut Settings)) -> Rig<Tendermint> {
+    let mut rig = cluster(tune);
     propose(&mut rig, 1, 0, block(1), None);
     hand(&mut rig, &[1, 2], 0, PREVOTE, block(1));
     assert_eq!(last(&rig), Some((0, PRECOMMIT, block(1))));
@@ -178,4 +183,64 @@ fn storms_break_nothing() {
         decisions += rig.decides().len();
     }
     assert!(decisions > 100, "{decisions}");
+}
+
+#[test]
+fn each_invariant_can_fail() {
+    fn vote(height: u32, round: u32, phase: Phase) -> SignedVote {
+        SignedVote::new(Index(height), round, phase as u8, block(2))
+    }
+    fn sign(node: &mut Tendermint, vote: SignedVote) {
+        node.disk.signed.push(vote);
+        node.book.add(vote, s(4));
+    }
+    assert_noticed(
+        locked().node(s(4)),
+        |node| node.invariants(s(4), Flaws::default()),
+        &[
+            ("has signed for a later height", |node| sign(node, vote(2, 0, PREVOTE))),
+            ("keeps votes for a committed height", |node| node.disk.log = Log::of_terms([Term(1)])),
+            ("counts a vote twice", |node| node.doubles.push((vote(1, 0, PREVOTE), Weight(1)))),
+            ("is locked in a later round", |node| node.lock = Some(vote(1, 2, PRECOMMIT))),
+            ("has a lock that is not on disk", |node| _ = node.disk.signed.pop()),
+            ("is locked on a block whose proposal it lacks", |node| node.book = Book::default()),
+            ("signs twice in a step, or goes back", |node| sign(node, vote(1, 0, PRECOMMIT))),
+            ("signs twice in a step, or goes back", |node| sign(node, vote(1, 0, PROPOSAL.into()))),
+            ("has signed in a later round", |node| sign(node, vote(1, 2, PREVOTE))),
+            ("is in another step than its last signature says", |node| node.step = Step::Idle),
+            ("is in another step than its last signature says", |node| node.round = 0),
+            ("is in another step than its last signature says", |node| node.step = Step::Prevote),
+            ("is in another step than its last signature says", |node| node.step = Step::Precommit),
+            ("denies a lock", |node| sign(node, vote(1, 1, PROPOSAL.into()).with(Lock::NoneAfter(None)))),
+            ("does not count its own vote", |node| node.disk.signed.push(vote(1, 1, PROPOSAL.into()))),
+            ("is not locked on its last precommit for a block", |node| node.lock = None),
+        ],
+    );
+}
+
+#[test]
+fn a_flaw_is_excused_from_an_invariant_that_it_breaks() {
+    for (flaw, message) in [
+        ("counts-twice", "counts a vote twice"),
+        ("ignores-lock", "denies a lock"),
+        ("forgets-vote", "signs twice in a step, or goes back"),
+    ] {
+        let mut rig = locked_with(|settings| settings.set_flaw(flaw, true));
+        rig.crash(s(4));
+        rig.restart(s(4));
+        hand(&mut rig, &[1, 3, 3], 1, PREVOTE, block(2));
+        propose(&mut rig, 2, 1, block(2), None);
+        if flaw == "forgets-vote" {
+            rig.crash(s(4));
+            rig.restart(s(4));
+            propose(&mut rig, 1, 0, block(3), None);
+        }
+        let found = complaint(|| rig.node(s(4)).invariants(s(4), Flaws::default()));
+        assert_eq!(found.as_deref(), Some(message), "{flaw}");
+    }
+}
+
+#[test]
+fn the_invariants_hold_among_liars() {
+    run_among_liars::<Tendermint>(3);
 }

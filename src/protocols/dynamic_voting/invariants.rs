@@ -1,0 +1,66 @@
+//! The conditions on a single node that hold after every step.
+
+use super::component::Component;
+use super::leader::Phase;
+use super::store::Durable;
+use super::{Config, DynamicVoting, Flaws, Stage};
+
+impl DynamicVoting {
+    /// The conditions that hold whatever the others send. Panics if one does not, which is a bug in this module.
+    pub(super) fn invariants(&self) {
+        let (me, Durable { joined, history, log_epoch, .. }) = (self.detector.me(), &self.store.disk);
+        assert!(
+            history.iter().is_sorted_by(|a, b| a.epoch < b.epoch),
+            "attempts twice in an epoch, or goes back"
+        );
+        assert!(history.latest().epoch <= *log_epoch, "has attempted a component without taking its log");
+        assert!(log_epoch <= joined, "has the log of an epoch that it has not joined");
+        for component in history.iter() {
+            assert!(component.members.contains(me), "counts by a component that it is no member of");
+            assert!(component.left.minus(component.members).is_empty(), "notes that a stranger has left");
+        }
+        if let Some(seat) = self.seat {
+            assert!(
+                self.detector.backs() == Some(joined.node()),
+                "stays with a leader that it does not back"
+            );
+            let is_own = |known: &Component| (known.epoch, known.members) == (*joined, seat.members);
+            let agrees = match seat.stage {
+                Stage::Reported => history.latest().epoch < *joined,
+                Stage::Refused(_) => true,
+                Stage::Attempted(_) => history.attempts.last().is_some_and(is_own),
+                Stage::Formed(_) => is_own(&history.last) && history.attempts.is_empty(),
+            };
+            assert!(agrees, "is at another stage than its disk says");
+        }
+        if let Some(leader) = &self.leader {
+            assert!(leader.epoch == *joined && joined.node() == me, "leads an epoch that is not its own");
+            assert!(
+                self.seat.is_some_and(|seat| seat.members == leader.members),
+                "leads a component that it is not in"
+            );
+            assert!(self.store.holds_data, "leads as an arbiter");
+        }
+    }
+
+    /// The conditions that also rest on the other nodes. The protocol tolerates no liar, and a node cannot tell one, so
+    /// only tests without liars check them.
+    pub(super) fn invariants_among_honest(&self, config: &Config) {
+        let (log, commit) = (&self.store.disk.log, self.store.commit);
+        // Every flaw allows two primary components, and the log of one then replaces that of the other.
+        let is_one_chain = config.flaws == Flaws::default();
+        assert!(commit <= log.last_index() || !is_one_chain, "has applied entries that it does not hold");
+        let Some(leader) = &self.leader else { return };
+        let Phase::Serving { confirmed, waiting } = &leader.phase else { return };
+        assert!(
+            self.seat.is_some_and(|seat| matches!(seat.stage, Stage::Attempted(_) | Stage::Formed(_))),
+            "serves without its own attempt"
+        );
+        assert!(confirmed.keys().all(|node| leader.members.contains(*node)), "counts a stranger's answer");
+        for (index, request) in waiting {
+            let is_logged = log.get(*index).is_some_and(|entry| entry.command.request == *request);
+            assert!(is_logged, "would answer a request with the outcome of another");
+            assert!(*index > commit || !is_one_chain, "has applied a request without answering it");
+        }
+    }
+}

@@ -1,0 +1,73 @@
+//! Tests a protocol's own invariants: that each can fail, and that all hold in the simulated world.
+
+use super::{Chance, registered};
+use crate::catalogue;
+use crate::model::{Forgery, Lie, NodeId, NodeSet, Protocol, Settings, Time};
+use crate::quorum::Rule;
+use crate::sim::{ClientPlan, Delay, Fault, FaultKind, Plan, Progress};
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+/// The message of a condition, and a change of a node's state that breaks it.
+pub type Damage<P> = (&'static str, fn(&mut P));
+
+/// The message with which a check panics; `None` if it passes.
+pub fn complaint(check: impl FnOnce()) -> Option<String> {
+    let panic = catch_unwind(AssertUnwindSafe(check)).err()?;
+    panic.downcast_ref::<&str>().map(|text| (*text).to_owned()).or_else(|| panic.downcast_ref().cloned())
+}
+
+/// Asserts that a node passes a check, and fails it after each damage, with that damage's message.
+pub fn assert_noticed<P: Protocol>(node: &P, check: impl Fn(&P), damages: &[Damage<P>]) {
+    check(node);
+    for (message, damage) in damages {
+        let mut damaged = node.clone();
+        damage(&mut damaged);
+        assert_eq!(complaint(|| check(&damaged)).as_deref(), Some(*message));
+    }
+}
+
+/// Simulates four nodes with twins, lies, partitions and restarts, without flaws and with each one. The protocol
+/// checks its invariants in every step.
+pub fn run_among_liars<P: Protocol>(threshold: u32) {
+    let (mut answered, mut violated) = (0, 0);
+    for flaw in P::SPEC.flaws.iter().map(Some).chain([None]) {
+        let mut settings = Settings::defaults(P::SPEC.settings);
+        flaw.into_iter().for_each(|flaw| settings.set_flaw(flaw.id, true));
+        for seed in 0..20 {
+            let plan = hostile_plan::<P>(threshold, seed);
+            let mut run = catalogue::open(registered::<P>(), plan, &settings, Time::ms(2_500));
+            while run.advance(10_000) == Progress::Running {}
+            answered += run.history().operations().iter().filter(|one| one.returned.is_some()).count();
+            violated += usize::from(!run.violations().is_empty());
+        }
+    }
+    assert!(answered > 100 && violated > 0, "too tame: {answered} answers, {violated} runs with violations");
+}
+
+/// A plan in which one or two of four nodes have twins, and change a third of their first messages.
+fn hostile_plan<P: Protocol>(threshold: u32, seed: u64) -> Plan {
+    let mut chance = Chance(seed);
+    let liars: Vec<NodeId> =
+        (0..=seed as usize % 2).map(|next| NodeId::at((seed as usize / 2 + next) % 4)).collect();
+    let rule = Rule::new(&[1; 4], &vec![threshold; P::SPEC.phases.len()]).with_twins(&liars);
+    let (mut topology, all) = (rule.topology().clone(), NodeSet::full(rule.nodes()));
+    let passed_on = P::SPEC.byzantine.map_or(&[][..], |byzantine| byzantine.passed_on);
+    for kind in P::SPEC.messages.iter().map(|word| word.name).filter(|kind| !passed_on.contains(kind)) {
+        for (from, to) in rule.liars().iter().flat_map(|from| all.iter().map(move |to| (from, to))) {
+            let how = Forgery::NAMED[chance.below(3)].1;
+            topology.lies.push(Lie::Message { from, to, kind, nth: 1 + chance.below(3) as u32, how });
+        }
+    }
+    let mut plan = Plan::calm(rule.with_topology(topology), seed);
+    (plan.disk, plan.network.duplicate_ppm) = (Delay::Constant(2_000), 50_000);
+    plan.clients = vec![ClientPlan::default(); 2];
+    for start in (0..2_000).step_by(500) {
+        let side: NodeSet = all.iter().filter(|_| chance.below(2) == 0).collect();
+        let kind = FaultKind::Partition { groups: vec![side, all.minus(side)] };
+        plan.faults.push(Fault { kind, from: Time::ms(start), until: Some(Time::ms(start + 400)) });
+        let (node, from) = (NodeId::at(chance.below(rule.nodes())), start + chance.below(450) as u64);
+        let kind = FaultKind::Crash { node, amnesia: chance.below(8) == 0 };
+        plan.faults.push(Fault { kind, from: Time::ms(from), until: Some(Time::ms(from + 30)) });
+    }
+    plan
+}

@@ -1,0 +1,64 @@
+//! The conditions on a single validator that hold after every step, whatever the others send.
+
+use super::spec::PROPOSAL;
+use super::{Flaws, PRECOMMIT, PREVOTE, Step, Tendermint};
+use crate::model::{Index, Lock, NodeId, SignedVote};
+
+impl Tendermint {
+    /// Panics if a condition does not hold, which is a bug in this module.
+    pub(super) fn invariants(&self, me: NodeId, flaws: Flaws) {
+        let height = self.height();
+        assert!(self.disk.signed.iter().all(|vote| vote.slot <= height), "has signed for a later height");
+        assert!(
+            self.book.after(Index(0)).first().is_none_or(|(vote, _)| vote.slot >= height),
+            "keeps votes for a committed height"
+        );
+        assert!(self.doubles.is_empty() || flaws.counts_twice, "counts a vote twice");
+        if let Some(lock) = self.lock {
+            assert!(lock.round <= self.round, "is locked in a later round");
+            assert!(
+                lock.slot == height && self.disk.signed.contains(&lock),
+                "has a lock that is not on disk"
+            );
+            let proposal = SignedVote::new(height, lock.round, PROPOSAL, lock.command);
+            let proposers = self.book.signers(height, |vote| vote.joins(&proposal));
+            assert!(!proposers.is_empty(), "is locked on a block whose proposal it lacks");
+        }
+        // That flaw begins the height again after a restart, whatever is on disk.
+        if !flaws.forgets_vote {
+            self.keeps_its_word(me, flaws);
+        }
+    }
+
+    /// The conditions on what it has signed at its height.
+    fn keeps_its_word(&self, me: NodeId, flaws: Flaws) {
+        let signed: Vec<&SignedVote> =
+            self.disk.signed.iter().filter(|vote| vote.slot == self.height()).collect();
+        let place = |vote: &SignedVote| (vote.round, vote.phase != PROPOSAL, vote.phase);
+        assert!(signed.is_sorted_by(|a, b| place(a) < place(b)), "signs twice in a step, or goes back");
+
+        assert!(signed.iter().all(|vote| vote.round <= self.round), "has signed in a later round");
+        let last = signed.last().filter(|vote| vote.round == self.round).map(|vote| usize::from(vote.phase));
+        let agrees = match self.step {
+            Step::Idle => signed.is_empty(),
+            Step::Propose => last.is_none_or(|phase| phase == usize::from(PROPOSAL)),
+            Step::Prevote => last == Some(PREVOTE),
+            Step::Precommit => last == Some(PRECOMMIT),
+        };
+        assert!(agrees, "is in another step than its last signature says");
+
+        let mut lock: Option<SignedVote> = None;
+        for vote in signed {
+            if vote.lock == Lock::Taken {
+                lock = Some(*vote);
+            } else if let Lock::NoneAfter(round) = vote.lock {
+                assert!(round >= lock.map(|lock| lock.round) || flaws.ignores_lock, "denies a lock");
+            }
+            assert!(
+                self.book.signers(vote.slot, |own| own == vote).contains(me),
+                "does not count its own vote"
+            );
+        }
+        assert!(self.lock == lock, "is not locked on its last precommit for a block");
+    }
+}
