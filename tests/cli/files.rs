@@ -213,9 +213,8 @@ fn people_are_neither_merged_nor_lost() {
 
 #[test]
 fn answers_to_the_lesson_of_an_earlier_release_are_graded_by_its_goals() {
-    let editions = include_str!("../../src/quorate/class/editions.jsonl");
-    let edition = from_json(editions.lines().find(|line| line.contains(LESSON)).expect("an edition"))
-        .expect("a lesson");
+    let mut lessons = include_str!("../released/3aeb9aff/lessons.jsonl").lines().flat_map(from_json);
+    let edition = lessons.find(|lesson| lesson.id == LESSON).expect("an edition");
     let (_, goal) = edition.goals().nth(1).expect("a goal");
     let link = to_link(&edition.solved(goal).expect("a scenario"), None);
     let (code, marks, errors) = graded("earlier.csv", &format!("Ann,{link}\n"));

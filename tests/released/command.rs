@@ -21,6 +21,8 @@ struct Call {
     fields: BTreeMap<String, Vec<String>>,
     /// The heading of a CSV table.
     columns: Option<String>,
+    /// The whole output, where programs read it and it has no names to go by.
+    output: Option<String>,
 }
 
 /// The input whose verdict was wrong, and the options that give the released one: its register starts at 0, which a
@@ -70,7 +72,7 @@ fn changed_fields(released: &BTreeMap<String, Vec<String>>, output: &str) -> Vec
 fn options_and_their_values_are_accepted() {
     for file in frozen("options.txt") {
         for line in text(&file).lines() {
-            let parsed = quorate::cli::command().try_get_matches_from(line.split(' '));
+            let parsed = quorate::cli::whole().try_get_matches_from(line.split(' '));
             // `--help` and `--version` are errors with the exit code 0.
             if let Some(error) = parsed.err().filter(|error| error.exit_code() != 0) {
                 panic!("{line}\n{error}");
@@ -85,7 +87,11 @@ fn calls_keep_their_exit_codes_fields_and_columns() {
     for file in frozen("calls.jsonl") {
         let _ = fs::remove_dir_all(&scratch);
         fs::create_dir_all(&scratch).expect("a folder");
-        for Call { args, exit, fields, columns } in values(&text(&file)) {
+        for Call { args, exit, fields, columns, output: whole } in values(&text(&file)) {
+            // Its node needs `python3`.
+            if args[0] == "exec" && !cfg!(unix) {
+                continue;
+            }
             let mut args: Vec<_> =
                 args.iter().map(|arg| arg.replace("TMP", &scratch.to_string_lossy())).collect();
             if args.iter().any(|arg| arg == CORRECTED.0) {
@@ -96,6 +102,9 @@ fn calls_keep_their_exit_codes_fields_and_columns() {
             assert_eq!(ended.status.code(), Some(exit), "{args:?}: {errors}");
             if !fields.is_empty() {
                 assert_eq!(changed_fields(&fields, &output), [""; 0], "{args:?}");
+            }
+            if let Some(whole) = whole {
+                assert_eq!(output, whole, "{args:?}");
             }
             if let Some(columns) = columns {
                 let head = output.lines().next().unwrap_or_default();

@@ -1,6 +1,7 @@
 //! Holds today's code against what users of a release have. See `README.md`.
 
 mod command;
+mod lessons;
 mod numbers;
 mod stored;
 
@@ -21,6 +22,13 @@ use serde_json::Value;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+/// The newest first.
+const RELEASES: [&str; 3] = ["ea51be13", "3aeb9aff", "788d53ce"];
+
+fn root() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released")
+}
+
 fn listed(folder: &Path) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder).expect("a readable folder");
     let mut paths: Vec<PathBuf> = entries.map(|entry| entry.expect("a readable entry").path()).collect();
@@ -28,11 +36,10 @@ fn listed(folder: &Path) -> Vec<PathBuf> {
     paths
 }
 
-/// The file or folder with this name, of each release that has it.
+/// The file or folder with this name, of each release that has it; the newest first.
 fn frozen(name: &str) -> Vec<PathBuf> {
-    let releases = listed(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released"));
     let found: Vec<PathBuf> =
-        releases.iter().map(|release| release.join(name)).filter(|path| path.exists()).collect();
+        RELEASES.iter().map(|release| root().join(release).join(name)).filter(|path| path.exists()).collect();
     assert!(!found.is_empty(), "no release has {name}");
     found
 }
@@ -60,6 +67,14 @@ fn lost(released: &Value, today: &Value, path: &str) -> Vec<String> {
         _ if released == today => Vec::new(),
         _ => vec![format!("{path}: {released} has become {today}")],
     }
+}
+
+#[test]
+fn every_folder_is_a_listed_release() {
+    let folders: Vec<_> = listed(&root()).into_iter().filter(|path| path.is_dir()).collect();
+    let mut releases = RELEASES.map(|release| root().join(release));
+    releases.sort();
+    assert_eq!(folders, releases);
 }
 
 #[test]

@@ -5,6 +5,7 @@ use quorate::ask::Run;
 use quorate::history::recording;
 use quorate::model::{Lang, Time};
 use quorate::scenario::{self, Scenario, from_address, from_json, graded, lesson_of, replay, to_json};
+use quorate::survive;
 use quorate::sweep::Sweep;
 use serde::Deserialize;
 use serde_json::Value;
@@ -47,6 +48,16 @@ fn documents_are_written_again_with_all_that_they_had() {
         lost(&values(&text(&path))[0], &values(&written)[0], &path.display().to_string())
     });
     assert_eq!(losses.collect::<Vec<_>>(), [""; 0]);
+}
+
+#[test]
+fn lessons_are_written_again_with_all_that_they_had() {
+    for file in frozen("lessons.jsonl") {
+        for lesson in values::<Value>(&text(&file)) {
+            let written = to_json(&from_json(&lesson.to_string()).expect("a lesson"));
+            assert_eq!(lost(&lesson, &values(&written)[0], &lesson["id"].to_string()), [""; 0]);
+        }
+    }
 }
 
 #[test]
@@ -101,6 +112,16 @@ fn names_in_the_gallery_open_a_scenario_of_their_protocol() {
             let found = from_address(&format!("#scenario={name}"));
             let protocol = found.map(|found| found.map(|(scenario, _)| scenario.entry.id));
             assert_eq!(protocol, Ok(name.split('/').next()), "{name}");
+        }
+    }
+}
+
+#[test]
+fn links_to_clusters_open_a_run_of_their_system() {
+    for file in frozen("clusters.jsonl") {
+        for (link, system) in values::<(String, String)>(&text(&file)) {
+            let (run, _) = survive::from_address(&link).ok().flatten().unwrap_or_else(|| panic!("{link}"));
+            assert_eq!(run.cluster.expect("a cluster")["system"], system, "{link}");
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Grades a class list, a row at a time.
 
-use super::editions;
+use super::editions::Poll;
 use super::grades::{Attempt, Grades, Person, Problem, Source};
 use super::handed::{Handed, has_same_tasks};
 use super::list::{self, Entry};
@@ -20,6 +20,8 @@ pub struct Grading {
     may_choose: bool,
     /// Whether the class has got a handout that varies, so that only signed links count.
     varies: bool,
+    /// The vote on the lesson's edition while it lasts, and the number of people who have voted.
+    poll: Option<(Poll, usize)>,
     /// The link to the lesson, once that is chosen.
     link: String,
     /// The goals that each copy reaches, by its link: many students make the same one.
@@ -54,6 +56,7 @@ impl Grading {
             graded: 0,
             may_choose: false,
             varies: false,
+            poll: None,
             link: String::new(),
             known: BTreeMap::new(),
             answered: Vec::new(),
@@ -67,7 +70,7 @@ impl Grading {
         Self { may_choose: true, ..self }
     }
 
-    /// The lesson by which rows are graded. The links may replace it, in a step that runs nothing yet.
+    /// The lesson by which rows are graded. The links may replace it, in a step that runs no script yet.
     #[must_use]
     pub const fn lesson(&self) -> &Scenario {
         &self.grades.lesson
@@ -83,6 +86,8 @@ impl Grading {
     pub fn advance(&mut self) -> bool {
         if self.rows.len() < self.entries.len() {
             self.read(self.rows.len());
+        } else if let Some((poll, person)) = self.poll.take() {
+            self.vote(poll, person);
         } else if self.link.is_empty() {
             self.choose_lesson();
         } else if self.graded < self.rows.len() {
@@ -120,7 +125,7 @@ impl Grading {
 
     fn choose_lesson(&mut self) {
         let links = links_by_person(&self.rows);
-        let Grades { lesson, source, people, .. } = &mut self.grades;
+        let Grades { lesson, source, .. } = &mut self.grades;
         let answers = |lesson: &Scenario, link: &Handed| lesson.has_tasks() && link.check(lesson).is_ok();
         let own =
             |lesson: &Scenario| votes(&links, |link| link.has_tasks_of(lesson) && answers(lesson, link));
@@ -129,15 +134,32 @@ impl Grading {
         {
             (*lesson, *source) = (theirs.signed(""), Source::Links);
         }
-        let count = |edition: &Scenario| votes(&links, |link| answers(edition, link));
-        if let Some(edition) = editions::earlier(lesson).into_iter().max_by_key(count)
-            && count(&edition) > count(lesson)
-        {
-            (*lesson, *source) = (edition, Source::Edition);
-        }
-        self.link = to_link(lesson, None);
         let varied = votes(&links, |link| link.handout().is_some_and(|handout| handout.varies));
         self.varies = 2 * varied >= links.len();
+        match Poll::of(lesson) {
+            Some(poll) => self.poll = Some((poll, 0)),
+            None => self.begin_table(),
+        }
+    }
+
+    /// Counts a person's vote on the edition. After the last one, the lesson is chosen.
+    fn vote(&mut self, mut poll: Poll, person: usize) {
+        let rows = self.rows.iter().filter(|row| row.person == person);
+        poll.count(&rows.flat_map(|row| row.links.iter().flatten()).collect::<Vec<_>>());
+        if person + 1 < self.firsts.len() {
+            self.poll = Some((poll, person + 1));
+            return;
+        }
+        if let Some(edition) = poll.earlier_winner() {
+            (self.grades.lesson, self.grades.source) = (edition, Source::Edition);
+        }
+        self.begin_table();
+    }
+
+    /// Gives each person an empty row for the tasks of the chosen lesson.
+    fn begin_table(&mut self) {
+        let Grades { lesson, people, .. } = &mut self.grades;
+        self.link = to_link(lesson, None);
         let blank = |first: &usize| Person {
             name: self.entries[*first].name.clone(),
             id: self.entries[*first].id.clone(),

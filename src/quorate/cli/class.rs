@@ -18,9 +18,6 @@ pub(crate) fn grade(
 ) -> Result<u8, Failure> {
     let word = lesson;
     let (lesson, _) = source::scenario(word, lang)?;
-    if lesson.goals().next().is_none() {
-        return Err(Failure::Input(said!(lang, "{word}: this scenario has no goals to grade.", word)));
-    }
     if let Some(refusal) = lesson.invalid_solution() {
         // Grading needs only the fields of a solution, so it goes on.
         complain(&Failure::Input(format!("{word}: {}", refusal.sentence(lang))));
@@ -29,6 +26,10 @@ pub(crate) fn grade(
     let grading = Grading::new(lesson, &list, &input::whole(file, lang)?);
     let Grades { lesson, source, people, problems } =
         grading.map_err(|why| Failure::Input(why.get(lang).to_owned()))?.finish();
+    // An earlier edition may have goals although today's has none.
+    if lesson.goals().next().is_none() {
+        return Err(Failure::Input(said!(lang, "{word}: this scenario has no goals to grade.", word)));
+    }
     if source == Source::Edition {
         complain(&said!(
             lang,

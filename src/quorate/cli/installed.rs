@@ -49,7 +49,10 @@ Examples:
     Completions { shell: Shell },
 }
 
-fn whole() -> clap::Command {
+/// The description of the program `quorate`: [`command`], and the subcommands that other programs do not inherit.
+#[doc(hidden)]
+#[must_use]
+pub fn whole() -> clap::Command {
     Installed::augment_subcommands(command())
 }
 

@@ -37,7 +37,7 @@ mod terminal;
 mod verify;
 pub mod www;
 
-pub use installed::main;
+pub use installed::{main, whole};
 
 use crate::ask::{self, Export, TraceFormat};
 use crate::model::{Lang, Span, Time, said};

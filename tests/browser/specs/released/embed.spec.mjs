@@ -6,23 +6,27 @@ import { serveHost } from "../../support/hosts.mjs";
 import { test as base, expect } from "../../support/page.mjs";
 import { playhead, stage, traceOf, transport } from "../../support/steps.mjs";
 
-const RELEASE = new URL("../../../released/3aeb9aff/", import.meta.url);
-const frozen = (name) => JSON.parse(readFileSync(new URL(name, RELEASE), "utf8"));
-const MESSAGES = frozen("messages.json");
-const LESSON = frozen("documents/own.lesson.json");
+const RELEASES = new URL("../../../released/", import.meta.url);
+const frozen = (name) => JSON.parse(readFileSync(new URL(name, RELEASES), "utf8"));
+const MESSAGES = frozen("3aeb9aff/messages.json");
+const LESSON = frozen("3aeb9aff/documents/own.lesson.json");
+const CLICKER = frozen("ea51be13/messages.json");
+
+const framed = ({ frame }) => `<!DOCTYPE html><title>A frame</title>
+  <script>heard = []; addEventListener("message", ({ data }) => heard.push(data));</script>
+  <iframe width="800" height="500" src="https://example.org/quorate/${frame}"></iframe>`;
 
 const PAGES = {
-  "/frame.html": `<!DOCTYPE html><title>A frame</title>
-    <script>heard = []; addEventListener("message", ({ data }) => heard.push(data));</script>
-    <iframe width="800" height="500" src="https://example.org/quorate/${MESSAGES.frame}"></iframe>`,
+  "/frame.html": framed(MESSAGES),
+  "/clicker.html": framed(CLICKER),
   "/element.html": `<!DOCTYPE html><title>An element</title>
     <script src="https://example.org/quorate/embed.js"></script><quorate-run scenario="raft/two-leaders"></quorate-run>`,
 };
 
 const test = base.extend({
-  /** The address of a site with the release's files. */
+  /** The address of a site with the releases' files. */
   site: async ({ baseURL }, use) => {
-    const host = await serveHost(fileURLToPath(RELEASE), baseURL, PAGES);
+    const host = await serveHost(fileURLToPath(RELEASES), baseURL, PAGES);
     await use(host.address);
     host.close();
   },
@@ -36,9 +40,22 @@ async function heard(page, fields) {
   return (await page.waitForFunction(find, { quorate: 1, ...fields }, { polling: 50 })).jsonValue();
 }
 
+/** A function that sends a request to the page's frame, and waits for the answer. */
+function asking(page) {
+  let id = 0;
+  return async (request) => {
+    id += 1;
+    await page.evaluate((message) => globalThis.frames[0].postMessage(message, "*"), { quorate: 1, id, ...request });
+    const answer = await heard(page, { id });
+    // Events are sent when the frame has drawn what it answered.
+    await page.frames()[1].evaluate(() => new Promise((done) => globalThis.requestAnimationFrame(() => setTimeout(done))));
+    return answer;
+  };
+}
+
 test("attributes and code blocks choose the run and how it is shown", async ({ page, site }) => {
   await page.setViewportSize({ width: 1440, height: 2400 });
-  await page.goto(`${site}embed.html`);
+  await page.goto(`${site}3aeb9aff/embed.html`);
   const [visible, file, named, block] = ["visible", "file", "named", "block"].map((id) => page.frameLocator(`#${id} iframe`));
   const get = (selector, name) => () => page.locator(selector).evaluate((run, name) => run[name], name);
 
@@ -110,15 +127,7 @@ test("the element has its methods, properties and events", async ({ page, site }
 test("a frame answers requests and reports events with all their fields", async ({ page, site }) => {
   await page.goto(`${site}frame.html`);
   expect(await heard(page, { event: "ready" })).toMatchObject({ at: 100, scenario: { id: "raft/leader-crash" } });
-  let id = 0;
-  const ask = async (request) => {
-    id += 1;
-    await page.evaluate((message) => globalThis.frames[0].postMessage(message, "*"), { quorate: 1, id, ...request });
-    const answer = await heard(page, { id });
-    // Events are sent when the frame has drawn what it answered.
-    await page.frames()[1].evaluate(() => new Promise((done) => globalThis.requestAnimationFrame(() => setTimeout(done))));
-    return answer;
-  };
+  const ask = asking(page);
   for (const [request, expected] of MESSAGES.requests) {
     const answer = await ask(request);
     expect(answer, request.do).toMatchObject(expected);
@@ -131,4 +140,38 @@ test("a frame answers requests and reports events with all their fields", async 
   }
   for (const request of MESSAGES.refused) expect(typesOf(await ask(request)), request.do).toMatchObject({ error: "string" });
   for (const [event, types] of Object.entries(MESSAGES.events)) expect(typesOf(await heard(page, { event })), event).toMatchObject(types);
+});
+
+test("a run fits its box, steps, hands keys over, and opens other views and clusters", async ({ page, site }) => {
+  await page.setViewportSize({ width: 1440, height: 3200 });
+  await page.goto(`${site}ea51be13/embed.html`);
+  const frames = ["fit", "keys", "sequence", "quorums", "cluster"].map((id) => page.frameLocator(`#${id} iframe`));
+  for (const frame of frames) await traceOf(frame);
+  const [fit, keys, sequence, quorums] = frames;
+
+  await expect.poll(() => page.locator("#fit iframe").boundingBox()).toMatchObject({ width: 450, height: 300 });
+  await expect.poll(() => fit.locator("html").evaluate(() => innerWidth)).toBeGreaterThan(890);
+  expect(await page.locator("#fit").evaluate((run) => run.step(1))).toMatchObject({ moved: true });
+  await page.locator("#keys").evaluate((run) => {
+    globalThis.heard = [];
+    run.addEventListener("key", ({ detail }) => globalThis.heard.push(detail));
+  });
+  await keys.getByRole("heading", { level: 2 }).click();
+  await page.keyboard.press(CLICKER.key.key);
+  await heard(page, { event: "key", ...CLICKER.key });
+
+  const [one, other] = [sequence, quorums].map((frame) => frame.locator(".pic-nodes").first());
+  await expect.poll(async () => (await one.innerHTML()) === (await other.innerHTML()), "two views of one run").toBe(false);
+  await expect.poll(() => page.locator("#cluster").evaluate((run) => run.scenario)).toMatchObject({ cluster: { system: "etcd" } });
+});
+
+test("a frame steps through its story, takes an accent, and hands keys over", async ({ page, site }) => {
+  await page.goto(`${site}clicker.html`);
+  await heard(page, { event: "ready" });
+  const ask = asking(page);
+  for (const [request, expected] of CLICKER.requests) expect(await ask(request), JSON.stringify(request)).toMatchObject(expected);
+  for (const request of CLICKER.refused) expect(typesOf(await ask(request)), request.do).toMatchObject({ error: "string" });
+  await page.frameLocator("iframe").getByRole("heading", { level: 2 }).click();
+  await page.keyboard.press(CLICKER.key.key);
+  await heard(page, { event: "key", ...CLICKER.key });
 });

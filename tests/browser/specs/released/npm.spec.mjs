@@ -6,14 +6,17 @@ import { cpSync } from "node:fs";
 import { createRequire } from "node:module";
 
 const PACKAGE = new URL("../../../../target/npm/", import.meta.url);
-const PROGRAM = new URL("../../../released/3aeb9aff/programs/npm.mts", import.meta.url);
+/** The name under which each release's program imports the package. */
+const NAMES = { "3aeb9aff": "quorate", ea51be13: "quorate-playground" };
 const TSC = createRequire(import.meta.url).resolve("typescript/bin/tsc");
 
-test("a user of the npm package is compiled and run unchanged", { tag: "@full" }, () => {
-  cpSync(PACKAGE, test.info().outputPath("node_modules/quorate"), { recursive: true });
-  cpSync(PROGRAM, test.info().outputPath("npm.mts"));
-  for (const args of [[TSC, "--strict", "--target", "es2022", "--module", "nodenext", "npm.mts"], ["npm.mjs"]]) {
-    const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: test.info().outputDir, encoding: "utf8" });
-    expect(status, stdout + stderr).toBe(0);
-  }
-});
+for (const [release, name] of Object.entries(NAMES)) {
+  test(`a user of the npm package of ${release} is compiled and run unchanged`, { tag: "@full" }, () => {
+    cpSync(PACKAGE, test.info().outputPath(`node_modules/${name}`), { recursive: true });
+    cpSync(new URL(`../../../released/${release}/programs/npm.mts`, import.meta.url), test.info().outputPath("npm.mts"));
+    for (const args of [[TSC, "--strict", "--target", "es2022", "--module", "nodenext", "npm.mts"], ["npm.mjs"]]) {
+      const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: test.info().outputDir, encoding: "utf8" });
+      expect(status, stdout + stderr).toBe(0);
+    }
+  });
+}

@@ -2,6 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { inflateRawSync } from "node:zlib";
+import { editor, panel } from "../../support/code.mjs";
 import { expect, test } from "../../support/page.mjs";
 import { kept, traceOf } from "../../support/steps.mjs";
 
@@ -12,12 +13,12 @@ const leaveGoal = (page) => page.getByRole("button", { name: "Leave this goal" }
 const stored = (page, key) => page.evaluate((key) => localStorage.getItem(key), key);
 
 /** Opens the page in a browser that has stored these items. */
-async function revisit(page, items) {
+async function revisit(page, items, address = "./") {
   await page.addInitScript((items) => {
     // Firefox also runs this in the blank page, which has no storage.
     if (location.host) Object.entries(items).forEach(([key, value]) => localStorage.setItem(key, value));
   }, items);
-  await page.goto("./");
+  await page.goto(address);
   await traceOf(page);
   // The address is written when what was stored is open.
   await expect(page).toHaveURL(/#/);
@@ -68,5 +69,26 @@ test("an address keeps its mode, and the goal that is tried or recorded", async 
     await expect(page.locator("html")).toHaveAttribute("data-open", open);
     if (goal) await expect(leaveGoal(page)).toBeVisible();
     if (record) await expect(page.getByRole("region", { name: "Show how it is reached" })).toBeVisible();
+  }
+});
+
+test("a student's name and work on a handout come back", async ({ page }) => {
+  const items = JSON.parse(frozen("ea51be13/storage.json"));
+  await revisit(page, items);
+  const dialog = page.getByRole("dialog");
+  await expect(dialog.getByRole("textbox", { name: "Your name" })).toHaveValue(items["quorate.student"]);
+  await dialog.getByRole("button", { name: "Begin", exact: true }).click();
+  await page.locator("header").getByRole("button", { name: "Hand in", exact: true }).click();
+  await expect(dialog.getByRole("listitem").last().locator("small")).toHaveText("reached");
+});
+
+test("a student's code and passed exercises come back", async ({ page }) => {
+  const items = JSON.parse(frozen("ea51be13/storage.json"));
+  await revisit(page, items, "./#scenario=script/election");
+  const exercises = panel(page).getByRole("combobox", { name: "Exercise" });
+  await expect(exercises.getByRole("option", { name: /✓/ })).toHaveText([/^1\. /]);
+  for (const [option, name] of [[{ index: 0 }, "register"], [{ label: "Free play" }, "own"]]) {
+    await exercises.selectOption(option);
+    await expect(editor(page)).toContainText(items[`quorate.draft.${name}`].split("\n")[0]);
   }
 });

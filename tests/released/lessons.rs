@@ -1,0 +1,184 @@
+//! What a class has handed in for a released lesson is graded by that release's tasks.
+//!
+//! `QUORATE_BLESS=1 cargo test --test all released::lessons::editions` writes the editions that grading needs.
+
+use super::{frozen, text, values};
+use quorate::class::{Grades, Grading, Source, Work};
+use quorate::scenario::{Scenario, find, from_json, from_link, of_goal, to_link};
+use serde::Deserialize;
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::Path;
+
+const EDITIONS: &str = "src/quorate/class/editions.jsonl";
+
+/// Each lesson of each release, with its line; the newest release first.
+fn lessons() -> Vec<(String, Scenario)> {
+    let all: String = frozen("lessons.jsonl").iter().map(|file| text(file)).collect();
+    all.lines().map(|line| (line.to_owned(), from_json(line).expect("a lesson"))).collect()
+}
+
+fn today(id: &str) -> &'static Scenario {
+    find(id).unwrap_or_else(|| panic!("the gallery lacks {id}"))
+}
+
+/// The oldest edition of a lesson.
+fn released(id: &str) -> Scenario {
+    let mut all = lessons().into_iter().map(|(_, lesson)| lesson);
+    all.rfind(|lesson| lesson.id == id).expect("a released lesson")
+}
+
+fn grades(lesson: &Scenario, list: &str) -> Grades {
+    Grading::new(lesson.clone(), "class.csv", list).expect("a list").finish()
+}
+
+/// The link of a student who has answered all questions rightly, and has solved the first goals.
+fn handed_in(lesson: &Scenario, goals: usize) -> String {
+    let copy = lesson.handed_out(true).signed("Ann");
+    let mut work = Work::new(&copy);
+    for (beat, question) in lesson.questions() {
+        work.answer(beat, question.answers.iter().position(|(_, is_right)| *is_right));
+    }
+    for (beat, goal) in lesson.goals().take(goals) {
+        work.attempt(&copy, beat, &copy.solved(goal).expect("a scenario"), true);
+    }
+    work.link(&copy)
+}
+
+/// The link to each goal's solution, as the page shares it: it names the lesson, but not the release.
+fn solutions(lesson: &Scenario) -> Vec<String> {
+    let name = format!("#scenario={}", lesson.id);
+    let link =
+        |(beat, goal)| to_link(&lesson.solved(goal).expect("a scenario"), None) + &of_goal(&name, beat);
+    lesson.goals().map(link).collect()
+}
+
+fn rows(name: &str, links: &[String]) -> String {
+    links.iter().map(|link| format!("{name},https://example.org/{link}\n")).collect()
+}
+
+fn marks(grades: &Grades) -> Vec<Vec<bool>> {
+    grades.people.iter().map(|person| person.reached().collect()).collect()
+}
+
+/// Whether a lesson has the run and the tasks of another one, so that it grades the work on that one's handout.
+fn stands_for(lesson: &Scenario, other: &Scenario) -> bool {
+    // Without its name it has no editions.
+    let alone = Scenario { id: String::new(), ..lesson.clone() };
+    grades(&alone, &rows("Ann", &[handed_in(other, 0)])).problems.is_empty()
+}
+
+#[test]
+fn editions_are_the_released_lessons_that_have_changed() {
+    let mut editions: Vec<(String, Scenario)> = Vec::new();
+    for (line, lesson) in lessons() {
+        let later = editions.iter().map(|(_, edition)| edition).filter(|edition| edition.id == lesson.id);
+        if !later.chain([today(&lesson.id)]).any(|later| stands_for(later, &lesson)) {
+            editions.push((line + "\n", lesson));
+        }
+    }
+    let derived: String = editions.into_iter().map(|(line, _)| line).collect();
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(EDITIONS);
+    if std::env::var_os("QUORATE_BLESS").is_some() {
+        fs::write(&file, &derived).expect("the file is written");
+    }
+    assert!(text(&file) == derived, "{EDITIONS} is outdated: run this test with QUORATE_BLESS=1");
+}
+
+#[test]
+fn the_solutions_of_a_released_lesson_reach_all_its_goals() {
+    for (_, lesson) in lessons() {
+        let named = solutions(&lesson);
+        let bare = named.iter().filter_map(|link| Some(link.split_once('&')?.0.to_owned())).collect();
+        for links in [named, bare] {
+            let grades = grades(today(&lesson.id), &rows("Ann", &links));
+            assert_eq!(marks(&grades), [vec![true; links.len()]], "{}: {:?}", lesson.id, grades.problems);
+        }
+    }
+}
+
+#[test]
+fn the_work_on_a_released_handout_gets_all_points() {
+    for (_, lesson) in lessons() {
+        let grades = grades(today(&lesson.id), &rows("Ann", &[handed_in(&lesson, usize::MAX)]));
+        let all = lesson.goals().count() + lesson.questions().count();
+        assert_eq!(grades.points(&grades.people[0]), Some(all), "{}: {:?}", lesson.id, grades.problems);
+    }
+}
+
+#[test]
+fn one_answer_to_a_removed_goal_tells_the_edition_of_a_class() {
+    let links = solutions(&released("average/five-numbers"));
+    let list = [rows("Ann", &links[..1]), rows("Bo", &links[..1]), rows("Cy", &links[2..])].concat();
+    let lesson = today("average/five-numbers");
+    // The page lets the links choose the lesson, and the command does not.
+    let in_page = Grading::new(lesson.clone(), "class.csv", &list).expect("a list").or_by_their_lesson();
+    for grades in [grades(lesson, &list), in_page.finish()] {
+        assert_eq!(grades.source, Source::Edition);
+        assert_eq!(marks(&grades), [[true, false, false], [true, false, false], [false, false, true]]);
+    }
+}
+
+#[test]
+fn answers_to_todays_lesson_are_graded_by_it() {
+    for (_, lesson) in lessons().iter().filter(|(_, lesson)| !stands_for(today(&lesson.id), lesson)) {
+        let own = today(&lesson.id);
+        for link in solutions(own) {
+            assert_eq!(grades(own, &rows("Ann", &[link])).source, Source::Given, "{}", own.id);
+        }
+    }
+}
+
+#[test]
+fn a_missed_goal_of_an_edition_is_shown_as_attempted() {
+    let lesson = released("average/five-numbers");
+    let (beat, _) = lesson.goals().last().expect("a goal");
+    let link = to_link(&lesson.unsaid(), None) + &of_goal("#scenario=average/five-numbers", beat);
+    let grades = grades(today(&lesson.id), &rows("Ann", &[link]));
+    let attempts = grades.people[0].attempts.iter().map(|attempt| Some(attempt.as_ref()?.is_reached));
+    assert_eq!(attempts.collect::<Vec<_>>(), [None, None, Some(false)]);
+}
+
+/// A class list, and the grades that its release gave.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Class {
+    list: String,
+    /// A document, or the name of a lesson of the gallery.
+    lesson: String,
+    people: BTreeMap<String, Grade>,
+}
+
+/// The goals reached, the answers, and the points.
+type Grade = (Vec<bool>, Vec<Option<usize>>, Option<usize>);
+
+#[test]
+fn classes_keep_their_grades() {
+    for file in frozen("classes.jsonl") {
+        let beside = |name: &str| text(&file.with_file_name(name));
+        for Class { list, lesson, people } in values(&text(&file)) {
+            let lesson = find(&lesson).cloned().or_else(|| from_json(&beside(&lesson)).ok());
+            let grades = grades(&lesson.expect("a lesson"), &beside(&list));
+            let today = grades.people.iter().map(|one| {
+                (one.name.clone(), (one.reached().collect(), one.answers.clone(), grades.points(one)))
+            });
+            assert_eq!(today.collect::<BTreeMap<_, _>>(), people, "{list}: {:?}", grades.problems);
+        }
+    }
+}
+
+/// The key is a hash of the handout as it is written today.
+#[test]
+fn stored_work_is_found_by_its_handout() {
+    let mut found = 0;
+    for file in frozen("storage.json") {
+        let items: BTreeMap<String, String> = values(&text(&file)).remove(0);
+        let Some(student) = items.get("quorate.student") else { continue };
+        let (handout, _) = from_link(&items["quorate.session"]).ok().flatten().expect("a handout");
+        let handout = handout.signed(student);
+        let stored = items.get(&format!("quorate.work.{}", Work::key(&handout))).expect("the same key");
+        assert_eq!(Work::unpacked(stored).map(|work| work.score(&handout)), Some(100.0));
+        found += 1;
+    }
+    assert!(found > 0);
+}
