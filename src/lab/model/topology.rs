@@ -25,6 +25,24 @@ pub struct Latency {
     pub delay: SpanRange,
 }
 
+/// The way in which a fault happens, beyond its kind.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub enum Manner {
+    /// As its kind says.
+    Plain,
+    /// A crash that is a clean stop: the node finishes its writes, and tells the others if its protocol can.
+    Clean,
+}
+
+/// The manners of a list of faults, on their way between the fields that store them.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default)]
+pub struct Manners {
+    /// The clean stops, each by its node and its start, in order.
+    pub clean: Vec<(NodeId, Time)>,
+}
+
 /// All that is known of a cluster's nodes besides their votes. A run finds it in its [`Rule`](super::Rule).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 #[non_exhaustive]
@@ -57,6 +75,17 @@ pub struct Heeds {
     pub priorities: bool,
     /// Whether a node can lead first: see [`Protocol::lead`](super::Protocol::lead).
     pub leader: bool,
+}
+
+impl Manner {
+    /// Its name in documents.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Plain => "plain",
+            Self::Clean => "clean",
+        }
+    }
 }
 
 impl Site {
@@ -106,6 +135,16 @@ impl Topology {
     #[must_use]
     pub fn is_stop(&self, node: NodeId, at: Time) -> bool {
         self.stops.contains(&(node, at))
+    }
+
+    /// The manners of the run's faults.
+    pub(crate) fn manners(&self) -> Manners {
+        Manners { clean: self.stops.clone() }
+    }
+
+    #[doc(hidden)]
+    pub fn set_manners(&mut self, Manners { clean }: Manners) {
+        self.stops = clean;
     }
 }
 

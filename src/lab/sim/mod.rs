@@ -12,6 +12,7 @@ mod faults;
 mod frame;
 mod host;
 mod journeys;
+mod manner;
 mod name;
 mod network;
 mod numbers;
@@ -25,6 +26,7 @@ mod sieve;
 mod storm;
 mod timeline;
 mod trace;
+mod transit;
 mod world;
 mod writes;
 
@@ -50,5 +52,7 @@ pub use sieve::Sieve;
 pub use storm::storm;
 pub use timeline::{Cluster, EVENTS_MAX, Moment, Progress, Timeline};
 pub use trace::Trace;
+#[doc(hidden)]
+pub use transit::Transit;
 pub use world::World;
 pub use writes::Writes;

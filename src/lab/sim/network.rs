@@ -8,6 +8,7 @@ use super::numbers::Counter;
 use super::plan::Plan;
 use super::random::{Force, Stream};
 use super::record::Loss;
+use super::transit::Transit;
 use crate::model::{Fact, NodeId, Numbering, Span, Spec, Time};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -140,9 +141,6 @@ pub(super) struct Network {
 /// The arrival time of a message that is never released: after the end of every run.
 const FOREVER: Time = Time(1 << 60);
 
-/// The number of resends after which a message on a FIFO link is taken to have arrived.
-const RESENDS_MAX: u32 = 16;
-
 impl Network {
     pub(super) fn new(spec: &Spec, plan: &Plan) -> Self {
         let (nodes, links) = (plan.rule.nodes(), &plan.network);
@@ -207,30 +205,10 @@ impl Network {
         let network = &plan.network;
         let own = self.own.iter().find(|(kind, _)| *kind == envelope.kind);
         let law = own.map(|(_, delay)| delay).or(self.distances.of(from, to)).unwrap_or(&network.delay);
-        let mut delay = law.draw(&mut stream);
-        let loss_ppm = network.loss_ppm.saturating_add(weather.loss_ppm());
-        if network.fifo {
-            for _ in 0..RESENDS_MAX {
-                if !stream.chance(loss_ppm) {
-                    break;
-                }
-                // A resend takes a further round trip, the time in which no acknowledgement came.
-                delay.0 += 2 * law.draw(&mut stream).0;
-            }
-        } else if stream.chance(loss_ppm) {
-            envelope.lost = Some(Loss::Chance);
-        }
-        let copy = !network.fifo && stream.chance(network.duplicate_ppm);
-        for law in weather.extra(&plan.faults, from, to) {
-            delay.0 += law.draw(&mut stream).0;
-        }
-        if weather.cuts(from, to) {
-            envelope.lost = Some(Loss::Cut);
-        }
-        envelope.arrives = sent + delay;
-        let by_chance = copy.then(|| law.draw(&mut stream));
+        let transit = Transit::draw(plan, weather, (from, to), law, &mut stream);
+        (envelope.arrives, envelope.lost) = (sent + transit.delay, transit.lost);
         let Touched { copied, dropped, alone } = hands.touch(envelope);
-        let doubled = copied.or(by_chance).filter(|_| envelope.lost.is_none() && !alone);
+        let doubled = copied.or(transit.duplicate).filter(|_| envelope.lost.is_none() && !alone);
         let mut twin = doubled.map(|later| {
             let (nth, arrives) = (next(counts, true), envelope.arrives + later);
             Envelope { number: self.numbers.next(), nth, copy: true, arrives, ..*envelope }

@@ -9,7 +9,7 @@ use super::format::document::{self, OF_PROTOCOL, Protocol};
 use super::format::fault::FAULTS;
 use super::format::form::*;
 use super::format::votes::OtherWeights;
-use super::{Claim, Planned, Quorums, TITLE_MAX};
+use super::{Claim, FaultEntry, Planned, Quorums, TITLE_MAX};
 use crate::catalogue::Entry;
 use crate::model::Settings;
 use crate::quorum::{Rule, apart};
@@ -48,6 +48,14 @@ pub struct Fork {
     pub weights: Vec<u8>,
     /// The faults, enabled or not.
     pub faults: Vec<Planned>,
+}
+
+/// The second run with all that belongs to it: a [`Fork`] has no place for the manners of its faults.
+#[derive(PartialEq)]
+pub(crate) struct SecondRun {
+    beside: Box<Beside>,
+    /// They replace the faults of its fork.
+    fork_faults: Vec<FaultEntry>,
 }
 
 impl Beside {
@@ -106,7 +114,6 @@ impl Scenario {
             arbiters: self.arbiters,
             priorities: self.priorities.clone(),
             leader: self.leader,
-            stops: self.stops.clone(),
             thresholds: phases.map(|(phase, usual)| threshold(phase.id).unwrap_or(usual)).collect(),
             seed: self.seed,
             duration: self.duration,
@@ -115,11 +122,11 @@ impl Scenario {
             clocks: self.clocks.clone(),
             logs: self.logs.clone(),
             clients: self.clients.clone(),
-            faults: self.faults.clone(),
             changes: self.changes.iter().map(change).collect(),
             interventions: self.interventions.iter().filter(by_asking).copied().collect(),
             ..plain
         };
+        other.set_faults(self.fault_entries());
         other.fit_lies();
         // Votes decide where its quorums cannot.
         let other = if other.no_quorums().is_some() { Self { quorums: None, ..other } } else { other };
@@ -161,22 +168,39 @@ impl Scenario {
         network
     }
 
+    /// The second run, if there is one.
+    pub(crate) fn second(&self) -> Option<SecondRun> {
+        Some(SecondRun { beside: self.beside.clone()?, fork_faults: self.fork_entries() })
+    }
+
+    /// Replaces the second run.
+    pub(crate) fn set_second(&mut self, second: Option<SecondRun>) {
+        let (beside, fork_faults) = second.map(|second| (second.beside, second.fork_faults)).unzip();
+        self.beside = beside;
+        self.set_fork_faults(fork_faults.unwrap_or_default());
+    }
+
+    /// The scenario with another second run, or none, and the links that both need. A fork gets the first run's faults.
+    fn paired(&self, beside: Option<Beside>) -> Self {
+        let second = beside.as_ref().map_or(self.entry, |beside| beside.entry);
+        let network = self.network_for(&[self.entry, second]);
+        let mut paired = Self { beside: beside.map(Box::new), network, ..self.clone() };
+        paired.set_fork_faults(self.fault_entries());
+        paired
+    }
+
     /// Adds another protocol beside this one, under the same conditions. If either needs ordered links, both
     /// get them.
     #[must_use]
     pub fn with_beside(&self, entry: &'static Entry) -> Self {
-        let beside = Beside::of(self.under(entry));
-        let network = self.network_for(&[self.entry, entry]);
-        Self { beside: Some(Box::new(beside)), network, fork_stops: Vec::new(), ..self.clone() }
+        self.paired(Some(Beside::of(self.under(entry))))
     }
 
     /// Puts the scenario beside itself. The second run can then get other weights, faults and settings.
     #[must_use]
     pub fn forked(&self) -> Self {
-        let fork = Fork { name: String::new(), weights: self.weights.clone(), faults: self.faults.clone() };
-        let beside = Beside { claims: Vec::new(), fork: Some(fork), ..Beside::of(self.clone()) };
-        let (network, fork_stops) = (self.network_for(&[self.entry]), self.stops.clone());
-        Self { beside: Some(Box::new(beside)), network, fork_stops, ..self.clone() }
+        let fork = Fork { weights: self.weights.clone(), ..Fork::default() };
+        self.paired(Some(Beside { claims: Vec::new(), fork: Some(fork), ..Beside::of(self.clone()) }))
     }
 
     /// The fork of this scenario, if a second run of the same protocol has conditions of its own.
@@ -220,7 +244,8 @@ impl Scenario {
             ..self.clone()
         };
         if fork.is_some() {
-            std::mem::swap(&mut other.stops, &mut other.fork_stops);
+            let [first, second] = self.manners();
+            other.set_manners([second, first]);
         }
         other.beside = Some(Box::new(Beside { fork, ..Beside::of(self.clone()) }));
         Some(other)
@@ -229,8 +254,7 @@ impl Scenario {
     /// The scenario without the second protocol.
     #[must_use]
     pub fn alone(&self) -> Self {
-        let network = self.network_for(&[self.entry]);
-        let mut alone = Self { beside: None, fork_stops: Vec::new(), network, ..self.clone() };
+        let mut alone = self.paired(None);
         alone.fit_lies();
         alone
     }
@@ -253,7 +277,7 @@ const FORK: &str = "fork";
 
 forms! {
     /// A protocol's name, or an object with the fields of a document that belong to a protocol.
-    pub(super) struct Second: Box<Beside> {
+    pub(super) struct Second: SecondRun {
         read(place, run) => {
             let (mut second, mut fork) = (plain_second(place, run)?, None);
             if place.is(Value::is_object) {
@@ -266,16 +290,14 @@ forms! {
                 second.clients.clone_from(&run.clients);
                 document::read_fields(&fields, &mut second)?;
             }
-            Ok(Box::new(Beside { fork, ..Beside::of(second) }))
+            let split = |ForkFields { name, weights, faults }| (Fork { name, weights, faults: Vec::new() }, faults);
+            let (fork, faults) = fork.map(split).unzip();
+            Ok(SecondRun { beside: Box::new(Beside { fork, ..Beside::of(second) }), fork_faults: faults.unwrap_or_default() })
         };
-        write(beside, run) => {
+        write(SecondRun { beside, fork_faults }, run) => {
             let mut out = run.swapped().map(|second| document::write_fields(&OF_PROTOCOL, &second)).unwrap_or_default();
-            // The fork's faults are written with its own stops, and also if only these differ.
-            let mut usual = Scenario { stops: run.fork_stops.clone(), ..run.clone() };
-            if run.stops != run.fork_stops && beside.fork.as_ref().is_some_and(|fork| fork.faults == run.faults) {
-                usual.faults.clear();
-            }
-            ForkForm.optional().put(&mut out, FORK, &beside.fork, &usual);
+            let fields = |fork: &Fork| ForkFields { name: fork.name.clone(), weights: fork.weights.clone(), faults: fork_faults.clone() };
+            ForkForm.optional().put(&mut out, FORK, &beside.fork.as_ref().map(fields), run);
             if out.len() == 1 { Protocol.write(&beside.entry, run) } else { out.into() }
         };
         schema(run) => {
@@ -287,16 +309,23 @@ forms! {
     }
 }
 
+/// A fork as documents have it.
+struct ForkFields {
+    name: String,
+    weights: Vec<u8>,
+    faults: Vec<FaultEntry>,
+}
+
 object! {
     /// A fork.
-    struct ForkForm: Fork, |fields, run|
-    [Fork { name, weights, faults }] => {
+    struct ForkForm: ForkFields, |fields, run|
+    [ForkFields { name, weights, faults }] => {
         /// The name of the second run.
         name: Plain(TITLE_MAX).or(String::new());
         /// The weight of each node; by default as in the first run.
         weights: OtherWeights.or_usual(run.weights.clone());
         /// The faults; by default those of the first run.
-        faults: FAULTS.or_usual(run.faults.clone());
+        faults: FAULTS.or_usual(run.fault_entries());
     }
 }
 

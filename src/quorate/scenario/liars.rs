@@ -89,17 +89,10 @@ impl Scenario {
     /// The same cluster with other liars, and without all that happens to it.
     #[must_use]
     pub fn with_liars(&self, liars: NodeSet) -> Self {
-        let (lies, faults, stops, interventions, clients) = Default::default();
-        Self {
-            twins: liars.iter().collect(),
-            lies,
-            faults,
-            stops,
-            interventions,
-            clients,
-            cluster: None,
-            ..self.alone().unsaid()
-        }
+        let (twins, (lies, interventions, clients)) = (liars.iter().collect(), Default::default());
+        let mut calm = Self { twins, lies, interventions, clients, cluster: None, ..self.alone().unsaid() };
+        calm.set_faults(Vec::new());
+        calm
     }
 
     /// Sets the weight of a node, and returns whether it differs. Where liars are tolerated, a threshold that was the

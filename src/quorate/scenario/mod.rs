@@ -17,6 +17,7 @@ mod beside;
 mod claims;
 mod compat;
 mod error;
+mod faults;
 mod gallery;
 mod liars;
 mod limits;
@@ -38,6 +39,7 @@ pub use claims::claim::{Bound, Claim, Faults, What, Where};
 pub use claims::replay::{Checked, Kept, Review, Trouble, check_story, graded, is_short, replay};
 pub use compat::*;
 pub use error::{Found, Refusal};
+pub(crate) use faults::FaultEntry;
 pub(crate) use format::conditions::keep_nodes;
 pub(crate) use format::document::seed;
 pub use format::document::{EDITABLE, NODES_USUAL, fill, from_json, to_json, to_json_pretty};
@@ -73,7 +75,7 @@ pub use written::AsWritten;
 
 use crate::catalogue::{self, Entry};
 use crate::model::{
-    Figure, Latency, Lie, NodeId, NodeSet, PhaseWord, Settings, Setup, Site, Span, Spec, Term, Time,
+    Figure, Latency, Lie, Manners, NodeId, NodeSet, PhaseWord, Settings, Setup, Site, Span, Spec, Term, Time,
 };
 use crate::quorum::Rule;
 use crate::sim::{Change, ClientPlan, Clock, Cluster, Delay, Fault, Intervention, Network, Plan};
@@ -222,6 +224,15 @@ impl Scenario {
             handout: None,
             recording: None,
         }
+    }
+
+    /// The manners of the faults, and of a fork's. Only this and [`Self::set_manners`] know where they are stored.
+    fn manners(&self) -> [Manners; 2] {
+        [Manners { clean: self.stops.clone() }, Manners { clean: self.fork_stops.clone() }]
+    }
+
+    fn set_manners(&mut self, [own, of_fork]: [Manners; 2]) {
+        (Manners { clean: self.stops }, Manners { clean: self.fork_stops }) = (own, of_fork);
     }
 
     /// The protocol's description.

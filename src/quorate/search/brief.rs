@@ -63,7 +63,7 @@ impl Brief<'_> {
     fn clear(&mut self) {
         let scenario = &mut self.draft.scenario;
         scenario.clients.clear();
-        scenario.faults.clear();
+        scenario.set_faults(Vec::new());
         scenario.interventions.clear();
         scenario.changes.clear();
         scenario.duration = Span(0);

@@ -2,7 +2,7 @@
 
 use crate::model::{NodeId, NodeSet, Span, Spec, Time};
 use crate::quorum::Rule;
-use crate::scenario::{DURATION_MAX, Scenario};
+use crate::scenario::{DURATION_MAX, FaultEntry, Scenario};
 use crate::sim::{FaultKind, Intervention, Which};
 
 /// The shortest window of a fault, in µs.
@@ -27,11 +27,13 @@ pub(super) fn each_time(scenario: &mut Scenario, mut change: impl FnMut(usize, T
         *at = change(place, *at);
         place += 1;
     };
-    scenario.retime(|fault| {
-        changed(&mut fault.from);
-        if let Some(until) = &mut fault.until {
-            changed(until);
-            *until = (*until).max(Time(fault.from.0 + WINDOW_LEAST));
+    scenario.edit_faults(|faults| {
+        for FaultEntry { fault, .. } in faults {
+            changed(&mut fault.from);
+            if let Some(until) = &mut fault.until {
+                changed(until);
+                *until = (*until).max(Time(fault.from.0 + WINDOW_LEAST));
+            }
         }
     });
     for hand in &mut scenario.interventions {
@@ -162,7 +164,7 @@ pub(super) fn window(best: &Scenario, place: usize) -> Option<Scenario> {
             (Some(one), Some(two)) => Some(one.max(two)),
             (None, _) | (_, None) => None,
         };
-        scenario.faults.remove(other);
+        scenario.edit_faults(|faults| _ = faults.remove(other));
     }
     Some(scenario)
 }

@@ -4,7 +4,7 @@ use super::sight::Sight;
 use crate::catalogue::Assumption;
 use crate::model::{Key, NodeId, NodeSet, Op, Span, SpanRange, Time, Value};
 use crate::quorum::Rule;
-use crate::scenario::{EVERY_LEAST, FAULTS_MAX, INTERVENTIONS_MAX, Planned, Scenario};
+use crate::scenario::{EVERY_LEAST, FAULTS_MAX, FaultEntry, INTERVENTIONS_MAX, Planned, Scenario};
 use crate::sim::{Delay, Fault, FaultKind, Force, Intervention, Network, Pace, Plan, Stream, storm};
 
 /// The longest run of a schedule, in µs.
@@ -94,21 +94,27 @@ impl Draft {
         self.window(kind, self.round(from), self.round(until));
     }
 
-    /// Adds a fault within the run. A window that would reach the end of the run is left open.
+    /// Adds a fault within the run, if the schedule [admits](Self::admitted) it.
     pub(super) fn window(&mut self, kind: FaultKind, from: u64, until: u64) {
-        if from >= self.length() || until <= from || self.scenario.faults.len() >= FAULTS_MAX {
-            return;
+        if self.scenario.faults.len() < FAULTS_MAX
+            && let Some(fault) = self.admitted(kind, from, until)
+        {
+            self.scenario.faults.push(Planned { fault, enabled: true });
+        }
+    }
+
+    /// The fault as the schedule can have it, if at all. A window that would reach the end of the run is left open.
+    fn admitted(&self, kind: FaultKind, from: u64, until: u64) -> Option<Fault> {
+        if from >= self.length() || until <= from {
+            return None;
         }
         let until = (until < self.length()).then_some(Time(until));
-        let mut fault = Fault { kind, from: Time(from), until };
-        if !self.is_granted(&fault) {
-            // A fault without an end may keep the assumptions where one with an end does not.
-            fault.until = None;
-            if !self.is_granted(&fault) {
-                return;
-            }
+        let fault = Fault { kind, from: Time(from), until };
+        if self.is_granted(&fault) {
+            return Some(fault);
         }
-        self.scenario.faults.push(Planned { fault, enabled: true });
+        // A fault without an end may keep the assumptions where one with an end does not.
+        Some(Fault { until: None, ..fault }).filter(|fault| self.is_granted(fault))
     }
 
     /// Whether a fault keeps all assumptions of the schedule.
@@ -122,11 +128,12 @@ impl Draft {
     /// Sets the assumptions of the schedule, and removes everything that violates them.
     pub(super) fn grant(&mut self, granted: &'static [Assumption]) {
         self.granted = granted;
-        let stops = self.scenario.stops.iter().map(|(node, at)| (*node, Time(self.round(at.0))));
-        self.scenario.stops = stops.collect();
-        for Planned { fault, .. } in std::mem::take(&mut self.scenario.faults) {
-            self.fault(fault.kind, fault.from.0, fault.until.map_or(u64::MAX, |until| until.0));
-        }
+        let admitted = |FaultEntry { fault, manner, .. }| {
+            let until = self.round(fault.until.map_or(u64::MAX, |until| until.0));
+            Some(FaultEntry::new(self.admitted(fault.kind, self.round(fault.from.0), until)?, manner))
+        };
+        let faults = self.scenario.fault_entries().into_iter().filter_map(admitted).collect();
+        self.scenario.set_faults(faults);
         let hands = std::mem::take(&mut self.scenario.interventions);
         hands.into_iter().for_each(|hand| self.hand(hand));
     }
@@ -235,15 +242,17 @@ impl Draft {
             return;
         }
         let Self { scenario, chance, unit, .. } = self;
-        scenario.faults.retain(|_| chance.below(2) == 0);
-        scenario.retime(|fault| {
-            if chance.below(2) == 0 {
-                return;
-            }
-            let shift = chance.below(16 * *unit);
-            let back = shift.min(fault.from.0) * chance.below(2);
-            for at in [Some(&mut fault.from), fault.until.as_mut()].into_iter().flatten() {
-                at.0 = if back > 0 { at.0 - back } else { at.0 + shift };
+        scenario.edit_faults(|faults| {
+            faults.retain(|_| chance.below(2) == 0);
+            for FaultEntry { fault, .. } in faults {
+                if chance.below(2) == 0 {
+                    continue;
+                }
+                let shift = chance.below(16 * *unit);
+                let back = shift.min(fault.from.0) * chance.below(2);
+                for at in [Some(&mut fault.from), fault.until.as_mut()].into_iter().flatten() {
+                    at.0 = if back > 0 { at.0 - back } else { at.0 + shift };
+                }
             }
         });
         scenario.interventions.retain(|_| chance.below(2) == 0);
@@ -320,9 +329,12 @@ impl Draft {
     pub(super) fn finish(self) -> Scenario {
         let mut scenario = self.scenario;
         let end = Time(scenario.duration.0);
-        scenario.faults.retain(|planned| planned.enabled && planned.fault.from < end);
-        scenario.retime(|fault| fault.until = fault.until.filter(|until| *until < end));
-        // A clean stop goes with its crash.
+        scenario.edit_faults(|faults| {
+            faults.retain(|entry| entry.enabled && entry.fault.from < end);
+            for entry in faults {
+                entry.fault.until = entry.fault.until.filter(|until| *until < end);
+            }
+        });
         scenario.fit_topology();
         scenario
     }

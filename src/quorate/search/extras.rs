@@ -146,8 +146,7 @@ pub(super) fn cut_off(scenario: &mut Scenario, seed: u64, unit: u64) {
 /// Removes all other disturbances and sets every message to one time unit. Returns a start time after which
 /// `units` time units remain.
 fn still(scenario: &mut Scenario, chance: &mut Stream, unit: u64, units: u64) -> u64 {
-    scenario.faults.clear();
-    scenario.stops.clear();
+    scenario.set_faults(Vec::new());
     scenario.interventions.clear();
     let Network { delay, loss_ppm, duplicate_ppm, .. } = &mut scenario.network;
     (*delay, *loss_ppm, *duplicate_ppm) = (Delay::Constant(unit), 0, 0);

@@ -24,7 +24,7 @@ pub(super) fn play(draft: &mut Draft, number: u64) {
     }
     draft.reseed();
     if draft.one_in(2) {
-        draft.scenario.faults.clear();
+        draft.scenario.set_faults(Vec::new());
         draft.scenario.interventions.clear();
         draft.scenario.lies.clear();
     }
@@ -59,7 +59,8 @@ pub(super) fn play(draft: &mut Draft, number: u64) {
 /// Parts two sides for good that are both quorums with the liars, and gives each a client.
 fn split(draft: &mut Draft, [mut one, mut other]: [NodeSet; 2], is_varied: bool) {
     let scenario = &mut draft.scenario;
-    (scenario.faults, scenario.interventions, scenario.lies, scenario.changes) = Default::default();
+    scenario.set_faults(Vec::new());
+    (scenario.interventions, scenario.lies, scenario.changes) = Default::default();
     scenario.duration = Span(LENGTH_MAX);
     let client = |side: NodeSet| ClientPlan {
         limit: Some(1),

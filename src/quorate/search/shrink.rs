@@ -93,10 +93,12 @@ pub(crate) fn end_at(scenario: &mut Scenario, at: Time) {
     // A little longer, so that the last event can be seen.
     let end = Span((at.0 / 10_000 + 2) * 10_000);
     scenario.duration = scenario.duration.min(end.max(DURATION_LEAST));
-    scenario.faults.retain(|planned| planned.enabled && planned.fault.from <= at);
-    for planned in &mut scenario.faults {
-        planned.fault.until = planned.fault.until.filter(|until| *until <= at);
-    }
+    scenario.edit_faults(|faults| {
+        faults.retain(|entry| entry.enabled && entry.fault.from <= at);
+        for entry in faults {
+            entry.fault.until = entry.fault.until.filter(|until| *until <= at);
+        }
+    });
     scenario.changes.retain(|change| change.at <= at);
     // A message that is to be delivered or dropped later does not arrive before, so these act at once.
     let withholds =

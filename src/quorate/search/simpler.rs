@@ -179,7 +179,7 @@ fn without(best: &Scenario, gone: &[usize]) -> Scenario {
         place += 1;
         gone.binary_search(&(place - 1)).is_err()
     };
-    scenario.faults.retain(|_| stays());
+    scenario.edit_faults(|faults| faults.retain(|_| stays()));
     scenario.interventions.retain(|_| stays());
     scenario.changes.retain(|_| stays());
     scenario.lies.retain(|_| stays());

@@ -5,8 +5,8 @@
 
 use crate::catalogue;
 use crate::explore::{Bounds, Choice, Explorer, Limits};
-use crate::model::{Lang, NodeId, PropertyWord, Span, Time, said};
-use crate::scenario::{Claim, INTERVENTIONS_MAX, Planned, Scenario, TEXT_MAX, What, Words, words};
+use crate::model::{Lang, Manner, NodeId, PropertyWord, Span, Time, said};
+use crate::scenario::{Claim, FaultEntry, INTERVENTIONS_MAX, Scenario, TEXT_MAX, What, Words, words};
 use crate::sim::{DELAY_MAX, Delay, Fault, FaultKind, Intervention, MessageName, Network, Progress, Which};
 use std::collections::BTreeMap;
 
@@ -156,7 +156,7 @@ impl Fate {
 fn steps(scenario: &Scenario, choices: &[Choice], text: Words) -> Result<Scenario, Odd> {
     let mut fates: BTreeMap<MessageName, Fate> = BTreeMap::new();
     let mut hands = Vec::new();
-    let mut faults: Vec<Planned> = Vec::new();
+    let mut faults: Vec<FaultEntry> = Vec::new();
     let mut at = Time(0);
     for choice in choices {
         at = at + STEP;
@@ -170,7 +170,7 @@ fn steps(scenario: &Scenario, choices: &[Choice], text: Words) -> Result<Scenari
             }
             Choice::Crash { node } => {
                 let kind = FaultKind::Crash { node, amnesia: false };
-                faults.push(Planned { fault: Fault { kind, from: at, until: None }, enabled: true });
+                faults.push(FaultEntry::new(Fault { kind, from: at, until: None }, Manner::Plain));
             }
             Choice::Restart { node } => {
                 let down = faults.iter_mut().rev().find(|planned| is_crash_of(&planned.fault.kind, node));
@@ -191,7 +191,7 @@ fn steps(scenario: &Scenario, choices: &[Choice], text: Words) -> Result<Scenari
         return Err(Odd::Long);
     }
     let count = choices.len();
-    Ok(Scenario {
+    let mut run = Scenario {
         title: words!("A run of {count} steps", count),
         text,
         duration,
@@ -201,13 +201,14 @@ fn steps(scenario: &Scenario, choices: &[Choice], text: Words) -> Result<Scenari
         logs: Vec::new(),
         timers_by_hand: true,
         clients: Vec::new(),
-        faults,
         interventions: hands,
         // The steps were found without liars.
         twins: Vec::new(),
         lies: Vec::new(),
         ..if scenario.twins.is_empty() { scenario.unsaid() } else { scenario.alone().unsaid() }
-    })
+    };
+    run.set_faults(faults);
+    Ok(run)
 }
 
 fn is_crash_of(kind: &FaultKind, node: NodeId) -> bool {

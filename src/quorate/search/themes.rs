@@ -265,7 +265,7 @@ pub(super) fn stage(draft: &mut Draft) -> (Sight, Option<Tight>) {
         draft.vary_links();
     }
     if draft.one_in(2) {
-        draft.scenario.faults.clear();
+        draft.scenario.set_faults(Vec::new());
     }
     if draft.one_in(6) {
         busy(draft);

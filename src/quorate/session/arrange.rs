@@ -2,7 +2,9 @@
 
 use super::nodes::{drop_twins, keep_instances};
 use super::{Edit, Session, Side};
-use crate::model::{Lang, Latency, Lie, NodeId, NodeSet, PRIORITY_USUAL, Site, Span, SpanRange, said};
+use crate::model::{
+    Lang, Latency, Lie, Manner, NodeId, NodeSet, PRIORITY_USUAL, Site, Span, SpanRange, said,
+};
 use crate::scenario::{LIES_MAX, PRIORITY_MAX, Refusal, Scenario, Words};
 use crate::sim::{DELAY_MAX, FaultKind};
 use crate::survive::{Cluster, best_moment};
@@ -70,9 +72,13 @@ impl Session {
             let mut after = edit.made(before, focus, now)?;
             let is_forks =
                 focus == Side::Second && after.beside.as_ref().is_some_and(|own| own.fork.is_some());
-            if is_forks { &mut after.fork_stops } else { &mut after.stops }.push((node, now.at));
-            after.fit_topology();
-            Some(after)
+            if is_forks {
+                after = after.swapped()?;
+            }
+            after.edit_faults(|faults| {
+                faults.last_mut().into_iter().for_each(|new| new.manner = Manner::Clean)
+            });
+            if is_forks { after.swapped() } else { Some(after) }
         });
     }
 
@@ -106,7 +112,8 @@ impl Session {
         if (run.entry, &run.names) == (own.entry, &own.names) && !run.names.is_empty() {
             if shown.is_none() {
                 run.text = Words::default();
-                (run.faults, run.stops, run.duration) = (own.faults.clone(), own.stops.clone(), own.duration);
+                run.set_faults(own.fault_entries());
+                run.duration = own.duration;
             }
             let model = old.and_then(|old| old.run(&[], None).ok());
             if model.is_some_and(|model| model.title != own.title) && own.title != Words::default() {

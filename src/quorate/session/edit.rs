@@ -195,8 +195,7 @@ impl Edit {
         // The answer for a row of a cluster's table is not true of another run.
         if let Some(cluster) =
             before.cluster.as_deref().filter(|_| !is_second && !scenario.text.en.is_empty())
-            && (scenario.cluster.is_none()
-                || (&scenario.faults, &scenario.stops) != (&before.faults, &before.stops))
+            && (scenario.cluster.is_none() || scenario.fault_entries() != before.fault_entries())
             && crate::survive::Cluster::from_value(cluster)
                 .is_ok_and(|cluster| cluster.is_answered_in(before))
         {
@@ -454,10 +453,9 @@ fn set_protocol(scenario: &mut Scenario, entry: &'static Entry) -> bool {
     let entries: Vec<&Entry> = scenario.beside.iter().map(|beside| beside.entry).chain([entry]).collect();
     // The other protocol keeps the delays of its own messages.
     let network = scenario.network_for(&entries);
-    let fork_stops = std::mem::take(&mut scenario.fork_stops);
-    let lies = std::mem::take(&mut scenario.lies);
-    *scenario =
-        Scenario { beside: scenario.beside.take(), network, fork_stops, lies, ..scenario.under(entry) };
+    let (second, lies) = (scenario.second(), std::mem::take(&mut scenario.lies));
+    *scenario = Scenario { network, lies, ..scenario.under(entry) };
+    scenario.set_second(second);
     scenario.fit_lies();
     true
 }

@@ -1,7 +1,7 @@
 //! Faults and changes during a run: crashes, pauses, jumping clocks, and changes of the quorum rule.
 
 use super::{Replica, World};
-use crate::model::{NodeId, Protocol};
+use crate::model::{Manner, NodeId, Protocol};
 use crate::sim::change::Way;
 use crate::sim::core::Event;
 use crate::sim::faults::FaultKind;
@@ -20,8 +20,11 @@ impl<P: Protocol> World<P> {
             let fault = Detail::Fault { which: which.into(), opens };
             recorder.push(Record::new(self.core.now, NodeId(0), fault));
         }
-        match plan.faults[usize::from(which)].kind {
-            FaultKind::Crash { node, amnesia } if opens => self.crash(node, amnesia, recorder),
+        let fault = &plan.faults[usize::from(which)];
+        match fault.kind {
+            FaultKind::Crash { node, amnesia } if opens => {
+                self.crash(node, amnesia, plan.manner(fault), recorder)
+            }
             FaultKind::Crash { node, .. } => {
                 if !self.core.weather.holds(&plan.faults, node, true) {
                     self.restart(node, recorder);
@@ -88,9 +91,8 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    fn crash(&mut self, node: NodeId, amnesia: bool, mut recorder: Option<&mut Recorder>) {
-        let is_clean =
-            self.core.plan.rule.topology().is_stop(node, self.core.now) && self.health(node) == Health::Up;
+    fn crash(&mut self, node: NodeId, amnesia: bool, manner: Manner, mut recorder: Option<&mut Recorder>) {
+        let is_clean = manner == Manner::Clean && self.health(node) == Health::Up;
         if is_clean {
             self.prompt(node, P::leave, recorder.as_deref_mut());
             while self.replicas[node.index()].writes.sync() {

@@ -143,10 +143,11 @@ macro_rules! variants {
 
 /// Declares the fields at the top of a document: `"name" [MARKS]: form => member of the scenario`. Their defaults
 /// are those of `Scenario::plain`. `equal if` replaces `==` for a field that is only a part of its member, and
-/// `written if` replaces the comparison with the default.
+/// `written if` replaces the comparison with the default. A field that is spread over several members has
+/// `, by getter and setter` in place of `=> member`.
 macro_rules! document {
     (|$run:ident| $(
-        $(#[doc = $doc:literal])+ $name:literal $([$($mark:ident)+])?: $form:expr
+        $(#[doc = $doc:literal])+ $name:literal $([$($mark:ident)+])?: $form:expr $(, by $get:ident and $set:ident)?
         $(=> $member:ident $(, equal if |$a:ident, $b:ident| $equal:expr)? $(, written if $written:expr)?)?;
     )+) => {
         /// The fields in the order in which they are written, and the marks of each.
@@ -173,7 +174,7 @@ macro_rules! document {
         fn read_stage<const STAGE: u8>(fields: &Fields<'_>, $run: &mut Scenario) -> Result<(), Refusal> {
             $(if const { STAGE == 0 $($(| $mark & (RARE | LAST))+)? } {
                 if fields.has($name) {
-                    $($run.$member =)? $form.take(fields, $name, $run)?;
+                    $($run.$member =)? $form.take(fields, $name, $run) $(.map(|value| $run.$set(value)))? ?;
                 }
             })+
             Ok(())
@@ -185,6 +186,7 @@ macro_rules! document {
                 $($($name => !$crate::model::declare::first!(
                     $({ let ($a, $b) = (&one.$member, &other.$member); $equal },)? one.$member == other.$member
                 ),)?)+
+                $($($name => one.$get() != other.$get(),)?)+
                 _ => false,
             }
         }
@@ -199,7 +201,7 @@ macro_rules! document {
         /// Writes a field, even if it has its default.
         pub(in crate::scenario) fn write_field(name: &str, $run: &Scenario) -> Json {
             match name {
-                $($name => $form.write(&($($run.$member)?), $run),)+
+                $($name => $form.write(&($($run.$member)? $($run.$get())?), $run),)+
                 _ => Json::Leaf(Value::Null),
             }
         }

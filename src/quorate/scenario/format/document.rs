@@ -7,7 +7,7 @@
 
 use super::client::ClientForm;
 use super::conditions::{CLOCKS, Logs, NetworkForm, is_wrong};
-use super::fault::{FAULTS, stops_of};
+use super::fault::FAULTS;
 use super::form::*;
 use super::hand::Hand;
 use super::law::Law;
@@ -126,7 +126,7 @@ document! {
     /// The clients; by default a single usual one.
     "clients" [RUN]: List(Fetched(ClientForm, |late| late.client), 0, CLIENTS_MAX) => clients;
     /// The faults.
-    "faults" [RUN]: FAULTS => faults;
+    "faults" [RUN]: FAULTS, by fault_entries and set_faults;
     /// Changes of weights and thresholds during the run.
     "changes" [OWN RARE]: List(ChangeForm, 0, CHANGES_MAX) => changes;
     /// Interventions on single messages and nodes.
@@ -134,7 +134,7 @@ document! {
     /// Claims about the run, which tests check.
     "claims" [OWN]: CLAIMS => claims;
     /// A second protocol under the same conditions: its name, or an object with its own fields.
-    "beside" [RARE]: Second.optional() => beside;
+    "beside" [RARE]: Second.optional(), by second and set_second;
     /// The story of the run, step by step.
     "story" [LAST]: Story => story;
     /// Runs that differ in some fields and in their seeds, as `quorate sweep` carries them out.
@@ -174,10 +174,6 @@ pub(in crate::scenario) fn read(value: &Value) -> Result<Scenario, Refusal> {
     let second = fields.get("beside").and_then(|place| plain_second(&place, &run).ok());
     run.beside = second.map(|second| Box::new(Beside::of(second)));
     read_fields(&fields, &mut run)?;
-    run.stops = stops_of(&value["faults"], &run);
-    if let Some(fork) = value["beside"].get("fork") {
-        run.fork_stops = stops_of(fork.get("faults").unwrap_or(&value["faults"]), &run);
-    }
     Ok(run)
 }
 

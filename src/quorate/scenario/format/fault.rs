@@ -3,9 +3,8 @@
 use super::form::*;
 use super::law::Law;
 use super::reader::ms_text;
-use crate::model::{NodeId, NodeSet, Span, Time};
-use crate::scenario::sites::{hitting, victim};
-use crate::scenario::{FAULTS_MAX, JUMP_MAX, Planned, UNTIL_MAX, of_site, site_member, stands_for};
+use crate::model::{Manner, NodeId, NodeSet, Span, Time};
+use crate::scenario::{FAULTS_MAX, FaultEntry, JUMP_MAX, UNTIL_MAX, of_site, stands_for};
 use crate::sim::{Fault, FaultKind};
 
 /// The faults of a run.
@@ -15,8 +14,8 @@ const WRITTEN: List<FaultForm> = List(FaultForm, 0, FAULTS_MAX);
 
 object! {
     /// A fault, and the window of time in which it lasts.
-    pub(in crate::scenario) struct FaultForm: Planned as "fault", |fields, run|
-    [Planned { fault: Fault { kind, from, until }, enabled }] => {
+    pub(in crate::scenario) struct FaultForm: FaultEntry as "fault", |fields, run|
+    [FaultEntry { fault: Fault { kind, from, until }, enabled, manner }] => {
         ..kind: Breakage;
         /// The start.
         from: MOMENT;
@@ -27,12 +26,13 @@ object! {
         amnesia: Flag.or(false), in kind: [FaultKind::Crash { amnesia, .. }],
             absent if !matches!(kind, FaultKind::Crash { .. }) => words!("left out, as only a `crash` has it");
         /// Whether the node is stopped cleanly: it finishes its writes, and tells the others if its protocol can.
-        clean: Flag.or(false), get is_stop(kind, *from, run),
+        clean: Flag.or(false), get *manner == Manner::Clean,
             absent if !matches!(kind, FaultKind::Crash { .. }) => words!("left out, as only a `crash` has it");
         /// Whether the fault happens. If not, it only stays in the list.
         enabled: Flag.or(true);
 
         let kind = if let FaultKind::Crash { node, .. } = kind { FaultKind::Crash { node, amnesia } } else { kind };
+        let manner = if clean { Manner::Clean } else { Manner::Plain };
     }
     schema(fault) => for shape in fault["oneOf"].as_array_mut().into_iter().flatten() {
         if let Some(fields) = shape["properties"].as_object_mut().filter(|fields| !fields.contains_key("crash")) {
@@ -98,55 +98,43 @@ fn some_or_all(run: &Scenario) -> Or<Nodes> {
     Nodes.or_usual(NodeSet::full(run.instances()))
 }
 
-fn is_stop(kind: &FaultKind, from: Time, run: &Scenario) -> bool {
-    matches!(*kind, FaultKind::Crash { node, .. } if run.stops.contains(&(site_member(node).unwrap_or(node), from)))
-}
-
-/// The crashes of a list that was read which are clean stops, in order. A [`Fault`] has no place for that. If a node
-/// also crashes at that time, it has no time to stop.
-pub(super) fn stops_of(faults: &serde_json::Value, run: &Scenario) -> Vec<(NodeId, Time)> {
-    let mut stops = Vec::new();
-    for is_clean in [true, false] {
-        for item in faults.as_array().into_iter().flatten() {
-            if item.get("clean").is_some_and(|clean| *clean == true) == is_clean
-                && (is_clean || !stops.is_empty())
-                && let Ok(Planned { fault, enabled }) = FaultForm.read(&Place::root(item), run)
-                && matches!(fault.kind, FaultKind::Crash { .. })
-            {
-                for node in victim(&fault).map(|id| stands_for(id, &run.sites)).unwrap_or_default().iter() {
-                    match stops.binary_search(&(node, fault.from)) {
-                        Err(place) if is_clean => stops.insert(place, (node, fault.from)),
-                        Ok(place) if !is_clean && enabled => _ = stops.remove(place),
-                        _ => {}
-                    }
-                }
-            }
+/// Makes a clean stop a plain crash if its node also crashes at that time: it has no time to stop.
+fn preempt_stops(faults: &mut [FaultEntry]) {
+    let crash = |entry: &FaultEntry| {
+        matches!(entry.fault.kind, FaultKind::Crash { .. }).then(|| (entry.victim(), entry.fault.from))
+    };
+    for place in 0..faults.len() {
+        let preempts = |other: &FaultEntry| {
+            other.enabled && other.manner != Manner::Clean && crash(other) == crash(&faults[place])
+        };
+        if faults[place].manner == Manner::Clean && faults.iter().any(preempts) {
+            faults[place].manner = Manner::Plain;
         }
     }
-    stops
 }
 
 forms! {
     /// A list of faults.
-    pub(in crate::scenario) struct FaultList: Vec<Planned> {
+    pub(in crate::scenario) struct FaultList: Vec<FaultEntry> {
         read(place, run) => {
             let mut faults = Vec::new();
-            for planned in WRITTEN.read(place, run)? {
-                match victim(&planned.fault) {
-                    Some(id) => stands_for(id, &run.sites).iter().for_each(|node| faults.push(hitting(&planned, node))),
-                    None => faults.push(planned),
+            for entry in WRITTEN.read(place, run)? {
+                match entry.victim() {
+                    Some(id) => stands_for(id, &run.sites).iter().for_each(|node| faults.push(entry.hitting(node))),
+                    None => faults.push(entry),
                 }
             }
             if faults.len() > FAULTS_MAX {
                 return Err(place.refuse(words!("at most {FAULTS_MAX} faults, counting each node of a site", FAULTS_MAX)));
             }
+            preempt_stops(&mut faults);
             Ok(faults)
         };
         write(faults, run) => {
             let (mut items, mut rest) = (Vec::new(), faults.as_slice());
             while let Some(first) = rest.first() {
                 let count = run.of_one_site(rest);
-                let site = victim(&first.fault).filter(|_| count > 1).map(|node| hitting(first, of_site(node)));
+                let site = first.victim().filter(|_| count > 1).map(|node| first.hitting(of_site(node)));
                 items.push(FaultForm.write(site.as_ref().unwrap_or(first), run));
                 rest = &rest[count..];
             }

@@ -250,11 +250,9 @@ impl Scenario {
         if let Some(rewritten) = self.with_script_of(other).filter(|own| own.script() == other.script()) {
             return [rewritten.changed_fields(&other.unsaid()), vec![script::ID]].concat();
         }
-        let differs = |name: &&str| {
-            document::differs(name, self, other) || *name == "faults" && self.stops != other.stops
-        };
+        let differs = |name: &&str| document::differs(name, self, other);
         let mut fields: Vec<&'static str> = EDITABLE.iter().copied().filter(differs).collect();
-        if self.entry != other.entry || self.beside != other.beside || self.fork_stops != other.fork_stops {
+        if differs(&"protocol") || differs(&"beside") {
             fields.push("protocol");
         }
         if self.changes != other.changes {

@@ -15,9 +15,9 @@ pub use figures::figures;
 use super::{Answer, Cluster, Group, Latency, Loss, Row, Step, System, phrases};
 use crate::catalogue::PROTOCOLS;
 use crate::model::{
-    self, NODES_MAX, NodeId, NodeSet, SettingGroup, SettingValue, Site, Span, SpanRange, Time,
+    self, Manner, NODES_MAX, NodeId, NodeSet, SettingGroup, SettingValue, Site, Span, SpanRange, Time,
 };
-use crate::scenario::{self, DURATION_LEAST, Planned, Scenario, Words, fitted_names, words};
+use crate::scenario::{self, DURATION_LEAST, FaultEntry, Scenario, Words, fitted_names, words};
 use crate::sim::{Fault, FaultKind, Progress};
 use std::sync::Arc;
 
@@ -61,7 +61,7 @@ impl Cluster {
         let able = leaders.filter(|node| self.nodes.get(*node).is_some_and(|node| node.started));
         let mut able = able.map(|node| cast.ids[node]).filter(|id| run.can_lead(*id));
         run.leader = able.next().filter(|_| run.entry.heeds.leader);
-        (run.faults, run.stops) = self.faults(steps, &cast.ids);
+        run.set_faults(self.faults(steps, &cast.ids));
         if !models::can_show(self, &run, steps) {
             return Err(words!(
                 "No run shows this row: the model's votes are fixed, and corosync's are not."
@@ -117,9 +117,8 @@ impl Cluster {
     #[must_use]
     pub fn shows(&self, run: &Scenario, row: &Row) -> bool {
         self.ids_in(run).is_some_and(|ids| {
-            let (faults, stops) = self.faults(&row.steps, &ids);
             let leads = row.leader.zip(run.leader).is_none_or(|(node, leader)| ids[node] == leader);
-            leads && faults == run.faults && stops.len() == run.stops.len()
+            leads && self.faults(&row.steps, &ids) == run.fault_entries()
         })
     }
 
@@ -242,15 +241,18 @@ impl Cluster {
         steps.iter().flat_map(|step| &step.losses).flat_map(|loss| self.hit(*loss)).collect()
     }
 
-    /// The faults of some steps, and the clean stops among them. A node that was never started is down from the start.
-    fn faults(&self, steps: &[Step], ids: &[NodeId]) -> (Vec<Planned>, Vec<(NodeId, Time)>) {
-        let (mut faults, mut stops, mut down) = (Vec::new(), Vec::new(), NodeSet::EMPTY);
+    /// The faults of some steps. A node that was never started is down from the start.
+    fn faults(&self, steps: &[Step], ids: &[NodeId]) -> Vec<FaultEntry> {
+        let (mut faults, mut down) = (Vec::new(), NodeSet::EMPTY);
         let never =
             Step::of_nodes(&(0..ids.len()).filter(|node| !self.nodes[*node].started).collect::<Vec<_>>());
         for (number, step) in (0..).zip([&never].into_iter().chain(steps)) {
             let from = Time(number * SETTLE.0 * self.pace());
             let mut add =
-                |kind, from| faults.push(Planned { fault: Fault { kind, from, until: None }, enabled: true });
+                |kind, from, manner| faults.push(FaultEntry::new(Fault { kind, from, until: None }, manner));
+            // corosync does not lower its expected votes for a node that leaves.
+            let manner =
+                if step.clean && self.system != System::Corosync { Manner::Clean } else { Manner::Plain };
             // What a lost leader has sent arrives first. Else only a voter that may not lead could have its last entry,
             // and in the model no other would fetch it from there.
             let has_crashes = step.losses.iter().any(|loss| !matches!(loss, Loss::Link(..)));
@@ -258,20 +260,18 @@ impl Cluster {
             for loss in &step.losses {
                 let nodes: NodeSet = self.hit(*loss).into_iter().map(|node| ids[node]).collect();
                 for node in nodes.minus(down).iter() {
-                    add(FaultKind::Crash { node, amnesia: false }, from);
-                    // corosync does not lower its expected votes for a node that leaves.
-                    stops.extend((step.clean && self.system != System::Corosync).then_some((node, from)));
+                    add(FaultKind::Crash { node, amnesia: false }, from, manner);
                 }
                 down = down.or(nodes);
                 if let Loss::Link(one, other) = *loss {
                     let [one, other] =
                         [one, other].map(|site| self.at(Some(site)).map(|node| ids[node]).collect());
-                    add(FaultKind::Cut { from: one, to: other }, cut);
-                    add(FaultKind::Cut { from: other, to: one }, cut);
+                    add(FaultKind::Cut { from: one, to: other }, cut, Manner::Plain);
+                    add(FaultKind::Cut { from: other, to: one }, cut, Manner::Plain);
                 }
             }
         }
-        (faults, stops)
+        faults
     }
 
     /// The factor by which a run's time-outs are longer than usual, as operators set them between distant sites.
