@@ -8,6 +8,7 @@
 use super::format::document::{self, OF_PROTOCOL, Protocol};
 use super::format::fault::FAULTS;
 use super::format::form::*;
+use super::format::marks::OWN;
 use super::format::votes::OtherWeights;
 use super::{Claim, FaultEntry, Planned, Quorums, TITLE_MAX};
 use crate::catalogue::Entry;
@@ -79,8 +80,8 @@ impl Beside {
 }
 
 impl Scenario {
-    /// Another protocol under the same conditions: the same nodes, weights, links, disks, clocks, clients,
-    /// faults and seed. A phase with the same name keeps its threshold, unless only one of the two tolerates liars; the
+    /// Another protocol under the same conditions: all stays that neither belongs to the protocol nor is said
+    /// about the run. A phase with the same name keeps its threshold, unless only one of the two tolerates liars; the
     /// others get their usual one. If quorums would then miss
     /// each other that did not before, all get their usual one.
     ///
@@ -103,30 +104,15 @@ impl Scenario {
         };
         let quorums = self.quorums.clone().and_then(|quorums| quorums.under(entry.spec));
         let by_asking = |hand: &&Intervention| matches!(hand, Intervention::Propose { .. });
-        let mut other = Self {
-            quorums,
-            weights: self.weights.clone(),
-            names: self.names.clone(),
-            twins: self.twins.clone(),
-            lies: self.lies.clone(),
-            sites: self.sites.clone(),
-            latencies: self.latencies.clone(),
-            arbiters: self.arbiters,
-            priorities: self.priorities.clone(),
-            leader: self.leader,
-            thresholds: phases.map(|(phase, usual)| threshold(phase.id).unwrap_or(usual)).collect(),
-            seed: self.seed,
-            duration: self.duration,
-            network: self.network_for(&[entry]),
-            disk: self.disk.clone(),
-            clocks: self.clocks.clone(),
-            logs: self.logs.clone(),
-            clients: self.clients.clone(),
-            changes: self.changes.iter().map(change).collect(),
-            interventions: self.interventions.iter().filter(by_asking).copied().collect(),
-            ..plain
-        };
-        other.set_faults(self.fault_entries());
+        let mut other =
+            Self { cluster: None, recording: None, as_written: plain.as_written, ..self.unsaid() };
+        document::reset::<OWN>(&mut other, &plain);
+        other.set_second(None);
+        other.quorums = quorums;
+        other.thresholds = phases.map(|(phase, usual)| threshold(phase.id).unwrap_or(usual)).collect();
+        other.network = self.network_for(&[entry]);
+        other.changes = self.changes.iter().map(change).collect();
+        other.interventions = self.interventions.iter().filter(by_asking).copied().collect();
         other.fit_lies();
         // Votes decide where its quorums cannot.
         let other = if other.no_quorums().is_some() { Self { quorums: None, ..other } } else { other };

@@ -41,6 +41,8 @@ pub use compat::*;
 pub use error::{Found, Refusal};
 pub(crate) use faults::FaultEntry;
 pub(crate) use format::conditions::keep_nodes;
+#[cfg(feature = "cli")]
+pub(crate) use format::document::beyond_exec;
 pub(crate) use format::document::seed;
 pub use format::document::{EDITABLE, NODES_USUAL, fill, from_json, to_json, to_json_pretty};
 pub(crate) use format::json::parse;

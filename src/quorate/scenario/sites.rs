@@ -1,6 +1,6 @@
 //! Sites and duties in a scenario: what its run gets to know of them, and the ids that stand for sites.
 
-use super::format::document::READERS;
+use super::format::document::{OF_MODEL, READERS, differs};
 use super::{Beat, Scenario};
 use crate::model::{Expr, Heeds, NodeId, NodeSet, PRIORITY_USUAL, Rule, Site, Topology};
 
@@ -57,25 +57,7 @@ impl Scenario {
 
     /// Whether the scenario is a model of the same cluster as another: it differs at most in what happens to it.
     pub(crate) fn models_as(&self, other: &Self) -> bool {
-        (
-            self.entry,
-            &self.weights,
-            &self.thresholds,
-            &self.quorums,
-            &self.sites,
-            &self.twins,
-            self.arbiters,
-            &self.priorities,
-        ) == (
-            other.entry,
-            &other.weights,
-            &other.thresholds,
-            &other.quorums,
-            &other.sites,
-            &other.twins,
-            other.arbiters,
-            &other.priorities,
-        )
+        !OF_MODEL.iter().any(|field| differs(field, self, other))
     }
 
     /// The site with a name.

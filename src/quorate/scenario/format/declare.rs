@@ -152,15 +152,15 @@ macro_rules! document {
     )+) => {
         /// The fields in the order in which they are written, and the marks of each.
         const FIELDS: &[&str] = &[$($name),+];
-        const MARKS: &[u8] = &[$(0 $($(| $mark)+)?),+];
+        const MARKS: &[Marks] = &[$(0 $($(| $mark)+)?),+];
 
         /// The number of fields with a mark.
-        const fn count(mark: u8) -> usize {
+        const fn count(mark: Marks) -> usize {
             0 $($($(+ (mark == $mark) as usize)+)?)+
         }
 
         /// The names of the fields with a mark.
-        const fn marked<const N: usize>(mark: u8) -> [&'static str; N] {
+        const fn marked<const N: usize>(mark: Marks) -> [&'static str; N] {
             let (mut names, mut found, mut field) = ([""; N], 0, 0);
             while found < N {
                 names[found] = FIELDS[field];
@@ -171,13 +171,21 @@ macro_rules! document {
         }
 
         /// Reads the fields of a stage: 0, `RARE` or `LAST`. Each stage is compiled without the readers of the others.
-        fn read_stage<const STAGE: u8>(fields: &Fields<'_>, $run: &mut Scenario) -> Result<(), Refusal> {
+        fn read_stage<const STAGE: Marks>(fields: &Fields<'_>, $run: &mut Scenario) -> Result<(), Refusal> {
             $(if const { STAGE == 0 $($(| $mark & (RARE | LAST))+)? } {
                 if fields.has($name) {
                     $($run.$member =)? $form.take(fields, $name, $run) $(.map(|value| $run.$set(value)))? ?;
                 }
             })+
             Ok(())
+        }
+
+        /// Gives the fields with a mark the values that they have in `plain`.
+        pub(in crate::scenario) fn reset<const MARK: Marks>($run: &mut Scenario, plain: &Scenario) {
+            $(if const { 0 $($(| $mark & MARK)+)? != 0 } {
+                $($run.$member = Clone::clone(&plain.$member);)?
+                $($run.$set(plain.$get());)?
+            })+
         }
 
         /// Whether a field differs between two scenarios.

@@ -12,6 +12,7 @@ use super::form::*;
 use super::hand::Hand;
 use super::law::Law;
 use super::liars::{LIES, Liars};
+use super::marks::*;
 use super::names::NodeNames;
 use super::quorums::QuorumsForm;
 #[cfg(not(target_arch = "wasm32"))]
@@ -44,75 +45,66 @@ pub const NODES_USUAL: usize = 5;
 /// The field that is read before all others, as their defaults depend on it.
 const PROTOCOL: &str = "protocol";
 
-/// Marks a field that every document has.
-const REQUIRED: u8 = 1;
-/// Marks a field that a goal's solution may change.
-const RUN: u8 = 2;
-/// Marks a field that a second protocol has for itself.
-const OWN: u8 = 4;
-/// Marks a field that the first picture of the page does without. It is read after the unmarked ones.
-const RARE: u8 = 8;
-/// Marks a field that is read last, as it refers to the complete run.
-const LAST: u8 = 16;
-
 document! {
     |run|
     /// The address of this schema, for editors. It is not kept.
     "$schema": Ignored;
     /// The version of the format.
-    "version" [REQUIRED]: Version;
+    "version" [REQUIRED EXEC]: Version;
     /// Its name in the gallery.
-    "id": Id => id;
+    "id" [SAID]: Id => id;
     /// The title, in one line.
-    "title": Translated(TITLE_MAX) => title;
+    "title" [SAID]: Translated(TITLE_MAX) => title;
     /// A paragraph that says what to look at.
-    "text": Translated(TEXT_MAX) => text;
+    "text" [SAID]: Translated(TEXT_MAX) => text;
     /// The protocol that the nodes run.
-    "protocol" [REQUIRED OWN]: Protocol => entry;
+    "protocol" [REQUIRED OWN MODEL]: Protocol => entry;
     /// The number of nodes, each with weight 1.
-    "nodes": EqualWeights => weights,
+    "nodes" [ALIAS EXEC]: EqualWeights => weights,
         written if run.weights.len() != NODES_USUAL && run.weights.iter().all(|weight| *weight == 1);
     /// The weight of each node.
-    "weights" [RUN]: WEIGHTS => weights;
+    "weights" [RUN MODEL]: WEIGHTS => weights;
     /// The names of the nodes, from the first on. A name stands wherever `S1` may, and is shown in its place.
-    "names": NodeNames => names;
+    "names" [SHOWN]: NodeNames => names;
     /// The nodes that lie. A twin stands wherever a node may in faults, interventions, claims and stories, and as a
     /// client's `target`. The explorer runs without liars.
-    "liars": Liars => twins;
+    "liars" [FITTED MODEL]: Liars => twins;
     /// The lies that liars and their twins tell besides. To withhold a message, drop it in `by_hand`.
     "lies" [RARE]: LIES => lies;
     /// The sites, each with its nodes. A site stands wherever a node may: in faults, in claims, and as a client's `target`.
-    "sites": Sites => sites;
+    "sites" [FITTED MODEL EXEC]: Sites => sites;
     /// The time that a message takes between two sites. Within a site it then takes 0.2 to 0.6 ms, unless the network
     /// has a `delay`.
-    "latencies" [RARE]: Latencies => latencies;
+    "latencies" [RARE FITTED EXEC]: Latencies => latencies;
     /// The nodes that hold data and do not vote. They get the weight 0.
-    "learners": Learners => weights, written if false;
+    "learners" [ALIAS]: Learners => weights, written if false;
     /// The nodes that vote, hold no data and never lead.
-    "arbiters" [RARE]: Arbiters => arbiters, written if !run.arbiters.is_empty() && run.heeds(|heeds| heeds.arbiters);
+    "arbiters" [RARE FITTED MODEL]: Arbiters => arbiters,
+        written if !run.arbiters.is_empty() && run.heeds(|heeds| heeds.arbiters);
     /// The priorities that are not 1, by node. A leader hands over to a node with a higher one; with 0, a node never leads.
-    "priorities" [RARE]: Priorities => priorities,
+    "priorities" [RARE FITTED MODEL]: Priorities => priorities,
         written if !run.priorities.is_empty() && run.heeds(|heeds| heeds.priorities);
     /// The node that leads first: it stands for election as the run begins.
-    "leader" [RARE]: FirstLeader.optional() => leader, written if run.leader.is_some() && run.heeds(|heeds| heeds.leader);
+    "leader" [RARE FITTED]: FirstLeader.optional() => leader,
+        written if run.leader.is_some() && run.heeds(|heeds| heeds.leader);
     /// The weight that a quorum of each phase needs; by default more than half of the total, or of the usual number
     /// of copies if that is less, and more than two thirds where liars are tolerated.
-    "thresholds" [RUN OWN]: Thresholds(usual_thresholds(run)) => thresholds,
+    "thresholds" [RUN OWN MODEL]: Thresholds(usual_thresholds(run)) => thresholds,
         written if run.thresholds != usual_thresholds(run) || run.as_written.thresholds != 0;
     /// Quorums that votes do not decide.
-    "quorums" [RUN OWN RARE]: QuorumsForm => quorums;
+    "quorums" [RUN OWN RARE MODEL]: QuorumsForm => quorums;
     /// The protocol's settings.
     "settings" [RUN OWN]: Fetched(SettingsForm, |late| late.settings) => settings, equal if |a, b| a.has_values_of(b);
     /// The flaws of the protocol that are switched on.
     "flaws" [RUN OWN]: Fetched(Flaws, |late| late.flaws) => settings, equal if |a, b| a.flaws().eq(b.flaws());
     /// The seed of all random numbers.
-    "seed" [RUN]: Seed => seed;
+    "seed" [RUN EXEC]: Seed => seed;
     /// The length of the run.
-    "duration" [RUN]: Length(DURATION_LEAST, DURATION_MAX) => duration;
+    "duration" [RUN EXEC]: Length(DURATION_LEAST, DURATION_MAX) => duration;
     /// The moment shown when the scenario opens.
-    "start": MOMENT => start;
+    "start" [SAID]: MOMENT => start;
     /// The links between nodes, and between clients and nodes.
-    "network" [RUN]: NetworkForm => network;
+    "network" [RUN EXEC]: NetworkForm => network;
     /// The time that a write to disk takes.
     "disk" [RUN]: Law => disk;
     /// Clocks that are wrong, by node.
@@ -124,27 +116,27 @@ document! {
     /// Whether timers run out and clients ask again on their own, or only by hand.
     "timers" [RUN OWN]: Choice([("run", false), ("by-hand", true)]) => timers_by_hand;
     /// The clients; by default a single usual one.
-    "clients" [RUN]: List(Fetched(ClientForm, |late| late.client), 0, CLIENTS_MAX) => clients;
+    "clients" [RUN EXEC]: List(Fetched(ClientForm, |late| late.client), 0, CLIENTS_MAX) => clients;
     /// The faults.
-    "faults" [RUN]: FAULTS, by fault_entries and set_faults;
+    "faults" [RUN EXEC]: FAULTS, by fault_entries and set_faults;
     /// Changes of weights and thresholds during the run.
     "changes" [OWN RARE]: List(ChangeForm, 0, CHANGES_MAX) => changes;
     /// Interventions on single messages and nodes.
     "by_hand" [RUN OWN]: List(Hand, 0, INTERVENTIONS_MAX) => interventions;
     /// Claims about the run, which tests check.
-    "claims" [OWN]: CLAIMS => claims;
+    "claims" [OWN SAID]: CLAIMS => claims;
     /// A second protocol under the same conditions: its name, or an object with its own fields.
     "beside" [RARE]: Second.optional(), by second and set_second;
     /// The story of the run, step by step.
-    "story" [LAST]: Story => story;
+    "story" [LAST SAID]: Story => story;
     /// Runs that differ in some fields and in their seeds, as `quorate sweep` carries them out.
-    "sweep" [RARE]: Sweep.optional() => sweep;
+    "sweep" [RARE SAID]: Sweep.optional() => sweep;
     /// The real cluster of which the run is a model, as `quorate survive` takes it. The page shows its table beside the run.
-    "cluster" [RARE]: Modelled.optional() => cluster;
+    "cluster" [RARE SHOWN]: Modelled.optional() => cluster;
     /// The next lesson: the name of a gallery scenario, or a link.
-    "next": Plain(LINK_MAX) => next;
+    "next" [SAID]: Plain(LINK_MAX) => next;
     /// Makes the lesson a student's copy: its goals need no solutions, and the page collects the student's answers.
-    "handout" [RARE]: HandoutForm.optional() => handout;
+    "handout" [RARE SAID]: HandoutForm.optional() => handout;
     /// The JavaScript that the nodes run if the protocol is `script`: a text, or a list of its lines.
     "script" [RUN OWN RARE]: Source => settings, equal if |a, b| a.script() == b.script();
 }
@@ -153,6 +145,22 @@ document! {
 pub const EDITABLE: &[&str] = &marked::<{ count(RUN) }>(RUN);
 /// The fields of a document that a second protocol has for itself.
 pub(in crate::scenario) const OF_PROTOCOL: [&str; count(OWN)] = marked(OWN);
+/// The fields of a document that follow the number of nodes, and that no goal allows.
+pub(in crate::scenario) const OF_TOPOLOGY: [&str; count(FITTED)] = marked(FITTED);
+/// The fields of a document that make it the model of a real cluster.
+pub(in crate::scenario) const OF_MODEL: [&str; count(MODEL)] = marked(MODEL);
+
+/// The fields that have none of these marks.
+pub(in crate::scenario) fn unmarked(marks: Marks) -> impl Iterator<Item = &'static str> {
+    FIELDS.iter().zip(MARKS).filter(move |(_, own)| *own & marks == 0).map(|(name, _)| *name)
+}
+
+/// The fields that the document of a scenario has, and that `quorate exec` does not apply.
+#[cfg(feature = "cli")]
+pub(crate) fn beyond_exec(run: &Scenario) -> Vec<&'static str> {
+    let plain = Scenario::plain(run.entry, run.weights.len());
+    unmarked(EXEC).filter(|name| is_required(name) || is_written(name, run, &plain)).collect()
+}
 
 /// Reads a document.
 ///
@@ -202,7 +210,7 @@ pub(in crate::scenario) fn read_fields(fields: &Fields<'_>, run: &mut Scenario) 
     };
     let duals = phases("quorums", |rule| rule.as_str().map(str::trim) == Some(super::quorums::DUAL));
     run.as_written = crate::scenario::AsWritten { thresholds: phases("thresholds", |_| true), duals };
-    let first = |mark: u8| {
+    let first = |mark: Marks| {
         FIELDS
             .iter()
             .zip(MARKS)

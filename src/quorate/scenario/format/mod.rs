@@ -13,6 +13,7 @@ pub(super) mod json;
 pub(super) mod law;
 mod liars;
 pub(super) mod link;
+pub(super) mod marks;
 pub(super) mod names;
 pub(super) mod operation;
 pub(super) mod quorums;

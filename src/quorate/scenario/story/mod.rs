@@ -28,8 +28,9 @@ pub(super) mod solution;
 pub(super) mod told;
 
 use super::claims::claim::{CLAIMS, ClaimForm};
-use super::format::document::{self, EDITABLE, to_json};
+use super::format::document::{self, EDITABLE, OF_TOPOLOGY, to_json};
 use super::format::form::*;
+use super::format::marks::{ALIAS, FITTED, RUN, SAID, SHOWN};
 use super::{ANSWERS_MAX, BEATS_MAX, Claim, Found, GOALS_MAX, GRADE_MAX, SAY_MAX, Staging, View};
 use crate::model::{Lang, NodeSet};
 use crate::script;
@@ -236,7 +237,7 @@ impl Scenario {
                 document::differs(field, &fitted, copy)
             }
         };
-        ["liars", "sites", "latencies", "arbiters", "priorities", "leader"].into_iter().find(is_changed)
+        OF_TOPOLOGY.into_iter().find(is_changed)
     }
 
     /// The first field that differs in `copy` and is not in `may`.
@@ -250,16 +251,12 @@ impl Scenario {
         if let Some(rewritten) = self.with_script_of(other).filter(|own| own.script() == other.script()) {
             return [rewritten.changed_fields(&other.unsaid()), vec![script::ID]].concat();
         }
-        let differs = |name: &&str| document::differs(name, self, other);
-        let mut fields: Vec<&'static str> = EDITABLE.iter().copied().filter(differs).collect();
-        if differs(&"protocol") || differs(&"beside") {
-            fields.push("protocol");
-        }
-        if self.changes != other.changes {
-            fields.push("changes");
-        }
-        if self.lies != other.lies {
-            fields.push("lies");
+        let mut fields = Vec::new();
+        for name in EDITABLE.iter().copied().chain(document::unmarked(RUN | FITTED | SAID | SHOWN | ALIAS)) {
+            if document::differs(name, self, other) {
+                // Readers know the second run as a protocol.
+                fields.push(if name == "beside" { "protocol" } else { name });
+            }
         }
         fields
     }

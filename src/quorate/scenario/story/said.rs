@@ -4,30 +4,21 @@
 //! words of its original and keeps those that were written for the copy itself.
 
 use crate::model::Time;
-use crate::scenario::{Beside, Claim, Fork, Scenario, Words};
+use crate::scenario::format::document::reset;
+use crate::scenario::format::marks::SAID;
+use crate::scenario::{Claim, Scenario, Words};
 
 impl Scenario {
     /// The conditions alone: the scenario without anything that is said about it.
     #[must_use]
     pub fn unsaid(&self) -> Self {
-        let fork = |fork: &Fork| Fork { name: String::new(), ..fork.clone() };
-        let beside = |beside: &Beside| {
-            Box::new(Beside { claims: Vec::new(), fork: beside.fork.as_ref().map(fork), ..beside.clone() })
-        };
-        Self {
-            id: String::new(),
-            title: Words::default(),
-            text: Words::default(),
-            claims: Vec::new(),
-            story: Vec::new(),
-            stagings: Vec::new(),
-            sweep: None,
-            next: String::new(),
-            handout: None,
-            start: Time(0),
-            beside: self.beside.as_deref().map(beside),
-            ..self.clone()
+        let mut unsaid = Self { stagings: Vec::new(), ..self.clone() };
+        reset::<SAID>(&mut unsaid, &Self::plain(self.entry, 0));
+        if let Some(beside) = &mut unsaid.beside {
+            beside.claims.clear();
+            beside.fork.iter_mut().for_each(|fork| fork.name.clear());
         }
+        unsaid
     }
 
     /// Adjusts what is said after an edit turned `before` into this scenario. When the conditions first
