@@ -151,6 +151,95 @@ fn a_restart_keeps_the_disk_unless_there_is_amnesia() {
 }
 
 #[test]
+fn a_message_within_a_site_is_not_delayed_like_one_between_cities() {
+    let scenario = json!({
+        "nodes": 4, "sites": {"east": ["S1", "S2"], "west": ["S3"]}, "clients": [client("S1", 0, 1)],
+        "latencies": [{"between": ["east", "west"], "delay": 40}],
+        // The run ends while they are under way, so the recording has the delays as they were drawn.
+        "faults": [{"slow": {"by": 60_000}, "from": 0}],
+    });
+    let folder = Folder::new("sites", scenario);
+    let script = r#"read -r line; for n in n2 n3 n4; do say $n ''; done; answer '"type":"write_ok"'; cat"#;
+    folder.shell(script).is(0, "not applied to a program: protocol.");
+    let delay_us =
+        |event: &Value| Some((event["arrives"].as_f64()? - event["at"].as_f64()? - 60_000.0) * 1e3);
+    let delays: Vec<f64> = folder.events().iter().filter_map(delay_us).map(f64::round).collect();
+    assert!(matches!(delays[..], [200.0..=600.0, 40_000.0, 8_000.0..=14_000.0]), "{delays:?}");
+}
+
+/// Runs nodes that note each start in the file `lives` with the contents of their folder, and do `on_term` at SIGTERM.
+/// n1 has a fault for each item, a crash unless it is a pause. Returns its folder, and what the command has said.
+fn stopped(name: &str, mut faults: Value, on_term: &str, warm_up: &str) -> (Folder, String) {
+    for fault in faults.as_array_mut().unwrap().iter_mut().filter(|fault| fault.get("pause").is_none()) {
+        fault["crash"] = "S1".into();
+    }
+    let folder = Folder::new(name, json!({"faults": faults, "clients": [{"limit": 0}]}));
+    let script = format!(
+        r#"case $QUORATE_DATA in */n1) echo start $(ls "$QUORATE_DATA") >> lives;; esac
+        on_term() {{ echo term >> lives; {on_term}; }}; trap on_term TERM{HANDSHAKE}
+        while :; do sleep 0.1; done"#
+    );
+    let options = ["exec", "s.json", "--timeout", "120000", "--warm-up", warm_up, "--", "sh", "-c", &script];
+    let errors = folder.run(&options).is(2, "No operation succeeded").errors.clone();
+    assert!(errors.contains("not applied to a program: protocol."), "{errors}");
+    (folder, errors)
+}
+
+#[test]
+fn a_clean_stop_lets_a_node_finish_before_it_restarts() {
+    let farewell = r#": > "$QUORATE_DATA/saved"; say n2 '"type":"bye"'; printf '{"cut'; exit 1"#;
+    for (amnesia, warm_up, lives) in
+        [(false, "0", "start\nterm\nstart saved\n"), (true, "30", "start\nterm\nstart\n")]
+    {
+        let faults = json!([{"from": 0, "until": 0.001, "clean": true, "amnesia": amnesia}]);
+        let (folder, errors) = stopped("clean", faults, farewell, warm_up);
+        assert_eq!((folder.read("lives"), folder.types()), (lives.into(), "send crash restart".into()));
+        assert!(!errors.contains("SIGTERM"), "{errors}");
+    }
+}
+
+#[test]
+fn a_node_that_ignores_a_clean_stop_gets_one_signal_and_is_killed() {
+    let faults =
+        json!([{"from": 0, "clean": true}, {"from": 200, "clean": true}, {"pause": "S1", "from": 1}]);
+    let (folder, errors) = stopped("stubborn", faults, ":", "0");
+    assert_eq!((folder.read("lives"), folder.types()), ("start\nterm\n".into(), "crash".into()));
+    assert!(errors.contains("n1 was killed, as it had not stopped 5 s after SIGTERM"), "{errors}");
+}
+
+#[test]
+fn a_plain_crash_and_a_pause_leave_no_time_for_a_clean_stop() {
+    let (folder, _) = stopped("plain", json!([{"from": 0}]), "exit", "0");
+    assert_eq!(folder.read("lives"), "start\n");
+    let faults = json!([{"pause": "S1", "from": 0}, {"from": 1, "clean": true}]);
+    let (folder, errors) = stopped("paused", faults, "exit", "0");
+    assert_eq!((folder.read("lives"), folder.types()), ("start\n".into(), "pause crash".into()));
+    let (_, later) = stopped("cut-short", json!([{"from": 0, "clean": true}, {"from": 1}]), ":", "0");
+    assert!(!errors.contains("SIGTERM") && !later.contains("SIGTERM"), "{errors}{later}");
+}
+
+#[test]
+fn a_clean_stop_waits_for_the_program_behind_a_wrapper() {
+    let faults = json!([{"crash": "S1", "from": 0, "clean": true}]);
+    let folder = Folder::new("wrapper", json!({"faults": faults, "clients": [{"limit": 0}]}));
+    let node =
+        format!("trap 'sleep 0.3; echo term >> lives; exit' TERM{HANDSHAKE} while :; do sleep 0.1; done");
+    folder.exec(&["sh", "-c", r#"sh -c "$0"; exit"#, &node]).is(2, "No operation succeeded");
+    assert_eq!(folder.read("lives"), "term\n");
+}
+
+#[test]
+fn every_written_field_is_applied_or_named() {
+    let scenario = json!({
+        "title": "Lies", "liars": [{"twin": "S2"}], "lies": [{"answers": "S2"}], "flaws": ["local-reads"], "seed": 2,
+        "start": 5, "network": {"delays": {"AppendEntries": 3}}, "faults": [{"jump": {"by": 5}, "from": 0}],
+        "clients": [{"limit": 0, "asks": "lock"}],
+    });
+    let names = "asks, flaws, jump, liars, lies, network.delays, protocol, start, title";
+    Folder::new("unapplied", scenario).shell("cat").is(2, &format!("not applied to a program: {names}."));
+}
+
+#[test]
 fn a_paused_node_answers_when_it_resumes() {
     let faults = json!([{"pause": "S1", "from": 0, "until": 400}]);
     let folder = Folder::new("pause", json!({"faults": faults, "clients": [client("S1", 0, 1)], "disk": 5}));

@@ -3,8 +3,8 @@
 use super::{Options, group};
 use crate::catalogue::PROTOCOLS;
 use crate::cli::{Failure, complain, source, span};
-use crate::model::{Lang, NodeId, Span, SpanRange, Time, said};
-use crate::scenario::{CLIENTS_MAX, DURATION_LEAST, DURATION_MAX, Scenario};
+use crate::model::{Lang, Manner, NodeId, Span, SpanRange, Time, said};
+use crate::scenario::{CLIENTS_MAX, DURATION_LEAST, DURATION_MAX, FaultEntry, Scenario, beyond_exec};
 use crate::sim::{Asks, ClientPlan, FaultKind, Pace, Plan};
 use std::time::Duration;
 
@@ -25,11 +25,18 @@ pub(super) struct Conditions {
 impl Conditions {
     /// Reads the scenario and the options, and says what is not applied.
     pub fn read(options: &Options, lang: Lang) -> Result<Self, Failure> {
-        let scenario = scenario(options, lang)?;
+        let mut scenario = scenario(options, lang)?;
         let length = |option, ms| span(option, ms, DURATION_LEAST..=DURATION_MAX, lang);
         let duration = options.until.map_or(Ok(scenario.duration), |ms| length("--until", ms))?;
         let timeout = Duration::from_micros(length("--timeout", options.timeout)?.0);
         let warm_up = span("--warm-up", options.warm_up, Span(0)..=Span(DURATION_MAX.0 - duration.0), lang)?;
+        scenario.edit_faults(|faults| {
+            faults.retain(|entry| unapplied_fault(&entry.fault.kind).is_none());
+            for FaultEntry { fault, manner, .. } in faults {
+                *fault = fault.moved_to(fault.from + warm_up);
+                *manner = if is_applied(*manner) { *manner } else { Manner::Plain };
+            }
+        });
         let (nodes, mut plan) = (scenario.weights.len(), scenario.plan());
         if plan.clients.is_empty() || plan.clients == [ClientPlan::default()] {
             plan.clients = usual_clients(nodes);
@@ -50,8 +57,6 @@ impl Conditions {
                 client.retry = retry;
             }
         }
-        let applied = plan.faults.iter().filter(|fault| unapplied_fault(&fault.kind).is_none());
-        plan.faults = applied.map(|fault| fault.moved_to(fault.from + warm_up)).collect();
         Ok(Self { nodes, plan, end: Time(duration.0) + warm_up, timeout })
     }
 }
@@ -88,35 +93,21 @@ fn unapplied_fault(kind: &FaultKind) -> Option<&'static str> {
     matches!(kind, FaultKind::Jump { .. }).then_some("jump").or(is_unpaused.then_some("pause"))
 }
 
-/// The fields of the document that have no effect.
+/// A fault with any other manner happens as a plain one.
+fn is_applied(manner: Manner) -> bool {
+    manner == Manner::Plain || manner == Manner::Clean && group::CAN_TERMINATE
+}
+
+/// The fields of the document that have no effect, and the parts of the others that have none.
 fn unapplied(scenario: &Scenario) -> Vec<&'static str> {
-    let plain = Scenario::plain(scenario.entry, scenario.weights.len());
-    let fields = [
-        ("protocol", true),
-        ("settings", scenario.settings != plain.settings),
-        ("weights", scenario.weights != plain.weights),
-        ("thresholds", scenario.thresholds != scenario.spec().usual(&scenario.weights)),
-        ("quorums", scenario.quorums.is_some()),
-        ("changes", !scenario.changes.is_empty()),
-        ("names", !scenario.names.is_empty()),
-        ("liars", !scenario.twins.is_empty()),
-        ("arbiters", !scenario.arbiters.is_empty()),
-        ("priorities", !scenario.priorities.is_empty()),
-        ("leader", scenario.leader.is_some()),
-        ("disk", !scenario.disk.is_none()),
-        ("clocks", !scenario.clocks.is_empty()),
-        ("logs", !scenario.logs.is_empty()),
-        ("network.delays", !scenario.network.own.is_empty()),
-        ("asks", scenario.clients.iter().any(|client| client.asks != Asks::Registers)),
-        ("timers", scenario.timers_by_hand),
-        ("by_hand", !scenario.interventions.is_empty()),
-        ("claims", !scenario.claims.is_empty()),
-        ("beside", scenario.beside.is_some()),
-        ("story", !scenario.story.is_empty()),
-        ("sweep", scenario.sweep.is_some()),
-    ];
-    let mut names: Vec<_> = fields.into_iter().filter_map(|(name, is_set)| is_set.then_some(name)).collect();
-    names.extend(scenario.plan().faults.iter().filter_map(|fault| unapplied_fault(&fault.kind)));
+    let mut names = beyond_exec(scenario);
+    names.extend((!scenario.network.own.is_empty()).then_some("network.delays"));
+    names.extend(scenario.clients.iter().any(|client| client.asks != Asks::Registers).then_some("asks"));
+    let plan = scenario.plan();
+    for fault in &plan.faults {
+        names.extend(unapplied_fault(&fault.kind));
+        names.extend(Some(plan.manner(fault)).filter(|manner| !is_applied(*manner)).map(Manner::name));
+    }
     names.sort_unstable();
     names.dedup();
     names

@@ -36,6 +36,7 @@ use std::path::PathBuf;
 #[derive(Args)]
 #[command(after_help = "\
 A node finds a folder that survives its crashes in the variable QUORATE_DATA.
+A clean stop sends it SIGTERM, and kills it if it has not exited after 5 s.
 
 Exit codes:
   0  the history is linearizable

@@ -1,11 +1,8 @@
 //! The fate of messages, under the scenario's delays and the faults that are open.
 
 use crate::model::{NodeId, NodeSet, Span, Time};
-use crate::sim::{FaultKind, Force, Plan, Stream, Weather};
+use crate::sim::{FaultKind, Force, Plan, Stream, Transit, Weather};
 use std::collections::{BTreeMap, BTreeSet};
-
-/// As in the simulator, a loss on a FIFO link costs a round trip, so many times at most.
-const RESENDS_MAX: usize = 16;
 
 /// The sender and the recipient.
 pub(super) type Link = (NodeId, NodeId);
@@ -72,31 +69,15 @@ impl<'a> Network<'a> {
         if from == to {
             return vec![Fate { at: now, is_lost: false }];
         }
-        let mut fate = Fate { at: now + self.delay(link), is_lost: self.weather.cuts(from, to) };
-        for extra in self.weather.extra(&self.plan.faults, from, to) {
-            fate.at = fate.at + extra.draw(&mut self.stream);
-        }
-        let loss_ppm = self.plan.network.loss_ppm.saturating_add(self.weather.loss_ppm());
+        let law = self.plan.link_delay(from, to);
+        let transit = Transit::draw(self.plan, &self.weather, link, &law, &mut self.stream);
+        let mut fate = Fate { at: now + transit.delay, is_lost: transit.lost.is_some() };
         if self.plan.network.fifo {
-            let resends = (0..RESENDS_MAX).take_while(|_| self.stream.chance(loss_ppm)).count() as u64;
-            let at = fate.at + Span(2 * resends * self.delay(link).0);
             let last = self.last_arrivals.entry(link).or_default();
-            *last = at.max(*last);
-            return vec![Fate { at: *last, ..fate }];
+            *last = fate.at.max(*last);
+            fate.at = *last;
         }
-        fate.is_lost |= self.stream.chance(loss_ppm);
-        if !fate.is_lost && self.stream.chance(self.plan.network.duplicate_ppm) {
-            return vec![fate, Fate { at: fate.at + self.delay(link), ..fate }];
-        }
-        vec![fate]
-    }
-
-    fn delay(&mut self, (from, to): Link) -> Span {
-        let topology = self.plan.rule.topology();
-        let sites = topology.site_of(from).zip(topology.site_of(to));
-        match sites.and_then(|(one, other)| topology.latency(one, other)) {
-            Some(latency) => self.stream.span(latency),
-            None => self.plan.network.delay.draw(&mut self.stream),
-        }
+        let duplicate = transit.duplicate.filter(|_| !fate.is_lost);
+        [fate].into_iter().chain(duplicate.map(|later| Fate { at: fate.at + later, ..fate })).collect()
     }
 }

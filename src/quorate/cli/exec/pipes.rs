@@ -40,19 +40,29 @@ impl<R: Read> Read for Tee<R> {
     }
 }
 
+/// A line on standard output.
+pub(super) struct Line {
+    pub text: String,
+    /// Whether the output has ended in place of a newline. The text is then empty, or may be cut off.
+    pub is_last: bool,
+}
+
 /// Reads standard output until it ends, or `pass_on` returns false.
-pub(super) fn read_lines(pipe: &mut impl Read, pass_on: impl Fn(String) -> bool) -> Result<(), Defect> {
+pub(super) fn read_lines(pipe: &mut impl Read, pass_on: impl Fn(Line) -> bool) -> Result<(), Defect> {
     let (mut pipe, mut line) = (BufReader::new(pipe), Vec::new());
-    while let Ok(1..) = pipe.by_ref().take(LINE_MAX as u64 + 1).read_until(b'\n', &mut line) {
+    loop {
+        // An error ends the output.
+        let _ = pipe.by_ref().take(LINE_MAX as u64 + 1).read_until(b'\n', &mut line);
         if line.len() > LINE_MAX {
             return Err(Defect::LongLine);
         }
-        if !pass_on(String::from_utf8_lossy(&line).trim_start_matches('\u{feff}').trim().to_owned()) {
-            break;
+        let text = String::from_utf8_lossy(&line).trim_start_matches('\u{feff}').trim().to_owned();
+        let is_last = !line.ends_with(b"\n");
+        if !pass_on(Line { text, is_last }) || is_last {
+            return Ok(());
         }
         line.clear();
     }
-    Ok(())
 }
 
 /// Reads standard error until it ends.

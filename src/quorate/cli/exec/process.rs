@@ -5,7 +5,7 @@ use super::defect::Defect;
 use super::disks::Disks;
 use super::group::{Group, Reaper};
 use super::output::unwritable;
-use super::pipes::{Inbox, Tail, Tee, read_lines, read_log};
+use super::pipes::{Inbox, Line, Tail, Tee, read_lines, read_log};
 use super::wire::node_name;
 use crate::cli::Failure;
 use crate::model::{Lang, NodeId, said};
@@ -13,7 +13,7 @@ use std::fs::{self, File};
 use std::io;
 use std::path::Path;
 use std::process::{Command, Stdio};
-use std::sync::mpsc::{Receiver, SyncSender, channel, sync_channel};
+use std::sync::mpsc::{Receiver, SyncSender, TryRecvError, channel, sync_channel};
 use std::thread;
 use std::time::Duration;
 
@@ -27,7 +27,7 @@ pub(super) struct Printed {
     pub node: NodeId,
     /// Tells the lives of a node apart.
     pub pid: u32,
-    pub line: Result<String, Defect>,
+    pub line: Result<Line, Defect>,
 }
 
 pub(super) struct Launcher<'a> {
@@ -116,6 +116,12 @@ impl Process {
             }
         })?;
         Ok(Self { group, inbox, stdout, stderr, log_end })
+    }
+
+    /// Whether it has exited, and no child that shares its standard error is left.
+    pub fn has_exited(&mut self) -> bool {
+        matches!(self.group.leader.try_wait(), Ok(Some(_)))
+            && self.log_end.try_recv() == Err(TryRecvError::Disconnected)
     }
 
     /// Kills the process. Each line of the result begins with a newline.

@@ -1,4 +1,4 @@
-//! A process with all its descendants, which are paused and killed together.
+//! A process with all its descendants, which are paused, terminated and killed together.
 
 #[cfg(unix)]
 mod unix;
@@ -11,3 +11,4 @@ pub(super) use unix::{Group, Reaper};
 pub(super) use windows::{Group, Reaper};
 
 pub(super) const CAN_PAUSE: bool = cfg!(unix);
+pub(super) const CAN_TERMINATE: bool = cfg!(unix);

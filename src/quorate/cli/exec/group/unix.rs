@@ -1,6 +1,6 @@
 //! Process groups. Linux also finds the descendants that have left theirs.
 
-use rustix::process::{Pid, Signal, WaitOptions, getpid, kill_process, kill_process_group, waitpid};
+use rustix::process::{Pid, Signal, WaitOptions, getpgid, getpid, kill_process, kill_process_group, waitpid};
 use std::os::unix::process::CommandExt;
 use std::process::{Child, Command, Stdio};
 use std::{fs, io};
@@ -25,13 +25,21 @@ impl Group {
         self.signal(if is_paused { Signal::STOP } else { Signal::CONT });
     }
 
+    /// Asks all processes to shut down.
+    pub fn terminate(&self) {
+        self.signal(Signal::TERM);
+    }
+
     /// Errors are ignored: any process may have ended by itself.
     fn signal(&self, signal: Signal) {
         let (leader, table) = (Pid::from_child(&self.leader), process_table());
         let _ = kill_process_group(leader, signal);
         let mut descendants = children(&table, leader);
         while let Some(pid) = descendants.pop() {
-            let _ = kill_process(pid, signal);
+            // Many programs take a second SIGTERM as the order to quit at once.
+            if getpgid(Some(pid)) != Ok(leader) {
+                let _ = kill_process(pid, signal);
+            }
             descendants.extend(children(&table, pid));
         }
     }

@@ -1,4 +1,4 @@
-//! Process trees. Windows neither pauses processes nor hands orphans to an ancestor.
+//! Process trees. Windows has no signals to pause or terminate processes, and hands no orphans to an ancestor.
 
 use std::io;
 use std::process::{Child, Command};
@@ -15,6 +15,9 @@ impl Group {
 
     /// Never called: see [`super::CAN_PAUSE`].
     pub fn set_paused(&self, _: bool) {}
+
+    /// Never called: see [`super::CAN_TERMINATE`].
+    pub fn terminate(&self) {}
 }
 
 impl Drop for Group {

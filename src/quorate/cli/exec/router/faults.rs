@@ -1,9 +1,11 @@
-//! Kills, restarts, pauses and partitions.
+//! Kills, clean stops, restarts, pauses and partitions.
+//!
+//! A clean stop takes time. Meanwhile the node still talks to the others but gets no new request, and its restart waits.
 
 use super::{Event, Router};
 use crate::cli::Failure;
 use crate::cli::exec::node::Node;
-use crate::model::NodeId;
+use crate::model::{Manner, NodeId};
 use crate::sim::FaultKind;
 
 impl Router<'_> {
@@ -31,24 +33,63 @@ impl Router<'_> {
         if sides != before {
             self.recorder.partition(self.now(), &sides);
         }
-        for id in NodeId::all(self.conditions.nodes) {
-            self.maybe_crash_or_restart(id)?;
-            self.maybe_pause_or_resume(id);
+        let plan = &self.conditions.plan;
+        let fault = &plan.faults[usize::from(index)];
+        if opens && let FaultKind::Crash { node: id, amnesia } = fault.kind {
+            // As in the simulator, a paused node cannot shut down.
+            match self
+                .nodes
+                .get_mut(&id)
+                .filter(|node| plan.manner(fault) == Manner::Clean && !node.is_paused)
+            {
+                Some(node) => node.shut_down(amnesia),
+                None => self.kill(id, amnesia)?,
+            }
         }
-        self.nodes.values_mut().for_each(Node::excuse);
-        if let FaultKind::Crash { node, amnesia: true } = self.conditions.plan.faults[usize::from(index)].kind
-            && opens
-        {
-            self.launcher.disks.wipe(node)?;
+        self.follow_faults()
+    }
+
+    /// Ends the clean stops that are complete, or have had their time.
+    pub(super) fn finish_shutdowns(&mut self) -> Result<(), Failure> {
+        for id in NodeId::all(self.conditions.nodes) {
+            let Some(node) = self.nodes.get_mut(&id) else { continue };
+            let has_stopped = node.has_stopped();
+            if has_stopped || node.is_overdue() {
+                self.overdue.extend((!has_stopped).then_some(id));
+                self.kill(id, false)?;
+                self.follow_faults()?;
+            }
         }
         Ok(())
     }
 
-    fn maybe_crash_or_restart(&mut self, id: NodeId) -> Result<(), Failure> {
-        let is_down = self.network.weather.holds(&self.conditions.plan.faults, id, true);
-        if is_down && self.nodes.remove(&id).is_some() {
+    /// Whether no fault is open, and no node is still shutting down.
+    pub(super) fn is_calm(&self) -> bool {
+        self.network.is_calm() && !self.nodes.values().any(Node::is_stopping)
+    }
+
+    fn kill(&mut self, id: NodeId, mut amnesia: bool) -> Result<(), Failure> {
+        if let Some(node) = self.nodes.remove(&id) {
+            amnesia |= node.shutdown.is_some_and(|shutdown| shutdown.amnesia);
+            drop(node.process);
             self.recorder.health(self.now(), "crash", id);
-        } else if !is_down && !self.nodes.contains_key(&id) {
+        }
+        if amnesia { self.launcher.disks.wipe(id) } else { Ok(()) }
+    }
+
+    /// Restarts, pauses and resumes nodes as the open faults say.
+    fn follow_faults(&mut self) -> Result<(), Failure> {
+        for id in NodeId::all(self.conditions.nodes) {
+            self.maybe_restart(id)?;
+            self.maybe_pause_or_resume(id);
+        }
+        self.nodes.values_mut().for_each(Node::excuse);
+        Ok(())
+    }
+
+    fn maybe_restart(&mut self, id: NodeId) -> Result<(), Failure> {
+        let is_down = self.network.weather.holds(&self.conditions.plan.faults, id, true);
+        if !is_down && !self.nodes.contains_key(&id) {
             self.recorder.health(self.now(), "restart", id);
             self.launch(id)?;
         }
@@ -57,7 +98,9 @@ impl Router<'_> {
 
     fn maybe_pause_or_resume(&mut self, id: NodeId) {
         let is_paused = self.network.weather.holds(&self.conditions.plan.faults, id, false);
-        if let Some(node) = self.nodes.get_mut(&id).filter(|node| node.is_paused != is_paused) {
+        if let Some(node) =
+            self.nodes.get_mut(&id).filter(|node| node.is_paused != is_paused && !node.is_stopping())
+        {
             node.is_paused = is_paused;
             node.process.group.set_paused(is_paused);
             self.recorder.health(self.now(), if is_paused { "pause" } else { "resume" }, id);

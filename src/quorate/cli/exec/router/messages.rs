@@ -26,8 +26,12 @@ impl Router<'_> {
         };
         let line = line?;
         node.on_line(&line)?;
-        if !line.is_empty() {
-            self.dispatch(from, &line).map_err(|why| Defect::Nonsense(line, why))?;
+        let may_be_cut_off = line.is_last && node.is_stopping();
+        if !line.text.is_empty()
+            && let Err(why) = self.dispatch(from, &line.text)
+            && !may_be_cut_off
+        {
+            return Err(Defect::Nonsense(line.text, why));
         }
         if self.under_way[from.index()] > BACKLOG_MAX { Err(Defect::Floods) } else { Ok(()) }
     }

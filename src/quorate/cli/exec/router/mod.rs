@@ -9,7 +9,7 @@ use super::conditions::Conditions;
 use super::defect::Defect;
 use super::interrupt::Interrupt;
 use super::network::Network;
-use super::node::Node;
+use super::node::{GRACE, Node};
 use super::process::{LINES_WAITING_MAX, Launcher, Printed};
 use super::recorder::{OPERATIONS_MAX, Recorder};
 use super::report::{Run, Tally};
@@ -19,7 +19,7 @@ use crate::cli::Failure;
 use crate::cli::progress::Ticker;
 use crate::model::{Lang, NodeId, Span, Time, said};
 use messages::Packet;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::mpsc::Receiver;
 use std::time::{Duration, Instant};
 
@@ -54,6 +54,8 @@ pub(super) struct Router<'a> {
     faults_ahead: usize,
     /// The nodes that are not down.
     nodes: BTreeMap<NodeId, Node>,
+    /// The nodes that had to be killed in a clean stop.
+    overdue: BTreeSet<NodeId>,
     /// The bytes that each node has under way.
     under_way: Vec<usize>,
     network: Network<'a>,
@@ -80,6 +82,7 @@ impl<'a> Router<'a> {
             scheduled: 0,
             faults_ahead: 0,
             nodes: BTreeMap::new(),
+            overdue: BTreeSet::new(),
             under_way: vec![0; nodes],
             network: Network::new(plan, nodes),
             clients: Clients::new(plan, nodes),
@@ -126,6 +129,7 @@ impl<'a> Router<'a> {
             }
             if polled.elapsed() >= POLL {
                 polled = Instant::now();
+                self.finish_shutdowns().map_err(Abort::Command)?;
                 self.check_nodes()?;
                 ticker.tick(|| self.progress());
             }
@@ -166,20 +170,20 @@ impl<'a> Router<'a> {
         Ok(())
     }
 
-    /// After the last request, the run waits for the answers, and until it knows whether a silent node hangs.
+    /// After the last request, the run waits for the answers, for clean stops, and until it knows whether a silent node hangs.
     fn is_over(&self) -> bool {
         let deadline = self.conditions.end + Span(self.conditions.timeout.as_micros() as u64);
         self.began.is_some()
             && self.next_turn().is_none()
             && (self.faults_ahead == 0 || self.clients.issued == OPERATIONS_MAX)
             && (self.clients.pending().next().is_none() || self.now() > deadline)
-            && self.nodes.values().all(|node| node.silence(self.network.is_calm()).is_none())
+            && self.nodes.values().all(|node| !node.is_stopping() && node.silence(self.is_calm()).is_none())
     }
 
     fn check_nodes(&mut self) -> Result<(), Abort> {
+        let is_calm = self.is_calm();
         for (id, node) in &mut self.nodes {
-            node.check(self.conditions.timeout, self.network.is_calm())
-                .map_err(|defect| Abort::Node(*id, defect))?;
+            node.check(self.conditions.timeout, is_calm).map_err(|defect| Abort::Node(*id, defect))?;
         }
         Ok(())
     }
@@ -229,6 +233,15 @@ impl<'a> Router<'a> {
             (count > 0).then(|| said!(lang, "warning: {count} messages or faults did not fit into the recording; it has all operations.", count)),
             self.services.weak_store().map(|service| said!(lang, "warning: {service} is linearizable here; in Maelstrom it may return old values.", service)),
         ];
-        warnings.into_iter().flatten().collect()
+        let overdue = self.overdue.iter().map(|id| {
+            let (node, seconds) = (node_name(*id), GRACE.as_secs());
+            said!(
+                lang,
+                "warning: {node} was killed, as it had not stopped {seconds} s after SIGTERM.",
+                node,
+                seconds
+            )
+        });
+        warnings.into_iter().flatten().chain(overdue).collect()
     }
 }

@@ -28,6 +28,7 @@ impl Router<'_> {
         let body = request.call.body(request.key, request.msg_id);
         let line = wire::line(&client_name(request.lane), &node_name(request.node), &body);
         if let Some(node) = self.nodes.get_mut(&request.node)
+            && !node.is_stopping()
             && node.deliver(&line)
         {
             node.on_request();
