@@ -1,7 +1,7 @@
 //! Checks that imports point in one direction: each layer only uses the layers listed for it, and each
 //! folder of the page only those before it.
 
-mod source;
+pub(super) mod source;
 
 use source::{imports, lines, reached, rust_files};
 use std::fs;

@@ -3,4 +3,5 @@
 mod complete;
 mod languages;
 mod layers;
+mod manners;
 mod readme;

@@ -3,9 +3,11 @@
 mod acts;
 mod claims;
 mod documents;
+mod fields;
 mod fuzz;
 mod gallery;
 mod liars;
+mod manners;
 mod names;
 mod pictures;
 mod recordings;

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-pub(super) fn rust_files(path: &Path, found: &mut Vec<PathBuf>) {
+pub(in crate::project) fn rust_files(path: &Path, found: &mut Vec<PathBuf>) {
     if path.is_dir() {
         for entry in fs::read_dir(path).expect("a readable folder") {
             rust_files(&entry.expect("a readable entry").path(), found);

@@ -1,0 +1,26 @@
+//! The fields that store the manners of faults are known only to the two types that have them.
+
+use super::layers::source::rust_files;
+use std::fs;
+use std::path::Path;
+
+/// Whether a line names the field `stops` or `fork_stops`. The narrator has stops of another kind.
+fn names_the_storage(line: &str) -> bool {
+    let is_field = |(at, _)| !line[..at].ends_with("telling") && !line[at..].starts_with(".stops(");
+    line.contains("fork_stops") || line.match_indices(".stops").any(is_field)
+}
+
+#[test]
+fn two_files_touch_stops() {
+    let (src, mut files) = (Path::new(env!("CARGO_MANIFEST_DIR")).join("src"), Vec::new());
+    rust_files(&src, &mut files);
+    files.retain(|file| {
+        let is_test =
+            file.ends_with("tests.rs") || file.parent().is_some_and(|folder| folder.ends_with("tests"));
+        !is_test
+            && !file.starts_with(src.join("quorate/tell"))
+            && fs::read_to_string(file).expect("a source").lines().any(names_the_storage)
+    });
+    files.sort();
+    assert_eq!(files, ["lab/model/topology.rs", "quorate/scenario/mod.rs"].map(|file| src.join(file)));
+}

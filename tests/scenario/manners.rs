@@ -1,0 +1,99 @@
+//! A fault keeps its manner, whatever is done to it.
+
+use quorate::ask::Run;
+use quorate::catalogue::find;
+use quorate::model::{Manner, NodeId, Time};
+use quorate::scenario::{Scenario, from_json, to_json};
+use quorate::search::{Found, Schedules, Shrinker};
+use quorate::session::{Action, Edit, Session, Side};
+use quorate::sim::{Fault, FaultKind};
+use quorate::sweep::{Axis, Sweep};
+use quorate::task::Varied;
+use serde_json::json;
+
+use Manner::{Clean, Plain};
+
+/// S1 is stopped cleanly, and S2 crashes.
+fn stop_and_crash() -> Scenario {
+    let faults =
+        json!([{"crash": "S1", "from": 500, "until": 800, "clean": true}, {"crash": "S2", "from": 900}]);
+    from_json(&json!({"version": 1, "protocol": "raft", "faults": faults}).to_string()).expect("a scenario")
+}
+
+/// The start in ms and the manner of each fault, as the run has them. Asserts that a document keeps just these.
+fn manners(scenario: &Scenario) -> Vec<(u64, Manner)> {
+    assert_eq!(from_json(&to_json(scenario)).as_ref(), Ok(scenario));
+    let plan = scenario.plan();
+    plan.faults.iter().map(|fault| (fault.from.0 / 1_000, plan.manner(fault))).collect()
+}
+
+fn drag(session: &mut Session, place: usize, ms: u64) {
+    let fault = session.scenario().faults[place].fault.moved_to(Time::ms(ms));
+    session.apply(Action::Edit(Edit::SetFault(place, fault), None));
+}
+
+#[test]
+fn a_clean_stop_survives_dragging() {
+    let mut session = Session::new(stop_and_crash(), None);
+    drag(&mut session, 0, 900);
+    drag(&mut session, 1, 500);
+    assert_eq!(manners(session.scenario()), [(900, Clean), (500, Plain)]);
+    let varied = Varied::Fault(0).with(session.scenario(), 20_000).expect("a fault");
+    assert_eq!(manners(&varied), [(20, Clean), (500, Plain)]);
+}
+
+#[test]
+fn a_pause_in_the_place_of_a_clean_stop_is_plain() {
+    let mut session = Session::new(stop_and_crash(), None);
+    let pause = Fault { kind: FaultKind::Pause { node: NodeId(0) }, from: Time::ms(500), until: None };
+    session.apply(Action::Edit(Edit::SetFault(0, pause), None));
+    assert_eq!(manners(session.scenario()), [(500, Plain), (900, Plain)]);
+}
+
+#[test]
+fn a_clean_stop_survives_forking_and_each_run_has_its_own() {
+    let mut session = Session::new(stop_and_crash(), None);
+    session.apply(Action::Edit(Edit::Fork, None));
+    session.apply(Action::Look(Side::Second));
+    drag(&mut session, 0, 100);
+    session.apply(Action::Seek(Time(0)));
+    session.stop_cleanly(NodeId(2));
+    session.apply(Action::Look(Side::First));
+    session.apply(Action::Edit(Edit::Protocol(find("zab").expect("a protocol")), None));
+    assert_eq!(manners(session.scenario()), [(500, Clean), (900, Plain)]);
+    let second = session.scenario().swapped().expect("two runs");
+    assert_eq!(manners(&second), [(100, Clean), (900, Plain), (0, Clean)]);
+}
+
+#[test]
+fn a_clean_stop_survives_sweeping() {
+    let axis = Axis::parse("faults[0]=0..200/3").expect("an axis");
+    let sweep = Sweep::new(&stop_and_crash(), vec![axis], 1, None).expect("a sweep");
+    let all = (0..sweep.points()).map(|point| manners(&sweep.scenario(point).expect("a point").1));
+    assert_eq!(Vec::from_iter(all), [0, 100, 200].map(|ms| [(ms, Clean), (900, Plain)]));
+}
+
+#[test]
+fn a_search_leaves_no_manner_behind_its_fault() {
+    let schedules = Schedules::new(&stop_and_crash(), 0);
+    for schedule in (0..100).map(|number| schedules.nth(number)) {
+        assert_eq!(from_json(&to_json(&schedule)).expect("a scenario").plan().rule, schedule.plan().rule);
+    }
+}
+
+#[test]
+fn a_clean_stop_survives_shrinking() {
+    // S1 has the only vote, and comes back without its disk. The first stop is needless.
+    let faults = json!([
+        {"crash": "S3", "from": 13, "until": 17, "clean": true},
+        {"crash": "S1", "from": 613, "until": 677, "clean": true, "amnesia": true},
+    ]);
+    let document =
+        json!({"version": 1, "protocol": "raft", "weights": [1, 0, 0], "leader": "S1", "faults": faults});
+    let scenario = from_json(&document.to_string()).expect("a scenario");
+    let violation = Run::of(&scenario).cluster.violations().first().cloned().expect("a violation");
+    let mut shrinker = Shrinker::new(&Found { schedule: 0, scenario, violation });
+    while !shrinker.advance(100_000) {}
+    let shrunk = manners(&shrinker.shrunk().expect("a failure").scenario);
+    assert!(matches!(shrunk[..], [(..613, Clean)]), "{shrunk:?}");
+}
