@@ -8,7 +8,7 @@
 //! [`catalogue`] that lists them).
 //!
 //! The layers in this package, each of which only imports earlier ones: [`script`] (nodes in JavaScript),
-//! [`scenario`] (documents and links),
+//! `verdict` (how a run has ended), [`scenario`] (documents and links),
 //! [`survive`] (what real clusters survive), [`history`] (histories of other systems), [`search`] (finding and simplifying failures), [`compare`]
 //! (several protocols under one scenario), [`sweep`] (one scenario with many values of its
 //! fields), [`task`] (long computations in slices), [`view`] (pictures), [`tell`] (the narrator), [`draw`] (drawing
@@ -32,6 +32,8 @@ pub mod survive;
 pub mod sweep;
 pub mod task;
 pub mod tell;
+#[doc(hidden)]
+pub mod verdict;
 pub mod view;
 
 pub use quorate_lab::{check, explore, machines, model, quorum, sim};

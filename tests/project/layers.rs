@@ -18,12 +18,13 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("explore", &["model", "quorum", "sim", "check"]),
     ("catalogue", &["model", "quorum", "machines", "protocols", "sim", "check", "explore"]),
     ("script", &["model", "sim", "check", "catalogue"]),
+    ("verdict", &["model", "sim", "check"]),
     ("scenario", &["model", "quorum", "machines", "protocols", "sim", "check", "catalogue", "script"]),
     ("survive", &["model", "quorum", "sim", "catalogue", "scenario"]),
     ("history", &["model", "sim", "check", "catalogue", "scenario"]),
     ("search", &["model", "quorum", "sim", "check", "explore", "catalogue", "scenario"]),
-    ("compare", &["model", "quorum", "sim", "check", "catalogue", "scenario"]),
-    ("sweep", &["model", "sim", "check", "scenario", "search", "compare"]),
+    ("compare", &["model", "quorum", "sim", "check", "verdict", "catalogue", "scenario"]),
+    ("sweep", &["model", "sim", "verdict", "scenario", "search", "compare"]),
     (
         "task",
         &[
@@ -40,7 +41,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "sweep",
         ],
     ),
-    ("view", &["model", "quorum", "sim", "check"]),
+    ("view", &["model", "quorum", "sim", "check", "verdict"]),
     ("tell", &["model", "sim", "scenario", "view"]),
     ("draw", &["model", "sim", "scenario", "view", "tell"]),
     (
@@ -63,7 +64,10 @@ const LAYERS: &[(&str, &[&str])] = &[
     ),
     ("class", &["model", "scenario", "ask"]),
     ("course", &["model", "sim", "script", "scenario", "search"]),
-    ("session", &["model", "quorum", "sim", "check", "catalogue", "scenario", "survive", "view", "tell"]),
+    (
+        "session",
+        &["model", "quorum", "sim", "check", "verdict", "catalogue", "scenario", "survive", "view", "tell"],
+    ),
     (
         "page",
         &[
@@ -85,6 +89,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "class",
             "session",
             "survive",
+            "verdict",
             "view",
             "tell",
             "draw",

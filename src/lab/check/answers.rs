@@ -190,7 +190,7 @@ impl Eventually for Answers {
             witness.nodes.insert(leader);
             witness.text = text!("{what} {leader} still leads on its side, and reaches no quorum.");
         }
-        Some(witness)
+        Some(witness.about_clients())
     }
 }
 

@@ -1,7 +1,8 @@
 //! Tells a node that is left behind from a cluster that is stuck.
 //!
 //! Both miss a deadline. A cluster is stuck if no client is answered any more, or if one that can reach a quorum is not.
-//! Otherwise it works, without some of its nodes.
+//! Otherwise it works, without some of its nodes. A property marks its witness as being about
+//! [lagging nodes](crate::model::Witness::about_lagging), [clients](crate::model::Witness::about_clients), or both.
 
 use crate::model::{Arg, NodeId, NodeSet, Outcome, Stuck, Time};
 use crate::sim::{Cluster, Operation, Weather};
@@ -9,16 +10,9 @@ use crate::sim::{Cluster, Operation, Weather};
 /// The nodes that are left behind, if a missed deadline means no more than that; `None` if the cluster is stuck.
 #[must_use]
 pub fn left_behind(run: &dyn Cluster, missed: &Stuck) -> Option<NodeSet> {
-    match (missed.property.id, arg(missed, "missing").or_else(|| arg(missed, "voter"))) {
-        ("known-in-time" | "logs-converge", Some(Arg::Nodes(nodes))) => Some(nodes),
-        ("answered-in-time" | "served-in-time", _) => {
-            asked_in_vain(run, missed).filter(|nodes| !nodes.is_empty())
-        }
-        ("outcome-in-time" | "decided-by-all", Some(Arg::Packed(_, voter))) => {
-            Some(asked_in_vain(run, missed)?.or(NodeSet::only(NodeId(voter as u8))))
-        }
-        _ => None,
-    }
+    let witness = &missed.witness;
+    let waiting = if witness.is_about_clients() { asked_in_vain(run, missed)? } else { NodeSet::EMPTY };
+    Some(witness.lagging().or(waiting)).filter(|nodes| !nodes.is_empty())
 }
 
 /// All nodes that a run leaves behind.
@@ -71,15 +65,11 @@ const REFUSALS: usize = 20;
 /// The client of a missed deadline, counted from 1, and its node, if it is located at one that reaches no quorum.
 #[must_use]
 pub fn stranded_client(run: &dyn Cluster, missed: &Stuck) -> Option<(u32, NodeId)> {
-    let Some(Arg::Packed(_, client)) = arg(missed, "client") else { return None };
+    let Some(Arg::Packed(_, client)) = missed.witness.arg("client") else { return None };
     let own = run.plan().clients.get(client.checked_sub(1)? as usize)?;
     let node = own.target.filter(|node| own.local && !reaches_quorum(run, *node, missed.at))?;
     // A witness that says which votes are missing explains more.
-    arg(missed, "circle").is_none().then_some((client, node))
-}
-
-fn arg(missed: &Stuck, name: &str) -> Option<Arg> {
-    missed.witness.args.iter().find(|(own, _)| *own == name).map(|(_, arg)| *arg)
+    missed.witness.arg("circle").is_none().then_some((client, node))
 }
 
 /// The time at which a request succeeded.
@@ -99,7 +89,7 @@ fn asked_in_vain(run: &dyn Cluster, missed: &Stuck) -> Option<NodeSet> {
     let last = Time(run.computed().0.saturating_sub((due - calm).0)).max(late);
     let nodes = waiting(run, calm, late)?.or(waiting(run, calm, last)?);
     // Where quorums change during a run, the witness names the nodes that are one.
-    let is_outside = |node| match arg(missed, "primary") {
+    let is_outside = |node| match missed.witness.arg("primary") {
         Some(Arg::Nodes(primary)) => !primary.contains(node),
         Some(_) | None => !reaches_quorum(run, node, due),
     };

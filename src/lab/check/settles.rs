@@ -2,7 +2,7 @@
 
 use super::goals::{Eventually, Wait};
 use super::lack::Ground;
-use crate::model::{Arg, Ballot, NodeId, PropertyWord, Time, Witness};
+use crate::model::{Arg, Ballot, NodeId, NodeSet, PropertyWord, Time, Witness};
 use crate::sim::{Nodes, Step};
 
 /// Every node that is prepared for a transaction learns its outcome, once failures are repaired.
@@ -67,6 +67,7 @@ impl Eventually for Settles {
         let args = vec![("voter", Arg::from(voter)), ("tx", Arg::from(tx)), ("at", Arg::Wide(at.0 / 1_000))];
         let mut witness = self.ground.stuck(nodes, what, args, Some(voter), None);
         witness.nodes.insert(voter);
-        Some(witness)
+        // A voter in doubt may hold up clients.
+        Some(witness.about_lagging(NodeSet::only(voter)).about_clients())
     }
 }

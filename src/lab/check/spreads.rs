@@ -118,7 +118,7 @@ impl Eventually for Spreads {
         if has_log {
             witness.cells = missing.iter().map(|node| (node, slot)).collect();
         }
-        Some(witness)
+        Some(witness.about_lagging(missing))
     }
 }
 

@@ -51,6 +51,10 @@ pub struct Witness {
     pub quorums: Option<(NodeSet, NodeSet)>,
 }
 
+/// The names under which a [`Witness`] keeps its marks among its values. No sentence uses them.
+const LAGGING: &str = "#lagging";
+const CLIENTS: &str = "#clients";
+
 impl Witness {
     /// A sentence without values.
     #[must_use]
@@ -58,14 +62,50 @@ impl Witness {
         Self { text, args: Vec::new(), nodes: NodeSet::EMPTY, cells: Vec::new(), quorums: None }
     }
 
+    /// Marks the witness of a missed deadline as being about these nodes, which lag behind the others. That alone does not
+    /// make a cluster stuck, as a missed deadline without a mark does.
+    #[must_use]
+    pub fn about_lagging(mut self, nodes: NodeSet) -> Self {
+        self.args.push((LAGGING, Arg::Nodes(nodes)));
+        self
+    }
+
+    /// Marks the witness of a missed deadline as being about clients that wait, or may. The cluster is then stuck unless
+    /// it serves some client, and all that wait are located at nodes that reach no quorum.
+    #[must_use]
+    pub fn about_clients(mut self) -> Self {
+        self.args.push((CLIENTS, Arg::Wide(1)));
+        self
+    }
+
+    /// The nodes that it is [marked](Self::about_lagging) with.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn lagging(&self) -> NodeSet {
+        if let Some(Arg::Nodes(nodes)) = self.arg(LAGGING) { nodes } else { NodeSet::EMPTY }
+    }
+
+    /// Whether it is [marked](Self::about_clients) as being about clients.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_about_clients(&self) -> bool {
+        self.arg(CLIENTS).is_some()
+    }
+
+    /// The value of this name.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn arg(&self, name: &str) -> Option<Arg> {
+        self.args.iter().find(|(known, _)| *known == name).map(|(_, arg)| *arg)
+    }
+
     /// The sentence in one language. A value that is an [`Arg::Word`] may contain `{name}`s itself; they are
     /// filled in too, to a depth of three.
     #[must_use]
     pub fn sentence(&self, lang: Lang) -> String {
-        let value = |name: &str| self.args.iter().find(|(known, _)| *known == name).map(|(_, arg)| *arg);
         (0..3).fold(self.text.get(lang).to_owned(), |text, _| {
             let mut filled = String::new();
-            fill(&mut filled, &text, lang, &|out, name| put(out, name, value(name), lang));
+            fill(&mut filled, &text, lang, &|out, name| put(out, name, self.arg(name), lang));
             filled
         })
     }

@@ -9,7 +9,9 @@ use crate::lesson::Claims;
 use crate::words::{self, say};
 use quorate::model::{Fate, Lang, NodeSet, PropertyKind, Standing as Stands, Text, Time, Witness};
 use quorate::session::{Action, Selection, Session, Side};
-use quorate::view::{Check, Face, Summary, behind, turning_point};
+use quorate::sim::Cluster;
+use quorate::verdict::Finding;
+use quorate::view::{Badge, Check, Face, behind, turning_point};
 use yew::prelude::*;
 
 /// A property with its status at the moment on show.
@@ -84,87 +86,77 @@ fn go_to(host: &Host, fate: Fate, at: Time) {
 pub(crate) fn ChecksPill(props: &PanelProps) -> Html {
     let PanelProps { host, lang, .. } = props;
     let lang = *lang;
-    let (summary, goal, computed, lagging) = host.read(|session| {
+    let (badge, goal, computed) = host.read(|session| {
         let (here, beside) = match session.focus() {
             Side::First => (Side::First, Side::Second),
             Side::Second => (Side::Second, Side::First),
         };
-        let of = |side| Some((side, Summary::of(session.lab(side)?.run(), session.lab(side)?.frame())));
-        // If there are two runs, the run with the worse status is shown.
-        let (side, summary) = match (of(here), of(beside)) {
-            (Some(own), Some(other)) if other.1.face > own.1.face => other,
-            (Some(own), _) => own,
-            (None, _) => (here, Summary::of(session.run(), session.frame())),
-        };
-        let run = session.lab(side).map_or_else(|| session.run(), |lab| lab.run());
-        let first = summary.of.first().filter(|_| summary.face > Face::Open).map(|(stands, _)| *stands);
-        let goal = first.and_then(|stands| Some((side, stands.fate, turning_point(&stands, run)?.0)));
-        (summary, goal, session.computing().is_none(), quorate::check::all_left_behind(run).len())
+        let own = (here, session.focused(), session.focused().badge());
+        // If there are two runs, the one with the worse outcome is shown.
+        let other = session.lab(beside).map(|lab| (beside, lab, lab.badge()));
+        let (side, lab, badge) = other.filter(|(.., other)| other.outcome() < own.2.outcome()).unwrap_or(own);
+        let goal = badge.finding.map(|finding| (side, decided_at(finding, lab.run())));
+        (badge, goal, session.computing().is_none())
     });
     let click = {
         let host = host.clone();
         Callback::from(move |_: MouseEvent| {
-            if let Some((side, fate, at)) = goal {
+            if let Some((side, (fate, at))) = goal {
                 host.act(Action::Look(side));
                 go_to(&host, fate, at);
             }
             host.reveal(Tab::Checks);
         })
     };
-    let count = summary.of.len().to_string();
-    let text = match (summary.of.as_slice(), summary.face) {
-        ([], _) => words::HOLDS_NONE.get(lang).to_owned(),
-        ([_], Face::Good | Face::Open) => words::HOLDS_ONE.get(lang).to_owned(),
-        (_, Face::Good | Face::Open) if computed => say(words::HOLDS_MANY, lang, &[("n", &count)]),
-        (_, Face::Good | Face::Open) => say(words::HOLDS_SO_FAR, lang, &[("n", &count)]),
-        ([(stands, check), rest @ ..], Face::Bad | Face::Later | Face::Unknown) => {
-            let name = words::capital(stands.word.name.get(lang));
-            let (text, at) = brief(*check);
-            let at = at.map(words::moment).unwrap_or_default();
-            let text = say(text, lang, &[("name", &name), ("at", &at)]);
-            if rest.is_empty() {
-                text
-            } else {
-                say(words::AND_OTHERS, lang, &[("text", &text), ("n", &rest.len().to_string())])
-            }
-        }
-    };
-    let text = match lagging {
-        1.. if summary.face <= Face::Open => {
-            say(words::AND_BEHIND, lang, &[("text", &text), ("n", &lagging.to_string())])
-        }
-        _ => text,
-    };
-    let mark = match summary.face {
-        Face::Good | Face::Open => Icon::Check,
-        Face::Bad => Icon::Cross,
-        Face::Later => Icon::Clock,
-        Face::Unknown => Icon::Help,
-    };
+    let text = words::findings::badge(&badge, computed, lang);
+    let loss = if badge.also_loses { words::AND_LOST.get(lang) } else { "" };
+    let whole = AttrValue::from(text.clone() + loss);
+    let count = badge.finding.map_or(badge.properties, |_| 1 + badge.others);
     html! {
-        <button class={classes!("pill", "checks-pill", class(summary.face))} type="button" aria-label={text.clone()} title={text.clone()} onclick={click}>
-            { icon(mark) }
-            <span class="not-phone">{ text }</span>
+        <button class={classes!("pill", "checks-pill", class(badge.face))} type="button" aria-label={whole.clone()} title={whole} onclick={click}>
+            { icon(mark(badge.face)) }
+            <span class="not-phone">{ text }<span class="checks-loss">{ loss }</span></span>
             <span class="phone-only">{ count }</span>
         </button>
     }
 }
 
-/// The problem with a property, in a few words.
-const fn brief(check: Check) -> (Text, Option<Time>) {
-    match check {
-        Check::Broken(_) => (words::BROKEN, None),
-        Check::Stuck(_) => (words::STUCK, None),
-        Check::Undecided(_) | Check::Partly(_) => (words::UNDECIDED, None),
-        Check::Breaks(at) => (words::BREAKS_LATER, Some(at)),
-        Check::WillBeStuck(at) => (words::STUCK_LATER, Some(at)),
-        Check::Holds
-        | Check::Came(_)
-        | Check::Comes(_)
-        | Check::Waits(_)
-        | Check::NotJudged(_)
-        | Check::Never => (words::HOLDS_ONE, None),
+/// The fate of a finding's property, if it has one, and the time at which the finding is decided.
+fn decided_at(finding: Finding, run: &dyn Cluster) -> (Fate, Time) {
+    let stands = run.standings().into_iter().find(|stands| Some(stands.word) == finding.property());
+    let turn = stands.and_then(|stands| Some((stands.fate, turning_point(&stands, run)?.0)));
+    turn.unwrap_or((Fate::Open, run.computed()))
+}
+
+const fn mark(face: Face) -> Icon {
+    match face {
+        Face::Good | Face::Open => Icon::Check,
+        Face::Bad => Icon::Cross,
+        Face::Later => Icon::Clock,
+        Face::Unknown => Icon::Help,
     }
+}
+
+/// The parts of the verdict that no property shows.
+fn at_end(host: &Host, session: &Session, lang: Lang) -> Html {
+    let (verdict, run) = (session.focused().verdict(), session.run());
+    let of_end = verdict.findings.iter().filter(|finding| finding.property().is_none());
+    let lines = of_end.map(|finding| {
+        let face = Badge::face_of(*finding, run, session.frame());
+        (face, mark(face), words::findings::sentence(*finding, lang))
+    });
+    let behind = (!verdict.behind.is_empty()).then(|| {
+        (
+            Face::Open,
+            Icon::Clock,
+            say(words::NODES_BEHIND, lang, &[("nodes", &host.listed(verdict.behind, lang))]),
+        )
+    });
+    let item = |(face, sign, text): (Face, Icon, String)| {
+        html! { <li class={classes!("check", class(face))}>{ icon(sign) }<span>{ text }</span></li> }
+    };
+    let items: Vec<Html> = lines.chain(behind).map(item).collect();
+    html! { <div>if !items.is_empty() { <ul class="check-group">{ for items }</ul> }</div> }
 }
 
 const fn class(face: Face) -> &'static str {
@@ -221,6 +213,7 @@ pub(crate) fn Brief(props: &PanelProps) -> Html {
         <section class="part" aria-label={words::CHECKS_TITLE.get(lang)}>
             <h2>{ words::CHECKS_TITLE.get(lang) }</h2>
             <ul class="checks">{ for all.iter().filter(of_note).map(line) }</ul>
+            { props.host.read(|session| at_end(&props.host, session, lang)) }
         </section>
     }
 }
@@ -289,6 +282,7 @@ pub(crate) fn Checks(props: &PanelProps) -> Html {
     };
     html! {
         <section class="part" aria-label={words::CHECKS_TITLE.get(lang)}>
+            { props.host.read(|session| at_end(&props.host, session, lang)) }
             if all.is_empty() {
                 <p class="hint">{ words::NO_CHECKS.get(lang) }</p>
             }

@@ -160,11 +160,7 @@ pub(crate) fn hue_class(kind: quorate::model::ArgKind, epoch: u32) -> String {
 #[component]
 fn TryToBreak(props: &PanelProps) -> Html {
     let (host, lang) = (&props.host, props.lang);
-    if host.is_embedded()
-        || host.read(|session| {
-            !session.run().violations().is_empty() || quorate::check::really_stuck(session.run()).is_some()
-        })
-    {
+    if host.is_embedded() || host.read(|session| session.focused().verdict().failure().is_some()) {
         return html! { <p class="hint" /> };
     }
     let click = host.shows(Shown::Search(Kind::Find));

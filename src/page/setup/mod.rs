@@ -20,9 +20,9 @@ pub(crate) use verdict::ByName;
 
 use crate::host::{ByAddress, Host, PanelProps};
 use crate::platform::dom;
-use quorate::model::{Lang, PropertyWord, Time};
+use quorate::model::Lang;
 use quorate::scenario::Goal;
-use quorate::sim::Cluster;
+use quorate::verdict::Finding;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -32,33 +32,16 @@ pub(crate) struct PartProps {
     pub(crate) host: Host,
     pub(crate) scenario: ByAddress,
     pub(crate) lang: Lang,
-    /// The first problem in the run, for the verdict on the rule.
+    /// The worst failure of the run, for the verdict on the rule.
     #[prop_or_default]
-    pub(crate) trouble: Option<Trouble>,
-}
-
-/// A property that is violated or did not come true in time, and when.
-#[derive(Clone, Copy, PartialEq)]
-pub(crate) struct Trouble {
-    word: &'static PropertyWord,
-    at: Time,
-    is_stuck: bool,
-}
-
-impl Trouble {
-    fn of(run: &dyn Cluster) -> Option<Self> {
-        let broken = run.violations().first();
-        let broken = broken.map(|broken| Self { word: broken.property, at: broken.at, is_stuck: false });
-        let stuck = quorate::check::really_stuck(run);
-        broken.or(stuck.map(|stuck| Self { word: stuck.property, at: stuck.at, is_stuck: true }))
-    }
+    pub(crate) trouble: Option<Finding>,
 }
 
 #[component]
 pub(crate) fn Setup(props: &PanelProps) -> Html {
     let scenario = ByAddress(props.host.read(|session| Rc::clone(session.focused().scenario())));
     let part = PartProps { host: props.host.clone(), scenario, lang: props.lang, trouble: None };
-    let trouble = props.host.read(|session| Trouble::of(session.run()));
+    let trouble = props.host.read(|session| session.focused().verdict().failure());
     // For a reader with a goal, the panel scrolls to the first part that the goal allows to be changed.
     let goal = props.host.read(|session| {
         let fields = |goal: &Goal| goal.solution.fields().map(str::to_owned).collect::<Vec<_>>();

@@ -1,8 +1,8 @@
 //! Evaluates the weights and thresholds, in sentences. The verdict only concerns the rule; if something
 //! breaks in the run anyway, it says so and shows no tick.
 
+use super::PartProps;
 use super::thirds::Thirds;
-use super::{PartProps, Trouble};
 use crate::controls::icons::{Icon, icon};
 use crate::controls::terms::explained;
 use crate::controls::{Scale, Slider};
@@ -10,6 +10,7 @@ use crate::host::Host;
 use crate::words::{self, say};
 use quorate::model::{Lang, NodeSet, Spec};
 use quorate::quorum::{self, MustMeet, Rule};
+use quorate::verdict::Finding;
 use yew::prelude::*;
 
 /// The probabilities that a node is up, for the steps of the slider.
@@ -49,7 +50,7 @@ struct RuleProps {
     /// The group to which the rule belongs; `None`: all nodes.
     group: Option<NodeSet>,
     spec: ByName,
-    trouble: Option<Trouble>,
+    trouble: Option<Finding>,
     lang: Lang,
 }
 
@@ -114,10 +115,9 @@ fn RuleVerdict(props: &RuleProps) -> Html {
             .iter()
             .any(|pair| pair.meeting.meets && pair_head(host, pair, spec, lang) == head.0)
     };
-    let aside = trouble.filter(|_| good).map(|Trouble { word, at, is_stuck }| {
-        let text = if is_stuck { words::RULE_ALONE_STUCK } else { words::RULE_ALONE };
-        say(text, lang, &[("name", word.name.get(lang)), ("at", &words::moment(at))])
-    });
+    let aside = trouble
+        .filter(|_| good)
+        .map(|finding| say(words::RULE_ALONE, lang, &[("run", &words::findings::sentence(finding, lang))]));
     let (class, mark) = match (good, &aside) {
         (false, _) => ("bad", Icon::Cross),
         (true, None) => ("good", Icon::Check),

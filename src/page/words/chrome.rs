@@ -27,6 +27,17 @@ super::words! {
     UNDECIDED: "{name}: not decided";
     BREAKS_LATER: "{name}: breaks at {at}";
     STUCK_LATER: "{name}: stuck at {at}";
+    WRITE_LOST: "A write is lost by the end";
+    NO_SERVICE: "Stuck at the end: no service";
+    UNFINISHED: "Not decided after {at}";
+    RUN_LOSES: "In this run, an acknowledged write is lost: no node has it in the end.";
+    RUN_BREAKS: "In this run, “{name}” breaks at {at}.";
+    RUN_MISSES: "In this run, “{name}” gets stuck at {at}.";
+    RUN_NO_SERVICE: "This run ends stuck: a fault lasts for good, and clients ask in vain.";
+    RUN_UNFINISHED: "Nothing is checked after {at}, where this run becomes too large.";
+    RUN_UNDECIDED: "In this run, “{name}” is not decided at {at}.";
+    NODES_BEHIND: "Left behind in this run: {nodes}.";
+    AND_LOST: "; a write is lost";
     AND_BEHIND: "{text}; {n} nodes behind";
     AND_OTHERS: "{text} (+{n})";
     SCENARIOS: "Scenarios";

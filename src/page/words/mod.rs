@@ -4,6 +4,7 @@ quorate::model::translations!(crate::words);
 
 mod chrome;
 pub(crate) mod compare;
+pub(crate) mod findings;
 mod inspect;
 pub(crate) mod lesson;
 pub(crate) mod recording;

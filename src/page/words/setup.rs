@@ -94,8 +94,7 @@ super::words! {
     THIRDS_BAR: "All weights side by side, with marks at one third and two thirds";
     SHOW_FORK: "Show that fork";
     SHOW_FORK_HELP: "Make these nodes lie, search for a fork, and play it";
-    RULE_ALONE: "This verdict is about the quorums only. In this run, “{name}” breaks at {at}.";
-    RULE_ALONE_STUCK: "This verdict is about the quorums only. In this run, “{name}” gets stuck at {at}.";
+    RULE_ALONE: "This verdict is about the quorums only. {run}";
     IMPOSSIBLE: "Nobody can {phase}: all nodes together have only {total} votes";
     RULE_NOTE: "{r} + {w} is not more than the total of {total}. They meet all the same: no set of nodes has exactly that many votes.";
     VOTES_CHANGE: "These are the votes at the start. They change at {at}.";

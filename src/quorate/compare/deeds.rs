@@ -1,9 +1,9 @@
 //! The outcomes of requests over time: answered, refused, stale, lost.
 
-use super::kept;
 use crate::check::guarantees::Staleness;
 use crate::model::{Command, Op, Outcome, Span, Time};
 use crate::sim::{ClientPlan, Cluster, Detail, Kind, Operation, Plan};
+use crate::verdict::kept;
 use std::collections::BTreeMap;
 
 /// An outcome of a request.

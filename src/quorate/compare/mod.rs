@@ -10,7 +10,7 @@
 //! |---|---|
 //! | outcomes of requests over time | [`Deeds`] |
 //! | messages in a row behind an answer | `chain` |
-//! | acknowledged writes that were lost | `kept` |
+//! | acknowledged writes that were lost | [`lost_values`] |
 //! | all figures of a run | [`Figures`] |
 //!
 //! ```
@@ -26,13 +26,12 @@
 mod chain;
 mod deeds;
 mod figures;
-mod kept;
 #[cfg(test)]
 mod tests;
 
+pub use crate::verdict::kept::lost_values;
 pub use deeds::{Bucket, Deed, Deeds};
 pub use figures::{Figures, HEADER_BYTES, WORD_BYTES, bytes};
-pub use kept::lost_values;
 
 use crate::catalogue::Entry;
 use crate::scenario::Scenario;

@@ -6,7 +6,9 @@ use crate::model::{Notice, Time};
 use crate::scenario::Scenario;
 use crate::sim::{Cluster, Frame, Kind, Moment, Progress, Record, Sieve, Trace};
 use crate::tell::{replayed_max, won};
-use crate::view::TallyRing;
+use crate::verdict::Verdict;
+use crate::view::{Badge, TallyRing};
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 /// Identifies the first or the second lab.
@@ -28,6 +30,8 @@ pub struct Lab {
     pub(super) coming: Option<Box<dyn Cluster>>,
     pub(super) frame: Frame,
     layout: Rc<Layout>,
+    /// The verdict on the run on show, once that is finished and somebody has asked.
+    verdict: OnceCell<Verdict>,
 }
 
 /// The result of computing a slice.
@@ -52,6 +56,7 @@ impl Lab {
             progress: Progress::Running,
             coming: None,
             frame: Frame::default(),
+            verdict: OnceCell::new(),
         };
         lab.look();
         lab
@@ -81,6 +86,23 @@ impl Lab {
         &self.frame
     }
 
+    /// The verdict on the run on show, as far as that is computed.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn verdict(&self) -> Verdict {
+        if self.progress == Progress::Running || self.scenario.recording.is_some() {
+            return Verdict::of_properties(self.run());
+        }
+        self.verdict.get_or_init(|| Verdict::of(self.run())).clone()
+    }
+
+    /// That verdict in brief, at the moment on show.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn badge(&self) -> Badge {
+        Badge::of(&self.verdict(), self.run(), &self.frame)
+    }
+
     /// Progress of a computation, from 0 to 1; `None`: nothing is being computed.
     pub(super) fn computing(&self) -> Option<f64> {
         let part = |run: &dyn Cluster| run.computed().0 as f64 / run.end().0.max(1) as f64;
@@ -106,6 +128,7 @@ impl Lab {
             return Computed::More;
         }
         self.progress = progress;
+        self.verdict.take();
         match self.coming.take() {
             None => Computed::Whole,
             Some(coming) => {

@@ -21,6 +21,7 @@ mod figure;
 mod group;
 mod interval;
 
+pub use crate::verdict::Outcome;
 pub use axis::{Axis, Drawn};
 pub use figure::Figure;
 pub use group::{Group, grouped};
@@ -33,6 +34,7 @@ use crate::model::{NodeSet, Op, Time};
 use crate::scenario::{Claim, Found, Refusal, Scenario, Series, Words, from_json, to_json, words};
 use crate::search::Shard;
 use crate::sim::{Cluster, Kind, Progress, Record};
+use crate::verdict::Verdict;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use std::sync::Mutex;
@@ -59,43 +61,6 @@ impl Clock {
         // The same thing may stop it that has started it, but not at once.
         let next = event + u32::from(self.from == Some(self.to));
         self.to.true_from(run, next).map(|(to, _)| (from, to))
-    }
-}
-
-/// The outcome of a run, the worst first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Outcome {
-    /// A write was acknowledged that no node has in the end. Usually a property broke as well.
-    Lost,
-    /// A property broke that must always hold.
-    Unsafe,
-    /// No client is answered any more, or one that can reach a quorum is not.
-    Stuck,
-    /// Nothing was found, but the run reached the limit of events, or a check gave up.
-    Undecided,
-    /// None of these.
-    Fine,
-}
-
-impl Outcome {
-    /// All outcomes, the worst first.
-    pub const ALL: [Self; 5] = [Self::Lost, Self::Unsafe, Self::Stuck, Self::Undecided, Self::Fine];
-
-    /// The outcome of a finished run.
-    #[must_use]
-    pub fn of(run: &dyn Cluster) -> Self {
-        if !lost_values(run).is_empty() {
-            Self::Lost
-        } else if !run.violations().is_empty() {
-            Self::Unsafe
-        } else if crate::check::really_stuck(run).is_some() || crate::check::ends_without_service(run) {
-            Self::Stuck
-        } else if run.computed() < run.end() || !run.undecided().is_empty() {
-            Self::Undecided
-        } else {
-            Self::Fine
-        }
     }
 }
 
@@ -373,7 +338,7 @@ impl Sweep {
         let mut figures = Figures::of(run);
         // As in the outcome, a write that may be on the disk of a crashed node is not lost.
         figures.lost = figures.lost.map(|lost| if lost == 0 { 0 } else { lost_values(run).len() as u32 });
-        let outcome = Outcome::of(run);
+        let verdict = Verdict::of(run);
         let time = self.clock.and_then(|clock| clock.read(run));
         let count = |kind: Kind| {
             let (from, to) = time?;
@@ -394,7 +359,7 @@ impl Sweep {
             point,
             vary,
             seed,
-            outcome,
+            outcome: verdict.outcome(),
             broken: (!self.claims.is_empty())
                 .then(|| run.computed() < run.end() || self.claims.iter().any(|claim| !claim.check(run).ok)),
             ms: time.map(|(from, to)| (to - from).as_ms()),
@@ -403,6 +368,6 @@ impl Sweep {
             read_us: reads.get(reads.len().saturating_sub(1) / 2).copied(),
             figures,
         };
-        (sample, crate::check::all_left_behind(run).or(crate::check::cut_off_at_end(run)))
+        (sample, verdict.behind)
     }
 }

@@ -134,12 +134,9 @@ pub(crate) fn of_missed(missed: &Stuck, run: &dyn Cluster, lang: Lang) -> Captio
 /// The nodes that lack a decision, and those that they are cut off from, if that is the cause while a quorum is in
 /// touch. Nothing has failed then.
 fn cut_off(stuck: &Stuck) -> Option<(NodeSet, NodeSet)> {
-    let nodes = |name: &str| {
-        let (_, arg) = stuck.witness.args.iter().find(|(own, _)| *own == name)?;
-        if let Arg::Nodes(nodes) = arg { Some(*nodes) } else { None }
-    };
-    let (behind, others) = nodes("missing").zip(nodes("out"))?;
-    (stuck.property.id == "known-in-time").then(|| (behind.minus(others), others))
+    let (witness, behind) = (&stuck.witness, stuck.witness.lagging());
+    let Some(Arg::Nodes(others)) = witness.arg("out") else { return None };
+    (!behind.is_empty() && !witness.is_about_clients()).then(|| (behind.minus(others), others))
 }
 
 fn stuck_since(stuck: &Stuck, lang: Lang) -> String {

@@ -14,6 +14,7 @@
 //! | windows of faults | [`windows`] |
 //! | what is happening, in a sentence | [`caption`] |
 //! | status of the properties | [`Check`] |
+//! | the verdict on the run, as seen from a moment | `Badge` |
 //! | operations of the clients over time | [`operation_lanes`] |
 //! | an order in which the operations took effect | [`Ordering`] |
 //! | what nodes hold apart from their logs | [`held`] |
@@ -25,6 +26,7 @@
 crate::model::translations!(crate::view);
 
 mod arrows;
+mod badge;
 mod caption;
 mod checks;
 #[cfg_attr(not(test), deprecated = "use `draw::Stage`")]
@@ -50,9 +52,11 @@ mod testing;
 mod windows;
 
 pub use arrows::{ARROWS_MAX, Arrow, PART, Traffic, arrows, traffic};
+#[doc(hidden)]
+pub use badge::Badge;
 pub use caption::{Caption, Mood, Told, caption, of_record, of_stuck, of_violation, speaks};
 pub(crate) use caption::{of_missed, sides};
-pub use checks::{Check, Face, Summary, behind, turning_point};
+pub use checks::{Check, Face, behind, turning_point};
 #[allow(deprecated, reason = "they keep their paths")]
 pub use compat::*;
 pub(crate) use flights::message_hue;

@@ -90,6 +90,7 @@ impl Eventually for PrimaryAnswers {
         let mut witness = self.answers.lacks(nodes)?;
         // Only the request is of use, not the reason that was found for it.
         witness.args.retain(|(name, _)| ["what", "client", "seq", "node", "at", "open"].contains(name));
+        let mut witness = witness.about_clients();
         let Some(primary) = nodes.up().iter().find_map(|node| led_by(nodes, node)) else {
             return Some(explained(witness, &self.electorate, nodes));
         };

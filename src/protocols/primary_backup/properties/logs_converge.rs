@@ -1,7 +1,7 @@
 //! Once conditions are calm, all logs become equal.
 
 use crate::check::{Eventually, Ground, Wait};
-use crate::model::{Arg, Log, NodeId, PropertyWord, Time, Witness};
+use crate::model::{Arg, Log, NodeId, NodeSet, PropertyWord, Time, Witness};
 use crate::sim::{Nodes, Step};
 
 /// Once conditions are calm, there is a moment at which exactly one node leads, and the log of every node
@@ -72,19 +72,15 @@ impl Eventually for LogsConverge {
     }
 
     fn lacks(&mut self, nodes: &dyn Nodes) -> Option<Witness> {
-        let (what, pair) = match apart(nodes) {
-            (Some(leader), Some(other)) => (
-                text!("The logs of {one} and {other} differ:"),
-                vec![
-                    ("one", Arg::from(leader)),
-                    ("other", Arg::from(other)),
-                    ("missing", Arg::Nodes(crate::model::NodeSet::only(other))),
-                ],
-            ),
-            (Some(_), None) => return None,
-            (None, _) => (text!("Nobody leads:"), Vec::new()),
-        };
-        Some(self.ground.stuck(nodes, what, pair, None, None))
+        match apart(nodes) {
+            (Some(leader), Some(other)) => {
+                let what = text!("The logs of {one} and {other} differ:");
+                let pair = vec![("one", Arg::from(leader)), ("other", Arg::from(other))];
+                Some(self.ground.stuck(nodes, what, pair, None, None).about_lagging(NodeSet::only(other)))
+            }
+            (Some(_), None) => None,
+            (None, _) => Some(self.ground.stuck(nodes, text!("Nobody leads:"), Vec::new(), None, None)),
+        }
     }
 }
 

@@ -1,7 +1,7 @@
 //! No node that has voted stays in doubt.
 
 use crate::check::{Eventually, Ground, Wait};
-use crate::model::{Arg, Ballot, NodeId, PropertyWord, Time, Witness};
+use crate::model::{Arg, Ballot, NodeId, NodeSet, PropertyWord, Time, Witness};
 use crate::sim::{Nodes, Step};
 
 /// Every node that votes on a motion learns its outcome.
@@ -69,6 +69,7 @@ impl Eventually for Doubt {
             vec![("voter", Arg::from(voter)), ("motion", Arg::from(motion)), ("at", Arg::Wide(at.0 / 1_000))];
         let mut witness = self.ground.stuck(nodes, what, args, Some(motion.node()), None);
         witness.nodes.insert(voter);
-        Some(witness)
+        // A voter in doubt may hold up clients.
+        Some(witness.about_lagging(NodeSet::only(voter)).about_clients())
     }
 }

@@ -1,5 +1,5 @@
-//! A picture of nodes on a ring, which Quorate no longer draws: it is kept for programs that do. See
-//! [`crate::draw::Stage`].
+//! What Quorate no longer uses, kept for programs that do: a picture of nodes on a ring (see [`crate::draw::Stage`]),
+//! and a summary of the properties.
 #![allow(deprecated, reason = "these items use each other")]
 
 mod askers;
@@ -7,9 +7,11 @@ mod beside;
 mod labels;
 mod nodes;
 mod ring;
+mod summary;
 
 pub use askers::{Asker, askers};
 pub use beside::Place;
 pub use labels::{Labels, Part};
 pub use nodes::{NodeMark, cuts, node_marks};
 pub use ring::{FOCUS, Inset, LABELLED_MAX, LINKED_MAX, NARROW, Ring, Seat};
+pub use summary::Summary;

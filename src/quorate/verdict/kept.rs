@@ -34,7 +34,7 @@ impl Holdings {
 
 /// The acknowledged writes that were lost, by index in the history; `None` if the protocol does not show
 /// where it stores writes.
-pub(super) fn lost(run: &dyn Cluster) -> Option<Vec<u32>> {
+pub(crate) fn lost(run: &dyn Cluster) -> Option<Vec<u32>> {
     let held = holdings(run);
     if !held.shown {
         return None;

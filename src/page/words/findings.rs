@@ -1,0 +1,63 @@
+//! The verdict on a run, in words.
+
+use crate::words::{self, capital, moment, say};
+use quorate::model::{Lang, Text};
+use quorate::verdict::Finding;
+use quorate::view::{Badge, Face};
+
+/// The text of the badge, without [`words::AND_LOST`].
+pub(crate) fn badge(badge: &Badge, is_computed: bool, lang: Lang) -> String {
+    let with = |more: Text, text: String, count: usize| match count {
+        0 => text,
+        _ => say(more, lang, &[("text", &text), ("n", &count.to_string())]),
+    };
+    let Some(finding) = badge.finding else {
+        let holds = match badge.properties {
+            0 => words::HOLDS_NONE,
+            1 => words::HOLDS_ONE,
+            _ if is_computed => words::HOLDS_MANY,
+            _ => words::HOLDS_SO_FAR,
+        };
+        return with(
+            words::AND_BEHIND,
+            say(holds, lang, &[("n", &badge.properties.to_string())]),
+            badge.behind,
+        );
+    };
+    let text = match finding {
+        Finding::LostWrite => words::WRITE_LOST,
+        Finding::Broken(..) if badge.face == Face::Later => words::BREAKS_LATER,
+        Finding::Broken(..) => words::BROKEN,
+        Finding::Missed(..) if badge.face == Face::Later => words::STUCK_LATER,
+        Finding::Missed(..) => words::STUCK,
+        Finding::NoService => words::NO_SERVICE,
+        Finding::CutShort(_) => words::UNFINISHED,
+        Finding::Undecided(..) => words::UNDECIDED,
+    };
+    with(words::AND_OTHERS, filled(text, finding, lang), badge.others)
+}
+
+/// A finding as a sentence that is true at every moment of the run.
+pub(crate) fn sentence(finding: Finding, lang: Lang) -> String {
+    let text = match finding {
+        Finding::LostWrite => words::RUN_LOSES,
+        Finding::Broken(..) => words::RUN_BREAKS,
+        Finding::Missed(..) => words::RUN_MISSES,
+        Finding::NoService => words::RUN_NO_SERVICE,
+        Finding::CutShort(_) => words::RUN_UNFINISHED,
+        Finding::Undecided(..) => words::RUN_UNDECIDED,
+    };
+    filled(text, finding, lang)
+}
+
+fn filled(text: Text, finding: Finding, lang: Lang) -> String {
+    let name = finding.property().map(|property| capital(property.name.get(lang))).unwrap_or_default();
+    let at = match finding {
+        Finding::Broken(_, at)
+        | Finding::Missed(_, at)
+        | Finding::CutShort(at)
+        | Finding::Undecided(_, at) => moment(at),
+        Finding::LostWrite | Finding::NoService => String::new(),
+    };
+    say(text, lang, &[("name", &name), ("at", &at)])
+}

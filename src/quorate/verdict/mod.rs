@@ -1,0 +1,130 @@
+//! Judges a run. [`Verdict::of`] decides; sweeps, the command, and the page's badge and panels only present its result.
+
+pub(crate) mod kept;
+
+use crate::check::{all_left_behind, cut_off_at_end, ends_without_service, left_behind};
+use crate::model::{NodeSet, PropertyWord, Time};
+use crate::sim::Cluster;
+use serde::{Deserialize, Serialize};
+
+/// The outcome of a run, the worst first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Outcome {
+    /// A write was acknowledged that no node has in the end. Usually a property broke as well.
+    Lost,
+    /// A property broke that must always hold.
+    Unsafe,
+    /// No client is answered any more, or one that can reach a quorum is not.
+    Stuck,
+    /// Nothing was found, but the run reached the limit of events, or a check gave up.
+    Undecided,
+    /// None of these.
+    Fine,
+}
+
+impl Outcome {
+    /// All outcomes, the worst first.
+    pub const ALL: [Self; 5] = [Self::Lost, Self::Unsafe, Self::Stuck, Self::Undecided, Self::Fine];
+
+    /// The outcome of a finished run.
+    #[must_use]
+    pub fn of(run: &dyn Cluster) -> Self {
+        Verdict::of(run).outcome()
+    }
+}
+
+/// A reason why a run is not fine.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Finding {
+    /// No node has an acknowledged write in the end.
+    LostWrite,
+    /// A property broke at this time.
+    Broken(&'static PropertyWord, Time),
+    /// A property missed its deadline at this time, and not only because nodes are left behind.
+    Missed(&'static PropertyWord, Time),
+    /// The run ends without service, before a deadline has passed.
+    NoService,
+    /// The run reached a limit of size at this time.
+    CutShort(Time),
+    /// A property could not be decided, first at this time.
+    Undecided(&'static PropertyWord, Time),
+}
+
+impl Finding {
+    /// The outcome of a run in which nothing worse is found.
+    #[must_use]
+    pub const fn outcome(self) -> Outcome {
+        match self {
+            Self::LostWrite => Outcome::Lost,
+            Self::Broken(..) => Outcome::Unsafe,
+            Self::Missed(..) | Self::NoService => Outcome::Stuck,
+            Self::CutShort(_) | Self::Undecided(..) => Outcome::Undecided,
+        }
+    }
+
+    /// The property that it is about; `None` if it is about the end of the run.
+    #[must_use]
+    pub const fn property(self) -> Option<&'static PropertyWord> {
+        match self {
+            Self::Broken(property, _) | Self::Missed(property, _) | Self::Undecided(property, _) => {
+                Some(property)
+            }
+            Self::LostWrite | Self::NoService | Self::CutShort(_) => None,
+        }
+    }
+}
+
+/// All that was found in a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Verdict {
+    /// The findings, the worst first; among those of one kind, the earliest first.
+    pub findings: Vec<Finding>,
+    /// The nodes that lag or are cut off while the cluster works. That is no failure.
+    pub behind: NodeSet,
+}
+
+impl Verdict {
+    /// Judges a finished run: by its properties, and by its state at the end. It reads the whole trace.
+    #[must_use]
+    pub fn of(run: &dyn Cluster) -> Self {
+        let Self { findings: of_properties, behind } = Self::of_properties(run);
+        let has_missed = of_properties.iter().any(|finding| matches!(finding, Finding::Missed(..)));
+        let mut findings = Vec::new();
+        findings.extend((!kept::lost_values(run).is_empty()).then_some(Finding::LostWrite));
+        findings.extend((!has_missed && ends_without_service(run)).then_some(Finding::NoService));
+        findings.extend((run.computed() < run.end()).then(|| Finding::CutShort(run.computed())));
+        findings.extend(of_properties);
+        findings.sort_by_key(|finding| finding.outcome());
+        Self { findings, behind: behind.or(cut_off_at_end(run)) }
+    }
+
+    /// The part of the verdict that does not need the state at the end: for a run that is still being computed, and for
+    /// a recording, which does not show all that its nodes hold.
+    #[must_use]
+    pub fn of_properties(run: &dyn Cluster) -> Self {
+        let broken = run.violations().iter().map(|broken| Finding::Broken(broken.property, broken.at));
+        let missed = run.stuck().iter().filter(|missed| left_behind(run, missed).is_none());
+        let missed = missed.map(|missed| Finding::Missed(missed.property, missed.at));
+        let mut findings: Vec<Finding> = broken.chain(missed).collect();
+        for doubt in run.undecided() {
+            if findings.iter().all(|known| known.property() != Some(doubt.property)) {
+                findings.push(Finding::Undecided(doubt.property, doubt.from.0));
+            }
+        }
+        Self { findings, behind: all_left_behind(run) }
+    }
+
+    /// The outcome of the worst finding.
+    #[must_use]
+    pub fn outcome(&self) -> Outcome {
+        self.findings.first().map_or(Outcome::Fine, |finding| finding.outcome())
+    }
+
+    /// The worst finding, if it shows that the run has failed.
+    #[must_use]
+    pub fn failure(&self) -> Option<Finding> {
+        self.findings.first().copied().filter(|finding| finding.outcome() < Outcome::Undecided)
+    }
+}

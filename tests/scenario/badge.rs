@@ -1,0 +1,132 @@
+//! The badge and the sweep say the same of a run.
+
+use quorate::catalogue::PROTOCOLS;
+use quorate::history::recording;
+use quorate::model::{NodeId, Span, Time};
+use quorate::scenario::{Planned, Scenario, find, from_json};
+use quorate::session::{Action, Edit, Session, Starting};
+use quorate::sim::{Fault, FaultKind, storm};
+use quorate::sweep::{Outcome, Sweep};
+use quorate::verdict::Finding;
+use quorate::view::{Badge, Face};
+use serde_json::json;
+use std::collections::BTreeSet;
+
+fn settled(scenario: &Scenario) -> Session {
+    let mut session = Session::new(scenario.clone(), None);
+    session.settle();
+    session
+}
+
+fn badge_at(session: &mut Session, at: Time) -> Badge {
+    session.apply(Action::SeekPast(at));
+    session.settle();
+    session.focused().badge()
+}
+
+/// The outcome in a sweep, after checking that the badge states it at the start, in the middle and at the end.
+fn agreed(scenario: &Scenario) -> Outcome {
+    let outcome =
+        Sweep::new(scenario, Vec::new(), 1, None).and_then(|sweep| sweep.run(0)).expect("a run").outcome;
+    let (mut session, end) = (settled(scenario), scenario.duration.0);
+    let (before, at_end): (&[Face], _) = match outcome {
+        Outcome::Fine => (&[Face::Good], Face::Good),
+        Outcome::Undecided => (&[Face::Unknown], Face::Unknown),
+        Outcome::Lost | Outcome::Unsafe | Outcome::Stuck => (&[Face::Later, Face::Bad], Face::Bad),
+    };
+    for (at, faces) in [(0, before), (end / 2, before), (end, &[at_end])] {
+        let badge = badge_at(&mut session, Time(at));
+        assert!(
+            badge.outcome() == outcome && faces.contains(&badge.face),
+            "{outcome:?}, {badge:?} at {at}: {scenario:?}"
+        );
+    }
+    outcome
+}
+
+/// Two of three Raft nodes crash for good, and the run ends before a deadline has passed.
+fn without_quorum(duration: u32) -> Scenario {
+    let faults = ["S1", "S2"].map(|node| json!({"crash": node, "from": duration - 600}));
+    let document =
+        json!({"version": 1, "protocol": "raft", "nodes": 3, "duration": duration, "faults": faults});
+    from_json(&document.to_string()).expect("a scenario")
+}
+
+#[test]
+fn a_run_that_ends_without_a_quorum_is_stuck_though_no_property_fails() {
+    let scenario = without_quorum(1_600);
+    assert_eq!(agreed(&scenario), Outcome::Stuck);
+    let mut session = settled(&scenario);
+    assert!(session.run().violations().is_empty() && session.run().stuck().is_empty());
+    let seen =
+        [500, 1_600].map(|ms| badge_at(&mut session, Time::ms(ms))).map(|badge| (badge.finding, badge.face));
+    assert_eq!(seen, [Face::Later, Face::Bad].map(|face| (Some(Finding::NoService), face)));
+    session.apply(Action::Edit(Edit::RemoveFault(0), None));
+    assert_eq!(
+        badge_at(&mut session, Time::ms(1_600)).face,
+        Face::Good,
+        "the verdict is that of the new run"
+    );
+}
+
+#[test]
+fn they_agree_on_random_runs_of_every_protocol() {
+    let mut seen = BTreeSet::new();
+    for (entry, first) in PROTOCOLS.iter().zip((0..).step_by(4)) {
+        for seed in first..first + 4 {
+            let mut scenario = Scenario { seed, duration: Span::ms(1_200), ..Scenario::plain(entry, 4) };
+            let mut faults = storm(seed, 4, 3, Time::ms(100), Time::ms(900));
+            // Some faults last for good, and up to three nodes stay down.
+            faults.iter_mut().step_by(2).filter(|_| seed % 3 == 0).for_each(|fault| fault.until = None);
+            let crash = |node| FaultKind::Crash { node, amnesia: false };
+            let down = NodeId::all((seed % 4) as usize);
+            faults.extend(down.map(|node| Fault { kind: crash(node), from: Time::ms(700), until: None }));
+            scenario.faults = faults.into_iter().map(|fault| Planned { fault, enabled: true }).collect();
+            seen.insert(agreed(&scenario));
+        }
+    }
+    assert!(seen.contains(&Outcome::Fine) && seen.contains(&Outcome::Stuck), "{seen:?}");
+}
+
+#[test]
+fn they_agree_on_each_outcome() {
+    let story = |id| agreed(find(id).expect("a story"));
+    assert_eq!(story("raft/leader-crash"), Outcome::Fine);
+    assert_eq!(story("vote/blocked"), Outcome::Stuck);
+    assert_eq!(story("paxos/unsafe-thresholds"), Outcome::Unsafe);
+    assert_eq!(story("raft/figure-8"), Outcome::Lost);
+    let twin = json!({"version": 1, "protocol": "paxos", "duration": 100, "liars": [{"twin": "S1"}]});
+    assert_eq!(agreed(&from_json(&twin.to_string()).expect("a scenario")), Outcome::Undecided);
+}
+
+#[test]
+fn a_property_is_named_before_it_breaks_and_with_the_write_that_it_loses() {
+    let mut session = settled(find("raft/figure-8").expect("a story"));
+    for (at, face) in [(Time(0), Face::Later), (session.run().end(), Face::Bad)] {
+        let badge = badge_at(&mut session, at);
+        let named = badge.finding.and_then(Finding::property).map(|property| property.id);
+        assert_eq!((named, badge.face, badge.also_loses), (Some("leader-completeness"), face, true));
+    }
+}
+
+#[test]
+fn the_end_of_a_run_is_not_judged_before_it_is_computed() {
+    // This clock leaves no time to compute at once.
+    thread_local!(static NOW: std::cell::Cell<f64> = const { std::cell::Cell::new(0.0) });
+    let mut session = Starting::new(without_quorum(1_600), None, || NOW.replace(NOW.get() + 100.0)).finish();
+    let mut slices = 0;
+    while session.computing().is_some() {
+        assert_eq!(session.focused().badge().face, Face::Good);
+        session.tick(0.0, || false);
+        slices += 1;
+    }
+    assert!(slices > 1);
+    assert_eq!(session.focused().badge().finding, Some(Finding::NoService));
+}
+
+#[test]
+fn a_recording_is_judged_by_its_properties() {
+    let etcd =
+        recording::read(include_bytes!("../../examples/etcd/leader-killed.jsonl")).expect("a recording");
+    assert_eq!(settled(&etcd).focused().badge().face, Face::Good);
+}
