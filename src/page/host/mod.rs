@@ -23,7 +23,7 @@ use crate::host::mode::Mode;
 use crate::words::{self, number, say};
 use quorate::model::Lang;
 use quorate::scenario::View;
-use quorate::session::{Action, Changed, Session};
+use quorate::session::{Action, Changed, Intent, Session};
 use quorate::tell::Reader;
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
@@ -87,10 +87,10 @@ pub(crate) struct Host {
 struct Inner {
     page: Page,
     session: RefCell<Session>,
-    /// Actions that arrived while the session was being read.
-    waiting: RefCell<Vec<Action>>,
+    /// Intents that arrived while the session was being read.
+    waiting: RefCell<Vec<Intent>>,
     /// Changes that arrived before the part of the page that can make them.
-    later: RefCell<Vec<Action>>,
+    later: RefCell<Vec<Intent>>,
     /// A swipe that arrived before that part.
     swiped: Cell<Option<Parting>>,
     /// The view of the stage that was asked for; `None`: that of the story.
@@ -182,13 +182,18 @@ impl Host {
         out
     }
 
-    /// Carries out an action. Panels and painters are updated in the next frame.
-    pub(crate) fn act(&self, action: Action) {
-        self.inner.waiting.borrow_mut().push(action);
+    /// Carries out an intent, or says why it is refused. Panels and painters are updated in the next frame.
+    pub(crate) fn perform(&self, intent: Intent) {
+        self.inner.waiting.borrow_mut().push(intent);
         self.catch_up();
     }
 
-    /// Carries out the waiting actions. If the session is being read, they are carried out after that.
+    /// The same for an action.
+    pub(crate) fn act(&self, action: Action) {
+        self.perform(Intent::Act(action));
+    }
+
+    /// Carries out the waiting intents. If the session is being read, they are carried out after that.
     fn catch_up(&self) {
         if self.inner.waiting.borrow().is_empty() {
             return;
@@ -196,17 +201,22 @@ impl Host {
         let Ok(mut session) = self.inner.session.try_borrow_mut() else { return };
         // The lesson whose goal's solution is being recorded, if any.
         let recorded = session.recorded().map(|_| Rc::clone(session.opened()));
-        for action in self.inner.waiting.take() {
-            if let Action::SeekRecord(record) = action {
+        for intent in self.inner.waiting.take() {
+            if let Intent::Act(Action::SeekRecord(record)) = intent {
                 self.inner.sought.set(Some(record));
-            } else if let Action::Select(_) = action {
+            } else if let Intent::Act(Action::Select(_)) = intent {
                 self.inner.sought.set(None);
             }
-            match (session.steer(action), self.inner.rest.get()) {
+            let change = if let Intent::Act(action) = intent {
+                session.steer(action).map(Intent::Act)
+            } else {
+                Some(intent)
+            };
+            match (change, self.inner.rest.get()) {
                 (None, _) => {}
-                (Some(action), Some(rest)) => (rest.change)(self, &mut session, action),
-                (Some(action), None) => {
-                    self.inner.later.borrow_mut().push(action);
+                (Some(intent), Some(rest)) => (rest.change)(self, &mut session, intent),
+                (Some(intent), None) => {
+                    self.inner.later.borrow_mut().push(intent);
                     self.inner.wish.emit(Wish::Change);
                 }
             }
@@ -289,13 +299,6 @@ impl Host {
         if self.inner.rest.get().is_none() {
             self.inner.wish.emit(Wish::Change);
         }
-    }
-
-    /// Makes a change that no action expresses.
-    pub(crate) fn change<T>(&self, change: impl FnOnce(&mut Session) -> T) -> T {
-        let out = change(&mut self.inner.session.borrow_mut());
-        self.report();
-        out
     }
 
     /// The view of the stage that was asked for; `None`: that of the story.

@@ -4,14 +4,14 @@ use super::mode::Mode;
 use super::{Host, PanelProps};
 use quorate::draw::Target;
 use quorate::model::{Lang, NodeId, NodeSet};
-use quorate::session::{Action, Session, Side};
+use quorate::session::{Intent, Session, Side};
 use quorate::view::Lanes;
 use yew::{Callback, Html, Properties};
 
 /// Functions of the rest of the page that the first part calls.
 pub(crate) struct Rest {
-    /// Carries out an action that changes the scenario.
-    pub(crate) change: fn(&Host, &mut Session, Action),
+    /// Carries out an intent that changes the scenario, or says why it is refused.
+    pub(crate) change: fn(&Host, &mut Session, Intent),
     /// Splits or heals the network.
     pub(crate) part: fn(&Host, Parting),
     /// Draws the menu beside something in the picture.

@@ -7,6 +7,7 @@ use super::source;
 use crate::host::{Host, storage};
 use quorate::course::{Exercise, exercise_of};
 use quorate::scenario::Scenario;
+use quorate::session::Intent;
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
@@ -43,9 +44,7 @@ pub(super) fn keep(host: &Host) {
 /// Runs the open scenario with other code, or says why not. Returns whether it does.
 pub(super) fn edit(host: &Host, code: &str) -> bool {
     let is_draft = host.read(|session| session.goal().is_none()) && is_open(host, exercise_of(code));
-    if let Err(refusal) = host.change(|session| session.set_script(code)) {
-        host.complain(refusal.sentence(host.lang()));
-    }
+    host.perform(Intent::SetScript(code.to_owned()));
     let is_taken = host.read(source) == code;
     if is_taken && is_draft {
         keep(host);

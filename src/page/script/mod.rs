@@ -21,8 +21,8 @@ use crate::platform::parts::{self, later};
 use crate::words::NO_INTERPRETER;
 use quorate::model::late::{Functions, Late};
 use quorate::model::{Lang, Text};
-use quorate::scenario::Scenario;
-use quorate::session::{Action, Session};
+use quorate::scenario::{Refusal, Scenario};
+use quorate::session::{Action, Intent, Session};
 use quorate::sim::Flight;
 use wasm_bindgen_futures::spawn_local;
 pub(crate) use ways::{adopt, begin, cards, open_code};
@@ -74,13 +74,13 @@ pub(crate) fn when_ready(host: &Host, then: impl FnOnce(&Host) + 'static) {
     });
 }
 
-/// Carries out an action. One that opens the first script waits for the interpreter.
-pub(crate) fn apply(host: &Host, session: &mut Session, action: Action) {
-    if matches!(&action, Action::Open(scenario, _) if waits(scenario)) {
-        when_ready(host, |host| host.act(action));
-    } else {
-        session.apply(action);
+/// Carries out an intent. One that opens the first script waits for the interpreter.
+pub(crate) fn perform(host: &Host, session: &mut Session, intent: Intent) -> Result<(), Refusal> {
+    if matches!(&intent, Intent::Act(Action::Open(scenario, _)) if waits(scenario)) {
+        when_ready(host, |host| host.perform(intent));
+        return Ok(());
     }
+    session.perform(intent)
 }
 
 /// The panel with the code, if the lab with the focus runs a script.

@@ -7,7 +7,7 @@ use crate::platform::dom;
 use quorate::course::{EXERCISES, Exercise, example, scenario_of};
 use quorate::model::Lang;
 use quorate::scenario::{Refusal, Scenario};
-use quorate::session::Action;
+use quorate::session::{Action, Intent};
 use yew::prelude::*;
 
 /// The exercises in their order, and then free play, which is `None`.
@@ -84,9 +84,9 @@ pub(crate) fn open_code(host: &Host, code: &str) -> Result<(), Refusal> {
 pub(crate) fn adopt(host: &Host) {
     when_ready(host, |host| {
         let code = drafts::of(None).or_else(|| example(host.lang()).script().map(str::to_owned));
-        match host.change(|session| session.set_script(&code.unwrap_or_default())) {
-            Ok(()) => show_code(host),
-            Err(refusal) => host.complain(refusal.sentence(host.lang())),
+        host.perform(Intent::SetScript(code.unwrap_or_default()));
+        if host.read(|session| session.focused().scenario().script().is_some()) {
+            show_code(host);
         }
     });
 }

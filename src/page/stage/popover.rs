@@ -11,7 +11,7 @@ use crate::words::{VOTES_FEWER, VOTES_MORE, VOTES_OF, WHY_WAITS, say};
 use quorate::draw::Target;
 use quorate::model::{Lang, NodeId, NodeSet, Text};
 use quorate::quorum::WEIGHT_MAX;
-use quorate::session::{Action, Edit, Session};
+use quorate::session::{Action, Edit, Intent, Session};
 use quorate::sim::{Health, NodeFrame};
 use quorate::tell::Topic;
 use quorate::view::names;
@@ -157,7 +157,7 @@ fn stop(host: &Host, place: &Place, node: NodeId, lang: Lang) -> Option<Html> {
     host.read(|session| session.may_edit("faults") && is_up(session)).then(|| {
         let (host, close) = (host.clone(), place.close.clone());
         let onclick = Callback::from(move |_| {
-            host.change(|session| session.stop_cleanly(node));
+            host.perform(Intent::StopCleanly(node));
             close.emit(());
         });
         html! { <div class="pic-popover-list"><button class="btn" type="button" {onclick}>{ words::STOP_CLEANLY.get(lang) }</button></div> }
@@ -213,9 +213,7 @@ fn naming(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
     let (placeholder, host) = (host.name(node), host.clone());
     let onchange = Callback::from(move |event: Event| {
         let typed = event.target_unchecked_into::<HtmlInputElement>().value();
-        if let Err(refusal) = host.change(|session| session.rename(node, &typed)) {
-            host.complain(say(words::NAME_UNFIT, lang, &[("what", refusal.expected.get(lang))]));
-        }
+        host.perform(Intent::Rename(node, typed));
     });
     Some(html! {
         <label class="pic-votes">

@@ -8,16 +8,14 @@ use crate::words::say;
 use quorate::draw::Target;
 use quorate::model::{Lang, NodeId, NodeSet, Span, Text};
 use quorate::scenario::PRIORITY_MAX;
-use quorate::session::{Action, Arrange, Edit, Session};
+use quorate::session::{Action, Arrange, Edit, Intent, Session};
 use quorate::sim::DELAY_MAX;
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// Makes a change, or says why a name is refused.
 pub(crate) fn arrange(host: &Host, change: &Arrange) {
-    if let Err(refusal) = host.change(|session| session.arrange(change)) {
-        host.complain(say(words::NAME_UNFIT, host.lang(), &[("what", refusal.expected.get(host.lang()))]));
-    }
+    host.perform(Intent::Arrange(change.clone()));
 }
 
 /// Moves a node to the site on which it was dropped. On a node without a site, or on nothing, it makes a new one.

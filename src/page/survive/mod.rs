@@ -12,7 +12,7 @@ use crate::words::say;
 use editor::Editor;
 use quorate::model::Lang;
 use quorate::scenario::{Refusal, Words};
-use quorate::session::{Action, Session};
+use quorate::session::{Action, Intent, Session};
 use quorate::survive::{Cluster, READY, Survey, System, best_moment};
 use source::Source;
 pub(crate) use source::import;
@@ -56,9 +56,7 @@ fn open(host: &Host, cluster: &Cluster, is_imported: bool) {
 
 /// Replaces the open cluster by a changed one, or says why that cannot be.
 fn change(host: &Host, cluster: &Cluster) {
-    if let Err(refusal) = host.change(|session| session.set_cluster(cluster)) {
-        host.complain(refusal.sentence(host.lang()));
-    }
+    host.perform(Intent::SetCluster(Box::new(cluster.clone())));
 }
 
 fn answered(session: &Session) -> Option<Result<Known, Refusal>> {

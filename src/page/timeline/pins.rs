@@ -9,7 +9,7 @@ use crate::host::{ByAddress, Host, PanelProps, PinsProps};
 use crate::words::{self, say};
 use quorate::draw::round;
 use quorate::model::{Lang, NodeId, Time};
-use quorate::session::Edit;
+use quorate::session::{Edit, Intent};
 use quorate::sim::{Intervention, Which};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -148,7 +148,8 @@ fn Pin(props: &PinProps) -> Html {
             if let Some(drag) = drag.borrow_mut().as_mut()
                 && let Some(by) = drag.follow(&event, pixels)
             {
-                host.change(|session| session.move_intervention(place, &drag.held, by, false, drag.gesture));
+                let (hand, gesture) = (drag.held, drag.gesture);
+                host.perform(Intent::MoveIntervention { place, hand, by, is_step: false, gesture });
             }
         })
     };
@@ -157,12 +158,13 @@ fn Pin(props: &PinProps) -> Html {
         let host = props.host.clone();
         Callback::from(move |event: KeyboardEvent| {
             let step = |by: i64| {
-                host.change(|session| {
-                    // The result of the last key may not be rendered yet.
-                    if let Some(hand) = session.focused().scenario().interventions.get(place).copied() {
-                        session.move_intervention(place, &hand, by, true, gestures.now());
-                    }
-                });
+                // The result of the last key may not be rendered yet.
+                let hand =
+                    host.read(|session| session.focused().scenario().interventions.get(place).copied());
+                if let Some(hand) = hand {
+                    let gesture = gestures.now();
+                    host.perform(Intent::MoveIntervention { place, hand, by, is_step: true, gesture });
+                }
             };
             match event.key().as_str() {
                 "ArrowLeft" => step(-KEY_STEP),

@@ -1,4 +1,4 @@
-//! Everything that a person can ask of a session.
+//! The actions of a person. The list is closed: whatever else can be asked of a session is an [`Intent`](super::Intent).
 
 use super::{Edit, Selection, Side, Speed};
 use crate::model::Time;

@@ -8,11 +8,7 @@ use crate::sim::{Fault, FaultKind};
 use std::rc::Rc;
 
 impl Session {
-    /// Names a node; an empty name takes its own away. The run stays the same, and so does what is said about it.
-    ///
-    /// # Errors
-    /// If the name is not one that a document could have.
-    pub fn rename(&mut self, node: NodeId, name: &str) -> Result<(), Refusal> {
+    pub(super) fn name_node(&mut self, node: NodeId, name: &str) -> Result<(), Refusal> {
         let named = self.scenario.with_name(node, name)?;
         if !self.may_rename() {
             self.fixed = Some("names");

@@ -1,5 +1,6 @@
 //! Changes of where the nodes stand and of what they are there for.
 
+use super::changes::Scope;
 use super::nodes::{drop_twins, keep_instances};
 use super::{Edit, Session, Side};
 use crate::model::{
@@ -38,11 +39,7 @@ pub enum Arrange {
 }
 
 impl Session {
-    /// Changes sites or duties. If the run is the model of a real cluster, the cluster's sites change too.
-    ///
-    /// # Errors
-    /// If a name is not one that a site could have.
-    pub fn arrange(&mut self, change: &Arrange) -> Result<(), Refusal> {
+    pub(super) fn rearrange(&mut self, change: &Arrange) -> Result<(), Refusal> {
         if !self.may_rename() {
             self.fixed = Some("sites");
             return Ok(());
@@ -52,11 +49,10 @@ impl Session {
             return Ok(());
         }
         if let Some(cluster) = self.cluster().filter(|_| change.is_of_sites()) {
-            return self.set_cluster(&cluster?.with_sites_of(&after));
+            return self.open_cluster(&cluster?.with_sites_of(&after));
         }
         after.cluster = after.cluster.take().filter(|_| after.models_as(&self.scenario));
-        // Like another seed, it changes the whole run and no words.
-        self.edit_by(&Edit::Seed(after.seed), None, |before, _| {
+        self.edit_by(Scope::Run, None, |before, _| {
             let mut after = Scenario { interventions: before.interventions.clone(), ..after };
             keep_instances(&mut after);
             Some(after)
@@ -64,11 +60,10 @@ impl Session {
         Ok(())
     }
 
-    /// Stops a node cleanly, now and for good.
-    pub fn stop_cleanly(&mut self, node: NodeId) {
+    pub(super) fn add_clean_stop(&mut self, node: NodeId) {
         let (edit, focus) =
             (Edit::Break(FaultKind::Crash { node, amnesia: false }, Edit::FOR_GOOD), self.focus);
-        self.edit_by(&edit, None, |before, now| {
+        let is_added = self.edit_by(Scope::Now, None, |before, now| {
             let mut after = edit.made(before, focus, now)?;
             let is_forks =
                 focus == Side::Second && after.beside.as_ref().is_some_and(|own| own.fork.is_some());
@@ -80,6 +75,9 @@ impl Session {
             });
             if is_forks { after.swapped() } else { Some(after) }
         });
+        if is_added {
+            self.select_last_fault();
+        }
     }
 
     /// A name that no site and no node has: `Site 1`, `Site 2`…
@@ -96,11 +94,7 @@ impl Session {
         self.scenario.cluster.as_deref().map(Cluster::from_value)
     }
 
-    /// Opens the run of another cluster. It shows the same losses as the open one, if its table has that row.
-    ///
-    /// # Errors
-    /// If the cluster is not valid.
-    pub fn set_cluster(&mut self, cluster: &Cluster) -> Result<(), Refusal> {
+    pub(super) fn open_cluster(&mut self, cluster: &Cluster) -> Result<(), Refusal> {
         cluster.check()?;
         let old = self.cluster().and_then(Result::ok);
         let shown = old.as_ref().and_then(|old| {

@@ -25,58 +25,93 @@ pub(super) struct State {
     pub(super) side: Option<Side>,
 }
 
+/// What a change of the scenario touches, which decides what else happens in the session.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Scope {
+    /// Only what is said about the run.
+    Words,
+    /// The run.
+    Run,
+    /// The run from the moment on show.
+    Now,
+    /// The nodes or the code that they run, so that interventions may no longer fit.
+    Actors,
+}
+
+impl Scope {
+    const fn of(edit: &Edit) -> Self {
+        if edit.is_of_words() {
+            Self::Words
+        } else if edit.is_done_now() {
+            Self::Now
+        } else if matches!(edit, Edit::Nodes(_) | Edit::Protocol(_)) {
+            Self::Actors
+        } else {
+            Self::Run
+        }
+    }
+}
+
 impl Session {
     pub(super) fn edit(&mut self, edit: &Edit, gesture: Option<u32>) {
         let focus = self.focus;
-        self.edit_by(edit, gesture, |before, now| edit.made(before, focus, now));
+        let copies = if let Edit::Quorums(None) = edit { self.copies_with_votes() } else { None };
+        let is_made = self.edit_by(Scope::of(edit), gesture, |before, now| {
+            let scenario = edit.made(before, focus, now)?;
+            copies.and_then(|copies| copies.made(&scenario, focus, now)).or(Some(scenario))
+        });
+        if is_made && matches!(edit, Edit::AddFault(_) | Edit::Break(..)) {
+            self.select_last_fault();
+        }
     }
 
-    /// Changes the scenario into what `make` makes of it, with the limits and the consequences of this edit.
+    pub(super) fn select_last_fault(&mut self) {
+        self.selection = Selection::Fault(fork::faults(&self.scenario, self.focus).len().saturating_sub(1));
+    }
+
+    /// Changes the scenario into what `make` makes of it, unless a recording, a goal or the session rules that out.
+    /// Returns whether it did.
     pub(super) fn edit_by(
         &mut self,
-        edit: &Edit,
+        scope: Scope,
         gesture: Option<u32>,
         make: impl FnOnce(&Scenario, &Now<'_>) -> Option<Scenario>,
-    ) {
+    ) -> bool {
         if self.plays_recording() {
             self.fixed = Some("recording");
-            return;
+            return false;
         }
-        if edit.is_of_words() {
+        if scope == Scope::Words {
             // An edit of words is meant for the lesson, not for the reader's attempt at a goal.
             self.leave_goal();
         }
         // An edit of words does not change the run, so messages keep their numbers.
-        let named = if edit.is_of_words() { None } else { self.with_names() };
+        let named = if scope == Scope::Words { None } else { self.with_names() };
         let before = named.as_ref().unwrap_or(&self.scenario);
         let now = Now { at: self.present(), flights: &self.frame().flights };
-        let Some(mut scenario) = make(before, &now) else { return };
-        if let Edit::Quorums(None) = edit {
-            let restored = self.copies_with_votes().and_then(|edit| edit.made(&scenario, self.focus, &now));
-            scenario = restored.unwrap_or(scenario);
-        }
-        if edit.is_done_now() {
+        let Some(mut scenario) = make(before, &now) else { return false };
+        if scope == Scope::Now {
             // The playhead moves on so that the effect is visible.
             self.playback.wanted = now.at;
         }
         self.fixed = self.allowed.as_ref().and_then(|may| before.changed_beside(may, &scenario));
         if self.fixed.is_some() {
-            return;
+            return false;
         }
         if let Some(task) = &self.task {
             self.fixed = task.fixed(&scenario);
             if self.fixed.is_some() {
-                return;
+                return false;
             }
             // The story belongs to the lesson and does not describe this modified run.
             scenario.story.clear();
         }
-        if let Edit::Nodes(_) | Edit::Protocol(_) = edit {
+        if scope == Scope::Actors {
             self.left_out = self.scenario.interventions.len().saturating_sub(scenario.interventions.len());
         }
         self.is_cut = self.is_written
             && self.task.is_none()
-            && !edit.is_of_words()
+            && scope != Scope::Words
             && scenario.story.len() < self.scenario.story.len();
         let scenario = if self.is_written {
             scenario.named_after(&self.opened)
@@ -86,16 +121,13 @@ impl Session {
         let is_opened = scenario == *self.opened;
         self.change(if is_opened { Rc::clone(&self.opened) } else { Rc::new(scenario) }, gesture);
         if let Some(last) = self.undo.last_mut() {
-            last.side = fork::changed_side(&last.scenario, &self.scenario).filter(|_| !edit.is_of_words());
+            last.side = fork::changed_side(&last.scenario, &self.scenario).filter(|_| scope != Scope::Words);
         }
-        if edit.is_of_words() {
+        if scope == Scope::Words {
             // The run is the same, so there is no difference to report.
             self.gists = (None, None);
         }
-        if let Edit::AddFault(_) | Edit::Break(..) = edit {
-            self.selection =
-                Selection::Fault(fork::faults(&self.scenario, self.focus).len().saturating_sub(1));
-        }
+        true
     }
 
     /// The edit that restores the number of copies from when votes last decided: a quorum system has raised it

@@ -1,4 +1,4 @@
-//! A person's work with a run, as plain Rust without a browser. Everything enters through [`Session::apply`], and
+//! A person's work with a run, as plain Rust without a browser. Everything enters through [`Session::perform`], and
 //! wall time through [`Session::tick`].
 //!
 //! A session has a scenario, a moment of its run, and a list of changes to undo. After every change the run
@@ -19,6 +19,7 @@ mod changes;
 mod compute;
 mod edit;
 mod fork;
+mod intent;
 mod lab;
 mod moments;
 mod moves;
@@ -37,6 +38,7 @@ pub use arrange::Arrange;
 pub use author::{Step, Troubles};
 pub use compute::{Clock, Starting};
 pub use edit::{Edit, Touch};
+pub use intent::Intent;
 pub use lab::{Lab, Side};
 pub use narrator::{Answer, Telling, Trial};
 pub use playback::{Playback, Speed};
@@ -385,8 +387,7 @@ impl Session {
         self.labs().any(|lab| !is_short(lab.run()))
     }
 
-    /// Carries out an action.
-    pub fn apply(&mut self, action: Action) {
+    fn act(&mut self, action: Action) {
         match self.steer(action) {
             Some(Action::Edit(edit, gesture)) => self.edit(&edit, gesture),
             Some(Action::Open(scenario, at)) => self.open(*scenario, at),

@@ -1,5 +1,6 @@
 //! Moves an intervention along the timeline.
 
+use super::changes::Scope;
 use super::{Edit, Session, Side};
 use crate::model::{Span, Time};
 use crate::sim::{Intervention, Kind, MessageName, Record, Which};
@@ -8,10 +9,7 @@ use crate::sim::{Intervention, Kind, MessageName, Record, Which};
 const SEARCHED: usize = 20_000;
 
 impl Session {
-    /// Replaces the intervention at an index by `hand`, moved by some µs. Of a delay, a copy or a hold,
-    /// the end moves. A drop goes to the nearest message of the same kind on the same link; if this `is_step`, to the
-    /// next one in that direction. Moves with the same gesture number are undone together.
-    pub fn move_intervention(
+    pub(super) fn shift_intervention(
         &mut self,
         place: usize,
         hand: &Intervention,
@@ -42,7 +40,7 @@ impl Session {
             | Intervention::Propose { at, .. } => *at = Time(shift(at.0)),
         }
         let (edit, focus) = (Edit::Intervene(moved), self.focus);
-        self.edit_by(&edit, Some(gesture), |before, now| {
+        self.edit_by(Scope::Run, Some(gesture), |before, now| {
             let mut scenario = edit.made(before, focus, now)?;
             let second = scenario.beside.as_mut().filter(|_| focus == Side::Second);
             let hands = second.map_or(&mut scenario.interventions, |second| &mut second.interventions);

@@ -1,6 +1,7 @@
 //! Changes of a script's source.
 
-use super::{Edit, Session, Side};
+use super::changes::Scope;
+use super::{Session, Side};
 use crate::scenario::{Refusal, Scenario};
 use std::rc::Rc;
 
@@ -8,12 +9,7 @@ use std::rc::Rc;
 const TYPING: u32 = u32::MAX;
 
 impl Session {
-    /// Gives the nodes of the run with the focus another source, and runs it to the same moment. Changes in a row are
-    /// undone together.
-    ///
-    /// # Errors
-    /// If the source is too long.
-    pub fn set_script(&mut self, source: &str) -> Result<(), Refusal> {
+    pub(super) fn replace_script(&mut self, source: &str) -> Result<(), Refusal> {
         if self.focused().scenario().script() == Some(source) {
             return Ok(());
         }
@@ -25,8 +21,7 @@ impl Session {
         let is_typing = self.gesture == gesture && self.allowed.is_none();
         let began = self.undo.last().filter(|_| is_typing).map(|state| Rc::clone(&state.scenario));
         let (opened, is_written) = (Rc::clone(&self.opened), self.is_written);
-        // Like another protocol, it changes the whole run, and may leave interventions out.
-        self.edit_by(&Edit::Protocol(self.scenario.entry), gesture, |before, _| {
+        self.edit_by(Scope::Actors, gesture, |before, _| {
             let before = began.as_deref().unwrap_or(before);
             let after =
                 turned(&turned(before)?.with_script(source).map_err(|refusal| result = Err(refusal)).ok()?)?;

@@ -1,4 +1,5 @@
 mod hands;
+mod intents;
 mod labs;
 mod moments;
 

@@ -3,6 +3,7 @@
 //! idle.
 
 use super::{App, Msg};
+use crate::canvas::words::NAME_UNFIT;
 use crate::class::{self, BodyProps};
 use crate::controls::terms::Meaning;
 use crate::dialogs::catalogue::Catalogue;
@@ -13,7 +14,7 @@ use crate::dialogs::share::Share;
 use crate::host::asked::{Controls, View, is_embedded};
 use crate::host::mode::{Mode, has_table};
 use crate::host::searches::Kind;
-use crate::host::{Page, Rest as Hosted, Shown, Step, Wish};
+use crate::host::{Host, Page, Rest as Hosted, Shown, Step, Wish};
 use crate::inspector::{Inspector, keeps_logs};
 use crate::lesson::{Lesson, Recorder};
 use crate::platform::dom::{self, Timeout};
@@ -38,7 +39,7 @@ use crate::timeline::what_if::Foresight;
 use crate::watch::{Code, fields_words, goal, tools};
 use crate::words::{self, say};
 use quorate::model::late::{Functions, Late};
-use quorate::session::{Action, Session};
+use quorate::session::{Action, Intent, Session};
 use quorate::survive::from_address;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -69,7 +70,7 @@ pub(super) struct Rest {
 impl Functions for Rest {
     const TABLE: &'static Self = &Self {
         host: Hosted {
-            change: script::apply,
+            change,
             part: crate::stage::choices::part,
             answer,
             pins: crate::timeline::pins::pins,
@@ -110,6 +111,17 @@ later! {
         // `fetch` is in the first file, so it must not name the table itself.
         || REST.fill()
     }
+}
+
+/// Carries out an intent, or says why it is refused.
+fn change(host: &Host, session: &mut Session, intent: Intent) {
+    let is_naming = matches!(intent, Intent::Rename(..) | Intent::Arrange(_));
+    let Err(refusal) = script::perform(host, session, intent) else { return };
+    let lang = host.lang();
+    host.complain(match is_naming {
+        true => say(NAME_UNFIT, lang, &[("what", refusal.expected.get(lang))]),
+        false => refusal.sentence(lang),
+    });
 }
 
 /// Opens the scenario that the address or an earlier visit names.

@@ -1,0 +1,116 @@
+//! The one door into a session: everything that a person does is an [`Intent`].
+
+use super::{Action, Arrange, Session};
+use crate::model::NodeId;
+use crate::scenario::Refusal;
+use crate::sim::Intervention;
+use crate::survive::Cluster;
+
+/// Something that a person asks of a session. Unlike [`Action`] and [`Edit`](super::Edit), it can gain variants.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub enum Intent {
+    /// Carries out an action.
+    Act(Action),
+    /// Names a node; an empty name takes its own away. The run stays the same, and so does what is said about it.
+    Rename(NodeId, String),
+    /// Changes sites, duties or liars. If the run is the model of a real cluster, the cluster's sites change too.
+    Arrange(Arrange),
+    /// Stops a node cleanly, now and for good.
+    StopCleanly(NodeId),
+    /// Opens the run of another cluster. It shows the same losses as the open one, if its table has that row.
+    SetCluster(Box<Cluster>),
+    /// Gives the nodes of the run with the focus another source, and runs it to the same moment. Changes in a row are
+    /// undone together.
+    SetScript(String),
+    /// Moves an intervention along the timeline. Of a delay, a copy or a hold, the end moves. A drop goes to the nearest
+    /// message of the same kind on the same link.
+    MoveIntervention {
+        /// Its index.
+        place: usize,
+        /// The intervention as it was when the move began.
+        hand: Intervention,
+        /// The distance in µs; back if negative.
+        by: i64,
+        /// Whether a drop goes to the next such message in that direction instead.
+        is_step: bool,
+        /// Moves with the same gesture number are undone together.
+        gesture: u32,
+    },
+}
+
+impl Session {
+    /// Carries out an intent. A change that a recording, a goal or [`Self::allow`] rules out is no error: nothing
+    /// changes, and [`Self::take_fixed`] names the field.
+    ///
+    /// # Errors
+    /// If a name, a cluster or a source is not one that a document could have.
+    pub fn perform(&mut self, intent: Intent) -> Result<(), Refusal> {
+        match intent {
+            Intent::Act(action) => self.act(action),
+            Intent::Rename(node, name) => self.name_node(node, &name)?,
+            Intent::Arrange(change) => self.rearrange(&change)?,
+            Intent::StopCleanly(node) => self.add_clean_stop(node),
+            Intent::SetCluster(cluster) => self.open_cluster(&cluster)?,
+            Intent::SetScript(source) => self.replace_script(&source)?,
+            Intent::MoveIntervention { place, hand, by, is_step, gesture } => {
+                self.shift_intervention(place, &hand, by, is_step, gesture);
+            }
+        }
+        Ok(())
+    }
+
+    /// Performs [`Intent::Act`], which cannot fail.
+    pub fn apply(&mut self, action: Action) {
+        _ = self.perform(Intent::Act(action));
+    }
+
+    /// Performs [`Intent::Rename`].
+    ///
+    /// # Errors
+    /// If the name is not one that a document could have.
+    pub fn rename(&mut self, node: NodeId, name: &str) -> Result<(), Refusal> {
+        self.perform(Intent::Rename(node, name.to_owned()))
+    }
+
+    /// Performs [`Intent::Arrange`].
+    ///
+    /// # Errors
+    /// If a name is not one that a site could have.
+    pub fn arrange(&mut self, change: &Arrange) -> Result<(), Refusal> {
+        self.perform(Intent::Arrange(change.clone()))
+    }
+
+    /// Performs [`Intent::StopCleanly`], which cannot fail.
+    pub fn stop_cleanly(&mut self, node: NodeId) {
+        _ = self.perform(Intent::StopCleanly(node));
+    }
+
+    /// Performs [`Intent::SetCluster`].
+    ///
+    /// # Errors
+    /// If the cluster is not valid.
+    pub fn set_cluster(&mut self, cluster: &Cluster) -> Result<(), Refusal> {
+        self.perform(Intent::SetCluster(Box::new(cluster.clone())))
+    }
+
+    /// Performs [`Intent::SetScript`].
+    ///
+    /// # Errors
+    /// If the source is too long.
+    pub fn set_script(&mut self, source: &str) -> Result<(), Refusal> {
+        self.perform(Intent::SetScript(source.to_owned()))
+    }
+
+    /// Performs [`Intent::MoveIntervention`], which cannot fail.
+    pub fn move_intervention(
+        &mut self,
+        place: usize,
+        hand: &Intervention,
+        by: i64,
+        is_step: bool,
+        gesture: u32,
+    ) {
+        _ = self.perform(Intent::MoveIntervention { place, hand: *hand, by, is_step, gesture });
+    }
+}
