@@ -120,6 +120,18 @@ fn one_answer_to_a_removed_goal_tells_the_edition_of_a_class() {
 }
 
 #[test]
+fn a_mistake_that_fits_an_earlier_edition_changes_nobody_else_s_grade() {
+    let lesson = today("vote/weights-decide");
+    let crash = from_json(r#"{"version": 1, "protocol": "vote", "faults": [{"crash": "S5", "from": 1}]}"#);
+    let mistake = Scenario { faults: crash.expect("a document").faults, ..lesson.unsaid() };
+    let zed = rows("Zed", &[to_link(&mistake, None)]);
+    assert_eq!(grades(lesson, &zed).source, Source::Edition, "only an earlier goal allows the crash");
+    let grades = grades(lesson, &(rows("Ann", &solutions(lesson)) + &zed));
+    assert_eq!(grades.source, Source::Given);
+    assert_eq!(marks(&grades)[0], [true, true]);
+}
+
+#[test]
 fn answers_to_todays_lesson_are_graded_by_it() {
     for (_, lesson) in lessons().iter().filter(|(_, lesson)| !stands_for(today(&lesson.id), lesson)) {
         let own = today(&lesson.id);

@@ -3,16 +3,26 @@
 //! `editions.jsonl` has each released lesson whose run or tasks have changed since, the newest first.
 //! `tests/released/lessons.rs` generates it.
 
-use super::handed::Handed;
-use crate::scenario::{Scenario, find, from_json, graded};
-use std::collections::BTreeSet;
+use super::handed::{Handed, as_graded};
+use crate::scenario::{Scenario, find, from_json, graded, to_link};
+use std::collections::{BTreeMap, BTreeSet};
 
 const EDITIONS: &str = include_str!("editions.jsonl");
 
 /// A vote on the edition that a class has answered. A link names a gallery lesson, but not its release.
 pub(super) struct Poll {
-    /// Today's lesson and then its earlier editions, each with its votes.
-    candidates: Vec<(Scenario, usize)>,
+    /// Today's lesson, and then its earlier editions.
+    candidates: Vec<Candidate>,
+}
+
+struct Candidate {
+    lesson: Scenario,
+    votes: usize,
+    /// The votes of people who name no goal and reach none. A mistake may fit another edition by chance, so these count
+    /// only if nobody else votes.
+    guesses: usize,
+    /// The goals that each copy reaches, by its link: many students make the same one.
+    known: BTreeMap<String, Vec<bool>>,
 }
 
 impl Poll {
@@ -23,30 +33,46 @@ impl Poll {
         }
         let earlier = EDITIONS.lines().filter_map(|line| from_json(line).ok());
         let all = std::iter::once(lesson.clone()).chain(earlier.filter(|edition| edition.id == lesson.id));
-        let candidates: Vec<_> = all.map(|edition| (edition, 0)).collect();
+        let candidates: Vec<_> =
+            all.map(|lesson| Candidate { lesson, votes: 0, guesses: 0, known: BTreeMap::new() }).collect();
         (candidates.len() > 1).then_some(Self { candidates })
     }
 
     /// Counts a person's vote for each edition that their links fit best. Editions that differ only in what their goals
     /// claim are told apart by running the links.
     pub(super) fn count(&mut self, links: &[&Handed]) {
-        let mut best: Vec<_> = self.candidates.iter_mut().collect();
-        for measure in [fit, goals_reached] {
-            if best.len() > 1 {
-                let scores: Vec<usize> = best.iter().map(|(edition, _)| measure(edition, links)).collect();
-                let most = scores.iter().max();
-                let mut scores = scores.iter();
-                best.retain(|_| scores.next() == most);
-            }
+        let score = |one: &mut Candidate| (fit(&one.lesson, links), one.goals_reached(links));
+        let scores: Vec<_> = self.candidates.iter_mut().map(score).collect();
+        let Some(&best @ (1.., reached)) = scores.iter().max() else { return };
+        let is_guess = reached == 0 && links.iter().all(|link| link.is_bare());
+        for (candidate, _) in self.candidates.iter_mut().zip(scores).filter(|(_, own)| *own == best) {
+            *if is_guess { &mut candidate.guesses } else { &mut candidate.votes } += 1;
         }
-        best.into_iter().for_each(|(_, votes)| *votes += 1);
     }
 
     /// The newest edition with the most votes; `None` if that is today's.
     pub(super) fn earlier_winner(self) -> Option<Scenario> {
-        let all = self.candidates.into_iter().enumerate();
-        let (place, (edition, _)) = all.rev().max_by_key(|(_, (_, votes))| *votes)?;
-        (place > 0).then_some(edition)
+        let has_votes = self.candidates.iter().any(|one| one.votes > 0);
+        let all = self.candidates.into_iter().enumerate().rev();
+        let (place, winner) = all.max_by_key(|(_, one)| if has_votes { one.votes } else { one.guesses })?;
+        (place > 0).then_some(winner.lesson)
+    }
+}
+
+impl Candidate {
+    /// The number of goals that are reached by an attempt that names them, or names none.
+    fn goals_reached(&mut self, links: &[&Handed]) -> usize {
+        let (lesson, mut reached) = (&self.lesson, BTreeSet::new());
+        for (meant, copy) in attempts(lesson, links) {
+            let copy = as_graded(lesson, &copy);
+            let marks = self.known.entry(to_link(&copy, None)).or_insert_with(|| graded(lesson, &copy));
+            for ((beat, _), is_reached) in lesson.goals().zip(&*marks) {
+                if *is_reached && meant.is_none_or(|meant| meant == beat) {
+                    reached.insert(beat);
+                }
+            }
+        }
+        reached.len()
     }
 }
 
@@ -62,17 +88,4 @@ fn fit(lesson: &Scenario, links: &[&Handed]) -> usize {
     };
     links.iter().filter(|link| link.check(lesson).is_ok()).count()
         + attempts(lesson, links).iter().filter(is_allowed).count()
-}
-
-/// The number of goals that are reached by an attempt that names them, or names none.
-fn goals_reached(lesson: &Scenario, links: &[&Handed]) -> usize {
-    let mut reached = BTreeSet::new();
-    for (meant, copy) in attempts(lesson, links) {
-        for ((beat, _), is_reached) in lesson.goals().zip(graded(lesson, &copy)) {
-            if is_reached && meant.is_none_or(|meant| meant == beat) {
-                reached.insert(beat);
-            }
-        }
-    }
-    reached.len()
 }

@@ -2,7 +2,7 @@
 
 use super::editions::Poll;
 use super::grades::{Attempt, Grades, Person, Problem, Source};
-use super::handed::{Handed, has_same_tasks};
+use super::handed::{Handed, as_graded, has_same_tasks};
 use super::list::{self, Entry};
 use super::names::is_same_name;
 use crate::scenario::{Scenario, Words, graded, of_goal, to_link, words};
@@ -213,7 +213,7 @@ impl Grading {
             return Err(words!("this was not made from a student’s own copy, as the other links were."));
         }
         for (meant, copy) in handed.copies(lesson)? {
-            let copy = Scenario { names: lesson.names.clone(), start: lesson.start, ..copy.unsaid() };
+            let copy = as_graded(lesson, &copy);
             let link = to_link(&copy, None);
             let reached = self.known.entry(link.clone()).or_insert_with(|| graded(lesson, &copy));
             for (((beat, goal), is_reached), kept) in lesson.goals().zip(&*reached).zip(&mut person.attempts)

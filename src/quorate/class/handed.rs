@@ -44,6 +44,11 @@ impl Handed {
         self.lesson.as_ref()?.handout.as_ref()
     }
 
+    /// Whether it is a run alone, which names no goal and comes from no handout.
+    pub(super) fn is_bare(&self) -> bool {
+        matches!(self.content, Content::Attempt(None, _)) && self.handout().is_none()
+    }
+
     /// The student's answer to the question of a beat: `Some(None)` if they had it shown.
     pub(super) fn answer(&self, beat: usize) -> Option<Option<usize>> {
         match &self.content {
@@ -94,6 +99,11 @@ impl Handed {
             Content::Attempt(beat, copy) => Ok(vec![(*beat, (**copy).clone())]),
         }
     }
+}
+
+/// A copy of a lesson without what differs between students who have made the same changes.
+pub(super) fn as_graded(lesson: &Scenario, copy: &Scenario) -> Scenario {
+    Scenario { names: lesson.names.clone(), start: lesson.start, ..copy.unsaid() }
 }
 
 fn damaged() -> Words {
