@@ -125,6 +125,14 @@ fn the_end_of_a_run_is_not_judged_before_it_is_computed() {
 }
 
 #[test]
+fn a_follower_that_reaches_only_its_leader_is_not_left_behind() {
+    let faults = json!([{"cut": {"from": ["S5"], "to": ["S2", "S3", "S4"]}, "from": 0}]);
+    let document = json!({"version": 1, "protocol": "raft", "nodes": 5, "leader": "S1", "faults": faults});
+    let badge = settled(&from_json(&document.to_string()).expect("a scenario")).focused().badge();
+    assert_eq!((badge.finding, badge.behind), (None, 0));
+}
+
+#[test]
 fn a_recording_is_judged_by_its_properties() {
     let etcd =
         recording::read(include_bytes!("../../examples/etcd/leader-killed.jsonl")).expect("a recording");

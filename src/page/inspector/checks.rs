@@ -138,24 +138,15 @@ const fn mark(face: Face) -> Icon {
 }
 
 /// The parts of the verdict that no property shows.
-fn at_end(host: &Host, session: &Session, lang: Lang) -> Html {
+fn at_end(session: &Session, lang: Lang) -> Html {
     let (verdict, run) = (session.focused().verdict(), session.run());
     let of_end = verdict.findings.iter().filter(|finding| finding.property().is_none());
-    let lines = of_end.map(|finding| {
-        let face = Badge::face_of(*finding, run, session.frame());
-        (face, mark(face), words::findings::sentence(*finding, lang))
-    });
-    let behind = (!verdict.behind.is_empty()).then(|| {
-        (
-            Face::Open,
-            Icon::Clock,
-            say(words::NODES_BEHIND, lang, &[("nodes", &host.listed(verdict.behind, lang))]),
-        )
-    });
-    let item = |(face, sign, text): (Face, Icon, String)| {
-        html! { <li class={classes!("check", class(face))}>{ icon(sign) }<span>{ text }</span></li> }
+    let item = |finding: &Finding| {
+        let (face, text) =
+            (Badge::face_of(*finding, run, session.frame()), words::findings::sentence(*finding, lang));
+        html! { <li class={classes!("check", class(face))}>{ icon(mark(face)) }<span>{ text }</span></li> }
     };
-    let items: Vec<Html> = lines.chain(behind).map(item).collect();
+    let items: Vec<Html> = of_end.map(item).collect();
     html! { <div>if !items.is_empty() { <ul class="check-group">{ for items }</ul> }</div> }
 }
 
@@ -213,7 +204,7 @@ pub(crate) fn Brief(props: &PanelProps) -> Html {
         <section class="part" aria-label={words::CHECKS_TITLE.get(lang)}>
             <h2>{ words::CHECKS_TITLE.get(lang) }</h2>
             <ul class="checks">{ for all.iter().filter(of_note).map(line) }</ul>
-            { props.host.read(|session| at_end(&props.host, session, lang)) }
+            { props.host.read(|session| at_end(session, lang)) }
         </section>
     }
 }
@@ -282,7 +273,7 @@ pub(crate) fn Checks(props: &PanelProps) -> Html {
     };
     html! {
         <section class="part" aria-label={words::CHECKS_TITLE.get(lang)}>
-            { props.host.read(|session| at_end(&props.host, session, lang)) }
+            { props.host.read(|session| at_end(session, lang)) }
             if all.is_empty() {
                 <p class="hint">{ words::NO_CHECKS.get(lang) }</p>
             }

@@ -36,7 +36,6 @@ super::words! {
     RUN_NO_SERVICE: "This run ends stuck: a fault lasts for good, and clients ask in vain.";
     RUN_UNFINISHED: "Nothing is checked after {at}, where this run becomes too large.";
     RUN_UNDECIDED: "In this run, “{name}” is not decided at {at}.";
-    NODES_BEHIND: "Left behind in this run: {nodes}.";
     AND_LOST: "; a write is lost";
     AND_BEHIND: "{text}; {n} nodes behind";
     AND_OTHERS: "{text} (+{n})";

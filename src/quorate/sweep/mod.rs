@@ -368,6 +368,6 @@ impl Sweep {
             read_us: reads.get(reads.len().saturating_sub(1) / 2).copied(),
             figures,
         };
-        (sample, verdict.behind)
+        (sample, verdict.behind.or(crate::check::cut_off_at_end(run)))
     }
 }

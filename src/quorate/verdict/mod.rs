@@ -1,8 +1,8 @@
-//! Judges a run. [`Verdict::of`] decides; sweeps, the command, and the page's badge and panels only present its result.
+//! Judges a run. [`Verdict::of`] decides; sweeps, and the page's badge and panels only present its result.
 
 pub(crate) mod kept;
 
-use crate::check::{all_left_behind, cut_off_at_end, ends_without_service, left_behind};
+use crate::check::{all_left_behind, ends_without_service, left_behind};
 use crate::model::{NodeSet, PropertyWord, Time};
 use crate::sim::Cluster;
 use serde::{Deserialize, Serialize};
@@ -81,7 +81,7 @@ impl Finding {
 pub struct Verdict {
     /// The findings, the worst first; among those of one kind, the earliest first.
     pub findings: Vec<Finding>,
-    /// The nodes that lag or are cut off while the cluster works. That is no failure.
+    /// The nodes that have missed a deadline while the cluster works. That is no failure.
     pub behind: NodeSet,
 }
 
@@ -97,7 +97,7 @@ impl Verdict {
         findings.extend((run.computed() < run.end()).then(|| Finding::CutShort(run.computed())));
         findings.extend(of_properties);
         findings.sort_by_key(|finding| finding.outcome());
-        Self { findings, behind: behind.or(cut_off_at_end(run)) }
+        Self { findings, behind }
     }
 
     /// The part of the verdict that does not need the state at the end: for a run that is still being computed, and for

@@ -75,8 +75,13 @@ impl Eventually for LogsConverge {
         match apart(nodes) {
             (Some(leader), Some(other)) => {
                 let what = text!("The logs of {one} and {other} differ:");
-                let pair = vec![("one", Arg::from(leader)), ("other", Arg::from(other))];
-                Some(self.ground.stuck(nodes, what, pair, None, None).about_lagging(NodeSet::only(other)))
+                let missing = NodeSet::only(other);
+                let args = vec![
+                    ("one", Arg::from(leader)),
+                    ("other", Arg::from(other)),
+                    ("missing", Arg::Nodes(missing)),
+                ];
+                Some(self.ground.stuck(nodes, what, args, None, None).about_lagging(missing))
             }
             (Some(_), None) => None,
             (None, _) => Some(self.ground.stuck(nodes, text!("Nobody leads:"), Vec::new(), None, None)),
