@@ -75,3 +75,11 @@ test("a node that is cut off is behind, and all checks hold", async ({ page }) =
   await page.getByRole("button", { name: /hold.*; 1 node behind$/ }).click();
   await expect(inspector(page)).toContainText(/left behind at [\d.\s]+ ms: S5/);
 });
+
+test("a run that ends without a quorum is stuck in the badge and in the checks, though no deadline has passed", async ({ page }) => {
+  const faults = ["S1", "S2"].map((crash) => ({ crash, from: 1000 }));
+  await open(page, `./${linkTo({ version: 1, protocol: "raft", nodes: 3, duration: 1600, faults })}`);
+  await page.getByRole("button", { name: "Stuck at the end: no service" }).click();
+  await expect.poll(() => timeOf(page)).toBe(1600);
+  await expect(inspector(page)).toContainText("This run ends stuck");
+});
