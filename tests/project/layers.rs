@@ -24,7 +24,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("history", &["model", "sim", "check", "catalogue", "scenario"]),
     ("search", &["model", "quorum", "sim", "check", "explore", "catalogue", "scenario"]),
     ("compare", &["model", "quorum", "sim", "check", "verdict", "catalogue", "scenario"]),
-    ("sweep", &["model", "sim", "verdict", "scenario", "search", "compare"]),
+    ("sweep", &["model", "sim", "check", "verdict", "scenario", "search", "compare"]),
     (
         "task",
         &[
