@@ -49,6 +49,8 @@ export default defineConfig({
       args: [
         "--disable-gpu",
         "--disable-background-networking",
+        // Without this, some builds of Debian's headless shell crash where wasm should trap, as at the end of a script's stack.
+        "--js-flags=--wasm-enforce-bounds-checks",
         // Chromium's sandbox refuses to run as root, which is what containers usually are.
         ...(isRoot ? ["--no-sandbox"] : []),
       ],
