@@ -2,14 +2,11 @@
 //! history is checked against it.
 
 use super::leases::Lease;
-use super::part::Hashes;
 use super::queues::Queues;
 use super::shapes::{Shapes, held, hold};
 use super::stacks::Stacks;
-use super::{Answer, Datum, Doing, tree};
+use super::{Answer, Datum, Doing, Texts, tree};
 use crate::model::{Text, TreeOp};
-use std::collections::HashMap;
-use std::sync::Arc;
 
 /// The kinds of objects. If a model has several keys, each key is an object of its own, and is checked
 /// separately: a history is linearizable if and only if its part for each key is (locality, Herlihy and Wing
@@ -141,51 +138,6 @@ impl Model {
     #[must_use]
     pub(super) const fn is_blind(self, doing: Doing) -> bool {
         matches!(doing, Doing::Write(_)) && !matches!(self, Self::Once | Self::Store)
-    }
-}
-
-/// Texts with numbers, in the order in which they were added. They are the values of objects whose
-/// values are not just numbers.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Texts {
-    texts: Vec<Arc<str>>,
-    known: HashMap<Arc<str>, u32, Hashes>,
-}
-
-impl Texts {
-    /// The number of a text, which is added if it is new.
-    pub fn number(&mut self, text: &str) -> u32 {
-        if let Some(number) = self.known.get(text) {
-            return *number;
-        }
-        let (number, text) = (self.texts.len() as u32, Arc::from(text));
-        self.known.insert(Arc::clone(&text), number);
-        self.texts.push(text);
-        number
-    }
-
-    /// The number of a text; `None` if it was not added.
-    #[must_use]
-    pub fn find(&self, text: &str) -> Option<u32> {
-        self.known.get(text).copied()
-    }
-
-    /// The text with this number; `None` if there is none.
-    #[must_use]
-    pub fn get(&self, number: u32) -> Option<&str> {
-        self.texts.get(number as usize).map(AsRef::as_ref)
-    }
-
-    /// The number of texts.
-    #[must_use]
-    pub fn len(&self) -> usize {
-        self.texts.len()
-    }
-
-    /// Whether there are no texts.
-    #[must_use]
-    pub fn is_empty(&self) -> bool {
-        self.texts.is_empty()
     }
 }
 
