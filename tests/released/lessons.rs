@@ -126,9 +126,12 @@ fn a_mistake_that_fits_an_earlier_edition_changes_nobody_else_s_grade() {
     let mistake = Scenario { faults: crash.expect("a document").faults, ..lesson.unsaid() };
     let zed = rows("Zed", &[to_link(&mistake, None)]);
     assert_eq!(grades(lesson, &zed).source, Source::Edition, "only an earlier goal allows the crash");
-    let grades = grades(lesson, &(rows("Ann", &solutions(lesson)) + &zed));
-    assert_eq!(grades.source, Source::Given);
-    assert_eq!(marks(&grades)[0], [true, true]);
+    let right = solutions(lesson);
+    for solved in 0..=right.len() {
+        let grades = grades(lesson, &(rows("Ann", &right) + &rows("Zed", &right[..solved]) + &zed));
+        assert_eq!(grades.source, Source::Given, "beside {solved} right answers");
+        assert_eq!(marks(&grades)[0], [true, true]);
+    }
 }
 
 #[test]

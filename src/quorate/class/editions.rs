@@ -41,13 +41,20 @@ impl Poll {
     /// Counts a person's vote for each edition that their links fit best. Editions that differ only in what their goals
     /// claim are told apart by running the links.
     pub(super) fn count(&mut self, links: &[&Handed]) {
+        let telling: Vec<&Handed> = links.iter().copied().filter(|link| self.is_telling(link)).collect();
+        let is_guess = telling.is_empty();
+        let links = if is_guess { links } else { &telling };
         let score = |one: &mut Candidate| (fit(&one.lesson, links), one.goals_reached(links));
         let scores: Vec<_> = self.candidates.iter_mut().map(score).collect();
-        let Some(&best @ (1.., reached)) = scores.iter().max() else { return };
-        let is_guess = reached == 0 && links.iter().all(|link| link.is_bare());
+        let Some(&best @ (1.., _)) = scores.iter().max() else { return };
         for (candidate, _) in self.candidates.iter_mut().zip(scores).filter(|(_, own)| *own == best) {
             *if is_guess { &mut candidate.guesses } else { &mut candidate.votes } += 1;
         }
+    }
+
+    /// Whether a link names a goal, or reaches one of any edition.
+    fn is_telling(&mut self, link: &Handed) -> bool {
+        !link.is_bare() || self.candidates.iter_mut().any(|one| one.goals_reached(&[link]) > 0)
     }
 
     /// The newest edition with the most votes; `None` if that is today's.
