@@ -6,7 +6,9 @@ import config from "../../tests/browser/playwright.config.mjs";
 import { settled } from "../../tests/browser/support/steps.mjs";
 import { mainThread } from "./trace.mjs";
 
-export const browser = await chromium.launch(config.use.launchOptions);
+// The tests' flags for V8 slow wasm down, and no visitor has them.
+const args = config.use.launchOptions.args.filter((flag) => !flag.startsWith("--js-flags"));
+export const browser = await chromium.launch({ ...config.use.launchOptions, args });
 
 /** An empty page in a context of its own, whose processor is so many times slower. */
 export async function visit(times = 1) {
