@@ -124,7 +124,10 @@ fn a_mistake_that_fits_an_earlier_edition_changes_nobody_else_s_grade() {
     let lesson = today("vote/weights-decide");
     let crash = from_json(r#"{"version": 1, "protocol": "vote", "faults": [{"crash": "S5", "from": 1}]}"#);
     let mistake = Scenario { faults: crash.expect("a document").faults, ..lesson.unsaid() };
-    let zed = rows("Zed", &[to_link(&mistake, None)]);
+    let bare = to_link(&mistake, None);
+    let (beat, _) = lesson.goals().next().expect("a goal");
+    let named = bare.clone() + &of_goal("#scenario=vote/weights-decide", beat);
+    let zed = rows("Zed", &[bare, named]);
     assert_eq!(grades(lesson, &zed).source, Source::Edition, "only an earlier goal allows the crash");
     let right = solutions(lesson);
     for solved in 0..=right.len() {

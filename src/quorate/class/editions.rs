@@ -18,7 +18,7 @@ pub(super) struct Poll {
 struct Candidate {
     lesson: Scenario,
     votes: usize,
-    /// The votes of people who name no goal and reach none. A mistake may fit another edition by chance, so these count
+    /// The votes of people without a telling link. A mistake may fit another edition by chance, so these count
     /// only if nobody else votes.
     guesses: usize,
     /// The goals that each copy reaches, by its link: many students make the same one.
@@ -52,9 +52,10 @@ impl Poll {
         }
     }
 
-    /// Whether a link names a goal, or reaches one of any edition.
+    /// Whether a link comes from a handout, or in some edition reaches a goal, or names one that allows its changes.
     fn is_telling(&mut self, link: &Handed) -> bool {
-        !link.is_bare() || self.candidates.iter_mut().any(|one| one.goals_reached(&[link]) > 0)
+        let tells = |one: &mut Candidate| allowed(&one.lesson, &[link]) > 0 || one.goals_reached(&[link]) > 0;
+        !link.is_single_run() || self.candidates.iter_mut().any(tells)
     }
 
     /// The newest edition with the most votes; `None` if that is today's.
@@ -90,9 +91,13 @@ fn attempts(lesson: &Scenario, links: &[&Handed]) -> Vec<(Option<usize>, Scenari
 
 /// A point for each link that answers a lesson, and one for each attempt whose goal allows its changes.
 fn fit(lesson: &Scenario, links: &[&Handed]) -> usize {
+    links.iter().filter(|link| link.check(lesson).is_ok()).count() + allowed(lesson, links)
+}
+
+/// The number of attempts that name a goal which allows their changes.
+fn allowed(lesson: &Scenario, links: &[&Handed]) -> usize {
     let is_allowed = |(meant, copy): &&(Option<usize>, Scenario)| {
         lesson.goals().any(|(beat, goal)| *meant == Some(beat) && lesson.fixed(goal, copy).is_none())
     };
-    links.iter().filter(|link| link.check(lesson).is_ok()).count()
-        + attempts(lesson, links).iter().filter(is_allowed).count()
+    attempts(lesson, links).iter().filter(is_allowed).count()
 }

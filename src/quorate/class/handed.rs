@@ -44,9 +44,9 @@ impl Handed {
         self.lesson.as_ref()?.handout.as_ref()
     }
 
-    /// Whether it is a run alone, which names no goal and comes from no handout.
-    pub(super) fn is_bare(&self) -> bool {
-        matches!(self.content, Content::Attempt(None, _)) && self.handout().is_none()
+    /// Whether it is a single run, which comes from no handout.
+    pub(super) fn is_single_run(&self) -> bool {
+        matches!(self.content, Content::Attempt(..)) && self.handout().is_none()
     }
 
     /// The student's answer to the question of a beat: `Some(None)` if they had it shown.
