@@ -82,7 +82,7 @@ impl<'a> Reader<'a> {
         ahead.peek().is_none_or(|c| matches!(c, '{' | '[' | '(' | ']' | ')' | '#'))
     }
 
-    // The release is compiled for size, and this is called for most characters of a file.
+    // The page is compiled for size, and this is called for most characters of a file.
     #[inline(always)]
     fn peek(&self) -> Option<char> {
         match *self.text.as_bytes().get(self.at)? {
