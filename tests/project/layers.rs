@@ -271,7 +271,7 @@ fn every_way_to_a_higher_floor_is_found() {
 fn only_the_catalogue_names_a_protocol() {
     for layer in [
         "model", "quorum", "machines", "sim", "check", "scenario", "history", "search", "compare", "sweep",
-        "task", "ask", "session", "view", "draw", "page", "cli", "js",
+        "verdict", "task", "ask", "session", "view", "draw", "page", "cli", "js",
     ] {
         for file in files_of(layer) {
             let source = fs::read_to_string(&file).expect("readable source");
