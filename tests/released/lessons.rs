@@ -138,6 +138,20 @@ fn a_mistake_that_fits_an_earlier_edition_changes_nobody_else_s_grade() {
 }
 
 #[test]
+fn attempts_that_only_todays_lesson_allows_outvote_one_answer_to_a_removed_goal() {
+    let lesson = today("average/five-numbers");
+    let bare = |link: &String| link.split('&').next().expect("a link").to_owned();
+    let crash =
+        from_json(r#"{"version": 1, "protocol": "average", "faults": [{"crash": "S5", "from": 1799}]}"#);
+    let missed = Scenario { faults: crash.expect("a document").faults, ..lesson.unsaid() };
+    let own = [bare(solutions(lesson).last().expect("a goal")), to_link(&missed, None)];
+    let removed = [bare(&solutions(&released("average/five-numbers"))[0])];
+    assert_eq!(grades(lesson, &rows("Cy", &removed)).source, Source::Edition);
+    let list = [rows("Ann", &own), rows("Bo", &own), rows("Cy", &removed)].concat();
+    assert_eq!(grades(lesson, &list).source, Source::Given);
+}
+
+#[test]
 fn answers_to_todays_lesson_are_graded_by_it() {
     for (_, lesson) in lessons().iter().filter(|(_, lesson)| !stands_for(today(&lesson.id), lesson)) {
         let own = today(&lesson.id);

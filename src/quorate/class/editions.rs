@@ -43,10 +43,14 @@ impl Poll {
     pub(super) fn count(&mut self, links: &[&Handed]) {
         let telling: Vec<&Handed> = links.iter().copied().filter(|link| self.is_telling(link)).collect();
         let is_guess = telling.is_empty();
-        let links = if is_guess { links } else { &telling };
-        let score = |one: &mut Candidate| (fit(&one.lesson, links), one.goals_reached(links));
+        let counted = if is_guess { links } else { &telling };
+        // The other links can speak against an earlier edition, but not for it.
+        let today = fit(&self.candidates[0].lesson, links);
+        let score = |one: &mut Candidate| {
+            (fit(&one.lesson, counted), one.goals_reached(counted), fit(&one.lesson, links).min(today))
+        };
         let scores: Vec<_> = self.candidates.iter_mut().map(score).collect();
-        let Some(&best @ (1.., _)) = scores.iter().max() else { return };
+        let Some(&best @ (1.., ..)) = scores.iter().max() else { return };
         for (candidate, _) in self.candidates.iter_mut().zip(scores).filter(|(_, own)| *own == best) {
             *if is_guess { &mut candidate.guesses } else { &mut candidate.votes } += 1;
         }
