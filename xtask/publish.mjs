@@ -2,6 +2,7 @@
 //
 // Beside it come offline.js, which keeps it for when there is no network, and quorate.html, which is all of it in one file.
 
+import { transformSync } from "esbuild";
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { extname, join } from "node:path";
@@ -24,6 +25,14 @@ const constant = (name, value) => `const ${name} = ${literal(value)};\n`;
 function filesOf(dist) {
   const names = readdirSync(dist, { recursive: true }).map((name) => name.replaceAll("\\", "/"));
   return names.filter((name) => extname(name) && !BESIDE.includes(name.split("/")[0])).sort();
+}
+
+/** Shortens the style sheets and wasm-bindgen's script, most of which come before the first picture. */
+function minify(dist) {
+  for (const name of readdirSync(dist).filter((name) => /^quorate-page-.*\.js$|\.css$/.test(name))) {
+    const how = name.endsWith(".css") ? { loader: "css", minifyWhitespace: true } : { minify: true };
+    writeFileSync(join(dist, name), transformSync(readFileSync(join(dist, name), "utf8"), { ...how, charset: "utf8" }).code);
+  }
 }
 
 /** Names scripts after what is in them, as Trunk does with the rest: none meets one of another version. */
@@ -78,7 +87,7 @@ function unpacker(files, types) {
 
   /** A text from a folder, with addresses in place of the names that it imports, fetches, or has in attributes. */
   async function addressed(text, folder = "") {
-    for (const [whole, before, name] of text.matchAll(/(from |URL\(|=)"\.\/([^"]+)"/g)) {
+    for (const [whole, before, name] of text.matchAll(/(from ?|URL\(|=)"\.\/([^"]+)"/g)) {
       if (folder + name in files) text = text.replaceAll(whole, `${before}"${await address(folder + name)}"`);
     }
     return text;
@@ -127,6 +136,7 @@ function intoOneFile(dist) {
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const [dist] = process.argv.slice(2);
+  minify(dist);
   nameByContent(dist);
   trimEmbed(dist);
   addLicences(dist);

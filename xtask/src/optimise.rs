@@ -14,9 +14,10 @@ use crate::project::Project;
 use crate::tools;
 
 /// `-O3` optimises for speed, `-Oz` for size. In the order of their names, similar functions stand together, where gzip
-/// finds them. The features are those that the compiler enables.
-const ARGUMENTS: [&str; 8] = [
+/// finds them; inlined into their only caller, they would not. The features are those that the compiler enables.
+const ARGUMENTS: [&str; 9] = [
     "-O3",
+    "--one-caller-inline-max-function-size=30",
     "--reorder-functions-by-name",
     "--enable-bulk-memory",
     "--enable-nontrapping-float-to-int",
