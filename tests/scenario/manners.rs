@@ -8,7 +8,6 @@ use quorate::search::{Found, Schedules, Shrinker};
 use quorate::session::{Action, Edit, Session, Side};
 use quorate::sim::{Fault, FaultKind};
 use quorate::sweep::{Axis, Sweep};
-use quorate::task::Varied;
 use serde_json::json;
 
 use Manner::{Clean, Plain};
@@ -38,7 +37,7 @@ fn a_clean_stop_survives_dragging() {
     drag(&mut session, 0, 900);
     drag(&mut session, 1, 500);
     assert_eq!(manners(session.scenario()), [(900, Clean), (500, Plain)]);
-    let varied = Varied::Fault(0).with(session.scenario(), 20_000).expect("a fault");
+    let varied = quorate::scenario::Parameter::Fault(0).with(session.scenario(), 20_000).expect("a fault");
     assert_eq!(manners(&varied), [(20, Clean), (500, Plain)]);
 }
 

@@ -103,7 +103,7 @@ pub use stake::Stake;
 pub use stale::missed;
 #[cfg(feature = "strategies")]
 pub use strategy::{Strategist, Strategy};
-pub use survive::{Survival, survival};
+pub use survive::{Survival, survival, survival_by_votes};
 pub use tally::{Standing, Tally};
 pub use thirds::{Thirds, fork_sides, thirds};
 pub use verdict::{MustMeet, PhaseVerdict, SMALLEST_SHOWN_MAX, Verdict, verdict};

@@ -46,6 +46,13 @@ pub fn survival(rule: &Rule, phases: &[Phase]) -> Survival {
             largest: smallest.map_or(NodeSet::EMPTY, |quorum| everyone.minus(quorum)),
         };
     }
+    survival_by_votes(rule, phases)
+}
+
+/// The same by the weights and thresholds alone, which needs no decision diagram.
+#[doc(hidden)]
+#[must_use]
+pub fn survival_by_votes(rule: &Rule, phases: &[Phase]) -> Survival {
     let threshold = strictest(rule, phases);
     if threshold > rule.total() {
         let (single, largest) = (NodeSet::EMPTY, NodeSet::EMPTY);

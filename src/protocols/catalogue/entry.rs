@@ -205,9 +205,13 @@ macro_rules! entries {
         const ALL: &[Runnable] =
             &[Runnable::of::<$crate::$first::$first_type>(), $(Runnable::of::<$crate::$folder::$type>()),*];
 
-        /// The first protocol, with its first scenario only.
+        /// The first protocol, with its first scenario only, and without the checks of liveness.
         const FIRST: Runnable = Runnable {
-            details: &Details { scenarios: &[ALL[0].details.scenarios[0]], ..*ALL[0].details },
+            details: &Details {
+                scenarios: &[ALL[0].details.scenarios[0]],
+                goals: |_| Goals::default(),
+                ..*ALL[0].details
+            },
             ..ALL[0]
         };
 

@@ -171,6 +171,7 @@ impl Scenario {
         let second = beside.as_ref().map_or(self.entry, |beside| beside.entry);
         let network = self.network_for(&[self.entry, second]);
         let mut paired = Self { beside: beside.map(Box::new), network, ..self.clone() };
+        paired.as_written.second = None;
         paired.set_fork_faults(self.fault_entries());
         paired
     }
@@ -227,6 +228,7 @@ impl Scenario {
             changes,
             interventions,
             claims,
+            as_written: self.as_written.swapped(),
             ..self.clone()
         };
         if fork.is_some() {

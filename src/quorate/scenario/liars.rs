@@ -94,23 +94,4 @@ impl Scenario {
         calm.set_faults(Vec::new());
         calm
     }
-
-    /// Sets the weight of a node, and returns whether it differs. Where liars are tolerated, a threshold that was the
-    /// usual one stays so: two thirds is a share of the stake, not a number.
-    pub(crate) fn set_weight(&mut self, node: NodeId, weight: u8) -> bool {
-        let before = self.weights.clone();
-        let Some(own) = self.weights.get_mut(node.index()) else { return false };
-        *own = weight;
-        let second = self.beside.as_deref_mut().filter(|beside| beside.fork.is_none());
-        let second = second.map(|beside| (beside.entry, &mut beside.thresholds));
-        for (entry, thresholds) in second.into_iter().chain([(self.entry, &mut self.thresholds)]) {
-            let usual = entry.spec.usual(&before).into_iter().zip(entry.spec.usual(&self.weights));
-            for (threshold, (was, is)) in thresholds.iter_mut().zip(usual) {
-                if entry.spec.byzantine.is_some() && *threshold == was {
-                    *threshold = is;
-                }
-            }
-        }
-        self.weights != before
-    }
 }

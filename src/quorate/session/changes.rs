@@ -4,8 +4,7 @@ use super::edit::Now;
 use super::narrator::Lesson;
 use super::{Edit, Lab, Selection, Session, Side, fork};
 use crate::model::{COPIES, Time};
-use crate::scenario::Scenario;
-use crate::view::Gist;
+use crate::scenario::{Parameter, Scenario};
 use std::rc::Rc;
 
 /// The length of the undo list.
@@ -32,6 +31,8 @@ pub(super) enum Scope {
     Words,
     /// The run.
     Run,
+    /// The run, by one parameter, whose consequence is told.
+    Of(Parameter),
     /// The run from the moment on show.
     Now,
     /// The nodes or the code that they run, so that interventions may no longer fit.
@@ -118,14 +119,19 @@ impl Session {
         } else {
             scenario.said_anew(&self.scenario, &self.opened)
         };
-        let is_opened = scenario == *self.opened;
-        self.change(if is_opened { Rc::clone(&self.opened) } else { Rc::new(scenario) }, gesture);
+        let is_opened = scenario == *self.opened && scenario.has_pins_of(&self.opened);
+        let parameter = if let Scope::Of(parameter) = scope { Some(parameter) } else { None };
+        self.change_by(
+            parameter,
+            if is_opened { Rc::clone(&self.opened) } else { Rc::new(scenario) },
+            gesture,
+        );
         if let Some(last) = self.undo.last_mut() {
             last.side = fork::changed_side(&last.scenario, &self.scenario).filter(|_| scope != Scope::Words);
         }
         if scope == Scope::Words {
             // The run is the same, so there is no difference to report.
-            self.gists = (None, None);
+            self.reply = None;
         }
         true
     }
@@ -174,12 +180,32 @@ impl Session {
     }
 
     pub(super) fn change(&mut self, scenario: Rc<Scenario>, gesture: Option<u32>) {
+        self.return_if_opened(&scenario);
+        self.change_by(None, scenario, gesture);
+    }
+
+    /// Brings back a scenario as a change that gets no reply, so that the page's first part needs no code to compare runs.
+    pub(super) fn restore(&mut self, scenario: Rc<Scenario>) {
+        self.return_if_opened(&scenario);
+        (self.gesture, self.reply) = (None, None);
+        self.remember();
+        self.show(scenario);
+    }
+
+    /// Goes back to where the reader was, if this is the opened scenario again.
+    fn return_if_opened(&mut self, scenario: &Rc<Scenario>) {
+        if let Some(at) = self.left_at.take_if(|_| Rc::ptr_eq(scenario, &self.opened)) {
+            self.playback.wanted = at;
+        }
+    }
+
+    fn change_by(&mut self, parameter: Option<Parameter>, scenario: Rc<Scenario>, gesture: Option<u32>) {
         let same_gesture = gesture.is_some() && gesture == self.gesture;
         self.gesture = gesture;
+        self.expect_change(parameter, same_gesture);
         if same_gesture {
             self.redo.clear();
         } else {
-            self.gists = (Gist::of(self.run()).map(|gist| (self.focus, gist)), None);
             self.remember();
         }
         self.show(scenario);
@@ -217,8 +243,9 @@ impl Session {
             // The scenario that comes back is not an attempt at the goal.
             self.task = None;
         }
-        self.gists = (Gist::of(self.run()).map(|gist| (self.focus, gist)), None);
+        self.expect_change(None, false);
         if Rc::ptr_eq(&opened, &self.opened) {
+            self.return_if_opened(&scenario);
             self.show(scenario);
         } else {
             self.take((scenario, opened), self.playback.wanted);
@@ -242,8 +269,7 @@ impl Session {
         self.playback.playing = false;
         self.selection = Selection::Nothing;
         self.focus = Side::First;
-        self.task = None;
-        self.gists = (None, None);
+        (self.task, self.reply, self.left_at) = (None, None, None);
         self.narrator.forget();
         (self.scenario, self.opened) = (scenario, opened);
         self.playback.wanted = self.within(at);

@@ -1,6 +1,7 @@
 //! Changes of a scenario. The result is always valid: values are clamped to their limits, and an edit of
 //! something that does not exist has no effect.
 
+use super::fitting::changed;
 use super::nodes::{drop_claims, set_nodes};
 use super::{Side, bounds};
 use crate::catalogue::Entry;
@@ -8,9 +9,8 @@ use crate::model::{
     COPIES, Key, LINKED_NODES, NodeId, Op, Setting, SettingKind, SettingValue, Span, Time, Value, link_bit,
 };
 use crate::scenario::{
-    BEATS_MAX, Beat, CHANGES_MAX, CLAIMS_MAX, CLIENTS_MAX, Claim, DOCUMENT_MAX, DURATION_LEAST, DURATION_MAX,
-    FAULTS_MAX, GOALS_MAX, INTERVENTIONS_MAX, LINK_MAX, Planned, Quorums, Scenario, TEXT_MAX, TITLE_MAX,
-    Task, Words, to_json,
+    BEATS_MAX, Beat, CHANGES_MAX, CLAIMS_MAX, CLIENTS_MAX, Claim, DURATION_LEAST, DURATION_MAX, FAULTS_MAX,
+    GOALS_MAX, INTERVENTIONS_MAX, LINK_MAX, Planned, Quorums, Scenario, TEXT_MAX, TITLE_MAX, Task, Words,
 };
 use crate::sim::{
     Change, ClientPlan, Delay, Fault, FaultKind, Flight, Intervention, MessageName, Network, storm,
@@ -182,53 +182,7 @@ impl Edit {
                 | Self::Story(_)
                 | Self::Next(_)
         );
-        let swapped = if side == Side::Second && !of_both { before.swapped() } else { None };
-        let is_second = swapped.is_some();
-        let mut scenario = swapped.unwrap_or_else(|| before.clone());
-        if !self.apply(&mut scenario, now) {
-            return None;
-        }
-        scenario.fit_topology();
-        if !is_second && !scenario.models_as(before) {
-            scenario.cluster = None;
-        }
-        // The answer for a row of a cluster's table is not true of another run.
-        if let Some(cluster) =
-            before.cluster.as_deref().filter(|_| !is_second && !scenario.text.en.is_empty())
-            && (scenario.cluster.is_none() || scenario.fault_entries() != before.fault_entries())
-            && crate::survive::Cluster::from_value(cluster)
-                .is_ok_and(|cluster| cluster.is_answered_in(before))
-        {
-            scenario.text = Words::default();
-        }
-        // The protocol beside it has the same weights, and may have quorums too.
-        let has_quorums = scenario.beside.as_ref().is_some_and(|beside| beside.quorums.is_some());
-        let other = if has_quorums { scenario.swapped() } else { None };
-        // Votes decide again where the quorums no longer can.
-        let differs = || scenario.settings != before.settings || scenario.rule() != before.rule();
-        if scenario.quorums.is_some() && differs() && scenario.no_quorums().is_some() {
-            scenario.quorums = None;
-        }
-        if let Some(beside) = &mut scenario.beside
-            && other.is_some_and(|other| other.weights != before.weights && other.no_quorums().is_some())
-        {
-            beside.quorums = None;
-        }
-        if is_second {
-            scenario = scenario.swapped()?;
-            let Scenario { id, title, text, start, story, stagings, sweep, .. } = before.clone();
-            let (nodes, clients) = (scenario.instances(), scenario.clients.len());
-            let sweep = sweep.filter(|sweep| sweep.fits(nodes, clients));
-            scenario = Scenario { id, title, text, start, story, stagings, sweep, ..scenario };
-        }
-        if !scenario.story.is_empty() && !self.is_of_words() {
-            // A beat that no longer fits would make the document unreadable.
-            scenario.story = scenario.fitting(&scenario.story);
-        }
-        let length = |scenario: &Scenario| to_json(scenario).len();
-        let after = length(&scenario);
-        // A document that is too large already may still become smaller.
-        (after <= DOCUMENT_MAX || after < length(before)).then_some(scenario)
+        changed(before, (!of_both).then_some(side), self.is_of_words(), |scenario| self.apply(scenario, now))
     }
 
     /// Whether the edit would change this scenario.

@@ -2,7 +2,7 @@
 
 use super::{Action, Arrange, Session};
 use crate::model::NodeId;
-use crate::scenario::Refusal;
+use crate::scenario::{Parameter, Refusal};
 use crate::sim::Intervention;
 use crate::survive::Cluster;
 
@@ -37,6 +37,18 @@ pub enum Intent {
         /// Moves with the same gesture number are undone together.
         gesture: u32,
     },
+    /// Sets a time of a fault, a weight or a threshold. Unlike with [`Edit::Weight`](super::Edit::Weight), a majority
+    /// follows the weights, unless it is pinned or a goal is being tried.
+    Set {
+        /// What is set.
+        parameter: Parameter,
+        /// Its value, which is limited to those that it can have.
+        value: u64,
+        /// Changes with the same gesture number are undone together.
+        gesture: Option<u32>,
+    },
+    /// Gives each phase its usual threshold, which follows the weights from then on.
+    Unpin,
 }
 
 impl Session {
@@ -56,6 +68,8 @@ impl Session {
             Intent::MoveIntervention { place, hand, by, is_step, gesture } => {
                 self.shift_intervention(place, &hand, by, is_step, gesture);
             }
+            Intent::Set { parameter, value, gesture } => self.set(parameter, value, gesture),
+            Intent::Unpin => self.unpin(),
         }
         Ok(())
     }

@@ -18,6 +18,7 @@ mod bounds;
 mod changes;
 mod compute;
 mod edit;
+mod fitting;
 mod fork;
 mod intent;
 mod lab;
@@ -25,7 +26,9 @@ mod moments;
 mod moves;
 mod narrator;
 mod nodes;
+mod parameters;
 mod playback;
+mod reply;
 mod script;
 mod selection;
 #[cfg(test)]
@@ -42,6 +45,8 @@ pub use intent::Intent;
 pub use lab::{Lab, Side};
 pub use narrator::{Answer, Telling, Trial};
 pub use playback::{Playback, Speed};
+#[doc(hidden)]
+pub use reply::Consequence;
 pub use selection::Selection;
 pub use variant::titled;
 
@@ -49,7 +54,6 @@ use crate::model::{Lang, Time};
 use crate::scenario::{Goal, Scenario, is_short};
 use crate::sim::{Cluster, Frame, Moment, Progress};
 use crate::tell::{Topic, Why};
-use crate::view::Gist;
 use changes::State;
 use narrator::{Lesson, Narrator};
 use std::rc::Rc;
@@ -110,8 +114,10 @@ pub struct Session {
     left_out: usize,
     /// The fields of the scenario that may be changed; `None`: all.
     allowed: Option<Vec<&'static str>>,
-    /// Summaries of the changed lab's run before the last change, and now.
-    gists: (Option<(Side, Gist)>, Option<Gist>),
+    /// What is said about the last change.
+    reply: Option<reply::Reply>,
+    /// The moment at which the reader left the opened scenario, before the answer to a change showed another.
+    left_at: Option<Time>,
     /// The explanation that was last asked for.
     why: Option<Why>,
     /// The question that waits until the runs are computed and the wanted moment is on show.
@@ -154,7 +160,8 @@ impl Session {
             is_cut: false,
             left_out: 0,
             allowed: None,
-            gists: (None, None),
+            reply: None,
+            left_at: None,
             why: None,
             question: None,
             untold: true,
@@ -271,18 +278,6 @@ impl Session {
     pub fn trial(&self) -> Option<(&Goal, &Trial)> {
         let (task, trial) = (self.reader_task()?, self.trial.as_ref()?);
         Some((task.goal()?, trial))
-    }
-
-    /// The effect of the last change on a lab's run, in words; `None` if the change was made in the other lab.
-    #[must_use]
-    pub fn reply(&self, side: Side, lang: Lang) -> Option<String> {
-        let (before, now) = (self.gists.0.as_ref()?, self.gists.1.as_ref()?);
-        let before = Some(before).filter(|(changed, _)| *changed == side).map(|(_, gist)| gist)?;
-        // A fork is compared with the first run instead.
-        if self.scenario.fork().is_some() {
-            return None;
-        }
-        self.is_edited().then(|| now.since(before, lang))
     }
 
     /// Whether the picture should delay new messages until the viewer has seen the completed quorum that

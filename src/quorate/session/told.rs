@@ -5,7 +5,6 @@ use super::{Lab, SLICE, Session, Side};
 use crate::model::{Span, Time};
 use crate::scenario::{Census, is_short};
 use crate::sim::{Moment, Progress, Record};
-use crate::view::Gist;
 use std::rc::Rc;
 
 #[cfg(test)]
@@ -41,10 +40,7 @@ impl Session {
     /// Checks the run against the reader's goal, and compares it with the run before the last change.
     fn judge(&mut self) {
         let is_whole = self.first.progress == Progress::Done && self.first.coming.is_none();
-        let changed = self.gists.0.as_ref().and_then(|(side, _)| self.lab(*side));
-        if let Some(lab) = changed.filter(|lab| lab.progress == Progress::Done && lab.coming.is_none()) {
-            self.gists.1 = Gist::of(&*lab.run);
-        }
+        self.answer_change();
         let beat = self.task.as_ref().map(|task| task.beat);
         if self.first.coming.is_some() && beat == self.trial.as_ref().map(|trial| trial.beat) {
             // The old run stays on show, and so does its result.
@@ -198,7 +194,7 @@ impl Session {
     pub(super) fn forget_changes(&mut self) {
         let lesson = self.task.as_ref().map(|task| Rc::clone(&task.scenario));
         if let Some(lesson) = lesson.filter(|lesson| !Rc::ptr_eq(lesson, &self.scenario)) {
-            self.change(lesson, None);
+            self.restore(lesson);
         }
     }
 

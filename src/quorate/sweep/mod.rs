@@ -20,12 +20,15 @@ mod axis;
 mod figure;
 mod group;
 mod interval;
+mod stretches;
 
 pub use crate::verdict::Outcome;
 pub use axis::{Axis, Drawn};
 pub use figure::Figure;
 pub use group::{Group, grouped};
 pub(crate) use group::{Groups, key};
+#[doc(hidden)]
+pub use stretches::{STRETCHES_MAX, Stretch, Stretching};
 
 use axis::unwritten;
 

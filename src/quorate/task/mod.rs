@@ -19,21 +19,23 @@ crate::model::translations!(crate::task);
 
 mod check;
 mod compare;
+#[cfg_attr(not(test), deprecated = "use `sweep::Stretching`")]
+mod compat;
 mod explore;
 mod find;
 mod strategy;
 mod sweep;
 mod systems;
-mod what_if;
 
 pub use check::{Answer, Bar, CheckOrder, CheckReport, is_history};
 pub use compare::{CompareOrder, CompareReport};
+#[allow(deprecated, reason = "they keep their paths")]
+pub use compat::{Fate, Tone, Varied, WhatIfOrder, WhatIfReport, stretches, tones, worst};
 pub use explore::{BOUNDS, ExploreOrder, ExploreReport, Judged, Line, Reached, What, usual_bounds};
 pub use find::{FindOrder, FindReport, Found, Size, Stage};
 pub use strategy::{Best, StrategyOrder, Turns, asked_phases};
 pub use sweep::{Repeated, SweepOrder, SweepReport, SweepRow, opened};
 pub use systems::{Cost, SystemsOrder, SystemsReport, systems};
-pub use what_if::{Fate, Tone, Varied, WhatIfOrder, WhatIfReport, stretches, tones, worst};
 
 use crate::scenario::{Refusal, Words};
 use serde::{Deserialize, Serialize};
@@ -52,6 +54,7 @@ pub enum Order {
     /// Carry out the sweep of a document.
     Sweep(SweepOrder),
     /// Try other values of one thing in a scenario.
+    #[allow(deprecated, reason = "the variant was released")]
     WhatIf(WhatIfOrder),
     /// Compare quorum systems.
     Systems(SystemsOrder),
@@ -73,6 +76,7 @@ pub enum Report {
     /// A sweep.
     Sweep(SweepReport),
     /// The outcomes of other values.
+    #[allow(deprecated, reason = "the variant was released")]
     WhatIf(WhatIfReport),
     /// The costs of quorum systems.
     Systems(SystemsReport),
@@ -114,7 +118,8 @@ impl Task {
             Order::Check(order) => Ok(check::begin(order)),
             Order::Compare(order) => compare::begin(order),
             Order::Sweep(order) => sweep::begin(order),
-            Order::WhatIf(order) => what_if::begin(order),
+            #[allow(deprecated, reason = "the variant was released")]
+            Order::WhatIf(order) => compat::begin(order),
             Order::Systems(order) => systems::begin(order),
             Order::Strategy(order) => strategy::begin(order),
         };

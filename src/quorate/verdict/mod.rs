@@ -1,5 +1,9 @@
 //! Judges a run. [`Verdict::of`] decides; sweeps, and the page's badge and panels only present its result.
 
+crate::model::translations!(crate::verdict);
+
+pub(crate) mod ending;
+pub(crate) mod fate;
 pub(crate) mod kept;
 
 use crate::check::{all_left_behind, ends_without_service, left_behind};
@@ -72,6 +76,27 @@ impl Finding {
             }
             Self::LostWrite | Self::NoService | Self::CutShort(_) => None,
         }
+    }
+
+    /// Its time; `None` if it is about the state at the end of the run.
+    #[must_use]
+    pub const fn at(self) -> Option<Time> {
+        match self {
+            Self::Broken(_, at) | Self::Missed(_, at) | Self::CutShort(at) | Self::Undecided(_, at) => {
+                Some(at)
+            }
+            Self::LostWrite | Self::NoService => None,
+        }
+    }
+
+    /// The same at time 0, to compare it with that of another run.
+    const fn timeless(mut self) -> Self {
+        if let Self::Broken(_, at) | Self::Missed(_, at) | Self::CutShort(at) | Self::Undecided(_, at) =
+            &mut self
+        {
+            *at = Time(0);
+        }
+        self
     }
 }
 

@@ -1,8 +1,12 @@
 //! Summarises a run in a few numbers, and says how a change has altered them.
 
 use super::{History, Levels, reigns};
-use crate::model::{Lang, NodeId, Outcome, PropertyWord, Span, Text, Time};
+use crate::model::{Lang, NodeId, Outcome, PropertyWord, Span, Text, Time, Value};
 use crate::sim::{Cluster, Operation};
+use crate::verdict::ending::{fared, named, telling};
+use crate::verdict::fate::{self, Request};
+use crate::verdict::{self, Verdict};
+use std::collections::BTreeMap;
 
 /// The summary of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
@@ -19,10 +23,29 @@ pub struct Gist {
     levels: Vec<i64>,
     /// The first violated property, and when it broke.
     broken: Option<(&'static PropertyWord, Time)>,
+    /// The acknowledged writes that no node has in the end.
+    lost: Vec<Value>,
+    /// The time from which the run is stuck.
+    stuck: Option<Time>,
+    /// The requests, each with the moment that shows its fate.
+    requests: Vec<(Request, Time)>,
 }
 
-/// The most leaders that are named in a sentence.
-const LEADERS_MAX: usize = 5;
+/// The kind of a difference between two runs, the most important first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Rank {
+    /// Something broke or was lost in one of them.
+    Broken,
+    /// One of them is stuck.
+    Stuck,
+    /// A request has another fate.
+    Request,
+    /// Leaders or times.
+    Other,
+}
+
+/// The most leaders or values that are named in a sentence.
+const NAMED_MAX: usize = 5;
 /// The most records of a run that is summarised.
 const RECORDS_MAX: usize = 200_000;
 
@@ -31,6 +54,12 @@ const NOW: Text = text!("Now");
 const BREAKS: Text = text!("{before}: nothing broke. {after}: “{now}” breaks at {at} ms.");
 const HOLDS: Text = text!("{before}: “{was}” broke. {after}: it holds.");
 const BREAKS_OTHER: Text = text!("{before}: “{was}” broke first. {after}: “{now}” does.");
+const LOSES: Text = text!("{before}: no acknowledged write was lost. {after}: the cluster loses {now}.");
+const KEEPS: Text = text!("{before}: the cluster lost {was}. {after}: it keeps every acknowledged write.");
+const LOSES_OTHER: Text = text!("{before}: the cluster lost {was}. {after}: it loses {now}.");
+const STICKS: Text = text!("{before}: the cluster went on. {after}: it is stuck.");
+const GOES_ON: Text = text!("{before}: the cluster was stuck. {after}: it goes on.");
+const FARES: Text = text!("{before}: {was}. {after}: {now}.");
 const WITHOUT: Text = text!("{before}: {was} ms without a {office}. {after}: {now} ms.");
 const NOBODY: Text = text!("{before}: there was a {office}. {after}: there is none.");
 const SOMEBODY: Text = text!("{before}: there was no {office}. {after}: there is one.");
@@ -53,9 +82,15 @@ impl Gist {
         if run.trace().records().len() > RECORDS_MAX {
             return None;
         }
+        let findings = Verdict::of(run).findings;
+        let stuck = findings.iter().find(|finding| finding.outcome() == verdict::Outcome::Stuck);
+        let told = |request: Request| (request, telling(run, &request, Time(0)));
         let mut gist = Self {
             office: run.spec().roles.iter().find(|role| role.is_office()).map(|role| role.name),
             broken: run.violations().first().map(|broken| (broken.property, broken.at)),
+            lost: verdict::kept::lost_values(run),
+            stuck: stuck.map(|finding| finding.at().unwrap_or(run.computed())),
+            requests: fate::requests(run).into_iter().map(told).collect(),
             ..Self::default()
         };
         let answer = |operation: &Operation| {
@@ -88,7 +123,7 @@ impl Gist {
     }
 
     /// The most important difference from another run, in a sentence. In order of importance: broken
-    /// properties, leaders, successful requests, waiting times.
+    /// properties, lost writes, being stuck, the fate of a request, leaders, successful requests, waiting times.
     #[must_use]
     pub fn since(&self, before: &Self, lang: Lang) -> String {
         self.told(before, [BEFORE.get(lang), NOW.get(lang)], lang)
@@ -100,24 +135,64 @@ impl Gist {
         self.difference(before, lang).replace("{before}", one).replace("{after}", other)
     }
 
-    fn difference(&self, before: &Self, lang: Lang) -> String {
-        let told =
-            |text: Text, was: &str, now: &str| text.get(lang).replace("{was}", was).replace("{now}", now);
-        let ms = |span: Span| format!("{:.0}", span.as_ms());
+    /// The kind of the most important difference from another run, and the moment of this run that shows it.
+    pub(crate) fn rank(&self, before: &Self) -> (Rank, Option<Time>) {
+        self.event_since(before, Lang::En).map_or((Rank::Other, None), |(rank, _, at)| (rank, at))
+    }
+
+    /// The most important thing that happens in only one of two runs: its kind, a sentence, and its moment in this run.
+    fn event_since(&self, before: &Self, lang: Lang) -> Option<(Rank, String, Option<Time>)> {
+        let told = |text: Text, was: &str, now: &str| filled(text, was, now, lang);
         let name = |word: &PropertyWord| word.name.get(lang);
-        match (before.broken, self.broken) {
+        let lost = |gist: &Self| {
+            let values = gist.lost.iter().take(NAMED_MAX).map(|value| format!("“{value}”"));
+            let more = (gist.lost.len() > NAMED_MAX).then(|| "…".to_owned());
+            values.chain(more).collect::<Vec<_>>().join(lang.marks().list)
+        };
+        let broken = match (before.broken, self.broken) {
             (None, Some((word, at))) => {
-                return told(BREAKS, "", name(word)).replace("{at}", &format!("{:.0}", at.as_ms()));
+                Some(told(BREAKS, "", name(word)).replace("{at}", &format!("{:.0}", at.as_ms())))
             }
-            (Some((word, _)), None) => return told(HOLDS, name(word), ""),
-            (Some((was, _)), Some((now, _))) if was != now => {
-                return told(BREAKS_OTHER, name(was), name(now));
+            (Some((word, _)), None) if self.lost.is_empty() || self.lost == before.lost => {
+                Some(told(HOLDS, name(word), ""))
             }
-            (None, None) | (Some(_), Some(_)) => {}
+            (Some((was, _)), Some((now, _))) if was != now => Some(told(BREAKS_OTHER, name(was), name(now))),
+            _ if before.lost == self.lost => None,
+            _ if before.lost.is_empty() => Some(told(LOSES, "", &lost(self))),
+            _ if self.lost.is_empty() => Some(told(KEEPS, &lost(before), "")),
+            _ => Some(told(LOSES_OTHER, &lost(before), &lost(self))),
+        };
+        if let Some(text) = broken {
+            return Some((Rank::Broken, text, self.broken.map(|(_, at)| at)));
         }
+        if before.stuck.is_some() != self.stuck.is_some() {
+            return Some((
+                Rank::Stuck,
+                told(if self.stuck.is_some() { STICKS } else { GOES_ON }, "", ""),
+                self.stuck,
+            ));
+        }
+        let earlier: BTreeMap<_, _> =
+            before.requests.iter().map(|(one, _)| (one.operation.command, one.fate)).collect();
+        self.requests.iter().find_map(|(request, at)| {
+            let command = request.operation.command;
+            let was = *earlier.get(&command).filter(|was| **was != request.fate)?;
+            let [was, now] = [was, request.fate].map(|fate| {
+                fared(fate, Request::changes(command.op)).with(lang, &[("request", &named(command.op, lang))])
+            });
+            Some((Rank::Request, told(FARES, &was, &now), Some(*at)))
+        })
+    }
+
+    fn difference(&self, before: &Self, lang: Lang) -> String {
+        if let Some((_, text, _)) = self.event_since(before, lang) {
+            return text;
+        }
+        let told = |text: Text, was: &str, now: &str| filled(text, was, now, lang);
+        let ms = |span: Span| format!("{:.0}", span.as_ms());
         // A change of leaders comes first, unless the time without one has at least doubled or halved.
         let led = |gist: &Self| {
-            gist.leaders.iter().take(LEADERS_MAX).map(NodeId::to_string).collect::<Vec<_>>().join(" → ")
+            gist.leaders.iter().take(NAMED_MAX).map(NodeId::to_string).collect::<Vec<_>>().join(" → ")
         };
         let leaders = (led(before), led(self));
         let is_same = leaders.0 == leaders.1;
@@ -161,7 +236,7 @@ impl Gist {
             () if self.answers.is_empty() => (NO_CLIENTS, waited),
             () => (SAME, waited),
         };
-        text.get(lang).replace("{was}", &was).replace("{now}", &now)
+        filled(text, &was, &now, lang)
     }
 
     /// The last numbers of all nodes: a single one if they agree to a hundredth, else the least and the greatest.
@@ -170,6 +245,10 @@ impl Gist {
         let (least, most) = (written(self.levels.iter().min()), written(self.levels.iter().max()));
         if least == most { least } else { format!("{least} – {most}") }
     }
+}
+
+fn filled(text: Text, was: &str, now: &str, lang: Lang) -> String {
+    text.get(lang).replace("{was}", was).replace("{now}", now)
 }
 
 #[cfg(test)]

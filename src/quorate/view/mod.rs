@@ -62,6 +62,7 @@ pub use compat::*;
 pub(crate) use flights::message_hue;
 pub use flights::{Curve, FLIGHT_S, Ink, answer, ink, share};
 pub use gist::Gist;
+pub(crate) use gist::Rank;
 pub use held::{Held, HeldCell, HeldGroup, HeldRow, held};
 pub use history::{Doing, History, Mark, Stretch};
 pub use hue::{HUES, hue};
@@ -74,6 +75,8 @@ pub use operations::{
     operations_window,
 };
 pub use reigns::{Reign, drawn_reigns, reigns};
+#[doc(hidden)]
+pub use scene::count::Count;
 pub use sought::Sought;
 pub use tally::{Answer, Share, TallyRing};
 pub use terms::explained;

@@ -81,7 +81,7 @@ pub fn nodes(set: impl IntoIterator<Item = NodeId>, lang: Lang) -> String {
 }
 
 /// A list of nodes, or only their number if they are too many to read.
-pub(super) fn few(list: &[NodeId], lang: Lang) -> String {
+pub(crate) fn few(list: &[NodeId], lang: Lang) -> String {
     match list.len() {
         0..=LISTED_MAX => nodes(list.iter().copied(), lang),
         count => said!(lang, "{count} nodes", count),
@@ -208,10 +208,11 @@ pub fn fault(kind: &FaultKind, nodes: usize, lang: Lang) -> String {
     }
 }
 
-/// The accessible name of a fault: `Crash of S1 from 1010 to 1600 ms`.
+/// The name of a fault without its times: `Crash of S1`.
+#[doc(hidden)]
 #[must_use]
-pub fn window(what: &Fault, nodes: usize, enabled: bool, lang: Lang) -> String {
-    let mut out = match &what.kind {
+pub fn fault_title(kind: &FaultKind, nodes: usize, lang: Lang) -> String {
+    match kind {
         FaultKind::Crash { node, .. } => said!(lang, "Crash of {node}", node),
         FaultKind::Pause { node } => said!(lang, "Pause of {node}", node),
         FaultKind::Partition { .. }
@@ -219,13 +220,19 @@ pub fn window(what: &Fault, nodes: usize, enabled: bool, lang: Lang) -> String {
         | FaultKind::Slow { .. }
         | FaultKind::Loss { .. }
         | FaultKind::Jump { .. } => {
-            let word = fault(&what.kind, nodes, lang);
+            let word = fault(kind, nodes, lang);
             let mut letters = word.chars();
             letters.next().map_or_else(String::new, |first| {
                 format!("{}{}", first.to_ascii_uppercase(), letters.as_str())
             })
         }
-    };
+    }
+}
+
+/// The accessible name of a fault: `Crash of S1 from 1010 to 1600 ms`.
+#[must_use]
+pub fn window(what: &Fault, nodes: usize, enabled: bool, lang: Lang) -> String {
+    let mut out = fault_title(&what.kind, nodes, lang);
     let from = what.from.as_ms().round();
     let until = what.until.map(|until| until.as_ms().round());
     out = match until {

@@ -166,7 +166,7 @@ impl Sheet<'_> {
         let entry = |slot: &Slot| match slot {
             Slot::Empty | Slot::Compacted => None,
             Slot::Hole => Some(said!(lang, "hole")),
-            Slot::Entry(tag, _) if tag.fill == Fill::Solid => Some(tag.text.clone()),
+            Slot::Entry(tag, _) if tag.fill != Fill::Dashed => Some(tag.text.clone()),
             Slot::Entry(tag, _) => Some(said!(lang, "{entry} (not committed)", entry = tag.text)),
         };
         let entries: Vec<String> = row.slots.iter().skip(skipped as usize).filter_map(entry).collect();

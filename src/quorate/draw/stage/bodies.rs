@@ -81,6 +81,7 @@ impl Sheet<'_> {
             } else {
                 shapes.extend(self.card(actor, &own, *body));
             }
+            shapes.extend(self.pips(actor, &own, *body));
             let health = match actor.health {
                 Health::Up => "up",
                 Health::Paused => "paused",
@@ -110,6 +111,20 @@ impl Sheet<'_> {
             self.steppers(actor);
         }
         Shape::group("node-words", notes)
+    }
+
+    /// A dot for each vote on the edge of a node.
+    fn pips(&self, actor: &Actor, own: &Rect, body: Body) -> impl Iterator<Item = Shape> {
+        let is_shown = actor.has_pips && !self.places.is_plain;
+        (0..if is_shown { actor.weight } else { 0 }).map(move |pip| {
+            let along = (f64::from(pip) - f64::from(actor.weight - 1) / 2.0) * 10.0;
+            let (sin, cos) = (along / (own.h / 2.0)).sin_cos();
+            let at = match body == Body::Server {
+                true => (own.right() - own.h / 2.0 * (1.0 - cos), own.h / 2.0 * sin),
+                false => (along, own.top()),
+            };
+            Shape::circle("node-pip", at, 4.2)
+        })
     }
 
     fn server(&self, actor: &Actor, own: &Rect) -> Vec<Shape> {

@@ -49,6 +49,7 @@ pub(super) fn chip_size(text: &str, font: f64) -> Point {
 pub(super) fn chip_class(tag: &Tag) -> String {
     let fill = match tag.fill {
         Fill::Solid => "solid",
+        Fill::Pale => "pale",
         Fill::Hollow => "hollow",
         Fill::Dashed => "dashed",
         Fill::Refused => "void",

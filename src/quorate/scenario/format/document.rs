@@ -209,7 +209,8 @@ pub(in crate::scenario) fn read_fields(fields: &Fields<'_>, run: &mut Scenario) 
             .sum()
     };
     let duals = phases("quorums", |rule| rule.as_str().map(str::trim) == Some(super::quorums::DUAL));
-    run.as_written = crate::scenario::AsWritten { thresholds: phases("thresholds", |_| true), duals };
+    run.as_written =
+        crate::scenario::AsWritten { thresholds: phases("thresholds", |_| true), duals, second: None };
     let first = |mark: Marks| {
         FIELDS
             .iter()

@@ -31,7 +31,7 @@ impl Scenario {
         let conditions = run(original);
         let (was_apart, is_apart) = (run(before) != conditions, run(&self) != conditions);
         if was_apart && (Self { start: Time(0), ..self.clone() }) == original.unsaid() {
-            return original.clone();
+            return Self { as_written: self.as_written, ..original.clone() };
         }
         if is_apart && !was_apart {
             let drop = |words: &mut Words, known: &Words| {

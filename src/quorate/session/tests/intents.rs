@@ -1,13 +1,16 @@
 //! Every intent in a recording, in a goal and with undo.
 
 use super::*;
+use crate::scenario::Parameter;
 use crate::survive::{self, Member};
 use serde_json::json;
 
-/// A lesson with an intervention, and a goal for which the reader may change the given field.
+/// A lesson with a threshold, a fault and an intervention, and a goal for which the reader may change the given field.
 fn lesson(field: &str) -> Scenario {
-    let solutions = json!({"seed": 9, "faults": [{"crash": "S1", "from": 0}], "by_hand": []});
+    let solutions =
+        json!({"seed": 9, "faults": [{"crash": "S1", "from": 0}], "by_hand": [], "thresholds": {}});
     let document = json!({"version": 1, "protocol": "raft", "nodes": 3, "duration": 400,
+        "thresholds": {"commit": 3}, "faults": [{"pause": "S2", "from": 300}],
         "by_hand": [{"timeout": "S1", "timer": "Election", "at": 20}],
         "story": [{"say": "Change it.", "goal": ["clean"], "solution": {field: solutions[field]}}]});
     from_json(&document.to_string()).expect("a lesson")
@@ -25,6 +28,8 @@ fn samples() -> Vec<Intent> {
         Intent::SetCluster(Box::new(cluster)),
         Intent::SetScript("export function start(node) {}".into()),
         Intent::MoveIntervention { place: 0, hand, by: 10_000, is_step: false, gesture: 1 },
+        Intent::Set { parameter: Parameter::Start(0), value: 250_000, gesture: None },
+        Intent::Unpin,
     ]
 }
 
@@ -41,7 +46,8 @@ enum Restricted {
 /// A new intent needs an arm here, and one of the [`samples`].
 const fn restricted(intent: &Intent) -> Restricted {
     match intent {
-        Intent::Act(_) | Intent::StopCleanly(_) => Restricted::Needs("faults"),
+        Intent::Act(_) | Intent::StopCleanly(_) | Intent::Set { .. } => Restricted::Needs("faults"),
+        Intent::Unpin => Restricted::Needs("thresholds"),
         Intent::MoveIntervention { .. } => Restricted::Needs("by_hand"),
         Intent::Rename(..) | Intent::Arrange(_) | Intent::SetScript(_) => Restricted::Refused,
         Intent::SetCluster(_) => Restricted::Opens,
@@ -79,7 +85,7 @@ fn every_intent_keeps_to_a_recording_and_a_goal_and_can_be_undone() {
         let opens = matches!(restricted(intent), Restricted::Opens);
         assert_eq!(changes(&mut settled(recording.clone(), 0), intent), opens, "{intent:?} in a recording");
 
-        for field in ["seed", "faults", "by_hand"] {
+        for field in ["seed", "faults", "by_hand", "thresholds"] {
             let mut session = settled(lesson(field), 100);
             session.apply(Action::Try(0));
             assert_eq!(session.goal(), Some(0));

@@ -11,6 +11,8 @@ use crate::sim::{Frame, Health, NodeFrame};
 const CELLS_MAX: usize = 2;
 /// The most rows of a card, and chips in a row.
 const ROWS_MAX: usize = 8;
+/// The most votes that are drawn as dots.
+const PIPS_MAX: u8 = 9;
 
 /// A node.
 #[derive(Clone, Debug, PartialEq)]
@@ -29,6 +31,8 @@ pub(crate) struct Actor {
     pub lies: bool,
     pub is_twin: bool,
     pub weight: u8,
+    /// Whether its votes are drawn as dots: nodes differ in them, and they can be counted at a glance.
+    pub has_pips: bool,
     /// Its duty, or its weight in words if nodes differ in it.
     pub votes: Option<String>,
     /// Its role or health, and its epoch, where they are worth showing.
@@ -92,6 +96,7 @@ pub(super) fn of(words: &Wording, frame: &Frame, is_told: bool) -> Vec<Actor> {
             lies: rule.liars().contains(node.id),
             is_twin: rule.identity(node.id) != node.id,
             weight: node.weight,
+            has_pips: is_unequal && !spec.phases.is_empty() && peers().all(|other| other.weight <= PIPS_MAX),
             votes: duty.or_else(|| {
                 (is_unequal && !spec.phases.is_empty())
                     .then(|| said!(lang, "{votes} votes", votes = node.weight))

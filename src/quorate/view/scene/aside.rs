@@ -81,10 +81,12 @@ pub(super) fn logs(words: &Wording, frame: &Frame, nodes: NodeSet) -> Option<Tab
     let nodes = || frame.nodes.iter().filter(|node| nodes.contains(node.id));
     let last = nodes().map(|node| node.last).max().filter(|_| words.layout.logs != Logs::Hidden)?;
     let first = last.saturating_sub(COLUMNS_MAX) + 1;
+    let furthest = nodes().max_by_key(|node| node.commit).map(|node| words.run.inspect(node.id))?;
     let row = |node: &crate::sim::NodeFrame| {
         let seen = words.run.inspect(node.id);
         let log = seen.log?;
-        let slots = (first..=last).map(|index| slot(words, node.id, &seen, log, Index(index))).collect();
+        let slots =
+            (first..=last).map(|index| slot(words, node.id, [&seen, &furthest], log, Index(index))).collect();
         Some(LogRow { node: node.id, is_down: node.health == Health::Crashed, last: node.last, slots })
     };
     let rows: Vec<LogRow> = nodes().filter_map(row).collect();
@@ -95,7 +97,8 @@ fn is_given(words: &Wording) -> bool {
     words.run.plan().logs.iter().any(|log| !log.is_empty())
 }
 
-fn slot(words: &Wording, node: NodeId, seen: &Inspection, log: &Log, index: Index) -> Slot {
+/// A place in the log of a node. `furthest` is the node that knows of most commits.
+fn slot(words: &Wording, node: NodeId, [seen, furthest]: [&Inspection; 2], log: &Log, index: Index) -> Slot {
     let Some(Entry { term, command }) = seen.held(index) else {
         return match index {
             _ if index < log.first_index() => Slot::Compacted,
@@ -109,7 +112,11 @@ fn slot(words: &Wording, node: NodeId, seen: &Inspection, log: &Log, index: Inde
         let before = log.last_not_above(Term(term.0.saturating_sub(1)), index);
         stamp.extend(before.map(|before| format!(":{}", index.0 - before.0)));
     }
-    let fill = if index <= seen.commit { Fill::Solid } else { Fill::Dashed };
+    let fill = match () {
+        () if index <= seen.commit => Fill::Solid,
+        () if index <= furthest.commit && furthest.held(index) == seen.held(index) => Fill::Pale,
+        () => Fill::Dashed,
+    };
     let ties = [Arg::from(command.op.value()), Arg::Packed(words.spec.epoch.kind, term.0)].map(Wording::key);
     let ties = ties.into_iter().flatten().collect::<Vec<_>>().join(" ");
     let text = match command.op == Op::Noop {

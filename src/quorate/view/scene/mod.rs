@@ -7,6 +7,7 @@
 //! | clients and their requests | `clients` |
 //! | logs, aligned by index; the chosen value; levels | `aside` |
 //! | quorums of the run; the quorums alone | `quorums`; `trial` |
+//! | the votes for a bar beside the picture | `count` |
 //! | the weights behind signed votes, and evidence | `stakes` |
 //! | sides of a partition, cut and slow links | `network` |
 //! | sites and the links between them | `sites` |
@@ -16,6 +17,7 @@
 pub(crate) mod actors;
 pub(crate) mod aside;
 pub(crate) mod clients;
+pub(crate) mod count;
 pub(crate) mod geometry;
 pub(crate) mod network;
 mod pattern;

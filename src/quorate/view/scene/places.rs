@@ -313,17 +313,23 @@ impl Needs {
         }
         let is_roomy = places.is_tight && main == 1 && pattern == Pattern::Line && count <= 2;
         let mut cell: Spot = [0.0; 2];
+        let weights = need.nodes.iter().map(|node| f64::from(self.nodes[node.index()].1.max(1)));
+        let (lightest, heaviest) =
+            weights.fold((f64::MAX, 1.0), |(least, most), own| (own.min(least), own.max(most)));
         for node in need.nodes.iter() {
             let (name, weight) = self.nodes[node.index()];
+            // The area grows with the weight, as far as there is room.
+            let weight = f64::from(weight.max(1));
             let size = if places.is_plain {
                 (28.0, 28.0)
             } else if body == Body::Server {
-                let high = 2.0 * sizes.radius * (0.85 + 0.15 * f64::from(weight).sqrt()).min(1.3);
+                let high = 2.0 * sizes.radius * (weight / lightest).sqrt().min(1.45);
                 (high.max((name * (sizes.font + 2.0) + 20.0).min(150.0)), high)
             } else {
                 let rim = if body == Body::Storage { 24.0 } else { 6.0 };
                 let high = sizes.head + need.rows as f64 * sizes.row + need.bars as f64 * BAR + rim;
-                (if is_roomy { 172.0 } else { sizes.card }, high)
+                let wide = if is_roomy { 172.0 } else { sizes.card };
+                (wide * (weight / heaviest).max(0.76), high)
             };
             places.bodies[node.index()] = (Rect::at((0.0, 0.0), size), body);
             cell = [cell[0].max(size.0), cell[1].max(size.1)];

@@ -6,7 +6,7 @@ use super::wording::{NOTHING, Wording};
 use super::{rule_of, rules};
 use crate::model::picture::{Body, Logs};
 use crate::model::{Index, NodeId, NodeSet, Op, Span, Value, Violation, Weight, Witness, said};
-use crate::sim::{Frame, Gathered, NodeFrame};
+use crate::sim::{Frame, Gathered, Health, NodeFrame};
 use crate::view::{HUES, hue};
 
 /// The most entries before a quorum's last in which its value is looked for.
@@ -124,8 +124,11 @@ pub(super) fn of(
             let has_just_begun = |votes: &Votes| {
                 votes.by == last.by && votes.members.len() == 1 && frame.at < last.at + LINGER
             };
-            // Its node may have begun the next one, for which nobody has said yes yet.
-            let is_past = frame.nodes[last.by.index()].gathering.is_some() && frame.at >= last.at + LINGER;
+            // Its node may have begun the next one, for which nobody has said yes yet, or have crashed with it.
+            let by = &frame.nodes[last.by.index()];
+            let has_more =
+                by.health == Health::Crashed && last.slots.is_some_and(|(_, slot)| slot.0 < by.last);
+            let is_past = (by.gathering.is_some() || has_more) && frame.at >= last.at + LINGER;
             last.at == frame.at || open.first().map_or(!is_past, has_just_begun)
         });
         let Some(now) = stays.map(|last| Votes::from(*last)).or(open.first().copied()) else { continue };
@@ -151,9 +154,12 @@ pub(super) fn of(
             out.gap = out.gap.or(is_apart.then_some((now.members, earlier.members)));
         }
         let rival = open.iter().find(|votes| votes.by != now.by).copied();
-        for votes in earlier.map(|earlier| Votes::from(*earlier)).or(rival).into_iter().chain([now]) {
-            out.add(worded(words, frame, &votes));
-        }
+        let past = earlier.map(|earlier| {
+            let quorum = worded(words, frame, &Votes::from(*earlier));
+            Quorum { title: said!(words.lang, "earlier: {did}", did = quorum.title), ..quorum }
+        });
+        let other = past.or_else(|| rival.map(|rival| worded(words, frame, &rival)));
+        other.into_iter().chain([worded(words, frame, &now)]).for_each(|quorum| out.add(quorum));
     }
     out
 }
@@ -253,10 +259,13 @@ fn worded(words: &Wording, frame: &Frame, votes: &Votes) -> Quorum {
         .copies
         .filter(|_| rule.other(phase).is_none())
         .map_or(total, |copies| copies.max(weight));
-    let detail = std::iter::once(counted(words, rule, phase, (weight, total)))
-        .chain(last)
-        .collect::<Vec<_>>()
-        .join(lang.marks().comma);
+    // Copies are called votes only where they differ in weight.
+    let are_copies = slot.is_some() && rule.weights().iter().all(|weight| *weight <= 1);
+    let count = match are_copies {
+        true => said!(lang, "{weight} of {total} nodes", weight, total),
+        false => counted(words, rule, phase, (weight, total)),
+    };
+    let detail = std::iter::once(count).chain(last).collect::<Vec<_>>().join(lang.marks().comma);
     // Clients count their epochs separately.
     let is_client = body == Some(Body::Client);
     let hue = if is_client { hue(crate::model::ArgKind::Number, u32::from(by.0)) } else { words.hue(epoch) };

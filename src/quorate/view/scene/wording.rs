@@ -23,6 +23,8 @@ pub(crate) const CHANGES: char = '→';
 pub(crate) enum Fill {
     /// Certain, or a request.
     Solid,
+    /// Certain, although its node does not know that yet.
+    Pale,
     /// An answer, or a value without an epoch.
     Hollow,
     /// Not yet certain.

@@ -1,8 +1,6 @@
-//! Runs a scenario once for each value of one thing in it, to foretell what a change would do.
-//!
-//! Problem: a person who moves a crash sees one run at a time, and cannot tell where it would do harm. Idea: while
-//! one thing is selected, each of its values is tried in the background. The values are tried in an order that
-//! spreads over the whole range from the start, so that an early report shows a coarse picture of all of it.
+//! What Quorate no longer uses, kept for programs that do: runs a scenario once for each of some values of one thing
+//! in it. The values are tried in an order that spreads over the whole range from the start.
+#![allow(deprecated, reason = "these items use each other")]
 
 use super::{Report, Work};
 use crate::model::{NodeId, Time};

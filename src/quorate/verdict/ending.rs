@@ -1,0 +1,187 @@
+//! Sums a run up in the facts by which it is told apart from runs with a fault at another time, or with other votes.
+//!
+//! The facts are, in order of importance: the verdict; whether quorums can miss each other; the fate of the first request
+//! that is disturbed; whether it is answered only after the repair; and who leads next. None needs a word from the
+//! protocol or the scenario.
+
+use super::fate::{self, Attempt, Fate, Request, SERVED};
+use super::{Finding, Outcome, Verdict};
+use crate::model::{NodeId, Op, PropertyWord, Time};
+use crate::sim::{Cluster, Fault, Kind, Record, Sieve};
+
+mod words;
+
+pub(crate) use words::{fared, named};
+
+/// The least important fact that is compared.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Depth {
+    Verdict,
+    Request,
+    Repair,
+    Leader,
+}
+
+/// The facts about a run, or those that several runs have in common: a fact in which they differ is `None`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Ending {
+    /// The outcome; of several runs, the worst.
+    pub outcome: Outcome,
+    /// The worst finding, without its time.
+    finding: Option<Option<Finding>>,
+    /// Whether two quorums that must meet can miss each other.
+    has_gap: Option<bool>,
+    /// The first request that is disturbed, or else the last one before the fault.
+    request: Option<Op>,
+    /// Its fate; [`SERVED`] also if there is no request.
+    fate: Option<Fate>,
+    /// The node that it does not reach.
+    node: Option<NodeId>,
+    /// Whether its answer comes only after the end of the fault, and no node has taken over meanwhile.
+    waits: Option<bool>,
+    /// The next node that comes to lead until it is replaced.
+    leader: Option<Option<NodeId>>,
+    /// Whether the run ends before a request is made that could meet the fault.
+    pub is_untried: bool,
+    /// Whether the facts are about a fault, and not about the whole run.
+    is_of_fault: bool,
+    /// Whether any client asks anything.
+    has_requests: bool,
+    /// The time from which the run is worth watching, and the moment that shows the most important fact.
+    pub moments: (Time, Time),
+}
+
+impl Ending {
+    /// The facts about a finished run: around a fault, or else from its start.
+    pub(crate) fn of(run: &dyn Cluster, fault: Option<&Fault>, has_gap: bool) -> Self {
+        let (verdict, requests) = (Verdict::of(run), fate::requests(run));
+        let (from, until) = fault.map_or((Time(0), None), |fault| (fault.from, fault.until));
+        let is_met = |one: &&Request| {
+            one.operation.returned.is_none_or(|(at, ..)| at >= from)
+                && (one.deadline > from || one.operation.returned.is_some())
+                && until.is_none_or(|until| one.operation.called < until)
+        };
+        // A fault's effect may outlast it, so the next request counts too, unless it meets another fault.
+        let is_spared = |one: &&Request| {
+            let is_apart = |other: &Fault| {
+                other.from >= one.deadline || other.until.is_some_and(|end| Some(end) <= until)
+            };
+            run.plan().faults.iter().all(is_apart)
+        };
+        let next = until.and_then(|until| requests.iter().find(|one| one.operation.called >= until));
+        let disturbed =
+            requests.iter().filter(is_met).chain(next.filter(is_spared)).find(|one| one.fate != SERVED);
+        let before =
+            || requests.iter().rfind(|one| one.operation.called < from).filter(|one| one.fate == SERVED);
+        let missed = disturbed.and_then(|one| Some(&run.trace().records()[one.missed?]));
+        let is_told = |one: &&Request| matches!(one.fate.1, fate::Result::Answered | fate::Result::Refused);
+        let answered = disturbed.filter(is_told).filter(is_met).and_then(|one| one.operation.returned);
+        let leader = next_leader(run, from);
+        let is_vacant = |until: Time| leader.is_none_or(|record| record.at() >= until);
+        // Of equally bad findings, the badge also names that of the first property.
+        let standings = run.standings();
+        let place = |finding: &Finding| standings.iter().position(|of| Some(of.word) == finding.property());
+        let worst = verdict.findings.iter().copied().min_by_key(|one| (one.outcome(), place(one)));
+        let shown = match (verdict.failure().and(worst), disturbed) {
+            (Some(failure), _) => failure.at().unwrap_or(run.computed()),
+            (None, Some(request)) => telling(run, request, from),
+            (None, None) => from,
+        };
+        Self {
+            outcome: verdict.outcome(),
+            finding: Some(worst.map(Finding::timeless)),
+            has_gap: Some(has_gap),
+            request: disturbed.or_else(before).map(|one| one.operation.command.op),
+            fate: Some(disturbed.map_or(SERVED, |one| one.fate)),
+            node: missed.map(|record| record.node),
+            waits: Some(answered.zip(until).is_some_and(|((at, ..), until)| at >= until && is_vacant(until))),
+            leader: Some(leader.map(|record| record.node)),
+            is_untried: fault.is_some()
+                && disturbed.is_none()
+                && requests.last().is_some_and(|last| last.operation.called < from),
+            is_of_fault: fault.is_some(),
+            has_requests: !requests.is_empty(),
+            moments: (disturbed.map_or(from, |one| one.operation.called.min(from)), shown),
+        }
+    }
+
+    /// Whether the run has failed: then nothing else about it counts.
+    pub(crate) fn has_failed(&self) -> bool {
+        self.outcome < Outcome::Undecided
+    }
+
+    /// The property that the worst finding is about.
+    pub(crate) fn property(&self) -> Option<&'static PropertyWord> {
+        self.finding??.property()
+    }
+
+    /// The CSS class for its colour.
+    pub(crate) fn tone(&self) -> &'static str {
+        match self.fate {
+            _ if self.has_failed() || self.has_gap == Some(true) => "tone-bad",
+            Some(SERVED) => "tone-good",
+            Some((Attempt::InDoubt, _)) => "tone-warn",
+            Some(_) | None => "tone-plain",
+        }
+    }
+
+    /// Whether two runs have the same facts, down to a depth.
+    pub(crate) fn is_like(&self, other: &Self, depth: Depth) -> bool {
+        // Other votes shift all requests in time, so which of them meets a fault is chance.
+        let is_same_request = self.request == other.request || !self.is_of_fault || self.fate == Some(SERVED);
+        let facts = [
+            (Depth::Verdict, self.has_gap == other.has_gap),
+            (Depth::Request, self.fate == other.fate && is_same_request),
+            (Depth::Repair, self.waits == other.waits),
+            (Depth::Leader, self.leader == other.leader),
+        ];
+        self.finding == other.finding
+            && (self.has_failed() || facts.iter().all(|(own, is_same)| *own > depth || *is_same))
+    }
+
+    /// The facts that are true of both.
+    pub(crate) fn and(self, other: &Self) -> Self {
+        fn same<T: PartialEq>(one: Option<T>, other: Option<T>) -> Option<T> {
+            if one == other { one } else { None }
+        }
+        Self {
+            outcome: self.outcome.min(other.outcome),
+            finding: same(self.finding, other.finding),
+            has_gap: same(self.has_gap, other.has_gap),
+            request: same(self.request, other.request),
+            fate: same(self.fate, other.fate),
+            node: same(self.node, other.node),
+            waits: same(self.waits, other.waits),
+            leader: same(self.leader, other.leader),
+            is_untried: self.is_untried && other.is_untried,
+            has_requests: self.has_requests || other.has_requests,
+            ..self
+        }
+    }
+}
+
+/// The moment that shows the fate of a request which a fault has disturbed from a time on.
+pub(crate) fn telling(run: &dyn Cluster, request: &Request, from: Time) -> Time {
+    let trace = run.trace();
+    match (request.fate.0, request.operation.returned, request.missed) {
+        (Attempt::Heard, Some((at, ..)), _) => at,
+        (Attempt::Missed, _, Some(place)) => trace.records()[place].at(),
+        // The messages have arrived, the client still waits, and no timer has set a repair off.
+        _ => {
+            let since = from.max(request.operation.called);
+            let timer =
+                trace.first(trace.after(since)..usize::MAX, &Sieve::of(&[Kind::Timer]), &mut |_, _| true);
+            let next = timer.map_or(run.computed(), |place| trace.records()[place].at());
+            let settled = trace.after(Time(next.min(request.deadline).0.saturating_sub(1)));
+            trace.records()[..settled].last().map_or(since, Record::at).max(since)
+        }
+    }
+}
+
+/// The first record in which a node takes office, at a time or later.
+fn next_leader(run: &dyn Cluster, from: Time) -> Option<&Record> {
+    let is_office = |role: u8| run.spec().roles.get(usize::from(role)).is_some_and(|role| role.is_office());
+    let takes_office =
+        |record: &&Record| record.at() >= from && record.leads() && record.role().is_some_and(is_office);
+    run.trace().of_kind(Kind::Role).map(|(_, record)| record).find(takes_office)
+}

@@ -1,0 +1,46 @@
+//! The state of the votes at a moment, for a bar beside the picture.
+
+use super::wording::Wording;
+use super::{Scene, network, quorums};
+use crate::model::picture::Layout;
+use crate::model::{Lang, NodeSet};
+use crate::sim::{Cluster, Frame, Health};
+
+/// Who has said yes, who is down, and who is cut off from whom.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Count {
+    /// The quorums that the picture shows, each with its hue; the latest last.
+    pub quorums: Vec<(NodeSet, u8)>,
+    /// The nodes that have crashed.
+    pub down: NodeSet,
+    /// The sides of a partition; empty if there is none.
+    pub sides: Vec<NodeSet>,
+}
+
+impl Count {
+    /// The votes in the scene of a moment, or in the picture of the quorums alone if it `is_trial`.
+    #[must_use]
+    pub fn of(layout: &Layout, run: &dyn Cluster, frame: &Frame, is_trial: bool) -> Self {
+        let words = Wording::new(run, layout, Lang::default());
+        let shown =
+            |all: quorums::Quorums| all.shown.iter().map(|quorum| (quorum.members, quorum.hue)).collect();
+        if is_trial {
+            return Self {
+                quorums: shown(Scene::of_quorums(&words, frame, NodeSet::EMPTY).quorums),
+                ..Self::default()
+            };
+        }
+        let sides = network::sides(&words, frame);
+        Self {
+            quorums: shown(quorums::of(&words, frame, &sides, NodeSet::EMPTY, None)),
+            down: frame
+                .nodes
+                .iter()
+                .filter(|node| node.health == Health::Crashed)
+                .map(|node| node.id)
+                .collect(),
+            sides: sides.iter().map(|side| side.nodes).collect(),
+        }
+    }
+}

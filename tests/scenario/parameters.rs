@@ -1,0 +1,180 @@
+//! Setting weights, thresholds and times of faults in a session, and what is said about it.
+
+use quorate::model::{Lang, NodeId, Time};
+use quorate::scenario::{Parameter, Path, Scenario, View, find, from_json, from_link, to_link};
+use quorate::session::{Action, Edit, Intent, Session, Side};
+use quorate::tell::Reader;
+
+const S1: Parameter = Parameter::Weight(NodeId(0));
+
+/// A session in which the story is told.
+fn told(scenario: &Scenario) -> Session {
+    let mut session = Session::new(scenario.clone(), None);
+    session.apply(Action::Read(Reader { answers: true, ..Reader::default() }));
+    session.settle();
+    session
+}
+
+fn in_both() -> Session {
+    told(find("raft/in-both").expect("a scenario"))
+}
+
+fn set(session: &mut Session, parameter: Parameter, value: u64) {
+    session.perform(Intent::Set { parameter, value, gesture: None }).expect("no refusal");
+    session.settle();
+}
+
+fn headline(session: &Session) -> &str {
+    &session.consequence().expect("an answer").say.0.en
+}
+
+#[test]
+fn a_majority_follows_the_weights_but_not_an_edit_of_a_weight() {
+    let mut session = in_both();
+    set(&mut session, S1, 3);
+    assert_eq!(session.scenario().thresholds, [4, 4]);
+    assert_eq!(headline(&session), "A quorum now takes 4 of 7 votes.");
+    session.apply(Action::Undo);
+    session.apply(Action::Edit(Edit::Weight(NodeId(0), 3), None));
+    session.settle();
+    assert_eq!(session.scenario().thresholds, [3, 3]);
+    let reply = session.reply(Side::First, Lang::En).expect("a reply");
+    assert_eq!(reply, "Two quorums can now miss each other, so two leaders can be elected in one term.");
+}
+
+#[test]
+fn no_weights_make_majorities_miss_each_other() {
+    for scenario in Path::Start.scenarios().into_iter().filter(|scenario| scenario.gap().is_none()) {
+        let mut changed = scenario.clone();
+        for (node, weight) in [(0, 9), (1, 0), (2, 4), (0, 2), (1, 200)] {
+            changed = Parameter::Weight(NodeId(node)).with(&changed, weight).expect("a node");
+            assert!(changed.gap().is_none(), "{} with {:?}", scenario.id, changed.weights);
+        }
+    }
+}
+
+#[test]
+fn a_pinned_threshold_stays_also_where_it_is_a_majority_by_chance_and_in_a_link() {
+    let mut session = in_both();
+    set(&mut session, Parameter::Threshold(Some(0)), 4);
+    set(&mut session, S1, 3);
+    assert_eq!(session.scenario().thresholds, [4, 4]);
+    let (linked, _) =
+        from_link(&to_link(session.scenario(), None)).expect("a valid link").expect("a scenario");
+    for mut session in [session, told(&linked)] {
+        set(&mut session, S1, 5);
+        assert_eq!(session.scenario().thresholds, [4, 5]);
+        assert_eq!(session.consequence().map(|told| (told.is_bad, told.view)), Some((true, View::Quorums)));
+        session.perform(Intent::Unpin).expect("no refusal");
+        set(&mut session, S1, 7);
+        assert_eq!(session.scenario().thresholds, [6, 6]);
+    }
+}
+
+#[test]
+fn a_written_threshold_is_pinned_and_so_is_every_one_in_a_goal_or_where_only_weights_may_change() {
+    let written = from_json(r#"{"version": 1, "protocol": "raft", "thresholds": {"commit": 3}}"#);
+    let (mut in_goal, mut embedded) = (in_both(), in_both());
+    in_goal.apply(Action::Try(9));
+    embedded.allow(vec!["weights"]);
+    for (mut session, thresholds) in
+        [(told(&written.expect("a scenario")), [4, 3]), (in_goal, [3, 3]), (embedded, [3, 3])]
+    {
+        let foretold = S1.with(&session.to_vary(), 3).expect("a node");
+        set(&mut session, S1, 3);
+        assert_eq!(session.scenario().thresholds, thresholds);
+        assert_eq!(foretold, session.scenario().unsaid());
+    }
+}
+
+#[test]
+fn the_second_protocol_follows_too_and_a_fork_alone() {
+    let mut session = in_both();
+    session.apply(Action::Edit(Edit::Beside(quorate::catalogue::find("multi-paxos")), None));
+    set(&mut session, S1, 3);
+    assert_eq!(session.scenario().swapped().expect("a second protocol").thresholds, [4, 4]);
+    let mut session = in_both();
+    session.apply(Action::Edit(Edit::Fork, None));
+    session.apply(Action::Look(Side::Second));
+    set(&mut session, S1, 3);
+    let fork = session.scenario().swapped().expect("a fork");
+    assert_eq!((&session.scenario().thresholds[..], &fork.thresholds[..]), (&[3, 3][..], &[4, 4][..]));
+}
+
+#[test]
+fn a_lowered_threshold_is_answered_with_what_broke_at_its_moment() {
+    let mut session = in_both();
+    set(&mut session, Parameter::Threshold(None), 2);
+    assert!(headline(&session).starts_with("Before: nothing broke. Now: “Election Safety” breaks"));
+    assert_eq!(session.frame().at, session.run().violations()[0].at);
+}
+
+#[test]
+fn a_moved_crash_is_told_until_the_run_moves_on_and_undo_returns_to_the_story() {
+    let mut session = in_both();
+    session.apply(Action::Tell(2));
+    let place = (session.frame().at, session.stop());
+    set(&mut session, Parameter::Start(1), 314_000);
+    assert!(headline(&session).starts_with("“c” arrives, and no answer comes in time"));
+    assert!((Time::ms(314)..Time::ms(500)).contains(&session.frame().at));
+    session.apply(Action::Tell(1));
+    assert_eq!(session.consequence(), None);
+    session.apply(Action::Undo);
+    session.settle();
+    assert_eq!((session.frame().at, session.stop()), place);
+}
+
+#[test]
+fn the_playhead_of_the_workbench_stays() {
+    let mut session = Session::new(find("raft/in-both").expect("a scenario").clone(), Some(Time::ms(900)));
+    session.apply(Action::Read(Reader { answers: false, ..Reader::default() }));
+    set(&mut session, Parameter::Start(1), 314_000);
+    assert_eq!(session.frame().at, Time::ms(900));
+    let reply = session.reply(Side::First, Lang::En);
+    assert_eq!(reply.as_deref(), Some("Before: “c” is answered. Now: “c” leaves the client in doubt."));
+}
+
+#[test]
+fn every_value_leaves_a_scenario_that_can_be_read_and_undone() {
+    let parameters =
+        [Parameter::Fault(1), Parameter::Start(1), Parameter::End(1), S1, Parameter::Threshold(None)];
+    for (parameter, value) in parameters.into_iter().flat_map(|own| [(own, 0), (own, u64::MAX)]) {
+        let mut session = in_both();
+        set(&mut session, parameter, value);
+        let (linked, _) =
+            from_link(&to_link(session.scenario(), None)).expect("a valid link").expect("a scenario");
+        assert_eq!(linked, **session.scenario(), "{parameter:?} = {value}");
+        assert!(!headline(&session).is_empty());
+        session.apply(Action::Undo);
+        assert!(!session.is_edited());
+    }
+    for missing in [Parameter::Start(2), Parameter::Weight(NodeId(5)), Parameter::Threshold(Some(2))] {
+        let mut session = in_both();
+        set(&mut session, missing, 1);
+        assert!(!session.is_edited());
+    }
+}
+
+#[test]
+fn a_released_pin_stays_released_at_the_opened_weights() {
+    let document =
+        r#"{"version": 1, "protocol": "raft", "nodes": 5, "thresholds": {"elect": 3, "commit": 3}}"#;
+    let mut session = told(&from_json(document).expect("a scenario"));
+    set(&mut session, S1, 3);
+    session.perform(Intent::Unpin).expect("no refusal");
+    set(&mut session, S1, 1);
+    set(&mut session, S1, 3);
+    assert_eq!(session.scenario().thresholds, [4, 4]);
+}
+
+#[test]
+fn each_side_of_a_fork_has_its_own_pins() {
+    let mut session = told(&find("raft/in-both").expect("a scenario").forked());
+    session.apply(Action::Look(Side::Second));
+    set(&mut session, Parameter::Threshold(None), 4);
+    session.apply(Action::Look(Side::First));
+    set(&mut session, S1, 5);
+    let scenario = session.scenario();
+    assert_eq!(scenario.thresholds, [5, 5]);
+    assert_eq!(scenario.beside.as_ref().expect("a fork").thresholds, [4, 4]);
+}

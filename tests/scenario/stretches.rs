@@ -1,0 +1,119 @@
+//! The stretches of a parameter, held against runs with every value.
+
+use quorate::model::{NodeId, Op, Time};
+use quorate::scenario::{Parameter, Path, Scenario, find, from_json};
+use quorate::sim::{Cluster, Kind, Progress};
+use quorate::sweep::{Outcome, STRETCHES_MAX, Stretch, Stretching};
+use std::ops::RangeInclusive;
+
+fn stretches(
+    scenario: &Scenario,
+    parameter: Parameter,
+    range: RangeInclusive<u64>,
+    tries: usize,
+) -> Vec<Stretch> {
+    let mut search = Stretching::new(scenario, parameter, range.clone(), tries).expect("a valid range");
+    while search.advance() {}
+    let found = search.stretches();
+    let ends =
+        found.first().zip(found.last()).map(|(first, last)| *first.values.start()..=*last.values.end());
+    assert_eq!(ends, Some(range), "{}", scenario.id);
+    assert!(found.windows(2).all(|pair| pair[0].values.end() + 1 == *pair[1].values.start()), "{found:?}");
+    assert!(found.len() <= STRETCHES_MAX, "{found:?}");
+    let has_words = |words: &quorate::scenario::Words| {
+        [&words.en, &words.zh].iter().all(|text| !text.is_empty() && !text.contains('{'))
+    };
+    assert!(found.iter().all(|stretch| has_words(&stretch.say) && has_words(&stretch.more)), "{found:?}");
+    found
+}
+
+fn run(scenario: &Scenario, parameter: Parameter, value: u64) -> Box<dyn Cluster> {
+    let mut run = parameter.with(scenario, value).expect("a valid value").run();
+    while run.advance(10_000) == Progress::Running {}
+    run
+}
+
+fn told(found: &[Stretch]) -> Vec<(u64, u64, &str)> {
+    found.iter().map(|own| (*own.values.start(), *own.values.end(), own.say.en.as_str())).collect()
+}
+
+#[test]
+fn a_crash_of_the_leader_leaves_the_client_in_doubt_between_request_and_answer() {
+    let scenario = find("raft/in-both").expect("a scenario");
+    let found = stretches(scenario, Parameter::Start(1), 280_000..=340_000, 96);
+    assert_eq!(
+        told(&found),
+        [
+            (280_000, 301_000, "“c” does not arrive at first"),
+            (301_001, 321_000, "“c” leaves the client in doubt"),
+            (321_001, 340_000, "“c” is answered"),
+        ]
+    );
+    // The same, read from the history and the trace.
+    for (value, is_unheard, tries_again) in
+        [(301_000, true, true), (301_001, false, true), (321_000, false, true), (321_001, false, false)]
+    {
+        let run = run(scenario, Parameter::Start(1), value);
+        let write = run
+            .history()
+            .operations()
+            .iter()
+            .find(|one| one.called == Time::ms(300))
+            .expect("the write of c");
+        assert!(matches!(write.command.op, Op::Write { .. }));
+        assert_eq!(
+            run.trace().of_kind(Kind::Unheard).any(|(_, record)| record.at() == Time::ms(301)),
+            is_unheard
+        );
+        assert_eq!(write.tries > 1, tries_again, "at {value} µs");
+    }
+}
+
+/// The page's few tries must find what a run with each millisecond near the fault shows.
+#[test]
+fn the_stretches_of_every_first_story_hold_at_every_millisecond_near_its_faults() {
+    for scenario in Path::Start.scenarios() {
+        for parameter in
+            (0..scenario.faults.len()).flat_map(|place| [Parameter::Start(place), Parameter::End(place)])
+        {
+            let (range, present) = parameter.range(scenario).zip(parameter.value(scenario)).expect("a fault");
+            let found = stretches(scenario, parameter, range.clone(), 96);
+            let near = (present.saturating_sub(20_000)..=present + 20_000).step_by(1_000);
+            let borders = found.iter().flat_map(|own| [*own.values.start(), *own.values.end()]);
+            for value in near.chain(borders).filter(|value| range.contains(value)) {
+                let own = found.iter().find(|own| own.values.contains(&value)).expect("a stretch");
+                let context = format!("{} {parameter:?} at {value} µs: {:?}", scenario.id, told(&found));
+                let outcome = Outcome::of(&*run(scenario, parameter, value));
+                assert!(outcome == own.outcome || own.is_mixed && outcome > own.outcome, "{context}");
+                let alone = stretches(scenario, parameter, value..=value, 1).remove(0);
+                assert!(
+                    own.is_mixed || alone.tone == own.tone || own.say.en == "nothing breaks",
+                    "{alone:?} in {context}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn a_weight_can_break_only_a_pinned_threshold() {
+    let free = find("raft/in-both").expect("a scenario");
+    let weight = Parameter::Weight(NodeId(0));
+    assert!(stretches(free, weight, 1..=5, 96).iter().all(|own| own.tone != "tone-bad"));
+    let pinned =
+        from_json(r#"{"version": 1, "protocol": "raft", "duration": 600, "thresholds": {"elect": 3}}"#);
+    let found = stretches(&pinned.expect("a scenario"), weight, 1..=5, 96);
+    assert_eq!(
+        found.last().map(|own| (own.values.clone(), own.say.en.as_str())),
+        Some((2..=5, "it can break"))
+    );
+}
+
+#[test]
+fn stretches_far_from_the_fault_are_joined() {
+    let scenario = find("raft/leader-crash").expect("a scenario");
+    let found = stretches(scenario, Parameter::Fault(0), 0..=2_000_000, 96);
+    let mixed: Vec<bool> = found.iter().map(|own| own.is_mixed).collect();
+    assert_eq!(mixed, [true, false, false, false, false, true], "{:?}", told(&found));
+    assert!(found[1..5].iter().any(|own| own.values.contains(&1_010_000)));
+}
