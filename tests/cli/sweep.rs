@@ -184,3 +184,35 @@ fn what_cannot_be_varied_is_said_before_anything_is_run() {
     let (code, _, trouble) = ran(&["raft/leader-crash", "--seeds", "99999999999"]);
     assert!(code == Some(2) && trouble.contains("at most 100000000 runs"), "{trouble}");
 }
+
+#[test]
+fn stretches_are_printed_with_exact_borders() {
+    let (code, told, trouble) = ran(&["raft/in-both", "--vary", "faults[1]=280..340", "--stretches"]);
+    assert_eq!((code, trouble.as_str()), (Some(0), ""));
+    let lines: Vec<Value> = told.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect();
+    let ends: Vec<_> =
+        lines.iter().map(|line| [&line["from"], &line["until"]].map(Value::to_string)).collect();
+    assert_eq!(ends, [["280", "301"], ["301.001", "321"], ["321.001", "340"]]);
+    assert_eq!(
+        (&lines[1]["outcome"], &lines[1]["say"]),
+        (&"fine".into(), &"“c” leaves the client in doubt".into())
+    );
+}
+
+#[test]
+fn stretches_need_one_range_of_a_fault_a_weight_or_a_threshold() {
+    for (vary, why) in [
+        ("seed=1..9", "`seed` is no fault, weight or threshold"),
+        ("faults[2]=0..9", "`faults[2]` is no fault, weight or threshold"),
+        ("faults[1]=1,2", "needs a rising range"),
+        ("faults[1]=9..1", "needs a rising range"),
+        ("weights[0]=0.5..2", "needs a rising range"),
+        ("faults[1].from=0..900", "can go from 0 to 699.999 here"),
+        ("faults[1].until=0..900", "can go from 330.001 to 2200 here"),
+        ("thresholds.elect=0..5", "can go from 1 to"),
+    ] {
+        let (code, told, trouble) = ran(&["raft/in-both", "--vary", vary, "--stretches"]);
+        assert!(code == Some(2) && told.is_empty() && trouble.contains(why), "{vary}: {trouble}");
+    }
+    assert!(ran(&["raft/in-both", "--stretches"]).2.contains("exactly one field"));
+}

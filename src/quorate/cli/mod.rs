@@ -29,6 +29,7 @@ mod render;
 mod serve;
 mod site;
 mod source;
+mod stretches;
 mod survive;
 mod sweep;
 mod table;

@@ -2,7 +2,7 @@
 
 use super::find::shard;
 use super::progress::SAY_EVERY;
-use super::{BROKEN, Failure, input, source, table, unless_gone};
+use super::{BROKEN, Failure, input, source, stretches, table, unless_gone};
 use crate::ask::csv;
 use crate::ask::sweep::{Line, Overrides};
 use crate::model::{Lang, NodeSet, said};
@@ -39,7 +39,13 @@ short or a check gave up. The column `left behind` counts the runs in which a no
 The claims of --claim, or else those of a document that has a `sweep`, are checked in each run. The exit code is 1 if \
 one is false in any run.
 
+With --stretches, one time of a fault, one weight or one threshold is varied over FROM..TO. Each line is a stretch of \
+values with which the run ends alike: its first and last value, its outcome, and what happens, briefly and in full. There \
+are at most six; if there would be more, those far from the scenario's own value are joined and marked as mixed. Up to \
+1,000 values are tried, or COUNT, before the borders between them are sought.
+
 Examples:
+  quorate sweep raft/in-both --vary 'faults[1]=280..340' --stretches
   quorate sweep raft/leader-crash --vary 'faults[0]=0..2000/41'
   quorate sweep raft/leader-crash --vary 'weights[0]=1,2,3' --vary 'thresholds.elect=3,4,5'
   quorate sweep raft/first-election --seeds 1000 --vary 'settings.election=[150,155],[150,200]' \\
@@ -84,6 +90,9 @@ pub(crate) struct Arguments {
     /// Print the table as CSV.
     #[arg(long, conflicts_with = "lines")]
     csv: bool,
+    /// Print the stretches of a range in which the run ends alike, as a JSON object each.
+    #[arg(long, conflicts_with_all = ["draw", "seeds", "to", "claim", "mean", "shard", "lines", "csv", "merge"])]
+    stretches: bool,
     /// Read the lines of one or more shards, and print their table.
     #[arg(long, value_name = "FILE", num_args = 1.., conflicts_with_all = ["scenario", "vary", "draw", "seeds", "to", "claim", "lines"])]
     merge: Vec<PathBuf>,
@@ -101,6 +110,9 @@ impl Arguments {
         let mut is_broken = lines.iter().any(|line| line.sample.broken == Some(true));
         if let Some(name) = &self.scenario {
             let (scenario, _) = source::scenario(name, lang)?;
+            if self.stretches {
+                return stretches::print(&scenario, &self.vary, lang, out).map(|()| 0);
+            }
             let prepared = self.overrides(&scenario, lang)?.apply(&scenario);
             let sweep;
             (sweep, published) = prepared.map_err(|refusal| Failure::refused(name, &refusal, lang))?;

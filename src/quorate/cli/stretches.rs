@@ -1,0 +1,135 @@
+//! `quorate sweep --stretches`: prints the stretches of a range in which the run ends alike.
+
+use super::Failure;
+use super::progress::Ticker;
+use crate::model::{Lang, NodeId, said};
+use crate::scenario::{Parameter, Scenario};
+use crate::sweep::{Outcome, Stretching};
+use serde::Serialize;
+use serde_json::{Value, json};
+use std::io::Write;
+use std::ops::RangeInclusive;
+
+/// The most values that are tried before borders are sought, unless the range names a number; and the greatest number.
+const TRIES: (usize, usize) = (1_000, 100_000);
+
+/// A stretch as it is printed.
+#[derive(Serialize)]
+struct Line<'a> {
+    from: Value,
+    until: Value,
+    outcome: Outcome,
+    say: &'a str,
+    more: &'a str,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    mixed: bool,
+}
+
+/// Prints the stretches of the one field that is varied.
+pub(super) fn print(
+    scenario: &Scenario,
+    vary: &[String],
+    lang: Lang,
+    out: &mut impl Write,
+) -> Result<(), Failure> {
+    let refused = |why: String| Failure::Input(format!("--vary: {why}"));
+    let [vary] = vary else {
+        return Err(refused(said!(lang, "--stretches needs exactly one field, such as `faults[0]=0..500`.")));
+    };
+    let (path, values) = vary.split_once('=').unwrap_or((vary, ""));
+    let parameter = parameter(path, scenario).ok_or_else(|| {
+        refused(said!(
+            lang,
+            "`{path}` is no fault, weight or threshold of this scenario. --stretches varies fields such as `faults[0]`, `faults[0].from`, `faults[0].until`, `weights[0]` and `thresholds.elect`.",
+            path
+        ))
+    })?;
+    let unit = if parameter.fault().is_some() { 1_000 } else { 1 };
+    let (range, tries) = range(values, unit).ok_or_else(|| {
+        refused(said!(lang, "`{path}` needs a rising range, such as 0..5, not `{values}`.", path, values))
+    })?;
+    let valid = valid(parameter, scenario);
+    let is_valid = valid.contains(range.start()) && valid.contains(range.end());
+    let search = Stretching::new(scenario, parameter, range, tries).filter(|_| is_valid);
+    let mut search = search.ok_or_else(|| {
+        let [least, most] = [valid.start(), valid.end()].map(|end| number(*end, unit));
+        refused(said!(
+            lang,
+            "`{path}` can go from {least} to {most} here, not `{values}`.",
+            path,
+            least,
+            most,
+            values
+        ))
+    })?;
+    let mut ticker = Ticker::start();
+    while search.advance() {
+        ticker.tick(|| format!("{:.0} %", search.progress() * 100.0));
+    }
+    for stretch in search.stretches() {
+        let [from, until] = [stretch.values.start(), stretch.values.end()].map(|end| number(*end, unit));
+        let (say, more) = (stretch.say.get(lang), stretch.more.get(lang));
+        let line = Line { from, until, outcome: stretch.outcome, say, more, mixed: stretch.is_mixed };
+        writeln!(out, "{}", serde_json::to_string(&line).unwrap_or_default())?;
+    }
+    Ok(())
+}
+
+/// The parameter at a path of the scenario's document.
+fn parameter(path: &str, scenario: &Scenario) -> Option<Parameter> {
+    if let Some(id) = path.strip_prefix("thresholds.") {
+        let phase = scenario.spec().phases.iter().position(|phase| phase.id == id)?;
+        return Some(Parameter::Threshold(Some(phase)));
+    }
+    let (list, rest) = path.split_once('[')?;
+    let (item, field) = rest.split_once(']')?;
+    let item: usize = item.parse().ok()?;
+    if (list, field) == ("weights", "") {
+        return (item < scenario.weights.len()).then(|| Parameter::Weight(NodeId::at(item)));
+    }
+    // A document has one fault for all nodes of a site.
+    let mut places = (0..scenario.faults.len()).filter(|place| scenario.together(*place).start == *place);
+    let place = places.nth(item).filter(|_| list == "faults")?;
+    match field {
+        "" => Some(Parameter::Fault(place)),
+        ".from" => Some(Parameter::Start(place)),
+        ".until" => Some(Parameter::End(place)),
+        _ => None,
+    }
+}
+
+/// Reads `FROM..TO`, or `FROM..TO/COUNT` with the number of values to try. Only times may have decimals.
+fn range(text: &str, unit: u64) -> Option<(RangeInclusive<u64>, usize)> {
+    let (ends, tries) = match text.split_once('/') {
+        Some((ends, count)) => {
+            (ends, count.trim().parse().ok().filter(|count| (1..=TRIES.1).contains(count))?)
+        }
+        None => (text, TRIES.0),
+    };
+    let value = |end: &str| {
+        let end =
+            end.trim().parse::<f64>().ok().filter(|end| *end >= 0.0 && (unit > 1 || end.fract() == 0.0))?;
+        Some((end * unit as f64).round() as u64)
+    };
+    let (from, to) = ends.split_once("..")?;
+    Some((value(from)?..=value(to)?, tries)).filter(|(range, _)| !range.is_empty())
+}
+
+/// The values that a document can have, within the run.
+fn valid(parameter: Parameter, scenario: &Scenario) -> RangeInclusive<u64> {
+    let (end, fault) = (scenario.duration.0, parameter.fault_in(scenario));
+    match parameter {
+        Parameter::Fault(_) => 0..=end,
+        Parameter::Start(_) => {
+            0..=fault.and_then(|fault| fault.until).map_or(end, |until| end.min(until.0 - 1))
+        }
+        Parameter::End(_) => fault.map_or(0, |fault| fault.from.0) + 1..=end,
+        Parameter::Weight(_) => 0..=crate::quorum::WEIGHT_MAX.into(),
+        Parameter::Threshold(_) => 1..=crate::quorum::spec::THRESHOLD_MAX.into(),
+    }
+}
+
+/// A value as documents write it.
+fn number(value: u64, unit: u64) -> Value {
+    if value.is_multiple_of(unit) { json!(value / unit) } else { json!(value as f64 / unit as f64) }
+}
