@@ -2,6 +2,7 @@
 //! that a whole drag is undone at once.
 
 pub(crate) mod book;
+pub(crate) mod handle;
 pub(crate) mod icons;
 pub(crate) mod progress;
 pub(crate) mod stepper;

@@ -10,13 +10,25 @@ pub(crate) fn stepper(
     names: [String; 2],
     on_step: &Callback<u32>,
 ) -> Html {
+    let [fewer, more] = steps(value, range, names, true, on_step);
+    html! { <>{ fewer }<output>{ value }</output>{ more }</> }
+}
+
+/// The two buttons alone. Tab passes them over unless they `are_stops`.
+pub(crate) fn steps(
+    value: u32,
+    range: RangeInclusive<u32>,
+    names: [String; 2],
+    are_stops: bool,
+    on_step: &Callback<u32>,
+) -> [Html; 2] {
     let step = |name: String, to: Option<u32>, sign: &'static str| {
         let to = to.filter(|to| range.contains(to));
         let on_step = on_step.clone();
         let onclick = Callback::from(move |_: MouseEvent| to.into_iter().for_each(|to| on_step.emit(to)));
         // A disabled button would lose the focus.
-        html! { <button class="btn icon-only" type="button" aria-label={name} aria-disabled={to.is_none().then_some("true")} {onclick}>{ sign }</button> }
+        html! { <button class="btn icon-only" type="button" tabindex={(!are_stops).then_some("-1")} aria-label={name} aria-disabled={to.is_none().then_some("true")} {onclick}>{ sign }</button> }
     };
     let [fewer, more] = names;
-    html! { <>{ step(fewer, value.checked_sub(1), "−") }<output>{ value }</output>{ step(more, Some(value + 1), "+") }</> }
+    [step(fewer, value.checked_sub(1), "−"), step(more, Some(value + 1), "+")]
 }

@@ -93,8 +93,8 @@ pub(crate) fn start_and_open(host: &Host, searches: &Searches) {
     });
 }
 
-/// Opens the failure of a search from [`start_and_open`], paused at the violation; a fork by liars takes few steps, and
-/// is played. Once the dialog is closed nothing opens by itself, as that would interrupt other work.
+/// Opens the failure of a search from [`start_and_open`], paused at the violation. Where runs are told it is played,
+/// and so is a fork by liars, which takes few steps. Once the dialog is closed nothing opens by itself, as that would interrupt other work.
 #[hook]
 fn use_opening(props: &SearchProps, search: Option<&Search>) {
     let searches = props.searches.clone();
@@ -106,13 +106,17 @@ fn use_opening(props: &SearchProps, search: Option<&Search>) {
         if let Some((document, at)) = failure
             && let Ok(scenario) = from_json(document)
         {
-            let (at, action, text) = match scenario.spec().byzantine {
-                Some(_) => (Time(0), Action::Play, texts::FIND_PLAYS),
-                None => (*at, Action::Pause, texts::FIND_OPENED),
+            let (at, action, text) = match host.is_told() || scenario.spec().byzantine.is_some() {
+                true => (Time(0), Action::Play, texts::FIND_PLAYS),
+                false => (*at, Action::Pause, texts::FIND_OPENED),
             };
             host.act(Action::Open(Box::new(scenario), Some(at)));
             host.act(action);
-            host.show_stage();
+            if host.is_told() {
+                host.watch()
+            } else {
+                host.show_stage()
+            }
             host.notify(text.get(host.lang()));
         }
     });

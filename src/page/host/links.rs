@@ -48,7 +48,10 @@ pub(crate) fn link(host: &Host, session: &Session, at: Option<Time>) -> String {
     let lesson = session.origin();
     let link = link_to(host, session.scenario(), lesson) + &of_moment(at);
     let goal = session.goal().filter(|_| !Rc::ptr_eq(lesson, session.scenario()));
-    link + &goal.map(|goal| of_goal(&link_to(host, lesson, lesson), goal)).unwrap_or_default()
+    // Without its story, a changed run would open in the workbench.
+    let is_untold = session.scenario().story.is_empty() && session.scenario().cluster.is_none();
+    let open = if host.is_told() && is_untold { "&open=watch" } else { "" };
+    link + &goal.map_or_else(|| open.to_owned(), |goal| of_goal(&link_to(host, lesson, lesson), goal))
 }
 
 /// Saves the whole page as one file that opens with a fragment.

@@ -1,6 +1,7 @@
 //! The state shared by all panels: the open session, and the page's language and colours.
 
 pub(crate) mod asked;
+mod handled;
 pub(crate) mod links;
 pub(crate) mod mode;
 mod names;
@@ -15,14 +16,14 @@ mod tab;
 
 pub(crate) use page::Page;
 pub(crate) use props::{ByAddress, PanelProps};
-pub(crate) use rest::{Parting, PinsProps, Place, Rest};
+pub(crate) use rest::{Parting, PinsProps, Place, Rest, StripProps};
 pub(crate) use shown::{Shown, Step};
 pub(crate) use tab::Tab;
 
 use crate::host::mode::Mode;
 use crate::words::{self, number, say};
-use quorate::model::Lang;
-use quorate::scenario::View;
+use quorate::model::{Lang, NodeSet};
+use quorate::scenario::{Scenario, View};
 use quorate::session::{Action, Changed, Intent, Session};
 use quorate::tell::Reader;
 use std::cell::{Cell, RefCell};
@@ -115,6 +116,7 @@ struct Inner {
     is_fetching: Cell<bool>,
     /// The record of the trace that was sought last.
     sought: Cell<Option<usize>>,
+    handled: handled::Handled,
     embedded: bool,
     wish: Callback<Wish>,
     /// The functions of the rest of the page, once it is there.
@@ -156,6 +158,7 @@ impl Host {
             is_imported: Cell::new(false),
             is_fetching: Cell::new(false),
             sought: Cell::new(None),
+            handled: handled::Handled::default(),
             embedded,
             wish,
             rest: Cell::new(None),
@@ -206,6 +209,7 @@ impl Host {
                 self.inner.sought.set(Some(record));
             } else if let Intent::Act(Action::Select(_)) = intent {
                 self.inner.sought.set(None);
+                self.inner.handled.parameter.take();
             }
             let change = if let Intent::Act(action) = intent {
                 session.steer(action).map(Intent::Act)
@@ -323,6 +327,16 @@ impl Host {
     /// The interventions on a timeline.
     pub(crate) fn pins(&self, props: PinsProps) -> Html {
         self.inner.rest.get().map(|rest| (rest.pins)(props)).unwrap_or_default()
+    }
+
+    /// The strip below a timeline, if a parameter is handled.
+    pub(crate) fn strip(&self, props: StripProps) -> Option<Html> {
+        (self.inner.rest.get()?.strip)(props)
+    }
+
+    /// Whether these nodes can fork the log, if they lie. Protocols with liars come with the rest of the page.
+    pub(crate) fn can_fork(&self, scenario: &Scenario, liars: NodeSet) -> bool {
+        self.inner.rest.get().is_some_and(|rest| (rest.can_fork)(scenario, liars))
     }
 
     /// The reader's goal; in the workbench with its sentence.
@@ -463,6 +477,11 @@ impl Host {
     pub(super) fn set_answers(&self, answers: bool) {
         self.inner.answers.set(answers);
         self.say_who_reads();
+    }
+
+    /// Whether the run is told, and not shown in the workbench.
+    pub(crate) fn is_told(&self) -> bool {
+        self.inner.answers.get()
     }
 
     /// Multiplies the reading time by a factor.

@@ -4,6 +4,7 @@ use super::mode::Mode;
 use super::{Host, PanelProps};
 use quorate::draw::Target;
 use quorate::model::{Lang, NodeId, NodeSet};
+use quorate::scenario::Scenario;
 use quorate::session::{Intent, Session, Side};
 use quorate::view::Lanes;
 use yew::{Callback, Html, Properties};
@@ -18,6 +19,10 @@ pub(crate) struct Rest {
     pub(crate) answer: fn(&Host, &Place) -> Html,
     /// Draws the interventions on a timeline.
     pub(crate) pins: fn(PinsProps) -> Html,
+    /// Draws the strip below a timeline.
+    pub(crate) strip: fn(StripProps) -> Option<Html>,
+    /// Whether these nodes can fork the log, if they lie.
+    pub(crate) can_fork: fn(&Scenario, NodeSet) -> bool,
     /// Draws the reader's goal; in the workbench with its sentence.
     pub(crate) goal: fn(&PanelProps, bool) -> Html,
     /// Draws the tools for changing what the goal allows.
@@ -66,4 +71,11 @@ pub(crate) struct PinsProps {
     /// The height of the one line on which the reader's own pins stand, with labels; `None`: all pins stand on the
     /// lanes of their nodes.
     pub(crate) line: Option<f64>,
+}
+
+/// The properties of the strip below a timeline.
+#[derive(Clone, PartialEq)]
+pub(crate) struct StripProps {
+    pub(crate) panel: PanelProps,
+    pub(crate) lanes: Lanes,
 }

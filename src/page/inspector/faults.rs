@@ -8,7 +8,6 @@ use crate::setup::DelayEditor;
 use crate::timeline::breaks::{BREAKS, Break};
 use crate::timeline::hands::{hand_text, hits};
 use crate::timeline::lies::{lie_text, retract, told_at};
-use crate::timeline::what_if::OtherTimes;
 use crate::words::{self, say};
 use quorate::model::{Lang, Lie, NodeId, NodeSet, Text, Time};
 use quorate::scenario::JUMP_MAX;
@@ -223,7 +222,6 @@ fn form(props: &FaultCardProps) -> Html {
                 <span class="unit">{ words::MS.get(lang) }</span>
             </div>
             { target(props) }
-            <OtherTimes host={props.host.clone()} fault={props.place} {lang} />
         </div>
     }
 }

@@ -105,9 +105,9 @@ pub(crate) fn random_seed() -> u64 {
 
 /// Gives the focus to the first element that a selector finds.
 pub(crate) fn focus(selector: &str) {
-    if let Some(element) = find(selector).and_then(|element| element.dyn_into::<web_sys::HtmlElement>().ok())
-    {
-        let _ = element.focus();
+    if let Some(element) = find(selector) {
+        // An SVG element has the same method.
+        let _ = element.unchecked_into::<web_sys::HtmlElement>().focus();
     }
 }
 

@@ -168,10 +168,9 @@ fn runs_script(order: &Order) -> bool {
         Order::Find(order) => &order.document,
         Order::Compare(order) => &order.document,
         Order::Sweep(order) => &order.document,
-        Order::WhatIf(order) => &order.document,
         Order::Systems(order) => &order.document,
         Order::Explore(ExploreOrder { what: What::Scenario { document, .. }, .. }) => document,
-        Order::Explore(_) | Order::Check(_) | Order::Strategy(_) => return false,
+        Order::Explore(_) | Order::Check(_) | Order::Strategy(_) | Order::WhatIf(_) => return false,
     };
     from_json(document).is_ok_and(|scenario| scenario.has_script())
 }

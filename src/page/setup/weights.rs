@@ -6,13 +6,11 @@ use super::verdict::Verdict;
 use crate::controls::{NumberBox, Scale, Slider};
 use crate::host::Host;
 use crate::platform::dom;
-use crate::timeline::what_if::{OtherValues, ValuesSaid, WhatIf};
 use crate::words::{self, say};
 use quorate::model::{Lang, NodeId};
 use quorate::quorum::{self, Rule, WEIGHT_MAX};
-use quorate::scenario::Scenario;
-use quorate::session::{Action, Edit};
-use quorate::task::Varied;
+use quorate::scenario::{Parameter, Scenario};
+use quorate::session::Intent;
 use yew::prelude::*;
 
 #[component]
@@ -33,16 +31,14 @@ pub(super) fn Weights(props: &PartProps) -> Html {
         (None, false) => words::WEIGHTS_ONLY,
     };
     let title = title.get(lang);
-    let what_if = use_context::<WhatIf>();
     let node_row = |node: NodeId| {
         let weight = scenario.weights.get(node.index()).copied().unwrap_or(0);
         let power = decides.then(|| PowerProps {
             text: power_text(&host.name(node), node, &powers, scenario, lang).into(),
             share: strictest(&powers, node, scenario),
         });
-        let onfocusin = hold(what_if.as_ref(), Varied::Weight(node), (0, most));
         html! {
-            <div key={node.0} class="row weight-row" {onfocusin} onfocusout={let_go(what_if.as_ref())}>
+            <div key={node.0} class="row weight-row" onfocusin={hold(host, Parameter::Weight(node))}>
                 <Weight host={host.clone()} {lang} {node} name={host.name(node)} {weight} {most} {power} />
             </div>
         }
@@ -54,29 +50,28 @@ pub(super) fn Weights(props: &PartProps) -> Html {
     };
     let majorities = {
         let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.act(Action::Edit(Edit::Majorities, None)))
+        Callback::from(move |_: MouseEvent| host.perform(Intent::Unpin))
     };
     let phase_row = |(phase, word): (usize, &quorate::model::PhaseWord)| {
         let (total, threshold) = (rule.total().0, rule.threshold(phase).0);
         let host = host.clone();
         let slide = Callback::from(move |(value, gesture): (u64, u32)| {
-            host.act(Action::Edit(Edit::Threshold(phase, value as u32), Some(gesture)));
+            host.set(Parameter::Threshold(Some(phase)), value, Some(gesture));
         });
         let text = threshold_text(&rules, phase, lang);
-        let (varied, ends) = (Varied::Threshold(phase), (1, u64::from(total.max(threshold).max(1))));
+        let most = u64::from(total.max(threshold).max(1));
         let label = words::capital(&say(words::NEEDS, lang, &[("phase", word.name.get(lang))]));
         html! {
-            <div key={phase} class="row threshold-row" onfocusin={hold(what_if.as_ref(), varied, ends)} onfocusout={let_go(what_if.as_ref())}>
+            <div key={phase} class="row threshold-row" onfocusin={hold(&props.host, Parameter::Threshold(Some(phase)))}>
                 <span class="row-label">{ words::capital(word.name.get(lang)) }</span>
                 <span class="row-value">{ text.clone() }</span>
                 <span class="row-control">if !word.is_unanimous() {
                     <span class="slider-room">
-                        <OtherValues {varied} {ends} />
                         <Slider
                             host={props.host.clone()}
                             {label}
                             value={u64::from(threshold)}
-                            scale={Scale::Whole { least: ends.0, most: ends.1 }}
+                            scale={Scale::Whole { least: 1, most }}
                             {text}
                             on_change={slide}
                         />
@@ -104,7 +99,6 @@ pub(super) fn Weights(props: &PartProps) -> Html {
                     { for scenario.nodes().map(node_row) }
                 </div>
                 <div class="thresholds">{ for scenario.spec().phases.iter().enumerate().map(phase_row) }</div>
-                <ValuesSaid {lang} />
             }
             <Verdict ..props.clone() />
             <Systems ..props.clone() />
@@ -132,22 +126,19 @@ fn Weight(props: &WeightProps) -> Html {
     let slide = {
         let host = host.clone();
         Callback::from(move |(weight, gesture): (u64, u32)| {
-            let weight = u8::try_from(weight).unwrap_or(WEIGHT_MAX);
-            host.act(Action::Edit(Edit::Weight(node, weight), Some(gesture)));
+            host.set(Parameter::Weight(node), weight, Some(gesture));
         })
     };
     let typed = Callback::from(move |weight: Option<f64>| {
         if let Some(weight) = weight {
-            host.act(Action::Edit(Edit::Weight(node, weight as u8), None));
+            host.set(Parameter::Weight(node), weight as u64, None);
         }
     });
     let label = say(words::WEIGHT_OF, lang, &[("node", &name)]);
-    let (varied, ends) = (Varied::Weight(node), (0, most));
     html! {
         <>
             <span class="node-chip">{ name }</span>
             <span class="slider-room">
-                <OtherValues {varied} {ends} />
                 <Slider
                     host={props.host.clone()}
                     label={label.clone()}
@@ -169,13 +160,10 @@ fn Weight(props: &WeightProps) -> Html {
     }
 }
 
-/// Has the other values of a slider tried while its row has the focus.
-fn hold(what_if: Option<&WhatIf>, varied: Varied, ends: (u64, u64)) -> Option<Callback<FocusEvent>> {
-    what_if.map(|what_if| what_if.hold.reform(move |_| Some((varied, ends))))
-}
-
-fn let_go(what_if: Option<&WhatIf>) -> Option<Callback<FocusEvent>> {
-    what_if.map(|what_if| what_if.hold.reform(|_| None))
+/// Has the strip show the other values of a slider whose row gets the focus.
+fn hold(host: &Host, parameter: Parameter) -> Callback<FocusEvent> {
+    let host = host.clone();
+    Callback::from(move |_| host.handle(parameter, false))
 }
 
 /// The threshold of a phase: of all nodes, or of each group that decides separately.

@@ -7,8 +7,7 @@ use crate::controls::{Picker, input_value};
 use crate::host::{Host, PanelProps};
 use crate::words::{compare as texts, moment, say};
 use quorate::catalogue::PROTOCOLS;
-use quorate::compare::lost_values;
-use quorate::model::{Lang, Time, Value};
+use quorate::model::{Lang, Time};
 use quorate::scenario::TITLE_MAX;
 use quorate::session::{Action, Edit, Session, Side};
 use quorate::sim::Trace;
@@ -85,12 +84,7 @@ fn Parting(props: &PanelProps) -> Html {
                 host.read(|session| {
                     let (first, fork) = (session.first().run(), session.lab(Side::Second)?.run());
                     let names = [Side::First, Side::Second].map(|side| name(session, side, *lang));
-                    let told =
-                        Gist::of(fork)?.told(&Gist::of(first)?, names.each_ref().map(String::as_str), *lang);
-                    let lost = [first, fork].map(lost_values);
-                    let only = (0..2)
-                        .filter_map(|side| only_lost(&names[side], &lost[side], &lost[1 - side], *lang));
-                    Some(only.chain([told]).collect::<Vec<_>>().join(" "))
+                    Some(Gist::of(fork)?.told(&Gist::of(first)?, names.each_ref().map(String::as_str), *lang))
                 })
             })
         })
@@ -112,18 +106,6 @@ fn Parting(props: &PanelProps) -> Html {
             <span>{ (*said).clone() }</span>
         </p>
     }
-}
-
-/// The most lost writes that are named.
-const LOST_MAX: usize = 5;
-
-/// A sentence about the writes that one side of a fork loses and the other does not; `None` if there are none.
-fn only_lost(name: &str, own: &[Value], other: &[Value], lang: Lang) -> Option<String> {
-    let mut only = own.iter().filter(|value| !other.contains(value));
-    let mut values: Vec<String> = only.by_ref().take(LOST_MAX).map(Value::to_string).collect();
-    values.extend(only.next().map(|_| "…".to_owned()));
-    let values = values.join(lang.marks().comma);
-    (!values.is_empty()).then(|| say(texts::FORK_LOST, lang, &[("values", &values), ("name", name)]))
 }
 
 /// The heading of a lab: a button with its name, which gives it the focus; for the second lab also a menu of

@@ -33,6 +33,8 @@ pub(super) struct Live {
     pub(super) side: Side,
     /// Whether a story is told, so that the sentence is shown elsewhere.
     pub(super) told: bool,
+    /// Whether the votes stand beside the picture.
+    pub(super) has_votes: bool,
     pub(super) canvas: NodeRef,
     pub(super) probe: NodeRef,
     pub(super) stage: Stage,
@@ -102,7 +104,7 @@ impl Live {
             }
         }
         (self.size, self.letters, self.lang) = (size, letters, lang);
-        let story =
+        let mut story =
             self.told.then(|| session.telling(lang)).flatten().map_or_else(Told::default, |telling| {
                 let staging =
                     telling.stop.said.beat().and_then(|beat| session.focused().scenario().staging(beat));
@@ -113,6 +115,11 @@ impl Live {
                     view: staging.map(|staging| staging.view).unwrap_or_default(),
                 }
             });
+        // The menu of a node belongs to the scene.
+        let is_asked = matches!(session.selection(), Selection::Node(_));
+        if let Some(consequence) = session.consequence().filter(|_| self.told && !is_asked) {
+            story.view = consequence.view;
+        }
         if story.view != self.story.view {
             host.set_view(None);
         }
@@ -131,7 +138,7 @@ impl Live {
         let mut sight = Sight::new(lab.layout(), lab.run(), lab.frame(), self.lang, self.size);
         (sight.zoom, sight.view, sight.is_told) = (self.letters, self.view, self.told);
         (sight.down, sight.clocks, sight.step) = (self.down, self.clocks, self.step);
-        sight.has_steppers = session.may_edit("weights");
+        sight.has_steppers = !self.has_votes && session.may_edit("weights");
         if self.story.event == lab.frame().event {
             (sight.shown, sight.violation) = (self.story.shown, self.story.violation);
         }

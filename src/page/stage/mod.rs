@@ -21,8 +21,8 @@ use live::Live;
 use pointer::Pointer;
 use quorate::draw::Target;
 use quorate::model::{Lang, NodeId};
-use quorate::scenario::View;
-use quorate::session::{Action, Edit, Selection, Session, Side};
+use quorate::scenario::{Parameter, View};
+use quorate::session::{Action, Selection, Session, Side};
 use quorate::tell::Topic;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -40,6 +40,9 @@ pub(crate) struct StageProps {
     /// Whether a story is told around the stage, which then has no sentence or button of its own.
     #[prop_or_default]
     pub(crate) told: bool,
+    /// Whether the votes stand beside it, so that it needs no buttons for them.
+    #[prop_or_default]
+    pub(crate) has_votes: bool,
 }
 
 /// An open menu.
@@ -96,7 +99,7 @@ impl Hands {
             self.live.borrow().told && self.host.read(|session| session.scenario().cluster.is_some());
         let Some(weight) = weight.filter(|_| !has_table) else { return };
         let weight = if more { weight.saturating_add(1) } else { weight.saturating_sub(1) };
-        self.host.act(Action::Edit(Edit::Weight(node, weight), None));
+        self.host.set(Parameter::Weight(node), weight.into(), None);
     }
 
     /// Opens a menu. The run waits meanwhile, unless the menu is about a node of the workbench, which one may watch.
@@ -168,6 +171,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
 
     let (chosen, area, is_fresh, is_playing, reply) = host.read(|session| {
         let mut live = live.borrow_mut();
+        live.has_votes = props.has_votes;
         live.follow(host, session, (width, height), letters, lang);
         let chosen = match live.selection(session) {
             Selection::Node(node) if live.view == View::Scene => Some(Target::Node(node)),
@@ -222,7 +226,12 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         let host = host.clone();
         Callback::from(move |_: MouseEvent| host.act(Action::Play))
     };
-    let bar = views::bar(host, &live, lang, is_fresh && told);
+    let bar = views::bar(
+        host,
+        &live,
+        lang,
+        is_fresh && told && host.read(|session| session.consequence().is_none()),
+    );
     let live = live.borrow();
     let drawing = live.stage.drawing();
     // Messages cannot be aimed at while they come and go.

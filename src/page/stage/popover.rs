@@ -11,7 +11,8 @@ use crate::words::{VOTES_FEWER, VOTES_MORE, VOTES_OF, WHY_WAITS, say};
 use quorate::draw::Target;
 use quorate::model::{Lang, NodeId, NodeSet, Text};
 use quorate::quorum::WEIGHT_MAX;
-use quorate::session::{Action, Edit, Intent, Session};
+use quorate::scenario::Parameter;
+use quorate::session::{Action, Intent, Session};
 use quorate::sim::{Health, NodeFrame};
 use quorate::tell::Topic;
 use quorate::view::names;
@@ -175,8 +176,8 @@ fn votes(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
     })?;
     let label = |text: Text| say(text, lang, &[("node", &host.name(node))]);
     let host = host.clone();
-    let on_step = Callback::from(move |to| {
-        host.act(Action::Edit(Edit::Weight(node, to as u8), None));
+    let on_step = Callback::from(move |to: u32| {
+        host.set(Parameter::Weight(node), to.into(), None);
         host.act(Action::Ask(Topic::Node(node)));
     });
     Some(html! {

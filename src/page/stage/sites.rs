@@ -8,7 +8,7 @@ use crate::words::say;
 use quorate::draw::Target;
 use quorate::model::{Lang, NodeId, NodeSet, Span, Text};
 use quorate::scenario::PRIORITY_MAX;
-use quorate::session::{Action, Arrange, Edit, Intent, Session};
+use quorate::session::{Arrange, Intent, Session};
 use quorate::sim::DELAY_MAX;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -64,7 +64,7 @@ pub(super) fn of_node(host: &Host, node: NodeId, lang: Lang) -> Option<Html> {
     let is_learner = scenario.weights.get(node.index()) == Some(&0);
     let on_learner = {
         let host = host.clone();
-        Callback::from(move |_| host.act(Action::Edit(Edit::Weight(node, is_learner.into()), None)))
+        Callback::from(move |_| host.set(quorate::scenario::Parameter::Weight(node), is_learner.into(), None))
     };
     let priority = heeds.filter(|heeds| heeds.priorities && !is_arbiter).map(|_| {
         let value = Some(f64::from(scenario.rule().topology().priority(node)));

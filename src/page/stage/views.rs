@@ -7,8 +7,8 @@ use crate::host::Host;
 use crate::words::say;
 use quorate::draw::Clocks;
 use quorate::model::{Lang, Text};
-use quorate::scenario::View;
-use quorate::session::{Action, Edit, Side};
+use quorate::scenario::{Parameter, View};
+use quorate::session::{Action, Side};
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -45,7 +45,8 @@ pub(super) fn bar(host: &Host, live: &Rc<RefCell<Live>>, lang: Lang, is_hidden: 
             (Some([words::HOW_SEQUENCE; 2]), kinds)
         }
         View::Quorums => {
-            (Some([words::HOW_QUORUMS, words::HOW_QUORUMS_SHORT]), thresholds(host, live.borrow().side, lang))
+            let needs = (!live.borrow().has_votes).then(|| thresholds(host, live.borrow().side, lang));
+            (Some([words::HOW_QUORUMS, words::HOW_QUORUMS_SHORT]), needs.unwrap_or_default())
         }
         View::Scene | _ => (
             host.read(|session| match session.scenario().sites.is_empty() || !session.may_rename() {
@@ -66,7 +67,7 @@ pub(super) fn bar(host: &Host, live: &Rc<RefCell<Live>>, lang: Lang, is_hidden: 
 }
 
 /// For each phase, buttons to change the votes that it needs.
-pub(crate) fn thresholds(host: &Host, side: Side, lang: Lang) -> Html {
+fn thresholds(host: &Host, side: Side, lang: Lang) -> Html {
     let (scenario, may) =
         host.read(|session| (Rc::clone(lab(session, side).scenario()), session.may_edit("thresholds")));
     let total = scenario.weights.iter().copied().map(u32::from).sum();
@@ -75,9 +76,9 @@ pub(crate) fn thresholds(host: &Host, side: Side, lang: Lang) -> Html {
         |(place, (phase, needed))| {
             let phase = phase.name.get(lang);
             let host = host.clone();
-            let on_step = Callback::from(move |to| {
+            let on_step = Callback::from(move |to: u32| {
                 host.act(Action::Look(side));
-                host.act(Action::Edit(Edit::Threshold(place, to), None));
+                host.set(Parameter::Threshold(Some(place)), to.into(), None);
             });
             let names =
                 [words::NEEDS_FEWER, words::NEEDS_MORE].map(|text| say(text, lang, &[("phase", phase)]));

@@ -1,11 +1,12 @@
-//! The whole run on one line: leaders and faults over time, with a playhead. Faults can be dragged as well if
-//! that is allowed.
+//! The whole run on a few lines: leaders and faults over time, with a playhead. Faults can be dragged if that is allowed,
+//! and the strip below shows what that would do.
 
-use super::faults::{PlannedFault, Window, capture, times};
+use super::faults::{PlannedFault, Window, times};
 use crate::canvas::shapes::element;
 use crate::canvas::surface::{Size, use_size};
 use crate::canvas::words;
-use crate::host::{Host, PanelProps, PinsProps};
+use crate::controls::handle::capture;
+use crate::host::{Host, PanelProps, PinsProps, StripProps};
 use crate::platform::dom;
 use crate::words::moment;
 use quorate::draw::{Shape, pane_label, round};
@@ -20,6 +21,10 @@ use yew::prelude::*;
 const KEY_SHARE: f64 = 0.01;
 /// Periods of the same leader with a smaller gap than this, in px, share a label.
 const JOINED: f64 = 4.0;
+/// The lines for faults. If there are no more faults than lines, each keeps one of its own while it is dragged.
+const LINES: usize = 3;
+/// The width that the label of a fault needs, in px on a desktop screen.
+const LABEL: f64 = 190.0;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct GlanceProps {
@@ -28,11 +33,13 @@ pub(crate) struct GlanceProps {
     pub(crate) known: Option<Time>,
     /// Whether faults can be moved.
     pub(crate) movable: bool,
+    /// Whether there is room for the strip.
+    pub(crate) has_strip: bool,
 }
 
 #[component]
 pub(crate) fn Glance(props: &GlanceProps) -> Html {
-    let GlanceProps { panel, known, movable } = props;
+    let GlanceProps { panel, known, movable, has_strip } = props;
     let PanelProps { host, lang, .. } = panel;
     let lang = *lang;
     let (field, head) = (use_node_ref(), use_node_ref());
@@ -100,14 +107,15 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
             |seen| windows(host, session, &lanes, (f64::from(lines) * row, row), seen, *movable, lang);
         let all = windows(end).into_iter().flat_map(|mark| mark.panes);
         let low = all.map(|pane| pane.y + pane.height + 2.0);
-        (bars, windows(seen), low.fold(row * f64::from(lines), f64::max))
+        (bars, windows(if *movable { end } else { seen }), low.fold(row * f64::from(lines), f64::max))
     });
     let scenario = host.read(|session| Rc::clone(session.scenario()));
     let faults = windows.into_iter().map(|mark| {
         let place = mark.place;
         if *movable {
             let planned = PlannedFault(Rc::clone(&scenario), place);
-            return html! { <Window key={place} host={host.clone()} {mark} {planned} {lanes} {end} chosen=false {lang} /> };
+            let label = mark.panes.first().filter(|_| scenario.faults.len() <= LINES).map(|pane| label(pane, &lanes));
+            return html! { <Window key={place} host={host.clone()} {mark} {planned} {lanes} chosen=true {label} {lang} /> };
         }
         let pane = mark.panes.first().copied().unwrap_or(Pane { x: 0.0, y: 0.0, width: 0.0, height: 0.0 });
         html! {
@@ -171,7 +179,19 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
     let line = Some(height + row / 2.0);
     let pins = has_pins.then(|| host.pins(PinsProps { panel: panel.clone(), lanes, line }));
     let height = if has_pins { height + row } else { height };
-    html! {
+    let mut kinds =
+        scenario.faults.iter().filter(|planned| planned.enabled).map(|planned| &planned.fault.kind);
+    let hint = match kinds.clone().next() {
+        None => crate::words::STRIP_NO_FAULT,
+        Some(_) if kinds.any(|kind| matches!(kind, FaultKind::Crash { .. })) => crate::words::STRIP_CRASH,
+        Some(_) => crate::words::STRIP_HINT,
+    };
+    let strip = has_strip.then(|| {
+        let hint =
+            || html! { <div class="strip"><p>{ if *movable { hint.get(lang) } else { "" } }</p></div> };
+        host.strip(StripProps { panel: panel.clone(), lanes }).unwrap_or_else(hint)
+    });
+    let glance = html! {
         <div class="glance" ref={field}>
             // The draggable faults are not inside this element.
             <div
@@ -196,6 +216,19 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
             </svg>
             <div class="glance-head" ref={head}></div>
         </div>
+    };
+    html! { <>{ glance }<div>{ for strip }</div></> }
+}
+
+/// The box for the label of a fault that has a line of its own: beside its window, if that is too short.
+fn label(pane: &Pane, lanes: &Lanes) -> Pane {
+    let (wanted, after) = (LABEL * lanes.scale, lanes.width - pane.x - pane.width);
+    match () {
+        () if pane.width >= wanted.min(after.max(pane.x)) => {
+            Pane { x: pane.x + 4.0, width: pane.width - 4.0, ..*pane }
+        }
+        () if after >= wanted.min(pane.x) => Pane { x: pane.x + pane.width, width: after, ..*pane },
+        () => Pane { x: (pane.x - wanted).max(0.0), width: wanted.min(pane.x), ..*pane },
     }
 }
 
@@ -220,13 +253,14 @@ fn windows(
     let all = Lanes { nodes: scenario.instances(), ..*lanes };
     let marks = quorate::view::windows(faults, &all, end, lang).into_iter();
     // Faults that overlap in time stand below each other.
-    let mut free = [0.0_f64; 3];
+    let mut free = [0.0_f64; LINES];
     let shown = marks.filter_map(|mark| {
         let planned = scenario.faults.get(mark.place)?;
         let fault = Some(&planned.fault).filter(|fault| planned.enabled && fault.from <= seen)?;
         let (left, right) =
             (lanes.x(fault.from), lanes.x(fault.until.unwrap_or(end).min(seen).max(fault.from)));
-        let line = free.iter().position(|free| *free <= left).unwrap_or(free.len() - 1);
+        let own = Some(mark.place).filter(|_| movable && scenario.faults.len() <= LINES);
+        let line = own.or(free.iter().position(|free| *free <= left)).unwrap_or(LINES - 1);
         free[line] = free[line].max(right);
         let pane = Pane {
             x: left,

@@ -7,22 +7,20 @@ pub(crate) mod faults;
 pub(crate) mod glance;
 pub(crate) mod hands;
 pub(crate) mod lies;
-pub(crate) mod outcomes;
 pub(crate) mod overview;
 pub(crate) mod pins;
 pub(crate) mod scrub;
+pub(crate) mod stretches;
 pub(crate) mod strip;
 pub(crate) mod transport;
-pub(crate) mod what_if;
 
 use crate::canvas::shapes::{element, elements};
 use crate::canvas::surface::{Size, use_size};
 use crate::canvas::words;
-use crate::host::{ByAddress, Host, PanelProps, PinsProps};
+use crate::host::{ByAddress, Host, PanelProps, PinsProps, StripProps};
 use crate::platform::dom;
 use crate::stage::labs::use_parting;
 use faults::{Chip, PlannedFault, Window};
-use outcomes::Outcomes;
 use overview::{Back, Overview, OverviewProps};
 use quorate::draw::{self, round};
 use quorate::model::{Lang, NodeId, Time};
@@ -53,8 +51,6 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
         let opened = ByAddress(Rc::clone(session.opened()));
         (scenario.duration.0.max(1) as f64, scenario.instances(), opened)
     });
-    let (faults, fault) =
-        host.read(|session| (session.focused().scenario().faults.len(), session.selection().fault()));
     {
         // Another scenario is shown as a whole at first.
         let window = window.setter();
@@ -170,9 +166,6 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
                 {onpointerleave}
             >
                 { axis(host, &lanes, lang) }
-                if faults > 0 && !host.read(Session::plays_recording) {
-                    <Outcomes host={host.clone()} {lanes} {fault} tip={tip.clone()} {lang} />
-                }
                 <div class="pic-scroll" ref={scroll} {onscroll}>
                     <div class="pic-rows">
                         <canvas class="pic-bars" ref={canvas} aria-hidden="true"></canvas>
@@ -184,6 +177,9 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
                 <Back ..overview.clone() />
                 <div class="pic-tip" ref={tip} aria-hidden="true"></div>
                 <span class="pic-probe" ref={probe} aria-hidden="true"></span>
+            </div>
+            <div class="pic-below">
+                { for stretches::strip(StripProps { panel: props.clone(), lanes }) }
             </div>
             if lanes.until - lanes.from < whole {
                 <Overview ..overview />
@@ -267,7 +263,7 @@ fn axis(host: &Host, lanes: &Lanes, lang: Lang) -> Html {
 /// The names of the lanes, the windows of the faults, and the pins of the interventions.
 fn rows(panel: &PanelProps, lanes: &Lanes, marks: &[WindowMark], parted: Option<Time>) -> Html {
     let (host, lang) = (&panel.host, panel.lang);
-    let (scenario, weights_now, end, selection, breaks) = host.read(|session| {
+    let (scenario, weights_now, selection, breaks) = host.read(|session| {
         let run = session.run();
         let broken = run.violations().iter().take(FLAGS_MAX).map(|broken| (lanes.x(broken.at), false));
         let stuck = run.stuck().iter().take(FLAGS_MAX).map(|stuck| (lanes.x(stuck.at), true));
@@ -275,8 +271,7 @@ fn rows(panel: &PanelProps, lanes: &Lanes, marks: &[WindowMark], parted: Option<
         let scenario = Rc::clone(session.focused().scenario());
         // Weights may change during the run.
         let weights: Vec<u8> = session.frame().nodes.iter().map(|node| node.weight).collect();
-        let end = Time(scenario.duration.0);
-        (scenario, weights, end, session.selection(), breaks)
+        (scenario, weights, session.selection(), breaks)
     });
     let chosen = selection.fault();
     let node = match selection {
@@ -319,7 +314,6 @@ fn rows(panel: &PanelProps, lanes: &Lanes, marks: &[WindowMark], parted: Option<
                                 mark={mark.clone()}
                                 planned={PlannedFault(scenario.clone(), place)}
                                 lanes={*lanes}
-                                {end}
                                 chosen={chosen == Some(place)}
                                 {lang}
                             />

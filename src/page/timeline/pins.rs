@@ -1,9 +1,10 @@
 //! The interventions as pins on a timeline, which can be moved and removed by pointer or keyboard. They belong to the
 //! part of the page that is fetched later.
 
-use super::faults::{Drag, KEY_STEP, capture, remove};
+use super::faults::remove;
 use super::hands::{hand_text, hits};
 use crate::controls::Gestures;
+use crate::controls::handle::{Drag, KEY_STEP, capture};
 use crate::host::sliced::use_sliced;
 use crate::host::{ByAddress, Host, PanelProps, PinsProps};
 use crate::words::{self, say};

@@ -1,13 +1,10 @@
 //! A goal in the story: its status, and tools for changing what it allows.
 
-use crate::controls::stepper::stepper;
 use crate::host::mode::Mode;
 use crate::host::{Host, PanelProps, Shown, storage};
-use crate::stage::views::thresholds;
 use crate::words::{self, field_text, say};
-use quorate::model::{Lang, NodeId, Text};
-use quorate::quorum::WEIGHT_MAX;
-use quorate::session::{Action, Edit, Side, Trial};
+use quorate::model::{Lang, Text};
+use quorate::session::{Action, Trial};
 use yew::prelude::*;
 
 /// A list of what may be changed for the goal.
@@ -134,33 +131,21 @@ struct ToolsProps {
 fn Tools(props: &ToolsProps) -> Html {
     let PanelProps { host, lang, .. } = &props.panel;
     let lang = *lang;
-    let (fields, weights, breaks) = host.read(|session| {
+    let (fields, breaks) = host.read(|session| {
         let fields = session.trial().map(|(goal, _)| goal.solution.fields().map(str::to_owned).collect());
         let scenario = session.scenario();
         let is_open = session.trial().is_some_and(|(_, trial)| !trial.is_reached());
-        (fields.unwrap_or_default(), scenario.weights.clone(), is_open && !scenario.faults.is_empty())
+        (fields.unwrap_or_default(), is_open && !scenario.faults.is_empty())
     });
     let fields: Vec<String> = fields;
     let has = |name: &str| fields.iter().any(|field| field == name);
-    let votes = weights.iter().enumerate().map(|(place, weight)| {
-        let node = NodeId::at(place);
-        let (name, host) = (host.name(node), host.clone());
-        let label = |text: Text| say(text, lang, &[("node", &name)]);
-        let on_step = Callback::from(move |to| host.act(Action::Edit(Edit::Weight(node, to as u8), None)));
-        html! {
-            <div key={place} role="group" aria-label={label(words::VOTES_OF)}>
-                <b>{ &name }</b>
-                { stepper((*weight).into(), 0..=WEIGHT_MAX.into(), [words::VOTES_FEWER, words::VOTES_MORE].map(label), &on_step) }
-            </div>
-        }
-    });
     // How the last change altered the run, and what the goal still lacks.
     let reply = host.read(|session| {
         let reply = session.reply(session.focus(), lang)?;
         let obstacle = session.trial().and_then(|(_, trial)| trial.obstacle.as_ref());
         Some(obstacle.map_or(reply.clone(), |obstacle| format!("{reply} {}", obstacle.get(lang))))
     });
-    // Votes, thresholds, faults and single messages are changed on the picture, and code beside it.
+    // Votes, thresholds, faults, single messages and code are changed on this screen.
     let here =
         |field: &String| ["weights", "thresholds", "faults", "by_hand", "script"].contains(&field.as_str());
     let elsewhere = !fields.iter().all(here);
@@ -171,8 +156,6 @@ fn Tools(props: &ToolsProps) -> Html {
     html! {
         <div class="tools">
             <p class="tools-reply" role="status">{ reply.as_deref().map(|text| host.named(text)) }</p>
-            if has("weights") { <div class="tools-votes">{ for votes }</div> }
-            if has("thresholds") { <div class="tools-votes">{ thresholds(host, Side::First, lang) }</div> }
             if has("faults") && breaks { <p>{ words::GOAL_FAULTS.get(lang) }</p> }
             if elsewhere {
                 <button class="btn" type="button" onclick={bench}>{ format!("{}{}{}", words::GOAL_BENCH.get(lang), lang.marks().colon, fields_words(host, lang)) }</button>

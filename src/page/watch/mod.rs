@@ -1,12 +1,15 @@
-//! The mode for watching: the stage, a sentence, and a single button. Presenting is the same, but larger.
+//! The mode for watching: the stage, a sentence with its buttons, the votes and the timeline. Presenting is the same, but
+//! larger and with less.
 
 mod code;
 mod goal;
+mod votes;
 
 use crate::class::words::HAND_IN;
 use crate::controls::LangButton;
 use crate::controls::icons::{Icon, icon};
-use crate::host::mode::Mode;
+use crate::host::asked::Controls;
+use crate::host::mode::{Mode, has_table};
 use crate::host::{ByAddress, Host, PanelProps, Shown, Step};
 use crate::platform::dom;
 use crate::stage::{Stage, ties};
@@ -16,7 +19,7 @@ pub(crate) use code::Code;
 pub(crate) use goal::{fields_words, goal, tools};
 use quorate::model::{Lang, Time};
 use quorate::scenario::{Question, Scenario};
-use quorate::session::{Action, Answer, Session, Telling, Trial};
+use quorate::session::{Action, Answer, Consequence, Session, Telling, Trial};
 use quorate::view::{self, Caption};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -58,6 +61,8 @@ struct Seen {
     left: bool,
     /// If the reader has changed the run that a story tells: how the change altered it.
     reply: Option<String>,
+    /// The answer to a moved fault or to other votes, while it stands in place of the sentence.
+    consequence: Option<Consequence>,
     title: String,
     /// If the run of a row of a cluster's table has settled: the row's answer.
     answer: Option<String>,
@@ -85,6 +90,7 @@ impl Seen {
             left: session.goal().is_none() && telling.as_ref().is_some_and(|telling| telling.is_goal),
             reply: (!is_lesson && !session.opened().story.is_empty())
                 .then(|| session.reply(session.focus(), lang).unwrap_or_default()),
+            consequence: session.consequence().cloned(),
             title: if student.is_empty() { title } else { format!("{student} · {title}") },
             answer: answer_of(session, lang),
             telling,
@@ -151,10 +157,9 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
     let main = use_node_ref();
     {
         // A new sentence is read from its start, so the panel scrolls to the top.
-        let (main, told) = (
-            main.clone(),
-            (seen.telling.as_ref().map(|telling| telling.place), seen.goal.as_ref().map(|trial| trial.beat)),
-        );
+        let (main, opened) = (main.clone(), ByAddress(host.read(|session| Rc::clone(session.opened()))));
+        let place = seen.telling.as_ref().map(|telling| telling.place);
+        let told = (opened, place, seen.goal.as_ref().map(|trial| trial.beat));
         use_effect_with(told, move |_| {
             if let Some(main) = main.cast::<web_sys::Element>() {
                 main.set_scroll_top(0);
@@ -167,16 +172,21 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
         html! { <button key={other.name()} class={classes!("btn", format!("to-{}", other.name()))} type="button" {onclick}>{ other.text().get(lang) }</button> }
     });
     let protocols = words::MORE_RUNS.get(lang);
-    let has_table = host.read(crate::host::mode::has_table);
-    // Where the table is on show, its button shares it. A handout has its own in that place.
-    let (class, long, short, shown) = match (host.read(is_handout), has_table) {
-        (true, _) => ("btn to-survive", HAND_IN, HAND_IN, Shown::Class(Step::HandIn)),
-        (false, true) => ("btn quiet to-survive", words::SHARE, words::SHARE, Shown::Share),
-        (false, false) => ("btn quiet to-survive", words::SURVIVE, words::SURVIVE_SHORT, Shown::Survive),
+    // A handout is handed in instead.
+    let (class, share, shown) = match host.read(is_handout) {
+        true => ("btn", HAND_IN, Shown::Class(Step::HandIn)),
+        false => ("btn quiet", words::SHARE_SHORT, Shown::Share),
     };
-    let movable = host.read(|session| {
-        session.may_edit("faults") && (session.goal().is_some() || session.is_edited() || has_table)
+    let (movable, has_votes, has_side) = host.read(|session| {
+        let has_side = has_table(session) || session.scenario().has_script();
+        (session.may_edit("faults"), votes::are_shown(host, session, *mode), has_side)
     });
+    // A cluster's table says what its failures do, and a goal about votes needs the room.
+    let has_strip = has_controls(host, *mode)
+        && (movable || seen.goal.is_none())
+        && host.read(|session| session.may_change() && !has_table(session));
+    // In a low, wide window the words stand beside the picture.
+    let is_alone = has_votes && *mode == Mode::Watch && !has_side && !host.is_embedded();
     let onfocusin = {
         let focused = Rc::clone(&focused);
         Callback::from(move |_: FocusEvent| *focused.borrow_mut() = true)
@@ -192,9 +202,7 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
                     <h1>{ words::APP.get(lang) }</h1>
                     <p>{ seen.title.clone() }</p>
                     <button class="btn quiet" type="button" onclick={host.shows(Shown::Gallery)}>{ protocols }</button>
-                    <button {class} type="button" onclick={host.shows(shown)}>
-                        <span>{ long.get(lang) }</span><span>{ short.get(lang) }</span>
-                    </button>
+                    <button {class} type="button" onclick={host.shows(shown)}>{ share.get(lang) }</button>
                     if *mode == Mode::Present {
                         <button class="btn" type="button" onclick={props.on_veil.reform(|_| Veil::Code)}>{ words::PRESENT_CODE.get(lang) }</button>
                     }
@@ -202,18 +210,24 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
                     <LangButton {lang} on_lang={props.on_lang.clone()} />
                 </header>
             }
-            <main class="watch-main" ref={main}>
+            <main class={classes!("watch-main", is_alone.then_some("alone"))} ref={main}>
                 <section class="page-stage" aria-label={words::STAGE.get(lang)}>
-                    <Stage key={mode.name()} host={host.clone()} {version} {lang}  told=true />
+                    <Stage key={mode.name()} host={host.clone()} {version} {lang} told=true {has_votes} />
                 </section>
                 <section class="say" {onfocusin} {onfocusout}>{ sentence(props, &seen, (*next).as_ref()) }</section>
                 <section class="page-time watch-time" aria-label={words::TIMELINE.get(lang)}>
                     { steps(&seen, lang) }
-                    <Glance panel={panel.clone()} {known} {movable} />
+                    <Glance panel={panel.clone()} {known} {movable} {has_strip} />
                 </section>
+                if has_votes { <votes::Votes ..panel.clone() /> }
             </main>
         </>
     }
+}
+
+/// Whether the votes and the strip are wanted: not by an audience, and in another page only with all controls.
+fn has_controls(host: &Host, mode: Mode) -> bool {
+    mode == Mode::Watch && (!host.is_embedded() || host.page().asked().controls == Controls::Full)
 }
 
 /// The most steps that fit into the row.
@@ -282,8 +296,14 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
     if let Some(answer) = &seen.answer {
         caption = Caption { text: answer.clone(), small: seen.title.clone(), ..Caption::default() };
     }
+    let consequence = seen.consequence.as_ref();
+    if let Some(Consequence { say: (text, small), is_bad, .. }) = consequence {
+        let mood = if *is_bad { view::Mood::Broken } else { view::Mood::Telling };
+        caption =
+            Caption { text: text.get(lang).to_owned(), small: small.get(lang).to_owned(), mood, alert: None };
+    }
     let is_last = seen.telling.as_ref().is_none_or(|telling| telling.place + 1 >= telling.stops);
-    let question = seen.telling.as_ref().filter(|telling| telling.answer.is_none());
+    let question = seen.telling.as_ref().filter(|telling| telling.answer.is_none() && consequence.is_none());
     let question = question.and_then(|telling| telling.ask.as_ref());
     let answers = question.map(|question| {
         let answers = question.answers.iter().enumerate().map(|(place, (text, _))| {
@@ -317,10 +337,10 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
         (Some(trial), None) if trial.is_reached() && !seen.playing => {
             Some((words::GOAL_ON.get(lang).to_owned(), act(Action::Tell(1))))
         }
-        (None, None) if seen.answer.is_some() => {
-            let host = host.clone();
+        (None, None) if seen.answer.is_some() || consequence.is_some() => {
+            let (host, from) = (host.clone(), consequence.map(|consequence| consequence.from));
             let again = Callback::from(move |_: MouseEvent| {
-                host.act(Action::Seek(host.read(|session| session.scenario().start)));
+                host.act(Action::Seek(from.unwrap_or_else(|| host.read(|session| session.scenario().start))));
                 host.act(Action::Play);
             });
             Some((words::WATCH_IT_HAPPEN.get(lang).to_owned(), again))
@@ -362,11 +382,17 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
     let back = (seen.reply.is_some() && has_same_code).then(|| {
         html! { <button key="back" class="btn" type="button" onclick={act(Action::Revert)}>{ words::BACK_TO_LESSON.get(lang) }</button> }
     });
-    let undo = (seen.reply.is_some() || seen.goal.is_none() && host.read(Session::is_edited)).then(|| {
+    // A failure that a search has found is left in the same way.
+    let is_found = |session: &Session| {
+        session.scenario().story.is_empty()
+            && session.scenario().cluster.is_none()
+            && session.can_undo_redo().0
+    };
+    let undo = (seen.goal.is_none() && host.read(|session| session.is_edited() || is_found(session))).then(|| {
         let name = words::UNDO.get(lang);
         html! { <button key="undo" class="btn icon-only" type="button" aria-label={name} title={name} onclick={act(Action::Undo)}>{ icon(Icon::Undo) }</button> }
     });
-    let before = (seen.goal.is_none() && seen.answer.is_none() && seen.telling.as_ref().is_some_and(|telling| telling.place > 0)).then(|| {
+    let before = (seen.goal.is_none() && seen.answer.is_none() && consequence.is_none() && seen.telling.as_ref().is_some_and(|telling| telling.place > 0)).then(|| {
         html! { <button key="before" class="btn" type="button" onclick={act(Action::Tell(-1))}>{ words::WATCH_BACK.get(lang) }</button> }
     });
     let pause = seen.playing.then(|| {
@@ -378,12 +404,12 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
     let long = (caption.text.len() > LONG_BYTES).then_some("long");
     html! {
         <>
-            <div class={classes!("say-words", broken, long)}>
+            <div class={classes!("say-words", broken, long, consequence.map(|_| "answer"))}>
                 <div role="status" aria-live="polite" aria-atomic="true">
                     <h2>{ tied(&words::unbroken(&caption.text)) }</h2>
                     <p>{ tied(&caption.small) }</p>
                 </div>
-                if let Some(reply) = &seen.reply { <p class="say-reply" role="status">{ host.named(reply) }</p> }
+                if let Some(reply) = seen.reply.as_ref().filter(|_| consequence.is_none()) { <p class="say-reply" role="status">{ host.named(reply) }</p> }
                 { for answers }
                 if seen.goal.is_some() { { host.tools(&props.panel, &props.on_mode) } }
             </div>

@@ -48,7 +48,6 @@ words! {
     FORK_NAME: "Name of the fork";
     FORK_UNTIL: "The same until";
     FORK_PARTS: "·";
-    FORK_LOST: "Writes that only {name} loses: {values}.";
     FORK_SAME: "Both runs are the same. Change a weight, a fault or a time-out of the one that is underlined; network, clients and length are those of both.";
     BESIDE_HELP: "A second protocol under the same conditions, on the same clock";
     BESIDE_CLOSE: "Close the run of {protocol}";

@@ -52,12 +52,6 @@ pub(crate) fn sentence(finding: Finding, lang: Lang) -> String {
 
 fn filled(text: Text, finding: Finding, lang: Lang) -> String {
     let name = finding.property().map(|property| capital(property.name.get(lang))).unwrap_or_default();
-    let at = match finding {
-        Finding::Broken(_, at)
-        | Finding::Missed(_, at)
-        | Finding::CutShort(at)
-        | Finding::Undecided(_, at) => moment(at),
-        Finding::LostWrite | Finding::NoService => String::new(),
-    };
+    let at = finding.at().map(moment).unwrap_or_default();
     say(text, lang, &[("name", &name), ("at", &at)])
 }

@@ -157,22 +157,10 @@ super::words! {
 
     NO_FAULTS: "No faults yet. Add one, and drag it on the timeline.";
     OUTCOME_FINE: "fine";
-    OUTCOME_SLOWER: "slower";
     OUTCOME_STUCK: "stuck";
     OUTCOME_UNDECIDED: "undecided";
     OUTCOME_LOST: "lost";
     OUTCOME_UNSAFE: "unsafe";
-    FATE: "Begins at {at}: {outcome}";
-    FATE_WAIT: "Begins at {at}: {outcome}, clients wait up to {wait}";
-    FAULT_FINE: "At all {all} moments that were tried for its start, every property holds.";
-    FAULT_FINE_WAIT: "At all {all} moments that were tried for its start, every property holds. Clients wait longest, {wait}, if it begins at {at}.";
-    FAULT_HERE: "Where it is, a safety property breaks. At {all} other moments that were tried, none does.";
-    FAULT_STUCK: "At {n} of {all} moments it would leave the cluster stuck, for example at {at}.";
-    FAULT_UNDECIDED: "At {n} of {all} moments the run could not be checked to its end, for example at {at}.";
-    FAULT_LOST: "At {n} of {all} moments an acknowledged write would be lost, for example at {at}.";
-    FAULT_UNSAFE: "At {n} of {all} moments it would break a safety property, for example at {at}.";
-    MOVE_THERE: "Move it there";
-    OTHER_VALUES: "In this run: {list}.";
     FAULTS_TITLE: "What breaks when";
     HANDS_TITLE: "Done by hand";
     NO_HANDS: "Nothing was done by hand.";

@@ -4,6 +4,7 @@ quorate::model::translations!(crate::words);
 
 mod chrome;
 pub(crate) mod compare;
+mod controls;
 pub(crate) mod findings;
 mod inspect;
 pub(crate) mod lesson;
@@ -15,6 +16,7 @@ mod terms;
 mod watch;
 
 pub(crate) use chrome::*;
+pub(crate) use controls::*;
 pub(crate) use inspect::*;
 pub(crate) use setup::*;
 pub(crate) use terms::{field_text, round_word, title};

@@ -32,7 +32,7 @@ super::words! {
     FIND_NO_FLAW: "No flaw is switched on, so all that the protocol promises should hold, if the weights are safe. To see something caught, switch a flaw on in the setup, or change the weights.";
     FIND_FLAWS: "Flaws switched on: {names}.";
     FIND_OPENS: "The failure opens as soon as it is found and shrunk, paused at the violation.";
-    FIND_PLAYS: "This is the failure, from its start. Undo brings your scenario back.";
+    FIND_PLAYS: "This is a failure, reduced to the nodes and faults that it needs. Undo brings your scenario back.";
     FIND_OPENED: "This is the failure, paused at the violation. Undo brings your scenario back.";
     FIND_LIMIT: "Runs to try";
     FIND_START: "Start";

@@ -4,6 +4,7 @@ super::words! {
     WATCH_IT_HAPPEN: "Watch it happen";
     SURVIVE: "Will my cluster survive?";
     SURVIVE_SHORT: "My cluster";
+    SHARE_SHORT: "Share";
     MODE_WATCH: "Watch";
     MODE_WORKBENCH: "Workbench";
     MODE_PRESENT: "Present";

@@ -90,6 +90,7 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
                 if search.trim().is_empty() {
                     <button class="text-button" type="button" onclick={|_| dom::go_to_heading("course")}>{ WRITE.get(lang) }</button>
                 }
+                <button class="text-button" type="button" onclick={props.panel.host.shows(Shown::Survive)}>{ words::SURVIVE.get(lang) }</button>
                 { book::link("btn", lang) }
             </div>
             { shown }

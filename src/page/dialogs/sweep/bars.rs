@@ -1,8 +1,7 @@
 //! The results of a sweep as bars: the shares of the outcomes, or the mean of a figure. Each bar opens a run.
 
-use super::tables::{counted, rounded};
+use super::tables::{counted, outcome_name, rounded};
 use crate::controls::{Filled, Picker};
-use crate::timeline::what_if::class;
 use crate::words::{self, compare, say, sweep as texts};
 use quorate::model::{Lang, Text};
 use quorate::sweep::Figure;
@@ -37,7 +36,7 @@ fn pieces(row: &SweepRow, figure: Option<Figure>, most: f64, lang: Lang) -> Vec<
     let Some(figure) = figure else {
         let pieces = row.outcomes.iter().rev().map(|(outcome, runs, run)| Piece {
             share: *runs as f64 / row.runs as f64,
-            class: class((*outcome).into()),
+            class: outcome_name(*outcome).en,
             text: counted(*outcome, *runs, lang),
             run: *run,
         });

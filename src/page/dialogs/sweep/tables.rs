@@ -2,7 +2,6 @@
 
 use super::curves::CURVES;
 use crate::dialogs::search::count;
-use crate::timeline::what_if::tone_name;
 use crate::words::{self, say, sweep as texts};
 use quorate::model::Lang;
 use quorate::sweep::Outcome;
@@ -20,7 +19,7 @@ fn outcomes(row: &SweepRow, lang: Lang) -> String {
 
 /// A number of runs with an outcome: `2 stuck`.
 pub(super) fn counted(outcome: Outcome, runs: u64, lang: Lang) -> String {
-    format!("{} {}", count(runs), tone_name(outcome.into()).get(lang))
+    format!("{} {}", count(runs), outcome_name(outcome).get(lang))
 }
 
 /// The number of runs of a row that were fine.
@@ -189,5 +188,16 @@ pub(super) fn grid(
                 <tbody>{ for down.iter().map(|one| html! { <tr key={(*one).to_owned()}><th scope="row">{ rounded(one) }</th>{ for across.iter().map(|other| cell(one, other)) }</tr> }) }</tbody>
             </table>
         </div>
+    }
+}
+
+/// An outcome in a word. In English, that is also its CSS class.
+pub(super) const fn outcome_name(outcome: Outcome) -> quorate::model::Text {
+    match outcome {
+        Outcome::Fine => words::OUTCOME_FINE,
+        Outcome::Stuck => words::OUTCOME_STUCK,
+        Outcome::Undecided => words::OUTCOME_UNDECIDED,
+        Outcome::Lost => words::OUTCOME_LOST,
+        Outcome::Unsafe => words::OUTCOME_UNSAFE,
     }
 }

@@ -35,7 +35,6 @@ use crate::stage::labs::Labs;
 use crate::stage::popover::answer;
 use crate::survive::{self, Survive};
 use crate::timeline::Timeline;
-use crate::timeline::what_if::Foresight;
 use crate::watch::{Code, fields_words, goal, tools};
 use crate::words::{self, say};
 use quorate::model::late::{Functions, Late};
@@ -74,6 +73,8 @@ impl Functions for Rest {
             part: crate::stage::choices::part,
             answer,
             pins: crate::timeline::pins::pins,
+            strip: crate::timeline::stretches::strip,
+            can_fork: |scenario, liars| scenario.fork_sides(liars).is_some(),
             goal,
             tools,
             fields: fields_words,
@@ -116,6 +117,13 @@ later! {
 /// Carries out an intent, or says why it is refused.
 fn change(host: &Host, session: &mut Session, intent: Intent) {
     let is_naming = matches!(intent, Intent::Rename(..) | Intent::Arrange(_));
+    // The strip would be computed anew after every other change.
+    if !matches!(
+        intent,
+        Intent::Set { .. } | Intent::Unpin | Intent::Act(Action::Undo | Action::Redo | Action::Ask(_))
+    ) {
+        host.handled().parameter.take();
+    }
     let Err(refusal) = script::perform(host, session, intent) else { return };
     let lang = host.lang();
     host.complain(match is_naming {
@@ -384,16 +392,14 @@ fn view_bench(app: &App, ctx: &Context<App>, top: Html) -> Html {
             { top }
             <main class="page-main">
                 <>{ code }</>
-                <Foresight panel={panel.clone()}>
-                    <section class="panel page-setup" aria-label={words::SETUP.get(lang)} tabindex="-1">
-                        <Setup ..panel.clone() />
-                    </section>
-                    <section class="page-stage" aria-label={words::STAGE.get(lang)}><Labs ..panel.clone() /></section>
-                    { beside(app) }
-                    <section class="page-time" id="timeline" tabindex="-1" aria-label={words::TIMELINE.get(lang)}>
-                        <Timeline ..panel.clone() />
-                    </section>
-                </Foresight>
+                <section class="panel page-setup" aria-label={words::SETUP.get(lang)} tabindex="-1">
+                    <Setup ..panel.clone() />
+                </section>
+                <section class="page-stage" aria-label={words::STAGE.get(lang)}><Labs ..panel.clone() /></section>
+                { beside(app) }
+                <section class="page-time" id="timeline" tabindex="-1" aria-label={words::TIMELINE.get(lang)}>
+                    <Timeline ..panel.clone() />
+                </section>
             </main>
             <Nav {lang} sheet={app.sheet} tab={app.tab} {has_logs} {is_recording} on_go={&app.calls.go} />
             { app.view_over(ctx) }

@@ -581,7 +581,8 @@ fn wanted(asked: Asked, nodes: usize) -> (i32, i32) {
         // As in `script.css`, the code is below the run in a narrow frame.
         (None, Mode::Watch) if width <= 760 && dom::has(".code-panel") => STACKED + own(".code-panel"),
         (None, Mode::Watch | Mode::Present) => {
-            let (run, table) = (stage + own(".say") + own(".watch-time"), own(".survive-all"));
+            let (run, table) =
+                (stage + own(".say") + own(".watch-time") + own(".votes"), own(".survive-all"));
             // As in `survive.css`, the table is beside the run if there is room.
             match (crate::platform::dom::has(".survive.alone"), width > 680) {
                 (true, _) => table,

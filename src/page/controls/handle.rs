@@ -1,0 +1,204 @@
+//! A part of a picture that is dragged sideways to set a parameter of the scenario: a slider without a track.
+
+use super::{Gestures, arrow};
+use crate::host::Host;
+use crate::words;
+use quorate::scenario::Parameter;
+use quorate::session::{Action, Selection};
+use std::ops::RangeInclusive;
+use wasm_bindgen::JsCast as _;
+use yew::prelude::*;
+
+/// The step of an arrow key for a time, in µs.
+pub(crate) const KEY_STEP: i64 = 10_000;
+/// The distance from which a handle snaps into a narrow stretch, in px.
+const SNAP: f64 = 3.0;
+
+/// A drag in progress.
+pub(crate) struct Drag<T> {
+    /// What is dragged, as it was at the start.
+    pub(crate) held: T,
+    pub(crate) gesture: u32,
+    x: f64,
+    moved: bool,
+}
+
+impl<T> Drag<T> {
+    pub(crate) fn new(event: &PointerEvent, held: T, gesture: u32) -> Self {
+        Self { held, gesture, x: event.client_x().into(), moved: false }
+    }
+
+    /// The way since the start, in units of so many pixels; `None` while it may still be a tap.
+    pub(crate) fn follow(&mut self, event: &PointerEvent, pixels: f64) -> Option<i64> {
+        event.stop_propagation();
+        let dx = f64::from(event.client_x()) - self.x;
+        self.moved |= dx.abs() >= 3.0;
+        self.moved.then_some((dx / pixels).round() as i64)
+    }
+}
+
+/// Keeps the pointer's events at the pressed element when the pointer leaves it.
+pub(crate) fn capture(event: &PointerEvent) {
+    // Yew handles events at the root of the page, so `current_target` is not the pressed element.
+    if let Some(pressed) = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok()) {
+        let _ = pressed.set_pointer_capture(event.pointer_id());
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct HandleProps {
+    pub(crate) host: Host,
+    pub(crate) parameter: Parameter,
+    pub(crate) class: AttrValue,
+    /// The name and the value for screen readers.
+    pub(crate) name: String,
+    pub(crate) text: String,
+    /// The pixels for a vote, or for a µs.
+    pub(crate) pixels: f64,
+    /// Whether Tab stops at it.
+    pub(crate) is_stop: bool,
+    pub(crate) children: Html,
+}
+
+/// The value of a parameter in the lab with the focus, and the values that it is dragged over.
+fn state(host: &Host, parameter: Parameter) -> Option<(u64, RangeInclusive<u64>)> {
+    host.read(|session| {
+        let scenario = session.focused().scenario();
+        parameter.value(scenario).zip(parameter.range(scenario))
+    })
+}
+
+/// Moves a parameter from a value. Returns whether the result lies within its range.
+fn shift(host: &Host, parameter: Parameter, (from, by): (u64, i64), reach: u64, gesture: u32) -> bool {
+    let mut value = from.saturating_add_signed(by);
+    if parameter.fault().is_some() {
+        // Whole milliseconds are easier to read.
+        value = (value + 500) / 1_000 * 1_000;
+        let stretches = host.handled().stretches.borrow();
+        let near = stretches.iter().filter(|own| *own.start() <= value + reach && value <= own.end() + reach);
+        if let Some(narrowest) = near.min_by_key(|own| own.end() - own.start()).filter(|_| reach > 0) {
+            value = value.clamp(*narrowest.start(), *narrowest.end());
+        }
+    }
+    host.set(parameter, value, Some(gesture));
+    from.checked_add_signed(by).is_some()
+        && state(host, parameter).is_none_or(|(_, range)| range.contains(&value))
+}
+
+/// Whether a parameter belongs to a fault that has an end, but only after that of the run.
+fn outlasts(host: &Host, parameter: Parameter) -> bool {
+    host.read(|session| {
+        let scenario = session.focused().scenario();
+        let until = parameter.fault().and_then(|place| scenario.faults.get(place)?.fault.until);
+        until.is_some_and(|until| until.0 > scenario.duration.0)
+    })
+}
+
+/// Says why a parameter goes no further.
+fn at_limit(host: &Host, parameter: Parameter, is_up: bool) {
+    let text = match (parameter, is_up) {
+        (Parameter::End(_), true) => words::FOR_GOOD,
+        (Parameter::End(_), false) | (Parameter::Start(_), true) => words::ENDS_LATER,
+        (Parameter::Threshold(_), _) => words::NEEDS_SOME,
+        (Parameter::Weight(_), _) => return,
+        _ => words::WITHIN_RUN,
+    };
+    host.notify(text.get(host.lang()));
+}
+
+#[component]
+pub(crate) fn Handle(props: &HandleProps) -> Html {
+    let HandleProps { host, parameter, class, name, text, pixels, is_stop, children } = props.clone();
+    // The value and the scale at the start of a drag, and whether a limit has been told.
+    let drag = use_mut_ref(|| None::<Drag<(u64, f64, bool)>>);
+    let gestures = use_memo((), |()| Gestures::new(&host));
+    let take = {
+        let host = host.clone();
+        move |is_dragged: bool| {
+            let selection = parameter.fault().map(Selection::Fault);
+            if let Some(selection) = selection.filter(|own| host.read(|session| session.selection() != *own))
+            {
+                host.act(Action::Select(selection));
+            }
+            host.handle(parameter, is_dragged);
+        }
+    };
+    let onpointerdown = {
+        let (host, drag, take) = (host.clone(), drag.clone(), take.clone());
+        move |event: PointerEvent| {
+            let Some((value, _)) = state(&host, parameter).filter(|_| event.button() == 0) else { return };
+            event.stop_propagation();
+            capture(&event);
+            *drag.borrow_mut() = Some(Drag::new(&event, (value, pixels, false), host.gesture()));
+            take(true);
+        }
+    };
+    let onpointermove = {
+        let (host, drag) = (host.clone(), drag.clone());
+        move |event: PointerEvent| {
+            let mut drag = drag.borrow_mut();
+            let Some(drag) = drag.as_mut() else { return };
+            let (from, pixels, is_told) = drag.held;
+            let Some(by) = drag.follow(&event, pixels) else { return };
+            // The lanes of the workbench can be magnified instead.
+            let reach = if host.is_told() { (SNAP / pixels) as u64 } else { 0 };
+            if !shift(&host, parameter, (from, by), reach, drag.gesture) && !is_told {
+                drag.held.2 = true;
+                at_limit(&host, parameter, by > 0);
+            }
+        }
+    };
+    let onpointerup = {
+        let (drag, host) = (drag.clone(), host.clone());
+        Callback::from(move |_: PointerEvent| {
+            let Some(drag) = drag.take() else { return };
+            host.handle(parameter, false);
+            if drag.moved && !drag.held.2 && outlasts(&host, parameter) {
+                host.notify(words::OUTLASTS.get(host.lang()));
+            }
+        })
+    };
+    let onfocus = move |_: FocusEvent| take(drag.borrow().is_some());
+    let onkeydown = {
+        let host = host.clone();
+        move |event: KeyboardEvent| {
+            let moved = match (parameter.fault(), event.shift_key()) {
+                (Some(place), true) => Parameter::End(place),
+                (None, true) => return,
+                (_, false) => parameter,
+            };
+            // The state is read now, as the result of the last key may not be rendered yet.
+            let Some((is_up, (value, _))) = arrow(&event).zip(state(&host, moved)) else { return };
+            event.prevent_default();
+            event.stop_propagation();
+            let step = if parameter.fault().is_some() { KEY_STEP } else { 1 };
+            host.handle(parameter, false);
+            if !shift(&host, moved, (value, if is_up { step } else { -step }), 0, gestures.now()) {
+                at_limit(&host, moved, is_up);
+            }
+        }
+    };
+    let unit = if parameter.fault().is_some() { 1_000 } else { 1 };
+    let (value, range) = state(&host, parameter).unwrap_or((0, 0..=0));
+    let [value, least, most] = [value, *range.start(), *range.end()].map(|value| (value / unit).to_string());
+    html! {
+        <g
+            {class}
+            role="slider"
+            tabindex={if is_stop { "0" } else { "-1" }}
+            aria-label={name}
+            aria-valuemin={least}
+            aria-valuemax={most}
+            aria-valuenow={value}
+            aria-valuetext={text}
+            {onfocus}
+            {onkeydown}
+            {onpointerdown}
+            {onpointermove}
+            onpointerup={onpointerup.clone()}
+            onpointercancel={onpointerup}
+        >
+            { children }
+        </g>
+    }
+}

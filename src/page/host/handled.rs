@@ -1,0 +1,35 @@
+//! The parameter that a person has taken hold of. The strip shows what its other values would do.
+
+use super::Host;
+use quorate::scenario::Parameter;
+use quorate::session::Intent;
+use std::cell::{Cell, RefCell};
+use std::ops::RangeInclusive;
+
+#[derive(Default)]
+pub(crate) struct Handled {
+    pub(crate) parameter: Cell<Option<Parameter>>,
+    /// Whether a pointer holds it.
+    pub(crate) is_dragged: Cell<bool>,
+    /// The values of each of its stretches, once they are known.
+    pub(crate) stretches: RefCell<Vec<RangeInclusive<u64>>>,
+}
+
+impl Host {
+    pub(crate) fn handled(&self) -> &Handled {
+        &self.inner.handled
+    }
+
+    /// Notes that a parameter has the focus, or is dragged.
+    pub(crate) fn handle(&self, parameter: Parameter, is_dragged: bool) {
+        self.handled().parameter.set(Some(parameter));
+        self.handled().is_dragged.set(is_dragged);
+        self.fetch_rest();
+        self.refresh();
+    }
+
+    /// Sets a parameter. Changes with the same gesture number are undone together.
+    pub(crate) fn set(&self, parameter: Parameter, value: u64, gesture: Option<u32>) {
+        self.perform(Intent::Set { parameter, value, gesture });
+    }
+}

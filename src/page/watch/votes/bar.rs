@@ -1,0 +1,188 @@
+//! Draws the votes of one group of nodes as a bar. Horizontal lengths are per cent of its width.
+
+use crate::canvas::shapes::element;
+use crate::controls::handle::Handle;
+use crate::host::Host;
+use crate::words::{self, say};
+use quorate::draw::{Shape, round};
+use quorate::model::{Lang, NodeId, NodeSet, PhaseWord, Rule};
+use quorate::scenario::Parameter;
+use quorate::view::Count;
+use yew::prelude::*;
+
+/// The most parts. Of more nodes, the small ones share one.
+const PARTS_MAX: usize = 15;
+/// The width of the part of a node without votes, in per cent; less if there are many.
+const IDLE: f64 = 9.0;
+/// The heights of the line of a mark's label and of the bar, in em.
+const HEIGHTS: (f64, f64) = (1.7, 2.4);
+/// The least and the most pixels by which a part is dragged for one vote.
+const PER_VOTE: (f64, f64) = (3.0, 36.0);
+
+pub(super) struct Bar<'a> {
+    pub(super) host: &'a Host,
+    pub(super) lang: Lang,
+    pub(super) rule: &'a Rule,
+    /// The nodes that have a part.
+    pub(super) nodes: NodeSet,
+    pub(super) phases: &'static [PhaseWord],
+    pub(super) count: &'a Count,
+    /// The width in px.
+    pub(super) width: f64,
+    /// Whether each phase has a mark of its own.
+    pub(super) is_split: bool,
+    /// Whether its rule is that of all nodes. The thresholds of a group follow from those, and cannot be set.
+    pub(super) is_whole: bool,
+    /// The node whose weight has the focus.
+    pub(super) handled: Option<NodeId>,
+}
+
+fn percent(share: f64) -> String {
+    round(share) + "%"
+}
+
+fn em(length: f64) -> String {
+    round(length) + "em"
+}
+
+impl Bar<'_> {
+    pub(super) fn view(&self) -> Html {
+        let (rule, total) = (self.rule, self.rule.total().0);
+        let is_own = |node: &NodeId| {
+            self.nodes.len() <= PARTS_MAX
+                || Some(*node) == self.handled
+                || rule.weight_of(*node).0 as usize * PARTS_MAX > total as usize
+        };
+        let own: NodeSet = self.nodes.iter().filter(is_own).collect();
+        let idle = own.minus(rule.voters());
+        let stub = if total == 0 { 100.0 } else { 45.0_f64.min(IDLE * idle.len() as f64) };
+        let most = rule.thresholds().into_iter().fold(total.max(1), u32::max);
+        let vote = (100.0 - stub) / f64::from(most);
+        let marks = if self.is_split { rule.phases() } else { rule.phases().min(1) };
+        let top = HEIGHTS.0 * marks as f64;
+        // The sides of a partition stand together, and nodes without votes come last.
+        let (mut x, mut starts, mut walls) = (0.0, vec![0.0; rule.nodes()], Vec::new());
+        let sides = self.count.sides.iter().copied().chain([self.nodes]);
+        let mut left = own.minus(idle);
+        for side in sides.map(|side| side.and(own)) {
+            let members = side.and(left);
+            walls.extend((x > 0.0 && !members.is_empty()).then_some(x));
+            for node in members.iter() {
+                starts[node.index()] = x;
+                x += vote * f64::from(rule.weight_of(node).0);
+            }
+            left = left.minus(side);
+        }
+        let narrow = stub / idle.len().max(1) as f64;
+        idle.iter()
+            .zip(0_u8..)
+            .for_each(|(node, place)| starts[node.index()] = 100.0 - stub + narrow * f64::from(place));
+        let part = |node: NodeId| {
+            let (weight, name) = (rule.weight_of(node).0, self.host.name(node));
+            let wide = if weight == 0 { narrow } else { vote * f64::from(weight) };
+            let label = if weight == 1 { name.clone() } else { format!("{name} · {weight}") };
+            let shape =
+                self.part(NodeSet::only(node), (starts[node.index()], wide), top, [label, name.clone()]);
+            let (votes, total) = (weight.to_string(), total.to_string());
+            html! {
+                <Handle
+                    key={node.index()}
+                    host={self.host.clone()}
+                    parameter={Parameter::Weight(node)}
+                    class="votes-part"
+                    name={say(words::VOTES_OF, self.lang, &[("node", &name)])}
+                    text={say(words::VOTES_SHARE, self.lang, &[("n", &votes), ("total", &total)])}
+                    pixels={(self.width * vote / 100.0).clamp(PER_VOTE.0, PER_VOTE.1)}
+                    is_stop=true
+                >
+                    { shape }
+                </Handle>
+            }
+        };
+        let small = self.nodes.minus(own);
+        let others = (!small.is_empty()).then(|| {
+            let label = say(words::VOTES_OTHERS, self.lang, &[("n", &small.len().to_string())]);
+            self.part(
+                small,
+                (x, vote * f64::from(rule.weight(small).0)),
+                top,
+                [label, small.len().to_string()],
+            )
+        });
+        let wall = |x: f64| line("votes-wall", x, (top - 0.2, top + HEIGHTS.1 + 0.2));
+        html! {
+            <svg class="votes-bar" width="100%" height={em(top + HEIGHTS.1 + 0.3)}>
+                <g>{ for own.iter().map(part) }</g>
+                <g>{ for others.into_iter().chain(walls.into_iter().map(wall)) }</g>
+                <g>{ for (0..marks).map(|phase| self.mark(phase, vote, top)) }</g>
+            </svg>
+        }
+    }
+
+    /// The box of some nodes. It is filled as far as they are in the last quorum that has any of them.
+    fn part(&self, nodes: NodeSet, (x, wide): (f64, f64), top: f64, labels: [String; 2]) -> Html {
+        let quorum = self.count.quorums.iter().rfind(|(members, _)| !members.and(nodes).is_empty());
+        let (members, hue) = quorum.map_or((NodeSet::EMPTY, 0), |(members, hue)| (members.and(nodes), *hue));
+        let filled = f64::from(self.rule.weight(members).0) / f64::from(self.rule.weight(nodes).0.max(1));
+        let is_down = nodes.minus(self.count.down).is_empty();
+        let class = match () {
+            () if is_down => "down",
+            () if filled > 0.6 => "yes",
+            () => "",
+        };
+        let room = self.width * wide / 100.0 - 6.0;
+        let fits = |label: &String| {
+            label.chars().map(|c| if c.is_ascii() { 7.6 } else { 13.0 }).sum::<f64>() <= room
+        };
+        let text =
+            Shape { text: labels.into_iter().find(fits).unwrap_or_default(), ..Shape::new("text", "") };
+        let rect = |class: &'static str, wide: f64| {
+            let rect = Shape::new("rect", class).with("x", percent(x)).with("y", em(top)).with("rx", "6");
+            rect.with("width", percent(wide)).with("height", em(HEIGHTS.1))
+        };
+        let text = text.with("x", percent(x + wide / 2.0)).with("y", em(top + HEIGHTS.1 / 2.0));
+        let shapes = vec![rect("votes-box", wide), rect("votes-fill", wide * filled), text];
+        element(Shape::group(format!("{class} hue-{hue}"), shapes))
+    }
+
+    /// The mark of a phase, or of all phases.
+    fn mark(&self, phase: usize, vote: f64, top: f64) -> Html {
+        let (needed, word) = (self.rule.threshold(phase).0, &self.phases[phase]);
+        let (x, y) = (vote * f64::from(needed), HEIGHTS.0 * phase as f64);
+        let (votes, total) = (needed.to_string(), self.rule.total().to_string());
+        let text = say(words::VOTES_SHARE, self.lang, &[("n", &votes), ("total", &total)]);
+        let (name, short) = match self.is_split {
+            true => (say(words::QUORUM_OF, self.lang, &[("phase", word.name.get(self.lang))]), word.name),
+            false => (words::QUORUM.get(self.lang).to_owned(), words::QUORUM),
+        };
+        let label = format!("{}{}{text}", short.get(self.lang), self.lang.marks().colon);
+        let label = Shape { text: label, ..Shape::new("text", if x > 45.0 { "end" } else { "" }) };
+        let label = label.with("x", percent(x)).with("dx", if x > 45.0 { "-12" } else { "12" });
+        let knob = Shape::new("circle", "").with("cx", percent(x)).with("cy", em(y + 0.8)).with("r", "7");
+        let shapes = html! {
+            <>{ line("", x, (y + 0.8, top + HEIGHTS.1 + 0.25)) }{ element(label.with("y", em(y + 0.8))) }{ element(knob) }</>
+        };
+        if word.is_unanimous() || !self.is_whole {
+            return html! { <g key={phase} class="votes-mark fixed">{ shapes }</g> };
+        }
+        html! {
+            <Handle
+                key={phase}
+                host={self.host.clone()}
+                parameter={Parameter::Threshold(self.is_split.then_some(phase))}
+                class="votes-mark"
+                {name}
+                {text}
+                pixels={self.width * vote / 100.0}
+                is_stop=true
+            >
+                { shapes }
+            </Handle>
+        }
+    }
+}
+
+fn line(class: &'static str, x: f64, (top, bottom): (f64, f64)) -> Html {
+    let line = Shape::new("line", class).with("x1", percent(x)).with("x2", percent(x));
+    element(line.with("y1", em(top)).with("y2", em(bottom)))
+}

@@ -1,0 +1,110 @@
+//! The votes beside a story: a bar with a part for each node and a mark for the quorum, which is also their control,
+//! and below it what is true of every run.
+
+mod bar;
+mod outlook;
+
+use crate::canvas::surface::use_size;
+use crate::controls::stepper::steps;
+use crate::host::mode::{Mode, has_table};
+use crate::host::{ByAddress, Host, PanelProps};
+use crate::words::{self, say};
+use bar::Bar;
+use quorate::model::{Lang, NodeId, NodeSet};
+use quorate::quorum::WEIGHT_MAX;
+use quorate::scenario::{Parameter, View};
+use quorate::session::Session;
+use quorate::view::Count;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The most nodes whose buttons are all shown.
+const STEPPERS_MAX: usize = 6;
+
+/// Whether the votes are shown. They always are in a goal about them.
+pub(super) fn are_shown(host: &Host, session: &Session, mode: Mode) -> bool {
+    let may = session.may_edit("weights") || session.may_edit("thresholds");
+    let is_wanted = super::has_controls(host, mode) && (may || !host.is_embedded());
+    !has_table(session) && !session.plays_recording() && (is_wanted || session.goal().is_some() && may)
+}
+
+#[component]
+pub(super) fn Votes(props: &PanelProps) -> Html {
+    let (host, lang) = (&props.host, props.lang);
+    let field = use_node_ref();
+    let width = use_size(&field).width;
+    let (scenario, origin, count, has_goal) = host.read(|session| {
+        let lab = session.focused();
+        let view = session.consequence().map(|told| told.view).or(host.view()).unwrap_or_default();
+        let count = Count::of(lab.layout(), lab.run(), lab.frame(), view == View::Quorums);
+        let has_goal = session.goal().is_some() && session.may_edit("thresholds");
+        (Rc::clone(lab.scenario()), Rc::clone(session.origin()), count, has_goal)
+    });
+    let known = use_memo((ByAddress(Rc::clone(&scenario)), lang), |_| {
+        (scenario.rules(), outlook::of(host, &scenario, lang))
+    });
+    // Marks that were apart stay so, also where they pass each other.
+    let is_split = use_memo(ByAddress(Rc::clone(&origin)), |_| std::cell::Cell::new(false));
+    let differ = scenario.votes().thresholds().windows(2).any(|pair| pair[0] != pair[1]);
+    is_split.set(is_split.get() || differ);
+    let split = (!is_split.get() && !has_goal && known.0.len() == 1 && scenario.thresholds.len() > 1).then(|| {
+        let (host, is_split) = (host.clone(), Rc::clone(&is_split));
+        let onclick = move |_| {
+            // This button goes.
+            crate::platform::dom::focus(".votes-mark");
+            is_split.set(true);
+            host.refresh();
+        };
+        html! { <button class="text-button" type="button" {onclick}>{ words::SPLIT_MARKS.get(lang) }</button> }
+    });
+    // A node that is a client or a proposer has no part. One whose votes were taken away keeps its own.
+    let had = |node: &NodeId| origin.weights.get(node.index()).is_some_and(|weight| *weight > 0);
+    let idle: NodeSet =
+        scenario.nodes().filter(had).filter(|node| scenario.weights[node.index()] == 0).collect();
+    let handled = match host.handled().parameter.get() {
+        Some(Parameter::Weight(node)) => Some(node),
+        Some(_) | None => None,
+    };
+    let rules = known.0.iter().filter(|_| scenario.quorums.is_none());
+    let bars: Vec<Bar> = rules
+        .zip(0..)
+        .map(|(rule, place)| Bar {
+            host,
+            lang,
+            rule,
+            nodes: if place == 0 { rule.voters().or(idle) } else { rule.voters() },
+            phases: scenario.spec().phases,
+            count: &count,
+            width,
+            is_split: is_split.get() || has_goal,
+            is_whole: known.0.len() == 1,
+            handled,
+        })
+        .collect();
+    let nodes = bars.iter().fold(NodeSet::EMPTY, |nodes, bar| nodes.or(bar.nodes));
+    let chosen = handled.filter(|node| nodes.contains(*node)).or(nodes.iter().next());
+    let stepped = nodes.iter().filter(|node| nodes.len() <= STEPPERS_MAX || Some(*node) == chosen);
+    let is_asked = has_goal || host.read(|session| session.goal().is_some() && session.may_edit("weights"));
+    let title = if scenario.thresholds.is_empty() { words::WEIGHTS_ONLY } else { words::VOTES_TITLE };
+    html! {
+        <section class={classes!("votes", is_asked.then_some("asked"))} aria-label={title.get(lang)}>
+            <div class="votes-head"><b aria-hidden="true">{ title.get(lang) }</b>{ for known.1.mend(host, lang).or(split) }</div>
+            <div ref={field}>{ for bars.iter().map(Bar::view) }</div>
+            <div class="votes-steps">{ for stepped.map(|node| stepper(host, node, scenario.weights[node.index()], lang)) }</div>
+            { known.1.view(host, lang) }
+        </section>
+    }
+}
+
+/// The buttons for the votes of a node. They do not move with its part, so that they can be pressed again. The keyboard has
+/// the part instead.
+fn stepper(host: &Host, node: NodeId, weight: u8, lang: Lang) -> Html {
+    let (name, host) = (host.name(node), host.clone());
+    let on_step = Callback::from(move |to: u32| {
+        host.handle(Parameter::Weight(node), false);
+        host.set(Parameter::Weight(node), to.into(), None);
+    });
+    let names = [words::VOTES_FEWER, words::VOTES_MORE].map(|text| say(text, lang, &[("node", &name)]));
+    let [fewer, more] = steps(weight.into(), 0..=WEIGHT_MAX.into(), names, false, &on_step);
+    html! { <span key={node.index()}>{ fewer }<span aria-hidden="true">{ name }</span>{ more }</span> }
+}

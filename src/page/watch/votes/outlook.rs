@@ -1,0 +1,103 @@
+//! Says what the votes mean for every run: whether quorums meet, and which crashes leave one.
+
+use crate::host::Host;
+use crate::platform::dom;
+use crate::words::{self, say};
+use quorate::model::{Lang, NodeId, NodeSet, Rule, Text};
+use quorate::quorum::survival_by_votes;
+use quorate::scenario::Scenario;
+use quorate::session::{Intent, Session};
+use yew::prelude::*;
+
+pub(super) struct Outlook {
+    text: String,
+    /// The CSS class: `good`, `bad`, or none.
+    class: &'static str,
+    /// Whether a search could show a run that breaks.
+    can_break: bool,
+    /// The name of the button that sets the usual thresholds, if they differ.
+    usual: Option<Text>,
+}
+
+pub(super) fn of(host: &Host, scenario: &Scenario, lang: Lang) -> Outlook {
+    let (spec, rules) = (scenario.spec(), scenario.rules());
+    let is_usual = scenario.quorums.is_some() || scenario.thresholds == spec.usual(&scenario.weights);
+    let usual = if spec.byzantine.is_some() { words::USE_TWO_THIRDS } else { words::USE_MAJORITY };
+    let usual = Some(usual).filter(|_| !is_usual);
+    let said = |class, can_break, text: String| Outlook { text, class, can_break, usual };
+    let plain = |text: Text| text.get(lang).to_owned();
+    let votes = scenario.votes();
+    let needed = votes.thresholds().into_iter().max().unwrap_or(0);
+    if spec.phases.is_empty() {
+        return said("", false, plain(words::NO_FIXED_QUORUM));
+    } else if scenario.quorums.is_none() && votes.total().0 == 0 {
+        return said("bad", false, plain(words::NO_VOTES));
+    } else if scenario.quorums.is_none() && needed > votes.total().0 {
+        let values = [("n", &*needed.to_string()), ("total", &*votes.total().to_string())];
+        return said("bad", false, say(words::TOO_FEW_VOTES, lang, &values));
+    } else if scenario.gap().is_some() {
+        return said("bad", true, plain(words::CAN_MISS));
+    } else if spec.phases.iter().all(|phase| phase.is_unanimous()) {
+        return said("", false, plain(words::ALL_NEEDED));
+    } else if spec.must_meet.is_empty() {
+        return said("", false, plain(words::NEED_NOT_MEET));
+    }
+    let heaviest = |nodes: NodeSet| nodes.iter().min_by_key(|node| u32::MAX - votes.weight_of(*node).0);
+    let named = |text: Text, node: Option<NodeId>| {
+        say(text, lang, &[("node", &node.map(|node| host.name(node)).unwrap_or_default())])
+    };
+    let forker = heaviest(votes.voters())
+        .filter(|node| spec.byzantine.is_some() && host.can_fork(scenario, NodeSet::only(*node)));
+    if forker.is_some() {
+        return said("bad", true, named(words::FORKS_ALONE, forker));
+    }
+    let phases: Vec<usize> = (0..spec.phases.len()).collect();
+    let by_votes = rules.iter().filter(|rule| rule.others().is_empty());
+    let weakest =
+        by_votes.map(|rule| (survival_by_votes(rule, &phases).any, rule)).min_by_key(|(any, _)| *any);
+    let survives = weakest.map(|(any, rule)| match any {
+        0 => named(words::NEEDS_NODE, heaviest(rule.voters())),
+        1 => plain(words::OUTLIVES_ONE),
+        _ => say(words::OUTLIVES, lang, &[("n", &any.to_string())]),
+    });
+    let change = scenario.changes.iter().map(|change| change.at).min();
+    let change = change.map(|at| say(words::VOTES_CHANGE, lang, &[("at", &words::moment(at))]));
+    // Two quorums of one phase often need not meet.
+    let is_majority = |rule: &Rule| rule.thresholds().into_iter().all(|votes| 2 * votes > rule.total().0);
+    let meet = plain(match (scenario.quorums.is_none() && rules.iter().all(is_majority), rules.len()) {
+        (false, _) => words::NEEDED_MEET,
+        (true, 1) => words::ALL_MEET,
+        (true, _) => words::MEET_IN_GROUPS,
+    });
+    said(
+        "good",
+        false,
+        [meet].into_iter().chain(survives).chain(change).collect::<Vec<_>>().join(lang.marks().space),
+    )
+}
+
+impl Outlook {
+    /// The button that sets the usual thresholds, if they differ and there is trouble.
+    pub(super) fn mend(&self, host: &Host, lang: Lang) -> Option<Html> {
+        let text = self
+            .usual
+            .filter(|_| self.class == "bad" && host.read(|session| session.may_edit("thresholds")))?;
+        let host = host.clone();
+        let onclick = move |_| {
+            // This button goes, and not every mark can be moved.
+            dom::focus(".votes-part");
+            dom::focus(".votes-mark");
+            host.perform(Intent::Unpin);
+        };
+        Some(html! { <button class="text-button" type="button" {onclick}>{ text.get(lang) }</button> })
+    }
+
+    pub(super) fn view(&self, host: &Host, lang: Lang) -> Html {
+        // The failure is another scenario, which a goal or an embed may not allow.
+        let show = (self.can_break && host.read(Session::may_rename)).then(|| {
+            let host = host.clone();
+            html! { <button class="btn primary" type="button" onclick={move |_| host.show_failure()}>{ words::SHOW_BREAK.get(lang) }</button> }
+        });
+        html! { <div class={classes!("votes-outlook", self.class)}><p role="status">{ &self.text }</p>{ for show }</div> }
+    }
+}
