@@ -90,9 +90,9 @@ export function leaders(page) {
   return page.getByRole("button", { name: /^S\d+, leader, term \d+/ });
 }
 
-/** The windows of the faults on the timeline. */
+/** The windows of the faults on the timeline, without the handles of their edges. */
 export function faults(page) {
-  return page.getByRole("group", { name: /^(Faults;|故障：)/ }).getByRole("slider");
+  return page.getByRole("group", { name: /^(Faults;|故障：)/ }).getByRole("slider").and(page.locator(".fault-whole"));
 }
 
 export const alert = (page) => page.getByRole("alert");

@@ -1,5 +1,5 @@
 import { expect, test } from "../../support/page.mjs";
-import { addressWith, overflows, playhead, traceOf } from "../../support/steps.mjs";
+import { addressWith, node, overflows, playhead, traceOf } from "../../support/steps.mjs";
 
 const sentence = (page) => page.getByRole("heading", { level: 2 });
 const said = async (page) => (await sentence(page).innerText()).trim();
@@ -9,7 +9,9 @@ test("a first visit sees five servers, one sentence and one thing to do", async 
   await traceOf(page);
   await expect(sentence(page)).toHaveText(/^Five servers keep copies of one log/);
   await expect(page.locator(".pic-field").getByRole("button"), "five servers and a client").toHaveCount(6);
-  await page.addStyleTag({ content: ".pic-field { display: none; }" });
+  await expect(page.getByRole("slider", { name: /^Votes of/ })).toHaveCount(5);
+  // The picture, the votes and the timeline are three things, whatever is in them.
+  await page.addStyleTag({ content: ".pic-field, .votes, .glance svg, .strip { display: none !important; }" });
   const press = page.locator("button, a[href], [role=button], [role=slider], summary, input, select");
   const seen = await press.evaluateAll((all) => all.filter((one) => one.checkVisibility({ opacityProperty: true })).length);
   expect(seen, "things to press around the picture").toBeLessThanOrEqual(7);
@@ -83,7 +85,7 @@ test("a goal outlives a reload, and what it does not allow stays", async ({ page
   await page.reload();
   await traceOf(page);
   await expect(goal).toBeVisible();
-  await expect(page.getByRole("group", { name: "Votes of S5" })).toContainText("2");
+  await expect(page.getByRole("slider", { name: "Votes of S5" })).toHaveAttribute("aria-valuenow", "2");
   await page.keyboard.press("2");
   await expect(goal, "in the workbench too").toBeVisible();
   await page.getByRole("button", { name: /^seed/ }).click();
@@ -96,11 +98,11 @@ test("a change is answered, and the lesson is one click away", async ({ page }) 
   await page.keyboard.press("PageDown");
   await expect(sentence(page)).toHaveText(/asks for votes/);
   const told = await said(page);
-  await page.getByRole("button", { name: /^S2/ }).click();
+  await node(page, "S2").click();
   const box = page.getByRole("dialog", { name: "S2" });
   await box.getByRole("button", { name: "S2: one vote more" }).click();
   await box.getByRole("button", { name: "Close" }).click();
-  await expect(page.getByText(/^(Before: |Clients )/)).toBeVisible();
+  await expect(sentence(page)).toHaveText("A quorum now takes 5 of 9 votes.");
   await page.getByRole("button", { name: "Back to the lesson" }).click();
   await expect(sentence(page)).toHaveText(told);
   await expect(page.getByRole("button", { name: "Back to the lesson" })).toHaveCount(0);

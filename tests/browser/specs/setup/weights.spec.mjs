@@ -22,8 +22,10 @@ test("a threshold flips the verdict and the run, and back", async ({ page }) => 
   await expect(verdict(page)).toContainText("share no node");
 });
 
-test("a weight flips the verdict, which names two quorums apart, and the run", async ({ quorate: page }) => {
-  const before = await page.locator("[data-trace]").getAttribute("data-trace");
+test("under a pinned threshold a weight flips the verdict, which names two quorums apart, and the run", async ({ quorate: page }) => {
+  const usual = await page.locator("[data-trace]").getAttribute("data-trace");
+  await setup(page).getByRole("slider", { name: /^Elect.* needs$/ }).press("ArrowRight");
+  const before = await traceAfter(page, usual);
   await expect(verdict(page)).not.toContainText("share no node");
   await weigh(page, "S5", 9);
   await expect(verdict(page)).toContainText(/\{S1, S2\}.*\{S5\}|\{S5\}.*\{S1, S2\}/);

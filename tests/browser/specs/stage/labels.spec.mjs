@@ -24,6 +24,8 @@ function look() {
     Math.min(one.right, other.right) - Math.max(one.left, other.left) > SLACK &&
     Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > SLACK;
   const liesOn = (one, node) => {
+    const isCard = Math.abs(node.right - node.left - (node.bottom - node.top)) > 1;
+    if (isCard) return meet(one, node);
     const [x, y, r] = [(node.left + node.right) / 2, (node.top + node.bottom) / 2, (node.right - node.left) / 2];
     return r - Math.hypot(Math.max(one.left - x, 0, x - one.right), Math.max(one.top - y, 0, y - one.bottom)) > SLACK;
   };

@@ -37,7 +37,7 @@ test("a stake is dragged until it can fork, and Show me opens the fork with its 
   await expect(thirds).toContainText("Mallory can fork the log");
   await page.mouse.up();
   await thirds.getByRole("button", { name: "Show me" }).click();
-  await expect(page.getByRole("alert")).toContainText("This is the failure");
+  await expect(page.getByRole("alert")).toContainText("This is a failure");
   await expect(stage(page).locator("svg").getByText("Evidence: Mallory signed both")).toBeVisible();
   await check(page, "a fork with its evidence");
 });

@@ -16,8 +16,9 @@ async function drag(page, from, to) {
   await page.mouse.up();
 }
 
-test("one click asks, a row plays its run, and the advice mends two sites", async ({ page }) => {
+test("the catalogue asks, a row plays its run, and the advice mends two sites", async ({ page }) => {
   await page.goto("./");
+  await button(page, "Scenarios").click();
   await button(page, "Will my cluster survive?").click();
   await expect(row(page, "Frankfurt")).toContainText("stops");
   await expect(site(page, "Frankfurt")).toHaveAccessibleName("Site Frankfurt, down");
@@ -56,7 +57,7 @@ test("a pasted file is asked for its sites, and its addresses get into no link",
     await expect(site(page, name)).toBeVisible();
   }
   await expect(row(page, "east")).toContainText("stops");
-  await button(page, "Share link").click();
+  await button(page, "Share").click();
   const [saved] = await Promise.all([page.waitForEvent("download"), page.getByRole("dialog").getByRole("button", { name: "Save as a file" }).click()]);
   const document = (await (await saved.createReadStream()).toArray()).join("");
   expect([document.includes('"zookeeper"'), document.includes("10.20")]).toEqual([true, false]);

@@ -1,0 +1,72 @@
+// The votes beside a story: what they show, and what a change of them is answered with.
+
+import { expect, test } from "../../support/page.mjs";
+import { addressWith, expectTrace, middleOf, traceOf } from "../../support/steps.mjs";
+
+const votes = (page) => page.getByRole("region", { name: "Votes" });
+const outlook = (page) => votes(page).getByRole("status");
+const mark = (page) => votes(page).getByRole("slider", { name: "Quorum", exact: true });
+const part = (page, name) => votes(page).getByRole("slider", { name: `Votes of ${name}` });
+const sentence = (page) => page.getByRole("heading", { level: 2 });
+
+test("a majority follows the weights, and a lowered mark leads to a run that breaks", async ({ page }) => {
+  await page.goto("./");
+  await traceOf(page);
+  await expect(outlook(page)).toHaveText("Any two quorums meet. A quorum outlives any 2 crashes.");
+  await part(page, "S1").press("ArrowRight");
+  await part(page, "S1").press("ArrowRight");
+  await expect(mark(page)).toHaveAttribute("aria-valuetext", "4 of 7");
+  await expect(outlook(page)).toHaveText("Any two quorums meet. A quorum outlives any one crash.");
+
+  await mark(page).press("ArrowLeft");
+  await expect(outlook(page)).toHaveText("Two quorums can miss each other.");
+  await expect(sentence(page)).toHaveText(/^S1 is a quorum alone, and so are /);
+  await page.getByRole("button", { name: "Show it break" }).click();
+  await expect(page.getByRole("banner")).toContainText(/Found by search: “.+” is violated/);
+});
+
+test("a moved mark stays pinned over a reload, until a majority is asked for", { tag: "@full" }, async ({ page }) => {
+  await page.goto("./");
+  await traceOf(page);
+  await mark(page).press("ArrowRight");
+  await addressWith(page, ({ thresholds }) => thresholds?.elect === 4);
+  await page.reload();
+  await traceOf(page);
+  for (let more = 0; more < 3; more += 1) await page.getByRole("button", { name: "S2: one vote more" }).click();
+  await expect(mark(page)).toHaveAttribute("aria-valuetext", "4 of 8");
+  await page.getByRole("button", { name: "Use a majority" }).click();
+  await expect(mark(page)).toHaveAttribute("aria-valuetext", "5 of 8");
+  await expect(mark(page)).toBeFocused();
+});
+
+test("a part is dragged, and the drag is undone as one", { tag: "@full" }, async ({ page }) => {
+  await page.goto("./");
+  const before = await traceOf(page);
+  const [x, y] = await middleOf(part(page, "S2"));
+  await page.mouse.move(x, y);
+  await page.mouse.down();
+  await page.mouse.move(x + 72, y, { steps: 6 });
+  await page.mouse.up();
+  await expect(part(page, "S2")).toHaveAttribute("aria-valuenow", "3");
+  await page.getByRole("button", { name: "Undo" }).click();
+  await expectTrace(page, before);
+  await expect(part(page, "S2")).toHaveAttribute("aria-valuenow", "1");
+});
+
+test("a cluster without votes is told so, and gets them back", { tag: "@full" }, async ({ page }) => {
+  await page.goto("./");
+  await traceOf(page);
+  for (const name of ["S1", "S2", "S3", "S4", "S5"]) await part(page, name).press("ArrowLeft");
+  await expect(outlook(page)).toHaveText("No node has a vote, so there is no quorum.");
+  await part(page, "S3").press("ArrowRight");
+  await expect(outlook(page)).toHaveText(/depends on S3/);
+});
+
+test("quorums of one phase that need not meet are not said to", { tag: "@full" }, async ({ page }) => {
+  await page.goto("./");
+  await traceOf(page);
+  await page.getByRole("button", { name: "A mark for each phase" }).click();
+  await votes(page).getByRole("slider", { name: /^Quorum: elect/i }).press("ArrowRight");
+  await votes(page).getByRole("slider", { name: /^Quorum: commit/i }).press("ArrowLeft");
+  await expect(outlook(page)).toHaveText(/^The quorums that must meet, do\./);
+});
