@@ -13,9 +13,10 @@ test("a majority follows the weights, and a lowered mark leads to a run that bre
   await page.goto("./");
   await traceOf(page);
   await expect(outlook(page)).toHaveText("Any two quorums meet. A quorum outlives any 2 crashes.");
-  await part(page, "S1").press("ArrowRight");
-  await part(page, "S1").press("ArrowRight");
-  await expect(mark(page)).toHaveAttribute("aria-valuetext", "4 of 7");
+  for (const quorum of ["4 of 6", "4 of 7"]) {
+    await part(page, "S1").press("ArrowRight");
+    await expect(mark(page)).toHaveAttribute("aria-valuetext", quorum);
+  }
   await expect(outlook(page)).toHaveText("Any two quorums meet. A quorum outlives any one crash.");
 
   await mark(page).press("ArrowLeft");
@@ -32,8 +33,10 @@ test("a moved mark stays pinned over a reload, until a majority is asked for", {
   await addressWith(page, ({ thresholds }) => thresholds?.elect === 4);
   await page.reload();
   await traceOf(page);
-  for (let more = 0; more < 3; more += 1) await page.getByRole("button", { name: "S2: one vote more" }).click();
-  await expect(mark(page)).toHaveAttribute("aria-valuetext", "4 of 8");
+  for (const total of [6, 7, 8]) {
+    await page.getByRole("button", { name: "S2: one vote more" }).click();
+    await expect(mark(page)).toHaveAttribute("aria-valuetext", `4 of ${total}`);
+  }
   await page.getByRole("button", { name: "Use a majority" }).click();
   await expect(mark(page)).toHaveAttribute("aria-valuetext", "5 of 8");
   await expect(mark(page)).toBeFocused();
