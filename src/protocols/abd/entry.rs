@@ -54,6 +54,7 @@ impl Listed for Abd {
             "no-write-back",
             "new-writer",
         ],
+        keywords: "Attiya Bar-Noy Dolev atomic register read repair linearizability 读修复 线性一致",
         ..Details::of::<Self>()
     };
 }

@@ -59,6 +59,8 @@ impl Listed for Average {
             "drawn",
             "own-degree",
         ],
+        keywords: "gossip push-sum sensors multi-agent 多智能体",
+        deciding: Some("shares"),
         ..Details::of::<Self>()
     };
 }

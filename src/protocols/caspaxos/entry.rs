@@ -66,6 +66,7 @@ impl Listed for CasPaxos {
             "four-nodes",
             "takes-first",
         ],
+        keywords: "compare-and-swap CAS Cassandra lightweight transactions LWT 轻量级事务",
         ..Details::of::<Self>()
     };
 }

@@ -58,6 +58,10 @@ pub struct Details {
     pub takes_logs: bool,
     /// Whether its nodes can be arbiters, have priorities, or lead first.
     pub heeds: Heeds,
+    /// The words under which people look for it besides its name, in any language: systems that use it, and its topics.
+    pub keywords: &'static str,
+    /// The id of the setting that decides its runs, if votes alone do not.
+    pub deciding: Option<&'static str>,
     /// Its scenarios: name and document. The first is the default.
     pub scenarios: &'static [(&'static str, &'static str)],
 }
@@ -90,6 +94,8 @@ impl Details {
             fifo: false,
             takes_logs: false,
             heeds: Heeds::NONE,
+            keywords: "",
+            deciding: None,
             scenarios: &[],
         }
     }

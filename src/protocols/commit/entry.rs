@@ -59,6 +59,7 @@ impl Listed for TwoPhase {
             "aborts-after-yes",
             "decides-before-log",
         ],
+        keywords: "2PC XA distributed transaction 分布式事务 两阶段提交",
         ..Details::of::<Self>()
     };
 }
@@ -126,6 +127,7 @@ impl Listed for ThreePhase {
             "aborts-after-yes",
             "two-coordinators",
         ],
+        keywords: "3PC distributed transaction 分布式事务 三阶段提交",
         ..Details::of::<Self>()
     };
 }
@@ -171,6 +173,7 @@ impl Listed for PaxosCommit {
             "aborts-after-yes",
             "decides-before-log",
         ],
+        keywords: "Gray Lamport distributed transaction 分布式事务",
         ..Details::of::<Self>()
     };
 }

@@ -78,6 +78,8 @@ impl Listed for DynamicVoting {
             "forgets-attempt",
             "forgets-primary",
         ],
+        keywords: "Galera MariaDB Percona corosync Pacemaker Proxmox split brain 脑裂 主分量",
+        deciding: Some("tie-breaker"),
         ..Details::of::<Self>()
     };
 }

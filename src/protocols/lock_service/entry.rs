@@ -86,6 +86,7 @@ impl Listed for LockService {
             "same-token",
             "no-margin",
         ],
+        keywords: "Chubby ZooKeeper etcd distributed lock fencing token 分布式锁",
         ..Details::of::<Self>()
     };
 }

@@ -86,6 +86,7 @@ impl Listed for MajorityLock {
             "late-writes",
             "no-margin",
         ],
+        keywords: "Redlock Redis distributed lock 分布式锁",
         ..Details::of::<Self>()
     };
 }

@@ -105,6 +105,7 @@ impl Listed for MultiPaxos {
             "fresh-first",
             "long-lease",
         ],
+        keywords: "Chubby Spanner replicated state machine 复制状态机",
         ..Details::of::<Self>()
     };
 }

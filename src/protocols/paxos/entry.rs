@@ -82,6 +82,7 @@ impl Listed for Paxos {
             "reuses-ballot",
             "answers-latecomers",
         ],
+        keywords: "Synod single-decree Lamport",
         ..Details::of::<Self>()
     };
 }

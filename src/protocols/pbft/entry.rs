@@ -68,6 +68,7 @@ impl Listed for Pbft {
             "ignores-prepared",
             "trusts-one-reply",
         ],
+        keywords: "Byzantine BFT generals liar 拜占庭 将军",
         ..Details::of::<Self>()
     };
 }

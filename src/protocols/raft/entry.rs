@@ -136,6 +136,7 @@ impl Listed for Raft {
             "truncates-always",
             "cap",
         ],
+        keywords: "etcd Consul Kubernetes KRaft TiKV CockroachDB MongoDB leader election 选主",
         ..Details::of::<Self>()
     };
 }

@@ -89,6 +89,7 @@ impl Listed for ReplicatedCommit {
             "votes-unreplicated",
             "decides-unreplicated",
         ],
+        keywords: "Spanner CockroachDB TiDB 2PC shards distributed transaction 分布式事务 分片",
         ..Details::of::<Self>()
     };
 }

@@ -73,6 +73,7 @@ impl Listed for Tendermint {
             "counts-twice",
             "forgets-vote",
         ],
+        keywords: "Byzantine BFT CometBFT Cosmos blockchain proof of stake liar 拜占庭 区块链 权益证明",
         ..Details::of::<Self>()
     };
 }

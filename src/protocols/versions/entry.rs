@@ -110,6 +110,7 @@ impl Listed for VersionStore {
             "forgets-count",
             "repair-replaces",
         ],
+        keywords: "Dynamo Cassandra ScyllaDB Riak eventual consistency vector clock CAP 最终一致 向量时钟",
         ..Details::of::<Self>()
     };
 }

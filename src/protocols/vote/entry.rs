@@ -56,6 +56,7 @@ impl Listed for Vote {
             "counts-heads",
             "counts-twice",
         ],
+        keywords: "weighted voting Gifford 加权投票",
         ..Details::of::<Self>()
     };
 }

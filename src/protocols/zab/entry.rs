@@ -109,6 +109,7 @@ impl Listed for Zab {
             "stale-epoch",
             "unordered-channels",
         ],
+        keywords: "ZooKeeper atomic broadcast 原子广播",
         ..Details::of::<Self>()
     };
 }

@@ -58,8 +58,8 @@ fn breaks(claim: &Claim) -> bool {
 }
 
 impl Scenario {
-    /// Whether every word of `search` occurs in the scenario's texts, or in the name of its protocol or of a
-    /// property that its claims mention.
+    /// Whether every word of `search` occurs in the scenario's texts, in the name or keywords of its protocol, or in
+    /// the name of a property that its claims mention.
     #[must_use]
     pub fn is_about(&self, search: &str) -> bool {
         let properties = self.claims.iter().filter_map(|claim| match claim.what {
@@ -73,14 +73,18 @@ impl Scenario {
             | What::Answered { .. } => None,
         });
         let words = [&self.title, &self.text].into_iter().chain(self.story.iter().map(|beat| &beat.say));
-        let mut said = vec![self.id.to_lowercase()];
+        let mut said = vec![self.id.to_lowercase(), self.entry.keywords.to_lowercase()];
         said.extend(properties.clone().map(|word| word.id.to_lowercase()));
         let names = properties.map(|word| word.name).chain([self.spec().name]).map(Words::from);
         let words = words.cloned().chain(names);
         said.extend(
             words.flat_map(|words| Lang::ALL.iter().map(move |lang| words.own(*lang).to_lowercase())),
         );
-        search.to_lowercase().split_whitespace().all(|word| said.iter().any(|text| text.contains(word)))
+        search
+            .to_lowercase()
+            .replace('-', " ")
+            .split_whitespace()
+            .all(|word| said.iter().any(|text| text.contains(word)))
     }
 }
 
@@ -102,7 +106,20 @@ mod tests {
     fn a_search_finds_words_protocols_and_properties() {
         let found = |search: &str| gallery().iter().filter(|(_, scenario)| scenario.is_about(search)).count();
         assert!(found("election safety") >= 2 && found("PAUSE lock") >= 1 && found("选举") >= 1);
-        assert!(found("five servers keep one log") >= 1, "what stands on a card");
+        assert!(found("five keep copies of one log") >= 1, "what stands on a card");
+        for (search, protocol) in [
+            ("Byzantine", "pbft"),
+            ("BFT", "tendermint"),
+            ("split-brain", "primary-backup"),
+            ("脑裂", "primary-backup"),
+            ("etcd", "raft"),
+            ("ZooKeeper", "zab"),
+            ("Cassandra", "version-store"),
+            ("Redlock", "majority-lock"),
+        ] {
+            let is_found = |(_, it): &(_, Scenario)| it.entry.id == protocol && it.is_about(search);
+            assert!(gallery().iter().any(is_found), "{search}");
+        }
         assert_eq!((found("no such thing"), found("")), (0, gallery().len()));
     }
 }
