@@ -7,6 +7,7 @@ mod documents;
 mod fields;
 mod fuzz;
 mod gallery;
+mod legible;
 mod liars;
 mod manners;
 mod names;

@@ -6,7 +6,7 @@ use crate::model::picture::{Card, Chip, Label, Layout, Logs};
 use crate::model::{Key, NodeSet};
 
 /// The most members that a card has room to name.
-const NAMED_MAX: usize = 4;
+const NAMED_MAX: usize = 2;
 
 const LABELS: &[Label] = &[
     Label::new("Attempt", text!("attempt: {votes} of {total}")),
@@ -22,7 +22,7 @@ pub(super) fn card(node: &DynamicVoting, config: &Config, card: &mut Card) {
     if electorate.weights().iter().any(|weight| *weight != 1) {
         card.row(text!("own votes"), Some(Chip::of(electorate.weight(NodeSet::only(node.detector.me())))));
     }
-    card.row(text!("last primary"), Some(members(&history.last)));
+    card.row(text!("group"), Some(members(&history.last)));
     card.row(text!("attempt"), history.attempts.last().map(|attempt| members(attempt).pending()));
     let so_far = |present: NodeSet| votes(electorate.count(&history.last, present)).pending();
     let (label, chip) = match node.seat.map(|seat| (seat.stage, seat.members)) {
@@ -33,7 +33,7 @@ pub(super) fn card(node: &DynamicVoting, config: &Config, card: &mut Card) {
         Some((Stage::Refused(Lack::VotesOfAttempt(count)), _)) => {
             (text!("of the attempt"), votes(count).refused())
         }
-        Some((Stage::Formed(count), _)) => (text!("formed with"), votes(count).coloured(history.last.epoch)),
+        Some((Stage::Formed(count), _)) => (text!("votes"), votes(count).coloured(history.last.epoch)),
     };
     card.row(label, Some(chip));
     let value = node.store.kv.get(Key(0)).map(Chip::of);

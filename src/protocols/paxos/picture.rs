@@ -35,8 +35,11 @@ pub(super) fn layout(config: &Config) -> Layout {
 pub(super) fn card(node: &Paxos, config: &Config, card: &mut Card) {
     let Paxos { me, acceptor, proposer, learner } = node;
     let (proposes, accepts) = (config.proposers.contains(*me), config.acceptors.contains(*me));
+    let (proposed, wanted) = (proposer.proposed(), proposer.wanted());
+    let adopts = wanted.is_some() && proposed.is_some_and(|(_, command)| command.op.value() != wanted);
     if proposes && !accepts {
-        card.row(text!("wants"), proposer.wanted().map(|value| Chip::of(value).pending()));
+        let chip = wanted.map(Chip::of).map(if adopts { Chip::refused } else { Chip::pending });
+        card.row(text!("wants"), chip);
         card.row(text!("ballot"), proposer.ballot().map(Chip::epoch));
     }
     if accepts {
@@ -49,10 +52,11 @@ pub(super) fn card(node: &Paxos, config: &Config, card: &mut Card) {
     match learner.decided().filter(|_| proposes || !accepts) {
         Some(command) => card.row(text!("learned"), [Chip::of(command.op.value())]),
         None if proposes => {
-            let proposed = proposer.proposed();
-            let chip =
-                proposed.map(|(ballot, command)| Chip::of(command.op.value()).coloured(ballot).pending());
-            card.row(text!("proposes"), chip);
+            let chip = proposed.map(|(ballot, command)| Chip::of(command.op.value()).coloured(ballot));
+            match adopts {
+                true => card.row(text!("adopts"), chip),
+                false => card.row(text!("proposes"), chip.map(Chip::pending)),
+            }
         }
         None if !accepts => card.row(text!("learned"), None),
         None => {}

@@ -2,7 +2,7 @@
 
 use super::shape::{Shape, round};
 use crate::model::NodeId;
-use crate::view::scene::geometry::{shortened, width};
+use crate::view::scene::geometry::{LEGIBLE, shortened, width};
 use crate::view::{Lanes, Pane, WindowMark};
 
 /// The height of the time axis above the lanes, in pixels.
@@ -36,8 +36,7 @@ pub fn sign(x: f64) -> String {
 #[must_use]
 pub fn name_size(lanes: &Lanes) -> f64 {
     let size = match lanes.width {
-        _ if lanes.pitch < 20.0 => 10.0,
-        width if width < 560.0 => 11.0,
+        width if width < 560.0 || lanes.pitch < 20.0 => LEGIBLE,
         _ => 12.5,
     };
     size * lanes.scale
@@ -54,8 +53,8 @@ pub fn name(lanes: &Lanes, id: NodeId, weight: u8) -> Vec<Shape> {
 pub fn named(lanes: &Lanes, id: NodeId, name: &str, weight: u8) -> Vec<Shape> {
     let (size, y) = (name_size(lanes), lanes.y(id) + 4.5);
     if name.len() > 4 || !name.is_ascii() {
-        let name = shortened(name, size * 0.72, lanes.left - 8.0);
-        let size = size.min((lanes.left - 8.0) / width(&name, 1.0));
+        let name = shortened(name, LEGIBLE * 0.9, lanes.left - 6.0);
+        let size = size.min((lanes.left - 8.0) / width(&name, 1.0)).max(LEGIBLE);
         return vec![Shape::words("lane-name", (4.0, y), name).at([("font-size", size)])];
     }
     let has_room = lanes.left > 50.0;

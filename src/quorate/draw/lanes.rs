@@ -255,7 +255,7 @@ impl Bars<'_> {
 
     /// Writes the names of messages on their arrows where they do not overlap.
     fn words(&self, pen: &mut impl Pen, found: &[Arrow]) {
-        let size = 9.5 * self.lanes.scale;
+        let size = 11.0 * self.lanes.scale;
         // The texts written so far, each with its left and right edge and its height.
         let mut taken: Vec<(f64, f64, f64)> = Vec::new();
         let high = 13.0 * self.lanes.scale;

@@ -8,9 +8,10 @@ use super::shape::round;
 use std::collections::BTreeMap;
 
 /// The stylesheets, in the order in which the page loads them.
-const SHEETS: [&str; 3] = [
+const SHEETS: [&str; 4] = [
     include_str!("../../../www/base.css"),
     include_str!("../../../www/picture.css"),
+    include_str!("../../../www/timeline.css"),
     include_str!("../../../www/scene.css"),
 ];
 

@@ -1,4 +1,5 @@
-//! Draws the messages of a scene. Each is an arrow with a label that stays in its place, and a dot that travels along it.
+//! Draws the messages of a scene. Each is an arrow, and a dot that travels along it; equal ones share a label, which
+//! stays in its place. The message that has caused the moment stands out.
 //! Heartbeats, and messages in a crowd, are only dots.
 
 use super::parts::{chip_size, head, rect};
@@ -6,9 +7,9 @@ use super::room::Room;
 use super::{Sight, Target, Thing};
 use crate::draw::{Colour, Letters, Line, Pen, Shape};
 use crate::model::{Fact, NodeId, Span, Time, Tone, said};
-use crate::sim::{Flight, Health, Kind, MessageName};
+use crate::sim::{Detail, Flight, Health, Kind, Loss, MessageName};
 use crate::view::scene::clients::Errand;
-use crate::view::scene::geometry::{Point, Rect, along, beside, direction, distance};
+use crate::view::scene::geometry::{LEGIBLE, Point, Rect, along, beside, direction, distance};
 use crate::view::scene::places::Places;
 use crate::view::scene::wording::Wording;
 use crate::view::scene::{Scene, aside::Aside};
@@ -17,6 +18,8 @@ use crate::view::{Curve, Ink, ink, share};
 /// The most messages that are drawn as arrows, and the most labels.
 const ARROWS_MAX: usize = 24;
 const LABELS_MAX: usize = 9;
+/// Among so many first labels, that of a message which the sentence is about may cover something.
+const NAMED_MAX: usize = 3;
 /// The most arrows in a story while two quorums miss each other, which is then what matters.
 const BESIDE_GAP_MAX: usize = 4;
 /// About the most dots; more would only cover each other.
@@ -29,6 +32,8 @@ const LOST_AT: f64 = 2.0 / 3.0;
 /// answer for this long after it has come; the answer stays a few times as long.
 const ERRAND: Span = Span::ms(6);
 const ANSWER_STAYS: u64 = 4;
+/// The most records in which messages are looked for that have just arrived, or were dropped.
+const RECORDS_BACK: usize = 64;
 
 /// A message as it is drawn.
 #[derive(Clone, Debug, PartialEq)]
@@ -40,6 +45,10 @@ pub(in crate::draw) struct Arrow {
     font: f64,
     is_answer: bool,
     is_lost: bool,
+    /// Whether it is between nodes that the sentence is not about.
+    is_faint: bool,
+    /// Whether the sentence is about it: it has just arrived, or comes from a node that is pointed out.
+    is_named: bool,
     /// The time in which it is seen.
     pub seen: (Time, Time),
     motion: Motion,
@@ -52,6 +61,8 @@ enum Motion {
     Errand(Time),
     /// It has just arrived.
     Arrived,
+    /// It was dropped by hand a moment ago.
+    Dropped,
 }
 
 /// The messages of a moment.
@@ -82,14 +93,20 @@ impl Arrows {
         self.holds_back = sight.is_told
             && scene.quorums.is_fresh
             && matches!(scene.aside, Aside::Logs(_) | Aside::Chosen(_));
-        let font = places.sizes.font - 1.0;
+        let font = (places.sizes.font - 1.0).max(LEGIBLE);
         let message = |from: NodeId, to: NodeId, fact: &Fact, seen, motion| {
             let tone = spec.messages.get(usize::from(fact.code)).map(|word| word.tone);
             let (curve, ink, text) = (route(places, from, to), ink(spec, fact), words.message(from, fact));
-            let is_lost = matches!(motion, Motion::Flies(Flight { lost: Some(_), .. }));
+            let is_lost = matches!(motion, Motion::Dropped | Motion::Flies(Flight { lost: Some(_), .. }));
+            let asker = &scene.actors[if tone == Some(Tone::Yes) { to } else { from }.index()];
+            let is_of_rival =
+                asker.is_rival && ink == Ink::Hue(words.hue(frame.nodes[asker.id.index()].epoch));
+            let is_shown = |node| sight.shown.is_empty() || sight.shown.contains(node);
             Arrow {
                 curve,
-                ink,
+                ink: if is_of_rival { Ink::Hue(asker.hue) } else { ink },
+                is_named: motion == Motion::Arrived || sight.shown.contains(from),
+                is_faint: !is_shown(from) && !is_shown(to) && !is_lost && motion != Motion::Arrived,
                 text,
                 label: None,
                 font,
@@ -110,7 +127,7 @@ impl Arrows {
         // The message that has caused the moment on show.
         if let Some(last) = trace.event(frame.event).first().filter(|last| last.at() == frame.at) {
             let now = trace.records_until(frame.event);
-            let records = trace.records()[now.saturating_sub(64)..now]
+            let records = trace.records()[now.saturating_sub(RECORDS_BACK)..now]
                 .iter()
                 .rev()
                 .take_while(|record| record.at() == frame.at);
@@ -123,6 +140,23 @@ impl Arrows {
                 let arrow =
                     message(record.peer, record.node, &fact, (frame.at, frame.at + Span(1)), Motion::Arrived);
                 all.extend(Some(arrow).filter(|arrow| arrow.ink != Ink::Grey));
+            }
+        }
+        // A message that is dropped is gone at once, so its cross stays for a while.
+        let (stays, now) = (Span(ERRAND.0 * ANSWER_STAYS), trace.records_until(frame.event));
+        let lately = trace.records()[..now].iter().rev().take(RECORDS_BACK);
+        for record in lately.take_while(|record| frame.at < record.at() + stays) {
+            if let Detail::Vanish { sent, why: Loss::Hand } = record.detail()
+                && let Some((sent, fact)) =
+                    trace.records().get(sent).and_then(|sent| Some((sent, sent.sends()?)))
+            {
+                all.push(message(
+                    sent.node,
+                    sent.peer,
+                    &fact,
+                    (record.at(), record.at() + stays),
+                    Motion::Dropped,
+                ));
             }
         }
         for (client, area) in scene.clients.iter().zip(&places.clients) {
@@ -252,6 +286,10 @@ impl Arrow {
         if let Motion::Flies(flight) = &self.motion { Some(flight.name()) } else { None }
     }
 
+    const fn opacity(&self) -> f64 {
+        if self.is_faint { 0.4 } else { 1.0 }
+    }
+
     fn area(&self) -> Rect {
         self.label.unwrap_or_else(|| Rect::at(self.curve.at(0.5), (16.0, 16.0)))
     }
@@ -269,7 +307,7 @@ impl Arrow {
                 let share = at.0.checked_sub(sent.0)? as f64 / ERRAND.0 as f64;
                 (share < 1.0 && !self.is_lost).then_some(if is_still { 0.5 } else { share })
             }
-            Motion::Arrived => None,
+            Motion::Arrived | Motion::Dropped => None,
         }
     }
 
@@ -279,7 +317,11 @@ impl Arrow {
         pen.begin();
         pen.move_to(way.start);
         pen.bend_to(way.control, way.end);
-        pen.stroke(Line(self.ink.into(), 1.8, if self.motion == Motion::Arrived { 0.9 } else { 0.42 }, true));
+        let (wide, opacity) = match self.motion {
+            Motion::Arrived => (3.2, 1.0),
+            Motion::Flies(_) | Motion::Errand(_) | Motion::Dropped => (1.8, 0.42 * self.opacity()),
+        };
+        pen.stroke(Line(self.ink.into(), wide, opacity, true));
         pen.begin();
         if self.is_lost {
             let (x, y) = way.end;
@@ -293,14 +335,14 @@ impl Arrow {
             pen.move_to(tip);
             pen.line_to(one);
             pen.line_to(other);
-            pen.fill(self.ink.into(), 1.0);
+            pen.fill(self.ink.into(), self.opacity());
         }
     }
 
     pub(in crate::draw) fn dot(&self, pen: &mut impl Pen, at: Point) {
         pen.begin();
         pen.arc(at, 5.0, 1.0);
-        pen.fill(self.ink.into(), 1.0);
+        pen.fill(self.ink.into(), self.opacity());
     }
 
     /// Draws the label: filled for a request, hollow for an answer.
@@ -348,6 +390,8 @@ fn errand(places: &Places, client: &Rect, errand: &Errand, is_next: bool, font: 
         font,
         is_answer,
         is_lost,
+        is_faint: false,
+        is_named: false,
         seen: (sent, until),
         motion,
     }
@@ -390,14 +434,17 @@ fn around(places: &Places, ends: [(Rect, bool); 2]) -> Curve {
 /// The way between two nodes. It bends around the side of a column or a row that has no room for it.
 fn route(places: &Places, from: NodeId, to: NodeId) -> Curve {
     let (one, other) = (places.body(from), places.body(to));
-    let curve = straight([(one, places.is_round(from)), (other, places.is_round(to))]);
+    let ends = [(one, places.is_round(from)), (other, places.is_round(to))];
+    let curve = straight(ends);
     let is_in_line = (one.x - other.x).abs() < 1.0 || (one.y - other.y).abs() < 1.0;
     let is_between = |(body, _): &(Rect, _)| {
         ![one, other].contains(body) && beside(body.centre(), curve.start, curve.end) < 20.0
     };
-    let is_short = distance(curve.start, curve.end) < 56.0 && !places.is_round(from);
+    let is_short = distance(curve.start, curve.end) < 56.0 * places.sizes.scale && !places.is_round(from);
+    let is_in_line = is_in_line && (is_short || places.is_round(from));
     if !is_in_line || !is_short && !places.bodies.iter().any(is_between) {
-        return curve;
+        // A line can be followed behind a circle, but not behind a card.
+        return if places.is_round(from) && places.is_round(to) { curve } else { around(places, ends) };
     }
     let (x, y) = direction(one.centre(), other.centre());
     let side = |body: Rect, ahead: f64| {
@@ -410,55 +457,54 @@ fn route(places: &Places, from: NodeId, to: NodeId) -> Curve {
     Curve { start, control: control.centre(), end }
 }
 
-/// Finds room for labels. One that had a place keeps it. Then the newest are served, and of equal ones the first is served before any second.
+/// Finds room for labels, one for all equal messages. Those that the sentence is about are served first; then those that
+/// had a place keep it; then the newest are served.
 fn label(all: &mut [Arrow], old: &[Arrow], mut room: Room, now: Time) {
-    let mut left = LABELS_MAX;
-    for arrow in all.iter_mut().filter(|arrow| now < arrow.seen.1) {
-        let Some(known) = old.iter().find(|known| known.is(arrow)) else { continue };
-        arrow.label = known.label.and_then(|kept| room.first((kept.w, kept.h), [kept.centre()]));
-        arrow.font = arrow.label.map_or(arrow.font, |_| known.font);
-        left = left.saturating_sub(arrow.label.is_some().into());
-    }
+    let kept = |arrow: &Arrow| {
+        old.iter().find(|known| known.is(arrow)).and_then(|known| Some((known.label?, known.font)))
+    };
     let mut order: Vec<usize> = (0..all.len()).collect();
     order.sort_by_cached_key(|place| match all[*place].motion {
-        Motion::Flies(flight) => now.0.saturating_sub(flight.sent.0) * 2,
-        Motion::Arrived => 1,
+        Motion::Arrived | Motion::Dropped => 0,
+        _ if all[*place].is_named => 1 + u64::from(kept(&all[*place]).is_none()),
+        _ if kept(&all[*place]).is_some() => 3,
+        Motion::Flies(flight) => 4 + now.0.saturating_sub(flight.sent.0),
         Motion::Errand(_) => u64::MAX,
     });
-    for (is_repeated, place) in
-        [false, true].into_iter().flat_map(|turn| order.iter().map(move |place| (turn, *place)))
-    {
-        let has_twin = all.iter().any(|other| other.label.is_some() && other.text == all[place].text);
+    let mut left = LABELS_MAX;
+    for place in order {
+        let is_equal = |other: &Arrow| (&other.text, other.ink) == (&all[place].text, all[place].ink);
+        let is_said = all.iter().any(|other| other.label.is_some() && is_equal(other));
         let arrow = &mut all[place];
         // The request that a client will make next has no label yet.
         let is_seen = now < arrow.seen.1
             && !matches!(arrow.motion, Motion::Errand(_) if !arrow.is_answer && !arrow.is_lost && arrow.seen.1.0 != u64::MAX);
-        if arrow.label.is_some() || has_twin != is_repeated || left == 0 || !is_seen {
+        if is_said || left == 0 || !is_seen || arrow.is_faint {
             continue;
         }
         let end = if arrow.is_lost { 0.55 } else { 1.0 };
         let on = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8].map(|share| arrow.curve.at(share * end));
-        // On the line, or else smaller or beside it; furthest away only if no other arrow has this label.
+        // On the line, or else smaller, or beside it.
         let near: &[Point] =
             &[(0.0, 0.0), (0.0, -0.8), (0.0, 0.8), (-0.55, 0.0), (0.55, 0.0), (0.0, -1.7), (0.0, 1.7)];
         let far: &[Point] = &[(0.0, -2.9), (0.0, 2.9), (0.0, -3.8), (0.0, 3.8), (1.05, 0.0), (-1.05, 0.0)];
-        let tries: &[_] = if is_repeated {
-            &[(1.0, &near[..1]), (0.82, near), (0.82, &far[..2])]
-        } else {
-            &[(1.0, near), (0.82, near), (0.9, far)]
-        };
-        for (scale, offsets) in tries {
-            let size = chip_size(&arrow.text, arrow.font * scale);
+        let mut found =
+            kept(arrow).and_then(|(area, font)| Some((room.first((area.w, area.h), [area.centre()])?, font)));
+        for (scale, offsets) in [(1.0, near), (0.82, near), (0.9, far)] {
+            let font = (arrow.font * scale).max(LEGIBLE);
+            let size = chip_size(&arrow.text, font);
             let spots = offsets
                 .iter()
                 .flat_map(|(wide, high)| on.map(|(x, y)| (x + wide * size.0, y + high * size.1)));
-            arrow.label = room.first(size, spots);
-            if arrow.label.is_some() {
-                arrow.font *= scale;
-                break;
-            }
+            found = found.or_else(|| Some((room.first(size, spots)?, font)));
         }
-        left -= usize::from(arrow.label.is_some());
+        if found.is_none() && arrow.is_named && left + NAMED_MAX > LABELS_MAX {
+            let (middle, size) = (Rect::at(on[0], (4.0, 4.0)), chip_size(&arrow.text, LEGIBLE));
+            found = Some((room.beside(size, &[middle], on[0]), LEGIBLE));
+        }
+        if let Some((area, font)) = found {
+            (arrow.label, arrow.font, left) = (Some(area), font, left - 1);
+        }
     }
 }
 
@@ -476,7 +522,11 @@ fn timers(pen: &mut impl Pen, sight: &Sight, places: &Places) {
         }
         let left =
             (timer.fires_at - sight.frame.at).0 as f64 / (timer.fires_at - timer.set_at).0.max(1) as f64;
-        pen.arc(body.centre(), body.w / 2.0 + if places.is_plain { 2.5 } else { 4.0 }, left.clamp(0.0, 1.0));
+        pen.arc(
+            body.centre(),
+            body.w / 2.0 + if places.is_plain { 2.5 } else { 4.0 } * places.sizes.scale,
+            left.clamp(0.0, 1.0),
+        );
     }
     if any {
         pen.stroke(Line(Colour::INK_3, if places.is_plain { 1.5 } else { 2.5 }, 0.35, true));

@@ -1,13 +1,16 @@
 //! Draws what stands beside the nodes: their logs, the chosen value, or their levels.
 
-use super::parts::{chip, chip_class, chip_size, chips, chips_width, fitted, rect, text, tie, way};
+use super::parts::{
+    chip, chip_class, chip_size, chips, chips_width, fitted, has_room, rect, squeezed, text, tie, way,
+};
+use super::room::Room;
 use super::{PAINTERS, Sheet};
 use crate::draw::Shape;
 use crate::model::picture::Logs;
 use crate::model::{NodeId, said};
 use crate::view::HUES;
 use crate::view::scene::aside::{Aside, LogRow, Slot, Table};
-use crate::view::scene::geometry::{Rect, shortened, width};
+use crate::view::scene::geometry::{LEGIBLE, Rect, shortened, width};
 use crate::view::scene::wording::{CHANGES, Fill, Tag};
 
 impl Sheet<'_> {
@@ -36,9 +39,9 @@ impl Sheet<'_> {
             .rows
             .iter()
             .map(|row| width(self.name(row.node), font + 1.0))
-            .fold(32.0, f64::max)
+            .fold(font * 2.1, f64::max)
             .min(96.0);
-        let left = area.left() + names + 14.0;
+        let left = area.left() + names + font * 0.9;
         let slots = || table.rows.iter().flat_map(|row| row.slots.iter().zip(table.first..));
         let has_changes =
             slots().any(|(slot, _)| matches!(slot, Slot::Entry(tag, _) if tag.text.contains(CHANGES)));
@@ -50,7 +53,7 @@ impl Sheet<'_> {
         let first = if table.last <= columns { 1 } else { table.last + 2 - columns }.max(table.first);
         let pitch = ((area.right() - left) / f64::from(columns)).min(wide * 1.25);
         let x = |index: u32| left + (f64::from(index - first) + 0.5) * pitch;
-        let (head, foot) = if self.places.is_tight { (22.0, 22.0) } else { (28.0, 28.0) };
+        let [head, foot] = [font * if self.places.is_tight { 1.6 } else { 1.85 }; 2];
         let high = (area.h - head - foot) / table.rows.len() as f64;
         let top = area.top() + head / 2.0 - 2.0;
         let mut shapes = vec![text("dim bold start", (area.left(), top), font, said!(lang, "log"))];
@@ -59,11 +62,11 @@ impl Sheet<'_> {
         );
         for (row, place) in table.rows.iter().zip(0_u8..) {
             let y = area.top() + head + (f64::from(place) + 0.5) * high;
-            let name = shortened(self.name(row.node), font * 0.8, names);
-            let name = text("bold start", (area.left(), y), fitted(&name, font + 1.0, names), name);
+            let name = squeezed("bold start", (area.left(), y), font + 1.0, names, self.name(row.node));
             let mut inside = vec![tie(name, &row.node.to_string())];
             for index in first..first + columns {
-                let cell = Rect::at((x(index), y), (pitch - 5.0, high - (high * 0.16).max(4.0)));
+                let cell =
+                    Rect::at((x(index), y), (pitch - 5.0 * sizes.scale, high - (high * 0.16).max(3.0)));
                 let slot = row.slots.get((index - table.first) as usize).unwrap_or(&Slot::Empty);
                 inside.push(match slot {
                     // A log that ends before the columns says where.
@@ -110,21 +113,23 @@ impl Sheet<'_> {
             Slot::Hole => marked("sc-chip void", said!(self.words.lang, "hole")),
             Slot::Compacted => marked("sc-chip hollow hue-0", "…".to_owned()),
             Slot::Entry(tag, stamp) => {
-                let is_low = cell.h < 32.0 || stamp.is_empty();
-                let small = fitted(stamp, font - 4.5, if is_low { cell.w * 0.5 } else { cell.w - 4.0 });
-                let taken = if is_low { width(stamp, small) + 1.0 } else { 0.0 };
-                let size = fitted(&tag.text, font + 1.0, cell.w - 5.0 - taken);
+                let is_low = cell.h < 30.0 || stamp.is_empty();
+                let beside = if is_low { width(&tag.text, LEGIBLE) } else { 0.0 };
+                let stamp = if has_room(stamp, cell.w - 2.0 - beside) { stamp.as_str() } else { "" };
+                let taken = if is_low { width(stamp, LEGIBLE) + 1.0 } else { 0.0 };
+                let room = cell.w - 3.0 - taken;
+                let size = fitted(&tag.text, font + 1.0, room);
                 let (value, epoch) = match is_low {
                     true => (
                         (cell.x - taken / 2.0, cell.y - 1.0),
-                        (cell.x + (width(&tag.text, size) + 1.0) / 2.0, cell.y + 4.0),
+                        (cell.x + (width(&tag.text, size) + 1.0) / 2.0, cell.y + cell.h * 0.16),
                     ),
-                    false => ((cell.x, cell.y - cell.h * 0.16), (cell.x, cell.y + cell.h * 0.27)),
+                    false => ((cell.x, cell.y - cell.h * 0.18), (cell.x, cell.y + cell.h * 0.27)),
                 };
                 let inside = vec![
                     rect("", cell, corner),
-                    text("", value, size, &tag.text),
-                    text("stamp", epoch, small, stamp),
+                    squeezed("", value, size, room.max(cell.w - 3.0), &tag.text),
+                    text("stamp", epoch, LEGIBLE, stamp),
                 ];
                 tie(Shape::group(chip_class(tag), inside), &tag.ties)
             }
@@ -143,10 +148,20 @@ impl Sheet<'_> {
             true => said!(lang, "number: {epoch}", epoch),
             false => said!(lang, "small: {epoch}", epoch),
         };
-        let texts = [said!(lang, "committed"), said!(lang, "not yet"), number];
-        let font = (self.places.sizes.font - 2.0).min((area.w - 64.0) / width(&texts.concat(), 0.92));
+        let is_pale = |slot: &Slot| matches!(slot, Slot::Entry(tag, _) if tag.fill == Fill::Pale);
+        let last = match table.rows.iter().flat_map(|row| &row.slots).any(is_pale) {
+            true => (said!(lang, "not told yet"), Some("pale")),
+            false => (number, None),
+        };
+        let keys =
+            [(said!(lang, "committed"), Some("solid")), (said!(lang, "not yet"), Some("dashed")), last];
+        let all: String = keys.iter().map(|(words, _)| words.as_str()).collect();
+        let font = fitted(&all, self.places.sizes.font - 2.0, (area.w - 76.0) / 0.92);
         let (mut shapes, mut x) = (Vec::new(), area.left());
-        for (words, class) in texts.into_iter().zip([Some("solid"), Some("dashed"), None]) {
+        for (words, class) in keys {
+            if !has_room(&words, self.places.size.0 - x - if class.is_some() { 20.0 } else { 0.0 }) {
+                break;
+            }
             if let Some(class) = class {
                 shapes.push(Shape::group(
                     format!("sc-chip hue-0 {class}"),
@@ -217,7 +232,7 @@ impl Sheet<'_> {
 
     /// A line for each node, through its levels.
     fn levels(&mut self, lines: &[(NodeId, Vec<f64>)], changes: usize, area: &Rect) -> Vec<Shape> {
-        let font = self.places.sizes.font - 1.5;
+        let font = (self.places.sizes.font - 1.5).max(LEGIBLE);
         let all = || lines.iter().flat_map(|(_, levels)| levels.iter().copied());
         let (least, most) = (all().fold(f64::INFINITY, f64::min), all().fold(f64::NEG_INFINITY, f64::max));
         let plot = Rect::between(
@@ -249,16 +264,20 @@ impl Sheet<'_> {
                 said!(self.words.lang, "mean {mean}", mean),
             ));
         }
+        let mut names = Room::new(self.places.whole());
         for (node, levels) in lines {
             let points: Vec<_> = levels.iter().enumerate().map(point).collect();
             let (Some(first), Some(last)) = (points.first(), points.last()) else { continue };
             let name =
                 format!("{} {}", shortened(self.name(*node), font, 40.0), (levels[0] * 10.0).round() / 10.0);
-            let inside = vec![
+            let mut inside = vec![
                 Shape::path("sc-level", way(points.iter().copied())),
                 Shape::circle("sc-step on", *last, 4.0),
-                text("hued bold end", (first.0 - 7.0, first.1), fitted(&name, font, 62.0), name),
             ];
+            // Names that would overlap move aside, and are left out where that does not help.
+            let heights = [0.0, 0.5, -0.5, 1.0, -1.0].map(|by| (first.0 - 36.0, first.1 + by * font));
+            let free = names.first((58.0, font * 0.9), heights);
+            inside.extend(free.map(|at| squeezed("hued bold end", (first.0 - 7.0, at.y), font, 62.0, &name)));
             shapes.push(tie(Shape::group(format!("hue-{}", node.0 % HUES + 1), inside), &node.to_string()));
         }
         shapes

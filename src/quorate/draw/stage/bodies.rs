@@ -1,17 +1,13 @@
 //! Draws the groups, nodes and clients of a scene.
 
-use super::parts::{chips, chips_width, fitted, rect, text, tie, way};
+use super::parts::{chips, chips_width, fitted, has_room, rect, squeezed, text, tie, way};
 use super::{Sheet, Target, Thing, moved};
 use crate::draw::{Shape, round};
 use crate::model::picture::{Body, Frame, Places as Pattern};
 use crate::model::{NodeId, NodeSet, said};
 use crate::sim::Health;
 use crate::view::scene::actors::{Actor, Line};
-use crate::view::scene::geometry::{Point, Rect, shortened, width};
-use crate::view::scene::places::{BAR, INSET, TITLE};
-
-/// The smallest letters that are drawn, in pixels.
-const LEGIBLE: f64 = 6.0;
+use crate::view::scene::geometry::{LEGIBLE, Point, Rect, shortened, width};
 
 impl Sheet<'_> {
     /// The titles, boxes and feet of the groups, and the lines of grids and trees.
@@ -25,8 +21,8 @@ impl Sheet<'_> {
             }
             if let Some(title) = &crew.title {
                 let wide = width(title, sizes.font + 1.0);
-                let x = if is_boxed { area.left() + INSET + wide / 2.0 } else { area.x };
-                let at = (x, area.top() + TITLE * if is_boxed { 0.6 } else { 0.3 });
+                let x = if is_boxed { area.left() + sizes.inset + wide / 2.0 } else { area.x };
+                let at = (x, area.top() + sizes.title * if is_boxed { 0.6 } else { 0.3 });
                 self.room.take(Rect::at(at, (wide + 16.0, 26.0)));
                 shapes.push(text("dim bold", at, sizes.font + 1.0, title));
             }
@@ -35,9 +31,13 @@ impl Sheet<'_> {
                 continue;
             }
             let high = sizes.row + 3.0;
-            let mut row =
-                Rect::at((area.x, area.bottom() - INSET / 2.0 - high / 2.0), (area.w - 2.0 * INSET, high));
-            for line in crew.lines.iter().rev() {
+            let mut row = Rect::at(
+                (area.x, area.bottom() - sizes.inset / 2.0 - high / 2.0),
+                (area.w - 2.0 * sizes.inset, high),
+            );
+            let lines: Vec<&Line> =
+                kept(&crew.lines, self.places.rows - usize::from(crew.log.is_some())).collect();
+            for line in lines.into_iter().rev() {
                 shapes.extend(self.line(line, &row));
                 self.room.take(row);
                 self.drawing.spoken.extend(
@@ -115,35 +115,40 @@ impl Sheet<'_> {
 
     /// A dot for each vote on the edge of a node.
     fn pips(&self, actor: &Actor, own: &Rect, body: Body) -> impl Iterator<Item = Shape> {
-        let is_shown = actor.has_pips && !self.places.is_plain;
+        let (is_shown, scale) = (actor.has_pips && !self.places.is_plain, self.places.sizes.scale.max(0.75));
         (0..if is_shown { actor.weight } else { 0 }).map(move |pip| {
-            let along = (f64::from(pip) - f64::from(actor.weight - 1) / 2.0) * 10.0;
+            let along = (f64::from(pip) - f64::from(actor.weight - 1) / 2.0) * 10.0 * scale;
             let (sin, cos) = (along / (own.h / 2.0)).sin_cos();
             let at = match body == Body::Server {
                 true => (own.right() - own.h / 2.0 * (1.0 - cos), own.h / 2.0 * sin),
                 false => (along, own.top()),
             };
-            Shape::circle("node-pip", at, 4.2)
+            Shape::circle("node-pip", at, 4.2 * scale)
         })
     }
 
     fn server(&self, actor: &Actor, own: &Rect) -> Vec<Shape> {
         let font = self.places.sizes.font;
         let mut shapes = vec![rect("node-body", own, own.h)];
+        // Without room for its votes, a node still has its size and its pips.
         let votes = actor.votes.as_ref().filter(|_| !self.places.is_plain);
-        let name = shortened(&actor.name, font * 0.7, own.w - 4.0);
-        let size = fitted(&name, if self.places.is_plain { 12.0 } else { font + 3.0 }, own.w - 5.0);
-        if size * self.places.zoom >= LEGIBLE {
-            shapes.push(text(
-                "node-name bold",
-                (0.0, if votes.is_some() { -own.h * 0.12 } else { 0.0 }),
-                size,
-                name,
-            ));
+        let votes = votes.map(|votes| {
+            let duty = votes.split([',', '，']).next().unwrap_or(votes);
+            [votes, duty].into_iter().find(|votes| has_room(votes, own.w * 0.95)).unwrap_or_default()
+        });
+        let votes = votes.filter(|votes| !votes.is_empty());
+        let at = (0.0, if votes.is_some() { -(own.h * 0.12).max(6.0) } else { 0.0 });
+        if self.places.is_plain {
+            let number = actor.name.trim_start_matches(|letter: char| !letter.is_ascii_digit());
+            let name = [&actor.name, number].into_iter().find(|name| has_room(name, own.w - 3.0));
+            shapes.extend(name.map(|name| squeezed("node-name bold", at, 12.0, own.w - 3.0, name)));
+        } else {
+            shapes.push(squeezed("node-name bold", at, font + 3.0, own.w - 5.0, &actor.name));
         }
-        shapes.extend(votes.map(|votes| {
-            text("node-votes", (0.0, own.h * 0.19), fitted(votes, font - 2.5, own.w * 0.88), votes)
-        }));
+        let at = (0.0, (own.h * 0.19).max(7.0));
+        shapes.extend(
+            votes.map(|votes| text("node-votes", at, fitted(votes, font - 2.5, own.w * 0.88), votes)),
+        );
         if actor.is_crowned {
             let scale = own.h / 72.0;
             let points = [
@@ -165,7 +170,7 @@ impl Sheet<'_> {
 
     /// The chips, role and epoch below a server.
     fn notes(&mut self, actor: &Actor, area: &Rect, has_steppers: bool) -> Shape {
-        let font = self.places.sizes.font - 1.0;
+        let font = (self.places.sizes.font - 1.0).max(LEGIBLE);
         let (mut shapes, mut y) = (Vec::new(), area.h / 2.0 + if has_steppers { 32.0 } else { 3.0 });
         if actor.is_crowned {
             self.room.take(Rect::at((area.x, area.top() - 12.0), (30.0, 22.0)));
@@ -173,10 +178,11 @@ impl Sheet<'_> {
         if !self.places.is_plain {
             let tags: Vec<_> = actor.lines.iter().flat_map(|line| line.tags.clone()).take(3).collect();
             if !tags.is_empty() {
-                let row = Rect::at((0.0, y + 14.0), (chips_width(&tags, font).min(area.w + 60.0), 26.0));
+                let row =
+                    Rect::at((0.0, y + font), (chips_width(&tags, font).min(area.w + 60.0), font * 1.85));
                 shapes.extend(chips(&tags, &row, 0.5, font));
                 self.room.take(Rect::at((area.x, area.y + row.y), (row.w, row.h)));
-                y += 28.0;
+                y += font * 2.0;
             }
             let class = match actor.health {
                 Health::Up if actor.rank > 0 => "hued bold",
@@ -187,11 +193,12 @@ impl Sheet<'_> {
             let epoch = actor.epoch.iter().filter(|_| !self.places.is_tight).map(|epoch| (epoch, "dim"));
             for (words, class) in role.chain(epoch) {
                 let size = fitted(words, font, area.w + 80.0);
-                let line = Rect::at((area.x, area.y + y + 9.0), (width(words, size), 16.0))
+                let (high, middle) = (font * 1.15, y + font * 0.65);
+                let line = Rect::at((area.x, area.y + middle), (width(words, size), high))
                     .within(&self.places.whole());
-                shapes.push(text(&format!("rimmed {class}"), (line.x - area.x, y + 9.0), size, words));
+                shapes.push(text(&format!("rimmed {class}"), (line.x - area.x, middle), size, words));
                 self.room.take(line);
-                y += 16.0;
+                y += high;
             }
         }
         moved(Shape::group(format!("words hue-{}", actor.hue), shapes), area.centre())
@@ -217,29 +224,30 @@ impl Sheet<'_> {
 
     fn card(&self, actor: &Actor, own: &Rect, body: Body) -> Vec<Shape> {
         let (sizes, is_tight) = (self.places.sizes, self.places.is_tight);
-        let inner = own.grown(if is_tight { -8.0 } else { -14.0 });
+        let inner = own.grown(if is_tight { -8.0 } else { -14.0 } * sizes.scale);
         let mut shapes = Vec::new();
         let mut y = own.top();
         if body == Body::Storage {
-            let [left, top, wide, high, half] =
-                [own.left(), own.top() + 12.0, own.w, own.h - 24.0, own.w / 2.0].map(round);
-            let rim = |sweep: u8, sign: &str| format!("a{half} 12 0 0 {sweep} {sign}{wide} 0");
+            let deep = 12.0 * sizes.scale;
+            let [left, top, wide, high, half, deep] =
+                [own.left(), own.top() + deep, own.w, own.h - 2.0 * deep, own.w / 2.0, deep].map(round);
+            let rim = |sweep: u8, sign: &str| format!("a{half} {deep} 0 0 {sweep} {sign}{wide} 0");
             shapes.push(Shape::path(
                 "node-body",
                 format!("M{left} {top}v{high}{}v-{high}{}z", rim(0, ""), rim(0, "-")),
             ));
             shapes.push(Shape::path("node-rim", format!("M{left} {top}{}", rim(0, ""))));
-            y += 19.0;
+            y += 19.0 * sizes.scale;
         } else {
-            shapes.push(rect("node-body", own, 14.0));
+            shapes.push(rect("node-body", own, 14.0 * sizes.scale));
         }
-        let (mut x, line) = (inner.left(), y + if is_tight { 15.0 } else { 22.0 });
+        let (mut x, line) = (inner.left(), y + sizes.head * if is_tight { 0.35 } else { 0.55 });
         if body == Body::Client {
-            shapes.push(person((x + 8.0, line), 0.45));
-            x += 22.0;
+            shapes.push(person((x + sizes.font * 0.55, line), sizes.font * 0.03));
+            x += sizes.font * 1.5;
         }
-        let name = shortened(&actor.name, sizes.font * 0.8, inner.right() - x);
-        let size = fitted(&name, sizes.font + 2.0, inner.right() - x);
+        let name = shortened(&actor.name, LEGIBLE, inner.right() - x + 4.0);
+        let size = fitted(&name, sizes.font + 2.0 * sizes.scale * sizes.scale, inner.right() - x);
         let used = x + width(&name, size) + 8.0;
         shapes.push(text("node-name bold start", (x, line), size, name));
         let class = match actor.health {
@@ -249,20 +257,21 @@ impl Sheet<'_> {
         };
         // The role stands beside the steps if there are any, and else in the head.
         let role = actor.role.as_ref().filter(|_| actor.step.is_none() || is_tight);
-        let note: Vec<&str> = actor.votes.iter().chain(role).map(String::as_str).collect();
-        let note = note.join(" · ");
+        let (at, room, end) = match is_tight {
+            true => ((inner.left(), y + sizes.head * 0.77), inner.w, "start"),
+            false => ((inner.right(), line), inner.right() - used, "end"),
+        };
+        let whole = actor.votes.iter().chain(role).map(String::as_str).collect::<Vec<_>>().join(" · ");
+        // Pips show the votes too.
+        let note = role.filter(|_| !has_room(&whole, room)).unwrap_or(&whole);
         if !note.is_empty() {
-            let (at, room, end) = match is_tight {
-                true => ((inner.left(), line + 17.0), inner.w, "start"),
-                false => ((inner.right(), line), inner.right() - used, "end"),
-            };
-            let note = shortened(&note, sizes.font * 0.62, room);
-            shapes.push(text(&format!("{class} {end}"), at, fitted(&note, sizes.font - 1.5, room), note));
+            shapes.push(squeezed(&format!("{class} {end}"), at, sizes.font - 1.5, room, note));
         }
         y += sizes.head;
         if let Some((step, count)) = actor.step {
             let y = y + sizes.row / 2.0 - 2.0;
-            let pitch = if is_tight { (inner.w - 14.0) / (count.max(2) - 1) as f64 } else { 20.0 };
+            let pitch =
+                if is_tight { (inner.w - 14.0) / (count.max(2) - 1) as f64 } else { 20.0 * sizes.scale };
             let dot = |place: usize| (inner.left() + 7.0 + pitch * place as f64, y);
             shapes.push(Shape::path("sc-steps", way([dot(0), dot(count - 1)])));
             shapes.extend((0..count).map(|place| {
@@ -275,60 +284,65 @@ impl Sheet<'_> {
             let room = inner.right() - dot(count - 1).0 - 12.0;
             let role = actor.role.as_ref().filter(|_| !is_tight);
             shapes.extend(role.map(|role| {
-                text(&format!("{class} end"), (inner.right(), y), fitted(role, sizes.font - 1.0, room), role)
+                squeezed(&format!("{class} end"), (inner.right(), y), sizes.font - 1.0, room, role)
             }));
         }
         y += if actor.step.is_some() { sizes.row } else { 0.0 };
-        for line in &actor.lines {
-            shapes.extend(self.line(line, &Rect::at((0.0, y + sizes.row / 2.0 - 2.0), (inner.w, sizes.row))));
+        for line in kept(&actor.lines, self.places.rows.saturating_sub(actor.step.is_some().into())) {
+            shapes.extend(
+                self.line(line, &Rect::at((1.5, y + sizes.row / 2.0 - 2.0), (inner.w + 3.0, sizes.row))),
+            );
             y += sizes.row;
             if let Some(share) = line.bar {
                 let bar = |share: f64| {
-                    Rect::between((inner.left(), y), (inner.left() + inner.w * share, y + BAR - 5.0))
+                    Rect::between((inner.left(), y), (inner.left() + inner.w * share, y + sizes.bar * 0.58))
                 };
                 let hue = line.tags.first().map_or(0, |tag| tag.hue);
                 shapes.extend([
                     rect("sc-track", &bar(1.0), 3.0),
                     rect(format!("sc-bar hue-{hue}"), &bar(share), 3.0),
                 ]);
-                y += BAR;
+                y += sizes.bar;
             }
         }
         shapes
     }
 
-    /// A row: its label at the left, and its chips at the right. Both shrink if they would meet.
+    /// A row: its label at the left, and its chips at the right. Both shrink if they would meet, and then the label is
+    /// cut.
     fn line(&self, line: &Line, row: &Rect) -> Vec<Shape> {
         let font = self.places.sizes.font - 0.5;
-        if line.label.is_empty() {
-            return chips(&line.tags, row, 0.0, font);
-        }
-        let (label, wanted) = (width(line.label, font) * 0.9 + 5.0, chips_width(&line.tags, font).max(12.0));
-        let scale = (row.w / (label + wanted)).clamp(0.72, 1.0);
-        let mut shapes = vec![text("dim start", (row.left(), row.y), font * scale, line.label)];
+        let room = row.w - chips_width(&line.tags, LEGIBLE).max(10.0);
+        let first = line.label.split(' ').next().unwrap_or_default();
+        let cut =
+            first.char_indices().filter(|(end, _)| *end >= 3).map(|(end, _)| format!("{}.", &first[..end]));
+        let mut labels =
+            cut.chain([first, line.label].map(str::to_owned)).filter(|label| has_room(label, room));
+        let Some(label) = &labels.next_back().filter(|label| !label.is_empty()) else {
+            return chips(&line.tags, row, f64::from(u8::from(!line.label.is_empty())), font);
+        };
+        let wanted = width(label, font) * 0.9 + 5.0 + chips_width(&line.tags, font).max(12.0);
+        let size = (font * (row.w / wanted).min(1.0)).max(LEGIBLE);
+        let mut shapes = vec![text("dim start", (row.left(), row.y), size, label)];
         if line.tags.is_empty() {
-            shapes.push(text("dim end", (row.right() - 6.0, row.y), font, "–"));
+            shapes.push(text("dim end", (row.right() - 4.0, row.y), size, "–"));
         }
-        let rest = Rect::between((row.left() + label * scale, row.top()), (row.right(), row.bottom()));
-        shapes.extend(chips(&line.tags, &rest, 1.0, font));
+        shapes.extend(chips(&line.tags, row, 1.0, size));
         shapes
     }
 
     /// Adds the clients.
     pub(super) fn clients(&mut self) {
-        let (font, is_tight) = (self.places.sizes.font, self.places.is_tight);
+        let font = self.places.sizes.font;
         for (client, area) in self.scene.clients.iter().zip(&self.places.clients) {
             let own = Rect::at((0.0, 0.0), (area.w, area.h));
             let lines = own.bottom() - font * 0.6;
-            let state = shortened(&client.state, font * 0.72, own.w + 14.0);
+            let figure = (own.h - font * 2.5) / 46.0;
             let shapes = vec![
                 rect("node-focus", &own, 12.0),
-                person(
-                    (0.0, own.top() + if is_tight { 15.0 } else { 24.0 }),
-                    if is_tight { 0.62 } else { 1.0 },
-                ),
+                person((0.0, own.top() + 24.0 * figure), figure),
                 text("dim rimmed", (0.0, lines - font * 1.15), font - 1.5, &client.name),
-                text("hued bold rimmed", (0.0, lines), fitted(&state, font, own.w + 14.0), state),
+                squeezed("hued bold rimmed", (0.0, lines), font, own.w + 22.0, &client.state),
             ];
             let mood = match client.is_done {
                 Some(true) => "served",
@@ -355,6 +369,17 @@ impl Sheet<'_> {
     pub(super) fn name(&self, node: NodeId) -> &str {
         &self.scene.actors[node.index()].name
     }
+}
+
+/// At most so many rows of a card. Empty ones give way first, and then the last ones.
+fn kept(lines: &[Line], most: usize) -> impl Iterator<Item = &Line> {
+    let mut surplus = lines.len().saturating_sub(most);
+    let stays = move |line: &&Line| {
+        let goes = surplus > 0 && line.tags.is_empty();
+        surplus -= usize::from(goes);
+        !goes
+    };
+    lines.iter().filter(stays).take(most)
 }
 
 /// The head and shoulders of a person, 42 units high at scale 1.

@@ -1,24 +1,25 @@
 //! Draws what lies below the nodes: the shapes of quorums, the sides of a partition with their wall, and links. Each
 //! function returns that layer, and the words that belong to it.
 
-use super::parts::{chip, chip_size, cross, head, rect, text, way};
+use super::parts::{chip, chip_size, cross, fitted, head, rect, text, way};
 use super::{Sheet, Target, Thing};
 use crate::draw::Shape;
 use crate::model::{NodeId, NodeSet, said};
 use crate::view::names;
-use crate::view::scene::geometry::{Point, Rect, along, direction, distance, middle, width};
+use crate::view::scene::geometry::{LEGIBLE, Point, Rect, along, direction, distance, middle, width};
 use crate::view::scene::network::LinkState;
 use crate::view::scene::wording::{Fill, Tag};
 
 impl Sheet<'_> {
     /// The width of the margin that marks a node as a member.
     fn margin(&self, node: NodeId) -> f64 {
-        match (self.places.is_round(node), self.places.is_tight || self.places.is_plain) {
+        let margin = match (self.places.is_round(node), self.places.is_tight || self.places.is_plain) {
             (true, false) => 21.0,
             (true, true) => 12.0,
             (false, false) => 12.0,
             (false, true) => 7.0,
-        }
+        };
+        margin * self.places.sizes.scale
     }
 
     fn halos(&self, nodes: NodeSet) -> Vec<Rect> {
@@ -39,8 +40,7 @@ impl Sheet<'_> {
             bands += &way([centre(from), centre(to)]);
             joined.insert(to);
         }
-        let wide = if self.places.is_plain { 22.0 } else { self.places.sizes.radius * 1.5 };
-        let bands = Shape::path("", bands).at([("stroke-width", wide)]);
+        let bands = Shape::path("", bands).at([("stroke-width", self.places.sizes.radius * 1.5)]);
         Shape::group(class, nodes.iter().map(|node| self.halo("", node)).chain([bands]).collect())
     }
 
@@ -124,24 +124,29 @@ impl Sheet<'_> {
             let own = Some(quorum.members.minus(quorums.both))
                 .filter(|own| !own.is_empty())
                 .unwrap_or(quorum.members);
-            let size = (width(&quorum.title, font + 1.5).max(width(&quorum.detail, font - 1.0)), font * 2.6);
+            let small = (font - 1.0).max(LEGIBLE);
+            let large = fitted(&quorum.title, font + 1.5, self.places.size.0 * 0.45);
+            let size = (width(&quorum.title, large).max(width(&quorum.detail, small)), font * 2.6);
             let side = self.scene.sides.iter().map(|side| side.nodes).find(|side| side.and(own) == own);
             let area = self.nearer(size, own, side.unwrap_or(NodeSet::full(self.scene.actors.len())));
             words.push(Shape::group(
                 format!("hue-{}", quorum.hue),
                 vec![
-                    text("hued bold rimmed", (area.x, area.y - font * 0.62), font + 1.5, &quorum.title),
-                    text("hued rimmed", (area.x, area.y + font * 0.68), font - 1.0, &quorum.detail),
+                    text("hued bold rimmed", (area.x, area.y - font * 0.62), large, &quorum.title),
+                    text("hued rimmed", (area.x, area.y + font * 0.68), small, &quorum.detail),
                 ],
             ));
         }
         if !quorums.both.is_empty() {
             shapes.extend(quorums.both.iter().map(|node| self.halo("sc-both", node)));
-            let both = said!(lang, "in both");
+            let (both, class) = match quorums.is_double {
+                true => (said!(lang, "voted twice"), "bad bold rimmed"),
+                false => (said!(lang, "in both"), "bold rimmed"),
+            };
             let (halos, centre) = (self.halos(quorums.both), self.centre(quorums.both));
             let area = self.room.beside((width(&both, font + 1.5), font * 1.4), &halos, centre);
             self.drawing.spoken.push(format!("{}{}{both}", self.listed(quorums.both), lang.marks().colon));
-            words.push(text("bold rimmed", area.centre(), font + 1.5, both));
+            words.push(text(class, area.centre(), font + 1.5, both));
         }
         for note in &quorums.notes {
             let (tag, all) =
@@ -178,7 +183,7 @@ impl Sheet<'_> {
             shapes.push(if self.places.is_wall_straight {
                 let centres: Vec<Point> =
                     side.nodes.iter().map(|node| self.places.body(node).centre()).collect();
-                let wide = if self.places.is_plain { 44.0 } else { self.places.sizes.radius * 3.5 };
+                let wide = self.places.sizes.radius * 3.5;
                 let hull = Shape::path("hull", way(hull(centres)) + "z").at([("stroke-width", wide)]);
                 Shape::group(class, side.nodes.iter().map(|node| self.halo("", node)).chain([hull]).collect())
             } else {
@@ -224,7 +229,7 @@ impl Sheet<'_> {
                     ("cut", said!(lang, "Link {ends}, cut", ends))
                 }
                 LinkState::Slow(extra) => {
-                    let font = self.places.sizes.font - 2.0;
+                    let font = (self.places.sizes.font - 2.0).max(LEGIBLE);
                     let free = self.room.first(
                         (width(extra, font), font),
                         [0.62, 0.5, 0.75, 0.35].map(|share| along(from, to, share)),

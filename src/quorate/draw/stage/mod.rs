@@ -21,6 +21,7 @@ use crate::model::picture::Layout;
 use crate::model::{ClientId, Lang, NodeId, NodeSet};
 use crate::scenario::View;
 use crate::sim::{Cluster, Frame, MessageName};
+use crate::view::scene::aside::Aside;
 use crate::view::scene::geometry::{Point, Rect, along, beside};
 use crate::view::scene::places::{Needs, Places};
 use crate::view::scene::stakes::Stakes;
@@ -70,7 +71,7 @@ pub struct Sight<'a> {
     pub lang: Lang,
     /// The width and height of the picture, in pixels.
     pub size: (f64, f64),
-    /// The greatest zoom; at 1, ordinary text is 15 px high.
+    /// The greatest zoom; at 1, ordinary text is 15 px high. No text is ever under 11 px.
     pub zoom: f64,
     /// The view.
     pub view: View,
@@ -86,6 +87,10 @@ pub struct Sight<'a> {
     pub down: NodeSet,
     /// Whether that view has buttons for the votes.
     pub has_steppers: bool,
+    /// Whether a bar beside the picture shows the votes, so that the picture needs no bars of its own.
+    pub has_votes_beside: bool,
+    /// Whether a table beside the picture shows the logs, so that the picture leaves them out.
+    pub has_logs_beside: bool,
     /// The clocks in [`View::Sequence`].
     pub clocks: Clocks,
     /// The step of that view whose past is pointed out.
@@ -134,6 +139,8 @@ impl<'a> Sight<'a> {
             message,
             down,
             has_steppers,
+            has_votes_beside: false,
+            has_logs_beside: false,
             clocks,
             step,
         }
@@ -218,10 +225,16 @@ impl Stage {
             return is_new;
         }
         let is_trial = sight.view == View::Quorums;
-        let scene = match is_trial {
+        let mut scene = match is_trial {
             true => Scene::of_quorums(&words, sight.frame, sight.down),
             false => Scene::of(&words, sight.frame, sight.is_told, sight.violation),
         };
+        if sight.has_votes_beside {
+            scene.drop_bars();
+        }
+        if sight.has_logs_beside && matches!(scene.aside, Aside::Logs(_)) {
+            scene.aside = Aside::Nothing;
+        }
         let has_steppers = is_trial && sight.has_steppers;
         let needs = Needs::of(&scene, sight.size, sight.zoom, has_steppers);
         let accused = sight.violation.and_then(|place| sight.run.violations().get(place));

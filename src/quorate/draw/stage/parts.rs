@@ -1,11 +1,12 @@
 //! The smallest parts of a drawing: texts, rectangles, lines and chips.
 
 use crate::draw::{Shape, round};
-use crate::view::scene::geometry::{Point, Rect, direction, width};
+use crate::view::scene::geometry::{LEGIBLE, Point, Rect, direction, shortened, width};
 use crate::view::scene::wording::{Fill, Tag};
 
 /// A text whose middle is at the height of a point. `start` or `end` among its classes aligns it; else it is centred.
 pub(super) fn text(class: &str, (x, y): Point, size: f64, text: impl Into<String>) -> Shape {
+    let size = size.max(LEGIBLE);
     Shape::words(format!("sc-text {class}"), (x, y + size * 0.35), text).at([("font-size", size)])
 }
 
@@ -42,7 +43,8 @@ pub(super) fn cross((x, y): Point, half: f64) -> String {
 
 /// The size of a chip with a text.
 pub(super) fn chip_size(text: &str, font: f64) -> Point {
-    ((width(text, font) + font).max(font * 1.8), font * 1.75)
+    let font = font.max(LEGIBLE);
+    ((width(text, font) + font * if font > LEGIBLE { 1.0 } else { 0.6 }).max(font * 1.8), font * 1.75)
 }
 
 /// The classes of a chip.
@@ -66,9 +68,16 @@ pub(super) fn chip(tag: &Tag, at: Point, font: f64) -> Shape {
     )
 }
 
-/// Chips side by side in an area, at a share of its spare width from the left. They shrink if they would not fit.
+/// Chips side by side in an area, at a share of its spare width from the left. If they would not fit, they shrink,
+/// and then the last ones are left out.
 pub(super) fn chips(tags: &[Tag], area: &Rect, share: f64, font: f64) -> Vec<Shape> {
-    let font = font * (area.w / chips_width(tags, font)).min(1.0);
+    let font = (font * (area.w / chips_width(tags, font)).min(1.0)).max(LEGIBLE);
+    let (mut tags, room) = (tags.to_vec(), area.w + 4.0);
+    while tags.len() > 1 && chips_width(&tags, font) > room {
+        tags.pop();
+    }
+    tags.iter_mut().for_each(|tag| tag.text = shortened(&tag.text, font, room - font * 0.5));
+    let tags = &tags[..];
     let mut x = area.left() + (area.w - chips_width(tags, font)) * share;
     let one = |tag: &Tag| {
         let (wide, _) = chip_size(&tag.text, font);
@@ -82,9 +91,19 @@ pub(super) fn chips_width(tags: &[Tag], font: f64) -> f64 {
     (tags.iter().map(|tag| chip_size(&tag.text, font).0 + font * 0.3).sum::<f64>() - font * 0.3).max(1.0)
 }
 
-/// The font size, up to `font`, at which a text has room.
+/// The font size, up to `font`, at which a text has room; or else the least one.
 pub(super) fn fitted(text: &str, font: f64, room: f64) -> f64 {
-    font.min(room / width(text, 1.0).max(0.1))
+    font.min(room / width(text, 1.0).max(0.1)).max(LEGIBLE)
+}
+
+/// Whether a text has room in the smallest letters. Those that are not bold take less than their estimate.
+pub(super) fn has_room(text: &str, room: f64) -> bool {
+    width(text, LEGIBLE) * 0.9 <= room
+}
+
+/// A text that shrinks to its room, and is cut if that is not enough.
+pub(super) fn squeezed(class: &str, at: Point, font: f64, room: f64, words: &str) -> Shape {
+    text(class, at, fitted(words, font, room), shortened(words, LEGIBLE * 0.9, room))
 }
 
 /// Gives a shape the keys by which a sentence points at it.

@@ -1,12 +1,12 @@
 //! Draws a sequence diagram: the last steps up to the moment on show, each in a column of its own; where all vote
 //! to all, a round of messages takes one column. Time runs to the right, or downwards in a narrow picture.
 
-use super::parts::{chip, chip_size, cross, fitted, head, rect, text, tie, way};
+use super::parts::{chip, chip_size, cross, fitted, head, rect, squeezed, text, tie, way};
 use super::room::Room;
 use super::{Clocks, Drawing, Sight, Target, Thing};
 use crate::draw::Shape;
 use crate::model::{NodeId, Tone, said};
-use crate::view::scene::geometry::{Point, Rect, along, distance, shortened, width};
+use crate::view::scene::geometry::{LEGIBLE, Point, Rect, along, distance, width};
 use crate::view::scene::sequence::{Arrow, Carried, Sequence, Step};
 use crate::view::scene::wording::{Fill, Tag, Wording};
 use crate::view::scene::{DETAILED_MAX, Scene};
@@ -87,7 +87,7 @@ pub(super) fn draw(words: &Wording, sight: &Sight) -> Drawing {
     } else {
         sight.size.1 / (lanes * LANE + 2.0 * KEY)
     };
-    let zoom = sight.zoom.min(across).max(0.01);
+    let zoom = sight.zoom.min(across).max(1.0);
     let size = (sight.size.0 / zoom, sight.size.1 / zoom);
     let names = sequence.lanes.iter().map(|name| width(name, FONT + 2.0)).fold(0.0, f64::max).min(130.0);
     let (start, end, room) = if is_upright {
@@ -141,7 +141,7 @@ pub(super) fn draw(words: &Wording, sight: &Sight) -> Drawing {
     let (bands, roles) = diagram.bands();
     let (arrows, labels) = diagram.arrows();
     let key = diagram.key(sight.clocks);
-    let key = text("dim", (size.0 / 2.0, size.1 - KEY / 2.0), fitted(&key, FONT - 1.5, size.0 * 1.05), key);
+    let key = squeezed("dim", (size.0 / 2.0, size.1 - KEY / 2.0), FONT - 1.5, size.0 * 1.1, &key);
     Drawing { under: vec![lanes, bands, arrows], over: vec![roles, labels, clocks, key], ..diagram.drawing }
 }
 
@@ -156,10 +156,13 @@ impl Diagram<'_> {
             } else {
                 ("bold end", grid.start - 12.0, names)
             };
-            let short = shortened(name, FONT * 0.7, room);
+            // Lanes may be closer than their names are high.
+            if !grid.is_upright && !lane.is_multiple_of((LEGIBLE / grid.gap).ceil() as usize) {
+                continue;
+            }
             let key = lane.checked_sub(clients).map(|node| NodeId::at(node).to_string()).unwrap_or_default();
             shapes.push(tie(
-                text(class, grid.point(time, lane), fitted(&short, FONT + 2.0, room), short),
+                squeezed(class, grid.point(time, lane), grid.gap.min(FONT + 2.0), room, name),
                 &key,
             ));
         }
@@ -191,7 +194,11 @@ impl Diagram<'_> {
                 band.until.map_or(grid.now, |until| grid.time(until).max(edge(band.from) + grid.pitch / 2.0)),
             );
             let area = Rect::between(grid.point(from, band.lane), grid.point(until, band.lane));
-            let area = if grid.is_upright { Rect { w: 14.0, ..area } } else { Rect { h: 24.0, ..area } };
+            let area = if grid.is_upright {
+                Rect { w: 14.0, ..area }
+            } else {
+                Rect { h: grid.gap.min(27.0) - 3.0_f64.min(grid.gap / 2.0), ..area }
+            };
             let class =
                 band.hue.map_or_else(|| "sc-band failed".to_owned(), |hue| format!("sc-band hue-{hue}"));
             let font = if grid.is_upright { fitted(band.text, FONT - 2.0, grid.gap) } else { FONT - 1.0 };

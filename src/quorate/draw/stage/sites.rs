@@ -4,8 +4,7 @@ use super::parts::{cross, rect, text, way};
 use super::{Sheet, Target, Thing};
 use crate::draw::Shape;
 use crate::model::said;
-use crate::view::scene::geometry::{Rect, along, direction, width};
-use crate::view::scene::places::{INSET, TITLE};
+use crate::view::scene::geometry::{LEGIBLE, Rect, along, direction, width};
 
 impl Sheet<'_> {
     /// The boxes and their links, and the things among them. The title of a box, and a link, can be tapped.
@@ -26,7 +25,7 @@ impl Sheet<'_> {
                 self.room.take(Rect::at(middle, (20.0, 20.0)));
                 name = said!(lang, "Link {ends}, cut", ends = format!("{first} ↔ {second}"));
             } else if let Some(latency) = &trunk.latency {
-                let size = (width(latency, font - 3.0), font);
+                let size = (width(latency, (font - 3.0).max(LEGIBLE)), font);
                 let away = 4.0 + (size.0 * y.abs() + size.1 * x.abs()) / 2.0;
                 let at = (middle.0 + y * away, middle.1 - x * away);
                 self.room.take(Rect::at(at, size));
@@ -39,9 +38,9 @@ impl Sheet<'_> {
         for (place, area) in &self.places.sites {
             let own = &self.scene.sites[*place];
             let (name, class) = (&own.site.name, if own.is_down { "bad bold" } else { "dim bold" });
-            let y = area.top() + TITLE * 0.55;
+            let y = area.top() + self.places.sizes.title * 0.55;
             let title = Rect::at(
-                (area.left() + INSET + width(name, font) / 2.0, y),
+                (area.left() + self.places.sizes.inset + width(name, font) / 2.0, y),
                 (width(name, font) + 14.0, 26.0),
             );
             shapes.push(rect(if own.is_down { "sc-site down" } else { "sc-site" }, area, 16.0));
@@ -54,7 +53,7 @@ impl Sheet<'_> {
             if own.is_down {
                 let down = said!(lang, "down");
                 let note = Rect::at(
-                    (area.right() - INSET - width(&down, font - 2.0) / 2.0, y),
+                    (area.right() - self.places.sizes.inset - width(&down, font - 2.0) / 2.0, y),
                     (width(&down, font), 22.0),
                 );
                 spoken = format!("{spoken}{}{down}", lang.marks().comma);

@@ -1,9 +1,9 @@
 //! Draws the weight behind each signed vote as a bar, and the evidence after a fork.
 
 use super::Sheet;
-use super::parts::{chip, chip_size, fitted, rect, text, tie, way};
+use super::parts::{chip, chip_size, fitted, has_room, rect, squeezed, text, tie, way};
 use crate::draw::Shape;
-use crate::view::scene::geometry::{Rect, width};
+use crate::view::scene::geometry::{LEGIBLE, Rect, width};
 use crate::view::scene::stakes::{BARS_MAX, Bar, Proof, Stakes};
 
 impl Sheet<'_> {
@@ -26,7 +26,7 @@ impl Sheet<'_> {
     }
 
     fn stake_bar(&mut self, bar: &Bar, row: &Rect) -> Shape {
-        let font = self.places.sizes.font - 1.0;
+        let font = (self.places.sizes.font - 1.0).max(LEGIBLE);
         // If there is room, the mark of the quorum has its number below it.
         let foot = if row.h > 62.0 { font * 1.7 } else { 5.0 };
         let (line, top) = (row.top() + font * 0.7, row.top() + font * 1.55);
@@ -34,10 +34,7 @@ impl Sheet<'_> {
         let count = if bar.is_quorum { format!("{} ✓", bar.count) } else { bar.count.clone() };
         let room = row.w - width(&count, font) - 8.0;
         let mut inside = vec![
-            tie(
-                text("hued bold start", (row.left(), line), fitted(&bar.title, font, room), &bar.title),
-                &bar.ties,
-            ),
+            tie(squeezed("hued bold start", (row.left(), line), font, room, &bar.title), &bar.ties),
             text(if bar.is_quorum { "bold end" } else { "dim end" }, (row.right(), line), font, count),
             rect("sc-track", &track, 5.0),
         ];
@@ -46,7 +43,7 @@ impl Sheet<'_> {
             let (wide, name) = (share * track.w, self.name(*node));
             let part = Rect::between((x, track.top()), (x + wide - (wide / 8.0).min(1.5), track.bottom()));
             let size = fitted(name, font - 1.0, wide - 6.0);
-            let label = (size >= 8.0).then(|| text("", part.centre(), size, name));
+            let label = has_room(name, wide - 4.0).then(|| text("", part.centre(), size, name));
             let class = if *lies { "sc-stake lies" } else { "sc-stake" };
             inside.push(Shape::group(class, std::iter::once(rect("", &part, 4.0)).chain(label).collect()));
             names.push(name);
@@ -74,8 +71,7 @@ impl Sheet<'_> {
         let card = Rect::between((area.left(), area.top()), (area.right(), area.top() + lines * high + 6.0));
         let (left, room) = (card.left() + 10.0, card.w - 20.0);
         let y = |line: f64| card.top() + 3.0 + (line + 0.5) * high;
-        let title =
-            text("failed hued bold start", (left, y(0.0)), fitted(&proof.title, font, room), &proof.title);
+        let title = squeezed("failed hued bold start", (left, y(0.0)), font, room, &proof.title);
         let (mut inside, mut said) = (vec![rect("sc-proof", &card, 10.0), title], vec![proof.title.clone()]);
         for ((label, tag), line) in proof.votes.iter().zip([1.0, 2.0]) {
             let size = font.min(high / 1.9);
@@ -84,12 +80,7 @@ impl Sheet<'_> {
             said.push(format!("{label}{}{}", marks.colon, tag.text));
         }
         if !proof.others.is_empty() {
-            inside.push(text(
-                "dim start",
-                (left, y(3.0)),
-                fitted(&proof.others, font - 1.0, room),
-                &proof.others,
-            ));
+            inside.push(squeezed("dim start", (left, y(3.0)), font - 1.0, room, &proof.others));
             said.push(proof.others.clone());
         }
         self.drawing.spoken.push(said.join(marks.semicolon));

@@ -1,10 +1,10 @@
 //! The nodes of a scene: their names, roles and cards.
 
-use super::super::names;
+use super::super::{HUES, names};
 use super::DETAILED_MAX;
 use super::wording::{Tag, Wording};
 use crate::model::picture::{Body, Card, Chip, Logs};
-use crate::model::{NodeId, PRIORITY_USUAL, RoleWord, Text, said};
+use crate::model::{ArgKind, NodeId, PRIORITY_USUAL, RoleWord, Text, said};
 use crate::sim::{Frame, Health, NodeFrame};
 
 /// The most cells that a node without a card shows.
@@ -25,6 +25,8 @@ pub(crate) struct Actor {
     /// The rank of its role, from 0 to 2.
     pub rank: u8,
     pub hue: u8,
+    /// Whether it runs against another node in the same epoch, and so has a colour of its own.
+    pub is_rival: bool,
     pub leads: bool,
     /// Whether it leads until it is replaced.
     pub is_crowned: bool,
@@ -79,10 +81,11 @@ pub(super) fn of(words: &Wording, frame: &Frame, is_told: bool) -> Vec<Actor> {
         let site = words.run.plan().rule.topology().site_of(node.id).map(|site| site.name.clone());
         let said = said.chain(site);
         let spoken: Vec<String> = said.chain(lines.iter().filter_map(Line::spoken)).collect();
+        let rival = rival_hue(words, frame, node);
         // A client has the colour of its chips, by which other nodes refer to it.
         let hue = match group.is_some_and(|group| group.body == Body::Client) {
             true => lines.iter().flat_map(|line| &line.tags).map(|tag| tag.hue).max().unwrap_or(0),
-            false => words.hue(node.epoch),
+            false => rival.unwrap_or(words.hue(node.epoch)),
         };
         Actor {
             id: node.id,
@@ -91,6 +94,7 @@ pub(super) fn of(words: &Wording, frame: &Frame, is_told: bool) -> Vec<Actor> {
             health: node.health,
             rank: rank.min(2),
             hue,
+            is_rival: rival.is_some(),
             leads: node.leads,
             is_crowned: node.leads && role.is_some_and(RoleWord::is_office),
             lies: rule.liars().contains(node.id),
@@ -109,6 +113,25 @@ pub(super) fn of(words: &Wording, frame: &Frame, is_told: bool) -> Vec<Actor> {
         }
     };
     frame.nodes.iter().map(actor).collect()
+}
+
+/// The colour of a candidate whose epoch has a leader already, or an earlier node as a candidate.
+pub(super) fn rival_hue(words: &Wording, frame: &Frame, node: &NodeFrame) -> Option<u8> {
+    let spec = words.spec;
+    let own = node.gathering.filter(|_| !node.leads && spec.byzantine.is_none())?;
+    // Ballots have the colours of their nodes anyway.
+    if spec.epoch.kind != ArgKind::Number || !spec.roles.iter().any(RoleWord::is_office) {
+        return None;
+    }
+    let group = words.layout.groups.iter().find(|group| group.nodes.contains(node.id))?;
+    let is_ahead = |other: &&NodeFrame| match other.leads {
+        true => other.epoch == own.epoch,
+        false => other.id < node.id && other.gathering.is_some_and(|other| other.epoch == own.epoch),
+    };
+    let ahead = frame.nodes.iter().filter(|other| group.nodes.contains(other.id)).filter(is_ahead).count();
+    // The next colours are those of the next epochs.
+    (ahead > 0 && group.body == Body::Server)
+        .then(|| (words.hue(own.epoch) + 2 + (ahead as u8 - 1) % 3) % HUES + 1)
 }
 
 /// What a node is there for, if that is more than to vote.

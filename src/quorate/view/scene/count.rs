@@ -1,7 +1,7 @@
 //! The state of the votes at a moment, for a bar beside the picture.
 
 use super::wording::Wording;
-use super::{Scene, network, quorums};
+use super::{BUILDERS, Scene, network, quorums};
 use crate::model::picture::Layout;
 use crate::model::{Lang, NodeSet};
 use crate::sim::{Cluster, Frame, Health};
@@ -23,8 +23,9 @@ impl Count {
     #[must_use]
     pub fn of(layout: &Layout, run: &dyn Cluster, frame: &Frame, is_trial: bool) -> Self {
         let words = Wording::new(run, layout, Lang::default());
-        let shown =
-            |all: quorums::Quorums| all.shown.iter().map(|quorum| (quorum.members, quorum.hue)).collect();
+        let shown = |all: quorums::Quorums| {
+            all.shown.iter().map(|quorum| (run.rule().identities(quorum.members), quorum.hue)).collect()
+        };
         if is_trial {
             return Self {
                 quorums: shown(Scene::of_quorums(&words, frame, NodeSet::EMPTY).quorums),
@@ -32,8 +33,12 @@ impl Count {
             };
         }
         let sides = network::sides(&words, frame);
+        let quorums = match BUILDERS.get().filter(|_| words.spec.byzantine.is_some()) {
+            Some(late) => (late.stakes)(&words, frame).quorums,
+            None => quorums::of(&words, frame, &sides, NodeSet::EMPTY, None),
+        };
         Self {
-            quorums: shown(quorums::of(&words, frame, &sides, NodeSet::EMPTY, None)),
+            quorums: shown(quorums),
             down: frame
                 .nodes
                 .iter()

@@ -1,5 +1,8 @@
 //! Points, rectangles and the widths of texts, in the units of a scene.
 
+/// The size of the smallest letters. A unit is never less than a pixel.
+pub(crate) const LEGIBLE: f64 = 11.0;
+
 /// A position or a size: horizontally, and vertically downwards.
 pub(crate) type Point = (f64, f64);
 

@@ -127,6 +127,13 @@ impl Scene {
             sides,
         }
     }
+
+    /// Shows signed votes as quorums instead of as bars, except for the evidence after a fork.
+    pub(crate) fn drop_bars(&mut self) {
+        if let Aside::Stakes(stakes @ stakes::Stakes { proof: None, .. }) = &mut self.aside {
+            (self.quorums, self.aside) = (std::mem::take(&mut stakes.quorums), Aside::Nothing);
+        }
+    }
 }
 
 impl Crew {

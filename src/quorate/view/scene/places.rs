@@ -1,35 +1,40 @@
 //! The positions in a scene. Clients, groups and the picture beside them stand in a row, or on a phone in a column. The
-//! scene is laid out in units of its own, at the greatest zoom at which nothing overlaps.
+//! scene is laid out in units of its own, at the greatest zoom at which nothing overlaps. Where a zoom of 1 is too
+//! large, things shrink, but letters stay legible; then cards have fewer rows; then the nodes are plain circles.
 //!
 //! `www/first.js` repeats this for the first picture of the page.
 
 use super::aside::Aside;
-use super::geometry::{Point, Rect, width};
+use super::geometry::{LEGIBLE, Point, Rect, width};
 use super::pattern::{self, Spot};
 use super::plots::{Plot, Room};
 use super::{BUILDERS, Crew, DETAILED_MAX, Scene, walls};
 use crate::model::NodeSet;
 use crate::model::picture::{Body, Frame, Places as Pattern};
+use std::ops::RangeInclusive;
 
 /// Below this width in pixels, cards are narrow.
 const NARROW: f64 = 560.0;
-/// The least zoom at which the state of nodes can be read.
+/// The least scale at which nodes are drawn with their state.
 const READABLE: f64 = 0.56;
-/// The least zoom at which sites share the picture with logs.
+/// The least scale at which sites share the picture with logs.
 const ROOMY: f64 = 0.85;
+/// The least scale at which clients stand beside plain circles.
+const WITH_CLIENTS: f64 = 0.3;
+/// The radius of a plain circle.
+const DOT: f64 = 14.0;
 /// The factor between two zooms that are tried.
 const STEP: f64 = 0.96;
+/// The gain in zoom for which a row is turned into a column, or back.
+const TURN: f64 = 1.3;
 /// The room at each edge.
 const MARGIN: f64 = 12.0;
-/// The height of a group's title, and the room inside a box.
-pub(crate) const TITLE: f64 = 32.0;
-pub(crate) const INSET: f64 = 14.0;
-/// The height of a bar below its row.
-pub(crate) const BAR: f64 = 12.0;
 
 /// The sizes of things.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct Sizes {
+    /// The factor by which things have shrunk, at most 1.
+    pub scale: f64,
     /// The font size of ordinary text.
     pub font: f64,
     /// The radius of a server.
@@ -42,9 +47,14 @@ pub(crate) struct Sizes {
     pub slot: Point,
     /// The size of a client.
     pub client: Point,
+    /// The height of a group's title, the room inside a box, and the height of a bar below its row.
+    pub title: f64,
+    pub inset: f64,
+    pub bar: f64,
 }
 
 const WIDE: Sizes = Sizes {
+    scale: 1.0,
     font: 15.0,
     radius: 34.0,
     card: 206.0,
@@ -52,6 +62,9 @@ const WIDE: Sizes = Sizes {
     row: 33.0,
     slot: (50.0, 48.0),
     client: (112.0, 84.0),
+    title: 32.0,
+    inset: 14.0,
+    bar: 12.0,
 };
 const TIGHT: Sizes = Sizes {
     font: 13.5,
@@ -61,7 +74,37 @@ const TIGHT: Sizes = Sizes {
     row: 27.0,
     slot: (44.0, 30.0),
     client: (96.0, 62.0),
+    ..WIDE
 };
+
+impl Sizes {
+    /// The sizes at a scale. What holds text shrinks only as far as legible letters allow.
+    fn shrunk(self, scale: f64) -> Self {
+        let font = (self.font * scale).max(LEGIBLE);
+        let of = |length: f64, letters: f64| (length * scale).max(letters * font);
+        Self {
+            scale,
+            font,
+            radius: of(self.radius, 1.6),
+            card: of(self.card, 9.0),
+            head: of(self.head, 2.66),
+            row: of(self.row, 1.95),
+            slot: (of(self.slot.0, 2.8), of(self.slot.1, 1.9)),
+            client: (of(self.client.0, 6.6), of(self.client.1, 4.5)),
+            title: of(self.title, 1.9),
+            inset: self.inset * scale,
+            bar: of(self.bar, 0.8),
+        }
+    }
+}
+
+/// How much of a scene is drawn.
+#[derive(Clone, Copy)]
+struct Detail {
+    has_aside: bool,
+    /// The most rows of a card; `None`: the nodes are plain circles.
+    rows: Option<usize>,
+}
 
 /// All of a scene that decides its positions.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -112,6 +155,8 @@ pub(crate) struct Places {
     pub is_tight: bool,
     /// Whether the nodes are plain circles.
     pub is_plain: bool,
+    /// The most rows of a card, or at the foot of a group.
+    pub rows: usize,
     /// The body of each node.
     pub bodies: Vec<(Rect, Body)>,
     /// The area of each group, with its title and foot.
@@ -207,46 +252,65 @@ impl Needs {
         }
     }
 
-    /// The positions: with everything if that can be read, or else without the picture beside the nodes, or else
-    /// with plain circles.
+    /// The positions, with as much detail as can be read.
     pub(crate) fn places(&self) -> Places {
-        let detailed = |has_aside: bool| {
-            let least =
-                if has_aside && !self.sites.is_empty() { ROOMY * self.zoom.min(1.0) } else { READABLE };
-            let zooms = zooms(self.zoom).take_while(|zoom| *zoom >= least);
-            zooms
-                .filter(|_| self.nodes.len() <= DETAILED_MAX)
-                .find_map(|zoom| self.fit(zoom, has_aside, false))
+        let fit = |has_aside: bool, rows: Option<usize>| {
+            let (greatest, least) = match rows {
+                None => (
+                    if self.size.0 < NARROW { self.zoom } else { self.zoom.max(1.4) },
+                    if has_aside { WITH_CLIENTS } else { 0.01 },
+                ),
+                Some(_) if self.nodes.len() > DETAILED_MAX => return None,
+                Some(_) => (self.zoom, if has_aside && !self.sites.is_empty() { ROOMY } else { READABLE }),
+            };
+            self.fit(least..=greatest, Detail { has_aside, rows })
         };
+        let rows = self.groups.iter().map(|need| need.rows.max(need.foot)).fold(1, usize::max);
+        let detailed = |has_aside| (1..=rows).rev().find_map(|rows| fit(has_aside, Some(rows)));
         // The bars of stakes are as easy to read for any number of nodes.
         let has_bars = matches!(self.aside, Some((Beside::Stakes, _)));
-        let plain = || zooms(self.zoom.max(1.4)).find_map(|zoom| self.fit(zoom, has_bars, true));
-        let bare = || {
-            if self.aside.is_some() && !has_bars || !self.sites.is_empty() { detailed(false) } else { None }
-        };
-        let mut places = detailed(true).or_else(bare).or_else(plain).unwrap_or_default();
+        let is_spare = self.aside.is_some() && !has_bars || !self.sites.is_empty();
+        let mut places = detailed(true)
+            .or_else(|| is_spare.then(|| detailed(false))?)
+            .or_else(|| has_bars.then(|| fit(true, None))?)
+            .or_else(|| fit(false, None))
+            .unwrap_or_default();
         if places.bodies.len() == self.nodes.len() {
-            let ring =
-                self.groups.first().filter(|only| self.groups.len() == 1 && only.pattern == Pattern::Ring);
-            walls::part(&mut places, &self.sides, ring.is_some() && self.sites.is_empty());
+            let is_free = |need: &&Need| matches!(need.pattern, Pattern::Ring | Pattern::Line);
+            let free = self.groups.iter().filter(is_free).filter(|_| self.sites.is_empty());
+            let is_ring = matches!(&self.groups[..], [only] if only.pattern == Pattern::Ring);
+            let free: Vec<NodeSet> = free.map(|need| need.nodes).collect();
+            walls::part(&mut places, &self.sides, &free, is_ring && self.sites.is_empty());
         }
         places
     }
 
-    /// The positions at a zoom, in a row or else in a column; `None` if they fit neither way.
-    fn fit(&self, zoom: f64, has_aside: bool, is_plain: bool) -> Option<Places> {
-        let axes = if self.size.0 < NARROW && self.size.1 > 0.7 * self.size.0 { [1, 0] } else { [0, 1] };
-        axes.into_iter().find_map(|main| self.fit_along(main, zoom, has_aside, is_plain))
+    /// The positions at the greatest of some zooms at which they fit: in a row, or in an upright picture in a column. The
+    /// other way is taken if it allows a much greater zoom.
+    fn fit(&self, zooms: RangeInclusive<f64>, detail: Detail) -> Option<Places> {
+        let main = usize::from(self.size.0 < NARROW && self.size.1 > 0.7 * self.size.0);
+        let down_to = |main: usize, least: f64| {
+            let all = std::iter::successors(Some(*zooms.end()), |zoom| Some(zoom * STEP));
+            all.take_while(|zoom| *zoom >= least).find_map(|zoom| self.fit_along(main, zoom, detail))
+        };
+        let usual = down_to(main, *zooms.start());
+        let least = usual.as_ref().map_or(*zooms.start(), |usual| usual.zoom * usual.sizes.scale * TURN);
+        down_to(1 - main, least).or(usual)
     }
 
-    fn fit_along(&self, main: usize, zoom: f64, has_aside: bool, is_plain: bool) -> Option<Places> {
+    fn fit_along(&self, main: usize, zoom: f64, Detail { has_aside, rows }: Detail) -> Option<Places> {
+        let (zoom, scale) = (zoom.max(1.0), zoom.min(1.0));
         let (size, cross) = ([self.size.0 / zoom, self.size.1 / zoom], 1 - main);
         let is_tight = self.size.0 < NARROW || self.size.1 < 330.0 * self.zoom;
-        let sizes = if is_tight { TIGHT } else { WIDE };
+        let mut sizes = if is_tight { TIGHT } else { WIDE }.shrunk(scale);
+        let (is_plain, rows) = (rows.is_none(), rows.unwrap_or(0));
+        if is_plain {
+            sizes.radius = DOT * scale;
+        }
         let room = size[cross] - 2.0 * MARGIN;
         let mut places =
-            Places { zoom, size: (size[0], size[1]), sizes, is_tight, is_plain, ..Places::default() };
-        let clients = self.clients.min(if is_tight { 3 } else { 4 });
+            Places { zoom, size: (size[0], size[1]), sizes, is_tight, is_plain, rows, ..Places::default() };
+        let clients = if scale < WITH_CLIENTS { 0 } else { self.clients.min(if is_tight { 3 } else { 4 }) };
         // On a phone, two clients have room in the corners above a ring.
         let is_ring = matches!(self.groups.as_slice(), [only] if only.pattern == Pattern::Ring && only.nodes.len() <= 5);
         let in_corners = main == 1 && is_ring && clients <= 2 && self.sites.is_empty();
@@ -269,7 +333,7 @@ impl Needs {
             last.gap = if main == 0 { (30.0, 90.0) } else { (6.0, 24.0) };
             parts.push(beside(kind, rows, &sizes, main, room));
         }
-        let areas = spread(&mut parts, main, size)?;
+        let areas = spread(&mut parts, main, size, scale)?;
         let centre = |part: &Part, area: &Rect, point: &Spot| {
             let along =
                 |axis: usize| part.before[axis] + part.cell[axis] / 2.0 + point[axis] * part.span[axis];
@@ -306,6 +370,7 @@ impl Needs {
     /// The part of a group, whose bodies get their sizes; `None` if it needs more `room` across the main axis.
     fn group(&self, need: &Need, places: &mut Places, main: usize, room: f64) -> Option<Part> {
         let (sizes, cross, mut count) = (places.sizes, 1 - main, need.nodes.len());
+        let (scale, rows) = (sizes.scale, need.rows.min(places.rows));
         let body = if places.is_plain { Body::Server } else { need.body };
         let mut pattern = need.pattern.clone();
         if pattern == Pattern::Ring && need.is_boxed && main == 1 || count < 3 {
@@ -321,26 +386,27 @@ impl Needs {
             // The area grows with the weight, as far as there is room.
             let weight = f64::from(weight.max(1));
             let size = if places.is_plain {
-                (28.0, 28.0)
+                (2.0 * sizes.radius, 2.0 * sizes.radius)
             } else if body == Body::Server {
                 let high = 2.0 * sizes.radius * (weight / lightest).sqrt().min(1.45);
-                (high.max((name * (sizes.font + 2.0) + 20.0).min(150.0)), high)
+                (high.max((name * (sizes.font + 2.0) + 20.0 * scale).min(10.0 * sizes.font)), high)
             } else {
                 let rim = if body == Body::Storage { 24.0 } else { 6.0 };
-                let high = sizes.head + need.rows as f64 * sizes.row + need.bars as f64 * BAR + rim;
-                let wide = if is_roomy { 172.0 } else { sizes.card };
-                (wide * (weight / heaviest).max(0.76), high)
+                let high = sizes.head + rows as f64 * sizes.row + need.bars as f64 * sizes.bar + rim * scale;
+                let wide = if is_roomy { sizes.card * 1.41 } else { sizes.card };
+                ((wide * (weight / heaviest).max(0.76)).max(8.0 * LEGIBLE), high)
             };
             places.bodies[node.index()] = (Rect::at((0.0, 0.0), size), body);
             cell = [cell[0].max(size.0), cell[1].max(size.1)];
         }
         // A server has a crown above it, and its role and chips below.
         let (above, below, beside) = match (places.is_plain, body == Body::Server) {
-            (true, _) => (2.0, 2.0, 4.0),
+            (true, _) => (2.0 * scale, 2.0 * scale, 4.0 * scale),
             (false, true) => {
-                (20.0, if places.is_tight { 20.0 } else { 36.0 } + need.rows.min(1) as f64 * 28.0, 30.0)
+                let lines = if places.is_tight { 1.45 } else { 2.4 } + rows.min(1) as f64 * 1.9;
+                (20.0 * scale, lines * sizes.font, 30.0 * scale)
             }
-            (false, false) => (7.0, 7.0, 14.0),
+            (false, false) => (7.0 * scale, 7.0 * scale, 14.0 * scale),
         };
         cell = [cell[0] + beside, cell[1] + above + below];
         let (groups, is_first) = (self.groups.len(), self.groups.first() == Some(need));
@@ -350,9 +416,9 @@ impl Needs {
             (plots, cell, pattern) = arranged;
             count = plots.len();
         }
-        let inset = if need.is_boxed { INSET } else { 0.0 };
-        let foot = if places.is_plain { 0.0 } else { need.foot as f64 * (sizes.row + 3.0) };
-        let before = [inset, if need.has_title { TITLE } else { inset }];
+        let inset = if need.is_boxed { sizes.inset } else { 0.0 };
+        let foot = need.foot.min(places.rows) as f64 * (sizes.row + 3.0);
+        let before = [inset, if need.has_title { sizes.title } else { inset }];
         let after = [inset, inset / 2.0 + foot];
         let across = room - before[cross] - after[cross] - cell[cross];
         let points = pattern::points(&pattern, count, cross, (across / cell[cross]).max(0.0) as usize + 1);
@@ -382,42 +448,38 @@ impl Needs {
             Part { points, plots, cell, drop: (above - below) / 2.0, before, after, span, want, gap };
         if foot > 0.0 {
             // The foot needs a width of its own.
-            let lacking = ([330.0, room][main] - part.extent(0)).max(0.0) / 2.0;
+            let lacking = ([330.0 * scale, room][main] - part.extent(0)).max(0.0) / 2.0;
             (part.before[0], part.after[0]) = (inset + lacking, inset + lacking);
         }
         Some(part)
     }
 }
 
-/// Zooms from the greatest on.
-fn zooms(greatest: f64) -> impl Iterator<Item = f64> {
-    std::iter::successors(Some(greatest), |zoom| Some(zoom * STEP)).take_while(|zoom| *zoom > 0.01)
-}
-
 /// The part for the picture beside the nodes.
 fn beside(kind: Beside, rows: usize, sizes: &Sizes, main: usize, room: f64) -> Part {
-    let (slot, rows) = (sizes.slot, rows as f64);
+    let (slot, rows, font) = (sizes.slot, rows as f64, sizes.font);
+    // A row of a log is at least as high as a chip.
+    let low = 1.85 * font;
     let (cell, want) = match (kind, main) {
-        (Beside::Logs(slots), 0) => (
-            [56.0 + f64::from(slots) * slot.0, (56.0 + rows * slot.1).min(room).max(56.0 + rows * 28.0)],
-            4.0 * slot.0,
-        ),
-        (Beside::Logs(_), _) => {
-            ([room.min(60.0 + 12.0 * slot.0), 44.0 + rows * 28.0], rows * (slot.1 - 22.0))
+        (Beside::Logs(slots), 0) => {
+            let high = (3.7 * font + rows * slot.1).min(room).max(3.7 * font + rows * low);
+            ([3.7 * font + f64::from(slots) * slot.0, high], 4.0 * slot.0)
         }
-        (Beside::Chosen, 0) => ([128.0, 96.0], 0.0),
-        (Beside::Chosen, _) => ([220.0, 36.0], 0.0),
-        (Beside::Levels, 0) => ([260.0, room.min(320.0)], 140.0),
+        (Beside::Logs(_), _) => ([room.min(60.0 + 12.0 * slot.0), 3.2 * font + rows * low], rows * 8.0),
+        (Beside::Chosen, 0) => ([8.5 * font, 96.0], 0.0),
+        (Beside::Chosen, _) => ([220.0, 2.4 * font], 0.0),
+        (Beside::Levels, 0) => ([260.0 * sizes.scale, room.min(320.0)], 140.0),
         (Beside::Levels, _) => ([room.min(480.0), 130.0], 60.0),
-        (Beside::Stakes, 0) => ([290.0, room.min(380.0)], 110.0),
-        (Beside::Stakes, _) => ([room.min(480.0), 200.0], 60.0),
+        (Beside::Stakes, 0) => ([20.0 * font, room.min(380.0)], 110.0),
+        (Beside::Stakes, _) => ([room.min(480.0), 15.0 * font], 60.0),
     };
     Part::single(cell, want, (0.0, 0.0))
 }
 
 /// Gives the parts and the gaps between them equal shares of what they want, and returns the area of each part; `None`
 /// if there is too little room.
-fn spread(parts: &mut [Part], main: usize, size: Spot) -> Option<Vec<Rect>> {
+fn spread(parts: &mut [Part], main: usize, size: Spot, scale: f64) -> Option<Vec<Rect>> {
+    parts.iter_mut().for_each(|part| part.gap.0 *= scale);
     parts.last_mut()?.gap = (0.0, 0.0);
     let least: f64 = parts.iter().map(|part| part.extent(main) + part.gap.0).sum();
     let wanted: f64 = parts.iter().map(|part| part.want + part.gap.1 - part.gap.0).sum();

@@ -2,7 +2,7 @@
 
 use super::geometry::{Point, Rect};
 use super::pattern::Spot;
-use super::places::{INSET, Places, TITLE};
+use super::places::{Places, Sizes};
 use crate::model::NodeSet;
 use crate::model::picture::Places as Pattern;
 
@@ -39,6 +39,7 @@ pub(super) fn arrange(members: NodeSet, room: Room<'_>) -> Option<Arrangement> {
     let plots = Some(of(members, room)).filter(|plots| !plots.is_empty())?;
     // The room between two boxes is for their link and its latency.
     let between = if room.places.is_tight { [44.0, 30.0] } else { [90.0, 40.0] };
+    let between = between.map(|length| length * room.places.sizes.scale);
     let cell = plots.iter().fold([0.0; 2], |cell: Spot, plot| {
         [cell[0].max(plot.size.0 + between[0]), cell[1].max(plot.size.1 + between[1])]
     });
@@ -55,7 +56,7 @@ pub(super) fn arrange(members: NodeSet, room: Room<'_>) -> Option<Arrangement> {
 
 fn of(members: NodeSet, room: Room<'_>) -> Vec<Plot> {
     let Room { sites, places, mut cell, is_first, .. } = room;
-    let font = places.sizes.font;
+    let Sizes { font, inset, title: head, .. } = places.sizes;
     // Neighbours have room for their roles.
     cell[0] = cell[0].max(if places.is_plain { 0.0 } else { font * 7.0 });
     // Two sites side by side stand upright, and so do those of several groups.
@@ -69,8 +70,8 @@ fn of(members: NodeSet, room: Room<'_>) -> Vec<Plot> {
         } else {
             (count - 1).isqrt() + 1
         };
-        let wide = (columns as f64 * cell[0]).max(title + INSET) + INSET;
-        let high = TITLE + INSET / 2.0 + count.div_ceil(columns) as f64 * cell[1];
+        let wide = (columns as f64 * cell[0]).max(title + inset) + inset;
+        let high = head + inset / 2.0 + count.div_ceil(columns) as f64 * cell[1];
         Plot { site, nodes, size: (wide, high), columns, cell }
     };
     let (mut plots, mut rest) = (Vec::new(), members);
@@ -95,7 +96,7 @@ pub(super) fn settle(plot: &Plot, (x, y): Point, drop: f64, places: &mut Places)
         let abreast = plot.columns.min(plot.nodes.len() - row * plot.columns);
         let (body, _) = &mut places.bodies[node.index()];
         body.x = area.x + (column as f64 - (abreast - 1) as f64 / 2.0) * plot.cell[0];
-        body.y = area.top() + TITLE + (row as f64 + 0.5) * plot.cell[1] + drop;
+        body.y = area.top() + places.sizes.title + (row as f64 + 0.5) * plot.cell[1] + drop;
     }
     places.sites.extend(plot.site.map(|site| (site, area)));
 }

@@ -1,6 +1,7 @@
 //! The quorums in a scene: the one that is being gathered or was gathered last, the earlier one that it must meet, and
 //! the nodes in both.
 
+use super::actors::rival_hue;
 use super::network::{Side, counted, share, votes_of};
 use super::wording::{NOTHING, Wording};
 use super::{rule_of, rules};
@@ -20,6 +21,8 @@ pub(crate) struct Quorums {
     pub shown: Vec<Quorum>,
     /// The nodes that are in two quorums that must meet.
     pub both: NodeSet,
+    /// Whether these nodes have voted for two leaders of one epoch.
+    pub is_double: bool,
     /// Two complete quorums that should meet, and do not.
     pub gap: Option<(NodeSet, NodeSet)>,
     /// Whether the present event has completed one.
@@ -84,6 +87,9 @@ pub(super) fn of(
     if words.layout.is_unanimous {
         return Quorums::default();
     }
+    if let Some(component) = component(words, frame) {
+        return Quorums { shown: vec![component], ..Quorums::default() };
+    }
     let all = words.run.quorums();
     let mut out =
         Quorums { is_fresh: all.last().is_some_and(|last| last.event == frame.event), ..Quorums::default() };
@@ -128,7 +134,8 @@ pub(super) fn of(
             let by = &frame.nodes[last.by.index()];
             let has_more =
                 by.health == Health::Crashed && last.slots.is_some_and(|(_, slot)| slot.0 < by.last);
-            let is_past = (by.gathering.is_some() || has_more) && frame.at >= last.at + LINGER;
+            let has_let_go = is_client(words, last.by) && words.run.inspect(last.by).lease.is_none();
+            let is_past = (by.gathering.is_some() || has_more || has_let_go) && frame.at >= last.at + LINGER;
             last.at == frame.at || open.first().map_or(!is_past, has_just_begun)
         });
         let Some(now) = stays.map(|last| Votes::from(*last)).or(open.first().copied()) else { continue };
@@ -139,12 +146,26 @@ pub(super) fn of(
             let pairs = words.spec.must_meet.iter();
             pairs.into_iter().any(|pair| [(pair.a, pair.b), (pair.b, pair.a)].contains(&(now.phase, other)))
         };
-        let earlier = done
-            .iter()
-            .rfind(|quorum| must_meet(quorum.phase) && now.event.is_none_or(|event| quorum.event < event));
-        let earlier = earlier.filter(|earlier| earlier.by != now.by && is_whole(earlier.members));
+        let is_earlier = |quorum: &&&Gathered| {
+            must_meet(quorum.phase) && now.event.is_none_or(|event| quorum.event < event)
+        };
+        let is_double = |quorum: &Gathered| {
+            let is_elected = frame.nodes[now.by.index()].leads && words.spec.byzantine.is_none();
+            is_elected && quorum.by != now.by && (quorum.phase, quorum.epoch) == (now.phase, now.epoch)
+        };
+        let mut before = done.iter().rev().filter(is_earlier);
+        let earlier = before.clone().find(|quorum| is_double(quorum)).or_else(|| before.next());
+        // An earlier quorum is the point only while the next is made, and only if it hands something on or has failed.
+        let is_point = |earlier: &&&Gathered| {
+            let is_apart = now.event.is_some() && earlier.members.and(now.members).is_empty();
+            stays.is_none_or(|last| frame.at < last.at + LINGER)
+                && (earlier.phase != now.phase || is_double(earlier) || is_apart)
+        };
+        let earlier =
+            earlier.filter(is_point).filter(|earlier| earlier.by != now.by && is_whole(earlier.members));
         let earlier = earlier.filter(|earlier| !earlier.members.minus(lost).is_empty());
         if let Some(earlier) = earlier {
+            out.is_double |= is_double(earlier);
             // A liar is in both if either has one of its instances.
             let shared = rule.identities(earlier.members).and(rule.identities(now.members));
             let members = earlier.members.or(now.members).iter();
@@ -162,6 +183,25 @@ pub(super) fn of(
         other.into_iter().chain([worded(words, frame, &now)]).for_each(|quorum| out.add(quorum));
     }
     out
+}
+
+/// The last primary component, in a protocol that counts against that: the one of the latest epoch.
+fn component(words: &Wording, frame: &Frame) -> Option<Quorum> {
+    let latest = frame.nodes.iter().max_by_key(|node| node.epoch).filter(|_| words.spec.phases.is_empty())?;
+    let members = Some(words.run.inspect(latest.id).component).filter(|members| !members.is_empty())?;
+    let (lang, weight, total) = (words.lang, members.len(), frame.nodes.len());
+    Some(Quorum {
+        members,
+        hue: words.hue(latest.epoch),
+        title: said!(lang, "last primary component"),
+        detail: said!(lang, "{weight} of {total} nodes", weight, total),
+        is_complete: true,
+        slot: None,
+    })
+}
+
+fn is_client(words: &Wording, node: NodeId) -> bool {
+    words.layout.groups.iter().any(|group| group.body == Body::Client && group.nodes.contains(node))
 }
 
 impl Quorums {
@@ -267,8 +307,11 @@ fn worded(words: &Wording, frame: &Frame, votes: &Votes) -> Quorum {
     };
     let detail = std::iter::once(count).chain(last).collect::<Vec<_>>().join(lang.marks().comma);
     // Clients count their epochs separately.
-    let is_client = body == Some(Body::Client);
-    let hue = if is_client { hue(crate::model::ArgKind::Number, u32::from(by.0)) } else { words.hue(epoch) };
+    let rival = event.is_none().then(|| rival_hue(words, frame, &frame.nodes[by.index()])).flatten();
+    let hue = match is_client(words, by) {
+        true => hue(crate::model::ArgKind::Number, u32::from(by.0)),
+        false => rival.unwrap_or(words.hue(epoch)),
+    };
     Quorum { members, hue, title, detail, is_complete, slot: slot.map(|slot| slot.0) }
 }
 

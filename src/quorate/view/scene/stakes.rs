@@ -1,5 +1,6 @@
 //! The weight behind each signed vote, and after a fork the votes that convict the liars.
 
+use super::quorums::{Quorum, Quorums};
 use super::wording::{Fill, NOTHING, Tag, Wording};
 use crate::model::{Arg, Evidence, NodeId, NodeSet, SignedVote, said};
 use crate::sim::Frame;
@@ -15,6 +16,8 @@ pub(crate) struct Stakes {
     pub title: String,
     pub bars: Vec<Bar>,
     pub proof: Option<Proof>,
+    /// The votes of the present phase, for a picture that has the bar of the votes beside it.
+    pub quorums: Quorums,
 }
 
 /// The signers of one vote.
@@ -50,13 +53,45 @@ pub(super) fn of(words: &Wording, frame: &Frame) -> Stakes {
     };
     let place = format!("{} {}", own.slot.get(words.lang), first.slot);
     let mut bars: Vec<Bar> = tallies.iter().map(|(vote, signers)| bar(words, vote, *signers)).collect();
+    let quorums = present(words, &tallies, &bars);
     let Some(evidence) = evidence else {
-        return Stakes { title: said!(words.lang, "signed at {place}", place), bars, proof: None };
+        return Stakes { title: said!(words.lang, "signed at {place}", place), bars, proof: None, quorums };
     };
     if bars[0].hue == bars[1].hue {
         bars[1].hue = bars[0].hue % crate::view::HUES + 1;
     }
-    Stakes { title: said!(words.lang, "fork at {place}", place), bars, proof: proof(words, evidence) }
+    Stakes {
+        title: said!(words.lang, "fork at {place}", place),
+        bars,
+        proof: proof(words, evidence),
+        quorums,
+    }
+}
+
+/// The last two tallies of the latest phase in which more than half have voted, or else of the round's first phase.
+fn present(words: &Wording, tallies: &[(SignedVote, NodeSet)], bars: &[Bar]) -> Quorums {
+    let (rule, round) = (words.run.rule(), tallies.last().map(|(vote, _)| vote.round));
+    let of_round = || tallies.iter().zip(bars).filter(move |((vote, _), _)| Some(vote.round) == round);
+    let of_phase = |phase| of_round().filter(move |((vote, _), _)| Some(vote.phase) == phase);
+    let is_under_way = |phase: &u8| {
+        let signers = of_phase(Some(*phase)).fold(NodeSet::EMPTY, |all, ((_, own), _)| all.or(*own));
+        2 * rule.weight(rule.identities(signers)).0 > rule.total().0
+    };
+    let mut phases = of_round().map(|((vote, _), _)| vote.phase);
+    let phase = phases.clone().rfind(is_under_way).or_else(|| phases.next());
+    let mut quorums = Quorums::default();
+    for ((_, members), bar) in of_phase(phase).rev().take(2) {
+        let needed = (!bar.is_quorum).then(|| format!("{}{}", words.lang.marks().comma, bar.needed.1));
+        quorums.add(Quorum {
+            members: *members,
+            hue: bar.hue,
+            title: bar.title.clone(),
+            detail: bar.count.clone() + &needed.unwrap_or_default(),
+            is_complete: bar.is_quorum,
+            slot: None,
+        });
+    }
+    quorums
 }
 
 /// The last votes that the nodes have signed for the first slot that none has committed, or else for the latest.
@@ -66,7 +101,7 @@ fn latest(words: &Wording, frame: &Frame) -> Vec<(SignedVote, NodeSet)> {
         let signed = words.run.inspect(node.id).signed.iter();
         for vote in signed.filter(|vote| usize::from(vote.phase) < words.spec.phases.len()) {
             let plain = SignedVote::new(vote.slot, vote.round, vote.phase, vote.command);
-            all.entry(plain).or_default().insert(words.run.rule().identity(node.id));
+            all.entry(plain).or_default().insert(node.id);
         }
     }
     let committed =
@@ -104,7 +139,7 @@ fn round(words: &Wording, vote: &SignedVote) -> String {
 
 fn bar(words: &Wording, vote: &SignedVote, signers: NodeSet) -> Bar {
     let (rule, lang, phase) = (words.run.rule(), words.lang, usize::from(vote.phase));
-    let Tag { text, hue, ties, .. } = subject(words, vote);
+    let (Tag { text, hue, ties, .. }, signers) = (subject(words, vote), rule.identities(signers));
     let did = words.layout.quorums.iter().find(|(own, _)| *own == phase);
     let did = did.map_or_else(
         || format!("{} {text}", words.phase(phase)),

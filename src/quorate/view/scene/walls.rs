@@ -2,6 +2,7 @@
 
 use super::geometry::{Point, Rect, along, beside, direction, distance, middle};
 use super::places::Places;
+use crate::model::picture::Body;
 use crate::model::{NodeId, NodeSet};
 use std::f64::consts::TAU;
 
@@ -9,11 +10,13 @@ use std::f64::consts::TAU;
 /// moves away.
 const CLOSER: f64 = 0.14;
 const AWAY: f64 = 12.0;
+/// The least room for a straight wall.
+const GAP: f64 = 2.0;
 /// The number of directions in which a straight wall is tried.
 const DIRECTIONS: u32 = 72;
 
-/// Parts the sides. In a ring, the nodes of each side come to stand next to each other.
-pub(super) fn part(places: &mut Places, sides: &[NodeSet], is_ring: bool) {
+/// Parts the sides. Within each of the `free` groups, the nodes of a side come to stand next to each other.
+pub(super) fn part(places: &mut Places, sides: &[NodeSet], free: &[NodeSet], is_ring: bool) {
     if sides.is_empty() {
         return;
     }
@@ -28,10 +31,13 @@ pub(super) fn part(places: &mut Places, sides: &[NodeSet], is_ring: bool) {
             }
         }
         huddle(places, sides);
+    } else if let [one, other] = sides {
+        reseat(places, [*one, *other], free);
     }
     let bodies = places.bodies.iter().map(|(body, _)| *body);
     let area = bodies.reduce(Rect::with).unwrap_or_default().grown(44.0);
-    let straight = if let [one, other] = sides { straight(places, *one, *other) } else { None };
+    let straight = if let [one, other] = sides { Some(straight(places, *one, *other)) } else { None };
+    let straight = straight.filter(|(gap, _)| *gap > GAP).map(|(_, line)| line);
     places.is_wall_straight = straight.is_some();
     let clipped = |line: Line| line.within(&area)?.within(&places.whole().grown(-4.0)).map(Line::ends);
     places.wall = match straight {
@@ -50,6 +56,42 @@ pub(super) fn part(places: &mut Places, sides: &[NodeSet], is_ring: bool) {
     };
 }
 
+/// Unless a straight wall parts two sides, exchanges places within groups and moves the sides apart, if then one does.
+fn reseat(places: &mut Places, sides: [NodeSet; 2], groups: &[NodeSet]) {
+    let is_parted = |places: &Places| straight(places, sides[0], sides[1]).0 > GAP;
+    if is_parted(places) {
+        return;
+    }
+    let usual = places.bodies.clone();
+    let is_mixed = |group: &&NodeSet| sides.iter().all(|side| !side.and(**group).is_empty());
+    let ways = [(-1.0, 0.0), (1.0, 0.0), (0.0, 1.0), (0.0, -1.0)];
+    for (far, (x, y)) in [0.0, 15.0, 30.0, 45.0, 60.0].into_iter().flat_map(|far| ways.map(|way| (far, way)))
+    {
+        let whole = places.whole().grown(-4.0);
+        for group in groups.iter().filter(is_mixed) {
+            let mut seats: Vec<Point> = group.iter().map(|node| usual[node.index()].0.centre()).collect();
+            seats.sort_by_cached_key(|seat| (1e6 + seat.0 * x + seat.1 * y) as u64);
+            for (node, seat) in sides.iter().flat_map(|side| side.and(*group).iter()).zip(seats) {
+                let (far, (body, _)) =
+                    (if sides[0].contains(node) { -far } else { far }, &mut places.bodies[node.index()]);
+                *body = Rect { x: seat.0 + x * far, y: seat.1 + y * far, ..*body }.within(&whole);
+            }
+        }
+        if are_apart(&places.bodies) && is_parted(places) {
+            return;
+        }
+    }
+    places.bodies = usual;
+}
+
+/// Whether no two bodies touch.
+fn are_apart(bodies: &[(Rect, Body)]) -> bool {
+    let is_free = |(place, (body, _)): (usize, &(Rect, _))| {
+        bodies[..place].iter().all(|(other, _)| other.grown(4.0).overlap(body) == 0.0)
+    };
+    bodies.iter().enumerate().all(is_free)
+}
+
 /// Draws each side together and away from the others, unless nodes would then overlap.
 fn huddle(places: &mut Places, sides: &[NodeSet]) {
     let centre = middle(places.bodies.iter().map(|(body, _)| body.centre()));
@@ -64,10 +106,7 @@ fn huddle(places: &mut Places, sides: &[NodeSet]) {
                 .within(&places.whole().grown(-20.0));
         }
     }
-    let is_free = |(place, (body, _)): (usize, &(Rect, _))| {
-        moved[..place].iter().all(|(other, _)| other.grown(8.0).overlap(body) == 0.0)
-    };
-    if moved.iter().enumerate().all(is_free) {
+    if are_apart(&moved) {
         places.bodies = moved;
     }
 }
@@ -124,8 +163,8 @@ impl Line {
     }
 }
 
-/// The straight line that keeps furthest from both sides; `None` if no line parts them.
-fn straight(places: &Places, one: NodeSet, other: NodeSet) -> Option<Line> {
+/// The straight line that keeps furthest from both sides, with the room between them; negative if it cuts a node.
+fn straight(places: &Places, one: NodeSet, other: NodeSet) -> (f64, Line) {
     let tried = (0..DIRECTIONS).map(|step| {
         let (y, x) = (f64::from(step) / f64::from(DIRECTIONS) * TAU).sin_cos();
         let reach = |node: NodeId, sign: f64| {
@@ -139,7 +178,7 @@ fn straight(places: &Places, one: NodeSet, other: NodeSet) -> Option<Line> {
         let (near, far) = (furthest(one, 1.0), -furthest(other, -1.0));
         (far - near, Line::across((x * (near + far) / 2.0, y * (near + far) / 2.0), (x, y)))
     });
-    tried.max_by(|one, other| one.0.total_cmp(&other.0)).filter(|(gap, _)| *gap > 2.0).map(|(_, line)| line)
+    tried.max_by(|one, other| one.0.total_cmp(&other.0)).expect("there are directions")
 }
 
 /// The points that are equally near to two nodes, and nearer than to any other.
