@@ -178,3 +178,69 @@ fn each_side_of_a_fork_has_its_own_pins() {
     assert_eq!(scenario.thresholds, [5, 5]);
     assert_eq!(scenario.beside.as_ref().expect("a fork").thresholds, [4, 4]);
 }
+
+#[test]
+fn the_pins_of_a_fork_are_undone_and_linked_with_their_side() {
+    let mut session = Session::new(find("raft/in-both").expect("a scenario").forked(), None);
+    let pins =
+        |scenario: &Scenario| [scenario.is_pinned(0), scenario.swapped().expect("a fork").is_pinned(0)];
+    session.apply(Action::Look(Side::Second));
+    set(&mut session, Parameter::Threshold(None), 4);
+    session.apply(Action::Look(Side::First));
+    set(&mut session, S1, 2);
+    session.apply(Action::Look(Side::Second));
+    session.apply(Action::Undo);
+    assert_eq!(pins(session.scenario()), [false, false]);
+    for (side, expected) in [(Side::Second, [false, true]), (Side::First, [true, false])] {
+        let mut session = Session::new(find("raft/in-both").expect("a scenario").forked(), None);
+        session.apply(Action::Look(side));
+        set(&mut session, Parameter::Threshold(None), 4);
+        set(&mut session, Parameter::Threshold(None), 3);
+        let (linked, _) = from_link(&to_link(session.scenario(), None)).expect("a link").expect("a scenario");
+        assert_eq!([pins(session.scenario()), pins(&linked)], [expected; 2]);
+    }
+}
+
+#[test]
+fn a_swipe_that_reaches_a_goal_is_played_first() {
+    let swiped = || {
+        let mut session = in_both();
+        session.apply(Action::SeekPast(Time::ms(800)));
+        session.apply(Action::Try(8));
+        for edit in session.splitting([NodeId(1), NodeId(2)].into_iter().collect()) {
+            session.apply(Action::Edit(edit, Some(1)));
+        }
+        assert!(session.is_proving() && session.frame().at < Time::ms(810));
+        session
+    };
+    let (mut watched, mut frames) = (swiped(), 0);
+    while watched.is_proving() {
+        watched.tick(20.0, || true);
+        frames += 1;
+    }
+    assert!((190..220).contains(&frames), "{frames}");
+    let mut skipped = swiped();
+    skipped.apply(Action::Tell(1));
+    for session in [&watched, &skipped] {
+        assert!(!session.playback().playing && session.trial().is_some_and(|(_, trial)| trial.is_reached()));
+        assert!(session.frame().at > Time::ms(1_350) && session.frame().at == watched.frame().at);
+    }
+    let mut undone = swiped();
+    undone.apply(Action::Undo);
+    assert!(!undone.playback().playing && undone.trial().is_some_and(|(_, trial)| !trial.is_reached()));
+}
+
+#[test]
+fn every_first_story_ends_with_a_goal_for_the_votes_or_a_fault() {
+    for scenario in Path::Start.scenarios() {
+        let (beat, goal) = scenario.goals().last().expect("a goal");
+        let is_control = |field| ["weights", "thresholds", "faults"].contains(&field);
+        assert!(
+            beat + 1 == scenario.story.len() && goal.solution.fields().all(is_control),
+            "{}",
+            scenario.id
+        );
+        let deciding = scenario.entry.deciding;
+        assert!(deciding.is_none_or(|id| scenario.spec().settings.iter().any(|setting| setting.id == id)));
+    }
+}

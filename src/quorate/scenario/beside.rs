@@ -10,7 +10,7 @@ use super::format::fault::FAULTS;
 use super::format::form::*;
 use super::format::marks::OWN;
 use super::format::votes::OtherWeights;
-use super::{Claim, FaultEntry, Planned, Quorums, TITLE_MAX};
+use super::{AsWritten, Claim, FaultEntry, Planned, Quorums, TITLE_MAX};
 use crate::catalogue::Entry;
 use crate::model::Settings;
 use crate::quorum::{Rule, apart};
@@ -51,12 +51,14 @@ pub struct Fork {
     pub faults: Vec<Planned>,
 }
 
-/// The second run with all that belongs to it: a [`Fork`] has no place for the manners of its faults.
+/// The second run with all that belongs to it: a [`Fork`] has no place for the manners of its faults, or for pins.
 #[derive(PartialEq)]
 pub(crate) struct SecondRun {
     beside: Box<Beside>,
     /// They replace the faults of its fork.
     fork_faults: Vec<FaultEntry>,
+    /// Its pinned thresholds.
+    as_written: AsWritten,
 }
 
 impl Beside {
@@ -156,11 +158,13 @@ impl Scenario {
 
     /// The second run, if there is one.
     pub(crate) fn second(&self) -> Option<SecondRun> {
-        Some(SecondRun { beside: self.beside.clone()?, fork_faults: self.fork_entries() })
+        let (beside, as_written) = (self.beside.clone()?, self.as_written.swapped());
+        Some(SecondRun { beside, fork_faults: self.fork_entries(), as_written })
     }
 
     /// Replaces the second run.
     pub(crate) fn set_second(&mut self, second: Option<SecondRun>) {
+        self.as_written.second = second.as_ref().map(|second| second.as_written.thresholds);
         let (beside, fork_faults) = second.map(|second| (second.beside, second.fork_faults)).unzip();
         self.beside = beside;
         self.set_fork_faults(fork_faults.unwrap_or_default());
@@ -280,9 +284,9 @@ forms! {
             }
             let split = |ForkFields { name, weights, faults }| (Fork { name, weights, faults: Vec::new() }, faults);
             let (fork, faults) = fork.map(split).unzip();
-            Ok(SecondRun { beside: Box::new(Beside { fork, ..Beside::of(second) }), fork_faults: faults.unwrap_or_default() })
+            Ok(SecondRun { as_written: second.as_written, beside: Box::new(Beside { fork, ..Beside::of(second) }), fork_faults: faults.unwrap_or_default() })
         };
-        write(SecondRun { beside, fork_faults }, run) => {
+        write(SecondRun { beside, fork_faults, .. }, run) => {
             let mut out = run.swapped().map(|second| document::write_fields(&OF_PROTOCOL, &second)).unwrap_or_default();
             let fields = |fork: &Fork| ForkFields { name: fork.name.clone(), weights: fork.weights.clone(), faults: fork_faults.clone() };
             ForkForm.optional().put(&mut out, FORK, &beside.fork.as_ref().map(fields), run);

@@ -99,7 +99,8 @@ impl Session {
         if self.fixed.is_some() {
             return false;
         }
-        if let Some(task) = &self.task {
+        if let Some(task) = &mut self.task {
+            task.is_unseen = scope == Scope::Now;
             self.fixed = task.fixed(&scenario);
             if self.fixed.is_some() {
                 return false;

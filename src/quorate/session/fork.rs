@@ -37,7 +37,9 @@ impl Session {
             let (own, focus) = (Rc::clone(&state.scenario), self.focus);
             let without = |later: &Scenario| {
                 let (first, second) = if focus == Side::First { (&*own, later) } else { (later, &*own) };
-                Rc::new(Scenario { beside: second.beside.clone(), ..first.clone() })
+                let mut both = first.clone();
+                both.set_second(second.second());
+                Rc::new(both)
             };
             self.undo[place..].iter_mut().for_each(|later| later.scenario = without(&later.scenario));
             state.scenario = without(&self.scenario);

@@ -500,9 +500,10 @@ impl Session {
         let has_computed = self.changed.run;
         self.compute(&mut || !has_computed && in_time());
         if self.playback.playing && !replays && !self.is_awaited() {
-            match self.playback.speed {
-                Speed::Auto => self.tell_on(wall_ms),
-                Speed::Ratio(ratio) => {
+            match (self.playback.proof, self.playback.speed) {
+                (Some(proof), _) => self.prove(wall_ms, proof),
+                (None, Speed::Auto) => self.tell_on(wall_ms),
+                (None, Speed::Ratio(ratio)) => {
                     let at = self.playback.advance(wall_ms, ratio);
                     self.go(Moment::Time(at.min(self.limit())));
                     self.playback.playing &= !self.is_at_end();

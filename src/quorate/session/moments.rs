@@ -18,6 +18,7 @@ pub(super) struct Heading {
 
 impl Session {
     pub(super) fn play(&mut self) {
+        self.playback.proof = None;
         if self.is_at_end() {
             self.narrator.forget();
             self.seek(Time(0));

@@ -281,11 +281,13 @@ pub(super) struct Lesson {
     pub(super) aside: Option<Ways>,
     /// The records of the lesson's own run; empty until that was on show.
     pub(super) records: Vec<Record>,
+    /// Whether the last change was made at the playhead, as by a swipe, so that nothing of its effect has been seen.
+    pub(super) is_unseen: bool,
 }
 
 impl Lesson {
     pub(super) const fn new(scenario: Rc<Scenario>, beat: usize) -> Self {
-        Self { scenario, beat, shown: None, aside: None, records: Vec::new() }
+        Self { scenario, beat, shown: None, aside: None, records: Vec::new(), is_unseen: false }
     }
 
     pub(super) fn goal(&self) -> Option<&Goal> {

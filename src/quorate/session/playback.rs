@@ -37,11 +37,13 @@ pub struct Playback {
     pub(super) at: f64,
     /// The moment to be shown, even if it is not computed yet.
     pub(super) wanted: Time,
+    /// While the run plays up to the moment that proves a goal: that moment, and the ratio.
+    pub(super) proof: Option<(Time, f64)>,
 }
 
 impl Default for Playback {
     fn default() -> Self {
-        Self { playing: false, speed: Speed::Auto, ratio: 0.05, at: 0.0, wanted: Time(0) }
+        Self { playing: false, speed: Speed::Auto, ratio: 0.05, at: 0.0, wanted: Time(0), proof: None }
     }
 }
 

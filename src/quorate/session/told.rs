@@ -1,7 +1,7 @@
 //! Keeps the narrator and the reader's goals in step with the run.
 
 use super::narrator::{Answer, Lesson, Narrator, Standing, Trial};
-use super::{Lab, SLICE, Session, Side};
+use super::{Lab, SLICE, Selection, Session, Side};
 use crate::model::{Span, Time};
 use crate::scenario::{Census, is_short};
 use crate::sim::{Moment, Progress, Record};
@@ -12,6 +12,8 @@ mod tests;
 
 /// The time by which a replay begins before the first difference between two runs.
 const LEAD_IN: Span = Span::ms(15);
+/// The wall time in which a run plays up to the moment that proves a goal, in µs.
+const PROOF_US: f64 = 4e6;
 
 impl Session {
     /// The narrator, and the lab with the focus, of which it tells.
@@ -46,7 +48,11 @@ impl Session {
             // The old run stays on show, and so does its result.
             return;
         }
-        let was_open = self.trial.take().is_some_and(|trial| Some(trial.beat) == beat && !trial.is_reached());
+        let was_proving = self.is_proving();
+        self.playback.proof = None;
+        self.playback.playing &= !was_proving;
+        let is_open = |trial: Trial| Some(trial.beat) == beat && (was_proving || !trial.is_reached());
+        let was_open = self.trial.take().is_some_and(is_open);
         self.narrator.outcome = None;
         let run = &*self.first.run;
         let Some(task) = self.task.as_mut().filter(|_| is_whole && is_short(run)) else { return };
@@ -61,11 +67,32 @@ impl Session {
         let is_news = was_open && task.aside.is_none() && self.trial.as_ref().is_some_and(Trial::is_reached);
         let wanted = goal.claims.iter().filter(|claim| is_news && claim.at_least > 0);
         let proof = wanted.filter_map(|claim| claim.comes_true(&census, run, 0)).map(|(at, ..)| at).max();
-        if let Some(at) = proof.filter(|_| !self.playback.playing) {
+        let now = self.playback.wanted;
+        if let Some(at) = proof.filter(|at| task.is_unseen && *at > now && self.narrator.reader.answers) {
+            self.playback.proof = Some((at, (at - now).0 as f64 / PROOF_US));
+            (self.playback.playing, self.selection) = (true, Selection::Nothing);
+        } else if let Some(at) = proof.filter(|_| !self.playback.playing) {
             self.when_computed(move |session| {
                 session.seek(at);
                 session.arrive();
             });
+        }
+    }
+
+    /// Whether the run plays up to the moment that proves the reader's goal, which is reached only then.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn is_proving(&self) -> bool {
+        self.playback.playing && self.playback.proof.is_some()
+    }
+
+    /// Lets wall time pass on the way to that moment.
+    pub(super) fn prove(&mut self, wall_ms: f64, (until, ratio): (Time, f64)) {
+        let at = self.playback.advance(wall_ms, ratio).min(until);
+        self.go(Moment::Time(at));
+        if at == until {
+            (self.playback.playing, self.playback.proof) = (false, None);
+            self.arrive();
         }
     }
 
@@ -117,7 +144,11 @@ impl Session {
         }
         if let Some(task) = &self.task {
             let is_reached = self.trial.as_ref().is_some_and(Trial::is_reached);
-            if self.playback.playing {
+            if let Some((until, _)) = self.playback.proof.filter(|_| self.playback.playing) {
+                self.playback.playing = false;
+                self.seek(until);
+                return self.arrive();
+            } else if self.playback.playing {
                 // Skips a sentence of the replay; the goal stays.
                 self.tell(by);
                 return;

@@ -78,10 +78,8 @@ impl Ending {
         let answered = disturbed.filter(is_told).filter(is_met).and_then(|one| one.operation.returned);
         let leader = next_leader(run, from);
         let is_vacant = |until: Time| leader.is_none_or(|record| record.at() >= until);
-        // Of equally bad findings, the badge also names that of the first property.
         let standings = run.standings();
-        let place = |finding: &Finding| standings.iter().position(|of| Some(of.word) == finding.property());
-        let worst = verdict.findings.iter().copied().min_by_key(|one| (one.outcome(), place(one)));
+        let worst = verdict.findings.iter().copied().min_by_key(|one| (one.outcome(), one.rank(&standings)));
         let shown = match (verdict.failure().and(worst), disturbed) {
             (Some(failure), _) => failure.at().unwrap_or(run.computed()),
             (None, Some(request)) => telling(run, request, from),

@@ -7,7 +7,7 @@ pub(crate) mod fate;
 pub(crate) mod kept;
 
 use crate::check::{all_left_behind, ends_without_service, left_behind};
-use crate::model::{NodeSet, PropertyWord, Time};
+use crate::model::{NodeSet, PropertyWord, Standing, Time};
 use crate::sim::Cluster;
 use serde::{Deserialize, Serialize};
 
@@ -87,6 +87,11 @@ impl Finding {
             }
             Self::LostWrite | Self::NoService => None,
         }
+    }
+
+    /// Its place among equally bad findings: the first one is named.
+    pub(crate) fn rank(self, standings: &[Standing]) -> Option<usize> {
+        standings.iter().position(|of| Some(of.word) == self.property())
     }
 
     /// The same at time 0, to compare it with that of another run.

@@ -36,8 +36,8 @@ impl Badge {
         };
         let standings = run.standings();
         let face_of = |finding: &Finding| Self::face_of(*finding, run, frame);
-        let place = |finding: &Finding| standings.iter().position(|of| Some(of.word) == finding.property());
-        let named = findings.iter().min_by_key(|one| (one.outcome(), Reverse(face_of(one)), place(one)));
+        let named =
+            findings.iter().min_by_key(|one| (one.outcome(), Reverse(face_of(one)), one.rank(&standings)));
         let face = named.map_or(Face::Good, face_of);
         let is_always = |standing: &&Standing| standing.kind == PropertyKind::Always;
         Self {
