@@ -10,10 +10,14 @@ const RING = [0, 1, 2, 3, 4].map((place) => [
   (1 - Math.cos(place * TURN)) / (1 + Math.cos(TURN / 2)),
 ]);
 
-/** The servers' centres, if client, ring and logs fit along the axis `main` (0: in a row) of a picture of this size. */
-function centres(size, main, isTight) {
+/** The servers' circles, if client, ring and logs fit along the axis `main` (0: in a row) of a picture of this size. */
+function circles(size, main, isTight, scale) {
   const [cross, room] = [1 - main, size[1 - main] - 2 * MARGIN];
-  const [cell, slot, client] = isTight ? [[80, 90], [44, 30], 96] : [[98, 124], [50, 48], 112];
+  const font = Math.max((isTight ? 13.5 : 15) * scale, 11);
+  const shrunk = (tight, wide, letters) => Math.max((isTight ? tight : wide) * scale, letters * font);
+  const [radius, slot, client] = [shrunk(25, 34, 1.6), shrunk(44, 50, 2.8), shrunk(96, 112, 6.6)];
+  const [above, below] = [20 * scale, (isTight ? 1.45 : 2.4) * font];
+  const cell = [2 * radius + 30 * scale, 2 * radius + above + below];
   const span = [0, 0];
   span[cross] = Math.min(400, room - cell[cross]);
   const pairs = RING.flatMap((one, place) => RING.slice(0, place).map((other) => one.map((at, axis) => Math.abs(at - other[axis]))));
@@ -21,29 +25,33 @@ function centres(size, main, isTight) {
   span[main] = Math.max(least, span[cross] * [0.8, 0.55][main]);
   const want = Math.max(span[cross] * [1.35, 1][main], least * 1.7) - span[main];
   // What stands before and after the ring, with the gap: its least length, and what it would like more.
-  const before = main ? [0, 0] : [client + 20, 90];
-  const after = main ? [190, 18 + 5 * (slot[1] - 22)] : [86 + 5 * slot[0], 60 + 4 * slot[0]];
+  const before = main ? [0, 0] : [client + 20 * scale, 110 - 20 * scale];
+  const after = main ? [6 * scale + 12.45 * font, 64 - 6 * scale] : [30 * scale + 3.7 * font + 5 * slot, 90 - 30 * scale + 4 * slot];
   const spare = size[main] - 2 * MARGIN - before[0] - span[main] - cell[main] - after[0];
-  if (span[cross] < 0 || spare < 0 || (!main && size[1] < 196)) return null;
+  if (span[cross] < 0 || spare < 0 || (!main && size[1] < 12.95 * font)) return null;
   const wanted = before[1] + want + after[1];
   const share = Math.min(spare / wanted, 1);
   span[main] += share * want;
   const start = size.map((length, axis) => (length - span[axis]) / 2);
   start[main] = MARGIN + (spare - share * wanted) / 2 + before[0] + share * before[1] + cell[main] / 2;
-  return RING.map(([x, y]) => [start[0] + x * span[0], start[1] + y * span[1] - (isTight ? 0 : 8)]);
+  const circle = ([x, y]) => `<circle class="node-body" cx="${start[0] + x * span[0]}" cy="${start[1] + y * span[1] + (above - below) / 2}" r="${radius}" />`;
+  return RING.map(circle).join("");
 }
 
 function picture({ clientWidth: width, clientHeight: height }) {
   const letters = Math.min(Math.max(parseFloat(getComputedStyle(document.documentElement).fontSize) / 13, 1), 2);
   const isTight = width < 560 || height < 330 * letters;
-  for (let zoom = letters; zoom >= 0.56; zoom *= 0.96) {
-    const size = [width / zoom, height / zoom];
-    for (const main of width < 560 && height > 0.7 * width ? [1, 0] : [0, 1]) {
-      const circles = centres(size, main, isTight)?.map(([x, y]) => `<circle class="node-body" cx="${x}" cy="${y}" r="${isTight ? 25 : 34}" />`);
-      if (circles) return `<svg viewBox="0 0 ${size.join(" ")}">${circles.join("")}</svg>`;
+  const downTo = (main, least) => {
+    for (let zoom = letters; zoom >= least; zoom *= 0.96) {
+      const size = [width, height].map((length) => length / Math.max(zoom, 1));
+      const nodes = circles(size, main, isTight, Math.min(zoom, 1));
+      if (nodes) return { zoom, svg: `<svg viewBox="0 0 ${size.join(" ")}">${nodes}</svg>` };
     }
-  }
-  return "";
+    return null;
+  };
+  const main = Number(width < 560 && height > 0.7 * width);
+  const usual = downTo(main, 0.56);
+  return (downTo(1 - main, usual ? usual.zoom * 1.3 : 0.56) ?? usual)?.svg ?? "";
 }
 
 /** What the browser keeps, where it may be asked. */

@@ -78,15 +78,15 @@ function openRecording(page) {
 }
 
 const TABS = Object.fromEntries(["messages", "checks", "clients", "faults", "logs", "trace"].map((name) => [`tab ${name}`, tab(name)]));
-const weight = nudge(".weight-row input[type=range]");
+const weight = nudge(".votes-part");
 const fault = nudge(".pic-windows [role=slider]");
 const end = (page) => key(page, "End");
 const watch = (page) => key(page, "1");
-const picture = dialog("Share link", download("Save picture"));
+const picture = dialog("Share", download("Save picture"));
 const undo = (page) => key(page, "ControlOrMeta+z");
 const node = (page) => find(page, ".node").then((node) => node.dispatchEvent("click"));
 
-const share = dialog("Share link");
+const share = dialog("Share");
 const lesson = (page) => key(page, "l").then(() => find(page, "#lesson-title")).then(() => rest(page));
 
 /** Types a text into a field, and confirms it. */
@@ -120,7 +120,6 @@ export const ORDINARY = {
     workbench: (page) => key(page, "2"),
     gallery: dialog("Scenarios"),
     "search the gallery": dialog("Scenarios", type(".gallery-search input", "e")),
-    catalogue: dialog("Protocols"),
     share,
     ...TABS,
     "a node": node,
@@ -145,11 +144,11 @@ export const ORDINARY = {
 export const LARGE = {
   "101 nodes": { open: go(runs.WIDEST), play, ...TABS, picture, "a node": node, weight, undo, fault, ...LOOKS, watch },
   registers: { open: go(runs.REGISTERS), ...TABS },
-  transactions: { open: go(runs.TRANSACTIONS), "a step back": (page) => key(page, "ArrowLeft"), "a node": node, clients: tab("clients") },
+  transactions: { open: go(runs.TRANSACTIONS), "a step back": (page) => key(page, "ArrowLeft"), "a node": node, clients: tab("clients"), state: tab("logs") },
   "a million events": { open: go(runs.LONGEST), end, "a node": node, ...TABS, "search for words": searchTrace("becomeleader"), weight, watch },
   "200 faults": { open: go(runs.MOST_FAULTS), faults: tab("faults"), fault },
   "500 interventions": { open: go(runs.HANDS), faults: tab("faults") },
   "a long link": { open: go(runs.LARGE_GOALS), share, weight, lesson },
   "400 values": { open: go(runs.DRAGGED), "many runs": manyValues },
-  files: { open: go(runs.SEVEN), history: dialog("Share link", openHistory), recording: dialog("Share link", openRecording), end },
+  files: { open: go(runs.SEVEN), history: dialog("Share", openHistory), recording: dialog("Share", openRecording), end },
 };

@@ -69,7 +69,7 @@ pub(crate) struct Size {
 /// Follows the size of an element. It is read only when the page is laid out anyway.
 #[hook]
 pub(crate) fn use_size(node: &NodeRef) -> Size {
-    let size = use_state_eq(|| Size { width: 0.0, height: 0.0, letters: 1.0 });
+    let size = use_state_eq(|| Size { width: 0.0, height: 0.0, letters: letters() });
     let set = size.setter();
     let node = node.clone();
     use_effect_with((), move |()| {

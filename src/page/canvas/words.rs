@@ -69,8 +69,6 @@ crate::words::words! {
     SPEED: "Speed";
     AUTO: "Auto";
     AUTO_HELP: "Slow while something interesting flies, fast while nothing does";
-    SEED: "seed";
-    SEED_HELP: "Another seed: all that chance decides falls out differently";
     CRASH: "Crash";
     CRASH_UNSENT: "Crash, and lose what it has just sent";
     ZOOM_IN: "Zoom in";

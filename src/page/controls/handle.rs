@@ -62,10 +62,7 @@ pub(crate) struct HandleProps {
 
 /// The value of a parameter in the lab with the focus, and the values that it is dragged over.
 fn state(host: &Host, parameter: Parameter) -> Option<(u64, RangeInclusive<u64>)> {
-    host.read(|session| {
-        let scenario = session.focused().scenario();
-        parameter.value(scenario).zip(parameter.range(scenario))
-    })
+    host.value(parameter).zip(host.read(|session| parameter.range(session.focused().scenario())))
 }
 
 /// Moves a parameter from a value. Returns whether the result lies within its range.

@@ -10,10 +10,6 @@ pub(crate) enum Icon {
     Cross,
     Undo,
     Redo,
-    Sun,
-    Moon,
-    Contrast,
-    More,
     Dice,
     Plus,
     Trash,
@@ -46,12 +42,6 @@ impl Icon {
             Self::Check => "M5 13l4 4L19 7",
             Self::Undo => "M9 14L4 9l5-5M4 9h10.5a5.5 5.5 0 0 1 0 11H11",
             Self::Redo => "M15 14l5-5-5-5M20 9H9.5a5.5 5.5 0 0 0 0 11H13",
-            Self::Sun => {
-                "M12 8a4 4 0 1 0 0 8 4 4 0 0 0 0-8M12 2v2M12 20v2M4.9 4.9l1.4 1.4M17.7 17.7l1.4 1.4M2 12h2M20 12h2M4.9 19.1l1.4-1.4M17.7 6.3l1.4-1.4"
-            }
-            Self::Moon => "M12 3a6 6 0 0 0 9 9 9 9 0 1 1-9-9",
-            Self::Contrast => "M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18M12 3v18M12 7l6 3M12 11l8 2M12 15l7 2",
-            Self::More => "M5 12h.01M12 12h.01M19 12h.01",
             Self::Dice => {
                 "M5 3h14a2 2 0 0 1 2 2v14a2 2 0 0 1-2 2H5a2 2 0 0 1-2-2V5a2 2 0 0 1 2-2M8 8h.01M16 8h.01M12 12h.01M8 16h.01M16 16h.01"
             }
@@ -90,18 +80,6 @@ pub(crate) fn icon(which: Icon) -> Html {
     html! {
         <svg class="icon" viewBox="0 0 24 24" aria-hidden="true" focusable="false">
             <path d={which.path()} />
-        </svg>
-    }
-}
-
-/// The logo: a tally ring with a complete quorum.
-pub(crate) fn brand() -> Html {
-    html! {
-        <svg class="brand-mark" viewBox="-12 -12 24 24" aria-hidden="true" focusable="false">
-            <path class="brand-a" d="M0-9A9 9 0 0 1 8.56 2.78" />
-            <path class="brand-b" d="M7.7 4.7A9 9 0 0 1-3 8.5" />
-            <path class="brand-c" d="M-5 7.5A9 9 0 0 1-1.4-8.9" />
-            <path class="brand-d" d="M-7.5 10.5L-5 6.5" />
         </svg>
     }
 }

@@ -1,6 +1,5 @@
-//! The dialogs: the gallery, the catalogue, sharing, comparisons and searches.
+//! The dialogs: the catalogue of the gallery, sharing, comparisons and searches.
 
-pub(crate) mod catalogue;
 pub(crate) mod checkup;
 pub(crate) mod compare;
 pub(crate) mod explore;

@@ -198,7 +198,7 @@ fn SavePicture(props: &PanelProps) -> Html {
 
 /// The views for embedding: the name in addresses, the text, and a height in px for frames that cannot adapt.
 const VIEWS: [(&str, Text, u32); 6] = [
-    (Mode::Watch.name(), Mode::Watch.text(), 680),
+    (Mode::Watch.name(), words::VIEW_STORY, 680),
     (View::Split.name(), words::VIEW_SPLIT, 680),
     (View::Stage.name(), words::VIEW_STAGE, 520),
     (View::Lanes.name(), words::VIEW_LANES, 320),

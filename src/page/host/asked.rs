@@ -45,6 +45,8 @@ pub(crate) struct Asked {
     pub(crate) mode: Mode,
     /// The controls.
     pub(crate) controls: Controls,
+    /// Whether the page around steps through the story, as a deck of slides does.
+    pub(crate) is_slide: bool,
     /// The colours, if the address names them.
     pub(crate) theme: Option<Theme>,
     /// The language, if the address names one.
@@ -67,6 +69,7 @@ impl Asked {
                 .into_iter()
                 .find(|kind| kind.name() == get("controls"))
                 .unwrap_or_default(),
+            is_slide: get("keys") == "host",
             theme: storage::theme_of(&get("theme")),
             lang: Lang::of(&get("lang")),
         }

@@ -28,6 +28,20 @@ impl Host {
         self.refresh();
     }
 
+    /// The value of a parameter in the lab with the focus, after the changes that wait for the rest of the page.
+    pub(crate) fn value(&self, parameter: Parameter) -> Option<u64> {
+        let waiting = self.inner.later.borrow().iter().rev().find_map(|intent| {
+            if let Intent::Set { parameter: own, value, .. } = intent
+                && *own == parameter
+            {
+                Some(*value)
+            } else {
+                None
+            }
+        });
+        waiting.or_else(|| self.read(|session| parameter.value(session.focused().scenario())))
+    }
+
     /// Sets a parameter. Changes with the same gesture number are undone together.
     pub(crate) fn set(&self, parameter: Parameter, value: u64, gesture: Option<u32>) {
         self.perform(Intent::Set { parameter, value, gesture });

@@ -48,9 +48,14 @@ pub(crate) fn link(host: &Host, session: &Session, at: Option<Time>) -> String {
     let lesson = session.origin();
     let link = link_to(host, session.scenario(), lesson) + &of_moment(at);
     let goal = session.goal().filter(|_| !Rc::ptr_eq(lesson, session.scenario()));
-    // Without its story, a changed run would open in the workbench.
+    // A link opens in the view in which it was made. Without its story, a run would open with the details.
     let is_untold = session.scenario().story.is_empty() && session.scenario().cluster.is_none();
-    let open = if host.is_told() && is_untold { "&open=watch" } else { "" };
+    let open = match (host.is_told(), is_untold) {
+        (true, true) => "&open=watch",
+        // An author's link is for the lesson's readers.
+        (false, false) if !session.is_written() => "&open=workbench",
+        _ => "",
+    };
     link + &goal.map_or_else(|| open.to_owned(), |goal| of_goal(&link_to(host, lesson, lesson), goal))
 }
 

@@ -8,6 +8,7 @@ mod names;
 mod page;
 mod props;
 mod rest;
+mod said;
 pub(crate) mod searches;
 mod shown;
 pub(crate) mod sliced;
@@ -117,6 +118,8 @@ struct Inner {
     /// The record of the trace that was sought last.
     sought: Cell<Option<usize>>,
     handled: handled::Handled,
+    /// The sentence of the story, which stays when the details are opened.
+    said: RefCell<Option<said::Said>>,
     embedded: bool,
     wish: Callback<Wish>,
     /// The functions of the rest of the page, once it is there.
@@ -159,6 +162,7 @@ impl Host {
             is_fetching: Cell::new(false),
             sought: Cell::new(None),
             handled: handled::Handled::default(),
+            said: RefCell::default(),
             embedded,
             wish,
             rest: Cell::new(None),
@@ -337,6 +341,11 @@ impl Host {
     /// Whether these nodes can fork the log, if they lie. Protocols with liars come with the rest of the page.
     pub(crate) fn can_fork(&self, scenario: &Scenario, liars: NodeSet) -> bool {
         self.inner.rest.get().is_some_and(|rest| (rest.can_fork)(scenario, liars))
+    }
+
+    /// The setting that decides the run, if votes alone do not.
+    pub(crate) fn deciding(&self, panel: &PanelProps) -> Option<Html> {
+        (self.inner.rest.get()?.deciding)(panel)
     }
 
     /// The reader's goal; in the workbench with its sentence.

@@ -1,7 +1,5 @@
 //! The three modes of the page: watching a story, working on a run, presenting.
 
-use crate::words;
-use quorate::model::Text;
 use quorate::session::Session;
 
 /// How the page shows the open scenario.
@@ -9,7 +7,7 @@ use quorate::session::Session;
 pub(crate) enum Mode {
     /// The stage, a sentence, and a single button.
     Watch,
-    /// Everything that can be inspected and changed.
+    /// The same with the details open: everything that can be inspected and changed.
     Workbench,
     /// Like `Watch`, but large enough for a lecture hall.
     Present,
@@ -25,15 +23,6 @@ impl Mode {
             Self::Watch => "watch",
             Self::Workbench => "workbench",
             Self::Present => "present",
-        }
-    }
-
-    /// The name for people.
-    pub(crate) const fn text(self) -> Text {
-        match self {
-            Self::Watch => words::MODE_WATCH,
-            Self::Workbench => words::MODE_WORKBENCH,
-            Self::Present => words::MODE_PRESENT,
         }
     }
 

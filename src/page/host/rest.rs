@@ -23,6 +23,8 @@ pub(crate) struct Rest {
     pub(crate) strip: fn(StripProps) -> Option<Html>,
     /// Whether these nodes can fork the log, if they lie.
     pub(crate) can_fork: fn(&Scenario, NodeSet) -> bool,
+    /// Draws the setting that decides the run, if votes alone do not.
+    pub(crate) deciding: fn(&PanelProps) -> Option<Html>,
     /// Draws the reader's goal; in the workbench with its sentence.
     pub(crate) goal: fn(&PanelProps, bool) -> Html,
     /// Draws the tools for changing what the goal allows.

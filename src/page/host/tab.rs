@@ -7,8 +7,10 @@ use quorate::session::Selection;
 /// The tabs of the inspector.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub(crate) enum Tab {
-    /// The logs, or what each node of a single-decree protocol holds.
+    /// The causes of the last step, and the properties in brief.
     #[default]
+    Why,
+    /// The logs, or what each node of a single-decree protocol holds.
     Logs,
     /// The selected node.
     Node,
@@ -22,13 +24,12 @@ pub(crate) enum Tab {
     Faults,
     /// The trace, one line per event.
     Trace,
-    /// The causes of the last step; a separate tab only on a phone.
-    Why,
 }
 
 impl Tab {
     /// All tabs in their order.
     pub(crate) const ALL: [Self; 8] = [
+        Self::Why,
         Self::Logs,
         Self::Node,
         Self::Messages,
@@ -36,7 +37,6 @@ impl Tab {
         Self::Clients,
         Self::Faults,
         Self::Trace,
-        Self::Why,
     ];
 
     pub(crate) const fn id(self) -> &'static str {

@@ -178,7 +178,7 @@ fn state(host: &Host, seen: &Seen, lang: Lang) -> String {
     say(text, lang, &[("at", &at.map(words::moment).unwrap_or_default()), ("nodes", &nodes)])
 }
 
-/// A short list of properties for the space below the logs: those that must always hold, and those that did
+/// A short list of properties for the space below the causes: those that must always hold, and those that did
 /// not come true in time.
 #[component]
 pub(crate) fn Brief(props: &PanelProps) -> Html {

@@ -10,6 +10,9 @@ use yew::prelude::*;
 /// The most nodes that are shown side by side.
 const COLUMNS_MAX: usize = 11;
 
+/// With more nodes than this, neighbours that hold the same share a cell.
+const APART_MAX: usize = 25;
+
 /// The width of the table, in characters.
 const LETTERS: usize = 46;
 /// The most versions of an item that are shown for one node.
@@ -56,12 +59,13 @@ fn Table(props: &TableProps) -> Html {
         let state = state.map(|word| html! { <span class="unseen">{ " " }{ word.get(lang) }</span> });
         html! { <span class={classes!("held", class)}>{ cell.value.clone() }{ version(cell) }{ state }</span> }
     };
-    let place = |(node, held): (usize, &Held)| {
+    let place = |(node, same): (usize, &[&Held])| {
+        let (held, colspan) = (same[0], (same.len() > 1).then(|| same.len().to_string()));
         let more = held.cells.len().saturating_sub(SIBLINGS);
         let differs =
             held.differs.then(|| html! { <span class="unseen">{ words::DISAGREES.get(lang) }</span> });
         html! {
-            <td key={node} class={classes!(held.differs.then_some("differs"), held.cells.is_empty().then_some("faint"))}>
+            <td key={node} {colspan} class={classes!(held.differs.then_some("differs"), held.cells.is_empty().then_some("faint"))}>
                 if held.cells.is_empty() { { "–" } }
                 { for held.cells.iter().take(SIBLINGS).map(cell) }
                 if more > 0 { <span class="held faint">{ say(words::AND_MORE, lang, &[("n", &more.to_string())]) }</span> }
@@ -71,7 +75,8 @@ fn Table(props: &TableProps) -> Html {
     };
     let line = |key: usize, name: &str, places: Vec<&Held>| {
         let head = std::iter::once(html! { <th key="name" scope="row">{ name.to_owned() }</th> });
-        html! { <tr {key}>{ for head.chain(places.into_iter().enumerate().map(place)) }</tr> }
+        let shared = places.chunk_by(|one, next| places.len() > APART_MAX && one == next);
+        html! { <tr {key}>{ for head.chain(shared.enumerate().map(place)) }</tr> }
     };
     let heads = |names: Vec<String>, title: &'static str| {
         let head = std::iter::once(html! { <th key="name" scope="col">{ title }</th> });

@@ -51,8 +51,7 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
         let on_tab = on_tab.clone();
         Callback::from(move |event: KeyboardEvent| {
             let place = Tab::ALL.iter().position(|known| *known == tab).unwrap_or(0);
-            // The last tab exists only on a phone.
-            let last = Tab::ALL.len() - if dom::media(PHONE) { 1 } else { 2 };
+            let last = Tab::ALL.len() - 1;
             let next = match event.key().as_str() {
                 "ArrowRight" if place == last => 0,
                 "ArrowRight" => place + 1,
@@ -76,7 +75,7 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
             <button
                 key={which.id()}
                 id={format!("tab-{}", which.id())}
-                class={classes!("tab", (which == Tab::Why).then_some("phone-only"))}
+                class="tab"
                 type="button"
                 role="tab"
                 aria-selected={chosen.to_string()}
@@ -96,7 +95,6 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
                         <logs::Logs ..panel.clone() />
                         <held::HeldTable ..panel.clone() />
                         { foretold }
-                        <div class="not-phone"><why::Why ..panel.clone() /></div>
                         <memory::Memory ..panel.clone() />
                         { measured }
                     } else {
@@ -106,9 +104,7 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
                         <memory::Memory ..panel.clone() />
                         <held::HeldTable ..panel.clone() />
                         { measured }
-                        <div class="not-phone"><why::Why ..panel.clone() /></div>
                     }
-                    <div class="not-phone"><checks::Brief ..panel /></div>
                 </div>
             }
         }
@@ -123,7 +119,9 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
         }
         Tab::Faults => html! { <div key="faults"><faults::Faults ..panel /></div> },
         Tab::Trace => html! { <div key="trace" class="fill"><trace::Lines ..panel /></div> },
-        Tab::Why => html! { <div key="why"><why::Why ..panel /></div> },
+        Tab::Why => {
+            html! { <div key="why" class="stack"><why::Why ..panel.clone() /><checks::Brief ..panel /></div> }
+        }
     };
     html! {
         <div class="inspector">
@@ -142,9 +140,6 @@ pub(crate) fn Inspector(props: &InspectorProps) -> Html {
         </div>
     }
 }
-
-/// The width at which a single panel is shown at a time; the style sheet uses the same.
-const PHONE: &str = "(max-width: 760px)";
 
 /// Whether the protocol keeps logs.
 pub(crate) fn keeps_logs(session: &Session) -> bool {

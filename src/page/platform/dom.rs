@@ -368,12 +368,6 @@ pub(crate) fn reveal_from_top(id: &str) {
     scroll_to(id, web_sys::ScrollLogicalPosition::Start);
 }
 
-/// Scrolls to a heading and gives it the focus, so that keyboard users continue from there.
-pub(crate) fn go_to_heading(id: &str) {
-    reveal_from_top(id);
-    focus_soon(id.to_owned());
-}
-
 fn scroll_to(id: &str, block: web_sys::ScrollLogicalPosition) {
     let options = web_sys::ScrollIntoViewOptions::new();
     options.set_block(block);

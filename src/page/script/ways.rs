@@ -1,4 +1,4 @@
-//! The ways to one's own code: from the header, the gallery and the menu of protocols.
+//! The ways to one's own code: from the catalogue and the menu of protocols.
 
 use super::{click, drafts, when_ready, words};
 use crate::controls::icons::{Icon, icon};
@@ -62,14 +62,6 @@ pub(super) fn enter(host: &Host, exercise: Option<&'static Exercise>) {
     });
 }
 
-/// Shows the open code, or else the first exercise that is not passed.
-pub(crate) fn begin(host: &Host) {
-    if host.read(|session| session.focused().scenario().script().is_some()) {
-        return show_code(host);
-    }
-    enter(host, all().find(|exercise| !is_passed(*exercise)).flatten());
-}
-
 /// Opens the code of a file, in the scenario of its exercise if it names one.
 pub(crate) fn open_code(host: &Host, code: &str) -> Result<(), Refusal> {
     let scenario = scenario_of(code, host.lang())?;
@@ -114,7 +106,7 @@ pub(crate) fn cards(host: &Host, on_close: &Callback<()>, lang: Lang) -> Html {
     };
     html! {
         <section class="gallery-group" aria-label={words::WRITE.get(lang)}>
-            <h3 id="course" tabindex="-1">{ words::WRITE.get(lang) }</h3>
+            <h3>{ words::WRITE.get(lang) }</h3>
             <p class="hint">{ words::WRITE_HELP.get(lang) }</p>
             <ul class="gallery-cards">{ for all().map(card) }</ul>
         </section>

@@ -2,7 +2,6 @@
 
 crate::words::words! {
     WRITE: "Write your own node";
-    WRITE_SHORT: "Write a node";
     WRITE_HELP: "Five exercises in JavaScript, here in the page. A test finds the shortest run in which your code fails.";
     OWN_NODE: "Your own node (JavaScript)";
     NO_EDITOR: "The editor could not be fetched; check the connection and reload the page.";

@@ -4,6 +4,7 @@ pub(crate) mod recording;
 
 mod changes;
 mod clients;
+mod deciding;
 mod delay;
 mod network;
 mod protocol;
@@ -15,6 +16,7 @@ mod thirds;
 mod verdict;
 mod weights;
 
+pub(crate) use deciding::deciding;
 pub(crate) use delay::DelayEditor;
 pub(crate) use verdict::ByName;
 
@@ -37,8 +39,15 @@ pub(crate) struct PartProps {
     pub(crate) trouble: Option<Finding>,
 }
 
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct SetupProps {
+    pub(crate) panel: PanelProps,
+    /// The bar of the votes.
+    pub(crate) votes: Html,
+}
+
 #[component]
-pub(crate) fn Setup(props: &PanelProps) -> Html {
+pub(crate) fn Setup(SetupProps { panel: props, votes }: &SetupProps) -> Html {
     let scenario = ByAddress(props.host.read(|session| Rc::clone(session.focused().scenario())));
     let part = PartProps { host: props.host.clone(), scenario, lang: props.lang, trouble: None };
     let trouble = props.host.read(|session| session.focused().verdict().failure());
@@ -65,9 +74,9 @@ pub(crate) fn Setup(props: &PanelProps) -> Html {
     };
     html! {
         <div class="setup">
+            { place(&["weights", "thresholds", "quorums"], html! { <>{ votes.clone() }<weights::Weights ..PartProps { trouble, ..part.clone() } /></> }) }
             { place(&[], html! { <protocol::Protocol ..part.clone() /> }) }
             { place(&["flaws"], html! { <settings::Flaws ..part.clone() /> }) }
-            { place(&["weights", "thresholds", "quorums"], html! { <weights::Weights ..PartProps { trouble, ..part.clone() } /> }) }
             { place(&[], html! { <changes::Changes ..part.clone() /> }) }
             { place(&["network", "disk", "clocks"], html! { <network::Network ..part.clone() /> }) }
             { place(&["settings"], html! { <><settings::Timing ..part.clone() /><settings::Switches ..part.clone() /></> }) }

@@ -1,25 +1,19 @@
 //! Chooses the protocol and the number of nodes.
 
 use super::PartProps;
-use crate::controls::{NumberBox, Picker, Segments};
+use crate::controls::{NumberBox, Picker};
 use crate::script::{self, words::OWN_NODE};
-use crate::words::{self, compare as texts, say};
+use crate::words::{self, compare as texts};
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::NODES_MAX;
 use quorate::session::{Action, Edit, Side};
 use yew::prelude::*;
-
-const COUNTS: [usize; 3] = [3, 5, 7];
 
 #[component]
 pub(super) fn Protocol(props: &PartProps) -> Html {
     let PartProps { host, scenario, lang, .. } = props;
     let (scenario, lang) = (&scenario.0, *lang);
     let spec = scenario.spec();
-    let other = use_state(|| false);
-    let count = scenario.weights.len();
-    let place = COUNTS.iter().position(|known| *known == count);
-    let own = *other || place.is_none();
     let pick = {
         let host = host.clone();
         Callback::from(move |place: usize| {
@@ -27,15 +21,6 @@ pub(super) fn Protocol(props: &PartProps) -> Html {
                 host.act(Action::Edit(Edit::Protocol(entry), None));
             } else {
                 script::adopt(&host);
-            }
-        })
-    };
-    let set_count = {
-        let (host, other) = (host.clone(), other.clone());
-        Callback::from(move |place: usize| {
-            other.set(place >= COUNTS.len());
-            if let Some(count) = COUNTS.get(place) {
-                host.act(Action::Edit(Edit::Nodes(*count), None));
             }
         })
     };
@@ -50,20 +35,6 @@ pub(super) fn Protocol(props: &PartProps) -> Html {
     let mut names =
         PROTOCOLS.iter().map(|entry| AttrValue::from(entry.spec.name.get(lang))).collect::<Vec<_>>();
     let chosen = PROTOCOLS.iter().position(|entry| entry == scenario.entry).unwrap_or(PROTOCOLS.len());
-    let mut options: Vec<AttrValue> = COUNTS.iter().map(|count| count.to_string().into()).collect();
-    options.push(words::OTHER_COUNT.get(lang).into());
-    let typed = own.then(|| {
-        html! {
-            <NumberBox
-                class="count"
-                label={words::NODE_COUNT.get(lang)}
-                value={Some(count as f64)}
-                min={quorate::scenario::NODES_MIN as f64}
-                max={NODES_MAX as f64}
-                on_change={type_count}
-            />
-        }
-    });
     let (beside, looked_at) = host.read(|session| {
         let is_fork = session.scenario().fork().is_some();
         let beside = session.scenario().beside.as_ref().map(|beside| (beside.entry, is_fork));
@@ -101,29 +72,25 @@ pub(super) fn Protocol(props: &PartProps) -> Html {
         (None, _) => words::PROTOCOL.get(lang).to_owned(),
         (Some(_), _) => format!("{}: {}", words::PROTOCOL.get(lang), spec.name.get(lang)),
     };
-    let source = |source: &quorate::model::Source| html! { <li>{ source.to_string() }</li> };
     html! {
         <section class="part" aria-label={words::PROTOCOL.get(lang)}>
             <h2>{ title }</h2>
             <div class="row protocol-row">
                 <Picker label={words::PROTOCOL.get(lang)} options={names} {chosen} on_pick={pick} />
-                <Segments
+                <span class="unit" aria-hidden="true">{ words::NODES_SHORT.get(lang) }</span>
+                <NumberBox
+                    class="count"
                     label={words::NODE_COUNT.get(lang)}
-                    {options}
-                    chosen={if own { Some(COUNTS.len()) } else { place }}
-                    on_pick={set_count}
+                    value={Some(scenario.weights.len() as f64)}
+                    min={quorate::scenario::NODES_MIN as f64}
+                    max={NODES_MAX as f64}
+                    on_change={type_count}
                 />
-                <span class="count-slot">{ typed }</span>
             </div>
             <div class="row beside-row" title={texts::BESIDE_HELP.get(lang)}>
                 <span class="row-label">{ texts::BESIDE.get(lang) }</span>
                 <Picker label={texts::BESIDE.get(lang)} options={others} chosen={other} on_pick={pick_other} />
             </div>
-            <details class="sources">
-                <summary>{ say(words::ABOUT, lang, &[("protocol", spec.name.get(lang))]) }</summary>
-                <p>{ spec.summary.get(lang) }</p>
-                <ul>{ for spec.sources.iter().map(source) }</ul>
-            </details>
         </section>
     }
 }

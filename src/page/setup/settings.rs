@@ -28,7 +28,7 @@ fn group(props: &PartProps, group: SettingGroup, title: &str) -> Html {
     fold(title, true, Html::default(), html! { <div>{ for rows }</div> })
 }
 
-fn control(props: &PartProps, setting: &'static Setting) -> Html {
+pub(super) fn control(props: &PartProps, setting: &'static Setting) -> Html {
     let lang = props.lang;
     let name = setting.name.get(lang);
     let set =

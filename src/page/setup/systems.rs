@@ -2,7 +2,7 @@
 
 use super::strategy::Strategy;
 use super::{PartProps, fold};
-use crate::controls::input_value;
+use crate::controls::{Picker, input_value};
 use crate::host::{ByAddress, Host};
 use crate::platform::worker::{Heard, Job};
 use crate::words::{self, say};
@@ -101,11 +101,40 @@ pub(super) fn Drawn(props: &PartProps) -> Html {
     }
 }
 
-/// The button that lets votes decide again.
-pub(super) fn back_to_votes(host: &Host, lang: Lang) -> Html {
-    let host = host.clone();
-    let onclick = Callback::from(move |_: MouseEvent| host.act(Action::Edit(Edit::Quorums(None), None)));
-    html! { <button class="text-button" type="button" {onclick}>{ words::BACK_TO_VOTES.get(lang) }</button> }
+/// The choice between votes and the systems of this size.
+#[component]
+pub(super) fn Pick(props: &PartProps) -> Html {
+    let (scenario, lang) = (&props.scenario.0, props.lang);
+    let all = use_memo(props.scenario.clone(), |scenario| choices(&scenario.0));
+    let mut options: Vec<AttrValue> = all.iter().map(|system| name(system.as_ref(), lang).into()).collect();
+    let chosen = chosen(scenario, &all).unwrap_or_else(|| {
+        options.push(words::SYSTEM_WRITTEN.get(lang).into());
+        all.len()
+    });
+    html! { <Picker label={words::SYSTEM.get(lang)} {options} {chosen} on_pick={choose(&props.host, &all)} /> }
+}
+
+/// Votes, which are `None`, and the systems of a scenario's size.
+fn choices(scenario: &Scenario) -> Vec<Option<System>> {
+    std::iter::once(None).chain(task::systems(scenario).into_iter().map(Some)).collect()
+}
+
+/// The index of a scenario's system among these; `None` if it has rules of its own.
+fn chosen(scenario: &Scenario, all: &[Option<System>]) -> Option<usize> {
+    match &scenario.quorums {
+        None => Some(0),
+        Some(Quorums::System(own)) => all.iter().position(|system| system.as_ref() == Some(own)),
+        Some(Quorums::Rules(_)) => None,
+    }
+}
+
+fn choose(host: &Host, all: &[Option<System>]) -> Callback<usize> {
+    let (host, all) = (host.clone(), all.to_vec());
+    Callback::from(move |place: usize| {
+        if let Some(system) = all.get(place).cloned() {
+            host.act(Action::Edit(Edit::Quorums(system.map(Quorums::System)), None));
+        }
+    })
 }
 
 /// The other systems that a protocol can run on, folded; nothing if no quorum of the whole cluster decides.
@@ -122,7 +151,7 @@ pub(super) fn Systems(props: &PartProps) -> Html {
 #[component]
 fn Choice(props: &PartProps) -> Html {
     let (scenario, lang) = (&props.scenario.0, props.lang);
-    let systems = use_memo(props.scenario.clone(), |scenario| task::systems(&scenario.0));
+    let all = use_memo(props.scenario.clone(), |scenario| choices(&scenario.0));
     let costs = use_state(|| Rc::new(Vec::new()));
     {
         let costs = costs.setter();
@@ -139,19 +168,7 @@ fn Choice(props: &PartProps) -> Html {
             move || drop(job)
         });
     }
-    let all: Vec<Option<System>> = std::iter::once(None).chain(systems.iter().cloned().map(Some)).collect();
-    let chosen = match &scenario.quorums {
-        None => Some(0),
-        Some(Quorums::System(own)) => all.iter().position(|system| system.as_ref() == Some(own)),
-        Some(Quorums::Rules(_)) => None,
-    };
-    let choose = {
-        let (host, all) = (props.host.clone(), all.clone());
-        Callback::from(move |place: usize| {
-            let system = all.get(place).cloned().flatten();
-            host.act(Action::Edit(Edit::Quorums(system.map(Quorums::System)), None));
-        })
-    };
+    let (chosen, choose) = (chosen(scenario, &all), choose(&props.host, &all));
     let row = |(place, system): (usize, &Option<System>)| {
         let cost = costs.get(place);
         let choose = choose.reform(move |_: MouseEvent| place);

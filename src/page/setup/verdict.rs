@@ -128,10 +128,6 @@ fn RuleVerdict(props: &RuleProps) -> Html {
         <li key={head.0.clone()} class={fine(head).then_some("fine")}>{ explained(host, &head.0, lang) }<small>{ head.1.clone() }</small></li>
     });
     let notes = notes.iter().map(|note| html! { <li key={note.clone()}>{ note }</li> });
-    let show = {
-        let host = host.clone();
-        Callback::from(move |_: MouseEvent| host.show_failure())
-    };
     html! {
         <div class="verdict-block">
             if let Some(group) = group {
@@ -140,9 +136,6 @@ fn RuleVerdict(props: &RuleProps) -> Html {
             <div class={classes!("verdict", class)} role="status">
                 { icon(mark) }
                 <div>
-                    <button class="btn small show-me" type="button" hidden={safe} title={words::SHOW_ME_HELP.get(lang)} onclick={show} onmousedown={keep_focus}>
-                        { icon(Icon::Search) }{ words::SHOW_ME.get(lang) }
-                    </button>
                     <ul class="verdict-heads">{ for heads }</ul>
                     <ul class="verdict-notes">{ for notes }</ul>
                 </div>

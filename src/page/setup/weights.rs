@@ -1,9 +1,9 @@
-//! The weight of each node, and the threshold of each phase.
+//! The weights and thresholds as numbers, with all that follows from them. They are folded below the bar of the votes.
 
-use super::PartProps;
-use super::systems::{Drawn, Systems, back_to_votes};
+use super::systems::Systems;
 use super::verdict::Verdict;
-use crate::controls::{NumberBox, Scale, Slider};
+use super::{PartProps, fold};
+use crate::controls::NumberBox;
 use crate::host::Host;
 use crate::platform::dom;
 use crate::words::{self, say};
@@ -15,6 +15,12 @@ use yew::prelude::*;
 
 #[component]
 pub(super) fn Weights(props: &PartProps) -> Html {
+    let is_asked = props.host.read(|session| session.goal().is_some() && session.may_edit("quorums"));
+    fold(words::WEIGHTS.get(props.lang), is_asked, Html::default(), html! { <Numbers ..props.clone() /> })
+}
+
+#[component]
+fn Numbers(props: &PartProps) -> Html {
     let PartProps { host, scenario: shown, lang, .. } = props;
     let (scenario, lang) = (&shown.0, *lang);
     let rule = scenario.rule();
@@ -22,15 +28,9 @@ pub(super) fn Weights(props: &PartProps) -> Html {
     // Without votes, no weight is shown.
     let phases = if scenario.quorums.is_some() { 0 } else { rule.phases() };
     let powers = use_memo((rules.clone(), phases), |(rules, phases)| powers(rules, *phases));
-    let most = slider_most(scenario);
     // In a protocol without quorums, weights decide nothing.
     let decides = rule.phases() > 0;
-    let title = match (&scenario.quorums, decides) {
-        (Some(_), _) => words::QUORUMS,
-        (None, true) => words::WEIGHTS,
-        (None, false) => words::WEIGHTS_ONLY,
-    };
-    let title = title.get(lang);
+    let title = words::WEIGHTS.get(lang);
     let node_row = |node: NodeId| {
         let weight = scenario.weights.get(node.index()).copied().unwrap_or(0);
         let power = decides.then(|| PowerProps {
@@ -39,7 +39,7 @@ pub(super) fn Weights(props: &PartProps) -> Html {
         });
         html! {
             <div key={node.0} class="row weight-row" onfocusin={hold(host, Parameter::Weight(node))}>
-                <Weight host={host.clone()} {lang} {node} name={host.name(node)} {weight} {most} {power} />
+                <Weight host={host.clone()} {lang} {node} name={host.name(node)} {weight} {power} />
             </div>
         }
     };
@@ -55,50 +55,34 @@ pub(super) fn Weights(props: &PartProps) -> Html {
     let phase_row = |(phase, word): (usize, &quorate::model::PhaseWord)| {
         let (total, threshold) = (rule.total().0, rule.threshold(phase).0);
         let host = host.clone();
-        let slide = Callback::from(move |(value, gesture): (u64, u32)| {
-            host.set(Parameter::Threshold(Some(phase)), value, Some(gesture));
+        let on_change = Callback::from(move |value: Option<f64>| {
+            if let Some(value) = value {
+                host.set(Parameter::Threshold(Some(phase)), value as u64, None);
+            }
         });
         let text = threshold_text(&rules, phase, lang);
-        let most = u64::from(total.max(threshold).max(1));
+        let max = f64::from(total.max(threshold).max(1));
         let label = words::capital(&say(words::NEEDS, lang, &[("phase", word.name.get(lang))]));
         html! {
             <div key={phase} class="row threshold-row" onfocusin={hold(&props.host, Parameter::Threshold(Some(phase)))}>
                 <span class="row-label">{ words::capital(word.name.get(lang)) }</span>
-                <span class="row-value">{ text.clone() }</span>
+                <span class="row-value">{ text }</span>
                 <span class="row-control">if !word.is_unanimous() {
-                    <span class="slider-room">
-                        <Slider
-                            host={props.host.clone()}
-                            {label}
-                            value={u64::from(threshold)}
-                            scale={Scale::Whole { least: 1, most }}
-                            {text}
-                            on_change={slide}
-                        />
-                    </span>
+                    <NumberBox {label} value={Some(f64::from(threshold))} min={1.0} {max} {on_change} />
                 }</span>
             </div>
         }
     };
     html! {
         <section class="part weights" aria-label={title}>
-            <div class="part-head">
-                <h2>{ title }</h2>
-                if scenario.quorums.is_some() {
-                    { back_to_votes(host, lang) }
-                } else if decides {
-                    <button class="text-button" type="button" title={usual[1].get(lang)} onclick={majorities}>
-                        { usual[0].get(lang) }
-                    </button>
-                }
-            </div>
-            if scenario.quorums.is_some() {
-                <Drawn ..props.clone() />
-            } else {
-                <div  class={classes!("weight-list", many.then_some("many"))} tabindex={many.then_some("0")} role="group" aria-label={title}>
+            if scenario.quorums.is_none() {
+                <div class={classes!("weight-list", many.then_some("many"))} tabindex={many.then_some("0")} role="group" aria-label={title}>
                     { for scenario.nodes().map(node_row) }
                 </div>
                 <div class="thresholds">{ for scenario.spec().phases.iter().enumerate().map(phase_row) }</div>
+                if decides {
+                    <button class="text-button" type="button" title={usual[1].get(lang)} onclick={majorities}>{ usual[0].get(lang) }</button>
+                }
             }
             <Verdict ..props.clone() />
             <Systems ..props.clone() />
@@ -112,8 +96,6 @@ struct WeightProps {
     lang: Lang,
     node: NodeId,
     weight: u8,
-    /// The end of the slider.
-    most: u64,
     name: String,
     /// The node's power; `None` if weights decide nothing.
     power: Option<PowerProps>,
@@ -122,13 +104,7 @@ struct WeightProps {
 /// The weight of a node, with its power.
 #[component]
 fn Weight(props: &WeightProps) -> Html {
-    let WeightProps { host, lang, node, name, weight, most, power } = props.clone();
-    let slide = {
-        let host = host.clone();
-        Callback::from(move |(weight, gesture): (u64, u32)| {
-            host.set(Parameter::Weight(node), weight, Some(gesture));
-        })
-    };
+    let WeightProps { host, lang, node, name, weight, power } = props.clone();
     let typed = Callback::from(move |weight: Option<f64>| {
         if let Some(weight) = weight {
             host.set(Parameter::Weight(node), weight as u64, None);
@@ -138,16 +114,6 @@ fn Weight(props: &WeightProps) -> Html {
     html! {
         <>
             <span class="node-chip">{ name }</span>
-            <span class="slider-room">
-                <Slider
-                    host={props.host.clone()}
-                    label={label.clone()}
-                    value={u64::from(weight)}
-                    scale={Scale::Whole { least: 0, most }}
-                    text={weight.to_string()}
-                    on_change={slide}
-                />
-            </span>
             <NumberBox
                 {label}
                 value={Some(f64::from(weight))}
@@ -160,7 +126,7 @@ fn Weight(props: &WeightProps) -> Html {
     }
 }
 
-/// Has the strip show the other values of a slider whose row gets the focus.
+/// Has the strip show the other values of a number whose row gets the focus.
 fn hold(host: &Host, parameter: Parameter) -> Callback<FocusEvent> {
     let host = host.clone();
     Callback::from(move |_| host.handle(parameter, false))
@@ -178,13 +144,6 @@ fn threshold_text(rules: &[Rule], phase: usize, lang: Lang) -> String {
         [alike] if rules.len() > 1 => say(words::IN_EACH_GROUP, lang, &[("needs", alike)]),
         _ => each.join(", "),
     }
-}
-
-/// The end of the weight sliders: the first of some round numbers that is not below the greatest weight.
-fn slider_most(scenario: &Scenario) -> u64 {
-    let greatest = scenario.weights.iter().copied().max().unwrap_or(1);
-    let ends = [10, 20, 50, 100, WEIGHT_MAX];
-    u64::from(ends.into_iter().find(|end| greatest <= *end).unwrap_or(WEIGHT_MAX))
 }
 
 /// The power of each node in each phase. If groups decide separately, a node's power is that within its group.

@@ -6,6 +6,7 @@ mod toasts;
 
 use super::address::Address;
 use super::frames::Frames;
+use super::header::Header;
 use super::keys;
 use super::nav::Sheet;
 use super::opening::{self, Opened};
@@ -111,6 +112,7 @@ struct Calls {
     theme: Callback<Theme>,
     tab: Callback<Tab>,
     go: Callback<(Sheet, Option<Tab>)>,
+    veil: Callback<Veil>,
 }
 
 impl Calls {
@@ -120,6 +122,7 @@ impl Calls {
             lang: send.reform(Msg::Lang),
             theme: send.reform(Msg::Theme),
             tab: send.reform(Msg::Tab),
+            veil: send.reform(Msg::Veil),
             go: send.reform(|(sheet, tab)| Msg::Go(sheet, tab)),
         }
     }
@@ -276,7 +279,7 @@ impl Component for App {
             writes: false,
             led: None,
             searches: Searches::default(),
-            tab: Tab::Logs,
+            tab: Tab::default(),
             sheet: Sheet::Stage,
             mode,
             veil: Veil::None,
@@ -392,18 +395,20 @@ impl App {
         PanelProps { host: self.host.clone(), version: self.version, lang: self.host.lang() }
     }
 
-    /// The view that tells the run; `top` is shown above it when the page is embedded, and `side` beside it.
+    fn header(&self) -> Html {
+        let Calls { mode: on_mode, lang: on_lang, veil: on_veil, .. } = &self.calls;
+        let rest = rest::rest().map(|rest| (rest.header)(self));
+        html! { <Header panel={self.panel()} mode={self.mode} {on_mode} {on_lang} {on_veil} {rest} /> }
+    }
+
+    /// The view that tells the run; `top` takes the place of the header when the page is embedded, and `side` stands
+    /// beside it.
     fn view_told(&self, ctx: &Context<Self>, top: Option<Html>, side: Option<Html>) -> Html {
+        let slide = self.asked.is_slide.then_some("slide");
         html! {
-            <div class={classes!("page", "watch", self.mode.name())} data-trace={self.trace()}>
-                { for top }
-                <Watch
-                    panel={self.panel()}
-                    mode={self.mode}
-                    on_mode={&self.calls.mode}
-                    on_lang={&self.calls.lang}
-                    on_veil={ctx.link().callback(Msg::Veil)}
-                />
+            <div class={classes!("page", "watch", self.mode.name(), slide)} data-trace={self.trace()}>
+                { top.unwrap_or_else(|| self.header()) }
+                <Watch panel={self.panel()} mode={self.mode} on_mode={&self.calls.mode} />
                 { for side }
                 { self.view_over(ctx) }
             </div>

@@ -50,7 +50,7 @@ pub(crate) fn pressed(host: &Host, mode: Mode, veil: Veil, event: &KeyboardEvent
     };
     let key = event.key();
     // The focused element may be gone, so open dialogs are checked as well.
-    if dom::has_dialog() || within("dialog") {
+    if dom::has_dialog() || dom::has(".menu:popover-open") || within("dialog") {
         return Asked::Nothing;
     }
     if event.ctrl_key() || event.meta_key() {
@@ -64,7 +64,7 @@ pub(crate) fn pressed(host: &Host, mode: Mode, veil: Veil, event: &KeyboardEvent
             _ => Asked::Nothing,
         };
     }
-    if within("input:not([type=checkbox]), textarea, select, [contenteditable], [role=menu]") {
+    if within("input:not([type=checkbox]), textarea, select, [contenteditable]") {
         return Asked::Nothing;
     }
     if target.as_ref().is_some_and(|target| scrolls(target, &key)) {

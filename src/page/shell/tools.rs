@@ -1,79 +1,73 @@
-//! The dialogs that the header and the menu offer.
+//! The list of the tools: the analyses, what a teacher needs, and the page's own settings.
 
-use crate::host::Shown;
+use crate::controls::{LangButton, book};
+use crate::host::mode::Mode;
 use crate::host::searches::Kind;
-use crate::platform::dom;
-use crate::script::words::{WRITE, WRITE_SHORT};
+use crate::host::{Host, Shown, Theme};
 use crate::words;
-use quorate::model::Text;
+use quorate::model::{Lang, Text};
+use quorate::session::Action;
+use yew::prelude::*;
 
-/// The groups of buttons.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Group {
-    /// Opens something else.
-    Open,
-    Search,
-    /// Passes the open scenario on.
-    Publish,
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct ToolsProps {
+    pub(super) host: Host,
+    pub(super) lang: Lang,
+    pub(super) theme: Theme,
+    /// Whether the run is simulated, and no recording.
+    pub(super) is_simulated: bool,
+    /// Whether there is something to undo, to redo and to revert. A phone's header has no room for these.
+    pub(super) can_go_back: [bool; 3],
+    pub(super) on_mode: Callback<Mode>,
+    pub(super) on_lang: Callback<Lang>,
+    pub(super) on_theme: Callback<Theme>,
 }
 
-/// The button for a dialog.
-#[derive(Clone, Copy)]
-pub(super) struct Tool {
-    pub(super) shown: Shown,
-    group: Group,
-    /// The name in the menu.
-    pub(super) name: Text,
-    /// The name and the CSS class in the header's bar; `None` if the header has another button for it.
-    pub(super) in_bar: Option<(Text, &'static str)>,
-    /// Whether it needs a simulated run, and is refused in a recording.
-    pub(super) simulates: bool,
-}
-
-/// The tools besides the searches, in the order in which they are offered.
-const TOOLS: &[Tool] = &[
-    Tool::new(Shown::Gallery, Group::Open, words::SCENARIOS),
-    Tool::new(Shown::Catalogue, Group::Open, words::compare::CATALOGUE)
-        .in_bar(words::compare::CATALOGUE, "catalogue-button"),
-    Tool::new(Shown::Survive, Group::Open, words::SURVIVE).in_bar(words::SURVIVE_SHORT, "catalogue-button"),
-    Tool::new(Shown::Code, Group::Open, WRITE).in_bar(WRITE_SHORT, "to-code"),
-    Tool::new(Shown::Lesson, Group::Publish, words::lesson::LESSON).not_in_bar().simulates(),
-    Tool::new(Shown::Share, Group::Publish, words::SHARE).not_in_bar(),
-    Tool::new(Shown::Embed, Group::Publish, words::EMBED).in_bar(words::EMBED, "embed-button").simulates(),
-];
-
-impl Tool {
-    const fn new(shown: Shown, group: Group, name: Text) -> Self {
-        Self { shown, group, name, in_bar: Some((name, "")), simulates: false }
-    }
-
-    const fn in_bar(self, name: Text, class: &'static str) -> Self {
-        Self { in_bar: Some((name, class)), ..self }
-    }
-
-    const fn not_in_bar(self) -> Self {
-        Self { in_bar: None, ..self }
-    }
-
-    const fn simulates(self) -> Self {
-        Self { simulates: true, ..self }
-    }
-}
-
-fn all() -> impl Iterator<Item = Tool> {
-    let search = |kind: Kind| Tool {
-        simulates: kind != Kind::Check,
-        ..Tool::new(Shown::Search(kind), Group::Search, kind.name())
+#[component]
+pub(super) fn Tools(props: &ToolsProps) -> Html {
+    let (host, lang) = (&props.host, props.lang);
+    let item = |name: Text, onclick: Callback<MouseEvent>| {
+        html! { <button key={name.en} class="btn" type="button" {onclick}>{ name.get(lang) }</button> }
     };
-    TOOLS.iter().copied().chain(Kind::ALL.map(search))
+    let dialog = |name: Text, shown: Shown| {
+        (props.is_simulated || !simulates(shown)).then(|| item(name, host.shows(shown)))
+    };
+    let back =
+        [(words::UNDO, Action::Undo), (words::REDO, Action::Redo), (words::EDITED_HELP, Action::Revert)];
+    let back = back.into_iter().zip(props.can_go_back).filter(|(_, can)| *can).map(|((name, action), _)| {
+        let host = host.clone();
+        item(name, Callback::from(move |_| host.act(action.clone())))
+    });
+    let (colours, next) = match props.theme {
+        Theme::Auto => (words::THEME_AUTO, Theme::Light),
+        Theme::Light => (words::THEME_LIGHT, Theme::Dark),
+        Theme::Dark => (words::THEME_DARK, Theme::Auto),
+    };
+    // The list stays open, as the wanted colours may be two presses away.
+    let recolour = props.on_theme.reform(move |event: MouseEvent| {
+        event.stop_propagation();
+        next
+    });
+    html! {
+        <>
+            <div class="phone-only">{ for back }</div>
+            <div>{ for Kind::ALL.into_iter().filter_map(|kind| dialog(kind.name(), Shown::Search(kind))) }</div>
+            <div>
+                { item(words::MODE_PRESENT, props.on_mode.reform(|_| Mode::Present)) }
+                { dialog(words::lesson::LESSON, Shown::Lesson) }
+            </div>
+            <div>
+                { book::link("btn", lang) }
+                <button class="btn" type="button" onclick={recolour}>{ colours.get(lang) }</button>
+                { dialog(words::KEYS_HELP, Shown::Keys) }
+                <LangButton {lang} on_lang={&props.on_lang} />
+            </div>
+        </>
+    }
 }
 
-/// The tools of a group. A page without an address cannot be embedded.
-pub(super) fn offered(group: Group) -> impl Iterator<Item = Tool> {
-    all().filter(move |tool| tool.group == group && (tool.shown != Shown::Embed || dom::has_address()))
-}
-
-/// Whether a dialog needs a simulated run.
+/// Whether a dialog needs a simulated run, and is refused in a recording.
 pub(super) fn simulates(shown: Shown) -> bool {
-    all().any(|tool| tool.shown == shown && tool.simulates)
+    matches!(shown, Shown::Lesson | Shown::Embed)
+        || matches!(shown, Shown::Search(kind) if kind != Kind::Check)
 }

@@ -5,6 +5,7 @@ use super::deeds::DeedStrip;
 use crate::controls::icons::{Icon, icon};
 use crate::controls::{Picker, input_value};
 use crate::host::{Host, PanelProps};
+use crate::platform::dom;
 use crate::words::{compare as texts, moment, say};
 use quorate::catalogue::PROTOCOLS;
 use quorate::model::{Lang, Time};
@@ -14,13 +15,25 @@ use quorate::sim::Trace;
 use quorate::view::Gist;
 use yew::prelude::*;
 
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct LabsProps {
+    pub(crate) panel: PanelProps,
+    /// Whether the inspector shows the logs; `None`: there are no details around the stage.
+    #[prop_or_default]
+    pub(crate) has_logs_beside: Option<bool>,
+}
+
 #[component]
-pub(crate) fn Labs(props: &PanelProps) -> Html {
+pub(crate) fn Labs(LabsProps { panel: props, has_logs_beside }: &LabsProps) -> Html {
     let PanelProps { host, version, lang } = props;
     let (version, lang) = (*version, *lang);
     let two = host.read(|session| session.lab(Side::Second).is_some());
     if !two {
-        return html! { <div class="labs"><Stage key="first" host={host.clone()} {version} {lang} /></div> };
+        // The details have the votes. On a phone they are on another sheet, and code may be in their place.
+        let has_script = host.read(|session| session.scenario().has_script());
+        let has_votes = has_logs_beside.is_some() && !has_script && dom::media("(min-width: 761px)");
+        let has_logs_beside = has_logs_beside.unwrap_or_default();
+        return html! { <div class="labs"><Stage key="first" host={host.clone()} {version} {lang} {has_votes} {has_logs_beside} /></div> };
     }
     let lab = |side: Side, key: &'static str| {
         let (name, looked_at) = host.read(|session| (name(session, side, lang), session.focus() == side));

@@ -35,6 +35,7 @@ pub(super) struct Live {
     pub(super) told: bool,
     /// Whether the votes stand beside the picture.
     pub(super) has_votes: bool,
+    pub(super) has_logs_beside: bool,
     pub(super) canvas: NodeRef,
     pub(super) probe: NodeRef,
     pub(super) stage: Stage,
@@ -128,7 +129,7 @@ impl Live {
             host.repaint();
         }
         (self.story, self.view) = (story, view);
-        self.set(session);
+        self.set(host, session);
         self.has_parted |= !self.stage.sides().is_empty();
         self.rendered = (false, dom::now_ms());
     }
@@ -139,6 +140,7 @@ impl Live {
         (sight.zoom, sight.view, sight.is_told) = (self.letters, self.view, self.told);
         (sight.down, sight.clocks, sight.step) = (self.down, self.clocks, self.step);
         sight.has_steppers = !self.has_votes && session.may_edit("weights");
+        (sight.has_votes_beside, sight.has_logs_beside) = (self.has_votes, self.has_logs_beside);
         if self.story.event == lab.frame().event {
             (sight.shown, sight.violation) = (self.story.shown, self.story.violation);
         }
@@ -155,15 +157,15 @@ impl Live {
     }
 
     /// Draws the moment on show. Returns whether drawing or sentence have changed.
-    fn set(&mut self, session: &Session) -> bool {
+    fn set(&mut self, host: &Host, session: &Session) -> bool {
         let is_new = self.size.0 > 0.0 && self.size.1 > 0.0 && self.stage.set(&self.sight(session));
-        is_new | (!self.told && self.sentence.follow(session, self.side, self.lang))
+        is_new | (!self.told && self.sentence.follow(host, session, self.side, self.lang))
     }
 
     /// Paints a frame. Returns whether Yew has to render again.
     pub(super) fn paint(&mut self, host: &Host, session: &Session) -> bool {
         let is_playing = session.playback().playing;
-        self.rendered.0 |= self.set(session);
+        self.rendered.0 |= self.set(host, session);
         self.palette.refresh(&self.probe, is_playing);
         if !self.surface.as_ref().is_some_and(|surface| surface.is(&self.canvas)) {
             self.surface = Surface::of(&self.canvas);

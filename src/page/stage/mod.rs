@@ -43,6 +43,9 @@ pub(crate) struct StageProps {
     /// Whether the votes stand beside it, so that it needs no buttons for them.
     #[prop_or_default]
     pub(crate) has_votes: bool,
+    /// Whether the inspector beside it shows the logs.
+    #[prop_or_default]
+    pub(crate) has_logs_beside: bool,
 }
 
 /// An open menu.
@@ -156,10 +159,13 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     }
     {
         let (live, host, colours) = (live.clone(), host.clone(), host.colours());
-        use_effect_with(((width, height), lang, colours), move |_| {
-            live.borrow_mut().look_again();
-            host.repaint();
-        });
+        use_effect_with(
+            ((width, height), lang, colours, (props.has_votes, props.has_logs_beside)),
+            move |_| {
+                live.borrow_mut().look_again();
+                host.repaint();
+            },
+        );
     }
     let hands = Hands { host: host.clone(), live: live.clone(), open: open.setter() };
     // It stays the same, so that only what has changed is rendered again.
@@ -171,7 +177,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
 
     let (chosen, area, is_fresh, is_playing, reply) = host.read(|session| {
         let mut live = live.borrow_mut();
-        live.has_votes = props.has_votes;
+        (live.has_votes, live.has_logs_beside) = (props.has_votes, props.has_logs_beside);
         live.follow(host, session, (width, height), letters, lang);
         let chosen = match live.selection(session) {
             Selection::Node(node) if live.view == View::Scene => Some(Target::Node(node)),
@@ -243,7 +249,6 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     let class = classes!("pic-field", live.has_parted.then_some("parting"), is_scene.then_some("swiped"));
     html! {
         <div class={classes!("pic-stage", told.then_some("told"))}>
-            if !told { { host.read(|session| live.sentence.view(host, session, side, is_fresh, lang)) } }
             <div class="pic-room">
                 <div
                     {class}
@@ -278,6 +283,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                 if !told { <p class="pic-reply" role="status">{ host.named(&reply) }</p> }
                 { bar }
             </div>
+            if !told { { host.read(|session| live.sentence.view(host, session, side, is_fresh, lang)) } }
             if !told { { host.goal(&PanelProps { host: host.clone(), version: props.version, lang }, true) } }
         </div>
     }

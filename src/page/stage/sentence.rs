@@ -1,4 +1,4 @@
-//! The sentence above the stage of the workbench. While the run plays, it changes only after there was time to read it.
+//! The sentence below the stage of the workbench. While the run plays, it changes only after there was time to read it.
 
 use super::live::lab;
 use super::ties::tied;
@@ -38,7 +38,7 @@ impl Sentence {
     }
 
     /// Moves on to the moment on show. Returns whether the sentence has changed.
-    pub(super) fn follow(&mut self, session: &Session, side: Side, lang: Lang) -> bool {
+    pub(super) fn follow(&mut self, host: &Host, session: &Session, side: Side, lang: Lang) -> bool {
         let lab = lab(session, side);
         let (frame, playing) = (lab.frame(), session.playback().playing);
         let now = dom::now_ms();
@@ -55,10 +55,19 @@ impl Sentence {
         // The second stage describes its protocol, so that the scenario's text is not repeated.
         let beside = side == Side::Second && session.lab(Side::Second).is_some();
         let text = if beside { lab.run().spec().summary.get(lang) } else { scenario.text.get(lang) };
-        let next = if fresh && !text.is_empty() {
+        // The narrator's sentence is of its own moment. After that, what happens is told plainly.
+        let telling = narrated.then(|| session.telling(lang)).flatten();
+        let is_past = telling.as_ref().is_some_and(|telling| telling.stop.at < frame.at);
+        if is_past && (self.said.1 == frame.event || now - self.said.0 < COUNT_MS) && self.said.2 == lang {
+            return false;
+        }
+        let kept = host.kept_sentence(session).filter(|_| session.lab(Side::Second).is_none());
+        let next = if let Some(kept) = kept {
+            kept
+        } else if fresh && !text.is_empty() {
             let small = if beside { "" } else { scenario.title.get(lang) };
             Caption { text: text.to_owned(), small: small.to_owned(), ..Caption::default() }
-        } else if let Some(telling) = narrated.then(|| session.telling(lang)).flatten() {
+        } else if let Some(telling) = telling.filter(|_| !is_past) {
             telling.caption
         } else {
             let told = if playing { Told::Watching } else { Told::Stepping };

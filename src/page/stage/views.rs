@@ -2,6 +2,7 @@
 
 use super::live::{Live, lab};
 use crate::canvas::words;
+use crate::controls::Picker;
 use crate::controls::stepper::stepper;
 use crate::host::Host;
 use crate::words::say;
@@ -27,10 +28,12 @@ pub(super) fn bar(host: &Host, live: &Rc<RefCell<Live>>, lang: Lang, is_hidden: 
     let pressed = |text: Text, is_on: bool, onclick: Callback<MouseEvent>| {
         html! { <button type="button" aria-pressed={is_on.to_string()} {onclick}>{ text.get(lang) }</button> }
     };
-    let views = VIEWS.map(|(own, text)| {
+    let options: Vec<AttrValue> = VIEWS.iter().map(|(_, text)| text.get(lang).into()).collect();
+    let chosen = VIEWS.iter().position(|(own, _)| *own == view).unwrap_or(0);
+    let on_pick = {
         let host = host.clone();
-        pressed(text, own == view, Callback::from(move |_| host.set_view(Some(own))))
-    });
+        move |place: usize| host.set_view(VIEWS.get(place).map(|(view, _)| *view))
+    };
     let (how, controls) = match view {
         View::Sequence => {
             let kinds = CLOCKS.map(|(own, text)| {
@@ -61,7 +64,7 @@ pub(super) fn bar(host: &Host, live: &Rc<RefCell<Live>>, lang: Lang, is_hidden: 
         if !is_hidden {
             <p class="pic-how"><span>{ long }</span><span>{ short }</span></p>
             { controls }
-            <div class="pic-views" role="group" aria-label={words::VIEW.get(lang)}>{ for views }</div>
+            <Picker label={words::VIEW.get(lang)} {options} {chosen} {on_pick} />
         }
     }
 }

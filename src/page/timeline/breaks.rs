@@ -14,8 +14,6 @@ pub(crate) struct Break {
     pub(crate) name: Text,
     /// An explanation of its effect.
     pub(crate) help: Text,
-    /// Whether it is one of the most wanted kinds, which are shown even if there is little room.
-    pub(crate) common: bool,
     /// Creates the failure for a node in a cluster of this size.
     kind: fn(NodeId, usize) -> FaultKind,
 }
@@ -25,47 +23,32 @@ pub(crate) const BREAKS: [Break; 7] = [
     Break {
         name: words::ADD_CRASH,
         help: words::CRASH_HELP,
-        common: true,
         kind: |node, _| FaultKind::Crash { node, amnesia: false },
     },
-    Break {
-        name: words::ADD_PAUSE,
-        help: words::PAUSE_HELP,
-        common: false,
-        kind: |node, _| FaultKind::Pause { node },
-    },
+    Break { name: words::ADD_PAUSE, help: words::PAUSE_HELP, kind: |node, _| FaultKind::Pause { node } },
     Break {
         name: words::ADD_PARTITION,
         help: words::PARTITION_HELP,
-        common: true,
         kind: |node, count| FaultKind::Partition { groups: vec![minority(node, count)] },
     },
     Break {
         name: words::ADD_CUT,
         help: words::CUT_HELP,
-        common: false,
         kind: |node, count| FaultKind::Cut { from: NodeSet::only(node), to: others(node, count) },
     },
     Break {
         name: words::ADD_SLOW,
         help: words::SLOW_HELP,
-        common: false,
         kind: |node, count| FaultKind::Slow {
             from: NodeSet::only(node),
             to: others(node, count),
             extra: Delay::Uniform { least: 40_000, most: 80_000 },
         },
     },
-    Break {
-        name: words::ADD_LOSS,
-        help: words::LOSS_HELP,
-        common: false,
-        kind: |_, _| FaultKind::Loss { ppm: 333_000 },
-    },
+    Break { name: words::ADD_LOSS, help: words::LOSS_HELP, kind: |_, _| FaultKind::Loss { ppm: 333_000 } },
     Break {
         name: words::ADD_JUMP,
         help: words::JUMP_HELP,
-        common: false,
         kind: |node, _| FaultKind::Jump { nodes: NodeSet::only(node), by_ms: 500 },
     },
 ];

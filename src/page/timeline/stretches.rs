@@ -157,6 +157,8 @@ fn Strip(Props { parameter, props }: &Props) -> Html {
         first.replace(here.saturating_sub(room / 2));
     }
     let first = (*first.borrow()).min(stretches.len() - room);
+    let more =
+        classes!((first > 0).then_some("earlier"), (first + room < stretches.len()).then_some("later"));
     let stretches: Rc<[Stretch]> = stretches[first..first + room].into();
     let follow = {
         let (host, row, gesture, stretches) =
@@ -205,7 +207,7 @@ fn Strip(Props { parameter, props }: &Props) -> Html {
     html! {
         <div class="strip" role="group" aria-label={title}>
             if parameter.fault().is_some() { { funnels(&stretches, value, &props.lanes) } } else { <b>{ name }</b> }
-            <div class="strip-row" ref={row} {onpointerdown} onpointermove={follow} onpointerup={onpointerup.clone()} onpointercancel={onpointerup}>
+            <div class={classes!("strip-row", more)} ref={row} {onpointerdown} onpointermove={follow} onpointerup={onpointerup.clone()} onpointercancel={onpointerup}>
                 { for stretches.iter().map(button) }
             </div>
         </div>

@@ -1,11 +1,12 @@
-//! The transport: buttons for playing and stepping, speed, seed, and faults to add.
+//! The transport: buttons for playing and stepping, speed, and faults to add.
 
 use super::breaks::{BREAKS, Break};
 use crate::canvas::words;
+use crate::controls::Menu;
 use crate::host::Host;
 use crate::platform::dom;
 use quorate::model::{Lang, Span, Text, Time};
-use quorate::session::{Action, Edit, Session, Speed};
+use quorate::session::{Action, Session, Speed};
 use std::rc::Rc;
 use wasm_bindgen::JsCast as _;
 use yew::prelude::*;
@@ -98,9 +99,9 @@ pub(super) fn Transport(props: &TransportProps) -> Html {
             move || drop(guard)
         });
     }
-    let (playing, auto, seed, ratio_now) = host.read(|session| {
+    let (playing, auto, ratio_now) = host.read(|session| {
         let playback = session.playback();
-        (playback.playing, playback.speed == Speed::Auto, session.scenario().seed, playback.ratio)
+        (playback.playing, playback.speed == Speed::Auto, playback.ratio)
     });
     let act = |action: Action| {
         let host = host.clone();
@@ -123,14 +124,6 @@ pub(super) fn Transport(props: &TransportProps) -> Html {
         })
     };
     let switch = act(Action::SetSpeed(if auto { Speed::Ratio(ratio_now) } else { Speed::Auto }));
-    let reroll = {
-        let host = host.clone();
-        Callback::from(move |_: MouseEvent| {
-            if let Some(seed) = fresh_seed() {
-                host.act(Action::Edit(Edit::Seed(seed), None));
-            }
-        })
-    };
     let (icon, name) = if playing { (PAUSE, words::PAUSE) } else { (PLAY, words::PLAY) };
     html! {
         <div class="pic-transport" role="group" aria-label={words::TRANSPORT.get(lang)}>
@@ -165,10 +158,7 @@ pub(super) fn Transport(props: &TransportProps) -> Html {
             </div>
             <span class="pic-grow"></span>
             <div class="pic-group pic-more">
-                <button class="pic-pill" title={words::SEED_HELP.get(lang)} onclick={reroll}>
-                    { format!("{} {seed} ⟳", words::SEED.get(lang)) }
-                </button>
-                { for adders(host, *zoomed, lang) }
+                <Menu id="add-fault" name={words::ADD.get(lang)} class="btn pic-add">{ adders(host, *zoomed, lang) }</Menu>
             </div>
             <div class="pic-group pic-zoom">
                 { for [
@@ -195,33 +185,18 @@ pub(super) fn Transport(props: &TransportProps) -> Html {
 }
 
 /// Buttons that add a fault at the playhead.
-fn adders(host: &Host, zoomed: f64, lang: Lang) -> Vec<Html> {
+fn adders(host: &Host, zoomed: f64, lang: Lang) -> Html {
     let one = |what: Break| {
         let host = host.clone();
         let onclick = Callback::from(move |_: MouseEvent| what.add(&host, window(zoomed)));
-        let name = format!("{}: {}", words::ADD.get(lang), what.name.get(lang));
-        // In a narrow transport only the two most wanted kinds are shown. The inspector has all of them.
-        let rare = (!what.common).then_some("rare");
-        html! {
-            <button key={what.name.en} class={classes!("btn", "pic-add", rare)} title={what.help.get(lang)} aria-label={name} {onclick}>
-                { format!("+ {}", what.name.get(lang)) }
-            </button>
-        }
+        html! { <button key={what.name.en} class="btn" type="button" title={what.help.get(lang)} {onclick}>{ what.name.get(lang) }</button> }
     };
-    // A one-way cut is rarely wanted and looks like a partition, so it is only in the inspector.
-    BREAKS.into_iter().filter(|what| what.name != crate::words::ADD_CUT).map(one).collect()
+    html! { <div>{ for BREAKS.into_iter().map(one) }</div> }
 }
 
 /// The duration of a fault added by a button: a fifth of the window, rounded to 10 ms.
 fn window(zoomed: f64) -> Span {
     Span(((zoomed / 5.0) as u64 / 10_000 * 10_000).clamp(10_000, 2_000_000))
-}
-
-/// A random seed from the browser, as the simulator has no randomness of its own.
-fn fresh_seed() -> Option<u64> {
-    let mut bytes = [0; 4];
-    dom::window()?.crypto().ok()?.get_random_values_with_u8_array(&mut bytes).ok()?;
-    Some(u64::from(u32::from_le_bytes(bytes) % 9_999) + 1)
 }
 
 fn write(node: &NodeRef, text: &str) {

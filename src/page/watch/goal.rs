@@ -54,7 +54,8 @@ fn GoalCard(props: &GoalCardProps) -> Html {
         use_memo(known, |known| known.as_ref().is_some_and(|(id, goal)| storage::has_goal(id, *goal)));
     let Some((goal, trial)) = found else { return html! { <div class="goal"></div> } };
     let (number, all) = trial.number;
-    let reached = trial.is_reached();
+    let is_proving = host.read(quorate::session::Session::is_proving);
+    let reached = trial.is_reached() && !is_proving;
     let act = |action: Action| {
         let host = host.clone();
         Callback::from(move |_: MouseEvent| host.act(action.clone()))
@@ -72,7 +73,7 @@ fn GoalCard(props: &GoalCardProps) -> Html {
         3.. => words::GRADE_3,
     };
     // While the attempt is played, its events are told where the goal stood.
-    let is_told = host.read(|session| session.playback().playing);
+    let is_told = host.read(|session| session.playback().playing) && !is_proving;
     let sentence = (props.bench || is_told).then(|| html! { <p>{ host.named(trial.say.0.get(lang)) }</p> });
     let next = (props.bench && reached && !trial.is_last).then(|| {
         html! { <button class="btn primary" type="button" onclick={act(Action::Tell(1))}>{ words::WATCH_NEXT.get(lang) }</button> }
@@ -95,11 +96,11 @@ fn GoalCard(props: &GoalCardProps) -> Html {
         <div class={classes!("goal", reached.then_some("reached"))} role="group" aria-label={head.clone()}>
             <b role="status">{ head }</b>
             if !reached { <small class="goal-grade">{ grade.get(lang) }</small> }
-            if !reached && *before { <small class="goal-grade">{ words::GOAL_BEFORE.get(lang) }</small> }
+            if !trial.is_reached() && *before { <small class="goal-grade">{ words::GOAL_BEFORE.get(lang) }</small> }
             { for sentence }
             if !reached && hint.is_empty() { { for solve.clone() } }
             if !hint.is_empty() {
-                <details key={trial.beat} hidden={reached}>
+                <details key={trial.beat} id="hint" hidden={reached} ontoggle={|_| crate::platform::dom::scroll_into_sight("hint")}>
                     <summary>{ words::GOAL_HINT.get(lang) }</summary>
                     <p>{ hint }</p>
                     { for solve }

@@ -6,7 +6,6 @@ mod goal;
 mod votes;
 
 use crate::class::words::HAND_IN;
-use crate::controls::LangButton;
 use crate::controls::icons::{Icon, icon};
 use crate::host::asked::Controls;
 use crate::host::mode::{Mode, has_table};
@@ -17,11 +16,13 @@ use crate::timeline::glance::Glance;
 use crate::words::{self, say, title};
 pub(crate) use code::Code;
 pub(crate) use goal::{fields_words, goal, tools};
+use quorate::catalogue::PROTOCOLS;
 use quorate::model::{Lang, Time};
 use quorate::scenario::{Question, Scenario};
 use quorate::session::{Action, Answer, Consequence, Session, Telling, Trial};
 use quorate::view::{self, Caption};
 use std::rc::Rc;
+pub(crate) use votes::Votes;
 use yew::prelude::*;
 
 /// The length from which a sentence is presented in smaller letters. In UTF-8, Chinese is about as wide per byte as English.
@@ -32,8 +33,6 @@ pub(crate) struct WatchProps {
     pub(crate) panel: PanelProps,
     pub(crate) mode: Mode,
     pub(crate) on_mode: Callback<Mode>,
-    pub(crate) on_lang: Callback<Lang>,
-    pub(crate) on_veil: Callback<Veil>,
 }
 
 /// A presenter's cover for the picture.
@@ -52,6 +51,10 @@ pub(crate) enum Veil {
 struct Seen {
     telling: Option<Telling>,
     playing: bool,
+    /// Whether it plays up to the moment that proves the goal.
+    is_proving: bool,
+    /// Whether the run has moved on from the moment of the sentence.
+    is_past: bool,
     /// Whether the run is at its start and nobody has moved on yet.
     fresh: bool,
     at_end: bool,
@@ -63,7 +66,6 @@ struct Seen {
     reply: Option<String>,
     /// The answer to a moved fault or to other votes, while it stands in place of the sentence.
     consequence: Option<Consequence>,
-    title: String,
     /// If the run of a row of a cluster's table has settled: the row's answer.
     answer: Option<String>,
 }
@@ -74,15 +76,10 @@ impl Seen {
         let telling = session.telling(lang);
         // A change that no goal asks for makes a variant of the lesson.
         let is_lesson = !session.is_edited() || session.goal().is_some();
-        let own =
-            |lesson: &Scenario| Some(lesson.title.get(lang).to_owned()).filter(|title| !title.is_empty());
-        let lesson = Some(session.origin()).filter(|_| is_lesson);
-        let lesson = lesson.and_then(|lesson| in_a_minute(lesson, lang).or_else(|| own(lesson)));
-        let title = lesson.unwrap_or_else(|| title(session, lang));
-        // A friend's link is signed by the friend.
-        let student = session.opened().handout.as_ref().map_or("", |handout| &handout.student);
         Self {
             playing: session.playback().playing,
+            is_proving: session.is_proving(),
+            is_past: telling.as_ref().is_some_and(|telling| telling.stop.at < at),
             fresh: at == session.scenario().start
                 && telling.as_ref().is_none_or(|telling| telling.place == 0),
             at_end: at >= run.end(),
@@ -91,7 +88,6 @@ impl Seen {
             reply: (!is_lesson && !session.opened().story.is_empty())
                 .then(|| session.reply(session.focus(), lang).unwrap_or_default()),
             consequence: session.consequence().cloned(),
-            title: if student.is_empty() { title } else { format!("{student} · {title}") },
             answer: answer_of(session, lang),
             telling,
         }
@@ -104,6 +100,12 @@ fn answer_of(session: &Session, lang: Lang) -> Option<String> {
     let is_shown = run.cluster.is_some() && run.story.is_empty() && !session.playback().playing;
     let answer = Some(run.text.get(lang)).filter(|text| is_shown && !text.is_empty());
     answer.filter(|_| session.frame().at >= quorate::survive::settled(run)).map(str::to_owned)
+}
+
+/// Whether the open scenario is the one with which a first visit begins.
+fn is_first(session: &Session) -> bool {
+    let first = PROTOCOLS.first().and_then(|entry| entry.scenarios.first());
+    !session.is_edited() && first.is_some_and(|(id, _)| *id == session.scenario().id)
 }
 
 fn is_handout(session: &Session) -> bool {
@@ -119,7 +121,7 @@ pub(crate) fn in_a_minute(scenario: &Scenario, lang: Lang) -> Option<String> {
 
 #[component]
 pub(crate) fn Watch(props: &WatchProps) -> Html {
-    let WatchProps { panel, mode, on_mode, .. } = props;
+    let WatchProps { panel, mode, .. } = props;
     let PanelProps { host, version, lang } = panel;
     let (lang, version) = (*lang, *version);
     let seen = host.read(|session| Seen::of(session, lang));
@@ -166,17 +168,6 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
             }
         });
     }
-    let others = Mode::ALL.into_iter().filter(|other| other != mode).map(|other| {
-        let on_mode = on_mode.clone();
-        let onclick = Callback::from(move |_: MouseEvent| on_mode.emit(other));
-        html! { <button key={other.name()} class={classes!("btn", format!("to-{}", other.name()))} type="button" {onclick}>{ other.text().get(lang) }</button> }
-    });
-    let protocols = words::MORE_RUNS.get(lang);
-    // A handout is handed in instead.
-    let (class, share, shown) = match host.read(is_handout) {
-        true => ("btn", HAND_IN, Shown::Class(Step::HandIn)),
-        false => ("btn quiet", words::SHARE_SHORT, Shown::Share),
-    };
     let (movable, has_votes, has_side) = host.read(|session| {
         let has_side = has_table(session) || session.scenario().has_script();
         (session.may_edit("faults"), votes::are_shown(host, session, *mode), has_side)
@@ -187,6 +178,8 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
         && host.read(|session| session.may_change() && !has_table(session));
     // In a low, wide window the words stand beside the picture.
     let is_alone = has_votes && *mode == Mode::Watch && !has_side && !host.is_embedded();
+    let is_inviting =
+        seen.fresh && !seen.playing && *mode == Mode::Watch && !host.is_embedded() && host.read(is_first);
     let onfocusin = {
         let focused = Rc::clone(&focused);
         Callback::from(move |_: FocusEvent| *focused.borrow_mut() = true)
@@ -196,32 +189,17 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
         *focused.borrow_mut() = event.related_target().is_none();
     });
     html! {
-        <>
-            if !host.is_embedded() {
-                <header class="watch-top">
-                    <h1>{ words::APP.get(lang) }</h1>
-                    <p>{ seen.title.clone() }</p>
-                    <button class="btn quiet" type="button" onclick={host.shows(Shown::Gallery)}>{ protocols }</button>
-                    <button {class} type="button" onclick={host.shows(shown)}>{ share.get(lang) }</button>
-                    if *mode == Mode::Present {
-                        <button class="btn" type="button" onclick={props.on_veil.reform(|_| Veil::Code)}>{ words::PRESENT_CODE.get(lang) }</button>
-                    }
-                    { for others }
-                    <LangButton {lang} on_lang={props.on_lang.clone()} />
-                </header>
-            }
-            <main class={classes!("watch-main", is_alone.then_some("alone"))} ref={main}>
-                <section class="page-stage" aria-label={words::STAGE.get(lang)}>
-                    <Stage key={mode.name()} host={host.clone()} {version} {lang} told=true {has_votes} />
-                </section>
-                <section class="say" {onfocusin} {onfocusout}>{ sentence(props, &seen, (*next).as_ref()) }</section>
-                <section class="page-time watch-time" aria-label={words::TIMELINE.get(lang)}>
-                    { steps(&seen, lang) }
-                    <Glance panel={panel.clone()} {known} {movable} {has_strip} />
-                </section>
-                if has_votes { <votes::Votes ..panel.clone() /> }
-            </main>
-        </>
+        <main class={classes!("watch-main", is_alone.then_some("alone"), is_inviting.then_some("fresh"))} ref={main}>
+            <section class="page-stage" aria-label={words::STAGE.get(lang)}>
+                <Stage key={mode.name()} host={host.clone()} {version} {lang} told=true {has_votes} />
+            </section>
+            <section class="say" {onfocusin} {onfocusout}>{ sentence(props, &seen, (*next).as_ref()) }</section>
+            <section class="page-time watch-time" aria-label={words::TIMELINE.get(lang)}>
+                { steps(&seen, lang) }
+                <Glance panel={panel.clone()} {known} {movable} {has_strip} />
+            </section>
+            if has_votes { <Votes ..panel.clone() /> }
+        </main>
     }
 }
 
@@ -248,10 +226,24 @@ fn steps(seen: &Seen, lang: Lang) -> Html {
     }
 }
 
-/// Answers the question at which the run waits. While presenting, the run stays paused, so that the speaker
+/// The indices of the answers to the present question, in the order in which they are shown. In the gallery, the right one
+/// is mostly written second, and stored answers depend on that; so its text decides where it is shown.
+fn order(session: &Session) -> Vec<usize> {
+    let (lesson, asked) = (session.origin(), session.telling(Lang::En).and_then(|telling| telling.ask));
+    let Some(question) = asked else { return Vec::new() };
+    let mut order: Vec<usize> = (0..question.answers.len()).collect();
+    if question.is_right(1) && lesson.entry.scenarios.iter().any(|(id, _)| *id == lesson.id) {
+        let place = question.right().en.bytes().map(usize::from).sum::<usize>() % order.len();
+        order.swap(1, place);
+    }
+    order
+}
+
+/// Gives the answer that is shown in this place. While presenting, the run stays paused, so that the speaker
 /// decides when to continue.
 pub(crate) fn answer(host: &Host, mode: Mode, place: usize) {
-    host.act(Action::Answer(place));
+    let Some(answer) = host.read(order).get(place).copied() else { return };
+    host.act(Action::Answer(answer));
     if mode == Mode::Present {
         host.act(Action::Pause);
     }
@@ -276,12 +268,12 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
         Callback::from(move |_: MouseEvent| host.act(action.clone()))
     };
     let mut caption = seen.telling.as_ref().map(|telling| telling.caption.clone()).unwrap_or_default();
-    if let Some(trial) = seen.goal.as_ref().filter(|_| !seen.playing) {
+    if let Some(trial) = seen.goal.as_ref().filter(|_| !seen.playing || seen.is_proving) {
         let (say, more) = (trial.say.0.get(lang), trial.say.1.get(lang));
         let why =
             host.read(|session| session.origin().staging(trial.beat).map(|staging| staging.why.clone()));
         let why = why.as_ref().map(|why| why.get(lang)).filter(|why| !why.is_empty());
-        let (text, small) = if trial.is_reached() {
+        let (text, small) = if trial.is_reached() && !seen.is_proving {
             (goal::result(trial).get(lang), why.unwrap_or(say))
         } else {
             (say, more)
@@ -294,7 +286,11 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
         caption.small = verdict(question, answer, lang);
     }
     if let Some(answer) = &seen.answer {
-        caption = Caption { text: answer.clone(), small: seen.title.clone(), ..Caption::default() };
+        caption = Caption {
+            text: answer.clone(),
+            small: host.read(|session| title(session, lang)),
+            ..Caption::default()
+        };
     }
     let consequence = seen.consequence.as_ref();
     if let Some(Consequence { say: (text, small), is_bad, .. }) = consequence {
@@ -302,12 +298,14 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
         caption =
             Caption { text: text.get(lang).to_owned(), small: small.get(lang).to_owned(), mood, alert: None };
     }
+    let kept = (seen.goal.is_none() && !seen.playing).then(|| caption.clone());
+    host.read(|session| host.keep_sentence(session, kept));
     let is_last = seen.telling.as_ref().is_none_or(|telling| telling.place + 1 >= telling.stops);
     let question = seen.telling.as_ref().filter(|telling| telling.answer.is_none() && consequence.is_none());
     let question = question.and_then(|telling| telling.ask.as_ref());
     let answers = question.map(|question| {
-        let answers = question.answers.iter().enumerate().map(|(place, (text, _))| {
-            let (text, host, mode) = (host.named(text.get(lang)), host.clone(), props.mode);
+        let answers = host.read(order).into_iter().enumerate().map(|(place, answer_at)| {
+            let (text, host, mode) = (host.named(question.answers[answer_at].0.get(lang)), host.clone(), props.mode);
             let onclick = Callback::from(move |_: MouseEvent| answer(&host, mode, place));
             html! { <button key={place} class="btn" type="button" {onclick}>{ text }</button> }
         });
@@ -332,7 +330,7 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
             }
         }),
         (Some(trial), None) if !trial.is_reached() && !seen.playing => {
-            Some((words::GOAL_RUN.get(lang).to_owned(), act(Action::Replay)))
+            Some((words::WATCH_IT_HAPPEN.get(lang).to_owned(), act(Action::Replay)))
         }
         (Some(trial), None) if trial.is_reached() && !seen.playing => {
             Some((words::GOAL_ON.get(lang).to_owned(), act(Action::Tell(1))))
@@ -353,7 +351,7 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
         (None, None) if !seen.playing && seen.at_end => {
             Some((words::WATCH_AGAIN.get(lang).to_owned(), act(Action::Play)))
         }
-        (None, None) if !seen.playing => Some((words::WATCH_ON.get(lang).to_owned(), act(Action::Play))),
+        (None, None) if !seen.playing => Some((words::WATCH_PLAY.get(lang).to_owned(), act(Action::Play))),
         (_, None) => Some((words::WATCH_NEXT.get(lang).to_owned(), act(Action::Tell(1)))),
     };
     // The button stays the same element whatever its text, so that it keeps the focus.
@@ -366,10 +364,10 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
     });
     // After reaching a goal, the reader can watch how it happens.
     let replay = seen.goal.as_ref().filter(|trial| trial.is_reached() && !seen.playing).map(|_| {
-        html! { <button key="replay" class="btn" type="button" onclick={act(Action::Replay)}>{ words::GOAL_RUN.get(lang) }</button> }
+        html! { <button key="replay" class="btn" type="button" onclick={act(Action::Replay)}>{ words::WATCH_IT_HAPPEN.get(lang) }</button> }
     });
     // While that is played, the next event is one step away, and the rest of the lesson another.
-    let past = seen.goal.as_ref().filter(|trial| trial.is_reached() && !trial.is_last && seen.playing).map(|_| {
+    let past = seen.goal.as_ref().filter(|trial| trial.is_reached() && !trial.is_last && seen.playing && !seen.is_proving).map(|_| {
         let host = host.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
             host.act(Action::Pause);
@@ -401,17 +399,18 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
     });
     let tied = |text: &str| host.read(|session| ties::tied(host, text, session.focused(), lang));
     let broken = (caption.mood == view::Mood::Broken).then_some("broken");
+    let past_words = (seen.playing && seen.is_past && !seen.is_proving).then_some("past");
     let long = (caption.text.len() > LONG_BYTES).then_some("long");
     html! {
         <>
-            <div class={classes!("say-words", broken, long, consequence.map(|_| "answer"))}>
+            <div class={classes!("say-words", broken, long, past_words, consequence.map(|_| "answer"))}>
                 <div role="status" aria-live="polite" aria-atomic="true">
                     <h2>{ tied(&words::unbroken(&caption.text)) }</h2>
                     <p>{ tied(&caption.small) }</p>
                 </div>
                 if let Some(reply) = seen.reply.as_ref().filter(|_| consequence.is_none()) { <p class="say-reply" role="status">{ host.named(reply) }</p> }
                 { for answers }
-                if seen.goal.is_some() { { host.tools(&props.panel, &props.on_mode) } }
+                if seen.goal.is_some() && !seen.is_proving { { host.tools(&props.panel, &props.on_mode) } }
             </div>
             <div class="say-do">
                 if seen.goal.is_some() { { host.goal(&props.panel, false) } }

@@ -58,12 +58,6 @@ words! {
     STRIP_NAME: "{protocol}, up to now: {answered} answered, {refused} refused, {stale} stale, {lost} lost";
     STRIP_WAITS: "Counted once the run is computed";
 
-    YES: "yes";
-    CATALOGUE: "Protocols";
-    CATALOGUE_TITLE: "All protocols";
-    CATALOGUE_LEAD: "What each protocol is for, what it costs, and what people often get wrong about it.";
-    CATALOGUE_MATRIX: "What solves what";
-    CATALOGUE_COMPARE: "Compare protocols in this scenario";
     ABOUT_PROBLEM: "Problem";
     ABOUT_GUARANTEES: "Guarantees";
     ABOUT_COST: "Cost";
@@ -75,6 +69,4 @@ words! {
     ABOUT_MEET: "{a} and {b} must meet: otherwise {why}";
     ABOUT_MEET_ITSELF: "any two of {a} must meet: otherwise {why}";
     ABOUT_NO_QUORUM: "no fixed ones";
-    ABOUT_COUNTS: "{scenarios} scenarios, {flaws} flaws to switch on";
-    ABOUT_OPEN: "Open “{title}”";
 }

@@ -38,4 +38,5 @@ super::words! {
     STRIP_NO_FAULT: "Tap a node to crash it, then drag the crash.";
     STRIP_TRIES: "{what} · trying other values… {n} %";
     STRIP_LARGE: "This run is too large to try other values. Shorten it, or use “quorate sweep --stretches”.";
+    VOTES_HINT: "Press +: what if {node} had more?";
 }

@@ -2,7 +2,6 @@
 
 super::words! {
     LESSON: "Lesson";
-    LESSON_HELP: "Write what viewers are told, asked, and set as goals";
     LESSON_TRY: "Try it";
     LESSON_TRY_ON: "Try it anyway";
     LESSON_TITLE: "Title";

@@ -3,9 +3,8 @@
 super::words! {
     LINK_BETWEEN: "Link {a}–{b}";
     PROTOCOL: "Protocol";
+    NODES_SHORT: "Nodes";
     NODE_COUNT: "Number of nodes";
-    OTHER_COUNT: "n…";
-    ABOUT: "About {protocol}";
     WEIGHTS: "Quorum weights";
     WEIGHTS_ONLY: "Weights";
     WEIGHT_OF: "Weight of {node}";
@@ -36,7 +35,6 @@ super::words! {
     RULE_WHEEL: "A quorum is S1 with any other node, or all others together.";
     RULE_PLANE: "A quorum is a line of the plane. Any two lines share exactly one node.";
     RULE_SITES: "A quorum is two of these three: a majority of the first site, a majority of the second, and the witness.";
-    BACK_TO_VOTES: "Use votes";
     LOAD: "Load";
     LOAD_HELP: "The share of the requests that the busiest node answers, if the quorums take turns in the best way. This is about the last phase of the protocol.";
     LOAD_AXIS: "load of the busiest node → 100 %";
@@ -77,7 +75,6 @@ super::words! {
     APART_BOTH: "{one} is a quorum to {a}, {other} one to {b}, and they share no node";
     SO_WRONG: "So {why}.";
     SHOW_ME: "Show me";
-    SHOW_ME_HELP: "Search for a run in which this breaks a property, and open it at the violation";
     TWO_THIRDS: "Two thirds";
     TWO_THIRDS_HELP: "Set every threshold to just over two thirds of all votes";
     LIARS_FORK: "{nodes} can fork the log, with a weight of {weight} of {total}.";
@@ -188,4 +185,5 @@ super::words! {
     REROLL: "Another seed";
     MS: "ms";
     NO_CLIENTS: "Nobody sends requests. Add a client, or propose a value at a node.";
+    SYSTEM_WRITTEN: "Your own rules";
 }

@@ -1,21 +1,15 @@
 //! Texts for watching, presenting, and reaching goals.
 
 super::words! {
-    WATCH_IT_HAPPEN: "Watch it happen";
+    WATCH_IT_HAPPEN: "Play this run";
     SURVIVE: "Will my cluster survive?";
-    SURVIVE_SHORT: "My cluster";
-    SHARE_SHORT: "Share";
-    MODE_WATCH: "Watch";
-    MODE_WORKBENCH: "Workbench";
     MODE_PRESENT: "Present";
     IN_A_MINUTE: "{protocol} in a minute";
-    MORE_RUNS: "Scenarios";
-    WATCH_START: "Watch · {n} s";
-    WATCH_ON: "Go on";
+    WATCH_START: "Play · {n} s";
     WATCH_NEXT: "Next";
     WATCH_BACK: "Back";
     WATCH_PAUSE: "Pause";
-    WATCH_AGAIN: "Watch again";
+    WATCH_AGAIN: "Play again";
     WATCH_STEP: "Step {n} of {all}";
     GOAL: "Your turn: {n} of {all}";
     GOAL_REACHED: "Reached!";
@@ -35,14 +29,13 @@ super::words! {
     ANSWER_LEAD: "This link holds your answer and its lesson: hand it in, or open it anywhere.";
     GOAL_NEXT: "Next: {title}";
     GOAL_ON: "Continue the lesson";
-    GOAL_MORE: "More to watch";
+    GOAL_MORE: "More scenarios";
     ANSWER_RIGHT: "That is right.";
     ANSWER_WRONG: "Not quite. The answer: {right}.";
     ANSWER_SHOWN: "The answer: {right}.";
-    GOAL_RUN: "See what happens";
     GOAL_FIXED: "This goal has to be reached without changing that. You can change: {what}.";
     GOAL_FAULTS: "Swipe or tap the picture to add a fault. Drag its bar, or an end of it, to change its time.";
-    GOAL_BENCH: "Change it in the workbench";
+    GOAL_BENCH: "Change it in the details";
     VOTES_OF: "Votes of {node}";
     VOTES_FEWER: "{node}: one vote fewer";
     VOTES_MORE: "{node}: one vote more";
@@ -66,7 +59,11 @@ super::words! {
     PRESENT_LINK: "This run, on your own screen";
     PRESENT_LONG: "This run is too long for a code of this kind. Share its link instead.";
     READING_SPEED: "Reading speed ×{n}";
-    KEY_MODES: "watch, workbench, present";
+    KEY_MODES: "close the details, open them, present";
     KEY_TELL: "next sentence, or the one before";
     KEY_PRESENT: "black screen, link as a code, full screen";
+    WATCH_PLAY: "Play";
+    DETAILS: "Details";
+    PRESENT_END: "End the presentation";
+    VIEW_STORY: "Story";
 }

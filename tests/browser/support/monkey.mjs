@@ -60,7 +60,9 @@ const ERRANDS = {
     await page.keyboard.press("2");
     await press(page, /^(Play|播放)$/);
     await pick(page, /^(Protocol|协议)$/, of);
-    await press(page, of([/^3$/, /^5$/, /^7$/]));
+    const count = await named(page, "input", /^(Number of nodes|节点数.*)$/);
+    await count?.evaluate((box, value) => Object.assign(box, { value }).dispatchEvent(new Event("change", { bubbles: true })), of([3, 5, 7]));
+    await count?.dispose();
   },
   "puts another protocol beside it": async (page, of) => {
     await page.keyboard.press("2");

@@ -9,7 +9,7 @@ export async function open(page, address = "./#scenario=raft/leader-crash") {
   if (!(await page.goto(address))) await settled(page);
   const trace = await traceOf(page);
   // What has a story is told at first.
-  const bench = page.locator("header").getByRole("button", { name: /^(Workbench|工作台)$/ });
+  const bench = page.locator("header").getByRole("button", { name: /^(Details|详情)$/, expanded: false });
   if (await bench.isVisible()) {
     await bench.click();
     await expect(bench).toBeHidden();
@@ -104,7 +104,7 @@ export const playhead = (page) => page.getByRole("slider", { name: /^(Playhead|�
 export const press = (page, name) => transport(page).getByRole("button", { name, exact: true }).click();
 export const tab = (page, name) => inspector(page).getByRole("tab", { name, exact: true });
 
-/** The sentence above the picture, as it is heard. */
+/** The sentence below the picture, as it is heard. */
 export const caption = (page) => stage(page).getByRole("status");
 
 /** The sentences under the weights. */
@@ -130,15 +130,52 @@ export async function seek(page, ms) {
   await expect(head).toHaveAttribute("aria-valuenow", String(Math.floor(ms)));
 }
 
-/** Opens a scenario of the gallery by its title. */
+/** Opens a card of the catalogue by its title, after a search if it is on no open shelf. */
 export async function gallery(page, title) {
   await page.getByRole("button", { name: "Scenarios", exact: true }).click();
-  await page.getByRole("dialog", { name: "Scenarios" }).getByRole("button", { name: title }).first().click();
+  const catalogue = page.getByRole("dialog", { name: "Scenarios" });
+  const card = catalogue.getByRole("button", { name: title }).first();
+  await expect(catalogue.getByRole("region", { name: "Start here" })).toBeVisible();
+  if (!(await card.isVisible())) await catalogue.getByRole("searchbox").fill(title);
+  await card.click();
 }
+
+/** Presses a button in the list of the tools. */
+export async function tool(page, name) {
+  const list = page.getByRole("group", { name: /^(Tools|工具)$/ });
+  if (!(await list.isVisible())) await page.getByRole("button", { name: /^(Tools|工具)$/ }).click();
+  await list.getByRole("button", { name, exact: true }).click();
+}
+
+/** Opens a dialog by the name of its button, wherever that is. */
+export async function dialogOf(page, name) {
+  const header = (name) => page.getByRole("banner").getByRole("button", { name, exact: true }).click();
+  const is = (...names) => names.some((known) => (name.test ? name.test(known) : name === known));
+  if (is("Scenarios", "场景", "Share", "分享")) return header(name);
+  if (!is("Embed", "嵌入")) return tool(page, name);
+  await header(/^(Share|分享)$/);
+  await page.getByRole("dialog").getByRole("button", { name, exact: true }).click();
+}
+
+/** Adds a fault at the playhead. */
+export async function addFault(page, kind) {
+  await press(page, "Add a fault");
+  await press(page, kind);
+}
+
+/** Unfolds the weights and thresholds as numbers. */
+export async function unfoldWeights(page) {
+  const fold = setup(page).locator("details", { has: page.getByRole("heading", { name: "Quorum weights" }) });
+  if ((await fold.getAttribute("open")) === null) await fold.locator("summary").first().click();
+}
+
+/** A node's part of the bar of the votes. */
+export const votesOf = (page, name) => page.getByRole("slider", { name: `Votes of ${name}`, exact: true });
 
 /** Types a weight into its box. */
 export async function weigh(page, name, weight) {
-  const box = setup(page).getByRole("spinbutton", { name: `Weight of ${name}` });
+  await unfoldWeights(page);
+  const box = setup(page).getByRole("spinbutton", { name: `Weight of ${name}`, exact: true });
   await box.fill(String(weight));
   await box.press("Enter");
 }

@@ -1,37 +1,30 @@
-//! The gallery: selections of scenarios for newcomers first, then all scenarios by protocol. A search covers
-//! all of them.
+//! The catalogue: three scenarios to start with, and then shelves by question. A search covers all scenarios.
 
-use crate::controls::{Dialog, book};
+mod about;
+mod shelves;
+mod thumb;
+
+use crate::controls::Dialog;
 use crate::host::{PanelProps, Shown, storage};
-use crate::platform::dom;
-use crate::script::words::WRITE;
 use crate::watch::in_a_minute;
 use crate::words::{self, say};
-use quorate::catalogue::{Entry, PROTOCOLS};
-use quorate::model::{Lang, Text};
-use quorate::scenario::{Path, Scenario, Words, gallery};
+use quorate::model::Lang;
+use quorate::scenario::{Path, Scenario, gallery};
 use quorate::session::Action;
+use quorate::survive::System;
 use quorate::tell::first_sentence;
+use shelves::{shelf, shelves};
+use thumb::Thumb;
 use wasm_bindgen::JsCast as _;
 use yew::prelude::*;
 
-mod thumb;
-
-use thumb::Thumb;
+/// The number of cards to start with.
+const STARTERS: usize = 3;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct GalleryProps {
     pub(crate) panel: PanelProps,
     pub(crate) on_close: Callback<()>,
-}
-
-/// The name and the description of a selection.
-const fn words_of(path: Path) -> (Text, Text) {
-    match path {
-        Path::Start => (words::PATH_START, words::PATH_START_TEXT),
-        Path::Break => (words::PATH_BREAK, words::PATH_BREAK_TEXT),
-        Path::Famous => (words::PATH_FAMOUS, words::PATH_FAMOUS_TEXT),
-    }
 }
 
 #[component]
@@ -55,20 +48,22 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
             }
         })
     };
-    let catalogue = props.panel.host.shows(Shown::Catalogue);
-    let found: Vec<_> =
+    let mut found: Vec<_> =
         gallery().iter().map(|(_, scenario)| scenario).filter(|it| it.is_about(&search)).collect();
+    // Introductions come first.
+    found.sort_by_key(|it| in_a_minute(it, lang).is_none());
     let count = match found.len() {
         0 => words::GALLERY_NONE.get(lang).to_owned(),
         n => say(words::GALLERY_FOUND_N, lang, &[("n", &n.to_string())]),
     };
     let shown = if search.trim().is_empty() {
-        let [first, others @ ..] = Path::ALL.map(|path| way(props, path));
         let course = crate::script::cards(&props.panel.host, &props.on_close, lang);
-        html! { <div key="paths">{ first }{ course }{ for others }{ protocols(props) }</div> }
+        html! { <div key="shelves">{ start(props) }{ shelves(props) }{ course }{ cluster(props) }</div> }
     } else {
+        let is_named = |system: &System| search.to_lowercase().contains(system.id());
         html! {
             <section key="found" class="gallery-group" aria-label={words::GALLERY_FOUND.get(lang)}>
+                if System::ALL.iter().any(is_named) { { cluster(props) } }
                 <p role="status">{ count }</p>
                 <ul class="gallery-cards">{ for found.iter().map(|it| card(props, it.title.get(lang), it, it)) }</ul>
             </section>
@@ -86,115 +81,62 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
                     {oninput}
                     {onkeydown}
                 />
-                <button class="text-button" type="button" onclick={catalogue}>{ words::compare::CATALOGUE_MATRIX.get(lang) }</button>
-                if search.trim().is_empty() {
-                    <button class="text-button" type="button" onclick={|_| dom::go_to_heading("course")}>{ WRITE.get(lang) }</button>
-                }
-                <button class="text-button" type="button" onclick={props.panel.host.shows(Shown::Survive)}>{ words::SURVIVE.get(lang) }</button>
-                { book::link("btn", lang) }
             </div>
             { shown }
         </Dialog>
     }
 }
 
-fn way(props: &GalleryProps, path: Path) -> Html {
+/// The first story and those that it leads to, and the stories in which the reader has reached goals.
+fn start(props: &GalleryProps) -> Html {
     let lang = props.panel.lang;
-    let (name, text) = words_of(path);
-    // In the introductions, a card is titled with the name of the protocol.
-    let named = |scenario: &&Scenario| {
-        let title = in_a_minute(scenario, lang).filter(|_| path == Path::Start);
-        card(props, title.as_deref().unwrap_or(scenario.title.get(lang)), scenario, scenario)
-    };
-    let mut scenarios = path.scenarios();
-    if path == Path::Start {
-        // Any other story in which the reader has reached goals stays in sight.
-        let is_begun = |scenario: &&Scenario| {
-            storage::goals_reached(&scenario.id) > 0 && in_a_minute(scenario, lang).is_none()
+    let cards = |scenarios: &[&Scenario]| {
+        let named = |scenario: &&Scenario| {
+            let title = in_a_minute(scenario, lang);
+            card(props, title.as_deref().unwrap_or(scenario.title.get(lang)), scenario, scenario)
         };
-        scenarios.extend(gallery().iter().map(|(_, scenario)| scenario).filter(is_begun));
-    }
-    html! {
-        <section key={name.en} class="gallery-group" aria-label={name.get(lang)}>
-            <h3>{ name.get(lang) }</h3>
-            <p class="hint">{ text.get(lang) }</p>
-            <ul class="gallery-cards">{ for scenarios.iter().map(named) }</ul>
-        </section>
-    }
-}
-
-/// All protocols. The cards of a protocol are created when it is opened.
-fn protocols(props: &GalleryProps) -> Html {
-    let lang = props.panel.lang;
-    let one = |entry: &'static Entry| html! { <Protocol key={entry.spec.id} props={props.clone()} place={place_of(entry)} /> };
-    html! {
-        <section class="gallery-group" aria-label={words::PATH_ALL.get(lang)}>
-            <h3>{ words::PATH_ALL.get(lang) }</h3>
-            { for PROTOCOLS.iter().map(one) }
-        </section>
-    }
-}
-
-fn place_of(entry: &Entry) -> usize {
-    PROTOCOLS.iter().position(|known| known == entry).unwrap_or(0)
-}
-
-#[derive(Clone, PartialEq, Properties)]
-struct ProtocolProps {
-    props: GalleryProps,
-    /// The index in the catalogue.
-    place: usize,
-}
-
-#[component]
-fn Protocol(props: &ProtocolProps) -> Html {
-    let ProtocolProps { props, place } = props;
-    let lang = props.panel.lang;
-    let open = use_state_eq(|| false);
-    let Some(entry) = PROTOCOLS.get(*place) else { return html! { <span /> } };
-    let own: Vec<&Scenario> =
-        gallery().iter().map(|(_, scenario)| scenario).filter(|scenario| scenario.entry == entry).collect();
-    let onclick = {
-        let open = open.clone();
-        Callback::from(move |_: MouseEvent| open.set(!*open))
+        html! { <ul class="gallery-cards">{ for scenarios.iter().map(named) }</ul> }
     };
-    let name = entry.spec.name.get(lang);
-    let inside = open.then(|| {
-        let plain = Scenario::plain(entry, 5);
-        let named = |scenario: Scenario, title: Text, text: Text| Scenario {
-            title: Words::new(say(title, lang, &[("protocol", name)]), ""),
-            text: Words::new(text.get(lang), ""),
-            ..scenario
-        };
-        let empty = Scenario { clients: Vec::new(), ..plain.clone() };
-        let fresh = [
-            (named(plain.clone(), words::GALLERY_PLAIN, words::GALLERY_PLAIN_TEXT), plain),
-            (named(empty.clone(), words::GALLERY_EMPTY, words::GALLERY_EMPTY_TEXT), empty),
-        ];
-        let fresh = fresh.iter().map(|(shown, opened)| card(props, shown.title.get(lang), shown, opened));
-        html! { <ul class="gallery-cards">{ for own.iter().map(|scenario| card(props, scenario.title.get(lang), scenario, scenario)) }{ for fresh }</ul> }
-    });
-    html! {
-        <div class="gallery-protocol">
-            <button class="gallery-fold" type="button" aria-expanded={open.to_string()} {onclick}>
-                <b>{ name }</b><span>{ (own.len() + 2).to_string() }</span>
-            </button>
-            <div>{ for inside }</div>
-        </div>
+    let all = Path::Start.scenarios();
+    let led = std::iter::successors(all.first().copied(), |last| quorate::scenario::find(&last.next));
+    let mut first: Vec<&Scenario> = Vec::new();
+    for scenario in led.take(STARTERS).chain(all.iter().copied()) {
+        first.extend(Some(scenario).filter(|it| first.len() < STARTERS && !first.contains(it)));
     }
+    let is_begun = |it: &&Scenario| storage::goals_reached(&it.id) > 0 && !first.contains(it);
+    let begun: Vec<&Scenario> = gallery().iter().map(|(_, scenario)| scenario).filter(is_begun).collect();
+    let begun = (!begun.is_empty()).then(|| shelf(words::PATH_BEGUN.get(lang), cards(&begun)));
+    std::iter::once(shelf(words::PATH_START.get(lang), cards(&first))).chain(begun).collect()
+}
+
+/// The way to the table of a real cluster.
+fn cluster(props: &GalleryProps) -> Html {
+    let (lang, onclick) = (props.panel.lang, props.panel.host.shows(Shown::Survive));
+    let systems: Vec<&str> = System::ALL.iter().map(|system| system.name()).collect();
+    let card = html! {
+        <button class="gallery-card" type="button" {onclick}>
+            <span class="gallery-title"><b>{ words::SURVIVE.get(lang) }</b></span>
+            <span class="gallery-text">{ systems.join(lang.marks().list) }</span>
+        </button>
+    };
+    shelf(words::SHELF_CLUSTER.get(lang), card)
+}
+
+/// A click handler that opens a scenario, and closes the catalogue.
+fn open(props: &GalleryProps, scenario: &Scenario) -> Callback<MouseEvent> {
+    let (host, on_close, scenario) = (props.panel.host.clone(), props.on_close.clone(), scenario.clone());
+    Callback::from(move |_| {
+        host.act(Action::Open(Box::new(scenario.clone()), None));
+        on_close.emit(());
+    })
 }
 
 /// A card for the scenario `opened`, described by the texts of `shown`.
 fn card(props: &GalleryProps, title: &str, shown: &Scenario, opened: &Scenario) -> Html {
     let lang: Lang = props.panel.lang;
-    let (host, on_close, opened) = (props.panel.host.clone(), props.on_close.clone(), opened.clone());
-    let current = host.read(|session| !opened.id.is_empty() && session.scenario().id == opened.id);
+    let current =
+        props.panel.host.read(|session| !opened.id.is_empty() && session.scenario().id == opened.id);
     let name = shown.spec().name.get(lang);
-    let thumb = opened.clone();
-    let open = Callback::from(move |_: MouseEvent| {
-        host.act(Action::Open(Box::new(opened.clone()), None));
-        on_close.emit(());
-    });
     // The first sentence of a story says what is at stake.
     let line = match shown.story.first() {
         Some(beat) => beat.say.get(lang),
@@ -208,8 +150,8 @@ fn card(props: &GalleryProps, title: &str, shown: &Scenario, opened: &Scenario) 
     let badge = current.then(|| html! { <span class="pill">{ words::OPEN_NOW.get(lang) }</span> });
     html! {
         <li key={format!("{}{title}", shown.id)}>
-            <button type="button" class={classes!("gallery-card", current.then_some("current"))} onclick={open}>
-                <Thumb scenario={thumb} {lang} />
+            <button type="button" class={classes!("gallery-card", current.then_some("current"))} onclick={open(props, opened)}>
+                <Thumb scenario={opened.clone()} {lang} />
                 <span class="gallery-title"><b>{ title.to_owned() }</b><span>{ badge }</span></span>
                 <span class="gallery-text">{ line.to_owned() }</span>
                 <small>{ name }{ for goals }</small>

@@ -6,7 +6,6 @@ use super::{App, Msg};
 use crate::canvas::words::NAME_UNFIT;
 use crate::class::{self, BodyProps};
 use crate::controls::terms::Meaning;
-use crate::dialogs::catalogue::Catalogue;
 use crate::dialogs::find;
 use crate::dialogs::gallery::Gallery;
 use crate::dialogs::search::SearchDialog;
@@ -14,28 +13,28 @@ use crate::dialogs::share::Share;
 use crate::host::asked::{Controls, View, is_embedded};
 use crate::host::mode::{Mode, has_table};
 use crate::host::searches::Kind;
-use crate::host::{Host, Page, Rest as Hosted, Shown, Step, Wish};
+use crate::host::{Host, Page, Rest as Hosted, Shown, Step, Tab, Wish};
 use crate::inspector::{Inspector, keeps_logs};
 use crate::lesson::{Lesson, Recorder};
 use crate::platform::dom::{self, Timeout};
 use crate::platform::parts::{self, Missing, later};
 use crate::script;
-use crate::setup::Setup;
+use crate::setup::{Setup, deciding};
 use crate::shell::address::Address;
 use crate::shell::embed::{self, Around};
 use crate::shell::files::open_file;
-use crate::shell::header::{Header, HeaderProps};
+use crate::shell::header::TOOLS;
 use crate::shell::keys::KeysHelp;
-use crate::shell::menu::Menu;
 use crate::shell::nav::{Nav, Sheet, code_switch};
 use crate::shell::opening;
 use crate::shell::review;
-use crate::shell::tools::simulates;
+use crate::shell::status::status;
+use crate::shell::tools::{Tools, simulates};
 use crate::stage::labs::Labs;
 use crate::stage::popover::answer;
 use crate::survive::{self, Survive};
 use crate::timeline::Timeline;
-use crate::watch::{Code, fields_words, goal, tools};
+use crate::watch::{Code, Votes, fields_words, goal, tools};
 use crate::words::{self, say};
 use quorate::model::late::{Functions, Late};
 use quorate::session::{Action, Intent, Session};
@@ -58,6 +57,8 @@ pub(super) struct Rest {
     pub(super) update: fn(&mut App, Msg),
     /// Draws the workbench, or a view for another page.
     pub(super) view: fn(&App, &Context<App>) -> Html,
+    /// Draws the state of the run, and the list of the tools, for the header.
+    pub(super) header: fn(&App) -> (Html, Html),
     /// Draws what lies over the page: a dialog, or the tools of a presenter.
     pub(super) over: fn(&App, &Context<App>) -> Html,
     /// Follows the session, given whether somebody has just acted.
@@ -75,12 +76,14 @@ impl Functions for Rest {
             pins: crate::timeline::pins::pins,
             strip: crate::timeline::stretches::strip,
             can_fork: |scenario, liars| scenario.fork_sides(liars).is_some(),
+            deciding,
             goal,
             tools,
             fields: fields_words,
         },
         update,
         view,
+        header,
         over,
         follow,
         begin: |root| spawn_local(begin(root)),
@@ -263,16 +266,8 @@ fn show(app: &mut App, shown: Shown) {
             survive::begin(&app.host);
             on_wish(app, Wish::Watch);
         }
-        Shown::Code => {
-            app.shown = None;
-            script::begin(&app.host);
-        }
         Shown::Lesson => {
             app.shown = None;
-            if !app.writes && app.host.read(|session| session.goal().is_some()) {
-                // A reader who tries to reach a goal returns to the story.
-                return app.see(Mode::Watch);
-            }
             let is_seen = app.writes && app.mode == Mode::Workbench && app.sheet != Sheet::Stage;
             write(app, !is_seen);
         }
@@ -291,7 +286,7 @@ fn write(app: &mut App, begins: bool) {
         leave_goal(app);
     }
     app.sheet = if begins { Sheet::Lesson } else { Sheet::Stage };
-    dom::focus_soon(if begins { "lesson" } else { "write-lesson" }.to_owned());
+    dom::focus_soon(if begins { "lesson" } else { TOOLS }.to_owned());
     app.host.repaint();
 }
 
@@ -344,23 +339,29 @@ fn on_wish(app: &mut App, wish: Wish) {
     }
 }
 
-fn header(app: &App) -> HeaderProps {
-    HeaderProps {
-        host: app.host.clone(),
-        version: app.version,
-        lang: app.host.lang(),
-        searches: app.searches.clone(),
-        on_mode: app.calls.mode.clone(),
-        on_lang: app.calls.lang.clone(),
-        on_theme: app.calls.theme.clone(),
-    }
+fn header(app: &App) -> (Html, Html) {
+    let (host, calls) = (&app.host, &app.calls);
+    let ((undo, redo), is_edited) = host.read(|session| (session.can_undo_redo(), session.is_edited()));
+    let tools = html! {
+        <Tools
+            host={host.clone()}
+            lang={host.lang()}
+            theme={host.theme()}
+            is_simulated={!host.read(Session::plays_recording)}
+            can_go_back={[undo, redo, is_edited]}
+            on_mode={&calls.mode}
+            on_lang={&calls.lang}
+            on_theme={&calls.theme}
+        />
+    };
+    (status(&app.panel(), &app.searches), tools)
 }
 
 fn view(app: &App, ctx: &Context<App>) -> Html {
     let table = app.host.read(has_table).then(|| html! { <Survive ..app.panel() /> });
     let side = table.or_else(|| script::view(app.panel()).filter(|_| app.mode == Mode::Watch));
     if !app.asked.embed && app.mode == Mode::Workbench {
-        return view_bench(app, ctx, html! { <Header ..header(app) /> });
+        return view_bench(app, ctx, app.header());
     } else if !app.asked.embed {
         return app.view_told(ctx, None, side);
     }
@@ -372,12 +373,15 @@ fn view(app: &App, ctx: &Context<App>) -> Html {
     }
 }
 
-/// The workbench, with its header.
+/// The workbench: the picture with the details around it.
 fn view_bench(app: &App, ctx: &Context<App>, top: Html) -> Html {
     let panel = app.panel();
     let lang = panel.lang;
     let has_logs = app.host.read(keeps_logs);
     let is_recording = app.host.read(Session::plays_recording);
+    // The logs are drawn once. A phone shows either the inspector or the picture.
+    let has_logs_beside = app.tab == Tab::Logs && !app.writes && dom::media("(min-width: 761px)");
+    let votes = html! { <Votes ..panel.clone() /> };
     let code = script::view(panel.clone())
         .map(|code| html! { <>{ code_switch(app.sheet, &app.calls.go, lang) }{ code }</> });
     let events = app.host.read(|session| session.run().trace().events().to_string());
@@ -393,9 +397,9 @@ fn view_bench(app: &App, ctx: &Context<App>, top: Html) -> Html {
             <main class="page-main">
                 <>{ code }</>
                 <section class="panel page-setup" aria-label={words::SETUP.get(lang)} tabindex="-1">
-                    <Setup ..panel.clone() />
+                    <Setup panel={panel.clone()} {votes} />
                 </section>
-                <section class="page-stage" aria-label={words::STAGE.get(lang)}><Labs ..panel.clone() /></section>
+                <section class="page-stage" aria-label={words::STAGE.get(lang)}><Labs panel={panel.clone()} {has_logs_beside} /></section>
                 { beside(app) }
                 <section class="page-time" id="timeline" tabindex="-1" aria-label={words::TIMELINE.get(lang)}>
                     <Timeline ..panel.clone() />
@@ -458,7 +462,7 @@ fn view_part(app: &App, ctx: &Context<App>, view: View, top: Html) -> Html {
         <main {class} data-trace={app.trace()}>
             { top }
             <section class={classes!("page-stage", (!stage).then_some("away"))} aria-label={words::STAGE.get(panel.lang)}>
-                if stage { <Labs ..panel.clone() /> }
+                if stage { <Labs panel={panel.clone()} /> }
             </section>
             <section class={classes!("page-time", (!time).then_some("away"))} aria-label={words::TIMELINE.get(panel.lang)}>
                 if time { <Timeline ..panel.clone() /> }
@@ -471,7 +475,7 @@ fn view_part(app: &App, ctx: &Context<App>, view: View, top: Html) -> Html {
 fn over(app: &App, ctx: &Context<App>) -> Html {
     html! {
         <>
-            <Code panel={app.panel()} veil={app.veil} on_veil={ctx.link().callback(Msg::Veil)} />
+            <Code panel={app.panel()} veil={app.veil} on_veil={&app.calls.veil} />
             <div class="dialogs">{ dialog(app, ctx) }</div>
             <Meaning key={app.host.read(Session::stop)} />
         </>
@@ -482,9 +486,8 @@ fn dialog(app: &App, ctx: &Context<App>) -> Html {
     let on_close = ctx.link().callback(|()| Msg::Close);
     let panel = app.panel();
     match app.shown {
-        None | Some(Shown::Lesson | Shown::Survive | Shown::Code) => html! { <span /> },
+        None | Some(Shown::Lesson | Shown::Survive) => html! { <span /> },
         Some(Shown::Gallery) => html! { <Gallery key="gallery" {panel} {on_close} /> },
-        Some(Shown::Catalogue) => html! { <Catalogue key="catalogue" {panel} {on_close} /> },
         Some(Shown::Class(step)) => class::dialog(step, BodyProps { panel, on_close }),
         // What a student shares is their work.
         Some(Shown::Share) if app.host.read(class::is_signed) => {
@@ -493,7 +496,6 @@ fn dialog(app: &App, ctx: &Context<App>) -> Html {
         Some(Shown::Share) => html! { <Share key="share" {panel} {on_close} embed=false /> },
         Some(Shown::Embed) => html! { <Share key="embed" {panel} {on_close} embed=true /> },
         Some(Shown::Keys) => html! { <KeysHelp key="keys" lang={panel.lang} mode={app.mode} {on_close} /> },
-        Some(Shown::Menu) => html! { <Menu key="menu" header={header(app)} {on_close} /> },
         Some(Shown::Search(kind)) => {
             let on_kind = ctx.link().callback(|kind| Msg::Wish(Wish::Show(Shown::Search(kind))));
             html! { <SearchDialog key="search" {panel} {kind} {on_kind} {on_close} searches={app.searches.clone()} /> }

@@ -19,6 +19,8 @@ struct Toast {
     text: AttrValue,
     /// For a complaint, the scenario that was open; the message stays until that is changed.
     about: Option<Rc<Scenario>>,
+    /// The scenario as it was opened. No message outlasts it.
+    opened: Rc<Scenario>,
 }
 
 /// The messages on show.
@@ -49,7 +51,7 @@ impl Toasts {
     fn add(&mut self, host: &Host, text: AttrValue, about: Option<Rc<Scenario>>) -> u32 {
         let id = host.gesture();
         self.list.retain(|toast| toast.text != text);
-        self.list.push(Toast { id, text, about });
+        self.list.push(Toast { id, text, about, opened: host.read(|session| Rc::clone(session.opened())) });
         id
     }
 
@@ -58,11 +60,12 @@ impl Toasts {
         self.large = self.large.map(|is_open| is_open && id != LARGE);
     }
 
-    /// Removes complaints about another scenario, and opens the notice when the run has become large.
+    /// Removes messages about another scenario, and opens the notice when the run has become large.
     pub(super) fn follow(&mut self, host: &Host) {
         host.read(|session| {
             self.list
                 .retain(|toast| toast.about.as_ref().is_none_or(|it| Rc::ptr_eq(it, session.scenario())));
+            self.list.retain(|toast| Rc::ptr_eq(&toast.opened, session.opened()));
             if session.is_large() {
                 self.large.get_or_insert(true);
             } else if session.computing().is_none() {

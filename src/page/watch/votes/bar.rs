@@ -112,6 +112,7 @@ impl Bar<'_> {
         let wall = |x: f64| line("votes-wall", x, (top - 0.2, top + HEIGHTS.1 + 0.2));
         html! {
             <svg class="votes-bar" width="100%" height={em(top + HEIGHTS.1 + 0.3)}>
+                { element(hatch()) }
                 <g>{ for own.iter().map(part) }</g>
                 <g>{ for others.into_iter().chain(walls.into_iter().map(wall)) }</g>
                 <g>{ for (0..marks).map(|phase| self.mark(phase, vote, top)) }</g>
@@ -119,15 +120,17 @@ impl Bar<'_> {
         }
     }
 
-    /// The box of some nodes. It is filled as far as they are in the last quorum that has any of them.
+    /// The box of some nodes. Each quorum that has any of them fills a stripe of it.
     fn part(&self, nodes: NodeSet, (x, wide): (f64, f64), top: f64, labels: [String; 2]) -> Html {
-        let quorum = self.count.quorums.iter().rfind(|(members, _)| !members.and(nodes).is_empty());
-        let (members, hue) = quorum.map_or((NodeSet::EMPTY, 0), |(members, hue)| (members.and(nodes), *hue));
-        let filled = f64::from(self.rule.weight(members).0) / f64::from(self.rule.weight(nodes).0.max(1));
+        let share = |members: NodeSet| {
+            f64::from(self.rule.weight(members.and(nodes)).0) / f64::from(self.rule.weight(nodes).0.max(1))
+        };
+        let stripes = self.count.quorums.iter().map(|(members, hue)| (share(*members), *hue));
+        let stripes: Vec<(f64, u8)> = stripes.filter(|(share, _)| *share > 0.0).collect();
         let is_down = nodes.minus(self.count.down).is_empty();
         let class = match () {
             () if is_down => "down",
-            () if filled > 0.6 => "yes",
+            () if stripes.iter().any(|(share, _)| *share > 0.6) => "yes",
             () => "",
         };
         let room = self.width * wide / 100.0 - 6.0;
@@ -136,13 +139,17 @@ impl Bar<'_> {
         };
         let text =
             Shape { text: labels.into_iter().find(fits).unwrap_or_default(), ..Shape::new("text", "") };
-        let rect = |class: &'static str, wide: f64| {
-            let rect = Shape::new("rect", class).with("x", percent(x)).with("y", em(top)).with("rx", "6");
-            rect.with("width", percent(wide)).with("height", em(HEIGHTS.1))
+        let rect = |class: String, wide: f64, y: f64, high: f64| {
+            let rect = Shape::new("rect", class).with("x", percent(x)).with("y", em(y)).with("rx", "6");
+            rect.with("width", percent(wide)).with("height", em(high))
         };
-        let text = text.with("x", percent(x + wide / 2.0)).with("y", em(top + HEIGHTS.1 / 2.0));
-        let shapes = vec![rect("votes-box", wide), rect("votes-fill", wide * filled), text];
-        element(Shape::group(format!("{class} hue-{hue}"), shapes))
+        let high = HEIGHTS.1 / stripes.len() as f64;
+        let mut shapes = vec![rect("votes-box".into(), wide, top, HEIGHTS.1)];
+        for (place, (share, hue)) in stripes.into_iter().enumerate() {
+            shapes.push(rect(format!("votes-fill hue-{hue}"), wide * share, top + high * place as f64, high));
+        }
+        shapes.push(text.with("x", percent(x + wide / 2.0)).with("y", em(top + HEIGHTS.1 / 2.0)));
+        element(Shape::group(class, shapes))
     }
 
     /// The mark of a phase, or of all phases.
@@ -156,8 +163,14 @@ impl Bar<'_> {
             false => (words::QUORUM.get(self.lang).to_owned(), words::QUORUM),
         };
         let label = format!("{}{}{text}", short.get(self.lang), self.lang.marks().colon);
-        let label = Shape { text: label, ..Shape::new("text", if x > 45.0 { "end" } else { "" }) };
-        let label = label.with("x", percent(x)).with("dx", if x > 45.0 { "-12" } else { "12" });
+        // The label avoids the line of the mark above it, if it has room on the other side.
+        let is_left = match phase.checked_sub(1).map(|above| self.rule.threshold(above).0) {
+            Some(above) if above < needed => x > 68.0,
+            Some(above) if above > needed => x > 32.0,
+            Some(_) | None => x > 45.0,
+        };
+        let label = Shape { text: label, ..Shape::new("text", if is_left { "end" } else { "" }) };
+        let label = label.with("x", percent(x)).with("dx", if is_left { "-12" } else { "12" });
         let knob = Shape::new("circle", "").with("cx", percent(x)).with("cy", em(y + 0.8)).with("r", "7");
         let shapes = html! {
             <>{ line("", x, (y + 0.8, top + HEIGHTS.1 + 0.25)) }{ element(label.with("y", em(y + 0.8))) }{ element(knob) }</>
@@ -185,4 +198,12 @@ impl Bar<'_> {
 fn line(class: &'static str, x: f64, (top, bottom): (f64, f64)) -> Html {
     let line = Shape::new("line", class).with("x1", percent(x)).with("x2", percent(x));
     element(line.with("y1", em(top)).with("y2", em(bottom)))
+}
+
+/// The pattern of a node that is down.
+fn hatch() -> Shape {
+    let pattern =
+        Shape { inside: vec![Shape::path("hatch-line", "M0 0V7".into())], ..Shape::new("pattern", "") };
+    let pattern = pattern.with("id", "votes-hatch").with("width", "7").with("height", "7");
+    pattern.with("patternUnits", "userSpaceOnUse").with("patternTransform", "rotate(45)")
 }

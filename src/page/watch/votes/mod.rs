@@ -1,4 +1,4 @@
-//! The votes beside a story: a bar with a part for each node and a mark for the quorum, which is also their control,
+//! The votes: a bar with a part for each node and a mark for the quorum, which is also their control,
 //! and below it what is true of every run.
 
 mod bar;
@@ -18,8 +18,8 @@ use quorate::view::Count;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The most nodes whose buttons are all shown.
-const STEPPERS_MAX: usize = 6;
+/// The width of a node's buttons, in px. Where there is no room for all, those of one node are shown.
+const STEPPER: f64 = 66.0;
 
 /// Whether the votes are shown. They always are in a goal about them.
 pub(super) fn are_shown(host: &Host, session: &Session, mode: Mode) -> bool {
@@ -29,7 +29,7 @@ pub(super) fn are_shown(host: &Host, session: &Session, mode: Mode) -> bool {
 }
 
 #[component]
-pub(super) fn Votes(props: &PanelProps) -> Html {
+pub(crate) fn Votes(props: &PanelProps) -> Html {
     let (host, lang) = (&props.host, props.lang);
     let field = use_node_ref();
     let width = use_size(&field).width;
@@ -47,7 +47,14 @@ pub(super) fn Votes(props: &PanelProps) -> Html {
     let is_split = use_memo(ByAddress(Rc::clone(&origin)), |_| std::cell::Cell::new(false));
     let differ = scenario.votes().thresholds().windows(2).any(|pair| pair[0] != pair[1]);
     is_split.set(is_split.get() || differ);
-    let split = (!is_split.get() && !has_goal && known.0.len() == 1 && scenario.thresholds.len() > 1).then(|| {
+    let has_bar = scenario.quorums.is_none();
+    // Until the reader has tried anything, the place of the button has an invitation.
+    let is_untried =
+        host.is_told() && host.handled().parameter.get().is_none() && !host.read(Session::is_edited);
+    let is_asked = host.read(|session| session.goal().is_some());
+    let may_split =
+        has_bar && !is_untried && !is_asked && known.0.len() == 1 && scenario.thresholds.len() > 1;
+    let split = (may_split && !is_split.get()).then(|| {
         let (host, is_split) = (host.clone(), Rc::clone(&is_split));
         let onclick = move |_| {
             // This button goes.
@@ -65,7 +72,7 @@ pub(super) fn Votes(props: &PanelProps) -> Html {
         Some(Parameter::Weight(node)) => Some(node),
         Some(_) | None => None,
     };
-    let rules = known.0.iter().filter(|_| scenario.quorums.is_none());
+    let rules = known.0.iter().filter(|_| has_bar);
     let bars: Vec<Bar> = rules
         .zip(0..)
         .map(|(rule, place)| Bar {
@@ -83,15 +90,24 @@ pub(super) fn Votes(props: &PanelProps) -> Html {
         .collect();
     let nodes = bars.iter().fold(NodeSet::EMPTY, |nodes, bar| nodes.or(bar.nodes));
     let chosen = handled.filter(|node| nodes.contains(*node)).or(nodes.iter().next());
-    let stepped = nodes.iter().filter(|node| nodes.len() <= STEPPERS_MAX || Some(*node) == chosen);
-    let is_asked = has_goal || host.read(|session| session.goal().is_some() && session.may_edit("weights"));
-    let title = if scenario.thresholds.is_empty() { words::WEIGHTS_ONLY } else { words::VOTES_TITLE };
+    let stepped = nodes.iter().filter(|node| nodes.len() as f64 * STEPPER <= width || Some(*node) == chosen);
+    let hint = chosen.filter(|_| is_untried && !is_asked).map(|node| {
+        html! { <span>{ say(words::VOTES_HINT, lang, &[("node", &host.name(node))]) }</span> }
+    });
+    let is_asked = has_goal || is_asked && host.read(|session| session.may_edit("weights"));
+    let title = match (has_bar, scenario.thresholds.is_empty()) {
+        (false, _) => words::QUORUMS,
+        (true, true) => words::WEIGHTS_ONLY,
+        (true, false) => words::VOTES_TITLE,
+    };
+    let deciding = host.deciding(props);
     html! {
         <section class={classes!("votes", is_asked.then_some("asked"))} aria-label={title.get(lang)}>
-            <div class="votes-head"><b aria-hidden="true">{ title.get(lang) }</b>{ for known.1.mend(host, lang).or(split) }</div>
+            <div class="votes-head"><b aria-hidden="true">{ title.get(lang) }</b>{ for known.1.mend(host, lang).or(split).or(hint) }</div>
             <div ref={field}>{ for bars.iter().map(Bar::view) }</div>
             <div class="votes-steps">{ for stepped.map(|node| stepper(host, node, scenario.weights[node.index()], lang)) }</div>
-            { known.1.view(host, lang) }
+            <div class="votes-setting">{ deciding.clone() }</div>
+            if deciding.is_none() || known.1.has_verdict() { { known.1.view(host, lang) } }
         </section>
     }
 }
@@ -102,7 +118,9 @@ fn stepper(host: &Host, node: NodeId, weight: u8, lang: Lang) -> Html {
     let (name, host) = (host.name(node), host.clone());
     let on_step = Callback::from(move |to: u32| {
         host.handle(Parameter::Weight(node), false);
-        host.set(Parameter::Weight(node), to.into(), None);
+        // An earlier press may not be shown yet.
+        let now = host.value(Parameter::Weight(node)).unwrap_or(0);
+        host.set(Parameter::Weight(node), (now + u64::from(to)).saturating_sub(weight.into()), None);
     });
     let names = [words::VOTES_FEWER, words::VOTES_MORE].map(|text| say(text, lang, &[("node", &name)]));
     let [fewer, more] = steps(weight.into(), 0..=WEIGHT_MAX.into(), names, false, &on_step);

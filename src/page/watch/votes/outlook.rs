@@ -77,6 +77,11 @@ pub(super) fn of(host: &Host, scenario: &Scenario, lang: Lang) -> Outlook {
 }
 
 impl Outlook {
+    /// Whether it says that the votes are safe, or that they are not.
+    pub(super) const fn has_verdict(&self) -> bool {
+        !self.class.is_empty()
+    }
+
     /// The button that sets the usual thresholds, if they differ and there is trouble.
     pub(super) fn mend(&self, host: &Host, lang: Lang) -> Option<Html> {
         let text = self

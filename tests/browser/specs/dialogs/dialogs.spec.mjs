@@ -1,7 +1,7 @@
 // Dialogs are the browser's own, and modal.
 
 import { expect, test } from "../../support/page.mjs";
-import { linkTo, open, settled, setup } from "../../support/steps.mjs";
+import { dialogOf, linkTo, open, settled, setup, unfoldWeights } from "../../support/steps.mjs";
 
 const LARGE = `./${linkTo({ version: 1, protocol: "raft", nodes: 25, duration: 300 })}`;
 const dialog = (page) => page.locator("dialog[open]");
@@ -32,6 +32,7 @@ for (const mode of ["workbench", "watch", "present"]) {
 
 test("the focus returns to a side panel, which stays where it was scrolled to", { tag: "@full" }, async ({ page }) => {
   await open(page, LARGE);
+  await unfoldWeights(page);
   const [majorities, scroller] = [setup(page).getByRole("button", { name: "Majorities" }), page.locator(".setup")];
   await majorities.focus();
   await scroller.evaluate((element) => element.scrollTo(0, 400));
@@ -47,25 +48,17 @@ test("Escape first empties the search; a dialog that replaces another returns th
   await dialog(page).getByRole("searchbox").fill("zab");
   await page.keyboard.press("Escape");
   await expect(dialog(page).getByRole("searchbox")).toHaveValue("");
-  await button(page, "What solves what").click();
-  await expect(dialog(page)).toHaveAccessibleName("All protocols");
-  await expect.poll(() => usable(page)).toBe(0);
   await page.keyboard.press("Escape");
   await expect(button(page, "Scenarios")).toBeFocused();
-});
-
-test("on a phone, the table of protocols leads to a card", { tag: "@full" }, async ({ quorate: page }) => {
-  await button(page, "Protocols").click();
-  await page.setViewportSize({ width: 390, height: 844 });
-  const heading = dialog(page).getByRole("heading", { name: "Majority lock" });
-  await expect(heading).toBeAttached();
-  await button(dialog(page), "Majority lock").click();
-  await expect(heading).toBeFocused();
-  await expect(heading).toBeInViewport();
+  await dialogOf(page, "Embed");
+  await expect(dialog(page)).toHaveAccessibleName("Embed");
+  await expect.poll(() => usable(page)).toBe(0);
+  await page.keyboard.press("Escape");
+  await expect(button(page, "Share")).toBeFocused();
 });
 
 test("a selection that is dragged out of a dialog leaves it open", async ({ quorate: page }) => {
-  await button(page, "Protocols").click();
+  await button(page, "Share").click();
   await dialog(page).locator(".lead").first().hover({ position: { x: 200, y: 8 } });
   await page.mouse.down();
   await page.mouse.move(3, 3, { steps: 4 });

@@ -1,5 +1,5 @@
 import { expect, test } from "../../support/page.mjs";
-import { open, traceAfter, traceOf } from "../../support/steps.mjs";
+import { open, tool, traceAfter, traceOf } from "../../support/steps.mjs";
 
 const dialog = (page) => page.getByRole("dialog");
 const inDialog = (page, name) => dialog(page).getByRole("button", { name, exact: true });
@@ -7,7 +7,7 @@ const what = (page) => dialog(page).getByRole("combobox", { name: "What to explo
 const figure = (page, name) => dialog(page).locator(".figure").filter({ hasText: name }).locator("dd");
 
 async function explore(page, model) {
-  await page.getByRole("button", { name: "Explore every state" }).click();
+  await tool(page, "Explore every state");
   if (model) await what(page).selectOption({ label: model });
 }
 

@@ -3,7 +3,7 @@ import { expect, test } from "../../support/page.mjs";
 import { alert, expectTrace, open, stage, traceAfter, traceOf, weigh } from "../../support/steps.mjs";
 
 async function save(page) {
-  await page.getByRole("button", { name: "Share link" }).click();
+  await page.getByRole("button", { name: "Share", exact: true }).click();
   const coming = page.waitForEvent("download");
   await page.getByRole("dialog").getByRole("button", { name: "Save as a file" }).click();
   const file = await coming;
@@ -11,7 +11,7 @@ async function save(page) {
 }
 
 async function load(page, text) {
-  await page.getByRole("button", { name: "Share link" }).click();
+  await page.getByRole("button", { name: "Share", exact: true }).click();
   const file = { name: "scenario.json", mimeType: "application/json", buffer: Buffer.from(text) };
   await page.getByRole("dialog").getByLabel("Open a file…").setInputFiles(file);
 }

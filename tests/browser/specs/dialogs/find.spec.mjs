@@ -1,13 +1,13 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "../../support/page.mjs";
-import { expectTrace, inspector, linkTo, open, playhead, press, tab, timeOf, traceAfter, traceOf } from "../../support/steps.mjs";
+import { expectTrace, inspector, linkTo, open, playhead, press, tab, timeOf, tool, traceAfter, traceOf } from "../../support/steps.mjs";
 
 const dialog = (page) => page.getByRole("dialog");
 const inDialog = (page, name) => dialog(page).getByRole("button", { name, exact: true });
 const chip = (page) => page.getByRole("banner").getByRole("button", { name: /tried$|^Searching|^Failure found$/ });
 
 async function ask(page) {
-  await page.getByRole("button", { name: "Find a failure" }).click();
+  await tool(page, "Find a failure");
   await expect(dialog(page)).toBeVisible();
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from "../../support/page.mjs";
-import { alert, open, stage, traceOf } from "../../support/steps.mjs";
+import { alert, open, stage, tool, traceOf } from "../../support/steps.mjs";
 
 const dialog = (page) => page.getByRole("dialog", { name: "Check a history" });
 
@@ -22,7 +22,7 @@ async function drop(page, name, text) {
 }
 
 async function choose(page, text) {
-  await page.getByRole("button", { name: "Check a history" }).click();
+  await tool(page, "Check a history");
   const file = { name: "history.txt", mimeType: "text/plain", buffer: Buffer.from(text) };
   await dialog(page).getByLabel("Open a history…").setInputFiles(file);
 }

@@ -1,12 +1,12 @@
 // Many runs of a scenario are measured, and every result opens its run.
 
 import { expect, test } from "../../support/page.mjs";
-import { open, traceAfter } from "../../support/steps.mjs";
+import { open, tool, traceAfter } from "../../support/steps.mjs";
 
 const dialog = (page) => page.getByRole("dialog");
 
 async function manyRuns(page) {
-  await page.getByRole("banner").getByRole("button", { name: "Many runs" }).click();
+  await tool(page, "Many runs");
 }
 
 test("a field is varied, the time is measured, and a result opens its run", async ({ page }) => {

@@ -1,9 +1,9 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "../../support/page.mjs";
-import { linkTo, open, playhead, press, seek, timeOf, traceAfter, traceOf, weigh } from "../../support/steps.mjs";
+import { addFault, dialogOf, linkTo, open, playhead, seek, timeOf, traceAfter, traceOf, votesOf, weigh } from "../../support/steps.mjs";
 
 async function linkOf(page, { atMoment = false } = {}) {
-  await page.getByRole("button", { name: "Share link" }).click();
+  await page.getByRole("button", { name: "Share", exact: true }).click();
   const dialog = page.getByRole("dialog", { name: "Share" });
   if (atMoment) await dialog.getByRole("switch", { name: /^Open at / }).check();
   const link = dialog.getByRole("textbox", { name: "Link" });
@@ -16,7 +16,7 @@ test("a link opened in a new context gives the same trace at the same moment", a
   await weigh(page, "S4", 3);
   const weighed = await traceAfter(page, before);
   await seek(page, 500);
-  await press(page, "Add a fault: Partition");
+  await addFault(page, "Partition");
   const trace = await traceAfter(page, weighed);
   const link = await linkOf(page, { atMoment: true });
   expect(link).toContain("#s=1.");
@@ -24,7 +24,7 @@ test("a link opened in a new context gives the same trace at the same moment", a
   const other = await visitor();
   expect(await open(other, link)).toBe(trace);
   await expect(playhead(other)).toHaveAttribute("aria-valuenow", "500");
-  await expect(other.getByRole("spinbutton", { name: "Weight of S4" })).toHaveValue("3");
+  await expect(votesOf(other, "S4")).toHaveAttribute("aria-valuenow", "3");
   await expect(other).toHaveTitle(/^The leader crashes.* \(variant\)/);
 });
 
@@ -60,7 +60,7 @@ test("a very long text is shown and copied whole", { tag: "@full" }, async ({ vi
   const page = await visitor({ permissions: ["clipboard-read", "clipboard-write"] });
   const next = `${"x".repeat(30_000)}END`;
   await open(page, `./${linkTo({ version: 1, protocol: "raft", next })}`);
-  await page.getByRole("button", { name: "Embed" }).click();
+  await dialogOf(page, "Embed");
   const box = page.getByRole("dialog").locator(".copy-box").first();
   await expect(box.getByRole("textbox")).toHaveValue(/xEND"}<\/script><\/quorate-run>$/);
   const byKeys = async () => {
@@ -81,7 +81,7 @@ test("the moment is saved as a picture, and what draws it is fetched only then",
   });
   await open(page, "./#scenario=raft/leader-crash");
   await seek(page, 1245);
-  await page.getByRole("button", { name: "Share link" }).click();
+  await page.getByRole("button", { name: "Share", exact: true }).click();
   const dialog = page.getByRole("dialog", { name: "Share" });
   await dialog.getByRole("button", { name: "Stage", exact: true }).click();
   expect(fetched).toEqual([]);

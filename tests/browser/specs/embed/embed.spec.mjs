@@ -1,5 +1,5 @@
 import { expect, test } from "../../support/page.mjs";
-import { alert, leaders, open, playhead, setup, inspector, stage, timeOf, traceOf, transport } from "../../support/steps.mjs";
+import { addFault, alert, dialogOf, inspector, leaders, open, playhead, setup, stage, timeOf, traceOf, transport } from "../../support/steps.mjs";
 
 const views = {
   "view=split&controls=full": { stage: true, lanes: true, transport: true, adders: true },
@@ -23,7 +23,7 @@ for (const [query, shown] of Object.entries(views)) {
     await expect(leaders(page)).toHaveCount(shown.stage ? 2 : 0);
     await expect(playhead(page)).toHaveCount(count(shown.lanes));
     await expect(transport(page)).toHaveCount(count(shown.transport));
-    await expect(page.getByRole("button", { name: "Add a fault: Crash" })).toHaveCount(count(shown.adders));
+    await expect(page.getByRole("button", { name: "Add a fault" })).toHaveCount(count(shown.adders));
   });
 }
 
@@ -44,7 +44,7 @@ test("a view in an article leaves the article, its address and the storage alone
   await expect(transport(frame).getByRole("button", { name: "Play", exact: true }), "it starts paused").toBeVisible();
   await transport(frame).getByRole("button", { name: "Step forward" }).click();
   await expect.poll(() => timeOf(frame)).toBeGreaterThan(300);
-  await transport(frame).getByRole("button", { name: "Add a fault: Crash" }).click();
+  await addFault(frame, "Crash");
   await expect(frame.locator("[data-trace]")).not.toHaveAttribute("data-trace", trace);
 
   // Longer than it takes the whole page to write down what is open.
@@ -71,7 +71,7 @@ test("an embedded page takes language and colours from its address alone", async
 
 test("the lines for other pages are this run", async ({ page, baseURL }) => {
   const trace = await open(page, "./#scenario=paxos/two-proposers");
-  await page.getByRole("button", { name: "Embed" }).click();
+  await dialogOf(page, "Embed");
   const dialog = page.getByRole("dialog", { name: "Embed" });
   await dialog.getByRole("group", { name: "View" }).getByRole("button", { name: "Stage" }).click();
   await dialog.getByRole("group", { name: "Controls" }).getByRole("button", { name: "None" }).click();
@@ -89,11 +89,11 @@ test("a view that is to be watched tells the run, with one thing to do", { tag: 
   await page.goto("./?embed#scenario=raft/leader-crash&open=watch");
   await traceOf(page);
   await expect(page.getByRole("heading", { level: 2 })).toContainText("Five servers keep one log");
-  await expect(page.getByRole("main").getByRole("button", { name: /^Watch · \d+ s$/ })).toBeVisible();
-  await expect(page.getByRole("button", { name: "Workbench" })).toHaveCount(0);
+  await expect(page.getByRole("main").getByRole("button", { name: /^Play · \d+ s$/ })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Details" })).toHaveCount(0);
   await page.keyboard.press("2");
   await expect(page.getByRole("heading", { level: 2 }), "the page around has chosen how it is seen").toBeVisible();
-  await page.getByRole("button", { name: /^Watch/ }).click();
+  await page.getByRole("button", { name: /^Play/ }).click();
   await expect(page.getByRole("button", { name: "Pause" })).toBeVisible();
   expect(await page.evaluate(() => Object.keys(localStorage))).toEqual([]);
 });

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { brotliCompressSync } from "node:zlib";
 import { EXAMPLES, serveHost } from "../../support/hosts.mjs";
 import { expect, test as base } from "../../support/page.mjs";
-import { leaders, node, playhead, settled, timeOf, traceOf, transport } from "../../support/steps.mjs";
+import { addFault, leaders, node, playhead, settled, timeOf, traceOf, transport, unfoldWeights } from "../../support/steps.mjs";
 
 const test = base.extend({
   /** Opens somebody's page with this in its body; `host.address` is where it lies. */
@@ -333,7 +333,7 @@ test("a reader starts again, and goes on in Quorate where they are", { tag: "@fu
   await article(`<quorate-run load="now" open="split" controls="full" scenario="raft/leader-crash"></quorate-run>`);
   const frame = frameOf(page);
   const trace = await traceOf(frame);
-  await transport(frame).getByRole("button", { name: "Add a fault: Crash" }).click();
+  await addFault(frame, "Crash");
   await expect(frame.locator("[data-trace]")).not.toHaveAttribute("data-trace", trace);
   const changed = await traceOf(frame);
   const [whole] = await Promise.all([context.waitForEvent("page"), frame.getByRole("link", { name: "Open in Quorate" }).click()]);
@@ -350,15 +350,16 @@ test("a reader changes what the writer lets them", { tag: "@full" }, async ({ pa
     <quorate-run load="now" open="split" controls="full" edits="none" scenario="raft/leader-crash"></quorate-run>`);
   const frame = frameOf(page);
   const trace = await traceOf(frame);
-  await transport(frame).getByRole("button", { name: "Add a fault: Crash" }).click();
+  await addFault(frame, "Crash");
   await expect(frame.getByRole("alert")).toContainText("Here this cannot be changed");
   expect(await traceOf(frame)).toBe(trace);
+  await unfoldWeights(frame);
   const box = frame.getByRole("spinbutton", { name: "Weight of S1" });
   await box.fill("1");
   await box.press("Enter");
   await expect(frame.locator("[data-trace]")).not.toHaveAttribute("data-trace", trace);
   await traceOf(frameOf(page, 1));
-  await expect(transport(frameOf(page, 1)).getByRole("button", { name: "Add a fault: Crash" })).toHaveCount(0);
+  await expect(transport(frameOf(page, 1)).getByRole("button", { name: "Add a fault" })).toHaveCount(0);
 });
 
 // A scenario, as each host writes a fenced block.

@@ -41,7 +41,7 @@ const isPaused = (page, place) => expect.poll(() => run(page, place).evaluate((r
 
 /** How the sentences of `raft/in-both` begin: a question and its answer are among them, and the last three are goals. */
 const STORY = [
-  "Five servers", "They need a leader", "S1 has 3 of 5", "A client writes", "Later,", "S1 crashes", "Never:", "Three stored",
+  "A server can crash", "They need a leader", "S1 has 3 of 5", "A client writes", "Later,", "S1 crashes", "Never:", "Three stored",
   "S3 has copied", "Your turn", "Tap S1", "Now break it",
 ];
 

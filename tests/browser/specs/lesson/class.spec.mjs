@@ -25,7 +25,7 @@ const documentOf = (link) => JSON.parse(inflateRawSync(Buffer.from(link.match(/#
 
 async function handOut(page, { varies = false } = {}) {
   await open(page, `${linkTo(LESSON)}&open=workbench`);
-  await button(page.locator("header"), "Share link").click();
+  await button(page.locator("header"), "Share").click();
   await button(dialog(page), "Give it to a class").click();
   const link = dialog(page).getByRole("textbox", { name: "Link for students" });
   if (varies) await dialog(page).getByRole("switch", { name: /^Vary it by student/ }).click();
@@ -43,7 +43,7 @@ async function sign(page, link, name) {
 
 /** Answers the question, and takes the vote from some nodes. */
 async function work(page, answer, nodes) {
-  await page.getByRole("button", { name: /^Watch · / }).press("PageDown");
+  await page.getByRole("button", { name: /^Play · / }).press("PageDown");
   await button(page, answer).click();
   await expect(page.getByRole("heading", { name: "Let nobody lead." })).toBeVisible();
   await expect(button(page, "Show a solution")).toHaveCount(0);

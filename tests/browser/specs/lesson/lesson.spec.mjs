@@ -1,11 +1,11 @@
 // A lesson is written in the page, by somebody who knows no JSON.
 
 import { expect, test } from "../../support/page.mjs";
-import { addressWith, caption, expectTrace, faults, gallery, inspector, open, seek, setup, stage, tab, timeOf, traceAfter, traceOf, weigh } from "../../support/steps.mjs";
+import { addressWith, caption, expectTrace, faults, gallery, inspector, open, seek, setup, stage, tab, timeOf, tool, traceAfter, traceOf, unfoldWeights, weigh } from "../../support/steps.mjs";
 
 const lesson = (page) => page.getByRole("region", { name: "Lesson", exact: true });
 const steps = (page) => lesson(page).getByRole("region", { name: "Steps" }).getByRole("list").first().locator("> li");
-const write = (page) => page.locator("header").getByRole("button", { name: "Lesson", exact: true }).click();
+const write = (page) => tool(page, "Lesson");
 /** Adds a step. What is typed next goes into its text, which has the focus by then. */
 const add = async (page, what) => {
   await lesson(page).getByRole("group", { name: /^Add at/ }).getByRole("button", { name: what }).click();
@@ -113,6 +113,7 @@ test("a teacher writes a lesson beside the run, tries it and shares it", async (
   await goal.getByRole("button", { name: "Record the solution" }).click();
   const recorder = page.getByRole("region", { name: "Show how it is reached" });
   await expect(recorder.getByRole("button", { name: "Keep as solution" })).toBeDisabled();
+  await unfoldWeights(page);
   await setup(page).getByRole("spinbutton", { name: "Weight of S1" }).fill("0");
   await page.keyboard.press("Enter");
   for (const name of ["S2", "S3"]) await weigh(page, name, 0);
@@ -176,7 +177,7 @@ test("what a goal asks for is its author's choice; until then it is kept, and vi
   await expect(lesson(page).getByRole("status").filter({ hasText: said })).toBeVisible();
   await lesson(page).getByRole("button", { name: "Go there" }).click();
   await expect(condition).toBeFocused();
-  await lesson(page).getByRole("button", { name: "Share link" }).click();
+  await lesson(page).getByRole("button", { name: "Share", exact: true }).click();
   const share = page.getByRole("dialog", { name: "Share" });
   await expect(share).toContainText(said);
   const link = await share.getByRole("textbox", { name: "Link" }).inputValue();
@@ -189,7 +190,7 @@ test("what a goal asks for is its author's choice; until then it is kept, and vi
   await expect(pupil.getByRole("img", { name: "Step 1 of 1" })).toBeVisible();
   await addressWith(page, ({ story = [] }) => JSON.stringify(story).includes("Have S1 lead."));
   await page.reload();
-  await page.locator("header").getByRole("button", { name: "Lesson", exact: true }).click();
+  await tool(page, "Lesson");
   await steps(page).last().getByRole("button", { name: /Have S1 lead/ }).click();
   await expect(condition).toHaveText(/^Choose what has to happen/);
 
@@ -274,8 +275,7 @@ test("who opened a lesson can begin one of their own", { tag: "@full" }, async (
 test("on a phone, too, whoever keeps a solution is back at its goal", { tag: "@full" }, async ({ visitor }) => {
   const page = await visitor({ viewport: { width: 390, height: 800 }, hasTouch: true });
   await open(page, PLAIN);
-  await page.locator("header").getByRole("button").last().click();
-  await page.getByRole("dialog").getByRole("button", { name: "Lesson", exact: true }).click();
+  await write(page);
   await add(page, "Goal");
   const goal = steps(page).last();
   await goal.getByRole("combobox", { name: "Condition 1", exact: true }).selectOption({ label: "Some node becomes “leader”: never." });
@@ -326,7 +326,7 @@ test("a lesson is written with the keyboard alone", { tag: "@full" }, async ({ p
   await expect(steps(page)).toHaveCount(2);
   await page.keyboard.press("l");
   await expect(lesson(page)).toHaveCount(0);
-  await expect(page.locator("header").getByRole("button", { name: "Lesson", exact: true })).toBeFocused();
+  await expect(page.locator("header").getByRole("button", { name: "Tools" })).toBeFocused();
 });
 
 test("each step leads to its moment, and says what is wrong with it", async ({ page }) => {

@@ -7,7 +7,7 @@ const said = async (page) => (await sentence(page).innerText()).trim();
 test("a first visit sees five servers, one sentence and one thing to do", async ({ page }) => {
   await page.goto("./");
   await traceOf(page);
-  await expect(sentence(page)).toHaveText(/^Five servers keep copies of one log/);
+  await expect(sentence(page)).toHaveText(/^A server can crash, so five keep copies of one log/);
   await expect(page.locator(".pic-field").getByRole("button"), "five servers and a client").toHaveCount(6);
   await expect(page.getByRole("slider", { name: /^Votes of/ })).toHaveCount(5);
   // The picture, the votes and the timeline are three things, whatever is in them.
@@ -39,7 +39,7 @@ test("a story is told whole, every sentence can be read, and then the reader has
   await page.goto("./#scenario=raft/leader-crash");
   await traceOf(page);
   await page.clock.pauseAt(Date.now() + 60_000);
-  await page.getByRole("button", { name: /^Watch/ }).click();
+  await page.getByRole("button", { name: /^Play/ }).click();
   // What the page says, and for how many ms each sentence stands.
   const told = new Map();
   const answer = page.getByRole("button", { name: "It survives" });
@@ -88,7 +88,7 @@ test("a goal outlives a reload, and what it does not allow stays", async ({ page
   await expect(page.getByRole("slider", { name: "Votes of S5" })).toHaveAttribute("aria-valuenow", "2");
   await page.keyboard.press("2");
   await expect(goal, "in the workbench too").toBeVisible();
-  await page.getByRole("button", { name: /^seed/ }).click();
+  await page.getByRole("button", { name: /^Another seed/ }).click();
   await expect(page.getByRole("alert")).toContainText("who has how many votes");
 });
 

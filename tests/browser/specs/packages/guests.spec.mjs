@@ -6,7 +6,7 @@ import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test as base } from "../../support/page.mjs";
 import { SUB_PATH, serve } from "../../support/server.mjs";
-import { alert, inspector, leaders, linkTo, node, open, playhead, tab } from "../../support/steps.mjs";
+import { alert, inspector, leaders, linkTo, node, open, playhead, tab, tool } from "../../support/steps.mjs";
 
 const built = (path) => fileURLToPath(new URL(`../../../../target/${path}`, import.meta.url));
 
@@ -60,7 +60,7 @@ test("a defect is named, and the page goes on", { tag: "@full" }, async ({ page 
 
 test("the worker searches an outside protocol", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=ring-election/crash");
-  await page.getByRole("button", { name: "Find a failure" }).click();
+  await tool(page, "Find a failure");
   await page.getByRole("dialog").getByRole("button", { name: "Start", exact: true }).click();
   await expect(page.getByRole("region", { name: "The failure" })).toContainText("lead at the same time");
 });

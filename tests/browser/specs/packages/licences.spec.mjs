@@ -6,14 +6,14 @@ import { pathToFileURL } from "node:url";
 import { isPermissive } from "../../../../xtask/licences.mjs";
 import { expect, test } from "../../support/page.mjs";
 import { DIST } from "../../support/server.mjs";
-import { open } from "../../support/steps.mjs";
+import { open, tool } from "../../support/steps.mjs";
 
 const FORMS = { "the page": "./", "the one file": pathToFileURL(join(DIST, "quorate.html")).href };
 
 for (const [form, address] of Object.entries(FORMS)) {
   test(`the help of ${form} leads to the licences`, async ({ page }) => {
     await open(page, address);
-    await page.getByRole("button", { name: "Keyboard shortcuts" }).click();
+    await tool(page, "Keyboard shortcuts");
     const opened = page.context().waitForEvent("page");
     await page.getByRole("link", { name: /^Licences/ }).click();
     const text = (await opened).locator("pre");

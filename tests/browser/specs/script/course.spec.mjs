@@ -40,7 +40,7 @@ test("a student's election has two leaders, is watched, mended, and passes", { t
 
 test("a draft outlasts other exercises, the solution, a link and a reset", async ({ page }) => {
   await page.goto("./#scenario=raft/leader-crash&open=workbench");
-  await page.getByRole("button", { name: "Write a node" }).click();
+  await gallery(page, /^1\. /);
   await sign(page, "register", "// mine");
   await exercises(page).selectOption({ index: 1 });
   await expect(editor(page)).toContainText("exercise: weighted-vote");

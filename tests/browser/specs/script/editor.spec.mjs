@@ -1,7 +1,7 @@
 import { check } from "../../support/axe.mjs";
 import { button, drop, editor, panel, saved, sign, write } from "../../support/code.mjs";
 import { expect, test } from "../../support/page.mjs";
-import { alert, expectTrace, inspector, kept, linkTo, node, open, overflows, setup, tab, timeOf, traceAfter, traceOf } from "../../support/steps.mjs";
+import { alert, expectTrace, gallery, inspector, kept, linkTo, node, open, overflows, setup, tab, timeOf, traceAfter, traceOf } from "../../support/steps.mjs";
 
 const PING = `export function start(node) {
   node.disk.boots = 1;
@@ -101,7 +101,7 @@ test("the interpreter is fetched when it is wanted, and one sentence says if it 
   await page.route(INTERPRETER, (route) => (asked.push(route.request().url()), route.abort()));
   const before = await open(page);
   expect(asked).toEqual([]);
-  await page.getByRole("button", { name: "Write a node" }).click();
+  await gallery(page, /^1\. /);
   await expect(alert(page)).toContainText("interpreter could not be fetched");
   await expectTrace(page, before);
   complaints.length = 0;
@@ -124,7 +124,7 @@ test("a lesson's goal is reached in the editor, and graded by a page that has ru
   await page.goto(`./${linkTo({ ...DOCUMENT, story })}&goal=0`);
   await write(page, `${script} // mine`);
   await expect(page.getByRole("heading", { name: "Reached!" })).toBeVisible();
-  await button(page, "Share link").click();
+  await button(page, "Share").click();
   const link = await page.getByRole("dialog").getByRole("textbox").first().inputValue();
 
   const teacher = await visitor();

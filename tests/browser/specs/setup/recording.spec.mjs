@@ -5,7 +5,7 @@ import { alert, expectTrace, faults, inspector, leaders, node, open, press, setu
 const etcd = await readFile(new URL("../../../../examples/etcd/leader-killed.jsonl", import.meta.url), "utf8");
 
 async function choose(page, text) {
-  await page.getByRole("button", { name: "Share link" }).click();
+  await page.getByRole("button", { name: "Share", exact: true }).click();
   await page.getByLabel("Open a file…").setInputFiles({ name: "etcd.jsonl", mimeType: "text/plain", buffer: Buffer.from(text) });
 }
 
@@ -34,10 +34,12 @@ test("a dropped recording of etcd plays, cannot be changed, and keeps the work b
   await expect(inspector(page)).toContainText("Linearizable: holds");
 
   await expect(setup(page).getByRole("spinbutton")).toHaveCount(0);
-  await expect(page.getByRole("button", { name: /^(Find a failure|Embed|Lesson)/ })).toHaveCount(0);
+  await page.getByRole("button", { name: "Tools" }).click();
+  await expect(page.getByRole("button", { name: /^(Find a failure|Check a history|Lesson)/ })).toHaveText(["Check a history"]);
+  await page.keyboard.press("Escape");
   await faults(page).press("Delete");
   await expect(alert(page)).toContainText("A recording cannot be changed.");
-  await page.getByRole("button", { name: "Share link" }).click();
+  await page.getByRole("button", { name: "Share", exact: true }).click();
   await expect(page.getByRole("dialog")).toContainText("A recording has no link.");
   await page.keyboard.press("Escape");
 

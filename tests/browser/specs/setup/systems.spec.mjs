@@ -1,11 +1,12 @@
 // Quorums without votes: a system is chosen, drawn and run, and a person's own rules are judged.
 
 import { expect, test } from "../../support/page.mjs";
-import { open, setup, traceAfter } from "../../support/steps.mjs";
+import { open, setup, traceAfter, unfoldWeights, votesOf } from "../../support/steps.mjs";
 
 test("a quorum system is chosen by what it costs, and the run uses it", async ({ page }) => {
   const before = await open(page, "./#scenario=raft/leader-crash");
   const panel = setup(page);
+  await unfoldWeights(page);
   await panel.getByText("Other quorum systems").click();
   await expect(panel.getByRole("row", { name: /^Two sites, one witness 67 % [\d.]+ ms 1$/ })).toBeVisible();
   await panel.getByRole("button", { name: "Wheel", exact: true }).click();
@@ -17,12 +18,13 @@ test("a quorum system is chosen by what it costs, and the run uses it", async ({
   await expect(strategy.getByRole("row", { name: /^S2 \+ S3 \+ S4 \+ S5 .* 43 %$/ })).toBeVisible();
   await page.keyboard.press("Control+z");
   await traceAfter(page, wheel);
-  await expect(panel.getByRole("slider", { name: "Weight of S1" })).toBeVisible();
+  await expect(votesOf(page, "S1")).toBeVisible();
 });
 
 test("rules of one's own are refused in a sentence, or judged", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=paxos/unsafe-thresholds");
   const panel = setup(page);
+  await unfoldWeights(page);
   await panel.getByText("Other quorum systems").click();
   const prepare = panel.getByRole("textbox", { name: "Prepare" });
   await prepare.fill("S1*S9");
@@ -36,6 +38,6 @@ test("rules of one's own are refused in a sentence, or judged", { tag: "@full" }
   await accept.press("Enter");
   await expect(accept).toHaveValue("(S1 + S2) * (S3 + S4)");
   await expect(panel).toContainText("Every quorum to prepare meets every quorum to accept");
-  await panel.getByRole("button", { name: "Use votes" }).click();
+  await panel.getByRole("region", { name: "Quorums" }).getByRole("combobox").selectOption({ index: 0 });
   await expect(prepare).toHaveValue("");
 });

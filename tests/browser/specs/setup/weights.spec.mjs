@@ -1,15 +1,16 @@
 import { expect, test } from "../../support/page.mjs";
-import { expectTrace, open, seek, setup, leaders, traceAfter, verdict, weigh } from "../../support/steps.mjs";
+import { expectTrace, leaders, open, seek, setup, traceAfter, unfoldWeights, verdict, weigh } from "../../support/steps.mjs";
 
 test("a threshold flips the verdict and the run, and back", async ({ page }) => {
   const unsafe = await open(page, "./#scenario=raft/two-leaders");
+  await unfoldWeights(page);
   const checks = page.getByRole("banner").getByRole("button", { name: /hold|break|broken/ });
   await expect(verdict(page)).toContainText(/\{S1, S3\} and \{S2, S4, S5\} are both quorums to elect.* and share no node/);
   await expect(checks).toHaveAccessibleName(/^Election Safety: breaks at /);
   await seek(page, 600);
   await expect(leaders(page)).toHaveCount(2);
 
-  const slider = setup(page).getByRole("slider", { name: /^Elect.* needs$/ });
+  const slider = setup(page).getByRole("slider", { name: "Quorum", exact: true });
   await slider.press("ArrowRight");
   await expect(verdict(page)).toContainText(/Any two quorums to elect.* share a node/);
   await expect(verdict(page)).not.toContainText("share no node");
@@ -24,7 +25,9 @@ test("a threshold flips the verdict and the run, and back", async ({ page }) => 
 
 test("under a pinned threshold a weight flips the verdict, which names two quorums apart, and the run", async ({ quorate: page }) => {
   const usual = await page.locator("[data-trace]").getAttribute("data-trace");
-  await setup(page).getByRole("slider", { name: /^Elect.* needs$/ }).press("ArrowRight");
+  await unfoldWeights(page);
+  await setup(page).getByRole("spinbutton", { name: /^Elect.* needs$/ }).fill("6");
+  await page.keyboard.press("Enter");
   const before = await traceAfter(page, usual);
   await expect(verdict(page)).not.toContainText("share no node");
   await weigh(page, "S5", 9);
@@ -37,5 +40,6 @@ test("under a pinned threshold a weight flips the verdict, which names two quoru
 
 test("where groups decide for themselves, a threshold says how much each needs", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=replicated-commit/coordinator-crash");
-  await expect(setup(page).getByRole("slider", { name: "Elect needs" })).toHaveAttribute("aria-valuetext", "≥ 2 of 3 each");
+  await unfoldWeights(page);
+  await expect(page.locator(".threshold-row").first()).toContainText("≥ 2 of 3 each");
 });

@@ -1,6 +1,6 @@
 import { check } from "../../support/axe.mjs";
 import { expect, test } from "../../support/page.mjs";
-import { faults, inspector, open, settled, setup, traceOf } from "../../support/steps.mjs";
+import { dialogOf, faults, inspector, open, settled, setup, tool, traceOf } from "../../support/steps.mjs";
 
 const PANEL = "[role=tabpanel]";
 const DIALOG = "dialog";
@@ -60,7 +60,7 @@ for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "d
       await tab(page, "Checks", "检查").click();
       await check(page, "checks", PANEL);
       await open(page, "./#scenario=paxos/two-proposers&t=120");
-      await inspector(page).getByRole("tab").first().click();
+      await tab(page, "State", "状态").click();
       await check(page, "states", PANEL);
     });
 
@@ -68,7 +68,7 @@ for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "d
       const page = await visitor(look);
       await open(page, "./#scenario=raft/figure-8");
       await setup(page).evaluate((setup) => {
-        for (const fold of setup.querySelectorAll("details")) fold.open = true;
+        for (const fold of setup.querySelectorAll("details:not([open]) > summary")) fold.click();
       });
       await check(page, "every part", ".page-setup");
     });
@@ -76,8 +76,8 @@ for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "d
     test("dialogs", { tag: "@full" }, async ({ visitor }) => {
       const page = await visitor(look);
       await open(page);
-      for (const [en, zh] of [["Scenarios", "场景"], ["Share link", "分享链接"], ["Embed", "嵌入"], ["Keyboard shortcuts", "键盘快捷键"]]) {
-        await page.getByRole("button", { name: either(en, zh) }).click();
+      for (const [en, zh] of [["Scenarios", "场景"], ["Share", "分享"], ["Embed", "嵌入"], ["Keyboard shortcuts", "键盘快捷键"]]) {
+        await dialogOf(page, either(en, zh));
         await expect(page.getByRole("dialog")).toBeVisible();
         await check(page, en, DIALOG);
         await page.keyboard.press("Escape");
@@ -107,7 +107,7 @@ for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "d
     /** The dialog of the searches, at one of its kinds; a way to its buttons. */
     const searches = async (page, ...kind) => {
       await open(page, "./#scenario=paxos/unsafe-thresholds");
-      await page.getByRole("button", { name: either("Find a failure", "寻找故障") }).click();
+      await tool(page, either("Find a failure", "寻找故障"));
       const inside = (en, zh) => page.getByRole("dialog").getByRole("button", { name: either(en, zh) });
       await inside(...kind).click();
       return inside;
@@ -186,9 +186,9 @@ for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "d
         await place.click();
         await check(page, await place.innerText());
       }
-      await page.getByRole("button", { name: either("More", "更多") }).click();
-      await expect(page.getByRole("dialog")).toBeVisible();
-      await check(page, "More", DIALOG);
+      await page.getByRole("button", { name: either("Tools", "工具") }).click();
+      await expect(page.locator(".top .menu")).toBeVisible();
+      await check(page, "the tools", ".top .menu");
     });
 
     test("embedded views", { tag: "@full" }, async ({ visitor }) => {

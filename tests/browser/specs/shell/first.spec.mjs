@@ -5,7 +5,7 @@ import { FIRST_LOAD_KB_MAX, gzip } from "../../support/weight.mjs";
 
 /** Where things are that stand in both pictures, and what they say. */
 function look() {
-  const list = ["h1", ".watch-top p", ".node-body", ".say h2", ".say p", ".go", ".watch-steps i", ".glance"];
+  const list = ["h1", ".top-title p", ".node-body", ".say h2", ".say p", ".go", ".watch-steps i", ".glance"];
   return list.flatMap((selector) =>
     [...document.querySelectorAll(selector)].map((element) => {
       const { left, top, height } = element.getBoundingClientRect();
@@ -60,12 +60,12 @@ test("what the first picture does without is fetched again until it is there, an
   const page = await visitor();
   await page.route("**/snippets/**/*.wasm", (route) => route.abort());
   await page.goto("./");
-  await page.getByRole("button", { name: "Workbench" }).click();
+  await page.getByRole("button", { name: "Details" }).click();
   await expect(page.getByRole("alert")).toContainText("Fetching the rest");
   await expect(page.getByRole("alert")).toContainText("could not be fetched");
   await page.unroute("**/snippets/**/*.wasm");
-  await page.getByRole("button", { name: "Workbench" }).click();
+  await page.getByRole("button", { name: "Details" }).click();
   await expect(page.getByRole("region", { name: "Timeline" })).toBeVisible();
-  await expect(page.getByRole("button", { name: "Workbench" })).toBeHidden();
+  await expect(page.getByRole("button", { name: "Details" })).toHaveAttribute("aria-expanded", "true");
   complaints.length = 0;
 });

@@ -1,15 +1,15 @@
 import { expect, test } from "../../support/page.mjs";
-import { playhead, press, setup, timeOf, transport } from "../../support/steps.mjs";
+import { playhead, press, setup, timeOf, transport, votesOf } from "../../support/steps.mjs";
 
 test("a slider keeps its focus and its value during a run", async ({ quorate: page }) => {
   await press(page, "Play");
   await expect.poll(() => timeOf(page)).toBeGreaterThan(0);
-  const slider = setup(page).getByRole("slider", { name: "Weight of S2" });
+  const slider = votesOf(page, "S2");
   await slider.focus();
   for (const weight of ["3", "4", "5"]) {
     const then = await timeOf(page);
     await page.keyboard.press("ArrowRight");
-    await expect(slider).toHaveValue(weight);
+    await expect(slider).toHaveAttribute("aria-valuenow", weight);
     await expect.poll(() => timeOf(page), "it goes on playing").toBeGreaterThan(then);
     await expect(slider).toBeFocused();
   }

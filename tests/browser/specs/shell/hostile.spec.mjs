@@ -1,6 +1,6 @@
 import { constants, deflateRawSync } from "node:zlib";
 import { expect, test } from "../../support/page.mjs";
-import { alert, linkTo, open, press, setup, traceOf } from "../../support/steps.mjs";
+import { alert, gallery, linkTo, open, press, setup, tool, traceOf, unfoldWeights } from "../../support/steps.mjs";
 
 const NODES = 101;
 const long = (letters) => ({ en: "W".repeat(letters), zh: "宽".repeat(letters) });
@@ -38,7 +38,7 @@ const fullest = [
 /** Everything that can be clicked is answered; how soon is for the benchmark to say. */
 async function expectAnswers(page) {
   const dialog = page.getByRole("dialog", { name: "Keyboard shortcuts" });
-  await page.getByRole("button", { name: "Keyboard shortcuts" }).click();
+  await tool(page, "Keyboard shortcuts");
   await expect(dialog).toBeVisible();
   await page.keyboard.press("Escape");
   await expect(dialog).toHaveCount(0);
@@ -58,6 +58,7 @@ test("heartbeats every 10 µs are refused in one sentence", { tag: "@full" }, as
 
 /** Scrolls to the last of 101 weights, and back to the first. */
 async function expectAllWeights(page) {
+  await unfoldWeights(page);
   for (const [place, name] of [[100, "Weight of S101"], [0, "Weight of S1"]]) {
     await page.locator(".weight-row").nth(place).evaluate((row) => row.scrollIntoView({ block: "nearest" }));
     await expect(page.getByRole("spinbutton", { name, exact: true })).toBeVisible();
@@ -76,8 +77,7 @@ test("the worst that is let in leaves the page interactive, and can be left", { 
   await page.keyboard.press("Enter");
   await expectAnswers(page);
 
-  await page.getByRole("button", { name: "Scenarios" }).click();
-  await page.getByRole("dialog").getByRole("button", { name: /^Half is not a majority/ }).click();
+  await gallery(page, "Half is not a majority");
   await traceOf(page);
   await expect(page).toHaveTitle(/^Half is not a majority/);
 });
@@ -86,8 +86,7 @@ test("every click is answered while the busiest run is computed", { tag: ["@full
   await page.goto(`./${linkTo(busiest)}`);
   await expect(page.getByRole("banner").getByRole("status")).toHaveText(/^Computing… \d+ %$/);
   await expectAnswers(page);
-  await page.getByRole("button", { name: "Scenarios" }).click();
-  await page.getByRole("dialog").getByRole("button", { name: /^Half is not a majority/ }).click();
+  await gallery(page, "Half is not a majority");
   await traceOf(page);
 });
 
@@ -129,7 +128,7 @@ for (const [what, bytes, sentence] of [
 test("a file of 10 MB is refused in one sentence, packed or not", { tag: "@full" }, async ({ quorate: page }) => {
   const before = await traceOf(page);
   for (const buffer of [bomb(10 << 20), Buffer.alloc(10 << 20, "[")]) {
-    await page.getByRole("button", { name: "Share link" }).click();
+    await page.getByRole("button", { name: "Share", exact: true }).click();
     const file = { name: "scenario.json", mimeType: "application/json", buffer };
     await page.getByRole("dialog").getByLabel("Open a file…").setInputFiles(file);
     await expect(alert(page).getByRole("paragraph")).toHaveCount(1);
@@ -144,7 +143,7 @@ test("texts of the greatest length stay in their places", async ({ page }) => {
   await open(page, `./${linkTo({ version: 1, protocol: "raft", title: monster.title, text: monster.text })}`);
   const { width, scrollWidth } = await page.evaluate(() => ({ width: innerWidth, scrollWidth: document.documentElement.scrollWidth }));
   expect(scrollWidth).toBeLessThanOrEqual(width);
-  for (const name of ["Scenarios", "Share link", "Undo"]) {
+  for (const name of ["Scenarios", "Share", "Undo"]) {
     const box = await page.getByRole("button", { name }).boundingBox();
     expect(box.x + box.width, `${name} is in the window`).toBeLessThanOrEqual(width);
   }

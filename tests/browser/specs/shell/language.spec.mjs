@@ -1,5 +1,5 @@
 import { expect, test } from "../../support/page.mjs";
-import { alert, caption, open, press, tab, traceOf } from "../../support/steps.mjs";
+import { alert, caption, dialogOf, open, press, tab, traceOf } from "../../support/steps.mjs";
 
 /** English that stands in the page or is said by it, without names that are the same in every language. */
 function english(page) {
@@ -70,8 +70,8 @@ test("a Chinese browser sees no English: stage, setup and every tab", async ({ v
 test("a Chinese browser sees no English: dialogs", { tag: "@full" }, async ({ visitor }) => {
   const page = await visitor({ locale: "zh-CN" });
   await open(page);
-  for (const name of ["场景", "分享链接", "嵌入", "键盘快捷键"]) {
-    await page.getByRole("button", { name, exact: true }).click();
+  for (const name of ["场景", "分享", "嵌入", "键盘快捷键"]) {
+    await dialogOf(page, name);
     await expect(page.getByRole("dialog")).toBeVisible();
     expect(await english(page), name).toEqual([]);
     await page.getByRole("dialog").getByRole("button", { name: "关闭", exact: true }).click();

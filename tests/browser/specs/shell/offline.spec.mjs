@@ -7,7 +7,7 @@ import { pathToFileURL } from "node:url";
 import { keepOffline } from "../../../../xtask/publish.mjs";
 import { expect, test as base } from "../../support/page.mjs";
 import { DIST, SUB_PATH, serve } from "../../support/server.mjs";
-import { gallery, open, stage, traceOf } from "../../support/steps.mjs";
+import { gallery, open, stage, tool, traceOf } from "../../support/steps.mjs";
 
 const test = base.extend({
   /** A site of its own, whose page can be replaced by its next version. */
@@ -61,7 +61,7 @@ function changed(dist) {
 
 /** Has a worker visit every state of two-phase commit. */
 async function explore(page) {
-  await page.getByRole("button", { name: "Find a failure" }).click();
+  await tool(page, "Find a failure");
   const dialog = page.getByRole("dialog");
   await dialog.getByRole("button", { name: "Explore every state" }).click();
   await dialog.getByRole("combobox", { name: "What to explore" }).selectOption({ label: "Two-phase commit" });
@@ -72,7 +72,7 @@ async function explore(page) {
 
 /** Has the moment drawn as a file, which takes a part of the page that comes only then. */
 async function save(page) {
-  await page.getByRole("button", { name: "Share link" }).click();
+  await page.getByRole("button", { name: "Share", exact: true }).click();
   const saved = page.waitForEvent("download");
   await page.getByRole("button", { name: "Save picture" }).click();
   await saved;
@@ -85,13 +85,13 @@ const keeps = (page, versions) => expect.poll(() => page.evaluate(async () => (a
 test("the one file opens from a disk: the minute is told, the workbench works", async ({ page }) => {
   const file = pathToFileURL(join(DIST, "quorate.html")).href;
   await page.goto(file);
-  await page.getByRole("button", { name: /^Watch/ }).click();
-  await expect(page.getByRole("heading", { level: 2 })).not.toHaveText(/^Five servers keep/);
-  await page.getByRole("button", { name: "Workbench" }).click();
+  await page.getByRole("button", { name: /^Play/ }).click();
+  await expect(page.getByRole("heading", { level: 2 })).not.toHaveText(/^A server can crash/);
+  await page.getByRole("button", { name: "Details" }).click();
   await explore(page);
   // No address leads here: a run is saved as a file.
+  await page.getByRole("button", { name: "Share", exact: true }).click();
   await expect(page.getByRole("button", { name: "Embed" })).toHaveCount(0);
-  await page.getByRole("button", { name: "Share link" }).click();
   await expect(page.getByRole("dialog")).toContainText("Save the run as a file instead");
   await expect(page.getByRole("dialog").getByRole("textbox")).toHaveCount(0);
   await page.keyboard.press("Escape");

@@ -1,7 +1,5 @@
 import { expect, test } from "../../support/page.mjs";
-import {
-  addressWith, alert, expectTrace, gallery, open, playhead, seek, settled, setup, traceAfter, traceOf, weigh,
-} from "../../support/steps.mjs";
+import { addressWith, alert, expectTrace, gallery, open, playhead, seek, settled, traceAfter, traceOf, votesOf, weigh } from "../../support/steps.mjs";
 
 /**
  * Types a weight, and waits until the address holds it.
@@ -23,7 +21,7 @@ test("a reload keeps what is open, and where, and what it was made from", async 
   await page.reload();
   expect(await traceOf(page)).toBe(trace);
   await expect(playhead(page)).toHaveAttribute("aria-valuenow", "740");
-  await expect(setup(page).getByRole("spinbutton", { name: "Weight of S5" })).toHaveValue("6");
+  await expect(votesOf(page, "S5")).toHaveAttribute("aria-valuenow", "6");
   await expect(page).toHaveTitle(/^The leader crashes.* \(your variant\)/);
   await page.getByRole("banner").getByRole("button", { name: "edited" }).click();
   await expectTrace(page, before);
@@ -105,7 +103,7 @@ test("a change made just before the address changes is kept, and the new address
   await expect(page).toHaveURL(/#scenario=raft\/two-leaders$/);
   const later = await context.newPage();
   await open(later, "./");
-  await expect(setup(later).getByRole("spinbutton", { name: "Weight of S4" })).toHaveValue("7");
+  await expect(votesOf(later, "S4")).toHaveAttribute("aria-valuenow", "7");
 });
 
 test("a browser that keeps nothing is no obstacle", { tag: "@full" }, async ({ page }) => {

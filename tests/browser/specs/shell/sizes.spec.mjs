@@ -1,9 +1,9 @@
 import { expect, test } from "../../support/page.mjs";
-import { inspector, open, overflows, playhead, press } from "../../support/steps.mjs";
+import { addFault, dialogOf, inspector, open, overflows, playhead, votesOf } from "../../support/steps.mjs";
 
 for (const [locale, views, places] of [
-  ["en-GB", "Views", ["Weights", "Faults", "Logs", "Why", "Stage"]],
-  ["zh-CN", "视图", ["权重", "故障", "日志", "原因", "画面"]],
+  ["en-GB", "Views", ["Setup", "Faults", "Logs", "Why", "Stage"]],
+  ["zh-CN", "视图", ["设置", "故障", "日志", "原因", "画面"]],
 ]) {
   for (const width of [320, 390]) {
     test(`nothing lies beyond the edge of a phone ${width} px wide (${locale})`, async ({ visitor }) => {
@@ -29,12 +29,8 @@ for (const width of [320, 800, 1024, 1440, 1920]) {
     const page = await visitor({ viewport: { width, height: 600 } });
     await open(page, "./#scenario=raft/leader-crash&t=1300");
     expect(await overflows(page), "as it opens").toEqual([]);
-    for (const name of ["Scenarios", "Protocols", "Share link", "Embed", "Keyboard shortcuts", "Find a failure"]) {
-      const more = page.getByRole("button", { name: "More" });
-      if (await more.isVisible()) await more.click();
-      const button = page.getByRole("button", { name, exact: true }).filter({ visible: true });
-      if ((await button.count()) === 0) continue;
-      await button.click();
+    for (const name of ["Scenarios", "Share", "Embed", "Keyboard shortcuts", "Find a failure"]) {
+      await dialogOf(page, name);
       await expect(page.getByRole("dialog")).toBeVisible();
       expect(await overflows(page), name).toEqual([]);
       await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
@@ -45,7 +41,7 @@ for (const width of [320, 800, 1024, 1440, 1920]) {
 
 test("the letters follow the window, and the side panels keep their focus and scroll position", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=raft/leader-crash&t=1300");
-  const [tab, weight] = [page.getByRole("tab", { name: "Logs" }), page.getByRole("spinbutton", { name: "Weight of S1" })];
+  const [tab, weight] = [page.getByRole("tab", { name: "Logs" }), votesOf(page, "S1")];
   await page.locator(".setup").evaluate((setup) => void (setup.scrollTop = 40));
   await tab.focus();
   const resize = async (width, letters) => {
@@ -96,7 +92,7 @@ for (const width of [320, 390, 768]) {
 test("what can be done to a fault at the end stays in the window in either language", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=raft/first-election");
   await playhead(page).press("End");
-  await press(page, "Add a fault: Slow link");
+  await addFault(page, "Slow link");
   for (const [language, remove] of [["语言", "删除"], ["Language", "Remove"]]) {
     await page.getByRole("button", { name: new RegExp(`^${language}[：:]`) }).click();
     await expect(page.getByRole("button", { name: remove, exact: true })).toBeInViewport({ ratio: 1 });

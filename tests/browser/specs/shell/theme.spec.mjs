@@ -1,5 +1,5 @@
 import { expect, test } from "../../support/page.mjs";
-import { linkTo, open, press, traceOf, transport } from "../../support/steps.mjs";
+import { linkTo, open, press, tool, traceOf, transport } from "../../support/steps.mjs";
 
 /** How light the ground of the page, or of a part of it, is: from 0 to 255. */
 function lightness(page, part = "body") {
@@ -33,8 +33,8 @@ test("the colours follow the system, and the button overrules it for good", asyn
   await page.emulateMedia({ colorScheme: "light" });
   await expect.poll(() => lightness(page)).toBeGreaterThan(220);
 
-  await page.getByRole("button", { name: "Colours: as the system" }).click();
-  await page.getByRole("button", { name: "Colours: light" }).click();
+  await tool(page, "Colours: as the system");
+  await tool(page, "Colours: light");
   await expect(page.getByRole("button", { name: "Colours: dark" })).toBeVisible();
   await expect.poll(() => lightness(page)).toBeLessThan(60);
   await page.reload();
@@ -44,7 +44,7 @@ test("the colours follow the system, and the button overrules it for good", asyn
 
 test("the side panels follow each change of colours", { tag: "@full" }, async ({ quorate: page }) => {
   for (const [theme, isLight] of [["as the system", true], ["light", false], ["dark", true]]) {
-    await page.getByRole("button", { name: `Colours: ${theme}` }).click();
+    await tool(page, `Colours: ${theme}`);
     for (const panel of [".page-setup", ".page-inspect"]) await expect.poll(async () => (await lightness(page, panel)) > 128).toBe(isLight);
   }
 });
@@ -52,11 +52,11 @@ test("the side panels follow each change of colours", { tag: "@full" }, async ({
 test("what is painted takes the new colours too, paused as it is", { tag: ["@full", "@chromium"] }, async ({ quorate: page }) => {
   const light = await painted(page);
   expect(light).toBeGreaterThan(0);
-  await page.getByRole("button", { name: "Colours: as the system" }).click();
-  await page.getByRole("button", { name: "Colours: light" }).click();
+  await tool(page, "Colours: as the system");
+  await tool(page, "Colours: light");
   await expect.poll(() => painted(page)).not.toBe(light);
   const dark = await painted(page);
-  await page.getByRole("button", { name: "Colours: dark" }).click();
+  await tool(page, "Colours: dark");
   await expect.poll(() => painted(page)).toBe(light);
   await page.emulateMedia({ colorScheme: "dark" });
   await expect.poll(() => painted(page)).toBe(dark);

@@ -1,24 +1,25 @@
 // The workbench shows its tools, and each of them starts with something useful.
 
 import { expect, test } from "../../support/page.mjs";
-import { expectTrace, inspector, linkTo, open, setup, timeOf, traceAfter, transport, verdict } from "../../support/steps.mjs";
+import { dialogOf, expectTrace, inspector, linkTo, open, setup, timeOf, tool, traceAfter, transport } from "../../support/steps.mjs";
 
 const TOOLS = ["Find a failure", "Explore every state", "Check a history", "Compare protocols", "Many runs"];
 const header = (page, name) => page.getByRole("banner").getByRole("button", { name, exact: true });
 const dialog = (page) => page.getByRole("dialog");
 const inDialog = (page, name) => dialog(page).getByRole("button", { name, exact: true });
-const showMe = (page) => verdict(page).getByRole("button", { name: "Show me" });
+const showMe = (page) => setup(page).getByRole("button", { name: "Show it break" });
 const UNSAFE = `./${linkTo({ version: 1, protocol: "raft", nodes: 5, thresholds: { elect: 2 } })}`;
 
 for (const width of [1024, 1440]) {
   test(`tools, modes, flaws, title and violation are in sight at ${width} px`, { tag: "@full" }, async ({ visitor }) => {
     const page = await visitor({ viewport: { width, height: 768 } });
     await open(page, "./#scenario=raft/votes-without-log");
-    for (const name of [...TOOLS, "Embed", "Watch", "Present", "Keyboard shortcuts"]) {
+    await header(page, "Tools").click();
+    for (const name of [...TOOLS, "Share", "Details", "Present", "Keyboard shortcuts"]) {
       await expect(header(page, name)).toBeInViewport({ ratio: 1 });
     }
     await expect(setup(page).getByRole("heading", { name: "Flaws" })).toBeInViewport();
-    const cut = await page.locator(".crumb-protocol, .crumb-title, .checks-slot .not-phone")
+    const cut = await page.locator(".top-title p, .checks-slot .not-phone")
       .evaluateAll((all) => all.filter((it) => it.scrollWidth > it.clientWidth).map((it) => it.textContent));
     expect(cut).toEqual([]);
   });
@@ -28,8 +29,7 @@ for (const width of [390, 1440]) {
   test(`the tabs of the tools stay in place at ${width} px`, { tag: "@full" }, async ({ visitor }) => {
     const page = await visitor({ viewport: { width, height: 900 } });
     await open(page, "./#scenario=raft/leader-crash");
-    if (width < 761) await header(page, "More").click();
-    await page.getByRole("button", { name: "Many runs" }).click();
+    await tool(page, "Many runs");
     const tabs = dialog(page).getByRole("group", { name: "What to look for" });
     const place = await tabs.boundingBox();
     for (const name of TOOLS) {
@@ -40,7 +40,7 @@ for (const width of [390, 1440]) {
   });
 }
 
-test("Show me opens a failure of unsafe quorums, paused at the violation", { tag: ["@full", "@heavy"] }, async ({ page }) => {
+test("Show it break opens a failure of unsafe quorums, paused at the violation", { tag: ["@full", "@heavy"] }, async ({ page }) => {
   const before = await open(page, UNSAFE);
   await showMe(page).click();
   await expect(page.getByRole("alert")).toContainText("This is the failure", { timeout: 90_000 });
@@ -53,7 +53,7 @@ test("Show me opens a failure of unsafe quorums, paused at the violation", { tag
   await expectTrace(page, before);
 });
 
-test("Show me is only offered for unsafe quorums, and can be cancelled", { tag: "@full" }, async ({ page, context }) => {
+test("Show it break is only offered for unsafe quorums, and can be cancelled", { tag: "@full" }, async ({ page, context }) => {
   await open(page, "./#scenario=raft/leader-crash");
   await expect(showMe(page)).toHaveCount(0);
   await page.goto("about:blank");
@@ -69,7 +69,7 @@ test("Show me is only offered for unsafe quorums, and can be cancelled", { tag: 
 
 test("a comparison starts with the protocols for the same problem", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=two-phase-commit/blocked");
-  await header(page, "Compare protocols").click();
+  await tool(page, "Compare protocols");
   const chosen = dialog(page).getByRole("switch", { checked: true });
   await expect(chosen).toHaveCount(4);
   await expect(dialog(page).getByRole("switch", { name: "Paxos Commit" })).toBeChecked();
@@ -81,7 +81,7 @@ test("a comparison starts with the protocols for the same problem", { tag: "@ful
 
 test("one sample history is linearizable, and the other is not", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=raft/leader-crash");
-  await header(page, "Check a history").click();
+  await tool(page, "Check a history");
   for (const [name, answer] of [[/^Reads during a write/, "Linearizable"], [/^A stale read/, "Not linearizable"]]) {
     await dialog(page).getByRole("button", { name }).click();
     await expect(dialog(page).locator(".property b")).toHaveText(answer);
@@ -90,7 +90,7 @@ test("one sample history is linearizable, and the other is not", { tag: "@full" 
 
 test("the preview of an embed shows the run in the chosen view", { tag: "@full" }, async ({ page }) => {
   const trace = await open(page, "./#scenario=raft/leader-crash");
-  await header(page, "Embed").click();
+  await dialogOf(page, "Embed");
   const preview = dialog(page).getByTitle("Preview").contentFrame();
   await expect(preview.locator("[data-trace]")).toHaveAttribute("data-trace", trace);
   await inDialog(page, "Timeline").click();

@@ -1,5 +1,5 @@
 import { expect, test } from "../../support/page.mjs";
-import { expectTrace, leaders, node, open, stage, traceAfter, transport } from "../../support/steps.mjs";
+import { expectTrace, leaders, node, open, stage, traceAfter, transport, unfoldWeights } from "../../support/steps.mjs";
 
 const phone = { hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 }, deviceScaleFactor: 2 };
 
@@ -24,11 +24,12 @@ test("a tap on a node offers what can be done to it, and a crash works", async (
   await expect(list).toHaveCount(0);
 });
 
-test("a phone has every place in its bar, and undo behind More", async ({ visitor }) => {
+test("a phone has every place in its bar, and undo among the tools", async ({ visitor }) => {
   const page = await visitor(phone);
   const before = await open(page);
   const bar = page.getByRole("navigation", { name: "Views" });
-  await bar.getByRole("button", { name: "Weights" }).tap();
+  await bar.getByRole("button", { name: "Setup" }).tap();
+  await unfoldWeights(page);
   const box = page.getByRole("spinbutton", { name: "Weight of S5" });
   await expect(box).toBeVisible();
   await box.fill("7");
@@ -41,8 +42,8 @@ test("a phone has every place in its bar, and undo behind More", async ({ visito
   await bar.getByRole("button", { name: "Stage" }).tap();
   await expect(stage(page)).toBeVisible();
 
-  await page.getByRole("button", { name: "More" }).tap();
-  await page.getByRole("dialog").getByRole("button", { name: "Undo" }).tap();
+  await page.getByRole("button", { name: "Tools" }).tap();
+  await page.getByRole("button", { name: "Undo" }).tap();
   await expectTrace(page, before);
 });
 

@@ -1,5 +1,5 @@
 import { expect, test } from "../../support/page.mjs";
-import { expectTrace, open, press, seek, setup, traceAfter, traceOf, weigh } from "../../support/steps.mjs";
+import { addFault, expectTrace, open, seek, traceAfter, traceOf, votesOf, weigh } from "../../support/steps.mjs";
 
 test("every change is taken back and made again in order", async ({ quorate: page }) => {
   const undo = page.getByRole("button", { name: "Undo" });
@@ -9,7 +9,7 @@ test("every change is taken back and made again in order", async ({ quorate: pag
   await weigh(page, "S3", 4);
   traces.push(await traceAfter(page, traces.at(-1)));
   await seek(page, 480);
-  await press(page, "Add a fault: Crash");
+  await addFault(page, "Crash");
   traces.push(await traceAfter(page, traces.at(-1)));
 
   for (const trace of [traces[1], traces[0]]) {
@@ -30,19 +30,19 @@ test("every change is taken back and made again in order", async ({ quorate: pag
 
 test("a slider's way is one step back", { tag: "@full" }, async ({ quorate: page }) => {
   const before = await traceOf(page);
-  const slider = setup(page).getByRole("slider", { name: "Weight of S2" });
+  const slider = votesOf(page, "S2");
   const box = await slider.boundingBox();
   const y = box.y + box.height / 2;
   await page.mouse.move(box.x + 10, y);
   await page.mouse.down();
-  await page.mouse.move(box.x + box.width / 2, y, { steps: 6 });
-  await page.mouse.move(box.x + box.width - 4, y, { steps: 6 });
+  await page.mouse.move(box.x + 10 + box.width / 2, y, { steps: 6 });
+  await page.mouse.move(box.x + 10 + 2 * box.width, y, { steps: 6 });
   await page.mouse.up();
-  await expect(slider).toHaveValue("10");
+  await expect(slider).toHaveAttribute("aria-valuenow", "6");
   await traceAfter(page, before);
   await page.getByRole("button", { name: "Undo" }).click();
   await expectTrace(page, before);
-  await expect(slider).toHaveValue("2");
+  await expect(slider).toHaveAttribute("aria-valuenow", "2");
   await expect(page.getByRole("button", { name: "Undo" })).toBeDisabled();
 });
 

@@ -1,7 +1,7 @@
 // The picture is the control, and has two more views.
 
 import { expect, test } from "../../support/page.mjs";
-import { expectTrace, linkTo, middleOf, node, traceAfter, traceOf } from "../../support/steps.mjs";
+import { expectTrace, linkTo, middleOf, node, traceAfter, traceOf, votesOf } from "../../support/steps.mjs";
 
 const FIVE = { version: 1, protocol: "raft", nodes: 5, duration: 1500 };
 const wall = (page) => page.getByRole("button", { name: /^Heal the partition/ });
@@ -61,7 +61,7 @@ test("a client writes, and a node gets a name that stays text", { tag: "@full" }
   await field.fill("fra-1");
   await field.press("Enter");
   await expect(node(page, "fra-1")).toBeVisible();
-  await expect(page.getByRole("spinbutton", { name: "Weight of fra-1" })).toBeVisible();
+  await expect(votesOf(page, "fra-1")).toBeVisible();
   await expectTrace(page, written);
 });
 
@@ -83,7 +83,7 @@ test("on a phone, a story that was changed still fits the screen", { tag: "@full
   await node(page, "S2").click();
   await button(page, "Isolate").click();
   await traceAfter(page, before);
-  await button(page, "Go on").click();
+  await button(page, "Play").click();
   await expect(button(page, "Next")).toBeInViewport({ ratio: 1 });
   await expect(node(page, "S2")).toBeInViewport({ ratio: 1 });
 });
@@ -126,11 +126,11 @@ test("no panel but the trace calls a named node by its id", { tag: "@full" }, as
 
 test("the quorums are tried by tapping, and the sequence diagram has clocks", { tag: "@full" }, async ({ page }) => {
   const before = await show(page, "watch");
-  await button(page, "Quorums").click();
+  await page.getByRole("combobox", { name: "View" }).selectOption("Quorums");
   for (const name of ["S1", "S2", "S3"]) await node(page, name).click();
   await expect(page.locator(".pic-nodes")).toContainText("no quorum to");
   await expectTrace(page, before);
-  await button(page, "Sequence").click();
+  await page.getByRole("combobox", { name: "View" }).selectOption("Sequence");
   await button(page, "Vector clocks").click();
   await expect(page.locator(".pic-nodes")).toContainText(/\d+[ ,]+\d+[ ,]+\d+[ ,]+\d+[ ,]+\d+/);
 });

@@ -1,6 +1,6 @@
 import { check } from "../../support/axe.mjs";
 import { expect, test } from "../../support/page.mjs";
-import { kept, open, overflows, press, seek, setup, stage, timeOf, traceOf } from "../../support/steps.mjs";
+import { kept, open, overflows, press, seek, setup, stage, timeOf, tool, traceOf } from "../../support/steps.mjs";
 
 const beside = (page) => setup(page).getByRole("combobox", { name: /^(Side by side|并排)$/ });
 const labs = (page) => stage(page).getByRole("region", { name: /^(Stage of|.+的画面$)/ });
@@ -50,7 +50,7 @@ test("faults are those of both", { tag: "@full" }, async ({ page }) => {
 
 test("protocols are compared, and one of them opens beside what is open", { tag: ["@full", "@heavy"] }, async ({ page }) => {
   await open(page, "./#scenario=raft/partitioned-leader");
-  await page.getByRole("button", { name: "Compare protocols" }).click();
+  await tool(page, "Compare protocols");
   await dialog(page).getByRole("button", { name: "None" }).click();
   for (const name of ["Raft", "Paxos"]) await dialog(page).getByRole("switch", { name, exact: true }).check();
   await dialog(page).getByRole("button", { name: "Compare", exact: true }).click();
@@ -62,18 +62,6 @@ test("protocols are compared, and one of them opens beside what is open", { tag:
   await rows.nth(2).getByRole("button", { name: /^Paxos side by side/ }).click();
   await expect(dialog(page)).toHaveCount(0);
   await expect(labs(page)).toHaveCount(2);
-});
-
-test("the catalogue says what solves what, and opens a first scenario", { tag: "@full" }, async ({ page }) => {
-  await open(page, "./#scenario=raft/leader-crash");
-  await page.getByRole("button", { name: "Protocols", exact: true }).click();
-  const about = dialog(page).getByRole("region", { name: "Paxos", exact: true });
-  await expect(about).toContainText("Often misread");
-  await check(page, "the catalogue", "dialog");
-  await about.getByRole("button", { name: /^Open “/ }).click();
-  await expect(dialog(page)).toHaveCount(0);
-  await expect(page.getByRole("banner")).toContainText("Paxos");
-  await expect(page).toHaveTitle(/^The second proposer adopts/);
 });
 
 for (const [colorScheme, locale, width, height] of [["light", "en-GB", 1024, 768], ["dark", "zh-CN", 390, 844]]) {

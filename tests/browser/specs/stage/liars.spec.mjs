@@ -2,7 +2,7 @@
 
 import { check } from "../../support/axe.mjs";
 import { expect, test } from "../../support/page.mjs";
-import { addressWith, expectTrace, linkTo, middleOf, node, open, setup, stage, traceAfter, verdict } from "../../support/steps.mjs";
+import { addressWith, expectTrace, linkTo, middleOf, node, open, stage, traceAfter, unfoldWeights, verdict, votesOf } from "../../support/steps.mjs";
 
 async function choose(page, name, choice) {
   await node(page, name).click();
@@ -28,9 +28,10 @@ test("a node gets a twin, which crashes alone and is kept in the address", async
 
 test("a stake is dragged until it can fork, and Show me opens the fork with its evidence", async ({ page }) => {
   await open(page, "./#scenario=tendermint/stakes&open=workbench");
+  await unfoldWeights(page);
   const thirds = verdict(page).filter({ hasText: "fork the log" });
   await expect(thirds).toContainText("Mallory cannot fork the log");
-  const [x, y] = await middleOf(setup(page).getByRole("slider", { name: "Weight of Mallory" }));
+  const [x, y] = await middleOf(votesOf(page, "Mallory"));
   await page.mouse.move(x, y);
   await page.mouse.down();
   await page.mouse.move(x + 60, y, { steps: 5 });

@@ -2,7 +2,7 @@
 
 import { check } from "../../support/axe.mjs";
 import { expect, test } from "../../support/page.mjs";
-import { addressWith, linkTo, middleOf, node, traceAfter, traceOf } from "../../support/steps.mjs";
+import { addressWith, gallery, linkTo, middleOf, node, traceAfter, traceOf } from "../../support/steps.mjs";
 
 const button = (page, name) => page.getByRole("button", { name, exact: typeof name === "string" });
 const table = (page) => page.getByRole("complementary", { name: "Will my cluster survive?" });
@@ -18,8 +18,7 @@ async function drag(page, from, to) {
 
 test("the catalogue asks, a row plays its run, and the advice mends two sites", async ({ page }) => {
   await page.goto("./");
-  await button(page, "Scenarios").click();
-  await button(page, "Will my cluster survive?").click();
+  await gallery(page, "Will my cluster survive?");
   await expect(row(page, "Frankfurt")).toContainText("stops");
   await expect(site(page, "Frankfurt")).toHaveAccessibleName("Site Frankfurt, down");
   await expect(table(page)).toContainText("In the model, writes stop.");

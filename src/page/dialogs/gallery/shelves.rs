@@ -1,0 +1,127 @@
+//! The shelves of the catalogue: each is a question, with the protocols that answer it.
+
+use super::about::about;
+use super::{GalleryProps, card, open};
+use crate::words::{self, say};
+use quorate::catalogue::{Entry, PROTOCOLS, Problem};
+use quorate::model::Text;
+use quorate::scenario::{Path, Scenario, Words, gallery};
+use quorate::tell::first_sentence;
+use yew::prelude::*;
+
+/// The questions, in order. Protocols of other crates need not say what they solve, and come first.
+const QUESTIONS: [Text; 7] = [
+    words::SHELF_OWN,
+    words::SHELF_LEADER,
+    words::SHELF_LIARS,
+    words::SHELF_VALUE,
+    words::SHELF_COMMIT,
+    words::SHELF_LOCK,
+    words::SHELF_OTHERS,
+];
+
+/// The question that a protocol answers: that of the first problem that it solves.
+fn question(entry: &Entry) -> Text {
+    match entry.about.solves.first() {
+        None => words::SHELF_OWN,
+        Some(_) if entry.spec.byzantine.is_some() => words::SHELF_LIARS,
+        Some(Problem::Log | Problem::Backup) => words::SHELF_LEADER,
+        Some(Problem::Value | Problem::Register | Problem::Available) => words::SHELF_VALUE,
+        Some(Problem::Commit) => words::SHELF_COMMIT,
+        Some(Problem::Lock) => words::SHELF_LOCK,
+        Some(Problem::Vote | Problem::Average) => words::SHELF_OTHERS,
+    }
+}
+
+/// A shelf with its heading.
+pub(super) fn shelf(name: &'static str, inside: Html) -> Html {
+    html! { <section key={name} class="gallery-group" aria-label={name}><h3>{ name }</h3>{ inside }</section> }
+}
+
+/// The shelves of the protocols, and one with the scenarios in which something breaks.
+pub(super) fn shelves(props: &GalleryProps) -> Html {
+    let lang = props.panel.lang;
+    let row = |row: Row| html! { <Fold props={props.clone()} {row} /> };
+    let of = |asked: Text| {
+        let own = PROTOCOLS.iter().filter(|entry| question(entry) == asked);
+        let rows: Vec<Html> = own.map(|entry| row(Row::Protocol(entry))).collect();
+        (!rows.is_empty()).then(|| shelf(asked.get(lang), rows.into_iter().collect()))
+    };
+    let broken = [Path::Break, Path::Famous].into_iter().map(|path| row(Row::Path(path)));
+    QUESTIONS
+        .into_iter()
+        .filter_map(of)
+        .chain([shelf(words::SHELF_BROKEN.get(lang), broken.collect())])
+        .collect()
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Row {
+    Protocol(&'static Entry),
+    Path(Path),
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct FoldProps {
+    props: GalleryProps,
+    row: Row,
+}
+
+/// A row of a shelf. Its cards are created when it is opened.
+#[component]
+fn Fold(FoldProps { props, row }: &FoldProps) -> Html {
+    let lang = props.panel.lang;
+    let is_open = use_state_eq(|| false);
+    let (name, line, scenarios, entry) = match *row {
+        Row::Path(Path::Famous) => {
+            (words::PATH_FAMOUS, words::PATH_FAMOUS_TEXT, Path::Famous.scenarios(), None)
+        }
+        Row::Path(path) => (words::PATH_BREAK, words::PATH_BREAK_TEXT, path.scenarios(), None),
+        Row::Protocol(entry) => {
+            let own =
+                gallery().iter().map(|(_, scenario)| scenario).filter(|scenario| scenario.entry == entry);
+            (entry.spec.name, entry.spec.summary, own.collect(), Some(entry))
+        }
+    };
+    let (name, line) = (name.get(lang), first_sentence(line.get(lang)));
+    let inside = is_open.then(|| {
+        let own = scenarios.iter().map(|scenario| card(props, scenario.title.get(lang), scenario, scenario));
+        let fresh = entry.map(|entry| fresh(props, entry));
+        html! { <><ul class="gallery-cards">{ for own.chain(fresh.into_iter().flatten()) }</ul>{ entry.map(|entry| about(entry, lang)) }</> }
+    });
+    let first = scenarios.first().filter(|_| entry.is_some()).map(|first| {
+        let label = say(words::GALLERY_PLAY, lang, &[("protocol", name)]);
+        html! { <button class="btn" type="button" aria-label={label} onclick={open(props, first)}>{ words::WATCH_PLAY.get(lang) }</button> }
+    });
+    let onclick = {
+        let is_open = is_open.clone();
+        move |_| is_open.set(!*is_open)
+    };
+    let count = (scenarios.len() + 2 * usize::from(entry.is_some())).to_string();
+    html! {
+        <div class="gallery-protocol">
+            <div class="gallery-row">
+                <button class="gallery-fold" type="button" aria-expanded={is_open.to_string()} {onclick}>
+                    <b>{ name }</b>{ " " }<span>{ line }</span>{ " " }<small>{ say(words::GALLERY_COUNT, lang, &[("n", &count)]) }</small>
+                </button>
+                { first }
+            </div>
+            <div>{ inside }</div>
+        </div>
+    }
+}
+
+/// The cards of a protocol's two scenarios without faults.
+fn fresh(props: &GalleryProps, entry: &'static Entry) -> [Html; 2] {
+    let lang = props.panel.lang;
+    let plain = Scenario::plain(entry, 5);
+    let empty = Scenario { clients: Vec::new(), ..plain.clone() };
+    [
+        (plain, words::GALLERY_PLAIN, words::GALLERY_PLAIN_TEXT),
+        (empty, words::GALLERY_EMPTY, words::GALLERY_EMPTY_TEXT),
+    ]
+    .map(|(opened, title, text)| {
+        let shown = Scenario { text: Words::new(text.get(lang), ""), ..opened.clone() };
+        card(props, &say(title, lang, &[("protocol", entry.spec.name.get(lang))]), &shown, &opened)
+    })
+}

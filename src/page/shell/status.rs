@@ -1,0 +1,59 @@
+//! The state of the run in the header: a search in the background, and with the details open also the progress, the
+//! verdict, and the ways back from a change.
+
+use crate::controls::icons::{Icon, icon};
+use crate::dialogs::search::SearchChip;
+use crate::host::searches::Searches;
+use crate::host::{PanelProps, Shown};
+use crate::inspector::ChecksPill;
+use crate::words::{self, say};
+use quorate::model::{Lang, Text};
+use quorate::session::{Action, Session};
+use yew::prelude::*;
+
+pub(super) fn status(panel: &PanelProps, searches: &Searches) -> Html {
+    let (host, lang) = (&panel.host, panel.lang);
+    let on_show = {
+        let host = host.clone();
+        move |kind| host.show(Shown::Search(kind))
+    };
+    let act = |action: Action| {
+        let host = host.clone();
+        move |_| host.act(action.clone())
+    };
+    let small = |which: Icon, name: Text, action: Action, is_enabled: bool| {
+        let name = name.get(lang);
+        html! { <button class="btn quiet icon-only not-phone" type="button" disabled={!is_enabled} aria-label={name} title={name} onclick={act(action)}>{ icon(which) }</button> }
+    };
+    let (is_edited, (undo, redo)) = host.read(|session| (session.is_edited(), session.can_undo_redo()));
+    html! {
+        <>
+            <span class="search-slot"><SearchChip {lang} searches={searches.clone()} {on_show} /></span>
+            if !host.is_told() {
+                <span class="computing-slot" role="status">{ host.read(|session| progress(session, lang)) }</span>
+                <span class="not-phone">if is_edited {
+                    <button class="pill edited" type="button" title={words::EDITED_HELP.get(lang)} onclick={act(Action::Revert)}>{ words::EDITED.get(lang) }</button>
+                }</span>
+                <span class="checks-slot"><ChecksPill ..panel.clone() /></span>
+                { small(Icon::Undo, words::UNDO, Action::Undo, undo) }
+                { small(Icon::Redo, words::REDO, Action::Redo, redo) }
+            }
+        </>
+    }
+}
+
+/// The progress of the computation, or a note that the run was too long.
+fn progress(session: &Session, lang: Lang) -> Html {
+    match session.computing() {
+        Some(part) if part < 1.0 => {
+            let percent = format!("{:.0}", part * 100.0);
+            html! { <span class="pill computing">{ say(words::COMPUTING, lang, &[("n", &percent)]) }</span> }
+        }
+        None if session.is_cut_short() => {
+            let at = words::moment(session.run().computed());
+            let text = say(words::CUT_SHORT, lang, &[("at", &at)]);
+            html! { <span class="pill later">{ text }</span> }
+        }
+        Some(_) | None => html! { <span /> },
+    }
+}

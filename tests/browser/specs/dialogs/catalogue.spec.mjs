@@ -1,0 +1,38 @@
+// The one catalogue: three cards, shelves by question, and a search that knows people's words.
+
+import { check } from "../../support/axe.mjs";
+import { expect, test } from "../../support/page.mjs";
+import { dialogOf, overflows } from "../../support/steps.mjs";
+
+const dialog = (page) => page.getByRole("dialog");
+const shelf = (page, name) => dialog(page).getByRole("region", { name, exact: true });
+
+for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 844 }]) {
+  test(`a shelf tells of a protocol, and plays its first story at ${viewport.width} px`, async ({ visitor }) => {
+    const page = await visitor({ viewport });
+    await page.goto("./#scenario=raft/leader-crash");
+    await dialogOf(page, "Scenarios");
+    await expect(shelf(page, "Start here").getByRole("button")).toHaveCount(3);
+    await expect(dialog(page).getByRole("button", { name: /^Play / })).toHaveCount(19);
+    await expect(shelf(page, "What if a node lies?").getByRole("button", { name: /^Play / })).toHaveCount(2);
+    await dialog(page).getByRole("button", { name: /^Paxos (?!Commit).*scenarios$/ }).click();
+    await expect(shelf(page, "Paxos")).toContainText("Often misread");
+    expect(await overflows(page)).toEqual([]);
+    await check(page, "the catalogue", "dialog");
+    await dialog(page).getByRole("button", { name: "Play Paxos", exact: true }).click();
+    await expect(dialog(page)).toHaveCount(0);
+    await expect(page.getByRole("banner").getByText("Paxos in a minute")).toBeVisible();
+  });
+}
+
+test("the search knows people's words, and offers the table of a system that it knows", async ({ page }) => {
+  await page.goto("./#scenario=raft/leader-crash");
+  await dialogOf(page, "Scenarios");
+  const found = shelf(page, "Found");
+  for (const [words, protocol] of [["Byzantine", "Tendermint"], ["Redlock", "Majority lock"], ["etcd", "Raft"]]) {
+    await dialog(page).getByRole("searchbox").fill(words);
+    await expect(found.getByRole("listitem").first()).toContainText(protocol);
+  }
+  await found.getByRole("button", { name: /^Will my cluster survive/ }).click();
+  await expect(page.getByRole("complementary", { name: "Will my cluster survive?" })).toBeVisible();
+});

@@ -1,0 +1,80 @@
+// One screen: the details open around the same picture, and few controls are in view.
+
+import { expect, test } from "../../support/page.mjs";
+import { caption, linkTo, tab, timeOf, traceAfter, traceOf } from "../../support/steps.mjs";
+
+const details = (page) => page.getByRole("button", { name: "Details" });
+
+/** The names of the controls in view. The picture, the bar with its buttons, the timeline and the strip count as one each. */
+function controls(page) {
+  return page.evaluate(() => {
+    const all = document.querySelectorAll("button, a[href], input, select, textarea, summary, [role=button], [role=slider]");
+    const isInView = (control) => {
+      const { left, top, width, height } = control.getBoundingClientRect();
+      return control.checkVisibility() && control.contains(document.elementFromPoint(left + width / 2, top + height / 2));
+    };
+    const apart = [...all].filter((control) => !control.closest(".pic-field, .votes-bar, .votes-steps, .glance, .pic-lanes, .strip"));
+    return ["picture", "bar", "timeline", "strip", ...apart.filter(isInView).map((control) => control.ariaLabel ?? control.textContent)];
+  });
+}
+
+for (const moment of ["raft/in-both", "raft/in-both&t=520", "raft/in-both&goal=9", "multi-paxos/new-leader&t=180", "tendermint/stakes&t=150", "average/five-numbers&t=100"]) {
+  test(`at most 14 controls are in view, and 50 with the details: ${moment}`, async ({ page }) => {
+    await page.goto(`./#scenario=${moment}`);
+    await traceOf(page);
+    const told = await controls(page);
+    expect(told.length, told.join(" | ")).toBeLessThanOrEqual(14);
+    await details(page).click();
+    await expect(tab(page, "Why")).toBeVisible();
+    const open = await controls(page);
+    expect(open.length, open.join(" | ")).toBeLessThanOrEqual(50);
+  });
+}
+
+test("the details keep the moment and the sentence, draw the logs once, and are in the link", async ({ page }) => {
+  await page.goto("./#scenario=raft/in-both&t=520");
+  await traceOf(page);
+  const sentence = await page.getByRole("heading", { level: 2 }).innerText();
+  await details(page).click();
+  await expect(caption(page).filter({ hasText: sentence })).toBeVisible();
+  expect(await timeOf(page)).toBe(520);
+  const [drawn, listed] = [page.locator(".sc-log"), page.getByRole("button", { name: /^S1, index 1/ })];
+  await expect(drawn).toHaveCount(5);
+  await expect(listed).toHaveCount(0);
+  await tab(page, "Logs").click();
+  await expect(listed).toHaveCount(1);
+  await expect(drawn).toHaveCount(0);
+  for (const link of [/&open=workbench$/, /in-both$/]) {
+    await page.getByRole("button", { name: "Share" }).click();
+    await expect(page.getByRole("textbox", { name: "Link" })).toHaveValue(link);
+    await page.keyboard.press("Escape");
+    await details(page).click();
+  }
+});
+
+test("where weights do not decide, the setting that does stands with the votes", async ({ page }) => {
+  await page.goto("./#scenario=primary-backup/split-brain");
+  const before = await traceOf(page);
+  await page.getByRole("region", { name: "Votes" }).getByRole("switch", { name: "Wait for backups" }).check();
+  const waiting = await traceAfter(page, before);
+  await page.goto(`./${linkTo({ version: 1, protocol: "abd", nodes: 9, quorums: { grid: { rows: 3, columns: 3 } } })}&open=watch`);
+  await traceAfter(page, waiting);
+  await page.getByRole("region", { name: "Quorums" }).getByRole("combobox").selectOption({ index: 0 });
+  await expect(page.getByRole("slider", { name: /^Votes of/ })).toHaveCount(9);
+});
+
+test("the first screen moves, unless motion is reduced", async ({ visitor }) => {
+  for (const [reducedMotion, moves] of [["no-preference", true], ["reduce", false]]) {
+    const page = await visitor({ reducedMotion });
+    await page.goto("./");
+    await expect(page.locator("[data-trace] .node-name")).toHaveCount(5);
+    expect(await page.evaluate(() => document.getAnimations().length > 0)).toBe(moves);
+  }
+});
+
+test("the right answer of a gallery's question may be shown first, and its key gives it", async ({ page }) => {
+  await page.goto("./#scenario=multi-paxos/new-leader&t=180");
+  await expect(page.locator("#picks button").first()).toHaveText("It gets a command that does nothing");
+  await page.keyboard.press("1");
+  await expect(page.getByText("That is right.")).toBeVisible();
+});
