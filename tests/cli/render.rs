@@ -123,11 +123,11 @@ fn a_stretch_of_time_moves_for_those_who_want_it() {
     }
     let text = rendered(&stretch);
     let picture = Document::parse(&text).expect("well-formed XML");
-    // S3 sends a request to the three other nodes that are up and to S1; three answer with yes.
+    // S3's four requests share one label, and so do the three answers.
     let written = texts(&picture, "text");
     assert_eq!(
         ["vote? term 2", "vote"].map(|word| written.iter().filter(|text| *text == word).count()),
-        [4, 3]
+        [1, 1]
     );
     assert!(texts(&picture, "desc").concat().contains("Now S3 leads."));
 }

@@ -181,7 +181,8 @@ fn each_side_of_a_fork_has_its_own_pins() {
 
 #[test]
 fn the_pins_of_a_fork_are_undone_and_linked_with_their_side() {
-    let mut session = Session::new(find("raft/in-both").expect("a scenario").forked(), None);
+    let forked = find("raft/in-both").expect("a scenario").unsaid().forked();
+    let mut session = Session::new(forked.clone(), None);
     let pins =
         |scenario: &Scenario| [scenario.is_pinned(0), scenario.swapped().expect("a fork").is_pinned(0)];
     session.apply(Action::Look(Side::Second));
@@ -192,7 +193,7 @@ fn the_pins_of_a_fork_are_undone_and_linked_with_their_side() {
     session.apply(Action::Undo);
     assert_eq!(pins(session.scenario()), [false, false]);
     for (side, expected) in [(Side::Second, [false, true]), (Side::First, [true, false])] {
-        let mut session = Session::new(find("raft/in-both").expect("a scenario").forked(), None);
+        let mut session = Session::new(forked.clone(), None);
         session.apply(Action::Look(side));
         set(&mut session, Parameter::Threshold(None), 4);
         set(&mut session, Parameter::Threshold(None), 3);

@@ -42,7 +42,7 @@ const isPaused = (page, place) => expect.poll(() => run(page, place).evaluate((r
 /** How the sentences of `raft/in-both` begin: a question and its answer are among them, and the last three are goals. */
 const STORY = [
   "A server can crash", "They need a leader", "S1 has 3 of 5", "A client writes", "Later,", "S1 crashes", "Never:", "Three stored",
-  "S3 has copied", "Your turn", "Tap S1", "Now break it",
+  "S3 has copied", "Your turn", "Give S1", "Now break it",
 ];
 
 /** Checks that `inner` lies within `outer` on the screen. */
@@ -104,7 +104,7 @@ test("steps lead through a story, past its question and its goals, and end on bo
   for (const next of STORY.slice(1)) {
     expect(await step(1), next).toBe(true);
     await expect(sentence(page)).toContainText(next);
-    if (next !== "Tap S1") continue;
+    if (next !== "Give S1") continue;
     // An attempt that falls short does not hold the story back.
     const trace = await traceOf(frameOf(page));
     await frameOf(page).getByRole("button", { name: "S1: one vote more" }).click();

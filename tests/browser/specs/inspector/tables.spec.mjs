@@ -1,7 +1,7 @@
 // Lists and tables scroll. Of a long one, only a part is in the page.
 
 import { expect, test } from "../../support/page.mjs";
-import {  inspector, linkTo, node, open, playhead, setup, tab, timeOf, traceAfter } from "../../support/steps.mjs";
+import { inspector, linkTo, node, open, playhead, setup, tab, timeOf, traceAfter } from "../../support/steps.mjs";
 
 const run = (scenario) => `./${linkTo({ version: 1, protocol: "raft", ...scenario })}`;
 const index = (page, name) => inspector(page).locator(".log thead th").getByText(String(name), { exact: true });
@@ -14,6 +14,7 @@ async function wheel(page, element, across, down) {
 
 test("a log of ordinary length is in the page as a whole, shows its end, and scrolls to its beginning", async ({ page }) => {
   await open(page, run({ duration: 1_000, start: 1_000, clients: [{ every: 10 }] }));
+  await tab(page, "Logs").click();
   const heads = inspector(page).locator(".log thead th");
   await expect(heads.first()).toHaveText("1");
   await expect(heads.last()).toBeInViewport();
@@ -35,6 +36,7 @@ test("a log of ordinary length is in the page as a whole, shows its end, and scr
 test("a long log is scrolled, searched and copied as a whole", { tag: "@chromium" }, async ({ visitor }) => {
   const page = await visitor({ permissions: ["clipboard-read", "clipboard-write"] });
   await open(page, run({ duration: 10_000, start: 10_000, clients: [{ every: 10, reads: 0 }] }));
+  await tab(page, "Logs").click();
   const heads = inspector(page).locator(".log thead th");
   await expect(heads.last()).toBeInViewport();
   const length = Number(await heads.last().textContent());

@@ -1,7 +1,7 @@
 import { check } from "../../support/axe.mjs";
 import { button, drop, editor, panel, saved, sign, write } from "../../support/code.mjs";
 import { expect, test } from "../../support/page.mjs";
-import { alert, expectTrace, gallery, inspector, kept, linkTo, node, open, overflows, setup, tab, timeOf, traceAfter, traceOf } from "../../support/steps.mjs";
+import { alert, expectTrace, gallery, inspector, kept, linkTo, node, open, overflows, setup, tab, timeOf, tool, traceAfter, traceOf } from "../../support/steps.mjs";
 
 const PING = `export function start(node) {
   node.disk.boots = 1;
@@ -135,7 +135,7 @@ test("a lesson's goal is reached in the editor, and graded by a page that has ru
 
 test("the worker compares a script with other protocols", async ({ page }) => {
   await open(page, "./#scenario=script/reads-solved");
-  await page.getByRole("button", { name: /^Compare/ }).click();
+  await tool(page, "Compare protocols");
   const dialog = page.getByRole("dialog");
   await dialog.getByRole("button", { name: /^none$/i }).click();
   await dialog.locator(".search-line").getByRole("button").click();

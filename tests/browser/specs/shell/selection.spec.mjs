@@ -1,7 +1,7 @@
 // All text can be selected; only what is dragged cannot.
 
 import { expect, test } from "../../support/page.mjs";
-import { open, tab } from "../../support/steps.mjs";
+import { open, tab, unfoldWeights } from "../../support/steps.mjs";
 
 /** The text that is selected by a drag from the beginning of one element to the middle of another. */
 async function dragged(page, from, to) {
@@ -16,11 +16,13 @@ async function dragged(page, from, to) {
 
 test("sentences, the setup, logs and the trace can be selected, also across panels", async ({ page }) => {
   await open(page, "./#scenario=raft/leader-crash&t=1200");
+  await unfoldWeights(page);
   expect(await dragged(page, ".verdict-heads li", ".verdict-notes")).toContain("quorums");
   expect(await dragged(page, ".verdict-heads li", ".why")).toContain("committed");
   expect(await dragged(page, ".threshold-row .row-label", ".verdict-heads li")).toContain("Elect");
-  expect(await dragged(page, ".log tbody tr:nth-child(1) .cell:nth-child(8)", ".log tbody tr:nth-child(3) .cell:nth-child(8)")).toMatch(/S2.*\ba\b.*S3/s);
   expect(await dragged(page, "[data-node=S1]", ".why")).toBe("");
+  await tab(page, "Logs").click();
+  expect(await dragged(page, ".log tbody tr:nth-child(1) .cell:nth-child(8)", ".log tbody tr:nth-child(3) .cell:nth-child(8)")).toMatch(/S2.*\ba\b.*S3/s);
   await tab(page, "Trace").click();
   const line = page.locator(".trace-lines li:has(.now)");
   expect(await dragged(page, ".trace-lines li:has(.now)", ".trace-lines li:has(.now) + li + li")).toContain((await line.textContent()).slice(-12));
