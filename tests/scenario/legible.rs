@@ -131,6 +131,15 @@ fn signed_votes_and_a_primary_component_are_drawn_as_quorums() {
 }
 
 #[test]
+fn both_primary_components_of_a_split_brain_are_drawn() {
+    let scenario = find("dynamic-voting/half-is-enough").expect("a scenario");
+    let mut run = Run::of(scenario).cluster;
+    let moment = Moment::Event(run.violations()[0].event);
+    let (shapes, _) = shapes(scenario, &mut *run, moment, |_| ());
+    assert_eq!([count(&shapes, "last primary component"), count(&shapes, "no node in both")], [2, 1]);
+}
+
+#[test]
 fn a_double_vote_is_named() {
     let scenario = find("raft/forgets-vote").expect("a scenario");
     let mut run = Run::of(scenario).cluster;

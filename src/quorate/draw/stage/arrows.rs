@@ -18,7 +18,7 @@ use crate::view::{Curve, Ink, ink, share};
 /// The most messages that are drawn as arrows, and the most labels.
 const ARROWS_MAX: usize = 24;
 const LABELS_MAX: usize = 9;
-/// Among so many first labels, that of a message which the sentence is about may cover something.
+/// Among so many first labels, that of a message which the sentence is about may stand further from its arrow.
 const NAMED_MAX: usize = 3;
 /// The most arrows in a story while two quorums miss each other, which is then what matters.
 const BESIDE_GAP_MAX: usize = 4;
@@ -500,7 +500,12 @@ fn label(all: &mut [Arrow], old: &[Arrow], mut room: Room, now: Time) {
         }
         if found.is_none() && arrow.is_named && left + NAMED_MAX > LABELS_MAX {
             let (middle, size) = (Rect::at(on[0], (4.0, 4.0)), chip_size(&arrow.text, LEGIBLE));
-            found = Some((room.beside(size, &[middle], on[0]), LEGIBLE));
+            let area = room.clone().beside(size, &[middle], on[0]);
+            // It may touch something, but not cover it.
+            if room.covered(&area.grown(-3.0)) == 0.0 {
+                room.take(area);
+                found = Some((area, LEGIBLE));
+            }
         }
         if let Some((area, font)) = found {
             (arrow.label, arrow.font, left) = (Some(area), font, left - 1);

@@ -87,8 +87,8 @@ pub(super) fn of(
     if words.layout.is_unanimous {
         return Quorums::default();
     }
-    if let Some(component) = component(words, frame) {
-        return Quorums { shown: vec![component], ..Quorums::default() };
+    if let Some(components) = components(words, frame) {
+        return components;
     }
     let all = words.run.quorums();
     let mut out =
@@ -185,19 +185,29 @@ pub(super) fn of(
     out
 }
 
-/// The last primary component, in a protocol that counts against that: the one of the latest epoch.
-fn component(words: &Wording, frame: &Frame) -> Option<Quorum> {
+/// The last primary component, in a protocol that counts against that: the one of the latest epoch. If a node leads
+/// another one that shares no member with it, both are shown.
+fn components(words: &Wording, frame: &Frame) -> Option<Quorums> {
     let latest = frame.nodes.iter().max_by_key(|node| node.epoch).filter(|_| words.spec.phases.is_empty())?;
-    let members = Some(words.run.inspect(latest.id).component).filter(|members| !members.is_empty())?;
-    let (lang, weight, total) = (words.lang, members.len(), frame.nodes.len());
-    Some(Quorum {
-        members,
-        hue: words.hue(latest.epoch),
-        title: said!(lang, "last primary component"),
-        detail: said!(lang, "{weight} of {total} nodes", weight, total),
-        is_complete: true,
-        slot: None,
-    })
+    let component = |node: &NodeFrame| words.run.inspect(node.id).component;
+    let members = Some(component(latest)).filter(|members| !members.is_empty())?;
+    let is_rival = |node: &&NodeFrame| {
+        node.leads && node.health != Health::Crashed && component(node).and(members).is_empty()
+    };
+    let rival = frame.nodes.iter().find(is_rival).filter(|rival| !component(rival).is_empty());
+    let mut out = Quorums { gap: rival.map(|rival| (members, component(rival))), ..Quorums::default() };
+    for node in rival.into_iter().chain([latest]) {
+        let (lang, weight, total) = (words.lang, component(node).len(), frame.nodes.len());
+        out.add(Quorum {
+            members: component(node),
+            hue: words.hue(node.epoch),
+            title: said!(lang, "last primary component"),
+            detail: said!(lang, "{weight} of {total} nodes", weight, total),
+            is_complete: true,
+            slot: None,
+        });
+    }
+    Some(out)
 }
 
 fn is_client(words: &Wording, node: NodeId) -> bool {
