@@ -194,6 +194,8 @@ fn the_pins_of_a_fork_are_undone_and_linked_with_their_side() {
     assert_eq!(pins(session.scenario()), [false, false]);
     for (side, expected) in [(Side::Second, [false, true]), (Side::First, [true, false])] {
         let mut session = Session::new(forked.clone(), None);
+        // Otherwise the mark's way back would lead to the scenario as it was opened.
+        session.apply(Action::Edit(Edit::Seed(9), None));
         session.apply(Action::Look(side));
         set(&mut session, Parameter::Threshold(None), 4);
         set(&mut session, Parameter::Threshold(None), 3);
@@ -226,6 +228,10 @@ fn a_swipe_that_reaches_a_goal_is_played_first() {
         assert!(!session.playback().playing && session.trial().is_some_and(|(_, trial)| trial.is_reached()));
         assert!(session.frame().at > Time::ms(1_350) && session.frame().at == watched.frame().at);
     }
+    let mut sought = swiped();
+    sought.apply(Action::Seek(Time::ms(2_000)));
+    sought.tick(20.0, || true);
+    assert_eq!(sought.frame().at, Time::ms(2_000));
     let mut undone = swiped();
     undone.apply(Action::Undo);
     assert!(!undone.playback().playing && undone.trial().is_some_and(|(_, trial)| !trial.is_reached()));
@@ -235,7 +241,11 @@ fn a_swipe_that_reaches_a_goal_is_played_first() {
 fn every_first_story_ends_with_a_goal_for_the_votes_or_a_fault() {
     for scenario in Path::Start.scenarios() {
         let (beat, goal) = scenario.goals().last().expect("a goal");
-        let is_control = |field| ["weights", "thresholds", "faults"].contains(&field);
+        // Without quorums, the deciding setting stands in the place of the votes.
+        let has_setting = scenario.thresholds.is_empty() && scenario.entry.deciding.is_some();
+        let is_control = |field| {
+            ["weights", "thresholds", "faults"].contains(&field) || has_setting && field == "settings"
+        };
         assert!(
             beat + 1 == scenario.story.len() && goal.solution.fields().all(is_control),
             "{}",

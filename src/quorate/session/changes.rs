@@ -236,6 +236,9 @@ impl Session {
         let now = State { side, ..self.state() };
         if back { &mut self.redo } else { &mut self.undo }.push(now);
         self.gesture = None;
+        if let Some(task) = &mut self.task {
+            task.is_unseen = false;
+        }
         let is_way = |task: &Lesson| {
             let is_try = scenario.story.is_empty() && task.fixed(&scenario).is_none();
             is_try || Rc::ptr_eq(&task.scenario, &scenario)

@@ -410,6 +410,10 @@ impl Session {
     /// Carries out the actions that are needed to watch a run, and returns any other: the page loads the code
     /// for those later.
     pub fn steer(&mut self, action: Action) -> Option<Action> {
+        // Whoever moves the playhead has stopped watching the proof of a goal.
+        if matches!(action, Action::Seek(_) | Action::SeekPast(_) | Action::Tell(..0)) && self.is_proving() {
+            (self.playback.playing, self.playback.proof) = (false, None);
+        }
         match action {
             Action::Toggle if self.playback.playing => self.playback.playing = false,
             Action::Toggle | Action::Play => self.play(),

@@ -279,7 +279,7 @@ impl Session {
         let solved = self.task.as_ref().and_then(|task| task.scenario.solved(task.goal()?));
         if let (Some(solved), Some(task)) = (solved, &mut self.task) {
             let solved = Rc::new(solved);
-            task.shown = Some(Rc::clone(&solved));
+            (task.shown, task.is_unseen) = (Some(Rc::clone(&solved)), false);
             self.change(solved, None);
         }
     }
