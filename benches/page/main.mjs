@@ -15,6 +15,7 @@ import { hour, memory } from "./memory.mjs";
 import { lines } from "./report.mjs";
 import { PORT } from "./scenarios.mjs";
 import { scripts } from "./scripts.mjs";
+import { strips } from "./strips.mjs";
 import { actions, large } from "./tasks.mjs";
 import { browser } from "./visit.mjs";
 import { serve } from "../../tests/browser/support/server.mjs";
@@ -34,6 +35,7 @@ const PARTS = {
   opening: atEachSpeed(opening),
   playing: atEachSpeed(playing),
   dragging: atEachSpeed(dragging),
+  strips: atEachSpeed(strips),
   clusters: atEachSpeed(clusters),
   scripts: atEachSpeed(scripts),
   actions: atEachSpeed(actions),

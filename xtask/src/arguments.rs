@@ -19,7 +19,7 @@ cargo xtask build [--quick]               the page as plain files in dist/; or, 
 cargo xtask book                          the book in dist/book/, beside the page
 cargo xtask npm                           the core for JavaScript, as an npm package in target/npm/
 cargo xtask bench [PART…]                 the benchmarks, native and in a browser; or only those of the page:
-                                          page, or some of sizes opening playing dragging clusters scripts
+                                          page, or some of sizes opening playing dragging strips clusters scripts
                                           actions large
 cargo xtask doctor                        what is there, what is missing, how it would be got";
 
