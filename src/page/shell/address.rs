@@ -18,6 +18,8 @@ pub(super) struct Address {
     written: Option<(String, Open)>,
     /// The time of writing, in ms since the page was opened.
     at_ms: f64,
+    /// The fragment that the browser showed then.
+    seen: String,
 }
 
 /// The state of the page, as a reload should restore it.
@@ -83,7 +85,8 @@ impl Address {
     /// The address of a session. `holds` is the fragment from which the session was opened, if any.
     pub(super) fn of(session: &Session, mode: Mode, holds: Option<String>) -> Self {
         let open = Open::of(session, mode);
-        Self { written: holds.map(|fragment| (fragment, open.clone())), open, at_ms: f64::MIN }
+        let written = holds.map(|fragment| (fragment, open.clone()));
+        Self { written, open, at_ms: f64::MIN, seen: dom::fragment() }
     }
 
     /// Whether a fragment is the one written last.
@@ -121,9 +124,9 @@ impl Address {
         (self.at_ms + gap_ms - dom::now_ms()).clamp(0.0, gap_ms) as i32
     }
 
-    /// Writes the present state unless it is written already.
+    /// Writes the present state unless it is written already, or a link was followed of which the page has yet to hear.
     pub(super) fn write(&mut self, host: &Host) {
-        if self.is_behind() {
+        if self.is_behind() && dom::fragment() == self.seen {
             self.put(host, false);
         }
     }
@@ -151,7 +154,7 @@ impl Address {
         dom::set_fragment(&link, made_from.as_deref(), is_another);
         store(&link, made_from.as_deref());
         self.written = Some((link, self.open.clone()));
-        self.at_ms = dom::now_ms();
+        (self.at_ms, self.seen) = (dom::now_ms(), dom::fragment());
     }
 }
 

@@ -118,3 +118,15 @@ test("a browser that keeps nothing is no obstacle", { tag: "@full" }, async ({ p
   await expect(page.locator("html")).toHaveAttribute("lang", "zh-Hans");
   await expect(alert(page)).toBeEmpty();
 });
+
+test("a link that is followed just after a change opens, although a busy page hears of it late", async ({ page }) => {
+  await open(page);
+  await votesOf(page, "S1").evaluate((part) => {
+    part.dispatchEvent(new KeyboardEvent("keydown", { key: "ArrowRight", bubbles: true }));
+    history.pushState(null, "", "#scenario=paxos/adopts");
+  });
+  // Long enough for the change to be written, if the address were still its own.
+  await page.waitForTimeout(2_000);
+  await page.evaluate(() => dispatchEvent(new HashChangeEvent("hashchange")));
+  await expect(page.getByRole("banner").getByText("Paxos in a minute")).toBeVisible();
+});
