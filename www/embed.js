@@ -210,6 +210,7 @@
       put(query, "controls");
       put(query, "edits");
       put(query, "keys");
+      put(query, "data-slide", "slide");
       put(hash, "open");
       put(hash, "at", "t");
       frame.src = `${PAGE}?${query}#${`${hash}`.replaceAll("+", "%20")}`;

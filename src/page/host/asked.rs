@@ -45,7 +45,7 @@ pub(crate) struct Asked {
     pub(crate) mode: Mode,
     /// The controls.
     pub(crate) controls: Controls,
-    /// Whether the page around steps through the story, as a deck of slides does.
+    /// Whether it is on a slide, and shows only its picture and its sentence.
     pub(crate) is_slide: bool,
     /// The colours, if the address names them.
     pub(crate) theme: Option<Theme>,
@@ -69,7 +69,7 @@ impl Asked {
                 .into_iter()
                 .find(|kind| kind.name() == get("controls"))
                 .unwrap_or_default(),
-            is_slide: get("keys") == "host",
+            is_slide: !get("slide").is_empty() && get("controls") != Controls::Full.name(),
             theme: storage::theme_of(&get("theme")),
             lang: Lang::of(&get("lang")),
         }

@@ -56,7 +56,9 @@ pub(crate) fn link(host: &Host, session: &Session, at: Option<Time>) -> String {
         (false, false) if !session.is_written() => "&open=workbench",
         _ => "",
     };
-    link + &goal.map_or_else(|| open.to_owned(), |goal| of_goal(&link_to(host, lesson, lesson), goal))
+    let Some(goal) = goal else { return link + open };
+    let open = if host.is_told() { "" } else { "&open=workbench" };
+    link + open + &of_goal(&link_to(host, lesson, lesson), goal)
 }
 
 /// Saves the whole page as one file that opens with a fragment.

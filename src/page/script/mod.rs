@@ -25,7 +25,7 @@ use quorate::scenario::{Refusal, Scenario};
 use quorate::session::{Action, Intent, Session};
 use quorate::sim::Flight;
 use wasm_bindgen_futures::spawn_local;
-pub(crate) use ways::{adopt, cards, open_code};
+pub(crate) use ways::{COURSE, adopt, cards, open_code};
 use yew::prelude::*;
 
 /// The functions that are fetched with the first script.

@@ -5,7 +5,7 @@ use crate::controls::icons::{Icon, icon};
 use crate::host::{Host, storage};
 use crate::platform::dom;
 use quorate::course::{EXERCISES, Exercise, example, scenario_of};
-use quorate::model::Lang;
+use quorate::model::{Lang, Text};
 use quorate::scenario::{Refusal, Scenario};
 use quorate::session::{Action, Intent};
 use yew::prelude::*;
@@ -82,6 +82,9 @@ pub(crate) fn adopt(host: &Host) {
         }
     });
 }
+
+/// The texts by which a search finds the course.
+pub(crate) const COURSE: [Text; 2] = [words::WRITE, words::WRITE_HELP];
 
 /// The course, for the gallery.
 pub(crate) fn cards(host: &Host, on_close: &Callback<()>, lang: Lang) -> Html {

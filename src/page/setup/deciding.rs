@@ -19,5 +19,8 @@ pub(crate) fn deciding(panel: &PanelProps) -> Option<Html> {
             html! { <>if may_edit("quorums") { <systems::Pick ..part.clone() /> }<systems::Drawn ..part /></> },
         );
     }
-    setting.filter(|_| may_edit("settings")).map(|setting| settings::control(&part, setting))
+    // The details list it among the other settings.
+    setting
+        .filter(|_| may_edit("settings") && host.is_told())
+        .map(|setting| settings::control(&part, setting))
 }

@@ -61,7 +61,7 @@ pub(super) fn Thirds(props: &PartProps) -> Html {
     };
     let button = html! {
         <button class="btn small show-me" type="button" hidden={!forkers.is_some_and(|nodes| scenario.has_room_for(nodes))} title={words::SHOW_FORK_HELP.get(lang)} onclick={show} onmousedown={keep_focus}>
-            { icon(Icon::Search) }{ if danger.is_some() { words::SHOW_ME } else { words::SHOW_FORK }.get(lang) }
+            { icon(Icon::Search) }{ words::SHOW_FORK.get(lang) }
         </button>
     };
     html! {

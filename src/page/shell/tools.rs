@@ -16,7 +16,7 @@ pub(super) struct ToolsProps {
     pub(super) theme: Theme,
     /// Whether the run is simulated, and no recording.
     pub(super) is_simulated: bool,
-    /// Whether there is something to undo, to redo and to revert. A phone's header has no room for these.
+    /// Whether there is something to undo, to redo and to revert. Only a wide header with the details open has these.
     pub(super) can_go_back: [bool; 3],
     pub(super) on_mode: Callback<Mode>,
     pub(super) on_lang: Callback<Lang>,
@@ -50,7 +50,7 @@ pub(super) fn Tools(props: &ToolsProps) -> Html {
     });
     html! {
         <>
-            <div class="phone-only">{ for back }</div>
+            <div class={(!host.is_told()).then_some("phone-only")}>{ for back }</div>
             <div>{ for Kind::ALL.into_iter().filter_map(|kind| dialog(kind.name(), Shown::Search(kind))) }</div>
             <div>
                 { item(words::MODE_PRESENT, props.on_mode.reform(|_| Mode::Present)) }

@@ -232,7 +232,9 @@ fn order(session: &Session) -> Vec<usize> {
     let (lesson, asked) = (session.origin(), session.telling(Lang::En).and_then(|telling| telling.ask));
     let Some(question) = asked else { return Vec::new() };
     let mut order: Vec<usize> = (0..question.answers.len()).collect();
-    if question.is_right(1) && lesson.entry.scenarios.iter().any(|(id, _)| *id == lesson.id) {
+    // Single words, such as numbers, stand in their own order.
+    let is_ordered = question.answers.iter().all(|(answer, _)| !answer.en.contains(' '));
+    if question.is_right(1) && !is_ordered && lesson.entry.scenarios.iter().any(|(id, _)| *id == lesson.id) {
         let place = question.right().en.bytes().map(usize::from).sum::<usize>() % order.len();
         order.swap(1, place);
     }

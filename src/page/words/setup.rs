@@ -74,7 +74,6 @@ super::words! {
     APART_SELF: "{one} and {other} are both quorums to {a} and share no node";
     APART_BOTH: "{one} is a quorum to {a}, {other} one to {b}, and they share no node";
     SO_WRONG: "So {why}.";
-    SHOW_ME: "Show me";
     TWO_THIRDS: "Two thirds";
     TWO_THIRDS_HELP: "Set every threshold to just over two thirds of all votes";
     LIARS_FORK: "{nodes} can fork the log, with a weight of {weight} of {total}.";

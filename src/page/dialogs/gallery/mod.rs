@@ -6,9 +6,10 @@ mod thumb;
 
 use crate::controls::Dialog;
 use crate::host::{PanelProps, Shown, storage};
+use crate::script::COURSE;
 use crate::watch::in_a_minute;
 use crate::words::{self, say};
-use quorate::model::Lang;
+use quorate::model::{Lang, Text};
 use quorate::scenario::{Path, Scenario, gallery};
 use quorate::session::Action;
 use quorate::survive::System;
@@ -60,11 +61,19 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
         let course = crate::script::cards(&props.panel.host, &props.on_close, lang);
         html! { <div key="shelves">{ start(props) }{ shelves(props) }{ course }{ cluster(props) }</div> }
     } else {
-        let is_named = |system: &System| search.to_lowercase().contains(system.id());
+        let search = search.trim().to_lowercase();
+        let is_named = |system: &System| search.contains(system.id());
+        let has = |text: &Text| text.get(lang).to_lowercase().contains(&search);
+        let course =
+            COURSE.iter().any(has).then(|| crate::script::cards(&props.panel.host, &props.on_close, lang));
+        let is_cluster =
+            System::ALL.iter().any(is_named) || [words::SHELF_CLUSTER, words::SURVIVE].iter().any(has);
+        let has_shelf = is_cluster || course.is_some();
         html! {
             <section key="found" class="gallery-group" aria-label={words::GALLERY_FOUND.get(lang)}>
-                if System::ALL.iter().any(is_named) { { cluster(props) } }
-                <p role="status">{ count }</p>
+                if is_cluster { { cluster(props) } }
+                { for course }
+                <p role="status" hidden={has_shelf && found.is_empty()}>{ count }</p>
                 <ul class="gallery-cards">{ for found.iter().map(|it| card(props, it.title.get(lang), it, it)) }</ul>
             </section>
         }

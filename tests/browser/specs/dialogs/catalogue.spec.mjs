@@ -33,6 +33,9 @@ test("the search knows people's words, and offers the table of a system that it 
     await dialog(page).getByRole("searchbox").fill(words);
     await expect(found.getByRole("listitem").first()).toContainText(protocol);
   }
+  await dialog(page).getByRole("searchbox").fill("exercise");
+  await expect(shelf(page, "Write your own node")).toBeVisible();
+  await dialog(page).getByRole("searchbox").fill("etcd");
   await found.getByRole("button", { name: /^Will my cluster survive/ }).click();
   await expect(page.getByRole("complementary", { name: "Will my cluster survive?" })).toBeVisible();
 });

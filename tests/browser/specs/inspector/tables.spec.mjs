@@ -1,7 +1,7 @@
 // Lists and tables scroll. Of a long one, only a part is in the page.
 
 import { expect, test } from "../../support/page.mjs";
-import { inspector, linkTo, node, open, playhead, setup, tab, timeOf, traceAfter } from "../../support/steps.mjs";
+import { inspector, linkTo, node, open, playhead, setup, tab, timeOf, traceAfter, unfoldWeights } from "../../support/steps.mjs";
 
 const run = (scenario) => `./${linkTo({ version: 1, protocol: "raft", ...scenario })}`;
 const index = (page, name) => inspector(page).locator(".log thead th").getByText(String(name), { exact: true });
@@ -65,6 +65,7 @@ test("a long log is scrolled, searched and copied as a whole", { tag: "@chromium
 
 test("a table of many items and nodes scrolls both ways", { tag: "@full" }, async ({ page }) => {
   await open(page, run({ protocol: "abd", nodes: 25, duration: 500, start: 500, clients: [{ every: 4, keys: 100, reads: 0 }] }));
+  await tab(page, "Logs").click();
   const table = inspector(page).locator(".held-scroll").first();
   const names = table.locator("tbody th");
   const [first, last] = [await names.first().textContent(), await names.last().textContent()];
@@ -138,6 +139,8 @@ test("all interventions, changes, clients and fields are listed", { tag: "@full"
 
 test("a cluster of 101 nodes has all its weights, lanes and logs in the page", { tag: "@full" }, async ({ page }) => {
   await open(page, run({ nodes: 101, duration: 500, start: 500 }));
+  await unfoldWeights(page);
+  await tab(page, "Logs").click();
   await expect(page.locator(".weight-row input[type=number]")).toHaveCount(101);
   await expect(page.locator(".lane-name")).toHaveCount(101);
   await expect(page.locator(".log tbody tr:has(.cell)")).toHaveCount(101);

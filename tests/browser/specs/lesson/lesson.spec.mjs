@@ -280,7 +280,7 @@ test("on a phone, too, whoever keeps a solution is back at its goal", { tag: "@f
   const goal = steps(page).last();
   await goal.getByRole("combobox", { name: "Condition 1", exact: true }).selectOption({ label: "Some node becomes “leader”: never." });
   await goal.getByRole("button", { name: "Record the solution" }).click();
-  await page.getByRole("navigation").getByRole("button", { name: "Weights" }).click();
+  await page.getByRole("navigation").getByRole("button", { name: "Setup" }).click();
   for (const name of ["S1", "S2", "S3"]) await weigh(page, name, 0);
   await page.getByRole("button", { name: "Keep as solution" }).click();
   await expect(goal.getByRole("button", { name: "Record another solution" })).toBeFocused();

@@ -68,6 +68,7 @@ test("a cluster without votes is told so, and gets them back", { tag: "@full" },
 test("quorums of one phase that need not meet are not said to", { tag: "@full" }, async ({ page }) => {
   await page.goto("./");
   await traceOf(page);
+  await votes(page).getByRole("slider", { name: "Quorum", exact: true }).focus();
   await page.getByRole("button", { name: "A mark for each phase" }).click();
   await votes(page).getByRole("slider", { name: /^Quorum: elect/i }).press("ArrowRight");
   await votes(page).getByRole("slider", { name: /^Quorum: commit/i }).press("ArrowLeft");

@@ -123,6 +123,8 @@ test("a scenario is opened from the gallery by keys", { tag: "@full" }, async ({
   const before = await traceOf(page);
   await tabTo(page, page.getByRole("button", { name: "Scenarios" }));
   await page.keyboard.press("Enter");
+  await tabTo(page, page.getByRole("dialog").getByRole("button", { name: /^Break it/ }));
+  await page.keyboard.press("Enter");
   await tabTo(page, page.getByRole("dialog").getByRole("button", { name: /^Half is not a majority/ }));
   await page.keyboard.press("Enter");
   await traceAfter(page, before);
@@ -139,18 +141,20 @@ test("the gallery finds what is typed, and unfolds a protocol, by keys", { tag: 
   await expect(dialog.getByRole("status")).toHaveText(/^\d+ found$/);
   await expect(dialog.getByRole("button", { name: /^Half is not a majority/ })).toHaveCount(1);
   await search.fill("");
-  const zab = dialog.getByRole("button", { name: /^Zab\s*\d+$/ });
+  const zab = dialog.getByRole("button", { name: /^Zab .*scenarios$/ });
   await zab.focus();
   await page.keyboard.press("Enter");
   await expect(zab).toHaveAttribute("aria-expanded", "true");
+  await page.keyboard.press("Tab");
+  await expect(dialog.getByRole("button", { name: "Play Zab" })).toBeFocused();
   await page.keyboard.press("Tab");
   await expect(dialog.getByRole("button", { name: /^The leader dies, proposals/ }).last()).toBeFocused();
 });
 
 test("arrow keys go through the inspector's tabs", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=raft/leader-crash&t=1200");
-  await tabTo(page, tab(page, "Logs"));
-  const names = ["Node", "Messages", "Checks", "Clients", "Faults", "Trace", "Logs"];
+  await tabTo(page, tab(page, "Why"));
+  const names = ["Logs", "Node", "Messages", "Checks", "Clients", "Faults", "Trace", "Why"];
   for (const name of names) {
     await page.keyboard.press("ArrowRight");
     await expect(tab(page, name)).toBeFocused();

@@ -8,10 +8,11 @@ function english(page) {
     // write in one word: AppendEntries.
     const keys = "Ctrl|Shift|Space|Home|End|Esc|Tab|Delete";
     const called = "Quorate|Raft|Zab|Tendermint|Paxos Made Simple|Paxos Commit|(?:CAS|Multi-)?Paxos|Dynamo|zxid|push-sum|wait-die|lazy";
+    const systems = "etcd|Redlock|MongoDB|Galera|corosync|Cassandra|CometBFT";
     const people = "Ada|Boyd|Gifford|Mallory|Metropolis|Ongaro|Xiao";
     // What a run stores is data, the same in every language.
     const values = "milk|eggs";
-    const names = new RegExp(`\\b(${keys}|${called}|${people}|${values}|[A-Z]{3,}|([A-Z][a-z]+){2,})\\b`, "g");
+    const names = new RegExp(`\\b(${keys}|${called}|${systems}|${people}|${values}|[A-Z]{3,}|([A-Z][a-z]+){2,})\\b`, "g");
     const found = new Set();
     const look = (text) => {
       // Claims stand as a document writes them.

@@ -26,7 +26,7 @@ test("a node gets a twin, which crashes alone and is kept in the address", async
   expect(await traceAfter(page, crashed)).toBe(honest);
 });
 
-test("a stake is dragged until it can fork, and Show me opens the fork with its evidence", async ({ page }) => {
+test("a stake is dragged until it can fork, and a search opens the fork with its evidence", async ({ page }) => {
   await open(page, "./#scenario=tendermint/stakes&open=workbench");
   await unfoldWeights(page);
   const thirds = verdict(page).filter({ hasText: "fork the log" });
@@ -37,7 +37,7 @@ test("a stake is dragged until it can fork, and Show me opens the fork with its 
   await page.mouse.move(x + 60, y, { steps: 5 });
   await expect(thirds).toContainText("Mallory can fork the log");
   await page.mouse.up();
-  await thirds.getByRole("button", { name: "Show me" }).click();
+  await thirds.getByRole("button", { name: "Show that fork" }).click();
   await expect(page.getByRole("alert")).toContainText("This is a failure");
   await expect(stage(page).locator("svg").getByText("Evidence: Mallory signed both")).toBeVisible();
   await check(page, "a fork with its evidence");

@@ -59,7 +59,7 @@ test("a message that is held stays until it is let go", { tag: "@full" }, async 
 test("an empty cluster is asked by hand, and every timer is fired by hand", { tag: "@full" }, async ({ page }) => {
   await open(page, "./");
   await page.getByRole("button", { name: /Scenarios|Gallery/ }).first().click();
-  await page.getByRole("dialog").getByRole("button", { name: /^Raft\s*\d+$/ }).click();
+  await page.getByRole("dialog").getByRole("button", { name: /^Raft .*scenarios$/ }).click();
   await page.getByRole("dialog").getByRole("button", { name: /^Raft, empty/ }).click();
   await page.getByRole("switch", { name: "I fire every timer" }).click();
   await node(page, "S1").click();
