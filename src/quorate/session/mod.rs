@@ -122,6 +122,8 @@ pub struct Session {
     why: Option<Why>,
     /// The question that waits until the runs are computed and the wanted moment is on show.
     question: Option<Topic>,
+    /// What answers it. It comes with the first question, so that the page's first part does without its code.
+    answer: fn(&mut dyn Cluster, Topic) -> Option<Why>,
     /// Whether the tale belongs to an earlier run.
     untold: bool,
     selection: Selection,
@@ -164,6 +166,7 @@ impl Session {
             left_at: None,
             why: None,
             question: None,
+            answer: |_, _| None,
             untold: true,
             selection: Selection::Nothing,
             changed: Changed { moment: true, run: true, progress: true },
@@ -387,7 +390,7 @@ impl Session {
             Some(Action::Edit(edit, gesture)) => self.edit(&edit, gesture),
             Some(Action::Open(scenario, at)) => self.open(*scenario, at),
             Some(Action::Ask(topic)) => {
-                (self.why, self.question) = (None, Some(topic));
+                (self.why, self.question, self.answer) = (None, Some(topic), Why::of);
                 self.explain();
             }
             Some(Action::Write(begins)) => self.is_written = begins,
@@ -540,8 +543,8 @@ impl Session {
     fn explain(&mut self) {
         let is_ready = self.computing().is_none() && self.heading.is_none();
         if let Some(topic) = self.question.take_if(|_| is_ready) {
-            let (_, lab) = self.narration();
-            self.why = Why::of(&mut *lab.run, topic);
+            let (answer, (_, lab)) = (self.answer, self.narration());
+            self.why = answer(&mut *lab.run, topic);
             self.changed.moment = true;
         }
     }

@@ -86,7 +86,7 @@ impl Beat {
         let (rule, voters) = (run.rule(), self.heard.or(NodeSet::only(node)));
         let votes = |of: NodeSet| {
             let mut votes: Vec<_> = of.iter().map(|node| rule.weight_of(node).0).collect();
-            votes.sort_unstable();
+            votes.sort_by_cached_key(|votes| u64::from(*votes));
             votes
         };
         let then = match &self.task {
@@ -162,7 +162,7 @@ fn sums(text: &str) -> impl Iterator<Item = Vec<u32>> {
         while words.next() == Some("+") {
             sum.push(words.next()?.parse().ok()?);
         }
-        sum.sort_unstable();
+        sum.sort_by_cached_key(|term: &u32| u64::from(*term));
         (sum.len() > 1).then_some(sum)
     };
     text.match_indices(" = ").filter_map(sum)
