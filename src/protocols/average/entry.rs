@@ -46,7 +46,7 @@ impl Listed for Average {
                     Box::new(Close::new(WITHIN, mean)),
                     Span(rounds(setup) * Set::of(setup.settings).round.0),
                 )],
-                sometimes: vec![Box::new(MeanAtRisk), Box::new(MeanMoved::new(WITHIN, mean))],
+                sometimes: vec![Box::new(MeanMoved::new(WITHIN, mean)), Box::new(MeanAtRisk)],
             }
         },
         figures: Some(figures),

@@ -1,6 +1,6 @@
 //! The guarantees and uses of the protocol, and the scenarios that show them.
 
-use super::properties::TokensRise;
+use super::properties::{Overtaken, TokensRise};
 use super::{LockService, Set};
 use crate::catalogue::{About, Details, Listed, Problem, scenarios};
 use crate::check::linear::Model;
@@ -73,6 +73,7 @@ impl Listed for LockService {
                 Box::new(Point::lock_granted()),
                 Box::new(Point::written()),
                 Box::new(Answered),
+                Box::new(Overtaken),
             ],
         },
         model: Some(Model::Kv),

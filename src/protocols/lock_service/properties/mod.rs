@@ -5,6 +5,10 @@ use crate::model::{Arg, Key, Lease, NodeId, NodeSet, Packed, PropertyWord, Witne
 use crate::sim::{Nodes, Step};
 use std::collections::BTreeMap;
 
+mod overtaken;
+
+pub(super) use overtaken::Overtaken;
+
 /// The names of [`TokensRise`].
 pub static TOKENS_RISE: PropertyWord = PropertyWord {
     id: "tokens-rise",

@@ -1,0 +1,26 @@
+//! The point at which fencing begins to matter.
+
+use crate::check::Sometimes;
+use crate::model::{Inspection, NodeId, PropertyWord};
+use crate::sim::{Nodes, Step};
+
+static OVERTAKEN: PropertyWord = PropertyWord {
+    id: "holder-overtaken",
+    name: text!("A holder’s token goes stale"),
+    statement: text!("the storage accepts a token while another client still holds a lower one"),
+};
+
+/// The storage accepts a token while a client still believes that it holds the lock with a lower one.
+pub(in crate::lock_service) struct Overtaken;
+
+impl Sometimes for Overtaken {
+    fn word(&self) -> &'static PropertyWord {
+        &OVERTAKEN
+    }
+
+    fn observe(&mut self, nodes: &dyn Nodes, now: &Inspection<'_>, _step: &Step<'_>) -> bool {
+        let Some(access) = now.access else { return false };
+        let mut leases = (0..nodes.count()).filter_map(|node| nodes.inspect(NodeId(node as u8)).lease);
+        leases.any(|lease| lease.key == access.key && lease.token < access.token && !lease.over)
+    }
+}
