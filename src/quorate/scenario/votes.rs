@@ -15,6 +15,8 @@ pub struct Gap {
     pub quorums: [NodeSet; 2],
     /// The harm that can follow.
     pub why: Text,
+    /// Whether both are quorums of the same phase.
+    pub is_of_one_phase: bool,
 }
 
 /// The bit of a phase in [`AsWritten`](super::AsWritten); none for a phase beyond the eighth.
@@ -87,13 +89,23 @@ impl Scenario {
         self.weights != before
     }
 
+    /// The heaviest node, if the protocol is meant to tolerate liars and that node alone can fork the log.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn lone_forker(&self) -> Option<NodeId> {
+        self.spec().byzantine?;
+        let heaviest = self.nodes().rev().max_by_key(|node| self.weights[node.index()]);
+        heaviest.filter(|node| self.fork_sides(NodeSet::only(*node)).is_some())
+    }
+
     /// The first two quorums that must meet and do not, in any group that decides separately.
     #[doc(hidden)]
     #[must_use]
     pub fn gap(&self) -> Option<Gap> {
         self.rules().iter().find_map(|rule| {
             self.spec().must_meet.iter().find_map(|pair| {
-                Some(Gap { quorums: apart(rule, pair.a, rule, pair.b)?.into(), why: pair.why })
+                let quorums = apart(rule, pair.a, rule, pair.b)?.into();
+                Some(Gap { quorums, why: pair.why, is_of_one_phase: pair.a == pair.b })
             })
         })
     }

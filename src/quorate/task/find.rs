@@ -91,6 +91,8 @@ pub struct Size {
 
 /// Work per slice, in the unit of [`Cluster::advance`].
 const SLICE: u32 = 4_000;
+/// The property that two leaders of one term break.
+const TWO_LEADERS: &str = "election-safety";
 
 /// A search in progress.
 struct Finding {
@@ -108,7 +110,11 @@ struct Finding {
 /// If the document is not a scenario.
 pub(super) fn begin(order: &FindOrder) -> Result<Box<dyn Work>, Words> {
     let scenario = from_json(&order.document).map_err(super::said)?;
-    let options = Options { seed: order.seed, schedules: Some(order.schedules), ..Options::default() };
+    // Where two quorums can each elect a leader, that is the harm which the page has named.
+    let is_checked = || scenario.entry.words().iter().any(|(_, word)| word.id == TWO_LEADERS);
+    let has_rivals = scenario.gap().is_some_and(|gap| gap.is_of_one_phase) && is_checked();
+    let (schedules, property) = (Some(order.schedules), has_rivals.then_some(TWO_LEADERS));
+    let options = Options { seed: order.seed, schedules, property, ..Options::default() };
     Ok(Box::new(Finding {
         finder: Finder::new(&scenario, options),
         shrinker: None,
@@ -225,6 +231,16 @@ mod tests {
                 assert!(stages.is_sorted_by_key(|stage| *stage as u8), "{stages:?}");
                 return report;
             }
+        }
+    }
+
+    #[test]
+    fn quorums_that_can_each_elect_a_leader_are_shown_to_elect_two() {
+        for (weights, needed) in [([3, 1, 1, 1, 1], 3), ([1; 5], 2), ([1; 5], 1), ([4, 1, 1, 1, 1], 4)] {
+            let story = scenario::find("raft/in-both").expect("a scenario").untold();
+            let lowered = Scenario { weights: weights.to_vec(), thresholds: vec![needed; 2], ..story };
+            let report = run(FindOrder { document: to_json(&lowered), seed: 0, schedules: 1_000 });
+            assert_eq!(report.found.expect("a failure").property, TWO_LEADERS, "{weights:?}");
         }
     }
 
