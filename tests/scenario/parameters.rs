@@ -241,10 +241,11 @@ fn a_swipe_that_reaches_a_goal_is_played_first() {
 fn every_first_story_ends_with_a_goal_for_the_votes_or_a_fault() {
     for scenario in Path::Start.scenarios() {
         let (beat, goal) = scenario.goals().last().expect("a goal");
-        // Without quorums, the deciding setting stands in the place of the votes.
+        // Without quorums, the deciding setting stands in the place of the votes, and a lossy network puts it to the test.
         let has_setting = scenario.thresholds.is_empty() && scenario.entry.deciding.is_some();
         let is_control = |field| {
-            ["weights", "thresholds", "faults"].contains(&field) || has_setting && field == "settings"
+            ["weights", "thresholds", "faults"].contains(&field)
+                || has_setting && ["settings", "network"].contains(&field)
         };
         assert!(
             beat + 1 == scenario.story.len() && goal.solution.fields().all(is_control),
@@ -254,4 +255,39 @@ fn every_first_story_ends_with_a_goal_for_the_votes_or_a_fault() {
         let deciding = scenario.entry.deciding;
         assert!(deciding.is_none_or(|id| scenario.spec().settings.iter().any(|setting| setting.id == id)));
     }
+}
+
+#[test]
+fn steps_of_the_same_votes_are_compared_with_the_run_before_the_first() {
+    for id in ["caspaxos/without-a-log", "replicated-commit/coordinator-crash", "raft/in-both"] {
+        let scenario = find(id).expect("a scenario");
+        let (mut stepped, mut at_once) = (told(scenario), told(scenario));
+        set(&mut stepped, S1, 2);
+        set(&mut stepped, S1, 3);
+        set(&mut at_once, S1, 3);
+        assert_eq!(stepped.consequence(), at_once.consequence(), "{id}");
+    }
+}
+
+#[test]
+fn only_majorities_that_follow_the_weights_are_said_to_meet_whatever_these_are() {
+    let more = |session: &Session| session.consequence().expect("an answer").say.1.en.clone();
+    let mut session = in_both();
+    set(&mut session, S1, 3);
+    assert!(more(&session).starts_with("Two majorities meet, whatever the weights."), "{}", more(&session));
+    set(&mut session, Parameter::Threshold(None), 5);
+    assert!(!more(&session).contains("majorities"), "{}", more(&session));
+}
+
+#[test]
+fn a_moved_fault_is_shown_while_the_request_that_it_meets_is_the_latest() {
+    let mut session = in_both();
+    set(&mut session, Parameter::Start(1), 211_000);
+    assert!(headline(&session).starts_with("“b” arrives"));
+    assert!((Time::ms(211)..Time::ms(300)).contains(&session.frame().at));
+    let mut session = told(find("two-phase-commit/both-or-neither").expect("a scenario"));
+    set(&mut session, Parameter::Start(0), 335_000);
+    let answer = session.run().history().operations().last().and_then(|last| last.returned);
+    assert!(headline(&session).starts_with("“b” is answered"));
+    assert_eq!(answer.map(|(at, ..)| at), Some(session.frame().at));
 }

@@ -117,3 +117,42 @@ fn stretches_far_from_the_fault_are_joined() {
     assert_eq!(mixed, [true, false, false, false, false, true], "{:?}", told(&found));
     assert!(found[1..5].iter().any(|own| own.values.contains(&1_010_000)));
 }
+
+#[test]
+fn a_stake_that_can_fork_alone_is_a_stretch_of_its_own() {
+    let scenario = find("tendermint/stakes").expect("a scenario");
+    let found = stretches(scenario, Parameter::Weight(NodeId(0)), 0..=61, 96);
+    let last = found.last().expect("a stretch");
+    assert_eq!((last.say.en.as_str(), last.tone), ("it can break", "tone-bad"));
+    let forks = |votes| {
+        let other = Parameter::Weight(NodeId(0)).with(scenario, votes).expect("a valid value");
+        other.fork_sides(quorate::model::NodeSet::only(NodeId(0))).is_some()
+    };
+    assert!(last.values.clone().all(forks) && !forks(last.values.start() - 1), "{found:?}");
+}
+
+#[test]
+fn a_point_that_only_some_runs_reach_tells_stretches_apart() {
+    let document = r#"{"version": 1, "protocol": "average", "duration": 600, "clients": [], "weights": [9, 1, 4, 6, 2],
+        "faults": [{"cut": {"from": ["S1"], "to": ["S2"]}, "from": 30, "until": 40}]}"#;
+    let found = stretches(&from_json(document).expect("a document"), Parameter::End(0), 40_000..=200_000, 96);
+    let said: Vec<&str> = found.iter().map(|own| own.say.en.as_str()).collect();
+    assert_eq!(said, ["nothing breaks", "The mean has changed"]);
+}
+
+#[test]
+fn a_pause_that_is_fenced_off_is_told_from_one_that_is_harmless() {
+    let (scenario, pause) = (find("lock-service/fencing").expect("a scenario"), Parameter::Fault(0));
+    let found = stretches(scenario, pause, 300_000..=700_000, 96);
+    let refused =
+        from_json(r#"{"version": 1, "protocol": "lock-service", "claims": [{"rule": "RefuseToken"}]}"#);
+    let claims = refused.expect("a document").claims;
+    let is_refused = |value| {
+        let moved =
+            Scenario { claims: claims.clone(), ..pause.with(&scenario.unsaid(), value).expect("a time") };
+        quorate::scenario::replay(&moved).iter().all(|kept| kept.ok)
+    };
+    let stale = found.iter().find(|own| own.values.contains(&500_000)).expect("a stretch");
+    assert_eq!(stale.say.en, "A holder’s token goes stale", "{found:?}");
+    assert!(is_refused(500_000) && !is_refused(700_000) && !stale.values.contains(&700_000), "{found:?}");
+}

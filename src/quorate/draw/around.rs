@@ -106,11 +106,17 @@ pub fn pane(mark: &WindowMark, pane: &Pane) -> Shape {
 /// The label in a box of a fault's window: the first of `texts` that fits.
 #[must_use]
 pub fn pane_label<'a>(pane: &Pane, scale: f64, mut texts: impl Iterator<Item = &'a str>) -> Shape {
-    let wide = |text: &str| text.chars().map(|c| if c.is_ascii() { 6.3 } else { 11.5 }).sum::<f64>() * scale;
-    let fits = texts.find(|text| wide(text) <= pane.width - 18.0);
+    let fits = texts.find(|text| label_room(text, scale) <= pane.width);
     Shape::words(
         "fault-label",
         (pane.x + 9.0, pane.y + pane.height / 2.0 + 4.0 * scale),
         fits.unwrap_or_default(),
     )
+}
+
+/// The width of a pane that has room for a label.
+#[doc(hidden)]
+#[must_use]
+pub fn label_room(text: &str, scale: f64) -> f64 {
+    text.chars().map(|c| if c.is_ascii() { 6.3 } else { 11.5 }).sum::<f64>() * scale + 18.0
 }

@@ -28,7 +28,9 @@ mod sheet;
 mod stage;
 mod svg;
 
-pub use around::{AXIS, broken, flag, hatches, name, name_size, named, pane, pane_label, sign, ticks};
+pub use around::{
+    AXIS, broken, flag, hatches, label_room, name, name_size, named, pane, pane_label, sign, ticks,
+};
 #[allow(deprecated, reason = "they keep their paths")]
 pub use compat::*;
 pub use lanes::{Bars, mark_at};

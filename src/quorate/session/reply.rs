@@ -33,6 +33,7 @@ type Comparison = Box<dyn Fn(&Lab) -> Option<(Words, Option<Consequence>)>>;
 /// The last change, and what is said about it.
 pub(super) struct Reply {
     side: Side,
+    parameter: Option<Parameter>,
     compare: Comparison,
     said: Option<(Words, Option<Consequence>)>,
     /// The moment at which the consequence stands; `None` until the changed run is there.
@@ -58,16 +59,19 @@ impl Session {
     }
 
     /// Notes the run with the focus before it is changed, by setting a parameter or otherwise. A change that
-    /// continues a gesture is compared with the run before the gesture.
+    /// continues a gesture is compared with the run before the gesture; a further step of the same votes, with the run
+    /// before the first.
     pub(super) fn expect_change(&mut self, parameter: Option<Parameter>, goes_on: bool) {
-        if goes_on {
+        let is_of_votes = parameter.is_some_and(|parameter| parameter.fault().is_none());
+        let is_same = |reply: &Reply| (reply.side, reply.parameter) == (self.focus, parameter);
+        if goes_on || is_of_votes && self.reply.as_ref().is_some_and(is_same) {
             self.reply.iter_mut().for_each(|reply| reply.at = None);
             return;
         }
         let had_gap = self.focused().scenario.gap().is_some();
         self.reply = Gist::of(self.run()).map(|before| {
             let compare = Box::new(move |lab: &Lab| compare((&before, had_gap), lab, parameter));
-            Reply { side: self.focus, compare, said: None, at: None }
+            Reply { side: self.focus, parameter, compare, said: None, at: None }
         });
     }
 
@@ -131,7 +135,11 @@ fn compare(
             let mended = is_mended.then(|| of_run.get(lang).to_owned());
             let witness = witness.as_ref().map(|witness| witness.get(lang).to_owned());
             let mut all: Vec<_> = mended.into_iter().chain(ending.sentences(lang)).chain(witness).collect();
-            all.extend((all.len() == 1).then(|| of_run.get(lang).to_owned()));
+            if all.len() == 1 {
+                // Without clients, the difference is all that there is to say.
+                let place = usize::from(ending.has_failed() || !run.history().operations().is_empty());
+                all.insert(place, of_run.get(lang).to_owned());
+            }
             all
         };
         consequence.say = (
@@ -145,9 +153,18 @@ fn compare(
             |lang: Lang| if ending.has_failed() { gap_words(Some(gap), lang) } else { harm(gap, lang) };
         consequence.say = (Words::each(|lang| apart(gap, lang)), Words::each(more));
         (consequence.is_bad, consequence.view, consequence.at) = (true, View::Quorums, None);
+    } else if let Some(node) = scenario.lone_forker().filter(|_| !ending.has_failed()) {
+        let forks = |lang: Lang| said!(lang, "If {node} lies, it can now fork the log alone.", node);
+        consequence.say = (Words::each(forks), Words::each(|lang| needs(scenario, lang).unwrap_or_default()));
+        (consequence.is_bad, consequence.view, consequence.at) = (true, View::Quorums, None);
     } else if rank > Rank::Request && !ending.has_failed() && needs(scenario, Lang::En).is_some() {
-        consequence.say = (Words::each(|lang| needs(scenario, lang).unwrap_or_default()), difference.clone());
-        (consequence.view, consequence.at) = (View::Quorums, None);
+        let more = |lang: Lang| {
+            always(scenario, lang).filter(|_| !had_gap).unwrap_or_else(|| difference.get(lang).to_owned())
+        };
+        consequence.say = (Words::each(|lang| needs(scenario, lang).unwrap_or_default()), Words::each(more));
+        // Among nodes with other jobs, the bar of the votes shows it better.
+        let view = if scenario.layout().groups.len() > 1 { View::Scene } else { View::Quorums };
+        (consequence.view, consequence.at) = (view, None);
     } else if rank > Rank::Request && ending.has_failed() {
         let more = witness.unwrap_or(of_run);
         let more = |lang: Lang| said!(lang, "The run failed before, too. {more}", more = more.get(lang));
@@ -183,6 +200,16 @@ fn apart(gap: Gap, lang: Lang) -> String {
 
 fn harm(gap: Gap, lang: Lang) -> String {
     said!(lang, "Nothing breaks in this run, but {why}.", why = gap.why)
+}
+
+/// Says that no weights part two majorities; `None` unless every threshold is a majority that follows the weights.
+fn always(scenario: &Scenario, lang: Lang) -> Option<String> {
+    let (spec, total) = (scenario.spec(), scenario.votes().total().0);
+    let follows = |(phase, votes): (usize, &u32)| !scenario.is_pinned(phase) && *votes == total / 2 + 1;
+    let why = spec.must_meet.first().filter(|_| spec.byzantine.is_none())?.why;
+    scenario.thresholds.iter().enumerate().all(follows).then(|| {
+        said!(lang, "Two majorities meet, whatever the weights. If a lower mark parts them, {why}.", why)
+    })
 }
 
 /// Says what a quorum takes; `None` unless the same votes decide every phase of one group.

@@ -92,7 +92,8 @@ impl Stretching {
             self.plan(&*run);
         }
         let fault = self.parameter.fault_in(&scenario);
-        self.known.insert(value, Ending::of(&*run, fault, fault.is_none() && scenario.gap().is_some()));
+        let can_break = fault.is_none() && (scenario.gap().is_some() || scenario.lone_forker().is_some());
+        self.known.insert(value, Ending::of(&*run, fault, can_break));
         true
     }
 
@@ -143,14 +144,14 @@ impl Stretching {
         let (known, layout): (Vec<_>, _) = (self.known.iter().collect(), self.scenario.layout());
         let (groups, depth) = divided(&known, self.present);
         let named = |text: &dyn Fn(Lang) -> String| Words::each(|lang| layout.names(lang).apply(&text(lang)));
+        let Some(all) = common(&known) else { return Vec::new() };
         let stretch = |(group, is_mixed): (Range<usize>, bool)| {
             let own = &known[group];
-            let ((from, first), (until, _)) = (own.first()?, own.last()?);
-            let common = own.iter().fold((*first).clone(), |common, (_, ending)| common.and(ending));
+            let ((from, _), (until, _), common) = (own.first()?, own.last()?, common(own)?);
             Some(Stretch {
                 values: **from..=**until,
                 outcome: common.outcome,
-                say: named(&|lang| common.label(depth, lang)),
+                say: named(&|lang| common.label((depth, &all), lang)),
                 more: named(&|lang| common.sentences(lang).join(lang.marks().space)),
                 tone: common.tone(),
                 is_mixed,
@@ -160,11 +161,19 @@ impl Stretching {
     }
 }
 
+/// The facts that some runs have in common; `None` if there are no runs.
+fn common(runs: &[(&u64, &Ending)]) -> Option<Ending> {
+    let ((_, first), others) = runs.split_first()?;
+    Some(others.iter().fold((*first).clone(), |common, (_, ending)| common.and(ending)))
+}
+
 /// Divides the tried values into at most [`STRETCHES_MAX`] groups, each with whether it is mixed, and returns the depth
 /// at which they differ.
 fn divided(known: &[(&u64, &Ending)], present: u64) -> (Vec<(Range<usize>, bool)>, Depth) {
+    let Some(of_all) = common(known) else { return (Vec::new(), Depth::Request) };
     let groups = |depth: Depth| {
-        let is_start = |place: &usize| *place == 0 || !known[place - 1].1.is_like(known[*place].1, depth);
+        let is_start =
+            |place: &usize| *place == 0 || !known[place - 1].1.is_like(known[*place].1, (depth, &of_all));
         let starts: Vec<usize> = (0..known.len()).filter(is_start).chain([known.len()]).collect();
         starts.windows(2).map(|pair| pair[0]..pair[1]).collect::<Vec<_>>()
     };
@@ -173,7 +182,7 @@ fn divided(known: &[(&u64, &Ending)], present: u64) -> (Vec<(Range<usize>, bool)
         (2.., requests) if requests > STRETCHES_MAX => Depth::Verdict,
         (_, 2..) => Depth::Request,
         // What changes more often than this is chance.
-        _ => [Depth::Repair, Depth::Leader]
+        _ => [Depth::Repair, Depth::Point, Depth::Leader]
             .into_iter()
             .find(|depth| (2..=STRETCHES_MAX).contains(&count(*depth)))
             .unwrap_or(Depth::Request),

@@ -1,13 +1,13 @@
 //! Sums a run up in the facts by which it is told apart from runs with a fault at another time, or with other votes.
 //!
 //! The facts are, in order of importance: the verdict; whether quorums can miss each other; the fate of the first request
-//! that is disturbed; whether it is answered only after the repair; and who leads next. None needs a word from the
-//! protocol or the scenario.
+//! that is disturbed; whether it is answered only after the repair; the points that the run reaches; and who leads next.
+//! None needs a word from the scenario.
 
 use super::fate::{self, Attempt, Fate, Request, SERVED};
 use super::{Finding, Outcome, Verdict};
-use crate::model::{NodeId, Op, PropertyWord, Time};
-use crate::sim::{Cluster, Fault, Kind, Record, Sieve};
+use crate::model::{self, NodeId, Op, PropertyKind, PropertyWord, Time};
+use crate::sim::{Cluster, Fault, Kind, Operation, Record, Sieve};
 
 mod words;
 
@@ -19,6 +19,7 @@ pub(crate) enum Depth {
     Verdict,
     Request,
     Repair,
+    Point,
     Leader,
 }
 
@@ -29,8 +30,10 @@ pub(crate) struct Ending {
     pub outcome: Outcome,
     /// The worst finding, without its time.
     finding: Option<Option<Finding>>,
-    /// Whether two quorums that must meet can miss each other.
+    /// Whether two quorums that must meet can miss each other, or share only one node where nodes may lie.
     has_gap: Option<bool>,
+    /// Whether the protocol is meant to tolerate liars.
+    has_liars: bool,
     /// The first request that is disturbed, or else the last one before the fault.
     request: Option<Op>,
     /// Its fate; [`SERVED`] also if there is no request.
@@ -39,6 +42,8 @@ pub(crate) struct Ending {
     node: Option<NodeId>,
     /// Whether its answer comes only after the end of the fault, and no node has taken over meanwhile.
     waits: Option<bool>,
+    /// The protocol's points, such as a conflict of two writes, and whether each is reached.
+    points: Vec<(&'static PropertyWord, Option<bool>)>,
     /// The next node that comes to lead until it is replaced.
     leader: Option<Option<NodeId>>,
     /// Whether the run ends before a request is made that could meet the fault.
@@ -80,19 +85,26 @@ impl Ending {
         let is_vacant = |until: Time| leader.is_none_or(|record| record.at() >= until);
         let standings = run.standings();
         let worst = verdict.findings.iter().copied().min_by_key(|one| (one.outcome(), one.rank(&standings)));
+        let points = standings.iter().filter(|one| one.kind == PropertyKind::Sometimes);
+        let points = points.map(|one| (one.word, Some(matches!(one.fate, model::Fate::True { .. }))));
+        // A write is lost only by the end, but a violation shows how that began.
+        let began = || run.violations().first().map(|broken| broken.at);
+        let served = before().and_then(|one| one.operation.returned).map_or(from, |(at, ..)| at.max(from));
         let shown = match (verdict.failure().and(worst), disturbed) {
-            (Some(failure), _) => failure.at().unwrap_or(run.computed()),
+            (Some(failure), _) => failure.at().or_else(began).unwrap_or(run.computed()),
             (None, Some(request)) => telling(run, request, from),
-            (None, None) => from,
+            (None, None) => served,
         };
         Self {
             outcome: verdict.outcome(),
             finding: Some(worst.map(Finding::timeless)),
             has_gap: Some(has_gap),
+            has_liars: run.spec().byzantine.is_some(),
             request: disturbed.or_else(before).map(|one| one.operation.command.op),
             fate: Some(disturbed.map_or(SERVED, |one| one.fate)),
             node: missed.map(|record| record.node),
             waits: Some(answered.zip(until).is_some_and(|((at, ..), until)| at >= until && is_vacant(until))),
+            points: points.collect(),
             leader: Some(leader.map(|record| record.node)),
             is_untried: fault.is_some()
                 && disturbed.is_none()
@@ -123,14 +135,21 @@ impl Ending {
         }
     }
 
-    /// Whether two runs have the same facts, down to a depth.
-    pub(crate) fn is_like(&self, other: &Self, depth: Depth) -> bool {
+    /// The first point that only some of `all` runs reach, if this one does.
+    fn point(&self, all: &Self) -> Option<&'static PropertyWord> {
+        let (own, _) = self.points.iter().zip(&all.points).find(|(_, (_, of_all))| of_all.is_none())?;
+        (own.1 == Some(true)).then_some(own.0)
+    }
+
+    /// Whether two of `all` runs have the same facts, down to a depth.
+    pub(crate) fn is_like(&self, other: &Self, (depth, all): (Depth, &Self)) -> bool {
         // Other votes shift all requests in time, so which of them meets a fault is chance.
         let is_same_request = self.request == other.request || !self.is_of_fault || self.fate == Some(SERVED);
         let facts = [
             (Depth::Verdict, self.has_gap == other.has_gap),
             (Depth::Request, self.fate == other.fate && is_same_request),
             (Depth::Repair, self.waits == other.waits),
+            (Depth::Point, depth != Depth::Point || self.point(all) == other.point(all)),
             (Depth::Leader, self.leader == other.leader),
         ];
         self.finding == other.finding
@@ -138,10 +157,11 @@ impl Ending {
     }
 
     /// The facts that are true of both.
-    pub(crate) fn and(self, other: &Self) -> Self {
+    pub(crate) fn and(mut self, other: &Self) -> Self {
         fn same<T: PartialEq>(one: Option<T>, other: Option<T>) -> Option<T> {
             if one == other { one } else { None }
         }
+        self.points.iter_mut().zip(&other.points).for_each(|(own, other)| own.1 = same(own.1, other.1));
         Self {
             outcome: self.outcome.min(other.outcome),
             finding: same(self.finding, other.finding),
@@ -170,7 +190,13 @@ pub(crate) fn telling(run: &dyn Cluster, request: &Request, from: Time) -> Time 
             let timer =
                 trace.first(trace.after(since)..usize::MAX, &Sieve::of(&[Kind::Timer]), &mut |_, _| true);
             let next = timer.map_or(run.computed(), |place| trace.records()[place].at());
-            let settled = trace.after(Time(next.min(request.deadline).0.saturating_sub(1)));
+            // The picture shows a client's latest request.
+            let is_later = |other: &&Operation| {
+                other.command.request.client == request.operation.command.request.client
+                    && other.called > since
+            };
+            let later = run.history().operations().iter().find(is_later).map_or(next, |other| other.called);
+            let settled = trace.after(Time(next.min(later).min(request.deadline).0.saturating_sub(1)));
             trace.records()[..settled].last().map_or(since, Record::at).max(since)
         }
     }

@@ -9,8 +9,9 @@ use crate::verdict::{Finding, Outcome};
 type Told = (String, String);
 
 impl Ending {
-    /// The most important fact in a few words. `depth` is that of the facts by which runs are told apart.
-    pub(crate) fn label(&self, depth: Depth, lang: Lang) -> String {
+    /// The most important fact in a few words. `depth` is that of the facts by which runs are told apart, and
+    /// `all` has what they all have in common.
+    pub(crate) fn label(&self, (depth, all): (Depth, &Self), lang: Lang) -> String {
         let lesser = match depth {
             _ if self.has_failed() => None,
             Depth::Verdict if self.finding.is_some() && self.fate.is_none() && self.has_gap != Some(true) => {
@@ -18,6 +19,7 @@ impl Ending {
             }
             Depth::Verdict | Depth::Request => None,
             Depth::Repair => self.repair(lang),
+            Depth::Point => self.point(all).map(|point| (point.name.get(lang).to_owned(), String::new())),
             Depth::Leader => self.successor(lang),
         };
         lesser.or_else(|| self.facts(lang).into_iter().next()).unwrap_or_default().0
@@ -27,8 +29,8 @@ impl Ending {
     pub(crate) fn sentences(&self, lang: Lang) -> Vec<String> {
         let repair = self.repair(lang).filter(|_| self.waits == Some(true));
         let successor = self.successor(lang).filter(|_| self.leader != Some(None));
-        let untried = self
-            .is_untried
+        // A request that is still under way does put it to the test.
+        let untried = (self.is_untried && self.moments.0 == self.moments.1)
             .then(|| (String::new(), said!(lang, "No later request puts the fault to the test.")));
         let lesser = repair.into_iter().chain(successor).chain(untried).filter(|_| !self.has_failed());
         self.facts(lang).into_iter().chain(lesser).map(|(_, sentence)| sentence).collect()
@@ -41,10 +43,11 @@ impl Ending {
             return verdict.into_iter().collect();
         }
         let gap = (self.has_gap == Some(true)).then(|| {
-            (
-                said!(lang, "it can break"),
-                said!(lang, "Nothing breaks in this run, but two quorums can miss each other."),
-            )
+            let sentence = match self.has_liars {
+                true => said!(lang, "Nothing breaks in this run, but one liar is enough for a fork."),
+                false => said!(lang, "Nothing breaks in this run, but two quorums can miss each other."),
+            };
+            (said!(lang, "it can break"), sentence)
         });
         gap.into_iter().chain(self.of_request(lang)).chain(verdict).collect()
     }
@@ -155,7 +158,7 @@ fn found(finding: Finding, lang: Lang) -> Told {
         ),
         Finding::Broken(..) => (said!(lang, "“{name}” breaks", name), said!(lang, "“{name}” breaks.", name)),
         Finding::Missed(..) => (
-            said!(lang, "stuck: “{name}”", name),
+            said!(lang, "stuck for too long"),
             said!(lang, "The cluster is stuck: “{name}” misses its deadline.", name),
         ),
         Finding::NoService => (

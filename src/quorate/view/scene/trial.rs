@@ -83,7 +83,9 @@ fn try_rule(words: &Wording, rule: &Rule, up: NodeSet, out: &mut Quorums) {
         pairs.filter_map(pair).min_by_key(|[(a, one), (b, other)]| (one.and(*other).len(), a == b));
     let alone = || {
         (0..rule.phases())
-            .filter_map(|phase| Some((phase, minimal(rule, phase, up, up.iter())?)))
+            .filter_map(|phase| {
+                Some((phase, minimal(rule, phase, up, up.iter().collect::<Vec<_>>().into_iter().rev())?))
+            })
             .take(2)
             .collect()
     };
