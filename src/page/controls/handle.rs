@@ -108,6 +108,8 @@ pub(crate) fn Handle(props: &HandleProps) -> Html {
     let HandleProps { host, parameter, class, name, text, pixels, is_stop, children } = props.clone();
     // The value and the scale at the start of a drag, and whether a limit has been told.
     let drag = use_mut_ref(|| None::<Drag<(u64, f64, bool)>>);
+    // Whether the fault outlasted the run before the drag, so that this is no news.
+    let outlasted = use_memo((), |()| std::cell::Cell::new(false));
     let gestures = use_memo((), |()| Gestures::new(&host));
     let take = {
         let host = host.clone();
@@ -121,11 +123,12 @@ pub(crate) fn Handle(props: &HandleProps) -> Html {
         }
     };
     let onpointerdown = {
-        let (host, drag, take) = (host.clone(), drag.clone(), take.clone());
+        let (host, drag, take, outlasted) = (host.clone(), drag.clone(), take.clone(), outlasted.clone());
         move |event: PointerEvent| {
             let Some((value, _)) = state(&host, parameter).filter(|_| event.button() == 0) else { return };
             event.stop_propagation();
             capture(&event);
+            outlasted.set(outlasts(&host, parameter));
             *drag.borrow_mut() = Some(Drag::new(&event, (value, pixels, false), host.gesture()));
             take(true);
         }
@@ -150,7 +153,7 @@ pub(crate) fn Handle(props: &HandleProps) -> Html {
         Callback::from(move |_: PointerEvent| {
             let Some(drag) = drag.take() else { return };
             host.handle(parameter, false);
-            if drag.moved && !drag.held.2 && outlasts(&host, parameter) {
+            if drag.moved && !drag.held.2 && !outlasted.get() && outlasts(&host, parameter) {
                 host.notify(words::OUTLASTS.get(host.lang()));
             }
         })

@@ -23,7 +23,7 @@ pub(crate) use tab::Tab;
 
 use crate::host::mode::Mode;
 use crate::words::{self, number, say};
-use quorate::model::{Lang, NodeSet};
+use quorate::model::{Lang, NodeId};
 use quorate::scenario::{Scenario, View};
 use quorate::session::{Action, Changed, Intent, Session};
 use quorate::tell::Reader;
@@ -338,9 +338,9 @@ impl Host {
         (self.inner.rest.get()?.strip)(props)
     }
 
-    /// Whether these nodes can fork the log, if they lie. Protocols with liars come with the rest of the page.
-    pub(crate) fn can_fork(&self, scenario: &Scenario, liars: NodeSet) -> bool {
-        self.inner.rest.get().is_some_and(|rest| (rest.can_fork)(scenario, liars))
+    /// The node that can fork the log alone, if it lies. Protocols with liars come with the rest of the page.
+    pub(crate) fn lone_forker(&self, scenario: &Scenario) -> Option<NodeId> {
+        (self.inner.rest.get()?.lone_forker)(scenario)
     }
 
     /// The setting that decides the run, if votes alone do not.

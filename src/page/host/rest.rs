@@ -21,8 +21,8 @@ pub(crate) struct Rest {
     pub(crate) pins: fn(PinsProps) -> Html,
     /// Draws the strip below a timeline.
     pub(crate) strip: fn(StripProps) -> Option<Html>,
-    /// Whether these nodes can fork the log, if they lie.
-    pub(crate) can_fork: fn(&Scenario, NodeSet) -> bool,
+    /// The node that can fork the log alone, if it lies.
+    pub(crate) lone_forker: fn(&Scenario) -> Option<NodeId>,
     /// Draws the setting that decides the run, if votes alone do not.
     pub(crate) deciding: fn(&PanelProps) -> Option<Html>,
     /// Draws the reader's goal; in the workbench with its sentence.

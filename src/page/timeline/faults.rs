@@ -134,7 +134,11 @@ fn boxes(panes: &[Pane], x: f64, width: f64) -> String {
 fn text(mark: &WindowMark, pane: &Pane, first: bool, scale: f64, lang: Lang) -> Html {
     let hint = text!("drag to move, edges to resize").get(lang);
     let long = (first && mark.solid).then(|| format!("{} · {hint}", mark.label));
-    let texts = long.as_deref().into_iter().chain(mark.labels());
+    // If there are times, they stay longer than all words but the first.
+    let (first_word, times) = (mark.labels().last().unwrap_or_default(), mark.label.rsplit_once(" · "));
+    let timed = times.map(|(_, times)| format!("{first_word} · {times}"));
+    let texts =
+        [long.as_deref(), Some(&mark.label), timed.as_deref(), Some(first_word)].into_iter().flatten();
     element(pane_label(pane, scale, texts))
 }
 

@@ -9,7 +9,7 @@ use crate::controls::handle::capture;
 use crate::host::{Host, PanelProps, PinsProps, StripProps};
 use crate::platform::dom;
 use crate::words::moment;
-use quorate::draw::{Shape, pane_label, round};
+use quorate::draw::{Shape, label_room, pane_label, round};
 use quorate::model::{Lang, Time};
 use quorate::session::{Action, Session};
 use quorate::sim::FaultKind;
@@ -23,8 +23,6 @@ const KEY_SHARE: f64 = 0.01;
 const JOINED: f64 = 4.0;
 /// The lines for faults. If there are no more faults than lines, each keeps one of its own while it is dragged.
 const LINES: usize = 3;
-/// The width that the label of a fault needs, in px on a desktop screen.
-const LABEL: f64 = 190.0;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct GlanceProps {
@@ -114,7 +112,7 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
         let place = mark.place;
         if *movable {
             let planned = PlannedFault(Rc::clone(&scenario), place);
-            let label = mark.panes.first().filter(|_| scenario.faults.len() <= LINES).map(|pane| label(pane, &lanes));
+            let label = mark.panes.first().filter(|_| scenario.faults.len() <= LINES).map(|pane| label(pane, &mark.label, &lanes));
             return html! { <Window key={place} host={host.clone()} {mark} {planned} {lanes} chosen=true {label} {lang} /> };
         }
         let pane = mark.panes.first().copied().unwrap_or(Pane { x: 0.0, y: 0.0, width: 0.0, height: 0.0 });
@@ -221,8 +219,8 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
 }
 
 /// The box for the label of a fault that has a line of its own: beside its window, if that is too short.
-fn label(pane: &Pane, lanes: &Lanes) -> Pane {
-    let (wanted, after) = (LABEL * lanes.scale, lanes.width - pane.x - pane.width);
+fn label(pane: &Pane, text: &str, lanes: &Lanes) -> Pane {
+    let (wanted, after) = (label_room(text, lanes.scale) + 4.0, lanes.width - pane.x - pane.width);
     match () {
         () if pane.width >= wanted.min(after.max(pane.x)) => {
             Pane { x: pane.x + 4.0, width: pane.width - 4.0, ..*pane }

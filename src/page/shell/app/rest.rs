@@ -75,7 +75,7 @@ impl Functions for Rest {
             answer,
             pins: crate::timeline::pins::pins,
             strip: crate::timeline::stretches::strip,
-            can_fork: |scenario, liars| scenario.fork_sides(liars).is_some(),
+            lone_forker: quorate::scenario::Scenario::lone_forker,
             deciding,
             goal,
             tools,

@@ -46,8 +46,7 @@ pub(super) fn of(host: &Host, scenario: &Scenario, lang: Lang) -> Outlook {
     let named = |text: Text, node: Option<NodeId>| {
         say(text, lang, &[("node", &node.map(|node| host.name(node)).unwrap_or_default())])
     };
-    let forker = heaviest(votes.voters())
-        .filter(|node| spec.byzantine.is_some() && host.can_fork(scenario, NodeSet::only(*node)));
+    let forker = host.lone_forker(scenario);
     if forker.is_some() {
         return said("bad", true, named(words::FORKS_ALONE, forker));
     }
