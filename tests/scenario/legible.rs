@@ -140,6 +140,17 @@ fn both_primary_components_of_a_split_brain_are_drawn() {
 }
 
 #[test]
+fn a_paused_leader_of_an_earlier_component_is_no_split_brain() {
+    let document = r#"{"version": 1, "protocol": "dynamic-voting", "duration": 5000, "faults": [
+        {"crash": "S4", "from": 300, "until": 1300}, {"crash": "S5", "from": 300, "until": 1300},
+        {"pause": "S1", "from": 1200}, {"crash": "S2", "from": 2300}, {"crash": "S3", "from": 3300}]}"#;
+    let scenario = quorate::scenario::from_json(document).expect("a document");
+    let mut run = Run::of(&scenario).cluster;
+    let (shapes, _) = shapes(&scenario, &mut *run, Moment::Time(Time::ms(4_800)), |_| ());
+    assert_eq!([count(&shapes, "last primary component"), count(&shapes, "no node in both")], [1, 0]);
+}
+
+#[test]
 fn a_double_vote_is_named() {
     let scenario = find("raft/forgets-vote").expect("a scenario");
     let mut run = Run::of(scenario).cluster;

@@ -45,22 +45,28 @@ use wording::Wording;
 /// The most nodes that are drawn with their state. More become plain circles.
 pub(crate) const DETAILED_MAX: usize = 15;
 
-/// The functions for sites and stakes, which the first picture of the page does without.
+/// The functions for sites, stakes and quorums alone, which the first picture of the page does without.
 struct Builders {
     sites: fn(&Wording, &Frame, &mut Vec<Link>) -> sites::Sites,
     arrange: fn(NodeSet, plots::Room<'_>) -> Option<plots::Arrangement>,
     stakes: fn(&Wording, &Frame) -> stakes::Stakes,
+    trial: fn(&Wording, &Frame, NodeSet) -> Scene,
     settle: fn(&plots::Plot, geometry::Point, f64, &mut places::Places),
 }
 
 impl Functions for Builders {
-    const TABLE: &'static Self =
-        &Self { sites: sites::of, arrange: plots::arrange, stakes: stakes::of, settle: plots::settle };
+    const TABLE: &'static Self = &Self {
+        sites: sites::of,
+        arrange: plots::arrange,
+        stakes: stakes::of,
+        trial: trial::of,
+        settle: plots::settle,
+    };
 }
 
 static BUILDERS: Late<Builders> = Late::empty();
 
-/// Makes sites and stakes visible in a page that is split into parts.
+/// Makes these visible in a page that is split into parts.
 pub(crate) fn fill() {
     BUILDERS.fill();
 }

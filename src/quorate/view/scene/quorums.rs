@@ -191,8 +191,10 @@ fn components(words: &Wording, frame: &Frame) -> Option<Quorums> {
     let latest = frame.nodes.iter().max_by_key(|node| node.epoch).filter(|_| words.spec.phases.is_empty())?;
     let component = |node: &NodeFrame| words.run.inspect(node.id).component;
     let members = Some(component(latest)).filter(|members| !members.is_empty())?;
+    // A leader that has merely missed its replacement is no rival.
+    let is_split = words.run.violations().first().is_some_and(|broken| broken.event <= frame.event);
     let is_rival = |node: &&NodeFrame| {
-        node.leads && node.health != Health::Crashed && component(node).and(members).is_empty()
+        is_split && node.leads && node.health == Health::Up && component(node).and(members).is_empty()
     };
     let rival = frame.nodes.iter().find(is_rival).filter(|rival| !component(rival).is_empty());
     let mut out = Quorums { gap: rival.map(|rival| (members, component(rival))), ..Quorums::default() };

@@ -5,7 +5,7 @@ use super::network::share;
 use super::quorums::{Quorum, Quorums};
 use super::sites::Ground;
 use super::wording::Wording;
-use super::{Crew, Scene, actors, rules};
+use super::{BUILDERS, Crew, Scene, actors, rules};
 use crate::model::picture::{Body, Frame as Framed, Group, Places};
 use crate::model::{NodeId, NodeSet, Rule, Site, said};
 use crate::quorum::apart;
@@ -15,48 +15,52 @@ use crate::view::names;
 impl Scene {
     /// The nodes with their votes and nothing else, of which some are `down`.
     pub(crate) fn of_quorums(words: &Wording, frame: &Frame, down: NodeSet) -> Self {
-        let lang = words.lang;
-        let mut actors = actors::of(words, frame, true);
-        for actor in &mut actors {
-            let is_down = down.contains(actor.id);
-            (actor.rank, actor.hue, actor.leads, actor.is_crowned) = (0, 0, false, false);
-            (actor.epoch, actor.step, actor.lines) = (None, None, Vec::new());
-            actor.health = if is_down { Health::Crashed } else { Health::Up };
-            actor.role = is_down.then(|| names::CRASHED.get(lang).to_owned());
-            actor.votes = Some(said!(lang, "{votes} votes", votes = actor.weight));
-            let parts = [Some(&actor.name), actor.role.as_ref(), actor.votes.as_ref()].into_iter().flatten();
-            actor.spoken = parts.cloned().collect::<Vec<_>>().join(lang.marks().comma);
+        BUILDERS.get().map(|late| (late.trial)(words, frame, down)).unwrap_or_default()
+    }
+}
+
+pub(super) fn of(words: &Wording, frame: &Frame, down: NodeSet) -> Scene {
+    let lang = words.lang;
+    let mut actors = actors::of(words, frame, true);
+    for actor in &mut actors {
+        let is_down = down.contains(actor.id);
+        (actor.rank, actor.hue, actor.leads, actor.is_crowned) = (0, 0, false, false);
+        (actor.epoch, actor.step, actor.lines) = (None, None, Vec::new());
+        actor.health = if is_down { Health::Crashed } else { Health::Up };
+        actor.role = is_down.then(|| names::CRASHED.get(lang).to_owned());
+        actor.votes = Some(said!(lang, "{votes} votes", votes = actor.weight));
+        let parts = [Some(&actor.name), actor.role.as_ref(), actor.votes.as_ref()].into_iter().flatten();
+        actor.spoken = parts.cloned().collect::<Vec<_>>().join(lang.marks().comma);
+    }
+    let crew = |(place, group): (usize, &Group)| {
+        let mut group = group.clone();
+        group.body = Body::Server;
+        if group.frame == Framed::Replicated {
+            group.frame = Framed::Box;
         }
-        let crew = |(place, group): (usize, &Group)| {
-            let mut group = group.clone();
-            group.body = Body::Server;
-            if group.frame == Framed::Replicated {
-                group.frame = Framed::Box;
-            }
-            if group.places == Places::Line && group.nodes.len() > 2 {
-                group.places = Places::Ring;
-            }
-            Crew::bare(words, place, group)
-        };
-        let mut quorums = Quorums::default();
-        let rules = rules(words, frame);
-        for rule in &rules {
-            try_rule(words, rule, rule.voters().minus(down), &mut quorums);
+        if group.places == Places::Line && group.nodes.len() > 2 {
+            group.places = Places::Ring;
         }
-        if rules.is_empty() {
-            quorums.notes.push(said!(lang, "no quorums in this protocol"));
-        }
-        let ground = |site: &Site| Ground {
-            site: site.clone(),
-            is_down: !site.nodes.is_empty() && site.nodes.minus(down).is_empty(),
-        };
-        Self {
-            actors,
-            sites: words.run.plan().rule.topology().sites.iter().map(ground).collect(),
-            groups: words.layout.groups.iter().enumerate().map(crew).collect(),
-            quorums,
-            ..Self::default()
-        }
+        Crew::bare(words, place, group)
+    };
+    let mut quorums = Quorums::default();
+    let rules = rules(words, frame);
+    for rule in &rules {
+        try_rule(words, rule, rule.voters().minus(down), &mut quorums);
+    }
+    if rules.is_empty() {
+        quorums.notes.push(said!(lang, "no quorums in this protocol"));
+    }
+    let ground = |site: &Site| Ground {
+        site: site.clone(),
+        is_down: !site.nodes.is_empty() && site.nodes.minus(down).is_empty(),
+    };
+    Scene {
+        actors,
+        sites: words.run.plan().rule.topology().sites.iter().map(ground).collect(),
+        groups: words.layout.groups.iter().enumerate().map(crew).collect(),
+        quorums,
+        ..Scene::default()
     }
 }
 
