@@ -91,12 +91,15 @@ pub struct Size {
 
 /// Work per slice, in the unit of [`Cluster::advance`].
 const SLICE: u32 = 4_000;
-/// The property that two leaders of one term break.
-const TWO_LEADERS: &str = "election-safety";
+/// The properties that two leaders of one term break, and the most schedules in which only these are sought.
+const TWO_LEADERS: [&str; 2] = ["election-safety", "leadership"];
+const AIMED_MAX: u64 = 500;
 
 /// A search in progress.
 struct Finding {
     finder: Finder,
+    /// The search for any failure, if that for a certain one comes first.
+    next: Option<Finder>,
     shrinker: Option<Shrinker>,
     /// The size of the schedule in which the violation was found.
     first: Size,
@@ -110,13 +113,24 @@ struct Finding {
 /// If the document is not a scenario.
 pub(super) fn begin(order: &FindOrder) -> Result<Box<dyn Work>, Words> {
     let scenario = from_json(&order.document).map_err(super::said)?;
-    // Where two quorums can each elect a leader, that is the harm which the page has named.
-    let is_checked = || scenario.entry.words().iter().any(|(_, word)| word.id == TWO_LEADERS);
-    let has_rivals = scenario.gap().is_some_and(|gap| gap.is_of_one_phase) && is_checked();
-    let (schedules, property) = (Some(order.schedules), has_rivals.then_some(TWO_LEADERS));
-    let options = Options { seed: order.seed, schedules, property, ..Options::default() };
+    // Where two quorums can each elect a leader, that is the harm which the page has named, so it is sought first.
+    let has_rivals =
+        scenario.gap().is_some_and(|gap| gap.is_of_one_phase) && scenario.settings.flaws().next().is_none();
+    let ids = scenario.entry.words().into_iter().map(|(_, word)| word.id);
+    let property = ids.filter(|id| has_rivals && TWO_LEADERS.contains(id)).min();
+    let finder = |property, schedules| {
+        let options =
+            Options { seed: order.seed, schedules: Some(schedules), property, ..Options::default() };
+        Finder::new(&scenario, options)
+    };
+    let any = finder(None, order.schedules);
+    let (finder, next) = match property {
+        Some(_) => (finder(property, order.schedules.min(AIMED_MAX)), Some(any)),
+        None => (any, None),
+    };
     Ok(Box::new(Finding {
-        finder: Finder::new(&scenario, options),
+        finder,
+        next,
         shrinker: None,
         first: Size::default(),
         limit: order.schedules,
@@ -178,7 +192,10 @@ impl Work for Finding {
         match (self.stage, &mut self.shrinker) {
             (Stage::Searching, _) => match self.finder.advance(SLICE) {
                 Search::Running => {}
-                Search::Exhausted => self.stage = Stage::Over,
+                Search::Exhausted => match self.next.take() {
+                    Some(next) => self.finder = next,
+                    None => self.stage = Stage::Over,
+                },
                 Search::Found => {
                     if let Some(found) = self.finder.found() {
                         self.first = Size::of(&found.scenario, found.violation.property.id);
@@ -240,8 +257,16 @@ mod tests {
             let story = scenario::find("raft/in-both").expect("a scenario").untold();
             let lowered = Scenario { weights: weights.to_vec(), thresholds: vec![needed; 2], ..story };
             let report = run(FindOrder { document: to_json(&lowered), seed: 0, schedules: 1_000 });
-            assert_eq!(report.found.expect("a failure").property, TWO_LEADERS, "{weights:?}");
+            assert_eq!(report.found.expect("a failure").property, "election-safety", "{weights:?}");
         }
+    }
+
+    #[test]
+    fn another_failure_is_found_where_two_leaders_turn_out_to_be_impossible() {
+        let document = r#"{"version": 1, "protocol": "raft", "weights": [1, 1, 1, 1], "thresholds": {"elect": 2, "commit": 1},
+            "changes": [{"at": 0, "by": "hand", "weights": [1, 1, 1, 0], "thresholds": {"elect": 2, "commit": 1}}]}"#;
+        let report = run(FindOrder { document: document.to_owned(), seed: 0, schedules: 50 });
+        assert_ne!(report.found.expect("a failure").property, "election-safety");
     }
 
     fn document(id: &str, flaw: Option<&'static str>) -> String {
