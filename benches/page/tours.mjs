@@ -78,7 +78,8 @@ function openRecording(page) {
 }
 
 const TABS = Object.fromEntries(["messages", "checks", "clients", "faults", "logs", "trace"].map((name) => [`tab ${name}`, tab(name)]));
-const weight = nudge(".votes-part");
+// In a large cluster, the bar has one part for all light nodes.
+const weight = nudge(".votes-part, .votes-mark");
 const fault = nudge(".pic-windows [role=slider]");
 const end = (page) => key(page, "End");
 const watch = (page) => key(page, "1");

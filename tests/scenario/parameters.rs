@@ -291,3 +291,21 @@ fn a_moved_fault_is_shown_while_the_request_that_it_meets_is_the_latest() {
     assert!(headline(&session).starts_with("“b” is answered"));
     assert_eq!(answer.map(|(at, ..)| at), Some(session.frame().at));
 }
+
+#[test]
+fn a_step_back_is_compared_with_the_step_before() {
+    let mut session = told(find("raft/two-leaders").expect("a scenario"));
+    set(&mut session, Parameter::Threshold(Some(0)), 5);
+    assert!(headline(&session).ends_with("Now: it holds."), "{}", headline(&session));
+    set(&mut session, Parameter::Threshold(Some(0)), 4);
+    assert!(headline(&session).starts_with("Before: nothing broke."), "{}", headline(&session));
+}
+
+#[test]
+fn a_point_that_a_moved_fault_reaches_is_told_at_its_moment() {
+    let mut session = told(find("lock-service/fencing").expect("a scenario"));
+    set(&mut session, Parameter::Fault(0), 700_000);
+    set(&mut session, Parameter::Fault(0), 510_000);
+    assert!(headline(&session).starts_with("A holder’s token goes stale: "), "{}", headline(&session));
+    assert!((Time::ms(800)..Time::ms(970)).contains(&session.frame().at));
+}

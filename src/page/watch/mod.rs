@@ -163,8 +163,7 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
         let place = seen.telling.as_ref().map(|telling| telling.place);
         let told = (opened, place, seen.goal.as_ref().map(|trial| trial.beat));
         // The answer to a change is the exception: the control stays under the finger.
-        let is_answer = host
-            .read(|session| session.is_edited() && session.goal().is_none() && !session.playback().playing);
+        let is_answer = host.read(|session| session.consequence().is_some());
         use_effect_with(told, move |_| {
             if let Some(main) = main.cast::<web_sys::Element>().filter(|_| !is_answer) {
                 main.set_scroll_top(0);

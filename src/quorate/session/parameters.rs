@@ -17,6 +17,8 @@ impl Session {
         let (focus, follows) = (self.focus, self.follows_weights());
         // Where the run is told, the answer takes the narrator's place.
         self.playback.playing &= !self.narrator.reader.answers || self.task.is_some();
+        let present = parameter.value(&self.focused().scenario).filter(|_| parameter.fault().is_none());
+        self.step = present.map(|present| (parameter, value > present));
         self.edit_by(Scope::Of(parameter), gesture, |before, now| {
             if let (Parameter::Weight(node), false) = (parameter, follows) {
                 return Edit::Weight(node, value as u8).made(before, focus, now);
@@ -26,6 +28,7 @@ impl Session {
                 other.map(|other| *scenario = other).is_some()
             })
         });
+        self.step = None;
     }
 
     pub(super) fn unpin(&mut self) {

@@ -1,10 +1,10 @@
 //! Answers a change: says what it did, the most important difference first, and shows the moment that tells it.
 
 use super::{Lab, Selection, Session, Side};
-use crate::model::{Lang, NodeSet, Span, Time, Violation, said};
+use crate::model::{Fate, Lang, NodeSet, PropertyKind, PropertyWord, Span, Time, Violation, said};
 use crate::scenario::{Gap, Parameter, Scenario, View, Words};
-use crate::sim::Progress;
-use crate::verdict::ending::Ending;
+use crate::sim::{Cluster, Progress};
+use crate::verdict::ending::{Ending, stated};
 use crate::view::{self, Gist, Rank, names};
 
 /// The time by which a replay begins before what a change has disturbed.
@@ -30,10 +30,27 @@ pub struct Consequence {
 /// Compares a lab with itself before a change. It is made by the change, so the page loads its code only then.
 type Comparison = Box<dyn Fn(&Lab) -> Option<(Words, Option<Consequence>)>>;
 
+/// What a changed run is compared with.
+struct Before {
+    gist: Gist,
+    had_gap: bool,
+    had_forker: bool,
+    points: Vec<(&'static PropertyWord, Time)>,
+}
+
+/// The points that a run reaches, and when.
+fn reached(run: &dyn Cluster) -> Vec<(&'static PropertyWord, Time)> {
+    let points = run.standings().into_iter().filter(|one| one.kind == PropertyKind::Sometimes);
+    points
+        .filter_map(|one| if let Fate::True { at, .. } = one.fate { Some((one.word, at)) } else { None })
+        .collect()
+}
+
 /// The last change, and what is said about it.
 pub(super) struct Reply {
     side: Side,
-    parameter: Option<Parameter>,
+    /// The votes that were stepped, and whether upwards.
+    step: Option<(Parameter, bool)>,
     compare: Comparison,
     said: Option<(Words, Option<Consequence>)>,
     /// The moment at which the consequence stands; `None` until the changed run is there.
@@ -59,19 +76,21 @@ impl Session {
     }
 
     /// Notes the run with the focus before it is changed, by setting a parameter or otherwise. A change that
-    /// continues a gesture is compared with the run before the gesture; a further step of the same votes, with the run
-    /// before the first.
+    /// continues a gesture is compared with the run before the gesture, and so is a further step of
+    /// the same votes in the same direction.
     pub(super) fn expect_change(&mut self, parameter: Option<Parameter>, goes_on: bool) {
-        let is_of_votes = parameter.is_some_and(|parameter| parameter.fault().is_none());
-        let is_same = |reply: &Reply| (reply.side, reply.parameter) == (self.focus, parameter);
-        if goes_on || is_of_votes && self.reply.as_ref().is_some_and(is_same) {
+        let step = self.step;
+        let is_further = |reply: &Reply| step.is_some() && (reply.side, reply.step) == (self.focus, step);
+        if goes_on || self.reply.as_ref().is_some_and(is_further) {
             self.reply.iter_mut().for_each(|reply| reply.at = None);
             return;
         }
-        let had_gap = self.focused().scenario.gap().is_some();
-        self.reply = Gist::of(self.run()).map(|before| {
-            let compare = Box::new(move |lab: &Lab| compare((&before, had_gap), lab, parameter));
-            Reply { side: self.focus, parameter, compare, said: None, at: None }
+        let scenario = &self.focused().scenario;
+        let (had_gap, had_forker) = (scenario.gap().is_some(), scenario.lone_forker().is_some());
+        self.reply = Gist::of(self.run()).map(|gist| {
+            let before = Before { gist, had_gap, had_forker, points: reached(self.run()) };
+            let compare = Box::new(move |lab: &Lab| compare(&before, lab, parameter));
+            Reply { side: self.focus, step, compare, said: None, at: None }
         });
     }
 
@@ -100,10 +119,11 @@ impl Session {
 
 /// The most important difference from an earlier run, and the consequence of the parameter that was set.
 fn compare(
-    (before, had_gap): (&Gist, bool),
+    earlier: &Before,
     lab: &Lab,
     parameter: Option<Parameter>,
 ) -> Option<(Words, Option<Consequence>)> {
+    let &Before { gist: ref before, had_gap, had_forker, .. } = earlier;
     let (scenario, run) = (&*lab.scenario, lab.run());
     let (now, gap) = (Gist::of(run)?, scenario.gap());
     let (rank, at) = now.rank(before);
@@ -112,7 +132,7 @@ fn compare(
     let difference = if is_about_gap { Words::each(|lang| gap_words(gap, lang)) } else { of_run.clone() };
     let Some(parameter) = parameter else { return Some((difference, None)) };
     let fault = parameter.fault_in(scenario);
-    let ending = Ending::of(run, fault, false);
+    let ending = Ending::of(run, fault, None);
     // The answer to a moved fault names the ending's property, and any other the first that breaks.
     let is_named = |broken: &&Violation| {
         fault.is_none() && rank == Rank::Broken
@@ -131,8 +151,13 @@ fn compare(
         // That a failure is gone matters most, unless the run only ends before it can get stuck.
         let is_mended =
             !ending.has_failed() && (rank < Rank::Stuck || rank == Rank::Stuck && !ending.is_untried);
+        // Where clients notice nothing, a point that is newly reached is what the fault has done.
+        let is_new = |(point, _): &(&PropertyWord, Time)| earlier.points.iter().all(|(old, _)| old != point);
+        let point = reached(run).into_iter().find(is_new).filter(|_| !is_mended && ending.is_served());
+        consequence.at = point.map(|(_, at)| at).or(consequence.at);
         let sentences = |lang: Lang| {
-            let mended = is_mended.then(|| of_run.get(lang).to_owned());
+            let point = point.map(|(point, _)| stated(point, lang));
+            let mended = is_mended.then(|| of_run.get(lang).to_owned()).or(point);
             let witness = witness.as_ref().map(|witness| witness.get(lang).to_owned());
             let mut all: Vec<_> = mended.into_iter().chain(ending.sentences(lang)).chain(witness).collect();
             if all.len() == 1 {
@@ -153,13 +178,18 @@ fn compare(
             |lang: Lang| if ending.has_failed() { gap_words(Some(gap), lang) } else { harm(gap, lang) };
         consequence.say = (Words::each(|lang| apart(gap, lang)), Words::each(more));
         (consequence.is_bad, consequence.view, consequence.at) = (true, View::Quorums, None);
-    } else if let Some(node) = scenario.lone_forker().filter(|_| !ending.has_failed()) {
+    } else if let Some(node) =
+        scenario.lone_forker().filter(|_| !had_forker && rank > Rank::Stuck && !ending.has_failed())
+    {
         let forks = |lang: Lang| said!(lang, "If {node} lies, it can now fork the log alone.", node);
         consequence.say = (Words::each(forks), Words::each(|lang| needs(scenario, lang).unwrap_or_default()));
         (consequence.is_bad, consequence.view, consequence.at) = (true, View::Quorums, None);
     } else if rank > Rank::Request && !ending.has_failed() && needs(scenario, Lang::En).is_some() {
+        let is_trivial = now.has_leaders_of(before);
         let more = |lang: Lang| {
-            always(scenario, lang).filter(|_| !had_gap).unwrap_or_else(|| difference.get(lang).to_owned())
+            let lesson = always(scenario, lang).filter(|_| !had_gap);
+            let difference = (lesson.is_none() || !is_trivial).then(|| difference.get(lang).to_owned());
+            difference.into_iter().chain(lesson).collect::<Vec<_>>().join(lang.marks().space)
         };
         consequence.say = (Words::each(|lang| needs(scenario, lang).unwrap_or_default()), Words::each(more));
         // Among nodes with other jobs, the bar of the votes shows it better.
@@ -202,11 +232,12 @@ fn harm(gap: Gap, lang: Lang) -> String {
     said!(lang, "Nothing breaks in this run, but {why}.", why = gap.why)
 }
 
-/// Says that no weights part two majorities; `None` unless every threshold is a majority that follows the weights.
+/// Says that no weights part two majorities; `None` unless every threshold is a majority that follows the weights,
+/// and these stay the same throughout the run.
 fn always(scenario: &Scenario, lang: Lang) -> Option<String> {
     let (spec, total) = (scenario.spec(), scenario.votes().total().0);
     let follows = |(phase, votes): (usize, &u32)| !scenario.is_pinned(phase) && *votes == total / 2 + 1;
-    let why = spec.must_meet.first().filter(|_| spec.byzantine.is_none())?.why;
+    let why = spec.must_meet.first().filter(|_| spec.byzantine.is_none() && scenario.changes.is_empty())?.why;
     scenario.thresholds.iter().enumerate().all(follows).then(|| {
         said!(lang, "Two majorities meet, whatever the weights. If a lower mark parts them, {why}.", why)
     })

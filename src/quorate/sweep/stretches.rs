@@ -11,7 +11,7 @@ use crate::model::Lang;
 use crate::scenario::{Parameter, Scenario, Words};
 use crate::sim::{Cluster, Progress};
 use crate::verdict::Outcome;
-use crate::verdict::ending::{Depth, Ending};
+use crate::verdict::ending::{Danger, Depth, Ending};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Range, RangeInclusive};
 
@@ -92,8 +92,9 @@ impl Stretching {
             self.plan(&*run);
         }
         let fault = self.parameter.fault_in(&scenario);
-        let can_break = fault.is_none() && (scenario.gap().is_some() || scenario.lone_forker().is_some());
-        self.known.insert(value, Ending::of(&*run, fault, can_break));
+        let danger =
+            || scenario.gap().map(|_| Danger::Gap).or_else(|| scenario.lone_forker().map(|_| Danger::Liar));
+        self.known.insert(value, Ending::of(&*run, fault, fault.is_none().then(danger).flatten()));
         true
     }
 
@@ -152,7 +153,7 @@ impl Stretching {
                 values: **from..=**until,
                 outcome: common.outcome,
                 say: named(&|lang| common.label((depth, &all), lang)),
-                more: named(&|lang| common.sentences(lang).join(lang.marks().space)),
+                more: named(&|lang| common.in_full((depth, &all), lang)),
                 tone: common.tone(),
                 is_mixed,
             })

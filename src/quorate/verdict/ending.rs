@@ -11,7 +11,7 @@ use crate::sim::{Cluster, Fault, Kind, Operation, Record, Sieve};
 
 mod words;
 
-pub(crate) use words::{fared, named};
+pub(crate) use words::{fared, named, stated};
 
 /// The least important fact that is compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -23,6 +23,15 @@ pub(crate) enum Depth {
     Leader,
 }
 
+/// Why other runs with the same votes can break.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Danger {
+    /// Two quorums can miss each other.
+    Gap,
+    /// Two quorums can share only one node, which may lie.
+    Liar,
+}
+
 /// The facts about a run, or those that several runs have in common: a fact in which they differ is `None`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Ending {
@@ -32,8 +41,8 @@ pub(crate) struct Ending {
     finding: Option<Option<Finding>>,
     /// Whether two quorums that must meet can miss each other, or share only one node where nodes may lie.
     has_gap: Option<bool>,
-    /// Whether the protocol is meant to tolerate liars.
-    has_liars: bool,
+    /// Whether it takes a liar to break it.
+    takes_liar: bool,
     /// The first request that is disturbed, or else the last one before the fault.
     request: Option<Op>,
     /// Its fate; [`SERVED`] also if there is no request.
@@ -58,7 +67,7 @@ pub(crate) struct Ending {
 
 impl Ending {
     /// The facts about a finished run: around a fault, or else from its start.
-    pub(crate) fn of(run: &dyn Cluster, fault: Option<&Fault>, has_gap: bool) -> Self {
+    pub(crate) fn of(run: &dyn Cluster, fault: Option<&Fault>, danger: Option<Danger>) -> Self {
         let (verdict, requests) = (Verdict::of(run), fate::requests(run));
         let (from, until) = fault.map_or((Time(0), None), |fault| (fault.from, fault.until));
         let is_met = |one: &&Request| {
@@ -98,8 +107,8 @@ impl Ending {
         Self {
             outcome: verdict.outcome(),
             finding: Some(worst.map(Finding::timeless)),
-            has_gap: Some(has_gap),
-            has_liars: run.spec().byzantine.is_some(),
+            has_gap: Some(danger.is_some()),
+            takes_liar: danger == Some(Danger::Liar),
             request: disturbed.or_else(before).map(|one| one.operation.command.op),
             fate: Some(disturbed.map_or(SERVED, |one| one.fate)),
             node: missed.map(|record| record.node),
@@ -118,6 +127,11 @@ impl Ending {
     /// Whether the run has failed: then nothing else about it counts.
     pub(crate) fn has_failed(&self) -> bool {
         self.outcome < Outcome::Undecided
+    }
+
+    /// Whether nothing fails, and no request is disturbed.
+    pub(crate) fn is_served(&self) -> bool {
+        !self.has_failed() && self.fate == Some(SERVED)
     }
 
     /// The property that the worst finding is about.
@@ -172,6 +186,7 @@ impl Ending {
             waits: same(self.waits, other.waits),
             leader: same(self.leader, other.leader),
             is_untried: self.is_untried && other.is_untried,
+            takes_liar: self.takes_liar || other.takes_liar,
             has_requests: self.has_requests || other.has_requests,
             ..self
         }

@@ -135,6 +135,11 @@ impl Gist {
         self.difference(before, lang).replace("{before}", one).replace("{after}", other)
     }
 
+    /// Whether the same nodes led as in another run.
+    pub(crate) fn has_leaders_of(&self, other: &Self) -> bool {
+        self.leaders == other.leaders
+    }
+
     /// The kind of the most important difference from another run, and the moment of this run that shows it.
     pub(crate) fn rank(&self, before: &Self) -> (Rank, Option<Time>) {
         self.event_since(before, Lang::En).map_or((Rank::Other, None), |(rank, _, at)| (rank, at))

@@ -1,7 +1,7 @@
 //! Puts the facts about a run into words.
 
 use super::{Depth, Ending};
-use crate::model::{Lang, Op, Text, said};
+use crate::model::{Lang, Op, PropertyWord, Text, said};
 use crate::verdict::fate::{Attempt, Fate, Request, Result, SERVED};
 use crate::verdict::{Finding, Outcome};
 
@@ -25,6 +25,13 @@ impl Ending {
         lesser.or_else(|| self.facts(lang).into_iter().next()).unwrap_or_default().0
     }
 
+    /// The same in full, with all lesser facts.
+    pub(crate) fn in_full(&self, (depth, all): (Depth, &Self), lang: Lang) -> String {
+        let point = self.point(all).filter(|_| depth == Depth::Point && !self.has_failed());
+        let point = point.map(|point| stated(point, lang));
+        point.into_iter().chain(self.sentences(lang)).collect::<Vec<_>>().join(lang.marks().space)
+    }
+
     /// All facts as sentences, the most important first. There is at least one.
     pub(crate) fn sentences(&self, lang: Lang) -> Vec<String> {
         let repair = self.repair(lang).filter(|_| self.waits == Some(true));
@@ -43,7 +50,7 @@ impl Ending {
             return verdict.into_iter().collect();
         }
         let gap = (self.has_gap == Some(true)).then(|| {
-            let sentence = match self.has_liars {
+            let sentence = match self.takes_liar {
                 true => said!(lang, "Nothing breaks in this run, but one liar is enough for a fork."),
                 false => said!(lang, "Nothing breaks in this run, but two quorums can miss each other."),
             };
@@ -122,6 +129,11 @@ impl Ending {
             None => (said!(lang, "no new leader"), String::new()),
         })
     }
+}
+
+/// Says that a point is reached.
+pub(crate) fn stated(point: &PropertyWord, lang: Lang) -> String {
+    said!(lang, "{point}: {statement}.", point = point.name, statement = point.statement)
 }
 
 /// A request within a sentence: `“c”`, `a read`.
