@@ -1,7 +1,7 @@
 //! Answers a change: says what it did, the most important difference first, and shows the moment that tells it.
 
 use super::{Lab, Selection, Session, Side};
-use crate::model::{Fate, Lang, NodeSet, PropertyKind, PropertyWord, Span, Time, Violation, said};
+use crate::model::{Fate, Lang, NodeId, NodeSet, PropertyKind, PropertyWord, Span, Time, Violation, said};
 use crate::scenario::{Gap, Parameter, Scenario, View, Words};
 use crate::sim::{Cluster, Progress};
 use crate::verdict::ending::{Ending, stated};
@@ -34,7 +34,7 @@ type Comparison = Box<dyn Fn(&Lab) -> Option<(Words, Option<Consequence>)>>;
 struct Before {
     gist: Gist,
     had_gap: bool,
-    had_forker: bool,
+    forker: Option<NodeId>,
     points: Vec<(&'static PropertyWord, Time)>,
 }
 
@@ -86,9 +86,9 @@ impl Session {
             return;
         }
         let scenario = &self.focused().scenario;
-        let (had_gap, had_forker) = (scenario.gap().is_some(), scenario.lone_forker().is_some());
+        let (had_gap, forker) = (scenario.gap().is_some(), scenario.lone_forker());
         self.reply = Gist::of(self.run()).map(|gist| {
-            let before = Before { gist, had_gap, had_forker, points: reached(self.run()) };
+            let before = Before { gist, had_gap, forker, points: reached(self.run()) };
             let compare = Box::new(move |lab: &Lab| compare(&before, lab, parameter));
             Reply { side: self.focus, step, compare, said: None, at: None }
         });
@@ -123,7 +123,7 @@ fn compare(
     lab: &Lab,
     parameter: Option<Parameter>,
 ) -> Option<(Words, Option<Consequence>)> {
-    let &Before { gist: ref before, had_gap, had_forker, .. } = earlier;
+    let &Before { gist: ref before, had_gap, forker, .. } = earlier;
     let (scenario, run) = (&*lab.scenario, lab.run());
     let (now, gap) = (Gist::of(run)?, scenario.gap());
     let (rank, at) = now.rank(before);
@@ -178,8 +178,9 @@ fn compare(
             |lang: Lang| if ending.has_failed() { gap_words(Some(gap), lang) } else { harm(gap, lang) };
         consequence.say = (Words::each(|lang| apart(gap, lang)), Words::each(more));
         (consequence.is_bad, consequence.view, consequence.at) = (true, View::Quorums, None);
-    } else if let Some(node) =
-        scenario.lone_forker().filter(|_| !had_forker && rank > Rank::Stuck && !ending.has_failed())
+    } else if let Some(node) = scenario
+        .lone_forker()
+        .filter(|node| forker != Some(*node) && rank > Rank::Stuck && !ending.has_failed())
     {
         let forks = |lang: Lang| said!(lang, "If {node} lies, it can now fork the log alone.", node);
         consequence.say = (Words::each(forks), Words::each(|lang| needs(scenario, lang).unwrap_or_default()));

@@ -126,7 +126,7 @@ impl Ending {
                 (said!(lang, "{node} leads next", node), said!(lang, "{node} leads next.", node))
             }
             Some(node) => (said!(lang, "{node} leads first", node), said!(lang, "{node} leads first.", node)),
-            None => (said!(lang, "no new leader"), String::new()),
+            None => (said!(lang, "no election follows"), String::new()),
         })
     }
 }

@@ -22,7 +22,7 @@ pub(crate) enum Aside {
     Chosen(Option<Tag>),
     /// For each node, its levels so far; and the number of changes that fill the width.
     Levels(Vec<(NodeId, Vec<f64>)>, usize),
-    Stakes(super::stakes::Stakes),
+    Stakes(Box<super::stakes::Stakes>),
 }
 
 /// The ends of some logs.
@@ -65,7 +65,7 @@ pub(super) fn of(words: &Wording, frame: &Frame) -> Aside {
     if let Some(phase) = words.layout.chosen {
         Aside::Chosen(chosen(words, frame, phase))
     } else if let Some(late) = super::BUILDERS.get().filter(|_| words.spec.byzantine.is_some()) {
-        Aside::Stakes((late.stakes)(words, frame))
+        Aside::Stakes(Box::new((late.stakes)(words, frame)))
     } else if frame.nodes.len() > DETAILED_MAX {
         Aside::Nothing
     } else if words.run.inspect(NodeId(0)).level.is_some() {

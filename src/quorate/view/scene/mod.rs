@@ -136,7 +136,9 @@ impl Scene {
 
     /// Shows signed votes as quorums instead of as bars, except for the evidence after a fork.
     pub(crate) fn drop_bars(&mut self) {
-        if let Aside::Stakes(stakes @ stakes::Stakes { proof: None, .. }) = &mut self.aside {
+        if let Aside::Stakes(stakes) = &mut self.aside
+            && stakes.proof.is_none()
+        {
             (self.quorums, self.aside) = (std::mem::take(&mut stakes.quorums), Aside::Nothing);
         }
     }
