@@ -65,7 +65,7 @@ test("a long log is scrolled, searched and copied as a whole", { tag: "@chromium
 
 test("a table of many items and nodes scrolls both ways", { tag: "@full" }, async ({ page }) => {
   await open(page, run({ protocol: "abd", nodes: 25, duration: 500, start: 500, clients: [{ every: 4, keys: 100, reads: 0 }] }));
-  await tab(page, "Logs").click();
+  await tab(page, "State").click();
   const table = inspector(page).locator(".held-scroll").first();
   const names = table.locator("tbody th");
   const [first, last] = [await names.first().textContent(), await names.last().textContent()];
