@@ -44,12 +44,14 @@ test("a worksheet is printed on one page, with its own address", { tag: "@full" 
 test("the page links to the book only where there is one", { tag: "@full" }, async ({ page }) => {
   await page.setViewportSize({ width: 1600, height: 900 });
   await open(page);
+  await page.getByRole("button", { name: "Tools" }).click();
   await expect(page.getByRole("link", { name: "Book" })).toHaveAttribute("href", "book/");
-  await page.getByRole("button", { name: "中文" }).click();
+  await page.locator("header > .lang").click();
+  await page.getByRole("button", { name: "工具" }).click();
   await expect(page.getByRole("link", { name: "手册" })).toHaveAttribute("href", "book/zh/");
 
   await page.evaluate(() => delete document.body.dataset.book);
-  await page.locator("header .lang").click();
+  await page.locator("header > .lang").click();
   await expect(page.locator('a[href^="book/"]')).toHaveCount(0);
   for (const file of ["offline.js", "quorate.html"]) {
     expect(/data-book|"book\//.test(readFileSync(join(DIST, file), "utf8")), file).toBe(false);

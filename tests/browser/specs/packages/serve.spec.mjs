@@ -48,7 +48,8 @@ test("the page follows its file, through a mistake, to a recording", { tag: "@fu
     expect(await timeOf(page)).toBe(900);
 
     copyFileSync(join(ROOT, "examples/etcd/leader-killed.jsonl"), file);
-    await expect(page.locator("header").first()).toContainText("etcd");
+    await expect(page.locator("header").first()).toContainText("The leader is killed");
+    await expect(page.getByRole("region", { name: "Setup" })).toContainText("etcd");
     await page.close();
   } finally {
     server.kill();
