@@ -207,10 +207,8 @@
       const query = new URLSearchParams({ embed: "", ...look });
       const hash = new URLSearchParams({ [/^{/.test(source) ? "json" : "scenario"]: source, open: "watch" });
       const put = (part, name, short = name) => this.getAttribute(name) && part.set(short, this.getAttribute(name));
-      put(query, "controls");
-      put(query, "edits");
-      put(query, "keys");
-      put(query, "data-slide", "slide");
+      // slides.js sets `slide`.
+      for (const name of "controls edits keys slide".split(" ")) put(query, name);
       put(hash, "open");
       put(hash, "at", "t");
       frame.src = `${PAGE}?${query}#${`${hash}`.replaceAll("+", "%20")}`;

@@ -89,7 +89,7 @@
     for (const run of runsOn(SLIDE)) {
       boxes.observe(run);
       if (!run.hasAttribute("fit")) run.setAttribute("fit", "");
-      if (!run.dataset.slide) run.dataset.slide = "yes";
+      if (!run.hasAttribute("slide")) run.setAttribute("slide", "yes");
       if (!run.hasAttribute("keys")) run.setAttribute("keys", "host");
       // reveal.js paints a slide's own background on another element, where the run does not look.
       const theme = ["dark", "light"].find((theme) => run.closest(`section.has-${theme}-background`));
