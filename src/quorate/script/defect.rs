@@ -54,7 +54,10 @@ impl From<Halt> for Defect {
             Cause::Steps => text!("a single step takes too long, as in an endless loop."),
             Cause::Memory => text!("it needs more memory than a script may use."),
             Cause::Depth => text!("its calls or data are nested too deeply, as in an endless recursion."),
-            Cause::NoInterpreter => text!("the interpreter for scripts is not available here."),
+            // The journal tries again without freezing, after which this cannot be the cause.
+            Cause::Frozen | Cause::NoInterpreter => {
+                text!("the interpreter for scripts is not available here.")
+            }
         };
         Self::new(cause, "").at(line)
     }

@@ -1,10 +1,14 @@
 // Runs in the interpreter, beside a script: gives it its `node`, and lists what it does in a step. Each line of the list has
 // a name, a line of the script and JSON values, with tabs between them. `step.rs` checks them.
 
+/** @import { ArrayCache, Serialised } from "./disk.js" */
 /** @typedef {string | {0: number, 1: Rule[]}} Rule A node, or at least so many of these rules. */
 
-/** @param {() => number} lineOfCaller */
-(lineOfCaller) => {
+/**
+ * @param {(callee: Function) => number} lineOfCaller
+ * @param {(disk: unknown, log: unknown) => Serialised} serialise From `disk.js`.
+ */
+(lineOfCaller, serialise) => {
   "use strict";
   const { parse, stringify } = JSON;
   /** @type {Record<string, any>} */
@@ -19,11 +23,13 @@
   /** @type {unknown} */
   let log;
   /** What was last listed. */
-  const listed = { disk: "{}", shown: "{}", log: "null" };
+  const listed = { disk: "{}", shown: "{}", log: "null", cache: /** @type {ArrayCache | undefined} */ (undefined) };
   let lineOfShow = 0;
+  /** Whether `shown` may differ from what was last listed. Objects in it can change at any time. */
+  let mayShowNews = false;
 
   /** @type {(name: string, values: string) => void} */
-  const note = (name, values) => void (calls += `${name}\t${lineOfCaller()}\t${values}\n`);
+  const note = (name, values) => void (calls += `${name}\t${lineOfCaller(note)}\t${values}\n`);
 
   /** @type {(value: unknown) => string} */
   const json = (value) => stringify(value) ?? "null";
@@ -98,12 +104,17 @@
       if (typeof facts !== "object" || !facts) return note("no-facts", json(described(facts)));
       const { role, term } = shown;
       for (const name in facts) {
-        if (name === "log") log = facts.log;
-        else shown[name] = Number.isNaN(facts[name]) ? "NaN" : facts[name];
+        const fact = facts[name];
+        if (name === "log") {
+          log = fact;
+        } else if (fact === undefined || fact !== shown[name]) {
+          shown[name] = Number.isNaN(fact) ? "NaN" : fact;
+          mayShowNews = true;
+        }
       }
       const isNew = role !== shown.role || term !== shown.term;
       if (isNew && !("votes" in facts)) shown.votes = undefined;
-      if (isNew || !lineOfShow) lineOfShow = lineOfCaller();
+      if (isNew || !lineOfShow) lineOfShow = lineOfCaller(lineOfCaller);
     },
     say: printer("say"),
   };
@@ -116,13 +127,26 @@
 
   /** Lists the disk, the log and what is shown, if they have changed. */
   function changes() {
-    const disk = json(node.disk);
-    const isWritten = disk !== listed.disk;
-    if (isWritten) refuseCollections(node.disk, disk, "set-on-disk");
-    let lines = isWritten ? `disk\t0\t${(listed.disk = disk)}\n` : "";
-    // Writing JSON takes most of a step's time, so a log that is `disk.log` is not written twice.
-    const entries = log && log === node.disk?.log ? "disk" : json(log);
-    if (entries !== listed.log || (entries === "disk" && isWritten)) lines += `log\t${lineOfShow}\t${(listed.log = entries)}\n`;
+    const { whole, patch, uncached, log: cache } = serialise(node.disk, log);
+    const written = whole === listed.disk ? undefined : (whole ?? patch);
+    let lines = "";
+    if (written) {
+      refuseCollections(uncached, written, "set-on-disk");
+      lines = `${whole ? "disk" : "patch"}\t0\t${written}\n`;
+      listed.disk = whole ?? "";
+    }
+    if (cache && cache === listed.cache) {
+      if (cache.isChanged) lines += `log\t${lineOfShow}\t[${cache.added}]\t${cache.kept}\n`;
+    } else {
+      // A log that is `disk.log` is not written twice.
+      const entries = log && log === node.disk?.log ? "disk" : json(log);
+      if (entries !== listed.log || (entries === "disk" && written)) lines += `log\t${lineOfShow}\t${entries}\n`;
+      listed.log = cache ? "" : entries;
+      listed.cache = cache;
+    }
+    if (!mayShowNews) return lines;
+    mayShowNews = false;
+    for (const name in shown) mayShowNews ||= shown[name] === Object(shown[name]) || typeof shown[name] === "bigint";
     let facts = json(shown);
     if (facts.includes("{}")) facts = stringify(shown, spelledOut);
     return facts === listed.shown ? lines : `${lines}show\t${lineOfShow}\t${(listed.shown = facts)}\n`;
@@ -139,7 +163,7 @@
     },
     /** @param {string} input The name of a handler, the time, new weights if any, and two arguments. */
     begin(input) {
-      const [name, now, quorums, first, second] = parse(input);
+      const { 0: name, 1: now, 2: quorums, 3: first, 4: second } = parse(input);
       if (name === "throw") throw thrown?.[0];
       if (name === "inspect") return note("state", json(Object.entries(node.state).map(([key, value]) => [key, described(value)])));
       node.now = now / 1000;

@@ -2,12 +2,13 @@
 
 use super::defect::Defect;
 use super::node::Timer;
-use super::sandbox::{Halt, Realm};
+use super::sandbox::{Cause, Halt, Realm};
 use super::step::{Member, Outcome, State};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 const DRIVER: &str = include_str!("driver.js");
+const DISK: &str = include_str!("disk.js");
 
 /// The size of a journal at which its run stops as too long, in bytes.
 const BYTES_MAX: usize = 128 << 20;
@@ -42,10 +43,18 @@ pub(super) struct Page {
 /// Realms, each with the step that it took last. The one that was used last comes last.
 type Realms = Vec<(usize, Realm)>;
 
+/// A script, and how its realms are opened.
+#[derive(Default)]
+struct Program {
+    source: String,
+    /// Whether it has touched an entry that `disk.js` had frozen. New realms then freeze nothing, and write the whole disk.
+    minds_freezing: bool,
+}
+
 /// All steps of a run.
 #[derive(Default)]
 pub(super) struct Journal {
-    source: String,
+    program: Program,
     pages: Vec<Rc<Page>>,
     known: BTreeMap<(Option<usize>, Rc<str>), usize>,
     realms: Realms,
@@ -56,7 +65,7 @@ pub(super) struct Journal {
 
 impl Journal {
     pub(super) fn new(source: &str) -> Self {
-        Self { source: source.to_owned(), ..Self::default() }
+        Self { program: Program { source: source.to_owned(), minds_freezing: false }, ..Self::default() }
     }
 
     pub(super) const fn is_full(&self) -> bool {
@@ -83,7 +92,7 @@ impl Journal {
                 self.realms.remove(0);
             }
             let parts = outcome.effects.len() + outcome.state.timers.len();
-            self.bytes += STEP_BYTES + input.json.len() + EFFECT_BYTES * parts;
+            self.bytes += STEP_BYTES + input.json.len() + outcome.patched_bytes + EFFECT_BYTES * parts;
             self.pages.push(Rc::new(Page { number, earlier, input: input.json, outcome }));
         }
         Rc::clone(&self.pages[number])
@@ -109,18 +118,20 @@ impl Journal {
             ));
         }
         let (realm, missed) = nearest(&mut self.realms, &self.pages, earlier);
-        let mut realm = replayed(realm, &missed, &self.source)?;
-        let list = realm.call(&input.json)?;
+        let answer = self.program.call(realm, &missed, &input.json);
+        let Answer { realm, list, thrown } = match answer {
+            Err(Halt { cause: Cause::Frozen, .. }) => {
+                self.program.call(None, &nearest(&mut Vec::new(), &self.pages, earlier).1, &input.json)
+            }
+            answer => answer,
+        }?;
         self.bytes += list.len();
         outcome.read(&list)?;
         if earlier.is_none() {
             let mut missing = list.lines().filter_map(|call| call.strip_prefix("missing\t0\t"));
-            missing.try_for_each(|handler| refuse_unexported(handler, &self.source))?;
+            missing.try_for_each(|handler| refuse_unexported(handler, &self.program.source))?;
         }
-        if list.lines().next_back().is_some_and(|call| call.starts_with("thrown")) {
-            realm.call(r#"["throw"]"#)?;
-        }
-        Ok(realm)
+        thrown.map_or(Ok(realm), |halt| Err(halt.into()))
     }
 
     /// The fields of `node.state` after a step, as texts; `None` if that takes too long, or fails.
@@ -130,8 +141,10 @@ impl Journal {
         if missed.len() > INSPECTED_MAX {
             return None;
         }
-        let mut realm = replayed(realm, &missed, &self.source).ok()?;
-        let list = realm.call(r#"["inspect"]"#).ok()?;
+        let Answer { realm, list, .. } = match self.program.call(realm, &missed, r#"["inspect"]"#) {
+            Err(Halt { cause: Cause::Frozen, .. }) => return self.state(page),
+            answer => answer.ok()?,
+        };
         self.inspected = vec![(number, realm)];
         let fields = list.lines().find_map(|call| call.strip_prefix("state\t")?.split_once('\t'))?;
         serde_json::from_str(fields.1).ok()
@@ -178,10 +191,35 @@ fn nearest<'a>(
     (None, missed)
 }
 
-fn replayed(realm: Option<Realm>, missed: &[&str], source: &str) -> Result<Realm, Halt> {
-    let mut realm = realm.map_or_else(|| Realm::open(DRIVER, source), Ok)?;
-    missed.iter().rev().try_for_each(|input| realm.call(input).map(drop))?;
-    Ok(realm)
+/// What a realm has done with an input.
+struct Answer {
+    realm: Realm,
+    list: String,
+    /// The error that has ended the list.
+    thrown: Option<Halt>,
+}
+
+impl Program {
+    /// Hands a realm, or else a new one, the inputs that it has missed and then `input`. After [`Cause::Frozen`],
+    /// a new realm will not halt for that cause.
+    fn call(&mut self, realm: Option<Realm>, missed: &[&str], input: &str) -> Result<Answer, Halt> {
+        let answer = realm.map_or_else(|| self.open(), Ok).and_then(|mut realm| {
+            missed.iter().rev().try_for_each(|input| realm.call(input).map(drop))?;
+            let list = realm.call(input)?;
+            let has_thrown = list.ends_with("thrown\t0\t\n");
+            match has_thrown.then(|| realm.call(r#"["throw"]"#).err()).flatten() {
+                Some(halt @ Halt { cause: Cause::Frozen, .. }) => Err(halt),
+                thrown => Ok(Answer { realm, list, thrown }),
+            }
+        });
+        self.minds_freezing |= matches!(answer, Err(Halt { cause: Cause::Frozen, .. }));
+        answer
+    }
+
+    fn open(&self) -> Result<Realm, Halt> {
+        let freeze = if self.minds_freezing { "() => false" } else { "freeze" };
+        Realm::open(&format!("(line, freeze) => ({DRIVER})(line, ({DISK})({freeze}))"), &self.source)
+    }
 }
 
 impl std::fmt::Debug for Journal {

@@ -75,17 +75,20 @@ pub(super) fn plain(value: &Json) -> String {
     value.as_str().map_or_else(|| value.to_string(), str::to_owned)
 }
 
-/// The log with these entries, which shares its memory with the log before, and the number of entries that both begin with.
-pub(super) fn log(entries: Json, before: Option<&Log>) -> Result<(Log, Index), Defect> {
+/// The log with the first `kept` entries of the log before, whose memory it shares, and then these. Also returns the number of
+/// entries that both begin with.
+pub(super) fn log(kept: Index, entries: Json, before: Option<&Log>) -> Result<(Log, Index), Defect> {
     let Json::Array(entries) = entries else {
         return Err(Defect::new(text!("the `log` of `show` is an array, not {detail}."), entries));
     };
     let (entries, mut log): (Vec<Entry>, _) =
         (entries.into_iter().map(entry).collect(), before.cloned().unwrap_or_default());
-    let same = log.iter_from(Index(1)).zip(&entries).take_while(|(old, new)| old == new).count();
-    log.truncate(Index(same as u32));
-    entries[same..].iter().for_each(|entry| log.push(*entry));
-    Ok((log, Index(same as u32)))
+    let kept = kept.min(log.last_index());
+    let repeated = log.iter_from(kept + 1).zip(&entries).take_while(|(old, new)| old == new).count();
+    let same = kept + repeated as u32;
+    log.truncate(same);
+    entries[repeated..].iter().for_each(|entry| log.push(*entry));
+    Ok((log, same))
 }
 
 fn entry(mut entry: Json) -> Entry {

@@ -7,6 +7,8 @@ use super::shown::{self, Shown, plain};
 use super::spec::{COMPUTED, COMPUTED_TIMERS, DEFECTIVE, Why};
 use super::wire::{self, parse};
 use crate::model::{Effect, Fact, Index, Log, NodeId, Quote, Span, SpanRange, Spec, Witness};
+use serde_json::Value as Json;
+use std::iter::repeat_n;
 use std::rc::Rc;
 
 /// The most calls of `node` and `console` in a step.
@@ -55,6 +57,8 @@ pub(super) struct Member {
 pub(super) struct Outcome {
     pub(super) state: State,
     pub(super) effects: Vec<Effect<Script>>,
+    /// The size of a disk that the list has only as a patch.
+    pub(super) patched_bytes: usize,
     /// The texts that the effects refer to.
     quotes: Vec<Quote>,
     member: Member,
@@ -67,8 +71,15 @@ impl Outcome {
     /// A step that has done nothing yet. `fired` is the timer that causes it, if one does.
     pub(super) fn new(member: Member, state: State, fired: Option<Timer>) -> Self {
         let settled = state.commit();
-        let mut step =
-            Self { state, effects: Vec::new(), quotes: Vec::new(), member, settled, line_of_show: 0 };
+        let mut step = Self {
+            state,
+            effects: Vec::new(),
+            patched_bytes: 0,
+            quotes: Vec::new(),
+            member,
+            settled,
+            line_of_show: 0,
+        };
         if let Some(place) = step.state.timers.iter().position(|running| Some(running.timer) == fired) {
             let Running { name, line, .. } = step.state.timers.remove(place);
             step.quote(Why::Timeout, line, name.trim_matches('"'));
@@ -106,18 +117,17 @@ impl Outcome {
                     (NodeId::all(nodes).filter(|to| *to != me), Body::read(first, line, spec)?);
                 self.effects.extend(others.map(|to| Effect::Send { to, message: body.clone() }));
             }
-            "disk" if is_large => {
-                return Err(Defect::new(text!("`node.disk` is larger than {detail} KB."), VALUE_KB_MAX));
+            "disk" => self.persist(first)?,
+            "patch" => {
+                let json = patched(&self.state.disk.0, first).ok_or_else(|| misuse(name, ""))?;
+                self.patched_bytes += json.len();
+                self.persist(&json)?;
             }
             _ if is_large => {
                 return Err(Defect::new(
                     text!("it passes on a value of more than {detail} KB."),
                     VALUE_KB_MAX,
                 ));
-            }
-            "disk" => {
-                self.state.disk = Disk(first.into());
-                self.effects.push(Effect::Persist(self.state.disk.clone()));
             }
             "log" if first == "null" => self.state.log = None,
             "log" => {
@@ -127,7 +137,8 @@ impl Outcome {
                     }
                     _ => parse(first)?,
                 };
-                let (log, same) = shown::log(entries, self.state.log.as_deref())?;
+                let kept = Index(second.parse().unwrap_or(0));
+                let (log, same) = shown::log(kept, entries, self.state.log.as_deref())?;
                 (self.state.log, self.settled) = (Some(Rc::new(log)), self.settled.min(same));
             }
             "show" => {
@@ -144,6 +155,18 @@ impl Outcome {
             "print" => self.quote(Why::Print, line, &unquoted(first)),
             "thrown" | "missing" => {}
             _ => return Err(misuse(name, first)),
+        }
+        Ok(())
+    }
+
+    /// Writes the disk, if it has changed: the driver cannot tell an entry from an equal one that has replaced it.
+    fn persist(&mut self, json: &str) -> Result<(), Defect> {
+        if json.len() > VALUE_KB_MAX * 1024 {
+            return Err(Defect::new(text!("`node.disk` is larger than {detail} KB."), VALUE_KB_MAX));
+        }
+        if *self.state.disk.0 != *json {
+            self.state.disk = Disk(json.into());
+            self.effects.push(Effect::Persist(self.state.disk.clone()));
         }
         Ok(())
     }
@@ -228,6 +251,27 @@ impl Outcome {
         // The line in which a loop is stopped may differ between interpreters, so it stays out of the trace.
         self.because(Why::Stop, 0);
     }
+}
+
+/// The text that a patch of `disk.js` makes of the one `before`. It ends early once it is too large for a disk.
+fn patched(before: &str, patch: &str) -> Option<String> {
+    let is_ascii = before.is_ascii();
+    // JavaScript counts units of UTF-16.
+    let offset = |units: &Json| {
+        let units = wire::whole(units)? as usize;
+        if is_ascii {
+            return Some(units);
+        }
+        before.char_indices().flat_map(|(at, c)| repeat_n(at, c.len_utf16())).nth(units)
+    };
+    let mut after = String::with_capacity(before.len() + patch.len());
+    for piece in parse(patch).ok()?.as_array()? {
+        after += piece.as_str().or_else(|| before.get(offset(&piece[0])?..offset(&piece[1])?))?;
+        if after.len() > VALUE_KB_MAX * 1024 {
+            break;
+        }
+    }
+    Some(after)
 }
 
 fn unquoted(json: &str) -> String {

@@ -68,6 +68,8 @@ pub(crate) enum Cause {
     Steps,
     Memory,
     Depth,
+    /// It was about to learn that the driver has frozen an object. That is no fault of the script.
+    Frozen,
     NoInterpreter,
 }
 
@@ -80,6 +82,7 @@ impl Halt {
             Some("steps") => Cause::Steps,
             Some("memory") => Cause::Memory,
             Some("depth") => Cause::Depth,
+            Some("frozen") => Cause::Frozen,
             Some("error") => Cause::Error(words.next().unwrap_or_default().to_owned()),
             _ => Cause::NoInterpreter,
         };
@@ -109,9 +112,9 @@ pub(crate) struct Realm {
 }
 
 impl Realm {
-    /// Evaluates `driver`, an expression `(lineOfCaller) => ({ load(exports), begin(text), end() })`, then the
-    /// module `source`, whose exports go to `load`.
-    pub(crate) fn open(driver: &'static str, source: &str) -> Result<Self, Halt> {
+    /// Evaluates `driver`, an expression `(lineOfCaller, freeze) => ({ load(exports), begin(text), end() })`,
+    /// then the module `source`, whose exports go to `load`.
+    pub(crate) fn open(driver: &str, source: &str) -> Result<Self, Halt> {
         if let Some((before, _)) = source.split_once('\0') {
             let cause = Cause::Error("SyntaxError: unexpected NUL character".to_owned());
             return Err(Halt { cause, line: before.split('\n').count() as u32 });

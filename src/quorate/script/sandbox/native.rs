@@ -81,7 +81,7 @@ impl Native {
         runtime.set_interrupt_handler(Some(Box::new(move || polled.poll())));
         runtime.set_host_promise_rejection_tracker(Some(Box::new(
             move |ctx, promise, reason, is_handled| {
-                notify(
+                notify::<()>(
                     &ctx,
                     &tracking,
                     if is_handled { "onHandled" } else { "onRejected" },
@@ -131,11 +131,10 @@ fn harden<'js>(ctx: &Ctx<'js>, watchdog: &Rc<Watchdog>, driver: &str) -> rquickj
     ctx.store_userdata(hooks).map_err(|_| Error::Unknown)?;
     // Unlike functions in JavaScript, these two are called even when the stack is full.
     let before = Function::new(ctx.clone(), move |ctx: Ctx<'js>| {
-        notify(&ctx, &before, "beforeTrace", ());
-        frames
+        notify(&ctx, &before, "beforeTrace", ()).unwrap_or(frames)
     })?;
     let after = Function::new(ctx.clone(), move |ctx: Ctx<'js>, error: Value<'js>, sites: Value<'js>| {
-        notify(&ctx, &after, "afterTrace", (error, sites.clone()));
+        notify::<()>(&ctx, &after, "afterTrace", (error, sites.clone()));
         if after.is_stopping() {
             unwind(&ctx, &sites)?;
         }
@@ -175,9 +174,19 @@ fn invoke<'js, T: FromJs<'js>>(
 }
 
 /// Invokes a hook that throws nothing by itself: if it fails, the stack or the memory is full.
-fn notify<'js>(ctx: &Ctx<'js>, watchdog: &Watchdog, hook: &str, arguments: impl IntoArgs<'js>) {
-    if !watchdog.is_stopping() && invoke::<()>(ctx, hook, arguments).is_err() {
+fn notify<'js, T: FromJs<'js>>(
+    ctx: &Ctx<'js>,
+    watchdog: &Watchdog,
+    hook: &str,
+    arguments: impl IntoArgs<'js>,
+) -> Option<T> {
+    if watchdog.is_stopping() {
+        return None;
+    }
+    let result = invoke(ctx, hook, arguments).ok();
+    if result.is_none() {
         let message = ctx.catch().as_exception().and_then(|error| error.message()).unwrap_or_default();
         watchdog.stop(if message.contains("call stack") { "depth" } else { "memory" });
     }
+    result
 }

@@ -6,13 +6,14 @@
 /** @typedef {{ getFileName(): string, getLineNumber(): number }[] | null | undefined} Sites A stack, innermost first. */
 /** @typedef {{ load(exports: object): void, begin(text: string): void, end(): string }} Driver */
 
-(/** @type {(limit: "steps" | "memory" | "depth") => void} */ stop) => {
+(/** @type {(limit: "steps" | "memory" | "depth" | "frozen") => void} */ stop) => {
   "use strict";
   /** @type {any} */
   const global = globalThis;
   const { Error, InternalError, Math, String } = global;
   const { apply, defineProperty, getOwnPropertyDescriptor, getPrototypeOf } = Reflect;
-  const { isError } = Error;
+  const { captureStackTrace, isError } = Error;
+  const { freeze: freezeObject } = Object;
   const { repeat, slice, toWellFormed } = String.prototype;
   const sitesOf = /** @type {() => Sites} */ (getOwnPropertyDescriptor(Error.prototype, "stack")?.get);
   const allocate = repeat.bind(" ");
@@ -29,7 +30,10 @@
   /** @type {Sites} */
   let thrownAt = null;
   let work = 0;
-  let isLocating = false;
+  /** How many frames are traced for `lineOfCaller`; 0 at other times. */
+  let locating = 0;
+  let mayFreeze = true;
+  let hasFrozen = false;
   let isEvaluated = false;
 
   /** @param {any} owner @param {string} names @param {string} advice */
@@ -77,6 +81,36 @@
     }
   }
 
+  /**
+   * Freezes an object of the script, if that is still allowed. The script must never learn of it. A write to the object throws,
+   * and all other ways to tell are behind `revealing`. At either, the realm halts, and the host runs the script
+   * again from its start, without freezing.
+   * @param {object} value
+   */
+  function freeze(value) {
+    if (!mayFreeze) return false;
+    freezeObject(value);
+    return (hasFrozen = true);
+  }
+
+  function stopFreezing() {
+    mayFreeze = false;
+    if (hasFrozen) stop("frozen");
+  }
+
+  /** Watches built-ins that tell a frozen object from others, or fail to write to it in silence. @param {any} owner @param {string} names */
+  function revealing(owner, names) {
+    for (const name of names.split(" ")) {
+      const builtIn = owner[name];
+      defineProperty(owner, name, {
+        get: () => (stopFreezing(), builtIn),
+        set(value) {
+          defineProperty(this, name, { value, writable: true, enumerable: this !== owner, configurable: true });
+        },
+      });
+    }
+  }
+
   /** @param {Sites} sites */
   function lineOf(sites) {
     for (let index = 0; sites && index < sites.length; index++) {
@@ -85,17 +119,24 @@
     return 0;
   }
 
-  function lineOfCaller() {
-    let error;
+  /** The script's line among some frames of the stack, from the caller of `callee` on. @param {Function} callee @param {number} frames */
+  function locate(callee, frames) {
+    const traced = { stack: /** @type {Sites} */ (null) };
     try {
-      isLocating = true;
+      locating = frames;
+      captureStackTrace(traced, callee);
       // QuickJS keeps the last trace until something is caught, and meanwhile traces no `throw` of a plain value.
-      throw (error = new Error());
+      throw traced;
     } catch (failure) {
-      if (!error) stop(limitOf(failure) ?? "memory");
+      if (failure !== traced) stop(limitOf(failure) ?? "memory");
     }
-    isLocating = false;
-    return lineOf(apply(sitesOf, error, []));
+    locating = 0;
+    return lineOf(traced.stack);
+  }
+
+  /** Each frame takes time, and the script is mostly the caller of the caller. @param {Function} callee A function that is running. */
+  function lineOfCaller(callee) {
+    return locate(callee, 2) || locate(callee, hooks.frames);
   }
 
   /** The limit that a thrown value stands for, if any. @param {any} error */
@@ -103,9 +144,10 @@
     try {
       // Without memory for an error, QuickJS throws null.
       if (error === null) allocate(1 << 20);
+      // The reserve stays free in this case, as `stop` needs memory too.
+      if (isError(error) && getPrototypeOf(error) === InternalError.prototype) return "memory";
       hooks.reserve = allocate(RESERVE_BYTES);
       if (!isError(error)) return null;
-      if (getPrototypeOf(error) === InternalError.prototype) return "memory";
       const message = getOwnPropertyDescriptor(error, "message")?.value;
       return message === "Maximum call stack size exceeded" || message === "stack overflow" ? "depth" : null;
     } catch (failure) {
@@ -130,28 +172,33 @@
 
     /**
      * QuickJS traces the stack of whatever is thrown; `before` and `after` are the host's ways to the two hooks for that.
-     * @param {(line: () => number) => Driver} makeDriver @param {Function} [before] @param {Function} [after]
+     * @param {(line: typeof lineOfCaller, freezes: typeof freeze) => Driver} makeDriver @param {Function} [before] @param {Function} [after]
      */
     start(makeDriver, before, after) {
       Error.stackTraceLimit = { __proto__: null, valueOf: before ?? (() => hooks.beforeTrace()) };
       Error.prepareStackTrace = after ?? ((/** @type {unknown} */ error, /** @type {Sites} */ sites) => hooks.afterTrace(error, sites));
       for (const name of ["stackTraceLimit", "prepareStackTrace", "captureStackTrace"]) delete Error[name];
       defineProperty(Error.prototype, "stack", { value: "", writable: true });
-      driver = makeDriver(lineOfCaller);
+      driver = makeDriver(lineOfCaller, freeze);
+      revealing(Object, "getOwnPropertyDescriptor getOwnPropertyDescriptors isExtensible isFrozen isSealed");
+      // Code that is compiled from a text need not be strict.
+      for (const kind of [() => {}, async () => {}, function* () {}, async function* () {}]) revealing(getPrototypeOf(kind), "constructor");
+      revealing(global, "Function Reflect eval");
     },
     beforeTrace() {
-      if (!isLocating) hooks.reserve = "";
-      return hooks.frames;
+      if (!locating) hooks.reserve = "";
+      return locating || hooks.frames;
     },
     /** @param {unknown} error @param {Sites} sites */
     afterTrace(error, sites) {
-      if (isLocating) return sites;
+      if (locating) return sites;
       const limit = limitOf(error);
       if (limit) {
         hooks.stoppedAt ??= sites;
         stop(limit);
-      } else if (lineOf(sites)) {
-        thrownAt = sites;
+      } else {
+        if (lineOf(sites)) thrownAt = sites;
+        stopFreezing();
       }
       return sites;
     },
@@ -187,7 +234,7 @@
       }
       return `error ${line} ${apply(toWellFormed, apply(slice, text, [0, MESSAGE_MAX]), [])}`;
     },
-    lineOfStop: () => (hooks.stoppedAt ? lineOf(hooks.stoppedAt) : lineOfCaller()),
+    lineOfStop: () => (hooks.stoppedAt ? lineOf(hooks.stoppedAt) : lineOfCaller(lineOfCaller)),
   };
 
   delete global.InternalError;
@@ -202,6 +249,17 @@
   meter(Array.prototype, "concat copyWithin fill flat flatMap join reverse slice sort splice toLocaleString toReversed toSorted toSpliced with", 4);
   meter(Array.prototype, "includes indexOf lastIndexOf shift unshift", 1);
   meter(String.prototype, "includes indexOf lastIndexOf normalize padEnd padStart repeat replace replaceAll split toLowerCase toUpperCase", 1);
-  meter(JSON, "parse stringify", 4);
+  // Every event calls these two several times, so they do without lists of arguments.
+  const { parse, stringify } = JSON;
+  global.JSON.parse = (/** @type {string} */ text, /** @type {any} */ reviver) => {
+    if (typeof text === "string") charge(4 * text.length);
+    return parse(text, reviver);
+  };
+  global.JSON.stringify = (/** @type {unknown} */ value, /** @type {any} */ replacer, /** @type {any} */ space) => {
+    if (work > WORK_MAX) charge(0);
+    const text = stringify(value, replacer, space);
+    if (text) work += 4 * text.length;
+    return text;
+  };
   return hooks;
 };
