@@ -141,6 +141,85 @@ fn an_election_of_another_design_is_judged_alike() {
     assert_eq!(failure(&forgetful, "forgetful").0.property.as_deref(), Some("election-safety"));
 }
 
+/// A solution that is built differently from the reference.
+fn other_solution(id: &str) -> Scenario {
+    let log = include_str!("other-log.js");
+    let source = match id {
+        "register" => include_str!("other-register.js"),
+        "weighted-vote" => include_str!("other-weighted-vote.js"),
+        "election" => include_str!("other-election.js"),
+        "log" => log,
+        _ => &log.replace("exercise: log", "exercise: reads").replace("IN_LOG = true", "IN_LOG = false"),
+    };
+    assert_eq!(exercise_of(source), Some(exercise(id)));
+    Scenario::of_script(source).expect("a scenario")
+}
+
+/// The sentence with which a script fails its checks, its directed schedules and some random ones.
+fn sampled(scenario: &Scenario, seed: u32, schedules: u32) -> Option<String> {
+    let mut test = Test::sample(scenario, seed, schedules);
+    while test.advance() {}
+    test.report().failure.map(|failure| failure.sentence.en)
+}
+
+/// Each seed runs all checks. Together they try about as many random schedules as one test.
+#[test]
+#[ignore = "slow: runs with `cargo xtask test --full`"]
+fn both_solutions_of_each_exercise_pass_on_twenty_seeds() {
+    for exercise in EXERCISES {
+        for (name, solution) in
+            [("reference", exercise.solution(Lang::En)), ("other", other_solution(exercise.id))]
+        {
+            for seed in 0..20 {
+                assert_eq!(sampled(&solution, seed, 16), None, "{}, {name}, seed {seed}", exercise.id);
+            }
+        }
+    }
+}
+
+#[test]
+fn a_leader_may_resume_its_term_after_a_restart() {
+    let resumes = [
+        [
+            "??= 0;\n  follow(node);",
+            "??= 0; if (node.disk.led === node.disk.term) lead(node); else follow(node);",
+        ],
+        ["role = \"leader\";", "role = \"leader\"; node.disk.led = node.disk.term;"],
+    ];
+    assert_eq!(sampled(&changed(&exercise("election").solution(Lang::En), &resumes), 0, 0), None);
+}
+
+/// With the first seed of one check, the given election splits its vote four times in a row.
+#[test]
+fn bad_luck_with_one_seed_is_no_failure() {
+    let waits = [["round });\n  replicate(node);", "round });"]];
+    assert_eq!(sampled(&changed(&exercise("reads").solution(Lang::En), &waits), 0, 0), None);
+}
+
+#[test]
+fn failures_say_what_happened() {
+    let said = |id, old, new| {
+        sampled(&changed(&exercise(id).solution(Lang::En), &[[old, new]]), 0, 0).expect("a failure")
+    };
+    let assert_has = |sentence: String, parts: &[&str]| {
+        assert!(parts.iter().all(|part| sentence.contains(part)), "{sentence}");
+    };
+    assert_has(
+        said("register", "??= {}", "= {}"),
+        &["Client 1 wrote a to x", "S1 restarted", "Client 2 then read nothing from x"],
+    );
+    assert_has(
+        said("register", "op.to;\n    node.reply(id, {});", "op.to;"),
+        &["asked to compare-and-set x from", "had no answer"],
+    );
+    assert_has(
+        said("weighted-vote", "decide(node, body.value);", ""),
+        &["S2 shows no decision, S3 has decided a"],
+    );
+    let deaf = said("election", "if (body.term > ", "if (state.role === 'leader') return; if (body.term > ");
+    assert_has(deaf, &["S1 leads term 1"]);
+}
+
 #[test]
 fn a_forgotten_vote_is_told_step_by_step_and_the_solution_mends_its_run() {
     let solution = exercise("election").solution(Lang::En);

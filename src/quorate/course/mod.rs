@@ -1,6 +1,6 @@
 //! A course in five exercises, whose solutions are [scripts](crate::script), and the test of a script.
 //!
-//! A [`Test`] runs the scenarios of an exercise (`suites/`), searches for a schedule that violates a property, and
+//! A [`Test`] runs the scenarios of an exercise (`suites/`), searches directed and then random schedules for a violation, and
 //! shrinks the shortest one that it finds. It sees only what nodes show and what clients are told, so a solution may
 //! have any messages and timers.
 //!
@@ -13,6 +13,7 @@
 
 crate::model::translations!(crate::course);
 
+mod account;
 mod report;
 mod suite;
 mod test;

@@ -1,5 +1,6 @@
 //! The progress and the result of a test.
 
+use super::account;
 use crate::model::{Span, Time, Violation};
 use crate::scenario::{Claim, DURATION_LEAST, Scenario, TEXT_MAX, TITLE_MAX, What, Words, to_json, words};
 use crate::search::end_at;
@@ -48,7 +49,8 @@ pub struct Failure {
 impl Failure {
     pub(super) fn of_violation(scenario: &Scenario, violation: &Violation) -> Self {
         let Violation { property, at, witness, .. } = violation;
-        let sentence = Words::each(|lang| witness.sentence(lang));
+        let sentence = account::history(scenario, witness, *at)
+            .unwrap_or_else(|| Words::each(|lang| witness.sentence(lang)));
         let mut told = told(scenario, &property.name.into(), &sentence, *at);
         told.claims.push(Claim::once(What::Violated(Some(property))));
         Self { sentence, document: to_json(&told), property: Some(property.id.to_owned()), at_us: at.0 }

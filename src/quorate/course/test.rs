@@ -1,6 +1,6 @@
 //! The test of a script, in slices: its scenarios, a search, and the shrinking of a failure.
 
-use super::suite::Suite;
+use super::suite::{Requirement, Suite};
 use super::trial::{SLICE, Trial, Verdict};
 use super::{Check, Failure, TestReport};
 use crate::model::{Span, Time, Violation};
@@ -12,6 +12,9 @@ use crate::sim::{Intervention, Progress, Which};
 const SCHEDULES_AFTER: u32 = 48;
 /// The most simplifications that are tried.
 const TRIES_MAX: u32 = 150;
+/// A missed deadline may be bad luck, such as several split votes in a row. Its check is then run with other seeds, until
+/// it has passed or failed this many times.
+const RUNS_TO_DECIDE: u64 = 3;
 
 /// A test in progress. The same scenario always gives the same result.
 pub struct Test {
@@ -26,6 +29,16 @@ pub struct Test {
     shortest: Option<Box<Found>>,
     /// The first failure that is no violation. A violation is shown rather than this.
     unmet: Option<Failure>,
+    /// The runs of the present check, once it has missed a deadline.
+    retrial: Option<Retrial>,
+    /// What is added to every seed.
+    seed: u64,
+}
+
+struct Retrial {
+    first: Failure,
+    missed: u64,
+    met: u64,
 }
 
 enum Stage {
@@ -44,25 +57,35 @@ impl Test {
     /// and around it.
     #[must_use]
     pub fn new(scenario: &Scenario) -> Self {
+        Self::sample(scenario, 0, u32::MAX)
+    }
+
+    /// The same test with other seeds, and with at most so many random schedules.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn sample(scenario: &Scenario, seed: u32, schedules: u32) -> Self {
         let mut report = TestReport::default();
         let suite = Suite::of(scenario).unwrap_or_else(|why| {
             let named = Scenario { title: words!("The exercise is known"), ..scenario.clone() };
             report.failure = Some(Failure::of_check(&named, why, Time(scenario.duration.0)));
-            Suite { checks: Vec::new(), around: Vec::new(), schedules: 0, is_exercise: false }
+            Suite::default()
         });
-        let names = suite.checks.iter().map(|check| check.title.clone()).chain([search_name()]);
+        let names = suite.checks.iter().map(|check| check.scenario.title.clone()).chain([search_name()]);
         report.checks = names.map(|name| Check { name, passed: None }).collect();
-        report.total = suite.schedules;
-        let stage = check(&suite, 0).unwrap_or(Stage::Done);
-        Self {
-            limit: suite.schedules,
+        report.total = suite.directed.len() as u32 + suite.schedules.min(schedules);
+        let mut test = Self {
+            limit: report.total,
             suite,
             report,
-            stage,
+            stage: Stage::Done,
             schedules: Vec::new(),
             shortest: None,
             unmet: None,
-        }
+            retrial: None,
+            seed: u64::from(seed) << 32,
+        };
+        test.stage = test.check(0).unwrap_or(Stage::Done);
+        test
     }
 
     /// Does a slice of the work. Returns whether there is more.
@@ -70,8 +93,13 @@ impl Test {
         match &mut self.stage {
             Stage::Running(place, trial) => {
                 if let (place, Some(verdict)) = (*place, trial.advance()) {
-                    self.note(place, verdict);
-                    self.stage = self.stage_after(place);
+                    self.stage = match self.over_seeds(place, verdict) {
+                        Some(verdict) => {
+                            self.note(place, verdict);
+                            self.stage_after(place)
+                        }
+                        None => self.check(place).unwrap_or(Stage::Done),
+                    };
                 }
             }
             Stage::Shrinking(shrinker) => {
@@ -94,6 +122,31 @@ impl Test {
         TestReport { is_shrinking: matches!(self.stage, Stage::Shrinking(_)), ..self.report.clone() }
     }
 
+    /// The stage that runs a check, with a seed that it has not had yet; `None` after the last check.
+    fn check(&self, place: usize) -> Option<Stage> {
+        let mut check: Requirement = self.suite.checks.get(place)?.clone();
+        let runs = self.retrial.as_ref().map_or(0, |retrial| retrial.missed + retrial.met);
+        check.scenario.seed = check.scenario.seed.wrapping_add(self.seed + runs);
+        Some(Stage::Running(place, Box::new(Trial::new(check, self.suite.is_exercise))))
+    }
+
+    /// The verdict of a check after one more of its runs; `None` if it needs another.
+    fn over_seeds(&mut self, place: usize, verdict: Verdict) -> Option<Verdict> {
+        let retrial = match (self.retrial.take(), verdict) {
+            (None, Verdict::Late(first)) if place < self.suite.checks.len() => {
+                Retrial { first, missed: 1, met: 0 }
+            }
+            (Some(retrial), Verdict::Late(_)) => Retrial { missed: retrial.missed + 1, ..retrial },
+            (Some(retrial), Verdict::Passed) => Retrial { met: retrial.met + 1, ..retrial },
+            (_, verdict) => return Some(verdict),
+        };
+        if retrial.missed == RUNS_TO_DECIDE {
+            return Some(Verdict::Late(retrial.first));
+        }
+        self.retrial = Some(retrial).filter(|retrial| retrial.met < RUNS_TO_DECIDE);
+        self.retrial.is_none().then_some(Verdict::Passed)
+    }
+
     fn note(&mut self, place: usize, verdict: Verdict) {
         let is_search = place == self.suite.checks.len();
         self.report.tried += u32::from(is_search);
@@ -109,7 +162,7 @@ impl Test {
                 self.shortest =
                     self.shortest.take().into_iter().chain([found]).min_by_key(|it| it.violation.event);
             }
-            Verdict::Unmet(failure) => _ = self.unmet.get_or_insert(failure),
+            Verdict::Unmet(failure) | Verdict::Late(failure) => _ = self.unmet.get_or_insert(failure),
             Verdict::Fatal(failure) => *shown = Some(failure),
         }
         checks[place].passed = Some(false);
@@ -120,11 +173,11 @@ impl Test {
         if self.report.failure.is_some() {
             return Stage::Done;
         }
-        if let Some(stage) = check(&self.suite, place + 1) {
+        if let Some(stage) = self.check(place + 1) {
             return stage;
         }
         if self.report.tried < self.limit {
-            let trial = Trial::new(self.next_schedule(), self.suite.is_exercise);
+            let trial = Trial::new(self.next_schedule().into(), self.suite.is_exercise);
             return Stage::Running(self.suite.checks.len(), Box::new(trial));
         }
         if let Some(found) = &self.shortest {
@@ -135,8 +188,12 @@ impl Test {
     }
 
     fn next_schedule(&mut self) -> Scenario {
-        let (tried, around) = (self.report.tried as usize, &self.suite.around);
-        self.schedules.extend(around.get(tried).map(|scenario| Schedules::new(scenario, tried as u64)));
+        let Suite { directed, around, .. } = &self.suite;
+        let Some(tried) = (self.report.tried as usize).checked_sub(directed.len()) else {
+            return Scenario { title: search_name(), ..directed[self.report.tried as usize].clone() };
+        };
+        self.schedules
+            .extend(around.get(tried).map(|scenario| Schedules::new(scenario, self.seed + tried as u64)));
         let schedule = self.schedules[tried % around.len()].brief((tried / around.len()) as u64);
         Scenario { title: search_name(), ..schedule }
     }
@@ -145,8 +202,10 @@ impl Test {
 /// The failure of a shrunk run. Its first picture would already show what was moved to 0 ms, so all begins a little
 /// later, if the violation stays.
 fn with_lead_in(run: &Scenario, violation: &Violation) -> Failure {
-    let fails = |run| {
-        Trial::new(run, false).violation().filter(|found| found.violation.property == violation.property)
+    let fails = |run: Scenario| {
+        Trial::new(run.into(), false)
+            .violation()
+            .filter(|found| found.violation.property == violation.property)
     };
     match fails(postponed(run, Span::ms(10))).map(|later| fails(undisturbed(&later)).unwrap_or(later)) {
         Some(found) => Failure::of_violation(&found.scenario, &found.violation),
@@ -171,10 +230,4 @@ fn undisturbed(Found { scenario, violation, .. }: &Found) -> Scenario {
     }
     scenario.interventions.truncate(INTERVENTIONS_MAX);
     scenario
-}
-
-/// The stage that runs a scenario of a suite; `None` after the last.
-fn check(suite: &Suite, place: usize) -> Option<Stage> {
-    let trial = Trial::new(suite.checks.get(place)?.clone(), suite.is_exercise);
-    Some(Stage::Running(place, Box::new(trial)))
 }

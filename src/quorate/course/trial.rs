@@ -1,8 +1,9 @@
 //! One run of a test, and its verdict.
 
-use super::Failure;
+use super::suite::Requirement;
+use super::{Failure, account};
 use crate::model::{Op, Outcome, Time};
-use crate::scenario::{Census, Claim, Kept, Scenario, What, Words, words};
+use crate::scenario::{Census, Claim, Kept, Scenario, What, words};
 use crate::search::Found;
 use crate::sim::{Cluster, Progress};
 
@@ -16,6 +17,8 @@ pub(super) enum Verdict {
     Violated(Box<Found>),
     /// No property is violated, but something else is not as required.
     Unmet(Failure),
+    /// A deadline of an exercise is missed, which may not happen with another seed.
+    Late(Failure),
     /// A node has stopped, or floods the run. The test ends, as each further run could take as long as the limits allow.
     Fatal(Failure),
 }
@@ -24,11 +27,12 @@ pub(super) struct Trial {
     scenario: Scenario,
     run: Box<dyn Cluster>,
     is_exercise: bool,
+    ends_with_one_leader: bool,
 }
 
 impl Trial {
-    pub fn new(scenario: Scenario, is_exercise: bool) -> Self {
-        Self { run: scenario.run(), scenario, is_exercise }
+    pub fn new(Requirement { scenario, ends_with_one_leader }: Requirement, is_exercise: bool) -> Self {
+        Self { run: scenario.run(), scenario, is_exercise, ends_with_one_leader }
     }
 
     /// Computes a slice of the run. Returns the verdict once there is one.
@@ -44,16 +48,12 @@ impl Trial {
                 violation,
             })));
         }
-        let unmet = match progress {
-            Progress::Done => self.refusal().or_else(|| self.false_claim()),
-            Progress::Running if !self.is_exercise || self.run.trace().events() <= EVENTS_MAX => return None,
-            Progress::Running | Progress::TooLong => return Some(Verdict::Fatal(self.flood())),
-        };
-        Some(
-            unmet.map_or(Verdict::Passed, |(why, at)| {
-                Verdict::Unmet(Failure::of_check(&self.scenario, why, at))
-            }),
-        )
+        match progress {
+            Progress::Done if self.ends_with_one_leader => Some(self.count_leaders()),
+            Progress::Done => Some(self.refusal().or_else(|| self.false_claim()).unwrap_or(Verdict::Passed)),
+            Progress::Running if !self.is_exercise || self.run.trace().events() <= EVENTS_MAX => None,
+            Progress::Running | Progress::TooLong => Some(Verdict::Fatal(self.flood())),
+        }
     }
 
     /// Computes the whole run, and returns its violation.
@@ -73,8 +73,18 @@ impl Trial {
         Failure::of_check(&self.scenario, why, at)
     }
 
+    fn count_leaders(&self) -> Verdict {
+        let run = &*self.run;
+        let leads = |node: &_| run.inspect_last(*node).is_some_and(|seen| seen.leads);
+        if self.scenario.nodes().filter(leads).count() == 1 {
+            return Verdict::Passed;
+        }
+        let why = account::joined(&[self.scenario.text.clone(), account::roles(run)]);
+        Verdict::Late(Failure::of_check(&self.scenario, why, run.end()))
+    }
+
     /// A write that was refused where answers are required. To refuse all would be linearizable, and count as answers.
-    fn refusal(&self) -> Option<(Words, Time)> {
+    fn refusal(&self) -> Option<Verdict> {
         let needs_answers = |claim: &Claim| matches!(claim.what, What::Answered { .. });
         if !self.is_exercise || !self.scenario.claims.iter().any(needs_answers) {
             return None;
@@ -84,24 +94,38 @@ impl Trial {
             let is_wrong =
                 matches!(outcome, Outcome::Refused | Outcome::Differs) && !matches!(op, Op::Cas { .. });
             is_wrong.then(|| {
-                (words!("{node} refuses {op}, but only a compare-and-set may be refused.", node, op), at)
+                let task = account::task(op);
+                let why = words!(
+                    "{node} refuses to {task}, but only a compare-and-set may be refused.",
+                    node,
+                    task
+                );
+                Verdict::Unmet(Failure::of_check(&self.scenario, why, at))
             })
         })
     }
 
-    /// The first claim that is false, and the time from which that is certain.
-    fn false_claim(&self) -> Option<(Words, Time)> {
+    /// The first claim that is false. Its failure ends when that is certain.
+    fn false_claim(&self) -> Option<Verdict> {
         let (run, claims) = (&*self.run, &self.scenario.claims);
         let census = Census::of(claims, run);
         let claim = claims.iter().find(|claim| !claim.is_true(&census, run))?;
         let Kept { text, reason, .. } = claim.check_by(&census, run);
         let exceeded =
             claim.exceeded(&census, run).and_then(|event| Some(run.trace().event(event).first()?.at()));
-        let why = if self.is_exercise {
-            self.scenario.text.clone()
-        } else {
-            words!("Expected: {text} In this run, {reason}.", text, reason)
-        };
-        Some((why, exceeded.or(claim.by).unwrap_or(run.end())))
+        let at = exceeded.or(claim.by).unwrap_or(run.end());
+        let failure = |why| Failure::of_check(&self.scenario, why, at);
+        if !self.is_exercise {
+            return Some(Verdict::Unmet(failure(words!(
+                "Expected: {text} In this run, {reason}.",
+                text,
+                reason
+            ))));
+        }
+        let seen = if exceeded.is_some() { account::excess(at) } else { account::shortfall(claim, run) };
+        let failure = failure(account::joined(&[self.scenario.text.clone(), seen]));
+        // What must never happen is wrong with any seed.
+        let is_deadline = exceeded.is_none() || claim.from > Time(0);
+        Some(if is_deadline { Verdict::Late(failure) } else { Verdict::Unmet(failure) })
     }
 }

@@ -1,0 +1,172 @@
+//! What happened in a failed run, in words that need no knowledge of the trace's notation.
+
+use crate::model::{Arg, ClientId, Deed, Inspection, NodeId, Op, Outcome, Time, Witness};
+use crate::scenario::{Claim, Scenario, What, Words, words};
+use crate::sim::{Cluster, FaultKind, Operation};
+
+/// Sentences, one after the other.
+pub(super) fn joined(sentences: &[Words]) -> Words {
+    Words::each(|lang| {
+        let texts: Vec<&str> =
+            sentences.iter().map(|words| words.get(lang)).filter(|text| !text.is_empty()).collect();
+        texts.join(lang.marks().space)
+    })
+}
+
+const fn ms(at: Time) -> u64 {
+    at.0 / 1_000
+}
+
+/// What a request asks for, to follow "to".
+pub(super) fn task(op: Op) -> Words {
+    if let Op::Read { key } = op {
+        words!("read {key}", key)
+    } else if let Op::Write { key, value } = op {
+        words!("write {value} to {key}", key, value)
+    } else if let Op::Cas { key, expect, value } = op {
+        words!("compare-and-set {key} from {expect} to {value}", key, expect, value)
+    } else {
+        Words::each(|_| op.to_string())
+    }
+}
+
+/// The requests of a history that is not linearizable, with the restarts between them. `None` for another witness.
+pub(super) fn history(scenario: &Scenario, witness: &Witness, end: Time) -> Option<Words> {
+    let deed = |name: &str| if let Some(Arg::Deed(deed)) = witness.arg(name) { Some(deed) } else { None };
+    let (last, before): (_, Vec<Deed>) =
+        (deed("answer")?, ["a", "b", "c", "d"].into_iter().filter_map(deed).collect());
+    let begin = before.iter().fold(last.called, |begin, deed| begin.min(deed.called));
+    let mut steps: Vec<_> = before.iter().map(|deed| (deed.called, request(deed, false))).collect();
+    for planned in scenario.faults.iter().filter(|planned| planned.enabled) {
+        if let (FaultKind::Crash { node, .. }, Some(at)) = (&planned.fault.kind, planned.fault.until)
+            && (begin..=end).contains(&at)
+        {
+            steps.push((at, words!("{node} restarted at {ms} ms.", node = *node, ms = ms(at))));
+        }
+    }
+    steps.sort_by_key(|(at, _)| *at);
+    let is_later = steps.last().is_some_and(|(at, _)| *at <= last.called)
+        && before.iter().all(|deed| deed.returned.is_some_and(|(at, _)| at <= last.called));
+    let mut sentences: Vec<Words> = steps.into_iter().map(|(_, sentence)| sentence).collect();
+    sentences
+        .extend([request(&last, is_later), words!("No order of the requests explains this last answer.")]);
+    if let Some(Arg::Wide(more @ 1..)) = witness.arg("more") {
+        sentences.push(words!("Earlier requests that also matter: {more}.", more));
+    }
+    Some(joined(&sentences))
+}
+
+/// A request and its answer. `is_later`: whether it began after all that was told before it.
+fn request(&Deed { command, called, returned }: &Deed, is_later: bool) -> Words {
+    let (number, task) = (command.request.client.0 + 1, task(command.op));
+    let who =
+        if is_later { words!("Client {number} then", number) } else { words!("Client {number}", number) };
+    let Some((at, outcome)) = returned.filter(|(_, outcome)| is_answer(*outcome)) else {
+        return words!(
+            "{who} asked to {task} at {ms} ms, and had no answer yet.",
+            who,
+            task,
+            ms = ms(called)
+        );
+    };
+    let span = format!("{}–{}", ms(called), ms(at));
+    match (command.op, outcome) {
+        (Op::Read { key }, Outcome::Value(Some(value))) => {
+            words!("{who} read {value} from {key} ({span} ms).", who, value, key, span)
+        }
+        (Op::Read { key }, Outcome::Value(None)) => {
+            words!("{who} read nothing from {key} ({span} ms).", who, key, span)
+        }
+        (Op::Write { key, value }, Outcome::Done) => {
+            words!("{who} wrote {value} to {key} ({span} ms).", who, value, key, span)
+        }
+        (Op::Cas { key, expect, value }, Outcome::Done) => words!(
+            "{who} changed {key} from {expect} to {value} by compare-and-set ({span} ms).",
+            who,
+            key,
+            expect,
+            value,
+            span
+        ),
+        _ => words!("{who} asked to {task}, and was refused ({span} ms).", who, task, span),
+    }
+}
+
+const fn is_answer(outcome: Outcome) -> bool {
+    !matches!(outcome, Outcome::Unknown | Outcome::Redirect(_))
+}
+
+/// When something happened that a claim forbids.
+pub(super) fn excess(at: Time) -> Words {
+    words!("The run goes wrong at {ms} ms.", ms = ms(at))
+}
+
+/// How far a finished run came towards a claim that it has missed.
+pub(super) fn shortfall(claim: &Claim, run: &dyn Cluster) -> Words {
+    if let What::Answered { client, .. } = claim.what {
+        answers(claim, client, run)
+    } else if let What::Decided { value, .. } = claim.what {
+        states(run, if value.is_some() { decision } else { commit })
+    } else {
+        roles(run)
+    }
+}
+
+/// The number of answers in a claim's window, and a request that got none.
+fn answers(claim: &Claim, client: Option<ClientId>, run: &dyn Cluster) -> Words {
+    let by = claim.by.unwrap_or(run.end());
+    let is_meant =
+        |it: &&Operation| it.called <= by && client.is_none_or(|client| it.command.request.client == client);
+    let asked = || run.history().operations().iter().filter(is_meant);
+    let answered = |it: &Operation| it.returned.filter(|(at, _, outcome)| *at <= by && is_answer(*outcome));
+    let count = asked().filter_map(answered).filter(|(at, ..)| *at >= claim.from).count();
+    let open =
+        asked().filter(|it| answered(it).is_none()).min_by_key(|it| it.called.0.abs_diff(claim.from.0));
+    let open =
+        open.map(|it| request(&Deed { command: it.command, called: it.called, returned: None }, false));
+    let count = words!(
+        "Answers expected by {ms} ms: {expected}; received: {count}.",
+        ms = ms(by),
+        expected = claim.at_least,
+        count
+    );
+    joined(&[count, open.unwrap_or_default()])
+}
+
+/// Who leads at the end of a run.
+pub(super) fn roles(run: &dyn Cluster) -> Words {
+    states(run, |node, seen| match run.spec().roles.get(usize::from(seen.role)) {
+        _ if seen.leads => words!("{node} leads term {term}", node, term = seen.epoch),
+        Some(role) if role.id == "candidate" => {
+            words!("{node} is a candidate in term {term}", node, term = seen.epoch)
+        }
+        Some(_) | None => words!("{node} does not lead", node),
+    })
+}
+
+fn commit(node: NodeId, seen: &Inspection<'_>) -> Words {
+    match seen.log {
+        Some(_) => words!("{node} has committed up to index {commit}", node, commit = seen.commit.0),
+        None => words!("{node} shows no log", node),
+    }
+}
+
+fn decision(node: NodeId, seen: &Inspection<'_>) -> Words {
+    match seen.decided.map(|command| command.op.value()) {
+        Some(Some(value)) => words!("{node} has decided {value}", node, value),
+        Some(None) => words!("{node} has decided something that no client proposed", node),
+        None => words!("{node} shows no decision", node),
+    }
+}
+
+/// One sentence with a clause for each node, about the end of a run.
+fn states(run: &dyn Cluster, clause: impl Fn(NodeId, &Inspection<'_>) -> Words) -> Words {
+    let clause = |node| {
+        run.inspect_last(node).map_or_else(|| words!("{node} is down", node), |seen| clause(node, &seen))
+    };
+    let clauses: Vec<Words> = NodeId::all(run.rule().nodes()).map(clause).collect();
+    let states = Words::each(|lang| {
+        clauses.iter().map(|words| words.get(lang)).collect::<Vec<_>>().join(lang.marks().comma)
+    });
+    words!("At {ms} ms, {states}.", ms = ms(run.end()), states)
+}
