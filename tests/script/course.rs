@@ -14,6 +14,9 @@ struct Mistake {
     name: String,
     /// `None`: it is safe, but misses a requirement.
     violates: Option<String>,
+    /// Whether it shows only after more than a batch of writes, which no short run has.
+    #[serde(default)]
+    needs_backlog: bool,
     /// Texts of the solution, each with its replacement.
     replace: Vec<[String; 2]>,
 }
@@ -76,11 +79,11 @@ fn sentences(scenario: &Scenario) -> Vec<String> {
 fn assert_judged(id: &str, most: usize) {
     let solution = exercise(id).solution(Lang::En);
     assert_passes(&solution);
-    for Mistake { name, violates, replace, .. } in mistakes(id) {
+    for Mistake { name, violates, needs_backlog, replace, .. } in mistakes(id) {
         let (failure, run) = failure(&changed(&solution, &replace), &name);
         assert_eq!(failure.property, violates, "{name}: {}", failure.sentence.en);
         let told = sentences(&run);
-        assert!(violates.is_none() || told.len() <= most, "{name}: {told:#?}");
+        assert!(violates.is_none() || needs_backlog || told.len() <= most, "{name}: {told:#?}");
     }
 }
 
