@@ -21,7 +21,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("verdict", &["model", "sim", "check"]),
     ("scenario", &["model", "quorum", "machines", "protocols", "sim", "check", "catalogue", "script"]),
     ("survive", &["model", "quorum", "sim", "catalogue", "scenario"]),
-    ("history", &["model", "sim", "check", "catalogue", "scenario"]),
+    ("history", &["model", "sim", "check", "verdict", "catalogue", "scenario"]),
     ("search", &["model", "quorum", "sim", "check", "explore", "catalogue", "scenario"]),
     ("compare", &["model", "quorum", "sim", "check", "verdict", "catalogue", "scenario"]),
     ("sweep", &["model", "sim", "check", "verdict", "scenario", "search", "compare"]),

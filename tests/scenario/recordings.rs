@@ -180,3 +180,40 @@ fn a_session_refuses_edits_and_keeps_the_work_before() {
     session.apply(Action::Undo);
     assert!(Rc::ptr_eq(session.scenario(), &work) && session.may_change());
 }
+
+/// A recording in which `c` answers with the first of two values.
+fn stale(key: &str, [old, new]: [&str; 2]) -> String {
+    let write = |value| {
+        format!(
+            r#"{{"at": 1, "type": "invoke", "process": 1, "node": "a", "f": "write", "key": {key}, "value": {value}}}
+            {{"at": 1, "type": "ok", "process": 1, "f": "write"}}"#
+        )
+    };
+    let read = format!(
+        r#"{{"at": 5, "type": "invoke", "process": 2, "node": "b", "f": "read", "key": {key}}}
+        {{"at": 9, "type": "ok", "process": 2, "node": "c", "f": "read", "value": {old}}}"#
+    );
+    [HEAD.to_owned(), write(old), write(new), read].join("\n")
+}
+
+#[test]
+fn a_verdict_has_the_keys_and_values_of_the_file_and_the_node_that_answered() {
+    for (key, values, shown) in [
+        ("70", ["14", "27"], ["[70]", "14", "27"]),
+        (r#""colour""#, [r#""pink""#, r#""绿色""#], ["colour", "pink", "绿色"]),
+        ("70", [r#""{a}""#, r#""a""#], ["[70]", "‹a›", "a"]),
+    ] {
+        let text = stale(key, values);
+        let (scenario, history) =
+            (opened(&text), quorate::history::read(text.as_bytes(), None, None).expect("a history"));
+        let run = Run::of(&scenario).cluster;
+        let witness = &run.violations()[0].witness;
+        for (lang, end) in [(Lang::En, "came from c."), (Lang::Zh, "来自 c。")] {
+            let sentence = scenario.names(lang).apply(&witness.sentence(lang));
+            assert!(shown.iter().all(|own| sentence.contains(own)) && sentence.ends_with(end), "{sentence}");
+            let checked = history.explanation(&history.examine(Budget::default()), &history, lang);
+            assert!(checked.is_some_and(|sentence| sentence.ends_with(end)));
+        }
+        assert!(witness.nodes.contains(NodeId(2)));
+    }
+}

@@ -16,6 +16,7 @@ pub mod lang;
 #[doc(hidden)]
 pub mod late;
 pub mod lie;
+mod literals;
 mod log;
 #[doc(hidden)]
 pub mod mvcc;
@@ -49,6 +50,7 @@ pub use index::Index;
 pub use inspection::{Access, Field, Gathering, Held, Inspection, Lease, Mass};
 pub use lang::{Lang, Marks, Said, Text};
 pub use lie::{Forge, Forgery, Lie};
+pub use literals::Literals;
 pub use log::{Base, Entry, EntryId, Log, Term};
 pub use names::Names;
 pub use operation::{ClientId, Command, Deed, Key, Op, Outcome, RequestId, Value};

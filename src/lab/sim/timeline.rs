@@ -81,6 +81,12 @@ pub trait Cluster {
     fn trace(&self) -> &Trace;
     /// The requests of clients and their answers, as far as the run is computed.
     fn history(&self) -> &History;
+
+    /// The texts of its keys and values, if it is the run of a real system.
+    #[doc(hidden)]
+    fn literals(&self) -> &crate::model::Literals {
+        crate::model::Literals::NONE
+    }
     /// The violations, as far as the run is computed.
     fn violations(&self) -> &[Violation];
     /// The properties that did not come true in time, as far as the run is computed.

@@ -6,9 +6,11 @@ use crate::host::{Host, PanelProps};
 use crate::words::{self, say};
 use quorate::model::{Fate, Lang, Outcome, PropertyKind, Span, Time};
 use quorate::session::{Action, Session};
-use quorate::sim::Operation;
+use quorate::sim::{Cluster, Operation};
+use quorate::verdict::is_wrong_answer;
 use quorate::view::{
-    Check, Known, OperationBar, OperationLanes, OperationState, Order, operation_lanes, operations_window,
+    Check, Known, OperationBar, OperationLanes, OperationState, Order, operation_lanes_with,
+    operations_window,
 };
 use std::rc::Rc;
 use yew::prelude::*;
@@ -40,7 +42,7 @@ fn seen(host: &Host, session: &Session, known: &Known, zoom: f64, lang: Lang) ->
     let (at, all) = (frame.at, run.history().operations());
     let window = operations_window(all, at, run.end(), zoom);
     let order = Order { points: &known.points, unordered: &known.unordered };
-    let lanes = operation_lanes(all, window, at, order, lang);
+    let lanes = operation_lanes_with(run.literals(), all, window, at, order, lang);
     let standings = run.standings();
     let of_all = standings.iter().find(|stands| stands.of_clients && stands.kind == PropertyKind::Always);
     let verdict = of_all.map(|stands| {
@@ -83,7 +85,7 @@ pub(crate) fn Clients(props: &PanelProps) -> Html {
     let zoom = use_state_eq(|| 0_i32);
     let known = use_known(&props.host);
     let seen = props.host.read(|session| seen(&props.host, session, &known, 2f64.powi(*zoom), lang));
-    let row = |operation: &Operation| row(props, operation, seen.at);
+    let row = |operation: &Operation| props.host.read(|session| row(session.run(), operation, seen.at, lang));
     let mut head = say(
         words::OPERATIONS_HEAD,
         lang,
@@ -285,14 +287,18 @@ fn legend(lanes: &OperationLanes, known: &Rc<Known>, lang: Lang) -> Html {
     }
 }
 
-fn row(props: &PanelProps, operation: &Operation, at: Time) -> Html {
-    let lang = props.lang;
+fn row(run: &dyn Cluster, operation: &Operation, at: Time, lang: Lang) -> Html {
     let request = operation.command.request.to_string();
     let (text, took, class) = match answer(operation, at) {
         None => (words::WAITING.get(lang).to_owned(), String::new(), "faint"),
         Some((took, outcome)) => {
-            let class = if outcome.is_yes() { "yes" } else { "no" };
-            (outcome.to_string(), words::latency(took), class)
+            let is_wrong = run.violations().iter().any(|violation| is_wrong_answer(operation, violation));
+            let class = if outcome.is_yes() && !is_wrong { "yes" } else { "no" };
+            (
+                run.literals().found(outcome).unwrap_or_else(|| outcome.to_string()),
+                words::latency(took),
+                class,
+            )
         }
     };
     let tries =
@@ -300,7 +306,7 @@ fn row(props: &PanelProps, operation: &Operation, at: Time) -> Html {
     html! {
         <tr key={request.clone()} title={tries.clone()}>
             <th scope="row">{ request }</th>
-            <td>{ operation.command.op.to_string() }</td>
+            <td>{ run.literals().op(operation.command.op) }</td>
             <td>{ words::number(operation.called.as_ms(), 1) }</td>
             <td class={class}>{ text }</td>
             <td>{ took }</td>

@@ -4,7 +4,7 @@ use super::known::use_known;
 use crate::host::PanelProps;
 use crate::words::{self, say};
 use quorate::check::linear::Model;
-use quorate::view::{Explained, MemoryCell, MemoryOp, memory};
+use quorate::view::{Explained, MemoryCell, MemoryOp, memory_with};
 use yew::prelude::*;
 
 /// A cell for each register; empty if the protocol's clients do not use registers.
@@ -21,7 +21,8 @@ pub(crate) fn Memory(props: &PanelProps) -> Html {
         let explained = Explained { order: &known.order, points: &known.points, stuck: known.stuck };
         // Without a known order there is nothing to show.
         if registers && !known.points.is_empty() {
-            memory(session.run().history().operations(), explained, session.frame().at, lang)
+            let run = session.run();
+            memory_with(run.literals(), run.history().operations(), explained, session.frame().at, lang)
         } else {
             Vec::new()
         }
@@ -37,7 +38,7 @@ pub(crate) fn Memory(props: &PanelProps) -> Html {
     let cell = |cell: &MemoryCell| {
         let value = match cell.value {
             _ if cell.broken => "?".to_owned(),
-            Some(value) => value.to_string(),
+            Some(value) => host.read(|session| session.run().literals().value(value)),
             None => words::MEMORY_NONE.get(lang).to_owned(),
         };
         let told = if cell.broken {
@@ -51,9 +52,10 @@ pub(crate) fn Memory(props: &PanelProps) -> Html {
         };
         let more =
             (cell.left_out > 0).then(|| say(words::AND_MORE, lang, &[("n", &cell.left_out.to_string())]));
+        let key = host.read(|session| session.run().literals().key(cell.key));
         html! {
             <li key={cell.key.0}>
-                <span class={classes!("memory-cell", cell.broken.then_some("broken"))}><span>{ cell.key.to_string() }</span><b>{ value }</b></span>
+                <span class={classes!("memory-cell", cell.broken.then_some("broken"))}><span>{ key }</span><b>{ value }</b></span>
                 <small>{ told }</small>
                 { for cell.around.iter().map(operation) }
                 <small>{ more }</small>

@@ -6,6 +6,7 @@ use crate::host::sliced::{Work, use_sliced};
 use crate::host::{Host, PanelProps};
 use crate::words::{self, say};
 use quorate::check::guarantees::{GUARANTEES, Judging, Lapse, Sessions, Staleness};
+use quorate::history::recording::literal_sentence;
 use quorate::model::{Command, Lang, Outcome, Text, Time};
 use quorate::session::{Action, Session};
 use quorate::sim::Operation;
@@ -111,7 +112,7 @@ pub(crate) fn Promises(props: &PanelProps) -> Html {
         let why = first.map(|(at, lapse)| {
             html! {
                 <div class="witness">
-                    <p>{ host.named(&lapse.witness.sentence(lang)) }</p>
+                    <p>{ host.named(&host.read(|session| literal_sentence(&lapse.witness, session.run().literals(), lang))) }</p>
                     <div>{ go(host, *at, lang, name) }</div>
                 </div>
             }
@@ -148,7 +149,11 @@ pub(crate) fn Promises(props: &PanelProps) -> Html {
         )
     };
     let named = |(at, read, asked): &(Time, Staleness, Command)| {
-        (*at, *read, format!("{} {}", asked.request, asked.op))
+        (
+            *at,
+            *read,
+            format!("{} {}", asked.request, host.read(|session| session.run().literals().op(asked.op))),
+        )
     };
     let old: Vec<_> = stale().rev().take(LISTED).map(named).collect();
     html! {

@@ -4,7 +4,7 @@ super::words! {
     THE_RECORDING: "Recording";
     RECORDING_LEAD: "This run of {system} was recorded, so it cannot be changed. Only the answers to its clients are checked.";
     CLOSE_RECORDING: "Close the recording";
-    FILE_NAMES: "The page uses short names. Beside each stands the name in the file.";
+    FILE_NAMES: "Events and long texts use short names. Beside each stands the name in the file.";
     FILE_NODES: "Nodes";
     FILE_KEYS: "Keys";
     FILE_VALUES: "Values";

@@ -46,12 +46,16 @@ pub fn findings(history: &History, findings: &Findings, lang: Lang) -> Value {
     let operation = |place: u32| {
         let call = &history.calls[place as usize];
         let (from, to) = history.lines[place as usize];
-        json!({
+        let mut operation = json!({
             "process": history.process(call.process),
             "key": history.key(call.key),
             "what": deed(call, history.object.model(), history, lang),
             "lines": [from, to],
-        })
+        });
+        if let Some(node) = history.node(place) {
+            operation["node"] = node.into();
+        }
+        operation
     };
     let mut answer = json!({
         "format": history.format_name(),

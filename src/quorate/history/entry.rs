@@ -24,6 +24,8 @@ pub(super) struct Entry<'a> {
     pub(super) name: &'a str,
     /// The key, if it has a field of its own.
     pub(super) key: Option<&'a Value<'a>>,
+    /// The node that was asked, or has answered.
+    pub(super) node: Option<&'a str>,
     /// The first field that is not understood.
     pub(super) unknown: Option<&'a str>,
     pub(super) value: &'a Value<'a>,
@@ -170,7 +172,10 @@ impl Layout {
     /// The meaning of an entry.
     pub(super) fn event(self, entry: Entry<'_>, builder: &mut Builder) -> Result<Event, BadHistory> {
         let is_txn = entry.name == TXN;
-        let Entry { line, process, kind, name, key, unknown, value } = entry.without_txn()?;
+        let Entry { line, process, kind, name, key, node, unknown, value } = entry.without_txn()?;
+        if let Some(node) = node {
+            builder.locate(line, node);
+        }
         let function = match name {
             TXN => builder.pending(&process).unwrap_or(Function::Read),
             name => builder.function(line, name)?,

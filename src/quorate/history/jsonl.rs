@@ -130,6 +130,7 @@ pub(super) fn parse<'a>(line: u32, object: &'a Value<'a>, text: &str) -> Result<
         kind,
         name,
         key: object.get("key"),
+        node: object.get("node").and_then(Value::name),
         unknown: unknown_field(object),
         value: value_of(line, object, kind, name)?,
     })

@@ -51,5 +51,14 @@ pub(super) fn parse<'a>(line: u32, event: &'a Value<'a>) -> Result<Option<Entry<
         .name()
         .ok_or_else(|| expected(line, text!("an operation by its name"), &function.shown()))?;
     let value = items.get(3).map_or_else(|| value_of(line, event, kind, name), Ok)?;
-    Ok(Some(Entry { line, process, kind, name, key: event.get("key"), unknown: unknown_field(event), value }))
+    Ok(Some(Entry {
+        line,
+        process,
+        kind,
+        name,
+        key: event.get("key"),
+        node: None,
+        unknown: unknown_field(event),
+        value,
+    }))
 }

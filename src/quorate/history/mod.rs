@@ -36,6 +36,7 @@
 //!   `[key, null]`.
 //! - If an `add` is answered by its own value, and a `read` by a list, the object is a set that only grows. If
 //!   a `read` is answered by a number, it is a counter.
+//! - `node` may name the node that was asked, or has answered. A verdict repeats it.
 //! - Other fields, such as `time`, are ignored, and so is the letter case of a field. The order of the lines is the order in time.
 //! - A [`recording`] is such a history too: its lines without `process` or `f` are skipped.
 
@@ -82,6 +83,9 @@ pub const BYTES_MAX: usize = 256 << 20;
 
 /// The name of [`Format::Etcd`] for what Jepsen prints today.
 const JEPSEN: &str = "jepsen";
+
+/// Names the node whose log has the answer that a verdict is about.
+const ANSWERED_BY: Text = text!("The first answer that no order explains came from {node}.");
 
 /// The number of undecided stretches that a sentence names.
 const SHOWN: usize = 3;
@@ -170,6 +174,9 @@ pub struct History {
     format_name: &'static str,
     processes: Texts,
     keys: Texts,
+    nodes: Texts,
+    /// The node that each line names, if it does.
+    node_lines: Vec<(u32, u32)>,
     /// The operations that did not take effect, each with the line of its call.
     failed: Vec<(Call, u32)>,
     /// The kind of object, if it has a check of its own. The model of a counter is [`Model::Set`].
@@ -211,6 +218,18 @@ impl History {
                 (self.object.model().name(), self.object.model().text())
             }
         }
+    }
+
+    /// The node that has answered an operation, or else the one that was asked; `None` if the file does not say.
+    pub(crate) fn node(&self, place: u32) -> Option<&str> {
+        // Events that share a line cannot be told apart.
+        let named = |line: u32| {
+            let from = self.node_lines.partition_point(|(other, _)| *other < line);
+            let mut own = self.node_lines[from..].iter().take_while(|(other, _)| *other == line);
+            self.nodes.get(own.next().filter(|_| own.next().is_none())?.1)
+        };
+        let (call, end) = *self.lines.get(place as usize)?;
+        end.and_then(named).or_else(|| named(call))
     }
 
     /// Starts the same check, to be carried out step by step.

@@ -133,7 +133,7 @@ pub(super) fn sentence(record: &Record, run: &dyn Cluster, lang: Lang) -> String
             said!(lang, "{me} is now {role}.", me, role = names::within(role))
         }
         Detail::Return { outcome, .. } => {
-            let told = view::answer(outcome, lang);
+            let told = run.literals().found(outcome).unwrap_or_else(|| view::answer(outcome, lang));
             said!(lang, "{me} tells a client “{told}”.", me, told)
         }
         Detail::Crash { .. } => said!(lang, "{me} is down.", me),
@@ -142,7 +142,7 @@ pub(super) fn sentence(record: &Record, run: &dyn Cluster, lang: Lang) -> String
         }
         Detail::Boot => said!(lang, "{me} is back.", me),
         Detail::Call { command, .. } => {
-            said!(lang, "A client sends {me} a request: {op}.", me, op = command.op)
+            said!(lang, "A client sends {me} a request: {op}.", me, op = run.literals().op(command.op))
         }
         Detail::Send { .. }
         | Detail::Arrive { .. }

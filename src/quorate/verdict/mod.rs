@@ -11,6 +11,15 @@ use crate::model::{Lang, NodeSet, PropertyWord, Standing, Time, Undecided, said}
 use crate::sim::Cluster;
 use serde::{Deserialize, Serialize};
 
+/// Whether the answer to an operation is what has broken a property.
+#[doc(hidden)]
+#[must_use]
+pub fn is_wrong_answer(operation: &crate::sim::Operation, violation: &crate::model::Violation) -> bool {
+    let is_own = |arg| matches!(arg, crate::model::Arg::Deed(deed) if deed.command == operation.command);
+    operation.returned.is_some_and(|(at, ..)| at == violation.at)
+        && violation.witness.args.iter().any(|(_, arg)| is_own(*arg))
+}
+
 /// The outcome of a run, the worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]

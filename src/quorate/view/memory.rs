@@ -2,7 +2,7 @@
 //! answers.
 
 use super::operations::{brief_of, name_of};
-use crate::model::{Key, Lang, Op, Outcome, RequestId, Time, Value};
+use crate::model::{Key, Lang, Literals, Op, Outcome, RequestId, Time, Value};
 use crate::sim::Operation;
 
 /// The most pending operations that are shown at a cell.
@@ -52,6 +52,19 @@ pub struct Explained<'a> {
 /// A cell for every register that was used by the time `now`, sorted by name.
 #[must_use]
 pub fn memory(operations: &[Operation], known: Explained<'_>, now: Time, lang: Lang) -> Vec<MemoryCell> {
+    memory_with(Literals::NONE, operations, known, now, lang)
+}
+
+/// The same with the keys and values of a real system.
+#[doc(hidden)]
+#[must_use]
+pub fn memory_with(
+    literals: &Literals,
+    operations: &[Operation],
+    known: Explained<'_>,
+    now: Time,
+    lang: Lang,
+) -> Vec<MemoryCell> {
     let mut cells: Vec<MemoryCell> = Vec::new();
     let asked = &operations[..operations.partition_point(|asked| asked.called <= now)];
     for key in asked.iter().filter_map(|asked| register(asked.command.op)) {
@@ -77,7 +90,7 @@ pub fn memory(operations: &[Operation], known: Explained<'_>, now: Time, lang: L
             cell.left_out += 1;
             continue;
         }
-        let (label, name) = (brief_of(asked), name_of(asked, lang));
+        let (label, name) = (brief_of(literals, asked), name_of(literals, asked, lang));
         cell.around.insert(0, MemoryOp { place, label, name, took: point(place).filter(|at| *at <= now) });
     }
     if let Some((place, at)) = known.stuck

@@ -69,10 +69,10 @@ pub use hue::{HUES, hue};
 pub use known::{Known, Ordering};
 pub use lanes::{Lanes, Tick};
 pub use levels::{LevelLine, Levels};
-pub use memory::{Explained, MemoryCell, MemoryOp, memory};
+pub use memory::{Explained, MemoryCell, MemoryOp, memory, memory_with};
 pub use operations::{
     BARS_MAX, ClientLane, OperationBar, OperationLanes, OperationState, Order, operation_lanes,
-    operations_window,
+    operation_lanes_with, operations_window,
 };
 pub use reigns::{Reign, drawn_reigns, reigns};
 #[doc(hidden)]

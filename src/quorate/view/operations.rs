@@ -1,6 +1,6 @@
 //! The operations of clients over time: a lane for each client, and a bar from each call to its answer.
 
-use crate::model::{ClientId, Lang, Outcome, Time, said};
+use crate::model::{ClientId, Lang, Literals, Outcome, Time, said};
 use crate::sim::Operation;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -152,6 +152,20 @@ impl Rows {
 #[must_use]
 pub fn operation_lanes(
     operations: &[Operation],
+    window: (Time, Time),
+    now: Time,
+    order: Order<'_>,
+    lang: Lang,
+) -> OperationLanes {
+    operation_lanes_with(Literals::NONE, operations, window, now, order, lang)
+}
+
+/// The same with the keys and values of a real system.
+#[doc(hidden)]
+#[must_use]
+pub fn operation_lanes_with(
+    literals: &Literals,
+    operations: &[Operation],
     (from, until): (Time, Time),
     now: Time,
     order: Order<'_>,
@@ -199,8 +213,8 @@ pub fn operation_lanes(
             point: order.points.get(place).copied().flatten().map(share),
             unordered: order.unordered.contains(&(place as u32)),
             state,
-            label: label(operation, state),
-            name: name(operation, state, order.points.get(place).copied().flatten(), lang),
+            label: label(literals, operation, state),
+            name: name(literals, operation, state, order.points.get(place).copied().flatten(), lang),
         })
     };
     // If there are too many bars, only the latest are drawn.
@@ -230,31 +244,39 @@ fn state(operation: &Operation, now: Time) -> OperationState {
 }
 
 /// Client and operation in short, as long as it is pending: `c1 x=b`.
-pub(super) fn brief_of(operation: &Operation) -> String {
-    format!("c{} {}", operation.command.request.client.0 + 1, operation.command.op)
+pub(super) fn brief_of(literals: &Literals, operation: &Operation) -> String {
+    format!("c{} {}", operation.command.request.client.0 + 1, literals.op(operation.command.op))
 }
 
 /// The whole operation in words, as long as it is pending.
-pub(super) fn name_of(operation: &Operation, lang: Lang) -> String {
-    name(operation, OperationState::Waiting, None, lang)
+pub(super) fn name_of(literals: &Literals, operation: &Operation, lang: Lang) -> String {
+    name(literals, operation, OperationState::Waiting, None, lang)
 }
 
-fn label(operation: &Operation, state: OperationState) -> String {
-    let op = operation.command.op;
+fn label(literals: &Literals, operation: &Operation, state: OperationState) -> String {
+    let op = literals.op(operation.command.op);
     match (state, operation.returned) {
         (OperationState::Done | OperationState::Not, Some((_, _, outcome))) if outcome != Outcome::Done => {
-            format!("{op} → {outcome}")
+            format!("{op} → {}", literals.found(outcome).unwrap_or_else(|| outcome.to_string()))
         }
-        (_, _) => op.to_string(),
+        (_, _) => op,
     }
 }
 
-fn name(operation: &Operation, state: OperationState, point: Option<u64>, lang: Lang) -> String {
+fn name(
+    literals: &Literals,
+    operation: &Operation,
+    state: OperationState,
+    point: Option<u64>,
+    lang: Lang,
+) -> String {
     let Operation { command, called, returned, .. } = operation;
-    let mut parts = vec![format!("{} {}", command.request, command.op), format!("{:.1} ms", called.as_ms())];
+    let mut parts =
+        vec![format!("{} {}", command.request, literals.op(command.op)), format!("{:.1} ms", called.as_ms())];
     match (state, returned) {
         (OperationState::Done | OperationState::Not, Some((at, node, outcome))) => {
             let at = format!("{:.1}", at.as_ms());
+            let outcome = literals.found(*outcome).unwrap_or_else(|| outcome.to_string());
             parts.push(said!(lang, "{outcome} at {at} ms from {node}", outcome, at, node));
             if let Some(point) = point {
                 let at = format!("{:.1}", Time(point).as_ms());

@@ -384,7 +384,7 @@ fn errand(places: &Places, client: &Rect, errand: &Errand, is_next: bool, font: 
     let (text, motion) = (errand.text.clone(), Motion::Errand(sent));
     Arrow {
         curve,
-        ink: Ink::Hue(0),
+        ink: if errand.is_wrong { Ink::Red } else { Ink::Hue(0) },
         text,
         label: None,
         font,

@@ -94,6 +94,8 @@ impl Builder {
             format_name: format.name(),
             processes,
             keys,
+            nodes: self.nodes,
+            node_lines: self.node_lines,
             failed,
             total,
             ignored: self.ignored,

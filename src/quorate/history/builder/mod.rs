@@ -168,6 +168,9 @@ pub(super) struct Builder {
     texts: Texts,
     processes: Texts,
     keys: Texts,
+    nodes: Texts,
+    /// The node that each line names, if it does.
+    node_lines: Vec<(u32, u32)>,
     drafts: Vec<Draft>,
     /// For each process, the index of its pending call.
     open: Vec<Option<usize>>,
@@ -191,6 +194,8 @@ impl Builder {
             texts: Texts::default(),
             processes: Texts::default(),
             keys: Texts::default(),
+            nodes: Texts::default(),
+            node_lines: Vec::new(),
             drafts: Vec::new(),
             open: Vec::new(),
             clock: 0,
@@ -223,6 +228,11 @@ impl Builder {
     /// Notes a field that was not understood, and that may have been meant as the key.
     pub(super) fn ignore(&mut self, field: &str) {
         self.ignored.get_or_insert_with(|| quoted(field));
+    }
+
+    /// Notes the node that a line names.
+    pub(super) fn locate(&mut self, line: u32, node: &str) {
+        self.node_lines.push((line, self.nodes.number(node)));
     }
 
     fn datum(&mut self, text: &str) -> Datum {

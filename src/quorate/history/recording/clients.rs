@@ -29,7 +29,7 @@ impl Clients {
         Self { history: Builder::new(false), names, keys, values, latest: [(0, NodeId(0)); CLIENTS_MAX] }
     }
 
-    /// The call or the answer in a line, and the node that was asked.
+    /// The call or the answer in a line, and the node that was asked or has answered.
     pub(super) fn read(&mut self, line: &Line<'_>, head: &Head) -> Result<(NodeId, Detail), BadHistory> {
         // The line is known to be JSON.
         let object = value::Value::of_json(line.text)
@@ -44,7 +44,8 @@ impl Clients {
         if event.kind == Type::Invoke {
             *latest = (latest.0 + 1, head.node(line, "node")?);
         }
-        let (request, node) = (RequestId { client, seq: latest.0 }, latest.1);
+        let (request, node) =
+            (RequestId { client, seq: latest.0 }, head.node(line, "node").unwrap_or(latest.1));
         let outcome = match (event.kind, event.function, &event.given) {
             (Type::Invoke, ..) => {
                 let command = Command { request, op: self.op(line, &event)? };

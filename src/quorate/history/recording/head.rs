@@ -35,8 +35,8 @@ impl Head {
             return Err(BadHistory::at(line.number, why));
         }
         let nodes = line.names("nodes")?;
-        if !(2..=NODES_MAX).contains(&nodes.len()) || BTreeSet::from_iter(&nodes).len() < nodes.len() {
-            return Err(line.wrong("nodes", words!("a list of 2 to {NODES_MAX} different names", NODES_MAX)));
+        if !(1..=NODES_MAX).contains(&nodes.len()) || BTreeSet::from_iter(&nodes).len() < nodes.len() {
+            return Err(line.wrong("nodes", words!("a list of 1 to {NODES_MAX} different names", NODES_MAX)));
         }
         let layout = layout(line, &nodes)?;
         Ok(Self {

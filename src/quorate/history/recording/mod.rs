@@ -12,11 +12,13 @@
 mod clients;
 mod head;
 mod line;
+mod literals;
 mod names;
 mod player;
 mod reader;
 mod tape;
 
+pub use literals::literal_sentence;
 pub use reader::Reader;
 #[cfg(feature = "cli")]
 pub(crate) use {

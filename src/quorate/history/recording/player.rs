@@ -1,10 +1,11 @@
 //! Plays a recording as a run. To compute the run is to copy its events and check the clients' answers.
 
-use super::MODEL;
 use super::tape::{State, Tape};
+use super::{MODEL, literals};
 use crate::check::Monitor;
 use crate::model::{
-    Cell, Field, Inspection, Log, NodeId, NodeSet, Spec, Standing, Stuck, Time, Undecided, Violation,
+    Cell, Field, Inspection, Literals, Log, NodeId, NodeSet, Spec, Standing, Stuck, Time, Undecided,
+    Violation,
 };
 use crate::scenario::Scenario;
 use crate::sim::{
@@ -22,6 +23,8 @@ pub(super) struct Player {
     trace: Trace,
     history: History,
     monitor: Monitor,
+    /// Those of the monitor, in the words of the file.
+    violations: Vec<Violation>,
     is_done: bool,
     /// The time being viewed, and the number of events up to it.
     cursor: (Time, u32),
@@ -37,6 +40,7 @@ impl Player {
             trace: Trace::default(),
             history: History::default(),
             monitor: Monitor::new(Vec::new()).with_clients(MODEL),
+            violations: Vec::new(),
             is_done: false,
             cursor: (Time(0), 0),
         };
@@ -65,7 +69,14 @@ impl Player {
         if let Some(place) = place {
             let operation = &self.history.operations()[place as usize];
             self.monitor.heard(&Heard { at, event: self.trace.events(), place, operation });
+            self.take_violations();
         }
+    }
+
+    fn take_violations(&mut self) {
+        let new = self.monitor.violations().iter().skip(self.violations.len());
+        self.violations
+            .extend(new.map(|violation| literals::retold(violation, &self.history, &self.tape.literals)));
     }
 }
 
@@ -98,6 +109,7 @@ impl Cluster for Player {
         }
         if !std::mem::replace(&mut self.is_done, true) {
             self.monitor.settle();
+            self.take_violations();
         }
         Progress::Done
     }
@@ -118,8 +130,12 @@ impl Cluster for Player {
         &self.history
     }
 
+    fn literals(&self) -> &Literals {
+        &self.tape.literals
+    }
+
     fn violations(&self) -> &[Violation] {
-        self.monitor.violations()
+        &self.violations
     }
 
     fn stuck(&self) -> &[Stuck] {

@@ -4,6 +4,7 @@ use super::MODEL;
 use super::clients::Clients;
 use super::head::Head;
 use super::line::{Line, limit};
+use super::literals;
 use super::names::Names;
 use super::player::Player;
 use super::tape::Tape;
@@ -169,6 +170,7 @@ impl Body {
     fn finish(self) -> Result<Scenario, BadHistory> {
         let Self { head, names, clients, mut tape, .. } = self;
         let legend = clients.finish(head.nodes.clone())?;
+        tape.literals = literals::of(&legend);
         tape.pass(tape.all_ended());
         let (spec, tape) = (names.spec(&head), Arc::new(tape));
         Ok(Scenario {

@@ -1,6 +1,6 @@
 //! The events of a recording, with indexes that give the state at any moment without a replay.
 
-use crate::model::{Fact, NodeId, NodeSet, Spec, Time};
+use crate::model::{Fact, Literals, NodeId, NodeSet, Spec, Time};
 use crate::sim::{Detail, Fault, FaultKind, Flight, Health, Loss, MessageName, Record, Trace, Weather};
 use std::collections::BTreeMap;
 
@@ -32,6 +32,7 @@ struct Way {
 pub(super) struct Tape {
     pub(super) trace: Trace,
     pub(super) faults: Vec<Fault>,
+    pub(super) literals: Literals,
     /// The time of the events that are added next.
     pub(super) now: Time,
     /// The states of each node, each with the event from which it holds.

@@ -3,6 +3,7 @@
 use super::wording::Wording;
 use crate::model::{ClientId, NodeId, Op, Outcome, Time, said};
 use crate::sim::{Detail, Frame, Kind, Record, Sieve};
+use crate::verdict::is_wrong_answer;
 
 /// The most clients that are shown.
 const CLIENTS_MAX: usize = 4;
@@ -16,7 +17,7 @@ pub(crate) struct Client {
     pub name: String,
     /// Its last request, with the answer if there is one.
     pub state: String,
-    /// Whether that request succeeded; `None` while it waits, or before its first request.
+    /// Whether that request succeeded, and rightly; `None` while it waits, or before its first request.
     pub is_done: Option<bool>,
     /// The key of the value that it writes.
     pub ties: String,
@@ -33,6 +34,8 @@ pub(crate) struct Errand {
     pub text: String,
     pub is_answer: bool,
     pub is_lost: bool,
+    /// Whether it is an answer that breaks a property.
+    pub is_wrong: bool,
 }
 
 /// The clients of the run. If there are too many, those that asked last.
@@ -53,7 +56,7 @@ pub(super) fn of(words: &Wording, frame: &Frame) -> Vec<Client> {
     let sieve = Sieve::of(&[Kind::Call, Kind::Return, Kind::Unheard]);
     let client = |id: &ClientId| {
         let is_own = &mut |_, record: &Record| errand(words, record, *id).is_some();
-        let [last, next] = [
+        let [mut last, next] = [
             trace.last(now.saturating_sub(LOOK_BACK)..now, &sieve, is_own),
             trace.first(now..now + LOOK_BACK, &Sieve::of(&[Kind::Call]), is_own),
         ]
@@ -68,11 +71,15 @@ pub(super) fn of(words: &Wording, frame: &Frame) -> Vec<Client> {
             (is_heard && !is_out).then_some(outcome)
         };
         let outcome = operation.and_then(|operation| answered(operation.returned?));
+        let is_wrong = outcome.and(operation).is_some_and(|operation| {
+            words.run.violations().iter().any(|violation| is_wrong_answer(operation, violation))
+        });
+        last.iter_mut().for_each(|last| last.is_wrong = is_wrong && last.is_answer);
         Client {
             id: *id,
             name: words.client(id.0, ids.len().max(usize::from(id.0) + 1)),
             state: operation.map(|operation| state(words, operation.command.op, outcome)).unwrap_or_default(),
-            is_done: outcome.map(Outcome::is_yes),
+            is_done: outcome.map(|outcome| outcome.is_yes() && !is_wrong),
             ties: operation
                 .and_then(|one| one.command.op.value())
                 .map(|value| value.to_string())
@@ -86,7 +93,7 @@ pub(super) fn of(words: &Wording, frame: &Frame) -> Vec<Client> {
 
 fn state(words: &Wording, op: Op, outcome: Option<Outcome>) -> String {
     let (lang, request) = (words.lang, words.request(op));
-    match (outcome, op.value()) {
+    match (outcome, op.value().map(|value| words.run.literals().value(value))) {
         (None, _) => format!("{request} …"),
         (Some(Outcome::Done), Some(value)) => said!(lang, "wrote {value} ✓", value),
         (Some(outcome), Some(value)) if outcome.found().is_some() => {
@@ -117,11 +124,11 @@ pub(super) fn errand(words: &Wording, record: &Record, id: ClientId) -> Option<E
     let (at, node, detail) = (record.at(), record.node, record.detail());
     if let Detail::Call { command, .. } | Detail::LostRequest { command, .. } = detail {
         let is_lost = record.kind == Kind::Unheard;
-        Some(Errand { at, node, text: words.request(command.op), is_answer: false, is_lost })
+        Some(Errand { at, node, text: words.request(command.op), is_answer: false, is_lost, is_wrong: false })
     } else if let Detail::Return { outcome, .. } | Detail::LostAnswer { outcome, .. } = detail {
         // A client that gives up has got no message.
         let is_lost = record.kind == Kind::Unheard || outcome == Outcome::Unknown;
-        Some(Errand { at, node, text: words.answer(outcome), is_answer: true, is_lost })
+        Some(Errand { at, node, text: words.answer(outcome), is_answer: true, is_lost, is_wrong: false })
     } else {
         None
     }

@@ -226,13 +226,13 @@ impl<'a> Wording<'a> {
 
     /// A client's request: `write a`.
     pub(crate) fn request(&self, op: Op) -> String {
-        let lang = self.lang;
+        let (lang, literals) = (self.lang, self.run.literals());
         if let Op::Write { value, .. } = op {
-            said!(lang, "write {value}", value)
+            said!(lang, "write {value}", value = literals.value(value))
         } else if let Op::Read { key } = op {
-            said!(lang, "read {key}", key)
+            said!(lang, "read {key}", key = literals.key(key))
         } else if let Op::Cas { expect, value, .. } = op {
-            format!("CAS {expect} → {value}")
+            format!("CAS {} → {}", literals.value(expect), literals.value(value))
         } else if let Op::Pair { a, b, value } = op {
             format!("{a}, {b} = {value}")
         } else {
@@ -242,7 +242,8 @@ impl<'a> Wording<'a> {
 
     /// The answer to a client: `done`.
     pub(crate) fn answer(&self, outcome: Outcome) -> String {
-        self.names.apply(&super::super::answer(outcome, self.lang))
+        let found = self.run.literals().found(outcome);
+        found.unwrap_or_else(|| self.names.apply(&super::super::answer(outcome, self.lang)))
     }
 
     /// The name of one of `clients`.
