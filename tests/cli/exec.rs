@@ -259,6 +259,140 @@ fn errors_keep_their_meaning_and_are_no_pass() {
 }
 
 #[test]
+fn an_error_without_a_code_leaves_the_outcome_unknown() {
+    let folder = Folder::new("codeless", json!({"clients": [client("S1", 0, 2)]}));
+    let ended =
+        folder.shell(r#"for type in error write_ok; do read -r line; answer '"type":"'$type'"'; done; cat"#);
+    ended.is(0, "n1 sent an error without a whole number");
+    assert_eq!(folder.types(), "invoke info invoke ok");
+}
+
+/// A node in Python with a store of its own, which logs what it gets. `change` may alter the `answer` to a `body`.
+fn python(change: &str) -> String {
+    format!(
+        r#"
+import json, sys
+store = dict()
+for line in sys.stdin:
+    print(line, end="", file=sys.stderr, flush=True)
+    message = json.loads(line)
+    body = message["body"]
+    kind, key = body["type"], body.get("key")
+    answer = dict(type=kind + "_ok")
+    if kind == "write": store[key] = body["value"]
+    if kind == "read": answer["value"] = store.get(key)
+    if kind == "cas": answer = dict(type="error", code=11)
+    if kind != "init": {change}
+    answer["in_reply_to"] = body["msg_id"]
+    print(json.dumps(dict(src=message["dest"], dest=message["src"], body=answer)), flush=True)"#
+    )
+}
+
+#[test]
+fn one_node_is_a_cluster_whose_clients_count_for_themselves_and_write_zero() {
+    let folder =
+        Folder::new("alone", json!({"nodes": 1, "clients": [client("S1", 0, 10), client("S1", 100, 10)]}));
+    let ended = folder.exec(&["python3", "-c", &python("pass")]);
+    assert_eq!(ended.is(0, "this run had no faults.").answer["faults"], 0);
+    let got: Vec<Value> = folder.read("n1.log").lines().map(|line| line.parse().unwrap()).collect();
+    let of = |client: &str, field: &str| -> Vec<u64> {
+        got.iter()
+            .filter(|one| one["src"] == client)
+            .map(|one| one["body"][field].as_u64().unwrap())
+            .collect()
+    };
+    assert_eq!([of("c1", "msg_id"), of("c2", "msg_id")], [Vec::from_iter(1..=10), Vec::from_iter(1..=10)]);
+    assert_eq!(of("c1", "value").iter().filter(|value| **value == 0).count(), 2);
+    assert_eq!(folder.types().matches(" ok").count(), 20);
+    folder.run(&["render", "quorate-exec.jsonl", "-o", "one.svg"]).is(0, "");
+    let forgets = python(r#"answer["value"] = store.get(key) or None"#);
+    folder.exec(&["python3", "-c", &forgets]).is(1, "");
+}
+
+#[test]
+fn a_node_of_another_workload_is_told_so_and_not_convicted() {
+    let folder = Folder::new("workloads", json!({"clients": write_then_read(2)}));
+    let other = |read: &str, write: &str| format!(r#"answer = {read} if kind == "read" else {write}"#);
+    let [unsupported, crashed] = [10, 13].map(|code| format!(r#"dict(type="error", code={code})"#));
+    for (change, reason) in [
+        (other(r#"dict(type="read_ok", value=[])"#, &unsupported), "it answers `read` with a list"),
+        (other(r#"dict(type="read_ok", messages=[])"#, &crashed), "it answers `read` with a list"),
+        (other(r#"dict(type="read_ok", value=0)"#, &unsupported), "it answers `write` with error 10"),
+        (other(r#"dict(type="read_ok", value=0)"#, &crashed), "If the program is written for another"),
+        ("sys.exit(1)".to_owned(), "If the program is written for another"),
+    ] {
+        let ended = folder.exec(&["python3", "-c", &python(&change)]);
+        ended.is(2, reason).is(2, "lin-kv");
+        assert!(ended.answer["verdict"] == "not decided" && ended.answer["stuck"].is_null());
+        assert!(!ended.errors.contains("invalid line") && !ended.errors.contains("leader"));
+    }
+    // A write that is refused and then read is a mistake in lin-kv.
+    let folder = Folder::new("refuses", json!({"clients": [client("S1", 0, 2), client("S1", 100, 2)]}));
+    folder.exec(&["python3", "-c", &python(&other("answer", &unsupported))]).is(1, "");
+}
+
+#[test]
+fn node_count_names_from_n0_and_the_verdict_names_the_node() {
+    let folder = Folder::new("n0", json!({}));
+    let node = python("pass");
+    let options = ["exec", "s.json", "--node-count", "2", "--timeout", "120000", "--logs", ".", "--"];
+    let ended = folder.run(&[&options[..], &["python3", "-c", &node]].concat());
+    assert!(ended.is(1, "").answer["sentence"].as_str().unwrap().ends_with("came from n1."));
+    assert!(folder.read("n0.log").contains(r#""node_ids":["n0","n1"]"#));
+    assert_eq!(
+        Value::from_iter(folder.events().iter().map(|one| one["node"].clone())),
+        json!(["n0", "n0", "n1", "n1"])
+    );
+}
+
+#[test]
+fn a_picture_shows_the_real_value_and_a_wrong_one_in_red() {
+    let folder = Folder::new("red", json!({}));
+    let colour = |found: u32| {
+        let lines = [
+            json!({"recording": 1, "system": "Toy", "nodes": ["n1", "n2"]}),
+            json!({"at": 1, "type": "invoke", "process": 1, "node": "n1", "f": "write", "key": 0, "value": 14}),
+            json!({"at": 2, "type": "ok", "process": 1, "f": "write"}),
+            json!({"at": 8, "type": "invoke", "process": 2, "node": "n2", "f": "read", "key": 0}),
+            json!({"at": 10, "type": "ok", "process": 2, "f": "read", "value": found}),
+        ];
+        fs::write(folder.0.join("r.jsonl"), lines.map(|line| format!("{line}\n")).concat()).unwrap();
+        folder.run(&["render", "r.jsonl", "--at", "10", "-o", "r.svg"]).is(0, "");
+        let svg = folder.read("r.svg");
+        ["wrote 14 ✓".to_owned(), format!("got {found}")].map(|text| {
+            let before = svg.split_once(&format!(">{text}<")).unwrap().0;
+            let class = before.rsplit("class=\"").next().unwrap().split('"').next().unwrap();
+            svg.split_once(&format!(".{class}{{fill:")).unwrap().1[..7].to_owned()
+        })
+    };
+    let (green, red) = ("#1b7047", "#b93329");
+    assert_eq!([colour(14), colour(27)], [[green, green], [green, red]]);
+}
+
+#[test]
+fn the_node_that_answers_a_forwarded_request_is_recorded() {
+    let folder = Folder::new("forwarded", json!({"clients": [client("S1", 0, 1)]}));
+    let forwards = python(
+        r#"message["dest"] == "n1" and (print(json.dumps(dict(message, dest="n2")), flush=True), sys.stdin.read())"#,
+    );
+    folder.exec(&["python3", "-c", &forwards]).is(0, "try --nemesis partition");
+    assert_eq!(folder.events().last().unwrap()["node"], "n2");
+}
+
+#[test]
+fn the_nemesis_partitions_and_the_rate_spaces_requests() {
+    let folder = Folder::new("nemesis", json!({"clients": [client("S1", 0, 1_000)]}));
+    let options =
+        "exec s.json --nemesis partition --nemesis-interval 0.2 --time-limit 2 --rate 10 --timeout 120000 --";
+    let node = python("pass");
+    let ended = folder.run(&Vec::from_iter(options.split(' ').chain(["python3", "-c", &node])));
+    let types = folder.types();
+    assert!(!ended.is(0, "running for 2 s").errors.contains("no faults"));
+    assert_eq!(ended.answer["faults"], types.matches("partition").count());
+    assert!(types.matches("heal").count() >= 3 && types.matches("invoke").count() <= 30, "{types}");
+}
+
+#[test]
 fn clients_read_even_if_the_scenario_has_no_reads() {
     let folder = Folder::new("writers", json!({"clients": [{"target": "S1", "think": 0, "retry": 60_000}]}));
     let ended = folder.shell(r#"while read -r line; do answer '"type":"write_ok"'; done"#);
@@ -299,6 +433,7 @@ fn a_node_that_misbehaves_is_named_with_its_last_lines() {
     for (script, sentence, shown) in [
         (r"printf 'hi\033[2J\n'", "n1 printed an invalid line (expected one JSON", r"| hi\u001b[2J"),
         ("say n3 ''", "n1 printed an invalid line (`dest`", "| last words"),
+        ("say n0 ''", "there is no n0; use --node-count", "| last words"),
         ("say c1 ''", "n1 printed an invalid line (`in_reply_to`", "| last words"),
         (r#"answer '"type":"cas_ok"'"#, "n1 printed an invalid line (`type`", "| last words"),
         (r"yes | tr -d '\n'", "n1 printed a line of more than 4 MiB", "yyy…"),
@@ -330,7 +465,12 @@ fn bad_arguments_are_refused_and_other_files_are_kept() {
     folder.run(&["exec", "-o", "no/such.jsonl", "--", "true"]).is(3, "no/such.jsonl");
     folder.run(&["exec", "--", "./missing"]).is(2, "./missing cannot be started");
     folder.run(&["exec", "--warm-up", "-1", "--", "true"]).is(2, "--warm-up should be");
-    folder.run(&["exec", "s.json", "--", "true"]).is(2, "at least 2 nodes");
+    folder.run(&["exec", "s.json", "--node-count", "2", "--", "true"]).is(2, "--node-count should be 1,");
+    for option in ["--rate", "--time-limit", "--nemesis-interval"] {
+        for bad in ["0", "-1", "NaN", "1e300"] {
+            folder.run(&["exec", option, bad, "--", "true"]).is(2, &format!("{option} should be from"));
+        }
+    }
     assert_eq!((folder.read("s.json"), fs::read_dir(&folder.0).unwrap().count()), (before, 1));
 }
 

@@ -34,9 +34,9 @@ enum Installed {
     /// A line such as `// exercise: election` selects the scenarios of that exercise. Other code is tested in its own
     /// scenario. A search follows. The exit code is 0 if all pass, and 1 if not.
     Test(course::TestOptions),
-    /// Run a program in any language as the nodes of a cluster, and check that it is linearizable.
+    /// Run a program for Maelstrom's workload lin-kv as a cluster, and check that it is linearizable.
     ///
-    /// The nodes speak Maelstrom's protocol for the workload lin-kv. They run in real time, with the scenario's clients,
+    /// The nodes may be in any language; other workloads are not run. They run in real time, with the scenario's clients,
     /// delays, partitions, crashes and pauses, so a run cannot be repeated exactly. Prints the verdict as `check` does, and
     /// writes a recording that `serve` plays.
     Exec(exec::Options),

@@ -79,7 +79,7 @@ Examples:
   quorate verify                       check the claims of the whole gallery
   quorate verify docs/                 check every run embedded in these pages
   quorate check etcd_001.log           is this history linearizable?
-  quorate exec -- python3 node.py      run and check your own Maelstrom node
+  quorate exec -- python3 node.py      check your node for Maelstrom's lin-kv
   quorate find my.json --seconds 60    search for a schedule that breaks it
   quorate compare my.json --protocols raft,paxos
   quorate sweep my.json --vary 'faults[0]=0..2000/41'   what if it began earlier, or later?

@@ -4,11 +4,18 @@
 //! client has one, and borrows spare ones for further requests.
 
 use super::wire::{Call, Completion};
-use crate::model::{ClientId, NodeId, Op, Outcome, Time, Value};
+use crate::model::{ClientId, NodeId, Op, Outcome, Span, SpanRange, Time, Value};
 use crate::scenario::{CLIENTS_MAX, KEYS_MAX};
 use crate::sim::{Client, ClientPlan, Force, Pace, Plan, Stream};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
+
+/// One change in so many writes 0, as in Maelstrom; some programs take it for no value. All other values are unique.
+const ZERO_EVERY: u64 = 5;
+/// No more 0 is written after so many with an unknown outcome, each of which multiplies the orders that a check must try.
+const UNKNOWN_ZEROS_MAX: u32 = 6;
+/// The most lateness that is made up for, to keep a rate.
+const CATCH_UP: Span = Span::ms(50);
 
 #[derive(Clone, Copy)]
 pub(super) struct Request {
@@ -32,12 +39,20 @@ pub(super) struct Clients {
     nodes: usize,
     seed: u64,
     stream: Stream,
-    /// The number of requests so far, which is also the latest `msg_id`.
+    /// The latest `msg_id` of each lane.
+    msg_ids: [u64; CLIENTS_MAX],
+    /// The mean time between two requests of any clients, and the earliest time for the next.
+    gap: Span,
+    next_slot: Time,
+    /// The number of writes and compare-and-sets so far.
+    changes: u64,
+    unknown_zeros: u32,
+    /// The number of requests so far.
     pub issued: u64,
 }
 
 impl Clients {
-    pub fn new(plan: &Plan, nodes: usize) -> Self {
+    pub fn new(plan: &Plan, nodes: usize, gap: Span) -> Self {
         let (mut clients, mut turns, seed) = (Vec::new(), BinaryHeap::new(), plan.seed);
         for (index, own) in plan.clients.iter().enumerate() {
             let at_once = match own.pace {
@@ -51,11 +66,30 @@ impl Clients {
         }
         let targets = plan.clients.iter().map(|client| client.target).collect();
         let stream = Stream::of(seed, Force::Client, u32::MAX, 0);
-        Self { clients, targets, lanes: [None; CLIENTS_MAX], turns, nodes, seed, stream, issued: 0 }
+        Self {
+            clients,
+            targets,
+            lanes: [None; CLIENTS_MAX],
+            turns,
+            nodes,
+            seed,
+            stream,
+            msg_ids: [0; CLIENTS_MAX],
+            gap,
+            next_slot: Time(0),
+            changes: 0,
+            unknown_zeros: 0,
+            issued: 0,
+        }
     }
 
     pub fn next_turn(&self) -> Option<Time> {
-        self.turns.peek().map(|Reverse((at, _))| *at)
+        self.turns.peek().map(|Reverse((at, _))| self.next_slot.max(*at))
+    }
+
+    /// Whether a lane has ever made a request with this `msg_id`.
+    pub fn has_sent(&self, lane: usize, msg_id: u64) -> bool {
+        self.msg_ids.get(lane).is_some_and(|latest| (1..=*latest).contains(&msg_id))
     }
 
     pub fn pending(&self) -> impl Iterator<Item = Request> {
@@ -73,12 +107,19 @@ impl Clients {
         let lane = [index].into_iter().chain(spare).find(|lane| self.lanes[*lane].is_none())?;
         let chosen = client.issue(self.seed, now);
         self.issued += 1;
+        self.msg_ids[lane] += 1;
+        if self.gap.0 > 0 {
+            let slot = self.next_slot.max(Time(now.0.saturating_sub(CATCH_UP.0)));
+            self.next_slot =
+                slot + self.stream.span(SpanRange { least: Span(0), most: Span(2 * self.gap.0) });
+        }
+        let call = self.call(chosen.op);
         self.lanes[lane] = Some(Request {
             lane,
-            msg_id: self.issued,
+            msg_id: self.msg_ids[lane],
             node: self.targets[index].unwrap_or_else(|| NodeId(self.stream.below(self.nodes as u64) as u8)),
             key: chosen.op.key().map_or(0, |key| key.0 % KEYS_MAX),
-            call: call(chosen.op),
+            call,
             deadline: chosen.deadline,
             client: index,
             seq: chosen.seq,
@@ -86,11 +127,21 @@ impl Clients {
         self.lanes[lane]
     }
 
+    fn call(&mut self, op: Op) -> Call {
+        let Some(Value(unique)) = op.value() else { return Call::Read };
+        let is_zero = self.changes.is_multiple_of(ZERO_EVERY) && self.unknown_zeros < UNKNOWN_ZEROS_MAX;
+        let value = if is_zero { 0 } else { unique };
+        self.changes += 1;
+        if let Op::Cas { expect, .. } = op { Call::Cas(expect.0, value) } else { Call::Write(value) }
+    }
+
     /// Ends a request, and plans the next. Returns false if it has ended before.
     pub fn complete(&mut self, request: Request, completion: &Completion, now: Time) -> bool {
         if self.lanes[request.lane].take_if(|open| open.msg_id == request.msg_id).is_none() {
             return false;
         }
+        let is_zero = matches!(request.call, Call::Write(0) | Call::Cas(_, 0));
+        self.unknown_zeros += u32::from(is_zero && matches!(completion, Completion::Info));
         let (client, outcome) = (&mut self.clients[request.client], outcome(request.call, completion));
         client.answered(request.seq, request.node, outcome, None, now);
         let moves_on = outcome == Outcome::Unknown && !client.plan().local;
@@ -109,24 +160,14 @@ impl Clients {
     }
 }
 
-fn call(op: Op) -> Call {
-    if let Op::Write { value, .. } = op {
-        Call::Write(value.0)
-    } else if let Op::Cas { expect, value, .. } = op {
-        Call::Cas(expect.0, value.0)
-    } else {
-        Call::Read
-    }
-}
-
 /// What the simulator's client learns, to choose its next compare-and-set.
 fn outcome(call: Call, completion: &Completion) -> Outcome {
-    match completion {
-        Completion::Ok(found) if call == Call::Read => {
+    match (completion, call) {
+        (Completion::Ok(found), Call::Read) => {
             Outcome::Value(found.as_u64().map(|value| Value(value as u32)))
         }
-        Completion::Ok(_) => Outcome::Done,
-        Completion::Differs => Outcome::Differs,
-        Completion::Fail | Completion::Info => Outcome::Unknown,
+        (Completion::Ok(_), Call::Write(value) | Call::Cas(_, value)) => Outcome::Value(Some(Value(value))),
+        (Completion::Differs, _) => Outcome::Differs,
+        (Completion::Fail | Completion::Info, _) => Outcome::Unknown,
     }
 }

@@ -1,20 +1,29 @@
 //! The part of a scenario that applies to real processes.
 
-use super::{Options, group};
+use super::wire::Roster;
+use super::{Nemesis, Options, group, nemesis};
 use crate::catalogue::PROTOCOLS;
 use crate::cli::{Failure, complain, source, span};
 use crate::model::{Lang, Manner, NodeId, Span, SpanRange, Time, said};
-use crate::scenario::{CLIENTS_MAX, DURATION_LEAST, DURATION_MAX, FaultEntry, Scenario, beyond_exec};
+use crate::scenario::{
+    CLIENTS_MAX, DURATION_LEAST, DURATION_MAX, FAULTS_MAX, FaultEntry, Scenario, beyond_exec,
+};
 use crate::sim::{Asks, ClientPlan, FaultKind, Pace, Plan};
+use std::hash::{BuildHasher, RandomState};
+use std::ops::RangeInclusive;
 use std::time::Duration;
 
 const NODES_USUAL: usize = 3;
 const DURATION_USUAL: Span = Span::ms(10_000);
 /// The simulator's usual `retry` is too short for real processes.
 const RETRY_USUAL: Span = Span::ms(1_000);
+/// The requests a second that `--rate` may ask for.
+const RATES: RangeInclusive<f64> = 0.01..=100_000.0;
 
 pub(super) struct Conditions {
-    pub nodes: usize,
+    pub roster: Roster,
+    /// The mean time between two requests under `--rate`; otherwise 0.
+    pub gap: Span,
     /// Its times include the warm-up.
     pub plan: Plan,
     pub end: Time,
@@ -27,7 +36,19 @@ impl Conditions {
     pub fn read(options: &Options, lang: Lang) -> Result<Self, Failure> {
         let mut scenario = scenario(options, lang)?;
         let length = |option, ms| span(option, ms, DURATION_LEAST..=DURATION_MAX, lang);
-        let duration = options.until.map_or(Ok(scenario.duration), |ms| length("--until", ms))?;
+        let duration = match (options.until, options.time_limit) {
+            (Some(ms), _) => length("--until", ms)?,
+            (None, Some(limit)) => seconds("--time-limit", limit, lang)?,
+            (None, None) => scenario.duration,
+        };
+        let interval = seconds("--nemesis-interval", options.nemesis_interval, lang)?;
+        let rate = options.rate.map(|rate| within("--rate", rate, RATES, lang)).transpose()?;
+        if let Some(Nemesis::Partition) = options.nemesis {
+            // Without a scenario and its seed, each run tries other partitions.
+            let seed =
+                if options.scenario.is_some() { scenario.seed } else { RandomState::new().hash_one(0) };
+            add_partitions(&mut scenario, duration, interval, seed, lang);
+        }
         let timeout = Duration::from_micros(length("--timeout", options.timeout)?.0);
         let warm_up = span("--warm-up", options.warm_up, Span(0)..=Span(DURATION_MAX.0 - duration.0), lang)?;
         scenario.edit_faults(|faults| {
@@ -56,19 +77,73 @@ impl Conditions {
             if client.retry == ClientPlan::default().retry {
                 client.retry = retry;
             }
+            if rate.is_some() {
+                let window = if let Pace::Closed { window, .. } = client.pace { window } else { 1 };
+                client.pace = Pace::Closed { window, think: SpanRange::exactly(Span(0)) };
+            }
         }
-        Ok(Self { nodes, plan, end: Time(duration.0) + warm_up, timeout })
+        let roster = Roster { size: nodes, first: options.node_count.is_none().into() };
+        let gap = Span(rate.map_or(0, |rate| (1e6 / rate) as u64));
+        Ok(Self { roster, gap, plan, end: Time(duration.0) + warm_up, timeout })
+    }
+}
+
+fn within(option: &str, number: f64, range: RangeInclusive<f64>, lang: Lang) -> Result<f64, Failure> {
+    if range.contains(&number) {
+        return Ok(number);
+    }
+    let (least, most) = range.into_inner();
+    // Debug format writes a huge number in few digits.
+    let number = format!("{number:?}");
+    let number = number.trim_end_matches(".0");
+    Err(Failure::Input(said!(
+        lang,
+        "{option} should be from {least} to {most}, not {number}.",
+        option,
+        least,
+        most,
+        number
+    )))
+}
+
+fn seconds(option: &str, number: f64, lang: Lang) -> Result<Span, Failure> {
+    let range = DURATION_LEAST.as_ms() / 1e3..=DURATION_MAX.as_ms() / 1e3;
+    Ok(Span((within(option, number, range, lang)? * 1e6).round() as u64))
+}
+
+fn add_partitions(scenario: &mut Scenario, duration: Span, interval: Span, seed: u64, lang: Lang) {
+    let nodes = scenario.weights.len();
+    let mut partitions = nemesis::partitions(nodes, duration, interval, seed);
+    scenario.edit_faults(|faults| {
+        let room = FAULTS_MAX.saturating_sub(faults.len());
+        faults.extend(partitions.by_ref().take(room).map(|fault| FaultEntry::new(fault, Manner::Plain)));
+    });
+    if nodes == 1 {
+        complain(&said!(lang, "warning: one node cannot be partitioned."));
+    } else if partitions.next().is_some() {
+        complain(&said!(
+            lang,
+            "warning: the partitions end early, at the limit of {FAULTS_MAX} faults; raise --nemesis-interval.",
+            FAULTS_MAX
+        ));
     }
 }
 
 fn scenario(options: &Options, lang: Lang) -> Result<Scenario, Failure> {
     let Some(name) = &options.scenario else {
-        let nodes = options.nodes.map_or(NODES_USUAL, usize::from);
+        let nodes = options.nodes.or(options.node_count).map_or(NODES_USUAL, usize::from);
         return Ok(Scenario { duration: DURATION_USUAL, ..Scenario::plain(&PROTOCOLS[0], nodes) });
     };
     let (scenario, _) = source::scenario(name, lang)?;
-    if scenario.weights.len() < 2 {
-        return Err(Failure::Input(said!(lang, "{name}: a recording needs at least 2 nodes.", name)));
+    let nodes = scenario.weights.len();
+    if let Some(count) = options.node_count.filter(|count| usize::from(*count) != nodes) {
+        return Err(Failure::Input(said!(
+            lang,
+            "--node-count should be {nodes}, as in {name}, not {count}.",
+            nodes,
+            name,
+            count
+        )));
     }
     let fields = unapplied(&scenario).join(", ");
     complain(&said!(lang, "these parts of the scenario are not applied to a program: {fields}.", fields));

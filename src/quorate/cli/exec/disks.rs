@@ -1,9 +1,7 @@
 //! A folder for each node, which survives its crashes and is removed after the run.
 
 use super::output::unwritable;
-use super::wire::node_name;
 use crate::cli::Failure;
-use crate::model::NodeId;
 use std::hash::{BuildHasher, RandomState};
 use std::path::PathBuf;
 use std::{env, fs, process};
@@ -17,13 +15,13 @@ impl Disks {
         Ok(Self(root))
     }
 
-    pub fn of(&self, node: NodeId) -> Result<PathBuf, Failure> {
-        let folder = self.0.join(node_name(node));
+    pub fn of(&self, node: &str) -> Result<PathBuf, Failure> {
+        let folder = self.0.join(node);
         fs::create_dir_all(&folder).map_err(|error| unwritable(&folder, &error))?;
         Ok(folder)
     }
 
-    pub fn wipe(&self, node: NodeId) -> Result<(), Failure> {
+    pub fn wipe(&self, node: &str) -> Result<(), Failure> {
         let folder = self.of(node)?;
         fs::remove_dir_all(&folder).map_err(|error| unwritable(&folder, &error))
     }

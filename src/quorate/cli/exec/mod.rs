@@ -9,6 +9,7 @@ mod defect;
 mod disks;
 mod group;
 mod interrupt;
+mod nemesis;
 mod network;
 mod node;
 mod output;
@@ -19,11 +20,12 @@ mod report;
 mod router;
 mod services;
 mod wire;
+mod workload;
 
 use super::readable::Output;
 use super::{Failure, complain};
 use crate::model::{Lang, NODES_MAX, said};
-use clap::{Args, value_parser};
+use clap::{Args, ValueEnum, value_parser};
 use conditions::Conditions;
 use interrupt::Interrupt;
 use process::Launcher;
@@ -41,11 +43,13 @@ A clean stop sends it SIGTERM, and kills it if it has not exited after 5 s.
 Exit codes:
   0  the history is linearizable
   1  the history is not linearizable
-  2  not decided: a node misbehaved, nothing succeeded, or an argument is invalid
+  2  not decided: a node misbehaved or is written for another workload than lin-kv, or nothing
+     succeeded; or an argument is invalid
   3  the recording could not be written
 
 Examples:
   quorate exec -- python3 node.py
+  quorate exec --node-count 5 --nemesis partition --time-limit 60 --rate 30 -- ./raft
   quorate exec faults.json --warm-up 5000 -o run.jsonl -- ./raft
   quorate serve run.jsonl --open")]
 pub(super) struct Options {
@@ -58,9 +62,24 @@ pub(super) struct Options {
     /// Where to write the recording. Only an earlier recording of this command is replaced.
     #[arg(short, long, value_name = "FILE", default_value = "quorate-exec.jsonl")]
     out: PathBuf,
-    /// The number of nodes, if there is no scenario.
-    #[arg(long, value_name = "N", conflicts_with = "scenario", value_parser = value_parser!(u8).range(2..=NODES_MAX as i64))]
+    /// The number of nodes, if there is no scenario. They are named n1, n2, …
+    #[arg(long, value_name = "N", conflicts_with = "scenario", value_parser = value_parser!(u8).range(1..=NODES_MAX as i64))]
     nodes: Option<u8>,
+    /// The number of nodes, named n0, n1, … as with Maelstrom's option. A scenario must have as many.
+    #[arg(long, value_name = "N", conflicts_with = "nodes", value_parser = value_parser!(u8).range(1..=NODES_MAX as i64))]
+    node_count: Option<u8>,
+    /// Add faults at random, as Maelstrom does.
+    #[arg(long, value_name = "FAULT", value_enum)]
+    nemesis: Option<Nemesis>,
+    /// The mean time from a partition to its healing, and from that to the next, in seconds.
+    #[arg(long, value_name = "SECONDS", default_value_t = 10.0, allow_negative_numbers = true)]
+    nemesis_interval: f64,
+    /// Make about this many requests a second, of all clients together, as far as answers allow.
+    #[arg(long, value_name = "N", allow_negative_numbers = true)]
+    rate: Option<f64>,
+    /// Like --until, in seconds.
+    #[arg(long, value_name = "SECONDS", conflicts_with = "until", allow_negative_numbers = true)]
+    time_limit: Option<f64>,
     /// End the run at this time, in ms, instead of at the scenario's end.
     #[arg(long, value_name = "MS", allow_negative_numbers = true)]
     until: Option<f64>,
@@ -77,19 +96,24 @@ pub(super) struct Options {
     output: Output,
 }
 
+#[derive(Clone, Copy, ValueEnum)]
+enum Nemesis {
+    Partition,
+}
+
 /// Runs the nodes, writes the recording and prints the verdict.
 pub(super) fn exec(options: &Options, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
     let conditions = Conditions::read(options, lang)?;
     output::check(&options.out, lang)?;
     let interrupt = Interrupt::catch()?;
     let run = {
-        let (launcher, lines) = Launcher::new(options, lang)?;
+        let (launcher, lines) = Launcher::new(options, conditions.roster, lang)?;
         let router = Router::start(&conditions, &launcher, lang)?;
         complain(&said!(
             lang,
             "running for {seconds} s in real time (nodes: {nodes}); such a run cannot be repeated exactly.",
             seconds = conditions.end.as_ms() / 1e3,
-            nodes = conditions.nodes
+            nodes = conditions.roster.size
         ));
         router.run(&lines, &interrupt)?
     };
@@ -101,7 +125,7 @@ pub(super) fn exec(options: &Options, lang: Lang, out: &mut impl Write) -> Resul
         complain(&said!(lang, "interrupted; all nodes are stopped."));
         128 + signal
     } else {
-        report::print(&run, options, lang, out)?
+        report::print(&run, &conditions, options, lang, out)?
     };
     if run.recording.is_some() {
         complain(&said!(lang, "to play the recording: quorate serve {file}", file = options.out.display()));

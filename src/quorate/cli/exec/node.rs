@@ -3,7 +3,7 @@
 use super::defect::{BACKLOG_MAX, Defect, TokenBucket};
 use super::pipes::Line;
 use super::process::Process;
-use super::wire;
+use super::wire::{self, Roster};
 use crate::model::NodeId;
 use std::time::{Duration, Instant};
 
@@ -39,8 +39,8 @@ pub(super) struct Node {
 
 impl Node {
     /// Sends `init`.
-    pub fn new(process: Process, id: NodeId, nodes: usize) -> Self {
-        process.inbox.push(&wire::init(id, nodes));
+    pub fn new(process: Process, id: NodeId, roster: Roster) -> Self {
+        process.inbox.push(&wire::init(id, roster));
         Self {
             process,
             is_paused: false,
@@ -50,7 +50,7 @@ impl Node {
             held: Some(String::new()),
             silent_since: Some(Instant::now()),
             allowance: TokenBucket::of_lines(),
-            fan_out: 2 * nodes,
+            fan_out: 2 * roster.size,
         }
     }
 

@@ -6,7 +6,7 @@ use super::disks::Disks;
 use super::group::{Group, Reaper};
 use super::output::unwritable;
 use super::pipes::{Inbox, Line, Tail, Tee, read_lines, read_log};
-use super::wire::node_name;
+use super::wire::Roster;
 use crate::cli::Failure;
 use crate::model::{Lang, NodeId, said};
 use std::fs::{self, File};
@@ -32,6 +32,7 @@ pub(super) struct Printed {
 
 pub(super) struct Launcher<'a> {
     options: &'a Options,
+    roster: Roster,
     lang: Lang,
     lines: SyncSender<Printed>,
     /// Dropped before the disks, to which a daemon may write.
@@ -41,9 +42,13 @@ pub(super) struct Launcher<'a> {
 
 impl<'a> Launcher<'a> {
     /// Also returns the lines that all nodes will print.
-    pub fn new(options: &'a Options, lang: Lang) -> Result<(Self, Receiver<Printed>), Failure> {
+    pub fn new(
+        options: &'a Options,
+        roster: Roster,
+        lang: Lang,
+    ) -> Result<(Self, Receiver<Printed>), Failure> {
         let (lines, printed) = sync_channel(LINES_WAITING_MAX);
-        Ok((Self { options, lang, lines, _reaper: Reaper::new(), disks: Disks::new()? }, printed))
+        Ok((Self { options, roster, lang, lines, _reaper: Reaper::new(), disks: Disks::new()? }, printed))
     }
 
     /// The command line without its folders.
@@ -53,10 +58,10 @@ impl<'a> Launcher<'a> {
     }
 
     pub fn launch(&self, node: NodeId) -> Result<Process, Failure> {
-        let program = &self.options.program[0];
+        let (program, name) = (&self.options.program[0], self.roster.name(node));
         let mut command = Command::new(program);
-        command.args(&self.options.program[1..]).env("QUORATE_DATA", self.disks.of(node)?);
-        let log = self.options.logs.as_deref().map(|folder| open_log(folder, node)).transpose()?;
+        command.args(&self.options.program[1..]).env("QUORATE_DATA", self.disks.of(&name)?);
+        let log = self.options.logs.as_deref().map(|folder| open_log(folder, &name)).transpose()?;
         Process::spawn(&mut command, node, self.lines.clone(), log).map_err(|error| {
             Failure::Input(said!(
                 self.lang,
@@ -68,8 +73,8 @@ impl<'a> Launcher<'a> {
     }
 }
 
-fn open_log(folder: &Path, node: NodeId) -> Result<File, Failure> {
-    let path = folder.join(node_name(node)).with_extension("log");
+fn open_log(folder: &Path, node: &str) -> Result<File, Failure> {
+    let path = folder.join(node).with_extension("log");
     let opened =
         fs::create_dir_all(folder).and_then(|()| File::options().create(true).append(true).open(&path));
     opened.map_err(|error| unwritable(&path, &error))

@@ -2,7 +2,7 @@
 
 use super::clients::Request;
 use super::network::{Fate, Link};
-use super::wire::{Call, Completion, client_name, node_name};
+use super::wire::{Call, Completion, Roster, client_name};
 use crate::history::recording::{CODES_MAX, LINES_MAX, NAME_MAX, UNDER_WAY_MAX};
 use crate::model::{NodeId, NodeSet, Time};
 use crate::scenario::{DURATION_MAX, FAULTS_MAX};
@@ -27,6 +27,7 @@ struct Line {
 #[derive(Default)]
 pub(super) struct Recorder {
     head: String,
+    roster: Roster,
     lines: Vec<Line>,
     /// The names of messages, each with its tone and the names of its facts.
     kinds: BTreeSet<(String, &'static str, Vec<String>)>,
@@ -38,12 +39,12 @@ pub(super) struct Recorder {
 }
 
 impl Recorder {
-    pub fn new(system: &str, nodes: usize) -> Self {
-        let (system, nodes) = (json!(name(system)), names(NodeSet::full(nodes)));
+    pub fn new(system: &str, roster: Roster) -> Self {
+        let (system, nodes) = (json!(name(system)), names(roster, NodeSet::full(roster.size)));
         let head = format!(
             r#"{{"recording":1,"title":"{TITLE}","system":{system},"nodes":{nodes},"epoch":"term"}}"#
         );
-        Self { head, ..Self::default() }
+        Self { head, roster, ..Self::default() }
     }
 
     pub fn invoke(&mut self, at: Time, request: Request) {
@@ -55,7 +56,9 @@ impl Recorder {
         self.operation(at, "invoke", request, value);
     }
 
-    pub fn complete(&mut self, at: Time, request: Request, completion: Completion) {
+    /// `node` has answered, or else was asked.
+    pub fn complete(&mut self, at: Time, mut request: Request, node: NodeId, completion: Completion) {
+        request.node = node;
         let (kind, value) = match completion {
             Completion::Ok(value) => ("ok", value),
             Completion::Differs => ("differs", Value::Null),
@@ -66,7 +69,8 @@ impl Recorder {
     }
 
     fn operation(&mut self, at: Time, kind: &str, request: Request, value: Value) {
-        let (process, node, f) = (client_name(request.lane), node_name(request.node), request.call.name());
+        let (process, node, f) =
+            (client_name(request.lane), self.roster.name(request.node), request.call.name());
         let mut fields =
             json!({ "type": kind, "process": process, "node": node, "f": f, "key": request.key });
         if !value.is_null() || (kind, request.call) == ("ok", Call::Read) {
@@ -77,11 +81,15 @@ impl Recorder {
 
     /// Records a `crash`, `restart`, `pause` or `resume`.
     pub fn health(&mut self, at: Time, kind: &str, node: NodeId) {
-        self.fault(at, matches!(kind, "crash" | "pause"), &json!({ "type": kind, "node": node_name(node) }));
+        self.fault(
+            at,
+            matches!(kind, "crash" | "pause"),
+            &json!({ "type": kind, "node": self.roster.name(node) }),
+        );
     }
 
     pub fn partition(&mut self, at: Time, sides: &[NodeSet]) {
-        let groups = Vec::from_iter(sides.iter().copied().map(names));
+        let groups = Vec::from_iter(sides.iter().map(|side| names(self.roster, *side)));
         if groups.len() > 1 {
             self.fault(at, true, &json!({ "type": "partition", "groups": groups }));
         } else {
@@ -107,7 +115,7 @@ impl Recorder {
         self.messages += 1;
         self.under_way += 1;
         let mut fields = self.describe(body);
-        (fields["from"], fields["to"]) = (node_name(from).into(), node_name(to).into());
+        (fields["from"], fields["to"]) = (self.roster.name(from).into(), self.roster.name(to).into());
         self.push(at, &fields, Some(fate));
         Some(self.lines.len() - 1)
     }
@@ -149,8 +157,8 @@ impl Recorder {
     }
 }
 
-fn names(nodes: NodeSet) -> Value {
-    nodes.iter().map(node_name).collect()
+fn names(roster: Roster, nodes: NodeSet) -> Value {
+    nodes.iter().map(|node| roster.name(node)).collect()
 }
 
 /// Makes any text a name that the format allows.

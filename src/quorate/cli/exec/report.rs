@@ -1,7 +1,9 @@
 //! The verdict on a run.
 
 use super::Options;
+use super::conditions::Conditions;
 use super::wire::{Call, Completion};
+use super::workload::Workload;
 use crate::ask;
 use crate::check::linear::Verdict;
 use crate::cli::progress::meanwhile;
@@ -17,6 +19,9 @@ pub(super) struct Run {
     /// `None` if the nodes never got ready.
     pub recording: Option<String>,
     pub tally: Tally,
+    pub workload: Workload,
+    /// The number of faults that have begun.
+    pub faults: usize,
     /// The sentence about the node that ended the run, and its last lines.
     pub defect: Option<(String, String)>,
     pub warnings: Vec<String>,
@@ -55,38 +60,76 @@ impl Tally {
     }
 }
 
+/// Why the run is no pass, with the causes that are likely.
+fn doubt(run: &Run, conditions: &Conditions, lang: Lang) -> Option<String> {
+    if let Some(mismatch) = run.workload.mismatch(lang) {
+        return Some(mismatch);
+    }
+    let mut sentences = Vec::new();
+    if let Some((sentence, _)) = &run.defect {
+        sentences.push(sentence.clone());
+    } else {
+        sentences.push(run.tally.vacuity(lang)?);
+    }
+    if !run.tally.kinds.is_empty() {
+        sentences.extend(run.workload.suspicion(lang));
+        if run.defect.is_none() && run.tally.succeeded == 0 && conditions.roster.first > 0 {
+            sentences.push(said!(lang, "If it expects a node n0, use --node-count."));
+        }
+    }
+    Some(sentences.join("\n  "))
+}
+
 /// Prints the warnings and the verdict, and returns the exit code.
-pub(super) fn print(run: &Run, options: &Options, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
+pub(super) fn print(
+    run: &Run,
+    conditions: &Conditions,
+    options: &Options,
+    lang: Lang,
+    out: &mut impl Write,
+) -> Result<u8, Failure> {
     run.warnings.iter().for_each(|warning| complain(warning));
-    if let Some((sentence, last_lines)) = &run.defect {
-        complain(&format!("{sentence}{last_lines}"));
-    }
-    let Some(recording) = &run.recording else { return Ok(BAD_INPUT) };
     let (tally, name) = (&run.tally, options.out.display().to_string());
-    let doubt = run.defect.as_ref().map(|(sentence, _)| sentence.clone()).or_else(|| tally.vacuity(lang));
-    if let (None, Some(doubt)) = (&run.defect, &doubt) {
-        complain(doubt);
+    let doubt = doubt(run, conditions, lang);
+    if let Some(doubt) = &doubt {
+        complain(&format!("{doubt}{}", run.defect.as_ref().map_or("", |(_, last_lines)| last_lines)));
     }
-    if tally.kinds.is_empty() {
+    let Some(recording) = run.recording.as_ref().filter(|_| !tally.kinds.is_empty()) else {
         return Ok(BAD_INPUT);
-    } else if tally.kinds.len() == 1 && doubt.is_none() {
+    };
+    if tally.kinds.len() == 1 && doubt.is_none() {
         complain(&said!(
             lang,
             "warning: the clients did not both read and write, so the check finds little; see their `reads`."
         ));
     }
     let (mut answer, mut code) = check(recording, &name, lang)?;
-    if let (0, Some(doubt)) = (code, doubt) {
+    let mut void = vec!["assumed"];
+    // Where nothing was stored, a `read` may mean something else, and its answer convicts nobody.
+    if let Some(doubt) = doubt.filter(|_| code == 0 || !run.workload.has_stored) {
+        let doubt = doubt.replace("\n  ", lang.marks().space);
         (answer["verdict"], answer["sentence"], code) = ("not decided".into(), doubt.into(), BAD_INPUT);
+        void.extend(["stuck", "unordered", "longest_prefix", "failures"]);
     }
-    // All keys are known to be empty at first.
+    // Nothing is assumed, as all keys are known to be empty at first.
     if let Some(fields) = answer.as_object_mut() {
-        fields.remove("assumed");
+        fields.retain(|name, _| !void.contains(&name.as_str()));
     }
     answer["file"] = name.into();
+    answer["faults"] = run.faults.into();
     answer["outcomes"] =
         json!({ "succeeded": tally.succeeded, "failed": tally.failed, "unknown": tally.unknown });
     unless_gone(options.output.print(&answer, sentences, lang, out).and_then(|()| out.flush()))?;
+    let network = &conditions.plan.network;
+    let was_calm = run.faults == 0 && network.loss_ppm == 0 && network.duplicate_ppm == 0;
+    if was_calm && code == 0 && conditions.roster.size > 1 {
+        complain(&said!(
+            lang,
+            "this run had no faults, and many mistakes show only with them; try --nemesis partition."
+        ));
+    } else if was_calm && code != BAD_INPUT {
+        complain(&said!(lang, "this run had no faults."));
+    }
     Ok(code)
 }
 

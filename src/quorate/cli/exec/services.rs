@@ -1,68 +1,188 @@
-//! Maelstrom's services. All its stores are linearizable here, which is one of the behaviours that each allows.
+//! Maelstrom's services, as in its `doc/services.md`. Each store is as weak as its name allows.
 
-use super::wire::{NO_SUCH_KEY, NOT_SUPPORTED, PRECONDITION_FAILED, UNAVAILABLE};
+use super::wire::{Address, NO_SUCH_KEY, NOT_SUPPORTED, PRECONDITION_FAILED, UNAVAILABLE};
+use crate::sim::{Force, Stream};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
+const SEQUENTIAL: &str = "seq-kv";
+const LAST_WRITE_WINS: &str = "lww-kv";
 const TIMESTAMPS: &str = "lin-tso";
-const WEAK: [&str; 2] = ["seq-kv", "lww-kv"];
-pub(super) const NAMES: [&str; 4] = ["lin-kv", WEAK[0], WEAK[1], TIMESTAMPS];
+pub(super) const NAMES: [&str; 4] = ["lin-kv", SEQUENTIAL, LAST_WRITE_WINS, TIMESTAMPS];
 /// The most bytes of keys and values in all stores.
 const BYTES_MAX: usize = 64 << 20;
+/// The most changes by which an answer of `seq-kv` is behind.
+const LAG_MAX: u64 = 32;
+/// The number of replicas of `lww-kv`.
+const REPLICAS: usize = 5;
 
-#[derive(Default)]
+/// The body of a reply, or the code and text of an error.
+type Reply = Result<Value, (u64, &'static str)>;
+
+/// A value of a key, as JSON. Of two versions, the greater wins.
+#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
+struct Version {
+    stamp: u64,
+    value: Option<Rc<str>>,
+}
+
 pub(super) struct Services {
-    /// By service and key. Keys and values are JSON.
-    values: BTreeMap<(&'static str, String), String>,
+    /// By service and key: the one version in `lin-kv`, the recent ones in `seq-kv`, and each replica's in `lww-kv`.
+    versions: BTreeMap<(&'static str, String), Vec<Version>>,
     bytes: usize,
-    timestamp: u64,
+    /// The number of changes to `seq-kv`, and the number that each of its clients has seen.
+    changes: u64,
+    seen: BTreeMap<Address, u64>,
+    timestamps: u64,
+    stream: Stream,
 }
 
 impl Services {
+    pub fn new(seed: u64) -> Self {
+        let (versions, seen, stream) =
+            (BTreeMap::new(), BTreeMap::new(), Stream::of(seed, Force::Disk, 0, 0));
+        Self { versions, bytes: 0, changes: 0, seen, timestamps: 0, stream }
+    }
+
     /// The body of the reply.
-    pub fn answer(&mut self, service: &'static str, request: &Value) -> Value {
-        let result = self.apply(service, request);
+    pub fn answer(&mut self, service: &'static str, client: Address, request: &Value) -> Value {
+        let result = self.apply(service, client, request);
         let mut reply =
             result.unwrap_or_else(|(code, text)| json!({ "type": "error", "code": code, "text": text }));
         reply["in_reply_to"] = request["msg_id"].clone();
         reply
     }
 
-    /// A store in use that may return old values in Maelstrom.
+    /// A store in use that may return old values.
     pub fn weak_store(&self) -> Option<&'static str> {
-        self.values.keys().map(|(service, _)| *service).find(|service| WEAK.contains(service))
+        let mut used = self.versions.keys().map(|(service, _)| *service);
+        used.find(|service| [SEQUENTIAL, LAST_WRITE_WINS].contains(service))
     }
 
-    fn apply(&mut self, service: &'static str, request: &Value) -> Result<Value, (u64, &'static str)> {
+    fn apply(&mut self, service: &'static str, client: Address, request: &Value) -> Reply {
+        if (service, request["type"].as_str()) == (TIMESTAMPS, Some("ts")) {
+            self.timestamps += 1;
+            return Ok(json!({ "type": "ts_ok", "ts": self.timestamps - 1 }));
+        } else if service == TIMESTAMPS {
+            return Err(UNKNOWN_TYPE);
+        }
         let key = (service, request["key"].to_string());
-        let old = self.values.get(&key).and_then(|text| serde_json::from_str::<Value>(text).ok());
-        let creates = old.is_none() && request["create_if_not_exists"] == true;
-        let old = old.ok_or((NO_SUCH_KEY, "key does not exist"));
-        match (service == TIMESTAMPS, request["type"].as_str().unwrap_or_default()) {
-            (true, "ts") => {
-                self.timestamp += 1;
-                Ok(json!({ "type": "ts_ok", "ts": self.timestamp }))
-            }
-            (false, "read") => Ok(json!({ "type": "read_ok", "value": old? })),
-            (false, "write") => self.store(key, &request["value"]).map(|()| json!({ "type": "write_ok" })),
-            (false, "cas") => {
-                if !creates && old? != request["from"] {
-                    return Err((PRECONDITION_FAILED, "the key has another value"));
-                }
-                self.store(key, &request["to"]).map(|()| json!({ "type": "cas_ok" }))
-            }
-            _ => Err((NOT_SUPPORTED, "unknown type of request")),
+        let empty = || vec![Version::default(); if service == LAST_WRITE_WINS { REPLICAS } else { 1 }];
+        let mut versions = self.versions.get(&key).cloned().unwrap_or_else(empty);
+        let size = |versions: &[Version]| -> usize {
+            versions.iter().flat_map(|version| &version.value).map(|value| key.1.len() + value.len()).sum()
+        };
+        let others = self.bytes - size(&versions);
+        let reply = match service {
+            SEQUENTIAL => self.sequential(&mut versions, client, request),
+            LAST_WRITE_WINS => self.eventual(&mut versions, request),
+            _ => perform(&mut versions[0], request),
+        };
+        let own = size(&versions);
+        if others + own > BYTES_MAX {
+            return Err((UNAVAILABLE, "the store is full"));
+        } else if own > 0 {
+            self.bytes = others + own;
+            self.versions.insert(key, versions);
         }
+        reply
     }
 
-    fn store(&mut self, key: (&'static str, String), value: &Value) -> Result<(), (u64, &'static str)> {
-        let (value, size) = (value.to_string(), |value: &String| key.1.len() + value.len());
-        let bytes = self.bytes + size(&value) - self.values.get(&key).map_or(0, size);
-        if bytes > BYTES_MAX {
-            return Err((UNAVAILABLE, "the store is full"));
+    /// A request that changes nothing in some state since its client's last takes place there; any other, now.
+    fn sequential(&mut self, versions: &mut Vec<Version>, client: Address, request: &Value) -> Reply {
+        let oldest = self.changes.saturating_sub(LAG_MAX);
+        let place_at = |versions: &[Version], at: u64| versions.partition_point(|one| one.stamp <= at) - 1;
+        versions.drain(..place_at(versions, oldest));
+        let seen = self.seen.entry(client).or_default();
+        *seen = oldest.max(*seen);
+        *seen += self.stream.below(self.changes - *seen + 1);
+        let past = &versions[place_at(versions, *seen)];
+        let mut tried = past.clone();
+        let reply = perform(&mut tried, request);
+        if tried.value == past.value {
+            return reply;
         }
-        self.bytes = bytes;
-        self.values.insert(key, value);
-        Ok(())
+        let mut latest = versions[versions.len() - 1].clone();
+        let reply = perform(&mut latest, request);
+        self.changes += 1;
+        *seen = self.changes;
+        versions.push(Version { stamp: self.changes, ..latest });
+        reply
+    }
+
+    /// One replica gossips to another, and any replica answers.
+    fn eventual(&mut self, replicas: &mut [Version], request: &Value) -> Reply {
+        let [from, to, asked] = [(); 3].map(|()| self.stream.below(REPLICAS as u64) as usize);
+        replicas[to] = (&replicas[from]).max(&replicas[to]).clone();
+        perform(&mut replicas[asked], request)
+    }
+}
+
+const UNKNOWN_TYPE: (u64, &str) = (NOT_SUPPORTED, "unknown type of request");
+
+/// Carries out a request on one version of its key.
+fn perform(version: &mut Version, request: &Value) -> Reply {
+    let old = version.value.as_deref().and_then(|text| serde_json::from_str::<Value>(text).ok());
+    let creates = old.is_none() && request["create_if_not_exists"] == true;
+    let old = old.ok_or((NO_SUCH_KEY, "key does not exist"));
+    let (new, reply) = match request["type"].as_str().unwrap_or_default() {
+        "read" => return Ok(json!({ "type": "read_ok", "value": old? })),
+        "write" => (&request["value"], "write_ok"),
+        "cas" => {
+            if !creates && old? != request["from"] {
+                return Err((PRECONDITION_FAILED, "the key has another value"));
+            }
+            (&request["to"], "cas_ok")
+        }
+        _ => return Err(UNKNOWN_TYPE),
+    };
+    *version = Version { stamp: version.stamp + 1, value: Some(new.to_string().into()) };
+    Ok(json!({ "type": reply }))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The values that the writer and another client read after each write of 1 to 200, and then 200 times more.
+    fn reads(service: &'static str) -> [Vec<u64>; 2] {
+        let (mut services, mut found) = (Services::new(1), [Vec::new(), Vec::new()]);
+        for value in 1..=400 {
+            if value <= 200 {
+                let write = json!({"type": "write", "key": 0, "value": value});
+                assert_eq!(services.answer(service, Address::Client(0), &write)["type"], "write_ok");
+            }
+            for (lane, found) in found.iter_mut().enumerate() {
+                let reply =
+                    services.answer(service, Address::Client(lane), &json!({"type": "read", "key": 0}));
+                found.push(reply["value"].as_u64().unwrap_or(0));
+            }
+        }
+        found
+    }
+
+    #[test]
+    fn each_store_is_as_weak_as_its_name() {
+        let fresh = Vec::from_iter((1..=400).map(|value: u64| value.min(200)));
+        assert_eq!(reads("lin-kv"), [fresh.clone(), fresh.clone()]);
+        let [own, other] = reads(SEQUENTIAL);
+        assert!(own == fresh && other != fresh && other.is_sorted() && other.ends_with(&[200]));
+        let [own, other] = reads(LAST_WRITE_WINS);
+        assert!(!own.is_sorted(), "not even the writer's reads are in order");
+        assert!(own[350..].iter().chain(&other[350..]).all(|value| *value == own[399]), "replicas converge");
+    }
+
+    #[test]
+    fn only_one_of_two_compare_and_sets_wins_in_the_sequential_store() {
+        let mut services = Services::new(1);
+        for key in 0..100 {
+            let replies = [0, 1].map(|lane| {
+                let cas =
+                    json!({"type": "cas", "key": key, "from": -1, "to": lane, "create_if_not_exists": true});
+                services.answer(SEQUENTIAL, Address::Client(lane), &cas)["type"].clone()
+            });
+            assert_eq!(replies, ["cas_ok", "error"]);
+        }
     }
 }

@@ -12,8 +12,22 @@ pub(super) const PRECONDITION_FAILED: u64 = 22;
 /// The errors that promise that an operation has no effect.
 const DEFINITE: [u64; 9] = [1, 10, 11, 12, 14, 20, 21, 22, 30];
 
-pub(super) fn node_name(node: NodeId) -> String {
-    format!("n{}", node.index() + 1)
+/// The nodes of the cluster, and their names.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Roster {
+    pub size: usize,
+    /// The number in the name of the first node.
+    pub first: usize,
+}
+
+impl Roster {
+    pub fn ids(self) -> impl Iterator<Item = NodeId> {
+        NodeId::all(self.size)
+    }
+
+    pub fn name(self, node: NodeId) -> String {
+        format!("n{}", node.index() + self.first)
+    }
 }
 
 pub(super) fn client_name(lane: usize) -> String {
@@ -24,12 +38,12 @@ pub(super) fn line(src: &str, dest: &str, body: &Value) -> String {
     json!({ "src": src, "dest": dest, "body": body }).to_string()
 }
 
-pub(super) fn init(node: NodeId, nodes: usize) -> String {
-    let (name, all) = (node_name(node), Vec::from_iter(NodeId::all(nodes).map(node_name)));
+pub(super) fn init(node: NodeId, roster: Roster) -> String {
+    let (name, all) = (roster.name(node), Vec::from_iter(roster.ids().map(|id| roster.name(id))));
     line("c0", &name, &json!({ "type": "init", "msg_id": 1, "node_id": name, "node_ids": all }))
 }
 
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Address {
     Node(NodeId),
     /// `c0`, which sends `init`.
@@ -39,11 +53,13 @@ pub(super) enum Address {
 }
 
 impl Address {
-    pub fn parse(name: &str, nodes: usize) -> Option<Self> {
-        let index = |prefix| name.strip_prefix(prefix)?.parse::<usize>().ok()?.checked_sub(1);
-        let node = index('n').filter(|index| *index < nodes).map(|index| Self::Node(NodeId::at(index)));
+    pub fn parse(name: &str, roster: Roster) -> Option<Self> {
+        let index = |prefix, first| name.strip_prefix(prefix)?.parse::<usize>().ok()?.checked_sub(first);
+        let node = index('n', roster.first)
+            .filter(|index| *index < roster.size)
+            .map(|index| Self::Node(NodeId::at(index)));
         let service = services::NAMES.into_iter().find(|known| *known == name).map(Self::Service);
-        node.or(service).or(index('c').map(Self::Client)).or((name == "c0").then_some(Self::Init))
+        node.or(service).or(index('c', 1).map(Self::Client)).or((name == "c0").then_some(Self::Init))
     }
 }
 
@@ -55,14 +71,18 @@ pub(super) struct Message {
 }
 
 impl Message {
-    pub fn parse(line: &str, nodes: usize) -> Result<Self, Text> {
+    pub fn parse(line: &str, roster: Roster) -> Result<Self, Text> {
         let mut object = serde_json::from_str(line)
             .ok()
             .filter(Value::is_object)
             .ok_or(text!("expected one JSON object; logs belong on standard error"))?;
         let src = object["src"].as_str().ok_or(text!("`src` should be the name of the sender"))?.to_owned();
-        let dest = object["dest"].as_str().and_then(|name| Address::parse(name, nodes));
-        let dest = dest.ok_or(text!("`dest` should be a node, a client or a service"))?;
+        let dest = object["dest"].as_str().and_then(|name| Address::parse(name, roster));
+        let dest = dest.ok_or(if object["dest"] == "n0" {
+            text!("there is no n0; use --node-count to name the nodes from n0, as in Maelstrom")
+        } else {
+            text!("`dest` should be a node, a client or a service")
+        })?;
         let body = Some(object["body"].take())
             .filter(Value::is_object)
             .ok_or(text!("`body` should be an object"))?;
@@ -113,9 +133,8 @@ impl Call {
                 Ok(Completion::Ok(found(body.get("value").ok_or(text!("`read_ok` needs a `value`"))?)))
             }
             (Self::Write(_), "write_ok") | (Self::Cas(..), "cas_ok") => Ok(Completion::Ok(Value::Null)),
-            (_, "error") => {
-                Ok(self.failed(whole(&body["code"]).ok_or(text!("`code` should be a whole number"))?))
-            }
+            // Maelstrom's library for Go leaves out the code 0, a timeout.
+            (_, "error") => Ok(whole(&body["code"]).map_or(Completion::Info, |code| self.failed(code))),
             _ => Err(text!("`type` should be that of the request with `_ok`, or `error`")),
         }
     }

@@ -21,12 +21,13 @@ impl Router<'_> {
     }
 
     pub(super) fn launch(&mut self, id: NodeId) -> Result<(), Failure> {
-        self.nodes.insert(id, Node::new(self.launcher.launch(id)?, id, self.conditions.nodes));
+        self.nodes.insert(id, Node::new(self.launcher.launch(id)?, id, self.conditions.roster));
         Ok(())
     }
 
     pub(super) fn on_fault(&mut self, index: u16, opens: bool) -> Result<(), Failure> {
         self.faults_ahead -= 1;
+        self.faults_begun += usize::from(opens);
         let before = self.network.sides();
         self.network.turn(index, opens);
         let sides = self.network.sides();
@@ -51,7 +52,7 @@ impl Router<'_> {
 
     /// Ends the clean stops that are complete, or have had their time.
     pub(super) fn finish_shutdowns(&mut self) -> Result<(), Failure> {
-        for id in NodeId::all(self.conditions.nodes) {
+        for id in self.conditions.roster.ids() {
             let Some(node) = self.nodes.get_mut(&id) else { continue };
             let has_stopped = node.has_stopped();
             if has_stopped || node.is_overdue() {
@@ -74,12 +75,12 @@ impl Router<'_> {
             drop(node.process);
             self.recorder.health(self.now(), "crash", id);
         }
-        if amnesia { self.launcher.disks.wipe(id) } else { Ok(()) }
+        if amnesia { self.launcher.disks.wipe(&self.conditions.roster.name(id)) } else { Ok(()) }
     }
 
     /// Restarts, pauses and resumes nodes as the open faults say.
     fn follow_faults(&mut self) -> Result<(), Failure> {
-        for id in NodeId::all(self.conditions.nodes) {
+        for id in self.conditions.roster.ids() {
             self.maybe_restart(id)?;
             self.maybe_pause_or_resume(id);
         }

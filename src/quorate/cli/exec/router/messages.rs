@@ -37,10 +37,10 @@ impl Router<'_> {
     }
 
     fn dispatch(&mut self, from: NodeId, line: &str) -> Result<(), Text> {
-        let message = Message::parse(line, self.conditions.nodes)?;
+        let message = Message::parse(line, self.conditions.roster)?;
         match message.dest {
             Address::Node(to) => self.send((from, to), line, &message.body),
-            Address::Client(lane) => self.on_reply(lane, &message.body)?,
+            Address::Client(lane) => self.on_reply(from, lane, &message.body)?,
             Address::Service(service) => self.call_service(from, service, &message)?,
             Address::Init if message.body["type"] == "init_ok" => {
                 self.nodes.entry(from).and_modify(|node| node.on_init_ok());
@@ -75,11 +75,12 @@ impl Router<'_> {
 
     /// No fault touches a service, and a node may need it to answer `init`.
     fn call_service(&mut self, from: NodeId, service: &'static str, request: &Message) -> Result<(), Text> {
-        let reply = self.services.answer(service, &request.body);
-        let to = match Address::parse(&request.src, self.conditions.nodes) {
-            Some(Address::Client(lane)) => return self.on_reply(lane, &reply),
-            Some(Address::Node(to)) => to,
-            Some(Address::Init | Address::Service(_)) | None => from,
+        let client = Address::parse(&request.src, self.conditions.roster).unwrap_or(Address::Node(from));
+        let reply = self.services.answer(service, client, &request.body);
+        let to = match client {
+            Address::Client(lane) => return self.on_reply(from, lane, &reply),
+            Address::Node(to) => to,
+            Address::Init | Address::Service(_) => from,
         };
         if let Some(node) = self.nodes.get_mut(&to) {
             node.deliver_at_once(&wire::line(service, &request.src, &reply));

@@ -14,7 +14,8 @@ use super::process::{LINES_WAITING_MAX, Launcher, Printed};
 use super::recorder::{OPERATIONS_MAX, Recorder};
 use super::report::{Run, Tally};
 use super::services::Services;
-use super::wire::{Completion, node_name};
+use super::wire::Completion;
+use super::workload::Workload;
 use crate::cli::Failure;
 use crate::cli::progress::Ticker;
 use crate::model::{Lang, NodeId, Span, Time, said};
@@ -29,10 +30,14 @@ const POLL: Duration = Duration::from_millis(20);
 const UNANSWERED_LEAST: u32 = 2;
 
 enum Event {
-    Fault { index: u16, opens: bool },
+    Fault {
+        index: u16,
+        opens: bool,
+    },
     Message(Packet),
     Request(Request),
-    Reply(Request, Completion),
+    /// With the node that has answered.
+    Reply(Request, NodeId, Completion),
     Timeout(Request),
 }
 
@@ -52,6 +57,7 @@ pub(super) struct Router<'a> {
     scheduled: u64,
     /// The number of beginnings and ends of faults that are still to come.
     faults_ahead: usize,
+    faults_begun: usize,
     /// The nodes that are not down.
     nodes: BTreeMap<NodeId, Node>,
     /// The nodes that had to be killed in a clean stop.
@@ -63,6 +69,9 @@ pub(super) struct Router<'a> {
     services: Services,
     recorder: Recorder,
     tally: Tally,
+    workload: Workload,
+    /// The first node that has sent an error without a code.
+    codeless: Option<NodeId>,
 }
 
 impl<'a> Router<'a> {
@@ -72,7 +81,7 @@ impl<'a> Router<'a> {
         launcher: &'a Launcher<'a>,
         lang: Lang,
     ) -> Result<Self, Failure> {
-        let (plan, nodes) = (&conditions.plan, conditions.nodes);
+        let (plan, nodes) = (&conditions.plan, conditions.roster.size);
         let mut router = Self {
             conditions,
             launcher,
@@ -81,14 +90,17 @@ impl<'a> Router<'a> {
             events: BTreeMap::new(),
             scheduled: 0,
             faults_ahead: 0,
+            faults_begun: 0,
             nodes: BTreeMap::new(),
             overdue: BTreeSet::new(),
             under_way: vec![0; nodes],
             network: Network::new(plan, nodes),
-            clients: Clients::new(plan, nodes),
-            services: Services::default(),
-            recorder: Recorder::new(&launcher.name(), nodes),
+            clients: Clients::new(plan, nodes, conditions.gap),
+            services: Services::new(plan.seed),
+            recorder: Recorder::new(&launcher.name(), conditions.roster),
             tally: Tally::default(),
+            workload: Workload::default(),
+            codeless: None,
         };
         router.schedule_faults();
         NodeId::all(nodes).try_for_each(|id| router.launch(id))?;
@@ -100,7 +112,7 @@ impl<'a> Router<'a> {
         let defect = match self.route(lines, interrupt) {
             Ok(()) => None,
             Err(Abort::Node(id, defect)) => {
-                Some((defect.sentence(&node_name(id), self.lang), self.last_lines(id)))
+                Some((defect.sentence(&self.conditions.roster.name(id), self.lang), self.last_lines(id)))
             }
             Err(Abort::Command(failure)) => return Err(failure),
         };
@@ -108,15 +120,22 @@ impl<'a> Router<'a> {
             self.on_timeout(request);
         }
         let mut warnings = self.warnings();
-        if defect.is_none() {
-            warnings.extend(NodeId::all(self.conditions.nodes).filter_map(|id| self.suspicion(id)));
+        if defect.is_none() && self.workload.mismatch(self.lang).is_none() {
+            warnings.extend(self.conditions.roster.ids().filter_map(|id| self.suspicion(id)));
         }
-        Ok(Run { recording: self.began.map(|_| self.recorder.finish()), tally: self.tally, defect, warnings })
+        Ok(Run {
+            recording: self.began.map(|_| self.recorder.finish()),
+            tally: self.tally,
+            workload: self.workload,
+            faults: self.faults_begun,
+            defect,
+            warnings,
+        })
     }
 
     fn route(&mut self, lines: &Receiver<Printed>, interrupt: &Interrupt) -> Result<(), Abort> {
         let (mut ticker, mut polled) = (Ticker::start(), Instant::now());
-        while interrupt.signal().is_none() && !self.is_over() {
+        while interrupt.signal().is_none() && !self.is_over() && !self.workload.has_read_set {
             let first = lines.recv_timeout(self.idle_time());
             for printed in first.into_iter().chain(lines.try_iter().take(LINES_WAITING_MAX)) {
                 let id = printed.node;
@@ -160,7 +179,7 @@ impl<'a> Router<'a> {
                 Event::Fault { index, opens } => self.on_fault(index, opens)?,
                 Event::Message(packet) => self.on_arrival(&packet),
                 Event::Request(request) => self.on_request(request),
-                Event::Reply(request, completion) => _ = self.complete(request, completion),
+                Event::Reply(request, node, completion) => _ = self.complete(request, node, completion),
                 Event::Timeout(request) => self.on_timeout(request),
             }
         }
@@ -190,7 +209,11 @@ impl<'a> Router<'a> {
 
     fn progress(&self) -> String {
         if let Some((id, _)) = self.nodes.iter().find(|(_, node)| self.began.is_none() && !node.is_ready()) {
-            return said!(self.lang, "waiting for the `init_ok` of {node}", node = node_name(*id));
+            return said!(
+                self.lang,
+                "waiting for the `init_ok` of {node}",
+                node = self.conditions.roster.name(*id)
+            );
         }
         let (seconds, succeeded, count) =
             (self.now().0 / 1_000_000, self.tally.succeeded, self.clients.issued);
@@ -209,7 +232,8 @@ impl<'a> Router<'a> {
 
     /// Names a node that served no clients in the end. The cause may lie with another node, or with a fault.
     fn suspicion(&mut self, id: NodeId) -> Option<String> {
-        let (count, node) = (self.nodes.get(&id).filter(|node| !node.is_paused)?.unanswered, node_name(id));
+        let (count, node) =
+            (self.nodes.get(&id).filter(|node| !node.is_paused)?.unanswered, self.conditions.roster.name(id));
         let sentence = if count >= UNANSWERED_LEAST {
             said!(
                 self.lang,
@@ -231,10 +255,11 @@ impl<'a> Router<'a> {
             (self.clients.issued == OPERATIONS_MAX)
                 .then(|| said!(lang, "warning: the run ended at the limit of {OPERATIONS_MAX} operations.", OPERATIONS_MAX)),
             (count > 0).then(|| said!(lang, "warning: {count} messages or faults did not fit into the recording; it has all operations.", count)),
-            self.services.weak_store().map(|service| said!(lang, "warning: {service} is linearizable here; in Maelstrom it may return old values.", service)),
+            self.services.weak_store().map(|service| said!(lang, "warning: the nodes use {service}, which may return old values.", service)),
+            self.codeless.map(|id| said!(lang, "warning: {node} sent an error without a whole number as its `code`; the outcome counts as unknown.", node = self.conditions.roster.name(id))),
         ];
         let overdue = self.overdue.iter().map(|id| {
-            let (node, seconds) = (node_name(*id), GRACE.as_secs());
+            let (node, seconds) = (self.conditions.roster.name(*id), GRACE.as_secs());
             said!(
                 lang,
                 "warning: {node} was killed, as it had not stopped {seconds} s after SIGTERM.",

@@ -3,8 +3,8 @@
 use super::{Event, Router};
 use crate::cli::exec::clients::Request;
 use crate::cli::exec::recorder::OPERATIONS_MAX;
-use crate::cli::exec::wire::{self, Completion, client_name, node_name};
-use crate::model::{Text, Time};
+use crate::cli::exec::wire::{self, Completion, client_name};
+use crate::model::{NodeId, Text, Time};
 use serde_json::Value;
 
 impl Router<'_> {
@@ -26,7 +26,7 @@ impl Router<'_> {
 
     pub(super) fn on_request(&mut self, request: Request) {
         let body = request.call.body(request.key, request.msg_id);
-        let line = wire::line(&client_name(request.lane), &node_name(request.node), &body);
+        let line = wire::line(&client_name(request.lane), &self.conditions.roster.name(request.node), &body);
         if let Some(node) = self.nodes.get_mut(&request.node)
             && !node.is_stopping()
             && node.deliver(&line)
@@ -34,41 +34,47 @@ impl Router<'_> {
             node.on_request();
         } else {
             // Like a refused connection: no node has seen the request.
-            self.send_reply(request, Completion::Fail);
+            self.send_reply(request, request.node, Completion::Fail);
         }
     }
 
     /// Any node may reply. A reply that is late or repeated is ignored.
-    pub(super) fn on_reply(&mut self, lane: usize, body: &Value) -> Result<(), Text> {
+    pub(super) fn on_reply(&mut self, from: NodeId, lane: usize, body: &Value) -> Result<(), Text> {
         let msg_id = wire::whole(&body["in_reply_to"])
-            .filter(|msg_id| (1..=self.clients.issued).contains(msg_id))
+            .filter(|msg_id| self.clients.has_sent(lane, *msg_id))
             .ok_or(text!("`in_reply_to` should be the `msg_id` of a request"))?;
         let request = self.clients.pending().find(|open| (open.lane, open.msg_id) == (lane, msg_id));
         if let Some(request) = request {
             self.nodes.entry(request.node).and_modify(|node| node.unanswered = 0);
-            self.send_reply(request, request.call.completion(body)?);
+            self.workload.observe(request.call, body);
+            if body["type"] == "error" && wire::whole(&body["code"]).is_none() {
+                self.codeless.get_or_insert(from);
+            }
+            if !self.workload.has_read_set {
+                self.send_reply(request, from, request.call.completion(body)?);
+            }
         }
         Ok(())
     }
 
-    fn send_reply(&mut self, request: Request, completion: Completion) {
+    fn send_reply(&mut self, request: Request, from: NodeId, completion: Completion) {
         let at = self.now() + self.network.client_delay();
-        self.schedule(at, Event::Reply(request, completion));
+        self.schedule(at, Event::Reply(request, from, completion));
     }
 
     pub(super) fn on_timeout(&mut self, request: Request) {
-        if self.complete(request, Completion::Info) {
+        if self.complete(request, request.node, Completion::Info) {
             self.nodes.entry(request.node).and_modify(|node| node.unanswered += 1);
         }
     }
 
-    /// Returns whether the request was still open.
-    pub(super) fn complete(&mut self, request: Request, completion: Completion) -> bool {
+    /// Ends a request with the answer of a node. Returns whether it was still open.
+    pub(super) fn complete(&mut self, request: Request, node: NodeId, completion: Completion) -> bool {
         let now = self.now();
         let was_open = self.clients.complete(request, &completion, now);
         if was_open {
             self.tally.count(request.call, &completion);
-            self.recorder.complete(now, request, completion);
+            self.recorder.complete(now, request, node, completion);
         }
         was_open
     }

@@ -1,0 +1,51 @@
+//! The faults of `--nemesis partition`: the network splits and heals in turn.
+//!
+//! As in Jepsen's `nemesis.combined`, a split cuts off one node, less than a third of them, or the smaller half. Its ring
+//! of overlapping majorities is left out, as a recording could not show it.
+
+use crate::model::{NodeId, Span, SpanRange, Time};
+use crate::sim::{Fault, FaultKind, Force, Stream};
+
+/// The partitions of a run. The first begins within its first third, so that a short run has one too.
+pub(super) fn partitions(
+    nodes: usize,
+    duration: Span,
+    interval: Span,
+    seed: u64,
+) -> impl Iterator<Item = Fault> {
+    let mut stream = Stream::of(seed, Force::Storm, 0, 0);
+    let around = |mean: u64| SpanRange { least: Span(mean / 2), most: Span(mean + mean / 2) };
+    let mut next = Time(0) + stream.span(around(interval.0.min(duration.0 / 5)));
+    std::iter::from_fn(move || {
+        let from = Some(next).filter(|from| from.0 < duration.0 && nodes > 1)?;
+        let until = from + stream.span(around(interval.0));
+        next = until + stream.span(around(interval.0));
+        let size = [1, ((nodes - 1) / 3).max(1), nodes / 2][stream.below(3) as usize];
+        let mut rest = Vec::from_iter(NodeId::all(nodes));
+        let side = (0..size).map(|_| rest.swap_remove(stream.below(rest.len() as u64) as usize)).collect();
+        Some(Fault { kind: FaultKind::Partition { groups: vec![side] }, from, until: Some(until) })
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn partitions_cut_off_a_minority_and_take_turns_with_calm() {
+        let mut sizes = std::collections::BTreeSet::new();
+        for seed in 0..50 {
+            let faults = Vec::from_iter(partitions(7, Span::ms(60_000), Span::ms(2_000), seed));
+            assert!((10..=30).contains(&faults.len()));
+            assert!(faults.windows(2).all(|two| two[0].until < Some(two[1].from)));
+            for fault in faults {
+                let FaultKind::Partition { groups } = fault.kind else { panic!("no partition") };
+                sizes.insert(groups[0].len());
+            }
+            let first = partitions(2, Span::ms(300), Span::ms(10_000), seed).next();
+            assert!(first.is_some_and(|first| first.from < Time::ms(100)));
+        }
+        assert_eq!(Vec::from_iter(sizes), [1, 2, 3]);
+        assert_eq!(partitions(1, Span::ms(300), Span::ms(10), 0).count(), 0);
+    }
+}
