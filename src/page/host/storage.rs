@@ -16,6 +16,7 @@ const GOALS: &str = "quorate.goals";
 const STUDENT: &str = "quorate.student";
 const WORK: &str = "quorate.work.";
 const DRAFT: &str = "quorate.draft.";
+const EARLIER: &str = "quorate.earlier.";
 const PASSED: &str = "quorate.passed.";
 
 /// An embedded page stores nothing.
@@ -154,14 +155,25 @@ pub(crate) fn keep_draft(exercise: &str, source: &str) {
     set(&format!("{DRAFT}{exercise}"), source);
 }
 
-/// Whether the student's code has passed the test of an exercise.
-pub(crate) fn has_passed(exercise: &str) -> bool {
-    get(&format!("{PASSED}{exercise}")).is_some()
+/// The drafts of an exercise that other code has replaced, as JSON.
+pub(crate) fn earlier_drafts(exercise: &str) -> Option<String> {
+    get(&format!("{EARLIER}{exercise}"))
 }
 
-/// Stores that it has.
-pub(crate) fn keep_passed(exercise: &str) {
-    set(&format!("{PASSED}{exercise}"), "true");
+/// Stores those drafts.
+pub(crate) fn keep_earlier_drafts(exercise: &str, json: &str) {
+    set(&format!("{EARLIER}{exercise}"), json);
+}
+
+/// The student's code that has passed the test of an exercise last. Earlier releases stored `true`, for the draft.
+pub(crate) fn passed(exercise: &str) -> Option<String> {
+    let code = get(&format!("{PASSED}{exercise}"))?;
+    if code == "true" { draft(exercise) } else { Some(code) }
+}
+
+/// Stores that code.
+pub(crate) fn keep_passed(exercise: &str, source: &str) {
+    set(&format!("{PASSED}{exercise}"), source);
 }
 
 /// The mode that was used last.

@@ -4,18 +4,52 @@ use super::{click, drafts, source, ways, words};
 use crate::controls::Picker;
 use crate::host::Host;
 use crate::platform::dom;
+use crate::words::say;
 use quorate::course::Exercise;
 use quorate::model::{Lang, Text};
 use quorate::session::Action;
+use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
 /// The menu of exercises.
 pub(super) fn picker(host: &Host, exercise: Option<&Exercise>, lang: Lang) -> Html {
-    let option = |exercise| ways::title(exercise, lang) + if ways::is_passed(exercise) { " ✓" } else { "" };
+    let is_open_passed = drafts::has_passed(exercise, &host.read(source));
+    let option = |listed| {
+        let is_passed = if listed == exercise { is_open_passed } else { ways::is_passed(listed) };
+        ways::title(listed, lang) + mark(is_passed)
+    };
     let options: Vec<AttrValue> = ways::all().map(option).map(AttrValue::from).collect();
     let host = host.clone();
     let on_pick = Callback::from(move |place| ways::open(&host, ways::all().nth(place).flatten()));
     html! { <Picker label={words::EXERCISE.get(lang)} {options} chosen={ways::place_of(exercise)} {on_pick} /> }
+}
+
+const fn mark(is_passed: bool) -> &'static str {
+    if is_passed { " ✓" } else { "" }
+}
+
+/// The menu of the code that is kept beside the draft, if there is any.
+pub(super) fn earlier(host: &Host, exercise: Option<&'static Exercise>, lang: Lang) -> Option<Html> {
+    let all = Some(drafts::earlier(exercise)).filter(|all| !all.is_empty())?;
+    let option = |drafts::Earlier { code, replaced_ms }: &drafts::Earlier| {
+        let date = |ms: f64| js_sys::Date::new(&ms.into()).to_locale_string(lang.tag(), &JsValue::UNDEFINED);
+        let name = match *replaced_ms {
+            Some(ms) => say(words::REPLACED, lang, &[("when", &String::from(date(ms)))]),
+            None => words::HAS_PASSED.get(lang).to_owned(),
+        };
+        name + mark(drafts::has_passed(exercise, code))
+    };
+    let label = words::EARLIER.get(lang);
+    let options: Vec<AttrValue> =
+        std::iter::once(label.into()).chain(all.iter().map(option).map(AttrValue::from)).collect();
+    let open = host.read(source);
+    let chosen = all.iter().position(|earlier| earlier.code == open).map_or(0, |place| place + 1);
+    let host = host.clone();
+    let on_pick = Callback::from(move |place: usize| match place.checked_sub(1) {
+        Some(place) => ways::open_with(&host, exercise, all.get(place).map(|earlier| earlier.code.clone())),
+        None => ways::open(&host, exercise),
+    });
+    Some(html! { <Picker class="code-earlier" {label} {options} {chosen} {on_pick} /> })
 }
 
 /// The task, which is folded while the result of a test needs the room.
@@ -24,7 +58,7 @@ pub(super) fn task(host: &Host, exercise: Option<&'static Exercise>, is_folded: 
         html! { <button class="text-button" type="button" {onclick}>{ text.get(lang) }</button> }
     };
     let reset = click(host, move |host| {
-        if drafts::edit(host, ways::skeleton(exercise, lang).script().unwrap_or_default()) {
+        if drafts::replace(host, ways::skeleton(exercise, lang).script().unwrap_or_default()) {
             host.notify(words::WAS_RESET.get(lang));
         }
     });
@@ -66,7 +100,7 @@ pub(super) fn note(host: &Host, exercise: Option<&'static Exercise>, lang: Lang)
         host.refresh();
         dom::focus("#code");
     });
-    (!drafts::is_open(host, exercise)).then(|| {
+    drafts::of(exercise).filter(|draft| *draft != host.read(source)).map(|_| {
         html! {
             <p class="code-note">
                 <span>{ words::NOT_DRAFT.get(lang) }</span>

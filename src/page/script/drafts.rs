@@ -1,20 +1,27 @@
-//! The student's own code: one draft for each exercise, and one for free play.
+//! The student's own code, for each exercise and for free play.
 //!
-//! Only an edit of a draft replaces it. Code from a link, a file or a solution can be changed freely, and becomes the
-//! draft when the student says so.
+//! The draft is the code that was edited last. An edit replaces only the code that it was made from: if that is not the
+//! draft, as after a link or in a second tab, the draft joins the earlier ones. The code that has passed the test is
+//! kept as well, and only it is marked.
 
-use super::source;
+use super::{source, words};
 use crate::host::{Host, storage};
 use quorate::course::{Exercise, exercise_of};
-use quorate::scenario::Scenario;
 use quorate::session::Intent;
-use std::cell::RefCell;
-use std::rc::{Rc, Weak};
+use serde::{Deserialize, Serialize};
+use std::cell::Cell;
 
-/// The opened scenario in which a draft was stored last, and the draft's name. What *Undo* brings back there is the
-/// student's too.
+/// Code that is not the draft any more.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Earlier {
+    pub(super) code: String,
+    /// When it was replaced, in ms since 1970; `None` for code that is kept only because it has passed.
+    pub(super) replaced_ms: Option<f64>,
+}
+
+/// Whether the browser has refused the last draft.
 #[derive(Default)]
-struct Edited(RefCell<(Weak<Scenario>, &'static str)>);
+struct Refused(Cell<bool>);
 
 fn name(exercise: Option<&Exercise>) -> &'static str {
     exercise.map_or("own", |exercise| exercise.id)
@@ -25,28 +32,90 @@ pub(super) fn of(exercise: Option<&Exercise>) -> Option<String> {
     storage::draft(name(exercise)).filter(|draft| !draft.trim().is_empty())
 }
 
-/// Whether the open code may replace this draft.
-pub(super) fn is_open(host: &Host, exercise: Option<&Exercise>) -> bool {
-    let opened = host.read(|session| Rc::downgrade(session.opened()));
-    let (edited, draft) = host.state::<Edited>().0.borrow().clone();
-    edited.ptr_eq(&opened) && draft == name(exercise)
-        || of(exercise).is_none_or(|draft| draft == host.read(source))
+/// Whether this very code has passed the test of an exercise.
+pub(super) fn has_passed(exercise: Option<&Exercise>, code: &str) -> bool {
+    storage::passed(name(exercise)).is_some_and(|passed| passed == code)
+}
+
+/// The replaced drafts, the latest first.
+fn replaced(name: &str) -> Vec<Earlier> {
+    storage::earlier_drafts(name).and_then(|json| serde_json::from_str(&json).ok()).unwrap_or_default()
+}
+
+/// All that is kept beside the draft.
+pub(super) fn earlier(exercise: Option<&Exercise>) -> Vec<Earlier> {
+    let (mut all, draft) = (replaced(name(exercise)), of(exercise));
+    let passed = storage::passed(name(exercise)).filter(|code| all.iter().all(|known| known.code != *code));
+    all.extend(passed.map(|code| Earlier { code, replaced_ms: None }));
+    all.retain(|earlier| Some(&earlier.code) != draft.as_ref());
+    all
+}
+
+/// Makes code the draft, in place of the code that it was `made_from`. Returns whether the browser has stored it.
+fn store(code: &str, made_from: Option<&str>) -> bool {
+    let exercise = exercise_of(code);
+    let name = name(exercise);
+    // The mark of an earlier release must not move on with the draft.
+    storage::passed(name).inspect(|passed| storage::keep_passed(name, passed));
+    let mut all = replaced(name);
+    let known = all.len();
+    let draft = of(exercise).filter(|draft| draft != code && Some(&**draft) != made_from);
+    let is_displaced = draft.is_some();
+    all.retain(|earlier| ![Some(code), made_from, draft.as_deref()].contains(&Some(&earlier.code)));
+    all.splice(..0, draft.map(|code| Earlier { code, replaced_ms: Some(js_sys::Date::now()) }));
+    let json = serde_json::to_string(&all).unwrap_or_default();
+    if is_displaced || all.len() != known {
+        storage::keep_earlier_drafts(name, &json);
+        if storage::earlier_drafts(name) != Some(json) {
+            return false;
+        }
+    }
+    storage::keep_draft(name, code);
+    storage::draft(name).is_some_and(|draft| draft == code)
+}
+
+/// Stores the open code, or says once that the browser does not.
+fn keep_in_place_of(host: &Host, made_from: Option<&str>) {
+    let is_refused = !host.is_embedded() && !store(&host.read(source), made_from);
+    if !host.state::<Refused>().0.replace(is_refused) && is_refused {
+        host.complain(words::NOT_STORED.get(host.lang()));
+    }
 }
 
 /// Makes the open code the draft.
 pub(super) fn keep(host: &Host) {
-    let (source, opened) = host.read(|session| (source(session), Rc::downgrade(session.opened())));
-    let name = name(exercise_of(&source));
-    storage::keep_draft(name, &source);
-    host.state::<Edited>().0.replace((opened, name));
+    keep_in_place_of(host, None);
+}
+
+/// Marks code that has passed the test of its exercise. If it is still open, it becomes the draft.
+pub(super) fn keep_passed(host: &Host, exercise: &Exercise, code: &str) {
+    if host.read(source) == code {
+        keep(host);
+    }
+    storage::keep_passed(exercise.id, code);
 }
 
 /// Runs the open scenario with other code, or says why not. Returns whether it does.
-pub(super) fn edit(host: &Host, code: &str) -> bool {
-    let is_draft = host.read(|session| session.goal().is_none()) && is_open(host, exercise_of(code));
+fn run(host: &Host, code: &str) -> bool {
     host.perform(Intent::SetScript(code.to_owned()));
-    let is_taken = host.read(source) == code;
-    if is_taken && is_draft {
+    host.read(source) == code
+}
+
+/// Runs and keeps an edit of the open code. Returns whether it is taken.
+pub(super) fn edit(host: &Host, code: &str) -> bool {
+    let before = host.read(source);
+    let is_taken = run(host, code);
+    // An attempt at a lesson's goal is kept with the lesson.
+    if is_taken && host.read(|session| session.goal().is_none()) {
+        keep_in_place_of(host, Some(&before));
+    }
+    is_taken
+}
+
+/// Runs and keeps code that is no edit of the open one. Returns whether it is taken.
+pub(super) fn replace(host: &Host, code: &str) -> bool {
+    let is_taken = run(host, code);
+    if is_taken {
         keep(host);
     }
     is_taken

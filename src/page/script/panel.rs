@@ -29,6 +29,7 @@ pub(super) fn Panel(props: &PanelProps) -> Html {
             </div>
             <div>if has_task { { course::task(host, exercise, result.is_some(), lang) } }</div>
             <div>if has_course { { course::note(host, exercise, lang) } }</div>
+            <div>if has_course { { course::earlier(host, exercise, lang) } }</div>
             <Editor ..props.clone() />
             <div class="code-defect" role="status">{ defect(host, lang) }</div>
             <div>{ result }</div>

@@ -1,10 +1,10 @@
 //! The *Test* button: runs the checks of the open code in the worker, lists them, and plays the smallest failure.
 
-use super::{click, editor, source, ways, words};
+use super::{click, drafts, editor, source, ways, words};
 use crate::controls::icons::{Icon, icon};
 use crate::controls::progress::bar;
+use crate::host::Host;
 use crate::host::searches::Stands;
-use crate::host::{Host, storage};
 use crate::platform::dom;
 use crate::platform::worker::Job;
 use crate::words::search::{CANCEL, CANCELLED};
@@ -128,10 +128,10 @@ fn update(host: &Host, stands: Stands, report: Option<TestReport>) {
 fn finish(host: &Host, report: TestReport) {
     update(host, Stands::Done, Some(report));
     let Some(test) = last(host) else { return };
-    if let Some(exercise) = test.exercise.filter(|exercise| test.is_passed() && !test.is_solution(exercise)) {
-        storage::keep_passed(exercise.id);
-    }
     editor::handle(host).inspect(|editor| editor.flush());
+    if let Some(exercise) = test.exercise.filter(|exercise| test.is_passed() && !test.is_solution(exercise)) {
+        drafts::keep_passed(host, exercise, &test.code);
+    }
     let is_mended = test.is_passed() && host.read(source) == *test.code;
     if is_mended && before_failure(host).is_some() {
         // The title of the open run says that the test has failed.

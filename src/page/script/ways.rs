@@ -2,7 +2,7 @@
 
 use super::{click, drafts, when_ready, words};
 use crate::controls::icons::{Icon, icon};
-use crate::host::{Host, storage};
+use crate::host::Host;
 use crate::platform::dom;
 use quorate::course::{EXERCISES, Exercise, example, scenario_of};
 use quorate::model::{Lang, Text};
@@ -28,8 +28,9 @@ pub(super) fn title(exercise: Option<&Exercise>, lang: Lang) -> String {
     }
 }
 
+/// Whether the draft has passed the test.
 pub(super) fn is_passed(exercise: Option<&Exercise>) -> bool {
-    exercise.is_some_and(|exercise| storage::has_passed(exercise.id))
+    drafts::of(exercise).is_some_and(|draft| drafts::has_passed(exercise, &draft))
 }
 
 /// The scenario with which an exercise begins.

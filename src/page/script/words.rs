@@ -24,9 +24,13 @@ crate::words::words! {
     WAS_RESET: "The code is reset. Ctrl+Z in the editor brings yours back.";
     USUAL_RUN: "Reset the scenario";
     SOLUTION: "Show the solution";
-    NOT_DRAFT: "This is not the code that you saved.";
+    NOT_DRAFT: "This is not the code that you edited last.";
     TO_DRAFT: "Back to my code";
-    AS_DRAFT: "Replace mine with it";
+    AS_DRAFT: "Go on with this one";
+    EARLIER: "Your earlier code";
+    REPLACED: "Replaced on {when}";
+    HAS_PASSED: "The code that passed";
+    NOT_STORED: "This browser does not keep your code: its storage is full or turned off. Save the code as a file.";
     TEST: "Test";
     TEST_HELP: "Ctrl+Enter in the editor starts a test";
     RESULT: "Result of the test";

@@ -1,9 +1,11 @@
 import { check } from "../../support/axe.mjs";
 import { button, editor, panel, saved, sign, write } from "../../support/code.mjs";
 import { expect, test } from "../../support/page.mjs";
-import { gallery, open, settled } from "../../support/steps.mjs";
+import { alert, gallery, open, settled } from "../../support/steps.mjs";
 
 const exercises = (page) => panel(page).getByRole("combobox", { name: "Exercise" });
+const earlier = (page) => panel(page).getByRole("combobox", { name: "Your earlier code" });
+const marked = (page) => exercises(page).getByRole("option", { name: /✓/ });
 const result = (page) => panel(page).getByRole("group", { name: "Result of the test" });
 
 test("a student's election has two leaders, is watched, mended, and passes", { tag: "@heavy" }, async ({ quorate: page }) => {
@@ -35,7 +37,7 @@ test("a student's election has two leaders, is watched, mended, and passes", { t
   await result(page).getByRole("button", { name: /^Next: 4\. / }).click();
   await expect(editor(page)).toContainText("exercise: log");
   await page.reload();
-  await expect(exercises(page).getByRole("option", { name: /✓/ })).toHaveText([/^3\. /]);
+  await expect(marked(page)).toHaveText([/^3\. /]);
 });
 
 test("a draft outlasts other exercises, the solution, a link and a reset", async ({ page }) => {
@@ -50,14 +52,68 @@ test("a draft outlasts other exercises, the solution, a link and a reset", async
   for (const leave of [() => button(page, "Show the solution").click(), () => page.goto("./#scenario=script/register")]) {
     await leave();
     await expect(editor(page)).not.toContainText("// mine");
-    await editor(page).pressSequentially("/* tried */\n");
     await button(page, "Back to my code").click();
     await expect(editor(page)).toContainText("// mine");
+    await leave();
+    await expect(editor(page)).not.toContainText("// mine");
+    await sign(page, "register", "/* tried */");
+    await earlier(page).selectOption({ index: 1 });
+    await expect(editor(page)).toContainText("// mine");
+    await button(page, "Go on with this one").click();
   }
   await button(page, "Reset the code").click();
   await expect(editor(page)).not.toContainText("// mine");
   await editor(page).press("ControlOrMeta+z");
   expect(await saved(page)).toContain("// mine");
+});
+
+test("a solution that was begun from the skeleton's link is kept, and only it is marked", { tag: "@heavy" }, async ({ page }) => {
+  await open(page, "./#scenario=script/register-solved");
+  const right = `// solved\n${await saved(page)}`;
+  await page.goto("./#scenario=script/register");
+  await expect(editor(page)).toContainText("TODO");
+  await sign(page, "register", "// old");
+  await page.goto("./#scenario=script/register");
+  await expect(editor(page)).not.toContainText("// old");
+  await write(page, right);
+  await button(page, "Test").click();
+  await expect(marked(page)).toHaveText([/^1\. /]);
+  await exercises(page).selectOption({ index: 1 });
+  await expect(editor(page)).toContainText("exercise: weighted-vote");
+  await exercises(page).selectOption({ index: 0 });
+  await expect(editor(page)).toContainText("// solved");
+
+  await earlier(page).selectOption({ index: 1 });
+  await expect(editor(page)).toContainText("// old");
+  await expect(marked(page)).toHaveCount(0);
+  await button(page, "Back to my code").click();
+  await expect(marked(page)).toHaveCount(1);
+  await sign(page, "register", "// untested");
+  await expect(marked(page)).toHaveCount(0);
+  await earlier(page).selectOption({ label: "The code that passed ✓" });
+  await expect(marked(page)).toHaveCount(1);
+  expect(await saved(page)).toBe(right);
+});
+
+test("two tabs keep the code of both", async ({ page, context }) => {
+  const other = await context.newPage();
+  for (const tab of [page, other]) await open(tab, "./#scenario=script/register");
+  for (const round of [1, 2]) {
+    await sign(page, "register", `// left ${round}`);
+    await sign(other, "register", `// right ${round}`);
+  }
+  await expect(earlier(other).getByRole("option")).toHaveCount(2);
+  await earlier(other).selectOption({ index: 1 });
+  await expect(editor(other)).toContainText("// left 2// left 1");
+  await button(other, "Back to my code").click();
+  await expect(editor(other)).toContainText("// right 2// right 1");
+});
+
+test("a browser that stores nothing says so", async ({ page }) => {
+  await page.addInitScript(() => (Storage.prototype.setItem = () => { throw new DOMException("full", "QuotaExceededError"); }));
+  await open(page, "./#scenario=script/register");
+  await write(page, "// mine");
+  await expect(alert(page)).toContainText("does not keep your code");
 });
 
 test("a test shows its progress, and can be cancelled", async ({ page }) => {
