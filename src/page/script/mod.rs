@@ -11,6 +11,7 @@ mod editor;
 mod help;
 mod lines;
 mod panel;
+mod rerun;
 mod testing;
 mod ways;
 pub(crate) mod words;

@@ -1,6 +1,6 @@
 //! The *Test* button: runs the checks of the open code in the worker, lists them, and plays the smallest failure.
 
-use super::{click, drafts, editor, source, ways, words};
+use super::{click, drafts, editor, rerun, source, ways, words};
 use crate::controls::icons::{Icon, icon};
 use crate::controls::progress::bar;
 use crate::host::Host;
@@ -182,12 +182,15 @@ pub(super) fn button(host: &Host, lang: Lang) -> Html {
 /// The progress or the result of the last test.
 pub(super) fn result(host: &Host, lang: Lang) -> Option<Html> {
     let test = Tested::of(host)?;
-    let (verdict, class) = test.verdict(lang);
+    let is_current = host.read(source) == *test.code;
+    let rerun = before_failure(host).filter(|_| test.stands == Stands::Done && !is_current);
+    let rerun = rerun.and_then(|_| host.read(|session| rerun::verdict(host, session, lang)));
+    let is_rerun = rerun.is_some();
+    let (verdict, class) = rerun.unwrap_or_else(|| test.verdict(lang));
     let part = test.report.as_ref().filter(|report| !report.is_shrinking);
     let part = part.map(|report| f64::from(report.tried) / f64::from(report.total.max(1)));
-    let is_current = host.read(source) == *test.code;
     // Somebody who mends the code needs the room more than the checks that have passed.
-    let checks = test.checks().iter().filter(|check| is_current || check.passed == Some(false));
+    let checks = test.checks().iter().filter(|check| is_current || !is_rerun && check.passed == Some(false));
     let next = match test.stands {
         Stands::Going => Some(bar(lang, words::TEST, part)),
         Stands::Done if is_current => onward(host, &test, lang),

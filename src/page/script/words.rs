@@ -39,6 +39,9 @@ crate::words::words! {
     ALL_PASSED: "All checks passed. Runs tried: {n}.";
     TEST_BROKE: "The test could not finish, for lack of a connection or of memory.";
     OUTDATED: "The code has changed since. Test it again.";
+    STILL_FAILS: "The same run still fails. {why}";
+    PROPERTY_HOLDS: "In the same run, “{name}” now holds.";
+    CLAIM_HOLDS: "In the same run, this now holds: {claim}";
     PASSED: "passed";
     FAILED: "failed";
     NOT_RUN: "not run yet";

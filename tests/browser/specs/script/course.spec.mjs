@@ -29,7 +29,10 @@ test("a student's election has two leaders, is watched, mended, and passes", { t
   expect(await saved(page)).toBe(forgetful);
   await check(page, "a failure");
 
+  await write(page, `${forgetful}// no help\n`);
+  await expect(result(page)).toContainText("The same run still fails.");
   await write(page, right);
+  await expect(result(page)).toContainText(/In the same run, “.+” now holds/);
   await expect(result(page)).toContainText("The code has changed since.");
   await button(page, "Test").click();
   await expect(result(page)).toContainText("All checks passed.");
@@ -38,6 +41,19 @@ test("a student's election has two leaders, is watched, mended, and passes", { t
   await expect(editor(page)).toContainText("exercise: log");
   await page.reload();
   await expect(marked(page)).toHaveText([/^3\. /]);
+});
+
+test("a missed requirement is said to hold once the same run meets it", { tag: "@heavy" }, async ({ page }) => {
+  await open(page, "./#scenario=script/register-solved");
+  const right = await saved(page);
+  await write(page, "// exercise: register\nexport function request() {}\n");
+  await button(page, "Test").click();
+  await expect(page).toHaveTitle(/^Test failed/);
+  await sign(page, "register", "// no help");
+  await expect(result(page)).toContainText("The code has changed since.");
+  await expect(result(page)).not.toContainText("now holds");
+  await write(page, right);
+  await expect(result(page)).toContainText("In the same run, this now holds:");
 });
 
 test("a draft outlasts other exercises, the solution, a link and a reset", async ({ page }) => {
