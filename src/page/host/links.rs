@@ -1,6 +1,7 @@
 //! Links to what is open, and the page as a file that opens one.
 
 use super::Host;
+use super::mode::Mode;
 use crate::platform::dom;
 use crate::words;
 use quorate::model::Time;
@@ -49,7 +50,7 @@ pub(crate) fn link(host: &Host, session: &Session, at: Option<Time>) -> String {
     let link = link_to(host, session.scenario(), lesson) + &of_moment(at);
     let goal = session.goal().filter(|_| !Rc::ptr_eq(lesson, session.scenario()));
     // A link opens in the view in which it was made. Without its story, a run would open with the details.
-    let is_untold = session.scenario().story.is_empty() && session.scenario().cluster.is_none();
+    let is_untold = Mode::of_link(session.scenario()) == Mode::Workbench;
     let open = match (host.is_told(), is_untold) {
         (true, true) => "&open=watch",
         // An author's link is for the lesson's readers.

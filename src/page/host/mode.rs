@@ -1,5 +1,8 @@
 //! The three modes of the page: watching a story, working on a run, presenting.
 
+use quorate::course::exercise_of;
+use quorate::model::late::{Functions, Late};
+use quorate::scenario::Scenario;
 use quorate::session::Session;
 
 /// How the page shows the open scenario.
@@ -31,15 +34,43 @@ impl Mode {
         Self::ALL.into_iter().find(|mode| mode.name() == name)
     }
 
-    /// The mode if the address does not name one: a scenario with a story or a table is told.
+    /// The mode if the address does not name one: a story, a table and an exercise are told.
     pub(crate) fn usual(session: &Session) -> Self {
-        if session.origin().story.is_empty() && !has_table(session) { Self::Workbench } else { Self::Watch }
+        let is_untold = session.origin().story.is_empty() && !has_table(session);
+        if is_untold && !is_exercise(session.scenario()) { Self::Workbench } else { Self::Watch }
+    }
+
+    /// The mode in which a link to this scenario opens, unless it names one.
+    pub(crate) fn of_link(scenario: &Scenario) -> Self {
+        let is_told = !scenario.story.is_empty() || scenario.cluster.is_some() || is_exercise(scenario);
+        if is_told { Self::Watch } else { Self::Workbench }
     }
 
     /// The mode that an address names: `#scenario=raft/leader-crash&open=present`.
     pub(crate) fn asked(fragment: &str) -> Option<Self> {
         Self::find(field(fragment, "open")?)
     }
+}
+
+/// What is known of the course once a script can be run.
+pub(crate) struct Course {
+    is_exercise: fn(&Scenario) -> bool,
+}
+
+impl Functions for Course {
+    const TABLE: &'static Self = &Self {
+        is_exercise: |scenario| {
+            scenario.story.is_empty() && scenario.script().and_then(exercise_of).is_some()
+        },
+    };
+}
+
+/// Filled with the first script.
+pub(crate) static COURSE: Late<Course> = Late::empty();
+
+/// Whether a scenario has code for an exercise of the course, and tells no story.
+pub(crate) fn is_exercise(scenario: &Scenario) -> bool {
+    COURSE.filled().is_some_and(|course| (course.is_exercise)(scenario))
 }
 
 /// Whether the open run is a model of a real cluster, whose table stands beside it.

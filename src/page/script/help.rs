@@ -1,6 +1,7 @@
-//! The node's interface, as the editor completes it.
+//! The node's interface, as the editor completes it and the panel lists it.
 
-use quorate::model::Text;
+use quorate::model::{Lang, Text};
+use yew::prelude::*;
 
 /// Each signature with its help.
 pub(super) const INTERFACE: &[(&str, Text)] = &[
@@ -31,7 +32,23 @@ pub(super) const INTERFACE: &[(&str, Text)] = &[
     ("op.to", OP_TO),
 ];
 
+/// The whole interface, folded.
+pub(super) fn view(lang: Lang) -> Html {
+    let entry = |(signature, help): &(&'static str, Text)| {
+        html! { <><dt class="mono">{ *signature }</dt><dd>{ help.get(lang) }</dd></> }
+    };
+    html! {
+        <details class="code-task">
+            <summary>{ TITLE.get(lang) }</summary>
+            <div class="code-interface" tabindex="0" role="group" aria-label={TITLE.get(lang)}>
+                <dl>{ for INTERFACE.iter().map(entry) }</dl>
+            </div>
+        </details>
+    }
+}
+
 crate::words::words! {
+    TITLE: "The node’s interface";
     START: "Runs at the start, and after each restart.";
     MESSAGE: "Runs when a message arrives.";
     TIMER: "Runs when a timer fires.";

@@ -16,7 +16,7 @@ mod testing;
 mod ways;
 pub(crate) mod words;
 
-use crate::host::{ByAddress, Host, PanelProps};
+use crate::host::{ByAddress, Host, PanelProps, mode};
 use crate::platform::interpreter;
 use crate::platform::parts::{self, later};
 use crate::words::NO_INTERPRETER;
@@ -43,6 +43,7 @@ static SCRIPTING: Late<Scripting> = Late::empty();
 
 later! {
     script: fn part() -> () {
+        mode::COURSE.fill();
         SCRIPTING.fill();
     }
 }

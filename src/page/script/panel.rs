@@ -1,7 +1,7 @@
 //! The panel with the code: the task above the editor, and below it what went wrong.
 
 use super::editor::{self, Editor};
-use super::{click, course, source, testing, words};
+use super::{click, course, help, source, testing, words};
 use crate::controls::icons::{Icon, icon};
 use crate::host::{Host, PanelProps, Shown};
 use crate::platform::dom;
@@ -28,6 +28,7 @@ pub(super) fn Panel(props: &PanelProps) -> Html {
                 if is_free { { testing::button(host, lang) } }
             </div>
             <div>if has_task { { course::task(host, exercise, result.is_some(), lang) } }</div>
+            <div>if has_course { { help::view(lang) } }</div>
             <div>if has_course { { course::note(host, exercise, lang) } }</div>
             <div>if has_course { { course::earlier(host, exercise, lang) } }</div>
             <Editor ..props.clone() />

@@ -3,6 +3,7 @@
 use super::{click, drafts, when_ready, words};
 use crate::controls::icons::{Icon, icon};
 use crate::host::Host;
+use crate::host::mode::is_exercise;
 use crate::platform::dom;
 use quorate::course::{EXERCISES, Exercise, example, scenario_of};
 use quorate::model::{Lang, Text};
@@ -50,12 +51,17 @@ pub(super) fn open_with(host: &Host, exercise: Option<&Exercise>, code: Option<S
     host.act(Action::Open(Box::new(own.unwrap_or(skeleton)), None));
 }
 
+/// Shows an exercise beside its picture alone, and other code in the workbench.
 fn show_code(host: &Host) {
-    host.show_stage();
+    if host.read(|session| is_exercise(session.scenario())) {
+        host.watch();
+    } else {
+        host.show_stage();
+    }
     dom::focus_soon("code".to_owned());
 }
 
-/// Opens an exercise in the workbench.
+/// Opens an exercise, and shows its code.
 pub(super) fn enter(host: &Host, exercise: Option<&'static Exercise>) {
     when_ready(host, move |host| {
         open(host, exercise);

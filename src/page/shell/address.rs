@@ -43,11 +43,7 @@ impl Open {
     fn of(session: &Session, mode: Mode) -> Self {
         let (scenario, original) = (Rc::clone(session.scenario()), Rc::clone(session.origin()));
         // Elsewhere the link opens in the usual mode of the changed scenario, which may have lost its story.
-        let there = if scenario.story.is_empty() && scenario.cluster.is_none() {
-            Mode::Workbench
-        } else {
-            Mode::Watch
-        };
+        let there = Mode::of_link(&scenario);
         let mode = Some(mode).filter(|mode| (*mode, *mode) != (Mode::usual(session), there));
         let opened = Rc::clone(session.opened());
         let (goal, recorded) = (session.goal(), session.recorded());

@@ -8,7 +8,7 @@ mod votes;
 use crate::class::words::HAND_IN;
 use crate::controls::icons::{Icon, icon};
 use crate::host::asked::Controls;
-use crate::host::mode::{Mode, has_table};
+use crate::host::mode::{Mode, has_table, is_exercise};
 use crate::host::{ByAddress, Host, PanelProps, Shown, Step};
 use crate::platform::dom;
 use crate::stage::{Stage, ties};
@@ -205,9 +205,14 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
     }
 }
 
-/// Whether the votes and the strip are wanted: not by an audience, and in another page only with all controls.
+/// Whether the votes and the strip are wanted: not by an audience, not beside an exercise, and in another page only with
+/// all controls.
 fn has_controls(host: &Host, mode: Mode) -> bool {
-    mode == Mode::Watch && (!host.is_embedded() || host.page().asked().controls == Controls::Full)
+    let is_wanted = match host.is_embedded() {
+        true => host.page().asked().controls == Controls::Full,
+        false => !host.read(|session| is_exercise(session.origin())),
+    };
+    mode == Mode::Watch && is_wanted
 }
 
 /// The most steps that fit into the row.

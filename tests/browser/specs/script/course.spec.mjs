@@ -56,6 +56,21 @@ test("a missed requirement is said to hold once the same run meets it", { tag: "
   await expect(result(page)).toContainText("In the same run, this now holds:");
 });
 
+test("an exercise opens on a quiet screen, with the interface at hand and the details one press away", async ({ page }) => {
+  await open(page, "./#scenario=script/election");
+  await expect(page.locator("html")).toHaveAttribute("data-open", "watch");
+  await expect(editor(page)).toBeVisible();
+  expect(await page.locator("button, select, input, summary, [role=slider], [role=button]").filter({ visible: true }).count()).toBeLessThan(25);
+  await panel(page).getByText("The node’s interface").click();
+  await expect(panel(page).getByText("node.isQuorum(names)")).toBeVisible();
+  await check(page, "the interface");
+  await page.getByRole("button", { name: "Details", exact: true }).click();
+  await expect(page).toHaveURL(/open=workbench/);
+  await page.reload();
+  await expect(editor(page)).toBeVisible();
+  await expect(page.locator("html")).toHaveAttribute("data-open", "workbench");
+});
+
 test("a draft outlasts other exercises, the solution, a link and a reset", async ({ page }) => {
   await page.goto("./#scenario=raft/leader-crash&open=workbench");
   await gallery(page, /^1\. /);
