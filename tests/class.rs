@@ -1,6 +1,7 @@
 //! A lesson goes to a class and comes back as grades.
 
 use quorate::class::{Grades, Grading, Source, Work, is_class_list, scorm_manifest};
+use quorate::course::{EXERCISES, scenario_of};
 use quorate::model::Lang;
 use quorate::scenario::{
     Scenario, Task, Words, find, from_json, from_link, gallery, lesson_of, of_goal, replay, to_json, to_link,
@@ -329,4 +330,57 @@ fn an_answer_to_other_goals_for_the_same_run_is_named() {
     let grades = grades(&(row("Ann", lesson()) + &row("Bob", &other)));
     assert_eq!(reached(&grades), [Some(0), None]);
     assert!(grades.problems[0].why.en.contains("another lesson"), "{:?}", grades.problems);
+}
+
+/// The link that a student hands in for an exercise.
+fn code_link(student: &str, code: &str) -> String {
+    let work = scenario_of(code, Lang::En).expect("a scenario").handed_out(false).signed(student);
+    format!("{SITE}{}", to_link(&work, None))
+}
+
+#[test]
+fn an_exercise_is_graded_by_its_test() {
+    let (skeleton, solution) = (EXERCISES[0].skeleton(Lang::En), EXERCISES[0].solution(Lang::En));
+    let [wrong, right] = [&skeleton, &solution].map(|scenario| scenario.script().expect("code"));
+    let other = EXERCISES[1].solution(Lang::En);
+    let rows = [
+        ("Ann", code_link("Ann", right)),
+        ("Ann", code_link("Ann", wrong)),
+        ("Bob", code_link("Bob", wrong)),
+        ("Cy", format!("{SITE}{}", to_link(&solution, None))),
+        ("Di", format!("{SITE}{}", to_link(&other, None))),
+        ("Ed", code_link("Ed", other.script().expect("code"))),
+        ("Flo", code_link("Flo", &right.replace("// exercise:", "//"))),
+        ("Gus", code_link("", wrong)),
+    ];
+    let list = rows.map(|(name, link)| format!("{name},{link}\n")).concat();
+    let grades = Grading::new(lesson().clone(), "list", &list).expect("a list").or_by_their_lesson().finish();
+    assert_eq!((grades.source, &grades.lesson.title), (Source::Links, &skeleton.title));
+    assert_eq!(reached(&grades), [Some(1), Some(0), Some(1), None, None, None, None]);
+    let groups: Vec<_> = grades.people.iter().take(3).map(|person| person.group).collect();
+    assert_eq!(groups, [Some(1), None, Some(1)]);
+    let causes = ["another exercise", "another lesson", "names no exercise", "without answers"];
+    assert_eq!(grades.problems.len(), causes.len(), "{:?}", grades.problems);
+    for (problem, cause) in grades.problems.iter().zip(causes) {
+        assert!(problem.why.en.contains(cause), "{problem:?}");
+    }
+    let link = &grades.people[1].attempts[0].as_ref().expect("an attempt").link;
+    let (failure, _) = from_link(link).expect("a link").expect("a scenario");
+    assert!(failure.title.en.starts_with("Test failed") && failure.script() == Some(wrong));
+    assert!(grades.csv(Lang::En).contains(",test,points of 1,"));
+}
+
+#[test]
+fn code_whose_test_does_not_finish_gets_no_mark_and_the_others_do() {
+    let skeleton = EXERCISES[0].skeleton(Lang::En);
+    let code = skeleton.script().expect("code");
+    let list = format!("Ann,{}\nBob,{}", code_link("Ann", &format!("{code}//")), code_link("Bob", code));
+    let mut grading = Grading::new(skeleton.clone(), "list", &list).expect("a list");
+    while grading.untested().is_none() {
+        assert!(!grading.advance());
+    }
+    grading.take_report(&grading.untested().expect("Ann's code"), None);
+    let grades = grading.finish();
+    assert_eq!(reached(&grades), [None, Some(0)]);
+    assert_eq!(grades.problems[0].why.en, "the test of this code could not finish.");
 }

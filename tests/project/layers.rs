@@ -63,8 +63,8 @@ const LAYERS: &[(&str, &[&str])] = &[
             "draw",
         ],
     ),
-    ("class", &["model", "scenario", "draw", "ask"]),
     ("course", &["model", "sim", "script", "scenario", "search"]),
+    ("class", &["model", "scenario", "draw", "ask", "course"]),
     (
         "session",
         &["model", "quorum", "sim", "check", "verdict", "catalogue", "scenario", "survive", "view", "tell"],

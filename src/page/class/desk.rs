@@ -4,6 +4,7 @@ use super::scorm::Lms;
 use super::words;
 use crate::host::{Host, Shown, Step, storage};
 use crate::platform::dom;
+use crate::script::homework;
 use quorate::class::Work;
 use quorate::model::Lang;
 use quorate::scenario::Scenario;
@@ -39,7 +40,10 @@ pub(super) fn work(host: &Host) -> Option<(Work, bool)> {
 
 /// Opens a student's own copy of the open handout.
 pub(super) fn sign(host: &Host, student: &str) {
-    let copy = host.read(|session| session.opened().signed(student));
+    let copy = match homework::work(host) {
+        Some(work) => work.signed(student),
+        None => host.read(|session| session.opened().signed(student)),
+    };
     host.act(Action::Open(Box::new(copy), None));
 }
 
@@ -52,6 +56,10 @@ pub(crate) fn follow(host: &Host, is_presented: bool) {
     }
     if !host.read(super::is_signed) {
         return ask_name(host, &handout, is_presented);
+    }
+    // The work on an exercise is its code, which the editor keeps.
+    if host.read(homework::handout).is_some() {
+        return;
     }
     let state = host.state::<Handouts>();
     let known =

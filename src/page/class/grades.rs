@@ -4,19 +4,26 @@ use super::{BodyProps, lesson, words};
 use crate::controls::icons::{Icon, icon};
 use crate::host::sliced::in_slices;
 use crate::host::{Host, Shown, Step};
+use crate::platform::worker::Job;
 use crate::platform::{dom, files};
-use crate::script;
+use crate::script::{self, words::TEST};
 use crate::words::{UNREADABLE, say};
-use quorate::class::{Attempt, Grades, Grading, Person, Source};
+use quorate::class::{Attempt, Grades, Grading, Person, Source, exercise_set_by, is_assignable};
+use quorate::course::TestReport;
 use quorate::model::{Lang, Text};
-use quorate::scenario::{Question, Words};
-use std::cell::RefCell;
+use quorate::scenario::{Question, Scenario, Words, to_json};
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// The largest class list that is read, in bytes.
 const LIST_MAX: usize = 16 << 20;
+
+/// The time between two looks at a test, in ms.
+const POLL_MS: i32 = 50;
+/// The number of such looks without a report after which a test is given up: a minute, unless the page is suspended.
+const SILENT_POLLS_MAX: u32 = 1_200;
 
 /// The list that was opened last: a number that tells it from earlier ones, its name and its text.
 #[derive(Default)]
@@ -66,18 +73,41 @@ async fn grade(host: Host, state: UseStateSetter<State>, is_waiting: impl Fn() -
         if is_waiting() && shown.replace(percent) != Some(percent) {
             state.set(State::Grading(percent));
         }
-        (!is_waiting() || script::waits(grading.lesson()) || grading.advance()).then_some(())
+        let must_wait = script::waits(grading.lesson()) || grading.untested().is_some();
+        (!is_waiting() || must_wait || grading.advance()).then_some(())
     };
-    in_slices(|| step(&mut grading)).await;
-    if script::waits(grading.lesson()) {
-        if let Err(why) = script::fetch().await {
-            return state.set(State::Refused(Words::each(|lang| why.get(lang).to_owned())));
-        }
+    loop {
         in_slices(|| step(&mut grading)).await;
+        if !is_waiting() {
+            return;
+        } else if script::waits(grading.lesson()) {
+            if let Err(why) = script::fetch().await {
+                return state.set(State::Refused(Words::each(|lang| why.get(lang).to_owned())));
+            }
+        } else if let Some(scenario) = grading.untested() {
+            let report = test(&scenario, &is_waiting).await;
+            grading.take_report(&scenario, report.as_ref());
+        } else {
+            return state.set(State::Done(Rc::new(grading.finish())));
+        }
     }
-    if is_waiting() {
-        state.set(State::Done(Rc::new(grading.finish())));
+}
+
+/// Tests a student's script in the worker. `None` if that fails or falls silent, or if nobody `is_waiting` any more.
+async fn test(scenario: &Scenario, is_waiting: impl Fn() -> bool) -> Option<TestReport> {
+    let news = Rc::new(Cell::new(None));
+    let heard = Rc::clone(&news);
+    let _job = Job::test(&to_json(scenario), move |said| heard.set(Some(said)))?;
+    let mut silent_polls = 0;
+    while is_waiting() && silent_polls < SILENT_POLLS_MAX {
+        dom::sleep(POLL_MS).await;
+        match news.take() {
+            Some(Some((_, true))) => silent_polls = 0,
+            Some(last) => return last.map(|(report, _)| report),
+            None => silent_polls += 1,
+        }
     }
+    None
 }
 
 #[component]
@@ -97,7 +127,7 @@ pub(super) fn GradesBody(props: &BodyProps) -> Html {
             <progress max="100" value={percent.to_string()} aria-label={words::GRADING.get(lang)} />
         },
         State::Refused(why) => html! { <p role="alert">{ why.get(lang) }</p> },
-        State::Done(grades) if !grades.lesson.has_tasks() => {
+        State::Done(grades) if !is_assignable(&grades.lesson) => {
             html! { <p role="alert">{ words::NO_LESSON.get(lang) }</p> }
         }
         State::Done(grades) => report(grades, lang),
@@ -147,6 +177,16 @@ fn report(grades: &Rc<Grades>, lang: Lang) -> Html {
             </section>
         }
     });
+    let is_exercise = exercise_set_by(lesson).is_some();
+    let passed = people.iter().filter(|person| person.reached().any(|is_reached| is_reached)).count();
+    let test = is_exercise.then(|| {
+        html! {
+            <section key="test">
+                <h3>{ TEST.get(lang) }</h3>
+                <ul class="class-bars">{ bar(words::PASSED.get(lang), true, passed, graded) }</ul>
+            </section>
+        }
+    });
     let problems = problems.iter().map(|problem| {
         let values =
             [("line", &*problem.line.to_string()), ("name", &problem.name), ("why", problem.why.get(lang))];
@@ -162,9 +202,9 @@ fn report(grades: &Rc<Grades>, lang: Lang) -> Html {
                 <button class="btn primary" type="button" onclick={save}>{ icon(Icon::Download) }{ words::SAVE_CSV.get(lang) }</button>
             </div>
             { table(grades, lang) }
-            <p class="hint">{ words::TABLE_HELP.get(lang) }</p>
+            <p class="hint">{ if is_exercise { words::TESTS_HELP } else { words::TABLE_HELP }.get(lang) }</p>
             <ul class="class-problems">{ for problems }</ul>
-            <div class="class-summary">{ for goals.chain(questions) }</div>
+            <div class="class-summary">{ for goals.chain(questions).chain(test) }</div>
         </div>
     }
 }
@@ -185,11 +225,15 @@ fn bar(label: &str, is_right: bool, count: usize, all: usize) -> Html {
 }
 
 fn table(grades: &Grades, lang: Lang) -> Html {
-    let (goals, questions) = (grades.lesson.goals().count(), grades.lesson.questions().count());
+    let (goals, questions) = (grades.goals(), grades.lesson.questions().count());
     let points = say(words::POINTS, lang, &[("all", &(goals + questions).to_string())]);
+    let goal = |goal| match exercise_set_by(&grades.lesson) {
+        Some(_) => TEST.get(lang).to_owned(),
+        None => numbered(words::GOAL, goal, lang),
+    };
     let heads = [words::STUDENT.get(lang).to_owned(), points]
         .into_iter()
-        .chain((0..goals).map(|goal| numbered(words::GOAL, goal, lang)))
+        .chain((0..goals).map(goal))
         .chain((0..questions).map(|question| numbered(words::QUESTION, question, lang)))
         .chain([words::IDENTICAL.get(lang).to_owned()]);
     html! {
@@ -206,8 +250,11 @@ fn row(grades: &Grades, person: &Person, lang: Lang) -> Html {
     let blank = || html! { <td>{ if person.is_graded { "–" } else { "?" } }</td> };
     let attempt = |(goal, attempt): (usize, &Option<Attempt>)| {
         let Some(Attempt { is_reached, link, .. }) = attempt else { return blank() };
-        let (class, mark, text) =
-            if *is_reached { ("good", "✓", words::RUN_REACHED) } else { ("bad", "✗", words::RUN_MISSED) };
+        let (reached, missed) = match exercise_set_by(&grades.lesson) {
+            Some(_) => (words::CODE_PASSED, words::CODE_FAILED),
+            None => (words::RUN_REACHED, words::RUN_MISSED),
+        };
+        let (class, mark, text) = if *is_reached { ("good", "✓", reached) } else { ("bad", "✗", missed) };
         let name = say(text, lang, &[("name", &person.name), ("n", &(goal + 1).to_string())]);
         html! { <td><a {class} href={link.clone()} target="_blank" aria-label={name.clone()} title={name}>{ mark }</a></td> }
     };

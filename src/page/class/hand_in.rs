@@ -4,10 +4,12 @@ use super::scorm::Lms;
 use super::{BodyProps, desk, is_signed, words};
 use crate::controls::CopyBox;
 use crate::controls::icons::{Icon, icon};
-use crate::host::storage;
+use crate::host::{Host, storage};
 use crate::platform::dom;
+use crate::script::homework;
 use crate::words::{number, say};
-use quorate::scenario::STUDENT_MAX;
+use quorate::model::Lang;
+use quorate::scenario::{STUDENT_MAX, Scenario, to_link};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -19,10 +21,24 @@ pub(super) fn HandIn(props: &BodyProps) -> Html {
     let (host, lang) = (&props.panel.host, props.panel.lang);
     let renames = use_state(|| false);
     let handout = host.read(|session| Rc::clone(session.opened()));
-    let Some((work, is_reported)) = desk::work(host).filter(|_| host.read(is_signed) && !*renames) else {
-        return html! { <div><Name ..props.clone() /></div> };
-    };
+    let name = || html! { <div><Name ..props.clone() /></div> };
+    if !host.read(is_signed) || *renames {
+        return name();
+    }
     let student = handout.handout.as_ref().map_or("", |handout| &handout.student);
+    let rename = Callback::from(move |_: MouseEvent| renames.set(true));
+    let lead = html! {
+        <p class="lead">
+            { say(words::SIGNED, lang, &[("student", student)]) }{ " " }
+            if Lms::find().is_none() {
+                <button class="text-button" type="button" onclick={rename}>{ words::RENAME.get(lang) }</button>
+            }
+        </p>
+    };
+    if let Some(work) = homework::work(host) {
+        return html! { <div class="share">{ lead }{ code(host, &work, lang) }</div> };
+    }
+    let Some((work, is_reported)) = desk::work(host) else { return name() };
     let unanswered = |beat| if work.is_skipped(beat) { words::SKIPPED } else { words::UNANSWERED };
     let questions = handout.questions().map(|(beat, _)| (beat, [unanswered(beat), words::ANSWERED]));
     let goals = handout.goals().map(|(beat, _)| (beat, [words::UNREACHED, words::REACHED]));
@@ -38,15 +54,9 @@ pub(super) fn HandIn(props: &BodyProps) -> Html {
             </li>
         }
     });
-    let rename = Callback::from(move |_: MouseEvent| renames.set(true));
     html! {
         <div class="share">
-            <p class="lead">
-                { say(words::SIGNED, lang, &[("student", student)]) }{ " " }
-                if Lms::find().is_none() {
-                    <button class="text-button" type="button" onclick={rename}>{ words::RENAME.get(lang) }</button>
-                }
-            </p>
+            { lead }
             <ul class="class-tasks">{ for tasks }</ul>
             if Lms::find().is_some_and(|lms| !lms.is_for_credit()) {
                 <p>{ words::NO_CREDIT.get(lang) }</p>
@@ -57,6 +67,26 @@ pub(super) fn HandIn(props: &BodyProps) -> Html {
                 <p class="hint">{ words::YOUR_LINK_HELP.get(lang) }</p>
             }
         </div>
+    }
+}
+
+/// How the code for an exercise stands, and its link.
+fn code(host: &Host, work: &Scenario, lang: Lang) -> Html {
+    let Some((title, is_passed)) = homework::progress(host) else {
+        return html! { <p role="alert">{ words::NO_EXERCISE.get(lang) }</p> };
+    };
+    html! {
+        <>
+            <ul class="class-tasks">
+                <li class={is_passed.then_some("good")}>
+                    { icon(if is_passed { Icon::Check } else { Icon::Dash }) }
+                    <span>{ title }</span>
+                    <small>{ if is_passed { words::PASSED } else { words::NOT_PASSED }.get(lang) }</small>
+                </li>
+            </ul>
+            <CopyBox label={words::YOUR_CODE} text={dom::base_address() + &to_link(work, None)} {lang} lines=2 />
+            <p class="hint">{ words::YOUR_LINK_HELP.get(lang) }</p>
+        </>
     }
 }
 
@@ -85,7 +115,7 @@ fn Name(props: &BodyProps) -> Html {
     };
     html! {
         <form class="share" {onsubmit}>
-            <p class="lead">{ words::WHO_LEAD.get(lang) }</p>
+            <p class="lead">{ if host.read(homework::handout).is_some() { words::WHO_CODES } else { words::WHO_LEAD }.get(lang) }</p>
             <div class="note">
                 <label for={NAME}>{ words::YOUR_NAME.get(lang) }</label>
                 <input ref={input} id={NAME} class="text-box" type="text" autocomplete="name" required=true pattern=".*\\S.*" maxlength={STUDENT_MAX.to_string()} />

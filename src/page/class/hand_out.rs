@@ -8,6 +8,7 @@ use crate::host::links::save_page;
 use crate::lesson::{Doubt, use_findings};
 use crate::platform::{dom, files};
 use crate::words::{NO_PAGE, SAVE_PAGE};
+use quorate::class::exercise_set_by;
 use quorate::scenario::to_link;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -18,10 +19,16 @@ use yew::prelude::*;
 pub(super) fn HandOut(props: &BodyProps) -> Html {
     let (host, lang) = (&props.panel.host, props.panel.lang);
     let varies = use_state(|| false);
-    let made = use_memo((ByAddress(host.read(lesson)), *varies), |(ByAddress(lesson), varies)| {
-        let handout = lesson.handed_out(*varies);
-        (to_link(&handout, None), handout)
-    });
+    let made =
+        use_memo((ByAddress(host.read(lesson)), *varies, lang), |(ByAddress(lesson), varies, lang)| {
+            // The open code may be the teacher's solution.
+            let handout = match exercise_set_by(lesson) {
+                Some(exercise) => exercise.skeleton(*lang).handed_out(false),
+                None => lesson.handed_out(*varies),
+            };
+            (to_link(&handout, None), handout)
+        });
+    let is_exercise = exercise_set_by(&made.1).is_some();
     let findings = use_findings(host);
     let on_switch = {
         let varies = varies.setter();
@@ -55,17 +62,23 @@ pub(super) fn HandOut(props: &BodyProps) -> Html {
     };
     html! {
         <div class="share">
-            <p class="lead">{ words::HAND_OUT_LEAD.get(lang) }</p>
+            <p class="lead">{ if is_exercise { words::EXERCISE_LEAD } else { words::HAND_OUT_LEAD }.get(lang) }</p>
             <Doubt panel={props.panel.clone()} found={findings.unfinished()} is_checking={findings.is_checking()} on_go={props.on_close.clone()} />
-            <Toggle label={words::VARIES.get(lang)} help={words::VARIES_HELP.get(lang)} on={*varies} {on_switch} />
+            if !is_exercise {
+                <Toggle label={words::VARIES.get(lang)} help={words::VARIES_HELP.get(lang)} on={*varies} {on_switch} />
+            }
             <CopyBox label={words::THEIR_LINK} text={format!("{}{}", dom::base_address(), made.0)} {lang} lines=2 />
             if dom::has_one_file() {
                 <div class="buttons">
-                    <button class="btn" type="button" onclick={as_package}>{ icon(Icon::Download) }{ words::SAVE_SCORM.get(lang) }</button>
+                    if !is_exercise {
+                        <button class="btn" type="button" onclick={as_package}>{ icon(Icon::Download) }{ words::SAVE_SCORM.get(lang) }</button>
+                    }
                     <button class="btn" type="button" onclick={as_page}>{ icon(Icon::Download) }{ SAVE_PAGE.get(lang) }</button>
                 </div>
             }
-            <p class="hint">{ if dom::has_one_file() { words::SCORM_HELP } else { words::NO_SCORM }.get(lang) }</p>
+            if !is_exercise {
+                <p class="hint">{ if dom::has_one_file() { words::SCORM_HELP } else { words::NO_SCORM }.get(lang) }</p>
+            }
             <h3>{ words::GRADES.get(lang) }</h3>
             <div class="buttons">
                 <label class="btn file">

@@ -3,6 +3,7 @@
 crate::words::words! {
     HAND_OUT: "Give it to a class";
     HAND_OUT_LEAD: "Students get a copy without the solutions. They sign it with their name, and hand in one link with all their answers. Keep your own link: theirs cannot give the solutions back.";
+    EXERCISE_LEAD: "Students get the skeleton, without your code and without the button for the solution. They sign it with their name, and hand in one link with their code. Grading runs the test on it.";
     VARIES: "Vary it by student";
     VARIES_HELP: "Each student’s nodes have other names, and a link counts only for the student who signed it.";
     THEIR_LINK: "Link for students";
@@ -16,6 +17,7 @@ crate::words::words! {
     HAND_IN: "Hand in";
     WHO: "Who are you?";
     WHO_LEAD: "Your answers count once you have given your name. Write it as your teacher knows it: another name starts afresh. Your first answer to each question counts, and skipping it counts as none; goals you may try as often as you like.";
+    WHO_CODES: "Write your name as your teacher knows it. You may test your code as often as you like: only what you hand in counts.";
     YOUR_NAME: "Your name";
     BEGIN: "Begin";
     SIGNED: "The work of {student}.";
@@ -25,6 +27,10 @@ crate::words::words! {
     SKIPPED: "skipped";
     REACHED: "reached";
     UNREACHED: "not reached";
+    PASSED: "passed";
+    NOT_PASSED: "not passed yet";
+    NO_EXERCISE: "Your code names no exercise, so it cannot be graded. Put its line “// exercise:” back.";
+    YOUR_CODE: "Your code";
     YOUR_LINK: "Your answers";
     YOUR_LINK_HELP: "Paste this link where your teacher collects them. If you go on working, copy it again.";
     REPORTED: "Your score is {score} %. Your learning platform gets it as you work: there is nothing to hand in.";
@@ -47,6 +53,9 @@ crate::words::words! {
     SIGNED_AS: "signed “{student}”";
     RUN_REACHED: "{name} has reached goal {n}: open the run";
     RUN_MISSED: "{name} has missed goal {n}: open the run";
+    CODE_PASSED: "{name} has passed the test: open the code";
+    CODE_FAILED: "{name} has failed the test: open the failing run";
+    TESTS_HELP: "A mark opens that student’s code, in its failing run if it has one. A group has handed in the same code.";
     TABLE_HELP: "A goal’s mark opens that student’s run. A group has the same runs and answers, which can be chance if a goal has few solutions.";
     PROBLEM: "Line {line}, {name}: {why}";
 }

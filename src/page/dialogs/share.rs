@@ -11,6 +11,7 @@ use crate::lesson::{Doubt, use_findings};
 use crate::platform::dom;
 use crate::platform::parts::{self, later};
 use crate::words::{self, say};
+use quorate::class::is_assignable;
 use quorate::draw::{Picture, Seen, Show, Theme};
 use quorate::model::Text;
 use quorate::scenario::{to_json, to_json_pretty};
@@ -74,7 +75,7 @@ fn ShareBody(props: &ShareProps) -> Html {
             links::save_page(&host, host.read(|session| links::link(&host, session, None)), name.to_owned());
         })
     };
-    let hand_out = host.read(|session| class::lesson(session).has_tasks()).then(|| {
+    let hand_out = host.read(|session| is_assignable(&class::lesson(session))).then(|| {
         let onclick = host.shows(Shown::Class(Step::HandOut));
         html! { <button class="btn" type="button" {onclick}>{ class::words::HAND_OUT.get(lang) }</button> }
     });

@@ -1,6 +1,6 @@
 //! The course around the editor: the choice of an exercise, its task, and the way back to one's own draft.
 
-use super::{click, drafts, source, ways, words};
+use super::{click, drafts, homework, source, ways, words};
 use crate::controls::Picker;
 use crate::host::Host;
 use crate::platform::dom;
@@ -11,9 +11,12 @@ use quorate::session::Action;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
-/// The menu of exercises.
+/// The menu of exercises. Homework has only its title.
 pub(super) fn picker(host: &Host, exercise: Option<&Exercise>, lang: Lang) -> Html {
     let is_open_passed = drafts::has_passed(exercise, &host.read(source));
+    if host.read(homework::handout).is_some() {
+        return html! { <span>{ ways::title(exercise, lang) + mark(is_open_passed) }</span> };
+    }
     let option = |listed| {
         let is_passed = if listed == exercise { is_open_passed } else { ways::is_passed(listed) };
         ways::title(listed, lang) + mark(is_passed)
@@ -63,7 +66,8 @@ pub(super) fn task(host: &Host, exercise: Option<&'static Exercise>, is_folded: 
         }
     });
     let usual = click(host, move |host| ways::open_with(host, exercise, Some(host.read(source))));
-    let solve = exercise.map(|exercise| click(host, move |host| show_solution(host, exercise)));
+    let solved = exercise.filter(|_| host.read(homework::handout).is_none());
+    let solve = solved.map(|exercise| click(host, move |host| show_solution(host, exercise)));
     let task = exercise.map_or(words::FREE_TASK, |exercise| exercise.task).get(lang);
     html! {
         <details class="code-task" open={!is_folded}>

@@ -9,6 +9,7 @@ mod course;
 mod drafts;
 mod editor;
 mod help;
+pub(crate) mod homework;
 mod lines;
 mod panel;
 mod rerun;

@@ -1,10 +1,10 @@
 //! The *Test* button: runs the checks of the open code in the worker, lists them, and plays the smallest failure.
 
-use super::{click, drafts, editor, rerun, source, ways, words};
+use super::{click, drafts, editor, homework, rerun, source, ways, words};
 use crate::controls::icons::{Icon, icon};
 use crate::controls::progress::bar;
-use crate::host::Host;
 use crate::host::searches::Stands;
+use crate::host::{Host, Shown, Step};
 use crate::platform::dom;
 use crate::platform::worker::Job;
 use crate::words::search::{CANCEL, CANCELLED};
@@ -155,7 +155,7 @@ fn play_failure(host: &Host, test: &Tested) {
     let Some(document) = test.failure().filter(|_| host.read(source) == *test.code) else { return };
     let lang = host.lang();
     match from_json(document) {
-        Ok(scenario) => host.act(Action::Open(Box::new(Scenario { start: Time(0), ..scenario }), None)),
+        Ok(scenario) => homework::open(host, Scenario { start: Time(0), ..scenario }),
         Err(why) => return host.complain(say(NOT_OPENED, lang, &[("why", &why.sentence(lang))])),
     }
     if !host.is_embedded() {
@@ -220,6 +220,8 @@ fn onward(host: &Host, test: &Tested, lang: Lang) -> Option<Html> {
     let (name, onclick) = if test.failure().is_some() {
         let test = test.clone();
         (words::WATCH_FAILURE.get(lang).to_owned(), click(host, move |host| play_failure(host, &test)))
+    } else if host.read(homework::handout).is_some() {
+        (words::HAND_IN_CODE.get(lang).to_owned(), host.shows(Shown::Class(Step::HandIn)))
     } else {
         let next = ways::all().nth(ways::place_of(test.exercise) + 1);
         let next = next.filter(|_| test.is_passed() && !host.is_embedded())?;

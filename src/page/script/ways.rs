@@ -1,11 +1,11 @@
 //! The ways to one's own code: from the catalogue and the menu of protocols.
 
-use super::{click, drafts, when_ready, words};
+use super::{click, drafts, homework, source, when_ready, words};
 use crate::controls::icons::{Icon, icon};
 use crate::host::Host;
 use crate::host::mode::is_exercise;
 use crate::platform::dom;
-use quorate::course::{EXERCISES, Exercise, example, scenario_of};
+use quorate::course::{EXERCISES, Exercise, example, exercise_of, scenario_of};
 use quorate::model::{Lang, Text};
 use quorate::scenario::{Refusal, Scenario};
 use quorate::session::{Action, Intent};
@@ -48,7 +48,17 @@ pub(super) fn open(host: &Host, exercise: Option<&Exercise>) {
 pub(super) fn open_with(host: &Host, exercise: Option<&Exercise>, code: Option<String>) {
     let skeleton = skeleton(exercise, host.lang());
     let own = code.and_then(|code| skeleton.with_script(&code).ok());
-    host.act(Action::Open(Box::new(own.unwrap_or(skeleton)), None));
+    open_scenario(host, own.unwrap_or(skeleton));
+}
+
+/// Opens a scenario with code. Homework goes on if the code is for its exercise.
+fn open_scenario(host: &Host, scenario: Scenario) {
+    let exercise = scenario.script().and_then(exercise_of);
+    if exercise.is_some() && exercise == exercise_of(&host.read(source)) {
+        homework::open(host, scenario);
+    } else {
+        host.act(Action::Open(Box::new(scenario), None));
+    }
 }
 
 /// Shows an exercise beside its picture alone, and other code in the workbench.
@@ -73,7 +83,7 @@ pub(super) fn enter(host: &Host, exercise: Option<&'static Exercise>) {
 pub(crate) fn open_code(host: &Host, code: &str) -> Result<(), Refusal> {
     let scenario = scenario_of(code, host.lang())?;
     when_ready(host, |host| {
-        host.act(Action::Open(Box::new(scenario), None));
+        open_scenario(host, scenario);
         show_code(host);
     });
     Ok(())

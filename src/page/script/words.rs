@@ -46,5 +46,6 @@ crate::words::words! {
     FAILED: "failed";
     NOT_RUN: "not run yet";
     WATCH_FAILURE: "Watch the failure";
+    HAND_IN_CODE: "Hand in this code";
     NEXT: "Next: {title}";
 }

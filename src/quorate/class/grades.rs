@@ -1,5 +1,6 @@
 //! The grades of a class, and their table as CSV.
 
+use super::exercise_set_by;
 use crate::ask::csv::cell;
 use crate::model::{Lang, said};
 use crate::scenario::{Scenario, Words};
@@ -42,7 +43,7 @@ pub struct Person {
     pub signed: String,
     /// Whether any of their links could be graded.
     pub is_graded: bool,
-    /// For each goal of the lesson: an attempt that reaches it, or else one that was meant to.
+    /// For each goal of the lesson: an attempt that reaches it, or else one that was meant to. For an exercise, its test.
     pub attempts: Vec<Option<Attempt>>,
     /// For each question of the lesson: the index of their first answer.
     pub answers: Vec<Option<usize>>,
@@ -82,6 +83,13 @@ impl Person {
 }
 
 impl Grades {
+    /// The number of goals. An exercise has one: to pass its test.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn goals(&self) -> usize {
+        if exercise_set_by(&self.lesson).is_some() { 1 } else { self.lesson.goals().count() }
+    }
+
     /// A point for each goal reached and each right answer; `None` if nothing of the person could be graded.
     #[must_use]
     pub fn points(&self, person: &Person) -> Option<usize> {
@@ -93,9 +101,12 @@ impl Grades {
     /// The table with a heading, and with a byte order mark, without which Excel misreads names.
     #[must_use]
     pub fn csv(&self, lang: Lang) -> String {
-        let (goals, questions) = (self.lesson.goals().count(), self.lesson.questions().count());
+        let (goals, questions) = (self.goals(), self.lesson.questions().count());
         let mut heading = vec![said!(lang, "name"), said!(lang, "id"), said!(lang, "name in the link")];
-        heading.extend((1..=goals).map(|n| said!(lang, "goal {n}", n)));
+        match exercise_set_by(&self.lesson) {
+            Some(_) => heading.push(said!(lang, "test")),
+            None => heading.extend((1..=goals).map(|n| said!(lang, "goal {n}", n))),
+        }
         for n in 1..=questions {
             heading.extend([said!(lang, "question {n}", n), said!(lang, "answer {n}", n)]);
         }

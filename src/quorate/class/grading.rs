@@ -3,8 +3,11 @@
 use super::editions::Poll;
 use super::grades::{Attempt, Grades, Person, Problem, Source};
 use super::handed::{Handed, as_graded, has_same_tasks};
+use super::homework::{self, exercise_set_by, is_assignable};
 use super::list::{self, Entry};
 use super::names::is_same_name;
+use crate::course::{TestReport, scenario_of};
+use crate::model::Lang;
 use crate::scenario::{Scenario, Words, graded, of_goal, to_link, words};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -30,6 +33,8 @@ pub struct Grading {
     link: String,
     /// The goals that each copy reaches, by its link: many students make the same one.
     known: BTreeMap<String, Vec<bool>>,
+    /// The mark for each code that was tested; `None` if its test has not decided.
+    tested: BTreeMap<String, Option<Attempt>>,
     /// The questions that each person has answered or had shown, by person and question.
     answered: Vec<(usize, usize)>,
     grades: Grades,
@@ -65,6 +70,7 @@ impl Grading {
             newest: None,
             link: String::new(),
             known: BTreeMap::new(),
+            tested: BTreeMap::new(),
             answered: Vec::new(),
             grades: Grades { lesson, source: Source::Given, people: Vec::new(), problems: Vec::new() },
         })
@@ -88,7 +94,28 @@ impl Grading {
         (self.rows.len() + self.graded) as f64 / (2 * self.entries.len()) as f64
     }
 
-    /// Reads or grades the next row, and returns whether all are graded.
+    /// The script that the next step would test, which takes seconds. A caller that must not wait so long tests it
+    /// elsewhere, and passes the result to [`Self::take_report`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn untested(&self) -> Option<Scenario> {
+        let lesson = &self.grades.lesson;
+        exercise_set_by(lesson).filter(|_| !self.link.is_empty())?;
+        let links = self.rows.get(self.graded)?.links.iter().flatten();
+        let codes = links.filter_map(|link| link.code_for(lesson).ok());
+        codes
+            .filter(|code| !self.tested.contains_key(*code))
+            .find_map(|code| scenario_of(code, Lang::En).ok())
+    }
+
+    /// Takes the last report on an [untested](Self::untested) script; `None` if its test could not finish.
+    #[doc(hidden)]
+    pub fn take_report(&mut self, tested: &Scenario, report: Option<&TestReport>) {
+        let attempt = report.and_then(|report| homework::attempt(tested, report));
+        self.tested.insert(tested.script().unwrap_or_default().to_owned(), attempt);
+    }
+
+    /// Reads or grades the next row, or tests its code, and returns whether all are graded.
     pub fn advance(&mut self) -> bool {
         if self.rows.len() < self.entries.len() {
             self.read(self.rows.len());
@@ -96,6 +123,8 @@ impl Grading {
             self.vote(poll, person);
         } else if self.link.is_empty() {
             self.choose_lesson();
+        } else if let Some(scenario) = self.untested() {
+            self.take_report(&scenario, Some(&homework::test(&scenario)));
         } else if self.graded < self.rows.len() {
             self.grade(self.graded);
             self.graded += 1;
@@ -131,7 +160,7 @@ impl Grading {
     fn choose_lesson(&mut self) {
         let links = links_by_person(&self.rows);
         let Grades { lesson, source, .. } = &mut self.grades;
-        let answers = |lesson: &Scenario, link: &Handed| lesson.has_tasks() && link.check(lesson).is_ok();
+        let answers = |lesson: &Scenario, link: &Handed| is_assignable(lesson) && link.check(lesson).is_ok();
         let own =
             |lesson: &Scenario| votes(&links, |link| link.has_tasks_of(lesson) && answers(lesson, link));
         if let Some(theirs) = most_carried(&links).filter(|_| self.may_choose)
@@ -169,12 +198,13 @@ impl Grading {
     /// Gives each person an empty row for the tasks of the chosen lesson.
     fn begin_table(&mut self) {
         list::mark_line_numbers(&mut self.entries);
+        let goals = self.grades.goals();
         let Grades { lesson, people, .. } = &mut self.grades;
         self.link = to_link(lesson, None);
         let blank = |first: &usize| Person {
             name: self.entries[*first].name.clone(),
             id: self.entries[*first].id.clone(),
-            attempts: vec![None; lesson.goals().count()],
+            attempts: vec![None; goals],
             answers: vec![None; lesson.questions().count()],
             ..Person::default()
         };
@@ -260,6 +290,15 @@ impl Grading {
                 own
             ));
         }
+        if exercise_set_by(lesson).is_some() {
+            let attempt = self.tested.get(handed.code_for(lesson)?).cloned().flatten();
+            let attempt = attempt.ok_or_else(|| words!("the test of this code could not finish."))?;
+            if attempt.is_reached || person.reached().all(|is_reached| !is_reached) {
+                person.attempts = vec![Some(attempt)];
+            }
+            person.is_graded = true;
+            return Ok(());
+        }
         for (meant, copy) in copies {
             let copy = as_graded(lesson, &copy);
             let link = to_link(&copy, None);
@@ -311,7 +350,9 @@ fn votes(links: &[Vec<&Handed>], is_such: impl Fn(&Handed) -> bool) -> usize {
 fn most_carried<'a>(links: &[Vec<&'a Handed>]) -> Option<&'a Scenario> {
     let mut carriers: Vec<(&Scenario, BTreeSet<usize>)> = Vec::new();
     for (person, own) in links.iter().enumerate() {
-        for lesson in own.iter().filter_map(|link| link.lesson.as_ref()).filter(|lesson| lesson.has_tasks()) {
+        for lesson in
+            own.iter().filter_map(|link| link.lesson.as_ref()).filter(|lesson| is_assignable(lesson))
+        {
             match carriers.iter_mut().find(|(known, _)| has_same_tasks(known, lesson)) {
                 Some((_, people)) => people.extend([person]),
                 None => carriers.push((lesson, BTreeSet::from([person]))),

@@ -1,6 +1,8 @@
-//! A link that a student has handed in: the work on a handout, or a single attempt at a goal.
+//! A link that a student has handed in: the work on a handout, a single attempt at a goal, or code for an exercise.
 
+use super::homework::exercise_set_by;
 use super::work::{self, Work};
+use crate::model::Lang;
 use crate::scenario::{
     Beat, Handout, Scenario, Task, Words, fragment_of, from_link, lesson_of, link_field, words,
 };
@@ -29,6 +31,11 @@ impl Handed {
                 let work = Work::unpacked(&work).ok_or_else(damaged)?;
                 Ok(Self { lesson: Some(scenario), content: Content::Work(work) })
             }
+            None if is_signed_code(&scenario) => {
+                let exercise = exercise_set_by(&scenario).ok_or_else(no_exercise)?;
+                let lesson = Scenario { handout: scenario.handout.clone(), ..exercise.skeleton(Lang::En) };
+                Ok(Self { lesson: Some(lesson), content: Content::Attempt(None, Box::new(scenario)) })
+            }
             None if scenario.handout.is_some() => {
                 Err(words!("this is the lesson without answers: they are in the link under “Hand in”."))
             }
@@ -54,6 +61,17 @@ impl Handed {
         match &self.content {
             Content::Work(work) => work.answers.get(&beat).copied(),
             Content::Attempt(..) => None,
+        }
+    }
+
+    /// Its code, if that is meant for the exercise that a lesson sets.
+    pub(super) fn code_for(&self, lesson: &Scenario) -> Result<&str, Words> {
+        self.check(lesson)?;
+        let Content::Attempt(_, copy) = &self.content else { return Err(damaged()) };
+        let exercise = exercise_set_by(copy).ok_or_else(no_exercise)?;
+        match copy.script().filter(|_| exercise_set_by(lesson) == Some(exercise)) {
+            Some(code) => Ok(code),
+            None => Err(words!("this is code for another exercise, “{title}”.", title = exercise.title)),
         }
     }
 
@@ -114,12 +132,25 @@ pub(super) fn as_graded(lesson: &Scenario, copy: &Scenario) -> Scenario {
     Scenario { names: lesson.names.clone(), start: lesson.start, ..copy.unsaid() }
 }
 
+/// Whether a scenario is what a student hands in for an exercise.
+fn is_signed_code(scenario: &Scenario) -> bool {
+    let is_signed = scenario.handout.as_ref().is_some_and(|handout| !handout.student.is_empty());
+    is_signed && scenario.script().is_some() && !scenario.has_tasks()
+}
+
+fn no_exercise() -> Words {
+    words!("this code names no exercise: its line “// exercise:” is missing or was changed.")
+}
+
 fn damaged() -> Words {
     words!("the answers in this link are damaged: it may have been cut short.")
 }
 
-/// Whether two lessons have the same run, questions and goals. Their words may differ.
+/// Whether two lessons have the same run, questions and goals. Their words may differ. Of an exercise, only the name counts.
 pub(super) fn has_same_tasks(one: &Scenario, other: &Scenario) -> bool {
+    if let Some(exercise) = exercise_set_by(one) {
+        return exercise_set_by(other) == Some(exercise);
+    }
     let is_same = |(one, other): (&Beat, &Beat)| match (&one.task, &other.task) {
         (Task::Listen, Task::Listen) => true,
         (Task::Answer(one), Task::Answer(other)) => {

@@ -48,7 +48,7 @@ pub(crate) fn grade(
     let grading = Grading::new(lesson, &list, &input::whole(file, lang)?);
     let grades = grading.map_err(|why| Failure::Input(why.get(lang).to_owned()))?.finish();
     let Grades { lesson, source, people, problems } = &grades;
-    let (has_goals, has_questions) = (lesson.goals().next().is_some(), lesson.questions().next().is_some());
+    let (has_goals, has_questions) = (grades.goals() > 0, lesson.questions().next().is_some());
     let has_answers = people.iter().flat_map(|person| &person.answers).any(Option::is_some);
     if format != Format::Table && has_questions && (has_answers || !has_goals) {
         complain(&said!(lang, "{word}: only --table shows the points for its questions.", word));

@@ -1,5 +1,5 @@
 import { check } from "../../support/axe.mjs";
-import { button, editor, panel, saved, sign, write } from "../../support/code.mjs";
+import { button, drop, editor, panel, saved, sign, write } from "../../support/code.mjs";
 import { expect, test } from "../../support/page.mjs";
 import { alert, gallery, open, settled } from "../../support/steps.mjs";
 
@@ -157,4 +157,44 @@ test("a test shows its progress, and can be cancelled", async ({ page }) => {
   await expect(result(page)).toContainText("Cancelled.");
   await expect(button(page, "Test")).toBeFocused();
   await expect.poll(() => page.workers().length).toBe(0);
+});
+
+test("an exercise is given to a class, handed in, and graded by its test", { tag: "@heavy" }, async ({ page, visitor }) => {
+  const dialog = (page) => page.getByRole("dialog");
+  await open(page, "./#scenario=script/register-solved");
+  const right = `// mine\n${await saved(page)}`;
+  await button(page, "Share").click();
+  await dialog(page).getByRole("button", { name: "Give it to a class" }).click();
+  const handout = await dialog(page).getByRole("textbox", { name: "Link for students" }).inputValue();
+
+  const ann = await visitor();
+  const handIn = async (state) => {
+    await ann.locator("header").getByRole("button", { name: "Hand in", exact: true }).click();
+    await expect(dialog(ann)).toContainText("The work of Ann.");
+    await expect(dialog(ann).getByRole("listitem").locator("small")).toHaveText(state);
+    const link = await dialog(ann).getByRole("textbox", { name: "Your code" }).inputValue();
+    await ann.keyboard.press("Escape");
+    return link;
+  };
+  await ann.goto(handout);
+  await dialog(ann).getByRole("textbox", { name: "Your name" }).fill("Ann");
+  await dialog(ann).getByRole("button", { name: "Begin", exact: true }).click();
+  await expect(editor(ann)).toContainText("TODO");
+  await expect(button(ann, "Reset the code")).toBeVisible();
+  await expect(button(ann, "Show the solution").or(exercises(ann))).toHaveCount(0);
+  await button(ann, "Test").click();
+  await expect(ann).toHaveTitle(/^Test failed/);
+  const wrong = await handIn("not passed yet");
+  await write(ann, right);
+  await button(ann, "Test").click();
+  await expect(button(ann, "Hand in this code")).toBeVisible();
+  await ann.reload();
+  const passing = await handIn("passed");
+
+  const teacher = await visitor();
+  await open(teacher);
+  await drop(teacher, "form.csv", `Name,Link\nAnn,${passing}\nBob,${wrong}\n`);
+  await expect(teacher.getByRole("link", { name: /^Ann has passed the test/ })).toBeVisible();
+  await expect(teacher.getByRole("link", { name: /^Bob has failed the test/ })).toBeVisible();
+  await check(teacher, "the grades of an exercise");
 });
