@@ -1,11 +1,14 @@
 //! A script reaches nothing, and is stopped at its limits. The browser's tests run `stopped.json` too.
 
 use quorate::ask::Run;
+use quorate::course::Test;
 use quorate::model::Lang;
-use quorate::scenario::from_json;
-use quorate::script::sandbox::{DEPTH_MAX, STEPS_MAX};
+use quorate::scenario::{Scenario, from_json, to_json, to_link};
+use quorate::script::sandbox::{DEPTH_MAX, Interpreter, STEPS_MAX, install};
 use serde_json::json;
 use std::collections::BTreeMap;
+use std::path::Path;
+use std::process::{Command, Output};
 
 fn run(nodes: usize, source: &str) -> Run {
     let document = json!({ "version": 1, "protocol": "script", "nodes": nodes, "script": source });
@@ -97,4 +100,120 @@ fn all_nodes_together_have_a_limit_of_memory() {
     let source = "const kept = 'x'.repeat(1000).repeat(14000); export const start = () => kept;";
     assert!(defect(45, source).contains("more memory"));
     assert!(run(3, source).cluster.violations().is_empty(), "the memory is given back");
+}
+
+#[test]
+fn memory_counts_in_the_event_that_takes_it() {
+    let source = "export const start = (node) => node.setTimer('fill', 1);
+        export function timer(node) { node.state.kept = 'x'.repeat(1000).repeat(14000); node.say('filled'); }";
+    let filled = trace(45, source).matches("filled").count();
+    assert!((30..=(512 << 20) / 14_000_000).contains(&filled), "{filled}");
+}
+
+#[test]
+fn a_chain_of_iterators_is_nested_too_deeply() {
+    for (link, call) in [("drop(0)", "next"), ("map(Number)", "return")] {
+        let source = format!(
+            "export function start() {{
+              let rest = [1].values();
+              for (let n = 0; n < 5e4; n++) rest = rest.{link};
+              rest.{call}();
+            }}"
+        );
+        assert!(defect(1, &source).contains("nested too deeply"), "{call}");
+    }
+    assert_says("[1, 2, 3].values().drop(1).map((n) => 2 * n).take(1).toArray()", "4");
+}
+
+/// Runs the command in a folder with these files.
+fn command(arguments: &[&str], files: &[(&str, &str)]) -> Output {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("sandbox");
+    std::fs::create_dir_all(&folder).expect("a folder");
+    files.iter().for_each(|(name, text)| std::fs::write(folder.join(name), text).expect("a file"));
+    Command::new(env!("CARGO_BIN_EXE_quorate"))
+        .args(arguments)
+        .current_dir(folder)
+        .output()
+        .expect("the command")
+}
+
+#[test]
+fn no_chain_of_objects_overflows_the_stack_of_the_command() {
+    let source = "export function start() {
+          const links = new WeakMap();
+          let first = {};
+          for (let n = 0, last = first; n < 6e4; n++) links.set(last, (last = {}));
+          first = null;
+        }";
+    let document = json!({"version": 1, "protocol": "script", "nodes": 1, "script": source}).to_string();
+    for arguments in [&["run", "chain.json"][..], &["sweep", "chain.json", "--seeds", "2"]] {
+        let output = command(arguments, &[("chain.json", &document)]);
+        assert_eq!(output.status.code(), Some(0), "{output:?}");
+    }
+}
+
+const LEADS: &str = "export const start = (node) => node.show({role: 'leader', term: 1})";
+
+/// A lesson whose goal is a leader, and a class list in which Bob hands in this script.
+fn class_with(bobs: &str) -> (Scenario, String) {
+    let story = json!([{"say": "Lead.", "goal": [{"role": "leader"}], "solution": {"script": LEADS}}]);
+    let lesson = super::node::scenario(
+        "export const start = (node) => node.show({role: 'follower'})",
+        json!({"weights": [1], "story": story}),
+    );
+    let row = |(name, source): (&str, &str)| {
+        let link = to_link(&lesson.with_script(source).expect("a short source"), None);
+        format!("{name},https://example.org/#{}\n", link.trim_start_matches('#'))
+    };
+    let list = [("Ann", LEADS), ("Bob", bobs), ("Zed", &format!("{LEADS};"))].map(row).concat();
+    (lesson, list)
+}
+
+#[test]
+fn a_stuck_built_in_leaves_one_attempt_undecided_and_the_class_is_graded() {
+    let (lesson, list) = class_with("export const start = () => Array(99).fill(Array(4e9)).flat()");
+    let files = [("lesson.json", &*to_json(&lesson)), ("class.csv", &list)];
+    let output = command(&["verify", "lesson.json", "--links", "class.csv", "--csv"], &files);
+    assert_eq!(String::from_utf8_lossy(&output.stdout), "\"Ann\",1\n\"Bob\",\n\"Zed\",1\n", "{output:?}");
+    assert!(String::from_utf8_lossy(&output.stderr).contains("Bob: an attempt is not decided"), "{output:?}");
+}
+
+/// An interpreter on a machine so slow that the clock stops every script.
+struct Slow;
+
+impl Interpreter for Slow {
+    fn open(&self, _: &str, _: &str, _: &str, _: &[u32]) -> Result<u32, String> {
+        Err("clock 1".to_owned())
+    }
+
+    fn call(&self, _: u32, _: &str) -> Result<String, String> {
+        unreachable!("no realm opens")
+    }
+
+    fn bytes(&self, _: u32) -> usize {
+        0
+    }
+
+    fn close(&self, _: u32) {}
+}
+
+#[test]
+fn a_stop_by_the_clock_neither_passes_nor_fails() {
+    let on_slow_machine = || {
+        install(Slow);
+        let (lesson, list) = class_with(LEADS);
+        let mut test = Test::new(&lesson);
+        while test.advance() {}
+        let report = test.report();
+        assert!(report.checks.iter().all(|check| check.passed.is_none()), "{report:?}");
+        assert!(
+            report
+                .failure
+                .is_some_and(|it| it.is_undecided && it.sentence.get(Lang::En).contains("not decided"))
+        );
+        let grades = quorate::class::Grading::new(lesson, "class", &list).expect("a list").finish();
+        assert_eq!(grades.problems.len(), 3);
+        assert!(grades.people.iter().all(|person| grades.points(person).is_none()));
+    };
+    std::thread::spawn(on_slow_machine).join().expect("its assertions hold");
 }

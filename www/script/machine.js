@@ -37,12 +37,13 @@ export class Machine {
   #hooks = {};
   #context = 0;
   #polls = 0;
-  #firstPollMs = 0;
+  #lastPollMs = 0;
+  #spentMs = 0;
   #limits;
 
   /** @param {WebAssembly.Module} module @param {number[]} limits */
-  constructor(module, [polls, bytes, ms]) {
-    this.#limits = { polls, bytes, ms };
+  constructor(module, [polls, bytes, ms, pollMs]) {
+    this.#limits = { polls, bytes, ms, pollMs };
     /** @type {Record<string, Record<string, Function>>} */
     const imports = {};
     // Clock, randomness, files and modules: all of them do nothing.
@@ -156,8 +157,11 @@ export class Machine {
   }
 
   #poll() {
-    if (this.#polls++ === 0) this.#firstPollMs = performance.now();
-    if (this.#polls > this.#limits.polls + 1 || performance.now() - this.#firstPollMs > this.#limits.ms) throw "steps";
+    const now = performance.now();
+    this.#spentMs = this.#polls++ === 0 ? 0 : this.#spentMs + Math.min(now - this.#lastPollMs, this.#limits.pollMs);
+    this.#lastPollMs = now;
+    if (this.#polls > this.#limits.polls + 1) throw "steps";
+    if (this.#spentMs > this.#limits.ms) throw "clock";
     // At first QuickJS interrupts the script itself, which gives the exact line. The prelude sees that, and stops.
     return Number(this.#polls > this.#limits.polls);
   }

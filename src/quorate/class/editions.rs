@@ -4,7 +4,7 @@
 //! `tests/released/lessons.rs` generates it.
 
 use super::handed::{Handed, as_graded, has_same_tasks};
-use crate::scenario::{Scenario, from_json, graded, lesson_of, link_field, read, to_link};
+use crate::scenario::{Scenario, from_json, graded_if_decided, lesson_of, link_field, read, to_link};
 use std::collections::{BTreeMap, BTreeSet};
 
 const EDITIONS: &str = include_str!("editions.jsonl");
@@ -152,7 +152,10 @@ impl Candidate {
         let (lesson, mut reached) = (&self.lesson, BTreeSet::new());
         for (meant, copy) in attempts(lesson, links) {
             let copy = as_graded(lesson, &copy);
-            let marks = self.known.entry(to_link(&copy, None)).or_insert_with(|| graded(lesson, &copy));
+            let marks = self
+                .known
+                .entry(to_link(&copy, None))
+                .or_insert_with(|| graded_if_decided(lesson, &copy).unwrap_or_default());
             for ((beat, _), is_reached) in lesson.goals().zip(&*marks) {
                 if *is_reached && meant.is_none_or(|meant| meant == beat) {
                     reached.insert(beat);

@@ -8,7 +8,7 @@ use super::list::{self, Entry};
 use super::names::is_same_name;
 use crate::course::{TestReport, scenario_of};
 use crate::model::Lang;
-use crate::scenario::{Scenario, Words, graded, of_goal, to_link, words};
+use crate::scenario::{Scenario, Words, graded_if_decided, of_goal, to_link, words};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The grading of a class list. It reads all links first, as they may decide which lesson is meant.
@@ -31,8 +31,8 @@ pub struct Grading {
     newest: Option<Scenario>,
     /// The link to the lesson, once that is chosen.
     link: String,
-    /// The goals that each copy reaches, by its link: many students make the same one.
-    known: BTreeMap<String, Vec<bool>>,
+    /// The goals that each copy reaches, by its link: many students make the same one. `None` is not decided.
+    known: BTreeMap<String, Option<Vec<bool>>>,
     /// The mark for each code that was tested; `None` if its test has not decided.
     tested: BTreeMap<String, Option<Attempt>>,
     /// The questions that each person has answered or had shown, by person and question.
@@ -299,10 +299,15 @@ impl Grading {
             person.is_graded = true;
             return Ok(());
         }
+        let mut is_undecided = false;
         for (meant, copy) in copies {
             let copy = as_graded(lesson, &copy);
             let link = to_link(&copy, None);
-            let reached = self.known.entry(link.clone()).or_insert_with(|| graded(lesson, &copy));
+            let reached = self.known.entry(link.clone()).or_insert_with(|| graded_if_decided(lesson, &copy));
+            let Some(reached) = reached else {
+                is_undecided = true;
+                continue;
+            };
             if !reached.contains(&true) && !self.newest.iter().any(|newest| handed.has_tasks_of(newest)) {
                 // The page gives names to a lesson's numbered messages before an attempt.
                 handed.check_tasks(lesson).or_else(|_| handed.check_tasks(&lesson.named()))?;
@@ -328,6 +333,13 @@ impl Grading {
                 person.answers[number] = answer.filter(|answer| *answer < question.answers.len());
                 self.answered.push((row.person, number));
             }
+        }
+        if is_undecided {
+            person.is_graded |=
+                person.attempts.iter().any(Option::is_some) || person.answers.iter().any(Option::is_some);
+            return Err(words!(
+                "an attempt is not decided: a step of its script took so long that only the clock could stop it."
+            ));
         }
         person.is_graded = true;
         Ok(())

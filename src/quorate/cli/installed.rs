@@ -3,11 +3,14 @@
 use super::page::Page;
 use super::{Failure, carry_out, command, course, exec, execute, list, serve, site};
 use crate::model::Lang;
+use crate::script::sandbox::THREAD_STACK_BYTES;
 use clap::{FromArgMatches, Subcommand};
 use clap_complete::Shell;
 use std::io::Write;
+use std::panic::resume_unwind;
 use std::path::PathBuf;
 use std::process::ExitCode;
+use std::thread;
 
 #[derive(Subcommand)]
 enum Installed {
@@ -60,6 +63,15 @@ pub fn whole() -> clap::Command {
 #[doc(hidden)]
 #[must_use]
 pub fn main(carried: Option<&[u8]>) -> ExitCode {
+    thread::scope(|scope| {
+        match thread::Builder::new().stack_size(THREAD_STACK_BYTES).spawn_scoped(scope, || run(carried)) {
+            Ok(program) => program.join().unwrap_or_else(|panic| resume_unwind(panic)),
+            Err(_) => run(carried),
+        }
+    })
+}
+
+fn run(carried: Option<&[u8]>) -> ExitCode {
     let arguments = super::arguments(whole());
     if !arguments.subcommand_name().is_some_and(Installed::has_subcommand) {
         return execute(&arguments);

@@ -319,7 +319,7 @@ fn carry_out(
     #[cfg(not(target_arch = "wasm32"))]
     crate::script::sandbox::on_stall(|| {
         complain(
-            &"a script is stuck in a built-in function that cannot be interrupted. The page shows its line.",
+            &"not decided: a script is stuck in a built-in function that cannot be interrupted. The page shows its line.",
         );
         std::process::exit(BAD_INPUT.into());
     });

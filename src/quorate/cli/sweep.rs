@@ -7,6 +7,7 @@ use crate::ask::csv;
 use crate::ask::sweep::{Line, Overrides};
 use crate::model::{Lang, said};
 use crate::scenario::{Claim, Measure, Refusal, Scenario, Words};
+use crate::script::sandbox::THREAD_STACK_BYTES;
 use crate::search::Shard;
 use crate::sweep::{Axis, Clock, Drawn, Figure, Group, Outcome, Sample, Sweep, grouped};
 use crate::verdict::{Verdict, not_checked};
@@ -204,7 +205,7 @@ impl Arguments {
         thread::scope(|scope| {
             for _ in 0..cores {
                 let (sender, next) = (sender.clone(), &next);
-                scope.spawn(move || {
+                thread::Builder::new().stack_size(THREAD_STACK_BYTES).spawn_scoped(scope, move || {
                     loop {
                         let number = next.fetch_add(1, Ordering::Relaxed);
                         // Nobody receives any more once something has failed.
@@ -216,7 +217,7 @@ impl Arguments {
                             return;
                         }
                     }
-                });
+                })?;
             }
             drop(sender);
             let (mut early, mut done) = (BTreeMap::new(), 0);

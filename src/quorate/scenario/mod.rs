@@ -41,6 +41,7 @@ pub use claims::claim::{Bound, Claim, Faults, What, Where};
 #[cfg(feature = "cli")]
 pub(crate) use claims::replay::replay_with;
 pub use claims::replay::{Kept, replay};
+pub(crate) use claims::review::graded_if_decided;
 pub use claims::review::{Checked, Review, Trouble, check_story, graded, is_short};
 pub use compat::*;
 pub use error::{Found, Refusal};

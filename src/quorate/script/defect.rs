@@ -9,6 +9,10 @@ use std::fmt::Display;
 const DETAIL_MAX: usize = 200;
 /// The name of the line among the values of a witness.
 pub(super) const LINE: &str = "line";
+/// The cause of a stop that proves nothing about the script.
+pub(super) const TOO_SLOW: Text = text!(
+    "a single step takes too long by the clock. The machine may be to blame, so this run is not decided."
+);
 
 /// A mistake of a script, or a limit that it has passed.
 #[derive(Debug)]
@@ -52,6 +56,7 @@ impl From<Halt> for Defect {
         let cause = match cause {
             Cause::Error(error) => return Self::new(Text::same("{detail}"), error).at(line),
             Cause::Steps => text!("a single step takes too long, as in an endless loop."),
+            Cause::Clock => TOO_SLOW,
             Cause::Memory => text!("it needs more memory than a script may use."),
             Cause::Depth => text!("its calls or data are nested too deeply, as in an endless recursion."),
             // The journal tries again without freezing, after which this cannot be the cause.

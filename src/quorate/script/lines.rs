@@ -1,7 +1,7 @@
 //! The lines of a script behind the records of its run.
 
 use super::ID;
-use super::defect::LINE;
+use super::defect::{LINE, TOO_SLOW};
 use super::spec::Why;
 use crate::model::{Arg, Fact, Violation, Witness};
 use crate::sim::{Cluster, Detail, Kind, Record, Sieve};
@@ -40,6 +40,11 @@ pub fn line_of(run: &dyn Cluster, place: usize) -> Option<u32> {
 #[must_use]
 pub fn defect(run: &dyn Cluster) -> Option<(u32, &Violation)> {
     run.violations().iter().find_map(|violation| Some((line_in(&violation.witness)?, violation)))
+}
+
+/// Whether this is a stop by the clock, which proves nothing about a script.
+pub(crate) fn is_undecided(defect: &Witness) -> bool {
+    defect.args.contains(&("cause", TOO_SLOW.into()))
 }
 
 fn line_in(defect: &Witness) -> Option<u32> {

@@ -22,6 +22,7 @@ mod step;
 mod vocabulary;
 mod wire;
 
+pub(crate) use lines::is_undecided;
 pub use lines::{defect, line_of, line_of_message};
 pub(crate) use spec::entry;
 

@@ -267,3 +267,12 @@ pub fn graded(lesson: &Scenario, copy: &Scenario) -> Vec<bool> {
     };
     lesson.goals().map(is_reached).collect()
 }
+
+/// Like [`graded`], for a stranger's copy; `None` if only a clock could stop its script.
+pub(crate) fn graded_if_decided(lesson: &Scenario, copy: &Scenario) -> Option<Vec<bool>> {
+    if !copy.has_script() {
+        return Some(graded(lesson, copy));
+    }
+    let (lesson, copy) = (lesson.clone(), copy.clone());
+    crate::script::sandbox::decided(move || graded(&lesson, &copy))
+}

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use super::{Cause, Engine, Halt, MEMORY_MAX, POLLS_MAX, PRELUDE, TIME_MS_MAX};
+use super::{Cause, Engine, Halt, MEMORY_MAX, POLL_MS_MAX, POLLS_MAX, PRELUDE, TIME_MS_MAX};
 
 /// A binding of `www/script/interpreter.js`. Each method calls the function of its name; an error is the string
 /// that the function threw.
@@ -40,7 +40,7 @@ impl Hosted {
     pub(super) fn open(driver: &str, source: &str) -> Result<Self, Halt> {
         let interpreter =
             INSTALLED.with_borrow(Clone::clone).ok_or(Halt { cause: Cause::NoInterpreter, line: 0 })?;
-        let limits = [POLLS_MAX, MEMORY_MAX as u32, TIME_MS_MAX];
+        let limits = [POLLS_MAX, MEMORY_MAX as u32, TIME_MS_MAX, POLL_MS_MAX];
         let realm =
             interpreter.open(PRELUDE, driver, source, &limits).map_err(|report| Halt::parse(&report))?;
         Ok(Self { interpreter, realm })
@@ -52,7 +52,7 @@ impl Engine for Hosted {
         self.interpreter.call(self.realm, input).map_err(|report| Halt::parse(&report))
     }
 
-    fn bytes(&self) -> usize {
+    fn bytes(&mut self) -> usize {
         self.interpreter.bytes(self.realm)
     }
 }

@@ -8,6 +8,9 @@
 //! Steps are counted alike in both. Memory and stack are counted in bytes, which depend on the machine, so a
 //! script close to one of these limits may pass in one place and be stopped in another. The operator `**`
 //! is the machine's own: a result that is not exact may differ in its last bit.
+//!
+//! Natively, QuickJS frees a chain of `WeakMap` entries by a recursion that it does not check. The command therefore
+//! runs scripts on threads with a stack of [`THREAD_STACK_BYTES`], and so should any program that runs a stranger's.
 
 mod hosted;
 mod loops;
@@ -30,21 +33,40 @@ pub const MEMORY_MAX: usize = 16 << 20;
 pub const TOTAL_MEMORY_MAX: usize = 512 << 20;
 /// How deeply calls of ordinary functions can nest on every machine. The stack ends some way beyond.
 pub const DEPTH_MAX: u32 = 400;
-/// The most real time for one event: the last resort against steps that are slow.
+/// The most real time for one event: the last resort against steps that are slow. A run that it stops decides nothing.
 pub const TIME_MS_MAX: u32 = 3_000;
+/// A stack that no data within [`MEMORY_MAX`] can fill. Only the part that is used takes memory.
+pub const THREAD_STACK_BYTES: usize = 8 * MEMORY_MAX;
 
 /// QuickJS asks its host whether to go on after this many steps.
 const STEPS_PER_POLL: u32 = 10_000;
 const POLLS_MAX: u32 = STEPS_MAX / STEPS_PER_POLL;
 /// A node below this size is never stopped for what others have taken.
 const MEMORY_GUARANTEED: usize = 2 << 20;
-/// Measuring memory walks the heap, so it is done only once in this many calls.
-const CALLS_PER_MEASUREMENT: u32 = 64;
+/// The most time that counts from one poll to the next, as the process may have been suspended between them.
+const POLL_MS_MAX: u32 = TIME_MS_MAX / 6;
 const PRELUDE: &str = include_str!("prelude.js");
 
 thread_local! {
     /// The memory of all live realms, as last measured.
     static TOTAL_BYTES: Cell<usize> = const { Cell::new(0) };
+    /// The number of scripts that the clock has stopped.
+    static CLOCK_STOPS: Cell<u64> = const { Cell::new(0) };
+}
+
+/// Does `work`, which runs scripts; `None` if only a clock could stop one of them, so that the result proves nothing.
+/// Natively it has a thread of its own, which is left behind if it stalls.
+pub(crate) fn decided<T: Send + 'static>(work: impl FnOnce() -> T + Clone + Send + 'static) -> Option<T> {
+    let timed = || {
+        let before = CLOCK_STOPS.get();
+        let result = work();
+        (CLOCK_STOPS.get() == before).then_some(result)
+    };
+    #[cfg(all(feature = "scripts", not(target_arch = "wasm32")))]
+    if !hosted::is_installed() {
+        return stall::isolated(timed).flatten();
+    }
+    timed()
 }
 
 /// Whether scripts can run on this thread.
@@ -68,6 +90,8 @@ pub(crate) enum Cause {
     Steps,
     Memory,
     Depth,
+    /// [`TIME_MS_MAX`] has passed, which a slow machine may be to blame for.
+    Clock,
     /// It was about to learn that the driver has frozen an object. That is no fault of the script.
     Frozen,
     NoInterpreter,
@@ -82,6 +106,7 @@ impl Halt {
             Some("steps") => Cause::Steps,
             Some("memory") => Cause::Memory,
             Some("depth") => Cause::Depth,
+            Some("clock") => Cause::Clock,
             Some("frozen") => Cause::Frozen,
             Some("error") => Cause::Error(words.next().unwrap_or_default().to_owned()),
             _ => Cause::NoInterpreter,
@@ -89,8 +114,10 @@ impl Halt {
         Self { cause, line: line.and_then(|line| line.parse().ok()).unwrap_or(0) }
     }
 
-    fn located_in(mut self, source: &str) -> Self {
-        if self.cause == Cause::Steps {
+    /// Counts a stop by the clock, and moves the line of an endless loop onto the loop.
+    fn noted(mut self, source: &str) -> Self {
+        CLOCK_STOPS.set(CLOCK_STOPS.get() + u64::from(self.cause == Cause::Clock));
+        if matches!(self.cause, Cause::Steps | Cause::Clock) {
             self.line = loops::line_of_loop(source, self.line);
         }
         self
@@ -100,14 +127,14 @@ impl Halt {
 /// A context of one of the two engines.
 trait Engine {
     fn call(&mut self, input: &str) -> Result<String, Halt>;
-    fn bytes(&self) -> usize;
+    /// Its memory, or a little more. This is asked after every call.
+    fn bytes(&mut self) -> usize;
 }
 
 /// One live JavaScript context, which shares nothing with any other.
 pub(crate) struct Realm {
     engine: Box<dyn Engine>,
     source: String,
-    calls: u32,
     bytes: usize,
 }
 
@@ -119,21 +146,19 @@ impl Realm {
             let cause = Cause::Error("SyntaxError: unexpected NUL character".to_owned());
             return Err(Halt { cause, line: before.split('\n').count() as u32 });
         }
-        let engine = open_engine(driver, source).map_err(|halt| halt.located_in(source))?;
-        Ok(Self { engine, source: source.to_owned(), calls: 0, bytes: 0 })
+        let engine = open_engine(driver, source).map_err(|halt| halt.noted(source))?;
+        Ok(Self { engine, source: source.to_owned(), bytes: 0 })
     }
 
     /// Calls `begin(input)`, runs all promise jobs, and returns what `end()` gives. After an error the realm
     /// must be dropped.
     pub(crate) fn call(&mut self, input: &str) -> Result<String, Halt> {
-        let output = self.engine.call(input).map_err(|halt| halt.located_in(&self.source))?;
-        if self.calls.is_multiple_of(CALLS_PER_MEASUREMENT) {
-            self.account(self.engine.bytes());
-            if self.bytes > MEMORY_GUARANTEED && TOTAL_BYTES.get() > TOTAL_MEMORY_MAX {
-                return Err(Halt { cause: Cause::Memory, line: 0 });
-            }
+        let output = self.engine.call(input).map_err(|halt| halt.noted(&self.source))?;
+        let bytes = self.engine.bytes();
+        self.account(bytes);
+        if bytes > MEMORY_GUARANTEED && TOTAL_BYTES.get() > TOTAL_MEMORY_MAX {
+            return Err(Halt { cause: Cause::Memory, line: 0 });
         }
-        self.calls = self.calls.wrapping_add(1);
         Ok(output)
     }
 

@@ -5,20 +5,29 @@
 
 use std::cell::{Cell, OnceCell};
 use std::rc::Rc;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use rquickjs::context::intrinsic::{Eval, Json, MapSet, Promise, RegExp};
 use rquickjs::function::IntoArgs;
 use rquickjs::{Context, Ctx, Error, FromJs, Function, Module, Object, Runtime, Value};
 
-use super::{Cause, Engine, Halt, MEMORY_MAX, POLLS_MAX, PRELUDE, STEPS_PER_POLL, TIME_MS_MAX, stall};
+use super::{
+    Cause, Engine, Halt, MEMORY_MAX, POLL_MS_MAX, POLLS_MAX, PRELUDE, STEPS_PER_POLL, TIME_MS_MAX, stall,
+};
 
 /// Half of the smallest stack of a thread, which is the main one on Windows.
 const STACK_BYTES: usize = 512 << 10;
+/// Measuring memory walks the heap, so it is done only when that has grown by this much.
+const GROWTH_BYTES: usize = 384 << 10;
+/// A heap that has once been measured is also measured after this many calls, as it may have shrunk.
+const CALLS_PER_MEASUREMENT: u32 = 64;
 
 pub(super) struct Native {
     context: Context,
     watchdog: Rc<Watchdog>,
+    /// The memory when it was last measured, and the calls since.
+    measured: usize,
+    calls: u32,
 }
 
 /// What a script has used up, kept where it cannot reach.
@@ -26,7 +35,8 @@ pub(super) struct Native {
 struct Watchdog {
     is_armed: Cell<bool>,
     polls: Cell<u32>,
-    first_poll: Cell<Option<Instant>>,
+    last_poll: Cell<Option<Instant>>,
+    spent: Cell<Duration>,
     /// The first limit that was passed, as [`Halt::parse`] names it.
     passed: OnceCell<String>,
 }
@@ -35,7 +45,8 @@ impl Watchdog {
     fn arm(&self) {
         self.is_armed.set(true);
         self.polls.set(0);
-        self.first_poll.set(None);
+        self.last_poll.set(None);
+        self.spent.set(Duration::ZERO);
     }
 
     fn stop(&self, limit: &str) {
@@ -46,14 +57,16 @@ impl Watchdog {
         self.is_armed.get() && self.passed.get().is_some()
     }
 
-    /// Whether to interrupt the script. Time counts from the first poll, so that a suspended process does not
-    /// stop a short handler.
+    /// Whether to interrupt the script.
     fn poll(&self) -> bool {
         self.polls.set(self.polls.get() + 1);
-        let since = self.first_poll.get().unwrap_or_else(Instant::now);
-        self.first_poll.set(Some(since));
-        if self.polls.get() > POLLS_MAX || since.elapsed().as_millis() > TIME_MS_MAX.into() {
+        let now = Instant::now();
+        let gap = self.last_poll.replace(Some(now)).map_or(Duration::ZERO, |last| now - last);
+        self.spent.set(self.spent.get() + gap.min(Duration::from_millis(POLL_MS_MAX.into())));
+        if self.polls.get() > POLLS_MAX {
             self.stop("steps");
+        } else if self.spent.get().as_millis() > TIME_MS_MAX.into() {
+            self.stop("clock");
         }
         self.is_stopping()
     }
@@ -89,7 +102,18 @@ impl Native {
                 );
             },
         )));
-        Ok(Self { context: Context::custom::<(Eval, RegExp, Json, MapSet, Promise)>(&runtime)?, watchdog })
+        let context = Context::custom::<(Eval, RegExp, Json, MapSet, Promise)>(&runtime)?;
+        Ok(Self { context, watchdog, measured: 0, calls: 0 })
+    }
+
+    /// Whether the heap is larger than `bytes`. QuickJS tells that at once only by refusing an allocation.
+    fn exceeds(&self, bytes: usize) -> bool {
+        self.context.runtime().set_memory_limit(bytes);
+        let is_refused = self
+            .context
+            .with(|ctx| rquickjs::String::from_str(ctx.clone(), "probe").map_err(|_| ctx.catch()).is_err());
+        self.context.runtime().set_memory_limit(MEMORY_MAX);
+        is_refused
     }
 
     /// Does `work` within the limits of one event.
@@ -116,8 +140,12 @@ impl Engine for Native {
         })
     }
 
-    fn bytes(&self) -> usize {
-        self.context.runtime().memory_usage().malloc_size as usize
+    fn bytes(&mut self) -> usize {
+        self.calls += u32::from(self.measured > 0);
+        if self.calls == CALLS_PER_MEASUREMENT || self.exceeds(self.measured + GROWTH_BYTES) {
+            (self.measured, self.calls) = (self.context.runtime().memory_usage().malloc_size as usize, 0);
+        }
+        self.measured + GROWTH_BYTES
     }
 }
 

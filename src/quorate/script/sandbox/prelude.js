@@ -111,6 +111,17 @@
     }
   }
 
+  /** QuickJS checks its stack in calls of JavaScript, but not where one built-in iterator calls the next. @param {object} iterator */
+  function checkDepth(iterator) {
+    const owner = /** @type {any} */ (getPrototypeOf(iterator));
+    for (const name of ["next", "return"]) {
+      const builtIn = owner[name];
+      owner[name] = function () {
+        return apply(builtIn, this, []);
+      };
+    }
+  }
+
   /** @param {Sites} sites */
   function lineOf(sites) {
     for (let index = 0; sites && index < sites.length; index++) {
@@ -246,6 +257,8 @@
   const inexact = "acos acosh asin asinh atan atan2 atanh cbrt cos cosh exp expm1 hypot log log10 log1p log2 sin sinh tan tanh";
   forbid(Math, inexact, "its results differ between machines");
   Math.pow = pow;
+  checkDepth(global.Iterator.from([]).drop(0));
+  checkDepth(global.Iterator.from({ next() {} }));
   meter(Array.prototype, "concat copyWithin fill flat flatMap join reverse slice sort splice toLocaleString toReversed toSorted toSpliced with", 4);
   meter(Array.prototype, "includes indexOf lastIndexOf shift unshift", 1);
   meter(String.prototype, "includes indexOf lastIndexOf normalize padEnd padStart repeat replace replaceAll split toLowerCase toUpperCase", 1);
