@@ -78,7 +78,7 @@ pub(super) fn test(options: &TestOptions, lang: Lang, out: &mut impl Write) -> R
     }
     let Some(failure) = report.failure else { return Ok(0) };
     write_file(options.out.as_deref(), || failure.document)?;
-    Ok(BROKEN)
+    Ok(if failure.is_undecided { super::BAD_INPUT } else { BROKEN })
 }
 
 fn progress(report: &TestReport, lang: Lang) -> String {
@@ -94,6 +94,7 @@ fn print(report: &TestReport, lang: Lang, out: &mut impl Write) -> io::Result<()
         writeln!(out, "{mark} {}", check.name.get(lang))?;
     }
     let verdict = match &report.failure {
+        Some(failure) if failure.is_undecided => failure.sentence.get(lang).to_owned(),
         Some(failure) => said!(lang, "Failed. {why}", why = failure.sentence),
         None => said!(lang, "Passed, with {tried} schedules tried.", tried = report.tried),
     };

@@ -44,6 +44,9 @@ pub struct Failure {
     pub property: Option<String>,
     /// The time at which it goes wrong, in µs.
     pub at_us: u64,
+    /// Whether only a clock has stopped the script, so that it has neither passed nor failed.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_undecided: bool,
 }
 
 impl Failure {
@@ -53,14 +56,21 @@ impl Failure {
             .unwrap_or_else(|| Words::each(|lang| witness.sentence(lang)));
         let mut told = told(scenario, &property.name.into(), &sentence, *at);
         told.claims.push(Claim::once(What::Violated(Some(property))));
-        Self { sentence, document: to_json(&told), property: Some(property.id.to_owned()), at_us: at.0 }
+        let is_undecided = crate::script::is_undecided(witness);
+        Self {
+            sentence,
+            document: to_json(&told),
+            property: Some(property.id.to_owned()),
+            at_us: at.0,
+            is_undecided,
+        }
     }
 
     /// The failure of the requirement in a scenario's title. The run keeps its claims.
     pub(super) fn of_check(scenario: &Scenario, sentence: Words, at: Time) -> Self {
         let mut told = told(scenario, &scenario.title, &sentence, at);
         told.claims.extend(scenario.claims.iter().filter(|claim| claim.from <= at));
-        Self { sentence, document: to_json(&told), property: None, at_us: at.0 }
+        Self { sentence, document: to_json(&told), property: None, at_us: at.0, is_undecided: false }
     }
 }
 

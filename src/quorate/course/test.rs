@@ -163,6 +163,10 @@ impl Test {
                     self.shortest.take().into_iter().chain([found]).min_by_key(|it| it.violation.event);
             }
             Verdict::Unmet(failure) | Verdict::Late(failure) => _ = self.unmet.get_or_insert(failure),
+            Verdict::Fatal(failure) if failure.is_undecided => {
+                *shown = Some(failure);
+                return;
+            }
             Verdict::Fatal(failure) => *shown = Some(failure),
         }
         checks[place].passed = Some(false);
