@@ -6,7 +6,7 @@ use super::handed::{Handed, as_graded, has_same_tasks};
 use super::homework::{self, exercise_set_by, is_assignable};
 use super::list::{self, Entry};
 use super::names::is_same_name;
-use crate::course::{TestReport, scenario_of};
+use crate::course::{TestReport, scenario_of, whole_test};
 use crate::model::Lang;
 use crate::scenario::{Scenario, Words, graded_if_decided, of_goal, to_link, words};
 use std::collections::{BTreeMap, BTreeSet};
@@ -124,7 +124,7 @@ impl Grading {
         } else if self.link.is_empty() {
             self.choose_lesson();
         } else if let Some(scenario) = self.untested() {
-            self.take_report(&scenario, Some(&homework::test(&scenario)));
+            self.take_report(&scenario, whole_test(&scenario).as_ref());
         } else if self.graded < self.rows.len() {
             self.grade(self.graded);
             self.graded += 1;

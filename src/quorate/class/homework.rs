@@ -1,7 +1,7 @@
 //! An exercise of the course as homework: students get its skeleton, hand in their code, and its test grades that.
 
 use super::grades::Attempt;
-use crate::course::{Exercise, Test, TestReport, exercise_of};
+use crate::course::{Exercise, TestReport, exercise_of};
 use crate::scenario::{Scenario, from_json, to_link};
 
 /// The exercise that a scenario sets: the one that its script names, unless its story has tasks.
@@ -18,19 +18,15 @@ pub fn is_assignable(lesson: &Scenario) -> bool {
     lesson.has_tasks() || exercise_set_by(lesson).is_some()
 }
 
-/// Runs the whole test of a script.
-pub(super) fn test(scenario: &Scenario) -> TestReport {
-    let mut test = Test::new(scenario);
-    while test.advance() {}
-    test.report()
-}
-
 /// The mark for a finished test, which opens the failure if there is one. `None` if the test has not decided.
 pub(super) fn attempt(tested: &Scenario, report: &TestReport) -> Option<Attempt> {
     let Some(failure) = &report.failure else {
         let is_passed = report.checks.iter().all(|check| check.passed == Some(true));
         return is_passed.then(|| Attempt { is_reached: true, link: to_link(tested, None) });
     };
+    if failure.is_undecided {
+        return None;
+    }
     let failed = from_json(&failure.document).ok();
     Some(Attempt { is_reached: false, link: to_link(failed.as_ref().unwrap_or(tested), None) })
 }

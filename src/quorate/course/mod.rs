@@ -58,3 +58,13 @@ fn named_in(source: &str) -> Option<&str> {
 pub fn example(lang: Lang) -> Scenario {
     exercises::EXAMPLE.skeleton(lang)
 }
+
+/// Runs the whole test of a stranger's script; `None` if only a clock could stop it.
+pub(crate) fn whole_test(scenario: &Scenario) -> Option<TestReport> {
+    let scenario = scenario.clone();
+    crate::script::sandbox::decided(move || {
+        let mut test = Test::new(&scenario);
+        while test.advance() {}
+        test.report()
+    })
+}
