@@ -87,8 +87,8 @@ fn the_sentence_has_the_operations() {
     assert_eq!((lapse.read, lapse.others.as_slice()), (3, [0, 2].as_slice()));
     assert_eq!(
         lapse.witness.sentence(Lang::En),
-        "c2 x? → nil (6–7 ms), although what c2 y? → b (4–5 ms) had seen was written by one that had done \
-         c1 x=a → ok (0–1 ms) before."
+        "Client 1 wrote a to x (0–1 ms). Client 2 read b from y (4–5 ms), which the same client wrote later. Yet \
+         Client 2 read nothing from x (6–7 ms)."
     );
     for word in GUARANTEES {
         assert!(!word.name.zh.is_empty() && !word.statement.zh.is_empty());

@@ -86,7 +86,9 @@ fn a_lock_is_granted_to_one_and_its_tokens_grow() {
     assert_eq!(so_far, SoFar::Not);
     assert_eq!(
         witness.as_deref(),
-        Some("c2 lock x → #2 (20–25 ms): nothing that had been asked for by then can lead to this answer.")
+        Some(
+            "Client 2 asked to do “lock x”, and was told “#2” (20–25 ms). Nothing that had been asked for by then can lead to this answer."
+        )
     );
 }
 

@@ -399,13 +399,13 @@ impl Read<'_> {
 
 fn witness(word: &'static PropertyWord, read: Deed, should: Deed, by: Deed) -> Witness {
     let text = if *word == READ_YOUR_WRITES {
-        text!("{read}, although the client itself had done {should} before.")
+        text!("{should}. {read}, which is older than its own write.")
     } else if *word == MONOTONIC_READS {
-        text!("{read}, which is older than {should}, seen before in {by}.")
+        text!("{should}. {by}. {read}, which is older.")
     } else if *word == WRITES_FOLLOW_READS {
-        text!("{read}, although what {by} had seen was written by one that had seen {should} before.")
+        text!("{should}. {by}, whose writer had seen that first write. Yet {read}.")
     } else {
-        text!("{read}, although what {by} had seen was written by one that had done {should} before.")
+        text!("{should}. {by}, which the same client wrote later. Yet {read}.")
     };
     let args = vec![("read", Arg::Deed(read)), ("should", Arg::Deed(should)), ("by", Arg::Deed(by))];
     Witness { text, args, nodes: NodeSet::EMPTY, cells: Vec::new(), quorums: None }

@@ -6,6 +6,7 @@ crate::model::translations!(crate::model);
 mod ballot;
 mod cell;
 pub mod declare;
+mod deeds;
 mod expr;
 mod figure;
 mod fingerprint;

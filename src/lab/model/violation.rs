@@ -103,9 +103,19 @@ impl Witness {
     /// filled in too, to a depth of three.
     #[must_use]
     pub fn sentence(&self, lang: Lang) -> String {
+        self.literal_sentence(super::Literals::NONE, lang)
+    }
+
+    /// The same with the keys and values of a real system.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn literal_sentence(&self, literals: &super::Literals, lang: Lang) -> String {
         (0..3).fold(self.text.get(lang).to_owned(), |text, _| {
             let mut filled = String::new();
-            fill(&mut filled, &text, lang, &|out, name| put(out, name, self.arg(name), lang));
+            fill(&mut filled, &text, lang, &|out, name| match self.arg(name) {
+                Some(Arg::Deed(deed)) => out.push_str(&deed.told(literals, false, lang)),
+                arg => put(out, name, arg, lang),
+            });
             filled
         })
     }

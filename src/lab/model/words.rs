@@ -292,7 +292,7 @@ pub fn shown(out: &mut String, arg: Arg, lang: Lang) {
         Arg::Key(key) => write!(out, "{key}"),
         Arg::Path(path) => write!(out, "{path}"),
         Arg::Client(client) => write!(out, "c{}", client.0 + 1),
-        Arg::Deed(deed) => write!(out, "{deed}"),
+        Arg::Deed(deed) => out.write_str(&deed.told(super::Literals::NONE, false, lang)),
         Arg::Vector(counts, left_out) => {
             let counts = counts.iter().filter(|(_, count)| *count > 0).enumerate();
             for (place, (node, count)) in counts {

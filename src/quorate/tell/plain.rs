@@ -132,6 +132,9 @@ pub(super) fn sentence(record: &Record, run: &dyn Cluster, lang: Lang) -> String
             let role = run.spec().roles.get(usize::from(role)).map_or("?", |role| role.name.get(lang));
             said!(lang, "{me} is now {role}.", me, role = names::within(role))
         }
+        Detail::Return { outcome: Outcome::Value(None), .. } => {
+            said!(lang, "{me} tells a client that there is no value.", me)
+        }
         Detail::Return { outcome, .. } => {
             let told = run.literals().found(outcome).unwrap_or_else(|| view::answer(outcome, lang));
             said!(lang, "{me} tells a client “{told}”.", me, told)
@@ -142,7 +145,7 @@ pub(super) fn sentence(record: &Record, run: &dyn Cluster, lang: Lang) -> String
         }
         Detail::Boot => said!(lang, "{me} is back.", me),
         Detail::Call { command, .. } => {
-            said!(lang, "A client sends {me} a request: {op}.", me, op = run.literals().op(command.op))
+            said!(lang, "A client asks {me} to {task}.", me, task = command.op.task(run.literals(), lang))
         }
         Detail::Send { .. }
         | Detail::Arrive { .. }

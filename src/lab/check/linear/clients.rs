@@ -135,7 +135,8 @@ pub fn events(operations: &[Operation]) -> Vec<Event> {
 /// let (_, witness) = clients.witness().unwrap();
 /// assert_eq!(
 ///     witness.sentence(quorate_lab::model::Lang::En),
-///     "No order of the operations explains c2 x? → nil (3–4 ms) together with c1 x=a → ok (1–2 ms)."
+///     "Client 1 wrote a to x (1–2 ms). Client 2 read nothing from x (3–4 ms). No order of the operations explains this \
+///      last answer."
 /// );
 /// ```
 #[derive(Clone, Debug)]
@@ -233,21 +234,22 @@ impl Clients {
             args.push((name, deed(place)?));
         }
         args.push(("more", Arg::Wide(more as u64)));
-        let text = match (others.len(), more) {
-            _ if !failure.is_exact => text!(
-                "There is no order of all operations, and none was found that goes past about {answer}."
-            ),
-            (0, _) => text!("{answer}: nothing that had been asked for by then can lead to this answer."),
-            (1, _) => text!("No order of the operations explains {answer} together with {a}."),
-            (2, _) => text!("No order of the operations explains {answer} together with {a} and {b}."),
-            (3, _) => text!("No order of the operations explains {answer} together with {a}, {b} and {c}."),
-            (_, 0) => {
-                text!("No order of the operations explains {answer} together with {a}, {b}, {c} and {d}.")
-            }
-            (_, _) => text!(
-                "No order of the operations explains {answer} together with {a}, {b}, {c}, {d} and {more} \
-                 more."
-            ),
+        let earlier = match (others.len(), more) {
+            (1, _) => text!("{a}."),
+            (2, _) => text!("{a}. {b}."),
+            (3, _) => text!("{a}. {b}. {c}."),
+            (_, 0) => text!("{a}. {b}. {c}. {d}."),
+            (_, _) => text!("Earlier operations that also matter: {more}. {a}. {b}. {c}. {d}."),
+        };
+        args.push(("earlier", Arg::Word(earlier)));
+        let text = if !failure.is_exact {
+            text!(
+                "{answer}. No order explains all answers, and none was found that goes past about this one."
+            )
+        } else if others.is_empty() {
+            text!("{answer}. Nothing that had been asked for by then can lead to this answer.")
+        } else {
+            text!("{earlier} {answer}. No order of the operations explains this last answer.")
         };
         let witness = Witness { text, args, nodes: NodeSet::EMPTY, cells: Vec::new(), quorums: None };
         Some((failure, witness))

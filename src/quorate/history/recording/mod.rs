@@ -18,7 +18,6 @@ mod player;
 mod reader;
 mod tape;
 
-pub use literals::literal_sentence;
 pub use reader::Reader;
 #[cfg(feature = "cli")]
 pub(crate) use {

@@ -35,7 +35,7 @@ test("what no order explains is framed and marked, and can be gone to", { tag: "
   await expect(inspector(page)).toContainText(/Linearizable: holds here; breaks at 102/);
   await inspector(page).getByRole("button", { name: "Go to where it breaks" }).click();
   await expect(inspector(page)).toContainText(/Linearizable: broken since 102/);
-  await expect(inspector(page)).toContainText(/No order of the operations explains c2 x=b → ok/);
+  await expect(inspector(page)).toContainText(/Client 2 wrote b to x \([^)]*\)\. No order of the operations explains this last answer/);
   await expect(lanes(page).locator(".op.unordered")).toHaveCount(2);
   await expect(lanes(page).locator(".op.unordered").first()).toContainText("✕ x=a");
 });

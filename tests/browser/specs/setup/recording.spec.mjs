@@ -62,6 +62,6 @@ test("a chosen recording is refused at its broken line, and a stale read in one 
   await choose(page, stale.replaceAll("\n", `${" ".repeat(1000)}\n`));
   await traceAfter(page, before);
   await tab(page, "Clients").click();
-  await expect(inspector(page)).toContainText("No order of the operations explains c2 x? → nil");
+  await expect(inspector(page)).toContainText(/Client 2 read nothing from x \([^)]*\)\. No order of the operations explains/);
   await expect(inspector(page)).toContainText("Session guarantees are not checked");
 });
