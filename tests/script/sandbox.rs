@@ -107,7 +107,8 @@ fn memory_counts_in_the_event_that_takes_it() {
     let source = "export const start = (node) => node.setTimer('fill', 1);
         export function timer(node) { node.state.kept = 'x'.repeat(1000).repeat(14000); node.say('filled'); }";
     let filled = trace(45, source).lines().filter(|event| event.contains("filled")).count();
-    assert!((30..=(512 << 20) / 14_000_000).contains(&filled), "{filled}");
+    // Each of 101 nodes could still take its 2 MiB.
+    assert!((20..=(310 << 20) / 14_000_000).contains(&filled), "{filled}");
 }
 
 #[test]

@@ -74,6 +74,11 @@ export class Interpreter {
   }
 
   /** @param {number} realm */
+  polls(realm) {
+    return this.#running.get(realm)?.polls ?? 0;
+  }
+
+  /** @param {number} realm */
   close(realm) {
     const machine = this.#running.get(realm);
     if (machine) this.#spare.push(machine);

@@ -59,6 +59,11 @@ export class Machine {
     return this.#c.memory.buffer.byteLength - HEAP_START;
   }
 
+  /** How often QuickJS has asked whether to go on during the last call. */
+  get polls() {
+    return this.#polls;
+  }
+
   /** Starts the realm of a new instance. @param {string} prelude @param {string} driver @param {string} source */
   boot(prelude, driver, source) {
     const c = this.#c;

@@ -16,6 +16,8 @@ extern "C" {
     #[wasm_bindgen(method)]
     fn bytes(this: &Realms, realm: u32) -> usize;
     #[wasm_bindgen(method)]
+    fn polls(this: &Realms, realm: u32) -> u32;
+    #[wasm_bindgen(method)]
     fn close(this: &Realms, realm: u32);
 }
 
@@ -37,6 +39,10 @@ impl Interpreter for Binding {
 
     fn bytes(&self, realm: u32) -> usize {
         self.0.bytes(realm)
+    }
+
+    fn polls(&self, realm: u32) -> u32 {
+        self.0.polls(realm)
     }
 
     fn close(&self, realm: u32) {

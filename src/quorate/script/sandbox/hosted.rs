@@ -14,6 +14,10 @@ pub trait Interpreter {
     fn call(&self, realm: u32, input: &str) -> Result<String, String>;
     /// The memory of a realm.
     fn bytes(&self, realm: u32) -> usize;
+    /// How often QuickJS has asked whether to go on during a realm's last call.
+    fn polls(&self, _realm: u32) -> u32 {
+        0
+    }
     /// Frees a realm.
     fn close(&self, realm: u32);
 }
@@ -50,6 +54,10 @@ impl Hosted {
 impl Engine for Hosted {
     fn call(&mut self, input: &str) -> Result<String, Halt> {
         self.interpreter.call(self.realm, input).map_err(|report| Halt::parse(&report))
+    }
+
+    fn polls(&self) -> u32 {
+        self.interpreter.polls(self.realm)
     }
 
     fn bytes(&mut self) -> usize {

@@ -29,7 +29,8 @@ pub use stall::{STALL_SECONDS, on_stall};
 pub const STEPS_MAX: u32 = 1_000_000;
 /// The most memory of one node, in bytes.
 pub const MEMORY_MAX: usize = 16 << 20;
-/// The most memory of all nodes of a thread, in bytes. Beyond it, those with over 2 MiB are stopped.
+/// The most memory of all nodes of a thread, in bytes. Those with over 2 MiB are stopped early enough to leave
+/// that much to each of the others.
 pub const TOTAL_MEMORY_MAX: usize = 512 << 20;
 /// How deeply calls of ordinary functions can nest on every machine. The stack ends some way beyond.
 pub const DEPTH_MAX: u32 = 400;
@@ -43,6 +44,8 @@ const STEPS_PER_POLL: u32 = 10_000;
 const POLLS_MAX: u32 = STEPS_MAX / STEPS_PER_POLL;
 /// A node below this size is never stopped for what others have taken.
 const MEMORY_GUARANTEED: usize = 2 << 20;
+/// The memory in use at which larger nodes are stopped.
+const SHARED_MEMORY_MAX: usize = TOTAL_MEMORY_MAX - crate::model::NODES_MAX * MEMORY_GUARANTEED;
 /// The most time that counts from one poll to the next, as the process may have been suspended between them.
 const POLL_MS_MAX: u32 = TIME_MS_MAX / 6;
 const PRELUDE: &str = include_str!("prelude.js");
@@ -52,6 +55,13 @@ thread_local! {
     static TOTAL_BYTES: Cell<usize> = const { Cell::new(0) };
     /// The number of scripts that the clock has stopped.
     static CLOCK_STOPS: Cell<u64> = const { Cell::new(0) };
+    /// The polls during all events so far.
+    static POLLS: Cell<u64> = const { Cell::new(0) };
+}
+
+/// About how many steps the scripts of this thread have taken.
+pub(crate) fn steps() -> u64 {
+    POLLS.get() * u64::from(STEPS_PER_POLL)
 }
 
 /// Does `work`, which runs scripts; `None` if only a clock could stop one of them, so that the result proves nothing.
@@ -129,6 +139,8 @@ trait Engine {
     fn call(&mut self, input: &str) -> Result<String, Halt>;
     /// Its memory, or a little more. This is asked after every call.
     fn bytes(&mut self) -> usize;
+    /// How often it was polled during the last call.
+    fn polls(&self) -> u32;
 }
 
 /// One live JavaScript context, which shares nothing with any other.
@@ -154,9 +166,10 @@ impl Realm {
     /// must be dropped.
     pub(crate) fn call(&mut self, input: &str) -> Result<String, Halt> {
         let output = self.engine.call(input).map_err(|halt| halt.noted(&self.source))?;
+        POLLS.set(POLLS.get() + u64::from(self.engine.polls()));
         let bytes = self.engine.bytes();
         self.account(bytes);
-        if bytes > MEMORY_GUARANTEED && TOTAL_BYTES.get() > TOTAL_MEMORY_MAX {
+        if bytes > MEMORY_GUARANTEED && TOTAL_BYTES.get() > SHARED_MEMORY_MAX {
             return Err(Halt { cause: Cause::Memory, line: 0 });
         }
         Ok(output)

@@ -140,6 +140,10 @@ impl Engine for Native {
         })
     }
 
+    fn polls(&self) -> u32 {
+        self.watchdog.polls.get()
+    }
+
     fn bytes(&mut self) -> usize {
         self.calls += u32::from(self.measured > 0);
         if self.calls == CALLS_PER_MEASUREMENT || self.exceeds(self.measured + GROWTH_BYTES) {

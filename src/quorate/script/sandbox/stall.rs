@@ -15,6 +15,9 @@ use std::time::Duration;
 /// The seconds after which an event that has not ended counts as stalled.
 pub const STALL_SECONDS: u32 = 20;
 
+/// The seconds after which isolated work is given up although its events end: built-ins can make each of them slow.
+const ISOLATED_SECONDS_MAX: u32 = 600;
+
 const LOOK: Duration = Duration::from_secs(1);
 
 static HANDLER: OnceLock<fn()> = OnceLock::new();
@@ -59,7 +62,7 @@ fn monitor(crossings: &Weak<AtomicUsize>, handler: fn()) {
     }
 }
 
-/// Does `work` on a thread of its own; `None` if a script stalls there. The handler is not called for that.
+/// Does `work` on a thread of its own; `None` if a script stalls there, or takes too long in all. The handler is not called for that.
 pub(super) fn isolated<T: Send + 'static>(work: impl FnOnce() -> T + Clone + Send + 'static) -> Option<T> {
     let (crossings, (sender, receiver)) = (Arc::<AtomicUsize>::default(), channel());
     let (own_crossings, own_work) = (Arc::clone(&crossings), work.clone());
@@ -70,7 +73,7 @@ pub(super) fn isolated<T: Send + 'static>(work: impl FnOnce() -> T + Clone + Sen
     });
     let Ok(worker) = spawned else { return Some(work()) };
     let mut looks = Looks::default();
-    while !looks.has_stalled(crossings.load(Relaxed)) {
+    for _ in (0..ISOLATED_SECONDS_MAX).take_while(|_| !looks.has_stalled(crossings.load(Relaxed))) {
         match receiver.recv_timeout(LOOK) {
             Ok(result) => return Some(result),
             Err(RecvTimeoutError::Timeout) => {}
