@@ -326,6 +326,10 @@ fn a_node_of_another_workload_is_told_so_and_not_convicted() {
         assert!(ended.answer["verdict"] == "not decided" && ended.answer["stuck"].is_null());
         assert!(!ended.errors.contains("invalid line") && !ended.errors.contains("leader"));
     }
+    // A counter that confirms whatever it is asked cannot be told from a wrong store.
+    let counter = python(r#"answer["value"] = 0"#);
+    let folder = Folder::new("counter", json!({"clients": [client("S1", 0, 3), write_then_read(2)[1]]}));
+    folder.exec(&["python3", "-c", &counter]).is(1, "If the program is written for another");
     // A write that is refused and then read is a mistake in lin-kv.
     let folder = Folder::new("refuses", json!({"clients": [client("S1", 0, 2), client("S1", 100, 2)]}));
     folder.exec(&["python3", "-c", &python(&other("answer", &unsupported))]).is(1, "");
@@ -465,6 +469,10 @@ fn bad_arguments_are_refused_and_other_files_are_kept() {
     folder.run(&["exec", "-o", "no/such.jsonl", "--", "true"]).is(3, "no/such.jsonl");
     folder.run(&["exec", "--", "./missing"]).is(2, "./missing cannot be started");
     folder.run(&["exec", "--warm-up", "-1", "--", "true"]).is(2, "--warm-up should be");
+    folder
+        .run(&["exec", "-w", "broadcast", "--", "true"])
+        .is(2, "only Maelstrom's workload lin-kv, not broadcast");
+    folder.run(&["exec", "-w", "lin-kv", "--", "./missing"]).is(2, "./missing cannot be started");
     folder.run(&["exec", "s.json", "--node-count", "2", "--", "true"]).is(2, "--node-count should be 1,");
     for option in ["--rate", "--time-limit", "--nemesis-interval"] {
         for bad in ["0", "-1", "NaN", "1e300"] {

@@ -6,8 +6,7 @@ use crate::host::sliced::{Work, use_sliced};
 use crate::host::{Host, PanelProps};
 use crate::words::{self, say};
 use quorate::check::guarantees::{GUARANTEES, Judging, Lapse, Sessions, Staleness};
-use quorate::history::recording::literal_sentence;
-use quorate::model::{Command, Lang, Outcome, Text, Time};
+use quorate::model::{Command, Lang, Op, Outcome, Text, Time, Value};
 use quorate::session::{Action, Session};
 use quorate::sim::Operation;
 use std::collections::BTreeSet;
@@ -31,30 +30,52 @@ struct Given {
     reads: Vec<(Time, Staleness, Command)>,
     /// The reason why the run cannot be judged, if there is one.
     unjudged: Option<Text>,
+    /// The value whose writes and reads were not judged.
+    left_out: Option<Value>,
 }
 
-/// Whether a key may have been given the same value twice. A read then does not show which write it saw.
-fn repeats(operations: &[Operation]) -> bool {
+/// The values that a key may have been given twice. A read of one does not show which write it saw.
+fn repeated(operations: &[Operation]) -> BTreeSet<Value> {
     let is_void = |one: &Operation| matches!(one.returned, Some((_, _, Outcome::Refused | Outcome::Differs)));
     let ops = operations.iter().filter(|one| !is_void(one)).map(|one| one.command.op);
     let mut written = BTreeSet::new();
-    ops.filter_map(|op| op.key().zip(op.value())).any(|write| !written.insert(write))
+    let writes = ops.filter_map(|op| op.key().zip(op.value()));
+    writes.filter(|write| !written.insert(*write)).map(|(_, value)| value).collect()
+}
+
+/// An operation without what it says about a value.
+fn without(value: Value, mut operation: Operation) -> Operation {
+    let (op, outcome) = (&mut operation.command.op, operation.returned.map(|(_, _, outcome)| outcome));
+    if op.value() == Some(value) || outcome == Some(Outcome::Value(Some(value))) {
+        *op = Op::Noop;
+    } else if let Op::Cas { key, expect, value: new } = *op
+        && expect == value
+    {
+        *op = if outcome == Some(Outcome::Differs) { Op::Noop } else { Op::Write { key, value: new } };
+    }
+    operation
 }
 
 impl Given {
     fn begin(session: &Session) -> Option<Work<Self>> {
-        let operations = session.run().history().operations();
-        let unjudged = if session.is_large() {
-            Some(words::LARGE_LEFT_OUT)
-        } else {
-            (session.plays_recording() && repeats(operations)).then_some(words::recording::VALUES_REPEAT)
+        let unjudged = |why| -> Option<Work<Self>> {
+            Some(Box::new(move |_| Some(Self { unjudged: Some(why), ..Self::default() })))
         };
-        if unjudged.is_some() {
-            return Some(Box::new(move |_| Some(Self { unjudged, ..Self::default() })));
+        if session.is_large() {
+            return unjudged(words::LARGE_LEFT_OUT);
         }
-        let mut judging = Judging::new(operations, session.run().end());
+        let all = session.run().history().operations();
+        let repeated = if session.plays_recording() { repeated(all) } else { BTreeSet::new() };
+        // `quorate exec` repeats only 0, so the other values can be judged.
+        let left_out = repeated.first().copied();
+        if repeated.len() > 1 {
+            return unjudged(words::recording::VALUES_REPEAT);
+        }
+        let operations =
+            Vec::from_iter(all.iter().map(|one| left_out.map_or(*one, |value| without(value, *one))));
+        let mut judging = Judging::new(&operations, session.run().end());
         Some(Box::new(move |session| {
-            Some(Self::of(session, judging.advance(session.run().history().operations(), SLICE)?))
+            Some(Self { left_out, ..Self::of(session, judging.advance(&operations, SLICE)?) })
         }))
     }
 
@@ -64,7 +85,7 @@ impl Given {
         Self {
             lapses: lapses.into_iter().map(|lapse| (at(lapse.read), lapse)).collect(),
             reads: reads.into_iter().map(|read| (at(read.read), read, command(read.read))).collect(),
-            unjudged: None,
+            ..Self::default()
         }
     }
 }
@@ -112,7 +133,7 @@ pub(crate) fn Promises(props: &PanelProps) -> Html {
         let why = first.map(|(at, lapse)| {
             html! {
                 <div class="witness">
-                    <p>{ host.named(&host.read(|session| literal_sentence(&lapse.witness, session.run().literals(), lang))) }</p>
+                    <p>{ host.named(&host.read(|session| lapse.witness.literal_sentence(session.run().literals(), lang))) }</p>
                     <div>{ go(host, *at, lang, name) }</div>
                 </div>
             }
@@ -161,6 +182,9 @@ pub(crate) fn Promises(props: &PanelProps) -> Html {
             <h2>{ words::SESSION_GUARANTEES.get(lang) }</h2>
             <ul class="cards">{ for GUARANTEES.iter().map(line) }</ul>
             <p class="hint">{ head }</p>
+            if let Some(value) = given.left_out {
+                <p class="hint">{ say(words::recording::VALUE_REPEATS, lang, &[("value", &host.read(|session| session.run().literals().value(value)))]) }</p>
+            }
             if !old.is_empty() {
                 <table class="operations">
                     <thead>

@@ -10,6 +10,7 @@ super::words! {
     FILE_VALUES: "Values";
     NO_RECORDED_FAULTS: "The recording has no faults.";
     VALUES_REPEAT: "Session guarantees are not checked, because a key is given the same value twice.";
+    VALUE_REPEATS: "Writes and reads of {value} are left out here, because it is written more than once.";
     READING_RECORDING: "Reading the recording…";
     RECORDING_LATE: "{file} was not opened, because something else was opened in the meantime.";
     RECORDING_FIXED: "A recording cannot be changed.";

@@ -35,7 +35,7 @@ enum Installed {
     /// Test a node that is written in JavaScript, and find its smallest failure.
     ///
     /// A line such as `// exercise: election` selects the scenarios of that exercise. Other code is tested in its own
-    /// scenario. A search follows. The exit code is 0 if all pass, and 1 if not.
+    /// scenario. A search follows. The exit code is 0 if all pass, 1 if not, and 2 if only the clock has stopped the script.
     Test(course::TestOptions),
     /// Run a program for Maelstrom's workload lin-kv as a cluster, and check that it is linearizable.
     ///

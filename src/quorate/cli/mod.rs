@@ -145,7 +145,7 @@ enum Command {
         scenarios: Vec<String>,
         /// Grade a class: read links from this file, and print which goals of the given scenario each person has
         /// reached. Each line has a name and links; or the file is a table, as a spreadsheet or a form exports it. All
-        /// links of a person count together.
+        /// links of a person count together. For an exercise such as `script/election`, the test of each code grades it.
         #[arg(long, value_name = "FILE")]
         links: Option<PathBuf>,
         /// Print the grades as CSV: the name, then 1 or 0 for each goal.
@@ -479,6 +479,8 @@ fn run(
     for violation in run.cluster.violations() {
         let is_defect = defect == Some(violation.property);
         let what = if is_defect { violation.witness.sentence(lang) } else { violated(violation, lang) };
+        // The nodes of a real system go by their own names.
+        let what = if scenario.recording.is_some() { scenario.names(lang).apply(&what) } else { what };
         complain(&format_args!("{name}: {what}"));
         let (entry, id) = (scenario.entry, violation.property.id);
         let never = entry.unpromised(id).filter(|_| entry.failover.is_some()).map(|known| known.why);

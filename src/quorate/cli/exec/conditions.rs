@@ -41,7 +41,11 @@ impl Conditions {
             (None, Some(limit)) => seconds("--time-limit", limit, lang)?,
             (None, None) => scenario.duration,
         };
-        let interval = seconds("--nemesis-interval", options.nemesis_interval, lang)?;
+        let interval = match options.nemesis_interval {
+            Some(given) => seconds("--nemesis-interval", given, lang)?,
+            // Most mistakes show only once a partition has healed.
+            None => Span::ms(10_000).min(Span(duration.0 / 5)),
+        };
         let rate = options.rate.map(|rate| within("--rate", rate, RATES, lang)).transpose()?;
         if let Some(Nemesis::Partition) = options.nemesis {
             // Without a scenario and its seed, each run tries other partitions.

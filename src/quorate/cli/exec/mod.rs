@@ -71,9 +71,13 @@ pub(super) struct Options {
     /// Add faults at random, as Maelstrom does.
     #[arg(long, value_name = "FAULT", value_enum)]
     nemesis: Option<Nemesis>,
-    /// The mean time from a partition to its healing, and from that to the next, in seconds.
-    #[arg(long, value_name = "SECONDS", default_value_t = 10.0, allow_negative_numbers = true)]
-    nemesis_interval: f64,
+    /// The mean time from a partition to its healing, and from that to the next, in seconds. By default 10, or a fifth
+    /// of a shorter run.
+    #[arg(long, value_name = "SECONDS", allow_negative_numbers = true)]
+    nemesis_interval: Option<f64>,
+    /// Maelstrom's option, for commands that are copied from there.
+    #[arg(short, long, hide = true, default_value = "lin-kv")]
+    workload: String,
     /// Make about this many requests a second, of all clients together, as far as answers allow.
     #[arg(long, value_name = "N", allow_negative_numbers = true)]
     rate: Option<f64>,
@@ -103,6 +107,14 @@ enum Nemesis {
 
 /// Runs the nodes, writes the recording and prints the verdict.
 pub(super) fn exec(options: &Options, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
+    if options.workload != "lin-kv" {
+        let why = said!(
+            lang,
+            "`exec` runs only Maelstrom's workload lin-kv, not {other}.",
+            other = options.workload
+        );
+        return Err(Failure::Input(why));
+    }
     let conditions = Conditions::read(options, lang)?;
     output::check(&options.out, lang)?;
     let interrupt = Interrupt::catch()?;
@@ -127,7 +139,7 @@ pub(super) fn exec(options: &Options, lang: Lang, out: &mut impl Write) -> Resul
     } else {
         report::print(&run, &conditions, options, lang, out)?
     };
-    if run.recording.is_some() {
+    if run.recording.is_some() && run.workload.mismatch(lang).is_none() {
         complain(&said!(lang, "to play the recording: quorate serve {file}", file = options.out.display()));
     }
     Ok(code)

@@ -73,9 +73,15 @@ fn doubt(run: &Run, conditions: &Conditions, lang: Lang) -> Option<String> {
     }
     if !run.tally.kinds.is_empty() {
         sentences.extend(run.workload.suspicion(lang));
-        if run.defect.is_none() && run.tally.succeeded == 0 && conditions.roster.first > 0 {
-            sentences.push(said!(lang, "If it expects a node n0, use --node-count."));
-        }
+    }
+    // A node that takes its number for an index fails only under the last name.
+    let last = format!("n{} ", conditions.roster.size);
+    let may_lack_n0 = match &run.defect {
+        Some((sentence, _)) => sentence.starts_with(&last),
+        None => run.tally.succeeded == 0 && !run.tally.kinds.is_empty(),
+    };
+    if may_lack_n0 && conditions.roster.first > 0 {
+        sentences.push(said!(lang, "If it expects a node n0, use --node-count."));
     }
     Some(sentences.join("\n  "))
 }
@@ -120,6 +126,9 @@ pub(super) fn print(
     answer["outcomes"] =
         json!({ "succeeded": tally.succeeded, "failed": tally.failed, "unknown": tally.unknown });
     unless_gone(options.output.print(&answer, sentences, lang, out).and_then(|()| out.flush()))?;
+    if code == BROKEN && run.defect.is_none() {
+        run.workload.suspicion(lang).inspect(|suspicion| complain(suspicion));
+    }
     let network = &conditions.plan.network;
     let was_calm = run.faults == 0 && network.loss_ppm == 0 && network.duplicate_ppm == 0;
     if was_calm && code == 0 && conditions.roster.size > 1 {

@@ -17,6 +17,9 @@ pub(super) struct Workload {
     lacks_write: bool,
     /// Whether a node has said that it cannot serve yet, so that it knows the request.
     was_unavailable: bool,
+    /// Whether a read has found 0, and whether one has found anything else.
+    has_read_zero: bool,
+    has_read_other: bool,
 }
 
 impl Workload {
@@ -24,6 +27,9 @@ impl Workload {
         match answer["type"].as_str().unwrap_or_default() {
             "write_ok" | "cas_ok" => self.has_stored = true,
             "read_ok" => {
+                let is_zero = whole(&answer["value"]) == Some(0);
+                self.has_read_zero |= is_zero;
+                self.has_read_other |= !is_zero;
                 self.has_stored |= whole(&answer["value"]).is_some_and(|value| value > 0);
                 self.has_read_set |=
                     !self.has_stored && (answer["value"].is_array() || answer.get("messages").is_some());
@@ -53,9 +59,10 @@ impl Workload {
         ))
     }
 
-    /// The sentence for nodes that have shown nothing of `lin-kv`, such as those that die of its first request.
+    /// The sentence for nodes that have shown nothing of `lin-kv`, such as those that die of its first request,
+    /// or always read 0 as a new counter does.
     pub fn suspicion(&self, lang: Lang) -> Option<String> {
-        (!self.has_stored && !self.was_unavailable).then(|| {
+        (!self.has_stored && !self.was_unavailable || self.has_read_zero && !self.has_read_other).then(|| {
             said!(
                 lang,
                 "`exec` runs only Maelstrom's workload lin-kv: `read`, `write` and `cas`. If the program is written for another, such as echo or broadcast, that is the reason."
