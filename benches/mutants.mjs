@@ -1,10 +1,10 @@
 // Mutation testing of the course: node benches/mutants.mjs [COMMAND [EXERCISE…]]
-// Changes each part of a reference solution that a student writes, in one place at a time, and runs `quorate test` on it.
+// Changes each reference solution in one place at a time, and runs `quorate test` on it.
 // Exits with 1 if a mutant passes that mutants.json does not explain. The command is that of `cargo build --release`,
 // unless another is named.
-import { spawnSync } from "node:child_process";
+import { execFile } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 import ts from "typescript";
 
@@ -42,26 +42,28 @@ function replacements(node) {
 }
 
 /**
- * The mutants of the code between each `// TODO` and its `// END`.
+ * The mutants of each function, unless an earlier exercise has the very same function.
  * @param {string} source
+ * @param {string} earlier The solution of the exercise before.
  * @returns {{ name: string, source: string }[]}
  */
-function mutants(source) {
+function mutants(source, earlier) {
   const found = [];
   const brief = (/** @type {string} */ code) => code.replace(/\s+/g, " ");
   const visit = (/** @type {ts.Node} */ node, /** @type {string} */ within) => {
     const before = source.slice(0, node.getStart());
-    if (before.lastIndexOf("// TODO") > before.lastIndexOf("// END")) {
-      for (const code of replacements(node)) {
-        const name = `${within}: ${brief(node.getText())} → ${code === ";" ? "dropped" : brief(code)}`;
-        const twins = found.filter((mutant) => mutant.name.startsWith(name)).length;
-        found.push({ name: twins > 0 ? `${name} (${twins + 1})` : name, source: before + code + source.slice(node.end) });
-      }
+    for (const code of replacements(node)) {
+      const name = `${within}: ${brief(node.getText())} → ${code === ";" ? "dropped" : brief(code)}`;
+      const twins = found.filter((mutant) => mutant.name.startsWith(name)).length;
+      found.push({ name: twins > 0 ? `${name} (${twins + 1})` : name, source: before + code + source.slice(node.end) });
     }
     node.forEachChild((child) => visit(child, within));
   };
   const file = ts.createSourceFile("node.js", source, ts.ScriptTarget.Latest, true);
-  for (const declared of file.statements.filter(ts.isFunctionDeclaration)) visit(declared, declared.name?.text ?? "");
+  const code = (/** @type {string} */ text) => text.replace(/\/\/.*|\s/g, "");
+  for (const declared of file.statements.filter(ts.isFunctionDeclaration)) {
+    if (!code(earlier).includes(code(declared.getText()))) visit(declared, declared.name?.text ?? "");
+  }
   return found;
 }
 
@@ -70,27 +72,33 @@ const [command = "target/release/quorate", ...chosen] = process.argv.slice(2);
 const explained = JSON.parse(read("mutants.json"));
 const folder = mkdtempSync(join(tmpdir(), "quorate-mutants-"));
 
-/** @param {string} source */
+let files = 0;
+
+/** @param {string} source @returns {Promise<boolean>} */
 function passes(source) {
-  const file = join(folder, "node.js");
+  const file = join(folder, `${files++}.js`);
   writeFileSync(file, source);
-  const { status, error, stderr } = spawnSync(command, ["test", file], { encoding: "utf8" });
-  if (status !== 0 && status !== 1) throw error ?? new Error(stderr);
-  return status === 0;
+  return new Promise((resolve, reject) => {
+    execFile(command, ["test", file], (error) => (error && error.code !== 1 ? reject(error) : resolve(!error)));
+  });
 }
 
+const solution = (/** @type {string} */ exercise) => read(`../src/quorate/scenario/exercises/${exercise}.js`);
 const table = {};
 try {
   for (const exercise of chosen.length > 0 ? chosen : EXERCISES) {
-    const solution = read(`../src/quorate/scenario/exercises/${exercise}.js`);
-    if (!passes(solution)) throw new Error(`the solution of ${exercise} fails`);
+    if (!(await passes(solution(exercise)))) throw new Error(`the solution of ${exercise} fails`);
     const row = (table[exercise] = { caught: 0, explained: 0, unexplained: 0 });
-    for (const { name, source } of mutants(solution)) {
-      const survives = passes(source);
-      const fate = !survives ? "caught" : explained[exercise]?.[name] ? "explained" : "unexplained";
-      row[fate] += 1;
-      console.log(`${fate.padEnd(11)} ${exercise}, ${name}`);
-    }
+    const earlier = EXERCISES[EXERCISES.indexOf(exercise) - 1];
+    const waiting = mutants(solution(exercise), earlier ? solution(earlier) : "").values();
+    const work = async () => {
+      for (const { name, source } of waiting) {
+        const fate = !(await passes(source)) ? "caught" : explained[exercise]?.[name] ? "explained" : "unexplained";
+        row[fate] += 1;
+        console.log(`${fate.padEnd(11)} ${exercise}, ${name}`);
+      }
+    };
+    await Promise.all(Array.from({ length: availableParallelism() }, work));
   }
 } finally {
   rmSync(folder, { recursive: true });

@@ -41,7 +41,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "sweep",
         ],
     ),
-    ("view", &["model", "quorum", "sim", "check", "verdict"]),
+    ("view", &["model", "quorum", "sim", "check", "script", "verdict"]),
     ("tell", &["model", "sim", "scenario", "view"]),
     ("draw", &["model", "sim", "scenario", "view", "tell"]),
     (

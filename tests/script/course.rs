@@ -199,6 +199,48 @@ fn bad_luck_with_one_seed_is_no_failure() {
     assert_eq!(sampled(&changed(&exercise("reads").solution(Lang::En), &waits), 0, 0), None);
 }
 
+/// One timer ticks, and the node looks at its clock. Its elections are slow, but take less than the second allowed.
+#[test]
+fn a_node_with_one_ticking_timer_is_judged_alike() {
+    let source = exercise("reads").solution(Lang::En).script().expect("a script").to_owned();
+    let source = source
+        .replace(r#"node.setTimer("election", 150, 300);"#, "arm(node);")
+        .replace(r#"node.setTimer("heartbeat", 50);"#, "node.state.due = node.now + 50;")
+        .replace(r#"node.cancelTimer("heartbeat");"#, "")
+        .replace(r#"node.cancelTimer("election");"#, "")
+        + "function arm(node) { node.state.due = node.now + 500 + 60 * node.nodes.indexOf(node.me); }";
+    let ticks = [
+        ["export function start(node) {", r#"export function start(node) { node.setTimer("tick", 1, 20);"#],
+        [
+            r#"if (name === "election") campaign(node);"#,
+            r#"node.setTimer("tick", 15, 25); if (node.now < node.state.due) return;
+               if (node.state.role !== "leader") campaign(node);"#,
+        ],
+    ];
+    let right = changed(&Scenario::of_script(&source).expect("a scenario"), &ticks);
+    assert_eq!(sampled(&right, 0, 0), None);
+    let wrong = changed(&right, &[["termAt(node, state.commit) !== disk.term", "state.commit === 0"]]);
+    assert!(sampled(&wrong, 0, 0).is_some_and(|why| why.contains("No order")));
+}
+
+#[test]
+fn one_entry_with_each_heartbeat_is_enough() {
+    let slow = changed(&exercise("log").solution(Lang::En), &[["prev + 32", "prev + 1"]]);
+    assert_eq!(sampled(&slow, 0, 0), None);
+}
+
+#[test]
+#[ignore = "slow: runs with `cargo xtask test --full`"]
+fn a_whole_test_has_a_limit_of_steps() {
+    let busy = [[
+        "export function start(node) {",
+        "export function timer(node) { for (let i = 0; i < 300000; i++); node.setTimer('t', 1); }
+         export function start(node) { node.setTimer('t', 1);",
+    ]];
+    let why = sampled(&changed(&exercise("register").solution(Lang::En), &busy), 0, u32::MAX);
+    assert!(why.as_ref().is_some_and(|why| why.contains("compute too much")), "{why:?}");
+}
+
 #[test]
 fn failures_say_what_happened() {
     let said = |id, old, new| {

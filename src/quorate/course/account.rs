@@ -1,6 +1,6 @@
 //! What happened in a failed run, in words that need no knowledge of the trace's notation.
 
-use crate::model::{Arg, ClientId, Deed, Inspection, NodeId, Op, Outcome, Time, Witness};
+use crate::model::{Arg, ClientId, Deed, Inspection, Literals, NodeId, Outcome, Time, Witness, said};
 use crate::scenario::{Claim, Scenario, What, Words, words};
 use crate::sim::{Cluster, FaultKind, Operation};
 
@@ -17,24 +17,15 @@ const fn ms(at: Time) -> u64 {
     at.0 / 1_000
 }
 
-/// What a request asks for, to follow "to".
-pub(super) fn task(op: Op) -> Words {
-    if let Op::Read { key } = op {
-        words!("read {key}", key)
-    } else if let Op::Write { key, value } = op {
-        words!("write {value} to {key}", key, value)
-    } else if let Op::Cas { key, expect, value } = op {
-        words!("compare-and-set {key} from {expect} to {value}", key, expect, value)
-    } else {
-        Words::each(|_| op.to_string())
-    }
-}
-
-/// The requests of a history that is not linearizable, with the restarts between them. `None` for another witness.
+/// The requests of a history that is not linearizable, with the restarts between them. `None` for another witness,
+/// or for one answer alone.
 pub(super) fn history(scenario: &Scenario, witness: &Witness, end: Time) -> Option<Words> {
     let deed = |name: &str| if let Some(Arg::Deed(deed)) = witness.arg(name) { Some(deed) } else { None };
     let (last, before): (_, Vec<Deed>) =
         (deed("answer")?, ["a", "b", "c", "d"].into_iter().filter_map(deed).collect());
+    if before.is_empty() {
+        return None;
+    }
     let begin = before.iter().fold(last.called, |begin, deed| begin.min(deed.called));
     let mut steps: Vec<_> = before.iter().map(|deed| (deed.called, request(deed, false))).collect();
     for planned in scenario.faults.iter().filter(|planned| planned.enabled) {
@@ -49,56 +40,25 @@ pub(super) fn history(scenario: &Scenario, witness: &Witness, end: Time) -> Opti
         && before.iter().all(|deed| deed.returned.is_some_and(|(at, _)| at <= last.called));
     let mut sentences: Vec<Words> = steps.into_iter().map(|(_, sentence)| sentence).collect();
     sentences
-        .extend([request(&last, is_later), words!("No order of the requests explains this last answer.")]);
+        .extend([request(&last, is_later), words!("No order of the operations explains this last answer.")]);
     if let Some(Arg::Wide(more @ 1..)) = witness.arg("more") {
-        sentences.push(words!("Earlier requests that also matter: {more}.", more));
+        sentences.push(words!("Earlier operations that also matter: {more}.", more));
     }
     Some(joined(&sentences))
 }
 
 /// A request and its answer. `is_later`: whether it began after all that was told before it.
-fn request(&Deed { command, called, returned }: &Deed, is_later: bool) -> Words {
-    let (number, task) = (command.request.client.0 + 1, task(command.op));
-    let who =
-        if is_later { words!("Client {number} then", number) } else { words!("Client {number}", number) };
-    let Some((at, outcome)) = returned.filter(|(_, outcome)| is_answer(*outcome)) else {
-        return words!(
-            "{who} asked to {task} at {ms} ms, and had no answer yet.",
-            who,
-            task,
-            ms = ms(called)
-        );
-    };
-    let span = format!("{}–{}", ms(called), ms(at));
-    match (command.op, outcome) {
-        (Op::Read { key }, Outcome::Value(Some(value))) => {
-            words!("{who} read {value} from {key} ({span} ms).", who, value, key, span)
-        }
-        (Op::Read { key }, Outcome::Value(None)) => {
-            words!("{who} read nothing from {key} ({span} ms).", who, key, span)
-        }
-        (Op::Write { key, value }, Outcome::Done) => {
-            words!("{who} wrote {value} to {key} ({span} ms).", who, value, key, span)
-        }
-        (Op::Cas { key, expect, value }, Outcome::Done) => words!(
-            "{who} changed {key} from {expect} to {value} by compare-and-set ({span} ms).",
-            who,
-            key,
-            expect,
-            value,
-            span
-        ),
-        _ => words!("{who} asked to {task}, and was refused ({span} ms).", who, task, span),
-    }
+fn request(deed: &Deed, is_later: bool) -> Words {
+    Words::each(|lang| said!(lang, "{deed}.", deed = deed.told(Literals::NONE, is_later, lang)))
 }
 
 const fn is_answer(outcome: Outcome) -> bool {
     !matches!(outcome, Outcome::Unknown | Outcome::Redirect(_))
 }
 
-/// When something happened that a claim forbids.
-pub(super) fn excess(at: Time) -> Words {
-    words!("The run goes wrong at {ms} ms.", ms = ms(at))
+/// Where and when something happened that a claim forbids.
+pub(super) fn excess(node: NodeId, at: Time) -> Words {
+    words!("It happens at {node}, at {ms} ms.", node, ms = ms(at))
 }
 
 /// How far a finished run came towards a claim that it has missed.
@@ -124,9 +84,12 @@ fn answers(claim: &Claim, client: Option<ClientId>, run: &dyn Cluster) -> Words 
         asked().filter(|it| answered(it).is_none()).min_by_key(|it| it.called.0.abs_diff(claim.from.0));
     let open =
         open.map(|it| request(&Deed { command: it.command, called: it.called, returned: None }, false));
+    let whom = client.map_or_else(|| words!("clients"), |it| words!("client {number}", number = it.0 + 1));
     let count = words!(
-        "Answers expected by {ms} ms: {expected}; received: {count}.",
-        ms = ms(by),
+        "Answers to {whom} between {from} and {by} ms: {expected} expected, {count} given.",
+        whom,
+        from = ms(claim.from),
+        by = ms(by),
         expected = claim.at_least,
         count
     );

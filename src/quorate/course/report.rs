@@ -52,9 +52,12 @@ pub struct Failure {
 impl Failure {
     pub(super) fn of_violation(scenario: &Scenario, violation: &Violation) -> Self {
         let Violation { property, at, witness, .. } = violation;
-        let sentence = account::history(scenario, witness, *at)
-            .unwrap_or_else(|| Words::each(|lang| witness.sentence(lang)));
-        let mut told = told(scenario, &property.name.into(), &sentence, *at);
+        let history = account::history(scenario, witness, *at);
+        // The first picture shows only the first sentence.
+        let lead = history.as_ref().map(|_| words!("A client gets a wrong answer.")).unwrap_or_default();
+        let sentence = history.unwrap_or_else(|| Words::each(|lang| witness.sentence(lang)));
+        let mut told =
+            told(scenario, &property.name.into(), &account::joined(&[lead, sentence.clone()]), *at);
         told.claims.push(Claim::once(What::Violated(Some(property))));
         let is_undecided = crate::script::is_undecided(witness);
         Self {

@@ -1,10 +1,11 @@
 //! The test of a script, in slices: its scenarios, a search, and the shrinking of a failure.
 
 use super::suite::{Requirement, Suite};
-use super::trial::{SLICE, Trial, Verdict};
+use super::trial::{SLICE, STEPS_MAX, Trial, Verdict};
 use super::{Check, Failure, TestReport};
 use crate::model::{Span, Time, Violation};
 use crate::scenario::{INTERVENTIONS_MAX, Scenario, Words, words};
+use crate::script::sandbox;
 use crate::search::{Found, Schedules, Shrinker, postponed};
 use crate::sim::{Intervention, Progress, Which};
 
@@ -33,6 +34,8 @@ pub struct Test {
     retrial: Option<Retrial>,
     /// What is added to every seed.
     seed: u64,
+    /// The steps that the script has taken.
+    steps: u64,
 }
 
 struct Retrial {
@@ -83,6 +86,7 @@ impl Test {
             unmet: None,
             retrial: None,
             seed: u64::from(seed) << 32,
+            steps: 0,
         };
         test.stage = test.check(0).unwrap_or(Stage::Done);
         test
@@ -90,9 +94,11 @@ impl Test {
 
     /// Does a slice of the work. Returns whether there is more.
     pub fn advance(&mut self) -> bool {
+        let (before, is_exhausted) = (sandbox::steps(), self.steps > STEPS_MAX);
         match &mut self.stage {
             Stage::Running(place, trial) => {
-                if let (place, Some(verdict)) = (*place, trial.advance()) {
+                let verdict = if is_exhausted { Some(trial.exhausted()) } else { trial.advance() };
+                if let (place, Some(verdict)) = (*place, verdict) {
                     self.stage = match self.over_seeds(place, verdict) {
                         Some(verdict) => {
                             self.note(place, verdict);
@@ -103,7 +109,7 @@ impl Test {
                 }
             }
             Stage::Shrinking(shrinker) => {
-                if shrinker.advance(SLICE) || shrinker.tries() > TRIES_MAX {
+                if is_exhausted || shrinker.advance(SLICE) || shrinker.tries() > TRIES_MAX {
                     let shrunk = shrinker.shrunk().map(|small| (small.scenario, small.violation));
                     let failed =
                         shrunk.or(self.shortest.take().map(|found| (found.scenario, found.violation)));
@@ -113,6 +119,7 @@ impl Test {
             }
             Stage::Done => {}
         }
+        self.steps += sandbox::steps() - before;
         !matches!(self.stage, Stage::Done)
     }
 
@@ -181,7 +188,7 @@ impl Test {
             return stage;
         }
         if self.report.tried < self.limit {
-            let trial = Trial::new(self.next_schedule().into(), self.suite.is_exercise);
+            let trial = Trial::new(self.next_schedule(), self.suite.is_exercise);
             return Stage::Running(self.suite.checks.len(), Box::new(trial));
         }
         if let Some(found) = &self.shortest {
@@ -191,15 +198,17 @@ impl Test {
         Stage::Done
     }
 
-    fn next_schedule(&mut self) -> Scenario {
+    fn next_schedule(&mut self) -> Requirement {
         let Suite { directed, around, .. } = &self.suite;
         let Some(tried) = (self.report.tried as usize).checked_sub(directed.len()) else {
-            return Scenario { title: search_name(), ..directed[self.report.tried as usize].clone() };
+            let mut next = directed[self.report.tried as usize].clone();
+            next.scenario.title = search_name();
+            return next;
         };
         self.schedules
             .extend(around.get(tried).map(|scenario| Schedules::new(scenario, self.seed + tried as u64)));
         let schedule = self.schedules[tried % around.len()].brief((tried / around.len()) as u64);
-        Scenario { title: search_name(), ..schedule }
+        Scenario { title: search_name(), ..schedule }.into()
     }
 }
 

@@ -2,15 +2,17 @@
 
 use super::suite::Requirement;
 use super::{Failure, account};
-use crate::model::{Op, Outcome, Time};
-use crate::scenario::{Census, Claim, Kept, Scenario, What, words};
+use crate::model::{Literals, Manner, NodeId, NodeSet, Op, Outcome, Span, Time};
+use crate::scenario::{Census, Claim, FaultEntry, Kept, Scenario, What, Words, words};
 use crate::search::Found;
-use crate::sim::{Cluster, Progress};
+use crate::sim::{Cluster, Fault, FaultKind, Kind, Progress, Record};
 
 /// The work of a slice, in the unit of [`Cluster::advance`].
 pub(super) const SLICE: u32 = 1_024;
 /// The most events in a run of an exercise.
 const EVENTS_MAX: u32 = 20_000;
+/// The most steps of a script in a whole test.
+pub(super) const STEPS_MAX: u64 = 1_000_000_000;
 
 pub(super) enum Verdict {
     Passed,
@@ -28,11 +30,13 @@ pub(super) struct Trial {
     run: Box<dyn Cluster>,
     is_exercise: bool,
     ends_with_one_leader: bool,
+    cut_off_at_commit_after: Option<Time>,
 }
 
 impl Trial {
-    pub fn new(Requirement { scenario, ends_with_one_leader }: Requirement, is_exercise: bool) -> Self {
-        Self { run: scenario.run(), scenario, is_exercise, ends_with_one_leader }
+    pub fn new(requirement: Requirement, is_exercise: bool) -> Self {
+        let Requirement { scenario, ends_with_one_leader, cut_off_at_commit_after } = requirement;
+        Self { run: scenario.run(), scenario, is_exercise, ends_with_one_leader, cut_off_at_commit_after }
     }
 
     /// Computes a slice of the run. Returns the verdict once there is one.
@@ -49,6 +53,7 @@ impl Trial {
             })));
         }
         match progress {
+            Progress::Done if self.cut_off_at_commit_after.is_some() => self.cut_off_at_commit(),
             Progress::Done if self.ends_with_one_leader => Some(self.count_leaders()),
             Progress::Done => Some(self.refusal().or_else(|| self.false_claim()).unwrap_or(Verdict::Passed)),
             Progress::Running if !self.is_exercise || self.run.trace().events() <= EVENTS_MAX => None,
@@ -60,6 +65,27 @@ impl Trial {
     pub fn violation(mut self) -> Option<Box<Found>> {
         let verdict = std::iter::repeat_with(|| self.advance()).flatten().next()?;
         if let Verdict::Violated(found) = verdict { Some(found) } else { None }
+    }
+
+    /// Begins anew, with S1 cut off as soon as it has committed. No fixed time would fit every design.
+    fn cut_off_at_commit(&mut self) -> Option<Verdict> {
+        let (after, leader) = (self.cut_off_at_commit_after.take()?, NodeId(0));
+        let is_late = |(_, commit): &(usize, &Record)| commit.node == leader && commit.at() > after;
+        let from = self.run.trace().of_kind(Kind::Decide).find(is_late)?.1.at() + Span(1);
+        let kind = FaultKind::Partition { groups: vec![NodeSet::only(leader)] };
+        let fault = FaultEntry::new(Fault { kind, from, until: None }, Manner::Plain);
+        self.scenario.edit_faults(|faults| faults.push(fault));
+        self.run = self.scenario.run();
+        None
+    }
+
+    /// The verdict on nodes that have used up the steps of a whole test in this run.
+    pub fn exhausted(&self) -> Verdict {
+        let why = words!(
+            "The nodes compute too much: the test has ended after {millions} million steps. Look for a long loop that runs often.",
+            millions = STEPS_MAX / 1_000_000
+        );
+        Verdict::Fatal(Failure::of_check(&self.scenario, why, self.run.computed()))
     }
 
     fn flood(&self) -> Failure {
@@ -94,7 +120,7 @@ impl Trial {
             let is_wrong =
                 matches!(outcome, Outcome::Refused | Outcome::Differs) && !matches!(op, Op::Cas { .. });
             is_wrong.then(|| {
-                let task = account::task(op);
+                let task = Words::each(|lang| op.task(Literals::NONE, lang));
                 let why = words!(
                     "{node} refuses to {task}, but only a compare-and-set may be refused.",
                     node,
@@ -111,9 +137,8 @@ impl Trial {
         let census = Census::of(claims, run);
         let claim = claims.iter().find(|claim| !claim.is_true(&census, run))?;
         let Kept { text, reason, .. } = claim.check_by(&census, run);
-        let exceeded =
-            claim.exceeded(&census, run).and_then(|event| Some(run.trace().event(event).first()?.at()));
-        let at = exceeded.or(claim.by).unwrap_or(run.end());
+        let exceeded = claim.exceeded(&census, run).and_then(|event| run.trace().event(event).last());
+        let at = exceeded.map(|record| record.at()).or(claim.by).unwrap_or(run.end());
         let failure = |why| Failure::of_check(&self.scenario, why, at);
         if !self.is_exercise {
             return Some(Verdict::Unmet(failure(words!(
@@ -122,7 +147,8 @@ impl Trial {
                 reason
             ))));
         }
-        let seen = if exceeded.is_some() { account::excess(at) } else { account::shortfall(claim, run) };
+        let seen = exceeded
+            .map_or_else(|| account::shortfall(claim, run), |record| account::excess(record.node, at));
         let failure = failure(account::joined(&[self.scenario.text.clone(), seen]));
         // What must never happen is wrong with any seed.
         let is_deadline = exceeded.is_none() || claim.from > Time(0);

@@ -88,12 +88,17 @@ pub fn caption(frame: &Frame, run: &dyn Cluster, told: Told, lang: Lang) -> Capt
     caption
 }
 
+/// A property's statement. Alone it would read as a fact of the run.
+fn promised(property: &crate::model::PropertyWord, lang: Lang) -> String {
+    said!(lang, "The promise: {statement}", statement = property.statement)
+}
+
 /// The witness of a violation, as a caption.
 #[must_use]
 pub fn of_violation(violation: &Violation, lang: Lang) -> Caption {
     Caption {
         text: violation.witness.sentence(lang),
-        small: violation.property.statement.get(lang).to_owned(),
+        small: promised(violation.property, lang),
         alert: Some(alert(violation, lang)),
         mood: Mood::Broken,
     }
@@ -112,7 +117,7 @@ pub fn of_stuck(stuck: &Stuck, lang: Lang) -> Caption {
     }
     Caption {
         text: stuck.witness.sentence(lang),
-        small: stuck.property.statement.get(lang).to_owned(),
+        small: promised(stuck.property, lang),
         alert: Some(stuck_since(stuck, lang)),
         mood: Mood::Broken,
     }

@@ -19,8 +19,8 @@ pub static EXERCISES: &[Exercise] = &[
         id: "weighted-vote",
         title: text!("A weighted vote"),
         task: text!(
-            "A client’s write proposes a value. Decide it within 500 ms if a quorum by weight can vote for \
-             it, and tell all nodes. A split vote may decide nothing, but two values must never be decided."
+            "A client’s write proposes a value. Decide it within 500 ms if a quorum can vote for it: nodes \
+             with over half of all weight. Tell all nodes. A split vote may decide nothing, but two values must never be decided."
         ),
         template: include_str!("weighted-vote.js"),
         conditions: r#"{"weights": [3, 2, 1, 1, 1], "duration": 500, "clients": [{"limit": 1, "target": "S3", "start": 10}],

@@ -24,7 +24,7 @@ export function request(node, id, op) {
     values[op.key] = op.value;
     node.reply(id, {});
   } else {
-    // TODO: Compare and set: if the key holds op.from, store op.to. Otherwise reply { refused: true }.
+    // TODO: Compare and set: if the key holds op.from, store op.to and reply {}. Otherwise reply { refused: true }.
     if (values[op.key] !== op.from)
       return node.reply(id, { refused: true });
     values[op.key] = op.to;

@@ -165,7 +165,8 @@ pub(super) fn of(
             earlier.filter(is_point).filter(|earlier| earlier.by != now.by && is_whole(earlier.members));
         let earlier = earlier.filter(|earlier| !earlier.members.minus(lost).is_empty());
         if let Some(earlier) = earlier {
-            out.is_double |= is_double(earlier);
+            // A script may count a vote that was never given.
+            out.is_double |= is_double(earlier) && words.spec.id != crate::script::ID;
             // A liar is in both if either has one of its instances.
             let shared = rule.identities(earlier.members).and(rule.identities(now.members));
             let members = earlier.members.or(now.members).iter();
