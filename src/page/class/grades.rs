@@ -22,8 +22,8 @@ const LIST_MAX: usize = 16 << 20;
 
 /// The time between two looks at a test, in ms.
 const POLL_MS: i32 = 50;
-/// The number of such looks without a report after which a test is given up: a minute, unless the page is suspended.
-const SILENT_POLLS_MAX: u32 = 1_200;
+/// The number of such looks after which a test is given up: ten minutes, unless the page is suspended.
+const POLLS_MAX: usize = 12_000;
 
 /// The list that was opened last: a number that tells it from earlier ones, its name and its text.
 #[derive(Default)]
@@ -93,18 +93,15 @@ async fn grade(host: Host, state: UseStateSetter<State>, is_waiting: impl Fn() -
     }
 }
 
-/// Tests a student's script in the worker. `None` if that fails or falls silent, or if nobody `is_waiting` any more.
+/// Tests a student's script in the worker. `None` if that fails or takes too long, or if nobody `is_waiting` any more.
 async fn test(scenario: &Scenario, is_waiting: impl Fn() -> bool) -> Option<TestReport> {
     let news = Rc::new(Cell::new(None));
     let heard = Rc::clone(&news);
     let _job = Job::test(&to_json(scenario), move |said| heard.set(Some(said)))?;
-    let mut silent_polls = 0;
-    while is_waiting() && silent_polls < SILENT_POLLS_MAX {
+    for _ in (0..POLLS_MAX).take_while(|_| is_waiting()) {
         dom::sleep(POLL_MS).await;
-        match news.take() {
-            Some(Some((_, true))) => silent_polls = 0,
-            Some(last) => return last.map(|(report, _)| report),
-            None => silent_polls += 1,
+        if let Some(last @ (None | Some((_, false)))) = news.take() {
+            return last.map(|(report, _)| report);
         }
     }
     None
@@ -148,7 +145,9 @@ fn report(grades: &Rc<Grades>, lang: Lang) -> Html {
         })
     };
     let title = Some(lesson.title.get(lang)).filter(|title| !title.is_empty());
-    let title = title.unwrap_or(lesson.spec().name.get(lang));
+    let title = title
+        .or_else(|| Some(exercise_set_by(lesson)?.title.get(lang)))
+        .unwrap_or(lesson.spec().name.get(lang));
     let graded = people.iter().filter(|person| person.is_graded).count();
     let (n, all) = (graded.to_string(), people.len().to_string());
     let source = [(Source::Links, words::BY_LINKS), (Source::Edition, words::BY_EDITION)];

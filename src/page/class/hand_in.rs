@@ -72,8 +72,10 @@ pub(super) fn HandIn(props: &BodyProps) -> Html {
 
 /// How the code for an exercise stands, and its link.
 fn code(host: &Host, work: &Scenario, lang: Lang) -> Html {
-    let Some((title, is_passed)) = homework::progress(host) else {
-        return html! { <p role="alert">{ words::NO_EXERCISE.get(lang) }</p> };
+    let no_exercise = || Err(words::NO_EXERCISE.get(lang).to_owned());
+    let (title, is_passed) = match homework::progress(host).unwrap_or_else(no_exercise) {
+        Ok(progress) => progress,
+        Err(why) => return html! { <p role="alert">{ why }</p> },
     };
     html! {
         <>

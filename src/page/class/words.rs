@@ -3,7 +3,7 @@
 crate::words::words! {
     HAND_OUT: "Give it to a class";
     HAND_OUT_LEAD: "Students get a copy without the solutions. They sign it with their name, and hand in one link with all their answers. Keep your own link: theirs cannot give the solutions back.";
-    EXERCISE_LEAD: "Students get the skeleton, without your code and without the button for the solution. They sign it with their name, and hand in one link with their code. Grading runs the test on it.";
+    EXERCISE_LEAD: "Students get the skeleton, without your code and without the button for the solution. They sign it with their name, and hand in one link with their code. Grading runs the test on it. The solutions are public.";
     VARIES: "Vary it by student";
     VARIES_HELP: "Each student’s nodes have other names, and a link counts only for the student who signed it.";
     THEIR_LINK: "Link for students";
@@ -55,7 +55,7 @@ crate::words::words! {
     RUN_MISSED: "{name} has missed goal {n}: open the run";
     CODE_PASSED: "{name} has passed the test: open the code";
     CODE_FAILED: "{name} has failed the test: open the failing run";
-    TESTS_HELP: "A mark opens that student’s code, in its failing run if it has one. A group has handed in the same code.";
+    TESTS_HELP: "A mark opens that student’s code, in its failing run if it has one. Of several links, one that passes counts. Students with the same group number have the same code.";
     TABLE_HELP: "A goal’s mark opens that student’s run. A group has the same runs and answers, which can be chance if a goal has few solutions.";
     PROBLEM: "Line {line}, {name}: {why}";
 }

@@ -52,8 +52,7 @@ pub(super) fn earlier(exercise: Option<&Exercise>) -> Vec<Earlier> {
 }
 
 /// Makes code the draft, in place of the code that it was `made_from`. Returns whether the browser has stored it.
-fn store(code: &str, made_from: Option<&str>) -> bool {
-    let exercise = exercise_of(code);
+fn store(exercise: Option<&Exercise>, code: &str, made_from: Option<&str>) -> bool {
     let name = name(exercise);
     // The mark of an earlier release must not move on with the draft.
     storage::passed(name).inspect(|passed| storage::keep_passed(name, passed));
@@ -76,7 +75,11 @@ fn store(code: &str, made_from: Option<&str>) -> bool {
 
 /// Stores the open code, or says once that the browser does not.
 fn keep_in_place_of(host: &Host, made_from: Option<&str>) {
-    let is_refused = !host.is_embedded() && !store(&host.read(source), made_from);
+    let code = host.read(source);
+    // Code whose line `// exercise:` is being retyped is not free play.
+    let exercise =
+        exercise_of(&code).or_else(|| host.read(|session| exercise_of(session.opened().script()?)));
+    let is_refused = !host.is_embedded() && !store(exercise, &code, made_from);
     if !host.state::<Refused>().0.replace(is_refused) && is_refused {
         host.complain(words::NOT_STORED.get(host.lang()));
     }
@@ -91,6 +94,12 @@ pub(super) fn keep(host: &Host) {
 pub(super) fn keep_passed(host: &Host, exercise: &Exercise, code: &str) {
     if host.read(source) == code {
         keep(host);
+    }
+    let mut all = replaced(exercise.id);
+    let is_kept = |former: &String| former == code || all.iter().any(|earlier| earlier.code == *former);
+    if let Some(code) = storage::passed(exercise.id).filter(|former| !is_kept(former)) {
+        all.insert(0, Earlier { code, replaced_ms: Some(js_sys::Date::now()) });
+        storage::keep_earlier_drafts(exercise.id, &serde_json::to_string(&all).unwrap_or_default());
     }
     storage::keep_passed(exercise.id, code);
 }

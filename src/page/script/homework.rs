@@ -1,8 +1,9 @@
 //! An exercise that a teacher has handed out. It stays homework while its failures and its drafts are opened.
 
-use super::{drafts, source, ways};
+use super::{drafts, source, ways, words};
 use crate::host::Host;
-use quorate::course::{exercise_of, scenario_of};
+use crate::words::say;
+use quorate::course::{Exercise, exercise_of, scenario_of};
 use quorate::scenario::{Handout, Scenario};
 use quorate::session::{Action, Session};
 
@@ -10,6 +11,12 @@ use quorate::session::{Action, Session};
 pub(crate) fn handout(session: &Session) -> Option<Handout> {
     let opened = session.opened();
     opened.handout.clone().filter(|_| opened.script().is_some() && !opened.has_tasks())
+}
+
+/// The exercise that is being worked on: the one that was set as homework, or else the one that the open code names.
+pub(super) fn exercise(session: &Session) -> Option<&'static Exercise> {
+    let set = handout(session).and(session.opened().script()).and_then(exercise_of);
+    set.or_else(|| exercise_of(&source(session)))
 }
 
 /// Opens a scenario in place of the open one, as the same student's homework.
@@ -23,9 +30,16 @@ pub(crate) fn work(host: &Host) -> Option<Scenario> {
     Some(Scenario { id: String::new(), handout, ..scenario_of(&host.read(source), host.lang()).ok()? })
 }
 
-/// The title of the exercise that the open code names, and whether that code has passed its test in this browser.
-pub(crate) fn progress(host: &Host) -> Option<(String, bool)> {
-    let code = host.read(source);
-    let exercise = Some(exercise_of(&code)?);
-    Some((ways::title(exercise, host.lang()), drafts::has_passed(exercise, &code)))
+/// Why the open code cannot be tested as homework, if that is so.
+pub(super) fn objection(host: &Host) -> Option<String> {
+    host.read(handout).and_then(|_| progress(host)?.err())
+}
+
+/// The title of the exercise and whether the open code has passed its test in this browser, or why that code does not count.
+pub(crate) fn progress(host: &Host) -> Option<Result<(String, bool), String>> {
+    let (code, exercise, lang) = (host.read(source), host.read(exercise)?, host.lang());
+    if exercise_of(&code) != Some(exercise) {
+        return Some(Err(say(words::LINE_MISSING, lang, &[("id", exercise.id)])));
+    }
+    Some(Ok((ways::title(Some(exercise), lang), drafts::has_passed(Some(exercise), &code))))
 }

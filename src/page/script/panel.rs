@@ -1,12 +1,12 @@
 //! The panel with the code: the task above the editor, and below it what went wrong.
 
 use super::editor::{self, Editor};
-use super::{click, course, help, source, testing, words};
+use super::{click, course, help, homework, source, testing, words};
 use crate::controls::icons::{Icon, icon};
 use crate::host::{Host, PanelProps, Shown};
 use crate::platform::dom;
 use crate::words::{SHARE, say};
-use quorate::course::{Exercise, exercise_of};
+use quorate::course::Exercise;
 use quorate::model::Lang;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -14,7 +14,7 @@ use yew::prelude::*;
 #[component]
 pub(super) fn Panel(props: &PanelProps) -> Html {
     let (host, lang) = (&props.host, props.lang);
-    let exercise = exercise_of(&host.read(source));
+    let exercise = host.read(homework::exercise);
     let is_free = host.read(testing::is_offered);
     let has_course = is_free && !host.is_embedded();
     let has_task = has_course || is_free && exercise.is_some();

@@ -17,6 +17,9 @@ use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 use yew::prelude::*;
 
+/// The most checks that are listed whether they have passed or not.
+const LISTED_MAX: usize = 5;
+
 /// A test with its latest state.
 #[derive(Clone)]
 struct Tested {
@@ -73,6 +76,9 @@ impl Tested {
             (Stands::Going, _) => (words::TESTING, ""),
             (Stands::Cancelled, _) => (CANCELLED, ""),
             (Stands::Done, Some(failure)) => return (failure.sentence.get(lang).to_owned(), "bad"),
+            (Stands::Done, None) if self.is_passed() && self.exercise.is_none() => {
+                (words::NONE_FAILED, "good")
+            }
             (Stands::Done, None) if self.is_passed() => (words::ALL_PASSED, "good"),
             (Stands::Done | Stands::Failed, _) => (words::TEST_BROKE, "bad"),
         };
@@ -92,6 +98,9 @@ pub(super) fn start(host: &Host) {
     }
     editor::handle(host).inspect(|editor| editor.flush());
     let code = host.read(source);
+    if let Some(why) = homework::objection(host) {
+        return host.complain(why);
+    }
     // A shrunk run has lost most clients and faults, so a search around it would find little.
     let before = before_failure(host).and_then(|before| before.with_script(&code).ok()).map(Rc::new);
     let scenario = before.unwrap_or_else(|| host.read(|session| Rc::clone(session.focused().scenario())));
@@ -190,7 +199,13 @@ pub(super) fn result(host: &Host, lang: Lang) -> Option<Html> {
     let part = test.report.as_ref().filter(|report| !report.is_shrinking);
     let part = part.map(|report| f64::from(report.tried) / f64::from(report.total.max(1)));
     // Somebody who mends the code needs the room more than the checks that have passed.
-    let checks = test.checks().iter().filter(|check| is_current || !is_rerun && check.passed == Some(false));
+    let (all, is_short) = (test.checks(), test.checks().len() <= LISTED_MAX);
+    let checks =
+        all.iter().filter(|check| is_current && is_short || !is_rerun && check.passed == Some(false));
+    let passed = (is_current && !is_short).then(|| {
+        let passed = all.iter().filter(|check| check.passed == Some(true)).count();
+        say(words::SOME_PASSED, lang, &[("n", &passed.to_string()), ("all", &all.len().to_string())])
+    });
     let next = match test.stands {
         Stands::Going => Some(bar(lang, words::TEST, part)),
         Stands::Done if is_current => onward(host, &test, lang),
@@ -200,7 +215,7 @@ pub(super) fn result(host: &Host, lang: Lang) -> Option<Html> {
     Some(html! {
         <div class="code-test" role="group" aria-label={words::RESULT.get(lang)}>
             <p class={classes!("code-verdict", class)} role="status">{ verdict }</p>
-            <ul>{ for checks.map(|one| check(one, lang)) }</ul>
+            <ul>{ for checks.map(|one| check(one, lang)) }{ for passed.map(|passed| html! { <li>{ passed }</li> }) }</ul>
             <div>{ next }</div>
         </div>
     })

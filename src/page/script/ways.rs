@@ -1,6 +1,6 @@
 //! The ways to one's own code: from the catalogue and the menu of protocols.
 
-use super::{click, drafts, homework, source, when_ready, words};
+use super::{click, drafts, homework, when_ready, words};
 use crate::controls::icons::{Icon, icon};
 use crate::host::Host;
 use crate::host::mode::is_exercise;
@@ -48,13 +48,12 @@ pub(super) fn open(host: &Host, exercise: Option<&Exercise>) {
 pub(super) fn open_with(host: &Host, exercise: Option<&Exercise>, code: Option<String>) {
     let skeleton = skeleton(exercise, host.lang());
     let own = code.and_then(|code| skeleton.with_script(&code).ok());
-    open_scenario(host, own.unwrap_or(skeleton));
+    open_scenario(host, exercise, own.unwrap_or(skeleton));
 }
 
-/// Opens a scenario with code. Homework goes on if the code is for its exercise.
-fn open_scenario(host: &Host, scenario: Scenario) {
-    let exercise = scenario.script().and_then(exercise_of);
-    if exercise.is_some() && exercise == exercise_of(&host.read(source)) {
+/// Opens a scenario with code for an exercise. Homework goes on if that is its exercise.
+fn open_scenario(host: &Host, exercise: Option<&Exercise>, scenario: Scenario) {
+    if exercise.is_some() && exercise == host.read(homework::exercise) {
         homework::open(host, scenario);
     } else {
         host.act(Action::Open(Box::new(scenario), None));
@@ -83,7 +82,7 @@ pub(super) fn enter(host: &Host, exercise: Option<&'static Exercise>) {
 pub(crate) fn open_code(host: &Host, code: &str) -> Result<(), Refusal> {
     let scenario = scenario_of(code, host.lang())?;
     when_ready(host, |host| {
-        open_scenario(host, scenario);
+        open_scenario(host, scenario.script().and_then(exercise_of), scenario);
         show_code(host);
     });
     Ok(())

@@ -37,6 +37,9 @@ crate::words::words! {
     TESTING: "Testing…";
     SHRINKING: "A run fails. Making it shorter…";
     ALL_PASSED: "All checks passed. Runs tried: {n}.";
+    NONE_FAILED: "Nothing went wrong in {n} runs. The code names no exercise, so the requirements of none were tested.";
+    SOME_PASSED: "Checks passed: {n} of {all}";
+    LINE_MISSING: "Put the line “// exercise: {id}” back at the top: it selects the test.";
     TEST_BROKE: "The test could not finish, for lack of a connection or of memory.";
     OUTDATED: "The code has changed since. Test it again.";
     STILL_FAILS: "The same run still fails. {why}";

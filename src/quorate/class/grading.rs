@@ -169,7 +169,7 @@ impl Grading {
             (*lesson, *source) = (theirs.signed(""), Source::Links);
         }
         let varied = votes(&links, |link| link.handout().is_some_and(|handout| handout.varies));
-        self.varies = 2 * varied >= links.len();
+        self.varies = 2 * varied >= links.len() && exercise_set_by(lesson).is_none();
         match Poll::of(lesson, *source == Source::Links) {
             Some(poll) => self.poll = Some((poll, 0)),
             None => self.begin_table(),

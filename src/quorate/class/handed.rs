@@ -66,13 +66,13 @@ impl Handed {
 
     /// Its code, if that is meant for the exercise that a lesson sets.
     pub(super) fn code_for(&self, lesson: &Scenario) -> Result<&str, Words> {
-        self.check(lesson)?;
-        let Content::Attempt(_, copy) = &self.content else { return Err(damaged()) };
-        let exercise = exercise_set_by(copy).ok_or_else(no_exercise)?;
-        match copy.script().filter(|_| exercise_set_by(lesson) == Some(exercise)) {
-            Some(code) => Ok(code),
-            None => Err(words!("this is code for another exercise, “{title}”.", title = exercise.title)),
+        let Content::Attempt(_, copy) = &self.content else { return self.check(lesson).and(Err(damaged())) };
+        let exercise = exercise_set_by(copy);
+        if let Some(other) = exercise.filter(|own| Some(*own) != exercise_set_by(lesson)) {
+            return Err(words!("this is code for another exercise, “{title}”.", title = other.title));
         }
+        self.check(lesson)?;
+        exercise.and(copy.script()).ok_or_else(no_exercise)
     }
 
     /// Whether the lesson that it carries, if any, sets the same tasks as this one.

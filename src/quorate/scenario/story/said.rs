@@ -30,7 +30,7 @@ impl Scenario {
         let run = |scenario: &Self| Self { names: Vec::new(), ..scenario.unsaid() };
         let conditions = run(original);
         let (was_apart, is_apart) = (run(before) != conditions, run(&self) != conditions);
-        if was_apart && (Self { start: Time(0), ..self.clone() }) == original.unsaid() {
+        if was_apart && (Self { start: Time(0), handout: None, ..self.clone() }) == original.unsaid() {
             return Self { as_written: self.as_written, ..original.clone() };
         }
         if is_apart && !was_apart {
@@ -52,7 +52,10 @@ impl Scenario {
             if self.next == original.next {
                 self.next.clear();
             }
-            self.handout = None;
+            // To change its code is how a programming exercise is done.
+            if self.script().is_none() || original.has_tasks() {
+                self.handout = None;
+            }
         }
         self.named_after(original)
     }

@@ -185,11 +185,22 @@ test("an exercise is given to a class, handed in, and graded by its test", { tag
   await button(ann, "Test").click();
   await expect(ann).toHaveTitle(/^Test failed/);
   const wrong = await handIn("not passed yet");
+  await write(ann, right.replace("// exercise: register", ""));
+  await button(ann, "Test").click();
+  await expect(ann.getByText("Put the line “// exercise: register” back")).toBeVisible();
   await write(ann, right);
   await button(ann, "Test").click();
   await expect(button(ann, "Hand in this code")).toBeVisible();
   await ann.reload();
   const passing = await handIn("passed");
+
+  const elsewhere = await visitor();
+  const before = ann.url();
+  await write(ann, `${right}\n// later`);
+  await expect.poll(() => ann.url()).not.toBe(before);
+  await elsewhere.goto(ann.url());
+  await expect(button(elsewhere, "Reset the code")).toBeVisible();
+  await expect(button(elsewhere, "Show the solution")).toHaveCount(0);
 
   const teacher = await visitor();
   await open(teacher);
