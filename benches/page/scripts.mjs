@@ -31,7 +31,7 @@ function nextRun() {
  */
 async function edits(page, fields, count) {
   const scenario = { version: 1, protocol: "script", nodes: 5, start: fields.duration / 2, clients: [{ every: 50 }], ...fields };
-  await open(page, HOME + linkTo(scenario));
+  await open(page, `${HOME}${linkTo(scenario)}&open=workbench`);
   await page.locator(".cm-content").press("ControlOrMeta+Home");
   const runs = [];
   while (runs.length < count) {

@@ -17,6 +17,8 @@ struct Mistake {
     /// Whether it shows only after more than a batch of writes, which no short run has.
     #[serde(default)]
     needs_backlog: bool,
+    /// The most sentences of its run, if it needs more nodes than the others.
+    sentences: Option<usize>,
     /// Texts of the solution, each with its replacement.
     replace: Vec<[String; 2]>,
 }
@@ -79,11 +81,14 @@ fn sentences(scenario: &Scenario) -> Vec<String> {
 fn assert_judged(id: &str, most: usize) {
     let solution = exercise(id).solution(Lang::En);
     assert_passes(&solution);
-    for Mistake { name, violates, needs_backlog, replace, .. } in mistakes(id) {
+    for Mistake { name, violates, needs_backlog, sentences: own, replace, .. } in mistakes(id) {
         let (failure, run) = failure(&changed(&solution, &replace), &name);
         assert_eq!(failure.property, violates, "{name}: {}", failure.sentence.en);
         let told = sentences(&run);
-        assert!(violates.is_none() || needs_backlog || told.len() <= most, "{name}: {told:#?}");
+        assert!(
+            violates.is_none() || needs_backlog || told.len() <= own.unwrap_or(most),
+            "{name}: {told:#?}"
+        );
     }
 }
 
