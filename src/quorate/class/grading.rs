@@ -279,6 +279,7 @@ impl Grading {
         if self.varies && !handed.handout().is_some_and(|handout| handout.varies) {
             return Err(words!("this was not made from a student’s own copy, as the other links were."));
         }
+        let code = exercise_set_by(lesson).map(|_| handed.code_for(lesson)).transpose()?;
         let copies = handed.copies(lesson)?;
         if let (Some(handout), Some(own)) = (handed.handout(), &signature)
             && !handout.student.is_empty()
@@ -290,8 +291,8 @@ impl Grading {
                 own
             ));
         }
-        if exercise_set_by(lesson).is_some() {
-            let attempt = self.tested.get(handed.code_for(lesson)?).cloned().flatten();
+        if let Some(code) = code {
+            let attempt = self.tested.get(code).cloned().flatten();
             let attempt = attempt.ok_or_else(|| words!("the test of this code could not finish."))?;
             if attempt.is_reached || person.reached().all(|is_reached| !is_reached) {
                 person.attempts = vec![Some(attempt)];

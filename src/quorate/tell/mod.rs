@@ -39,15 +39,28 @@ const STOPS_LEAST: usize = 4;
 const CHANGED: Text = text!("The run again, as you have set it.");
 const END: Text = text!("The run ends here.");
 
-/// What the first download does without: it reads no cluster, and checks no deadline.
+/// What the first download does without: it reads no cluster or script, changes no run, and checks no deadline.
 struct Later {
-    row: fn(&Scenario, &dyn Cluster, u32) -> Option<Vec<Stop>>,
+    steps: fn(&Scenario, &dyn Cluster, u32) -> Option<Vec<Stop>>,
+    plain: fn(usize, &dyn Cluster, Lang) -> Option<Caption>,
     loss: fn(&Scenario, &Record, &dyn Cluster, Lang) -> Option<Caption>,
     missed: fn(&Stuck, &dyn Cluster, Lang) -> Caption,
 }
 
 impl Functions for Later {
-    const TABLE: &'static Self = &Self { row: row::stops, loss: row::caption, missed: view::of_missed };
+    const TABLE: &'static Self = &Self {
+        steps: |scenario, run, first| {
+            row::stops(scenario, run, first).or_else(|| steps::steps(scenario, run, first))
+        },
+        plain: |place, run, lang| {
+            let record = run.trace().records().get(place)?;
+            Some(
+                steps::caption(record, run, lang).unwrap_or_else(|| plain::caption(record, place, run, lang)),
+            )
+        },
+        loss: row::caption,
+        missed: view::of_missed,
+    };
 }
 
 static LATER: Late<Later> = Late::empty();
@@ -117,11 +130,7 @@ impl Tale {
         stops.retain(|stop| stop.said.beat().is_none_or(|beat| story.get(beat).is_some_and(is_told)));
         if story.is_empty() {
             stops.push(Stop { at, event: first, said: Said::Title });
-            if let Some(steps) = LATER
-                .get()
-                .and_then(|later| (later.row)(scenario, run, first))
-                .or_else(|| steps::steps(scenario, run, first))
-            {
+            if let Some(steps) = LATER.get().and_then(|later| (later.steps)(scenario, run, first)) {
                 stops.extend(steps);
                 return Self::in_order(stops, run);
             }
@@ -252,12 +261,7 @@ impl Stop {
             }
             Said::Changed => plain(CHANGED.get(lang), ""),
             Said::Plain(place) => {
-                let record = run.trace().records().get(place);
-                if let Some(caption) = record.and_then(|record| steps::caption(record, run, lang)) {
-                    return caption;
-                }
-                let text = record.map(|record| plain::sentence(record, run, lang)).unwrap_or_default();
-                plain(&text, &plain::below(place, run, lang))
+                LATER.get().and_then(|later| (later.plain)(place, run, lang)).unwrap_or_default()
             }
             Said::End => plain(END.get(lang), &plain::below(run.trace().records().len(), run, lang)),
         }

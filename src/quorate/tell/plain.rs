@@ -124,8 +124,17 @@ pub(super) fn below(place: usize, run: &dyn Cluster, lang: Lang) -> String {
     said!(lang, "Since the crash, nobody has been {role}.", role = names::within(role.get(lang)))
 }
 
+/// The caption of the record at a place in the trace.
+pub(super) fn caption(record: &Record, place: usize, run: &dyn Cluster, lang: Lang) -> view::Caption {
+    view::Caption {
+        text: sentence(record, run, lang),
+        small: below(place, run, lang),
+        ..view::Caption::default()
+    }
+}
+
 /// The sentence for such a record.
-pub(super) fn sentence(record: &Record, run: &dyn Cluster, lang: Lang) -> String {
+fn sentence(record: &Record, run: &dyn Cluster, lang: Lang) -> String {
     let me = record.node;
     match record.detail() {
         Detail::Role { role, .. } => {
@@ -134,6 +143,9 @@ pub(super) fn sentence(record: &Record, run: &dyn Cluster, lang: Lang) -> String
         }
         Detail::Return { outcome: Outcome::Value(None), .. } => {
             said!(lang, "{me} tells a client that there is no value.", me)
+        }
+        Detail::Return { outcome: Outcome::Differs, .. } => {
+            said!(lang, "{me} refuses a client’s compare-and-set.", me)
         }
         Detail::Return { outcome, .. } => {
             let told = run.literals().found(outcome).unwrap_or_else(|| view::answer(outcome, lang));

@@ -1,7 +1,7 @@
 //! Tells a short test run of a script step by step. A script has no rules that explain it, so its answers are told.
 
 use super::{Said, Stop, breaks};
-use crate::model::{Lang, Notice, Time, Tone, said};
+use crate::model::{Lang, Notice, Outcome, Time, Tone, said};
 use crate::scenario::Scenario;
 use crate::sim::{Cluster, Detail, Kind, Record};
 use crate::view::{self, Caption};
@@ -18,25 +18,35 @@ pub(super) fn steps(scenario: &Scenario, run: &dyn Cluster, first: u32) -> Optio
     if !is_test || scenario.start > Time(0) || trace.events() > EVENTS_MAX {
         return None;
     }
-    let mut stops = Vec::new();
-    for event in 1..=violated.unwrap_or(trace.events()) {
-        let records = trace.event(event);
-        for (record, place) in records.iter().zip(trace.records_until(event - 1)..) {
-            stops.extend(subject(run, records, record).map(|said| Stop {
-                at: record.at(),
-                event: event.max(first),
-                said: said(place),
-            }));
+    let told = |untold: &[Tone]| {
+        let mut stops = Vec::new();
+        for event in 1..=violated.unwrap_or(trace.events()) {
+            let records = trace.event(event);
+            for (record, place) in records.iter().zip(trace.records_until(event - 1)..) {
+                stops.extend(subject(run, records, record, untold).map(|said| Stop {
+                    at: record.at(),
+                    event: event.max(first),
+                    said: said(place),
+                }));
+            }
         }
-    }
-    let is_short = stops.len() <= STOPS_MAX;
+        Some(stops).filter(|stops| stops.len() <= STOPS_MAX)
+    };
+    // A refusal leads to no violation, but may be why nothing happens.
+    let with_refusals = violated.is_none().then(|| told(&[Tone::Routine])).flatten();
+    let mut stops = with_refusals.or_else(|| told(&[Tone::Routine, Tone::No]))?;
     stops.extend(breaks(run).map(|stop| Stop { event: stop.event.max(first), ..stop }));
     stops.extend(violated.is_none().then(|| Stop { at: run.end(), event: trace.events(), said: Said::End }));
-    is_short.then_some(stops)
+    Some(stops)
 }
 
 /// The way in which a record of an event is told, if it is.
-fn subject(run: &dyn Cluster, event: &[Record], record: &Record) -> Option<fn(usize) -> Said> {
+fn subject(
+    run: &dyn Cluster,
+    event: &[Record],
+    record: &Record,
+    untold: &[Tone],
+) -> Option<fn(usize) -> Said> {
     let (trace, spec) = (run.trace(), run.spec());
     let tone = |record| Some(spec.messages.get(usize::from(trace.sending(record)?.sends()?.code))?.tone);
     let is_plain = if record.kind == Kind::Send {
@@ -45,11 +55,11 @@ fn subject(run: &dyn Cluster, event: &[Record], record: &Record) -> Option<fn(us
         let mut sent = event.iter().filter(|other| other.kind == Kind::Send);
         is_original(record)
             && sent.all(|other| other.peer == record.peer)
-            && event.iter().all(|other| !matches!(tone(other), Some(Tone::Routine | Tone::No)))
+            && event.iter().all(|other| tone(other).is_none_or(|tone| !untold.contains(&tone)))
     } else if record.kind == Kind::Arrive {
         event.iter().any(Record::leads)
     } else if let Detail::Return { outcome, .. } = record.detail() {
-        super::plain::is_plain(outcome)
+        outcome == Outcome::Differs || super::plain::is_plain(outcome)
     } else {
         record.kind == Kind::Call || record.decides().is_some_and(|(_, command)| command.op.value().is_some())
     };
