@@ -397,6 +397,13 @@ impl Read<'_> {
     }
 }
 
+fn has_read(read: &Deed, value: Value) -> bool {
+    read.returned.is_some_and(|(_, outcome)| {
+        outcome == Outcome::Value(Some(value))
+            || matches!(outcome, Outcome::Siblings { first, second, .. } if first == value || second == value)
+    })
+}
+
 fn witness(word: &'static PropertyWord, read: Deed, should: Deed, by: Deed) -> Witness {
     let text = if *word == READ_YOUR_WRITES {
         text!("{should}. {read}, which is older than its own write.")
@@ -404,8 +411,10 @@ fn witness(word: &'static PropertyWord, read: Deed, should: Deed, by: Deed) -> W
         text!("{should}. {by}. {read}, which is older.")
     } else if *word == WRITES_FOLLOW_READS {
         text!("{should}. {by}, whose writer had seen that first write. Yet {read}.")
+    } else if should.command.op.value().is_some_and(|value| has_read(&by, value)) {
+        text!("{should}. {by}. Yet {read}, which the first client had written earlier.")
     } else {
-        text!("{should}. {by}, which the same client wrote later. Yet {read}.")
+        text!("{should}. {by}, which the first client wrote later. Yet {read}.")
     };
     let args = vec![("read", Arg::Deed(read)), ("should", Arg::Deed(should)), ("by", Arg::Deed(by))];
     Witness { text, args, nodes: NodeSet::EMPTY, cells: Vec::new(), quorums: None }

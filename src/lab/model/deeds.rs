@@ -28,11 +28,30 @@ impl Deed {
         let (op, number) = (self.command.op, self.command.request.client.0 + 1);
         let who = if is_later { text!("Client {number} then") } else { text!("Client {number}") };
         let (who, task) = (who.with(lang, &[("number", &number)]), op.task(literals, lang));
-        let ms = |at: Time| Time(at.0 / 100 * 100).as_ms();
+        // A real system can answer within a tenth of a ms.
+        let step = if literals.keys.is_empty() { 100 } else { 1 };
+        let ms = |at: Time| Time(at.0 / step * step).as_ms();
         let from = ms(self.called);
-        let answer = self.returned.filter(|(_, it)| !matches!(it, Outcome::Unknown | Outcome::Redirect(_)));
-        let Some((at, outcome)) = answer else {
-            return said!(lang, "{who} asked to {task} at {from} ms, and had no answer yet", who, task, from);
+        let (at, outcome) = match self.returned {
+            None | Some((_, Outcome::Redirect(_))) => {
+                return said!(
+                    lang,
+                    "{who} asked to {task} at {from} ms, and had no answer yet",
+                    who,
+                    task,
+                    from
+                );
+            }
+            Some((_, Outcome::Unknown)) => {
+                return said!(
+                    lang,
+                    "{who} asked to {task} at {from} ms, and never learnt the outcome",
+                    who,
+                    task,
+                    from
+                );
+            }
+            Some(answer) => answer,
         };
         let told = literals.found(outcome).unwrap_or_else(|| outcome.to_string());
         let what = match (op, outcome) {
@@ -46,6 +65,9 @@ impl Deed {
                 said!(lang, "wrote {value} to {key}", key = literals.key(key), value = literals.value(value))
             }
             (_, Outcome::Done) => said!(lang, "asked to {task}, and succeeded", task),
+            (Op::Cas { .. }, Outcome::Differs) => {
+                said!(lang, "asked to {task}, and was told that another value was there", task)
+            }
             (_, Outcome::Differs | Outcome::Refused | Outcome::Held) => {
                 said!(lang, "asked to {task}, and was refused", task)
             }
@@ -75,11 +97,11 @@ mod tests {
         assert_eq!(told(Op::Write { key, value }, Some(Outcome::Done)), "Client 2 wrote b to x (3–4.5 ms)");
         assert_eq!(
             told(cas, Some(Outcome::Differs)),
-            "Client 2 asked to compare-and-set x from a to b, and was refused (3–4.5 ms)"
+            "Client 2 asked to compare-and-set x from a to b, and was told that another value was there (3–4.5 ms)"
         );
         assert_eq!(
             told(read, Some(Outcome::Unknown)),
-            "Client 2 asked to read x at 3 ms, and had no answer yet"
+            "Client 2 asked to read x at 3 ms, and never learnt the outcome"
         );
     }
 
@@ -87,6 +109,6 @@ mod tests {
     fn a_real_system_keeps_its_keys_and_values() {
         let literals = Literals { keys: vec!["[0]".into()], values: vec!["7".into()] };
         let read = deed(Op::Read { key: Key(0) }, Some(Outcome::Value(Some(Value(0)))));
-        assert_eq!(read.told(&literals, true, Lang::En), "Client 2 then read 7 from [0] (3–4.5 ms)");
+        assert_eq!(read.told(&literals, true, Lang::En), "Client 2 then read 7 from [0] (3–4.567 ms)");
     }
 }

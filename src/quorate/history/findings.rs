@@ -1,8 +1,8 @@
 //! All that a check of a history finds: every key that fails, and what the verdict takes for granted.
 
+use super::History;
 use super::reasons::written;
 use super::totals::Total;
-use super::{ANSWERED_BY, History};
 use crate::check::linear::{
     Answer, Budget, Call, Checked, Checking, Datum, Doing, Failure, Model, Names, Object, Verdict, check,
 };
@@ -146,7 +146,8 @@ impl History {
         if let Verdict::Not(failure) = &findings.checked.verdict
             && let Some(node) = self.node(failure.stuck).filter(|_| failure.is_exact)
         {
-            first = [first, ANSWERED_BY.with(lang, &[("node", &node)])].join(lang.marks().space);
+            let source = said!(lang, "The first answer that no order explains came from {node}.", node);
+            first = [first, source].join(lang.marks().space);
         }
         if let Some(line) = findings.failures.first().and_then(|failure| self.unended_answer(failure.stuck)) {
             first = said!(lang, "Unless line {line} is cut off: {first}", line, first);

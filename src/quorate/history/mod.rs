@@ -84,9 +84,6 @@ pub const BYTES_MAX: usize = 256 << 20;
 /// The name of [`Format::Etcd`] for what Jepsen prints today.
 const JEPSEN: &str = "jepsen";
 
-/// Names the node whose log has the answer that a verdict is about.
-const ANSWERED_BY: Text = text!("The first answer that no order explains came from {node}.");
-
 /// The number of undecided stretches that a sentence names.
 const SHOWN: usize = 3;
 

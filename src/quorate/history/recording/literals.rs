@@ -3,9 +3,8 @@
 //! The trace keeps its letters, as released exports have them. So does a text that is too long for a picture.
 
 use crate::check::linear::Texts;
-use crate::history::ANSWERED_BY;
 use crate::history::value::unquoted;
-use crate::model::{Key, Lang, Literals, Names, Text, Value, Violation};
+use crate::model::{Key, Lang, Literals, Names, Text, Value, Violation, said};
 use crate::scenario::Legend;
 use crate::sim::History;
 use crate::verdict::is_wrong_answer;
@@ -47,7 +46,7 @@ pub(super) fn retold(violation: &Violation, history: &History, literals: &Litera
     let node = wrong.and_then(|operation| operation.returned).map(|(_, node, _)| node);
     let sentence = |lang: Lang| -> &'static str {
         let told = violation.witness.literal_sentence(literals, lang);
-        let source = node.map(|node| ANSWERED_BY.with(lang, &[("node", &node)]));
+        let source = node.map(|node| said!(lang, "That answer came from {node}.", node));
         Vec::from_iter([told].into_iter().chain(source)).join(lang.marks().space).leak()
     };
     let mut violation = violation.clone();
