@@ -229,6 +229,36 @@ fn a_node_with_one_ticking_timer_is_judged_alike() {
 }
 
 #[test]
+fn a_log_with_pre_votes_is_judged_alike() {
+    let pre_votes = [
+        [
+            r#"if (name === "election") campaign(node);"#,
+            r#"if (name === "election") {
+                 Object.assign(node.state, { leader: null, willing: [node.me] });
+                 node.setTimer("election", 150, 300);
+                 if (node.isQuorum([node.me])) campaign(node);
+                 else node.broadcast({ type: "pre", next: node.disk.term + 1 });
+               }"#,
+        ],
+        [
+            "if (body.term > disk.term) {",
+            r#"const isFree = state.role !== "leader" && !state.leader;
+               if (body.type === "pre") return isFree && node.send(from, { type: "willing", next: body.next });
+               if (body.type === "willing") {
+                 const counts = isFree && body.next === disk.term + 1 && state.willing?.push(from);
+                 if (counts && node.isQuorum(state.willing)) campaign(node);
+                 return show(node);
+               }
+               if (body.term > disk.term) {"#,
+        ],
+    ];
+    let right = changed(&exercise("log").solution(Lang::En), &pre_votes);
+    assert_eq!(sampled(&right, 0, 0), None);
+    let wrong = changed(&right, &[["if (termAt(node, end) !== disk.term) return;", ""]]);
+    assert!(sampled(&wrong, 0, 0).is_some());
+}
+
+#[test]
 fn one_entry_with_each_heartbeat_is_enough() {
     let slow = changed(&exercise("log").solution(Lang::En), &[["prev + 32", "prev + 1"]]);
     assert_eq!(sampled(&slow, 0, 0), None);

@@ -1,6 +1,8 @@
 //! What happened in a failed run, in words that need no knowledge of the trace's notation.
 
-use crate::model::{Arg, ClientId, Deed, Inspection, Literals, NodeId, Outcome, Time, Witness, said};
+use crate::model::{
+    Arg, ClientId, Deed, Inspection, Literals, NodeId, Outcome, Time, Violation, Witness, said,
+};
 use crate::scenario::{Claim, Scenario, What, Words, words};
 use crate::sim::{Cluster, FaultKind, Operation};
 
@@ -17,9 +19,28 @@ const fn ms(at: Time) -> u64 {
     at.0 / 1_000
 }
 
+/// What has led to a violation, with the restarts that may matter.
+#[doc(hidden)]
+#[must_use]
+pub fn account(scenario: &Scenario, Violation { witness, at, .. }: &Violation) -> Words {
+    history(scenario, witness, *at).unwrap_or_else(|| {
+        let restarts = restarts(scenario, Time(0), *at).map(|(_, sentence)| sentence);
+        joined(&Vec::from_iter([Words::each(|lang| witness.sentence(lang))].into_iter().chain(restarts)))
+    })
+}
+
+/// The sentences about the restarts in a span of time.
+fn restarts(scenario: &Scenario, from: Time, until: Time) -> impl Iterator<Item = (Time, Words)> {
+    scenario.faults.iter().filter(|planned| planned.enabled).filter_map(move |planned| {
+        let FaultKind::Crash { node, .. } = planned.fault.kind else { return None };
+        let at = planned.fault.until.filter(|at| (from..=until).contains(at))?;
+        Some((at, words!("{node} restarted at {ms} ms.", node, ms = ms(at))))
+    })
+}
+
 /// The requests of a history that is not linearizable, with the restarts between them. `None` for another witness,
 /// or for one answer alone.
-pub(super) fn history(scenario: &Scenario, witness: &Witness, end: Time) -> Option<Words> {
+fn history(scenario: &Scenario, witness: &Witness, end: Time) -> Option<Words> {
     let deed = |name: &str| if let Some(Arg::Deed(deed)) = witness.arg(name) { Some(deed) } else { None };
     let (last, before): (_, Vec<Deed>) =
         (deed("answer")?, ["a", "b", "c", "d"].into_iter().filter_map(deed).collect());
@@ -28,13 +49,7 @@ pub(super) fn history(scenario: &Scenario, witness: &Witness, end: Time) -> Opti
     }
     let begin = before.iter().fold(last.called, |begin, deed| begin.min(deed.called));
     let mut steps: Vec<_> = before.iter().map(|deed| (deed.called, request(deed, false))).collect();
-    for planned in scenario.faults.iter().filter(|planned| planned.enabled) {
-        if let (FaultKind::Crash { node, .. }, Some(at)) = (&planned.fault.kind, planned.fault.until)
-            && (begin..=end).contains(&at)
-        {
-            steps.push((at, words!("{node} restarted at {ms} ms.", node = *node, ms = ms(at))));
-        }
-    }
+    steps.extend(restarts(scenario, begin, end));
     steps.sort_by_key(|(at, _)| *at);
     let is_later = steps.last().is_some_and(|(at, _)| *at <= last.called)
         && before.iter().all(|deed| deed.returned.is_some_and(|(at, _)| at <= last.called));

@@ -52,10 +52,9 @@ pub struct Failure {
 impl Failure {
     pub(super) fn of_violation(scenario: &Scenario, violation: &Violation) -> Self {
         let Violation { property, at, witness, .. } = violation;
-        let history = account::history(scenario, witness, *at);
+        let sentence = account::account(scenario, violation);
         // The first picture shows only the first sentence.
-        let lead = history.as_ref().map(|_| words!("A client gets a wrong answer.")).unwrap_or_default();
-        let sentence = history.unwrap_or_else(|| Words::each(|lang| witness.sentence(lang)));
+        let lead = witness.arg("answer").map(|_| words!("A client gets a wrong answer.")).unwrap_or_default();
         let mut told =
             told(scenario, &property.name.into(), &account::joined(&[lead, sentence.clone()]), *at);
         told.claims.push(Claim::once(What::Violated(Some(property))));

@@ -95,6 +95,10 @@ impl Test {
     /// Does a slice of the work. Returns whether there is more.
     pub fn advance(&mut self) -> bool {
         let (before, is_exhausted) = (sandbox::steps(), self.steps > STEPS_MAX);
+        if is_exhausted && let Some(found) = self.shortest.take() {
+            self.report.failure = Some(Failure::of_violation(&found.scenario, &found.violation));
+            self.stage = Stage::Done;
+        }
         match &mut self.stage {
             Stage::Running(place, trial) => {
                 let verdict = if is_exhausted { Some(trial.exhausted()) } else { trial.advance() };
@@ -109,7 +113,7 @@ impl Test {
                 }
             }
             Stage::Shrinking(shrinker) => {
-                if is_exhausted || shrinker.advance(SLICE) || shrinker.tries() > TRIES_MAX {
+                if shrinker.advance(SLICE) || shrinker.tries() > TRIES_MAX {
                     let shrunk = shrinker.shrunk().map(|small| (small.scenario, small.violation));
                     let failed =
                         shrunk.or(self.shortest.take().map(|found| (found.scenario, found.violation)));

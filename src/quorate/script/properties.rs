@@ -140,8 +140,8 @@ fn two_leaders(mut witness: Witness, nodes: &dyn Nodes, step: &Step<'_>) -> Opti
         }
         Some(both) => {
             witness.text = text!(
-                "{first} and {second} both became the leader of term {epoch}: each counted a vote of {both}. Were both \
-                 votes granted, and in this term?"
+                "{first} and {second} both became the leader of term {epoch}: each counted a vote of {both}. Did {both} \
+                 vote twice, or was an old vote or a refusal counted?"
             );
             witness.args.push(("both", both.into()));
         }
