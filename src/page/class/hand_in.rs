@@ -72,8 +72,7 @@ pub(super) fn HandIn(props: &BodyProps) -> Html {
 
 /// How the code for an exercise stands, and its link.
 fn code(host: &Host, work: &Scenario, lang: Lang) -> Html {
-    let no_exercise = || Err(words::NO_EXERCISE.get(lang).to_owned());
-    let (title, is_passed) = match homework::progress(host).unwrap_or_else(no_exercise) {
+    let (title, is_passed) = match homework::progress(host) {
         Ok(progress) => progress,
         Err(why) => return html! { <p role="alert">{ why }</p> },
     };

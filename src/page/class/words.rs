@@ -29,7 +29,6 @@ crate::words::words! {
     UNREACHED: "not reached";
     PASSED: "passed";
     NOT_PASSED: "not passed yet";
-    NO_EXERCISE: "Your code names no exercise, so it cannot be graded. Put its line “// exercise:” back.";
     YOUR_CODE: "Your code";
     YOUR_LINK: "Your answers";
     YOUR_LINK_HELP: "Paste this link where your teacher collects them. If you go on working, copy it again.";

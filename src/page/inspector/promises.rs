@@ -48,10 +48,6 @@ fn without(value: Value, mut operation: Operation) -> Operation {
     let (op, outcome) = (&mut operation.command.op, operation.returned.map(|(_, _, outcome)| outcome));
     if op.value() == Some(value) || outcome == Some(Outcome::Value(Some(value))) {
         *op = Op::Noop;
-    } else if let Op::Cas { key, expect, value: new } = *op
-        && expect == value
-    {
-        *op = if outcome == Some(Outcome::Differs) { Op::Noop } else { Op::Write { key, value: new } };
     }
     operation
 }

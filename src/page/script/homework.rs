@@ -32,14 +32,15 @@ pub(crate) fn work(host: &Host) -> Option<Scenario> {
 
 /// Why the open code cannot be tested as homework, if that is so.
 pub(super) fn objection(host: &Host) -> Option<String> {
-    host.read(handout).and_then(|_| progress(host)?.err())
+    host.read(handout).and_then(|_| progress(host).err())
 }
 
 /// The title of the exercise and whether the open code has passed its test in this browser, or why that code does not count.
-pub(crate) fn progress(host: &Host) -> Option<Result<(String, bool), String>> {
-    let (code, exercise, lang) = (host.read(source), host.read(exercise)?, host.lang());
+pub(crate) fn progress(host: &Host) -> Result<(String, bool), String> {
+    let (code, lang) = (host.read(source), host.lang());
+    let exercise = host.read(exercise).ok_or(words::NO_EXERCISE.get(lang))?;
     if exercise_of(&code) != Some(exercise) {
-        return Some(Err(say(words::LINE_MISSING, lang, &[("id", exercise.id)])));
+        return Err(say(words::LINE_MISSING, lang, &[("id", exercise.id)]));
     }
-    Some(Ok((ways::title(Some(exercise), lang), drafts::has_passed(Some(exercise), &code))))
+    Ok((ways::title(Some(exercise), lang), drafts::has_passed(Some(exercise), &code)))
 }

@@ -3,6 +3,7 @@
 use super::words;
 use crate::host::Host;
 use crate::words::say;
+use quorate::course::account;
 use quorate::model::Lang;
 use quorate::scenario::{Claim, Scenario, What, replay};
 use quorate::session::Session;
@@ -14,8 +15,13 @@ use std::rc::{Rc, Weak};
 struct Unmet(RefCell<(Weak<Scenario>, Option<usize>)>);
 
 /// What has become of the opened failure, in a sentence with its class. `None` if it is another run by now, is still
-/// being computed, or does not tell.
-pub(super) fn verdict(host: &Host, session: &Session, lang: Lang) -> Option<(String, &'static str)> {
+/// being computed, or does not tell. `check` names the exercise's check that has failed.
+pub(super) fn verdict(
+    host: &Host,
+    session: &Session,
+    check: Option<&str>,
+    lang: Lang,
+) -> Option<(String, &'static str)> {
     let (failed, scenario, run) = (session.opened(), session.scenario(), session.run());
     let is_rerun =
         failed.script() != scenario.script() && failed.changed_beside(&["script"], scenario).is_none();
@@ -23,7 +29,7 @@ pub(super) fn verdict(host: &Host, session: &Session, lang: Lang) -> Option<(Str
         return None;
     }
     if let Some(violation) = run.violations().first() {
-        let why = host.named(&violation.witness.sentence(lang));
+        let why = host.named(account(scenario, violation).get(lang));
         return Some((say(words::STILL_FAILS, lang, &[("why", &why)]), "bad"));
     }
     let violated = |claim: &Claim| if let What::Violated(property) = claim.what { property } else { None };
@@ -35,8 +41,11 @@ pub(super) fn verdict(host: &Host, session: &Session, lang: Lang) -> Option<(Str
     let unmet = first_unmet(host, failed).filter(|_| claims.len() == failed.claims.len())?;
     let mut due = claims.iter().filter(|claim| claim.by.is_none_or(|by| by <= run.end()));
     let kept = claims.get(unmet)?.check(run);
-    (kept.ok && due.all(|claim| claim.check(run).ok))
-        .then(|| (say(words::CLAIM_HOLDS, lang, &[("claim", &host.named(kept.text.get(lang)))]), "good"))
+    let holds = match check {
+        Some(name) => say(words::PROPERTY_HOLDS, lang, &[("name", name)]),
+        None => say(words::CLAIM_HOLDS, lang, &[("claim", &host.named(kept.text.get(lang)))]),
+    };
+    (kept.ok && due.all(|claim| claim.check(run).ok)).then_some((holds, "good"))
 }
 
 fn first_unmet(host: &Host, failed: &Rc<Scenario>) -> Option<usize> {

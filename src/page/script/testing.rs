@@ -193,7 +193,9 @@ pub(super) fn result(host: &Host, lang: Lang) -> Option<Html> {
     let test = Tested::of(host)?;
     let is_current = host.read(source) == *test.code;
     let rerun = before_failure(host).filter(|_| test.stands == Stands::Done && !is_current);
-    let rerun = rerun.and_then(|_| host.read(|session| rerun::verdict(host, session, lang)));
+    let failed = test.exercise.and(test.checks().iter().find(|check| check.passed == Some(false)));
+    let failed = failed.map(|check| check.name.get(lang));
+    let rerun = rerun.and_then(|_| host.read(|session| rerun::verdict(host, session, failed, lang)));
     let is_rerun = rerun.is_some();
     let (verdict, class) = rerun.unwrap_or_else(|| test.verdict(lang));
     let part = test.report.as_ref().filter(|report| !report.is_shrinking);

@@ -47,6 +47,10 @@ pub(super) fn open(host: &Host, exercise: Option<&Exercise>) {
 /// Opens the scenario of an exercise, with this code if there is any.
 pub(super) fn open_with(host: &Host, exercise: Option<&Exercise>, code: Option<String>) {
     let skeleton = skeleton(exercise, host.lang());
+    let code = code.map(|code| match exercise.filter(|_| exercise_of(&code).is_none()) {
+        Some(exercise) => format!("// exercise: {}\n{code}", exercise.id),
+        None => code,
+    });
     let own = code.and_then(|code| skeleton.with_script(&code).ok());
     open_scenario(host, exercise, own.unwrap_or(skeleton));
 }

@@ -40,6 +40,7 @@ crate::words::words! {
     NONE_FAILED: "Nothing went wrong in {n} runs. The code names no exercise, so the requirements of none were tested.";
     SOME_PASSED: "Checks passed: {n} of {all}";
     LINE_MISSING: "Put the line “// exercise: {id}” back at the top: it selects the test.";
+    NO_EXERCISE: "This code has lost its line “// exercise:”, which selects the test. Your teacher’s link has it.";
     TEST_BROKE: "The test could not finish, for lack of a connection or of memory.";
     OUTDATED: "The code has changed since. Test it again.";
     STILL_FAILS: "The same run still fails. {why}";

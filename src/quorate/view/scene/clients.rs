@@ -17,7 +17,7 @@ pub(crate) struct Client {
     pub name: String,
     /// Its last request, with the answer if there is one.
     pub state: String,
-    /// Whether that request succeeded, and rightly; `None` while it waits, or before its first request.
+    /// Whether that request succeeded, and rightly; `None` while it waits, before its first request, or if that is no news.
     pub is_done: Option<bool>,
     /// The key of the value that it writes.
     pub ties: String,
@@ -74,12 +74,15 @@ pub(super) fn of(words: &Wording, frame: &Frame) -> Vec<Client> {
         let is_wrong = outcome.and(operation).is_some_and(|operation| {
             words.run.violations().iter().any(|violation| is_wrong_answer(operation, violation))
         });
+        // A real workload has many such answers, among which the wrong one must stand out.
+        let is_routine =
+            outcome == Some(Outcome::Differs) && !is_wrong && !words.run.literals().keys.is_empty();
         last.iter_mut().for_each(|last| last.is_wrong = is_wrong && last.is_answer);
         Client {
             id: *id,
             name: words.client(id.0, ids.len().max(usize::from(id.0) + 1)),
             state: operation.map(|operation| state(words, operation.command.op, outcome)).unwrap_or_default(),
-            is_done: outcome.map(|outcome| outcome.is_yes() && !is_wrong),
+            is_done: outcome.filter(|_| !is_routine).map(|outcome| outcome.is_yes() && !is_wrong),
             ties: operation
                 .and_then(|one| one.command.op.value())
                 .map(|value| value.to_string())

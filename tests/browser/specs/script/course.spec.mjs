@@ -53,11 +53,11 @@ test("a missed requirement is said to hold once the same run meets it", { tag: "
   await expect(result(page)).toContainText("The code has changed since.");
   await expect(result(page)).not.toContainText("now holds");
   await write(page, right);
-  await expect(result(page)).toContainText("In the same run, this now holds:");
+  await expect(result(page)).toContainText("In the same run, “Each kind of request is answered” now holds.");
 });
 
 test("an exercise opens on a quiet screen, with the interface at hand and the details one press away", async ({ page }) => {
-  await open(page, "./#scenario=script/election");
+  await page.goto("./#scenario=script/election");
   await expect(page.locator("html")).toHaveAttribute("data-open", "watch");
   await expect(editor(page)).toBeVisible();
   expect(await page.locator("button, select, input, summary, [role=slider], [role=button]").filter({ visible: true }).count()).toBeLessThan(25);

@@ -65,7 +65,7 @@ test("the keyboard completes, fires no shortcut, and leaves the editor", async (
   await open(page, `./${LINK}`);
   await editor(page).press("ControlOrMeta+End");
   await page.keyboard.type("// 1 3 ? l n\nnode.isQ");
-  await expect(panel(page).getByText(/are a quorum/)).toBeVisible();
+  await expect(panel(page).locator(".cm-completionInfo").getByText(/are a quorum/)).toBeVisible();
   await panel(page).getByRole("option", { name: /^isQuorum/ }).click();
   await expect(editor(page)).toContainText("// 1 3 ? l nnode.isQuorum()");
   await expect(page.locator("html")).toHaveAttribute("data-open", "workbench");

@@ -63,5 +63,5 @@ test("a chosen recording is refused at its broken line, and a stale read in one 
   await traceAfter(page, before);
   await tab(page, "Clients").click();
   await expect(inspector(page)).toContainText(/Client 2 read nothing from x \([^)]*\)\. No order of the operations explains/);
-  await expect(inspector(page)).toContainText("Session guarantees are not checked");
+  await expect(inspector(page)).toContainText("Writes and reads of a are left out here");
 });
