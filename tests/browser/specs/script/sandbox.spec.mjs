@@ -29,7 +29,7 @@ async function expectStop(page, code, cause) {
 
 async function passTest(page) {
   await button(page, "Test").click();
-  await expect(panel(page)).toContainText("Nothing went wrong in 300 runs.");
+  await expect(panel(page)).toContainText("All checks passed.");
 }
 
 test("a limit or an error stops the node in its line, and the page goes on", { tag: "@heavy" }, async ({ page }) => {
