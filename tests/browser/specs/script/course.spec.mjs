@@ -1,7 +1,7 @@
 import { check } from "../../support/axe.mjs";
 import { button, drop, editor, panel, saved, sign, write } from "../../support/code.mjs";
 import { expect, test } from "../../support/page.mjs";
-import { alert, gallery, open, settled } from "../../support/steps.mjs";
+import { addressWith, alert, gallery, open, settled } from "../../support/steps.mjs";
 
 const exercises = (page) => panel(page).getByRole("combobox", { name: "Exercise" });
 const earlier = (page) => panel(page).getByRole("combobox", { name: "Your earlier code" });
@@ -104,6 +104,7 @@ test("a solution that was begun from the skeleton's link is kept, and only it is
   await page.goto("./#scenario=script/register");
   await expect(editor(page)).toContainText("TODO");
   await sign(page, "register", "// old");
+  await addressWith(page, ({ script }) => String(script).includes("// old"));
   await page.goto("./#scenario=script/register");
   await expect(editor(page)).not.toContainText("// old");
   await write(page, right);
