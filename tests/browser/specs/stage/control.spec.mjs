@@ -73,7 +73,7 @@ test("a request is told at once, and Escape closes a menu that the mouse has ope
   await expect(page.getByRole("dialog")).toHaveCount(0);
   await page.locator(".sc-client").first().click();
   await page.getByRole("dialog").getByRole("button", { name: "Write" }).click();
-  await expect(page.locator(".say h2")).toHaveText(/^A\sclient\ssends\sS\d\sa\srequest/);
+  await expect(page.locator(".say h2")).toHaveText(/^A\sclient\sasks\sS\d\sto\swrite\s[a-z]+\sto\sx\.$/);
 });
 
 test("on a phone, a story that was changed still fits the screen", { tag: "@full" }, async ({ page }) => {
