@@ -87,6 +87,8 @@
   }
 
   const runs = new Set();
+  /** The scenarios of runs that a reader had started, and that have just left the page. */
+  const interrupted = new Set();
   let asked = 0;
 
   class QuorateRun extends HTMLElement {
@@ -97,6 +99,7 @@
     #state = {};
     #asks = new Map();
     #name = "Quorate";
+    #pressed = false;
 
     connectedCallback() {
       this.#root.adoptedStyleSheets = [sheet];
@@ -106,6 +109,7 @@
 
     disconnectedCallback() {
       runs.delete(this);
+      if (this.#pressed) interrupted.add(this.#source());
       this.#end(new Error("The run has left the page."));
     }
 
@@ -163,6 +167,7 @@
       const poster = make("div", {}, ...picture, make("button", { "aria-label": `${run}: ${this.#name}` }, "\u25b6 ", run));
       poster.lastChild.style.background = `lch(from ${accent} min(l, 44) c h / 1)`;
       poster.addEventListener("click", () => {
+        this.#pressed = true;
         this.play().catch(() => {});
         this.#frame?.focus();
       });
@@ -302,7 +307,10 @@
         block.style.setProperty("display", "none", "important");
         block.after(run);
       }
+      // Docusaurus replaces its blocks once its scripts have come, which may be after the reader's press.
+      if (interrupted.delete(run.scenario.trim())) run.play().catch(() => {});
     }
+    interrupted.clear();
   }
 
   const look = () => runs.forEach((run) => run.look());

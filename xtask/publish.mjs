@@ -27,11 +27,13 @@ function filesOf(dist) {
   return names.filter((name) => extname(name) && !BESIDE.includes(name.split("/")[0])).sort();
 }
 
-/** Shortens the style sheets and wasm-bindgen's script, most of which come before the first picture. */
+/** Shortens the style sheets, wasm-bindgen's script and embed.js, most of which come before the first picture. */
 function minify(dist) {
-  for (const name of readdirSync(dist).filter((name) => /^quorate-page-.*\.js$|\.css$/.test(name))) {
+  for (const name of readdirSync(dist).filter((name) => /^(quorate-page-.*|embed)\.js$|\.css$/.test(name))) {
     const how = name.endsWith(".css") ? { loader: "css", minifyWhitespace: true } : { minify: true };
-    writeFileSync(join(dist, name), transformSync(readFileSync(join(dist, name), "utf8"), { ...how, charset: "utf8" }).code);
+    // embed.js is read in the encoding of its host page.
+    const charset = name === "embed.js" ? "ascii" : "utf8";
+    writeFileSync(join(dist, name), transformSync(readFileSync(join(dist, name), "utf8"), { ...how, charset }).code);
   }
 }
 
@@ -45,14 +47,6 @@ function nameByContent(dist) {
       writeFileSync(join(dist, file), text.replaceAll(`"./${name}"`, `"./${named}"`));
     }
   }
-}
-
-/** Takes the lines of comment and the indentation out of embed.js, which every reader of an embedding page downloads. */
-export function trimEmbed(dist) {
-  const file = join(dist, "embed.js");
-  const lines = readFileSync(file, "utf8").split("\n").map((line) => line.trim());
-  const code = lines.filter((line) => !/^(\/\/.*|\/\*\*.*\*\/|)$/.test(line));
-  writeFileSync(file, `${code.join("\n")}\n`);
 }
 
 /** Writes licences.txt, and tells the page where it is. */
@@ -138,7 +132,6 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const [dist] = process.argv.slice(2);
   minify(dist);
   nameByContent(dist);
-  trimEmbed(dist);
   addLicences(dist);
   intoOneFile(dist);
   // A page that is served from where offline.js lies can be kept.

@@ -383,6 +383,23 @@ test("a block of code is a run, however the host writes it, and whenever it come
   await expect(frameOf(page, 3).locator(".node-name")).toHaveCount(3);
 });
 
+test("a run that the reader has started goes on when a framework replaces its block", { tag: "@full" }, async ({ page, article }) => {
+  const blocks = [BLOCKS["Docusaurus 3"].replace("Mine", "Other"), BLOCKS["Docusaurus 3"]].join("");
+  await article(`<main>${blocks}</main>`);
+  const replace = (html) => page.locator("main").evaluate((main, html) => void (main.innerHTML = html), html);
+  await start(page, 1);
+  await replace(blocks);
+  await expect(frameOf(page, 1).getByRole("button", { name: "Pause" })).toBeVisible();
+  await expect(run(page).locator("iframe")).toHaveCount(0);
+  // A reader who leaves and comes back starts it again.
+  await page.reload();
+  await start(page, 1);
+  await replace("");
+  await replace(blocks);
+  await expect(run(page, 1).getByRole("button", { name: "Run it: Mine" })).toBeVisible();
+  await expect(page.locator("iframe")).toHaveCount(0);
+});
+
 test("the script's address says how the blocks of a page open, and a theme makes them no narrower", { tag: "@full" }, async ({ page, article }) => {
   const head = `<style>div[class^="highlight-"] { display: flex }</style>
     <script src="https://example.org/quorate/embed.js?open=lanes&edits=none&1f3a"></script>`;
@@ -435,6 +452,8 @@ for (const [name, { build, path, runs }] of Object.entries(BUILT)) {
       cpSync(join(EXAMPLES, name), folder, { recursive: true });
       execSync(build, { cwd: folder, stdio: "pipe" });
       await article(undefined, { folder: join(folder, "out"), path });
+      // Docusaurus replaces its blocks when it has hydrated, and no page gets a click whose target goes while the button is down.
+      await expect(page.locator("html[data-has-hydrated=false]")).toHaveCount(0);
       await expect(page.locator("quorate-run")).toHaveCount(runs);
       for (let place = 0; place < runs; place += 1) {
         await start(page, place);
