@@ -184,13 +184,18 @@ macro_rules! said {
     };
 }
 
+// The compiler interprets the functions below, for every text and in every build. Slice patterns cost it a fraction
+// of what calls and indexing do.
+
 /// The number of lines in a language file.
 #[must_use]
 pub const fn count(file: &str) -> usize {
-    let (file, mut lines, mut place) = (file.as_bytes(), 1, 0);
-    while place < file.len() {
-        lines += (file[place] == b'\n') as usize;
-        place += 1;
+    let (mut bytes, mut lines) = (file.as_bytes(), 1);
+    while let [byte, rest @ ..] = bytes {
+        if *byte == b'\n' {
+            lines += 1;
+        }
+        bytes = rest;
     }
     lines
 }
@@ -201,11 +206,13 @@ pub const fn lines<const N: usize>(file: &'static str) -> [&'static str; N] {
     let mut lines = [""; N];
     let (mut rest, mut place) = (file, 0);
     while place < N {
-        let (bytes, mut end) = (rest.as_bytes(), 0);
-        while end < bytes.len() && bytes[end] != b'\n' {
-            end += 1;
+        let mut bytes = rest.as_bytes();
+        while let [byte, after @ ..] = bytes
+            && *byte != b'\n'
+        {
+            bytes = after;
         }
-        let (line, below) = rest.split_at(end);
+        let (line, below) = rest.split_at(rest.len() - bytes.len());
         lines[place] = line;
         rest = if below.is_empty() { below } else { below.split_at(1).1 };
         place += 1;
@@ -232,28 +239,56 @@ pub const fn translated(lines: &[&'static str], name: &str) -> &'static str {
     panic!("{}", name)
 }
 
-/// Whether a line has this name. The separator's position is checked first: it rules out most lines.
-const fn begins(line: &[u8], name: &[u8]) -> bool {
-    let end = name.len();
-    if line.len() < end + BETWEEN.len() || line[end + 1] != BETWEEN[1] {
-        return false;
+/// For each line, the place of its first separator: the length of its name, unless that contains one.
+#[doc(hidden)]
+#[must_use]
+pub const fn lengths<const N: usize>(lines: &[&str]) -> [usize; N] {
+    let (mut lengths, mut place) = ([0; N], 0);
+    while place < N {
+        let mut bytes = lines[place].as_bytes();
+        while let [_, rest @ ..] = bytes
+            && !matches!(bytes, [b' ', b'=', b' ', ..])
+        {
+            bytes = rest;
+        }
+        lengths[place] = lines[place].len() - bytes.len();
+        place += 1;
     }
-    let mut same = 0;
-    while same < end && line[same] == name[same] {
-        same += 1;
+    lengths
+}
+
+/// The same as [`translated`], but tries first the lines whose [`lengths`] fit.
+#[doc(hidden)]
+#[must_use]
+pub const fn looked_up(lines: &[&'static str], mut lengths: &[usize], name: &str) -> &'static str {
+    let wanted = name.len();
+    while let [length, rest @ ..] = lengths {
+        if *length == wanted {
+            let line = lines[lines.len() - lengths.len()];
+            if begins(line.as_bytes(), name.as_bytes()) {
+                return line.split_at(wanted + BETWEEN.len()).1;
+            }
+        }
+        lengths = rest;
     }
-    same == end && line[end] == BETWEEN[0] && line[end + 2] == BETWEEN[2]
+    translated(lines, name)
+}
+
+/// Whether a line has this name.
+const fn begins(mut line: &[u8], mut name: &[u8]) -> bool {
+    while let [wanted, name_rest @ ..] = name {
+        match line {
+            [byte, rest @ ..] if *byte == *wanted => (line, name) = (rest, name_rest),
+            _ => return false,
+        }
+    }
+    matches!(line, [b' ', b'=', b' ', ..])
 }
 
 /// The bytes of a text. A program that holds this copy need not contain the whole file.
 #[must_use]
 pub const fn bytes<const N: usize>(text: &str) -> [u8; N] {
-    let (text, mut bytes, mut place) = (text.as_bytes(), [0; N], 0);
-    while place < N {
-        bytes[place] = text[place];
-        place += 1;
-    }
-    bytes
+    *text.as_bytes().first_chunk().expect("a text of this length")
 }
 
 /// The translations of a folder, whose path is given, from the files beside its `mod.rs`: `translations!(crate::vote);`.
@@ -268,7 +303,7 @@ macro_rules! translations {
                 text!($en, $en)
             };
             ($name:expr, $en:expr) => {
-                $crate::languages!($crate::translated, [$($folder)::+::TRANSLATIONS, $name, $en])
+                $crate::languages!($crate::translated, [$($folder)::+::TRANSLATIONS, $($folder)::+::NAME_LENGTHS, $name, $en])
             };
         }
     };
@@ -285,6 +320,11 @@ macro_rules! translation_files {
             const FILE: &str = include_str!(concat!(stringify!($code), ".txt"));
             &$crate::model::lang::lines::<{ $crate::model::lang::count(FILE) }>(FILE)
         }),*];
+        /// The index of [`TRANSLATIONS`].
+        const NAME_LENGTHS: &[&[usize]] = &[&[], $({
+            const LINES: &[&str] = TRANSLATIONS[$crate::model::Lang::$lang as usize];
+            &$crate::model::lang::lengths::<{ LINES.len() }>(LINES)
+        }),*];
     };
 }
 
@@ -292,14 +332,16 @@ macro_rules! translation_files {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! translated {
-    ([$files:expr, $name:expr, $text:expr]
+    ([$files:expr, $lengths:expr, $name:expr, $text:expr]
         $source:ident $en:ident $_tag:literal $_short:literal $_label:literal $_marks:ident;
         $($lang:ident $code:ident $tag:literal $short:literal $label:literal $marks:ident;)*) => {{
         const TEXT: $crate::model::Text = $crate::model::Text {
             $en: $text,
             $($code: {
-                const LINE: &str =
-                    $crate::model::lang::translated($files[$crate::model::Lang::$lang as usize], $name);
+                const LINE: &str = {
+                    let lang = $crate::model::Lang::$lang as usize;
+                    $crate::model::lang::looked_up($files[lang], $lengths[lang], $name)
+                };
                 const BYTES: [u8; LINE.len()] = $crate::model::lang::bytes(LINE);
                 match str::from_utf8(&BYTES) {
                     Ok(text) => text,
@@ -323,6 +365,10 @@ mod tests {
         assert_eq!(translated(&lines, "name"), "名称");
         assert_eq!(translated(&lines, "rule.Ask"), "{me} 询问 a = b。");
         assert_eq!(translated(&lines, "a = b"), "a 等于 b");
+        let lengths = lengths::<{ count(FILE) }>(&lines);
+        for name in ["name", "rule.Ask", "a = b", "a"] {
+            assert_eq!(looked_up(&lines, &lengths, name), translated(&lines, name));
+        }
     }
 
     #[test]
