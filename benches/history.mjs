@@ -1,5 +1,5 @@
 // Times `quorate check` on a file of a million operations: node benches/history.mjs [COMMAND]
-// The command is that of `cargo build --release`, unless another is named.
+// The command is that of `cargo build --profile dist`, unless another is named.
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -45,7 +45,7 @@ function history() {
   return lines.join("\n");
 }
 
-const command = process.argv[2] ?? join(process.env.CARGO_TARGET_DIR ?? "target", "release", "quorate");
+const command = process.argv[2] ?? join(process.env.CARGO_TARGET_DIR ?? "target", "dist", "quorate");
 const folder = mkdtempSync(join(tmpdir(), "quorate-"));
 try {
   const file = join(folder, "history.jsonl");

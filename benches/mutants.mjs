@@ -1,6 +1,6 @@
 // Mutation testing of the course: node benches/mutants.mjs [COMMAND [EXERCISE…]]
 // Changes each reference solution in one place at a time, and runs `quorate test` on it.
-// Exits with 1 if a mutant passes that mutants.json does not explain. The command is that of `cargo build --release`,
+// Exits with 1 if a mutant passes that mutants.json does not explain. The command is that of `cargo build --profile dist`,
 // unless another is named.
 import { execFile } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -68,7 +68,7 @@ function mutants(source, earlier) {
 }
 
 const read = (/** @type {string} */ path) => readFileSync(new URL(path, import.meta.url), "utf8");
-const [command = "target/release/quorate", ...chosen] = process.argv.slice(2);
+const [command = "target/dist/quorate", ...chosen] = process.argv.slice(2);
 const explained = JSON.parse(read("mutants.json"));
 const folder = mkdtempSync(join(tmpdir(), "quorate-mutants-"));
 

@@ -17,7 +17,7 @@ pub fn measure(project: &Project, arguments: &[String]) -> Outcome {
         run(cargo::command(project, "bench").args(["--locked", "--bench", "simulator"]))?;
         run(separate(project, "run", "peers").arg("--release"))?;
         needs::ensure(project, &[&NODE])?;
-        run(cargo::command(project, "build").args(["--locked", "--release"]))?;
+        run(cargo::command(project, "build").args(["--locked", "--profile", "dist"]))?;
         run(Command::new("node").arg("benches/history.mjs").current_dir(project.path("")))?;
     }
     page::build(project, Effort::Full)?;
