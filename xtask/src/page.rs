@@ -40,6 +40,11 @@ pub fn build(project: &Project, effort: Effort) -> Outcome {
     needs::ensure(project, &[&NODE])?;
     run(&mut trunk(project, "build", effort)?)?;
     run(Command::new("node").args(["xtask/publish.mjs", "dist"]).current_dir(project.path("")))?;
+    if effort == Effort::Quick {
+        // By this file, `quorate site` knows that the page is not one to publish.
+        let notice = "This page is not optimised. `cargo xtask build` makes the one to publish.\n";
+        fs::write(project.path("dist/quick.txt"), notice).map_err(Failure::io("Cannot write to dist/"))?;
+    }
     println!(
         "\nThe page is in dist/, to be copied anywhere below a web server. dist/quorate.html is all of it in \
          one file, which opens without one:"

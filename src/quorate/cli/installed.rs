@@ -1,6 +1,6 @@
 //! The subcommands that only `quorate` itself has. Programs that extend [`command`] may use their names.
 
-use super::page::Page;
+use super::page::{Effort, Page};
 use super::{Failure, carry_out, command, course, exec, execute, list, serve, site};
 use crate::model::Lang;
 use crate::script::sandbox::THREAD_STACK_BYTES;
@@ -83,10 +83,10 @@ fn run(carried: Option<&[u8]>) -> ExitCode {
 
 impl Installed {
     fn execute(self, carried: Option<&[u8]>, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
-        let page = || Page::find(carried, lang);
+        let page = |effort| move || Page::find(carried, effort, lang);
         match self {
-            Self::Serve(options) => serve::serve(&options, page, lang, out)?,
-            Self::Site { folder } => site::write(&folder, page, lang, out)?,
+            Self::Serve(options) => serve::serve(&options, page(Effort::Quick), lang, out)?,
+            Self::Site { folder } => site::write(&folder, page(Effort::Optimised), lang, out)?,
             Self::List { word } => list::print(word.as_deref().unwrap_or_default(), lang, out)?,
             Self::Exercise(options) => course::exercise(&options, lang, out)?,
             Self::Test(options) => return course::test(&options, lang, out),

@@ -1,12 +1,14 @@
 //! The built page, from wherever this command has it.
 
-use super::{Failure, complain};
+mod build;
+mod cache;
+
+use super::Failure;
 use crate::model::{Lang, said};
 use flate2::read::GzDecoder;
 use std::collections::BTreeMap;
 use std::io::{self, Read};
-use std::path::Path;
-use std::process::Command;
+use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 /// Names a folder with a built page, which is used in place of any other.
@@ -16,6 +18,29 @@ pub(super) const SOURCE: &str = env!("CARGO_MANIFEST_DIR");
 pub(super) const INDEX: &str = "index.html";
 /// The files by which a folder is known to have the page.
 const SIGNS: [&str; 3] = [INDEX, "embed.js", "licences.txt"];
+
+/// The file that `cargo xtask build --quick` adds.
+const QUICK: &str = "quick.txt";
+
+/// How good a page has to be, if the command has to build it.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Effort {
+    /// Large and slower, but soon there: for this machine.
+    Quick,
+    /// Small and fast: for others to download.
+    Optimised,
+}
+
+impl Effort {
+    fn name(self) -> &'static str {
+        if self == Self::Quick { "quick" } else { "optimised" }
+    }
+
+    /// How long the first build takes on two cores.
+    fn minutes(self) -> u32 {
+        if self == Self::Quick { 5 } else { 15 }
+    }
+}
 
 /// The files of the page, by their paths with `/`. The book is not among them.
 pub(super) struct Page(pub BTreeMap<String, Vec<u8>>);
@@ -27,7 +52,7 @@ pub(super) fn is_in(folder: &Path) -> bool {
 
 impl Page {
     /// The page that [`VARIABLE`] names, or else the `carried` one, or else that of the source, which is built once.
-    pub fn find(carried: Option<&[u8]>, lang: Lang) -> Result<Self, Failure> {
+    pub fn find(carried: Option<&[u8]>, effort: Effort, lang: Lang) -> Result<Self, Failure> {
         let mut page = Self(BTreeMap::new());
         let read = match (env::var_os(VARIABLE).filter(|folder| !folder.is_empty()), carried) {
             (Some(folder), _) if is_in(Path::new(&folder)) => page.add_folder(Path::new(&folder), ""),
@@ -41,7 +66,7 @@ impl Page {
                 )));
             }
             (None, Some(archive)) => page.add_archive(archive),
-            (None, None) => page.add_folder(&built(Path::new(SOURCE), lang)?, ""),
+            (None, None) => page.add_folder(&built(Path::new(SOURCE), effort, lang)?, ""),
         };
         read.map_err(|error| {
             Failure::Input(said!(lang, "the page cannot be read: {error}.", error = error.to_string()))
@@ -86,34 +111,11 @@ impl Page {
     }
 }
 
-/// The folder with the page of a source, which is built if it is not there.
-fn built(source: &Path, lang: Lang) -> Result<std::path::PathBuf, Failure> {
-    let (dist, folder) = (source.join("dist"), source.display());
-    if is_in(&dist) {
-        return Ok(dist);
-    } else if !source.join("xtask").is_dir() {
-        return Err(Failure::Input(said!(
-            lang,
-            "this command was built without the page, and its source is gone; install it again, or set {VARIABLE} to a \
-             folder with the page.",
-            VARIABLE
-        )));
-    }
-    complain(&said!(
-        lang,
-        "building the page once, in {folder}. This needs Rust, Node and a network, and takes 10 to 20 minutes.",
-        folder
-    ));
-    let status =
-        Command::new("cargo").args(["xtask", "build"]).current_dir(source).stdout(io::stderr()).status();
-    match status.is_ok_and(|status| status.success()) && is_in(&dist) {
-        true => Ok(dist),
-        false => Err(Failure::Input(said!(
-            lang,
-            "the page was not built: `cargo xtask build` failed in {folder}.",
-            folder
-        ))),
-    }
+/// The folder with the page of a source: a clone's own, or else that in the cache.
+fn built(source: &Path, effort: Effort, lang: Lang) -> Result<PathBuf, Failure> {
+    let dist = source.join("dist");
+    let is_good = is_in(&dist) && (effort == Effort::Quick || !dist.join(QUICK).exists());
+    if is_good { Ok(dist) } else { cache::page(source, effort, lang) }
 }
 
 #[cfg(test)]
@@ -130,13 +132,14 @@ mod tests {
             archive.append_data(&mut header, name, text.as_bytes()).expect("a file");
         }
         let archive = archive.into_inner().and_then(GzEncoder::finish).expect("an archive");
-        let files = Vec::from_iter(Page::find(Some(&archive), Lang::En).expect("a page").0);
+        let files = Vec::from_iter(Page::find(Some(&archive), Effort::Quick, Lang::En).expect("a page").0);
         assert_eq!(files, [(INDEX.into(), b"<body>".into()), ("snippets/a.wasm".into(), b"a".into())]);
     }
 
     #[test]
     fn without_a_page_or_a_source_it_says_what_to_do() {
-        let failure = built(&Path::new(SOURCE).join("nowhere"), Lang::En).expect_err("no page");
+        let failure =
+            built(&Path::new(SOURCE).join("nowhere"), Effort::Quick, Lang::En).expect_err("no page");
         assert!(failure.to_string().contains("set QUORATE_PAGE"), "{failure}");
     }
 }

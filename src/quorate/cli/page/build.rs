@@ -1,0 +1,145 @@
+//! Runs `cargo xtask build` for a person who only wants the page: says how far it is, and why it has failed.
+
+use super::{Effort, VARIABLE, is_in};
+use crate::cli::{Failure, complain};
+use crate::model::{Lang, said};
+use std::fs::{self, File};
+use std::io;
+use std::path::Path;
+use std::process::{Command, ExitStatus, Stdio};
+use std::thread;
+use std::time::{Duration, Instant};
+
+/// The oldest Node that `xtask` accepts.
+const NODE_OLDEST: u32 = 20;
+/// The time between two lines of progress. Pipes get them too, as a build of documentation shows them to a person.
+const SAY_EVERY: Duration = Duration::from_secs(15);
+/// The most lines of the log that are given as a cause.
+const CAUSE_LINES: usize = 12;
+
+/// Builds the page of a source into its `dist/`. `xtask` gets the wasm target and the other tools before it compiles.
+pub(super) fn run(source: &Path, effort: Effort, log: &Path, lang: Lang) -> Result<(), Failure> {
+    check_programs(lang)?;
+    let (folder, minutes) = (source.display(), effort.minutes());
+    complain(&match effort {
+        Effort::Quick => said!(
+            lang,
+            "building the page once, in {folder}. This needs a network, and about {minutes} minutes on two cores.",
+            folder,
+            minutes
+        ),
+        Effort::Optimised => said!(
+            lang,
+            "building the optimised page once, in {folder}. This needs a network, and about {minutes} minutes on two cores.",
+            folder,
+            minutes
+        ),
+    });
+    let cause = match watch(source, effort, log, lang) {
+        Ok(status) if status.success() && is_in(&source.join("dist")) => return Ok(()),
+        Ok(status) => cause(&read(log)).unwrap_or_else(|| vec![status.to_string()]),
+        Err(error) => vec![error.to_string()],
+    };
+    cause.iter().for_each(|line| complain(line));
+    let log = log.display();
+    Err(Failure::Input(said!(
+        lang,
+        "the page was not built, for the reason above; {log} has all output.",
+        log
+    )))
+}
+
+/// Refuses at once if a program is missing that only a person can install.
+fn check_programs(lang: Lang) -> Result<(), Failure> {
+    let version = |program: &str| {
+        let output = Command::new(program).arg("--version").output().ok()?;
+        output.status.success().then(|| String::from_utf8_lossy(&output.stdout).into_owned())
+    };
+    let major = |text: String| text.trim_start_matches('v').split('.').next()?.parse::<u32>().ok();
+    let lacks = [
+        ("cargo", version("cargo").is_none()),
+        ("node", version("node").and_then(major) < Some(NODE_OLDEST)),
+    ];
+    let missing = Vec::from_iter(lacks.iter().filter(|(_, lacks)| *lacks).map(|(program, _)| *program));
+    if missing.is_empty() {
+        return Ok(());
+    }
+    Err(Failure::Input(said!(
+        lang,
+        "building the page needs Rust and Node {NODE_OLDEST} or newer; missing or too old: {missing}. Install that, or set \
+         {VARIABLE} to a folder with the page.",
+        NODE_OLDEST,
+        missing = missing.join(", "),
+        VARIABLE
+    )))
+}
+
+fn watch(source: &Path, effort: Effort, log: &Path, lang: Lang) -> io::Result<ExitStatus> {
+    let (file, mut cargo) = (File::create(log)?, Command::new("cargo"));
+    cargo.args(["xtask", "build"]).args((effort == Effort::Quick).then_some("--quick")).current_dir(source);
+    cargo.env("CARGO_TERM_COLOR", "never").env("NO_COLOR", "true");
+    let mut build = cargo.stdin(Stdio::null()).stdout(file.try_clone()?).stderr(file).spawn()?;
+    let (began, mut next) = (Instant::now(), SAY_EVERY);
+    loop {
+        if let Some(status) = build.try_wait()? {
+            return Ok(status);
+        }
+        let spent = began.elapsed();
+        if spent >= next {
+            next = spent + SAY_EVERY;
+            let spent = format!("{}:{:02}", spent.as_secs() / 60, spent.as_secs() % 60);
+            let (minutes, step) = (effort.minutes(), step(&read(log)).to_owned());
+            complain(&said!(lang, "{spent} of about {minutes}:00, at {step}", spent, minutes, step));
+        }
+        thread::sleep(Duration::from_millis(100));
+    }
+}
+
+fn read(log: &Path) -> String {
+    String::from_utf8_lossy(&fs::read(log).unwrap_or_default()).into_owned()
+}
+
+/// The crate that was last compiled, or the program that was last started.
+fn step(log: &str) -> &str {
+    let named = log.lines().rev().find_map(|line| {
+        let rest = ["Compiling ", "$ "].iter().find_map(|start| line.trim_start().strip_prefix(start))?;
+        rest.split(' ').find(|word| !word.contains('='))?.rsplit(['/', '\\']).next()
+    });
+    named.unwrap_or("cargo")
+}
+
+/// The last command's first error, or else the last paragraph, in which `xtask` says what is missing.
+fn cause(log: &str) -> Option<Vec<String>> {
+    let lines = Vec::from_iter(log.trim_end().lines());
+    let after = |is_mark: fn(&&str) -> bool| lines.iter().rposition(is_mark).map_or(0, |mark| mark + 1);
+    let (command, paragraph) = (after(|line| line.starts_with("$ ")), after(|line| line.is_empty()));
+    let is_error =
+        |line: &&str| line.split([' ', ':', '[']).take(3).any(|word| word.eq_ignore_ascii_case("error"));
+    let error =
+        lines[command..].iter().position(is_error).map_or(paragraph, |place| paragraph.min(command + place));
+    let before = lines[error..paragraph].iter().filter(|line| !line.is_empty()).take(CAUSE_LINES);
+    let cause = Vec::from_iter(
+        before.chain(lines[paragraph..].iter().take(CAUSE_LINES)).map(|&line| line.to_owned()),
+    );
+    (!cause.is_empty()).then_some(cause)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn progress_names_the_last_crate_or_program() {
+        assert_eq!(step(""), "cargo");
+        assert_eq!(step("   Compiling a v1\n$ CHECK=true /tools/trunk build\nINFO starting\n"), "trunk");
+        assert_eq!(step("$ trunk build\n   Compiling yew v0.23.0\n"), "yew");
+    }
+
+    #[test]
+    fn the_cause_is_the_first_error_of_the_last_command_with_the_conclusion() {
+        let log = "$ curl\nerror: no host\n$ trunk\n Compiling a\nerror: No space left\n\nmore\n\n`trunk` failed.\n";
+        assert_eq!(cause(log).expect("a cause"), ["error: No space left", "more", "`trunk` failed."]);
+        assert_eq!(cause("Missing: a target.\n\nRun `rustup`.\n").expect("a cause"), ["Run `rustup`."]);
+        assert_eq!(cause("\n"), None);
+    }
+}

@@ -1,0 +1,177 @@
+//! The pages that a command without one has built, in the user's cache folder.
+//!
+//! They are built in a copy of the source, since Cargo's own checkout may be read-only, and is removed after a while.
+
+use super::{Effort, VARIABLE, build, is_in};
+use crate::cli::{Failure, complain};
+use crate::model::{Lang, said};
+use etcetera::base_strategy::{BaseStrategy, choose_native_strategy};
+use fs4::{FileExt, TryLockError};
+use std::collections::BTreeMap;
+use std::fs::{self, File};
+use std::hash::{DefaultHasher, Hash, Hasher};
+use std::io;
+use std::path::{Path, PathBuf};
+
+/// What a build of the page reads. Whatever else a person keeps in a clone does not make the page stale.
+const INPUTS: &str = ".cargo .gitignore .npmrc Cargo.lock Cargo.toml LICENSE-APACHE LICENSE-MIT Trunk.toml benches \
+                      examples index.html package-lock.json package.json src tests www xtask";
+/// The copy of the source.
+const COPY: &str = "source";
+
+/// The contents of files, by their paths below a folder.
+type Files = BTreeMap<PathBuf, Vec<u8>>;
+
+/// The folder with a page of this source that is at least so good. It is built if there is none.
+pub(super) fn page(source: &Path, effort: Effort, lang: Lang) -> Result<PathBuf, Failure> {
+    let caches = choose_native_strategy().map_err(|_| {
+        let sentence = said!(
+            lang,
+            "there is no home folder to build the page in; set {VARIABLE} to a folder with the page.",
+            VARIABLE
+        );
+        Failure::Input(sentence)
+    })?;
+    let mut name = DefaultHasher::new();
+    source.hash(&mut name);
+    let cache = caches.cache_dir().join("quorate").join(format!("{:016x}", name.finish()));
+    kept_or_built(source, &cache, effort, lang, |copy| {
+        build::run(copy, effort, &cache.join("build.log"), lang)
+    })
+}
+
+fn kept_or_built(
+    source: &Path,
+    cache: &Path,
+    effort: Effort,
+    lang: Lang,
+    build: impl FnOnce(&Path) -> Result<(), Failure>,
+) -> Result<PathBuf, Failure> {
+    let unusable = |error: io::Error| {
+        let (folder, error) = (cache.display(), error.to_string());
+        Failure::Input(said!(lang, "the page cannot be built in {folder}: {error}.", folder, error))
+    };
+    let copy = cache.join(COPY);
+    if !is_source(source) && !is_source(&copy) {
+        return Err(Failure::Input(said!(
+            lang,
+            "this command was built without the page, and its source is gone from {folder}; run `cargo install` again with \
+             --force, or set {VARIABLE} to a folder with the page.",
+            folder = source.display(),
+            VARIABLE
+        )));
+    }
+
+    let lock = fs::create_dir_all(cache).and_then(|()| File::create(cache.with_extension("lock")));
+    let lock = lock.map_err(unusable)?;
+    if let Err(TryLockError::WouldBlock) = FileExt::try_lock(&lock) {
+        complain(&said!(lang, "waiting for another quorate, which is building the page."));
+        FileExt::lock(&lock).map_err(unusable)?;
+    }
+    if is_source(source) {
+        renew(cache, &inputs(source).map_err(unusable)?).map_err(unusable)?;
+    }
+    let mut kept = [Effort::Optimised, effort].into_iter().map(|effort| cache.join(effort.name()));
+    if let Some(page) = kept.find(|page| is_in(page)) {
+        return Ok(page);
+    }
+    let page = cache.join(effort.name());
+    build(&copy)?;
+    remove(&page).and_then(|()| fs::rename(copy.join("dist"), &page)).map_err(unusable)?;
+    // These take gigabytes. If they stay, the page is none the worse.
+    let _ = remove(&copy.join("target")).and(remove(&copy.join("node_modules")));
+    Ok(page)
+}
+
+fn is_source(folder: &Path) -> bool {
+    folder.join("xtask").is_dir()
+}
+
+/// Makes these files the copy, and forgets all that was built of others. An interrupted build of the same ones stays.
+fn renew(cache: &Path, files: &Files) -> io::Result<()> {
+    let copy = cache.join(COPY);
+    if is_source(&copy) && inputs(&copy)? == *files {
+        return Ok(());
+    }
+    remove(cache)?;
+    // Only a whole copy gets its name. Unlike `fs::copy`, this leaves it writable.
+    let partial = copy.with_extension("partial");
+    for (name, bytes) in files {
+        let file = partial.join(name);
+        fs::create_dir_all(file.parent().unwrap_or(&partial))?;
+        fs::write(file, bytes)?;
+    }
+    fs::rename(partial, copy)
+}
+
+/// The [`INPUTS`] in a source, without what it ignores.
+fn inputs(source: &Path) -> io::Result<Files> {
+    let mut walk = ignore::WalkBuilder::new(source);
+    walk.standard_filters(false).git_ignore(true).require_git(false);
+    walk.filter_entry(|entry| match entry.depth() {
+        1 => INPUTS.split_whitespace().any(|name| entry.file_name() == name),
+        // Benchmarks and examples are also built on their own.
+        _ => entry.file_name() != "target" && entry.file_name() != "node_modules",
+    });
+    let mut files = Files::new();
+    for entry in walk.build() {
+        let path = entry.map_err(io::Error::other)?.into_path();
+        if let (true, Ok(name)) = (path.is_file(), path.strip_prefix(source)) {
+            files.insert(name.to_owned(), fs::read(&path)?);
+        }
+    }
+    Ok(files)
+}
+
+fn remove(folder: &Path) -> io::Result<()> {
+    if folder.exists() { fs::remove_dir_all(folder) } else { Ok(()) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn write(file: &Path, text: &str) {
+        fs::create_dir_all(file.parent().expect("a folder"))
+            .and_then(|()| fs::write(file, text))
+            .expect("a file");
+    }
+
+    #[test]
+    fn a_page_is_built_once_for_a_source_and_outlives_it() {
+        let folder = std::env::temp_dir().join(format!("quorate-cache-{}", std::process::id()));
+        let (source, cache) = (folder.join("checkout"), folder.join("cache/1"));
+        // Each page says by which request it was built.
+        let ask = |effort, request: &str| {
+            let page = kept_or_built(&source, &cache, effort, Lang::En, |copy| {
+                write(&copy.join("target/large"), "");
+                if request == "fails" {
+                    return Err(Failure::Input("no page".into()));
+                }
+                super::super::SIGNS.iter().for_each(|name| write(&copy.join("dist").join(name), request));
+                Ok(())
+            });
+            page.map_or_else(
+                |failure| failure.to_string(),
+                |page| fs::read_to_string(page.join("embed.js")).expect("a page"),
+            )
+        };
+        assert!(ask(Effort::Quick, "none").contains("its source is gone"));
+        write(&source.join("xtask/main.rs"), "1");
+        assert_eq!(ask(Effort::Quick, "fails"), "no page");
+        assert!(cache.join("source/target").exists(), "the next try goes on from here");
+        assert_eq!(ask(Effort::Quick, "first"), "first");
+        assert!(!cache.join("source/target").exists() && !source.join("dist").exists());
+
+        write(&source.join("my.json"), "no input");
+        assert_eq!(ask(Effort::Quick, "second"), "first");
+        write(&source.join("xtask/main.rs"), "2");
+        assert_eq!(ask(Effort::Quick, "third"), "third");
+
+        remove(&source).expect("it goes");
+        assert_eq!(ask(Effort::Quick, "fourth"), "third");
+        assert_eq!(ask(Effort::Optimised, "fifth"), "fifth");
+        assert_eq!(ask(Effort::Quick, "sixth"), "fifth");
+        remove(&folder).expect("it goes");
+    }
+}
