@@ -1,0 +1,30 @@
+// An installed command, as its user first tries it.
+
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { createInterface } from "node:readline";
+import { expect } from "./page.mjs";
+
+/** Runs `quorate serve`, and plays the first story up to its second sentence. Returns the command's standard error. */
+export async function playServed(page, program, options) {
+  const server = spawn(program, ["serve", "--port", "0"], options);
+  const closed = once(server, "close");
+  let said = "";
+  server.stderr.on("data", (text) => (said += text));
+  try {
+    const { value: address } = await createInterface(server.stdout)[Symbol.asyncIterator]().next();
+    if (!address) await closed;
+    expect(address, said).toMatch(/^http:/);
+    await page.goto(address);
+    await expect(page.locator("[data-trace]")).toBeVisible();
+    const sentence = page.getByRole("heading", { level: 2 }).first();
+    await expect(sentence).toContainText("A server can crash");
+    await page.getByRole("button", { name: /^Play · / }).click();
+    await expect(sentence).not.toContainText("A server can crash");
+    await page.goto("about:blank");
+  } finally {
+    server.kill();
+    await closed;
+  }
+  return said;
+}
