@@ -4,9 +4,14 @@ import os
 import shutil
 import subprocess
 import sysconfig
+from collections import deque
+from collections.abc import Callable, Iterable
 from functools import cache
 from importlib import metadata
 from pathlib import Path
+
+#: How many of the command's last lines an error repeats. They have the cause; a build of the page says much before it.
+CAUSE_LINES = 20
 
 
 class QuorateError(Exception):
@@ -39,3 +44,28 @@ def quorate(*arguments: str | Path, stdin: str = "", cwd: Path | None = None) ->
         problems = "\n".join(broken + done.stderr.splitlines())
         raise QuorateError(problems or f"`quorate {arguments[0]}` failed with exit code {done.returncode}.")
     return done.stdout
+
+
+def start(*arguments: str | Path, stdout: int, stderr: int) -> subprocess.Popen[str]:
+    """Starts a subcommand that needs the page. A command that does not carry it builds it first, for minutes."""
+    command = [executable(), *arguments]
+    return subprocess.Popen(
+        command, stdin=subprocess.DEVNULL, stdout=stdout, stderr=stderr, encoding="utf-8", errors="replace"
+    )
+
+
+def pass_on(lines: Iterable[str], say: Callable[[str], object]) -> str:
+    """Says each line as it comes. Returns the last ones, for the message of an error."""
+    last: deque[str] = deque(maxlen=CAUSE_LINES)
+    for line in filter(None, map(str.rstrip, lines)):
+        say(line)
+        last.append(line)
+    return "\n".join(last)
+
+
+def write_page(folder: Path, say: Callable[[str], object]) -> None:
+    """Runs `quorate site`, and passes its progress on to `say`. Raises `QuorateError` if it fails."""
+    with start("site", folder, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE) as process:
+        cause = pass_on(process.stderr or (), say)
+    if process.returncode != 0:
+        raise QuorateError(f"`quorate site` failed with exit code {process.returncode}.\n{cause}".strip())

@@ -1,5 +1,6 @@
 """The MkDocs plugin: `plugins: [search, quorate]`."""
 
+import logging
 import posixpath
 from pathlib import Path
 
@@ -12,7 +13,7 @@ from mkdocs.structure.files import File, Files, InclusionLevel
 from mkdocs.structure.pages import Page
 from mkdocs.utils import get_relative_url
 
-from .command import QuorateError, quorate
+from .command import QuorateError, quorate, write_page
 from .fences import Fences
 from .page import Element, elements, place, rewrite, store
 from .run import image
@@ -21,6 +22,8 @@ from .run import image
 PAGE = "assets/quorate"
 POSTERS = "assets/quorate-runs"
 UNPUBLISHED = (InclusionLevel.EXCLUDED, InclusionLevel.DRAFT)
+
+logger = logging.getLogger("mkdocs.plugins.quorate")
 
 
 class QuoratePlugin(BasePlugin[LegacyConfig]):  # type: ignore[no-untyped-call]
@@ -50,7 +53,7 @@ class QuoratePlugin(BasePlugin[LegacyConfig]):  # type: ignore[no-untyped-call]
 
     def on_post_build(self, *, config: MkDocsConfig) -> None:
         try:
-            quorate("site", Path(config.site_dir, PAGE))
+            write_page(Path(config.site_dir, PAGE), logger.info)
         except QuorateError as error:
             raise PluginError(str(error)) from None
 

@@ -5,13 +5,14 @@ import json
 import os
 import re
 import subprocess
-from collections.abc import Mapping
+import sys
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from html import escape
 from pathlib import Path
 from urllib.parse import quote, urlencode
 
-from .command import QuorateError, executable
+from .command import QuorateError, pass_on, start
 from .run import OPTIONS, Run
 
 #: Gives the frame the height that its run asks for.
@@ -31,22 +32,24 @@ class _Server:
 
     def address(self) -> str:
         """Starts the server unless it is running; interrupting a kernel ends it."""
-        if self._process is None or self._process.poll() is not None:
+        if not self._address or self._process is None or self._process.poll() is not None:
             self._stop()
-            self._process = process = subprocess.Popen(
-                [executable(), "serve", "--port", "0"],
-                stdin=subprocess.DEVNULL,
-                stdout=subprocess.PIPE,
-                stderr=subprocess.PIPE,
-                encoding="utf-8",
-            )
-            found = re.search(r"http://[^/\s]+", process.stdout.readline() if process.stdout else "")
-            if found is None:
-                process.terminate()
-                self._process = None
-                raise QuorateError(f"`quorate serve` did not start: {process.communicate()[1].strip()}")
-            self._address = found[0]
+            self._address = ""
+            self._process = start("serve", "--port", "0", stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+            progress = self._until_address(self._process.stdout or ())
+            cause = pass_on(progress, lambda line: print(line, file=sys.stderr, flush=True))
+            if not self._address:
+                self._stop()
+                raise QuorateError(f"`quorate serve` did not start: {cause}")
         return self._address
+
+    def _until_address(self, lines: Iterable[str]) -> Iterator[str]:
+        """The lines before the one with the server's address, which is noted."""
+        for line in lines:
+            if found := re.match(r"http://[^/\s]+", line):
+                self._address = found[0]
+                return
+            yield line
 
     def _stop(self) -> None:
         if self._process:

@@ -21,7 +21,7 @@ from sphinx.util.docutils import SphinxDirective
 from sphinx.util.osutil import relative_uri
 from sphinx.util.typing import ExtensionMetadata
 
-from .command import QuorateError, quorate
+from .command import QuorateError, write_page
 from .page import Element, place, rewrite, store
 from .run import OPTIONS, Run, image
 
@@ -74,9 +74,18 @@ def _is_website(app: Sphinx) -> bool:
     return app.builder.format == "html" and not getattr(app.builder, "embedded", False)
 
 
+def _fail(app: Sphinx, error: QuorateError) -> None:
+    logger.error("%s", error)
+    # An error that is only logged fails no build without `--fail-on-warning`.
+    app.statuscode = 1
+
+
 def _add_page(app: Sphinx) -> None:
     if _is_website(app):
-        quorate("site", app.outdir / PAGE)
+        try:
+            write_page(app.outdir / PAGE, logger.info)
+        except QuorateError as error:
+            _fail(app, error)
         app.add_js_file(f"{PAGE.removeprefix('_static/')}/embed.js", loading_method="defer")
 
 
@@ -125,9 +134,7 @@ def _verify_runs(app: Sphinx, env: BuildEnvironment) -> None:
             try:
                 noted.run.verify(noted.place, _document(app, noted.run))
             except QuorateError as error:
-                logger.error("%s", error)
-                # An error that is only logged fails no build without `--fail-on-warning`.
-                app.statuscode = 1
+                _fail(app, error)
 
 
 def _add_posters(app: Sphinx, pagename: str, template: str, context: dict[str, Any], doctree: object) -> None:

@@ -36,6 +36,7 @@ function project(name, command) {
   const folder = mkdtempSync(join(home, `${name}-`));
   cpSync(join(FIXTURES, name), folder, { recursive: true });
   return {
+    folder,
     out: join(folder, "out"),
     build: (...more) => python(["-m", name, ...command, join("out", SUB_PATH), ...more], folder),
     append: (file, text) => appendFileSync(join(folder, file), text),
@@ -167,6 +168,33 @@ test("Sphinx fails on a stale story or a wrong `src` until it is corrected", TAG
   site.edit("guide/three.json", '"by": 2000', '"by": 1');
   expectFailure(site.build(), /broken \S*rest\.rst:10: \S*three\.json/);
 });
+
+/** How each user of the page is started, and how its error begins. */
+const BUILDERS = {
+  MkDocs: [mkdocs, ["import mkdocs.__main__ as m; m.cli()", "build", "--strict"], /ERROR +- +`quorate site` failed/],
+  Sphinx: [sphinx, ["import sphinx.cmd.build as b; sys.exit(b.main(['.', 'out']))"], /ERROR: `quorate site` failed/],
+  "a notebook": [sphinx, ["import quorate_playground as q; q.show('raft/leader-crash')"], /QuorateError: `quorate serve` did not start/],
+};
+
+for (const [name, [fixture, words, error]] of Object.entries(BUILDERS)) {
+  test(`${name} passes on the progress of a command that builds its page, and then the cause of its failure`, TAGS, async () => {
+    test.skip(process.platform === "win32", "the stand-in for the command is a shell script");
+    const { folder } = fixture();
+    const build = spawn(installed("python"), [join(FIXTURES, "building.py"), ...words], { cwd: folder, env: bare() });
+    const ended = once(build, "close");
+    let output = "";
+    for (const stream of [build.stdout, build.stderr]) stream.on("data", (text) => (output += text));
+    try {
+      await expect.poll(() => output).toContain("quorate: building the page");
+      expect(output).not.toContain("no space left");
+    } finally {
+      writeFileSync(join(folder, "heard"), "");
+    }
+    expect(await ended).toEqual([1, null]);
+    expect(output).toMatch(new RegExp(`${error.source}[^]*quorate: no space left`));
+    if (name !== "a notebook") expect(output).not.toContain("Traceback");
+  });
+}
 
 test("a notebook shows a live run while its kernel lives, and refuses a stale one", TAGS, async ({ page, baseURL }) => {
   const cells = [
