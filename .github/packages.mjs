@@ -32,7 +32,7 @@ export function copyPage(dist, folder) {
  * @param {object} inputs
  * @param {string} inputs.core The folder that `cargo xtask npm` builds.
  * @param {string} inputs.dist The built page.
- * @param {string[]} inputs.commands Folders named `quorate-OS-CPU`, each with the command for that system.
+ * @param {string[]} inputs.commands Folders named `quorate-OS-CPU` or `quorate-linux-CPU-musl`, each with the command for that system.
  * @param {string} inputs.homepage The address of the site, with a slash at its end.
  * @param {string} inputs.repository The address of the repository. npm compares it with that of the publishing workflow.
  * @param {string} out
@@ -59,10 +59,12 @@ export function packNpm({ core, dist, commands, homepage, repository }, out) {
     /** @type {Record<string, string>} */
     const optionalDependencies = {};
     for (const command of commands) {
-      const [, os, cpu] = basename(command).split("-");
-      const name = `${main.name}-${os}-${cpu}`;
-      const description = `The command of Quorate for ${os} on ${cpu}`;
-      pack(stage(command, { name, description, ...common, os: [os], cpu: [cpu] }), join(out, "systems"));
+      const [, os, cpu, libc = "glibc"] = basename(command).split("-");
+      // npm's spam filter often refuses a new name without a scope that contains `win32`.
+      const system = basename(command).replace("quorate-", "").replace("win32", "windows");
+      const name = `${main.name}-${system}`;
+      const suited = { os: [os], cpu: [cpu], ...(os === "linux" && { libc: [libc] }) };
+      pack(stage(command, { name, description: `The command of Quorate for ${system}`, ...common, ...suited }), join(out, "systems"));
       optionalDependencies[name] = main.version;
     }
     const folder = stage(core, { ...main, ...common, exports: { ...main.exports, "./page/*": "./page/*" }, optionalDependencies });

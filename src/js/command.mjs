@@ -7,7 +7,15 @@ import { constants } from "node:os";
 import { fileURLToPath } from "node:url";
 
 const { platform, arch } = process;
-const name = `quorate-playground-${platform}-${arch}`;
+const name = `quorate-playground-${platform === "win32" ? "windows" : platform}-${arch}${isMusl() ? "-musl" : ""}`;
+
+/** Whether this is a Linux without glibc, such as Alpine. npm may have installed the packages for both. */
+function isMusl() {
+  if (platform !== "linux") return false;
+  // Otherwise the report looks up the host name of each socket.
+  process.report.excludeNetwork = true;
+  return !process.report.getReport().header.glibcVersionRuntime;
+}
 
 function missing() {
   console.error(`quorate: the optional package ${name} is missing or does not run here; \`cargo install quorate\` builds the command.`);
