@@ -1,6 +1,6 @@
 // Prepares the files of a release in target/out/, and publishes nothing. See docs/releasing.md.
 //
-// From the root of the repository: node .github/release.mjs notes | page | crates | site | command PROGRAM | npm
+// From the root of the repository: node .github/release.mjs notes | page | wheel | crates | site | command PROGRAM | npm
 
 import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
@@ -11,6 +11,8 @@ import { copyPage, edit, packNpm } from "./packages.mjs";
 
 const OUT = "target/out";
 const PAGE = "page.tar.gz";
+/** What is linked into a published command. */
+const COMMAND = ["--package", "quorate", "--features", "png,page"];
 /** The largest crate that crates.io accepts. */
 const CRATE_BYTES_MAX = 10 * 1024 * 1024;
 const read = (file) => readFileSync(file, "utf8");
@@ -46,14 +48,23 @@ function notes() {
   console.log(text.trim().replace(/\]\(([^)]+)\)/g, (_, link) => `](${new URL(link, docs)})`));
 }
 
-/** Packs the page without the book into page.tar.gz, which the command includes with the Cargo feature `page`. */
+/** Packs the page of QUORATE_PAGE or dist/, without the book, into page.tar.gz, which the Cargo feature `page` includes. */
 function page() {
-  if (!existsSync("dist/index.html")) fail("dist/ is missing: run `cargo xtask build`.");
+  const built = resolve(process.env.QUORATE_PAGE || "dist");
+  if (!["index.html", "embed.js", "licences.txt"].every((name) => existsSync(join(built, name)))) {
+    fail(`There is no built page in ${built}: run \`cargo xtask build\`, or name another folder in QUORATE_PAGE.`);
+  }
   const folder = fresh("page");
-  copyPage("dist", folder);
+  copyPage(built, folder);
   // Without the variable, the tar of macOS adds a file of attributes for each file.
   const env = { ...process.env, COPYFILE_DISABLE: "1" };
   execFileSync("tar", ["--format=ustar", "-czf", PAGE, "-C", folder, ...readdirSync(folder).sort()], { env });
+}
+
+/** Writes what the wheel carries, for src/python/backend. A source distribution may be built on any system. */
+function wheel() {
+  page();
+  writeLicences("src/python/quorate_playground/licences.txt", [...COMMAND, "--target", "all"]);
 }
 
 /** Packs the crates with their addresses and licence files, and `quorate` with the page. This changes the checkout. */
@@ -96,8 +107,12 @@ function site() {
 
 /** Packs the command of this system with its licences, if it carries the page and gives the same traces as on every other system. */
 function command(program) {
-  // Without the page, `site` would work all the same, with the dist/ of this checkout.
-  if (!readFileSync(program).includes(readFileSync(PAGE))) fail(`${program} lacks ${PAGE}: build it with the feature \`page\`.`);
+  const bytes = readFileSync(program);
+  // Without the page, `site` would work all the same, from this checkout.
+  if (!bytes.includes(readFileSync(PAGE))) fail(`${program} lacks ${PAGE}: build it with the feature \`page\`.`);
+  // GitHub's machines have this library, so the program would run there.
+  const [runtime] = bytes.toString("latin1").match(/vcruntime\d+\.dll/i) ?? [];
+  if (runtime) fail(`${program} needs ${runtime}: unset RUSTFLAGS, which replaces the flags of .cargo/config.toml.`);
   const written = fresh("written");
   execFileSync(resolve(program), ["site", written], { env: { ...process.env, QUORATE_PAGE: undefined } });
   for (const file of ["embed.js", "offline.js"]) {
@@ -107,10 +122,11 @@ function command(program) {
     const found = output(resolve(program), ["run", scenario, "--digest"]).trim();
     if (found !== digest) fail(`${scenario} has the digest ${found}: expected ${digest}.`);
   }
-  const name = `quorate-${process.platform}-${process.arch}`;
+  const target = process.env.CARGO_BUILD_TARGET;
+  const name = `quorate-${process.platform}-${process.arch}${target?.endsWith("-musl") ? "-musl" : ""}`;
   const folder = fresh(`commands/${name}`);
   cpSync(program, join(folder, process.platform === "win32" ? "quorate.exe" : "quorate"));
-  writeLicences(join(folder, "licences.txt"), ["--package", "quorate", "--features", "png,page"]);
+  writeLicences(join(folder, "licences.txt"), target ? [...COMMAND, "--target", target] : COMMAND);
   output("tar", ["-czf", `${name}.tar.gz`, name], dirname(folder));
   console.log(`${folder}.tar.gz: ${GALLERY.length} scenarios give their known traces.`);
 }
@@ -124,7 +140,7 @@ function npm() {
   packNpm({ core: "target/npm", dist: "dist", commands, homepage: homepage(), repository: repository() }, fresh("npm"));
 }
 
-const STEPS = { notes, page, crates, site, command, npm };
+const STEPS = { notes, page, wheel, crates, site, command, npm };
 const [step, ...words] = process.argv.slice(2);
-if (STEPS[step]?.length !== words.length) fail("Expected one of: notes, page, crates, site, command PROGRAM, npm.");
+if (STEPS[step]?.length !== words.length) fail("Expected one of: notes, page, wheel, crates, site, command PROGRAM, npm.");
 STEPS[step](...words);

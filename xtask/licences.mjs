@@ -61,6 +61,12 @@ function quickjs(packages) {
   return ["QuickJS-ng (MIT) https://github.com/quickjs-ng/quickjs", [read(dirname(manifest_path), "quickjs/LICENSE")]];
 }
 
+/** A program for musl contains that C library; other systems have their own. */
+function musl(selection) {
+  const text = MIT.replace(/^Copyright.*/m, "Copyright (c) 2005-2020 Rich Felker, et al.");
+  return selection.some((word) => /^all$|-musl$/.test(word)) ? [["musl, in the programs for it (MIT) https://musl.libc.org", [text]]] : [];
+}
+
 /** What xtask/bundle.mjs takes from npm: all for the page, and the interpreter for the npm package. */
 function bundled(selection) {
   const isBundled = (path) => selection.includes("quorate-page") || (selection.includes("quorate-js") && path.endsWith("/quickjs-wasi"));
@@ -79,7 +85,7 @@ export function writeLicences(file, selection, ...more) {
   const { packages } = JSON.parse(output("cargo", "metadata", "--locked", "--all-features", "--format-version", "1"));
   const crates = linked(packages, selection).map((crate) => [title(crate), textsOf(crate)]);
   const sections = new Map();
-  for (const [title, texts] of [["Quorate (MIT OR Apache-2.0)", [MIT, APACHE]], standardLibrary(), ...crates, quickjs(packages), ...bundled(selection)]) {
+  for (const [title, texts] of [["Quorate (MIT OR Apache-2.0)", [MIT, APACHE]], standardLibrary(), ...crates, quickjs(packages), ...musl(selection), ...bundled(selection)]) {
     for (const text of texts) {
       const key = text.replace(/\s/g, "");
       if (!sections.has(key)) sections.set(key, { text, titles: [] });

@@ -37,11 +37,16 @@ jobs:
   command:
     needs: test
     strategy:
+      fail-fast: false
       matrix:
         # A program runs only where glibc is as new as where it was built, hence the containers, which have glibc 2.28.
+        # A program for musl is linked statically.
         include:
           - { os: ubuntu-24.04, container: quay.io/pypa/manylinux_2_28_x86_64 }
           - { os: ubuntu-24.04-arm, container: quay.io/pypa/manylinux_2_28_aarch64 }
+          - { os: ubuntu-24.04, musl: x86_64-unknown-linux-musl }
+          # GCC's own functions for atomic operations on Arm need glibc.
+          - { os: ubuntu-24.04-arm, musl: aarch64-unknown-linux-musl, cflags: -mno-outline-atomics }
           - { os: macos-15 }
           - { os: macos-15-intel }
           - { os: windows-2025 }
@@ -62,25 +67,70 @@ jobs:
       - uses: actions/download-artifact@v5
         with:
           name: tested
-      - run: node .github/release.mjs page
-      - name: Build the wheel
+      - name: Compile for musl
+        if: matrix.musl
+        env:
+          MUSL: ${{ matrix.musl }}
+          FLAGS: ${{ matrix.cflags }}
         run: |
-          node xtask/licences.mjs src/python/quorate_playground/licences.txt --package quorate --features png,page
-          python -m pip install 'maturin>=1.9.3,<2'
-          maturin build --locked --release --features png,page --out target/out/wheels \
-            ${{ matrix.container && '--compatibility manylinux_2_28' || '' }}
+          sudo apt-get update
+          sudo apt-get install --yes musl-tools
+          rustup target add "$MUSL"
+          printf '%s\n' "CARGO_BUILD_TARGET=$MUSL" "CC_${MUSL//-/_}=musl-gcc" "CFLAGS_${MUSL//-/_}=$FLAGS" >> "$GITHUB_ENV"
+      # pip gets the maturin that pyproject.toml names, and the backend packs the tested page.
+      - name: Build the wheel
+        env:
+          QUORATE_PAGE: dist
+          MATURIN_PEP517_ARGS: >-
+            --locked --profile dist --features png,page
+            --compatibility ${{ matrix.container && 'manylinux_2_28' || matrix.musl && 'musllinux_1_2' || 'pypi' }}
+        run: |
+          python -m pip wheel --verbose --no-deps --wheel-dir target/out/wheels .
+          python -m zipfile --list target/out/wheels/*.whl | grep quorate_playground/licences.txt
       # The download, the npm package and the image get the program that the wheel installs.
       - name: Try the wheel's command, and pack it
+        if: ${{ !matrix.musl }}
         run: |
-          python -m zipfile --list target/out/wheels/*.whl | grep quorate_playground/licences.txt
           python -m pip install target/out/wheels/*.whl
           node .github/release.mjs command "$(python -c 'import shutil; print(shutil.which("quorate"), end="")')"
+      - name: Try the wheel's command on Alpine, and pack it
+        if: matrix.musl
+        run: |
+          docker run --rm --volume "$PWD/target/out:/out" python:3.12-alpine sh -ec \
+            'pip install /out/wheels/*.whl; quorate verify raft/leader-crash; cp /usr/local/bin/quorate /out'
+          node .github/release.mjs command target/out/quorate
       - uses: actions/upload-artifact@v4
         with:
-          name: command-${{ matrix.os }}
+          name: command-${{ matrix.musl || matrix.os }}
           path: |
             target/out/commands/*.tar.gz
             target/out/wheels/*.whl
+
+  sdist:
+    needs: test
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.12"
+      - uses: ./.github/actions/tools
+      - uses: actions/download-artifact@v5
+        with:
+          name: tested
+      - run: python -m pip install build
+      - run: python -m build --sdist --outdir target/out/wheels
+        env:
+          QUORATE_PAGE: dist
+      - name: Try the source distribution
+        run: |
+          python -m pip install --verbose target/out/wheels/*.tar.gz
+          quorate site target/out/written
+          cmp dist/embed.js target/out/written/embed.js
+      - uses: actions/upload-artifact@v4
+        with:
+          name: sdist
+          path: target/out/wheels/*.tar.gz
 
   crates-with-page:
     needs: [prepare, test]
@@ -97,7 +147,7 @@ jobs:
       - run: cargo publish --workspace --locked --allow-dirty --dry-run
 
   pack:
-    needs: [prepare, test, command, crates-with-page]
+    needs: [prepare, test, command, sdist, crates-with-page]
     runs-on: ubuntu-24.04
     env:
       QUORATE_SITE: ${{ needs.prepare.outputs.site }}
@@ -111,16 +161,25 @@ jobs:
           pattern: command-*
           merge-multiple: true
           path: target/out
+      - uses: actions/download-artifact@v5
+        with:
+          name: sdist
+          path: target/out/wheels
       - run: node .github/release.mjs site
       - run: node .github/release.mjs npm
       - name: Try npx
         run: |
           packed="$PWD/target/out/npm"
           cd "$(mktemp -d)"
-          npm install --offline "$packed"/systems/quorate-playground-linux-x64-*.tgz "$packed"/*.tgz
+          npm install --offline "$packed"/systems/quorate-playground-linux-x64-[0-9]*.tgz "$packed"/*.tgz
           npx --offline quorate-playground verify raft/leader-crash
           npx --offline quorate-playground site public
           test -s public/embed.js
+      - name: Try npx on Alpine
+        run: |
+          docker run --rm --volume "$PWD/target/out/npm:/packed:ro" --workdir /project node:22-alpine sh -ec \
+            'npm install --offline /packed/systems/*-linux-x64-musl-*.tgz /packed/*.tgz
+            npx --offline quorate-playground verify raft/leader-crash'
       - name: Try the image
         run: |
           docker buildx build --file .github/Containerfile --tag quorate --load target/out/commands
