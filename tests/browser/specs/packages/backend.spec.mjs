@@ -98,6 +98,13 @@ test("a source distribution needs no Node, but its page", () => {
   expect(hook("build_wheel")).toEqual(refusal("This source distribution lacks page.tar.gz: .*"));
 });
 
+test("a release refuses a program that needs the Visual C++ runtime", () => {
+  hook("build_wheel");
+  write("quorate.exe", Buffer.concat([readFileSync(join(home, "page.tar.gz")), Buffer.from("\0VCRUNTIME140.dll\0")]));
+  const packed = spawnSync(process.execPath, [".github/release.mjs", "command", "quorate.exe"], { cwd: home, encoding: "utf8" });
+  expect(packed).toMatchObject(refusal("quorate.exe needs VCRUNTIME140.dll: unset RUSTFLAGS.*"));
+});
+
 test("every build uses the maturin that is tested", () => {
   const read = (file) => readFileSync(join(ROOT, file), "utf8");
   const [tested] = read("xtask/requirements.txt").match(/^maturin==[\d.]+$/m);
