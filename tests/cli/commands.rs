@@ -173,13 +173,17 @@ fn a_class_is_graded_in_a_line_a_person() {
         to_link(lesson, None)
     );
     let class = file("class.csv", &class);
-    let graded = ran(&["verify", id, "--links", &class]);
+    let graded = ran(&["grade", id, &class]);
+    for spelling in ["verify", "grade"] {
+        assert_eq!(ran(&[spelling, id, "--links", &class]), graded);
+    }
     assert_eq!((out(&graded).as_str(), code(&graded)), ("✓✓· Doe, \"Jo\"\n??? Anna\n··· 6\n??? Bo\n", 2));
     let said = err(&graded);
     assert!(said.contains("class.csv:4: Anna: “hello” is not a link to a scenario.\n"), "{said}");
     let another = "class.csv:7: Bo: this does not answer any goal of the lesson: its `seed` was changed.\n";
     assert!(said.ends_with(another), "{said}");
     let table = ran(&["verify", id, "--links", &class, "--csv"]);
+    assert_eq!(ran(&["grade", id, &class, "--csv"]), table);
     assert_eq!(out(&table), "\"Doe, \"\"Jo\"\"\",1,1,0\n\"Anna\",,,\n\"6\",0,0,0\n\"Bo\",,,\n");
     std::fs::write(&class, [0xff, 0xfe, 0, 0]).expect("a file");
     let refused = ran(&["verify", id, "--links", &class]);

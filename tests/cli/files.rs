@@ -47,7 +47,7 @@ fn answers() -> [String; 2] {
 /// Grades a list in which `<1>` and `<2>` stand for the [`answers`].
 fn graded(name: &str, list: &str) -> (i32, String, String) {
     let [one, two] = answers();
-    with_file(&["verify", LESSON, "--links"], name, list.replace("<1>", &one).replace("<2>", &two))
+    with_file(&["grade", LESSON], name, list.replace("<1>", &one).replace("<2>", &two))
 }
 
 #[test]
@@ -271,10 +271,7 @@ fn the_full_table_is_the_one_that_the_page_saves() {
         let grades = grading.or_by_their_lesson().finish();
         assert_eq!((grades.points(&grades.people[0]), lesson.goals().count()), (Some(1), goals));
         let saved = grades.csv(quorate::model::Lang::En).replace("\r\n", "\n");
-        assert_eq!(
-            with_file(&["verify", &link, "--table", "--links"], "table.csv", &list),
-            (0, saved, String::new())
-        );
+        assert_eq!(with_file(&["grade", &link, "--table"], "table.csv", &list), (0, saved, String::new()));
         assert!(with_file(&["verify", &link, "--csv", "--links"], "table.csv", &list).2.contains("--table"));
     }
 }

@@ -55,8 +55,12 @@ impl Server {
     }
 
     fn ask(&self, path: &str, host: &str, more: &str) -> String {
+        self.send("GET", path, host, more)
+    }
+
+    fn send(&self, method: &str, path: &str, host: &str, more: &str) -> String {
         let (mut stream, mut answer) = (TcpStream::connect(self.address()).expect("a server"), String::new());
-        let request = format!("GET {path} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n{more}\r\n");
+        let request = format!("{method} {path} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n{more}\r\n");
         stream
             .write_all(request.as_bytes())
             .and_then(|()| stream.read_to_string(&mut answer))
@@ -105,6 +109,24 @@ fn serve_gives_the_page_and_the_named_file_and_nothing_else() {
     let (code, said) =
         ran(&folder, &["serve", "--port", server.address().split(':').nth(1).expect("a port")]);
     assert!(code == 2 && said.contains("choose another with --port"), "{said}");
+}
+
+#[test]
+fn serve_answers_head_and_explains_a_refused_host_name() {
+    let server = Server::start(&scratch("head"), "raft/leader-crash");
+    let head = server.send("HEAD", "/", "localhost", "");
+    assert!(
+        head.starts_with("HTTP/1.1 200") && head.contains("text/html") && head.ends_with("\r\n\r\n"),
+        "{head}"
+    );
+    assert!(server.send("HEAD", "/nothing", "localhost", "").starts_with("HTTP/1.1 404"));
+    let post = server.send("POST", "/", "localhost", "");
+    assert!(post.starts_with("HTTP/1.1 405") && post.contains("allow: GET, HEAD"), "{post}");
+    let refused = server.ask("/", "my-laptop", "");
+    assert!(refused.starts_with("HTTP/1.1 403") && refused.contains("text/plain"), "{refused}");
+    assert!(refused.contains("my-laptop is refused") && refused.contains(server.address()), "{refused}");
+    let head = server.send("HEAD", "/", "my-laptop", "");
+    assert!(head.starts_with("HTTP/1.1 403") && head.ends_with("\r\n\r\n"), "{head}");
 }
 
 #[test]
@@ -165,7 +187,7 @@ fn completions_know_all_subcommands() {
     for shell in ["bash", "fish", "zsh", "powershell"] {
         let (code, script) = ran(&folder, &["completions", shell]);
         assert!(
-            code == 0 && ["serve", "survive", "no-shrink"].iter().all(|word| script.contains(word)),
+            code == 0 && ["serve", "survive", "grade", "no-shrink"].iter().all(|word| script.contains(word)),
             "{shell}"
         );
     }

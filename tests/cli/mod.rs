@@ -6,6 +6,8 @@ mod exec;
 mod files;
 mod find;
 mod installed;
+mod interrupt;
+mod orientation;
 mod pages;
 mod render;
 mod sweep;

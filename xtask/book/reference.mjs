@@ -6,7 +6,7 @@ import { settingValues } from "./schema.mjs";
 
 export function commands() {
   const help = quorate(["--help"]);
-  const names = help.match(/^Commands:\n([^]*?)\n\n/m)[1].match(/(?<=^ {2})[a-z-]+/gm).filter((name) => name !== "help");
+  const names = help.match(/^Usage:([^]*?)^Options:/m)[1].match(/(?<=^ {2})[a-z-]+/gm).filter((name) => name !== "help");
   const section = (name) => `## ${name}\n\n${block("text", quorate([name, "--help"]))}`;
   return [names.map((name) => `[${name}](#${name})`).join(" · "), block("text", help), ...names.map(section)].join("\n\n");
 }

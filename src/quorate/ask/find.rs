@@ -135,7 +135,7 @@ impl Finding {
         match &mut self.stage {
             Stage::Searching | Stage::Done(_) => return false,
             Stage::Shrinking(shrinker) => {
-                if shrinker.advance(work) {
+                if !self.query.shrink || shrinker.advance(work) {
                     self.stage = shrinker.shrunk().map_or_else(
                         || replaying(first),
                         |small| {
@@ -154,6 +154,12 @@ impl Finding {
             }
         }
         true
+    }
+
+    /// Makes [`Self::simplify`] end with the simplest failure so far.
+    #[cfg(feature = "cli")]
+    pub(crate) const fn stop_shrinking(&mut self) {
+        self.query.shrink = false;
     }
 
     #[cfg(feature = "cli")]

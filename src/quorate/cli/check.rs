@@ -3,6 +3,7 @@
 use super::progress::meanwhile;
 use super::quorum::told;
 use super::readable::{self, Output};
+use super::recognise::{Content, misplaced, refuse_named};
 use super::{BAD_INPUT, BROKEN, Failure, complain, input, source};
 use crate::ask;
 use crate::check::linear::{Budget, Limit, Verdict};
@@ -111,15 +112,19 @@ fn history(
 ) -> Result<u8, Failure> {
     let name = if path == Path::new("-") { "standard input".to_owned() } else { path.display().to_string() };
     let start = Instant::now();
-    let bytes = input::read(path, BYTES_MAX, lang)?.into_bytes();
-    if source::is_recording(&bytes) {
+    refuse_named(path, lang)?;
+    let text = input::read(path, BYTES_MAX, lang)?;
+    let bytes = text.as_bytes();
+    if source::is_recording(bytes) {
         // A history skips the lines about nodes, which may be broken too.
-        source::recorded(&name, &bytes, lang)?;
+        source::recorded(&name, bytes, lang)?;
     }
     let reading = |seconds| said!(lang, "{name}: reading, for {seconds} s", name, seconds);
-    let history = meanwhile(reading, || history::read_with(&bytes, options))
-        .map_err(|refusal| Failure::Input(format!("{name}: {}", refusal.sentence(lang))))?;
-    drop(bytes);
+    let history = meanwhile(reading, || history::read_with(bytes, options)).map_err(|refusal| {
+        misplaced(path, &text, &[Content::History, Content::Recording], lang)
+            .unwrap_or_else(|| Failure::Input(format!("{name}: {}", refusal.sentence(lang))))
+    })?;
+    drop(text);
     let looks = args.budget.unwrap_or(history.budget().looks);
     let count = history.calls.len();
     let checking =

@@ -1,11 +1,44 @@
-//! `quorate verify LESSON --links FILE`: reports the grades of a class.
+//! `quorate grade`, also spelled `verify --links`: reports the grades of a class.
 
+use super::recognise::{Content, misplaced};
 use super::{BAD_INPUT, Failure, complain, input, source};
 use crate::ask::csv::quoted;
 use crate::class::{Grades, Grading, Person, Problem, Source};
 use crate::model::{Lang, said};
+use clap::Args;
 use std::io::Write;
-use std::path::Path;
+use std::path::{Path, PathBuf};
+
+/// The arguments of `quorate grade`.
+#[derive(Args)]
+#[command(after_help = "\
+Examples:
+  quorate grade primary-backup/split-brain class.csv
+  quorate grade lesson.json class.csv --table > grades.csv")]
+pub(super) struct Options {
+    /// The lesson or exercise: a file, the name of a gallery scenario, or a link.
+    lesson: String,
+    /// The answers: a name and links on each line, or a table as a spreadsheet or a form exports it; `-` for standard
+    /// input.
+    #[arg(required_unless_present = "links")]
+    file: Option<PathBuf>,
+    /// The same, as `verify` spells it.
+    #[arg(long, hide = true, conflicts_with = "file")]
+    links: Option<PathBuf>,
+    /// Print the grades as CSV: the name, then 1 or 0 for each goal.
+    #[arg(long)]
+    csv: bool,
+    /// Print the full table as CSV, as the page saves it: a heading, goals, questions and points.
+    #[arg(long)]
+    table: bool,
+}
+
+impl Options {
+    pub(super) fn execute(self, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
+        let file = self.file.or(self.links).unwrap_or_default();
+        grade(&self.lesson, &file, Format::of(self.csv, self.table), lang, out)
+    }
+}
 
 /// How grades are printed.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -44,9 +77,14 @@ pub(crate) fn grade(
         // Grading needs only the fields of a solution, so it goes on.
         complain(&Failure::Input(format!("{word}: {}", refusal.sentence(lang))));
     }
-    let list = input::name(file);
-    let grading = Grading::new(lesson, &list, &input::whole(file, lang)?);
-    let grades = grading.map_err(|why| Failure::Input(why.get(lang).to_owned()))?.finish();
+    let (list, text) = (input::name(file), input::whole(file, lang)?);
+    let grades = Grading::new(lesson, &list, &text).map(Grading::finish);
+    if !grades.as_ref().is_ok_and(|grades| grades.people.iter().any(|person| person.is_graded))
+        && let Some(refusal) = misplaced(file, &text, &[Content::Links], lang)
+    {
+        return Err(refusal);
+    }
+    let grades = grades.map_err(|why| Failure::Input(why.get(lang).to_owned()))?;
     let Grades { lesson, source, people, problems } = &grades;
     let (has_goals, has_questions) = (grades.goals() > 0, lesson.questions().next().is_some());
     let has_answers = people.iter().flat_map(|person| &person.answers).any(Option::is_some);

@@ -2,6 +2,7 @@
 
 use super::find::{spare_input, write_file};
 use super::progress::Ticker;
+use super::recognise::Content;
 use super::{BROKEN, Failure, source, unless_gone};
 use crate::course::{EXERCISES, Test, TestReport, exercise_of};
 use crate::model::{Lang, said};
@@ -54,6 +55,9 @@ pub(super) fn test(options: &TestOptions, lang: Lang, out: &mut impl Write) -> R
     let name = &options.script;
     let (scenario, _) = source::scenario(name, lang)?;
     if scenario.script().is_none() {
+        if scenario.cluster.is_some() {
+            return Err(Content::Cluster.refusal(name, lang));
+        }
         let why = said!(lang, "{name}: it has no script; `verify` and `find` test other scenarios.", name);
         return Err(Failure::Input(why));
     }

@@ -10,6 +10,7 @@ use clap::Args;
 use serde_json::{Map, Value, json};
 use std::fmt::Write as _;
 use std::io::Write;
+use std::path::Path;
 use std::time::Instant;
 
 /// The default bounds.
@@ -156,6 +157,8 @@ fn protocol(
         return Err(Failure::Input(Refusal::Model { name: name.clone() }.sentence(lang)));
     }
     let (scenario, _) = source::scenario(name, lang).map_err(|failure| match failure {
+        // What is not a file may be the mistyped name of a specification.
+        Failure::Input(text) if name == "-" || Path::new(name).is_file() => Failure::Input(text),
         Failure::Input(text) => {
             let models = Refusal::Model { name: name.clone() }.sentence(lang);
             Failure::Input(format!("{text} {models}"))

@@ -1,9 +1,10 @@
 //! `quorate find`: searches for a schedule that violates a property of a scenario.
 
+use super::interrupt::Interrupt;
 use super::merged::merged;
 use super::progress::{Ticker, meanwhile};
 use super::readable::{self, Output};
-use super::{BROKEN, Failure, source, unless_gone};
+use super::{BROKEN, Failure, complain, source, unless_gone};
 use crate::ask::find::{Finding, Query, SECONDS_MAX, flaws, properties};
 use crate::ask::job::{SHARD_FORM, parse_shard};
 use crate::model::{Lang, said};
@@ -25,6 +26,9 @@ const SLICE: u32 = 20_000;
 Schedules are numbered: the same scenario, --seed and number give the same run on every machine. \
 Shard I/N tries the schedules I, I + N, I + 2N and so on, so N shards together try each schedule \
 exactly once.
+
+Ctrl-C stops the search and prints what it has so far, with \"interrupted\": true and the exit code 130. A second Ctrl-C \
+ends it at once.
 
 Examples:
   quorate find raft/leader-crash --flaw votes-without-log
@@ -90,6 +94,12 @@ impl Find {
         let Some(name) = &self.scenario else {
             let object = merged(&self.merge, lang)?;
             unless_gone(self.output.print(&object, readable::search, lang, out))?;
+            if object["found"].is_null() && object["interrupted"] == true {
+                return Err(Failure::Input(said!(
+                    lang,
+                    "A shard was interrupted, so the search is incomplete."
+                )));
+            }
             return Ok(if object["found"].is_null() { 0 } else { BROKEN });
         };
         let (mut scenario, _) = source::scenario(name, lang)?;
@@ -114,18 +124,40 @@ impl Find {
         };
         let (begun, mut ticker) = (Instant::now(), Ticker::start());
         let mut finding = Finding::new(&scenario, query);
-        while finding.search(SLICE, || begun.elapsed()) {
+        let interrupt = Interrupt::catch_once()?;
+        while finding.search(SLICE, || begun.elapsed()) && !interrupt.is_caught() {
             ticker.tick(|| progress(finding.finder(), begun.elapsed(), lang));
         }
         let simplifying =
             |seconds| said!(lang, "a failure is found; simplifying it, for {seconds} s", seconds);
-        meanwhile(simplifying, || while finding.simplify(SLICE) {});
+        meanwhile(simplifying, || {
+            while finding.simplify(SLICE) {
+                if interrupt.is_caught() {
+                    finding.stop_shrinking();
+                }
+            }
+        });
         if let Some((found, _)) = finding.failure() {
             write_file(self.out.as_deref(), || scenario::to_json_pretty(&found.scenario))?;
             write_file(self.test.as_deref(), || as_test(&found.scenario))?;
         }
+        let (mut report, interrupted) = (finding.report(), interrupt.exit_code());
+        if interrupted.is_some() {
+            report["interrupted"] = true.into();
+        }
         // The exit code matters even if nobody reads the output.
-        unless_gone(self.output.print(&finding.report(), readable::search, lang, out))?;
+        unless_gone(self.output.print(&report, readable::search, lang, out).and_then(|()| out.flush()))?;
+        if let Some(code) = interrupted {
+            complain(&match finding.failure() {
+                Some(_) => said!(lang, "interrupted; the failure may not be the simplest one."),
+                None => said!(
+                    lang,
+                    "interrupted after {tried} schedules; the search is incomplete.",
+                    tried = finding.finder().tried()
+                ),
+            });
+            return Ok(code);
+        }
         Ok(if finding.failure().is_some() { BROKEN } else { 0 })
     }
 }

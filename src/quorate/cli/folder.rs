@@ -96,7 +96,7 @@ fn kind(path: &Path, lang: Lang) -> Option<Kind> {
 }
 
 /// Tells a scenario from other JSON by two signs, so that one typo cannot hide it.
-fn of_json(text: &str) -> Option<Kind> {
+pub(super) fn of_json(text: &str) -> Option<Kind> {
     let Some(Ok(value)) = Deserializer::from_str(text).into_iter::<Value>().next() else {
         let words = words(text);
         let has = |word: &str| words.contains(word);

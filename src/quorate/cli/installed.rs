@@ -1,7 +1,7 @@
 //! The subcommands that only `quorate` itself has. Programs that extend [`command`] may use their names.
 
 use super::page::{Effort, Page};
-use super::{Failure, carry_out, command, course, exec, execute, list, serve, site};
+use super::{Failure, carry_out, class, command, course, exec, execute, help, list, serve, site, terminal};
 use crate::model::Lang;
 use crate::script::sandbox::THREAD_STACK_BYTES;
 use clap::{FromArgMatches, Subcommand};
@@ -14,7 +14,7 @@ use std::thread;
 
 #[derive(Subcommand)]
 enum Installed {
-    /// Serve the playground on this machine, and open a scenario, a lesson or a recording in it.
+    /// Serve the playground on this machine, with a scenario, a lesson or a recording.
     ///
     /// The page follows each change of the file. Nothing is served but the page and that file. The first line of the
     /// output is the address.
@@ -32,12 +32,17 @@ enum Installed {
     },
     /// Print the skeleton of an exercise of the course, in JavaScript.
     Exercise(course::ExerciseOptions),
-    /// Test a node that is written in JavaScript, and find its smallest failure.
+    /// Test the code of a node, written in JavaScript, and find its smallest failure.
     ///
     /// A line such as `// exercise: election` selects the scenarios of that exercise. Other code is tested in its own
     /// scenario. A search follows. The exit code is 0 if all pass, 1 if not, and 2 if only the clock has stopped the script.
     Test(course::TestOptions),
-    /// Run a program for Maelstrom's workload lin-kv as a cluster, and check that it is linearizable.
+    /// Grade a class: which goals of a lesson each student's links reach.
+    ///
+    /// All links of a person count together. For an exercise such as `script/election`, the test of each code grades it.
+    /// The exit code is 2 if a link cannot be graded.
+    Grade(class::Options),
+    /// Run a program for Maelstrom's lin-kv as a cluster, and check that it is linearizable.
     ///
     /// The nodes may be in any language; other workloads are not run. They run in real time, with the scenario's clients,
     /// delays, partitions, crashes and pauses, so a run cannot be repeated exactly. Prints the verdict as `check` does, and
@@ -56,7 +61,7 @@ Examples:
 #[doc(hidden)]
 #[must_use]
 pub fn whole() -> clap::Command {
-    Installed::augment_subcommands(command())
+    help::arranged(Installed::augment_subcommands(command()))
 }
 
 /// The program `quorate`. `carried` is the page as a gzipped tar archive.
@@ -72,7 +77,7 @@ pub fn main(carried: Option<&[u8]>) -> ExitCode {
 }
 
 fn run(carried: Option<&[u8]>) -> ExitCode {
-    let arguments = super::arguments(whole());
+    let arguments = terminal::parsed(whole());
     if !arguments.subcommand_name().is_some_and(Installed::has_subcommand) {
         return execute(&arguments);
     }
@@ -90,6 +95,7 @@ impl Installed {
             Self::List { word } => list::print(word.as_deref().unwrap_or_default(), lang, out)?,
             Self::Exercise(options) => course::exercise(&options, lang, out)?,
             Self::Test(options) => return course::test(&options, lang, out),
+            Self::Grade(options) => return options.execute(lang, out),
             Self::Exec(options) => return exec::exec(&options, lang, out),
             Self::Completions { shell } => {
                 // The generator panics if it cannot write.

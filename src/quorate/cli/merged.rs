@@ -31,6 +31,7 @@ struct Whole {
     /// The rules that no shard has seen.
     never: Option<Vec<Value>>,
     found: Option<(u64, Value)>,
+    is_interrupted: bool,
 }
 
 /// The reason why a line does not belong to the others.
@@ -80,6 +81,7 @@ impl Whole {
         }
         self.search = Some(search);
         self.tried += tried;
+        self.is_interrupted |= report["interrupted"] == true;
         self.undecided += number(&report["undecided"])?;
         if self.unchecked.is_empty() {
             self.unchecked = report["unchecked"].as_array().cloned().unwrap_or_default();
@@ -106,7 +108,7 @@ impl Whole {
         let shard = if names.len() as u64 == of { "0/1".to_owned() } else { names.join(", ") };
         let never = self.never.unwrap_or_default();
         let (search, seed) = self.search.unwrap_or_default();
-        json!({
+        let mut report = json!({
             "tried": self.tried,
             "undecided": self.undecided,
             "unchecked": self.unchecked,
@@ -117,6 +119,10 @@ impl Whole {
             "shard": shard,
             "coverage": { "rules": self.rules, "fired": self.rules - never.len() as u64, "never": never },
             "found": self.found.map(|(_, found)| found),
-        })
+        });
+        if self.is_interrupted {
+            report["interrupted"] = true.into();
+        }
+        report
     }
 }

@@ -12,8 +12,10 @@ mod exec;
 mod explore;
 mod find;
 mod folder;
+mod help;
 mod input;
 mod installed;
+mod interrupt;
 mod list;
 mod merged;
 mod new;
@@ -25,6 +27,7 @@ mod progress;
 mod protocols;
 mod quorum;
 mod readable;
+mod recognise;
 mod render;
 mod serve;
 mod site;
@@ -60,14 +63,16 @@ use terminal::{Escaping, escaped};
     version,
     max_term_width = 100,
     after_help = "\
-At a terminal, check, quorum, find and explore print sentences in place of JSON.
+Wherever they are offered, -o and --out name the file that a subcommand makes, and --json prints its
+result as JSON. Into a pipe, check, exec, explore, find and quorum print JSON unasked.
 
 Exit codes:
-  0  success; run and verify name a violated property on standard error
-  1  a claim is broken, a history is not linearizable, or a search or a test found a failure
-  2  an argument, a file, a link or a line of input is invalid
-  3  the output could not be written
-  4  a search reached its memory limit
+  0    success; run and verify name a violated property on standard error
+  1    a claim is broken, a history is not linearizable, or a search or a test found a failure
+  2    an argument, a file, a link or a line of input is invalid
+  3    the output could not be written
+  4    a search reached its memory limit
+  130  interrupted by Ctrl-C (143 by SIGTERM); find and sweep first print what they have so far
 
 Examples:
   quorate serve my.json --open         the playground, following a file
@@ -131,7 +136,7 @@ enum Command {
         /// A scenario file or a recording, `-` for standard input, the name of a gallery scenario, or a link.
         scenario: String,
     },
-    /// Replay scenarios, or the runs embedded in web pages, and check their claims and stories.
+    /// Replay scenarios, or the runs embedded in pages of docs, and confirm what they claim.
     ///
     /// Prints a line for each broken claim, and a line for each scenario without any. The exit code is 1 if a
     /// claim is broken, or a script has an error that no claim expects. Any other violated property that no claim
@@ -155,19 +160,22 @@ enum Command {
         #[arg(long, requires = "links")]
         table: bool,
     },
-    /// Analyse quorum systems: whether quorums intersect, what they survive, how to spread the load.
+    /// Analyse the quorums of a scenario or a quorum system: intersection, resilience, load.
     ///
     /// Reads JSON objects, each on a line or indented over several, and prints a line for each. An object is a system, or
     /// has the system under "spec" and, optionally, an "id" and the names of its "nodes". Invalid objects are reported on
     /// standard error and skipped; unknown fields get a warning.
+    ///
+    /// A scenario gets a line for each pair of phases whose quorums must meet. "phases" says which of the two stands for
+    /// reads, and which for writes.
     #[command(after_long_help = quorum::HELP)]
     Quorum {
-        /// Files, or `-` for standard input, which is the default.
+        /// Files, names of gallery scenarios, links, or `-` for standard input, which is the default.
         files: Vec<PathBuf>,
         #[command(flatten)]
         output: readable::Output,
     },
-    /// Say what a real cluster survives: the loss of nodes, of sites and of the links between them.
+    /// Say what a real cluster survives: the loss of nodes, sites and links.
     ///
     /// Prints a table, what is weak, and the single step that would help. With --lose or --stop, the exit code is 0 if the
     /// cluster still takes writes, and 1 if not.
@@ -179,7 +187,7 @@ enum Command {
     /// limit is reached first.
     #[command(after_help = explore::help())]
     Explore(explore::Arguments),
-    /// Check histories of this or any other system for linearizability.
+    /// Check a history, the log of what any system's clients saw, for linearizability.
     ///
     /// Into a pipe, prints a JSON object for each file: the verdict and, if the history is not linearizable, the operations that
     /// cannot be ordered and a sentence that explains why.

@@ -1,12 +1,15 @@
-//! `quorate quorum`: analyses quorum systems, one per line.
+//! `quorate quorum`: analyses quorum systems, one per line, and those of scenarios.
 
 use super::progress::meanwhile;
 use super::readable::{self, Output};
-use super::{BAD_INPUT, Failure, complain, input};
+use super::recognise::Content;
+use super::{BAD_INPUT, Failure, complain, input, source};
 use crate::ask;
-use crate::model::{Lang, said};
+use crate::model::{Lang, NodeId, Rule, said};
+use crate::quorum::spec::Row;
+use crate::scenario::{self, Scenario};
 use serde::de::IgnoredAny;
-use serde_json::Deserializer;
+use serde_json::{Deserializer, Map, Value, json};
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
@@ -66,9 +69,20 @@ pub(crate) fn told(answered: Result<u8, Failure>) -> Result<u8, Failure> {
 }
 
 fn questions(path: &Path, output: Output, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
+    if let Some(word) = path.to_str().filter(|word| *word != "-" && !path.exists()) {
+        return of_scenario(source::label(word), &source::read(word, lang)?.0, output, lang, out);
+    }
     // Joined files have a byte order mark in each part.
     let (name, text) = (input::name(path), input::whole(path, lang)?.replace("\n\u{feff}", "\n"));
-    let text = crate::scenario::unfenced(&text);
+    if !has_question(&scenario::unfenced(&text)) {
+        match (scenario::from_json(&text), Content::of(path, &text)) {
+            (Ok(scenario), _) => return of_scenario(&name, &scenario, output, lang, out),
+            (Err(refusal), Some(Content::Scenario)) => return Err(Failure::refused(&name, &refusal, lang)),
+            (Err(_), None | Some(Content::QuorumSystem)) => {}
+            (Err(_), Some(other)) => return Err(other.refusal(&name, lang)),
+        }
+    }
+    let text = scenario::unfenced(&text);
     let (mut code, mut rest, mut number) = (0, &*text, 1);
     while !rest.is_empty() {
         let (question, after) = rest.split_at(first_length(rest));
@@ -101,8 +115,85 @@ fn questions(path: &Path, output: Output, lang: Lang, out: &mut impl Write) -> R
     Ok(code)
 }
 
+/// Whether any part of a text is a valid question.
+fn has_question(mut text: &str) -> bool {
+    while !text.is_empty() {
+        let (question, rest) = text.split_at(first_length(text));
+        if ask::quorum_row(question.trim()).is_ok() {
+            return true;
+        }
+        text = rest;
+    }
+    false
+}
+
+/// Prints an answer for each pair of phases whose quorums must meet, in each group of nodes that has quorums of its own.
+fn of_scenario(
+    name: &str,
+    scenario: &Scenario,
+    output: Output,
+    lang: Lang,
+    out: &mut impl Write,
+) -> Result<u8, Failure> {
+    let (spec, names) = (scenario.spec(), scenario.names(lang));
+    let Some(last) = spec.phases.len().checked_sub(1) else {
+        return Err(Failure::Input(said!(
+            lang,
+            "{name}: its protocol has no fixed quorums to analyse.",
+            name
+        )));
+    };
+    let mut pairs: Vec<_> = spec.must_meet.iter().map(|pair| [pair.a, pair.b]).collect();
+    pairs.sort_by_key(|[read, write]| read == write);
+    if pairs.is_empty() {
+        // A protocol that promises nothing of its quorums still has one phase to read and one to write.
+        pairs.push([0, last]);
+    }
+    for rule in scenario.rules() {
+        let nodes: Vec<_> = (0..rule.nodes()).map(|place| names.of(NodeId::at(place))).collect();
+        for pair in &pairs {
+            let analysing = |seconds| said!(lang, "{name}: analysing, for {seconds} s", name, seconds);
+            let mut answer = meanwhile(analysing, || of_phases(&rule, *pair, &nodes))
+                .map_err(|why| Failure::Input(format!("{name}: {why}")))?;
+            answer["id"] = name.into();
+            answer["phases"] = json!({ "read": spec.phases[pair[0]].id, "write": spec.phases[pair[1]].id });
+            output.print(&answer, readable::quorums, lang, out)?;
+        }
+    }
+    out.flush()?;
+    if !scenario.changes.is_empty() {
+        complain(&said!(
+            lang,
+            "{name}: warning: these are the quorums at the start; its `changes` are not analysed.",
+            name
+        ));
+    }
+    if spec.byzantine.is_some() {
+        complain(&said!(
+            lang,
+            "{name}: warning: with liars, quorums must also share an honest node; that is not analysed.",
+            name
+        ));
+    }
+    Ok(0)
+}
+
+/// The answer for two phases of a rule, as reads and writes.
+fn of_phases(rule: &Rule, pair: [usize; 2], nodes: &[String]) -> Result<Value, crate::quorum::Unanswered> {
+    let others = pair.map(|phase| rule.other(phase).cloned());
+    let is_mixed = others[0].is_some() != others[1].is_some();
+    let rule = Rule::new(rule.weights(), &pair.map(|phase| rule.threshold(phase).0)).with(others.into());
+    let mut answer =
+        Row { asked: Map::new(), rule, nodes: nodes.to_vec(), costs: None, wish: None }.report()?;
+    if is_mixed && let Some(fields) = answer.as_object_mut() {
+        // The arithmetic of votes says nothing about a phase that has a written rule.
+        fields.retain(|field, _| !matches!(field.as_str(), "r" | "w") && !field.ends_with("rule_holds"));
+    }
+    Ok(answer)
+}
+
 /// The answer to a question, and its fields that have no effect.
-fn report(question: &str) -> Result<(serde_json::Value, Vec<String>), Box<dyn std::error::Error>> {
+fn report(question: &str) -> Result<(Value, Vec<String>), Box<dyn std::error::Error>> {
     let (row, ignored) = ask::quorum_row(question)?;
     Ok((row.report()?, ignored))
 }

@@ -91,7 +91,9 @@ pub(super) fn search(result: &Value, lang: Lang) -> Vec<String> {
     let [tried, seconds, undecided] = ["tried", "seconds", "undecided"].map(|name| plain(&result[name]));
     let [fired, rules] = ["fired", "rules"].map(|name| plain(&coverage[name]));
     let mut lines = Vec::new();
-    if found.is_null() {
+    if found.is_null() && result["interrupted"] == true {
+        lines.push(said!(lang, "No failure was found before the search was cut short."));
+    } else if found.is_null() {
         lines.push(said!(lang, "No failure was found; that is no proof."));
     } else {
         let [property, at, sentence] = ["property", "at", "sentence"].map(|name| plain(&found[name]));
@@ -172,6 +174,8 @@ pub(super) fn quorums(result: &Value, lang: Lang) -> Vec<String> {
     let known = |pointer: &str| result.pointer(pointer).filter(|value| !value.is_null());
     let rounded = |value: &Value| value.as_f64().map(|number| format!("{number:.4}"));
     let yes = |value: &Value| if *value == true { said!(lang, "yes") } else { said!(lang, "no") };
+    add(text!("phase that stands for reads"), known("/phases/read").map(plain));
+    add(text!("phase that stands for writes"), known("/phases/write").map(plain));
     add(text!("nodes"), Some(items(&result["nodes"]).len().to_string()));
     add(text!("write quorums meet each other"), known("/every_write_meets_every_write").map(yes));
     add(text!("minimal read quorums"), known("/min_read_quorums").map(|list| listed(list, set)));

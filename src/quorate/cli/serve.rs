@@ -6,12 +6,14 @@ use crate::model::{Lang, said};
 use crate::scenario::{DOCUMENT_MAX, from_json, to_link};
 use clap::Args;
 use oxhttp::Server;
-use oxhttp::model::header::{CACHE_CONTROL, CONTENT_TYPE, ETAG, IF_NONE_MATCH, X_CONTENT_TYPE_OPTIONS};
-use oxhttp::model::{Body, Method, Request, Response, StatusCode};
+use oxhttp::model::header::{
+    ALLOW, CACHE_CONTROL, CONTENT_TYPE, ETAG, IF_NONE_MATCH, X_CONTENT_TYPE_OPTIONS,
+};
+use oxhttp::model::{Body, HeaderValue, Method, Request, Response, StatusCode};
 use serde_json::{Value, json};
 use std::fs;
 use std::io::Write;
-use std::net::{Ipv4Addr, TcpListener};
+use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::path::{Path, PathBuf};
 use std::time::UNIX_EPOCH;
 
@@ -59,7 +61,12 @@ pub(super) fn serve(
         page.edit("</head>", "<script type=\"module\" src=\"follow.js\"></script></head>");
     }
     let followed = options.scenario.as_deref().filter(|_| file.is_some());
-    let server = Server::new(move |request| answer(request, &page, file.as_deref()));
+    let server = Server::new(move |request| {
+        let answer =
+            refusal(request, address, lang).unwrap_or_else(|| answer(request, &page, file.as_deref()));
+        // The server would send the body whatever the method.
+        if request.method() == Method::HEAD { answer.map(|_| Body::empty()) } else { answer }
+    });
     let server = server.bind(address).spawn().map_err(taken)?;
     let query = if lang == Lang::En { String::new() } else { format!("?lang={}", lang.code()) };
     let link = format!("http://{address}/{query}{fragment}");
@@ -76,13 +83,29 @@ pub(super) fn serve(
     Ok(server.join()?)
 }
 
-fn answer(request: &Request<Body>, page: &Page, file: Option<&Path>) -> Response<Body> {
-    // Any other name is that of a foreign site, which has pointed it at this machine to read the file.
-    if !matches!(request.uri().host(), Some("127.0.0.1" | "localhost")) {
-        return empty(StatusCode::FORBIDDEN);
-    } else if request.method() != Method::GET {
-        return empty(StatusCode::METHOD_NOT_ALLOWED);
+/// The answer to a request with a foreign host name, or with a method that does not read.
+fn refusal(request: &Request<Body>, address: SocketAddr, lang: Lang) -> Option<Response<Body>> {
+    let host = request.uri().host().unwrap_or_default();
+    // Any other name may be that of a foreign site, which has pointed it at this machine to read the file.
+    if !matches!(host, "127.0.0.1" | "localhost") {
+        let why = said!(
+            lang,
+            "The host name {host} is refused, so that no other site can read your file: open http://{address}/ or use the name localhost. For other machines, `quorate site` writes the page as files.",
+            host,
+            address
+        );
+        let mut answer = contents("refusal.txt", format!("{why}\n").into_bytes());
+        *answer.status_mut() = StatusCode::FORBIDDEN;
+        return Some(answer);
     }
+    (![Method::GET, Method::HEAD].contains(request.method())).then(|| {
+        let mut answer = empty(StatusCode::METHOD_NOT_ALLOWED);
+        answer.headers_mut().insert(ALLOW, HeaderValue::from_static("GET, HEAD"));
+        answer
+    })
+}
+
+fn answer(request: &Request<Body>, page: &Page, file: Option<&Path>) -> Response<Body> {
     let name =
         Some(request.uri().path().trim_start_matches('/')).filter(|name| !name.is_empty()).unwrap_or(INDEX);
     match (name, file, page.0.get(name)) {

@@ -1,5 +1,6 @@
 //! Reads scenarios from a file, standard input, the gallery or a link.
 
+use super::recognise::{Content, misplaced};
 use super::{Failure, input};
 use crate::history::{BYTES_MAX, recording};
 use crate::model::{Lang, Time, said};
@@ -61,6 +62,16 @@ pub(super) fn read(word: &str, lang: Lang) -> Result<(Scenario, Option<Time>), F
     Ok((document(path, lang)?, None))
 }
 
+/// Whether an argument is a link or the name of a gallery scenario, and no file.
+pub(super) fn is_named(word: &str) -> bool {
+    !Path::new(word).exists() && (fragment(word).is_some() || scenario::find(word).is_some())
+}
+
+/// The name of a gallery scenario or a link in messages.
+pub(super) fn label(word: &str) -> &str {
+    if fragment(word).is_some() { "link" } else { word }
+}
+
 /// The fragment of an address, or the argument itself if it is only a fragment; `None` if it is not a link.
 pub(super) fn fragment(word: &str) -> Option<String> {
     let is_fragment = word.starts_with("s=") || word.starts_with("scenario=");
@@ -88,5 +99,8 @@ fn document(path: &Path, lang: Lang) -> Result<Scenario, Failure> {
     }
     let scenario =
         if is_script(path) { crate::course::scenario_of(&text, lang) } else { survive::from_json(&text) };
-    scenario.map_err(|refusal| Failure::refused(&name, &refusal, lang))
+    scenario.map_err(|refusal| {
+        misplaced(path, &text, &Content::RUNS, lang)
+            .unwrap_or_else(|| Failure::refused(&name, &refusal, lang))
+    })
 }

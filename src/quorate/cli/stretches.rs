@@ -1,6 +1,7 @@
 //! `quorate sweep --stretches`: prints the stretches of a range in which the run ends alike.
 
 use super::Failure;
+use super::interrupt::Interrupt;
 use super::progress::Ticker;
 use crate::model::{Lang, NodeId, said};
 use crate::scenario::{Parameter, Scenario};
@@ -29,6 +30,7 @@ struct Line<'a> {
 pub(super) fn print(
     scenario: &Scenario,
     vary: &[String],
+    interrupt: &Interrupt,
     lang: Lang,
     out: &mut impl Write,
 ) -> Result<(), Failure> {
@@ -63,7 +65,7 @@ pub(super) fn print(
         ))
     })?;
     let mut ticker = Ticker::start();
-    while search.advance() {
+    while search.advance() && !interrupt.is_caught() {
         ticker.tick(|| format!("{:.0} %", search.progress() * 100.0));
     }
     for stretch in search.stretches() {

@@ -1,5 +1,6 @@
 //! `quorate survive`: what a real cluster survives.
 
+use super::recognise::{Content, misplaced, refuse_named};
 use super::{BROKEN, Failure, complain, input, unless_gone};
 use crate::model::{Lang, said};
 use crate::scenario::{self, Refusal};
@@ -86,7 +87,10 @@ impl FromArgMatches for Steps {
 /// Prints the answer, and gives the exit code.
 pub(crate) fn answer(options: Options, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
     let refused = |refusal: Refusal| Failure::refused(&input::name(&options.file), &refusal, lang);
-    let Imported { mut cluster, notes, .. } = import(&text_of(&options.file, lang)?).map_err(refused)?;
+    let text = text_of(&options.file, lang)?;
+    let Imported { mut cluster, notes, .. } = import(&text).map_err(|refusal| {
+        misplaced(&options.file, &text, &[Content::Cluster], lang).unwrap_or_else(|| refused(refusal))
+    })?;
     notes.iter().for_each(|note| complain(&note.get(lang)));
     options
         .site
@@ -125,6 +129,7 @@ fn text_of(file: &Path, lang: Lang) -> Result<String, Failure> {
     if let Some(ready) = READY.iter().find(|ready| file == Path::new(ready.id) && !file.is_file()) {
         return Ok(ready.document.to_owned());
     }
+    refuse_named(file, lang)?;
     let name = input::name(file);
     if file != Path::new("-") && matches!(file.try_exists(), Ok(false)) {
         let list = READY.iter().map(|ready| ready.id).collect::<Vec<_>>().join(lang.marks().list);

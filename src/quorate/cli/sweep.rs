@@ -1,6 +1,7 @@
 //! `quorate sweep`: runs a scenario with many values of its fields, on all cores or as part of an array job.
 
 use super::find::shard;
+use super::interrupt::Interrupt;
 use super::progress::SAY_EVERY;
 use super::{BROKEN, Failure, complain, input, source, stretches, table, unless_gone};
 use crate::ask::csv;
@@ -45,6 +46,8 @@ With --stretches, one time of a fault, one weight or one threshold is varied ove
 values with which the run ends alike: its first and last value, its outcome, and what happens, briefly and in full. There \
 are at most six; if there would be more, those far from the scenario's own value are joined and marked as mixed. Up to \
 1,000 values are tried, or COUNT, before the borders between them are sought.
+
+Ctrl-C stops the sweep and prints the runs so far, with the exit code 130. A second Ctrl-C ends it at once.
 
 Examples:
   quorate sweep raft/in-both --vary 'faults[1]=280..340' --stretches
@@ -93,7 +96,7 @@ pub(crate) struct Arguments {
     #[arg(long, conflicts_with = "lines")]
     csv: bool,
     /// Print the stretches of a range in which the run ends alike, as a JSON object each.
-    #[arg(long, conflicts_with_all = ["draw", "seeds", "to", "claim", "mean", "shard", "lines", "csv", "merge"])]
+    #[arg(long, conflicts_with_all = ["draw", "seeds", "to", "claim", "mean", "shard", "csv", "merge"])]
     stretches: bool,
     /// Read the lines of one or more shards, and print their table.
     #[arg(long, value_name = "FILE", num_args = 1.., conflicts_with_all = ["scenario", "vary", "draw", "seeds", "to", "claim", "lines"])]
@@ -103,6 +106,32 @@ pub(crate) struct Arguments {
 impl Arguments {
     /// Carries out the sweep, or merges others, and prints the result.
     pub(crate) fn execute(&self, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
+        let Some(name) = &self.scenario else { return self.summarise(None, lang, out) };
+        let (scenario, _) = source::scenario(name, lang)?;
+        let interrupt = Interrupt::catch_once()?;
+        let done = if self.stretches {
+            stretches::print(&scenario, &self.vary, &interrupt, lang, out).map(|()| 0)
+        } else {
+            self.summarise(Some((name, &scenario, &interrupt)), lang, out)
+        };
+        let Some(code) = interrupt.exit_code() else { return done };
+        match done {
+            // Ctrl-C also ends the reader of a pipe, which must not turn this into a success.
+            Err(Failure::Output(error)) => unless_gone(Err(error))?,
+            Err(failure @ Failure::Input(_)) => return Err(failure),
+            Ok(_) => unless_gone(out.flush())?,
+        }
+        complain(&said!(lang, "interrupted; the result is incomplete, and has only the runs so far."));
+        Ok(code)
+    }
+
+    /// Prints the runs of a named scenario, or else those of the files to merge.
+    fn summarise(
+        &self,
+        swept: Option<(&str, &Scenario, &Interrupt)>,
+        lang: Lang,
+        out: &mut impl Write,
+    ) -> Result<u8, Failure> {
         let (mut lines, mut published) = (Vec::new(), Vec::new());
         let mut all = 0;
         for file in &self.merge {
@@ -110,15 +139,11 @@ impl Arguments {
         }
         let merged = lines.iter().map(|line| line.sample.point).collect::<BTreeSet<_>>().len() as u64;
         let mut is_broken = lines.iter().any(|line| line.sample.broken == Some(true));
-        if let Some(name) = &self.scenario {
-            let (scenario, _) = source::scenario(name, lang)?;
-            if self.stretches {
-                return stretches::print(&scenario, &self.vary, lang, out).map(|()| 0);
-            }
-            let prepared = self.overrides(&scenario, lang)?.apply(&scenario);
+        if let Some((name, scenario, interrupt)) = swept {
+            let prepared = self.overrides(scenario, lang)?.apply(scenario);
             let sweep;
             (sweep, published) = prepared.map_err(|refusal| Failure::refused(name, &refusal, lang))?;
-            self.carry_out(&sweep, lang, |measured| {
+            self.carry_out(&sweep, interrupt, lang, |measured| {
                 let line = Line::new(measured, &sweep);
                 is_broken |= line.sample.broken == Some(true);
                 if self.lines {
@@ -194,6 +219,7 @@ impl Arguments {
     fn carry_out(
         &self,
         sweep: &Sweep,
+        interrupt: &Interrupt,
         lang: Lang,
         mut take: impl FnMut((Sample, Verdict)) -> Result<(), Failure>,
     ) -> Result<(), Failure> {
@@ -206,7 +232,7 @@ impl Arguments {
             for _ in 0..cores {
                 let (sender, next) = (sender.clone(), &next);
                 thread::Builder::new().stack_size(THREAD_STACK_BYTES).spawn_scoped(scope, move || {
-                    loop {
+                    while !interrupt.is_caught() {
                         let number = next.fetch_add(1, Ordering::Relaxed);
                         // Nobody receives any more once something has failed.
                         if number >= count

@@ -23,10 +23,15 @@ pub(crate) fn escaped(text: &str) -> Cow<'_, str> {
     Cow::Owned(shown)
 }
 
-/// Parses the arguments of the process, or exits with `clap`'s message, in which they are escaped.
+/// Parses the arguments of a program that extends [`command`](super::command), with help and options as in `quorate`.
 #[doc(hidden)]
 #[must_use]
 pub fn arguments(command: clap::Command) -> clap::ArgMatches {
+    parsed(super::help::arranged(command))
+}
+
+/// Parses the arguments of the process, or exits with `clap`'s message, in which they are escaped.
+pub(super) fn parsed(command: clap::Command) -> clap::ArgMatches {
     command.clone().try_get_matches().unwrap_or_else(|error| {
         // A finished message no longer tells its own colours from an argument's, so it is made again.
         let shown = std::env::args_os().map(|word| escaped(&word.to_string_lossy()).replace('\n', "\\u000a"));

@@ -3,6 +3,7 @@
 use super::folder::{self, Kind};
 use super::pages::opened::{Wrong, explained, place_in, refused, scenario};
 use super::pages::{Format, Run, Source, Text};
+use super::recognise::{Content, misplaced};
 use super::{BAD_INPUT, BROKEN, Failure, complain, input, skipped, source, unless_gone, violated};
 use crate::model::{Lang, said};
 use crate::scenario::{DOCUMENT_MAX, Kept, Scenario, find, gallery, replay_with};
@@ -112,11 +113,18 @@ impl<W: Write> Verifier<'_, W> {
             }
             return Ok(());
         }
-        if find(word).is_none() && path.is_file() && !source::is_script(path) {
+        let is_file = find(word).is_none() && path.is_file();
+        if is_file && !source::is_script(path) {
             return self.document(path);
         }
         match source::scenario(word, self.lang) {
-            Ok((scenario, _)) => self.hold(&scenario, |_| word.to_owned())?,
+            Ok((scenario, _)) => {
+                if is_file {
+                    // Its one run says little about the code.
+                    complain(&Content::Script.refusal(word, self.lang));
+                }
+                self.hold(&scenario, |_| word.to_owned())?;
+            }
             Err(failure) => self.give_up(word.to_owned(), &failure),
         }
         Ok(())
@@ -138,14 +146,24 @@ impl<W: Write> Verifier<'_, W> {
             }
         };
         self.tally.files += 1;
-        match crate::survive::from_json(&text) {
+        let read = crate::survive::from_json(&text);
+        if read.is_ok() && crate::survive::is_cluster(&text) {
+            // It opens as a run without claims, which always passes.
+            complain(&Content::Cluster.refusal(&name, self.lang));
+        }
+        match read {
             Ok(scenario) => self.hold(&scenario, |field| match field {
                 Some(field) => format!("{name}:{}", position(&text, place_in(&text, field)).0),
                 None => name.clone(),
             }),
             Err(refusal) => {
-                let wrong = explained(&Text::from(text.as_str()), &refusal, self.lang);
-                self.wrong(path, &text, &wrong);
+                let own = [Content::Scenario, Content::Lesson, Content::Cluster];
+                match misplaced(path, &text, &own, self.lang) {
+                    Some(failure) => self.refuse(&failure),
+                    None => {
+                        self.wrong(path, &text, &explained(&Text::from(text.as_str()), &refusal, self.lang))
+                    }
+                }
                 self.tally.unchecked.push(name);
                 Ok(())
             }

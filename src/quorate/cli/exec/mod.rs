@@ -8,7 +8,6 @@ mod conditions;
 mod defect;
 mod disks;
 mod group;
-mod interrupt;
 mod nemesis;
 mod network;
 mod node;
@@ -22,12 +21,12 @@ mod services;
 mod wire;
 mod workload;
 
+use super::interrupt::Interrupt;
 use super::readable::Output;
 use super::{Failure, complain};
 use crate::model::{Lang, NODES_MAX, said};
 use clap::{Args, ValueEnum, value_parser};
 use conditions::Conditions;
-use interrupt::Interrupt;
 use process::Launcher;
 use router::Router;
 use std::ffi::OsString;
@@ -129,13 +128,14 @@ pub(super) fn exec(options: &Options, lang: Lang, out: &mut impl Write) -> Resul
         ));
         router.run(&lines, &interrupt)?
     };
-    let signal = interrupt.release();
+    let interrupted = interrupt.exit_code();
+    drop(interrupt);
     if let Some(recording) = &run.recording {
         output::write(&options.out, recording, lang)?;
     }
-    let code = if let Some(signal) = signal {
+    let code = if let Some(code) = interrupted {
         complain(&said!(lang, "interrupted; all nodes are stopped."));
-        128 + signal
+        code
     } else {
         report::print(&run, &conditions, options, lang, out)?
     };

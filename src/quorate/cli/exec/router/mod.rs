@@ -7,7 +7,6 @@ mod requests;
 use super::clients::{Clients, Request};
 use super::conditions::Conditions;
 use super::defect::Defect;
-use super::interrupt::Interrupt;
 use super::network::Network;
 use super::node::{GRACE, Node};
 use super::process::{LINES_WAITING_MAX, Launcher, Printed};
@@ -17,6 +16,7 @@ use super::services::Services;
 use super::wire::Completion;
 use super::workload::Workload;
 use crate::cli::Failure;
+use crate::cli::interrupt::Interrupt;
 use crate::cli::progress::Ticker;
 use crate::model::{Lang, NodeId, Span, Time, said};
 use messages::Packet;
@@ -135,7 +135,7 @@ impl<'a> Router<'a> {
 
     fn route(&mut self, lines: &Receiver<Printed>, interrupt: &Interrupt) -> Result<(), Abort> {
         let (mut ticker, mut polled) = (Ticker::start(), Instant::now());
-        while interrupt.signal().is_none() && !self.is_over() && !self.workload.has_read_set {
+        while !interrupt.is_caught() && !self.is_over() && !self.workload.has_read_set {
             let first = lines.recv_timeout(self.idle_time());
             for printed in first.into_iter().chain(lines.try_iter().take(LINES_WAITING_MAX)) {
                 let id = printed.node;

@@ -1,0 +1,92 @@
+//! Arranges a program's command line for people: subcommands in groups, and one spelling for like options.
+//!
+//! [`command`](super::command) has neither: a fixed list would hide the subcommands that another program adds, and a new
+//! spelling could collide with one of its options.
+
+use clap::{Arg, Command};
+use std::fmt::Write;
+
+/// The subcommands by what one wants to do, first things first. A program need not have them all.
+const GROUPS: [(&str, &[&str]); 6] = [
+    ("Watch a run", &["serve", "list", "tell", "run"]),
+    ("Put a scenario to the test", &["verify", "find", "sweep", "compare", "explore"]),
+    ("Examine a real system", &["survive", "quorum", "check", "exec"]),
+    ("Learn and teach", &["exercise", "test", "grade"]),
+    ("Share a run", &["link", "unlink", "render", "site", "build"]),
+    ("Build your own", &["new", "protocols", "schema"]),
+];
+
+/// The finished command of a program, with its help in groups and its options spelled alike.
+pub(super) fn arranged(command: Command) -> Command {
+    let has_grade = command.find_subcommand("grade").is_some();
+    let command = command.mut_subcommands(|subcommand| {
+        let name = subcommand.get_name().to_owned();
+        subcommand.mut_args(|option| spelled(&name, option, has_grade))
+    });
+    let (groups, style) = (groups(&command), *command.get_styles().get_header());
+    command.help_template(format!(
+        "{{about-with-newline}}\n{{usage-heading}} {{usage}}\n\n{groups}{style}Options:{style:#}\n{{options}}{{after-help}}"
+    ))
+}
+
+/// `-o` and `--out` name the file that a subcommand makes, and `--json` prints its result as JSON.
+fn spelled(subcommand: &str, option: Arg, has_grade: bool) -> Arg {
+    match (subcommand, option.get_long().unwrap_or_default()) {
+        (_, "out") => option.short('o'),
+        ("render", "output") => option.long("out").alias("output"),
+        ("sweep", "lines") => option.visible_alias("json"),
+        ("verify", "links" | "csv" | "table") => option.hide(has_grade),
+        _ => option,
+    }
+}
+
+/// The list of subcommands. Those of no group come last.
+fn groups(command: &Command) -> String {
+    let line = |own: &Command| (own.get_name().to_owned(), own.get_about().unwrap_or_default().to_string());
+    let grouped = GROUPS.map(|(heading, names)| {
+        (heading, names.iter().filter_map(|name| command.find_subcommand(name)).map(line).collect::<Vec<_>>())
+    });
+    let is_grouped = |own: &Command| GROUPS.iter().any(|(_, names)| names.contains(&own.get_name()));
+    let others = command.get_subcommands().filter(|own| !is_grouped(own)).map(line);
+    let help = ("help".to_owned(), "Print the options and examples of a subcommand".to_owned());
+    let width = command.get_subcommands().map(|own| own.get_name().len()).max().unwrap_or(0);
+    let (header, literal) = (command.get_styles().get_header(), command.get_styles().get_literal());
+    let mut text = String::new();
+    for (heading, lines) in grouped.into_iter().chain([("Other", others.chain([help]).collect())]) {
+        if lines.is_empty() {
+            continue;
+        }
+        // Writing to a String cannot fail.
+        let _ = writeln!(text, "{header}{heading}:{header:#}");
+        for (name, about) in lines {
+            let _ = writeln!(text, "  {literal}{name:width$}{literal:#}  {about}");
+        }
+        text.push('\n');
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cli::command;
+
+    #[test]
+    fn another_program_keeps_its_names_and_finds_them_in_the_help() {
+        let own = Arg::new("own").short('o');
+        let mut other = command()
+            .subcommand(Command::new("grade").about("Mark essays").arg(own.clone()))
+            .mut_subcommand("find", |find| find.arg(own));
+        other.clone().debug_assert();
+        assert!(other.render_help().to_string().contains("Mark essays"));
+    }
+
+    #[test]
+    fn groups_list_what_a_program_has() {
+        let mut kit = arranged(command().subcommand(Command::new("dance").about("Move")));
+        let help = kit.render_help().to_string();
+        assert!(help.contains("Other:\n  dance ") && !help.contains("Learn and teach"), "{help}");
+        let verify = kit.find_subcommand_mut("verify").expect("a subcommand").render_help().to_string();
+        assert!(verify.contains("--links"), "it has no other way to grade: {verify}");
+    }
+}
