@@ -403,6 +403,7 @@ fn values_stand_in_one_another_so_deep_and_no_deeper() {
 }
 
 #[test]
+#[ignore = "slow: runs with `cargo xtask test --full`"]
 fn more_than_a_million_operations_are_too_many() {
     let one = "[0 :invoke :read]\n[0 :ok :read]\n";
     let most = one.repeat(OPERATIONS_MAX);

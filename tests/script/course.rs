@@ -315,6 +315,7 @@ fn a_forgotten_vote_is_told_step_by_step_and_the_solution_mends_its_run() {
 }
 
 #[test]
+#[ignore = "slow: runs with `cargo xtask test --full`"]
 fn code_without_an_exercise_is_tested_around_its_scenario() {
     let example = example(Lang::En);
     assert_passes(&example);

@@ -111,6 +111,7 @@ fn observed(source: &str) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow: runs with `cargo xtask test --full`"]
 fn a_script_runs_as_if_its_whole_disk_were_written_in_every_step() {
     let rare = [""; 12].iter().chain(OF_ENTRIES).chain(REFUSED);
     for (seed, rare) in rare.flat_map(|rare| [rare; 2]).enumerate() {

@@ -171,6 +171,7 @@ fn class_with(bobs: &str) -> (Scenario, String) {
 }
 
 #[test]
+#[ignore = "slow: runs with `cargo xtask test --full`"]
 fn a_stuck_built_in_leaves_one_attempt_undecided_and_the_class_is_graded() {
     let (lesson, list) = class_with("export const start = () => Array(99).fill(Array(4e9)).flat()");
     let files = [("lesson.json", &*to_json(&lesson)), ("class.csv", &list)];

@@ -318,6 +318,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow: runs with `cargo xtask test --full`"]
     fn what_is_the_users_stays() {
         for (_, scenario) in gallery() {
             let schedules = Schedules::new(scenario, 0);

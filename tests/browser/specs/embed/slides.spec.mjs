@@ -149,7 +149,7 @@ test("with `keys=host`, a clicker's keys reach the page, and a control keeps its
   await expect.poll(() => page.evaluate(() => window.keys.slice(3))).toEqual(["PageUp"]);
 });
 
-test("a missing file is reported as missing, on a server and on disk", async ({ page, show, folder, complaints }) => {
+test("a missing file is reported as missing, on a server and on disk", { tag: "@full" }, async ({ page, show, folder, complaints }) => {
   const runs = `<quorate-run load="now" src="gone.json"></quorate-run><quorate-run load="now" scenario="raft/in-both"></quorate-run>`;
   copyQuorate(folder, ["embed.js"]);
   await show(runs, { script: "quorate/embed.js" });

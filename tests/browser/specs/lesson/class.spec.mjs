@@ -70,7 +70,7 @@ async function saved(page, name) {
   return readFileSync(await download.path());
 }
 
-test("a class's links become a table of grades", async ({ page, visitor }) => {
+test("a class's links become a table of grades", { tag: "@full" }, async ({ page, visitor }) => {
   const link = await handOut(page, { varies: true });
   expect(documentOf(link).story[2]).toEqual({ say: "Let nobody lead.", goal: LESSON.story[2].goal, solution: { weights: null } });
   await check(page, "handing out", "dialog");

@@ -79,7 +79,7 @@ test("who wants the original's words for a copy can have them", { tag: "@full" }
   await expect(page).toHaveTitle(/\(your variant\)/);
 });
 
-test("a teacher writes a lesson beside the run, tries it and shares it", async ({ page, visitor }) => {
+test("a teacher writes a lesson beside the run, tries it and shares it", { tag: "@full" }, async ({ page, visitor }) => {
   const trace = await open(page, PLAIN);
   await write(page);
   await field(page, "Title").fill("Who leads?");

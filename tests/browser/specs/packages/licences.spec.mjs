@@ -11,7 +11,7 @@ import { open, tool } from "../../support/steps.mjs";
 const FORMS = { "the page": "./", "the one file": pathToFileURL(join(DIST, "quorate.html")).href };
 
 for (const [form, address] of Object.entries(FORMS)) {
-  test(`the help of ${form} leads to the licences`, async ({ page }) => {
+  test(`the help of ${form} leads to the licences`, { tag: "@full" }, async ({ page }) => {
     await open(page, address);
     await tool(page, "Keyboard shortcuts");
     const opened = page.context().waitForEvent("page");

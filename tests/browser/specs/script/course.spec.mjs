@@ -71,7 +71,7 @@ test("an exercise opens on a quiet screen, with the interface at hand and the de
   await expect(page.locator("html")).toHaveAttribute("data-open", "workbench");
 });
 
-test("a draft outlasts other exercises, the solution, a link and a reset", async ({ page }) => {
+test("a draft outlasts other exercises, the solution, a link and a reset", { tag: "@full" }, async ({ page }) => {
   await page.goto("./#scenario=raft/leader-crash&open=workbench");
   await gallery(page, /^1\. /);
   await sign(page, "register", "// mine");
@@ -98,7 +98,7 @@ test("a draft outlasts other exercises, the solution, a link and a reset", async
   expect(await saved(page)).toContain("// mine");
 });
 
-test("a solution that was begun from the skeleton's link is kept, and only it is marked", { tag: "@heavy" }, async ({ page }) => {
+test("a solution that was begun from the skeleton's link is kept, and only it is marked", { tag: ["@full", "@heavy"] }, async ({ page }) => {
   await open(page, "./#scenario=script/register-solved");
   const right = `// solved\n${await saved(page)}`;
   await page.goto("./#scenario=script/register");
@@ -127,7 +127,7 @@ test("a solution that was begun from the skeleton's link is kept, and only it is
   expect(await saved(page)).toBe(right);
 });
 
-test("two tabs keep the code of both", async ({ page, context }) => {
+test("two tabs keep the code of both", { tag: "@full" }, async ({ page, context }) => {
   const other = await context.newPage();
   for (const tab of [page, other]) await open(tab, "./#scenario=script/register");
   for (const round of [1, 2]) {
@@ -160,7 +160,7 @@ test("a test shows its progress, and can be cancelled", async ({ page }) => {
   await expect.poll(() => page.workers().length).toBe(0);
 });
 
-test("an exercise is given to a class, handed in, and graded by its test", { tag: "@heavy" }, async ({ page, visitor }) => {
+test("an exercise is given to a class, handed in, and graded by its test", { tag: ["@full", "@heavy"] }, async ({ page, visitor }) => {
   const dialog = (page) => page.getByRole("dialog");
   await open(page, "./#scenario=script/register-solved");
   const right = `// mine\n${await saved(page)}`;

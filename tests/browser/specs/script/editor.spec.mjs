@@ -75,7 +75,7 @@ test("the keyboard completes, fires no shortcut, and leaves the editor", async (
   await expect(editor(page)).not.toBeFocused();
 });
 
-test("code is kept for the next visit, and travels as a link and as a file", async ({ page, visitor }) => {
+test("code is kept for the next visit, and travels as a link and as a file", { tag: "@full" }, async ({ page, visitor }) => {
   await open(page, `./${LINK}`);
   await sign(page, "own", "// mine");
   await expect.poll(async () => String((await kept(page))?.script)).toContain("// mine");
@@ -96,7 +96,7 @@ test("code is kept for the next visit, and travels as a link and as a file", asy
   await expect(panel(other).getByRole("status")).toBeEmpty();
 });
 
-test("the interpreter is fetched when it is wanted, and one sentence says if it cannot be", async ({ page, complaints }) => {
+test("the interpreter is fetched when it is wanted, and one sentence says if it cannot be", { tag: "@full" }, async ({ page, complaints }) => {
   const asked = [];
   await page.route(INTERPRETER, (route) => (asked.push(route.request().url()), route.abort()));
   const before = await open(page);
@@ -118,7 +118,7 @@ test("an embed gives the same run, and keeps to its edits", async ({ page }) => 
   await expect(editor(page)).toHaveAttribute("aria-readonly", "true");
 });
 
-test("a lesson's goal is reached in the editor, and graded by a page that has run no script yet", async ({ page, visitor }) => {
+test("a lesson's goal is reached in the editor, and graded by a page that has run no script yet", { tag: "@full" }, async ({ page, visitor }) => {
   const script = 'export const start = (node) => node.show({ role: "leader", term: +node.me[1] });';
   const story = [{ say: "Lead.", goal: [{ role: "leader" }, "clean"], solution: { script } }];
   await page.goto(`./${linkTo({ ...DOCUMENT, story })}&goal=0`);
@@ -143,7 +143,7 @@ test("the worker compares a script with other protocols", async ({ page }) => {
 });
 
 for (const [width, colorScheme, locale] of [[390, "light", "zh-CN"], [1024, "dark", "en-GB"]]) {
-  test(`the editor fits and is accessible at ${width} px, ${colorScheme}`, async ({ visitor }) => {
+  test(`the editor fits and is accessible at ${width} px, ${colorScheme}`, { tag: "@full" }, async ({ visitor }) => {
     const page = await visitor({ viewport: { width, height: 800 }, colorScheme, locale });
     for (const mode of ["workbench", "watch"]) {
       await page.goto(`./#scenario=script/election-solved&t=400&open=${mode}`);

@@ -57,7 +57,7 @@ test("the page and the command give the same trace", { tag: "@full" }, async ({ 
   }
 });
 
-test("the one file runs and tests a script from a disk", { tag: "@heavy" }, async ({ page }) => {
+test("the one file runs and tests a script from a disk", { tag: ["@full", "@heavy"] }, async ({ page }) => {
   const trace = await open(page, `./${SOLVED}`);
   expect(await open(page, pathToFileURL(join(DIST, "quorate.html")).href + SOLVED)).toBe(trace);
   await passTest(page);

@@ -5,7 +5,7 @@ import { alert, inspector, linkTo, open, tab, traceAfter, weigh } from "../../su
 
 const run = (scenario) => `./${linkTo({ version: 1, protocol: "raft", ...scenario })}`;
 
-test("a large run gets one notice, which does not come back with every change", async ({ page }) => {
+test("a large run gets one notice, which does not come back with every change", { tag: "@full" }, async ({ page }) => {
   const before = await open(page, run({ duration: 15_000, clients: [{ every: 1 }] }));
   await expect(alert(page)).toContainText("This is a large run");
   await expect(alert(page).locator(".toast")).toHaveCount(1);

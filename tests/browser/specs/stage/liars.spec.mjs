@@ -26,7 +26,7 @@ test("a node gets a twin, which crashes alone and is kept in the address", async
   expect(await traceAfter(page, crashed)).toBe(honest);
 });
 
-test("a stake is dragged until it can fork, and a search opens the fork with its evidence", async ({ page }) => {
+test("a stake is dragged until it can fork, and a search opens the fork with its evidence", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=tendermint/stakes&open=workbench");
   await unfoldWeights(page);
   const thirds = verdict(page).filter({ hasText: "fork the log" });
