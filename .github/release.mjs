@@ -54,6 +54,7 @@ function page() {
   if (!["index.html", "embed.js", "licences.txt"].every((name) => existsSync(join(built, name)))) {
     fail(`There is no built page in ${built}: run \`cargo xtask build\`, or name another folder in QUORATE_PAGE.`);
   }
+  if (existsSync(join(built, "quick.txt"))) console.error(`Warning: the page in ${built} is not optimised: \`cargo xtask build\` makes that one.`);
   const folder = fresh("page");
   copyPage(built, folder);
   // Without the variable, the tar of macOS adds a file of attributes for each file.
@@ -82,7 +83,7 @@ function crates() {
   }
   // A reader of crates.io has no clone.
   const linked = (text) => text.replace(/^# Quorate\n/, `$&\n[Open the playground](${homepage()})\n`);
-  edit("README.md", (text) => linked(text).replace("cargo install --path .", "cargo install quorate"));
+  edit("README.md", (text) => linked(text).replace("cargo install --locked --path .", "cargo install quorate"));
 
   if (!published.find(({ name }) => name === "quorate").features.default.includes("page")) {
     fail("Cargo.toml: expected a line `default = […]`, to add the feature `page` to.");

@@ -174,9 +174,7 @@ fn a_class_is_graded_in_a_line_a_person() {
     );
     let class = file("class.csv", &class);
     let graded = ran(&["grade", id, &class]);
-    for spelling in ["verify", "grade"] {
-        assert_eq!(ran(&[spelling, id, "--links", &class]), graded);
-    }
+    assert_eq!(ran(&["verify", id, "--links", &class]), graded);
     assert_eq!((out(&graded).as_str(), code(&graded)), ("✓✓· Doe, \"Jo\"\n??? Anna\n··· 6\n??? Bo\n", 2));
     let said = err(&graded);
     assert!(said.contains("class.csv:4: Anna: “hello” is not a link to a scenario.\n"), "{said}");

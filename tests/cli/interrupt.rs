@@ -48,7 +48,7 @@ fn interrupted(child: Child) -> String {
 fn ended(child: Child) -> String {
     let output = child.wait_with_output().expect("the command ends");
     let errors = String::from_utf8_lossy(&output.stderr);
-    assert_eq!(output.status.code(), Some(130), "{errors}");
+    assert_eq!(output.status.signal(), Some(2), "a shell's loop stops only then: {errors}");
     assert!(errors.contains("interrupted") && errors.contains("incomplete"), "{errors}");
     String::from_utf8(output.stdout).expect("UTF-8")
 }
@@ -104,6 +104,17 @@ fn a_reader_that_ctrl_c_has_ended_does_not_make_it_a_pass() {
         sleep(POLL);
         drop(reader);
         ended(child);
+    }
+}
+
+#[test]
+fn the_result_goes_to_standard_error_if_ctrl_c_has_ended_the_reader() {
+    for (line, result) in [(FIND, r#""interrupted":true"#), (SWEEP, "runs  lost")] {
+        let mut child = started(line, Stdio::piped());
+        drop(child.stdout.take());
+        press_ctrl_c(&child);
+        let errors = child.wait_with_output().expect("the command ends").stderr;
+        assert!(String::from_utf8_lossy(&errors).contains(result), "{line}");
     }
 }
 

@@ -90,6 +90,7 @@ fn a_file_of_another_kind_gets_one_sentence_with_its_subcommand() {
         ("history.edn", "{:process 0, :type :invoke, :f :read, :value nil}\n", "check", all.clone()),
         ("history.jsonl", r#"{"process": 0, "type": "invoke", "f": "read"}"#, "check", all.clone()),
         ("history.txt", "0 :invoke :read nil\n0 :ok :read 2\n", "check", all.clone()),
+        ("node.py", "import sys\n", "exec", all.clone()),
         ("votes.json", r#"{"majority": {"n": 5}}"#, "quorum", all.clone()),
         ("page.md", "# Raft\n\n```quorate\nraft/leader-crash\n```\n", "verify", all.clone()),
         ("class.csv", "name,link\nAnna,https://example.org/#s=1.abc\n", "grade", all.clone()),
@@ -150,6 +151,14 @@ fn quorum_analyses_a_scenario_with_its_weights_rule_and_names() {
     assert_eq!(named.len(), raft.spec().must_meet.len());
     let linked = answers(&quorate::scenario::to_link(raft, None));
     assert_eq!(linked[0]["min_write_quorums"], named[0]["min_write_quorums"]);
+    for (name, exit, remark) in [
+        ("version-store/siblings", 2, "each key has its own replicas"),
+        ("vote/counts-heads", 0, "a flaw is on"),
+        ("primary-backup/split-brain", 0, "does not promise that these quorums meet"),
+    ] {
+        let (code, _, errors) = ran(&here, &format!("quorum {name}"));
+        assert!(code == exit && errors.contains(remark), "{name}: {errors}");
+    }
     let (code, _, errors) = ran(&here, "quorum broken");
     assert!(code == 2 && errors.contains("weights") && !errors.contains("expected one of"), "{errors}");
 }

@@ -1,4 +1,4 @@
-"""The build backend (PEP 517): maturin's, after the page and the licences are made that the command carries.
+"""The build backend (PEP 517): maturin's, after packing the page and the licences that the command carries.
 
 A checkout makes both anew for each build, from the page that `QUORATE_PAGE` names or else from its own. A source
 distribution contains them. The environment is passed on as it is, with Cargo's variables.
@@ -35,7 +35,7 @@ def _check_tools() -> None:
 
 def _run(*command: str) -> None:
     if code := subprocess.run(command).returncode:
-        sys.exit(f"Quorate's page was not packed: `{' '.join(command)}` failed with exit code {code}, as told above.")
+        sys.exit(f"Quorate's page was not packed: `{' '.join(command)}` failed with exit code {code}; see above.")
 
 
 def _pack_page() -> None:

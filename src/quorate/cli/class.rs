@@ -12,6 +12,8 @@ use std::path::{Path, PathBuf};
 /// The arguments of `quorate grade`.
 #[derive(Args)]
 #[command(after_help = "\
+Prints a line for each person, with a mark for each goal: ✓ reached, · not reached, ? no link could be graded.
+
 Examples:
   quorate grade primary-backup/split-brain class.csv
   quorate grade lesson.json class.csv --table > grades.csv")]
@@ -20,11 +22,7 @@ pub(super) struct Options {
     lesson: String,
     /// The answers: a name and links on each line, or a table as a spreadsheet or a form exports it; `-` for standard
     /// input.
-    #[arg(required_unless_present = "links")]
-    file: Option<PathBuf>,
-    /// The same, as `verify` spells it.
-    #[arg(long, hide = true, conflicts_with = "file")]
-    links: Option<PathBuf>,
+    file: PathBuf,
     /// Print the grades as CSV: the name, then 1 or 0 for each goal.
     #[arg(long)]
     csv: bool,
@@ -35,8 +33,7 @@ pub(super) struct Options {
 
 impl Options {
     pub(super) fn execute(self, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
-        let file = self.file.or(self.links).unwrap_or_default();
-        grade(&self.lesson, &file, Format::of(self.csv, self.table), lang, out)
+        grade(&self.lesson, &self.file, Format::of(self.csv, self.table), lang, out)
     }
 }
 
@@ -80,7 +77,7 @@ pub(crate) fn grade(
     let (list, text) = (input::name(file), input::whole(file, lang)?);
     let grades = Grading::new(lesson, &list, &text).map(Grading::finish);
     if !grades.as_ref().is_ok_and(|grades| grades.people.iter().any(|person| person.is_graded))
-        && let Some(refusal) = misplaced(file, &text, &[Content::Links], lang)
+        && let Some(refusal) = misplaced(file, &text, &[Content::Link, Content::Links], lang)
     {
         return Err(refusal);
     }

@@ -125,6 +125,7 @@ impl Find {
         let (begun, mut ticker) = (Instant::now(), Ticker::start());
         let mut finding = Finding::new(&scenario, query);
         let interrupt = Interrupt::catch_once()?;
+        let out = &mut interrupt.rescuing(out);
         while finding.search(SLICE, || begun.elapsed()) && !interrupt.is_caught() {
             ticker.tick(|| progress(finding.finder(), begun.elapsed(), lang));
         }
@@ -141,13 +142,13 @@ impl Find {
             write_file(self.out.as_deref(), || scenario::to_json_pretty(&found.scenario))?;
             write_file(self.test.as_deref(), || as_test(&found.scenario))?;
         }
-        let (mut report, interrupted) = (finding.report(), interrupt.exit_code());
-        if interrupted.is_some() {
+        let (mut report, interrupted) = (finding.report(), interrupt.is_caught());
+        if interrupted {
             report["interrupted"] = true.into();
         }
         // The exit code matters even if nobody reads the output.
         unless_gone(self.output.print(&report, readable::search, lang, out).and_then(|()| out.flush()))?;
-        if let Some(code) = interrupted {
+        if interrupted {
             complain(&match finding.failure() {
                 Some(_) => said!(lang, "interrupted; the failure may not be the simplest one."),
                 None => said!(
@@ -156,7 +157,7 @@ impl Find {
                     tried = finding.finder().tried()
                 ),
             });
-            return Ok(code);
+            return Ok(interrupt.pass_on());
         }
         Ok(if finding.failure().is_some() { BROKEN } else { 0 })
     }

@@ -136,7 +136,7 @@ enum Command {
         /// A scenario file or a recording, `-` for standard input, the name of a gallery scenario, or a link.
         scenario: String,
     },
-    /// Replay scenarios, or the runs embedded in pages of docs, and confirm what they claim.
+    /// Replay scenarios, or the runs embedded in documentation, and confirm what they claim.
     ///
     /// Prints a line for each broken claim, and a line for each scenario without any. The exit code is 1 if a
     /// claim is broken, or a script has an error that no claim expects. Any other violated property that no claim

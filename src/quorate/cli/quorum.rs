@@ -32,7 +32,7 @@ pub(crate) const HELP: &str = r#"Systems:
 
 A threshold, weighted or majority system has up to 1,000 nodes, any other up to 101. Votes go up to 2^60; write them and their thresholds in plain digits, above 2^53 best as strings. Nothing is estimated: a field that is too costly to compute is listed under "left_out", with the reason.
 
-The rule "dual", the default, means all sets that meet every quorum of the other side.
+The rule "dual", the default of "expr", means all sets that meet every quorum of the other side.
 
 Optional fields beside the system:
   "node_params": {"a": {"read_capacity": 4000, "write_capacity": 1000, "latency_ms": 20}}
@@ -135,6 +135,15 @@ fn of_scenario(
     lang: Lang,
     out: &mut impl Write,
 ) -> Result<u8, Failure> {
+    if let Some(why) = crate::survive::lacks_run(scenario) {
+        return Err(Failure::Input(format!("{name}: {}", why.get(lang))));
+    } else if scenario.has_copies() {
+        return Err(Failure::Input(said!(
+            lang,
+            "{name}: each key has its own replicas and quorums; ask about those as a `threshold` or `weighted` system.",
+            name
+        )));
+    }
     let (spec, names) = (scenario.spec(), scenario.names(lang));
     let Some(last) = spec.phases.len().checked_sub(1) else {
         return Err(Failure::Input(said!(
@@ -165,6 +174,20 @@ fn of_scenario(
         complain(&said!(
             lang,
             "{name}: warning: these are the quorums at the start; its `changes` are not analysed.",
+            name
+        ));
+    }
+    if spec.must_meet.is_empty() {
+        complain(&said!(
+            lang,
+            "{name}: warning: its protocol does not promise that these quorums meet.",
+            name
+        ));
+    }
+    if scenario.settings.flaws().next().is_some() {
+        complain(&said!(
+            lang,
+            "{name}: warning: a flaw is on, so its run may count other quorums than these.",
             name
         ));
     }

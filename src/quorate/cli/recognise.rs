@@ -14,18 +14,24 @@ use std::path::Path;
 /// The number of bytes that are looked at.
 const HEAD_MAX: usize = 2 * DOCUMENT_MAX;
 
+/// The endings of programs that are commonly written for Maelstrom.
+const PROGRAMS: [&str; 7] = ["py", "go", "rb", "rs", "java", "clj", "sh"];
+
 /// The kinds of input.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Content {
     Scenario,
     Lesson,
     Script,
+    /// Source code in another language than JavaScript.
+    Program,
     Recording,
     History,
     /// A cluster document, or the configuration of a real cluster.
     Cluster,
     QuorumSystem,
     Page,
+    Link,
     Links,
 }
 
@@ -55,12 +61,14 @@ impl Content {
             Some(scenario::from_json(head).map_or(Self::Scenario, |scenario| Self::of_scenario(&scenario)))
         } else if source::is_script(path) && survive::import(head).is_err() {
             Some(Self::Script)
+        } else if path.extension().is_some_and(|ending| PROGRAMS.iter().any(|own| ending == *own)) {
+            Some(Self::Program)
         } else if Format::sniff(&document).is_some()
             && [":invoke", "\"invoke\""].iter().any(|it| head.contains(it))
         {
             Some(Self::History)
         } else if !has_object && ["#s=", "#scenario="].iter().any(|start| head.contains(start)) {
-            Some(Self::Links)
+            Some(if head.trim().contains([' ', ',', ';', '\t', '\n']) { Self::Links } else { Self::Link })
         } else if survive::is_cluster(head) || survive::import(head).is_ok() {
             Some(Self::Cluster)
         } else {
@@ -88,6 +96,10 @@ impl Content {
                 "this is a lesson; `quorate serve` plays it, `quorate verify` checks its claims, and `quorate grade` grades a class's answers."
             ),
             Self::Script => text!("this is a node in JavaScript; `quorate test` tests it."),
+            Self::Program => {
+                text!("this is a program; `quorate exec -- COMMAND` runs a node for Maelstrom's lin-kv.")
+            }
+            Self::Link => text!("this is a link; give it as the argument, in place of a file."),
             Self::Recording => text!(
                 "this is a recording; `quorate serve` plays it, and `quorate check` checks it for linearizability."
             ),

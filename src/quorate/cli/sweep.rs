@@ -109,12 +109,15 @@ impl Arguments {
         let Some(name) = &self.scenario else { return self.summarise(None, lang, out) };
         let (scenario, _) = source::scenario(name, lang)?;
         let interrupt = Interrupt::catch_once()?;
+        let out = &mut interrupt.rescuing(out);
         let done = if self.stretches {
             stretches::print(&scenario, &self.vary, &interrupt, lang, out).map(|()| 0)
         } else {
             self.summarise(Some((name, &scenario, &interrupt)), lang, out)
         };
-        let Some(code) = interrupt.exit_code() else { return done };
+        if !interrupt.is_caught() {
+            return done;
+        }
         match done {
             // Ctrl-C also ends the reader of a pipe, which must not turn this into a success.
             Err(Failure::Output(error)) => unless_gone(Err(error))?,
@@ -122,7 +125,7 @@ impl Arguments {
             Ok(_) => unless_gone(out.flush())?,
         }
         complain(&said!(lang, "interrupted; the result is incomplete, and has only the runs so far."));
-        Ok(code)
+        Ok(interrupt.pass_on())
     }
 
     /// Prints the runs of a named scenario, or else those of the files to merge.

@@ -10,6 +10,7 @@ use std::process::{Command, ExitStatus, Stdio};
 use std::thread;
 use std::time::{Duration, Instant};
 
+const TARGET: &str = "wasm32-unknown-unknown";
 /// The oldest Node that `xtask` accepts.
 const NODE_OLDEST: u32 = 20;
 /// The time between two lines of progress. Pipes get them too, as a build of documentation shows them to a person.
@@ -20,6 +21,14 @@ const CAUSE_LINES: usize = 12;
 /// Builds the page of a source into its `dist/`. `xtask` gets the wasm target and the other tools before it compiles.
 pub(super) fn run(source: &Path, effort: Effort, log: &Path, lang: Lang) -> Result<(), Failure> {
     check_programs(lang)?;
+    let library = output("rustc", &["--print", "target-libdir", "--target", TARGET]);
+    if !library.is_some_and(|folder| Path::new(folder.trim()).is_dir()) {
+        complain(&said!(
+            lang,
+            "Rust's target for WebAssembly is missing, and is added first: `rustup target add {TARGET}`.",
+            TARGET
+        ));
+    }
     let (folder, minutes) = (source.display(), effort.minutes());
     complain(&match effort {
         Effort::Quick => said!(
@@ -44,17 +53,14 @@ pub(super) fn run(source: &Path, effort: Effort, log: &Path, lang: Lang) -> Resu
     let log = log.display();
     Err(Failure::Input(said!(
         lang,
-        "the page was not built, for the reason above; {log} has all output.",
+        "the page was not built, for the reason above; {log} has the full output.",
         log
     )))
 }
 
 /// Refuses at once if a program is missing that only a person can install.
 fn check_programs(lang: Lang) -> Result<(), Failure> {
-    let version = |program: &str| {
-        let output = Command::new(program).arg("--version").output().ok()?;
-        output.status.success().then(|| String::from_utf8_lossy(&output.stdout).into_owned())
-    };
+    let version = |program| output(program, &["--version"]);
     let major = |text: String| text.trim_start_matches('v').split('.').next()?.parse::<u32>().ok();
     let lacks = [
         ("cargo", version("cargo").is_none()),
@@ -66,12 +72,17 @@ fn check_programs(lang: Lang) -> Result<(), Failure> {
     }
     Err(Failure::Input(said!(
         lang,
-        "building the page needs Rust and Node {NODE_OLDEST} or newer; missing or too old: {missing}. Install that, or set \
+        "building the page needs Rust and Node {NODE_OLDEST} or newer; missing or too old: {missing}. Install what is missing, or set \
          {VARIABLE} to a folder with the page.",
         NODE_OLDEST,
         missing = missing.join(", "),
         VARIABLE
     )))
+}
+
+fn output(program: &str, arguments: &[&str]) -> Option<String> {
+    let output = Command::new(program).args(arguments).output().ok()?;
+    output.status.success().then(|| String::from_utf8_lossy(&output.stdout).into_owned())
 }
 
 fn watch(source: &Path, effort: Effort, log: &Path, lang: Lang) -> io::Result<ExitStatus> {
@@ -87,9 +98,13 @@ fn watch(source: &Path, effort: Effort, log: &Path, lang: Lang) -> io::Result<Ex
         let spent = began.elapsed();
         if spent >= next {
             next = spent + SAY_EVERY;
+            let is_late = spent.as_secs() > u64::from(effort.minutes()) * 60;
             let spent = format!("{}:{:02}", spent.as_secs() / 60, spent.as_secs() % 60);
             let (minutes, step) = (effort.minutes(), step(&read(log)).to_owned());
-            complain(&said!(lang, "{spent} of about {minutes}:00, at {step}", spent, minutes, step));
+            complain(&match is_late {
+                false => said!(lang, "{spent} of about {minutes}:00, at {step}", spent, minutes, step),
+                true => said!(lang, "{spent}, longer than usual, at {step}", spent, step),
+            });
         }
         thread::sleep(Duration::from_millis(100));
     }

@@ -62,24 +62,33 @@ fn kept_or_built(
         )));
     }
 
+    let files = is_source(source).then(|| inputs(source)).transpose().map_err(unusable)?;
+    let is_current =
+        || files.as_ref().is_none_or(|files| inputs(&copy).is_ok_and(|own| shown(&own).eq(shown(files))));
+    let pages = [Effort::Optimised, effort].map(|effort| cache.join(effort.name()));
+    let kept = || pages.iter().find(|page| is_in(page) && is_current()).cloned();
+    if let Some(page) = kept() {
+        return Ok(page);
+    }
+
     let lock = fs::create_dir_all(cache).and_then(|()| File::create(cache.with_extension("lock")));
     let lock = lock.map_err(unusable)?;
     if let Err(TryLockError::WouldBlock) = FileExt::try_lock(&lock) {
         complain(&said!(lang, "waiting for another quorate, which is building the page."));
         FileExt::lock(&lock).map_err(unusable)?;
     }
-    if is_source(source) {
-        renew(cache, &inputs(source).map_err(unusable)?).map_err(unusable)?;
-    }
-    let mut kept = [Effort::Optimised, effort].into_iter().map(|effort| cache.join(effort.name()));
-    if let Some(page) = kept.find(|page| is_in(page)) {
+    if let Some(page) = kept() {
         return Ok(page);
+    }
+    // An interrupted build of the same source goes on.
+    if let Some(files) = files.as_ref().filter(|_| !is_current()) {
+        renew(cache, files).map_err(unusable)?;
     }
     let page = cache.join(effort.name());
     build(&copy)?;
     remove(&page).and_then(|()| fs::rename(copy.join("dist"), &page)).map_err(unusable)?;
     // These take gigabytes. If they stay, the page is none the worse.
-    let _ = remove(&copy.join("target")).and(remove(&copy.join("node_modules")));
+    let _ = ["target", "node_modules", ".tools"].map(|folder| remove(&copy.join(folder)));
     Ok(page)
 }
 
@@ -87,12 +96,16 @@ fn is_source(folder: &Path) -> bool {
     folder.join("xtask").is_dir()
 }
 
-/// Makes these files the copy, and forgets all that was built of others. An interrupted build of the same ones stays.
+/// The files on which the page depends. The others only have to be there.
+fn shown(files: &Files) -> impl Iterator<Item = (&PathBuf, &Vec<u8>)> {
+    let is_beside =
+        |name: &Path| ["benches", "examples", "tests"].iter().any(|folder| name.starts_with(folder));
+    files.iter().filter(move |(name, _)| !is_beside(name) || name.starts_with("examples/published"))
+}
+
+/// Makes these files the copy, and forgets all that was built of others.
 fn renew(cache: &Path, files: &Files) -> io::Result<()> {
     let copy = cache.join(COPY);
-    if is_source(&copy) && inputs(&copy)? == *files {
-        return Ok(());
-    }
     remove(cache)?;
     // Only a whole copy gets its name. Unlike `fs::copy`, this leaves it writable.
     let partial = copy.with_extension("partial");
@@ -164,6 +177,7 @@ mod tests {
         assert!(!cache.join("source/target").exists() && !source.join("dist").exists());
 
         write(&source.join("my.json"), "no input");
+        write(&source.join("examples/mine.json"), "not in the page");
         assert_eq!(ask(Effort::Quick, "second"), "first");
         write(&source.join("xtask/main.rs"), "2");
         assert_eq!(ask(Effort::Quick, "third"), "third");

@@ -9,6 +9,7 @@ import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { serveHost } from "../../support/hosts.mjs";
 import { expect, test as base } from "../../support/page.mjs";
+import { playServed } from "../../support/served.mjs";
 import { traceOf } from "../../support/steps.mjs";
 
 const FIXTURES = fileURLToPath(new URL("wheel/", import.meta.url));
@@ -102,7 +103,8 @@ test.beforeAll(() => {
 
 test.afterAll(() => home && rmSync(home, { recursive: true }));
 
-test("the wheel's command carries the page", TAGS, () => {
+test("the wheel's command carries the page", TAGS, async ({ page }) => {
+  expect(await playServed(page, installed("quorate"), { cwd: home, env: bare() })).toBe("");
   execFileSync(installed("quorate"), ["site", "page"], { cwd: home, env: bare() });
   expect(readdirSync(join(home, "page"))).toEqual(expect.arrayContaining(["embed.js", "index.html", "quorate.html"]));
 });
