@@ -2,7 +2,7 @@
 // By hand: CHROMIUM_PATH=/usr/bin/chromium npx playwright test --grep-invert @full
 //
 // Tags: @full runs only with `--full`, which builds the optimised page, the book and the packages; @hosts builds an example
-// with its documentation host; @heavy keeps a core busy; @chromium cannot run in Firefox.
+// with its documentation host, or installs the command; @heavy keeps a core busy; @chromium cannot run in Firefox.
 
 import { defineConfig } from "@playwright/test";
 import { SUB_PATH } from "./support/server.mjs";

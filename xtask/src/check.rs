@@ -124,7 +124,7 @@ const STEPS: &[Step] = &[
     },
     Step {
         name: "hosts",
-        what: "the examples and the wheel work in their documentation hosts; Python passes ruff and mypy",
+        what: "the examples and the wheel work in their hosts, and so do installs from git; Python passes ruff and mypy",
         tier: Tier::Full,
         needs: &[&NODE, &NODE_PACKAGES, &CHROMIUM, &MDBOOK, &PYTHON_PACKAGES],
         run: hosts::test,

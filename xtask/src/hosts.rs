@@ -1,5 +1,5 @@
 //! The documentation hosts: each example for one is built by its own tool, and opened in Chromium.
-//! The wheel, which brings Quorate into MkDocs, Sphinx and Jupyter, is checked here too.
+//! The wheel, which brings Quorate into MkDocs, Sphinx and Jupyter, is checked here too, and so are installs from git.
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -70,7 +70,7 @@ pub fn serve(project: &Project, port: u16, open: bool) -> Outcome {
     }
     println!(
         "Building; then the page is at http://127.0.0.1:{port}, rebuilt on change, until Ctrl-C.\n\
-         The first build takes some minutes, later ones seconds."
+         The first build takes about 5 minutes on two cores, later ones about one."
     );
     go_on_as(trunk)
 }
