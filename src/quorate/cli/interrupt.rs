@@ -4,7 +4,7 @@ use super::terminal::Escaping;
 use signal_hook::consts::{SIGINT, SIGTERM, TERM_SIGNALS};
 use signal_hook::flag;
 use std::ffi::c_int;
-use std::io::{self, Write};
+use std::io::{self, ErrorKind, Write};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering::SeqCst};
 use std::thread;
@@ -78,19 +78,24 @@ impl Interrupt {
 
 struct Rescuing<'a, W>(&'a Interrupt, W);
 
+impl<W> Rescuing<'_, W> {
+    /// Whether an error is that of a reader that Ctrl-C has ended. Some programs' pipes are sockets.
+    fn has_ended_reader(&self, error: &io::Error) -> bool {
+        self.0.is_caught() && matches!(error.kind(), ErrorKind::BrokenPipe | ErrorKind::ConnectionReset)
+    }
+}
+
 impl<W: Write> Write for Rescuing<'_, W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        let Self(interrupt, out) = self;
-        match out.write_all(bytes).and_then(|()| if interrupt.is_caught() { out.flush() } else { Ok(()) }) {
-            Err(error) if error.kind() == io::ErrorKind::BrokenPipe && interrupt.is_caught() => {
-                Escaping(io::stderr()).write(bytes)
-            }
+        match self.1.write_all(bytes).and_then(|()| if self.0.is_caught() { self.1.flush() } else { Ok(()) })
+        {
+            Err(error) if self.has_ended_reader(&error) => Escaping(io::stderr()).write(bytes),
             written => written.map(|()| bytes.len()),
         }
     }
 
     fn flush(&mut self) -> io::Result<()> {
-        self.1.flush()
+        self.1.flush().or_else(|error| if self.has_ended_reader(&error) { Ok(()) } else { Err(error) })
     }
 }
 
