@@ -112,6 +112,8 @@ fn a_file_of_another_kind_gets_one_sentence_with_its_subcommand() {
         let (_, output, errors) = ran(&here, &format!("verify {name}"));
         assert!(output.contains(name) && errors.contains(right), "it is still replayed: {output}{errors}");
     }
+    fs::write(here.join("link.txt"), "#scenario=raft/leader-crash\n").expect("a file");
+    assert!(ran(&here, "check link.txt").2.contains("`quorate run LINK`"));
     for line in ["check raft/leader-crash", "survive #scenario=raft/leader-crash", "check run.json --lang zh"]
     {
         assert!(ran(&here, line).2.contains("`quorate verify`"), "{line}");

@@ -99,7 +99,9 @@ impl Content {
             Self::Program => {
                 text!("this is a program; `quorate exec -- COMMAND` runs a node for Maelstrom's lin-kv.")
             }
-            Self::Link => text!("this is a link; give it as the argument, in place of a file."),
+            Self::Link => {
+                text!("this is a link to a scenario; give it as an argument, as in `quorate run LINK`.")
+            }
             Self::Recording => text!(
                 "this is a recording; `quorate serve` plays it, and `quorate check` checks it for linearizability."
             ),

@@ -76,6 +76,7 @@ test("installed by Cargo, the command builds the quick page once, in the cache, 
   expect(said).toMatch(/\d:\d\d of about \d+:00, at \S/);
   expect(checkout()).toEqual(before);
 
+  expect(await playServed(page, program, { cwd, env: environment({ PATH: "" }) })).toBe("");
   rmSync(cargos("checkouts")[0], { recursive: true });
   expect(await playServed(page, program, { cwd, env: environment({ PATH: "" }) })).toBe("");
   expect(readdirSync(cwd)).toEqual([]);
