@@ -46,13 +46,19 @@ pub(crate) fn Dialog(props: &DialogProps) -> Html {
 
 /// Opens a dialog, and returns the function that closes it.
 fn open(dialog: HtmlDialogElement, on_close: Callback<()>) -> impl FnOnce() {
-    let (closed, backdrop) = (on_close.clone(), Some(dialog.clone().into()));
+    let backdrop = Some(dialog.clone().into());
+    let closing = |event| {
+        let on_close = on_close.clone();
+        Listener::new(&dialog, event, move |_| on_close.emit(()))
+    };
     // The content is in an inner box, so an event that hits the dialog itself is on the backdrop. A selection that is
     // dragged out of the box ends with such a click, too, but does not begin there.
     let is_pressed = Rc::new(Cell::new(false));
     let was_pressed = Rc::clone(&is_pressed);
     let listeners = [
-        Listener::new(&dialog, "close", move |_| closed.emit(())),
+        // `close` comes in a later task, which a key that opens the dialog again may overtake.
+        closing("cancel"),
+        closing("close"),
         Listener::new(&dialog, "pointerdown", move |event| is_pressed.set(event.target() == backdrop)),
         Listener::new(&dialog, "click", move |_| {
             if was_pressed.take() {

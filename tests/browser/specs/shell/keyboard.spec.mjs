@@ -119,6 +119,19 @@ test("a dialog holds the focus, Escape closes it, and the focus is back where it
   await expect(page.getByRole("dialog", { name: "Keyboard shortcuts" })).toBeVisible();
 });
 
+test("a dialog opens again before the browser has said that it is closed", async ({ quorate: page }) => {
+  // On a busy machine, a key overtakes this event.
+  await page.evaluate(() => addEventListener("close", (event) => event.stopPropagation(), true));
+  const scenarios = page.getByRole("button", { name: "Scenarios" });
+  await scenarios.focus();
+  for (let round = 0; round < 2; round += 1) {
+    await page.keyboard.press("Enter");
+    await expect(page.getByRole("dialog", { name: "Scenarios" })).toBeVisible();
+    await page.keyboard.press("Escape");
+    await expect(scenarios).toBeFocused();
+  }
+});
+
 test("a scenario is opened from the gallery by keys", { tag: "@full" }, async ({ quorate: page }) => {
   const before = await traceOf(page);
   await tabTo(page, page.getByRole("button", { name: "Scenarios" }));
