@@ -48,8 +48,13 @@ pub(crate) fn Dialog(props: &DialogProps) -> Html {
 fn open(dialog: HtmlDialogElement, on_close: Callback<()>) -> impl FnOnce() {
     let backdrop = Some(dialog.clone().into());
     let closing = |event| {
-        let on_close = on_close.clone();
-        Listener::new(&dialog, event, move |_| on_close.emit(()))
+        let (on_close, itself) = (on_close.clone(), backdrop.clone());
+        // The `cancel` of a dismissed file chooser bubbles up to here.
+        Listener::new(&dialog, event, move |event| {
+            if event.target() == itself {
+                on_close.emit(());
+            }
+        })
     };
     // The content is in an inner box, so an event that hits the dialog itself is on the backdrop. A selection that is
     // dragged out of the box ends with such a click, too, but does not begin there.

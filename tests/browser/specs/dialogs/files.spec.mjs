@@ -31,6 +31,15 @@ test("what is saved as a file opens elsewhere as the same run", async ({ page, v
   await expect(other.getByRole("dialog")).toHaveCount(0);
 });
 
+test("a file chooser that is dismissed leaves its dialog open", async ({ quorate: page }) => {
+  await page.getByRole("button", { name: "Share", exact: true }).click();
+  await page.getByRole("dialog").getByLabel("Open a file…").evaluate((input) => {
+    input.dispatchEvent(new Event("cancel", { bubbles: true }));
+    return new Promise(requestAnimationFrame);
+  });
+  expect(await page.getByRole("dialog").count()).toBe(1);
+});
+
 test("a file that is dropped on the page is opened", { tag: "@full" }, async ({ quorate: page }) => {
   const before = await traceOf(page);
   const text = JSON.stringify({ version: 1, protocol: "raft", nodes: 3, title: { en: "Dropped" }, duration: 500 });
