@@ -81,7 +81,7 @@ async function named(page, selector, name) {
   return (await page.evaluateHandle(look, [selector, name])).asElement();
 }
 
-async function press(page, name) {
+export async function press(page, name) {
   const button = await named(page, "button", name);
   await button?.evaluate((button) => button.click());
   // A handle would keep the element alive, with all of the view that it stood in.

@@ -1,10 +1,10 @@
 // The page holds, whatever the monkey presses.
 //
-// Every choice follows from the seed, so that what it finds can be found again. A minute or so runs with the full tests;
-// an hour by hand: MONKEY_ROUNDS=60 MONKEY_SEED=7 npx playwright test monkey
+// Every choice follows from the seed, but what is there to press also depends on how far the run has played. A minute or
+// so runs with the full tests; an hour by hand: MONKEY_ROUNDS=60 MONKEY_SEED=7 npx playwright test monkey
 
-import { held, rememberMemories } from "../../support/held.mjs";
-import { KEYS, act, closeDialogs, dice } from "../../support/monkey.mjs";
+import { held, rememberMemories, wasmInUse } from "../../support/held.mjs";
+import { KEYS, act, closeDialogs, dice, press } from "../../support/monkey.mjs";
 import { expect, test } from "../../support/page.mjs";
 import { expectTrace, linkTo, open, overflows, settled, traceOf } from "../../support/steps.mjs";
 
@@ -30,20 +30,21 @@ function nameless(page) {
 async function tidy(page) {
   await page.setViewportSize({ width: 1440, height: 900 });
   await closeDialogs(page);
-  const search = page.locator(".search-chip");
-  if (await search.count()) {
-    await search.click();
-    const cancel = page.getByRole("dialog").getByRole("button", { name: /^(Cancel|取消)$/ });
-    if (await cancel.count()) await cancel.click();
-    await page.keyboard.press("Escape");
-  }
+  // A search may end at any moment, and its buttons go with it.
+  const pressIfThere = (buttons) => buttons.evaluateAll((buttons) => buttons[0]?.click());
+  await pressIfThere(page.locator(".search-chip"));
+  await pressIfThere(page.getByRole("dialog").getByRole("button", { name: /^(Cancel|取消)$/ }));
+  await closeDialogs(page);
+  // Only with the details open does Undo stay when nothing is left to take back.
+  await press(page, /^(End the presentation|结束演示)$/);
+  await pressIfThere(page.locator("header").getByRole("button", { name: /^(Details|详情)$/, expanded: false }));
   const undo = page.getByRole("button", { name: /^(Undo|撤销)$/ });
   // What was the last step is known a frame later: by then there may be none left to click.
   const otherSide = page.locator(".labs:has(.fork-name) .lab-name[aria-pressed=false]");
   do {
     while (await undo.isEnabled()) await undo.evaluate((button) => button.click());
     // Each side of a fork takes back its own changes.
-    await otherSide.evaluateAll((buttons) => buttons[0]?.click());
+    await pressIfThere(otherSide);
     await settled(page);
   } while (await undo.isEnabled());
 }
@@ -69,13 +70,13 @@ test("whatever is pressed, the page holds, and everything can be taken back", { 
     }
     await tidy(page);
     await expectTrace(page, trace);
-    const now = await held(page, devtools);
+    const now = { ...(await held(page, devtools)), wasm: await wasmInUse(page) };
     before ??= now;
     // What a first round fetches and keeps is there once; a second one adds nothing to speak of.
     expect(now.heap, `${why()}: MB of objects`).toBeLessThan(before.heap * 1.5 + 10);
     expect(now.nodes, `${why()}: nodes`).toBeLessThan(before.nodes * 1.5 + 2_000);
     expect(now.wasm, "MB of wasm that are seen").toBeGreaterThan(0);
-    expect(now.wasm, `${why()}: MB of wasm`).toBeLessThan(before.wasm * 1.5 + 100);
+    expect(now.wasm, `${why()}: MB of wasm in use`).toBeLessThan(before.wasm * 1.5 + 100);
   }
   expect([...wrong.values()]).toEqual([]);
 });
