@@ -33,7 +33,8 @@ async function tidy(page) {
   // A search may end at any moment, and its buttons go with it.
   const pressIfThere = (buttons) => buttons.evaluateAll((buttons) => buttons[0]?.click());
   await pressIfThere(page.locator(".search-chip"));
-  await pressIfThere(page.getByRole("dialog").getByRole("button", { name: /^(Cancel|取消)$/ }));
+  const cancel = (place) => pressIfThere(place.getByRole("button", { name: /^(Cancel|取消)$/ }));
+  await cancel(page.getByRole("dialog"));
   await closeDialogs(page);
   // Only with the details open does Undo stay when nothing is left to take back.
   await press(page, /^(End the presentation|结束演示)$/);
@@ -45,6 +46,8 @@ async function tidy(page) {
     while (await undo.isEnabled()) await undo.evaluate((button) => button.click());
     // Each side of a fork takes back its own changes.
     await pressIfThere(otherSide);
+    // So does the recording of a solution.
+    await cancel(page.locator(".recorder"));
     await settled(page);
   } while (await undo.isEnabled());
 }
@@ -76,7 +79,7 @@ test("whatever is pressed, the page holds, and everything can be taken back", { 
     expect(now.heap, `${why()}: MB of objects`).toBeLessThan(before.heap * 1.5 + 10);
     expect(now.nodes, `${why()}: nodes`).toBeLessThan(before.nodes * 1.5 + 2_000);
     expect(now.wasm, "MB of wasm that are seen").toBeGreaterThan(0);
-    expect(now.wasm, `${why()}: MB of wasm in use`).toBeLessThan(before.wasm * 1.5 + 100);
+    expect(now.wasm, `${why()}: MB of wasm in use`).toBeLessThan(before.wasm * 1.5 + 30);
   }
   expect([...wrong.values()]).toEqual([]);
 });
