@@ -175,7 +175,10 @@ impl Test {
             }
             Verdict::Unmet(failure) | Verdict::Late(failure) => _ = self.unmet.get_or_insert(failure),
             Verdict::Fatal(failure) if failure.is_undecided => {
-                *shown = Some(failure);
+                // What has failed before the clock's stop is decided.
+                let violated =
+                    self.shortest.take().map(|it| Failure::of_violation(&it.scenario, &it.violation));
+                *shown = violated.or(self.unmet.take()).or(Some(failure));
                 return;
             }
             Verdict::Fatal(failure) => *shown = Some(failure),
@@ -247,4 +250,29 @@ fn undisturbed(Found { scenario, violation, .. }: &Found) -> Scenario {
     }
     scenario.interventions.truncate(INTERVENTIONS_MAX);
     scenario
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::course::scenario_of;
+    use crate::model::Lang;
+
+    #[test]
+    fn a_failure_outlasts_a_later_stop_by_the_clock() {
+        for (body, is_violation) in [("", false), ("node.reply(id, { value: null });", true)] {
+            let source = format!("// exercise: register\nexport function request(node, id) {{ {body} }}");
+            let scenario = scenario_of(&source, Lang::En).expect("a script");
+            let mut test = Test::new(&scenario);
+            while test.report.checks[0].passed.is_none() {
+                assert!(test.advance(), "{:?}", test.report);
+            }
+            let stop = Failure::of_check(&scenario, Words::default(), Time(0));
+            test.note(1, Verdict::Fatal(Failure { is_undecided: true, ..stop }));
+            let TestReport { checks, failure, .. } = test.report();
+            assert_eq!((checks[0].passed, checks[1].passed), (Some(false), None));
+            let failure = failure.expect("a failure");
+            assert_eq!((failure.is_undecided, failure.property.is_some()), (false, is_violation));
+        }
+    }
 }
