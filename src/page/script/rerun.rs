@@ -3,16 +3,26 @@
 use super::words;
 use crate::host::Host;
 use crate::words::say;
-use quorate::course::account;
+use quorate::course::{account, wrong_refusal};
 use quorate::model::Lang;
-use quorate::scenario::{Claim, Scenario, What, replay};
+use quorate::scenario::{Claim, Scenario, What, Words};
 use quorate::session::Session;
+use quorate::sim::Progress;
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
-/// A failed run, and the index of its first claim that was false.
+/// Why a run without a violation has failed.
+#[derive(Clone, Copy)]
+enum Cause {
+    /// A read or a write of an exercise was refused.
+    Refusal,
+    /// The claim with this index was the first to be false.
+    Claim(usize),
+}
+
+/// A failed run, and its cause.
 #[derive(Default)]
-struct Unmet(RefCell<(Weak<Scenario>, Option<usize>)>);
+struct Unmet(RefCell<(Weak<Scenario>, Option<Cause>)>);
 
 /// What has become of the opened failure, in a sentence with its class. `None` if it is another run by now, is still
 /// being computed, or does not tell. `check` names the exercise's check that has failed.
@@ -28,19 +38,26 @@ pub(super) fn verdict(
     if !is_rerun || session.computing().is_some() || session.is_cut_short() {
         return None;
     }
+    let fails = |why: Words| (say(words::STILL_FAILS, lang, &[("why", &host.named(why.get(lang)))]), "bad");
     if let Some(violation) = run.violations().first() {
-        let why = host.named(account(scenario, violation).get(lang));
-        return Some((say(words::STILL_FAILS, lang, &[("why", &why)]), "bad"));
+        return Some(fails(account(scenario, violation)));
     }
     let violated = |claim: &Claim| if let What::Violated(property) = claim.what { property } else { None };
     if let Some(property) = failed.claims.iter().find_map(violated) {
         return Some((say(words::PROPERTY_HOLDS, lang, &[("name", property.name.get(lang))]), "good"));
     }
+    if let Some((why, _)) = check.and_then(|_| wrong_refusal(failed, run)) {
+        return Some(fails(why));
+    }
+    let unmet = match cause(host, failed, check.is_some())? {
+        // The run ends with the refusal, too soon for its claims.
+        Cause::Refusal => return Some((words::NONE_REFUSED.get(lang).to_owned(), "good")),
+        Cause::Claim(index) => index,
+    };
     // Other code has other numbers for its roles. A claim about one that it lacks is left out.
     let claims = failed.with_script(scenario.script()?).ok()?.claims;
-    let unmet = first_unmet(host, failed).filter(|_| claims.len() == failed.claims.len())?;
     let mut due = claims.iter().filter(|claim| claim.by.is_none_or(|by| by <= run.end()));
-    let kept = claims.get(unmet)?.check(run);
+    let kept = claims.get(unmet).filter(|_| claims.len() == failed.claims.len())?.check(run);
     let holds = match check {
         Some(name) => say(words::PROPERTY_HOLDS, lang, &[("name", name)]),
         None => say(words::CLAIM_HOLDS, lang, &[("claim", &host.named(kept.text.get(lang)))]),
@@ -48,11 +65,18 @@ pub(super) fn verdict(
     (kept.ok && due.all(|claim| claim.check(run).ok)).then_some((holds, "good"))
 }
 
-fn first_unmet(host: &Host, failed: &Rc<Scenario>) -> Option<usize> {
+fn cause(host: &Host, failed: &Rc<Scenario>, is_exercise: bool) -> Option<Cause> {
     let state = host.state::<Unmet>();
     let mut known = state.0.borrow_mut();
     if !known.0.ptr_eq(&Rc::downgrade(failed)) {
-        *known = (Rc::downgrade(failed), replay(failed).iter().position(|kept| !kept.ok));
+        let mut run = failed.run();
+        while run.advance(u32::MAX) == Progress::Running {}
+        let cause = if is_exercise && wrong_refusal(failed, &*run).is_some() {
+            Some(Cause::Refusal)
+        } else {
+            failed.claims.iter().position(|claim| !claim.check(&*run).ok).map(Cause::Claim)
+        };
+        *known = (Rc::downgrade(failed), cause);
     }
     known.1
 }

@@ -45,6 +45,7 @@ crate::words::words! {
     OUTDATED: "The code has changed since. Test it again.";
     STILL_FAILS: "The same run still fails. {why}";
     PROPERTY_HOLDS: "In the same run, “{name}” now holds.";
+    NONE_REFUSED: "In the same run, no read or write is refused now.";
     CLAIM_HOLDS: "In the same run, this now holds: {claim}";
     PASSED: "passed";
     FAILED: "failed";

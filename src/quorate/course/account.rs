@@ -1,7 +1,7 @@
 //! What happened in a failed run, in words that need no knowledge of the trace's notation.
 
 use crate::model::{
-    Arg, ClientId, Deed, Inspection, Literals, NodeId, Outcome, Time, Violation, Witness, said,
+    Arg, ClientId, Deed, Inspection, Literals, NodeId, Op, Outcome, Time, Violation, Witness, said,
 };
 use crate::scenario::{Claim, Scenario, What, Words, words};
 use crate::sim::{Cluster, FaultKind, Operation};
@@ -69,6 +69,25 @@ fn request(deed: &Deed, is_later: bool) -> Words {
 
 const fn is_answer(outcome: Outcome) -> bool {
     !matches!(outcome, Outcome::Unknown | Outcome::Redirect(_))
+}
+
+/// The first read or write that was refused where answers are required, and when. To refuse all would be linearizable,
+/// and count as answers.
+#[doc(hidden)]
+#[must_use]
+pub fn wrong_refusal(scenario: &Scenario, run: &dyn Cluster) -> Option<(Words, Time)> {
+    if !scenario.claims.iter().any(|claim| matches!(claim.what, What::Answered { .. })) {
+        return None;
+    }
+    run.history().operations().iter().find_map(|operation| {
+        let ((at, node, outcome), op) = (operation.returned?, operation.command.op);
+        let is_wrong =
+            matches!(outcome, Outcome::Refused | Outcome::Differs) && !matches!(op, Op::Cas { .. });
+        is_wrong.then(|| {
+            let task = Words::each(|lang| op.task(Literals::NONE, lang));
+            (words!("{node} refuses to {task}, but only a compare-and-set may be refused.", node, task), at)
+        })
+    })
 }
 
 /// Where and when something happened that a claim forbids.

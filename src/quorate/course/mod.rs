@@ -20,7 +20,7 @@ mod test;
 mod trial;
 
 pub use crate::scenario::exercises::{EXERCISES, Exercise};
-pub use account::account;
+pub use account::{account, wrong_refusal};
 pub use report::{Check, Failure, TestReport};
 pub use test::Test;
 

@@ -2,8 +2,8 @@
 
 use super::suite::Requirement;
 use super::{Failure, account};
-use crate::model::{Literals, Manner, NodeId, NodeSet, Op, Outcome, Span, Time};
-use crate::scenario::{Census, Claim, FaultEntry, Kept, Scenario, What, Words, words};
+use crate::model::{Manner, NodeId, NodeSet, Span, Time};
+use crate::scenario::{Census, FaultEntry, Kept, Scenario, words};
 use crate::search::Found;
 use crate::sim::{Cluster, Fault, FaultKind, Kind, Progress, Record};
 
@@ -109,26 +109,9 @@ impl Trial {
         Verdict::Late(Failure::of_check(&self.scenario, why, run.end()))
     }
 
-    /// A write that was refused where answers are required. To refuse all would be linearizable, and count as answers.
     fn refusal(&self) -> Option<Verdict> {
-        let needs_answers = |claim: &Claim| matches!(claim.what, What::Answered { .. });
-        if !self.is_exercise || !self.scenario.claims.iter().any(needs_answers) {
-            return None;
-        }
-        self.run.history().operations().iter().find_map(|operation| {
-            let ((at, node, outcome), op) = (operation.returned?, operation.command.op);
-            let is_wrong =
-                matches!(outcome, Outcome::Refused | Outcome::Differs) && !matches!(op, Op::Cas { .. });
-            is_wrong.then(|| {
-                let task = Words::each(|lang| op.task(Literals::NONE, lang));
-                let why = words!(
-                    "{node} refuses to {task}, but only a compare-and-set may be refused.",
-                    node,
-                    task
-                );
-                Verdict::Unmet(Failure::of_check(&self.scenario, why, at))
-            })
-        })
+        let (why, at) = account::wrong_refusal(&self.scenario, &*self.run).filter(|_| self.is_exercise)?;
+        Some(Verdict::Unmet(Failure::of_check(&self.scenario, why, at)))
     }
 
     /// The first claim that is false. Its failure ends when that is certain.

@@ -56,6 +56,21 @@ test("a missed requirement is said to hold once the same run meets it", { tag: "
   await expect(result(page)).toContainText("In the same run, “Each kind of request is answered” now holds.");
 });
 
+test("a refused write mends no missing answer, and is said to be mended itself", { tag: "@heavy" }, async ({ page }) => {
+  await open(page, "./#scenario=script/register-solved");
+  const right = await saved(page);
+  const answering = (body) => `// exercise: register\nexport function request(node, id, op) { ${body} }\n`;
+  await write(page, answering(""));
+  await button(page, "Test").click();
+  await expect(page).toHaveTitle(/^Test failed/);
+  await write(page, answering('node.reply(id, op.f === "read" ? { value: null } : { refused: true });'));
+  await expect(result(page)).toContainText("The same run still fails. S1 refuses to write");
+  await button(page, "Test").click();
+  await expect(page.getByRole("heading", { level: 2, name: /S1 refuses to write/ })).toBeVisible();
+  await write(page, right);
+  await expect(result(page)).toContainText("In the same run, no read or write is refused now.");
+});
+
 test("an exercise opens on a quiet screen, with the interface at hand and the details one press away", async ({ page }) => {
   await page.goto("./#scenario=script/election");
   await expect(page.locator("html")).toHaveAttribute("data-open", "watch");
