@@ -31,7 +31,11 @@ async function tidy(page) {
   await page.setViewportSize({ width: 1440, height: 900 });
   await closeDialogs(page);
   // A search may end at any moment, and its buttons go with it.
-  const pressIfThere = (buttons) => buttons.evaluateAll((buttons) => buttons[0]?.click());
+  const pressIfThere = async (buttons) => {
+    // On a busy machine, what the press before has changed is rendered in a later task.
+    await settled(page);
+    await buttons.evaluateAll((buttons) => buttons[0]?.click());
+  };
   await pressIfThere(page.locator(".search-chip"));
   const cancel = (place) => pressIfThere(place.getByRole("button", { name: /^(Cancel|取消)$/ }));
   await cancel(page.getByRole("dialog"));
