@@ -371,6 +371,19 @@ fn an_exercise_is_graded_by_its_test() {
 }
 
 #[test]
+#[ignore = "slow: runs with `cargo xtask test --full`"]
+fn code_that_has_failed_before_the_clock_stops_it_gets_its_mark() {
+    // The first check has four requests, and none is answered.
+    let code = "// exercise: register
+        let requests = 0;
+        const text = 'x'.repeat(10000);
+        export function request() { if (++requests > 4) for (;;) text.indexOf('xy'); }";
+    let list = format!("Ann,{}\n", code_link("Ann", code));
+    let grades = Grading::new(EXERCISES[0].skeleton(Lang::En), "list", &list).expect("a list").finish();
+    assert_eq!(reached(&grades), [Some(0)], "{:?}", grades.problems);
+}
+
+#[test]
 fn code_whose_test_does_not_finish_gets_no_mark_and_the_others_do() {
     let skeleton = EXERCISES[0].skeleton(Lang::En);
     let code = skeleton.script().expect("code");

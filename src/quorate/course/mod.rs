@@ -60,10 +60,10 @@ pub fn example(lang: Lang) -> Scenario {
     exercises::EXAMPLE.skeleton(lang)
 }
 
-/// Runs the whole test of a stranger's script; `None` if only a clock could stop it.
+/// Runs the whole test of a stranger's script; `None` if it stalls.
 pub(crate) fn whole_test(scenario: &Scenario) -> Option<TestReport> {
     let scenario = scenario.clone();
-    crate::script::sandbox::decided(move || {
+    crate::script::sandbox::isolated(move || {
         let mut test = Test::new(&scenario);
         while test.advance() {}
         test.report()

@@ -65,18 +65,22 @@ pub(crate) fn steps() -> u64 {
 }
 
 /// Does `work`, which runs scripts; `None` if only a clock could stop one of them, so that the result proves nothing.
-/// Natively it has a thread of its own, which is left behind if it stalls.
 pub(crate) fn decided<T: Send + 'static>(work: impl FnOnce() -> T + Clone + Send + 'static) -> Option<T> {
     let timed = || {
         let before = CLOCK_STOPS.get();
         let result = work();
         (CLOCK_STOPS.get() == before).then_some(result)
     };
+    isolated(timed).flatten()
+}
+
+/// Does `work`, which runs scripts. Natively it has a thread of its own; `None` if that stalls, and is left behind.
+pub(crate) fn isolated<T: Send + 'static>(work: impl FnOnce() -> T + Clone + Send + 'static) -> Option<T> {
     #[cfg(all(feature = "scripts", not(target_arch = "wasm32")))]
     if !hosted::is_installed() {
-        return stall::isolated(timed).flatten();
+        return stall::isolated(work);
     }
-    timed()
+    Some(work())
 }
 
 /// Whether scripts can run on this thread.
