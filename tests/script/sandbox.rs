@@ -208,11 +208,9 @@ fn a_stop_by_the_clock_neither_passes_nor_fails() {
         while test.advance() {}
         let report = test.report();
         assert!(report.checks.iter().all(|check| check.passed.is_none()), "{report:?}");
-        assert!(
-            report
-                .failure
-                .is_some_and(|it| it.is_undecided && it.sentence.get(Lang::En).contains("not decided"))
-        );
+        let stop = report.failure.expect("the run that was stopped");
+        assert!(stop.is_undecided && stop.sentence.get(Lang::En).contains("not decided"));
+        assert!(stop.document.contains("Test not decided"), "{}", stop.document);
         let grades = quorate::class::Grading::new(lesson, "class", &list).expect("a list").finish();
         assert_eq!(grades.problems.len(), 3);
         assert!(grades.people.iter().all(|person| grades.points(person).is_none()));

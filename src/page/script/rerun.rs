@@ -6,6 +6,7 @@ use crate::words::say;
 use quorate::course::{account, wrong_refusal};
 use quorate::model::Lang;
 use quorate::scenario::{Claim, Scenario, What, Words};
+use quorate::script::is_undecided;
 use quorate::session::Session;
 use quorate::sim::Progress;
 use std::cell::RefCell;
@@ -40,7 +41,7 @@ pub(super) fn verdict(
     }
     let fails = |why: Words| (say(words::STILL_FAILS, lang, &[("why", &host.named(why.get(lang)))]), "bad");
     if let Some(violation) = run.violations().first() {
-        return Some(fails(account(scenario, violation)));
+        return (!is_undecided(&violation.witness)).then(|| fails(account(scenario, violation)));
     }
     let violated = |claim: &Claim| if let What::Violated(property) = claim.what { property } else { None };
     if let Some(property) = failed.claims.iter().find_map(violated) {

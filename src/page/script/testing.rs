@@ -75,7 +75,12 @@ impl Tested {
             (Stands::Going, _) if report.is_some_and(|report| report.is_shrinking) => (words::SHRINKING, ""),
             (Stands::Going, _) => (words::TESTING, ""),
             (Stands::Cancelled, _) => (CANCELLED, ""),
-            (Stands::Done, Some(failure)) => return (failure.sentence.get(lang).to_owned(), "bad"),
+            (Stands::Done, Some(failure)) => {
+                return (
+                    failure.sentence.get(lang).to_owned(),
+                    if failure.is_undecided { "" } else { "bad" },
+                );
+            }
             (Stands::Done, None) if self.is_passed() && self.exercise.is_none() => {
                 (words::NONE_FAILED, "good")
             }

@@ -55,10 +55,10 @@ impl Failure {
         let sentence = account::account(scenario, violation);
         // The first picture shows only the first sentence.
         let lead = witness.arg("answer").map(|_| words!("A client gets a wrong answer.")).unwrap_or_default();
-        let mut told =
-            told(scenario, &property.name.into(), &account::joined(&[lead, sentence.clone()]), *at);
-        told.claims.push(Claim::once(What::Violated(Some(property))));
         let is_undecided = crate::script::is_undecided(witness);
+        let title = if is_undecided { words!("Test not decided") } else { failed(&property.name.into()) };
+        let mut told = told(scenario, &title, &account::joined(&[lead, sentence.clone()]), *at);
+        told.claims.push(Claim::once(What::Violated(Some(property))));
         Self {
             sentence,
             document: to_json(&told),
@@ -70,16 +70,20 @@ impl Failure {
 
     /// The failure of the requirement in a scenario's title. The run keeps its claims.
     pub(super) fn of_check(scenario: &Scenario, sentence: Words, at: Time) -> Self {
-        let mut told = told(scenario, &scenario.title, &sentence, at);
+        let mut told = told(scenario, &failed(&scenario.title), &sentence, at);
         told.claims.extend(scenario.claims.iter().filter(|claim| claim.from <= at));
         Self { sentence, document: to_json(&told), property: None, at_us: at.0, is_undecided: false }
     }
 }
 
+fn failed(name: &Words) -> Words {
+    words!("Test failed: “{name}”", name = *name)
+}
+
 /// A failed run with a title and a text. It gets no story: the narrator's sentences stay true when the code is changed.
-fn told(scenario: &Scenario, name: &Words, sentence: &Words, at: Time) -> Scenario {
+fn told(scenario: &Scenario, title: &Words, sentence: &Words, at: Time) -> Scenario {
     let short = |words: &Words, most| Words::each(|lang| words.get(lang).chars().take(most).collect());
-    let title = short(&words!("Test failed: “{name}”", name = *name), TITLE_MAX);
+    let title = short(title, TITLE_MAX);
     let mut told = Scenario { title, text: short(sentence, TEXT_MAX), start: Time(0), ..scenario.unsaid() };
     end_at(&mut told, at);
     // The last picture shows the failure, and not what the nodes make of it.

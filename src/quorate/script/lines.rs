@@ -43,7 +43,9 @@ pub fn defect(run: &dyn Cluster) -> Option<(u32, &Violation)> {
 }
 
 /// Whether this is a stop by the clock, which proves nothing about a script.
-pub(crate) fn is_undecided(defect: &Witness) -> bool {
+#[doc(hidden)]
+#[must_use]
+pub fn is_undecided(defect: &Witness) -> bool {
     defect.args.contains(&("cause", TOO_SLOW.into()))
 }
 

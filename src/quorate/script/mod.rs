@@ -22,8 +22,7 @@ mod step;
 mod vocabulary;
 mod wire;
 
-pub(crate) use lines::is_undecided;
-pub use lines::{defect, line_of, line_of_message};
+pub use lines::{defect, is_undecided, line_of, line_of_message};
 pub(crate) use spec::entry;
 
 /// The name of the protocol in documents.
