@@ -3,7 +3,7 @@
 use super::suite::Requirement;
 use super::{Failure, account};
 use crate::model::{Manner, NodeId, NodeSet, Span, Time};
-use crate::scenario::{Census, FaultEntry, Kept, Scenario, words};
+use crate::scenario::{Census, FaultEntry, Kept, Scenario, What, words};
 use crate::search::Found;
 use crate::sim::{Cluster, Fault, FaultKind, Kind, Progress, Record};
 
@@ -111,7 +111,11 @@ impl Trial {
 
     fn refusal(&self) -> Option<Verdict> {
         let (why, at) = account::wrong_refusal(&self.scenario, &*self.run).filter(|_| self.is_exercise)?;
-        Some(Verdict::Unmet(Failure::of_check(&self.scenario, why, at)))
+        // The failure ends here, and must still say that answers are required.
+        let mut scenario = self.scenario.clone();
+        let claim = scenario.claims.iter_mut().find(|claim| matches!(claim.what, What::Answered { .. }))?;
+        claim.from = claim.from.min(at);
+        Some(Verdict::Unmet(Failure::of_check(&scenario, why, at)))
     }
 
     /// The first claim that is false. Its failure ends when that is certain.
@@ -136,5 +140,31 @@ impl Trial {
         // What must never happen is wrong with any seed.
         let is_deadline = exceeded.is_none() || claim.from > Time(0);
         Some(if is_deadline { Verdict::Late(failure) } else { Verdict::Unmet(failure) })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::from_json;
+    use serde_json::json;
+
+    #[test]
+    fn the_run_of_a_refusal_fails_alike_although_it_ends_before_answers_are_due() {
+        let refusal = |document: &str| {
+            let mut trial = Trial::new(from_json(document).expect("a scenario").into(), true);
+            let verdict = std::iter::repeat_with(|| trial.advance()).flatten().next();
+            let Some(Verdict::Unmet(failure)) = verdict else { panic!("no refusal in {document}") };
+            failure
+        };
+        let document = json!({
+            "version": 1, "protocol": "script", "nodes": 1, "duration": 900, "clients": [],
+            "script": "export function request(node, id) { node.reply(id, { refused: true }); }",
+            "by_hand": [{"propose": "S1", "write": {"value": "a"}, "at": 10}],
+            "claims": [{"answered": "anyone", "from": 500, "by": 800}],
+        });
+        let first = refusal(&document.to_string());
+        assert!(first.sentence.en.starts_with("S1 refuses to write"), "{first:?}");
+        assert_eq!(refusal(&first.document).sentence, first.sentence);
     }
 }
