@@ -8,6 +8,13 @@ const earlier = (page) => panel(page).getByRole("combobox", { name: "Your earlie
 const marked = (page) => exercises(page).getByRole("option", { name: /✓/ });
 const result = (page) => panel(page).getByRole("group", { name: "Result of the test" });
 
+/** Tests wrong code. Its failure takes the focus a moment after it opens, which must not come between two keys. */
+async function failTest(page) {
+  await button(page, "Test").click();
+  await expect(page.locator("#go-on")).toBeFocused();
+  await expect(page).toHaveTitle(/^Test failed/);
+}
+
 test("a student's election has two leaders, is watched, mended, and passes", { tag: "@heavy" }, async ({ quorate: page }) => {
   await gallery(page, /^3\. /);
   await button(page, "Show the solution").click();
@@ -47,8 +54,7 @@ test("a missed requirement is said to hold once the same run meets it", { tag: "
   await open(page, "./#scenario=script/register-solved");
   const right = await saved(page);
   await write(page, "// exercise: register\nexport function request() {}\n");
-  await button(page, "Test").click();
-  await expect(page).toHaveTitle(/^Test failed/);
+  await failTest(page);
   await sign(page, "register", "// no help");
   await expect(result(page)).toContainText("The code has changed since.");
   await expect(result(page)).not.toContainText("now holds");
@@ -61,12 +67,11 @@ test("a refused write mends no missing answer, and is said to be mended itself",
   const right = await saved(page);
   const answering = (body) => `// exercise: register\nexport function request(node, id, op) { ${body} }\n`;
   await write(page, answering(""));
-  await button(page, "Test").click();
-  await expect(page).toHaveTitle(/^Test failed/);
+  await failTest(page);
   await write(page, answering('node.reply(id, op.f === "read" ? { value: null } : { refused: true });'));
   await expect(result(page)).toContainText("The same run still fails. S1 refuses to write");
-  await button(page, "Test").click();
-  await expect(page.getByRole("heading", { level: 2, name: /S1 refuses to write/ })).toBeVisible();
+  await failTest(page);
+  await expect(result(page).getByRole("status")).toHaveText(/^S1 refuses to write/);
   await write(page, right);
   await expect(result(page)).toContainText("In the same run, no read or write is refused now.");
 });
