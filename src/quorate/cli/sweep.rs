@@ -89,7 +89,7 @@ pub(crate) struct Arguments {
     /// Carry out only part I of N, counted from 0, to spread a sweep over several machines.
     #[arg(long, value_name = "I/N", value_parser = shard, default_value = "0/1")]
     shard: Shard,
-    /// Print a JSON object per run instead of a table.
+    /// Print a JSON object per run instead of a table. --mean and --merge make tables; --csv prints those for programs.
     #[arg(long)]
     lines: bool,
     /// Print the table as CSV.
