@@ -373,11 +373,11 @@ fn an_exercise_is_graded_by_its_test() {
 #[test]
 #[ignore = "slow: runs with `cargo xtask test --full`"]
 fn code_that_has_failed_before_the_clock_stops_it_gets_its_mark() {
-    // The first check has four requests, and none is answered.
+    // The first check has five requests, and none is answered.
     let code = "// exercise: register
         let requests = 0;
         const text = 'x'.repeat(10000);
-        export function request() { if (++requests > 4) for (;;) text.indexOf('xy'); }";
+        export function request() { if (++requests > 5) for (;;) text.indexOf('xy'); }";
     let list = format!("Ann,{}\n", code_link("Ann", code));
     let grades = Grading::new(EXERCISES[0].skeleton(Lang::En), "list", &list).expect("a list").finish();
     assert_eq!(reached(&grades), [Some(0)], "{:?}", grades.problems);
