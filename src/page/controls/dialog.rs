@@ -1,7 +1,7 @@
 //! A modal dialog. The browser makes the page behind it inert, closes it on Escape or *Back*, and returns the focus.
 
 use crate::controls::icons::{Icon, icon};
-use crate::platform::dom::Listener;
+use crate::platform::dom::{self, Listener};
 use crate::words;
 use quorate::model::Lang;
 use std::cell::Cell;
@@ -72,6 +72,8 @@ fn open(dialog: HtmlDialogElement, on_close: Callback<()>) -> impl FnOnce() {
         }),
     ];
     _ = dialog.show_modal();
+    // The attribute `autofocus` also asks the document for the focus, and Chromium logs its refusal.
+    dom::focus("dialog [data-autofocus]");
     move || {
         drop(listeners);
         dialog.close();

@@ -92,7 +92,7 @@ pub(crate) fn Gallery(props: &GalleryProps) -> Html {
                 <input
                     type="search"
                     // On a touch screen, the keyboard would cover the catalogue.
-                    autofocus={crate::platform::dom::media("(pointer: fine)")}
+                    data-autofocus={crate::platform::dom::media("(pointer: fine)").then_some("")}
                     class="text-field"
                     aria-label={words::GALLERY_SEARCH.get(lang)}
                     placeholder={words::GALLERY_SEARCH.get(lang)}

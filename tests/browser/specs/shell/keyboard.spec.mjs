@@ -1,5 +1,5 @@
 import { expect, test } from "../../support/page.mjs";
-import { caption, expectTrace, faults, inspector, node, open, playhead, tab, timeOf, traceAfter, traceOf, transport } from "../../support/steps.mjs";
+import { caption, expectTrace, faults, inspector, node, open, playhead, settled, tab, timeOf, traceAfter, traceOf, transport } from "../../support/steps.mjs";
 
 /** Presses Tab until an element has the focus. */
 async function tabTo(page, element, key = "Tab") {
@@ -117,6 +117,15 @@ test("a dialog holds the focus, Escape closes it, and the focus is back where it
 
   await page.keyboard.press("?");
   await expect(page.getByRole("dialog", { name: "Keyboard shortcuts" })).toBeVisible();
+});
+
+test("the gallery opens in its search field, and logs nothing", async ({ quorate: page }) => {
+  const logged = [];
+  page.on("console", (message) => logged.push(message.text()));
+  await page.getByRole("button", { name: "Scenarios" }).click();
+  await expect(page.getByRole("dialog").getByRole("searchbox")).toBeFocused();
+  await settled(page);
+  expect(logged.filter((line) => !line.includes("blocked by Playwright"))).toEqual([]);
 });
 
 test("a dialog opens again before the browser has said that it is closed", async ({ quorate: page }) => {
