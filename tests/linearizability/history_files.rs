@@ -276,7 +276,7 @@ fn what_nobody_can_order_leaves_only_its_own_stretch_undecided() {
     for (key, why) in [("x", known), ("y", never)] {
         let wrong = history(&(first.to_owned() + &knot("x") + &written_and_read(key, 77, 3)));
         let said = wrong.sentence(&wrong.check(budget), Lang::En);
-        assert_eq!(said, Some(format!("On {key}, P999 read 3 (lines 130–131){why}")));
+        assert_eq!(said, Some(format!("On key {key}, P999 read 3 (lines 130–131){why}")));
     }
 }
 

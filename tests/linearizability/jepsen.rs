@@ -203,7 +203,7 @@ fn an_array_on_one_line_is_told_by_its_events() {
     assert!(
         checked(&text)["sentence"]
             .as_str()
-            .is_some_and(|said| said.starts_with("On 7, P2 read 1 (events 10–11)"))
+            .is_some_and(|said| said.starts_with("On key 7, P2 read 1 (events 10–11)"))
     );
     assert_eq!(
         refused(&text[..text.len() - 1]),
@@ -273,7 +273,7 @@ fn every_failing_key_is_named_with_the_write_that_was_read() {
     assert_eq!(failures, json!([["5", [5, 6], [1, 2]], ["3", [17, 18], [13, 14]], ["4", [23, 24], null]]));
     assert_eq!(
         answer["sentence"],
-        "On 5, P0 read 1 (lines 5–6), which no order of the operations explains, given that P0 wrote 1 (lines 1–2) \
+        "On key 5, P0 read 1 (lines 5–6), which no order of the operations explains, given that P0 wrote 1 (lines 1–2) \
          and P0 wrote 2 (lines 3–4). Other keys that fail: 3, 4."
     );
 }

@@ -78,13 +78,15 @@ impl History {
             };
             return names
                 .key(failure.key)
-                .map_or(first.clone(), |key| said!(lang, "On {key}, {first}", key, first));
+                .map_or(first.clone(), |key| said!(lang, "On key {key}, {first}", key, first));
         }
         let is_long = failure.is_exact && failure.unordered.len() > NAMED_MAX;
         let mut sentences = vec![if is_long {
             let what = told(failure.stuck);
             let first = said!(lang, "{what}: this is the first answer that no order explains.", what);
-            names.key(failure.key).map_or(first.clone(), |key| said!(lang, "On {key}, {first}", key, first))
+            names
+                .key(failure.key)
+                .map_or(first.clone(), |key| said!(lang, "On key {key}, {first}", key, first))
         } else {
             failure.sentence(&self.calls, model, names, lang)
         }];

@@ -142,7 +142,7 @@ impl Failure {
         };
         let told = self.told(&whole, lang);
         match names.key(self.key) {
-            Some(key) => said!(lang, "On {key}, {told}", key, told),
+            Some(key) => said!(lang, "On key {key}, {told}", key, told),
             None => told,
         }
     }
