@@ -160,6 +160,15 @@ fn site_writes_the_page_again_but_over_nothing_else() {
 }
 
 #[test]
+fn render_does_not_draw_over_its_scenario() {
+    let (folder, document) = (scratch("render"), r#"{"version": 1, "protocol": "raft"}"#);
+    fs::write(folder.join("my.json"), document).expect("a file");
+    let (code, said) = ran(&folder, &["render", "my.json", "-o", "./my.json"]);
+    assert!(code == 2 && said.contains("--out would overwrite this file"), "{said}");
+    assert_eq!(fs::read_to_string(folder.join("my.json")).expect("a file"), document);
+}
+
+#[test]
 fn every_name_that_is_listed_opens() {
     let folder = scratch("list");
     let (code, all) = ran(&folder, &["list"]);

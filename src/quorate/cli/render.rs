@@ -1,5 +1,6 @@
 //! `quorate render`: a moment as a picture.
 
+use super::find::spare_input;
 use super::{Failure, source, span};
 use crate::ask::render::{Shot, WIDTH_MAX, WIDTH_MIN, WIDTH_USUAL};
 use crate::draw::{Picture, Show, Theme};
@@ -88,6 +89,7 @@ enum Ground {
 impl Render {
     pub(crate) fn execute(&self, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
         let (scenario, linked) = source::played(&self.scenario, lang)?;
+        spare_input(&self.scenario, "--out", self.output.as_deref(), lang)?;
         let time = |option: &str, ms: Option<f64>| {
             let asked = ms.map(|ms| span(option, ms, Span(0)..=scenario.duration, lang)).transpose()?;
             Ok::<_, Failure>(asked.map(|at| Time(at.0)))
