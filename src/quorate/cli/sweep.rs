@@ -55,10 +55,11 @@ Examples:
   quorate sweep raft/leader-crash --vary 'weights[0]=1,2,3' --vary 'thresholds.elect=3,4,5'
   quorate sweep raft/first-election --seeds 1000 --vary 'settings.election=[150,155],[150,200]' \\
       --to '{\"role\": \"leader\"}'
-  quorate sweep raft/leader-crash --vary 'network.loss=0,0.1' --seeds 100 --mean latency,messages --claim clean
+  quorate sweep raft/leader-crash --vary 'network.loss=0,0.1' --seeds 100 \\
+      --mean latency,messages --claim clean
   quorate sweep examples/published/raft-elections.json
-  sbatch --array=0-99 --wrap 'quorate sweep my.json --seeds 100000 --lines --shard $SLURM_ARRAY_TASK_ID/100 \\
-      > part-$SLURM_ARRAY_TASK_ID.jsonl'
+  sbatch --array=0-99 --wrap 'quorate sweep my.json --seeds 100000 --lines \\
+      --shard $SLURM_ARRAY_TASK_ID/100 > part-$SLURM_ARRAY_TASK_ID.jsonl'
   parallel quorate sweep my.json --seeds 1000 --lines --shard {}/4 ::: 0 1 2 3 > all.jsonl
   quorate sweep --merge all.jsonl")]
 pub(crate) struct Arguments {
