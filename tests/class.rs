@@ -373,14 +373,17 @@ fn an_exercise_is_graded_by_its_test() {
 #[test]
 #[ignore = "slow: runs with `cargo xtask test --full`"]
 fn code_that_has_failed_before_the_clock_stops_it_gets_its_mark() {
-    // The first check has five requests, and none is answered.
+    // The first check has five requests, and none is answered. `encodeURI` is slow, but counts as one step.
     let code = "// exercise: register
         let requests = 0;
-        const text = 'x'.repeat(10000);
-        export function request() { if (++requests > 5) for (;;) text.indexOf('xy'); }";
+        const text = 'x'.repeat(15000);
+        export function request() { if (++requests > 5) for (;;) encodeURI(text); }";
     let list = format!("Ann,{}\n", code_link("Ann", code));
     let grades = Grading::new(EXERCISES[0].skeleton(Lang::En), "list", &list).expect("a list").finish();
     assert_eq!(reached(&grades), [Some(0)], "{:?}", grades.problems);
+    let link = &grades.people[0].attempts[0].as_ref().expect("an attempt").link;
+    let (failure, _) = from_link(link).expect("a link").expect("a scenario");
+    assert!(failure.title.en.contains("Each kind of request is answered"), "{:?}", failure.title);
 }
 
 #[test]
