@@ -10,6 +10,7 @@ mod first_logs;
 mod golden_traces;
 mod published;
 mod schedules;
+mod sentences;
 
 // The tests that run whole scenarios of a single protocol lie in its folder.
 #[path = "../../src/protocols/average/tests/runs.rs"]

@@ -312,7 +312,7 @@ pub fn shown(out: &mut String, arg: Arg, lang: Lang) {
 
 /// Plural phrases that follow a number, each with its singular. A phrase stands before all that it begins
 /// with.
-const COUNTED: [(&str, &str); 21] = [
+const COUNTED: [(&str, &str); 23] = [
     (" votes have", " vote has"),
     (" votes follow", " vote follows"),
     (" votes store", " vote stores"),
@@ -331,6 +331,8 @@ const COUNTED: [(&str, &str); 21] = [
     (" operations", " operation"),
     (" clients", " client"),
     (" nodes", " node"),
+    (" members", " member"),
+    (" replicas", " replica"),
     (" runs", " run"),
     (" files", " file"),
     (" claims", " claim"),

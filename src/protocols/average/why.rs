@@ -15,10 +15,10 @@ reasons! {
         /// {me} moves by {by} towards its neighbours, to {level}, at the end of round {round}.
         Move { round: u32, level: Milli, by: Milli } Step "Xiao, Boyd 2004 (1)",
         /// {me} moves to {level} at the end of round {round}, without having heard from {missing} of its
-        /// neighbours. If they have heard it, the mean has changed for good.
+        /// neighbours. If such a neighbour has heard from it, the mean has changed for good.
         MoveWithout { round: u32, missing: u32, level: Milli } Notable "Xiao, Boyd 2004 §1",
         /// {me} holds {level} at the end of round {round}, without having heard from {missing} of its
-        /// neighbours. Their next totals make up for that: nothing is lost.
+        /// neighbours. The next totals make up for that: nothing is lost.
         MoveLater { round: u32, missing: u32, level: Milli } Step "Hadjicostis et al. 2016 §III",
         /// {me} gives nothing away for now and keeps {level}: nearly all its weight has gone to neighbours
         /// that do not answer.

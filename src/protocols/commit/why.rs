@@ -9,10 +9,10 @@ reasons! {
         /// {me} starts: it knows of no transaction.
         Start {} Routine "Gray and Lamport §3.1",
         /// {me} is back. On its disk: {open} transactions in doubt, whose locks it takes again, and {log}
-        /// commits to tell again.
+        /// transactions whose commit it has to tell again.
         Restart { open: u32, log: u32 } Step "Gray 1978 §5.8.3",
-        /// {me} locks and writes down what transaction {tx} ({value}) changes here: it is prepared, and
-        /// asks for the commit ({parties} take part).
+        /// {me} locks and writes down what transaction {tx} ({value}) changes here: it is prepared, and asks
+        /// for the commit (participants: {parties}).
         Begin { tx: Ballot, value: Option<Value>, parties: u32 } Step "Gray and Lamport §3.1",
         /// {me} waits for a lock that transaction {tx} holds. Until it has that, it holds none itself.
         BeginWaits { tx: Ballot } Step "Gray 1978 §5.7",
@@ -70,7 +70,7 @@ reasons! {
         CountDone { from: NodeId, tx: Ballot } Routine "Mohan, Lindsay and Obermarck 1986 §3",
         /// {me} forgets {tx}: everybody has the commit on disk, so nobody can ask any more.
         Forget { tx: Ballot } Routine "Mohan, Lindsay and Obermarck 1986 §3",
-        /// {me} tells {open} commits again: not all have acknowledged them.
+        /// {me} tells the commit of {open} transactions again: not all participants have acknowledged it.
         TellAgain { open: u32 } Step "Mohan, Lindsay and Obermarck 1986 §3",
         /// {me} hears from {from} that {tx} is committed: it carries it out and frees its locks.
         LearnCommit { from: NodeId, tx: Ballot } Step "Gray and Lamport §3.1",
@@ -104,8 +104,8 @@ reasons! {
         CommitWithout { tx: Ballot } Notable "Skeen 1981 §5",
         /// {me} is ending {tx} already and gives the others time to answer.
         NotYet { tx: Ballot } Routine "Skeen 1981 §6",
-        /// {me} may not end {tx}: it was down for a while, and only {heard} have answered. The silent ones
-        /// may have ended it already.
+        /// {me} may not end {tx}: it was down for a while, and not all nodes have answered (answers:
+        /// {heard}). The silent ones may have ended it already.
         WasAway { tx: Ballot, heard: u32 } Notable "Skeen 1981 §6",
         /// {me} takes the coordinator for dead: it has heard nothing of {tx} for {silence} ms. It stands in
         /// for it, and asks all how far they are.
@@ -116,11 +116,11 @@ reasons! {
         CountState { from: NodeId, tx: Ballot } Routine "Skeen 1981 §6",
         /// {me} tells all how {tx} ended, as one of them knows (committed: {commit}).
         EndAsOne { tx: Ballot, commit: bool } Notable "Skeen 1981 §6",
-        /// {me} leads all to commit {tx}: among it and the {heard} that answered, one knows that all voted
-        /// yes, so somebody may have committed.
+        /// {me} leads all to commit {tx}: it or a node that answered knows that all voted yes, so somebody
+        /// may have committed (answers: {heard}).
         EndByCommit { tx: Ballot, heard: u32 } Notable "Skeen 1981 §6",
-        /// {me} aborts {tx}: neither it nor the {heard} that answered know that all voted yes, so none of
-        /// them can have committed.
+        /// {me} aborts {tx}: neither it nor any node that answered knows that all voted yes, so none of them
+        /// can have committed (answers: {heard}).
         EndByAbort { tx: Ballot, heard: u32 } Notable "Skeen 1981 §6",
         /// {me} has {from}'s vote on {tx} and waits for {missing} more, to write and tell all of them at
         /// once.
@@ -144,8 +144,8 @@ reasons! {
         RefusePrepare { tx: Ballot, ballot: Ballot, promised: Ballot } Step "Gray and Lamport §4.1",
         /// {me} counts {from}'s promise of ballot {ballot} for {tx}.
         CountPromise { from: NodeId, tx: Ballot, ballot: Ballot } Step "Gray and Lamport §4.1",
-        /// {me} has a quorum's promise of ballot {ballot} for {tx}. It proposes again what was accepted
-        /// ({yes} prepared), and “aborted” for the {free} without a vote.
+        /// {me} has a quorum's promise of ballot {ballot} for {tx}. It proposes again any accepted vote
+        /// ({yes} prepared), and “aborted” for any participant without one ({free} missing).
         ProposeRest { tx: Ballot, ballot: Ballot, yes: u32, free: u32 } Notable "Gray and Lamport §4.2",
         /// {me} counts that {from} accepted the votes on {tx} in ballot {ballot}.
         CountAccepted { from: NodeId, tx: Ballot, ballot: Ballot } Step "Gray and Lamport §4.2",

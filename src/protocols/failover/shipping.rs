@@ -106,9 +106,9 @@ reasons! {
         Demote {} Notable "log shipping",
         /// {me} writes {value} to its log at {index}.
         Append { index: Index, value: Option<Value> } Step "log shipping",
-        /// {me} tells the client “done” for {value}. No other node has it.
+        /// {me} tells the client “done” for {value}. No replica has confirmed it.
         AcknowledgeAlone { index: Index, value: Option<Value> } Notable "log shipping",
-        /// {me} tells the client “done” for {value}. Other nodes that have it: {copies}.
+        /// {me} tells the client “done” for {value}. It has confirmation from {copies} replicas.
         Acknowledge { index: Index, value: Option<Value>, copies: u32 } Notable "log shipping",
         /// {me} stops waiting for copies of {value}. The client does not learn whether it is written.
         GiveUp { index: Index, value: Option<Value> } Notable "log shipping",
@@ -128,7 +128,7 @@ reasons! {
         Copy { first: Index, count: u32, primary: NodeId } Step "log shipping",
         /// {me} hears from {primary}, and gets nothing new that it can append.
         NothingNew { primary: NodeId } Routine "log shipping",
-        /// {me} discards its log from entry {from} on, whatever clients were told of it.
+        /// {me} discards its log from entry {from} on.
         Discard { from: Index } Notable "log shipping",
         /// {me} keeps its entries from {from} on, although {primary} lacks them: they are errant.
         KeepErrant { from: Index, primary: NodeId } Notable "MySQL manual, GTID auto-positioning",

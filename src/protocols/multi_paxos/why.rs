@@ -103,11 +103,11 @@ reasons! {
         HearChosen { leader: NodeId, first: Index, ballot: Ballot } Step "Paxos Made Simple §2.3; §3",
         /// {me} does not know what was chosen in slot {first}, and asks {whom}.
         AskChosen { whom: NodeId, first: Index } Step "Paxos Made Simple §2.3",
-        /// {me} tells {to} what was chosen in slots {first} to {last}.
+        /// {me} tells {to} what was chosen from slot {first} on.
         TellChosen { to: NodeId, first: Index, last: Index } Step "Paxos Made Simple §2.3",
         /// {me} cannot tell {to} what was chosen in slot {first}: it does not know either.
         NothingToTell { to: NodeId, first: Index } Step "Paxos Made Simple §2.3",
-        /// {me} learns from {from} what was chosen in slots {first} to {last}, and executes it.
+        /// {me} learns from {from} what was chosen up to slot {last}, and executes it.
         LearnChosen { from: NodeId, first: Index, last: Index } Step "Paxos Made Simple §2.3; §3",
         /// {me} has executed everything that {from} tells it of, or lacks what comes before.
         KnewChosen { from: NodeId } Routine "Paxos Made Simple §2.3",
@@ -142,8 +142,8 @@ reasons! {
         AnswerRetry { client: u32, seq: u32 } Step "Paxos Made Moderately Complex §2.1",
         /// Request {seq} of client {client} is under way at {me} already: it is not proposed twice.
         AwaitRetry { client: u32, seq: u32 } Step "Paxos Made Moderately Complex §2.1",
-        /// {window} slots are under way: request {seq} of client {client} waits at {me} until the first of
-        /// them is chosen.
+        /// {window} slots are under way: request {seq} of client {client} waits at {me} until the oldest open
+        /// slot is chosen.
         AwaitWindow { client: u32, seq: u32, window: u32 } Step "Paxos Made Simple §3",
         /// {me} does not lead and sends the client to {leader}.
         Redirect { leader: NodeId } Step "Paxos Made Simple §3",

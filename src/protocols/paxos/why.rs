@@ -41,13 +41,13 @@ reasons! {
         /// {me} has nothing to propose in {ballot}: a quorum has promised it and accepted nothing, so
         /// nothing is chosen yet, and {me} has no value of its own.
         NothingToPropose { ballot: Ballot } Step "Paxos Made Simple §2.2, P2c (a)",
-        /// {me} starts another ballot for {late} clients that asked after ballot {ballot} began: a value
-        /// may have been chosen before they asked.
+        /// {me} starts another ballot for {late} clients that asked after ballot {ballot} began: a value may
+        /// have been chosen in between.
         AskForLatecomers { ballot: Ballot, late: u32 } Step "Paxos Made Simple §2.3",
         /// {me} tells “nothing” to {late} clients that asked after ballot {ballot} began, although a value
-        /// may have been chosen before they asked (the flaw).
+        /// may have been chosen in between (the flaw).
         AnswerLatecomers { ballot: Ballot, late: u32 } Notable "against Paxos Made Simple §2.3",
-        /// {me} is back and has forgotten which ballots it used: it will use one again (the flaw).
+        /// {me} is back and has forgotten which ballots it used: it may use one again (the flaw).
         ForgetBallots {} Notable "against Paxos Made Simple §2.5",
         /// {me} counts that {from} accepted its proposal of ballot {ballot}.
         CountOwn { from: NodeId, ballot: Ballot } Step "Paxos Made Simple §2.3",
@@ -90,7 +90,7 @@ reasons! {
         Start {} Routine "Paxos Made Simple §2.5",
         /// {me} is back. On its disk: promised {promised}, accepted {value}.
         Restart { promised: Ballot, value: Option<Value> } Step "Paxos Made Simple §2.5",
-        /// {me} is back and has forgotten what it promised and accepted (the flaw).
+        /// {me} is back and does not remember whether it promised or accepted anything (the flaw).
         ForgetPromise {} Notable "Paxos Made Simple §2.5 (broken)",
         /// {me} counts that {from} accepted {value} in ballot {ballot}.
         CountAccepted { from: NodeId, ballot: Ballot, value: Option<Value> } Routine "Paxos Made Simple §2.3",

@@ -48,7 +48,7 @@ reasons! {
         GiveUpView { view: u32, primary: NodeId } Notable "PBFT §4.5.2",
         /// {me} hears that {from} wants view {view}.
         CountViewChange { from: NodeId, view: u32 } Step "PBFT §4.4",
-        /// {me} joins the change to view {view}: without the {weight} votes that have left, there is no quorum.
+        /// {me} joins the change to view {view}: {weight} votes have left, and the rest are no quorum.
         JoinViewChange { view: u32, weight: Weight } Step "PBFT §4.5.2",
         /// {me} has the view changes of a quorum, and begins view {view}. What they have prepared keeps its place
         /// (numbers: {carried}).

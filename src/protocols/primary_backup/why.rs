@@ -23,7 +23,7 @@ reasons! {
         /// {me} tells the client “done”: nodes with {weight} votes have the entry at {index}.
         AnswerHeld { index: Index, weight: Weight } Notable "Alsberg and Day 1976",
         /// {me} has waited too long for its backups, and tells the client “done” for the write at {index}.
-        /// Too few have it.
+        /// Too few backups have confirmed it.
         AnswerAlone { index: Index } Notable "Gray et al. 1996 §1 (lazy replication)",
         /// {me} has this request in its log; the client waits for the backups.
         WaitsAlready {} Routine "Alsberg and Day 1976",
@@ -37,8 +37,7 @@ reasons! {
         Append { first: Index, count: u32, leader: NodeId } Step "Alsberg and Day 1976",
         /// {me} hears from its primary {from}, and has its log up to {upto}.
         HasAll { from: NodeId, upto: Index } Routine "Alsberg and Day 1976",
-        /// {me} discards its entries {from} to {until}, whatever clients were told of them: the log of
-        /// {leader} differs there.
+        /// {me} discards its log from entry {from} on: the log of {leader} differs there.
         Discard { from: Index, until: Index, leader: NodeId } Notable "Gray et al. 1996 §1",
         /// {me} cannot append after {prev}: its own log ends at {own} or differs there. It asks for
         /// everything from {next} on.

@@ -9,7 +9,7 @@ reasons! {
         // Starting, elections.
         /// {me} starts as a follower in term {term}; its log ends at index {last_index}.
         Start { term: Term, last_index: Index } Step "Raft §5.1",
-        /// {me} is back in term {term} and has forgotten whom it voted for (the flaw).
+        /// {me} is back in term {term} and does not remember whether it has voted (the flaw).
         ForgetVote { term: Term } Notable "against Raft §5.1",
         /// {me} has waited too long for a leader: it stands for election in term {term} and votes for
         /// itself.
@@ -194,8 +194,8 @@ reasons! {
         TakeUpJoint { to: u32, index: Index, leader: NodeId } Step "Raft §6",
         /// {me} has configuration {to} of {leader} at index {index}: it acts by it at once.
         TakeUpChange { to: u32, index: Index, leader: NodeId } Step "Raft §6",
-        /// {me} goes back to configuration {now}: the change from index {index} on was not committed, and
-        /// {leader}'s log has another entry there.
+        /// {me} goes back to configuration {now}: the change is in the part of its log that {leader} makes it
+        /// delete, from index {index} on.
         RollBackChange { index: Index, leader: NodeId, now: u32 } Notable "Raft §6",
         /// {me} gives up leading term {term}: configuration {to} is committed, and gives it no vote.
         LeaveOffice { term: Term, to: u32 } Notable "Raft §6",
@@ -256,7 +256,7 @@ reasons! {
         /// {me} does not stand although {from} tells it to: it does not follow {from} in term {term}, or
         /// has no vote.
         IgnoreTimeoutNow { from: NodeId, term: Term } Step "Raft dissertation §3.10",
-        /// {me} goes on leading: {to} was not elected within an election time-out.
+        /// {me} goes on leading: it has not heard within an election time-out that {to} was elected.
         GiveUpTransfer { to: NodeId } Notable "Raft dissertation §3.10",
         /// {me} has nobody to hand over to: no other server has a vote.
         NobodyToHandTo {} Step "Raft dissertation §3.10",

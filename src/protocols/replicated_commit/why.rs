@@ -6,11 +6,11 @@ use crate::model::{Ballot, NodeId, Value};
 reasons! {
     /// Why who speaks for a shard acts.
     pub enum Why {
-        /// {me} leads its shard now. Its log has {doubts} prepared transactions, and it takes over their
-        /// locks: nothing was lost with the leader before.
+        /// {me} leads its shard now. Its log has {doubts} transactions in the prepared state, whose locks it
+        /// takes over.
         TakeUp { doubts: u32 } Notable "Corbett et al. §4.2.1",
         /// {me} no longer leads. It forgets what is in no log: {open} transactions without a vote and
-        /// {waiting} waiting requests. Nobody was told anything of them.
+        /// {waiting} requests in the queue. Nobody was told anything of them.
         LeaveOpen { open: u32, waiting: u32 } Step "Corbett et al. §4.2.1",
         /// {me} sends the client to {to}: another shard keeps this register.
         OtherShard { to: Option<NodeId> } Step "Corbett et al. §2.1",
@@ -52,8 +52,8 @@ reasons! {
         AnswerOutcome { to: NodeId, tx: Ballot, commit: bool } Step "Bernstein, Hadzilacos, Goodman §7.4",
         /// {me} has the outcome of {tx} in its log, but a quorum does not yet: {from} is told when it does.
         NotYet { from: NodeId, tx: Ballot } Step "Corbett et al. §4.2.1",
-        /// {me} knows nothing of {tx}, about which {from} asks, so nothing was decided. It first writes
-        /// into its log that {tx} is aborted, and then tells.
+        /// {me} knows nothing of {tx}, about which {from} asks, so it presumes that nothing was decided. It
+        /// first writes into its log that {tx} is aborted, and then tells.
         AbortUnknown { from: NodeId, tx: Ballot } Notable "Mohan, Lindsay, Obermarck §3",
         /// {me} locks what {tx} ({value}) changes in this shard and writes that into its log. It votes once
         /// a quorum has it.
@@ -65,7 +65,7 @@ reasons! {
         /// vote otherwise.
         VoteNo { tx: Ballot } Step "Corbett et al. §4.2.1",
         /// {me} votes yes on {tx} at once, although nobody else has the record in its log (the flaw). The
-        /// next leader will know nothing of it.
+        /// next leader may know nothing of it.
         VoteUnlogged { tx: Ballot } Notable "Corbett et al. §4.2.1",
         /// {me} finds {tx} prepared in the log and votes yes again.
         RepeatVote { tx: Ballot } Routine "Gray and Lamport §3.1",
@@ -86,8 +86,8 @@ reasons! {
         /// {me} is not prepared for {tx}, of which {from} tells the end: it has it in its log already, or
         /// never began.
         KnownAlready { from: NodeId, tx: Ballot } Routine "Gray and Lamport §3.1",
-        /// {me} asks every node of the coordinating shard: its own shard is in doubt about {open}
-        /// transactions, {tx} first.
+        /// {me} asks every node of the coordinating shard: its own shard is in doubt about transaction {tx}
+        /// ({open} in doubt in all).
         InDoubt { tx: Ballot, open: u32 } Notable "Bernstein, Hadzilacos, Goodman §7.4",
         /// {me} does not lead its shard: what {from} says is for who does.
         DoesNotLead { from: NodeId } Routine "Corbett et al. §2.1",

@@ -77,9 +77,10 @@ reasons! {
         LeaveOut { key: Key, keeper: Option<NodeId> } Routine "Dynamo §4.5",
         /// {me} cannot reach enough replicas of {key} and gives up: its client has to ask again.
         GiveUp { key: Key } Step "Dynamo §4.5",
-        /// {me} holds {version} of {key} for {owner}, with a hint to hand it over when {owner} is back.
+        /// {me} holds {version} of {key} for {owner}, with a hint to hand it over when {owner} can be
+        /// reached.
         HoldFor { version: Ballot, key: Key, owner: NodeId } Notable "Dynamo §4.6",
-        /// {me} holds {count} versions for others, the first for {owner}: it tries to hand them over.
+        /// {me} tries to hand over the {count} versions that it holds for others, starting with {owner}.
         HandOff { count: u32, owner: NodeId } Step "Dynamo §4.6",
         /// {owner} has {version} of {key} now: {me} need not hold it any longer.
         HandedOver { version: Ballot, key: Key, owner: NodeId } Notable "Dynamo §4.6",

@@ -37,11 +37,11 @@ reasons! {
         /// Motion {motion} is rejected: with {no} votes against it, the rest are no quorum. The
         /// mean vote is V = {mean}.
         Rejected { motion: Ballot, no: Weight, needed: Weight, mean: Milli } Notable "after Gifford 1979",
-        /// {me} counts {heads} heads for {motion} and calls it carried. But it has only {yes} votes, and
-        /// {needed} are needed (the flaw).
+        /// {me} counts heads, finds {heads} for {motion}, and calls it carried. But it has only {yes} votes,
+        /// and {needed} are needed (the flaw).
         CarriedByHeads { motion: Ballot, heads: u32, yes: Weight, needed: Weight } Notable "against Gifford 1979",
-        /// {me} counts {heads} heads against {motion} and calls it rejected. But only {no} votes are
-        /// against it, and {needed} carry it (the flaw).
+        /// {me} counts heads, finds {heads} against {motion}, and calls it rejected. But only {no} votes are
+        /// against it, and {needed} are enough to carry it (the flaw).
         RejectedByHeads { motion: Ballot, heads: u32, no: Weight, needed: Weight } Notable "against Gifford 1979",
         /// {me} counts the repeated yes of {from} on {motion} once more, and gets {yes} of {needed} (the
         /// flaw).
@@ -65,7 +65,7 @@ reasons! {
         AnswerRead { value: Option<Value> } Step "after Gifford 1979",
         /// {me} starts and knows of no motion.
         Start {} Routine "after Gifford 1979",
-        /// {me} is back. On its disk: {known} motions, {open} of them in doubt.
+        /// {me} is back. It is in doubt about {open} of the motions on its disk ({known} in all).
         Restart { known: u32, open: u32 } Step "Thomas 1979",
         /// {from}'s vote on {motion} comes late: it is decided.
         IgnoredAnswer { from: NodeId, motion: Ballot } Routine "after Gifford 1979",

@@ -57,7 +57,7 @@ reasons! {
         /// {me} joins {leader}, whose epoch has begun.
         JoinEstablished { leader: NodeId } Step "ZooKeeper, FastLeaderElection",
         /// {me} hears that {from} has settled on {leader}. It joins when {leader} says that its epoch has
-        /// begun, or that it is about to, with {threshold} votes that follow it (so far {weight}).
+        /// begun, or that it is about to, with {threshold} votes behind it (so far {weight}).
         HearSettled { from: NodeId, leader: NodeId, weight: Weight, threshold: Weight }
             Step "ZooKeeper, FastLeaderElection",
         /// {me} needs no vote from {from}: it has settled on {leader}.
@@ -116,11 +116,11 @@ reasons! {
         RefuseSync { leader: NodeId, epoch: Epoch, counter: u32 } Notable "Zab §IV, Phase 2",
         /// {me} takes {leader}'s snapshot in place of its history: all up to ({epoch}, {counter}).
         TakeSnapshot { leader: NodeId, epoch: Epoch, counter: u32 } Notable "ZooKeeper, SNAP",
-        /// {me} drops the {gone} transactions after ({epoch}, {counter}): its leader {leader} does not have
-        /// them.
+        /// {me} drops the {gone} transactions after ({epoch}, {counter}), which its leader {leader} does not
+        /// have.
         Truncate { leader: NodeId, epoch: Epoch, counter: u32, gone: u32 } Notable "ZooKeeper, TRUNC",
         /// {me} leaves {leader}: it was told to keep its history up to ({epoch}, {counter}), which it does
-        /// not have. It drops later transactions that it has not delivered.
+        /// not have. It drops any transactions of later epochs, unless it has delivered one.
         CannotTruncate { leader: NodeId, epoch: Epoch, counter: u32 } Notable "ZooKeeper, TRUNC",
         /// {me} drops its history from index {index} on, as {leader} wants it, although it had delivered up
         /// to {commit}.
@@ -188,7 +188,8 @@ reasons! {
         GiveUpEarly {} Notable "Zab §IV, Phase 1",
         /// {me} has not heard from {leader} (epoch {epoch}) for too long: it looks for a leader.
         LoseLeader { leader: NodeId, epoch: Epoch } Step "Zab §IV, Phase 3",
-        /// {me} keeps a snapshot in place of {long} delivered transactions, up to ({epoch}, {counter}).
+        /// {me} keeps a snapshot in place of {long} transactions that it has delivered, up to ({epoch},
+        /// {counter}).
         Compact { epoch: Epoch, counter: u32, long: u32 } Step "ZooKeeper, snapshots",
         // Clients.
         /// {me} does not serve at present: client {client} has to ask again for request {seq}.
@@ -207,11 +208,11 @@ reasons! {
         NotEstablished { client: u32, seq: u32 } Step "Zab §IV, Phase 3",
         // What does not fit.
         /// {me} holds message {number} of {from}'s connection back: one before it is missing ({waiting}
-        /// wait).
+        /// waiting).
         HoldEarly { from: NodeId, number: u32, waiting: u32 } Step "Zab §III, channels",
         /// {me} has taken message {number} of {from}'s connection already.
         DropDouble { from: NodeId, number: u32 } Step "Zab §III, channels",
-        /// {me} closes the connection with {from}: too many messages wait for one that is lost.
+        /// {me} closes the connection with {from}: too many messages wait for one that is missing.
         LoseConnection { from: NodeId } Notable "Zab §III, channels",
         /// {me} ignores a message of {from}'s from epoch {epoch}: its connection {session} is not, or no
         /// longer, open.

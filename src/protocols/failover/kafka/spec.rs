@@ -165,7 +165,7 @@ reasons! {
         AdvanceWatermark { watermark: Index } Step "Kafka design, replication",
         /// {follower} has caught up, and {me} proposes it for the ISR.
         Expand { follower: NodeId } Step "Kafka design, replication",
-        /// {follower} lags, and {me} proposes an ISR without it.
+        /// {me} has not seen {follower} catch up for too long, and proposes an ISR without it.
         Shrink { follower: NodeId } Notable "Kafka design, replication",
         /// The operator asks the controller to elect {me}, whatever it lacks.
         AskForElection {} Notable "Kafka, KIP-460",

@@ -105,7 +105,7 @@ reasons! {
     pub enum Why after Shared {
         /// {me} has waited too long for its replicas. It acknowledges without them from now on, and warns no client.
         FallBack {} Notable "MySQL manual, semisynchronous replication",
-        /// The replicas of {me} have caught up, and it waits for them again.
+        /// Enough replicas of {me} have caught up, and it waits for them again.
         SwitchOn {} Notable "MySQL manual, semisynchronous replication",
         /// The operator promotes {me}. Nothing checks what it lacks, or stops the old source.
         Promoted {} Notable "MySQL manual, switching sources",

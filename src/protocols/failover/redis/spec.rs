@@ -168,7 +168,7 @@ reasons! {
         NoteReport { from: NodeId } Routine "Redis, sentinel.c",
         /// {me} has not heard from {primary} for too long, and asks the other sentinels.
         SubjectivelyDown { primary: NodeId } Step "Redis, sentinel.c",
-        /// {count} sentinels take {primary} for down. {me} asks for their votes in epoch {epoch}.
+        /// Enough sentinels ({count}) take {primary} for down. {me} asks for their votes in epoch {epoch}.
         ObjectivelyDown { primary: NodeId, count: u32, epoch: u32 } Notable "Redis, sentinel.c",
         /// {me} votes for {candidate} to lead the failover of epoch {epoch}.
         Vote { candidate: NodeId, epoch: u32 } Step "Redis, sentinel.c",

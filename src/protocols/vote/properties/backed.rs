@@ -83,7 +83,7 @@ impl Property for Backed {
             let (text, behind) = if *command == Command::NOOP {
                 let text = text!(
                     "{node} takes motion {motion} for rejected. But besides those against it ({no}), \
-                     {weight} votes are left, and {needed} carry it."
+                     {weight} votes are left, and {needed} are enough to carry it."
                 );
                 (all_quorum(rest).then_some(text), rest)
             } else {
