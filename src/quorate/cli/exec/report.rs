@@ -9,7 +9,7 @@ use crate::check::linear::Verdict;
 use crate::cli::progress::meanwhile;
 use crate::cli::{BAD_INPUT, BROKEN, Failure, complain, readable, unless_gone};
 use crate::history;
-use crate::model::{Lang, said};
+use crate::model::{Lang, NodeId, said};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::io::Write;
@@ -22,8 +22,8 @@ pub(super) struct Run {
     pub workload: Workload,
     /// The number of faults that have begun.
     pub faults: usize,
-    /// The sentence about the node that ended the run, and its last lines.
-    pub defect: Option<(String, String)>,
+    /// The node that ended the run, the sentence about it, and its last lines.
+    pub defect: Option<(NodeId, String, String)>,
     pub warnings: Vec<String>,
 }
 
@@ -66,7 +66,7 @@ fn doubt(run: &Run, conditions: &Conditions, lang: Lang) -> Option<String> {
         return Some(mismatch);
     }
     let mut sentences = Vec::new();
-    if let Some((sentence, _)) = &run.defect {
+    if let Some((_, sentence, _)) = &run.defect {
         sentences.push(sentence.clone());
     } else {
         sentences.push(run.tally.vacuity(lang)?);
@@ -75,9 +75,8 @@ fn doubt(run: &Run, conditions: &Conditions, lang: Lang) -> Option<String> {
         sentences.extend(run.workload.suspicion(lang));
     }
     // A node that takes its number for an index fails only under the last name.
-    let last = format!("n{} ", conditions.roster.size);
     let may_lack_n0 = match &run.defect {
-        Some((sentence, _)) => sentence.starts_with(&last),
+        Some((node, ..)) => node.index() + conditions.roster.first == conditions.roster.size,
         None => run.tally.succeeded == 0 && !run.tally.kinds.is_empty(),
     };
     if may_lack_n0 && conditions.roster.first > 0 {
@@ -98,7 +97,7 @@ pub(super) fn print(
     let (tally, name) = (&run.tally, options.out.display().to_string());
     let doubt = doubt(run, conditions, lang);
     if let Some(doubt) = &doubt {
-        complain(&format!("{doubt}{}", run.defect.as_ref().map_or("", |(_, last_lines)| last_lines)));
+        complain(&format!("{doubt}{}", run.defect.as_ref().map_or("", |(.., last_lines)| last_lines)));
     }
     let Some(recording) = run.recording.as_ref().filter(|_| !tally.kinds.is_empty()) else {
         return Ok(BAD_INPUT);

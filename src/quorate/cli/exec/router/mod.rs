@@ -112,7 +112,8 @@ impl<'a> Router<'a> {
         let defect = match self.route(lines, interrupt) {
             Ok(()) => None,
             Err(Abort::Node(id, defect)) => {
-                Some((defect.sentence(&self.conditions.roster.name(id), self.lang), self.last_lines(id)))
+                let sentence = defect.sentence(&self.conditions.roster.name(id), self.lang);
+                Some((id, sentence, self.last_lines(id)))
             }
             Err(Abort::Command(failure)) => return Err(failure),
         };
