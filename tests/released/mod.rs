@@ -17,13 +17,19 @@ mod programs_3aeb9aff;
 #[path = "ea51be13/programs/mod.rs"]
 mod programs_ea51be13;
 
+#[cfg(feature = "cli")]
+#[rustfmt::skip]
+#[allow(warnings, clippy::all, reason = "frozen")]
+#[path = "b030bc42/programs/mod.rs"]
+mod programs_b030bc42;
+
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The newest first.
-const RELEASES: [&str; 3] = ["ea51be13", "3aeb9aff", "788d53ce"];
+const RELEASES: [&str; 4] = ["b030bc42", "ea51be13", "3aeb9aff", "788d53ce"];
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released")

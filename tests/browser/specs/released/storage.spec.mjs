@@ -93,6 +93,20 @@ test("a student's code and passed exercises come back", async ({ page }) => {
   }
 });
 
+test("a student's earlier code, and the code that passed, come back beside the draft", async ({ page }) => {
+  const items = JSON.parse(frozen("b030bc42/storage.json"));
+  const [{ code: replaced }] = JSON.parse(items["quorate.earlier.register"]);
+  await revisit(page, items, "./#scenario=script/election");
+  const exercises = panel(page).getByRole("combobox", { name: "Exercise" });
+  await exercises.selectOption({ index: 0 });
+  await expect(editor(page)).toContainText(items["quorate.draft.register"].split("\n")[0]);
+  for (const [index, code, marks] of [[1, replaced, 0], [2, items["quorate.passed.register"], 1]]) {
+    await panel(page).getByRole("combobox", { name: "Your earlier code" }).selectOption({ index });
+    await expect(editor(page)).toContainText(code.split("\n")[0]);
+    await expect(exercises.getByRole("option", { name: /✓/ })).toHaveCount(marks);
+  }
+});
+
 test("an answer to a goal that its lesson has since lost opens with that goal, also after a reload", async ({ page }) => {
   const lessons = frozen("3aeb9aff/lessons.jsonl").trim().split("\n").map((line) => JSON.parse(line));
   const { id, story, version, protocol, weights, settings, seed, duration, clients } = lessons.find(({ id }) => id === "average/five-numbers");
