@@ -1,12 +1,12 @@
 //! The numbers of states that TLC and others report for small public specifications, counted again.
 //!
-//! The figures are copied here. If the folder that they come from is available, a test also makes sure that
-//! each of its rows marked as highly portable is included.
+//! The tables here give the model and the constants for each figure. A test makes sure that they include each row
+//! of `tests/oracles/states.jsonl` that is marked as highly portable.
 
+use crate::support::oracles;
 use quorate::explore::{Constants, Explorer, Limits, MODELS, Progress, model};
 use quorate::model::Lang;
 use std::collections::BTreeSet;
-use std::path::Path;
 
 /// A row: name, specification, constants, quorum systems, and whether symmetry is used.
 type Row = (&'static str, &'static str, &'static str, &'static [&'static str], bool);
@@ -179,15 +179,11 @@ fn weights_thresholds_and_sets_agree() {
     assert_eq!(count("weights=2:1:1,acceptors=3,q1=3,q2=2", &["q2={{a2,a3},{a1}}"]), sets);
 }
 
-/// Every row of the folder is included above.
+/// Every highly portable row of the oracle is included above.
 #[test]
-#[ignore = "needs ../shared/oracles: `cargo xtask test` runs it if that folder is there"]
 fn no_row_of_the_oracle_is_left_out() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/oracles/states.jsonl");
-    let text = std::fs::read_to_string(path).expect("the oracle");
     let broken: BTreeSet<&str> = BROKEN.iter().map(|(row, ..)| row.0).collect();
-    for line in text.lines().filter(|line| !line.trim().is_empty()) {
-        let row: serde_json::Value = serde_json::from_str(line).expect("a row");
+    for row in oracles::rows("states.jsonl") {
         if row["portability"] != "high" {
             continue;
         }

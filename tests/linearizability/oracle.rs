@@ -1,21 +1,18 @@
-//! Histories of real systems with their authors' verdicts, from `oracles/linearizability.jsonl` if that is
-//! available. The histories in `history_files.rs` need no other folder.
+//! Histories of real systems, against their authors' verdicts in `tests/oracles/linearizability.jsonl`. These
+//! histories are not in the repository. Those in `history_files.rs` need no other folder.
 
+use crate::support::oracles;
 use quorate::check::linear::{Budget, Verdict};
 use quorate::history::{Format, Options, read_with};
-use serde_json::Value;
 use std::fs;
-use std::path::Path;
 use std::time::{Duration, Instant};
 
 #[test]
-#[ignore = "needs ../shared/oracles: `cargo xtask test` runs it if that folder is there"]
+#[ignore = "needs third-party histories: see tests/oracles/README.md"]
 fn verdicts_are_those_of_the_authors() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/oracles");
-    let rows = fs::read_to_string(folder.join("linearizability.jsonl")).expect("the oracle");
+    let folder = oracles::named_folder().expect("QUORATE_ORACLES names a folder with `histories`");
     let (mut count, mut slowest) = (0, (Duration::ZERO, String::new(), 0));
-    for row in rows.lines() {
-        let row: Value = serde_json::from_str(row).expect("JSON");
+    for row in oracles::rows("linearizability.jsonl") {
         let id = row["id"].as_str().expect("an id").to_owned();
         let file = folder.join(row["file"].as_str().expect("a file"));
         let bytes = fs::read(&file).unwrap_or_else(|error| panic!("{}: {error}", file.display()));

@@ -2,5 +2,6 @@
 
 mod long_runs;
 mod long_traces;
+mod quorum_oracle;
 mod quorum_properties;
 mod world;

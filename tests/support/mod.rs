@@ -3,4 +3,5 @@
 pub mod any_scenario;
 pub mod folders;
 pub mod fuzz;
+pub mod oracles;
 pub mod systems;

@@ -1,16 +1,12 @@
-//! Cases from the documentation and the source of each system, from `oracles/clusters.jsonl` if that is available.
+//! Cases from the documentation and the source of each system, from `tests/oracles/clusters.jsonl`.
 
+use crate::support::oracles;
 use quorate::survive::answer;
 use serde_json::{Value, json};
-use std::fs;
-use std::path::Path;
 
 #[test]
-#[ignore = "needs ../shared/oracles: `cargo xtask test` runs it if that folder is there"]
 fn answers_are_those_of_the_sources() {
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/oracles/clusters.jsonl");
-    for row in fs::read_to_string(file).expect("the oracle").lines() {
-        let row: Value = serde_json::from_str(row).expect("JSON");
+    for row in oracles::rows("clusters.jsonl") {
         let (system, given) = (row["system"].as_str().expect("a system"), &row["given"]);
         let found = match system {
             "galera" => galera(given),

@@ -48,17 +48,8 @@ pub const PROTOC: Need = Need {
 const CORE: &[&str] = &["-p", "quorate-lab", "-p", "quorate-protocols", "-p", "quorate", "-p", "xtask"];
 const WITHOUT_TIKV: &[&str] = &["--workspace", "--exclude", "tikv-raft", "--exclude", "guests"];
 
-/// Results of other people's tools, which the repository does not contain.
-const ORACLES: &str = "../shared/oracles";
-/// The tests that are ignored because they read [`ORACLES`].
-const ORACLE_TESTS: [&str; 6] = [
-    "protocols::byzantine::oracle::every_row_comes_out_right",
-    "protocols::failover::oracle",
-    "explorer::oracle::no_row_of_the_oracle_is_left_out",
-    "linearizability::oracle::verdicts_are_those_of_the_authors",
-    "survive::oracle::answers_are_those_of_the_sources",
-    "quorum::tests::every_field_of_new_rows_is_answered",
-];
+/// Ignored, as it reads third-party histories from the folder that `QUORATE_ORACLES` names.
+const HISTORIES_TEST: &str = "linearizability::oracle::verdicts_are_those_of_the_authors";
 /// Ignored, as it writes a page instead of checking one.
 const GENERATOR: &str = "protocols::published::the_page";
 /// Ignored on other systems than Linux.
@@ -118,16 +109,21 @@ fn native_tests(project: &Project, tier: Tier) -> Command {
 
 /// Runs the native tests, and then those of the ignored ones that are due.
 pub fn native(project: &Project, tier: Tier) -> Outcome {
-    let has_oracles = project.path(ORACLES).is_dir();
+    let oracles = env::var_os("QUORATE_ORACLES").filter(|folder| !folder.is_empty());
+    let has_histories =
+        oracles.is_some_and(|folder| project.path("").join(folder).join("histories").is_dir());
+    if !has_histories {
+        println!("SKIPPED: {HISTORIES_TEST}. It needs third-party histories: see tests/oracles/README.md.");
+    }
     let [mut ordinary, mut ignored] = [(); 2].map(|()| native_tests(project, tier));
     ignored.args(["--no-fail-fast", "--tests", "--", "--ignored", "--exact"]);
     if tier == Tier::Quick {
         run(&mut ordinary)?;
-        return if has_oracles { run(ignored.args(ORACLE_TESTS)) } else { Ok(()) };
+        return if has_histories { run(ignored.arg(HISTORIES_TEST)) } else { Ok(()) };
     }
     let mut skipped = vec![GENERATOR];
-    if !has_oracles {
-        skipped.extend(ORACLE_TESTS);
+    if !has_histories {
+        skipped.push(HISTORIES_TEST);
     }
     if !cfg!(target_os = "linux") {
         skipped.push(LINUX_TEST);

@@ -1,59 +1,7 @@
-//! Checks every field of an oracle: answers about quorum systems that were computed by quoracle (Whittaker
-//! and others 2021) or taken from papers.
+//! Checks the strategy in a report. The workspace's `tests/simulator/quorum_oracle.rs` checks the other fields.
 
 use super::spec::Row;
 use serde_json::{Value, json};
-use std::path::Path;
-
-/// A copy of the oracle's rows.
-const ROWS: &str = include_str!("oracle.jsonl");
-
-/// Compares numbers with a tolerance of 10⁻⁶, which is relative for numbers above 1; all else must be equal.
-fn same(seen: &Value, expected: &Value) -> bool {
-    match (seen, expected) {
-        (Value::Number(seen), Value::Number(expected)) => {
-            let (seen, expected) = (seen.as_f64().expect("a number"), expected.as_f64().expect("a number"));
-            (seen - expected).abs() <= 1e-6 * expected.abs().max(1.0)
-        }
-        (Value::Object(seen), Value::Object(expected)) => {
-            expected.iter().all(|(key, expected)| seen.get(key).is_some_and(|seen| same(seen, expected)))
-        }
-        (Value::Array(seen), Value::Array(expected)) => {
-            seen.len() == expected.len()
-                && seen.iter().zip(expected).all(|(seen, expected)| same(seen, expected))
-        }
-        _ => seen == expected,
-    }
-}
-
-/// The number of rows, and a list of the wrong answers.
-fn answered(rows: &str) -> (usize, Vec<String>) {
-    let mut wrong = Vec::new();
-    for line in rows.lines() {
-        let expected: Value = serde_json::from_str(line).expect("the oracle is JSON");
-        let seen = Row::parse(line).expect("a question").report().expect("small enough");
-        for (key, expected) in expected.as_object().expect("an object") {
-            if !seen.get(key).is_some_and(|seen| same(seen, expected)) {
-                wrong.push(format!("{}: {key}: {:?}, not {expected}", seen["id"], seen.get(key)));
-            }
-        }
-    }
-    (rows.lines().count(), wrong)
-}
-
-#[test]
-fn every_field_is_answered() {
-    assert_eq!(answered(ROWS), (15, vec![]));
-}
-
-/// Checks the original oracle, because it may have new rows.
-#[test]
-#[ignore = "needs ../shared/oracles: `cargo xtask test` runs it if that folder is there"]
-fn every_field_of_new_rows_is_answered() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared/oracles/quorums.jsonl");
-    let rows = std::fs::read_to_string(path).expect("the oracle");
-    assert_eq!(answered(&rows).1, Vec::<String>::new());
-}
 
 #[test]
 fn a_strategy_is_told_or_why_there_is_none() {

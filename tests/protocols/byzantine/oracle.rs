@@ -1,21 +1,17 @@
-//! Thresholds, proposers, message counts and known attacks, from `oracles/byzantine.jsonl` if that is available.
+//! Thresholds, proposers, message counts and known attacks, from `tests/oracles/byzantine.jsonl`.
 
 use super::{BOTH, convicts_rightly, finished, found, read};
+use crate::support::oracles;
 use quorate::model::{NodeId, Protocol, Setup};
 use quorate::protocols::tendermint::Tendermint;
 use quorate::scenario::Scenario;
 use quorate::search::Schedules;
 use quorate::sim::Cluster;
 use serde_json::{Value, json};
-use std::fs;
-use std::path::Path;
 
 #[test]
-#[ignore = "needs ../shared/oracles: `cargo xtask test` runs it if that folder is there"]
 fn every_row_comes_out_right() {
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/oracles/byzantine.jsonl");
-    for row in fs::read_to_string(file).expect("the oracle").lines() {
-        let row: Value = serde_json::from_str(row).expect("JSON");
+    for row in oracles::rows("byzantine.jsonl") {
         let (id, given, expect) = (row["id"].as_str().expect("an id"), &row["given"], &row["expect"]);
         let answers = match id {
             _ if given["total"].is_number() => vec![thresholds(given)],
@@ -28,7 +24,7 @@ fn every_row_comes_out_right() {
             "tendermint-hidden-lock" => vec![hidden_lock()],
             _ => vec![bounds(given)],
         };
-        // These two describe the run in prose, which its function asserts.
+        // Another folder's rows may describe the run in prose under these two names. Its function asserts that.
         let expected = expect
             .as_object()
             .expect("an object")
