@@ -244,7 +244,7 @@ export interface CheckedOperation {
 }
 
 /** Runs a scenario's conditions under several protocols, each of which gives its figures. */
-export function compare(scenario: Source, options?: CompareOptions): Promise<Figures[]>;
+export function compare(scenario: Source, options?: CompareOptions): Promise<(Figures & Availability)[]>;
 
 export interface CompareOptions {
   /** Their names; all without it. */
@@ -273,6 +273,27 @@ export interface Figures {
   /** The properties that broke. */
   violations: string[];
   cut_short: boolean;
+}
+
+/** The outcome of a run, and how available its cluster was. */
+export interface Availability {
+  outcome: SweepOutcome;
+  /** The 20 longest outages, in the order of time. */
+  outages: Outage[];
+  /** The requests that succeeded before any timeout. Following a redirect is not a retry. */
+  first_try: number;
+  /** The requests of which any attempt timed out. */
+  timed_out: number;
+}
+
+/** An interval after start-up in which no node of a shard could acknowledge a write. Times are in ms. */
+export interface Outage {
+  from: number;
+  /** The end of the run, if the outage lasts. */
+  until: number;
+  /** The cause that lasts longest. Later releases may add others. */
+  cause: "no-server-running" | "no-quorum" | "no-leader" | "electing" | "competing-proposers" | "blocked-on-coordinator"
+    | "waiting-for-replica" | "too-few-in-sync-replicas" | "controller-unreachable" | "other" | (string & {});
 }
 
 /** Gives the link that opens a scenario in the page. */
@@ -363,8 +384,8 @@ export interface Unchecked {
   why: string;
 }
 
-/** The outcome of a run, the worst first: an acknowledged write is lost, a property broke, clients are no longer
- * answered, the run was cut short or a check gave up, or none of these. */
+/** The outcome of a run, the worst first: an acknowledged write is lost, a property is violated, the cluster does not
+ * recover if the run continues, the run was cut short or a check gave up, or none of these. */
 export type SweepOutcome = "lost" | "unsafe" | "stuck" | "undecided" | "fine";
 
 /** The runs with one combination of values, and how many of them had each outcome. */
@@ -390,14 +411,13 @@ export interface SweepRow extends Record<SweepOutcome, number> {
 }
 
 /** A run of a sweep. */
-export interface SweepLine extends Omit<Figures, "protocol"> {
+export interface SweepLine extends Omit<Figures, "protocol">, Availability {
   /** Its number, from 0, and the number of runs in all shards. */
   point: number;
   of: number;
   vary: Record<string, unknown>;
   /** Above 2⁵³ as a text. */
   seed: number | string;
-  outcome: SweepOutcome;
   /** Whether a claim is false; absent without claims. */
   broken?: boolean;
   /** The measured time, and the messages and writes to disk in it. */

@@ -8,7 +8,7 @@
 //! [`catalogue`] that lists them).
 //!
 //! The layers in this package, each of which only imports earlier ones: [`script`] (nodes in JavaScript),
-//! `verdict` (how a run has ended), [`scenario`] (documents and links),
+//! `verdict` (the summary of a run), `explain` (differences between summaries), [`scenario`] (documents and links),
 //! [`survive`] (what real clusters survive), [`history`] (histories of other systems), [`search`] (finding and simplifying failures), [`compare`]
 //! (several protocols under one scenario), [`sweep`] (one scenario with many values of its
 //! fields), [`task`] (long computations in slices), [`view`] (pictures), [`tell`] (the narrator), [`draw`] (drawing
@@ -23,6 +23,8 @@ pub mod cli;
 pub mod compare;
 pub mod course;
 pub mod draw;
+#[doc(hidden)]
+pub mod explain;
 pub mod history;
 pub mod scenario;
 pub mod script;

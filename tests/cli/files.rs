@@ -440,7 +440,7 @@ fn the_run_of_a_row_tells_all_that_is_lost_at_once() {
     let runs = cluster.survey().rows.into_iter().filter_map(|row| cluster.run(&row.steps, row.leader).ok());
     let told: String =
         runs.map(|run| with_file(&["tell"], "row.json", quorate::scenario::to_json(&run)).1).collect();
-    assert!(told.contains("2 nodes go down at once.") && told.contains(" crashes: "), "{told}");
+    assert!(told.contains("2 nodes go down at once.") && told.contains("a crashes."), "{told}");
 }
 
 #[test]

@@ -195,8 +195,9 @@ fn stretches_are_printed_with_exact_borders() {
     assert_eq!(ends, [["280", "301"], ["301.001", "321"], ["321.001", "340"]]);
     assert_eq!(
         (&lines[1]["outcome"], &lines[1]["say"]),
-        (&"fine".into(), &"“c” leaves the client in doubt".into())
+        (&"fine".into(), &"a write arrives but times out".into())
     );
+    assert!(lines.iter().all(|line| line["examined"] == true), "{told}");
 }
 
 #[test]
@@ -215,4 +216,21 @@ fn stretches_need_one_range_of_a_fault_a_weight_or_a_threshold() {
         assert!(code == Some(2) && told.is_empty() && trouble.contains(why), "{vary}: {trouble}");
     }
     assert!(ran(&["raft/in-both", "--stretches"]).2.contains("exactly one field"));
+}
+
+#[test]
+fn a_line_has_the_outages_and_the_counts_of_requests_that_a_comparison_has() {
+    let (_, told, _) = ran(&["raft/leader-crash", "--lines"]);
+    let line: Value = serde_json::from_str(&told).expect("JSON");
+    assert_eq!(line["outages"].as_array().map(Vec::len), Some(1));
+    assert_eq!(
+        (&line["outages"][0]["from"], &line["outages"][0]["cause"]),
+        (&1010.0.into(), &"no-leader".into())
+    );
+    assert!(line["first_try"].as_u64() > Some(10) && line["timed_out"].as_u64() > Some(0), "{line}");
+    let scenario = quorate::scenario::find("raft/leader-crash").expect("a scenario");
+    let rows = quorate::ask::compare(scenario, r#"{"protocols": ["raft"]}"#).expect("a comparison");
+    for field in ["outages", "first_try", "timed_out", "outcome", "lost"] {
+        assert_eq!(rows[0][field], line[field], "{field}");
+    }
 }

@@ -130,7 +130,10 @@ fn a_split_late_in_a_story_is_told_with_what_follows() {
     let tale = Tale::of(&scenario, &[], true, &*run);
     let later = tale.stops().iter().filter(|stop| stop.at >= Time::ms(800));
     let said: Vec<String> = later.map(|stop| stop.caption(&scenario, &*run, Lang::En).text).collect();
-    assert_eq!(said[0], "The network splits: S2 and S3 | S1, S4 and S5.");
+    assert_eq!(
+        said[0],
+        "The network splits: S2 and S3 | S1, S4 and S5. Writes are unavailable, because there is no working leader."
+    );
     assert!(said.iter().any(|said| said.contains("leads term")), "{said:?}");
     assert!(
         said.contains(&"S2 and S3 are cut off from S1, S4 and S5, and fall behind.".to_owned()),

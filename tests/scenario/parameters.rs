@@ -33,13 +33,19 @@ fn a_majority_follows_the_weights_but_not_an_edit_of_a_weight() {
     let mut session = in_both();
     set(&mut session, S1, 3);
     assert_eq!(session.scenario().thresholds, [4, 4]);
-    assert_eq!(headline(&session), "S1 and S2 are now a quorum, with 4 of 7 votes.");
+    assert_eq!(
+        headline(&session),
+        "Before: a quorum survives any 2 crashes. Now: a quorum survives any one crash."
+    );
     session.apply(Action::Undo);
     session.apply(Action::Edit(Edit::Weight(NodeId(0), 3), None));
     session.settle();
     assert_eq!(session.scenario().thresholds, [3, 3]);
     let reply = session.reply(Side::First, Lang::En).expect("a reply");
-    assert_eq!(reply, "Two quorums can now miss each other, so two leaders can be elected in one term.");
+    assert_eq!(
+        reply,
+        "Before: quorums overlap. Now: two quorums can be disjoint, so two leaders can be elected in one term."
+    );
 }
 
 #[test]
@@ -106,7 +112,10 @@ fn the_second_protocol_follows_too_and_a_fork_alone() {
 fn a_lowered_threshold_is_answered_with_what_broke_at_its_moment() {
     let mut session = in_both();
     set(&mut session, Parameter::Threshold(None), 2);
-    assert!(headline(&session).starts_with("Before: nothing broke. Now: “Election Safety” breaks"));
+    assert_eq!(
+        headline(&session),
+        "Before: no acknowledged write is lost. Now: 3 acknowledged writes are lost (“a”, “b”, “c”)."
+    );
     assert_eq!(session.frame().at, session.run().violations()[0].at);
 }
 
@@ -116,7 +125,7 @@ fn a_moved_crash_is_told_until_the_run_moves_on_and_undo_returns_to_the_story() 
     session.apply(Action::Tell(2));
     let place = (session.frame().at, session.stop());
     set(&mut session, Parameter::Start(1), 314_000);
-    assert!(headline(&session).starts_with("“c” arrives, and no answer comes in time"));
+    assert!(headline(&session).contains("Now: “c” arrives but times out"));
     assert!((Time::ms(314)..Time::ms(500)).contains(&session.frame().at));
     session.apply(Action::Tell(1));
     assert_eq!(session.consequence(), None);
@@ -132,7 +141,8 @@ fn the_playhead_of_the_workbench_stays() {
     set(&mut session, Parameter::Start(1), 314_000);
     assert_eq!(session.frame().at, Time::ms(900));
     let reply = session.reply(Side::First, Lang::En);
-    assert_eq!(reply.as_deref(), Some("Before: “c” is answered. Now: “c” leaves the client in doubt."));
+    let expected = "Before: no write times out after it arrives. Now: “c” arrives but times out, so the client cannot know its outcome.";
+    assert_eq!(reply.as_deref(), Some(expected));
 }
 
 #[test]
@@ -271,25 +281,24 @@ fn steps_of_the_same_votes_are_compared_with_the_run_before_the_first() {
 }
 
 #[test]
-fn only_majorities_that_follow_the_weights_are_said_to_meet_whatever_these_are() {
-    let more = |session: &Session| session.consequence().expect("an answer").say.1.en.clone();
+fn a_gain_is_reported_with_its_cost() {
     let mut session = in_both();
     set(&mut session, S1, 3);
-    assert!(more(&session).contains("Two majorities meet, whatever the weights."), "{}", more(&session));
-    set(&mut session, Parameter::Threshold(None), 5);
-    assert!(!more(&session).contains("majorities"), "{}", more(&session));
+    let more = &session.consequence().expect("an answer").say.1.en;
+    assert!(headline(&session).ends_with("Now: a quorum survives any one crash."));
+    assert_eq!(more, "Before: the smallest quorum has 3 nodes. Now: the smallest quorum has 2 nodes.");
 }
 
 #[test]
 fn a_moved_fault_is_shown_while_the_request_that_it_meets_is_the_latest() {
     let mut session = in_both();
     set(&mut session, Parameter::Start(1), 211_000);
-    assert!(headline(&session).starts_with("“b” arrives"));
+    assert!(headline(&session).contains("Now: “b” arrives but times out"));
     assert!((Time::ms(211)..Time::ms(300)).contains(&session.frame().at));
     let mut session = told(find("two-phase-commit/both-or-neither").expect("a scenario"));
     set(&mut session, Parameter::Start(0), 335_000);
     let answer = session.run().history().operations().last().and_then(|last| last.returned);
-    assert!(headline(&session).starts_with("“b” is answered"));
+    assert_eq!(headline(&session), "Before: there are commits and aborts. Now: transactions commit.");
     assert_eq!(answer.map(|(at, ..)| at), Some(session.frame().at));
 }
 
@@ -297,7 +306,11 @@ fn a_moved_fault_is_shown_while_the_request_that_it_meets_is_the_latest() {
 fn a_step_back_is_compared_with_the_step_before() {
     let mut session = told(find("raft/two-leaders").expect("a scenario"));
     set(&mut session, Parameter::Threshold(Some(0)), 5);
-    assert!(headline(&session).ends_with("Now: it holds."), "{}", headline(&session));
+    assert!(headline(&session).ends_with("Now: no acknowledged write is lost."), "{}", headline(&session));
     set(&mut session, Parameter::Threshold(Some(0)), 4);
-    assert!(headline(&session).starts_with("Before: nothing broke."), "{}", headline(&session));
+    assert!(
+        headline(&session).starts_with("Before: no acknowledged write is lost."),
+        "{}",
+        headline(&session)
+    );
 }

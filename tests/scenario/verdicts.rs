@@ -340,7 +340,7 @@ fn a_client_that_waits_is_explained_by_the_weights_in_force() {
 fn a_check_that_does_not_apply_is_named_and_leaves_the_outcome_to_the_others() {
     let run =
         Run::of(&read(json!({"protocol": "paxos", "duration": 600, "liars": [{"twin": "S2"}]}))).cluster;
-    let verdict = quorate::verdict::Verdict::of(&*run);
+    let verdict = &quorate::verdict::RunSummary::of(&*run).verdict;
     assert_eq!(verdict.outcome(), Outcome::Fine);
     assert!(
         !verdict.unchecked.is_empty() && verdict.unchecked.iter().all(|check| check.why.en.contains("lies"))

@@ -1,16 +1,13 @@
 //! Tells a cluster that is stuck from one that is late, or leaves a node behind.
 //!
-//! All miss a deadline. A cluster is stuck if at the end of its run no client is answered any more, or one that can reach
-//! a quorum is not. Otherwise it works, at worst without some of its nodes. A property marks its witness as being about
-//! [lagging nodes](crate::model::Witness::about_lagging), [clients](crate::model::Witness::about_clients), or both.
+//! All three miss a deadline. [`Service`] decides whether the cluster is stuck. Otherwise it works, at worst without some
+//! of its nodes. A property marks its witness as being about [lagging nodes](crate::model::Witness::about_lagging),
+//! [clients](crate::model::Witness::about_clients), or both.
 
-use super::reach::{has_quorums, is_up, reaches_quorum};
-use super::{Point, Sometimes};
+use super::Service;
+use super::reach::{is_up, reaches_quorum};
 use crate::model::{Arg, NodeId, NodeSet, Op, Outcome, Stuck, Time};
 use crate::sim::{Cluster, Operation};
-
-/// The number of refusals in a row that is no chance.
-const REFUSALS: usize = 20;
 
 /// The nodes that are left behind, if a missed deadline means no more than that; `None` if the cluster is stuck, or
 /// only late.
@@ -33,13 +30,15 @@ pub fn really_stuck(run: &dyn Cluster) -> Option<&Stuck> {
     run.stuck().iter().find(|missed| is_stuck(run, missed))
 }
 
-/// Whether a missed deadline means that the cluster is stuck: its property is overdue at the end too, and not only
-/// because of nodes that are left behind.
+/// Whether a missed deadline means that the cluster is stuck: its property is overdue at the end too, not only
+/// because of nodes that are left behind, and the cluster does not recover if the run continues.
 #[doc(hidden)]
 #[must_use]
 pub fn is_stuck(run: &dyn Cluster, missed: &Stuck) -> bool {
     let last = run.overdue().iter().find(|last| last.property == missed.property);
-    last.is_some_and(|last| left_behind(run, last).is_none()) && asked_in_vain(run).is_none()
+    last.is_some_and(|last| left_behind(run, last).is_none())
+        && asked_in_vain(run).is_none()
+        && Service::of(run) != Service::Serving
 }
 
 /// The honest nodes that are up at the end of a run, and cut off from a quorum that others have.
@@ -51,34 +50,11 @@ pub fn cut_off_at_end(run: &dyn Cluster) -> NodeSet {
     outside.iter().filter(|node| is_up(run, *node, end) && !inside.is_empty()).collect()
 }
 
-/// Whether a run ends without service, even if no deadline has passed yet: a client asks in vain and no quorum is left
-/// for good, or a lasting fault makes the cluster refuse everything.
+/// Whether a finished run ends without service, even if no deadline has passed yet. This is decided by continuing a copy
+/// of the run.
 #[must_use]
 pub fn ends_without_service(run: &dyn Cluster) -> bool {
-    let (plan, end, operations) = (run.plan(), run.computed(), run.history().operations());
-    let calm = plan.calm_from(end);
-    let since = || operations.iter().filter(|one| one.called >= calm);
-    if !plan.faults.iter().any(|fault| fault.from <= end && fault.until.is_none()) {
-        return false;
-    }
-    if !has_quorums(run, end) && !has_quorums(run, Time(u64::MAX)) {
-        // A request that was under way when the quorum was lost may rightly be refused: that is an abort.
-        let is_open = |one: &Operation| match one.returned {
-            Some((at, _, Outcome::Refused)) => at >= calm && !has_quorums(run, one.called),
-            Some((at, ..)) => served(one).is_none() && at >= calm,
-            None => true,
-        };
-        return since().all(|one| served(one).is_none()) && operations.iter().any(is_open);
-    }
-    let answers = since().rev().filter_map(|one| Some((one.called, one.returned?)));
-    let refused: Vec<_> = answers.take_while(|(_, (.., outcome))| *outcome == Outcome::Refused).collect();
-    // Where each refusal takes a time-out, a few keep a client waiting for longer than any repair.
-    let waited: u64 = refused.iter().map(|(called, (at, ..))| (*at - *called).0).sum();
-    let is_long = refused.len() > 1 && (1..=2 * waited).contains(&run.patience().0);
-    // A motion may rightly be rejected from the start, but a transaction is there to be committed.
-    let aborts = || run.standings().iter().any(|one| one.word == Point::transaction_aborted().word());
-    (refused.len() >= REFUSALS || is_long)
-        && (operations.iter().any(|one| served(one).is_some_and(|at| at < calm)) || aborts())
+    Service::of(run) == Service::Stuck
 }
 
 /// The client of a missed deadline, counted from 1, and its node, if it is located at one that reaches no quorum.
@@ -92,13 +68,13 @@ pub fn stranded_client(run: &dyn Cluster, missed: &Stuck) -> Option<(u32, NodeId
 }
 
 /// The time at which a request succeeded.
-fn served(one: &Operation) -> Option<Time> {
+pub(super) fn served(one: &Operation) -> Option<Time> {
     Some(one.returned.filter(|(.., outcome)| !matches!(outcome, Outcome::Unknown | Outcome::Refused))?.0)
 }
 
 /// The nodes at which clients wait in vain at the end of a run, while others are served. `None` if no client is served,
 /// or if one waits that is not bound to a node which lies or reaches no quorum.
-fn asked_in_vain(run: &dyn Cluster) -> Option<NodeSet> {
+pub(super) fn asked_in_vain(run: &dyn Cluster) -> Option<NodeSet> {
     let (plan, operations, end) = (run.plan(), run.history().operations(), run.computed());
     // Answers that were on their way when the last fault began do not count.
     let calm = plan.calm_from(end);
@@ -124,6 +100,10 @@ fn asked_in_vain(run: &dyn Cluster) -> Option<NodeSet> {
             nodes.insert(own.map_or(Some(one.node), |own| own.target.filter(|_| own.local))?);
         }
     }
-    let is_excused = |node: NodeId| run.rule().liars().contains(node) || !reaches_quorum(run, node, end);
-    nodes.iter().all(is_excused).then_some(nodes)
+    nodes.iter().all(|node| is_cut_off(run, node, end)).then_some(nodes)
+}
+
+/// Whether a client at a node cannot expect an answer at a time, because the node is Byzantine or reaches no quorum.
+pub(super) fn is_cut_off(run: &dyn Cluster, node: NodeId, at: Time) -> bool {
+    run.rule().liars().contains(node) || !reaches_quorum(run, node, at)
 }

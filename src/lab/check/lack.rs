@@ -85,7 +85,7 @@ pub(super) fn groups(nodes: usize, group_of: &dyn Fn(NodeId) -> NodeSet) -> Vec<
 
 /// Whether a witness says that nodes are down or cut off.
 pub(super) fn names_a_fault(witness: &Witness) -> bool {
-    witness.args.iter().any(|(name, _)| ["circle", "asked", "torn", "leader", "down"].contains(name))
+    witness.args.iter().any(|(name, _)| ["circle", "asked", "torn", "leader", "down", "side"].contains(name))
 }
 
 /// Whether two connected nodes reach different sets of nodes, because links are cut in one direction or
@@ -95,6 +95,12 @@ fn is_torn(nodes: &dyn Nodes) -> bool {
         let reached = nodes.reached_by(node);
         reached.iter().any(|other| nodes.reached_by(other) != reached)
     })
+}
+
+/// A node that is cut off from the most other nodes, with those that it still reaches; `None` if no link is cut.
+fn smallest_side(nodes: &dyn Nodes) -> Option<NodeSet> {
+    let sides = nodes.up().iter().map(|node| nodes.in_touch(node));
+    sides.min_by_key(|side| side.len()).filter(|side| *side != nodes.up())
 }
 
 impl Ground {
@@ -211,9 +217,11 @@ impl Ground {
         } else if self.phases.is_empty() && nodes.up().len() < nodes.count() {
             args.push(("down", Arg::Nodes(NodeSet::full(nodes.count()).minus(nodes.up()))));
             text!("{what} not all nodes are up. Down: {down}.")
+        } else if let Some(side) = smallest_side(nodes).filter(|_| self.phases.is_empty()) {
+            args.extend([("side", Arg::Nodes(side)), ("rest", Arg::Nodes(nodes.up().minus(side)))]);
+            text!("{what} the network is split, and {side} cannot reach {rest}.")
         } else if self.phases.is_empty() {
-            args.push(("up", Arg::Nodes(nodes.up())));
-            text!("{what} {up} are up, so no crash is the reason.")
+            text!("{what} all nodes are up and connected.")
         } else {
             text!("{what} a quorum is in touch, so votes are not what is missing.")
         };

@@ -43,6 +43,7 @@ mod points;
 mod preparations;
 mod reach;
 mod serializable;
+mod service;
 mod settles;
 mod spreads;
 pub mod stage;
@@ -82,6 +83,8 @@ pub use no_reversal::NoReversal;
 pub use p2c::P2c;
 pub use points::{Answered, Contended, KnownToAll, LeaderReplaced, Point};
 pub use serializable::Serializable;
+#[doc(hidden)]
+pub use service::{Service, shards, writes_end};
 pub use settles::Settles;
 pub use spreads::Spreads;
 pub use stale_read::StaleRead;

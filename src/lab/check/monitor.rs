@@ -9,6 +9,7 @@ use crate::model::{
     Witness,
 };
 use crate::sim::{Heard, Nodes, Observer, Step};
+use std::cell::Cell;
 
 /// The property that the answers to clients are linearizable.
 pub static LINEARIZABLE: PropertyWord = PropertyWord {
@@ -49,6 +50,8 @@ pub struct Monitor {
     /// The check of clients' answers, until it is known to have failed.
     clients: Option<Watched<dyn Fits>>,
     eventually: Vec<Awaited>,
+    /// The goals that are still open after the end, until [`Observer::take_goals`] takes them.
+    open_goals: Cell<Vec<Awaited>>,
     sometimes: Vec<Watched<dyn Sometimes>>,
     violations: Vec<Violation>,
     evidence: Option<Evidence>,
@@ -79,6 +82,7 @@ impl Monitor {
             always: Vec::new(),
             clients: None,
             eventually: Vec::new(),
+            open_goals: Cell::default(),
             sometimes: Vec::new(),
             violations: Vec::new(),
             evidence: None,
@@ -387,6 +391,21 @@ impl Observer for Monitor {
                 standings[awaited.place].fate = Fate::True { at, event, node: None };
             }
         }
+        self.standings = self.standings();
+        self.open_goals.set(std::mem::take(&mut self.eventually));
+    }
+
+    fn take_goals(&self, is_wanted: &dyn Fn(&PropertyWord) -> bool, calm: Time) -> Option<Box<dyn Observer>> {
+        let mut next = Self { calm: Calm { from: calm, ..self.calm }, ..Self::new(Vec::new()) };
+        for awaited in self.open_goals.take() {
+            if !awaited.goal.of_clients() && is_wanted(awaited.goal.word()) {
+                let place = next.stand(awaited.goal.word(), PropertyKind::Eventually, false);
+                next.eventually.push(Awaited { place, has_missed: false, ..awaited });
+            }
+        }
+        next.look(calm, 0, None);
+        next.next_due = first_due(&next.eventually);
+        (!next.eventually.is_empty()).then(|| Box::new(next) as _)
     }
 
     fn violations(&self) -> &[Violation] {
@@ -427,7 +446,6 @@ mod tests {
     use super::*;
     use crate::check::stage::{GROUND, Stage};
     use crate::check::{ELECTION_SAFETY, ElectionSafety, Leads, Point};
-    use std::cell::Cell;
     use std::rc::Rc;
 
     fn monitor(from: u64) -> Monitor {

@@ -1,6 +1,5 @@
 //! Finds the nodes that can reach a quorum, from the faults of a run and the rules that are in force at its end.
 
-use super::lack::groups;
 use crate::model::{NodeId, NodeSet, Time};
 use crate::sim::{Cluster, Weather};
 
@@ -16,12 +15,6 @@ pub(super) fn reaches_quorum(run: &dyn Cluster, node: NodeId, at: Time) -> bool 
     !circle.is_empty()
         && (0..rule.phases()).all(|phase| rule.is_quorum(phase, circle))
         && may_be_primary(run, circle)
-}
-
-/// Whether each group of nodes that decides by itself has a quorum at a time: all nodes, unless shards are replicated.
-pub(super) fn has_quorums(run: &dyn Cluster, at: Time) -> bool {
-    let groups = groups(run.rule().nodes(), &|node| run.inspect(node).group);
-    groups.iter().all(|group| group.iter().any(|node| reaches_quorum(run, node, at)))
 }
 
 /// Where quorums are counted against the last primary component: whether some nodes are the one that is led now, or

@@ -39,6 +39,7 @@ mod version_vector;
 mod violation;
 mod weight;
 mod words;
+mod write_path;
 
 pub use crate::{languages, said, translations};
 pub use ballot::Ballot;
@@ -81,3 +82,5 @@ pub use version_vector::{Context, Version, VersionVector};
 pub use violation::{PropertyWord, Violation, Witness};
 pub use weight::Weight;
 pub use words::{Arg, ArgKind, Fact, Milli, Notice, Packed, RuleWord, VECTOR_SHOWN, fill, shown};
+#[doc(hidden)]
+pub use write_path::{OutageCause, WritePath};

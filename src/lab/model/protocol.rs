@@ -5,7 +5,7 @@ use super::picture::{Card, Layout};
 use super::{
     Ballot, Cell, Command, Context, Entry, Fact, Field, Forgery, Gathering, Held, Index, Inspection, Key,
     LocalTime, Log, NodeId, NodeSet, Op, Outcome, RequestId, Rule, Settings, SignedVote, SpanRange, Spec,
-    Term, Value, Weight,
+    Term, Value, Weight, WritePath,
 };
 use std::fmt::Debug;
 use std::hash::Hash;
@@ -112,6 +112,12 @@ pub trait Protocol: Clone + Debug + Eq + Hash + 'static {
     /// The weight of the nodes whose equal answers a client waits for. With 0, it believes the first answer.
     fn vouchers(_config: &Self::Config) -> Weight {
         Weight(0)
+    }
+
+    /// What the node `me` needs now to acknowledge a write of `key`. Outages are derived from it.
+    #[doc(hidden)]
+    fn write_path(&self, _config: &Self::Config, _me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
+        WritePath::QUORUM
     }
 
     /// The node's state for checkers and the picture. It only borrows, so that it is cheap to call.

@@ -71,7 +71,8 @@ impl Undecided {
     /// Whether the check does not apply to the run at all, and has not merely given up.
     #[must_use]
     pub fn is_skipped(&self) -> bool {
-        *self == Self::skipped(self.property)
+        // Events are counted from 1, so a check that gives up does so later.
+        self.from == (Time(0), 0) && self.until.is_none()
     }
 
     /// Whether an event, given by its place in the run, falls into the stretch.

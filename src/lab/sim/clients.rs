@@ -72,7 +72,7 @@ impl ClientPlan {
     }
 
     /// The node that it is located at; `None` if it is near to every node, whatever is cut.
-    pub(super) fn stands(&self) -> Option<NodeId> {
+    pub(crate) fn stands(&self) -> Option<NodeId> {
         self.target.filter(|_| self.local)
     }
 }
@@ -202,6 +202,11 @@ impl Client {
     /// The node that it is located at, if any.
     pub(super) fn stands(&self) -> Option<NodeId> {
         self.plan.stands()
+    }
+
+    /// The node that it asks next.
+    pub(super) const fn next_node(&self) -> NodeId {
+        self.node
     }
 
     /// The number of requests, or of attempts if there are more, that wait for an answer.
@@ -458,6 +463,17 @@ pub struct Operation {
     pub tries: u32,
 }
 
+/// An attempt that got no answer before its client's timeout.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Timeout {
+    /// The time at which the client stopped waiting.
+    pub at: Time,
+    /// The index of the operation in the history.
+    pub operation: u32,
+    /// Whether the client repeated the request. Otherwise it gave up.
+    pub is_retried: bool,
+}
+
 /// The requests of clients and their answers, which a linearizability checker reads.
 #[derive(Clone, Debug, Default)]
 pub struct History {
@@ -466,6 +482,7 @@ pub struct History {
     requested: Vec<Command>,
     /// For each client, the indices of its operations in the list, by request number.
     places: Vec<Vec<u32>>,
+    timeouts: Vec<Timeout>,
 }
 
 impl History {
@@ -495,6 +512,17 @@ impl History {
         place
     }
 
+    /// All attempts that have timed out, in the order of time.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn timeouts(&self) -> &[Timeout] {
+        &self.timeouts
+    }
+
+    pub(super) fn timed_out(&mut self, at: Time, request: RequestId, is_retried: bool) {
+        self.timeouts.extend(self.place(request).map(|operation| Timeout { at, operation, is_retried }));
+    }
+
     pub(super) fn tried(&mut self, request: RequestId) {
         let place = self.place(request);
         if let Some(operation) = place.and_then(|place| self.operations.get_mut(place as usize)) {
@@ -510,7 +538,9 @@ impl History {
     }
 
     /// The index of a request's operation in the list.
-    fn place(&self, request: RequestId) -> Option<u32> {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn place(&self, request: RequestId) -> Option<u32> {
         let own = self.places.get(usize::from(request.client.0))?;
         own.get(request.seq.checked_sub(1)? as usize).copied()
     }

@@ -372,16 +372,19 @@ impl Core {
     }
 
     /// Handles a request that has reached its deadline.
-    pub(super) fn overdue(&mut self, client: u16, recorder: Option<&mut Recorder>) {
-        match self.clients[usize::from(client)].overdue(self.now) {
-            Some(Overdue::Again(pending)) => self.ask(client, pending, recorder),
-            Some(Overdue::GivenUp(pending)) => {
-                let id = self.clients[usize::from(client)].request(pending.seq);
-                self.told(id, Outcome::Unknown, (pending.node, Leg::default()), recorder);
-                self.go_on(id);
-                self.watch(client);
-            }
-            None => {}
+    pub(super) fn overdue(&mut self, client: u16, mut recorder: Option<&mut Recorder>) {
+        let Some(overdue) = self.clients[usize::from(client)].overdue(self.now) else { return };
+        let (Overdue::Again(pending) | Overdue::GivenUp(pending)) = overdue;
+        let id = self.clients[usize::from(client)].request(pending.seq);
+        if let Some(recorder) = recorder.as_deref_mut() {
+            recorder.history.timed_out(self.now, id, !pending.given_up);
+        }
+        if pending.given_up {
+            self.told(id, Outcome::Unknown, (pending.node, Leg::default()), recorder);
+            self.go_on(id);
+            self.watch(client);
+        } else {
+            self.ask(client, pending, recorder);
         }
     }
 

@@ -13,6 +13,7 @@ mod frame;
 mod host;
 mod journeys;
 mod manner;
+mod memo;
 mod name;
 mod network;
 mod numbers;
@@ -31,6 +32,8 @@ mod world;
 mod writes;
 
 pub use change::{Change, Way};
+#[doc(hidden)]
+pub use clients::Timeout;
 pub use clients::{Asks, Client, ClientPlan, History, Operation, Pace};
 pub use clock::Clock;
 pub use costs::{Spent, spent};
@@ -40,6 +43,8 @@ pub use faults::{Fault, FaultKind, Intervention, Weather};
 pub use frame::{Flight, Frame, NodeFrame};
 pub use host::{Health, Timer};
 pub use journeys::{Journey, Journeys};
+#[doc(hidden)]
+pub use memo::Memo;
 pub use name::{MessageName, NTH_MAX, Which};
 pub use network::Envelope;
 pub use observe::{Gathered, Heard, Nodes, Observer, Step};
@@ -47,6 +52,8 @@ pub use plan::{Network, Plan};
 pub use queue::Queue;
 pub use random::{Force, Stream};
 pub use record::{Detail, Kind, Loss, Record, Vain};
+#[doc(hidden)]
+pub use recorder::PathChange;
 pub use recorder::Recorder;
 pub use sieve::Sieve;
 pub use storm::storm;
@@ -54,5 +61,7 @@ pub use timeline::{Cluster, EVENTS_MAX, Moment, Progress, Timeline};
 pub use trace::Trace;
 #[doc(hidden)]
 pub use transit::Transit;
+#[doc(hidden)]
+pub use world::Continuation;
 pub use world::World;
 pub use writes::Writes;

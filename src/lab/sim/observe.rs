@@ -2,8 +2,8 @@
 
 use super::clients::Operation;
 use crate::model::{
-    Ballot, Command, Entry, Evidence, Held, Index, Inspection, LocalTime, NodeId, NodeSet, SignedVote, Span,
-    Standing, Stuck, Time, Undecided, Value, Violation,
+    Ballot, Command, Entry, Evidence, Held, Index, Inspection, LocalTime, NodeId, NodeSet, PropertyWord,
+    SignedVote, Span, Standing, Stuck, Time, Undecided, Value, Violation,
 };
 use crate::quorum::{Phase, Rule};
 
@@ -165,6 +165,16 @@ pub trait Observer {
     #[doc(hidden)]
     fn patience(&self) -> Span {
         Span(0)
+    }
+    /// After the end of the run, hands some of its open goals over to a new observer, with deadlines that begin at `calm`.
+    /// This works only once. Goals that concern clients are never handed over.
+    #[doc(hidden)]
+    fn take_goals(
+        &self,
+        _is_wanted: &dyn Fn(&PropertyWord) -> bool,
+        _calm: Time,
+    ) -> Option<Box<dyn Observer>> {
+        None
     }
     /// The stretches of the run so far in which a property could not be judged.
     fn undecided(&self) -> &[Undecided] {

@@ -5,7 +5,24 @@ use super::network::Envelope;
 use super::observe::{Heard, Nodes, Observer};
 use super::record::{Detail, Record};
 use super::trace::Trace;
-use crate::model::{Command, Entry, Fact, Index, NodeId, Outcome, RequestId, Time};
+use crate::model::{Command, Entry, Fact, InForce, Index, NodeId, Outcome, RequestId, Rule, Time, WritePath};
+
+/// What a node needs to acknowledge a write, from an event on. It is kept beside the trace.
+#[derive(Clone, Debug)]
+pub struct PathChange {
+    /// The time of the event.
+    pub at: Time,
+    /// The event, by its index in the run.
+    pub event: u32,
+    /// The node.
+    pub node: NodeId,
+    /// What it needs.
+    pub path: WritePath,
+    /// The rule by which it counts quorums.
+    pub rule: Rule,
+    /// The token of the lock that it believes it holds.
+    pub lock: Option<u32>,
+}
 
 /// Records a run.
 #[derive(Default)]
@@ -20,6 +37,10 @@ pub struct Recorder {
     pub(super) decided: Vec<(Index, Entry)>,
     /// The number of the present event, for the digest and the observer.
     pub(super) event: u32,
+    /// The changes of the nodes' write paths, in order.
+    pub(super) paths: Vec<PathChange>,
+    /// The last write path and lock of each node, with what determines its quorum rule.
+    pub(super) paths_now: Vec<(WritePath, Option<u32>, InForce, u8)>,
 }
 
 impl Recorder {

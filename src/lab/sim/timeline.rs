@@ -7,19 +7,20 @@
 //! distance doubles. So a long run takes little more
 //! memory than a short one, and every seek replays only a small part of it.
 
-use super::clients::History;
+use super::clients::{Asks, History};
 use super::frame::{Flight, Frame, NodeFrame};
 use super::host::Health;
+use super::memo::Memo;
 use super::name::MessageName;
 use super::observe::{Gathered, Nodes, Observer};
 use super::plan::Plan;
-use super::recorder::Recorder;
+use super::recorder::{PathChange, Recorder};
 use super::trace::Trace;
-use super::world::World;
+use super::world::{Continuation, Continued, World};
 use crate::model::picture::Card;
 use crate::model::{
-    Cell, Evidence, Field, Forgery, Log, NodeId, NodeSet, Protocol, Span, Spec, Standing, Stuck, Time,
-    Undecided, Violation,
+    Cell, Evidence, Field, Forgery, Log, NodeId, NodeSet, PropertyWord, Protocol, Span, Spec, Standing,
+    Stuck, Time, Undecided, Violation,
 };
 use crate::quorum::Rule;
 use std::cell::RefCell;
@@ -177,11 +178,38 @@ pub trait Cluster {
         self.rule().clone()
     }
 
-    /// The quorums that were completed in the first few thousand events, in order, wherever the cursor is. Empty
-    /// where [`Self::quorums`] is.
+    /// The changes of the nodes' write paths, as far as the run is computed. A recording has none.
     #[doc(hidden)]
-    fn first_quorums(&self) -> Vec<Gathered> {
-        Vec::new()
+    fn write_paths(&self) -> &[PathChange] {
+        &[]
+    }
+
+    /// The kind of operations that the replicated state machine takes.
+    #[doc(hidden)]
+    fn asks(&self) -> Asks {
+        Asks::Registers
+    }
+
+    /// A copy of the cluster at the last moment computed; `None` for a recording.
+    #[doc(hidden)]
+    fn continuation(&self) -> Option<Box<dyn Continuation>> {
+        None
+    }
+
+    /// See [`Observer::take_goals`].
+    #[doc(hidden)]
+    fn take_goals(
+        &self,
+        _is_wanted: &dyn Fn(&PropertyWord) -> bool,
+        _calm: Time,
+    ) -> Option<Box<dyn Observer>> {
+        None
+    }
+
+    /// The cache for results about the whole run; `None` until the run is finished, and for a recording.
+    #[doc(hidden)]
+    fn memo(&self) -> Option<&Memo> {
+        None
     }
 }
 
@@ -200,6 +228,8 @@ pub struct Timeline<P: Protocol> {
     /// The time being viewed: at or after the cursor's last event.
     at: Time,
     gathering: RefCell<Option<QuorumReplay<P>>>,
+    asks: Asks,
+    memo: Option<Memo>,
 }
 
 /// A replay that notes quorums: the event after which it began, its state, and what it found.
@@ -246,7 +276,16 @@ impl<P: Protocol> Timeline<P> {
             spacing: FIRST_SPACING,
             at: Time(0),
             gathering: RefCell::new(None),
+            asks: Asks::Registers,
+            memo: None,
         }
+    }
+
+    /// Sets [`Cluster::asks`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_asks(self, asks: Asks) -> Self {
+        Self { asks, ..self }
     }
 
     /// Stores a checkpoint if one is due. Returns the work this took, counted in events.
@@ -343,11 +382,13 @@ impl<P: Protocol> Cluster for Timeline<P> {
         let (mut work, mut effort) = (0, self.effort());
         while work < events {
             if self.is_too_long() {
+                self.memo.get_or_insert_default();
                 return Progress::TooLong;
             }
             let before = self.trace().records().len();
             if !self.head.step(self.end, Some(&mut self.recorder)) {
                 self.recorder.end(&self.head, self.end);
+                self.memo.get_or_insert_default();
                 return Progress::Done;
             }
             work += P::STEP_COST + (self.trace().records().len() - before) as u32;
@@ -546,13 +587,24 @@ impl<P: Protocol> Cluster for Timeline<P> {
         self.head.rule_of(node)
     }
 
-    fn first_quorums(&self) -> Vec<Gathered> {
-        let mut found = Vec::new();
-        if self.spacing <= QUORUMS_BACK {
-            let mut start = self.nearest(|world| world.events() == 0).clone();
-            start.gather(self.head.events().min(QUORUMS_BACK), &mut found);
-        }
-        found
+    fn write_paths(&self) -> &[PathChange] {
+        &self.recorder.paths
+    }
+
+    fn asks(&self) -> Asks {
+        self.asks
+    }
+
+    fn continuation(&self) -> Option<Box<dyn Continuation>> {
+        Some(Box::new(Continued(self.head.clone(), self.computed())))
+    }
+
+    fn take_goals(&self, is_wanted: &dyn Fn(&PropertyWord) -> bool, calm: Time) -> Option<Box<dyn Observer>> {
+        self.recorder.observer.as_deref()?.take_goals(is_wanted, calm)
+    }
+
+    fn memo(&self) -> Option<&Memo> {
+        self.memo.as_ref()
     }
 
     fn inspect(&self, node: NodeId) -> crate::model::Inspection<'_> {

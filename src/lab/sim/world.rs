@@ -3,24 +3,28 @@
 //! Only this file and its submodules are generic over the protocol; everything independent
 //! of it is in `core.rs`.
 
+mod continuation;
 mod effects;
 mod faults;
 mod liars;
 mod nodes;
 mod quorums;
 
+pub use continuation::Continuation;
+pub(super) use continuation::Continued;
+
 use super::core::{Core, Event};
 use super::faults::Intervention;
 use super::host::{Health, Timer};
 use super::network::Envelope;
-use super::observe::Step;
+use super::observe::{Nodes, Step};
 use super::plan::Plan;
 use super::record::{Detail, Loss, Record, Vain};
-use super::recorder::Recorder;
+use super::recorder::{PathChange, Recorder};
 use super::writes::Writes;
 use crate::model::picture::Card;
 use crate::model::{
-    Command, Durable, Effect, Effects, Gathering, Input, Inspection, NodeId, NodeSet, Op, Protocol,
+    Command, Durable, Effect, Effects, Gathering, Input, Inspection, Key, NodeId, NodeSet, Op, Protocol,
     RequestId, Span, Time, TimerKind, Tone, Turn,
 };
 use std::sync::Arc;
@@ -493,6 +497,27 @@ impl<P: Protocol> World<P> {
         self.stepped(node, false, recorder);
     }
 
+    /// Records the node's write path, quorum rule and lock, if any of them has changed.
+    fn note_path(&self, node: NodeId, recorder: &mut Recorder) {
+        let (state, core) = (self.node(node), &self.core);
+        let key = core.plan.clients.first().map_or(Key(0), |client| client.key);
+        let path = state.write_path(&self.config, self.identity(node), key, core.local_now(node));
+        let lock = state.inspect().lease.filter(|lease| !lease.over).map(|lease| lease.token);
+        let now = (path, lock, state.in_force(), core.file);
+        if recorder.trace.is_some() && recorder.paths_now.get(node.index()) != Some(&now) {
+            recorder.paths_now.resize(recorder.paths_now.len().max(node.index() + 1), now);
+            recorder.paths_now[node.index()] = now;
+            recorder.paths.push(PathChange {
+                at: core.now,
+                event: recorder.event,
+                node,
+                path,
+                rule: self.rule_of(node),
+                lock,
+            });
+        }
+    }
+
     /// Records a change of the node's role or number, and calls the observer.
     fn stepped(&mut self, node: NodeId, booted: bool, recorder: Option<&mut Recorder>) {
         let Some(recorder) = recorder else { return };
@@ -507,6 +532,7 @@ impl<P: Protocol> World<P> {
             replica.level = Some(level);
             recorder.push(Record::new(at, node, Detail::Level { level }));
         }
+        self.note_path(node, recorder);
         if let Some(observer) = &mut recorder.observer {
             let step = Step {
                 at,

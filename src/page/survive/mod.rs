@@ -65,7 +65,8 @@ fn change(host: &Host, cluster: &Cluster) {
     // What was assumed for a setting is no longer true once it is set.
     let old = host.read(Session::cluster).and_then(Result::ok).map(|old| old.options).unwrap_or_default();
     for (id, _) in cluster.options.iter().filter(|(id, value)| old.get(*id) != Some(*value)) {
-        host.import_notes().borrow_mut().retain(|note| !note.en.contains(&format!("`{id}`")));
+        let assumption = quorate::survive::assumption_about(id);
+        host.import_notes().borrow_mut().retain(|note| Some(note) != assumption.as_ref());
     }
     host.perform(Intent::SetCluster(Box::new(cluster.clone())));
 }

@@ -1,7 +1,7 @@
 //! The strip below the timeline: the stretches of values of the handled parameter within which the run ends alike.
 //!
 //! All stretches are equally wide, so that one of 20 ms has room for its words. A funnel leads from each to its true
-//! place on the timeline.
+//! place on the timeline, where a band shows all of them, also those that have no room for words.
 
 use crate::controls::handle::capture;
 use crate::host::sliced::in_slices;
@@ -12,7 +12,7 @@ use quorate::draw::round;
 use quorate::model::{Lang, Time};
 use quorate::scenario::{Parameter, Scenario};
 use quorate::session::Session;
-use quorate::sweep::{Stretch, Stretching};
+use quorate::sweep::{OutcomeRange, RangeSearch};
 use quorate::view::{Lanes, names};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -20,11 +20,15 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// The values that are tried before borders are sought, and the same for a script, which runs more slowly.
-const TRIES: (usize, usize) = (96, 24);
+const TRIES: (usize, usize) = (400, 24);
 /// The time between two reports of progress, in ms.
 const REPORT_MS: f64 = 250.0;
 /// The height of the funnels, in px.
 const FUNNEL: f64 = 14.0;
+/// The height of the band, in px.
+const BAND: f64 = 4.0;
+/// The CSS classes of ranges, the worst last.
+const TONES: [&str; 5] = ["tone-good", "tone-plain", "tone-unknown", "tone-warn", "tone-bad"];
 /// The least width of a stretch, in px. Where they do not all fit, those around the present value are shown.
 const WIDTH_LEAST: f64 = 115.0;
 
@@ -51,7 +55,7 @@ impl Question {
 #[derive(Clone, PartialEq)]
 enum Known {
     Progress(f64),
-    Stretches(Rc<[Stretch]>),
+    Stretches(Rc<[OutcomeRange]>),
 }
 
 /// The strip, if a parameter is handled.
@@ -79,7 +83,7 @@ struct Props {
 }
 
 /// Searches for the stretches in slices. It begins again when anything but the parameter changes, and when the parameter
-/// comes to rest in a mixed stretch.
+/// comes to rest in a range that was not examined.
 #[hook]
 fn use_stretches(host: &Host, parameter: Parameter) -> Known {
     let (scenario, follows, is_large) = host.read(|session| {
@@ -88,8 +92,8 @@ fn use_stretches(host: &Host, parameter: Parameter) -> Known {
     let value = parameter.value(&scenario.0).unwrap_or(0);
     let question = use_memo((scenario, follows), |_| host.read(|session| Question::of(session, parameter)));
     let (known, round) = (use_state_eq(|| Known::Progress(0.0)), use_mut_ref(|| (0_u32, value)));
-    let is_mixed = |stretch: &Stretch| stretch.is_mixed && stretch.values.contains(&value);
-    if matches!(&*known, Known::Stretches(all) if all.iter().any(is_mixed))
+    let is_unexamined = |stretch: &OutcomeRange| !stretch.is_examined && stretch.values.contains(&value);
+    if matches!(&*known, Known::Stretches(all) if all.iter().any(is_unexamined))
         && !host.handled().is_dragged.get()
     {
         round.replace_with(|&mut (count, around)| (count + u32::from(around != value), value));
@@ -100,7 +104,7 @@ fn use_stretches(host: &Host, parameter: Parameter) -> Known {
         let search = (**question).as_ref().filter(|_| !is_large).and_then(|question| {
             let scenario = host.read(Session::to_vary);
             let tries = if scenario.has_script() { TRIES.1 } else { TRIES.0 };
-            Stretching::new(&scenario, question.parameter, question.range.clone(), tries)
+            RangeSearch::new(&scenario, question.parameter, question.range.clone(), tries)
         });
         let wanted = Rc::new(());
         if let Some(mut search) = search {
@@ -115,7 +119,7 @@ fn use_stretches(host: &Host, parameter: Parameter) -> Known {
                 };
                 in_slices(step).await;
                 if wanted.strong_count() > 0 {
-                    let stretches = search.stretches();
+                    let stretches = search.ranges();
                     host.handled()
                         .stretches
                         .replace(stretches.iter().map(|own| own.values.clone()).collect());
@@ -159,7 +163,8 @@ fn Strip(Props { parameter, props }: &Props) -> Html {
     let first = (*first.borrow()).min(stretches.len() - room);
     let more =
         classes!((first > 0).then_some("earlier"), (first + room < stretches.len()).then_some("later"));
-    let stretches: Rc<[Stretch]> = stretches[first..first + room].into();
+    let (all, stretches): (_, Rc<[OutcomeRange]>) =
+        (Rc::clone(&stretches), stretches[first..first + room].into());
     let follow = {
         let (host, row, gesture, stretches) =
             (host.clone(), row.clone(), gesture.clone(), Rc::clone(&stretches));
@@ -190,7 +195,7 @@ fn Strip(Props { parameter, props }: &Props) -> Html {
             }
         })
     };
-    let button = |stretch: &Stretch| {
+    let button = |stretch: &OutcomeRange| {
         let (host, middle) = (host.clone(), within(parameter, stretch, 0.5));
         // A pointer has chosen its own place.
         let onclick = move |event: MouseEvent| {
@@ -199,14 +204,14 @@ fn Strip(Props { parameter, props }: &Props) -> Html {
             }
         };
         html! {
-            <button key={*stretch.values.start()} class={classes!("stretch", stretch.tone)} type="button" aria-pressed={stretch.values.contains(&value).to_string()} title={stretch.more.get(lang).to_owned()} {onclick}>
-                <small>{ values(parameter, &stretch.values, end, lang) }</small>{ " " }<span>{ stretch.say.get(lang) }{ for stretch.is_mixed.then(|| format!(" · {}", words::STRIP_MIXED.get(lang))) }</span>
+            <button key={*stretch.values.start()} class={classes!("stretch", stretch.tone)} type="button" aria-pressed={stretch.values.contains(&value).to_string()} title={stretch.description.get(lang).to_owned()} {onclick}>
+                <small>{ values(parameter, &stretch.values, end, lang) }</small>{ " " }<span>{ stretch.label.get(lang) }{ for (!stretch.is_examined).then(|| format!(" · {}", words::STRIP_UNEXAMINED.get(lang))) }</span>
             </button>
         }
     };
     html! {
         <div class="strip" role="group" aria-label={title}>
-            if parameter.fault().is_some() { { funnels(&stretches, value, &props.lanes) } } else { <b>{ name }</b> }
+            if parameter.fault().is_some() { { funnels(&all, &stretches, value, &props.lanes) } } else { <b>{ name }</b> }
             <div class={classes!("strip-row", more)} ref={row} {onpointerdown} onpointermove={follow} onpointerup={onpointerup.clone()} onpointercancel={onpointerup}>
                 { for stretches.iter().map(button) }
             </div>
@@ -233,7 +238,7 @@ fn name(host: &Host, parameter: Parameter, scenario: &Scenario, lang: Lang) -> S
 }
 
 /// The value at a share of a stretch: a whole millisecond, if the stretch has one there.
-fn within(parameter: Parameter, stretch: &Stretch, share: f64) -> u64 {
+fn within(parameter: Parameter, stretch: &OutcomeRange, share: f64) -> u64 {
     let (from, until) = stretch.values.clone().into_inner();
     let value = from + ((until - from + 1) as f64 * share) as u64;
     let value = if parameter.fault().is_some() { (value + 500) / 1_000 * 1_000 } else { value };
@@ -251,10 +256,10 @@ fn values(parameter: Parameter, values: &RangeInclusive<u64>, end: u64, lang: La
     }
 }
 
-/// The shapes that lead from the stretches to their times, and a line from the present value.
-fn funnels(stretches: &[Stretch], value: u64, lanes: &Lanes) -> Html {
+/// The band of `all` ranges, the shapes that lead from the labelled ones to their times, and a line from the present value.
+fn funnels(all: &[OutcomeRange], stretches: &[OutcomeRange], value: u64, lanes: &Lanes) -> Html {
     let (wide, x) = (lanes.width / stretches.len() as f64, |value: u64| round(lanes.x(Time(value))));
-    let funnel = |(place, stretch): (usize, &Stretch)| {
+    let funnel = |(place, stretch): (usize, &OutcomeRange)| {
         let (from, until, left) = (*stretch.values.start(), *stretch.values.end(), wide * place as f64);
         let way = format!(
             "M{} 0H{}L{} {FUNNEL}H{}z",
@@ -269,7 +274,18 @@ fn funnels(stretches: &[Stretch], value: u64, lanes: &Lanes) -> Html {
         });
         html! { <g class={stretch.tone}><path d={way} /><path class="strip-here" d={line} /></g> }
     };
+    // One path for each colour, the worst on top. Its stroke keeps a narrow range visible.
+    let band = TONES.map(|tone| {
+        let own = all.iter().filter(|range| range.tone == tone);
+        let path: String = own
+            .map(|range| format!("M{} 0H{}v{BAND}H{0}z", x(*range.values.start()), x(*range.values.end())))
+            .collect();
+        html! { <path class={classes!("strip-band", tone)} d={path} /> }
+    });
     html! {
-        <svg width="100%" height={round(FUNNEL)} aria-hidden="true">{ for stretches.iter().enumerate().map(funnel) }</svg>
+        <svg width="100%" height={round(FUNNEL)} aria-hidden="true">
+            <g>{ for stretches.iter().enumerate().map(funnel) }</g>
+            <g>{ for band }</g>
+        </svg>
     }
 }

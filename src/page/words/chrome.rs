@@ -32,10 +32,12 @@ super::words! {
     WRITE_LOST: "A write is lost by the end";
     NO_SERVICE: "Stuck at the end: no service";
     UNFINISHED: "Not decided after {at}";
+    SERVICE_UNDECIDED: "Not known whether it recovers";
     RUN_LOSES: "In this run, an acknowledged write is lost.";
     RUN_BREAKS: "In this run, “{name}” breaks at {at}.";
     RUN_MISSES: "In this run, “{name}” gets stuck at {at}.";
-    RUN_NO_SERVICE: "This run ends stuck: a fault lasts for good, and clients ask in vain.";
+    RUN_NO_SERVICE: "The cluster is stuck at the end: it does not recover if the run continues.";
+    RUN_SERVICE_UNDECIDED: "It is not known whether the cluster recovers, because continuing the run takes too long.";
     RUN_UNFINISHED: "Nothing is checked after {at}, where this run becomes too large.";
     RUN_UNDECIDED: "In this run, “{name}” is not decided at {at}.";
     AND_LOST: "; a write is lost";

@@ -37,7 +37,7 @@ super::words! {
     WITHIN_RUN: "A fault must begin within the run.";
     FOR_GOOD: "The fault now lasts for good.";
     OUTLASTS: "The run now ends before the fault does.";
-    STRIP_MIXED: "press for more";
+    STRIP_UNEXAMINED: "select to examine";
     NEVER_ENDS: "never";
     STRIP_TITLE: "Consequences of {what}";
     STRIP_HINT: "Drag a fault: what if it came earlier, or later?";

@@ -26,6 +26,7 @@ pub(crate) fn badge(badge: &Badge, is_computed: bool, lang: Lang) -> String {
         Finding::Missed(..) if badge.face == Face::Later => words::STUCK_LATER,
         Finding::Missed(..) => words::STUCK,
         Finding::NoService => words::NO_SERVICE,
+        Finding::ServiceUndecided => words::SERVICE_UNDECIDED,
         Finding::CutShort(_) => words::UNFINISHED,
         Finding::Undecided(..) => words::UNDECIDED,
     };
@@ -44,6 +45,7 @@ pub(crate) fn sentence(finding: Finding, lang: Lang) -> String {
         Finding::Broken(..) => words::RUN_BREAKS,
         Finding::Missed(..) => words::RUN_MISSES,
         Finding::NoService => words::RUN_NO_SERVICE,
+        Finding::ServiceUndecided => words::RUN_SERVICE_UNDECIDED,
         Finding::CutShort(_) => words::RUN_UNFINISHED,
         Finding::Undecided(..) => words::RUN_UNDECIDED,
     };

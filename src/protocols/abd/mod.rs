@@ -85,8 +85,8 @@ pub use why::Why;
 
 use crate::model::declare::fields;
 use crate::model::{
-    self, Arg, ArgKind, Cell, CellState, Field, Gathering, Held, Input, Inspection, Key, NodeId, NodeSet, Op,
-    Outcome, Packed, Protocol, RequestId, Setup, Spec,
+    self, Arg, ArgKind, Cell, CellState, Field, Gathering, Held, Input, Inspection, Key, LocalTime, NodeId,
+    NodeSet, Op, Outcome, Packed, Protocol, RequestId, Setup, Spec, WritePath,
 };
 use crate::quorum::Rule;
 use operation::Operations;
@@ -169,6 +169,14 @@ impl Protocol for Abd {
             Input::Timer(Timer::Resend) => self.operations.on_resend(turn, &mut self.disk),
             Input::Request { id, op } => self.on_request(turn, id, op),
         }
+    }
+
+    fn write_path(&self, config: &Config, me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
+        if !config.set.single_writer {
+            return WritePath::QUORUM;
+        }
+        let phases = if config.edited { u8::MAX } else { 1 << WRITE };
+        WritePath { is_server: config.replicas.iter().next() == Some(me), phases, ..WritePath::QUORUM }
     }
 
     fn inspect(&self) -> Inspection<'_> {

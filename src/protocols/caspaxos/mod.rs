@@ -98,7 +98,7 @@ pub use why::Why;
 use crate::model::declare::fields;
 use crate::model::{
     self, Arg, ArgKind, Ballot, Cell, CellState, Command, Field, Gathering, Held, Input, Inspection, Key,
-    NodeId, NodeSet, Op, Outcome, Protocol, Setup, Spec,
+    LocalTime, NodeId, NodeSet, Op, OutageCause, Outcome, Protocol, Setup, Spec, WritePath,
 };
 use crate::quorum::Rule;
 use proposer::Proposer;
@@ -186,6 +186,11 @@ impl Protocol for CasPaxos {
             Input::Request { id, op } => self.on_request(turn, Command { request: id, op }),
         }
         debug_assert!(self.proposer.round() <= self.disk.round, "a ballot is used before it is written");
+    }
+
+    fn write_path(&self, _config: &Config, _me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
+        let obstacle = (self.proposer.lost() > 1).then_some(OutageCause::CompetingProposers);
+        WritePath { obstacle, ..WritePath::QUORUM }
     }
 
     fn inspect(&self) -> Inspection<'_> {

@@ -191,6 +191,7 @@ pub(super) static CHECKS: Late<Checks> = Late::empty();
 /// Hands in the details of every protocol, and the late checks.
 pub fn fill() {
     CHECKS.fill();
+    crate::check::Service::fill();
     for (entry, protocol) in ENTRIES.iter().zip(super::ALL) {
         entry.fetched.get_or_init(|| *protocol);
     }

@@ -23,7 +23,7 @@ use crate::model::{
     Span, Spec, Text, Time, Witness,
 };
 use crate::quorum::Rule;
-use crate::sim::{Cluster, FaultKind, Observer, Plan, Timeline};
+use crate::sim::{Asks, Cluster, FaultKind, Observer, Plan, Timeline};
 use std::sync::Arc;
 
 /// A protocol that can stand in the catalogue.
@@ -344,7 +344,12 @@ fn start<P: Protocol>(entry: &'static Entry, plan: Plan, settings: &Settings, en
         monitor = (late.with_liars)(monitor, plan.rule.liars());
     }
     let (plan, observer) = (Arc::new(plan), Some(Box::new(monitor) as Box<dyn Observer>));
-    Box::new(Timeline::<P>::with_changes(plan, Arc::new(config), later, end, observer))
+    let asks = match MachineKind::of(settings) {
+        MachineKind::Kv | MachineKind::Register | MachineKind::Shard => Asks::Registers,
+        MachineKind::Tree => Asks::Tree,
+        MachineKind::Locks => Asks::Locks,
+    };
+    Box::new(Timeline::<P>::with_changes(plan, Arc::new(config), later, end, observer).with_asks(asks))
 }
 
 /// The longest of a protocol's time-outs that may run out before another node can have answered.

@@ -158,8 +158,8 @@ pub use spec::{ACCEPT, ALL, Conflict, DOUBT, Layout, PREPARE, RETRY, Role, Timer
 pub use why::Why;
 
 use crate::model::{
-    self, Cell, Command, Effect, Effects, Field, Gathering, Input, Inspection, Key, NodeId, NodeSet, Op,
-    Protocol, Rule, Setup, Spec, Transaction, Value,
+    self, Cell, Command, Effect, Effects, Field, Gathering, Input, Inspection, Key, LocalTime, NodeId,
+    NodeSet, Op, Protocol, Rule, Setup, Spec, Transaction, Value, WritePath,
 };
 use config::Kind;
 use node::Node;
@@ -223,6 +223,10 @@ macro_rules! kinds {
                 };
                 self.0.step(&mut turn.inner(turn.config, &mut own), input);
                 forward(own, turn.out);
+            }
+
+            fn write_path(&self, config: &Config, _me: NodeId, key: Key, _now: LocalTime) -> WritePath {
+                self.0.write_path(config, key)
             }
 
             fn inspect(&self) -> Inspection<'_> {

@@ -11,8 +11,8 @@ use super::termination::Verdict;
 use super::{Config, Deal, Durable, Message, Role, Timer, Turn, TwoPhase, Why, Write};
 use crate::model::declare::fields;
 use crate::model::{
-    Arg, ArgKind, Ballot, Cell, CellState, Command, Field, Gathering, Input, Inspection, NodeId, NodeSet,
-    Packed, TransactionStage,
+    Arg, ArgKind, Ballot, Cell, CellState, Command, Field, Gathering, Input, Inspection, Key, NodeId,
+    NodeSet, Packed, TransactionStage, WritePath,
 };
 
 /// A node. Its roles run side by side.
@@ -210,6 +210,17 @@ impl Node {
             stored: &self.site.disk.stored,
             suspected: &self.site.suspected,
             ..Inspection::default()
+        }
+    }
+
+    pub(super) fn write_path(&self, config: &Config, key: Key) -> WritePath {
+        let owner = config.owner(key).filter(|_| config.touched_only);
+        WritePath {
+            is_server: config.managers.contains(self.site.me),
+            coordinator: Some(self.manager.leader()),
+            participants: owner.map_or(config.managers, NodeSet::only),
+            may_vote_no: !config.objectors.is_empty(),
+            ..if config.kind == Kind::Paxos { WritePath::QUORUM } else { WritePath::ALONE }
         }
     }
 

@@ -90,8 +90,8 @@ mod why;
 use crate::model::declare::fields;
 use crate::model::picture::{Card, Layout};
 use crate::model::{
-    self, Ballot, Command, Field, Input, Inspection, LocalTime, NodeId, NodeSet, Outcome, Protocol, Setup,
-    Spec,
+    self, Ballot, Command, Field, Input, Inspection, Key, LocalTime, NodeId, NodeSet, OutageCause, Outcome,
+    Protocol, Setup, Spec, Weight, WritePath,
 };
 use component::{Count, Electorate, Lack};
 use detector::Detector;
@@ -185,6 +185,18 @@ impl Protocol for DynamicVoting {
         self.become_outsider();
         #[cfg(test)]
         self.invariants();
+    }
+
+    fn write_path(&self, _config: &Config, _me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
+        let participants = self.seat.filter(|_| self.leader.is_some()).map(|seat| seat.members);
+        let obstacle = self.seat.and_then(|seat| match seat.stage {
+            Stage::Refused(Lack::Votes(count) | Lack::VotesOfAttempt(count)) => {
+                Some(OutageCause::NoQuorum(Some((count.votes, Weight(count.total.0 / 2 + 1)))))
+            }
+            Stage::Refused(Lack::Data) => Some(OutageCause::Other),
+            Stage::Reported | Stage::Attempted(_) | Stage::Formed(_) => None,
+        });
+        WritePath { participants: participants.unwrap_or_default(), obstacle, ..WritePath::ALONE }
     }
 
     fn inspect(&self) -> Inspection<'_> {

@@ -5,7 +5,9 @@ use super::disk::{Disk, Link, Record, Write};
 use super::follower::Follower;
 use super::primary::Primary;
 use super::shipping::{Message, Reset, Shared, Timer};
-use crate::model::{Ballot, Command, Entry, Index, Inspection, NodeId, Op, Outcome, Turn};
+use crate::model::{
+    Ballot, Command, Entry, Index, Inspection, NodeId, NodeSet, Op, OutageCause, Outcome, Turn, WritePath,
+};
 
 /// A node that keeps a log.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -208,6 +210,15 @@ impl<R: Record> Replica<R> {
             turn.because(Shared::Discard { from: last + 1 });
             turn.persist(&mut self.disk, Write::Truncate(last));
         }
+    }
+
+    /// Its write path, if `copies` of the replicas in `among` must confirm a write. Only connected replicas can.
+    pub fn write_path(&self, among: NodeSet, copies: usize) -> WritePath {
+        let Some(primary) = self.primary() else { return WritePath::ALONE };
+        let connected = primary.holders(Index(0)).and(among);
+        let obstacle =
+            (connected.len() < copies).then_some(OutageCause::WaitingForReplica(among.minus(connected)));
+        WritePath { replicas: (connected, copies as u8), obstacle, ..WritePath::ALONE }
     }
 
     /// Its state, with the role that it has as the primary, and otherwise.

@@ -9,8 +9,8 @@ use crate::locking::{self, Disk, Locking, Put, Role, SERVER, Storage, Terms, The
 use crate::machines::{MachineKind, MachineSetup};
 use crate::model::picture::{Body, Card, Chip, Frame, Group, Layout};
 use crate::model::{
-    self, Arg, ArgKind, Cell, Field, Gathering, Input, Inspection, NodeId, Numbering, Protocol, SettingValue,
-    Settings, Setup, Spec,
+    self, Arg, ArgKind, Cell, Field, Gathering, Input, Inspection, Key, LocalTime, NodeId, NodeSet,
+    Numbering, Protocol, SettingValue, Settings, Setup, Spec, WritePath,
 };
 use crate::quorum::Rule;
 use crate::raft::{self, Raft};
@@ -149,6 +149,12 @@ impl Protocol for LockService {
             }
         }
         self.client.invariants();
+    }
+
+    fn write_path(&self, config: &Config, _me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
+        let crew = &config.terms.crew;
+        let (participants, replicas) = (NodeSet::only(crew.storage), (crew.clients, 1));
+        WritePath { is_server: self.server.is_some(), participants, replicas, ..WritePath::QUORUM }
     }
 
     fn inspect(&self) -> Inspection<'_> {

@@ -39,9 +39,9 @@ reasons! {
         /// {me} has done its work and writes under token {token}. Its lease is over, and it has not
         /// noticed.
         WriteLate { token: u32 } Notable "Kleppmann 2016, Protecting a resource with a lock",
-        /// {me} is told that its write is stored, and gives the lock with token {token} back.
+        /// {me} is told that its write is stored, and releases the lock with token {token}.
         Finish { token: u32 } Step "Kleppmann 2016, Protecting a resource with a lock",
-        /// {me} finds its write stored already, and gives the lock with token {token} back.
+        /// {me} finds its write stored already, and releases the lock with token {token}.
         DoneBefore { token: u32 } Step "Kleppmann 2016, Protecting a resource with a lock",
         /// {me} finds that another client has done this request meanwhile: it needs no lock any more.
         DoneMeanwhile {} Step "Kleppmann 2016, Protecting a resource with a lock",

@@ -11,7 +11,7 @@ use crate::model::declare::fields;
 use crate::model::picture::{Body, Card, Chip, Group, Layout};
 use crate::model::{
     self, Arg, ArgKind, Cell, CellState, Command, Fact, Field, Gathering, Index, Input, Inspection, Key,
-    LocalTime, NodeId, Protocol, Setup, Span, SpanRange, Spec,
+    LocalTime, NodeId, NodeSet, Protocol, Setup, Span, SpanRange, Spec, WritePath,
 };
 use crate::quorum::{Rule, Standing, Tally};
 use crate::sent_on::SentOn;
@@ -183,6 +183,12 @@ impl Protocol for MajorityLock {
             self.attempt.is_none() || self.section.waits().is_some(),
             "tries to get a lock that it does not wait for"
         );
+    }
+
+    fn write_path(&self, config: &Config, me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
+        let crew = &config.terms.crew;
+        let participants = NodeSet::only(crew.storage);
+        WritePath { is_server: crew.clients.contains(me), participants, ..WritePath::QUORUM }
     }
 
     fn inspect(&self) -> Inspection<'_> {

@@ -86,8 +86,8 @@ pub use why::Why;
 
 use crate::model::declare::fields;
 use crate::model::{
-    self, Arg, ArgKind, Ballot, Cell, CellState, Command, Field, Gathering, Input, Inspection, NodeId,
-    NodeSet, Op, Outcome, Protocol, Setup, Spec,
+    self, Arg, ArgKind, Ballot, Cell, CellState, Command, Field, Gathering, Input, Inspection, Key,
+    LocalTime, NodeId, NodeSet, Op, OutageCause, Outcome, Protocol, Setup, Spec, WritePath,
 };
 use crate::quorum::Rule;
 use acceptor::Acceptor;
@@ -186,6 +186,11 @@ impl Protocol for Paxos {
             Input::Request { id, op } => self.on_request(turn, Command { request: id, op }),
         }
         self.invariants();
+    }
+
+    fn write_path(&self, _config: &Config, _me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
+        let obstacle = (self.proposer.lost() > 1).then_some(OutageCause::CompetingProposers);
+        WritePath { obstacle, ..WritePath::QUORUM }
     }
 
     fn inspect(&self) -> Inspection<'_> {

@@ -79,8 +79,8 @@ pub use why::Why;
 use crate::machines::Kv;
 use crate::model::declare::fields;
 use crate::model::{
-    self, Ballot, Command, Entry, Field, Gathering, Index, Input, Inspection, Log, NodeId, Outcome, Protocol,
-    Setup, Spec,
+    self, Ballot, Command, Entry, Field, Gathering, Index, Input, Inspection, Key, LocalTime, Log, NodeId,
+    Outcome, Protocol, Setup, Spec, WritePath,
 };
 use crate::quorum::Rule;
 use primary::Primary;
@@ -176,6 +176,10 @@ impl Protocol for PrimaryBackup {
             },
             Input::Request { id, op } => self.on_request(turn, Command { request: id, op }),
         }
+    }
+
+    fn write_path(&self, config: &Config, _me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
+        if config.set.wait { WritePath::QUORUM } else { WritePath::ALONE }
     }
 
     fn inspect(&self) -> Inspection<'_> {

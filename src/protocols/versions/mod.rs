@@ -116,8 +116,8 @@ pub use why::Why;
 
 use crate::model::declare::fields;
 use crate::model::{
-    self, Arg, Ballot, Cell, CellState, Context, Field, Gathering, Input, Inspection, Key, NodeId, Op,
-    Outcome, Protocol, RequestId, Setup, Spec, Version,
+    self, Arg, Ballot, Cell, CellState, Context, Field, Gathering, Input, Inspection, Key, LocalTime, NodeId,
+    Op, Outcome, Protocol, RequestId, Setup, Spec, Version, WritePath,
 };
 use crate::quorum::{Keepers, Ring};
 use coordinator::Coordinator;
@@ -254,6 +254,12 @@ impl Protocol for VersionStore {
             turn.because(Why::IgnoredRequest {});
             turn.reply(id, Outcome::Refused);
         }
+    }
+
+    fn write_path(&self, config: &Config, _me: NodeId, key: Key, _now: LocalTime) -> WritePath {
+        let path = WritePath { phases: 1 << WRITE, ..WritePath::QUORUM };
+        let keepers = || config.of(key).keepers.iter().copied().collect();
+        if config.set.sloppy { path } else { WritePath { voters: keepers(), ..path } }
     }
 
     fn inspect(&self) -> Inspection<'_> {

@@ -80,8 +80,8 @@ pub use why::Why;
 
 use crate::model::declare::{fields, messages, variants};
 use crate::model::{
-    self, Ballot, Command, Fact, Field, Forge, Forgery, Gathering, Input, Inspection, NodeId, NodeSet,
-    Numbering, Op, Outcome, Protocol, Setup, Spec,
+    self, Ballot, Command, Fact, Field, Forge, Forgery, Gathering, Input, Inspection, Key, LocalTime, NodeId,
+    NodeSet, Numbering, Op, Outcome, Protocol, Setup, Spec, WritePath,
 };
 use crate::quorum::Rule;
 use coordinator::Coordinator;
@@ -243,6 +243,10 @@ impl Protocol for Vote {
             Input::Timer(Timer::Doubt) => self.voter.on_doubt(turn),
             Input::Request { id, op } => self.on_request(turn, Command { request: id, op }),
         }
+    }
+
+    fn write_path(&self, _config: &Config, _me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
+        WritePath { may_vote_no: true, ..WritePath::QUORUM }
     }
 
     fn inspect(&self) -> Inspection<'_> {

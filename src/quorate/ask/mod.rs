@@ -262,8 +262,19 @@ pub fn compare(scenario: &Scenario, options: &str) -> Result<Value, Wrong> {
     };
     let mut comparison = Comparison::new(scenario, &entries);
     while comparison.advance(SLICE) {}
-    let rows = comparison.rows().iter();
-    Ok(rows.filter_map(|row| Some(figures(row.entry.id, row.figures.as_ref()?))).collect())
+    Ok(comparison_rows(&comparison).collect())
+}
+
+/// The finished rows of a comparison: the [`figures`] of each, with its `outcome`, `outages`, `first_try` and `timed_out`.
+pub(crate) fn comparison_rows(comparison: &Comparison) -> impl Iterator<Item = Value> {
+    comparison.finished().map(|(id, own, outcome, availability)| {
+        let mut row = figures(id, own);
+        row["outcome"] = json!(outcome);
+        if let (Some(row), Value::Object(fields)) = (row.as_object_mut(), json!(availability)) {
+            row.extend(fields);
+        }
+        row
+    })
 }
 
 /// The figures of a run by their names, with its `protocol`.

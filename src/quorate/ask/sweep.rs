@@ -2,14 +2,14 @@
 
 use super::job::{Job, OF_CALLER, SLICE, Work, shard};
 use super::{Place, Wrong, flag, parse, simulated};
+use crate::compare::Availability;
 use crate::model::{Lang, Undecided};
 use crate::scenario::{
     CLAIMS_MAX, Claim, Fields, Measure, PATHS_MAX, Refusal, SEEDS_MAX, Scenario, VALUES_MAX, Words,
 };
 use crate::search::Shard;
 use crate::sim::{Cluster, Progress};
-use crate::sweep::{Axis, Clock, Drawn, Figure, Group, Groups, Outcome, Sample, Sweep, key};
-use crate::verdict::Verdict;
+use crate::sweep::{Axis, Clock, Drawn, Figure, Group, Groups, Measured, Outcome, Sample, Sweep, key};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -63,6 +63,8 @@ impl Overrides {
 pub(crate) struct Line {
     #[serde(flatten)]
     pub sample: Sample,
+    #[serde(flatten)]
+    availability: Availability,
     /// The nodes that are left behind.
     #[serde(default)]
     pub behind: Vec<String>,
@@ -75,9 +77,15 @@ pub(crate) struct Line {
 }
 
 impl Line {
-    pub(crate) fn new((sample, verdict): (Sample, Verdict), sweep: &Sweep) -> Self {
+    pub(crate) fn new((sample, verdict, availability): Measured, sweep: &Sweep) -> Self {
         let behind = verdict.behind.iter().map(|node| node.to_string()).collect();
-        Self { sample, behind, unchecked: Unchecked::all(&verdict.unchecked), of: sweep.points() }
+        Self {
+            sample,
+            availability,
+            behind,
+            unchecked: Unchecked::all(&verdict.unchecked),
+            of: sweep.points(),
+        }
     }
 }
 

@@ -3,8 +3,9 @@
 use super::{Failure, skipped, source, table, unless_gone};
 use crate::ask;
 use crate::catalogue::Entry;
-use crate::compare::{Comparison, Figures};
+use crate::compare::{Availability, Comparison, Figures};
 use crate::model::{Lang, said};
+use crate::verdict::Outcome;
 use clap::Args;
 use std::io::Write;
 
@@ -20,14 +21,16 @@ answered     answered requests, without refusals, of all requests
 refused      refusals, writes that lost to another value, and waits that
              exceeded the client's patience; a request can count several times
 stale        reads that returned an outdated value
-lost         acknowledged writes that no running node has at the end;
-             - if the protocol does not show where it stores writes
+lost         acknowledged writes that no disk has, or that the cluster went on
+             without; - if the protocol does not show where it stores writes
 unavailable  time during which requests waited that exceeded the client's patience
 latency      of answered writes: median / 95th percentile
 trips        round trips between nodes until a write is answered: median
 messages     between nodes + between clients and nodes
 bytes        of the messages between nodes, estimated: 16 for each message,
              4 for each of its fields, and its payload
+outage       the longest time in which no node could acknowledge a write
+outcome      lost, unsafe, stuck, undecided or fine, as in `quorate sweep`
 !            a property was violated, possibly one that is not promised
 
 Examples:
@@ -47,7 +50,7 @@ pub(crate) struct Compare {
 /// Work per slice, in the unit of [`Comparison::advance`].
 const SLICE: u32 = 20_000;
 
-const HEADS: [&str; 10] = [
+const HEADS: [&str; 12] = [
     "protocol",
     "answered",
     "refused",
@@ -58,6 +61,8 @@ const HEADS: [&str; 10] = [
     "trips",
     "messages",
     "bytes",
+    "outage",
+    "outcome",
 ];
 
 impl Compare {
@@ -74,18 +79,16 @@ impl Compare {
         };
         let mut comparison = Comparison::new(&scenario, &entries);
         while comparison.advance(SLICE) {}
-        let rows = comparison.rows().iter();
-        let rows = rows.filter_map(|row| Some((row.entry.spec.id, row.figures.as_ref()?)));
         if self.json {
-            for (id, figures) in rows {
-                unless_gone(writeln!(out, "{}", ask::figures(id, figures)))?;
+            for row in ask::comparison_rows(&comparison) {
+                unless_gone(writeln!(out, "{row}"))?;
             }
             return Ok(0);
         }
         let mut table = vec![HEADS.map(str::to_owned).to_vec()];
-        table.extend(rows.clone().map(|(id, figures)| line(id, figures)));
+        table.extend(comparison.finished().map(line));
         table::print(&table, 1, out)?;
-        for (id, _) in rows.filter(|(_, figures)| figures.cut_short) {
+        for (id, ..) in comparison.finished().filter(|(_, figures, ..)| figures.cut_short) {
             let note = said!(
                 lang,
                 "{id}: the run grew too large and stopped early; its figures are of that part.",
@@ -114,7 +117,8 @@ fn ms(us: u64) -> String {
     format!("{:.1}", us as f64 / 1e3)
 }
 
-fn line(id: &str, figures: &Figures) -> Vec<String> {
+fn line((id, figures, outcome, availability): (&str, &Figures, Outcome, &Availability)) -> Vec<String> {
+    let outage = availability.outages.iter().map(|outage| outage.until - outage.from).fold(0.0, f64::max);
     let none = || "-".to_owned();
     let latency = match (figures.median_us, figures.p95_us) {
         (Some(median), Some(p95)) => format!("{} / {} ms", ms(median), ms(p95)),
@@ -132,5 +136,7 @@ fn line(id: &str, figures: &Figures) -> Vec<String> {
         figures.in_a_row.map_or_else(none, |row| format!("{:.1}", f64::from(row) / 2.0)),
         format!("{} + {}", figures.messages, figures.with_clients),
         figures.bytes.to_string(),
+        format!("{outage:.1} ms"),
+        format!("{outcome:?}").to_lowercase(),
     ]
 }

@@ -1,11 +1,11 @@
-//! `quorate sweep --stretches`: prints the stretches of a range in which the run ends alike.
+//! `quorate sweep --stretches`: prints the ranges of values whose runs have the same kind of outcome.
 
 use super::Failure;
 use super::interrupt::Interrupt;
 use super::progress::Ticker;
 use crate::model::{Lang, NodeId, said};
 use crate::scenario::{Parameter, Scenario};
-use crate::sweep::{Outcome, Stretching};
+use crate::sweep::{Outcome, RangeSearch};
 use serde::Serialize;
 use serde_json::{Value, json};
 use std::io::Write;
@@ -14,7 +14,7 @@ use std::ops::RangeInclusive;
 /// The most values that are tried before borders are sought, unless the range names a number; and the greatest number.
 const TRIES: (usize, usize) = (1_000, 100_000);
 
-/// A stretch as it is printed.
+/// A range as it is printed.
 #[derive(Serialize)]
 struct Line<'a> {
     from: Value,
@@ -22,6 +22,8 @@ struct Line<'a> {
     outcome: Outcome,
     say: &'a str,
     more: &'a str,
+    examined: bool,
+    /// Whether its runs may have several outcomes, because it was not examined.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     mixed: bool,
 }
@@ -52,7 +54,7 @@ pub(super) fn print(
     })?;
     let valid = valid(parameter, scenario);
     let is_valid = valid.contains(range.start()) && valid.contains(range.end());
-    let search = Stretching::new(scenario, parameter, range, tries).filter(|_| is_valid);
+    let search = RangeSearch::new(scenario, parameter, range, tries).filter(|_| is_valid);
     let mut search = search.ok_or_else(|| {
         let [least, most] = [valid.start(), valid.end()].map(|end| number(*end, unit));
         refused(said!(
@@ -68,10 +70,10 @@ pub(super) fn print(
     while search.advance() && !interrupt.is_caught() {
         ticker.tick(|| format!("{:.0} %", search.progress() * 100.0));
     }
-    for stretch in search.stretches() {
-        let [from, until] = [stretch.values.start(), stretch.values.end()].map(|end| number(*end, unit));
-        let (say, more) = (stretch.say.get(lang), stretch.more.get(lang));
-        let line = Line { from, until, outcome: stretch.outcome, say, more, mixed: stretch.is_mixed };
+    for range in search.ranges() {
+        let [from, until] = [range.values.start(), range.values.end()].map(|end| number(*end, unit));
+        let (say, more, examined) = (range.label.get(lang), range.description.get(lang), range.is_examined);
+        let line = Line { from, until, outcome: range.outcome, say, more, examined, mixed: !examined };
         writeln!(out, "{}", serde_json::to_string(&line).unwrap_or_default())?;
     }
     Ok(())

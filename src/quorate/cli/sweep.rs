@@ -10,8 +10,8 @@ use crate::model::{Lang, said};
 use crate::scenario::{Claim, Measure, Refusal, Scenario, Words};
 use crate::script::sandbox::THREAD_STACK_BYTES;
 use crate::search::Shard;
-use crate::sweep::{Axis, Clock, Drawn, Figure, Group, Outcome, Sample, Sweep, grouped};
-use crate::verdict::{Verdict, not_checked};
+use crate::sweep::{Axis, Clock, Drawn, Figure, Group, Measured, Outcome, Sweep, grouped};
+use crate::verdict::not_checked;
 use clap::Args;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, IsTerminal, Write};
@@ -34,18 +34,19 @@ write90 for the latency of requests; by210, the share of runs with at most 210 m
 read was outdated; messages and disk, the mean numbers of messages between nodes and of writes to disk in that time. \
 With 30 runs or more, our figures have a 95 % confidence interval.
 
-A run is lost if no node has an acknowledged write in the end or a promoted replica lacks one, else unsafe if a \
-property broke that must always hold, else stuck if in the end no client is answered, or one that can reach a quorum is not, else undecided if it was cut \
-short or a check gave up. The column `left behind` counts the runs in which a node lags or is cut off. --from and \
+A run is lost if no disk has an acknowledged write or the cluster went on without it, else unsafe if a safety \
+property is violated, else stuck if the cluster does not serve its clients when a copy of the run continues, else undecided \
+if it was cut short or a check gave up. With --lines, each run also has its `outages`, and the numbers of requests that \
+succeeded at the `first_try` and that `timed_out`. The column `left behind` counts the runs in which a node lags or is cut off. --from and \
 --to are claims as in documents; the time between the two is measured, and counts as endless if --to does not happen.
 
 The claims of --claim, or else those of a document that has a `sweep`, are checked in each run. The exit code is 1 if \
 one is false in any run.
 
-With --stretches, one time of a fault, one weight or one threshold is varied over FROM..TO. Each line is a stretch of \
-values with which the run ends alike: its first and last value, its outcome, and what happens, briefly and in full. There \
-are at most six; if there would be more, those far from the scenario's own value are joined and marked as mixed. Up to \
-1,000 values are tried, or COUNT, before the borders between them are sought.
+With --stretches, one time of a fault, one weight or one threshold is varied over FROM..TO. Each line is a range of \
+values whose runs have the same kind of outcome: its first and last value, its outcome, and what happens, briefly and in \
+full. Up to 1,000 values are tried, or COUNT, nearest to the scenario's own value first. If that is not enough for every \
+relevant event, the remaining values are undecided, and `examined` is false.
 
 Ctrl-C stops the sweep and prints the runs so far, with the exit code 130. A second Ctrl-C ends it at once.
 
@@ -96,7 +97,7 @@ pub(crate) struct Arguments {
     /// Print the table as CSV.
     #[arg(long, conflicts_with = "lines")]
     csv: bool,
-    /// Print the stretches of a range in which the run ends alike, as a JSON object each.
+    /// Print the ranges of values whose runs have the same kind of outcome, as a JSON object each.
     #[arg(long, conflicts_with_all = ["draw", "seeds", "to", "claim", "mean", "shard", "csv", "merge"])]
     stretches: bool,
     /// Read the lines of one or more shards, and print their table.
@@ -225,12 +226,12 @@ impl Arguments {
         sweep: &Sweep,
         interrupt: &Interrupt,
         lang: Lang,
-        mut take: impl FnMut((Sample, Verdict)) -> Result<(), Failure>,
+        mut take: impl FnMut(Measured) -> Result<(), Failure>,
     ) -> Result<(), Failure> {
         let count = sweep.points_in(self.shard);
         let next = AtomicU64::new(0);
         let cores = thread::available_parallelism().map_or(1, usize::from);
-        let (sender, receiver) = sync_channel::<(u64, Result<(Sample, Verdict), Refusal>)>(cores * 16);
+        let (sender, receiver) = sync_channel::<(u64, Result<Measured, Refusal>)>(cores * 16);
         let mut estimate = Estimate::new(count, self.shard != Shard::WHOLE);
         thread::scope(|scope| {
             for _ in 0..cores {

@@ -1,10 +1,8 @@
 //! The outcomes of requests over time: answered, refused, stale, lost.
 
-use crate::check::guarantees::Staleness;
-use crate::model::{Command, Op, Outcome, Span, Time};
-use crate::sim::{ClientPlan, Cluster, Detail, Kind, Operation, Plan};
-use crate::verdict::kept;
-use std::collections::BTreeMap;
+use crate::model::{Span, Time};
+use crate::sim::Cluster;
+use crate::verdict::RunSummary;
 
 /// An outcome of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -16,8 +14,8 @@ pub enum Deed {
     Refused,
     /// A read returned an older value than had already been acknowledged. It also counts as answered.
     Stale,
-    /// A write was acknowledged, but at the end no node that is up has it, nor anything written later or at
-    /// the same time. Counted at the time of the acknowledgement.
+    /// A write was acknowledged, but no disk has it at the end, or the cluster went on without it. Counted at the
+    /// time of the acknowledgement.
     Lost,
 }
 
@@ -53,40 +51,21 @@ impl Bucket {
     }
 }
 
-/// The time that a client waits for an answer before the wait counts as a refusal.
-pub(super) fn patience(plan: &Plan, operation: &Operation) -> Span {
-    let client = plan.clients.get(usize::from(operation.command.request.client.0));
-    client.map_or_else(|| ClientPlan::default().retry, |client| client.retry)
-}
-
-/// Whether an answer is a refusal: nothing is known or done, or a write found that another value was decided.
-pub(super) fn is_refusal(op: Op, outcome: Outcome) -> bool {
-    let another = matches!((op, outcome), (Op::Write { .. }, Outcome::Value(_)));
-    another || matches!(outcome, Outcome::Refused | Outcome::Redirect(_) | Outcome::Unknown)
-}
-
 impl Deeds {
     /// The outcomes of a run, as far as it is computed.
     #[must_use]
     pub fn of(run: &dyn Cluster) -> Self {
-        let (operations, plan, end) = (run.history().operations(), run.plan(), run.computed());
-        let mut list = Vec::new();
-        for operation in operations {
-            if let Some((at, _, outcome)) = operation.returned {
-                let deed =
-                    if is_refusal(operation.command.op, outcome) { Deed::Refused } else { Deed::Answered };
-                list.push((at, deed));
-            }
+        let summary = RunSummary::of(run);
+        let retries = run.history().timeouts().iter().filter(|timeout| timeout.is_retried);
+        let mut list: Vec<_> = retries.map(|timeout| (timeout.at, Deed::Refused)).collect();
+        for request in &summary.requests {
+            let Some(at) = request.ended() else { continue };
+            list.push((at, if request.succeeded().is_some() { Deed::Answered } else { Deed::Refused }));
+            list.extend(request.is_stale.then_some((at, Deed::Stale)));
+            list.extend(request.is_lost.then_some((at, Deed::Lost)));
         }
-        list.extend(waits_in_vain(run, plan).into_iter().map(|at| (at, Deed::Refused)));
-        let stale = Staleness::of(operations, end).into_iter().filter(|read| read.versions > 0);
-        let at = |place: u32| operations.get(place as usize)?.returned.map(|(at, ..)| at);
-        list.extend(stale.filter_map(|read| Some((at(read.read)?, Deed::Stale))));
-        let lost = kept::lost(run);
-        let knows_lost = lost.is_some();
-        list.extend(lost.unwrap_or_default().into_iter().filter_map(|place| Some((at(place)?, Deed::Lost))));
         list.sort_unstable();
-        Self { list, knows_lost }
+        Self { list, knows_lost: summary.detects_loss }
     }
 
     /// The number of each outcome up to and including a time.
@@ -108,21 +87,4 @@ impl Deeds {
         }
         out
     }
-}
-
-/// The end of each wait that exhausted its client's patience: the client then repeated the request, to
-/// whichever node.
-fn waits_in_vain(run: &dyn Cluster, plan: &Plan) -> Vec<Time> {
-    let mut asked: BTreeMap<(u16, u32), Time> = BTreeMap::new();
-    let mut out = Vec::new();
-    for (_, record) in run.trace().of_kind(Kind::Call) {
-        let Detail::Call { command: Command { request, .. }, .. } = record.detail() else { continue };
-        let before = asked.insert((request.client.0, request.seq), record.at());
-        let usual = ClientPlan::default().retry;
-        let patience = plan.clients.get(usize::from(request.client.0)).map_or(usual, |client| client.retry);
-        if before.is_some_and(|before| record.at() >= before + patience) {
-            out.push(record.at());
-        }
-    }
-    out
 }

@@ -1,9 +1,10 @@
 //! The figures of a run, measured in the same way for every protocol.
 
 use super::chain;
-use super::deeds::{Deeds, patience};
-use crate::model::{Op, Outcome, Spec, Time, TreeOp};
-use crate::sim::{Cluster, Kind, Operation};
+use super::deeds::Deeds;
+use crate::model::{Outcome, Spec, Time};
+use crate::sim::{ClientPlan, Cluster, Kind, Operation};
+use crate::verdict::RunSummary;
 use serde::{Deserialize, Serialize};
 
 /// The estimated size of a message's header, in bytes: sender, receiver and type.
@@ -59,24 +60,6 @@ pub fn bytes(spec: &Spec, code: u8) -> u64 {
     HEADER_BYTES + WORD_BYTES * facts
 }
 
-/// Whether an operation can change anything.
-const fn is_write(op: Op) -> bool {
-    match op {
-        Op::Read { .. } | Op::ReadAt { .. } | Op::Tree(TreeOp::List(_)) => false,
-        Op::Noop
-        | Op::Write { .. }
-        | Op::Cas { .. }
-        | Op::Acquire { .. }
-        | Op::Prolong { .. }
-        | Op::Release { .. }
-        | Op::Pair { .. }
-        | Op::Reweigh { .. }
-        | Op::Clock { .. }
-        | Op::End { .. }
-        | Op::Tree(_) => true,
-    }
-}
-
 impl Figures {
     /// The figures of a finished run.
     #[must_use]
@@ -99,11 +82,10 @@ impl Figures {
         figures.lost = deeds.knows_lost.then_some(all.lost);
         figures.open = operations.iter().filter(|one| one.returned.is_none()).count() as u32;
         figures.unavailable_us = unavailable(run, operations);
+        let summary = RunSummary::of(run);
         let writes = || {
-            operations.iter().filter(|one| {
-                let took_effect = |(_, _, outcome)| matches!(outcome, Outcome::Done | Outcome::Granted(_));
-                is_write(one.command.op) && one.returned.is_some_and(took_effect)
-            })
+            let writes = summary.requests.iter().filter(|one| one.is_write()).map(|one| &one.operation);
+            writes.filter(|one| matches!(one.returned, Some((.., Outcome::Done | Outcome::Granted(_)))))
         };
         let mut took: Vec<u64> =
             writes().filter_map(|one| one.returned.map(|(at, ..)| (at - one.called).0)).collect();
@@ -138,7 +120,9 @@ fn unavailable(run: &dyn Cluster, operations: &[Operation]) -> u64 {
         let until = one.returned.map_or(end, |(at, ..)| at);
         // A client gives up as soon as its patience is exhausted.
         let gave_up = one.returned.is_some_and(|(.., outcome)| outcome == Outcome::Unknown);
-        gave_up || until - one.called > patience(plan, one)
+        let client = plan.clients.get(usize::from(one.command.request.client.0));
+        gave_up
+            || until - one.called > client.map_or_else(|| ClientPlan::default().retry, |client| client.retry)
     };
     let (mut covered, mut sum) = (Time(0), 0);
     // Operations are in the order of their calls, so overlapping waits are counted only once.

@@ -23,19 +23,28 @@
 //! assert!(figures[0].answered > 0 && figures[0].violations.is_empty());
 //! ```
 
+mod availability;
 mod chain;
 mod deeds;
 mod figures;
 #[cfg(test)]
 mod tests;
 
-pub use crate::verdict::kept::lost_values;
+pub(crate) use availability::Availability;
 pub use deeds::{Bucket, Deed, Deeds};
 pub use figures::{Figures, HEADER_BYTES, WORD_BYTES, bytes};
 
 use crate::catalogue::Entry;
+use crate::model::Value;
 use crate::scenario::Scenario;
 use crate::sim::{Cluster, Progress};
+use crate::verdict::{Outcome, RunSummary};
+
+/// The values of the acknowledged writes that are lost: no disk has them, or the cluster went on without them.
+#[must_use]
+pub fn lost_values(run: &dyn Cluster) -> Vec<Value> {
+    RunSummary::of(run).lost_values()
+}
 
 /// A protocol in a comparison.
 pub struct Row {
@@ -50,6 +59,8 @@ pub struct Row {
 /// A comparison of several protocols under the same conditions. They are run one after the other.
 pub struct Comparison {
     rows: Vec<Row>,
+    /// The outcome and the availability of each finished row.
+    results: Vec<(Outcome, Availability)>,
     run: Option<Box<dyn Cluster>>,
 }
 
@@ -59,7 +70,7 @@ impl Comparison {
     #[must_use]
     pub fn new(scenario: &Scenario, entries: &[&'static Entry]) -> Self {
         let row = |entry: &&'static Entry| Row { entry, scenario: set_up(scenario, entry), figures: None };
-        Self { rows: entries.iter().map(row).collect(), run: None }
+        Self { rows: entries.iter().map(row).collect(), results: Vec::new(), run: None }
     }
 
     /// Continues for about as much work as this number of events takes. Returns whether there is more to do.
@@ -68,6 +79,8 @@ impl Comparison {
         let run = self.run.get_or_insert_with(|| row.scenario.run());
         if run.advance(events) != Progress::Running {
             row.figures = Some(Figures::of(&**run));
+            let summary = RunSummary::of(&**run);
+            self.results.push((summary.verdict.outcome(), Availability::of(&summary)));
             self.run = None;
         }
         self.rows.iter().any(|row| row.figures.is_none())
@@ -77,6 +90,16 @@ impl Comparison {
     #[must_use]
     pub fn rows(&self) -> &[Row] {
         &self.rows
+    }
+
+    /// The finished rows: each protocol's id, figures, outcome and availability.
+    pub(crate) fn finished(
+        &self,
+    ) -> impl Iterator<Item = (&'static str, &Figures, Outcome, &Availability)> + Clone {
+        let rows = self.rows.iter().zip(&self.results);
+        rows.filter_map(|(row, (outcome, availability))| {
+            Some((row.entry.id, row.figures.as_ref()?, *outcome, availability))
+        })
     }
 
     /// The share of all runs that is computed, from 0 to 1.

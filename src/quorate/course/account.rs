@@ -4,7 +4,8 @@ use crate::model::{
     Arg, ClientId, Deed, Inspection, Literals, NodeId, Op, Outcome, Time, Violation, Witness, said,
 };
 use crate::scenario::{Claim, Scenario, What, Words, words};
-use crate::sim::{Cluster, FaultKind, Operation};
+use crate::sim::{Cluster, FaultKind};
+use crate::verdict::{Request, RequestOutcome, RunSummary};
 
 /// Sentences, one after the other.
 pub(super) fn joined(sentences: &[Words]) -> Words {
@@ -67,10 +68,6 @@ fn request(deed: &Deed, is_later: bool) -> Words {
     Words::each(|lang| said!(lang, "{deed}.", deed = deed.told(Literals::NONE, is_later, lang)))
 }
 
-const fn is_answer(outcome: Outcome) -> bool {
-    !matches!(outcome, Outcome::Unknown | Outcome::Redirect(_))
-}
-
 /// The first read or write that was refused where answers are required, and when. To refuse all would be linearizable,
 /// and count as answers.
 #[doc(hidden)]
@@ -109,13 +106,15 @@ pub(super) fn shortfall(claim: &Claim, run: &dyn Cluster) -> Words {
 /// The number of answers in a claim's window, and a request that got none.
 fn answers(claim: &Claim, client: Option<ClientId>, run: &dyn Cluster) -> Words {
     let by = claim.by.unwrap_or(run.end());
-    let is_meant =
-        |it: &&Operation| it.called <= by && client.is_none_or(|client| it.command.request.client == client);
-    let asked = || run.history().operations().iter().filter(is_meant);
-    let answered = |it: &Operation| it.returned.filter(|(at, _, outcome)| *at <= by && is_answer(*outcome));
-    let count = asked().filter_map(answered).filter(|(at, ..)| *at >= claim.from).count();
-    let open =
-        asked().filter(|it| answered(it).is_none()).min_by_key(|it| it.called.0.abs_diff(claim.from.0));
+    let summary = RunSummary::observed(run);
+    let is_meant = |it: &&Request| {
+        it.operation.called <= by && client.is_none_or(|client| it.operation.command.request.client == client)
+    };
+    let asked = || summary.requests.iter().filter(is_meant);
+    let answered = |it: &Request| it.ended().filter(|at| *at <= by && it.outcome != RequestOutcome::TimedOut);
+    let count = asked().filter_map(answered).filter(|at| *at >= claim.from).count();
+    let open = asked().filter(|it| answered(it).is_none()).map(|it| it.operation);
+    let open = open.min_by_key(|it| it.called.0.abs_diff(claim.from.0));
     let open =
         open.map(|it| request(&Deed { command: it.command, called: it.called, returned: None }, false));
     let whom = client.map_or_else(|| words!("clients"), |it| words!("client {number}", number = it.0 + 1));

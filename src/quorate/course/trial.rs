@@ -6,6 +6,7 @@ use crate::model::{Manner, NodeId, NodeSet, Span, Time};
 use crate::scenario::{Census, FaultEntry, Kept, Scenario, What, words};
 use crate::search::Found;
 use crate::sim::{Cluster, Fault, FaultKind, Kind, Progress, Record};
+use crate::verdict::RunSummary;
 
 /// The work of a slice, in the unit of [`Cluster::advance`].
 pub(super) const SLICE: u32 = 1_024;
@@ -101,8 +102,7 @@ impl Trial {
 
     fn count_leaders(&self) -> Verdict {
         let run = &*self.run;
-        let leads = |node: &_| run.inspect_last(*node).is_some_and(|seen| seen.leads);
-        if self.scenario.nodes().filter(leads).count() == 1 {
+        if RunSummary::observed(run).leaders.iter().filter(|leader| leader.until.is_none()).count() == 1 {
             return Verdict::Passed;
         }
         let why = account::joined(&[self.scenario.text.clone(), account::roles(run)]);

@@ -35,6 +35,8 @@ mod votes;
 mod words;
 mod written;
 
+#[doc(hidden)]
+pub use crate::verdict::Gap;
 pub use beside::{Beside, Fork};
 pub use claims::census::Census;
 pub use claims::claim::{Bound, Claim, Faults, What, Where};
@@ -80,8 +82,6 @@ pub use story::handout::Handout;
 pub(crate) use story::handout::fingerprint;
 pub use story::told::{Told, told};
 pub use story::{Beat, Cue, Goal, Question, Solution, Task};
-#[doc(hidden)]
-pub use votes::Gap;
 pub use words::Words;
 pub(crate) use words::words;
 pub use written::AsWritten;

@@ -4,20 +4,8 @@
 //! follow the weights.
 
 use super::Scenario;
-use crate::model::{COPIES, NodeId, NodeSet, Rule, Spec, Text};
-use crate::quorum::apart;
-
-/// Two quorums that must meet and do not.
-#[doc(hidden)]
-#[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
-pub struct Gap {
-    pub quorums: [NodeSet; 2],
-    /// The harm that can follow.
-    pub why: Text,
-    /// Whether both are quorums of the same phase.
-    pub is_of_one_phase: bool,
-}
+use crate::model::{NodeId, Spec};
+use crate::verdict::{Configuration, Gap};
 
 /// The bit of a phase in [`AsWritten`](super::AsWritten); none for a phase beyond the eighth.
 fn bit(phase: usize) -> u8 {
@@ -89,18 +77,10 @@ impl Scenario {
         self.weights != before
     }
 
-    /// The rule of the group in which a node votes, or the only one; `None` unless the same votes decide every
-    /// request of the run.
-    pub(crate) fn rule_with(&self, node: NodeId) -> Option<Rule> {
-        let rules = self.rules();
-        let is_only = rules.len() == 1;
-        let rule = rules.into_iter().find(|rule| is_only || rule.voters().contains(node))?;
-        (rule.others().is_empty() && self.changes.is_empty() && !self.has_copies()).then_some(rule)
-    }
-
     /// Whether each key has replicas of its own, among which its quorums are counted.
+    #[cfg(feature = "cli")]
     pub(crate) fn has_copies(&self) -> bool {
-        self.spec().settings.iter().any(|setting| setting.id == COPIES)
+        self.spec().settings.iter().any(|setting| setting.id == crate::model::COPIES)
     }
 
     /// The node with the most votes; of several, the first.
@@ -112,19 +92,13 @@ impl Scenario {
     #[doc(hidden)]
     #[must_use]
     pub fn lone_forker(&self) -> Option<NodeId> {
-        self.spec().byzantine?;
-        self.heaviest().filter(|node| self.fork_sides(NodeSet::only(*node)).is_some())
+        Configuration::new(self.spec(), vec![self.votes()]).lone_forker()
     }
 
     /// The first two quorums that must meet and do not, in any group that decides separately.
     #[doc(hidden)]
     #[must_use]
     pub fn gap(&self) -> Option<Gap> {
-        self.rules().iter().find_map(|rule| {
-            self.spec().must_meet.iter().find_map(|pair| {
-                let quorums = apart(rule, pair.a, rule, pair.b)?.into();
-                Some(Gap { quorums, why: pair.why, is_of_one_phase: pair.a == pair.b })
-            })
-        })
+        Configuration::new(self.spec(), self.rules()).gap()
     }
 }

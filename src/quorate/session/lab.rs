@@ -6,9 +6,8 @@ use crate::model::{Notice, Time};
 use crate::scenario::Scenario;
 use crate::sim::{Cluster, Frame, Kind, Moment, Progress, Record, Sieve, Trace};
 use crate::tell::{replayed_max, won};
-use crate::verdict::Verdict;
+use crate::verdict::{RunSummary, Verdict};
 use crate::view::{Badge, TallyRing};
-use std::cell::OnceCell;
 use std::rc::Rc;
 
 /// Identifies the first or the second lab.
@@ -30,8 +29,6 @@ pub struct Lab {
     pub(super) coming: Option<Box<dyn Cluster>>,
     pub(super) frame: Frame,
     layout: Rc<Layout>,
-    /// The verdict on the run on show, once that is finished and somebody has asked.
-    verdict: OnceCell<Verdict>,
 }
 
 /// The result of computing a slice.
@@ -56,7 +53,6 @@ impl Lab {
             progress: Progress::Running,
             coming: None,
             frame: Frame::default(),
-            verdict: OnceCell::new(),
         };
         lab.look();
         lab
@@ -90,10 +86,8 @@ impl Lab {
     #[doc(hidden)]
     #[must_use]
     pub fn verdict(&self) -> Verdict {
-        if self.progress == Progress::Running || self.scenario.recording.is_some() {
-            return Verdict::of_properties(self.run());
-        }
-        self.verdict.get_or_init(|| Verdict::of(self.run())).clone()
+        RunSummary::finished(self.run())
+            .map_or_else(|| Verdict::of_properties(self.run()), |summary| summary.verdict.clone())
     }
 
     /// That verdict in brief, at the moment on show.
@@ -128,7 +122,6 @@ impl Lab {
             return Computed::More;
         }
         self.progress = progress;
-        self.verdict.take();
         match self.coming.take() {
             None => Computed::Whole,
             Some(coming) => {

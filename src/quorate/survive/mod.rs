@@ -47,6 +47,8 @@ mod weakness;
 pub use advice::Advice;
 pub use cluster::{Cluster, Latency, Member, System};
 pub use finding::{Answer, Outcome};
+#[doc(hidden)]
+pub use import::assumption_about;
 pub use import::{Imported, import, is_cluster};
 pub(crate) use links::from_link;
 #[cfg(feature = "cli")]

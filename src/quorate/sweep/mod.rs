@@ -20,7 +20,7 @@ mod axis;
 mod figure;
 mod group;
 mod interval;
-mod stretches;
+mod ranges;
 
 pub use crate::verdict::Outcome;
 pub use axis::{Axis, Drawn};
@@ -28,16 +28,16 @@ pub use figure::Figure;
 pub use group::{Group, grouped};
 pub(crate) use group::{Groups, key};
 #[doc(hidden)]
-pub use stretches::{STRETCHES_MAX, Stretch, Stretching};
+pub use ranges::{OutcomeRange, RangeSearch};
 
 use axis::unwritten;
 
-use crate::compare::{Figures, lost_values};
+use crate::compare::{Availability, Figures};
 use crate::model::{Op, Time};
 use crate::scenario::{Claim, Found, Refusal, Scenario, Series, Words, from_json, to_json, words};
 use crate::search::Shard;
 use crate::sim::{Cluster, Kind, Progress, Record};
-use crate::verdict::Verdict;
+use crate::verdict::{RunSummary, Verdict};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use std::sync::Mutex;
@@ -93,6 +93,9 @@ pub struct Sample {
     #[serde(flatten)]
     pub figures: Figures,
 }
+
+/// All that a sweep reports about a run.
+pub(crate) type Measured = (Sample, Verdict, Availability);
 
 /// A scenario, the fields that are varied, and the number of seeds for each combination of their values.
 pub struct Sweep {
@@ -322,11 +325,11 @@ impl Sweep {
     /// # Errors
     /// As for [`Sweep::scenario`].
     pub fn run(&self, point: u64) -> Result<Sample, Refusal> {
-        self.run_with_verdict(point).map(|(sample, _)| sample)
+        self.run_with_verdict(point).map(|(sample, ..)| sample)
     }
 
     /// The same, with the verdict.
-    pub(crate) fn run_with_verdict(&self, point: u64) -> Result<(Sample, Verdict), Refusal> {
+    pub(crate) fn run_with_verdict(&self, point: u64) -> Result<Measured, Refusal> {
         let (vary, scenario) = self.scenario(point)?;
         let mut run = scenario.run();
         while run.advance(10_000) == Progress::Running {}
@@ -340,11 +343,9 @@ impl Sweep {
         vary: Map<String, Value>,
         seed: u64,
         run: &dyn Cluster,
-    ) -> (Sample, Verdict) {
-        let mut figures = Figures::of(run);
-        // As in the outcome, a write that may be on the disk of a crashed node is not lost.
-        figures.lost = figures.lost.map(|lost| if lost == 0 { 0 } else { lost_values(run).len() as u32 });
-        let verdict = Verdict::of(run);
+    ) -> Measured {
+        let (figures, summary) = (Figures::of(run), RunSummary::of(run));
+        let mut verdict = summary.verdict.clone();
         let time = self.clock.and_then(|clock| clock.read(run));
         let count = |kind: Kind| {
             let (from, to) = time?;
@@ -374,6 +375,7 @@ impl Sweep {
             read_us: reads.get(reads.len().saturating_sub(1) / 2).copied(),
             figures,
         };
-        (sample, Verdict { behind: verdict.behind.or(crate::check::cut_off_at_end(run)), ..verdict })
+        verdict.behind = verdict.behind.or(crate::check::cut_off_at_end(run));
+        (sample, verdict, Availability::of(&summary))
     }
 }

@@ -19,7 +19,7 @@ crate::model::translations!(crate::task);
 
 mod check;
 mod compare;
-#[cfg_attr(not(test), deprecated = "use `sweep::Stretching`")]
+#[cfg_attr(not(test), deprecated = "use `sweep::Sweep`")]
 mod compat;
 mod explore;
 mod find;

@@ -4,7 +4,7 @@
 //! The trace links each arrival to its sending. Two links are not recorded, and are inferred: from a finished disk
 //! write to the step that began it, and from a time-out to the crash of the leader.
 
-use super::{is_orphaned, loses_leader};
+use super::role_before;
 use crate::model::{Lang, Notice, said};
 use crate::sim::{Cluster, Detail, Kind, Record, Sieve, Trace};
 use crate::view::{self, names};
@@ -45,7 +45,8 @@ impl Cause {
 pub fn causes(run: &dyn Cluster, event: u32) -> Vec<Cause> {
     let trace = run.trace();
     let sieve = Sieve::of(&FAULTS).and_rules(run.spec(), Notice::Step);
-    let last = trace.last(0..trace.records_until(event), &sieve, &mut |_, record| is_told(run, record));
+    let last =
+        trace.last(0..trace.records_until(event), &sieve, &mut |_, record| view::has_sentence(record, run));
     let events = std::iter::successors(last.map(|last| trace.event_of(last)), |event| cause(run, *event));
     let events = events.take(EVENTS_MAX).filter(|event| !counts_itself(trace.event(*event)));
     events.filter_map(|event| described(run, event)).collect()
@@ -60,16 +61,11 @@ fn counts_itself(event: &[Record]) -> bool {
     })
 }
 
-fn is_told(run: &dyn Cluster, record: &Record) -> bool {
-    record.kind == Kind::Because
-        || (view::speaks(record) && !view::of_record(record, run, Lang::En).text.is_empty())
-}
-
 /// The most notable record of an event that has a sentence; of equal ones, the last.
 fn described(run: &dyn Cluster, event: u32) -> Option<Cause> {
     let trace = run.trace();
     let records = trace.event(event).iter().zip(trace.records_until(event.checked_sub(1)?)..);
-    let told = records.filter(|(record, _)| is_told(run, record));
+    let told = records.filter(|(record, _)| view::has_sentence(record, run));
     told.max_by_key(|(record, _)| trace.notice(record, run.spec())).map(|(_, record)| Cause { record })
 }
 
@@ -104,6 +100,20 @@ fn writer(trace: &Trace, records: &[Record], start: usize) -> Option<usize> {
     let answer = records.iter().find(|record| record.kind == Kind::Send && record.peer != node);
     let asked = answer.and_then(|answer| last(since, Kind::Arrive, &|arrival| arrival.peer == answer.peer));
     asked.or_else(|| last(0, Kind::Because, &|_| true))
+}
+
+/// Whether the record at a place of the trace is the crash of a leader.
+fn loses_leader(trace: &Trace, place: usize) -> bool {
+    let record = &trace.records()[place];
+    record.kind == Kind::Crash && role_before(trace, record.node, place).is_some_and(Record::leads)
+}
+
+/// Whether a leader has crashed before a place of the trace, and no node has come to lead since.
+fn is_orphaned(trace: &Trace, place: usize) -> bool {
+    let crash = trace.last(0..place, &Sieve::of(&[Kind::Crash]), &mut |place, _| loses_leader(trace, place));
+    crash.is_some_and(|crash| {
+        trace.first(crash..place, &Sieve::of(&[Kind::Role]), &mut |_, record| record.leads()).is_none()
+    })
 }
 
 #[cfg(test)]

@@ -2,12 +2,13 @@
 //!
 //! Problem: in a run in which forty things happen within a second, captions would only flicker. Idea: the
 //! narrator stops at each new kind of notable event, says a sentence and waits until it can have been read.
-//! Kinds that were told twice are passed quickly. An author's story replaces the narrator's own sentences; if
+//! Kinds that were told twice are passed quickly, but faults, their consequences and the end are always told. An author's story replaces the narrator's own sentences; if
 //! the event of a beat does not happen, the narrator tells what happened instead.
 
 crate::model::translations!(crate::tell);
 
 mod causes;
+mod consequences;
 mod pace;
 mod plain;
 mod poster;
@@ -31,8 +32,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The number of times that each kind of event is told.
 const TELLINGS: u32 = 2;
-/// The same for events in which a leader crashes, or a new one follows it.
-const LEADERS_MAX: u32 = 8;
+/// The same for each kind of fault. One that never ends is always told.
+const FAULTS_MAX: u32 = 16;
 /// If there are fewer notable stops than this, each kind of ordinary step is told once as well.
 const STOPS_LEAST: usize = 4;
 
@@ -43,7 +44,9 @@ const END: Text = text!("The run ends here.");
 struct Later {
     steps: fn(&Scenario, &dyn Cluster, u32) -> Option<Vec<Stop>>,
     plain: fn(usize, &dyn Cluster, Lang) -> Option<Caption>,
-    loss: fn(&Scenario, &Record, &dyn Cluster, Lang) -> Option<Caption>,
+    record: fn(&mut Caption, usize, &Scenario, &dyn Cluster, Lang),
+    consequences: fn(&dyn Cluster, &[Stop]) -> Vec<Stop>,
+    ending: fn(&mut Caption, &dyn Cluster, Lang),
     missed: fn(&Stuck, &dyn Cluster, Lang) -> Caption,
 }
 
@@ -58,7 +61,12 @@ impl Functions for Later {
                 steps::caption(record, run, lang).unwrap_or_else(|| plain::caption(record, place, run, lang)),
             )
         },
-        loss: row::caption,
+        record: |caption, index, scenario, run, lang| match row::is_row(scenario) {
+            true => row::count_crashes(caption, &run.trace().records()[index], run, lang),
+            false => consequences::add_to(caption, index, run, lang),
+        },
+        consequences: consequences::stops,
+        ending: consequences::add_ending,
         missed: view::of_missed,
     };
 }
@@ -68,6 +76,7 @@ static LATER: Late<Later> = Late::empty();
 /// Lets the narrator tell everything in a page that is split into parts.
 pub(crate) fn fill() {
     LATER.fill();
+    crate::verdict::RunSummary::fill();
 }
 
 /// A moment at which the run pauses for a sentence.
@@ -134,11 +143,28 @@ impl Tale {
                 stops.extend(steps);
                 return Self::in_order(stops, run);
             }
-            stops.extend(at_zero(run).filter(|_| at == Time(0)).map(|said| Stop { at, event: first, said }));
         }
-        // Events before the first moment shown are not told.
-        let own = own(run, first).filter(|stop| stop.event > first && is_wanted(story, &stops, stop));
-        let own: Vec<Stop> = own.collect();
+        // Events before the first moment shown are not told, except for what a run begins with.
+        let is_start = at == Time(0) && story.is_empty();
+        let mut own: Vec<Stop> =
+            at_zero(run).filter(|_| is_start).map(|said| Stop { at, event: first, said }).collect();
+        own.extend(events(run, first, Notice::Notable, TELLINGS));
+        if own.len() < STOPS_LEAST {
+            let notable = own.clone();
+            own.extend(
+                events(run, first, Notice::Step, 1).into_iter().filter(|stop| !notable.contains(stop)),
+            );
+        }
+        let consequences = LATER.get().map(|later| (later.consequences)(run, &own)).unwrap_or_default();
+        let (ending, consequences): (Vec<_>, _) =
+            consequences.into_iter().partition(|stop| stop.said == Said::End);
+        for stop in consequences.into_iter().filter(|stop| stop.event > first || is_start) {
+            if own.iter().all(|known| known.said != stop.said) {
+                own.push(Stop { event: stop.event.max(first), ..stop });
+            }
+        }
+        own.extend(breaks(run).filter(|stop| stop.event > first).chain(ending));
+        own.retain(|stop| is_wanted(story, &stops, stop));
         // Beats come first, also of several stops at the same event.
         stops.extend(own);
         Self::in_order(stops, run)
@@ -235,17 +261,12 @@ impl Stop {
                 .get(place)
                 .map(|beat| plain(beat.say.get(lang), beat.more.get(lang)))
                 .unwrap_or_default(),
-            Said::Record(place) => run
-                .trace()
-                .records()
-                .get(place)
-                .map(|record| {
-                    LATER
-                        .get()
-                        .and_then(|later| (later.loss)(scenario, record, run, lang))
-                        .unwrap_or_else(|| view::of_record(record, run, lang))
-                })
-                .unwrap_or_default(),
+            Said::Record(place) => {
+                let Some(record) = run.trace().records().get(place) else { return Caption::default() };
+                let mut caption = view::of_record(record, run, lang);
+                LATER.get().inspect(|later| (later.record)(&mut caption, place, scenario, run, lang));
+                caption
+            }
             Said::Broken(place) => {
                 let broken = run.violations().get(place);
                 let mut caption = broken.map(|broken| view::of_violation(broken, lang)).unwrap_or_default();
@@ -263,7 +284,11 @@ impl Stop {
             Said::Plain(place) => {
                 LATER.get().and_then(|later| (later.plain)(place, run, lang)).unwrap_or_default()
             }
-            Said::End => plain(END.get(lang), &plain::below(run.trace().records().len(), run, lang)),
+            Said::End => {
+                let mut caption = plain(END.get(lang), &plain::below(run.trace().records().len(), run, lang));
+                LATER.get().inspect(|later| (later.ending)(&mut caption, run, lang));
+                caption
+            }
         }
     }
 }
@@ -300,24 +325,13 @@ fn is_wanted(story: &[Beat], told: &[Stop], own: &Stop) -> bool {
     story.get(before..after).is_some_and(|missing| !missing.iter().all(Beat::is_draft))
 }
 
-/// The narrator's own stops after the event `first`: notable events, violations, and properties that did not
-/// come true in time.
-fn own(run: &dyn Cluster, first: u32) -> impl Iterator<Item = Stop> {
-    let mut stops = events(run, first, Notice::Notable, TELLINGS);
-    if stops.len() < STOPS_LEAST {
-        stops = events(run, first, Notice::Step, 1);
-    }
-    stops.into_iter().chain(breaks(run))
-}
-
-/// The first of the faults with which a run begins.
+/// The faults with which a run begins.
 fn at_zero(run: &dyn Cluster) -> impl Iterator<Item = Said> {
     let records = run.trace().records().iter().take_while(|record| record.at() == Time(0));
     let is_fault = |(_, record): &(usize, &Record)| {
-        matches!(record.kind, Kind::Crash | Kind::Pause | Kind::Fault)
-            && !view::of_record(record, run, Lang::En).text.is_empty()
+        matches!(record.kind, Kind::Crash | Kind::Pause | Kind::Fault) && view::has_sentence(record, run)
     };
-    records.enumerate().filter(is_fault).take(LEADERS_MAX as usize).map(|(place, _)| Said::Record(place))
+    records.enumerate().filter(is_fault).take(FAULTS_MAX as usize).map(|(place, _)| Said::Record(place))
 }
 
 /// Stops for violations and for properties that did not come true in time.
@@ -372,25 +386,15 @@ fn events(run: &dyn Cluster, first: u32, least: Notice, tellings: u32) -> Vec<St
         }
         let told = often.entry(record.sort()).or_default();
         *told += 1;
-        let stays = lasts(run, record);
-        if *told > LEADERS_MAX && !stays || (place >= soon && trace.notice(record, spec) < Notice::Notable) {
-            if let Some(rule) = record.rule() {
-                wanted[usize::from(rule.code)] = false;
-            }
+        let is_notable = trace.notice(record, spec) == Notice::Notable;
+        if let Some(rule) = record.rule().filter(|_| *told > tellings || place >= soon && !is_notable) {
+            wanted[usize::from(rule.code)] = false;
             continue;
         }
         let (at, event) = (record.at(), trace.event_of(place));
-        let finds_leader = || trace.event(event).iter().any(Record::leads) && is_orphaned(trace, place);
-        let is_due = *told <= tellings
-            || stays
-            || is_beside_a_crash(run, record)
-            || loses_leader(trace, place)
-            || finds_leader();
-        if !is_due || view::of_record(record, run, Lang::En).text.is_empty() {
-            continue;
-        }
-        // Only the first record of an event is told; its consequences can be seen.
-        if stops.last().is_none_or(|stop| stop.event != event) {
+        // An event may have several notable steps, but one ordinary step stands for the others.
+        let is_new = is_notable || stops.last().is_none_or(|stop| stop.event != event);
+        if is_new && (*told <= FAULTS_MAX || lasts(run, record)) && view::has_sentence(record, run) {
             stops.push(Stop { at, event, said: Said::Record(place) });
         }
     }
@@ -405,14 +409,6 @@ fn lasts(run: &dyn Cluster, record: &Record) -> bool {
     let is_own = |fault: &Fault| matches!(fault.kind, FaultKind::Crash { node, .. } if node == record.node);
     record.kind == Kind::Crash
         && faults.iter().any(|fault| is_own(fault) && (fault.from, fault.until) == (record.at(), None))
-}
-
-/// Whether a record is a crash while another node is down, which may end a quorum.
-fn is_beside_a_crash(run: &dyn Cluster, record: &Record) -> bool {
-    let is_open =
-        |fault: &Fault| fault.from <= record.at() && fault.until.is_none_or(|until| until > record.at());
-    let is_other = |fault: &Fault| matches!(fault.kind, FaultKind::Crash { node, .. } if node != record.node);
-    record.kind == Kind::Crash && run.plan().faults.iter().any(|fault| is_open(fault) && is_other(fault))
 }
 
 /// Whether the fault with the index `open` is a partition that severs all links of the cut with the index `which`. The
@@ -431,20 +427,6 @@ fn hides(run: &dyn Cluster, open: usize, which: usize) -> bool {
 fn role_before(trace: &Trace, node: NodeId, place: usize) -> Option<&Record> {
     let last = trace.last(0..place, &Sieve::of(&[Kind::Role, Kind::Crash]).at(node), &mut |_, _| true)?;
     Some(&trace.records()[last]).filter(|record| record.kind == Kind::Role)
-}
-
-/// Whether the record at a place of the trace is the crash of a leader.
-fn loses_leader(trace: &Trace, place: usize) -> bool {
-    let record = &trace.records()[place];
-    record.kind == Kind::Crash && role_before(trace, record.node, place).is_some_and(Record::leads)
-}
-
-/// Whether a leader has crashed before a place of the trace, and no node has come to lead since.
-fn is_orphaned(trace: &Trace, place: usize) -> bool {
-    let crash = trace.last(0..place, &Sieve::of(&[Kind::Crash]), &mut |place, _| loses_leader(trace, place));
-    crash.is_some_and(|crash| {
-        trace.first(crash..place, &Sieve::of(&[Kind::Role]), &mut |_, record| record.leads()).is_none()
-    })
 }
 
 /// The rank of the role that a node takes; 0 if the record says something else.

@@ -34,9 +34,7 @@ pub(super) fn plain(run: &dyn Cluster, first: u32) -> Vec<Stop> {
             }
             Detail::Boot => record.at().0 > 0,
             Detail::Crash { .. } | Detail::Pause | Detail::Resume => true,
-            Detail::Fault { .. } | Detail::Change { .. } => {
-                !view::of_record(record, run, Lang::En).text.is_empty()
-            }
+            Detail::Fault { .. } | Detail::Change { .. } => view::has_sentence(record, run),
             Detail::Return { outcome, .. } => !is_heard && is_plain(outcome),
             // Messages lost to a cut or a crash are not told, as the cause already was.
             Detail::Vanish { why, .. } => {

@@ -19,5 +19,6 @@ pub fn poster(scenario: &Scenario, run: &dyn Cluster) -> Option<Stop> {
     let last = || beats().rfind(|(beat, _)| scenario.story[*beat].task == Task::Listen);
     let told = marked.or_else(asks).or_else(last).map(|(_, stop)| stop);
     let broken = || tale.stops().iter().find(|stop| matches!(stop.said, Said::Broken(_))).copied();
-    told.or_else(broken).or_else(|| tale.stops().last().copied().filter(|stop| stop.said != Said::Title))
+    told.or_else(broken)
+        .or_else(|| tale.stops().iter().rfind(|stop| !matches!(stop.said, Said::Title | Said::End)).copied())
 }

@@ -6,7 +6,7 @@ use crate::scenario::Scenario;
 use crate::sim::{Cluster, Intervention, Kind, Record, Sieve};
 use crate::view::{self, Caption};
 
-fn is_row(scenario: &Scenario) -> bool {
+pub(super) fn is_row(scenario: &Scenario) -> bool {
     // A row's run starts just before its first loss, and lasts more than twice as long from there. Other faults take its
     // answer away.
     let has_losses = (1..scenario.duration.0 / 3).contains(&scenario.start.0);
@@ -46,20 +46,13 @@ pub(super) fn stops(scenario: &Scenario, run: &dyn Cluster, first: u32) -> Optio
     Some(stops)
 }
 
-/// The sentence for a crash in the run of a row, if other nodes go down with it.
-pub(super) fn caption(
-    scenario: &Scenario,
-    record: &Record,
-    run: &dyn Cluster,
-    lang: Lang,
-) -> Option<Caption> {
-    if record.kind != Kind::Crash || !is_row(scenario) {
-        return None;
-    }
+/// Replaces the sentence for a crash in the run of a row, if other nodes go down with it.
+pub(super) fn count_crashes(caption: &mut Caption, record: &Record, run: &dyn Cluster, lang: Lang) {
     let records = run.trace().records();
     let since = &records[records.partition_point(|other| other.at() < record.at())..];
     let at_once = since.iter().take_while(|other| other.at() == record.at());
     let count = at_once.filter(|other| other.kind == Kind::Crash).count();
-    (count > 1)
-        .then(|| Caption { text: said!(lang, "{count} nodes go down at once.", count), ..Caption::default() })
+    if record.kind == Kind::Crash && count > 1 {
+        caption.text = said!(lang, "{count} nodes go down at once.", count);
+    }
 }

@@ -66,8 +66,7 @@ fn subject(
     if is_plain {
         return Some(Said::Plain);
     }
-    let is_notable = view::speaks(record) && trace.notice(record, spec) == Notice::Notable;
-    (is_notable && !view::of_record(record, run, Lang::En).text.is_empty()).then_some(Said::Record)
+    (view::has_sentence(record, run) && trace.notice(record, spec) == Notice::Notable).then_some(Said::Record)
 }
 
 /// The caption of a decision, or of a message that is sent or arrives, with its body below.

@@ -1,12 +1,23 @@
-//! Judges a run. [`Verdict::of`] decides; sweeps, and the page's badge and panels only present its result.
+//! Summarises and judges a run. [`RunSummary`] has the facts; the badge, sweeps, comparisons and the narrator only
+//! present them.
 
 crate::model::translations!(crate::verdict);
 
-pub(crate) mod ending;
-pub(crate) mod fate;
-pub(crate) mod kept;
+mod configuration;
+mod connectivity;
+mod lost;
+mod outages;
+mod requests;
+mod summary;
+mod tenures;
 
-use crate::check::{all_left_behind, ends_without_service, is_stuck};
+pub use configuration::{Configuration, Gap};
+pub use outages::{Outage, OutagePhase};
+pub use requests::{Request, RequestOutcome};
+pub use summary::{RunResult, RunSummary};
+pub use tenures::Tenure;
+
+use crate::check::{all_left_behind, is_stuck};
 use crate::model::{Lang, NodeSet, PropertyWord, Standing, Time, Undecided, said};
 use crate::sim::Cluster;
 use serde::{Deserialize, Serialize};
@@ -24,11 +35,11 @@ pub fn is_wrong_answer(operation: &crate::sim::Operation, violation: &crate::mod
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Outcome {
-    /// A write was acknowledged that no node has in the end, or that a promoted replica lacks. Usually a property broke as well.
+    /// A write was acknowledged, and no disk has it or the cluster went on without it. Usually a property is violated too.
     Lost,
     /// A property broke that must always hold.
     Unsafe,
-    /// No client is answered any more, or one that can reach a quorum is not.
+    /// The cluster does not serve its clients, and does not recover if the run continues.
     Stuck,
     /// Nothing was found, but the run reached the limit of events, or a check gave up.
     Undecided,
@@ -43,22 +54,24 @@ impl Outcome {
     /// The outcome of a finished run.
     #[must_use]
     pub fn of(run: &dyn Cluster) -> Self {
-        Verdict::of(run).outcome()
+        RunSummary::of(run).verdict.outcome()
     }
 }
 
 /// A reason why a run is not fine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Finding {
-    /// No node has an acknowledged write in the end, or a promoted replica lacks it.
+    /// An acknowledged write is lost.
     LostWrite,
     /// A property broke at this time.
     Broken(&'static PropertyWord, Time),
     /// A property missed its deadline at this time, is still overdue at the end, and not only because nodes are left
     /// behind.
     Missed(&'static PropertyWord, Time),
-    /// The run ends without service, before a deadline has passed.
+    /// The cluster is stuck at the end, although no deadline has passed yet.
     NoService,
+    /// Continuing the run took too long to show whether the cluster is stuck.
+    ServiceUndecided,
     /// The run reached a limit of size at this time.
     CutShort(Time),
     /// A property could not be decided, first at this time.
@@ -73,7 +86,7 @@ impl Finding {
             Self::LostWrite => Outcome::Lost,
             Self::Broken(..) => Outcome::Unsafe,
             Self::Missed(..) | Self::NoService => Outcome::Stuck,
-            Self::CutShort(_) | Self::Undecided(..) => Outcome::Undecided,
+            Self::CutShort(_) | Self::Undecided(..) | Self::ServiceUndecided => Outcome::Undecided,
         }
     }
 
@@ -84,7 +97,7 @@ impl Finding {
             Self::Broken(property, _) | Self::Missed(property, _) | Self::Undecided(property, _) => {
                 Some(property)
             }
-            Self::LostWrite | Self::NoService | Self::CutShort(_) => None,
+            Self::LostWrite | Self::NoService | Self::ServiceUndecided | Self::CutShort(_) => None,
         }
     }
 
@@ -95,7 +108,7 @@ impl Finding {
             Self::Broken(_, at) | Self::Missed(_, at) | Self::CutShort(at) | Self::Undecided(_, at) => {
                 Some(at)
             }
-            Self::LostWrite | Self::NoService => None,
+            Self::LostWrite | Self::NoService | Self::ServiceUndecided => None,
         }
     }
 
@@ -103,20 +116,10 @@ impl Finding {
     pub(crate) fn rank(self, standings: &[Standing]) -> Option<usize> {
         standings.iter().position(|of| Some(of.word) == self.property())
     }
-
-    /// The same at time 0, to compare it with that of another run.
-    const fn timeless(mut self) -> Self {
-        if let Self::Broken(_, at) | Self::Missed(_, at) | Self::CutShort(at) | Self::Undecided(_, at) =
-            &mut self
-        {
-            *at = Time(0);
-        }
-        self
-    }
 }
 
 /// All that was found in a run.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Verdict {
     /// The findings, the worst first; among those of one kind, the earliest first.
@@ -128,20 +131,6 @@ pub struct Verdict {
 }
 
 impl Verdict {
-    /// Judges a finished run: by its properties, and by its state at the end. It reads the whole trace.
-    #[must_use]
-    pub fn of(run: &dyn Cluster) -> Self {
-        let Self { findings: of_properties, behind, unchecked } = Self::of_properties(run);
-        let has_missed = of_properties.iter().any(|finding| matches!(finding, Finding::Missed(..)));
-        let mut findings = Vec::new();
-        findings.extend((!kept::lost_values(run).is_empty()).then_some(Finding::LostWrite));
-        findings.extend((!has_missed && ends_without_service(run)).then_some(Finding::NoService));
-        findings.extend((run.computed() < run.end()).then(|| Finding::CutShort(run.computed())));
-        findings.extend(of_properties);
-        findings.sort_by_key(|finding| finding.outcome());
-        Self { findings, behind, unchecked }
-    }
-
     /// The part of the verdict that does not need the state at the end: for a run that is still being computed, and for
     /// a recording, which does not show all that its nodes hold.
     #[must_use]

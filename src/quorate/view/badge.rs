@@ -64,7 +64,9 @@ impl Badge {
                 .any(|broken| broken.property == property && broken.event <= frame.event),
             Finding::Missed(_, at) => at <= frame.at,
             Finding::LostWrite | Finding::NoService => run.computed() <= frame.at,
-            Finding::CutShort(_) | Finding::Undecided(..) => return Face::Unknown,
+            Finding::CutShort(_) | Finding::Undecided(..) | Finding::ServiceUndecided => {
+                return Face::Unknown;
+            }
         };
         if has_happened { Face::Bad } else { Face::Later }
     }

@@ -4,6 +4,7 @@ use super::{TallyRing, names};
 use crate::model::{Arg, Lang, Manner, NodeId, NodeSet, Notice, Packed as _, Spec, Stuck, Violation, said};
 use crate::quorum::Rule;
 use crate::sim::{Cluster, Detail, FaultKind, Frame, Kind, Record, Trace};
+use crate::verdict::RunSummary;
 
 /// The kind of a sentence, which decides how it is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
@@ -133,7 +134,7 @@ pub(crate) fn of_missed(missed: &Stuck, run: &dyn Cluster, lang: Lang) -> Captio
     if crate::check::is_stuck(run, missed) {
         return caption;
     }
-    let goes_on = || crate::check::really_stuck(run).is_none() && !crate::check::ends_without_service(run);
+    let goes_on = || RunSummary::finished(run).is_some_and(|summary| !summary.is_stuck());
     let is_late = crate::check::left_behind(run, missed).is_none() && goes_on();
     let small = if is_late { said!(lang, "The cluster goes on all the same.") } else { String::new() };
     Caption { text: caption.text, small, ..Caption::default() }
@@ -251,6 +252,20 @@ pub fn speaks(record: &Record) -> bool {
     }
 }
 
+/// Whether [`of_record`] has a sentence for a record.
+pub(crate) fn has_sentence(record: &Record, run: &dyn Cluster) -> bool {
+    let Detail::Fault { which, .. } = record.detail() else { return speaks(record) };
+    run.plan().faults.get(which).is_some_and(|fault| match &fault.kind {
+        // The node's own records report these.
+        FaultKind::Crash { .. } | FaultKind::Pause { .. } => run.plan().manner(fault) == Manner::Agent,
+        // A node always reaches itself.
+        FaultKind::Cut { from, to } | FaultKind::Slow { from, to, .. } => {
+            from.or(*to).len() > 1 && !to.is_empty()
+        }
+        FaultKind::Partition { .. } | FaultKind::Loss { .. } | FaultKind::Jump { .. } => true,
+    })
+}
+
 /// The last notable record up to the moment on show, and its event.
 fn last_notable<'a>(trace: &'a Trace, spec: &Spec, frame: &Frame) -> Option<(&'a Record, u32)> {
     let records = trace.records();
@@ -321,14 +336,15 @@ pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
             said!(lang, "{me} is stopped cleanly.", me)
         }
         Detail::Crash { .. } if run.plan().rule.topology().has_manner(me, record.at(), Manner::PowerCut) => {
-            said!(lang, "{me} loses power, and all that it had not flushed.", me)
+            said!(lang, "{me} loses power.", me)
         }
-        Detail::Crash { .. } => said!(lang, "{me} crashes: it forgets what it had not written to disk.", me),
+        Detail::Crash { .. } => said!(lang, "{me} crashes.", me),
         Detail::Boot => said!(lang, "{me} starts again, with what is on its disk.", me),
         Detail::Pause => said!(lang, "{me} pauses: messages to it have to wait.", me),
         Detail::Resume => said!(lang, "{me} resumes, as if no time had passed.", me),
         Detail::Fault { which, opens } => {
-            let Some(fault) = run.plan().faults.get(which) else { return Caption::default() };
+            let fault = run.plan().faults.get(which).filter(|_| has_sentence(record, run));
+            let Some(fault) = fault else { return Caption::default() };
             match (&fault.kind, run.plan().manner(fault) == Manner::Agent, opens) {
                 (FaultKind::Pause { node }, true, true) => {
                     said!(lang, "The agent of {node} pauses. The rest of it runs on.", node)
@@ -382,12 +398,6 @@ pub(crate) fn sides(groups: &[NodeSet], nodes: usize) -> impl Iterator<Item = No
 fn weather(kind: &FaultKind, opens: bool, nodes: usize, lang: Lang) -> String {
     match kind {
         FaultKind::Crash { .. } | FaultKind::Pause { .. } => String::new(),
-        // A node always reaches itself.
-        FaultKind::Cut { from, to } | FaultKind::Slow { from, to, .. }
-            if from.or(*to).len() < 2 || to.is_empty() =>
-        {
-            String::new()
-        }
         FaultKind::Partition { groups } => {
             let sides = sides(groups, nodes).map(|side| names::ends(side, NodeSet::EMPTY, lang).0);
             let sides = sides.collect::<Vec<_>>().join(" | ");

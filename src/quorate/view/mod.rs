@@ -55,14 +55,14 @@ pub use arrows::{ARROWS_MAX, Arrow, PART, Traffic, arrows, traffic};
 #[doc(hidden)]
 pub use badge::Badge;
 pub use caption::{Caption, Mood, Told, caption, of_record, of_stuck, of_violation, speaks};
-pub(crate) use caption::{of_missed, sides};
+pub(crate) use caption::{has_sentence, of_missed, sides};
 pub use checks::{Check, Face, behind, turning_point};
 #[allow(deprecated, reason = "they keep their paths")]
 pub use compat::*;
 pub(crate) use flights::message_hue;
 pub use flights::{Curve, FLIGHT_S, Ink, answer, ink, share};
 pub use gist::Gist;
-pub(crate) use gist::Rank;
+pub(crate) use gist::SAME_OUTCOME;
 pub use held::{Held, HeldCell, HeldGroup, HeldRow, held};
 pub use history::{Doing, History, Mark, Stretch};
 pub use hue::{HUES, hue};

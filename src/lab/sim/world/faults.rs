@@ -72,6 +72,7 @@ impl<P: Protocol> World<P> {
                     let by_log = self.replicas.iter().any(|replica| replica.state.in_force().now > 0);
                     let change = Detail::Change { which: which.into(), by_log };
                     recorder.push(Record::new(self.core.now, NodeId(0), change));
+                    NodeId::all(self.count()).for_each(|node| self.note_path(node, recorder));
                 }
             }
             Way::Log => {
@@ -137,7 +138,7 @@ impl<P: Protocol> World<P> {
         self.note(node, Detail::Crash { amnesia }, recorder);
     }
 
-    fn restart(&mut self, node: NodeId, mut recorder: Option<&mut Recorder>) {
+    pub(super) fn restart(&mut self, node: NodeId, mut recorder: Option<&mut Recorder>) {
         if self.health(node) != Health::Crashed {
             return;
         }

@@ -1,13 +1,15 @@
 //! A broker: it does what the controller says, and as the leader moves the high watermark and proposes the ISR.
 
-use super::spec::{Acks, AlterIsr, ForceElection, Heartbeat, Message, ShutDown, Timer, Why};
+use super::spec::{Acks, AlterIsr, ForceElection, Heartbeat, Message, Set, ShutDown, Timer, Why};
 use super::{Kafka, Partition, Record, Turn};
-use crate::failover::config::Divergence;
+use crate::failover::config::{Config, Divergence};
 use crate::failover::disk::{Disk, Write};
 use crate::failover::primary::Concern;
 use crate::failover::replica::Replica;
 use crate::failover::shipping::{self, Shared};
-use crate::model::{Command, Index, Input, LocalTime, NodeId, NodeSet, Outcome, Span};
+use crate::model::{
+    Command, Index, Input, LocalTime, NodeId, NodeSet, OutageCause, Outcome, Span, WritePath,
+};
 
 /// A broker.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -64,6 +66,17 @@ impl Broker {
             Record { is_clean: self.was_clean || self.known.version > 0, ..self.replica.disk.record.clone() };
         turn.persist(&mut self.replica.disk, Write::Record(record));
         turn.tell(turn.config.controllers, ShutDown { epoch: self.known.epoch });
+    }
+
+    pub fn write_path(&self, config: &Config<Set>) -> WritePath {
+        let path = WritePath { controllers: (config.controllers, 1), ..WritePath::ALONE };
+        let Some(lead) = self.lead.as_ref().filter(|_| config.set.acks == Acks::All) else { return path };
+        let (in_sync, needed) = (self.known.isr.len() as u32, config.min_isr() as u32);
+        WritePath {
+            participants: self.known.isr.or(lead.proposed.unwrap_or_default()),
+            obstacle: (in_sync < needed).then_some(OutageCause::TooFewInSync { in_sync, needed }),
+            ..path
+        }
     }
 
     fn on_message(&mut self, turn: &mut Turn<'_>, from: NodeId, message: Message) {

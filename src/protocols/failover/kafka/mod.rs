@@ -27,7 +27,8 @@ use super::disk::Disk;
 use super::replica::turn_away;
 use crate::model::picture::{Card, Layout};
 use crate::model::{
-    self, Ballot, Command, Input, Inspection, LocalTime, NodeId, NodeSet, Protocol, Setup, Span, Spec,
+    self, Ballot, Command, Input, Inspection, Key, LocalTime, NodeId, NodeSet, Protocol, Setup, Span, Spec,
+    WritePath,
 };
 use broker::Broker;
 use controller::Controller;
@@ -149,6 +150,13 @@ impl Protocol for Kafka {
 
     fn card(&self, config: &Config<Set>, _now: LocalTime, card: &mut Card) {
         picture::card(self, config, card);
+    }
+
+    fn write_path(&self, config: &Config<Set>, _me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
+        match &self.0 {
+            Node::Broker(broker) => broker.write_path(config),
+            Node::Controller(_) => WritePath::NONE,
+        }
     }
 
     fn inspect(&self) -> Inspection<'_> {

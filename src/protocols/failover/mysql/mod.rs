@@ -24,7 +24,7 @@ use super::replica::Replica;
 use super::shipping::{self, Shared};
 use crate::model::picture::{Card, Layout};
 use crate::model::{
-    self, Command, Input, Inspection, LocalTime, NodeId, Outcome, Protocol, Setup, Span, Spec,
+    self, Command, Input, Inspection, Key, LocalTime, NodeId, Outcome, Protocol, Setup, Span, Spec, WritePath,
 };
 use spec::{Leads, Message, Office, SPEC, Set, Timer, WaitPoint, WhoLeads, Why};
 
@@ -107,6 +107,11 @@ impl Protocol for MySql {
 
     fn card(&self, config: &Config<Set>, _now: LocalTime, card: &mut Card) {
         picture::card(self, config, card);
+    }
+
+    fn write_path(&self, config: &Config<Set>, me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
+        let copies = if self.waits(&config.set) { config.set.replicas as usize } else { 0 };
+        self.replica.write_path(config.others(me), copies)
     }
 
     fn inspect(&self) -> Inspection<'_> {

@@ -2,7 +2,7 @@
 
 use super::race::Race;
 use super::spec::{
-    Acquire, Commit, Failover, Failsafe, FailsafeSeen, Message, Poll, Release, Renew, Set, Timer, View, Why,
+    Acquire, Failover, Failsafe, FailsafeSeen, Message, Poll, Release, Renew, Set, Timer, View, Why,
 };
 use super::synchronous::Synchronous;
 use super::{Keys, Patroni, Turn};
@@ -117,7 +117,7 @@ impl Member {
     fn on_request(&mut self, turn: &mut Turn<'_>, command: Command) {
         if self.replica.admits(turn, command, Some(self.replica.last())) {
             let set = turn.config.set_for(command.op);
-            let copies = usize::from(!matches!(set.commit, Commit::Local | Commit::Off));
+            let copies = usize::from(set.waits_for_standby());
             self.replica.append(
                 turn,
                 command,

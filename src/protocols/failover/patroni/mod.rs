@@ -28,11 +28,11 @@ use super::disk::Disk;
 use super::replica::turn_away;
 use crate::model::picture::{Card, Layout};
 use crate::model::{
-    self, Agent, Ballot, Command, Input, Inspection, LocalTime, NodeId, NodeSet, Protocol, Settings, Setup,
-    Span, Spec,
+    self, Agent, Ballot, Command, Input, Inspection, Key, LocalTime, NodeId, NodeSet, Protocol, Settings,
+    Setup, Span, Spec, WritePath,
 };
 use agent::Member;
-use spec::{Message, Mode, Office, SPEC, Set, Timer};
+use spec::{Commit, Message, Mode, Office, SPEC, Set, Timer};
 use store::Store;
 
 type Turn<'a> = model::Turn<'a, Patroni>;
@@ -85,6 +85,10 @@ impl Set {
             retry_timeout: Span(retry),
             ..set
         }
+    }
+
+    const fn waits_for_standby(&self) -> bool {
+        !matches!(self.commit, Commit::Local | Commit::Off)
     }
 }
 
@@ -170,6 +174,14 @@ impl Protocol for Patroni {
 
     fn card(&self, config: &Config<Set>, _now: LocalTime, card: &mut Card) {
         picture::card(self, config, card);
+    }
+
+    fn write_path(&self, config: &Config<Set>, me: NodeId, _key: Key, _now: LocalTime) -> WritePath {
+        let Node::Member(member) = &self.0 else { return WritePath::NONE };
+        let (among, waits) = member.synchronous.acknowledgers(config);
+        let copies = usize::from(waits && config.set.waits_for_standby());
+        let path = member.replica.write_path(among.and(config.others(me)), copies);
+        WritePath { controllers: (config.controllers, 1), ..path }
     }
 
     fn inspect(&self) -> Inspection<'_> {

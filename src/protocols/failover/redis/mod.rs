@@ -24,7 +24,10 @@ use super::config::{Config, Divergence, Shipping};
 use super::disk::Disk;
 use super::replica::{Replica, turn_away};
 use crate::model::picture::{Card, Layout};
-use crate::model::{self, Ballot, Command, Input, Inspection, LocalTime, Protocol, Setup, Span, Spec};
+use crate::model::{
+    self, Ballot, Command, Input, Inspection, Key, LocalTime, NodeId, OutageCause, Protocol, Setup, Span,
+    Spec, WritePath,
+};
 use sentinel::Sentinel;
 use spec::{Message, Office, SPEC, Set, Timer};
 
@@ -121,6 +124,16 @@ impl Protocol for Redis {
 
     fn card(&self, config: &Config<Set>, now: LocalTime, card: &mut Card) {
         picture::card(self, config, now, card);
+    }
+
+    fn write_path(&self, config: &Config<Set>, me: NodeId, _key: Key, now: LocalTime) -> WritePath {
+        let Node::Server(server) = &self.0 else { return WritePath::NONE };
+        let (set, sentinels) = (&config.set, config.controllers);
+        let path = server.write_path(config.others(me), set.wait as usize);
+        let too_few = server::too_few_replicas(server, set, now)
+            .map(|in_sync| OutageCause::TooFewInSync { in_sync, needed: set.min_replicas });
+        let controllers = (sentinels, (sentinels.len() as u8 / 2 + 1).max(set.quorum as u8));
+        WritePath { controllers, obstacle: too_few.or(path.obstacle), ..path }
     }
 
     fn inspect(&self) -> Inspection<'_> {

@@ -1,12 +1,12 @@
 //! A Redis server: what it keeps over a restart, when it refuses writes, and what it tells sentinels.
 
-use super::spec::{Info, Message, ReplicaOf, Timer, Why};
+use super::spec::{Info, Message, ReplicaOf, Set, Timer, Why};
 use super::{Record, Redis, Turn};
 use crate::failover::disk::Disk;
 use crate::failover::primary::Concern;
 use crate::failover::replica::{Replica, Role};
 use crate::failover::shipping::{self, Shared};
-use crate::model::{Command, Index, Input, NodeId, Outcome, Span};
+use crate::model::{Command, Index, Input, LocalTime, NodeId, Outcome, Span};
 
 type Server = Replica<Record>;
 
@@ -56,10 +56,7 @@ fn on_request(server: &mut Server, turn: &mut Turn<'_>, command: Command) {
         return;
     }
     let set = turn.config.set_for(command.op);
-    // Redis counts the lag in whole seconds, and drops a replica that is silent for `repl-timeout`.
-    let lag = Span(set.max_lag.min(set.repl_timeout).0 + set.beats(1).0);
-    let good = server.primary().map_or(0, |primary| primary.heard_within(lag, turn.now).len()) as u32;
-    if set.max_lag > Span(0) && good < set.min_replicas {
+    if let Some(good) = too_few_replicas(server, set, turn.now) {
         turn.because(Why::TooFewReplicas { good, needed: set.min_replicas });
         return turn.reply(command.request, Outcome::Refused);
     }
@@ -68,6 +65,14 @@ fn on_request(server: &mut Server, turn: &mut Turn<'_>, command: Command) {
         command,
         Concern { copies: set.wait as usize, is_hidden: false, patience: set.wait_timeout },
     );
+}
+
+/// The number of a primary's good replicas, if it is below `min-replicas-to-write`.
+pub(super) fn too_few_replicas(server: &Server, set: &Set, now: LocalTime) -> Option<u32> {
+    let primary = server.primary().filter(|_| set.max_lag > Span(0) && set.min_replicas > 0)?;
+    // Redis counts the lag in whole seconds, and drops a replica that is silent for `repl-timeout`.
+    let lag = Span(set.max_lag.min(set.repl_timeout).0 + set.beats(1).0);
+    Some(primary.heard_within(lag, now).len() as u32).filter(|good| *good < set.min_replicas)
 }
 
 fn on_save(server: &mut Server, turn: &mut Turn<'_>) {

@@ -5,7 +5,7 @@ use quorate::scenario::{Planned, Scenario, find};
 use quorate::sim::{
     Asks, ClientPlan, Clock, Cluster, Delay, Fault, FaultKind, Force, Pace, Progress, Stream, storm,
 };
-use quorate::verdict::{self, Verdict};
+use quorate::verdict::{self, RunSummary};
 
 fn story() -> Scenario {
     find("replicated-commit/snapshot-read").expect("a scenario").unsaid()
@@ -145,7 +145,7 @@ fn fresh_reads_are_promised_only_while_clocks_stay_within_the_bound() {
 fn a_long_commit_wait_is_not_stuck_and_a_shard_without_a_quorum_is() {
     let is_stuck = |scenario: &Scenario, ms| {
         let run = finished(&Scenario { duration: Span::ms(ms), ..scenario.clone() });
-        let findings = Verdict::of(&*run).findings;
+        let findings = &RunSummary::of(&*run).verdict.findings;
         let waits = run.history().operations().iter().any(|one| one.returned.is_none());
         (findings.iter().any(|finding| finding.outcome() == verdict::Outcome::Stuck), waits)
     };

@@ -40,6 +40,8 @@ mod source;
 mod tests;
 mod zookeeper;
 
+pub use kafka::assumption_about;
+
 use super::Cluster;
 use crate::scenario::{Fenced, Found, Refusal, Words, words};
 use serde::de::IgnoredAny;

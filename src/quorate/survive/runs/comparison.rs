@@ -1,7 +1,7 @@
 //! What a change of settings has done to acknowledged writes.
 
 use super::FORESEEN_MAX;
-use super::figures::{loses_writes, lost_writes};
+use super::figures::lost_writes;
 use crate::scenario::{Words, words};
 use crate::sim::Progress;
 use crate::survive::durability::{Durability, first_loss};
@@ -41,7 +41,7 @@ fn count(cluster: &Cluster, row: &Row) -> Option<usize> {
     let mut run =
         cluster.run(&row.steps, row.leader).ok().filter(|_| cluster.nodes.len() <= FORESEEN_MAX)?.run();
     while run.advance(u32::MAX) == Progress::Running {}
-    if loses_writes(&*run) { lost_writes(&*run).filter(|count| *count > 0) } else { Some(0) }
+    Some(lost_writes(&*run))
 }
 
 /// For how long the case of a row loses writes, or else whether it does.

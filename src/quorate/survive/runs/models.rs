@@ -1,6 +1,6 @@
 //! The protocol that stands for each system, with the cluster's votes.
 
-use super::figures::{keeps_writing, loses_writes};
+use super::figures::{keeps_writing, lost_writes};
 use super::{Cast, failover, range};
 use crate::catalogue;
 use crate::model::{Expr, NodeSet, PRIORITY_USUAL, Rule, SettingValue};
@@ -153,7 +153,7 @@ pub(super) fn contradiction(cluster: &Cluster, run: &Scenario, steps: &[Step]) -
     let can_lose =
         rule.is_some_and(|rule| Durability::after(cluster, rule.as_ref(), steps).loses == Answer::Yes);
     match (writes == Answer::Yes, keeps_writing(&*played)) {
-        (true, true) | (false, false) if can_lose && !loses_writes(&*played) => Some(words!(
+        (true, true) | (false, false) if can_lose && lost_writes(&*played) == 0 => Some(words!(
             "No run shows this row: its loss depends on timing, and the model's run loses no write."
         )),
         (true, true) | (false, false) => None,

@@ -1,6 +1,6 @@
 //! The runs against the table that they show.
 
-use super::figures::{keeps_writing, loses_writes, lost_writes};
+use super::figures::{keeps_writing, lost_writes};
 use super::*;
 use crate::survive::READY;
 use crate::survive::tests::random::clusters;
@@ -22,7 +22,7 @@ fn agrees(row: &Row, run: &Scenario) -> bool {
     let is_judged = row.loses_writes != Answer::NotApplicable
         && !(row.is_split_brain && row.loses_writes == Answer::Depends);
     keeps_writing(&*played) == (row.outcome.writes == Answer::Yes)
-        && (!is_judged || loses_writes(&*played) == (row.loses_writes == Answer::Yes))
+        && (!is_judged || (lost_writes(&*played) > 0) == (row.loses_writes == Answer::Yes))
 }
 
 /// A cluster with a node for each letter, which is its site. A capital is an arbiter.
@@ -279,7 +279,7 @@ fn a_sentinel_cluster_opens_with_a_lost_write_and_its_advice_shortens_the_window
     let lost = |cluster: &Cluster| {
         let (run, rows) = (cluster.opening(None), cluster.survey().rows);
         assert_eq!(rows[cluster.shown(&run, &rows).expect("a row")].lost.en, "all links of n0");
-        let count = lost_writes(&*played(&run)).expect("a primary");
+        let count = lost_writes(&*played(&run));
         assert!(figures(&*played(&run)).expect("figures").en.ends_with(&format!("lost: {count}.")));
         count
     };
@@ -330,8 +330,7 @@ fn a_change_of_settings_is_told_with_what_was_lost_before() {
     };
     let advised = |cluster: &Cluster| cluster.survey().data_advice.expect("advice").cluster;
     let plain = cluster("redis-sentinel", "abcABC", json!({}));
-    let [before, now] =
-        [&plain, &advised(&plain)].map(|own| lost_writes(&*played(&own.opening(None))).expect("a primary"));
+    let [before, now] = [&plain, &advised(&plain)].map(|own| lost_writes(&*played(&own.opening(None))));
     let said = told(&plain, &advised(&plain)).expect("a comparison");
     assert_eq!(
         said[0],

@@ -1,17 +1,13 @@
-//! Answers a change: says what it did, the most important difference first, and shows the moment that tells it.
-
-mod of_fault;
-mod of_votes;
+//! Responds to a change with what it did, most important difference first, and shows the moment of that difference.
 
 use super::changes::Scope;
 use super::{Lab, Selection, Session, Side};
-use crate::model::{Lang, Span, Time, Violation, said};
-use crate::scenario::{Gap, Parameter, Scenario, View, Words};
-use crate::sim::{Cluster, Progress};
-use crate::verdict::ending::Ending;
-use crate::view::{self, Gist, Rank};
-use std::cell::OnceCell;
-use std::rc::Rc;
+use crate::explain::{Difference, Effect, Fact, configuration_facts, describe, diff, facts};
+use crate::model::{Lang, Span, Time, said};
+use crate::scenario::{Parameter, View, Words};
+use crate::sim::Progress;
+use crate::verdict::RunSummary;
+use crate::view::{self, SAME_OUTCOME};
 
 /// The time by which a replay begins before what a change has disturbed.
 const LEAD_IN: Span = Span::ms(15);
@@ -33,21 +29,11 @@ pub struct Consequence {
     at: Option<Time>,
 }
 
-/// The most important difference between two runs, and the consequence if a parameter was set.
-type Said = (Words, Option<Consequence>);
+/// What a change did in brief, and its consequence if a parameter was set.
+type Response = (Words, Option<Consequence>);
 
 /// Compares a lab with itself before a change. It is made by the change, so the page loads its code only then.
-type Comparison = Box<dyn Fn(&Lab) -> Option<Said>>;
-
-/// What a changed run is compared with.
-struct Before {
-    scenario: Rc<Scenario>,
-    gist: Gist,
-    /// The digest of the trace.
-    digest: u64,
-    /// The run without the fault that is moved. It is computed when needed, once for a whole gesture.
-    unharmed: OnceCell<Option<Gist>>,
-}
+type Comparison = Box<dyn Fn(&Lab) -> Option<Response>>;
 
 /// The last change, and what is said about it.
 pub(super) struct Reply {
@@ -55,7 +41,7 @@ pub(super) struct Reply {
     /// The votes that were stepped, and whether upwards.
     step: Option<(Parameter, bool)>,
     compare: Comparison,
-    said: Option<Said>,
+    said: Option<Response>,
     /// The moment at which the consequence stands; `None` until the changed run is there.
     at: Option<Time>,
 }
@@ -90,10 +76,8 @@ impl Session {
             self.reply.iter_mut().for_each(|reply| reply.at = None);
             return;
         }
-        let (scenario, digest) = (Rc::clone(&self.focused().scenario), self.run().trace().digest());
         let first = self.reply.take().filter(|_| is_further).map(|reply| reply.compare);
-        self.reply = Gist::of(self.run()).map(|gist| {
-            let before = Before { scenario, gist, digest, unharmed: OnceCell::new() };
+        self.reply = RunSummary::finished(self.run()).map(|before| {
             let compare = Box::new(move |lab: &Lab| {
                 let since_first = first.as_ref().and_then(|compare| compare(lab));
                 Some(since_first).filter(is_bad).unwrap_or_else(|| compare(&before, lab, scope.parameter()))
@@ -125,78 +109,64 @@ impl Session {
     }
 }
 
-fn is_bad(said: &Option<Said>) -> bool {
+fn is_bad(said: &Option<Response>) -> bool {
     matches!(said, Some((_, Some(Consequence { is_bad: true, .. }))))
 }
 
-/// A run after a parameter was set, beside the one before.
-struct Change<'a> {
-    before: &'a Before,
-    parameter: Parameter,
-    scenario: &'a Scenario,
-    run: &'a dyn Cluster,
-    gist: Gist,
-    /// The kind of the most important difference between the runs, and the moment that shows it.
-    rank: (Rank, Option<Time>),
-    ending: Ending,
-}
+/// Compares a lab's run with the one before a change.
+fn compare(before: &RunSummary, lab: &Lab, parameter: Option<Parameter>) -> Option<Response> {
+    let now = RunSummary::finished(lab.run())?;
+    let differences = diff(before, &now);
+    let first = differences.first();
+    // A gain is never reported without its cost, nor a cost without its gain. Nothing makes up for a failure, though.
+    let is_opposite = |other: &&Difference| {
+        other.effect != Effect::Neither
+            && first.is_some_and(|first| first.effect != other.effect && !first.edited.is_alarming())
+    };
+    let opposite = differences.iter().find(is_opposite);
+    let mut alarms = facts(&now, Time(0));
+    alarms.extend(configuration_facts(&now.configuration).into_iter().map(|fact| (fact, None)));
+    alarms.retain(|(fact, _)| fact.is_alarming());
+    let remaining =
+        alarms.iter().find(|(fact, _)| differences.iter().all(|difference| difference.edited != *fact));
+    let headline =
+        |lang: Lang| first.map_or_else(|| SAME_OUTCOME.get(lang).to_owned(), |first| describe(first, lang));
+    let caveats = |lang: Lang| {
+        let remaining =
+            remaining.map(|(fact, _)| said!(lang, "As before, {fact}.", fact = fact.clause(lang)));
+        remaining.into_iter().chain(opposite.map(|opposite| describe(opposite, lang))).collect::<Vec<_>>()
+    };
+    let brief = Words::each(|lang| [vec![headline(lang)], caveats(lang)].concat().join(lang.marks().space));
+    let Some(parameter) = parameter else { return Some((brief, None)) };
 
-impl Change<'_> {
-    /// An answer that shows the most important fact of the run. The first sentence is the headline.
-    fn answer(&self, sentences: &dyn Fn(Lang) -> Vec<String>) -> Consequence {
-        let (from, at) = self.ending.moments;
-        let (en, zh) = (sentences(Lang::En), sentences(Lang::Zh));
-        let of = |lang: Lang| if lang == Lang::Zh { &zh } else { &en };
-        Consequence {
-            say: (
-                Words::each(|lang| of(lang)[0].clone()),
-                Words::each(|lang| of(lang)[1..].join(lang.marks().space)),
-            ),
-            is_bad: self.ending.has_failed(),
-            view: View::Scene,
-            from: Time(from.0.saturating_sub(LEAD_IN.0)).max(self.scenario.start),
-            at: Some(at),
-        }
-    }
-
-    /// The most important difference between the runs.
-    fn difference(&self, lang: Lang) -> String {
-        self.gist.since(&self.before.gist, lang)
-    }
-
-    /// How the property that the answer names has broken: the ending's, or else the first that other votes break.
-    fn witness(&self, lang: Lang) -> Option<String> {
-        let is_named = |broken: &&Violation| {
-            self.parameter.fault().is_none() && self.rank.0 == Rank::Broken
-                || self.ending.property().is_none_or(|named| named == broken.property)
-        };
-        Some(view::of_violation(self.run.violations().iter().find(is_named)?, lang).text)
-    }
-}
-
-/// The most important difference from an earlier run, and the consequence of the parameter that was set.
-fn compare(before: &Before, lab: &Lab, parameter: Option<Parameter>) -> Option<Said> {
-    let (scenario, run) = (&*lab.scenario, lab.run());
-    let (gist, gap) = (Gist::of(run)?, scenario.gap());
-    let rank = gist.rank(&before.gist);
-    let is_about_gap = rank.0 > Rank::Broken && gap.is_some() != before.scenario.gap().is_some();
-    let difference =
-        Words::each(|lang| if is_about_gap { gap_words(gap, lang) } else { gist.since(&before.gist, lang) });
-    let consequence = parameter.map(|parameter| {
-        let ending = Ending::of(run, parameter.fault_in(scenario), None);
-        let change = Change { before, parameter, scenario, run, gist, rank, ending };
-        parameter.fault().map_or_else(|| change.of_votes(), |fault| change.of_fault(fault))
+    let subject = first.map(|first| (&first.edited, first.at)).or(remaining.map(|(fact, at)| (fact, *at)));
+    let alarm = subject.map(|(fact, _)| fact).filter(|fact| fact.is_alarming());
+    let violation =
+        lab.run().violations().first().filter(|_| matches!(alarm, Some(Fact::Lost(_) | Fact::Violation(_))));
+    // An outage comes with its cause, so it explains the first difference best.
+    let mut others = differences.iter().skip(1).filter(|other| Some(*other) != opposite);
+    let outage = others.clone().find(|other| matches!(other.edited, Fact::Outage(Some(_))));
+    let next = outage.or(others.next().filter(|_| opposite.is_none() && alarm.is_none()));
+    let details = Words::each(|lang| {
+        let witness = violation.map(|violation| view::of_violation(violation, lang).text);
+        let reason = witness.or_else(|| next.map(|next| describe(next, lang)));
+        reason.into_iter().chain(caveats(lang)).collect::<Vec<_>>().join(lang.marks().space)
     });
-    // Beside the fault's last place nothing has changed that matters, so its effect is told again.
-    let is_idle = rank.0 == Rank::Other && parameter.is_some_and(|parameter| parameter.fault().is_some());
-    let again = consequence.as_ref().filter(|_| is_idle).map(|consequence| consequence.say.0.clone());
-    Some((again.unwrap_or(difference), consequence))
-}
-
-/// Says that quorums can now miss each other, or no longer can.
-fn gap_words(gap: Option<Gap>, lang: Lang) -> String {
-    match gap {
-        Some(Gap { why, .. }) => said!(lang, "Two quorums can now miss each other, so {why}.", why),
-        None => said!(lang, "The quorums meet again."),
-    }
+    let is_of_quorums = matches!(alarm, Some(Fact::DisjointQuorums(_) | Fact::LoneForker(_)));
+    let start = parameter.fault_in(&lab.scenario).map(|fault| fault.from);
+    // Without a moment of its own, a change of votes is shown at the first quorum.
+    let quorum = now
+        .leaders
+        .first()
+        .map(|leader| leader.from.0)
+        .or(now.requests.iter().find_map(|one| one.succeeded()));
+    let at = subject.and_then(|(_, at)| at).max(start).or(quorum).unwrap_or(now.end);
+    let consequence = Consequence {
+        say: (Words::each(headline), details),
+        is_bad: !alarms.is_empty(),
+        view: if is_of_quorums { View::Quorums } else { View::Scene },
+        from: Time(start.map_or(0, |start| start.0.saturating_sub(LEAD_IN.0))).max(lab.scenario.start),
+        at: (!is_of_quorums).then_some(at),
+    };
+    Some((brief, Some(consequence)))
 }

@@ -1,29 +1,28 @@
-//! The stretches of a parameter, held against runs with every value.
+//! The ranges of a parameter, held against runs with every value.
 
 use quorate::model::{NodeId, Op, Time};
 use quorate::scenario::{Parameter, Path, Scenario, find, from_json};
 use quorate::sim::{Cluster, Kind, Progress};
-use quorate::sweep::{Outcome, STRETCHES_MAX, Stretch, Stretching};
+use quorate::sweep::{Outcome, OutcomeRange, RangeSearch};
 use std::ops::RangeInclusive;
 
-fn stretches(
+fn ranges(
     scenario: &Scenario,
     parameter: Parameter,
     range: RangeInclusive<u64>,
     tries: usize,
-) -> Vec<Stretch> {
-    let mut search = Stretching::new(scenario, parameter, range.clone(), tries).expect("a valid range");
+) -> Vec<OutcomeRange> {
+    let mut search = RangeSearch::new(scenario, parameter, range.clone(), tries).expect("a valid range");
     while search.advance() {}
-    let found = search.stretches();
+    let found = search.ranges();
     let ends =
         found.first().zip(found.last()).map(|(first, last)| *first.values.start()..=*last.values.end());
     assert_eq!(ends, Some(range), "{}", scenario.id);
     assert!(found.windows(2).all(|pair| pair[0].values.end() + 1 == *pair[1].values.start()), "{found:?}");
-    assert!(found.len() <= STRETCHES_MAX, "{found:?}");
     let has_words = |words: &quorate::scenario::Words| {
         [&words.en, &words.zh].iter().all(|text| !text.is_empty() && !text.contains('{'))
     };
-    assert!(found.iter().all(|stretch| has_words(&stretch.say) && has_words(&stretch.more)), "{found:?}");
+    assert!(found.iter().all(|range| has_words(&range.label) && has_words(&range.description)), "{found:?}");
     found
 }
 
@@ -33,20 +32,20 @@ fn run(scenario: &Scenario, parameter: Parameter, value: u64) -> Box<dyn Cluster
     run
 }
 
-fn told(found: &[Stretch]) -> Vec<(u64, u64, &str)> {
-    found.iter().map(|own| (*own.values.start(), *own.values.end(), own.say.en.as_str())).collect()
+fn told(found: &[OutcomeRange]) -> Vec<(u64, u64, &str)> {
+    found.iter().map(|own| (*own.values.start(), *own.values.end(), own.label.en.as_str())).collect()
 }
 
 #[test]
 fn a_crash_of_the_leader_leaves_the_client_in_doubt_between_request_and_answer() {
     let scenario = find("raft/in-both").expect("a scenario");
-    let found = stretches(scenario, Parameter::Start(1), 280_000..=340_000, 96);
+    let found = ranges(scenario, Parameter::Start(1), 280_000..=340_000, 400);
     assert_eq!(
         told(&found),
         [
-            (280_000, 301_000, "“c” does not arrive at first"),
-            (301_001, 321_000, "“c” leaves the client in doubt"),
-            (321_001, 340_000, "“c” is answered"),
+            (280_000, 301_000, "a request times out"),
+            (301_001, 321_000, "a write arrives but times out"),
+            (321_001, 340_000, "no later request fails"),
         ]
     );
     // The same, read from the history and the trace.
@@ -71,25 +70,29 @@ fn a_crash_of_the_leader_leaves_the_client_in_doubt_between_request_and_answer()
 
 /// The page's few tries must find what a run with each millisecond near the fault shows.
 #[test]
-fn the_stretches_of_every_first_story_hold_at_every_millisecond_near_its_faults() {
+fn the_ranges_of_every_first_story_hold_at_every_millisecond_near_its_faults() {
     for scenario in Path::Start.scenarios() {
         for parameter in
             (0..scenario.faults.len()).flat_map(|place| [Parameter::Start(place), Parameter::End(place)])
         {
             let (range, present) = parameter.range(scenario).zip(parameter.value(scenario)).expect("a fault");
-            let found = stretches(scenario, parameter, range.clone(), 96);
+            let found = ranges(scenario, parameter, range.clone(), 400);
             let near = (present.saturating_sub(20_000)..=present + 20_000).step_by(1_000);
             let borders = found.iter().flat_map(|own| [*own.values.start(), *own.values.end()]);
             for value in near.chain(borders).filter(|value| range.contains(value)) {
-                let own = found.iter().find(|own| own.values.contains(&value)).expect("a stretch");
+                let own = found.iter().find(|own| own.values.contains(&value)).expect("a range");
                 let context = format!("{} {parameter:?} at {value} µs: {:?}", scenario.id, told(&found));
                 let outcome = Outcome::of(&*run(scenario, parameter, value));
-                assert!(outcome == own.outcome || own.is_mixed && outcome > own.outcome, "{context}");
-                let alone = stretches(scenario, parameter, value..=value, 1).remove(0);
-                assert!(
-                    own.is_mixed || alone.tone == own.tone || own.say.en == "nothing breaks",
-                    "{alone:?} in {context}"
-                );
+                assert!(outcome == own.outcome || !own.is_examined, "{context}");
+                // The description of a single value lists all that is true of its run.
+                let alone = ranges(scenario, parameter, value..=value, 1).remove(0);
+                let is_true = match own.label.en.as_str() {
+                    "no later request fails" => ["times out", "is refused"]
+                        .iter()
+                        .all(|failure| !alone.description.en.contains(failure)),
+                    label => alone.description.en.contains(label),
+                };
+                assert!(is_true || !own.is_examined, "{alone:?} in {context}");
             }
         }
     }
@@ -99,31 +102,35 @@ fn the_stretches_of_every_first_story_hold_at_every_millisecond_near_its_faults(
 fn a_weight_can_break_only_a_pinned_threshold() {
     let free = find("raft/in-both").expect("a scenario");
     let weight = Parameter::Weight(NodeId(0));
-    assert!(stretches(free, weight, 1..=5, 96).iter().all(|own| own.tone != "tone-bad"));
+    assert!(ranges(free, weight, 1..=5, 400).iter().all(|own| own.tone != "tone-bad"));
     let pinned =
         from_json(r#"{"version": 1, "protocol": "raft", "duration": 600, "thresholds": {"elect": 3}}"#);
-    let found = stretches(&pinned.expect("a scenario"), weight, 1..=5, 96);
+    let found = ranges(&pinned.expect("a scenario"), weight, 1..=5, 400);
     assert_eq!(
-        found.last().map(|own| (own.values.clone(), own.say.en.as_str())),
-        Some((2..=5, "it can break"))
+        found.last().map(|own| (own.values.clone(), own.label.en.as_str())),
+        Some((2..=5, "quorums can be disjoint"))
     );
 }
 
 #[test]
-fn stretches_far_from_the_fault_are_joined() {
+fn values_far_from_the_fault_are_not_examined_if_there_are_too_few_tries() {
     let scenario = find("raft/leader-crash").expect("a scenario");
-    let found = stretches(scenario, Parameter::Fault(0), 0..=2_000_000, 96);
-    let mixed: Vec<bool> = found.iter().map(|own| own.is_mixed).collect();
-    assert_eq!(mixed, [true, false, false, false, false, true], "{:?}", told(&found));
-    assert!(found[1..5].iter().any(|own| own.values.contains(&1_010_000)));
+    let found = ranges(scenario, Parameter::Fault(0), 0..=2_000_000, 96);
+    let [first, examined @ .., last] = &found[..] else { panic!("{found:?}") };
+    assert!(
+        [first, last].iter().all(|own| !own.is_examined && own.outcome == Outcome::Undecided),
+        "{found:?}"
+    );
+    assert!(examined.len() > 6 && examined.iter().all(|own| own.is_examined), "{:?}", told(&found));
+    assert!(examined.iter().any(|own| own.values.contains(&1_010_000)));
 }
 
 #[test]
-fn a_stake_that_can_fork_alone_is_a_stretch_of_its_own() {
+fn a_stake_that_can_fork_alone_is_a_range_of_its_own() {
     let scenario = find("tendermint/stakes").expect("a scenario");
-    let found = stretches(scenario, Parameter::Weight(NodeId(0)), 0..=61, 96);
-    let last = found.last().expect("a stretch");
-    assert_eq!((last.say.en.as_str(), last.tone), ("it can break", "tone-bad"));
+    let found = ranges(scenario, Parameter::Weight(NodeId(0)), 0..=61, 400);
+    let last = found.last().expect("a range");
+    assert_eq!((last.label.en.as_str(), last.tone), ("Mallory could fork the log if it lied", "tone-bad"));
     let forks = |votes| {
         let other = Parameter::Weight(NodeId(0)).with(scenario, votes).expect("a valid value");
         other.fork_sides(quorate::model::NodeSet::only(NodeId(0))).is_some()
@@ -132,18 +139,18 @@ fn a_stake_that_can_fork_alone_is_a_stretch_of_its_own() {
 }
 
 #[test]
-fn a_point_that_only_some_runs_reach_tells_stretches_apart() {
+fn a_point_that_only_some_runs_reach_tells_ranges_apart() {
     let document = r#"{"version": 1, "protocol": "average", "duration": 600, "clients": [], "weights": [9, 1, 4, 6, 2],
         "faults": [{"cut": {"from": ["S1"], "to": ["S2"]}, "from": 30, "until": 40}]}"#;
-    let found = stretches(&from_json(document).expect("a document"), Parameter::End(0), 40_000..=200_000, 96);
-    let said: Vec<&str> = found.iter().map(|own| own.say.en.as_str()).collect();
-    assert_eq!(said, ["nothing breaks", "The mean has changed"]);
+    let found = ranges(&from_json(document).expect("a document"), Parameter::End(0), 40_000..=200_000, 400);
+    let said: Vec<&str> = found.iter().map(|own| own.label.en.as_str()).collect();
+    assert_eq!(said, ["no later request fails", "The mean has changed"]);
 }
 
 #[test]
 fn a_pause_that_is_fenced_off_is_told_from_one_that_is_harmless() {
     let (scenario, pause) = (find("lock-service/fencing").expect("a scenario"), Parameter::Fault(0));
-    let found = stretches(scenario, pause, 300_000..=700_000, 96);
+    let found = ranges(scenario, pause, 300_000..=700_000, 400);
     let refused =
         from_json(r#"{"version": 1, "protocol": "lock-service", "claims": [{"rule": "RefuseToken"}]}"#);
     let claims = refused.expect("a document").claims;
@@ -152,14 +159,14 @@ fn a_pause_that_is_fenced_off_is_told_from_one_that_is_harmless() {
             Scenario { claims: claims.clone(), ..pause.with(&scenario.unsaid(), value).expect("a time") };
         quorate::scenario::replay(&moved).iter().all(|kept| kept.ok)
     };
-    let stale = found.iter().find(|own| own.values.contains(&500_000)).expect("a stretch");
-    assert_eq!(stale.say.en, "A holder’s token goes stale", "{found:?}");
+    let stale = found.iter().find(|own| own.values.contains(&500_000)).expect("a range");
+    assert_eq!(stale.label.en, "A holder’s token goes stale", "{found:?}");
     assert!(is_refused(500_000) && !is_refused(700_000) && !stale.values.contains(&700_000), "{found:?}");
 }
 
 #[test]
-fn where_runs_end_alike_a_weight_is_told_by_its_part_in_quorums() {
-    let found = stretches(
+fn where_runs_have_the_same_outcome_a_weight_is_labelled_with_the_crashes_tolerated() {
+    let found = ranges(
         find("majority-lock/two-clients").expect("a scenario"),
         Parameter::Weight(NodeId(0)),
         0..=5,
@@ -168,36 +175,36 @@ fn where_runs_end_alike_a_weight_is_told_by_its_part_in_quorums() {
     assert_eq!(
         told(&found),
         [
-            (0, 2, "3 nodes can be a quorum"),
-            (3, 3, "2 nodes can be a quorum"),
-            (4, 4, "no quorum without L1"),
-            (5, 5, "L1 is a quorum alone"),
+            (0, 0, "a quorum survives any one crash"),
+            (1, 1, "a quorum survives any 2 crashes"),
+            (2, 3, "a quorum survives any one crash"),
+            (4, 5, "one crash can leave no quorum"),
         ]
     );
 }
 
 #[test]
-fn the_value_that_is_chosen_tells_stretches_apart() {
-    let found = stretches(find("paxos/adopts").expect("a scenario"), Parameter::Weight(NodeId(2)), 0..=3, 96);
+fn the_value_that_is_chosen_tells_ranges_apart() {
+    let found = ranges(find("paxos/adopts").expect("a scenario"), Parameter::Weight(NodeId(2)), 0..=3, 400);
     assert_eq!(told(&found), [(0, 0, "“b” is chosen"), (1, 3, "“a” is chosen")]);
 }
 
 #[test]
 fn a_partition_loses_a_write_from_some_length_on() {
     let scenario = find("redis-sentinel/wait").expect("a story");
-    let found = stretches(scenario, Parameter::End(0), 410_000..=scenario.duration.0, 200);
+    let found = ranges(scenario, Parameter::End(0), 410_000..=scenario.duration.0, 400);
     let (first, last) = (&found[0], &found[found.len() - 1]);
     assert_eq!(
-        (first.outcome, last.say.en.as_str()),
+        (first.outcome, last.label.en.as_str()),
         (Outcome::Fine, "a write is lost"),
         "{:?}",
         told(&found)
     );
-    assert_eq!(first.say.en, "no write is lost");
+    assert_eq!(first.label.en, "no later request fails");
     assert!(last.values.contains(&1_400_000), "{:?}", told(&found));
-    for stretch in &found {
-        let run = run(scenario, Parameter::End(0), *stretch.values.start());
+    for range in &found {
+        let run = run(scenario, Parameter::End(0), *range.values.start());
         let is_lost = run.violations().iter().any(|broken| broken.property.id == "writes-kept");
-        assert_eq!(is_lost, stretch.say.en == "a write is lost", "{:?}", told(&found));
+        assert_eq!(is_lost, range.label.en == "a write is lost", "{:?}", told(&found));
     }
 }

@@ -1,0 +1,42 @@
+//! The facts of a run that are reported beside its [`Figures`](super::Figures), which cannot gain fields.
+
+use crate::verdict::{RequestOutcome, RunSummary};
+use serde::{Deserialize, Serialize};
+
+/// The most outages that are listed.
+const OUTAGES_MAX: usize = 20;
+
+/// How available a cluster was in a run.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct Availability {
+    /// The longest outages, in the order of time.
+    pub outages: Vec<OutageEntry>,
+    /// The number of requests that succeeded before any timeout.
+    pub first_try: usize,
+    /// The number of requests of which any attempt timed out.
+    pub timed_out: usize,
+}
+
+/// An outage: its ends in ms, and the id of its main cause.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct OutageEntry {
+    pub from: f64,
+    pub until: f64,
+    pub cause: String,
+}
+
+impl Availability {
+    pub(crate) fn of(summary: &RunSummary) -> Self {
+        let outages = summary.longest_outages(OUTAGES_MAX).into_iter().map(|outage| OutageEntry {
+            from: outage.from().as_ms(),
+            until: outage.until.as_ms(),
+            cause: outage.cause().id().to_owned(),
+        });
+        Self {
+            outages: outages.collect(),
+            first_try: summary.requests.iter().filter(|one| one.outcome == RequestOutcome::Succeeded).count(),
+            timed_out: summary.requests.iter().filter(|one| one.timed_out.is_some()).count(),
+        }
+    }
+}

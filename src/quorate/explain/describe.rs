@@ -1,0 +1,208 @@
+//! Puts facts and differences into words.
+
+use super::{Difference, Fact, Requests};
+use crate::model::{Lang, NodeId, OutageCause, Span, Text, Value, said};
+use crate::verdict::RunResult;
+
+/// The most nodes or values that a clause lists.
+const LISTED_MAX: usize = 5;
+
+/// Describes a difference between a run before a change and after it.
+#[must_use]
+pub fn describe(difference: &Difference, lang: Lang) -> String {
+    describe_as(difference, [text!("Before"), text!("Now")].map(|name| name.get(lang)), lang)
+}
+
+/// Describes a difference, with these names for the original and the edited run.
+#[must_use]
+pub fn describe_as(difference: &Difference, [first, second]: [&str; 2], lang: Lang) -> String {
+    let (original, edited) = (difference.original.clause(lang), difference.edited.clause(lang));
+    said!(lang, "{first}: {original}. {second}: {edited}.", first, original, second, edited)
+}
+
+/// Describes the cause of an outage, as a clause that can follow “because”.
+#[must_use]
+pub fn cause(cause: OutageCause, lang: Lang) -> String {
+    match cause {
+        OutageCause::NoServer => said!(lang, "no server is running"),
+        OutageCause::NoQuorum(Some((votes, needed))) => {
+            said!(lang, "there is no quorum (votes reachable: {votes}, needed: {needed})", votes, needed)
+        }
+        OutageCause::NoQuorum(None) => said!(lang, "the nodes that reach each other form no quorum"),
+        OutageCause::NoLeader => said!(lang, "there is no working leader"),
+        OutageCause::Electing => said!(lang, "a leader is being elected"),
+        OutageCause::CompetingProposers => said!(lang, "proposers keep preempting each other"),
+        OutageCause::BlockedOnCoordinator(node) => said!(lang, "the coordinator {node} is unreachable", node),
+        OutageCause::WaitingForReplica(nodes) if nodes.is_empty() => {
+            said!(lang, "more replicas must confirm a write than exist")
+        }
+        OutageCause::WaitingForReplica(nodes) => {
+            let nodes = list(nodes.iter().map(|node| node.to_string()), lang.marks().list, LISTED_MAX);
+            said!(lang, "a write needs confirmation, and {nodes} cannot give it", nodes)
+        }
+        OutageCause::TooFewInSync { in_sync, needed } => {
+            said!(lang, "too few replicas are in sync ({in_sync} of the {needed} required)", in_sync, needed)
+        }
+        OutageCause::ControllerUnreachable => said!(lang, "the nodes that appoint a leader are unreachable"),
+        OutageCause::Other => said!(lang, "requests fail for a reason that was not identified"),
+    }
+}
+
+/// Lists at most `most` values in quotation marks.
+#[must_use]
+pub fn values(values: &[Value], most: usize, lang: Lang) -> String {
+    list(values.iter().map(|value| format!("“{value}”")), lang.marks().list, most)
+}
+
+fn list(mut items: impl Iterator<Item = String>, separator: &str, most: usize) -> String {
+    let mut listed: Vec<String> = items.by_ref().take(most).collect();
+    listed.extend(items.next().map(|_| "…".to_owned()));
+    listed.join(separator)
+}
+
+fn sequence(nodes: &[NodeId]) -> String {
+    list(nodes.iter().map(NodeId::to_string), " → ", LISTED_MAX)
+}
+
+fn ms(span: Span) -> u64 {
+    (span.0 + 500) / 1_000
+}
+
+/// Chooses among the texts for no request, for one `{request}` and for a `{count}` of them.
+fn counted(requests: Requests, [none, one, many]: [Text; 3], lang: Lang) -> String {
+    let request =
+        requests.first.value().map_or_else(|| said!(lang, "one request"), |value| format!("“{value}”"));
+    let text = [none, one].get(requests.count).copied().unwrap_or(many);
+    text.with(lang, &[("request", &request), ("count", &requests.count)])
+}
+
+impl Fact {
+    /// The fact as a clause.
+    #[must_use]
+    pub fn clause(&self, lang: Lang) -> String {
+        match self {
+            Self::Lost(lost) => match (lost.len(), values(lost, LISTED_MAX, lang)) {
+                (0, _) => said!(lang, "no acknowledged write is lost"),
+                (1, value) => said!(lang, "the acknowledged write {value} is lost", value),
+                (count, values) => {
+                    said!(lang, "{count} acknowledged writes are lost ({values})", count, values)
+                }
+            },
+            Self::Violation(None) => said!(lang, "no safety property is violated"),
+            Self::Stuck(false) => said!(lang, "the cluster is not stuck"),
+            Self::Undecided(false) => said!(lang, "every check finishes"),
+            Self::DisjointQuorums(None) => said!(lang, "quorums overlap"),
+            Self::DisjointQuorums(Some(harm)) => {
+                said!(lang, "two quorums can be disjoint, so {harm}", harm = *harm)
+            }
+            Self::LoneForker(None) => said!(lang, "no single Byzantine node could fork the log"),
+            Self::Stale(reads) => counted(
+                *reads,
+                [text!("no read is stale"), text!("one read is stale"), text!("{count} reads are stale")],
+                lang,
+            ),
+            Self::Unconfirmed(writes) => {
+                let texts = [
+                    text!("no write times out after it arrives"),
+                    text!("{request} arrives but times out, so the client cannot know its outcome"),
+                    text!("{count} writes arrive but time out, so clients cannot know their outcomes"),
+                ];
+                counted(*writes, texts, lang)
+            }
+            Self::Refused(requests) => {
+                let texts = [
+                    text!("no request is refused"),
+                    text!("{request} is refused"),
+                    text!("{count} requests are refused"),
+                ];
+                counted(*requests, texts, lang)
+            }
+            Self::TimedOut(requests) => {
+                let texts = [
+                    text!("no request times out"),
+                    text!("{request} times out"),
+                    text!("{count} requests time out"),
+                ];
+                counted(*requests, texts, lang)
+            }
+            Self::Result(None) => said!(lang, "nothing is decided"),
+            Self::Result(Some(RunResult::Holders(nodes))) => {
+                said!(lang, "the lock goes to {nodes}", nodes = sequence(nodes))
+            }
+            Self::Result(Some(RunResult::Mean(least, most))) => {
+                let [least, most] =
+                    [least, most].map(|hundredths| format!("{:.2}", *hundredths as f64 / 100.0));
+                let range = if least == most { least } else { format!("{least} – {most}") };
+                said!(lang, "the nodes end at {range}", range)
+            }
+            Self::Point(point, true) => said!(lang, "“{point}” occurs", point = point.name),
+            Self::Point(point, false) => said!(lang, "“{point}” does not occur", point = point.name),
+            Self::Outage(None) => said!(lang, "there is no outage"),
+            Self::Outage(Some((length, why))) => {
+                said!(
+                    lang,
+                    "the longest outage lasts {ms} ms, because {cause}",
+                    ms = ms(*length),
+                    cause = cause(*why, lang)
+                )
+            }
+            Self::Violation(Some(_))
+            | Self::Stuck(true)
+            | Self::Undecided(true)
+            | Self::LoneForker(Some(_))
+            | Self::Result(Some(_))
+            | Self::CrashesTolerated(_)
+            | Self::SmallestQuorum(_)
+            | Self::ByzantineWeightTolerated(_)
+            | Self::Leaders(_)
+            | Self::FirstTry(_)
+            | Self::Latency(_) => self.label(lang),
+        }
+    }
+
+    /// The fact's [kind](Self::kind) in a few words.
+    #[must_use]
+    pub fn label(&self, lang: Lang) -> String {
+        match self {
+            Self::Lost(_) => said!(lang, "a write is lost"),
+            Self::Violation(Some(property)) => said!(lang, "“{name}” is violated", name = property.name),
+            Self::Stuck(true) => said!(lang, "the cluster is stuck"),
+            Self::Undecided(true) => said!(lang, "a check does not finish"),
+            Self::DisjointQuorums(_) => said!(lang, "quorums can be disjoint"),
+            Self::LoneForker(Some(node)) => said!(lang, "{node} could fork the log if it lied", node),
+            Self::Stale(_) => said!(lang, "a read is stale"),
+            Self::Unconfirmed(_) => said!(lang, "a write arrives but times out"),
+            Self::Refused(_) => said!(lang, "a request is refused"),
+            Self::TimedOut(_) => said!(lang, "a request times out"),
+            Self::Outage(_) => said!(lang, "there is an outage"),
+            Self::Result(Some(RunResult::Chosen(value))) => said!(lang, "“{value}” is chosen", value),
+            Self::Result(Some(RunResult::Committed)) => said!(lang, "transactions commit"),
+            Self::Result(Some(RunResult::Aborted)) => said!(lang, "transactions abort"),
+            Self::Result(Some(RunResult::CommittedAndAborted)) => said!(lang, "there are commits and aborts"),
+            Self::Point(point, true) => point.name.get(lang).to_owned(),
+            Self::CrashesTolerated(0) => said!(lang, "one crash can leave no quorum"),
+            Self::CrashesTolerated(1) => said!(lang, "a quorum survives any one crash"),
+            Self::CrashesTolerated(count) => said!(lang, "a quorum survives any {count} crashes", count),
+            Self::SmallestQuorum(count) => said!(lang, "the smallest quorum has {count} nodes", count),
+            Self::ByzantineWeightTolerated(weight) => {
+                said!(lang, "a fork needs a Byzantine weight above {weight}", weight)
+            }
+            Self::Leaders(nodes) => match nodes[..] {
+                [] => said!(lang, "no node leads"),
+                [node] => said!(lang, "{node} leads", node),
+                _ => said!(lang, "the leaders are {nodes}", nodes = sequence(nodes)),
+            },
+            Self::FirstTry(1) => said!(lang, "one request succeeds at the first try"),
+            Self::FirstTry(count) => said!(lang, "{count} requests succeed at the first try", count),
+            Self::Latency(latency) => {
+                said!(lang, "the slowest successful request takes {ms} ms", ms = ms(*latency))
+            }
+            Self::Violation(None)
+            | Self::Stuck(false)
+            | Self::Undecided(false)
+            | Self::LoneForker(None)
+            | Self::Result(None | Some(RunResult::Holders(_) | RunResult::Mean(..)))
+            | Self::Point(_, false) => self.clause(lang),
+        }
+    }
+}

@@ -1,0 +1,191 @@
+//! The facts by which runs are compared, most important first.
+
+use crate::model::{NodeId, Op, OutageCause, PropertyWord, Span, Text, Time, Value};
+use crate::verdict::{Configuration, Finding, Outcome, Request, RequestOutcome, RunResult, RunSummary};
+
+/// Some requests of a run.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Requests {
+    /// Their number.
+    pub count: usize,
+    /// The operation of the first.
+    pub first: Op,
+}
+
+/// One aspect of a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Fact {
+    /// The values of the acknowledged writes that are lost.
+    Lost(Vec<Value>),
+    /// The first safety property that is violated.
+    Violation(Option<&'static PropertyWord>),
+    /// Whether the cluster is stuck at the end.
+    Stuck(bool),
+    /// Whether a check has given up.
+    Undecided(bool),
+    /// What can go wrong because two quorums do not overlap.
+    DisjointQuorums(Option<Text>),
+    /// A node that could fork the log alone if it were Byzantine.
+    LoneForker(Option<NodeId>),
+    /// The reads that return an outdated value.
+    Stale(Requests),
+    /// The writes that reach a node and time out, so that their clients cannot know the outcome.
+    Unconfirmed(Requests),
+    /// What the protocol has decided.
+    Result(Option<RunResult>),
+    /// Whether a point of the protocol is reached.
+    Point(&'static PropertyWord, bool),
+    /// The requests that are refused.
+    Refused(Requests),
+    /// The requests of which any attempt times out.
+    TimedOut(Requests),
+    /// The length and the main cause of the longest outage.
+    Outage(Option<(Span, OutageCause)>),
+    /// The number of nodes that may crash with a quorum left.
+    CrashesTolerated(u32),
+    /// The number of nodes in the smallest quorum.
+    SmallestQuorum(u32),
+    /// The Byzantine weight that cannot fork the log.
+    ByzantineWeightTolerated(u32),
+    /// The nodes that lead, one after another.
+    Leaders(Vec<NodeId>),
+    /// The number of requests that succeed without a timeout.
+    FirstTry(usize),
+    /// The longest time that a successful request takes.
+    Latency(Span),
+}
+
+/// Returns the facts about a run, each with the moment that shows it. Requests and outages that have ended before `since`
+/// are left out.
+#[must_use]
+pub fn facts(run: &RunSummary, since: Time) -> Vec<(Fact, Option<Time>)> {
+    let requests = || run.requests.iter().filter(|one| one.ended().is_none_or(|at| at >= since));
+    let some = |fact: fn(Requests) -> Fact, moment: &dyn Fn(&Request) -> Option<Time>| {
+        let found = || requests().filter_map(|one| Some((one.operation.command.op, moment(one)?)));
+        let (first, at) = found().next().unzip();
+        (fact(Requests { count: found().count(), first: first.unwrap_or_default() }), at)
+    };
+    let timed_out = |one: &Request| one.timed_out.filter(|at| *at >= since);
+    let found = |outcome: Outcome| run.verdict.findings.iter().find(|finding| finding.outcome() == outcome);
+    let (violation, stuck) = (found(Outcome::Unsafe).copied(), found(Outcome::Stuck));
+    let (lost, violated) = (run.lost_values(), violation.and_then(Finding::at));
+    let outage =
+        run.outages.iter().filter(|outage| outage.until >= since).max_by_key(|outage| outage.length());
+    let mut leaders: Vec<NodeId> = run.leaders.iter().map(|tenure| tenure.node).collect();
+    leaders.dedup();
+    let latency =
+        requests().filter_map(|one| Some((one.succeeded()? - one.operation.called, one.succeeded()))).max();
+    let mut facts = vec![
+        (Fact::Lost(lost.clone()), (!lost.is_empty()).then(|| violated.unwrap_or(run.end))),
+        (Fact::Violation(violation.and_then(Finding::property)), violated),
+        (Fact::Stuck(stuck.is_some()), stuck.map(|stuck| stuck.at().unwrap_or(run.end))),
+        (Fact::Undecided(found(Outcome::Undecided).is_some()), None),
+        some(Fact::Stale, &|one| one.ended().filter(|_| one.is_stale)),
+        some(Fact::Unconfirmed, &|one| {
+            timed_out(one).filter(|_| one.is_write() && !one.is_undelivered).map(|_| one.operation.called)
+        }),
+        (Fact::Result(run.result.clone().map(|(result, _)| result)), run.result.as_ref().map(|(_, at)| *at)),
+    ];
+    facts.extend(run.points.iter().map(|(point, at)| (Fact::Point(point, at.is_some()), *at)));
+    facts.extend([
+        some(Fact::Refused, &|one| one.ended().filter(|_| one.outcome == RequestOutcome::Refused)),
+        some(Fact::TimedOut, &timed_out),
+        (
+            Fact::Outage(outage.map(|outage| (outage.length(), outage.cause()))),
+            outage.map(|outage| outage.from()),
+        ),
+        (Fact::Leaders(leaders), run.leaders.last().map(|tenure| tenure.from.0)),
+        (Fact::FirstTry(requests().filter(|one| one.outcome == RequestOutcome::Succeeded).count()), None),
+    ]);
+    facts.extend(latency.map(|(latency, at)| (Fact::Latency(latency), at)));
+    facts
+}
+
+/// Returns the facts about the quorum rules, which hold for every run.
+#[must_use]
+pub fn configuration_facts(configuration: &Configuration) -> Vec<Fact> {
+    let mut facts = vec![
+        Fact::DisjointQuorums(configuration.gap().map(|gap| gap.why)),
+        Fact::LoneForker(configuration.lone_forker()),
+    ];
+    if let Some((crashes, nodes)) = configuration.crashes_and_smallest_quorum() {
+        facts.extend([Fact::CrashesTolerated(crashes), Fact::SmallestQuorum(nodes)]);
+    }
+    facts.extend(configuration.byzantine_weight_tolerated().map(Fact::ByzantineWeightTolerated));
+    facts
+}
+
+impl Fact {
+    /// Its position in the order of importance, and its cost. A fact without a cost is neither good nor bad.
+    pub(crate) fn rank_and_cost(&self) -> (u64, Option<i64>) {
+        let count = |requests: &Requests| Some(requests.count as i64);
+        match self {
+            Self::Lost(values) => (0, Some(values.len() as i64)),
+            Self::Violation(property) => (1, Some(property.is_some().into())),
+            Self::Stuck(is_stuck) => (2, Some((*is_stuck).into())),
+            Self::Undecided(is_undecided) => (3, Some((*is_undecided).into())),
+            Self::DisjointQuorums(harm) => (4, Some(harm.is_some().into())),
+            Self::LoneForker(node) => (5, Some(node.is_some().into())),
+            Self::Stale(reads) => (6, count(reads)),
+            Self::Result(Some(RunResult::Holders(_))) | Self::Leaders(_) => (16, None),
+            Self::Result(_) => (7, None),
+            Self::Point(..) => (8, None),
+            Self::Unconfirmed(writes) => (9, count(writes)),
+            Self::Refused(requests) => (10, count(requests)),
+            Self::TimedOut(requests) => (11, count(requests)),
+            Self::Outage(outage) => (12, Some(outage.map_or(0, |(length, _)| length.0 as i64))),
+            Self::CrashesTolerated(count) => (13, Some(-i64::from(*count))),
+            Self::SmallestQuorum(count) => (14, Some((*count).into())),
+            Self::ByzantineWeightTolerated(_) => (15, None),
+            Self::FirstTry(count) => (17, Some(-(*count as i64))),
+            Self::Latency(latency) => (18, Some(latency.0 as i64)),
+        }
+    }
+
+    /// Whether it says that the run has failed, or that the quorum rules are unsafe.
+    #[must_use]
+    pub fn is_alarming(&self) -> bool {
+        let is_grave = matches!(
+            self,
+            Self::Lost(_)
+                | Self::Violation(_)
+                | Self::Stuck(_)
+                | Self::DisjointQuorums(_)
+                | Self::LoneForker(_)
+        );
+        is_grave && self.rank_and_cost().1 > Some(0)
+    }
+
+    /// The fact without its details, so that runs with the same kind of outcome compare equal. `None` if it says that
+    /// something does not happen, or is too fine to be a kind of outcome.
+    #[must_use]
+    pub fn kind(&self) -> Option<Self> {
+        if self.rank_and_cost().1 == Some(0) && !matches!(self, Self::CrashesTolerated(_)) {
+            return None;
+        }
+        let any = Requests::default();
+        Some(match self {
+            Self::Lost(_) => Self::Lost(Vec::new()),
+            Self::Stale(_) => Self::Stale(any),
+            Self::Unconfirmed(_) => Self::Unconfirmed(any),
+            Self::Refused(_) => Self::Refused(any),
+            Self::TimedOut(_) => Self::TimedOut(any),
+            Self::Outage(_) => Self::Outage(None),
+            Self::Result(None | Some(RunResult::Holders(_) | RunResult::Mean(..)))
+            | Self::Point(_, false)
+            | Self::ByzantineWeightTolerated(_)
+            | Self::Leaders(_)
+            | Self::FirstTry(_)
+            | Self::Latency(_) => return None,
+            Self::Violation(_)
+            | Self::Stuck(_)
+            | Self::Undecided(_)
+            | Self::DisjointQuorums(_)
+            | Self::LoneForker(_)
+            | Self::Result(_)
+            | Self::Point(..)
+            | Self::CrashesTolerated(_)
+            | Self::SmallestQuorum(_) => self.clone(),
+        })
+    }
+}

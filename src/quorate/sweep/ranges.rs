@@ -1,0 +1,315 @@
+//! Divides the values of a parameter into ranges whose runs have the same kind of outcome.
+//!
+//! A crash has another effect at 300 ms than at 310 ms, and an even sweep steps over such windows. However, moving a fault
+//! mostly matters when it passes an event. So the search tries the times just before and after every request, reply, commit
+//! and replication at the affected nodes, nearest to the present value first. Values beyond the last that it has tries for
+//! are not examined. Tries that are left go to routine events, and up to half of all tries to the widest gaps. Wherever two neighbours differ, the
+//! border between them is bisected down to the microsecond.
+
+use crate::explain::{Fact, configuration_facts, facts};
+use crate::model::{Lang, NodeSet, Time, Tone, said};
+use crate::scenario::{Parameter, Scenario, Words};
+use crate::sim::{Cluster, FaultKind, Kind, Progress, Record};
+use crate::verdict::{Outcome, RunSummary};
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
+
+/// The work between two returns of [`RangeSearch::advance`], in the unit of [`Cluster::advance`].
+const SLICE: u32 = 32;
+/// The width down to which gaps between tried times are halved, in µs.
+const RESOLUTION: u64 = 1_000;
+
+/// Neighbouring values whose runs have the same kind of outcome.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct OutcomeRange {
+    /// The first and the last value.
+    pub values: RangeInclusive<u64>,
+    /// The outcome of its runs; undecided if it is not examined.
+    pub outcome: Outcome,
+    /// The most important thing that sets it apart, in a few words.
+    pub label: Words,
+    /// All that its runs have in common.
+    pub description: Words,
+    /// The CSS class for its colour.
+    pub tone: &'static str,
+    /// Whether the search has tried all relevant values in it.
+    pub is_examined: bool,
+}
+
+/// The outcome of one run, and the kinds of its facts, most important first.
+type Sample = (Outcome, Vec<Fact>);
+
+/// A search for the ranges, which is carried out in slices.
+pub struct RangeSearch {
+    scenario: Scenario,
+    parameter: Parameter,
+    range: RangeInclusive<u64>,
+    present: u64,
+    /// The most values that are tried, besides those that locate borders.
+    tries: usize,
+    /// The values at which a fault passes an event.
+    events: BTreeSet<u64>,
+    /// The relevant values that are still to be tried, the next one last.
+    relevant: Vec<u64>,
+    /// The same for routine events.
+    routine: Vec<u64>,
+    /// Whether the protocol guarantees all its safety properties in this scenario.
+    is_guaranteed: bool,
+    samples: BTreeMap<u64, Sample>,
+    running: Option<(u64, Box<dyn Cluster>)>,
+    /// Whether the run in progress only serves to find the events.
+    is_planning: bool,
+}
+
+impl RangeSearch {
+    /// Begins a search; `None` if the range is empty, or one of its ends is no value of the parameter.
+    #[must_use]
+    pub fn new(
+        scenario: &Scenario,
+        parameter: Parameter,
+        range: RangeInclusive<u64>,
+        tries: usize,
+    ) -> Option<Self> {
+        let (scenario, (least, most)) = (scenario.alone().unsaid(), range.clone().into_inner());
+        parameter.with(&scenario, least).filter(|_| least <= most)?;
+        let present = parameter.value(&scenario)?.clamp(least, most);
+        // The run with the latest value has the events that an earlier fault would meet.
+        let running = Some((most, parameter.with(&scenario, most)?.run()));
+        let (events, relevant, routine, samples, is_guaranteed) = Default::default();
+        Some(Self {
+            scenario,
+            parameter,
+            range,
+            present,
+            tries,
+            events,
+            relevant,
+            routine,
+            is_guaranteed,
+            samples,
+            running,
+            is_planning: true,
+        })
+    }
+
+    /// Computes a little, and returns whether there is more to do.
+    pub fn advance(&mut self) -> bool {
+        let Some((value, mut run)) = self.running.take().or_else(|| {
+            let value = self.next_value()?;
+            Some((value, self.parameter.with(&self.scenario, value)?.run()))
+        }) else {
+            return false;
+        };
+        if run.advance(SLICE) == Progress::Running {
+            self.running = Some((value, run));
+        } else if std::mem::take(&mut self.is_planning) {
+            self.plan(&*run);
+        } else {
+            self.samples.insert(value, self.sample(value, &RunSummary::of(&*run)));
+        }
+        true
+    }
+
+    /// The share of the planned values that have been tried.
+    #[must_use]
+    pub fn progress(&self) -> f64 {
+        let events = self.samples.len() + self.relevant.len() + self.routine.len();
+        let planned = if self.is_guaranteed { events } else { events.max(self.tries / 2) };
+        (self.samples.len() as f64 / planned.min(self.tries).max(1) as f64).min(0.99)
+    }
+
+    fn sample(&self, value: u64, summary: &RunSummary) -> Sample {
+        let since = match self.parameter {
+            Parameter::Fault(_) | Parameter::Start(_) => Time(value),
+            Parameter::End(_) => self.parameter.fault_in(&self.scenario).map_or(Time(0), |fault| fault.from),
+            Parameter::Weight(_) | Parameter::Threshold(_) => Time(0),
+        };
+        let mut all: Vec<Fact> = facts(summary, since).into_iter().map(|(fact, _)| fact).collect();
+        if self.parameter.fault().is_none() {
+            all.extend(configuration_facts(&summary.configuration));
+        }
+        let mut kinds: Vec<Fact> = all.iter().filter_map(Fact::kind).collect();
+        kinds.sort_by_cached_key(|kind| kind.rank_and_cost().0);
+        (summary.verdict.outcome(), kinds)
+    }
+
+    /// Chooses the values to try.
+    fn plan(&mut self, run: &dyn Cluster) {
+        let (mut relevant, mut routine) =
+            (BTreeSet::from([*self.range.start(), self.present, *self.range.end()]), BTreeSet::new());
+        match self.parameter.fault() {
+            None => relevant.extend(self.range.clone()),
+            Some(fault) => {
+                let faults = self.scenario.faults[self.scenario.together(fault)].iter();
+                let affected = faults
+                    .fold(NodeSet::EMPTY, |all, one| all.or(affected(&one.fault.kind, run.rule().nodes())));
+                for record in run.trace().records() {
+                    // A fault comes first among the events of its microsecond, so the border lies just after an event.
+                    let around = [record.at().0, record.at().0 + 1];
+                    self.events.extend(around);
+                    if is_relevant(record, affected, run) {
+                        relevant.extend(around);
+                    } else if affected.contains(record.node) || affected.contains(record.peer) {
+                        routine.insert(around[1]);
+                    }
+                }
+            }
+        }
+        let nearest_last = |values: BTreeSet<u64>| {
+            let mut values: Vec<u64> = values.range(self.range.clone()).copied().collect();
+            values.sort_by_cached_key(|value| u64::MAX - value.abs_diff(self.present));
+            values
+        };
+        (self.relevant, self.routine) = (nearest_last(relevant), nearest_last(routine));
+        self.is_guaranteed =
+            run.standings().iter().all(|standing| standing.promised) && !self.scenario.has_script();
+    }
+
+    fn next_value(&mut self) -> Option<u64> {
+        while self.samples.len() < self.tries.max(1) {
+            let Some(value) =
+                self.relevant.pop().or_else(|| self.routine.pop()).or_else(|| self.widest_gap())
+            else {
+                break;
+            };
+            if !self.samples.contains_key(&value) {
+                return Some(value);
+            }
+        }
+        let groups = self.groups();
+        let mut borders = groups.windows(2).map(|pair| (*pair[0].0.end(), *pair[1].0.start()));
+        let (low, high) = borders.find(|(low, high)| high - low > 1)?;
+        let events: Vec<u64> = self.events.range(low + 1..high).copied().collect();
+        Some(events.get(events.len() / 2).copied().unwrap_or(low.midpoint(high)))
+    }
+
+    /// The middle of the widest gap between two safe runs, if there is reason to expect an unsafe one.
+    fn widest_gap(&self) -> Option<u64> {
+        let is_unsafe = |(outcome, _): &Sample| *outcome <= Outcome::Unsafe;
+        if self.samples.len() >= self.tries / 2 || self.is_guaranteed && !self.samples.values().any(is_unsafe)
+        {
+            return None;
+        }
+        let pairs = self.samples.iter().zip(self.samples.iter().skip(1));
+        let gaps = pairs.filter(|((_, one), (_, other))| !is_unsafe(one) && !is_unsafe(other));
+        let (width, low) = gaps.map(|((low, _), (high, _))| (high - low, *low)).max()?;
+        (width > RESOLUTION).then_some(low + width / 2)
+    }
+
+    /// Joins neighbouring samples with the same outcome and label. The label is the fact that has decided a failure, or else the
+    /// most important one that not all runs share. An outage that they all have is only mentioned in the description.
+    fn groups(&self) -> Vec<(RangeInclusive<u64>, Outcome, Option<&Fact>)> {
+        let fine = self.samples.values().filter(|(outcome, _)| *outcome == Outcome::Fine);
+        let shared = shared(fine);
+        let mut groups: Vec<(RangeInclusive<u64>, Outcome, Option<&Fact>)> = Vec::new();
+        for (value, (outcome, kinds)) in &self.samples {
+            let label = kinds
+                .iter()
+                .find(|kind| kind.is_alarming() || !shared.contains(kind))
+                .or(kinds.iter().find(|kind| !matches!(kind, Fact::Outage(_))));
+            match groups.last_mut().filter(|last| (last.1, last.2) == (*outcome, label)) {
+                Some((values, ..)) => *values = *values.start()..=*value,
+                None => groups.push((*value..=*value, *outcome, label)),
+            }
+        }
+        groups
+    }
+
+    /// The ranges in order. They cover all values, also if the search is not over.
+    #[must_use]
+    pub fn ranges(&self) -> Vec<OutcomeRange> {
+        let layout = self.scenario.layout();
+        let named = |text: &dyn Fn(Lang) -> String| Words::each(|lang| layout.names(lang).apply(&text(lang)));
+        let unexamined = |values: RangeInclusive<u64>| OutcomeRange {
+            values,
+            outcome: Outcome::Undecided,
+            label: named(&|lang| said!(lang, "not examined")),
+            description: named(&|lang| {
+                said!(lang, "These values were not tried, so any outcome is possible.")
+            }),
+            tone: "tone-unknown",
+            is_examined: false,
+        };
+        let (mut ranges, mut next) = (Vec::new(), *self.range.start());
+        for (values, outcome, label) in self.groups() {
+            ranges.extend((next < *values.start()).then(|| unexamined(next..=values.start() - 1)));
+            next = values.end() + 1;
+            let samples = self.samples.range(values.clone()).map(|(_, sample)| sample);
+            let label = |lang: Lang| label.map_or_else(|| self.undisturbed(lang), |kind| kind.label(lang));
+            let common = shared(samples.clone());
+            let description = |lang: Lang| {
+                let kinds = common.iter().map(|kind| kind.label(lang));
+                let mut all: Vec<String> =
+                    if common.is_empty() { vec![label(lang)] } else { kinds.collect() };
+                all.extend((outcome == Outcome::Fine).then(|| said!(lang, "no loss or violation was found")));
+                said!(lang, "In these runs: {facts}.", facts = all.join(lang.marks().semicolon))
+            };
+            let tone = samples.flat_map(|(_, kinds)| kinds).map(tone).max().unwrap_or(0);
+            let tone = ["tone-good", "tone-plain", "tone-warn", "tone-bad"][tone];
+            ranges.push(OutcomeRange {
+                values,
+                outcome,
+                label: named(&label),
+                description: named(&description),
+                tone,
+                is_examined: true,
+            });
+        }
+        ranges.extend((next <= *self.range.end()).then(|| unexamined(next..=*self.range.end())));
+        ranges
+    }
+
+    /// The label of runs in which nothing of note happens.
+    fn undisturbed(&self, lang: Lang) -> String {
+        match self.parameter.fault() {
+            Some(_) => said!(lang, "no later request fails"),
+            None => said!(lang, "no request fails"),
+        }
+    }
+}
+
+/// The kinds of facts that all samples have.
+fn shared<'a>(mut samples: impl Iterator<Item = &'a Sample>) -> Vec<Fact> {
+    let mut shared = samples.next().map(|(_, kinds)| kinds.clone()).unwrap_or_default();
+    samples.for_each(|(_, kinds)| shared.retain(|kind| kinds.contains(kind)));
+    shared
+}
+
+/// How much attention a kind of fact deserves, from 0 to 3.
+fn tone(kind: &Fact) -> usize {
+    if kind.is_alarming() {
+        3
+    } else if matches!(kind, Fact::Undecided(_) | Fact::Stale(_) | Fact::Unconfirmed(_)) {
+        2
+    } else {
+        matches!(kind, Fact::Refused(_) | Fact::TimedOut(_) | Fact::Outage(_)).into()
+    }
+}
+
+/// The nodes whose events a fault can change directly.
+fn affected(kind: &FaultKind, nodes: usize) -> NodeSet {
+    match kind {
+        FaultKind::Crash { node, .. } | FaultKind::Pause { node } => NodeSet::only(*node),
+        FaultKind::Cut { from, to } | FaultKind::Slow { from, to, .. } => from.or(*to),
+        FaultKind::Jump { nodes, .. } => *nodes,
+        FaultKind::Partition { .. } | FaultKind::Loss { .. } => NodeSet::full(nodes),
+    }
+}
+
+/// Whether a record is another fault or a change of role, or else a request, a reply, a commit, a disk write or a message that is
+/// not routine at one of the `affected` nodes.
+fn is_relevant(record: &Record, affected: NodeSet, run: &dyn Cluster) -> bool {
+    if record.kind == Kind::Fault || record.leads() {
+        return true;
+    }
+    let message = run.trace().sending(record).and_then(Record::sends);
+    let tone =
+        message.and_then(|message| run.spec().messages.get(usize::from(message.code))).map(|word| word.tone);
+    let is_step = matches!(
+        record.kind,
+        Kind::Call | Kind::Return | Kind::Unheard | Kind::Decide | Kind::Written | Kind::Role
+    );
+    (is_step || tone.is_some_and(|tone| tone != Tone::Routine))
+        && (affected.contains(record.node) || affected.contains(record.peer))
+}

@@ -1,0 +1,197 @@
+//! Narrates what the summary of a finished run has found: outages, losses, changes of leader, and how the run ends.
+//!
+//! A consequence belongs to an event, and is added to the caption of that event's main record.
+
+use super::{Said, Stop, TELLINGS};
+use crate::check::Service;
+use crate::explain::{self, Fact};
+use crate::model::{Lang, Notice, Time, said};
+use crate::sim::{Cluster, Kind, Record, Sieve};
+use crate::verdict::{Finding, Outage, OutagePhase, Request, RunSummary};
+use crate::view::{self, Caption, Mood, names};
+
+/// The most outages, and the most changes of leader, that are narrated.
+const EVENTS_MAX: usize = 12;
+/// The most causes of one outage, and the most lost writes, that get a stop.
+const DETAILS_MAX: usize = 4;
+/// The most lost writes that the end of a run lists.
+const LOSSES_MAX: usize = 20;
+/// The most repetitions of a step that are counted.
+const REPEATS_MAX: usize = 100;
+
+/// Returns the stops for the consequences. `told` has the stops that the run has anyway.
+pub(super) fn stops(run: &dyn Cluster, told: &[Stop]) -> Vec<Stop> {
+    let Some(summary) = RunSummary::finished(run) else { return Vec::new() };
+    let mut events: Vec<u32> = Vec::new();
+    for outage in outages(&summary) {
+        events.extend(phases(outage).iter().map(|phase| phase.from.1).chain(outage.end_event));
+    }
+    events.extend(losses(&summary).filter_map(|write| acknowledgement(write, run)));
+    events.extend(
+        summary
+            .leaders
+            .iter()
+            .take(EVENTS_MAX)
+            .filter(|tenure| tenure.from.0 > Time(0))
+            .map(|tenure| tenure.from.1),
+    );
+    // Without the release, the next holder would seem to share the lock.
+    let holders =
+        summary.lock_holders.iter().filter(|tenure| told.iter().any(|stop| stop.event == tenure.from.1));
+    events.extend(holders.filter_map(|tenure| Some(tenure.until?.1)));
+    let steps = run.violations().iter().map(|violation| violation.event);
+    events.extend(
+        steps.filter(|event| main_record(*event, run).is_some_and(|(_, record)| is_told(record, run))),
+    );
+    let stop = |event: u32| {
+        main_record(event, run).map(|(index, record)| Stop {
+            at: record.at(),
+            event,
+            said: Said::Record(index),
+        })
+    };
+    let end = Stop { at: summary.end, event: run.trace().events(), said: Said::End };
+    events.into_iter().filter_map(stop).chain([end]).collect()
+}
+
+/// The longest outages, and those that last to the end.
+fn outages(summary: &RunSummary) -> Vec<&Outage> {
+    let mut outages = summary.longest_outages(EVENTS_MAX);
+    outages.retain(|outage| outage.end_event.is_some());
+    outages.extend(summary.outages.iter().filter(|outage| outage.end_event.is_none()));
+    outages
+}
+
+/// The phases of an outage in which a new kind of cause begins.
+fn phases(outage: &Outage) -> Vec<OutagePhase> {
+    let mut phases = outage.phases.clone();
+    phases.dedup_by_key(|phase| phase.cause.without_elections().id());
+    phases.drain(phases.len().min(DETAILS_MAX - 1).min(phases.len() - 1)..phases.len() - 1);
+    phases
+}
+
+fn losses(summary: &RunSummary) -> impl Iterator<Item = &Request> {
+    summary.requests.iter().filter(|request| request.is_lost).take(DETAILS_MAX)
+}
+
+/// The event in which a client gets the reply to a write.
+fn acknowledgement(write: &Request, run: &dyn Cluster) -> Option<u32> {
+    let (trace, at, id) = (run.trace(), write.ended()?, write.operation.command.request);
+    let is_own = &mut |_, record: &Record| matches!(record.detail(), crate::sim::Detail::Return { request, .. } if request == id);
+    Some(trace.event_of(trace.last(0..trace.after(at), &Sieve::of(&[Kind::Return]), is_own)?))
+}
+
+fn is_told(record: &Record, run: &dyn Cluster) -> bool {
+    view::has_sentence(record, run) && run.trace().notice(record, run.spec()) > Notice::Routine
+}
+
+/// The most notable record of an event that has a sentence, or else its last record; with its index.
+fn main_record(event: u32, run: &dyn Cluster) -> Option<(usize, &Record)> {
+    let trace = run.trace();
+    let records = (trace.records_until(event.checked_sub(1)?)..).zip(trace.event(event));
+    records.max_by_key(|(_, record)| is_told(record, run).then(|| trace.notice(record, run.spec())))
+}
+
+/// Adds the consequences of an event to the caption of the record at an index, if that is the event's main record.
+pub(super) fn add_to(caption: &mut Caption, index: usize, run: &dyn Cluster, lang: Lang) {
+    let (Some(summary), event) = (RunSummary::finished(run), run.trace().event_of(index)) else { return };
+    let Some((_, record)) = main_record(event, run).filter(|(main, _)| *main == index) else { return };
+    let (mut text, mut small) = (Vec::new(), Vec::new());
+    for outage in outages(&summary) {
+        let writes = match outage.shard.len() < run.rule().nodes() {
+            true => said!(
+                lang,
+                "Writes to the shard of {nodes}",
+                nodes = names::few(&Vec::from_iter(outage.shard.iter()), lang)
+            ),
+            false => said!(lang, "Writes"),
+        };
+        let ms = outage.length().as_ms().round().max(1.0);
+        if let Some(phase) = phases(outage).iter().find(|phase| phase.from.1 == event) {
+            let cause = explain::cause(phase.cause, lang);
+            text.push(match phase.from.0 == outage.from() {
+                true => said!(lang, "{writes} are unavailable, because {cause}.", writes, cause),
+                false => said!(lang, "{writes} are still unavailable, now because {cause}.", writes, cause),
+            });
+            small.push(match outage.end_event {
+                Some(_) => said!(lang, "The outage lasts {ms} ms.", ms),
+                None => said!(lang, "The outage lasts to the end of the run."),
+            });
+        } else if outage.end_event == Some(event) {
+            text.push(said!(lang, "{writes} are available again, after {ms} ms.", writes, ms));
+        }
+    }
+    let lost = losses(&summary)
+        .filter(|write| write.ended() == Some(record.at()) && acknowledgement(write, run) == Some(event));
+    for value in lost.filter_map(|write| write.operation.command.op.value()) {
+        text.push(said!(
+            lang,
+            "The client is told that “{value}” is written, but this write will be lost.",
+            value
+        ));
+    }
+    if is_told(record, run) || text.is_empty() {
+        text.insert(0, std::mem::take(&mut caption.text));
+        small.extend(repeats(index, record, run, lang));
+    } else {
+        caption.small.clear();
+    }
+    caption.text = text.join(lang.marks().space);
+    let parts = [small.join(lang.marks().space), std::mem::take(&mut caption.small)];
+    caption.small = parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" · ");
+}
+
+/// Says how often a step is repeated after the last time that it is narrated as routine.
+fn repeats(index: usize, record: &Record, run: &dyn Cluster, lang: Lang) -> Option<String> {
+    let sieve = Sieve::of(&[]).and(Kind::Because, record.rule()?.code);
+    let count = |range, most: usize| {
+        let mut count = 0;
+        run.trace().first(range, &sieve, &mut |_, _| {
+            count += 1;
+            count >= most
+        });
+        count
+    };
+    match (count(0..index + 1, TELLINGS as usize + 1) == TELLINGS as usize)
+        .then(|| count(index + 1..usize::MAX, REPEATS_MAX))?
+    {
+        0 => None,
+        1 => Some(said!(lang, "A step like this occurs once more.")),
+        REPEATS_MAX => Some(said!(lang, "Steps like this occur many more times.")),
+        count => Some(said!(lang, "Steps like this occur {count} more times.", count)),
+    }
+}
+
+/// Adds to the caption of the end what has been lost or violated, and whether the cluster is stuck.
+pub(super) fn add_ending(caption: &mut Caption, run: &dyn Cluster, lang: Lang) {
+    let Some(summary) = RunSummary::finished(run) else { return };
+    let (lost, mut sentences) = (summary.lost_values(), vec![std::mem::take(&mut caption.text)]);
+    let (count, values) = (lost.len(), explain::values(&lost, LOSSES_MAX, lang));
+    sentences.extend(match count {
+        0 => None,
+        1 => Some(said!(lang, "The acknowledged write {values} is lost.", values)),
+        _ => Some(said!(lang, "{count} acknowledged writes are lost: {values}.", count, values)),
+    });
+    let is_out = summary.outages.iter().any(|outage| outage.end_event.is_none());
+    let findings = &summary.verdict.findings;
+    sentences.extend(match summary.service {
+        _ if summary.is_stuck() => {
+            Some(said!(lang, "The cluster is stuck: it does not recover if the run continues."))
+        }
+        _ if findings.iter().any(|finding| matches!(finding, Finding::CutShort(_))) => {
+            Some(said!(lang, "It has grown too large to reach its planned end."))
+        }
+        Service::Undecided => Some(said!(lang, "It is not known whether the cluster recovers.")),
+        Service::Serving if is_out => Some(said!(lang, "The cluster recovers if the run continues.")),
+        Service::Serving if summary.verdict.failure().is_none() => {
+            Some(said!(lang, "The cluster is not stuck."))
+        }
+        Service::Serving | Service::Stuck | Service::Untested => None,
+    });
+    caption.text = sentences.join(lang.marks().space);
+    if summary.verdict.failure().is_some() {
+        caption.mood = Mood::Broken;
+    }
+    let violation = findings.iter().find(|finding| matches!(finding, Finding::Broken(..)));
+    caption.alert = violation.map(|finding| Fact::Violation(finding.property()).clause(lang));
+}

@@ -1,0 +1,98 @@
+//! What the quorum rules of a cluster guarantee, whatever happens in its run.
+
+use crate::model::{COPIES, NodeId, NodeSet, Rule, Spec, Text};
+use crate::quorum::{Survival, apart, fork_sides, survival};
+use crate::sim::Cluster;
+
+/// Two quorums that must overlap and do not.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct Gap {
+    /// The two quorums.
+    pub quorums: [NodeSet; 2],
+    /// The harm that can follow.
+    pub why: Text,
+    /// Whether both are quorums of the same phase.
+    pub is_of_one_phase: bool,
+}
+
+/// The quorum rules of a cluster. Their analysis can be slow, so it takes place on demand.
+#[derive(Clone, Debug, Default)]
+pub struct Configuration {
+    spec: Option<&'static Spec>,
+    /// One rule for each group of nodes that decides separately.
+    rules: Vec<Rule>,
+    /// Whether every write needs a quorum by these rules.
+    needs_quorums: bool,
+}
+
+impl PartialEq for Configuration {
+    fn eq(&self, other: &Self) -> bool {
+        let key = |this: &Self| (this.spec.map(|spec| spec.id), this.needs_quorums);
+        key(self) == key(other) && self.rules == other.rules
+    }
+}
+
+impl Eq for Configuration {}
+
+impl Configuration {
+    /// The configuration of a protocol with these rules.
+    pub(crate) const fn new(spec: &'static Spec, rules: Vec<Rule>) -> Self {
+        Self { spec: Some(spec), rules, needs_quorums: false }
+    }
+
+    pub(super) fn of(run: &dyn Cluster) -> Self {
+        // Each node reports its path when it starts.
+        let first = || run.write_paths().iter().take(run.rule().nodes());
+        let mut rules: Vec<Rule> = first().map(|change| change.rule.clone()).collect();
+        rules.dedup();
+        let has_copies = run.spec().settings.iter().any(|setting| setting.id == COPIES);
+        let needs_quorums = first().any(|change| change.path.phases != 0) && !has_copies;
+        Self { needs_quorums: needs_quorums && !run.spec().phases.is_empty(), ..Self::new(run.spec(), rules) }
+    }
+
+    /// The first two quorums that must overlap and do not.
+    #[must_use]
+    pub fn gap(&self) -> Option<Gap> {
+        self.rules.iter().find_map(|rule| {
+            let rule = rule.with_twins(&[]);
+            self.spec?.must_meet.iter().find_map(|pair| {
+                let quorums = apart(&rule, pair.a, &rule, pair.b)?.into();
+                Some(Gap { quorums, why: pair.why, is_of_one_phase: pair.a == pair.b })
+            })
+        })
+    }
+
+    /// The heaviest node, if the protocol tolerates Byzantine nodes and that node alone could fork the log.
+    #[must_use]
+    pub fn lone_forker(&self) -> Option<NodeId> {
+        let (spec, rule) = (self.spec.filter(|spec| spec.byzantine.is_some())?, self.rules.first()?);
+        let phases: Vec<_> = spec.must_meet.iter().map(|pair| (pair.a, pair.b)).collect();
+        let heaviest = NodeId::all(rule.originals()).rev().max_by_key(|node| rule.weight_of(*node))?;
+        fork_sides(rule, &phases, NodeSet::only(heaviest)).map(|_| heaviest)
+    }
+
+    /// The greatest Byzantine weight with which any two quorums still share an honest node; `None` unless the protocol
+    /// tolerates Byzantine nodes, and votes decide.
+    #[must_use]
+    pub fn byzantine_weight_tolerated(&self) -> Option<u32> {
+        let spec = self.spec.filter(|spec| spec.byzantine.is_some())?;
+        let rule = self.rules.first().filter(|rule| rule.others().is_empty())?;
+        let both = spec.must_meet.iter().map(|pair| rule.threshold(pair.a).0 + rule.threshold(pair.b).0);
+        Some(both.min()?.saturating_sub(rule.total().0 + 1))
+    }
+
+    /// The number of nodes that may crash, whichever they are, with a quorum left; and the number of nodes in the smallest
+    /// quorum of all phases. `None` if quorums do not decide, or there are none.
+    #[must_use]
+    pub fn crashes_and_smallest_quorum(&self) -> Option<(u32, u32)> {
+        let of_rule = |rule: &Rule| {
+            let Survival { available, any, largest, .. } =
+                survival(&rule.with_twins(&[]), &Vec::from_iter(0..rule.phases()));
+            available.then_some((any, (rule.originals() - largest.len()) as u32))
+        };
+        let each: Vec<_> =
+            self.rules.iter().filter(|_| self.needs_quorums).map(of_rule).collect::<Option<_>>()?;
+        each.into_iter().reduce(|one, other| (one.0.min(other.0), one.1.min(other.1)))
+    }
+}

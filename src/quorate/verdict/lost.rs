@@ -1,0 +1,176 @@
+//! Finds the acknowledged writes that are lost: no disk has them, or the cluster went on without them.
+//!
+//! A node has a write if it holds it, or holds in its place something written later or at the same time. A log has its
+//! entries, and those that it compacted into its snapshot; an acceptor has what it accepted. In a register, the value
+//! identifies its write, because each value is written only once.
+
+use super::tenures;
+use crate::model::{Arg, ArgKind, Cell, Index, Inspection, NodeId, Op, Outcome, RequestId, Value};
+use crate::sim::{Cluster, Continuation, Kind, Operation, Sieve};
+use std::collections::BTreeSet;
+
+/// Everything that some nodes hold.
+#[derive(Default)]
+struct Holdings {
+    requests: BTreeSet<RequestId>,
+    values: BTreeSet<Value>,
+    /// For each slot, the request that was last added for it.
+    slots: Vec<Option<RequestId>>,
+    /// Whether any of them shows a place in which a write could be stored.
+    shown: bool,
+}
+
+impl Holdings {
+    /// Adds the request in a slot. Most nodes have the same one there, which is added only once.
+    fn add(&mut self, slot: u32, request: RequestId) {
+        let slot = slot as usize;
+        if self.slots.len() <= slot {
+            self.slots.resize(2 * slot + 1, None);
+        }
+        if self.slots[slot].replace(request) != Some(request) {
+            self.requests.insert(request);
+        }
+    }
+}
+
+/// Returns the indices in the history of the lost writes; `None` if the protocol does not show where it stores writes.
+pub(super) fn find(run: &dyn Cluster) -> Option<Vec<u32>> {
+    let (honest, liars) = (NodeId::all(run.rule().nodes()), run.rule().liars());
+    let honest = honest.filter(|node| !liars.contains(*node));
+    let up = honest.clone().filter_map(|node| Some((node, run.inspect_last(node)?)));
+    let mut lost = missing(run, &holdings(run, up, &|node, cells| run.cells_last(node, cells)));
+    let has_crashed = honest.clone().any(|node| run.inspect_last(node).is_none());
+    let needs_disks = has_crashed && lost.as_ref().is_none_or(|lost| !lost.is_empty());
+    if !needs_disks && run.violations().is_empty() {
+        return lost;
+    }
+    let Some(mut copy) = run.continuation() else { return lost };
+    let abandoned = abandoned(run, &*copy).unwrap_or_default();
+    if needs_disks {
+        honest.clone().for_each(|node| copy.recover(node));
+        let all = honest.map(|node| (node, copy.nodes().inspect(node)));
+        lost = missing(run, &holdings(run, all, &|node, cells| copy.cells(node, cells)));
+    }
+    lost.map(|lost| BTreeSet::from_iter(lost.into_iter().chain(abandoned)).into_iter().collect())
+}
+
+/// The acknowledged writes of a run, with their indices.
+fn acknowledged(run: &dyn Cluster) -> impl Iterator<Item = (u32, &Operation)> {
+    let operations = (0..).zip(run.history().operations());
+    operations.filter(|(_, one)| written(one).is_some() && matches!(one.returned, Some((.., Outcome::Done))))
+}
+
+/// The acknowledged writes that are not held; `None` if no node shows where it stores writes.
+fn missing(run: &dyn Cluster, held: &Holdings) -> Option<Vec<u32>> {
+    // For each key, and last for none, the latest time at which a write that is still held may have taken effect.
+    let mut latest = [None; 257];
+    let key = |one: &Operation| one.command.op.key().map_or(256, |key| usize::from(key.0));
+    let is_held = |one: &&Operation| written(one).is_some_and(|value| held.values.contains(&value));
+    for one in run.history().operations().iter().filter(is_held) {
+        // A write with an unknown outcome may have taken effect at any later time.
+        let known = one.returned.filter(|(_, _, outcome)| *outcome != Outcome::Unknown);
+        latest[key(one)] = latest[key(one)].max(Some(known.map_or(u64::MAX, |(at, ..)| at.0)));
+    }
+    let is_kept = |write: &Operation| {
+        latest[key(write)] >= Some(write.called.0) || held.requests.contains(&write.command.request)
+    };
+    held.shown.then(|| acknowledged(run).filter(|(_, one)| !is_kept(one)).map(|(index, _)| index).collect())
+}
+
+/// The acknowledged writes that the last leader lacks, so that the cluster went on without them. A leader that merely lags
+/// violates nothing. `None` if there is no such leader, or its log is no longer the one with which it led.
+fn abandoned(run: &dyn Cluster, end: &dyn Continuation) -> Option<Vec<u32>> {
+    let leaders = tenures::leaders(run).into_iter();
+    let leader = leaders
+        .filter(|leader| !run.rule().liars().contains(leader.node))
+        .max_by_key(|leader| leader.epoch)?;
+    let (trace, state) = (run.trace(), end.nodes().inspect(leader.node));
+    let since = trace.records_until(leader.from.1)..usize::MAX;
+    let has_restarted =
+        trace.first(since, &Sieve::of(&[Kind::Boot]).at(leader.node), &mut |_, _| true).is_some();
+    if has_restarted
+        || run.violations().is_empty()
+        || run.spec().byzantine.is_some()
+        || !state.group.is_empty()
+    {
+        return None;
+    }
+    let log = state.log?;
+    let entries =
+        log.iter_from(log.first_index()).chain(state.beyond.into_iter().flat_map(|beyond| beyond.values()));
+    let kept: BTreeSet<RequestId> = entries.map(|entry| entry.command.request).collect();
+    let decided = trace.of_kind(Kind::Decide).filter_map(|(_, record)| record.decides());
+    let lacking =
+        decided.filter(|(slot, command)| *slot > log.base().index && !kept.contains(&command.request));
+    let lacking: BTreeSet<RequestId> = lacking.map(|(_, command)| command.request).collect();
+    Some(
+        acknowledged(run)
+            .filter(|(_, one)| lacking.contains(&one.command.request))
+            .map(|(index, _)| index)
+            .collect(),
+    )
+}
+
+/// The value that an operation writes to a register, if any.
+fn written(operation: &Operation) -> Option<Value> {
+    match operation.command.op {
+        Op::Write { value, .. } | Op::Cas { value, .. } | Op::Pair { value, .. } => Some(value),
+        Op::Noop
+        | Op::Read { .. }
+        | Op::ReadAt { .. }
+        | Op::Acquire { .. }
+        | Op::Prolong { .. }
+        | Op::Release { .. }
+        | Op::Reweigh { .. }
+        | Op::Clock { .. }
+        | Op::End { .. }
+        | Op::Tree(_) => None,
+    }
+}
+
+fn holdings<'a>(
+    run: &dyn Cluster,
+    nodes: impl Iterator<Item = (NodeId, Inspection<'a>)>,
+    cells_of: &dyn Fn(NodeId, &mut Vec<Cell>),
+) -> Holdings {
+    let mut held = Holdings::default();
+    let mut compacted = Index(0);
+    let decisions: Vec<_> = run.trace().of_kind(Kind::Decide).collect();
+    let decided = || decisions.iter().filter_map(|(_, record)| record.decides());
+    let once = decided().all(|(slot, _)| slot == Index(0));
+    let mut cells = Vec::new();
+    for (node, seen) in nodes {
+        if let Some(log) = seen.log {
+            held.shown = true;
+            compacted = compacted.max(log.base().index);
+            for (slot, entry) in (log.first_index().0..).zip(log.iter_from(log.first_index())) {
+                held.add(slot, entry.command.request);
+            }
+        }
+        // In a protocol with several decisions, a node shows only the last one.
+        let one = seen.decided.iter().chain(seen.accepted.as_ref().map(|(_, command)| command));
+        for command in one.filter(|_| once) {
+            held.shown = true;
+            held.requests.insert(command.request);
+        }
+        // A write in doubt is in its prepared record, and takes effect when the outcome is known.
+        held.requests.extend(seen.transactions.iter().map(|open| open.command.request));
+        cells.clear();
+        cells_of(node, &mut cells);
+        for cell in
+            cells.iter().filter(|cell| matches!(cell.name, Arg::Key(_) | Arg::Packed(ArgKind::Key, _)))
+        {
+            held.shown = true;
+            if let Arg::Packed(ArgKind::Value, value) = cell.value
+                && value != u32::MAX
+            {
+                held.values.insert(Value(value));
+            } else if let Arg::Op(op) = cell.value {
+                held.values.extend(op.value());
+            }
+        }
+    }
+    let in_snapshot = decided().filter(|(slot, _)| *slot <= compacted);
+    in_snapshot.for_each(|(slot, command)| held.add(slot.0, command.request));
+    held
+}

@@ -1,0 +1,226 @@
+//! Finds the intervals in which no node of a shard could acknowledge a write.
+//!
+//! They follow from the roles, the faults and each node's `WritePath`, so they need no client. The history has the last
+//! word: a write that succeeds refutes an outage, and writes that fail in a stuck run show one of an unknown cause.
+
+use super::Request;
+use super::connectivity::Connectivity;
+use crate::check::{Service, shards, writes_end};
+use crate::model::{NodeSet, OutageCause, Span, Time};
+use crate::sim::{Cluster, Kind};
+
+/// A part of an outage that has one cause.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct OutagePhase {
+    /// Its start, and the event with which it starts.
+    pub from: (Time, u32),
+    /// Its cause.
+    pub cause: OutageCause,
+}
+
+/// An interval after start-up in which no node of a shard could acknowledge a write.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Outage {
+    /// The nodes of the shard; all nodes if there is only one.
+    pub shard: NodeSet,
+    /// Its causes, one after another. There is at least one.
+    pub phases: Vec<OutagePhase>,
+    /// Its end, or that of the run.
+    pub until: Time,
+    /// The event that ends it; `None` if it lasts to the end of the run.
+    pub end_event: Option<u32>,
+}
+
+impl Outage {
+    /// Its start.
+    #[must_use]
+    pub fn from(&self) -> Time {
+        self.phases[0].from.0
+    }
+
+    /// Its length.
+    #[must_use]
+    pub fn length(&self) -> Span {
+        self.until - self.from()
+    }
+
+    /// The cause that lasts longest. The time of an election counts as time without a leader.
+    #[must_use]
+    pub fn cause(&self) -> OutageCause {
+        let ends = self.phases.iter().skip(1).map(|phase| phase.from.0).chain([self.until]);
+        let mut totals: Vec<(OutageCause, u64)> = Vec::new();
+        let mut electing = 0;
+        for (phase, until) in self.phases.iter().zip(ends) {
+            let (cause, length) = (phase.cause.without_elections(), (until - phase.from.0).0);
+            electing += if phase.cause == OutageCause::Electing { length } else { 0 };
+            match totals.iter_mut().find(|(known, _)| known.id() == cause.id()) {
+                Some((_, total)) => *total += length,
+                None => totals.push((cause, length)),
+            }
+        }
+        match totals.into_iter().max_by_key(|(_, total)| *total) {
+            Some((OutageCause::NoLeader, total)) if 2 * electing > total => OutageCause::Electing,
+            longest => longest.map_or(OutageCause::Other, |(cause, _)| cause),
+        }
+    }
+
+    /// The part of it between two times; `None` if that is empty.
+    fn within(&self, from: Time, until: Time, run: &dyn Cluster) -> Option<Self> {
+        let (from, until) = (from.max(self.from()), until.min(self.until));
+        let first = self.phases.partition_point(|phase| phase.from.0 <= from) - 1;
+        let mut phases: Vec<_> =
+            self.phases[first..].iter().copied().take_while(|phase| phase.from.0 < until).collect();
+        let head = phases.first_mut().filter(|_| from < until)?;
+        if head.from.0 < from {
+            head.from = (from, run.trace().events_until(from));
+        }
+        let end_event =
+            if until < self.until { Some(run.trace().events_until(until)) } else { self.end_event };
+        Some(Self { shard: self.shard, phases, until, end_event })
+    }
+}
+
+/// Returns the outages of a run, by their start.
+pub(super) fn find(run: &dyn Cluster, requests: &[Request], has_led: bool, service: Service) -> Vec<Outage> {
+    let (shards, end) = (shards(run), writes_end(run).unwrap_or(run.computed()));
+    if run.write_paths().is_empty() || end == Time(0) {
+        return Vec::new();
+    }
+    // A script has the role of a leader, whether or not it uses it.
+    let needs_leader = run.spec().roles.iter().any(|role| role.is_office())
+        && (has_led || end == run.computed() && requests.iter().all(|one| one.succeeded().is_none()));
+    let mut outages = Vec::new();
+    let of_shards = infer(run, &shards, needs_leader);
+    let is_explained = of_shards.iter().flatten().any(|outage| outage.end_event.is_none());
+    for (index, inferred) in of_shards.into_iter().enumerate() {
+        let is_own = |one: &&Request| {
+            let mut keys = one.operation.command.op.writes().into_iter().flatten();
+            one.is_write()
+                && (shards.len() == 1 || keys.any(|key| usize::from(key.0) % shards.len() == index))
+        };
+        let writes: Vec<&Request> = requests.iter().filter(is_own).collect();
+        let is_stuck = service == Service::Stuck;
+        let mut own = Vec::new();
+        for outage in inferred
+            .iter()
+            .filter_map(|outage| after_start_up(outage, run, is_stuck)?.within(Time(0), end, run))
+        {
+            own.extend(unrefuted(outage, &writes, is_stuck, run));
+        }
+        let is_open = own.last().is_some_and(|last| last.end_event.is_none());
+        if is_stuck && !is_open && (shards.len() == 1 || !is_explained) {
+            let since = own.last().map_or(Time(0), |last| last.until);
+            own.extend(
+                unexplained(shards[index], since, &writes, run)
+                    .and_then(|outage| outage.within(since, end, run)),
+            );
+        }
+        outages.extend(own);
+    }
+    outages.sort_by_cached_key(|outage| outage.from().0);
+    outages
+}
+
+/// Returns the intervals of each shard in which no node has what it needs, start-up included.
+fn infer(run: &dyn Cluster, shards: &[NodeSet], needs_leader: bool) -> Vec<Vec<Outage>> {
+    let (trace, end) = (run.trace(), run.computed());
+    let kinds = [Kind::Fault, Kind::Crash, Kind::Boot, Kind::Role];
+    let indices = trace.select(0..usize::MAX, &kinds[..if needs_leader { 4 } else { 3 }], &[]);
+    let mut records =
+        indices.into_iter().map(|index| (trace.event_of(index), &trace.records()[index])).peekable();
+    let mut paths = run.write_paths().iter().peekable();
+    let mut state = Connectivity::new(run, needs_leader);
+    let mut found: Vec<Vec<Outage>> = vec![Vec::new(); shards.len()];
+    loop {
+        let next = records.peek().map(|(event, record)| (*event, record.at()));
+        let next = next.into_iter().chain(paths.peek().map(|change| (change.event, change.at))).min();
+        let Some((event, at)) = next else { return found };
+        while let Some((_, record)) = records.next_if(|(own, _)| *own == event) {
+            state.apply(record);
+        }
+        while let Some(change) = paths.next_if(|change| change.event == event) {
+            state.set_path(change);
+        }
+        for (shard, outages) in shards.iter().zip(&mut found) {
+            note(outages, *shard, state.outage(*shard), (at, event), end);
+        }
+    }
+}
+
+/// Notes the state of a shard after an event. A state that lasts no time leaves no trace.
+fn note(outages: &mut Vec<Outage>, shard: NodeSet, cause: Option<OutageCause>, now: (Time, u32), end: Time) {
+    let last = outages.last_mut().filter(|last| last.end_event.is_none() || last.until == now.0);
+    match (last, cause) {
+        (None, None) => {}
+        (None, Some(cause)) => {
+            outages.push(Outage {
+                shard,
+                phases: vec![OutagePhase { from: now, cause }],
+                until: end,
+                end_event: None,
+            });
+        }
+        (Some(last), None) if last.from() == now.0 => _ = outages.pop(),
+        (Some(last), None) => (last.until, last.end_event) = (now.0, last.end_event.or(Some(now.1))),
+        (Some(last), Some(cause)) => {
+            (last.until, last.end_event) = (end, None);
+            last.phases.pop_if(|phase| phase.from.0 == now.0 && phase.cause != cause);
+            if last.phases.last().is_none_or(|phase| phase.cause != cause) {
+                last.phases.push(OutagePhase { from: now, cause });
+            }
+        }
+    }
+}
+
+/// Removes start-up from an outage that begins with the run. Start-up ends when a fault has another effect than to delay the
+/// first leader. A cluster that is stuck without ever starting has an outage from the beginning.
+fn after_start_up(outage: &Outage, run: &dyn Cluster, is_stuck: bool) -> Option<Outage> {
+    if outage.from() > Time(0) {
+        return Some(outage.clone());
+    }
+    let is_by_fault = |phase: &&OutagePhase| {
+        let mut faults = run.plan().faults.iter();
+        phase.cause.without_elections() != OutageCause::NoLeader
+            && faults.any(|fault| fault.lasts_at(phase.from.0))
+    };
+    let never_starts = (is_stuck && outage.end_event.is_none()).then_some(Time(0));
+    let from = outage.phases.iter().find(is_by_fault).map(|phase| phase.from.0).or(never_starts)?;
+    outage.within(from, outage.until, run)
+}
+
+/// Returns the outage, unless writes were sent and acknowledged within it. Then it returns those parts between them in which
+/// a write has failed, or with which a stuck run ends.
+fn unrefuted(outage: Outage, writes: &[&Request], is_stuck: bool, run: &dyn Cluster) -> Vec<Outage> {
+    let sent = |from: Time, until: Time| {
+        let later = &writes[writes.partition_point(|one| one.operation.called < from)..];
+        later.iter().take_while(move |one| one.operation.called < until)
+    };
+    let served =
+        sent(outage.from(), outage.until).filter_map(|one| Some((one.operation.called, one.succeeded()?)));
+    let (mut parts, mut from) = (Vec::new(), outage.from());
+    for (called, acknowledged) in served.filter(|(_, acknowledged)| *acknowledged <= outage.until) {
+        parts.extend(outage.within(from, called, run));
+        from = from.max(acknowledged);
+    }
+    if from == outage.from() {
+        return vec![outage];
+    }
+    parts.extend(outage.within(from, outage.until, run));
+    parts.retain(|part| {
+        is_stuck && part.end_event.is_none() || sent(part.from(), part.until).any(|one| one.is_disturbed())
+    });
+    parts
+}
+
+/// The outage that the writes of a stuck run show: from the first that fails after the last that succeeds.
+fn unexplained(shard: NodeSet, since: Time, writes: &[&Request], run: &dyn Cluster) -> Option<Outage> {
+    let last = writes.iter().filter_map(|one| one.succeeded()).fold(since, Time::max);
+    let is_later = |one: &&&Request| one.succeeded().is_none() && one.ended().is_none_or(|at| at > last);
+    let failed = writes.iter().filter(is_later).find(|one| one.is_disturbed())?;
+    let from = failed.operation.called.max(last);
+    let phases =
+        vec![OutagePhase { from: (from, run.trace().events_until(from)), cause: OutageCause::Other }];
+    Some(Outage { shard, phases, until: run.computed(), end_event: None })
+}

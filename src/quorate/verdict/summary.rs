@@ -1,0 +1,185 @@
+//! The facts about a run, which are computed once and shared by everything that reports on it.
+
+use super::outages::{self, Outage};
+use super::requests::{self, Request};
+use super::tenures::{self, Tenure};
+use super::{Configuration, Finding, Verdict, lost};
+use crate::check::{Point, Service, Sometimes, writes_end};
+use crate::model::late::{Functions, Late};
+use crate::model::{Fate, NodeId, PropertyKind, PropertyWord, Time, Value};
+use crate::sim::{Cluster, Kind};
+use std::sync::Arc;
+
+/// What happened in a run.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct RunSummary {
+    /// Violations, losses, and what was not checked.
+    pub verdict: Verdict,
+    /// Whether the cluster is serving or stuck at the end.
+    pub service: Service,
+    /// All requests, in the order of the history.
+    pub requests: Vec<Request>,
+    /// Whether the protocol shows where it stores writes, so that a lost write is noticed.
+    pub detects_loss: bool,
+    /// The outages of all shards, by their start.
+    pub outages: Vec<Outage>,
+    /// The periods in which a node leads its shard, by their start.
+    pub leaders: Vec<Tenure>,
+    /// The periods in which a node believes that it holds a lock, by their start.
+    pub lock_holders: Vec<Tenure>,
+    /// What the protocol has decided, and when; `None` if it keeps a log or a register, or has decided nothing.
+    pub result: Option<(RunResult, Time)>,
+    /// The protocol's own points, such as a conflict of two writes, each with the time at which it is reached.
+    pub points: Vec<(&'static PropertyWord, Option<Time>)>,
+    /// The quorum rules with which the run starts.
+    pub configuration: Configuration,
+    /// The time up to which the run is computed.
+    pub end: Time,
+}
+
+/// The result of a protocol that decides one thing.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum RunResult {
+    /// The value that is chosen first.
+    Chosen(Value),
+    /// Every transaction that is decided commits.
+    Committed,
+    /// Every transaction that is decided aborts.
+    Aborted,
+    /// Some transactions commit, and some abort.
+    CommittedAndAborted,
+    /// The nodes that hold a lock, one after another.
+    Holders(Vec<NodeId>),
+    /// The least and the greatest of the nodes' last numbers, in hundredths.
+    Mean(i64, i64),
+}
+
+struct Later(fn(&dyn Cluster) -> Arc<RunSummary>);
+
+impl Functions for Later {
+    const TABLE: &'static Self = &Self(RunSummary::of);
+}
+
+static LATER: Late<Later> = Late::empty();
+
+impl RunSummary {
+    /// Returns the summary of a run. That of a finished run is computed only once.
+    #[must_use]
+    pub fn of(run: &dyn Cluster) -> Arc<Self> {
+        let whole = || Self::new(run, Service::of(run), lost::find(run));
+        run.memo().map_or_else(|| Arc::new(whole()), |memo| memo.get_or(whole))
+    }
+
+    /// Returns the summary of a finished simulation; `None` for any other run, and in the first download of the page.
+    #[must_use]
+    pub fn finished(run: &dyn Cluster) -> Option<Arc<Self>> {
+        run.memo().and(LATER.get()).map(|later| later.0(run))
+    }
+
+    /// Returns the summary without running any further code of the nodes. The service is untested, and no loss is looked for.
+    #[must_use]
+    pub fn observed(run: &dyn Cluster) -> Self {
+        Self::new(run, Service::Untested, None)
+    }
+
+    /// Makes [`Self::finished`] work in a page that is split into parts.
+    pub(crate) fn fill() {
+        LATER.fill();
+    }
+
+    fn new(run: &dyn Cluster, service: Service, lost: Option<Vec<u32>>) -> Self {
+        let standings = run.standings();
+        let points = standings.iter().filter(|standing| standing.kind == PropertyKind::Sometimes);
+        let mut points: Vec<_> = points
+            .map(|point| (point.word, if let Fate::True { at, .. } = point.fate { Some(at) } else { None }))
+            .collect();
+        let lock_holders = tenures::lock_holders(run);
+        let result = result(run, &points, &lock_holders);
+        points.retain(|(point, _)| !Point::is_common(point));
+        let requests = requests::find(run, lost.as_deref().unwrap_or_default());
+        let leaders = tenures::leaders(run);
+        Self {
+            verdict: verdict(run, service, lost.as_ref().is_some_and(|lost| !lost.is_empty())),
+            service,
+            outages: outages::find(run, &requests, !leaders.is_empty(), service),
+            requests,
+            detects_loss: lost.is_some(),
+            leaders,
+            lock_holders,
+            result,
+            points,
+            configuration: Configuration::of(run),
+            end: run.computed(),
+        }
+    }
+
+    /// The values of the acknowledged writes that are lost.
+    #[must_use]
+    pub fn lost_values(&self) -> Vec<Value> {
+        self.requests
+            .iter()
+            .filter(|one| one.is_lost)
+            .filter_map(|one| one.operation.command.op.value())
+            .collect()
+    }
+
+    /// Whether the verdict has a finding that the cluster is stuck.
+    #[must_use]
+    pub fn is_stuck(&self) -> bool {
+        self.verdict.findings.iter().any(|finding| finding.outcome() == super::Outcome::Stuck)
+    }
+
+    /// The longest outages, at most `count` of them, by their start.
+    #[must_use]
+    pub fn longest_outages(&self, count: usize) -> Vec<&Outage> {
+        let mut order: Vec<usize> = (0..self.outages.len()).collect();
+        order.sort_by_cached_key(|index| u64::MAX - self.outages[*index].length().0);
+        order.truncate(count);
+        order.sort_by_cached_key(|index| *index as u64);
+        order.into_iter().map(|index| &self.outages[index]).collect()
+    }
+}
+
+/// Adds the findings about the end of a run to those about its properties.
+fn verdict(run: &dyn Cluster, service: Service, has_loss: bool) -> Verdict {
+    let mut verdict = Verdict::of_properties(run);
+    let has_missed = verdict.findings.iter().any(|finding| matches!(finding, Finding::Missed(..)));
+    let of_end = [
+        has_loss.then_some(Finding::LostWrite),
+        (service == Service::Stuck && !has_missed).then_some(Finding::NoService),
+        (run.computed() < run.end()).then(|| Finding::CutShort(run.computed())),
+        (service == Service::Undecided && !has_missed).then_some(Finding::ServiceUndecided),
+    ];
+    verdict.findings.splice(..0, of_end.into_iter().flatten());
+    verdict.findings.sort_by_key(|finding| finding.outcome());
+    verdict
+}
+
+fn result(
+    run: &dyn Cluster,
+    points: &[(&'static PropertyWord, Option<Time>)],
+    lock_holders: &[Tenure],
+) -> Option<(RunResult, Time)> {
+    let levels = NodeId::all(run.rule().nodes()).filter_map(|node| run.inspect_last(node)?.level);
+    let hundredths = levels.map(|level| (level as f64 / 1e7).round() as i64);
+    if let Some((least, most)) = hundredths.clone().min().zip(hundredths.max()) {
+        return Some((RunResult::Mean(least, most), run.computed()));
+    }
+    if let Some(last) = lock_holders.last() {
+        let mut holders: Vec<NodeId> = lock_holders.iter().map(|tenure| tenure.node).collect();
+        holders.dedup();
+        return Some((RunResult::Holders(holders), last.from.0));
+    }
+    let reached = |point: Point| points.iter().find(|(word, _)| *word == point.word())?.1;
+    match (reached(Point::transaction_committed()), reached(Point::transaction_aborted())) {
+        (Some(_), Some(at)) => Some((RunResult::CommittedAndAborted, at)),
+        (Some(at), None) => Some((RunResult::Committed, at)),
+        (None, Some(at)) => Some((RunResult::Aborted, at)),
+        (None, None) => {
+            let at = writes_end(run)?;
+            let (_, command) = run.trace().of_kind(Kind::Decide).next()?.1.decides()?;
+            Some((RunResult::Chosen(command.op.value()?), at))
+        }
+    }
+}
