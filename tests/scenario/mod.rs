@@ -22,4 +22,6 @@ mod second_opinions;
 mod session;
 mod sites;
 mod stories;
+mod summaries;
+mod summary_properties;
 mod verdicts;

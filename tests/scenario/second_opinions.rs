@@ -1,66 +1,17 @@
 //! What is said about random runs is held against other runs: much longer ones, and those with the cure that is offered.
 
 use crate::support::fuzz::{Random, fuzz};
+use crate::support::runs::{CALM, any_configured_run, any_run, fault, node};
 use crate::support::systems;
 use quorate::ask::Run;
 use quorate::catalogue::PROTOCOLS;
 use quorate::compare::Figures;
 use quorate::model::{self, Lang, NodeId, Span, Time};
 use quorate::scenario::{Scenario, from_json};
-use quorate::sim::{Cluster, Operation};
+use quorate::sim::{ClientPlan, Cluster, Operation};
 use quorate::verdict::Outcome;
 use serde_json::{Value, json};
 use std::cell::Cell;
-
-/// The time from which no generated scenario changes, in ms.
-const CALM: usize = 900;
-
-fn node(random: &mut Random, nodes: usize) -> String {
-    format!("S{}", 1 + random.below(nodes))
-}
-
-fn fault(random: &mut Random, nodes: usize) -> Value {
-    let (one, other) = (node(random, nodes), node(random, nodes));
-    let mut fault = match random.below(12) {
-        0..5 => json!({"crash": one}),
-        5 => json!({"pause": one}),
-        6 | 7 if one != other && nodes > 2 => json!({"partition": [[one, other]]}),
-        8 => json!({"loss": 1}),
-        9 if one != other => json!({"cut": {"from": [one], "to": [other]}}),
-        _ => json!({"partition": [[one]]}),
-    };
-    let from = random.below(CALM - 200);
-    fault["from"] = json!(from);
-    if random.below(3) == 0 {
-        fault["until"] = json!(from + 1 + random.below(200));
-    }
-    fault
-}
-
-/// A scenario of any protocol with faults, and at times with weights, a change of them, a liar, or clients that are bound.
-fn any_run(random: &mut Random) -> String {
-    let mut document =
-        json!({"version": 1, "protocol": random.pick(&PROTOCOLS[..]).spec.id, "seed": random.below(1000)});
-    document["settings"] = systems::short_time_outs(document["protocol"].as_str().expect("an id"));
-    let usual = from_json(&document.to_string()).expect("a scenario").weights;
-    let weights = |random: &mut Random| -> Vec<u8> {
-        usual.iter().map(|own| own * random.pick(&[1, 1, 2, 5])).collect()
-    };
-    document["faults"] = (0..=random.below(3)).map(|_| fault(random, usual.len())).collect();
-    let mut extra = document.clone();
-    match random.below(8) {
-        0 | 1 => extra["weights"] = json!(weights(random)),
-        2 => extra["changes"] = json!([{"at": 100 + random.below(300), "weights": weights(random)}]),
-        3 => extra["liars"] = json!([{"twin": node(random, usual.len())}]),
-        4 => {
-            extra["clients"] =
-                (0..2).map(|_| json!({"target": node(random, usual.len()), "local": true})).collect()
-        }
-        _ => {}
-    }
-    // Not every protocol has all of these.
-    if from_json(&extra.to_string()).is_ok() { extra } else { document }.to_string()
-}
 
 fn run_for(scenario: &Scenario, duration: u64) -> Box<dyn Cluster> {
     Run::of(&Scenario { duration: Span(duration), ..scenario.clone() }).cluster
@@ -88,16 +39,30 @@ fn starving(run: &dyn Cluster, from: Time) -> Vec<bool> {
     (0..run.plan().clients.len()).filter_map(of_client).collect()
 }
 
-fn stuck_runs_serve_nobody_later(inputs: u64) {
+/// Adds a client of each further shard from a time on, because every shard must serve, also one that nobody has used yet.
+fn with_a_client_of_each_shard(scenario: &Scenario, start: Time) -> Scenario {
+    let (mut scenario, shards) = (scenario.clone(), quorate::check::shards(&*scenario.run()).len() as u8);
+    let clients = scenario.clients.clone();
+    for (shard, client) in (1..shards).flat_map(|shard| clients.iter().map(move |client| (shard, client))) {
+        scenario.clients.push(ClientPlan { start, key: model::Key(shard), ..client.clone() });
+    }
+    scenario
+}
+
+/// Compares the verdict on runs with much longer ones. A short run ends before any deadline can have passed.
+fn stuck_runs_serve_nobody_later(inputs: u64, any_run: fn(&mut Random) -> String, is_short: bool) {
+    let stuck_protocols = std::cell::RefCell::new(std::collections::BTreeSet::new());
     let (counts, wrong) = (Cell::new([0; 2]), std::cell::RefCell::new(Vec::new()));
     fuzz(inputs, any_run, |text, random| {
         let scenario = from_json(text).expect("a scenario");
         let deadline = scenario.run().patience().0;
         // A client may ask a while after the last change, and its wait begins only then.
         let end = Time::ms(CALM as u64 + 500).0 + deadline + random.below(deadline as usize / 2) as u64;
-        let outcome = Outcome::of(&*run_for(&scenario, end));
+        let short = Time::ms(CALM as u64 + 1 + random.below(200) as u64).0;
+        let verdict_at = if is_short { short } else { end };
+        let outcome = Outcome::of(&*run_for(&scenario, verdict_at));
         let more = (4 * deadline).max(Span::ms(10_000).0);
-        let longer = run_for(&scenario, end + more);
+        let longer = run_for(&with_a_client_of_each_shard(&scenario, Time(end)), end + more);
         let starving = starving(&*longer, Time(end + more / 4));
         let is_bound = scenario.clients.iter().any(|client| client.local);
         // Whether one of two bound clients may starve depends on its place, which a longer run does not tell.
@@ -108,24 +73,41 @@ fn stuck_runs_serve_nobody_later(inputs: u64) {
         let (is_stuck, mut seen) = (starving.contains(&true), counts.get());
         seen[usize::from(is_stuck)] += 1;
         counts.set(seen);
+        stuck_protocols.borrow_mut().extend(is_stuck.then_some(scenario.entry.id));
         if outcome != if is_stuck { Outcome::Stuck } else { Outcome::Fine } {
-            wrong.borrow_mut().push(format!("{outcome:?} at {} ms: {text}", end / 1_000));
+            wrong.borrow_mut().push(format!("{outcome:?} at {} ms: {text}", verdict_at / 1_000));
         }
     });
     let wrong = wrong.into_inner();
     assert!(wrong.is_empty(), "{} of {:?}:\n{}", wrong.len(), counts.get(), wrong.join("\n"));
     assert!(counts.get().iter().all(|count| *count > inputs / 10), "{:?}", counts.get());
+    let mut systems = PROTOCOLS.iter().filter(|entry| systems::is_system(entry));
+    assert!(
+        !is_short || systems.all(|entry| stuck_protocols.borrow().contains(entry.id)),
+        "{stuck_protocols:?}"
+    );
 }
 
 #[test]
 fn a_run_is_stuck_exactly_if_a_much_longer_one_leaves_a_client_unserved() {
-    stuck_runs_serve_nobody_later(100);
+    stuck_runs_serve_nobody_later(100, any_run, false);
+}
+
+#[test]
+fn so_is_a_short_run_with_any_settings_and_with_every_node_down() {
+    stuck_runs_serve_nobody_later(400, any_configured_run, true);
+}
+
+#[test]
+#[ignore = "slow: runs with `cargo xtask test --full`"]
+fn two_thousand_verdicts_on_short_runs_agree_with_longer_runs() {
+    stuck_runs_serve_nobody_later(2_000, any_configured_run, true);
 }
 
 #[test]
 #[ignore = "slow: runs with `cargo xtask test --full`"]
 fn two_thousand_verdicts_agree_with_longer_runs() {
-    stuck_runs_serve_nobody_later(2_000);
+    stuck_runs_serve_nobody_later(2_000, any_run, false);
 }
 
 /// Raft with cut links, in which CheckQuorum, PreVote, an arbiter and short time-outs may have a part.

@@ -4,4 +4,5 @@ pub mod any_scenario;
 pub mod folders;
 pub mod fuzz;
 pub mod oracles;
+pub mod runs;
 pub mod systems;

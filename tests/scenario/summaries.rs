@@ -1,0 +1,317 @@
+//! Runs about which Quorate once said something misleading, each with what is true of it.
+
+use quorate::ask::{self, Run};
+use quorate::model::{Lang, NodeId, Time};
+use quorate::scenario::{Parameter, Scenario, find, from_json};
+use quorate::sweep::{Outcome, OutcomeRange, RangeSearch};
+use quorate::tell::Tale;
+use quorate::verdict::{RequestOutcome, RunSummary};
+use serde_json::{Value, json};
+use std::ops::RangeInclusive;
+use std::sync::Arc;
+
+fn read(mut document: Value) -> Scenario {
+    document["version"] = json!(1);
+    from_json(&document.to_string()).expect("a scenario")
+}
+
+fn summary(document: Value) -> Arc<RunSummary> {
+    RunSummary::of(&*Run::of(&read(document)).cluster)
+}
+
+/// Each outage with its ends in whole ms, and its cause.
+fn outages(summary: &RunSummary) -> Vec<(u64, u64, &'static str)> {
+    summary
+        .outages
+        .iter()
+        .map(|outage| (outage.from().0 / 1_000, outage.until.0 / 1_000, outage.cause().id()))
+        .collect()
+}
+
+fn narration(document: Value) -> String {
+    let scenario = read(document);
+    let run = Run::of(&scenario).cluster;
+    let captions = Tale::of(&scenario, &[], true, &*run)
+        .stops()
+        .to_vec()
+        .into_iter()
+        .map(|stop| stop.caption(&scenario, &*run, Lang::En));
+    captions.map(|caption| format!("{} {}\n", caption.text, caption.small)).collect()
+}
+
+fn ranges(
+    document: Value,
+    parameter: Parameter,
+    values: RangeInclusive<u64>,
+    tries: usize,
+) -> Vec<OutcomeRange> {
+    let mut search = RangeSearch::new(&read(document), parameter, values, tries).expect("a valid range");
+    while search.advance() {}
+    search.ranges()
+}
+
+fn crashes(nodes: &[&str], from: u32) -> Vec<Value> {
+    nodes.iter().map(|node| json!({"crash": node, "from": from})).collect()
+}
+
+fn patroni(faults: Vec<Value>) -> Value {
+    json!({"protocol": "postgresql-patroni", "nodes": 4, "settings": {"ttl": 300, "loop_wait": 100, "retry_timeout": 100}, "faults": faults})
+}
+
+fn mysql(fault: Value) -> Value {
+    json!({"protocol": "mysql-semisync", "nodes": 2, "clients": [{"target": "S1", "retry": 500, "think": 150}], "faults": [fault],
+        "settings": {"rpl_semi_sync_source_enabled": true, "rpl_semi_sync_source_timeout": 300}})
+}
+
+fn kafka(faults: Value, minimum: u32) -> Value {
+    json!({"protocol": "kafka", "nodes": 4, "duration": 6000, "faults": faults,
+        "settings": {"replica.lag.time.max.ms": 300, "broker.session.timeout.ms": 270, "min.insync.replicas": minimum}})
+}
+
+#[test]
+fn a_write_on_the_disk_of_a_crashed_node_is_not_lost() {
+    let raft = [vec![json!({"partition": [["S3"]], "from": 300})], crashes(&["S1", "S2"], 1000)].concat();
+    let zab = [vec![json!({"partition": [["S1"]], "from": 1200})], crashes(&["S2", "S3"], 2200)].concat();
+    for document in [
+        json!({"protocol": "raft", "nodes": 3, "leader": "S1", "faults": raft}),
+        json!({"protocol": "zab", "nodes": 3, "duration": 4000, "faults": zab}),
+    ] {
+        let options = json!({"protocols": [document["protocol"]]}).to_string();
+        let rows = ask::compare(&read(document), &options).expect("a comparison");
+        assert_eq!((&rows[0]["lost"], &rows[0]["outcome"]), (&json!(0), &json!("stuck")), "{rows}");
+        assert_eq!(rows[0]["outages"][0]["cause"], "no-quorum");
+    }
+}
+
+#[test]
+fn a_write_that_no_disk_has_is_lost_although_its_nodes_are_down() {
+    let faults = ["S1", "S2", "S3"].map(|node| json!({"crash": node, "from": 1000, "amnesia": true}));
+    let summary = summary(json!({"protocol": "raft", "nodes": 3, "faults": faults}));
+    let acknowledged = summary.requests.iter().filter_map(|request| request.succeeded()).count();
+    assert!(acknowledged > 5 && summary.lost_values().len() == acknowledged, "{summary:?}");
+}
+
+#[test]
+fn a_write_that_the_last_primary_has_is_not_lost() {
+    let write = |value: &str, at: u32| json!({"propose": "S1", "write": {"value": value}, "at": at});
+    let summary = summary(
+        json!({"protocol": "redis-sentinel", "nodes": 6, "duration": 2400, "network": {"delay": 10}, "clients": [],
+        "settings": {"down-after-milliseconds": 300, "failover-timeout": 600, "min-replicas-max-lag": 100, "repl-ping-replica-period": 100, "save": false},
+        "faults": [{"crash": "S1", "from": 400, "until": 770}], "by_hand": [write("p", 120), write("q", 220)]}),
+    );
+    assert_eq!((summary.lost_values(), summary.detects_loss), (vec![], true));
+    assert_ne!(summary.verdict.outcome(), Outcome::Lost);
+}
+
+#[test]
+fn a_cluster_without_a_running_server_is_stuck() {
+    let summary = summary(patroni(crashes(&["S1", "S2", "S3"], 800)));
+    assert_eq!(
+        (summary.verdict.outcome(), outages(&summary)),
+        (Outcome::Stuck, vec![(800, 3000, "no-server-running")])
+    );
+}
+
+#[test]
+fn a_primary_that_will_lose_its_lease_after_the_run_is_stuck() {
+    let summary = summary(patroni(crashes(&["S4"], 2990)));
+    assert_eq!((summary.verdict.outcome(), outages(&summary)), (Outcome::Stuck, vec![]));
+}
+
+#[test]
+fn a_fault_that_ends_after_the_run_leaves_nothing_stuck() {
+    let faults = ["S1", "S2"].map(|node| json!({"crash": node, "from": 1000, "until": 60_000}));
+    let summary = summary(json!({"protocol": "raft", "nodes": 3, "duration": 6000, "faults": faults}));
+    assert_eq!(
+        (summary.verdict.outcome(), outages(&summary)),
+        (Outcome::Fine, vec![(1000, 6000, "no-quorum")])
+    );
+}
+
+#[test]
+fn continuing_a_run_changes_neither_its_trace_nor_its_standings() {
+    let run = Run::of(find("paxos/duel").expect("a scenario")).cluster;
+    let before = (run.trace().digest(), run.standings(), run.history().operations().len());
+    let summary = RunSummary::of(&*run);
+    assert_eq!(
+        (summary.verdict.outcome(), summary.outages[0].cause().id()),
+        (Outcome::Stuck, "competing-proposers")
+    );
+    assert_eq!((run.trace().digest(), run.standings(), run.history().operations().len()), before);
+    assert!(Arc::ptr_eq(&summary, &RunSummary::of(&*run)), "it is computed once");
+}
+
+#[test]
+fn three_phase_commit_is_not_stuck_without_its_coordinator() {
+    let document = json!({"protocol": "three-phase-commit", "nodes": 3, "clients": [{"asks": "pair", "target": "S2"}], "faults": crashes(&["S1"], 2700)});
+    assert_eq!(summary(document).verdict.outcome(), Outcome::Fine);
+    let once = json!({"protocol": "three-phase-commit", "nodes": 3, "duration": 1500, "network": {"delay": 10}, "faults": crashes(&["S1"], 45),
+        "clients": [{"start": 40, "limit": 1, "target": "S2", "asks": "pair", "retry": 3000}]});
+    let found = ranges(once, Parameter::Fault(0), 0..=48_000, 400);
+    assert_eq!(
+        Vec::from_iter(found.iter().map(|range| (range.outcome, range.label.en.as_str()))),
+        [(Outcome::Fine, "transactions abort")]
+    );
+}
+
+#[test]
+fn each_outage_has_its_cause_and_needs_no_client() {
+    let in_both = RunSummary::of(&*Run::of(find("raft/in-both").expect("a scenario")).cluster);
+    assert_eq!(outages(&in_both), [(330, 517, "no-leader")]);
+    let two = json!([{"crash": "S2", "from": 500}, {"crash": "S3", "from": 500}]);
+    for (mut document, cause) in [
+        (json!({"protocol": "raft", "weights": [3, 1, 1], "faults": crashes(&["S1"], 800)}), "no-quorum"),
+        (json!({"protocol": "dynamic-voting", "nodes": 3, "faults": two}), "no-quorum"),
+        (
+            json!({"protocol": "two-phase-commit", "nodes": 3, "faults": crashes(&["S1"], 800)}),
+            "blocked-on-coordinator",
+        ),
+        (mysql(json!({"crash": "S2", "from": 500})), "waiting-for-replica"),
+        (mysql(json!({"crash": "S1", "from": 500})), "no-leader"),
+        (kafka(two.clone(), 2), "too-few-in-sync-replicas"),
+        (patroni(crashes(&["S4"], 800)), "controller-unreachable"),
+    ] {
+        document["clients"] = json!([]);
+        let summary = summary(document.clone());
+        assert!(
+            matches!(outages(&summary)[..], [(500.., until, own)] if (until, own) == (summary.end.0 / 1_000, cause)),
+            "{document}: {:?}",
+            outages(&summary)
+        );
+    }
+}
+
+#[test]
+fn start_up_averaging_a_decided_value_and_a_held_lock_are_no_outages() {
+    let all = crashes(&["S1", "S2", "S3"], 1500);
+    for document in [
+        json!({"protocol": "raft"}),
+        json!({"protocol": "average", "faults": all}),
+        json!({"protocol": "paxos", "faults": all, "clients": [{"limit": 1}]}),
+        json!({"protocol": "majority-lock", "clients": [{}, {}]}),
+    ] {
+        assert_eq!(outages(&summary(document.clone())), [], "{document}");
+    }
+}
+
+#[test]
+fn each_shard_has_its_own_outages_and_leaders() {
+    let document = json!({"protocol": "replicated-commit", "nodes": 6, "duration": 1300, "network": {"delay": 10}, "faults": crashes(&["S1"], 100),
+        "clients": [{"start": 120, "limit": 1, "target": "S1", "asks": "pair", "retry": 500}],
+        "by_hand": (["S1", "S4"].map(|node| json!({"timeout": node, "timer": "Election", "at": 20})))});
+    let summary = summary(document.clone());
+    let [outage] = &summary.outages[..] else { panic!("{:?}", summary.outages) };
+    let successor = summary.leaders.iter().find(|leader| leader.from.0 == outage.until).expect("a successor");
+    assert!(
+        outage.shard.len() == 3 && outage.shard.contains(NodeId(0)) && outage.shard.contains(successor.node)
+    );
+    let found = ranges(document, Parameter::Fault(0), 32_000..=35_000, 400);
+    assert!(found.iter().all(|range| !range.description.en.contains("lead")), "{found:?}");
+}
+
+#[test]
+fn a_redirect_is_no_retry_and_a_late_reply_is_no_first_try() {
+    let summary = summary(
+        json!({"protocol": "raft", "nodes": 3, "leader": "S1", "clients": [{"target": "S2", "start": 300}],
+        "faults": crashes(&["S1"], 1000)}),
+    );
+    let first = &summary.requests[0];
+    assert_eq!((first.operation.tries, first.outcome), (2, RequestOutcome::Succeeded));
+    let retried: Vec<_> = summary
+        .requests
+        .iter()
+        .filter(|request| request.outcome == RequestOutcome::SucceededAfterRetry)
+        .collect();
+    assert!(matches!(retried[..], [one] if one.timed_out > Some(Time::ms(1000))), "{retried:?}");
+}
+
+#[test]
+fn no_fine_range_contains_a_crash_that_loses_a_write() {
+    let mut document = patroni(crashes(&["S1"], 1000));
+    document["clients"] = json!([{"think": 300, "target": "S1"}]);
+    let at = |found: &[OutcomeRange], value: u64| {
+        found.iter().find(|range| range.values.contains(&value)).expect("a range").clone()
+    };
+    let all = ranges(document.clone(), Parameter::Fault(0), 0..=3_000_000, 1_000);
+    assert!(
+        all.iter().all(|range| range.is_examined) && at(&all, 506_000).outcome == Outcome::Lost,
+        "{all:?}"
+    );
+    let some = ranges(document, Parameter::Fault(0), 0..=3_000_000, 20);
+    let far = at(&some, 506_000);
+    assert_eq!((far.outcome, far.is_examined, far.tone), (Outcome::Undecided, false, "tone-unknown"));
+}
+
+#[test]
+fn a_label_says_only_what_happens_in_its_runs() {
+    let document = json!({"protocol": "raft", "nodes": 3, "duration": 1500, "network": {"delay": 10},
+        "clients": [{"start": 500, "limit": 1, "target": "S1", "retry": 600}], "faults": [{"crash": "S1", "from": 505, "until": 900}],
+        "by_hand": [{"timeout": "S1", "timer": "Election", "at": 20}]});
+    let found = ranges(document, Parameter::End(0), 520_000..=1_000_000, 400);
+    assert_eq!(
+        Vec::from_iter(found.iter().map(|range| range.label.en.as_str())),
+        ["a write arrives but times out"]
+    );
+}
+
+#[test]
+fn a_warning_of_a_fork_names_the_node_that_would_have_to_lie() {
+    let document = json!({"protocol": "tendermint", "weights": [20, 31, 17, 13], "names": ["Liar", "Big", "Mid", "Low"],
+        "liars": [{"twin": "Liar"}], "duration": 600});
+    let found = ranges(document, Parameter::Weight(NodeId(0)), 1..=6, 400);
+    assert_eq!(
+        Vec::from_iter(found.iter().map(|range| range.label.en.as_str())),
+        ["Big could fork the log if it lied"]
+    );
+}
+
+#[test]
+fn an_outage_is_narrated_with_its_cause_and_its_end() {
+    let told = narration(
+        json!({"protocol": "raft", "weights": [3, 1, 1], "faults": [{"crash": "S1", "from": 800, "until": 2200}]}),
+    );
+    let start = "S1 crashes. Writes are unavailable, because there is no quorum (votes reachable: 2, needed: 3). The outage lasts 1400 ms.";
+    assert!(told.contains(start) && told.contains("Writes are available again, after 1400 ms."), "{told}");
+}
+
+#[test]
+fn a_stuck_ending_is_narrated_with_the_faults_that_cause_it() {
+    let told = narration(
+        json!({"protocol": "pbft", "nodes": 4, "faults": [{"crash": "S3", "from": 600}, {"crash": "S4", "from": 900}]}),
+    );
+    assert!(
+        told.contains("S4 crashes. Writes are unavailable, because there is no quorum")
+            && told.contains("The cluster is stuck"),
+        "{told}"
+    );
+    let told = narration(kafka(
+        json!([{"partition": [["S4"]], "from": 500}, {"partition": [["S2"]], "from": 600}]),
+        1,
+    ));
+    assert!(told.contains("is not answered: the network is split, and S2 cannot reach"), "{told}");
+}
+
+#[test]
+fn the_fallback_to_asynchronous_replication_is_narrated_and_no_belief_is_a_fact() {
+    let told = narration(mysql(json!({"partition": [["S2"]], "from": 500})));
+    assert!(told.contains("has waited too long for its replicas"), "{told}");
+    let told = narration(mysql(json!({"cut": {"from": ["S2"]}, "from": 500})));
+    assert!(
+        told.contains("No replica has confirmed it.") && !told.contains("No other node has it"),
+        "{told}"
+    );
+}
+
+#[test]
+fn a_lock_is_released_before_the_next_client_is_said_to_hold_it() {
+    let client = |node: &str, start: u32| json!({"target": node, "limit": 1, "start": start, "retry": 2000});
+    for protocol in ["majority-lock", "lock-service"] {
+        for weights in [json!([1, 1, 1, 0, 0, 0]), json!([1, 1, 1, 1, 1, 1])] {
+            let told = narration(
+                json!({"protocol": protocol, "weights": weights, "clients": [client("S4", 400), client("S5", 420)]}),
+            );
+            let holds: Vec<&str> = told.split("holds the lock").collect();
+            assert!(holds.len() == 3 && holds[1].contains("releases the lock"), "{told}");
+        }
+    }
+}
