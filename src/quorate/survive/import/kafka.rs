@@ -6,17 +6,6 @@ use crate::scenario::{Refusal, Words, words};
 use crate::survive::{Cluster, Member, System};
 use std::collections::BTreeMap;
 
-/// The options that are assumed if a file lacks them, with their values.
-const DEFAULTS: [(&str, &str); 2] = [("acks", "all"), ("min.insync.replicas", "1")];
-
-/// The note that an import makes if it has to assume the value of an option; `None` if it never does.
-#[doc(hidden)]
-#[must_use]
-pub fn assumption_about(option: &str) -> Option<Words> {
-    let (name, value) = DEFAULTS.into_iter().find(|(name, _)| *name == option)?;
-    Some(words!("No `{name}` was read, so it is taken to be {value}.", name, value))
-}
-
 /// Settings that could change the answer, also those that are used if they stand as `name=value`.
 const UNUSED: [&str; 7] = [
     "min.insync.replicas",
@@ -126,8 +115,9 @@ pub(super) fn read(text: &str, notes: &mut Vec<Words>) -> Result<Cluster, Refusa
     if weakest.isr.len() < weakest.replicas.len() {
         settings.notes.push(words!("Replicas outside the ISR are taken to be down."));
     }
-    let unread = DEFAULTS.iter().filter(|(name, _)| !settings.options.contains_key(*name));
-    settings.notes.extend(unread.filter_map(|(name, _)| assumption_about(name)));
+    let unread =
+        ["acks", "min.insync.replicas"].into_iter().filter(|name| !settings.options.contains_key(*name));
+    settings.notes.extend(unread.filter_map(super::assumption_about));
     let mut ids = weakest.replicas.clone();
     ids.sort_by_key(|id| *id != leader);
     // Some installers make a broker's id from its address.

@@ -40,8 +40,6 @@ mod source;
 mod tests;
 mod zookeeper;
 
-pub use kafka::assumption_about;
-
 use super::Cluster;
 use crate::scenario::{Fenced, Found, Refusal, Words, words};
 use serde::de::IgnoredAny;
@@ -60,6 +58,21 @@ pub struct Imported {
     pub cluster: Cluster,
     /// What was assumed or left out, one sentence each. They belong beside the answer.
     pub notes: Vec<Words>,
+}
+
+/// The note that an import makes if it has to assume the value of an option; `None` if it never does.
+#[doc(hidden)]
+#[must_use]
+pub fn assumption_about(name: &str) -> Option<Words> {
+    let assumed = |value: &str| words!("No `{name}` was read, so it is taken to be {value}.", name, value);
+    match name {
+        "acks" => Some(assumed("all")),
+        "min.insync.replicas" => Some(assumed("1")),
+        "min-replicas-to-write" => Some(words!(
+            "No `min-replicas-to-write` was read, so it is taken to be 0; it would stand in `redis.conf`."
+        )),
+        _ => None,
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]

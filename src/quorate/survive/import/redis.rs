@@ -135,10 +135,7 @@ pub(super) fn read(text: &str, notes: &mut Vec<Words>) -> Result<Cluster, Refusa
         ));
     }
     if !settings.options.contains_key("min-replicas-to-write") {
-        settings.notes.push(words!(
-            "No `min-replicas-to-write` was read, so it is taken to be 0; it would stand in \
-                 `redis.conf`."
-        ));
+        settings.notes.extend(super::assumption_about("min-replicas-to-write"));
     }
     let quorum = settings.options.get("quorum").and_then(serde_json::Value::as_u64).unwrap_or(0);
     let cluster = seen.cluster(quorum.min(15) as usize, settings.notes);
