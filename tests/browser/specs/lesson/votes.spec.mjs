@@ -21,7 +21,7 @@ test("a majority follows the weights, and a lowered mark leads to a run that bre
 
   await mark(page).press("ArrowLeft");
   await expect(outlook(page)).toHaveText("Two quorums can miss each other.");
-  await expect(sentence(page)).toHaveText(/^S1 is a quorum alone, and so are /);
+  await expect(sentence(page)).toHaveText(/^Before: quorums overlap\. Now: two quorums can be disjoint/);
   await page.getByRole("button", { name: "Show it break" }).click();
   await expect(page.getByRole("banner")).toContainText(/Found by search: “.+” is violated/);
 });
@@ -88,5 +88,5 @@ test("a finger drags the mark", async ({ visitor }) => {
   for (const way of [25, 50, 75]) await touch("touchMove", x - way);
   await touch("touchEnd");
   await expect(mark(page)).toHaveAttribute("aria-valuetext", "2 of 5");
-  await expect(sentence(page)).toContainText("“Election Safety” breaks");
+  await expect(sentence(page)).toContainText("Now: 3 acknowledged writes are lost");
 });
