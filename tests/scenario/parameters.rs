@@ -141,7 +141,7 @@ fn the_playhead_of_the_workbench_stays() {
     set(&mut session, Parameter::Start(1), 314_000);
     assert_eq!(session.frame().at, Time::ms(900));
     let reply = session.reply(Side::First, Lang::En);
-    let expected = "Before: no write times out after it arrives. Now: “c” arrives but times out, so the client cannot know its outcome.";
+    let expected = "Before: no write times out after it arrives. Now: “c” arrives but times out.";
     assert_eq!(reply.as_deref(), Some(expected));
 }
 

@@ -255,10 +255,17 @@ fn whatever_is_done_nothing_breaks() {
     }
 }
 
+/// A session that has no time to finish a run. Many random scenarios are stuck, and showing that takes long.
+fn hurried(scenario: Scenario) -> Session {
+    static NOW: std::sync::atomic::AtomicU32 = std::sync::atomic::AtomicU32::new(0);
+    let clock = || f64::from(NOW.fetch_add(100, std::sync::atomic::Ordering::Relaxed));
+    quorate::session::Starting::new(scenario, None, clock).finish()
+}
+
 #[test]
 fn what_a_session_makes_can_be_shared() {
     for seed in 0..150 {
-        let mut session = Session::new(brief(seed), None);
+        let mut session = hurried(brief(seed));
         let mut dice = Dice::new(seed);
         for step in 0..15 {
             let edit = edit(&mut dice, session.scenario(), &brief(seed * 100 + step));
@@ -278,7 +285,9 @@ fn what_a_document_may_say_is_left_alone() {
     for seed in 0..300 {
         let Scenario { network, disk, clients, faults, interventions, weights, entry, duration, .. } =
             any_scenario::scenario(seed);
-        let mut session = Session::new(Scenario::plain(entry, weights.len()), None);
+        // With manual timers, a run is not continued to see whether it is stuck, which takes long with these delays.
+        let mut session =
+            Session::new(Scenario { timers_by_hand: true, ..Scenario::plain(entry, weights.len()) }, None);
         let edits = [
             Edit::Network(network.clone()),
             Edit::Disk(disk.clone()),

@@ -2,7 +2,7 @@
 
 use quorate::ask::{self, Run};
 use quorate::model::{Lang, NodeId, Time};
-use quorate::scenario::{Parameter, Scenario, find, from_json};
+use quorate::scenario::{Parameter, Scenario, find, from_json, to_json};
 use quorate::sweep::{Outcome, OutcomeRange, RangeSearch};
 use quorate::tell::Tale;
 use quorate::verdict::{RequestOutcome, RunSummary};
@@ -101,6 +101,53 @@ fn a_write_that_the_last_primary_has_is_not_lost() {
     );
     assert_eq!((summary.lost_values(), summary.detects_loss), (vec![], true));
     assert_ne!(summary.verdict.outcome(), Outcome::Lost);
+}
+
+#[test]
+fn a_restart_of_the_last_leader_undoes_no_loss() {
+    for (id, leader, at) in [
+        ("postgresql-patroni/alone", "S2", 2980),
+        ("primary-backup/last-write", "S3", 1180),
+        ("raft/votes-without-log", "S5", 980),
+    ] {
+        let mut document: Value =
+            serde_json::from_str(&to_json(&find(id).expect("a scenario").unsaid())).expect("JSON");
+        let faults = document["faults"].as_array_mut().expect("faults");
+        let crash = faults.iter_mut().find(|fault| fault["crash"] == "S1").expect("a crash");
+        crash.as_object_mut().expect("a fault").remove("until");
+        let lost = summary(document.clone()).lost_values();
+        document["faults"]
+            .as_array_mut()
+            .expect("faults")
+            .push(json!({"crash": leader, "from": at, "until": at + 10}));
+        assert!(!lost.is_empty() && summary(document).lost_values() == lost, "{id}");
+    }
+}
+
+#[test]
+fn packet_loss_cuts_no_link_that_behaves_like_tcp() {
+    let mut document = kafka(json!([{"loss": 1, "from": 500}]), 1);
+    document["clients"] = json!([]);
+    assert!(outages(&summary(document.clone())).iter().all(|outage| outage.2 != "controller-unreachable"));
+    assert!(narration(document).contains("TCP sends them again"));
+}
+
+#[test]
+fn a_large_cluster_that_replaces_its_leader_is_decided() {
+    let document =
+        json!({"protocol": "pbft", "nodes": 40, "duration": 1200, "faults": crashes(&["S1"], 500)});
+    assert_eq!(summary(document).verdict.outcome(), Outcome::Fine);
+}
+
+#[test]
+fn an_ending_says_that_a_loss_cannot_be_noticed() {
+    let faults =
+        ["S1", "S2", "S3"].map(|node| json!({"crash": node, "from": 800, "until": 1000, "amnesia": true}));
+    let told = narration(json!({"protocol": "abd", "nodes": 3, "clients": [{"limit": 2}], "faults": faults}));
+    assert!(
+        told.contains("with an empty disk") && told.contains("is not checked for this protocol"),
+        "{told}"
+    );
 }
 
 #[test]

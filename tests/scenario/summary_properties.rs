@@ -109,7 +109,14 @@ fn outages_agree_with_the_history(inputs: u64) {
                     && from <= outage.until + run.plan().round_trip()
                     && is_of_shard(write, outage.shard, &*run)
             };
+            // A held lock is no outage. One client can wait for it too, since the nodes that it has tried before still compete.
+            let holds = |holder: &quorate::verdict::Tenure| {
+                holder.from.0 <= until
+                    && holder.until.is_none_or(|(end, _)| end >= from)
+                    && holder.node != write.operation.node
+            };
             !summary.outages.iter().any(overlaps)
+                && !summary.lock_holders.iter().any(holds)
                 && !run.plan().faults.iter().any(|fault| is_on_path(fault, write, &*run))
         });
         counts.set(seen);

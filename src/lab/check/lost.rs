@@ -2,21 +2,13 @@
 
 use super::linear::events;
 use super::linear::moments::Event;
-use crate::model::{ClientId, Inspection, Key, NodeId, Op, Outcome, Time, Value};
-use crate::sim::{Cluster, Operation};
+use crate::model::{ClientId, Key, Op, Outcome, Time, Value};
+use crate::sim::Operation;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The id of the property that no acknowledged write is lost when a replica is promoted.
 #[doc(hidden)]
 pub const WRITES_KEPT: &str = "writes-kept";
-
-/// The honest node that leads in the latest epoch at the end of a run. An acknowledged write that it lacks is lost.
-#[doc(hidden)]
-#[must_use]
-pub fn last_leader(run: &dyn Cluster) -> Option<Inspection<'_>> {
-    let honest = NodeId::all(run.rule().nodes()).filter(|node| !run.rule().liars().contains(*node));
-    honest.filter_map(|node| run.inspect_last(node)).filter(|seen| seen.leads).max_by_key(|seen| seen.epoch)
-}
 
 /// Sets of values that share their parts. A set is known by its index; 0 is the empty set, and each other one is
 /// the union of two earlier sets and perhaps one more value.

@@ -73,7 +73,7 @@ pub use leases::{LEASE_EXCLUSION, LeaseExclusion, NO_LATE_WRITES, NoLateWrites};
 pub use lock_for_each::LockForEach;
 pub use lock_granted::LockGranted;
 pub use log_matching::{LOG_MATCHING, LogMatching};
-pub use lost::{WRITES_KEPT, last_leader, lost};
+pub use lost::{WRITES_KEPT, lost};
 pub use monitor::{LINEARIZABLE, Monitor};
 pub use mutual_exclusion::{MUTUAL_EXCLUSION, MutualExclusion};
 pub use no_fork::NoFork;

@@ -20,8 +20,9 @@ use crate::model::{
 };
 use crate::sim::{Asks, ClientPlan, Cluster, Continuation, Kind, Operation, Recorder};
 
-/// The most steps of an experiment, unless the run itself has more events. It takes place in one piece, also in the page.
-const STEPS_MAX: u32 = 200_000;
+/// The most steps of an experiment for each node, counting from 5 to 25 nodes, unless the run itself has more events. It takes place in one
+/// piece, also in the page.
+const STEPS_PER_NODE: u32 = 40_000;
 /// The deadline for a protocol that declares none, such as a script.
 const DEADLINE_DEFAULT: Span = Span::ms(3_000);
 /// The first value that the experiment writes. No client gets that far.
@@ -159,6 +160,9 @@ impl<'a> Experiment<'a> {
         let deadline = Span(
             own.0 + plan.asking(false).0 + ClientPlan::default().retry.0 * run.rule().nodes().min(8) as u64,
         );
+        // A deadline out of all proportion to the run is not worth the full effort.
+        let share = if deadline.0 / 1_000 > run.end().0 { 20 } else { 1 };
+        let steps = STEPS_PER_NODE * run.rule().nodes().clamp(5, 25) as u32 / share;
         let cut_off = NodeId::all(run.rule().nodes()).filter(|node| {
             let is_home = |client: &ClientPlan| client.stands() == Some(*node);
             let is_asked = |one: &Operation| one.node == *node && one.returned.is_none();
@@ -171,7 +175,7 @@ impl<'a> Experiment<'a> {
             recorder,
             now: run.end(),
             deadline,
-            steps_left: STEPS_MAX.max(run.trace().events()),
+            steps_left: steps.max(run.trace().events()),
             takes_writes,
             cut_off: cut_off.collect(),
         })
@@ -188,6 +192,13 @@ impl<'a> Experiment<'a> {
                 0 => return,
                 cost => self.steps_left = self.steps_left.saturating_sub(cost),
             }
+        }
+    }
+
+    /// Continues until a time, or until only a `reserve` of steps is left.
+    fn wait_for(&mut self, time: Time, reserve: u32) {
+        while self.now < time && self.steps_left > reserve {
+            self.advance(time.min(self.now + Span::ms(10).max(Span((time - self.now).0 / 256))));
         }
     }
 
@@ -250,7 +261,8 @@ impl<'a> Experiment<'a> {
     }
 
     fn serves_from(&mut self, settled: Time) -> bool {
-        self.advance(settled);
+        // In a large cluster, this wait could use up all steps.
+        self.wait_for(settled, self.steps_left / 2);
         if !self.reach_goals() {
             return false;
         }

@@ -7,16 +7,25 @@ use crate::verdict::RunResult;
 /// The most nodes or values that a clause lists.
 const LISTED_MAX: usize = 5;
 
+/// The names of a run before a change and after it.
+pub const BEFORE_AND_NOW: [Text; 2] = [text!("Before"), text!("Now")];
+
 /// Describes a difference between a run before a change and after it.
 #[must_use]
 pub fn describe(difference: &Difference, lang: Lang) -> String {
-    describe_as(difference, [text!("Before"), text!("Now")].map(|name| name.get(lang)), lang)
+    describe_as(difference, BEFORE_AND_NOW.map(|name| name.get(lang)), lang)
 }
 
 /// Describes a difference, with these names for the original and the edited run.
 #[must_use]
 pub fn describe_as(difference: &Difference, [first, second]: [&str; 2], lang: Lang) -> String {
-    let (original, edited) = (difference.original.clause(lang), difference.edited.clause(lang));
+    let original = match (&difference.original, &difference.edited) {
+        (Fact::Outage(Some((length, cause))), Fact::Outage(Some((_, same)))) if cause == same => {
+            said!(lang, "the longest outage lasts {ms} ms", ms = ms(*length))
+        }
+        (original, _) => original.clause(lang),
+    };
+    let edited = difference.edited.clause(lang);
     said!(lang, "{first}: {original}. {second}: {edited}.", first, original, second, edited)
 }
 
@@ -32,7 +41,9 @@ pub fn cause(cause: OutageCause, lang: Lang) -> String {
         OutageCause::NoLeader => said!(lang, "there is no working leader"),
         OutageCause::Electing => said!(lang, "a leader is being elected"),
         OutageCause::CompetingProposers => said!(lang, "proposers keep preempting each other"),
-        OutageCause::BlockedOnCoordinator(node) => said!(lang, "the coordinator {node} is unreachable", node),
+        OutageCause::BlockedOnCoordinator(node) => {
+            said!(lang, "transactions need {node}, which is unreachable", node)
+        }
         OutageCause::WaitingForReplica(nodes) if nodes.is_empty() => {
             said!(lang, "more replicas must confirm a write than exist")
         }
@@ -104,8 +115,8 @@ impl Fact {
             Self::Unconfirmed(writes) => {
                 let texts = [
                     text!("no write times out after it arrives"),
-                    text!("{request} arrives but times out, so the client cannot know its outcome"),
-                    text!("{count} writes arrive but time out, so clients cannot know their outcomes"),
+                    text!("{request} arrives but times out"),
+                    text!("{count} writes arrive but time out"),
                 ];
                 counted(*writes, texts, lang)
             }
@@ -137,6 +148,7 @@ impl Fact {
             }
             Self::Point(point, true) => said!(lang, "“{point}” occurs", point = point.name),
             Self::Point(point, false) => said!(lang, "“{point}” does not occur", point = point.name),
+            Self::EndsInOutage(false) => said!(lang, "writes are available at the end"),
             Self::Outage(None) => said!(lang, "there is no outage"),
             Self::Outage(Some((length, why))) => {
                 said!(
@@ -149,6 +161,7 @@ impl Fact {
             Self::Violation(Some(_))
             | Self::Stuck(true)
             | Self::Undecided(true)
+            | Self::EndsInOutage(true)
             | Self::LoneForker(Some(_))
             | Self::Result(Some(_))
             | Self::CrashesTolerated(_)
@@ -174,6 +187,7 @@ impl Fact {
             Self::Unconfirmed(_) => said!(lang, "a write arrives but times out"),
             Self::Refused(_) => said!(lang, "a request is refused"),
             Self::TimedOut(_) => said!(lang, "a request times out"),
+            Self::EndsInOutage(true) => said!(lang, "an outage lasts to the end"),
             Self::Outage(_) => said!(lang, "there is an outage"),
             Self::Result(Some(RunResult::Chosen(value))) => said!(lang, "“{value}” is chosen", value),
             Self::Result(Some(RunResult::Committed)) => said!(lang, "transactions commit"),
@@ -200,6 +214,7 @@ impl Fact {
             Self::Violation(None)
             | Self::Stuck(false)
             | Self::Undecided(false)
+            | Self::EndsInOutage(false)
             | Self::LoneForker(None)
             | Self::Result(None | Some(RunResult::Holders(_) | RunResult::Mean(..)))
             | Self::Point(_, false) => self.clause(lang),

@@ -29,7 +29,9 @@ pub enum Fact {
     LoneForker(Option<NodeId>),
     /// The reads that return an outdated value.
     Stale(Requests),
-    /// The writes that reach a node and time out, so that their clients cannot know the outcome.
+    /// Whether an outage lasts to the end of the run.
+    EndsInOutage(bool),
+    /// The writes that reach a node and time out, which leaves their clients in doubt until a reply comes.
     Unconfirmed(Requests),
     /// What the protocol has decided.
     Result(Option<RunResult>),
@@ -88,6 +90,7 @@ pub fn facts(run: &RunSummary, since: Time) -> Vec<(Fact, Option<Time>)> {
     ];
     facts.extend(run.points.iter().map(|(point, at)| (Fact::Point(point, at.is_some()), *at)));
     facts.extend([
+        (Fact::EndsInOutage(run.ends_in_outage()), run.ends_in_outage().then_some(run.end)),
         some(Fact::Refused, &|one| one.ended().filter(|_| one.outcome == RequestOutcome::Refused)),
         some(Fact::TimedOut, &timed_out),
         (
@@ -127,18 +130,19 @@ impl Fact {
             Self::DisjointQuorums(harm) => (4, Some(harm.is_some().into())),
             Self::LoneForker(node) => (5, Some(node.is_some().into())),
             Self::Stale(reads) => (6, count(reads)),
-            Self::Result(Some(RunResult::Holders(_))) | Self::Leaders(_) => (16, None),
+            Self::Result(Some(RunResult::Holders(_))) | Self::Leaders(_) => (17, None),
             Self::Result(_) => (7, None),
             Self::Point(..) => (8, None),
-            Self::Unconfirmed(writes) => (9, count(writes)),
-            Self::Refused(requests) => (10, count(requests)),
-            Self::TimedOut(requests) => (11, count(requests)),
-            Self::Outage(outage) => (12, Some(outage.map_or(0, |(length, _)| length.0 as i64))),
-            Self::CrashesTolerated(count) => (13, Some(-i64::from(*count))),
-            Self::SmallestQuorum(count) => (14, Some((*count).into())),
-            Self::ByzantineWeightTolerated(_) => (15, None),
-            Self::FirstTry(count) => (17, Some(-(*count as i64))),
-            Self::Latency(latency) => (18, Some(latency.0 as i64)),
+            Self::EndsInOutage(is_out) => (9, Some((*is_out).into())),
+            Self::Unconfirmed(writes) => (10, count(writes)),
+            Self::Refused(requests) => (11, count(requests)),
+            Self::TimedOut(requests) => (12, count(requests)),
+            Self::Outage(outage) => (13, Some(outage.map_or(0, |(length, _)| length.0 as i64))),
+            Self::CrashesTolerated(count) => (14, Some(-i64::from(*count))),
+            Self::SmallestQuorum(count) => (15, Some((*count).into())),
+            Self::ByzantineWeightTolerated(_) => (16, None),
+            Self::FirstTry(count) => (18, Some(-(*count as i64))),
+            Self::Latency(latency) => (19, Some(latency.0 as i64)),
         }
     }
 
@@ -180,6 +184,7 @@ impl Fact {
             Self::Violation(_)
             | Self::Stuck(_)
             | Self::Undecided(_)
+            | Self::EndsInOutage(_)
             | Self::DisjointQuorums(_)
             | Self::LoneForker(_)
             | Self::Result(_)

@@ -9,6 +9,6 @@ mod describe;
 mod diff;
 mod facts;
 
-pub use describe::{cause, describe, describe_as, values};
+pub use describe::{BEFORE_AND_NOW, cause, describe, describe_as, values};
 pub use diff::{Difference, Effect, diff};
 pub use facts::{Fact, Requests, configuration_facts, facts};

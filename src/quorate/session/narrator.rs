@@ -84,8 +84,11 @@ impl Narrator {
 
     /// Updates the present stop after somebody went to another moment.
     pub(super) fn land(&mut self, lab: &mut Lab) {
-        let event = lab.run.moment().1;
-        self.place = self.tale.at(event).unwrap_or(0);
+        let ((now, event), stops) = (lab.run.moment(), self.tale.stops());
+        // The end of a quiet run shares its event with the last stop.
+        let end =
+            stops.iter().position(|stop| stop.said == Said::End && stop.at <= now && stop.event <= event);
+        self.place = end.or(self.tale.at(event)).unwrap_or(0);
         self.left_ms = 0.0;
         self.won = self.stop().filter(|stop| stop.event == event).and_then(|_| lab.won(event));
     }

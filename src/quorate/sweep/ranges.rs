@@ -3,7 +3,7 @@
 //! A crash has another effect at 300 ms than at 310 ms, and an even sweep steps over such windows. However, moving a fault
 //! mostly matters when it passes an event. So the search tries the times just before and after every request, reply, commit
 //! and replication at the affected nodes, nearest to the present value first. Values beyond the last that it has tries for
-//! are not examined. Tries that are left go to routine events, and up to half of all tries to the widest gaps. Wherever two neighbours differ, the
+//! are not examined. Tries that are left go to routine events, and then to the widest gaps; only up to half of all tries, unless a run is unsafe. Wherever two neighbours differ, the
 //! border between them is bisected down to the microsecond.
 
 use crate::explain::{Fact, configuration_facts, facts};
@@ -16,8 +16,11 @@ use std::ops::RangeInclusive;
 
 /// The work between two returns of [`RangeSearch::advance`], in the unit of [`Cluster::advance`].
 const SLICE: u32 = 32;
-/// The width down to which gaps between tried times are halved, in µs.
+/// Gaps between tried times are divided at multiples of this, in µs.
 const RESOLUTION: u64 = 1_000;
+
+/// Borders get as many tries as the search itself, and these besides.
+const BORDER_TRIES: usize = 200;
 
 /// Neighbouring values whose runs have the same kind of outcome.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -177,37 +180,46 @@ impl RangeSearch {
                 return Some(value);
             }
         }
-        let groups = self.groups();
+        // Borders that are not located stay unexamined.
+        let groups = if self.samples.len() < self.tries.saturating_mul(2).saturating_add(BORDER_TRIES) {
+            self.groups()
+        } else {
+            Vec::new()
+        };
         let mut borders = groups.windows(2).map(|pair| (*pair[0].0.end(), *pair[1].0.start()));
         let (low, high) = borders.find(|(low, high)| high - low > 1)?;
         let events: Vec<u64> = self.events.range(low + 1..high).copied().collect();
         Some(events.get(events.len() / 2).copied().unwrap_or(low.midpoint(high)))
     }
 
-    /// The middle of the widest gap between two safe runs, if there is reason to expect an unsafe one.
+    /// A whole millisecond in the widest gap between two safe runs, if there is reason to expect an unsafe one. Gaps between
+    /// fine runs come first.
     fn widest_gap(&self) -> Option<u64> {
         let is_unsafe = |(outcome, _): &Sample| *outcome <= Outcome::Unsafe;
-        if self.samples.len() >= self.tries / 2 || self.is_guaranteed && !self.samples.values().any(is_unsafe)
+        if !self.samples.values().any(is_unsafe)
+            && (self.is_guaranteed || self.samples.len() >= self.tries / 2)
         {
             return None;
         }
         let pairs = self.samples.iter().zip(self.samples.iter().skip(1));
         let gaps = pairs.filter(|((_, one), (_, other))| !is_unsafe(one) && !is_unsafe(other));
-        let (width, low) = gaps.map(|((low, _), (high, _))| (high - low, *low)).max()?;
-        (width > RESOLUTION).then_some(low + width / 2)
+        let gaps = gaps.filter_map(|((low, one), (high, other))| {
+            let middle = (low.midpoint(*high) + RESOLUTION / 2) / RESOLUTION * RESOLUTION;
+            let is_fine = one.0 == Outcome::Fine || other.0 == Outcome::Fine;
+            (*low < middle && middle < *high).then_some((is_fine, high - low, middle))
+        });
+        Some(gaps.max()?.2)
     }
 
     /// Joins neighbouring samples with the same outcome and label. The label is the fact that has decided a failure, or else the
-    /// most important one that not all runs share. An outage that they all have is only mentioned in the description.
+    /// most important one that not all runs share.
     fn groups(&self) -> Vec<(RangeInclusive<u64>, Outcome, Option<&Fact>)> {
         let fine = self.samples.values().filter(|(outcome, _)| *outcome == Outcome::Fine);
         let shared = shared(fine);
         let mut groups: Vec<(RangeInclusive<u64>, Outcome, Option<&Fact>)> = Vec::new();
         for (value, (outcome, kinds)) in &self.samples {
-            let label = kinds
-                .iter()
-                .find(|kind| kind.is_alarming() || !shared.contains(kind))
-                .or(kinds.iter().find(|kind| !matches!(kind, Fact::Outage(_))));
+            let label =
+                kinds.iter().find(|kind| kind.is_alarming() || !shared.contains(kind)).or(kinds.first());
             match groups.last_mut().filter(|last| (last.1, last.2) == (*outcome, label)) {
                 Some((values, ..)) => *values = *values.start()..=*value,
                 None => groups.push((*value..=*value, *outcome, label)),
@@ -280,7 +292,10 @@ fn shared<'a>(mut samples: impl Iterator<Item = &'a Sample>) -> Vec<Fact> {
 fn tone(kind: &Fact) -> usize {
     if kind.is_alarming() {
         3
-    } else if matches!(kind, Fact::Undecided(_) | Fact::Stale(_) | Fact::Unconfirmed(_)) {
+    } else if matches!(
+        kind,
+        Fact::Undecided(_) | Fact::EndsInOutage(_) | Fact::Stale(_) | Fact::Unconfirmed(_)
+    ) {
         2
     } else {
         matches!(kind, Fact::Refused(_) | Fact::TimedOut(_) | Fact::Outage(_)).into()

@@ -4,9 +4,9 @@
 
 use super::{Said, Stop, TELLINGS};
 use crate::check::Service;
-use crate::explain::{self, Fact};
+use crate::explain;
 use crate::model::{Lang, Notice, Time, said};
-use crate::sim::{Cluster, Kind, Record, Sieve};
+use crate::sim::{Cluster, FaultKind, Kind, Record, Sieve};
 use crate::verdict::{Finding, Outage, OutagePhase, Request, RunSummary};
 use crate::view::{self, Caption, Mood, names};
 
@@ -19,8 +19,8 @@ const LOSSES_MAX: usize = 20;
 /// The most repetitions of a step that are counted.
 const REPEATS_MAX: usize = 100;
 
-/// Returns the stops for the consequences. `told` has the stops that the run has anyway.
-pub(super) fn stops(run: &dyn Cluster, told: &[Stop]) -> Vec<Stop> {
+/// Returns the stops for the consequences. `existing` has the stops that the run has anyway.
+pub(super) fn stops(run: &dyn Cluster, existing: &[Stop]) -> Vec<Stop> {
     let Some(summary) = RunSummary::finished(run) else { return Vec::new() };
     let mut events: Vec<u32> = Vec::new();
     for outage in outages(&summary) {
@@ -37,11 +37,11 @@ pub(super) fn stops(run: &dyn Cluster, told: &[Stop]) -> Vec<Stop> {
     );
     // Without the release, the next holder would seem to share the lock.
     let holders =
-        summary.lock_holders.iter().filter(|tenure| told.iter().any(|stop| stop.event == tenure.from.1));
+        summary.lock_holders.iter().filter(|tenure| existing.iter().any(|stop| stop.event == tenure.from.1));
     events.extend(holders.filter_map(|tenure| Some(tenure.until?.1)));
     let steps = run.violations().iter().map(|violation| violation.event);
     events.extend(
-        steps.filter(|event| main_record(*event, run).is_some_and(|(_, record)| is_told(record, run))),
+        steps.filter(|event| main_record(*event, run).is_some_and(|(_, record)| is_narrated(record, run))),
     );
     let stop = |event: u32| {
         main_record(event, run).map(|(index, record)| Stop {
@@ -65,8 +65,10 @@ fn outages(summary: &RunSummary) -> Vec<&Outage> {
 /// The phases of an outage in which a new kind of cause begins.
 fn phases(outage: &Outage) -> Vec<OutagePhase> {
     let mut phases = outage.phases.clone();
-    phases.dedup_by_key(|phase| phase.cause.without_elections().id());
+    let kind = |phase: &mut OutagePhase| phase.cause.without_elections().id();
+    phases.dedup_by_key(kind);
     phases.drain(phases.len().min(DETAILS_MAX - 1).min(phases.len() - 1)..phases.len() - 1);
+    phases.dedup_by_key(kind);
     phases
 }
 
@@ -81,7 +83,7 @@ fn acknowledgement(write: &Request, run: &dyn Cluster) -> Option<u32> {
     Some(trace.event_of(trace.last(0..trace.after(at), &Sieve::of(&[Kind::Return]), is_own)?))
 }
 
-fn is_told(record: &Record, run: &dyn Cluster) -> bool {
+fn is_narrated(record: &Record, run: &dyn Cluster) -> bool {
     view::has_sentence(record, run) && run.trace().notice(record, run.spec()) > Notice::Routine
 }
 
@@ -89,7 +91,7 @@ fn is_told(record: &Record, run: &dyn Cluster) -> bool {
 fn main_record(event: u32, run: &dyn Cluster) -> Option<(usize, &Record)> {
     let trace = run.trace();
     let records = (trace.records_until(event.checked_sub(1)?)..).zip(trace.event(event));
-    records.max_by_key(|(_, record)| is_told(record, run).then(|| trace.notice(record, run.spec())))
+    records.max_by_key(|(_, record)| is_narrated(record, run).then(|| trace.notice(record, run.spec())))
 }
 
 /// Adds the consequences of an event to the caption of the record at an index, if that is the event's main record.
@@ -130,7 +132,7 @@ pub(super) fn add_to(caption: &mut Caption, index: usize, run: &dyn Cluster, lan
             value
         ));
     }
-    if is_told(record, run) || text.is_empty() {
+    if is_narrated(record, run) || text.is_empty() {
         text.insert(0, std::mem::take(&mut caption.text));
         small.extend(repeats(index, record, run, lang));
     } else {
@@ -172,26 +174,41 @@ pub(super) fn add_ending(caption: &mut Caption, run: &dyn Cluster, lang: Lang) {
         1 => Some(said!(lang, "The acknowledged write {values} is lost.", values)),
         _ => Some(said!(lang, "{count} acknowledged writes are lost: {values}.", count, values)),
     });
-    let is_out = summary.outages.iter().any(|outage| outage.end_event.is_none());
-    let findings = &summary.verdict.findings;
+    let (findings, faults) = (&summary.verdict.findings, &run.plan().faults);
+    let violation = findings.iter().find(|finding| matches!(finding, Finding::Broken(..)));
+    let name = violation.and_then(|finding| finding.property()).map(|property| property.name);
+    sentences.extend(name.map(|name| said!(lang, "“{name}” has been violated.", name)));
+    if !summary.detects_loss
+        && faults.iter().any(|fault| matches!(fault.kind, FaultKind::Crash { amnesia: true, .. }))
+    {
+        sentences
+            .push(said!(lang, "Whether a write was lost with the disk is not checked for this protocol."));
+    }
+    let is_out = summary.ends_in_outage();
     sentences.extend(match summary.service {
-        _ if summary.is_stuck() => {
+        Service::Stuck
+            if !is_out && findings.contains(&Finding::NoService) && !summary.requests.is_empty() =>
+        {
+            Some(said!(lang, "The cluster is stuck: if the run continues, some requests do not succeed."))
+        }
+        Service::Stuck => {
             Some(said!(lang, "The cluster is stuck: it does not recover if the run continues."))
         }
+        _ if summary.is_stuck() => Some(said!(lang, "The cluster is stuck: it has missed a deadline.")),
         _ if findings.iter().any(|finding| matches!(finding, Finding::CutShort(_))) => {
             Some(said!(lang, "It has grown too large to reach its planned end."))
         }
         Service::Undecided => Some(said!(lang, "It is not known whether the cluster recovers.")),
-        Service::Serving if is_out => Some(said!(lang, "The cluster recovers if the run continues.")),
-        Service::Serving if summary.verdict.failure().is_none() => {
+        Service::Serving if is_out => {
+            Some(said!(lang, "The cluster is not stuck: if the run continues, a write succeeds again."))
+        }
+        Service::Serving if summary.verdict.failure().is_none() && !faults.is_empty() => {
             Some(said!(lang, "The cluster is not stuck."))
         }
-        Service::Serving | Service::Stuck | Service::Untested => None,
+        Service::Serving | Service::Untested => None,
     });
     caption.text = sentences.join(lang.marks().space);
     if summary.verdict.failure().is_some() {
         caption.mood = Mood::Broken;
     }
-    let violation = findings.iter().find(|finding| matches!(finding, Finding::Broken(..)));
-    caption.alert = violation.map(|finding| Fact::Violation(finding.property()).clause(lang));
 }

@@ -119,7 +119,7 @@ fn missing(run: &dyn Cluster, place: usize) -> Option<Text> {
 pub(super) fn below(place: usize, run: &dyn Cluster, lang: Lang) -> String {
     let is_late = run.trace().records().get(place).is_none_or(|record| record.kind == Kind::Boot);
     let Some(role) = is_late.then(|| missing(run, place)).flatten() else { return String::new() };
-    said!(lang, "Since the crash, nobody has been {role}.", role = names::within(role.get(lang)))
+    said!(lang, "No node has become {role} since the last one crashed.", role = names::within(role.get(lang)))
 }
 
 /// The caption of the record at a place in the trace.

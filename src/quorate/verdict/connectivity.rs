@@ -69,7 +69,8 @@ impl<'a> Connectivity<'a> {
         let is_up =
             |id: &NodeId| !self.nodes[id.index()].is_crashed && !faults.holds(&plan.faults, *id, false);
         let up: NodeSet = NodeId::all(self.nodes.len()).filter(is_up).collect();
-        let is_silent = faults.loss_ppm() + plan.network.loss_ppm >= 1_000_000;
+        // Links that behave like TCP send again what is lost.
+        let is_silent = !plan.network.fifo && faults.loss_ppm() + plan.network.loss_ppm >= 1_000_000;
         for (id, node) in NodeId::all(self.nodes.len()).zip(&mut self.nodes) {
             let is_linked = |other: &NodeId| {
                 *other == id || !is_silent && !faults.cuts(id, *other) && !faults.cuts(*other, id)

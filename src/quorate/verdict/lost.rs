@@ -6,7 +6,7 @@
 
 use super::tenures;
 use crate::model::{Arg, ArgKind, Cell, Index, Inspection, NodeId, Op, Outcome, RequestId, Value};
-use crate::sim::{Cluster, Continuation, Kind, Operation, Sieve};
+use crate::sim::{Cluster, Continuation, Detail, Kind, Operation, Record, Sieve};
 use std::collections::BTreeSet;
 
 /// Everything that some nodes hold.
@@ -85,14 +85,16 @@ fn abandoned(run: &dyn Cluster, end: &dyn Continuation) -> Option<Vec<u32>> {
         .filter(|leader| !run.rule().liars().contains(leader.node))
         .max_by_key(|leader| leader.epoch)?;
     let (trace, state) = (run.trace(), end.nodes().inspect(leader.node));
-    let since = trace.records_until(leader.from.1)..usize::MAX;
-    let has_restarted =
-        trace.first(since, &Sieve::of(&[Kind::Boot]).at(leader.node), &mut |_, _| true).is_some();
-    if has_restarted
-        || run.violations().is_empty()
-        || run.spec().byzantine.is_some()
-        || !state.group.is_empty()
-    {
+    let since = trace.records_until(leader.from.1)..trace.records().len();
+    // A restart keeps the log, unless the disk is lost. It may lose entries that were only in memory, so the violation must come first.
+    let last = |kind: Kind, is_wanted: &mut dyn FnMut(usize, &Record) -> bool| {
+        trace.last(since.clone(), &Sieve::of(&[kind]).at(leader.node), is_wanted)
+    };
+    let restart = last(Kind::Boot, &mut |_, _| true).map_or(u32::MAX, |index| trace.event_of(index));
+    let is_erased = restart < u32::MAX
+        && last(Kind::Crash, &mut |_, record| record.detail() == Detail::Crash { amnesia: true }).is_some();
+    let is_violated = run.violations().iter().any(|violation| violation.event < restart);
+    if is_erased || !is_violated || run.spec().byzantine.is_some() || !state.group.is_empty() {
         return None;
     }
     let log = state.log?;

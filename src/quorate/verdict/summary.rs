@@ -130,6 +130,12 @@ impl RunSummary {
         self.verdict.findings.iter().any(|finding| finding.outcome() == super::Outcome::Stuck)
     }
 
+    /// Whether an outage lasts to the end of the run.
+    #[must_use]
+    pub fn ends_in_outage(&self) -> bool {
+        self.outages.iter().any(|outage| outage.end_event.is_none())
+    }
+
     /// The longest outages, at most `count` of them, by their start.
     #[must_use]
     pub fn longest_outages(&self, count: usize) -> Vec<&Outage> {
@@ -172,10 +178,11 @@ fn result(
         return Some((RunResult::Holders(holders), last.from.0));
     }
     let reached = |point: Point| points.iter().find(|(word, _)| *word == point.word())?.1;
+    let last_reply = run.history().operations().iter().filter_map(|one| Some(one.returned?.0)).max();
     match (reached(Point::transaction_committed()), reached(Point::transaction_aborted())) {
         (Some(_), Some(at)) => Some((RunResult::CommittedAndAborted, at)),
-        (Some(at), None) => Some((RunResult::Committed, at)),
-        (None, Some(at)) => Some((RunResult::Aborted, at)),
+        (Some(at), None) => Some((RunResult::Committed, last_reply.unwrap_or(at))),
+        (None, Some(at)) => Some((RunResult::Aborted, last_reply.unwrap_or(at))),
         (None, None) => {
             let at = writes_end(run)?;
             let (_, command) = run.trace().of_kind(Kind::Decide).next()?.1.decides()?;

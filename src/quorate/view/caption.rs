@@ -339,6 +339,13 @@ pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
             said!(lang, "{me} loses power.", me)
         }
         Detail::Crash { .. } => said!(lang, "{me} crashes.", me),
+        Detail::Boot
+            if run.plan().faults.iter().any(|fault| {
+                fault.kind == FaultKind::Crash { node: me, amnesia: true } && fault.until == Some(record.at())
+            }) =>
+        {
+            said!(lang, "{me} starts again, with an empty disk.", me)
+        }
         Detail::Boot => said!(lang, "{me} starts again, with what is on its disk.", me),
         Detail::Pause => said!(lang, "{me} pauses: messages to it have to wait.", me),
         Detail::Resume => said!(lang, "{me} resumes, as if no time had passed.", me),
@@ -348,6 +355,13 @@ pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
             match (&fault.kind, run.plan().manner(fault) == Manner::Agent, opens) {
                 (FaultKind::Pause { node }, true, true) => {
                     said!(lang, "The agent of {node} pauses. The rest of it runs on.", node)
+                }
+                (FaultKind::Loss { ppm }, _, true) if run.plan().network.fifo => {
+                    said!(
+                        lang,
+                        "From now on, {percent} % of all packets get lost. TCP sends them again, so messages arrive late.",
+                        percent = f64::from(*ppm) / 1e4
+                    )
                 }
                 (FaultKind::Pause { node }, true, false) => said!(lang, "The agent of {node} resumes.", node),
                 (kind, ..) => weather(kind, opens, run.rule().nodes(), lang),
@@ -404,7 +418,7 @@ fn weather(kind: &FaultKind, opens: bool, nodes: usize, lang: Lang) -> String {
             if opens {
                 said!(lang, "The network splits: {sides}.", sides)
             } else {
-                said!(lang, "The split is over: {sides}.", sides)
+                said!(lang, "The split is over (it was {sides}).", sides)
             }
         }
         FaultKind::Cut { from, to } => {

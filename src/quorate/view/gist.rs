@@ -1,6 +1,6 @@
 //! Says in one sentence how a change has altered a run.
 
-use crate::explain::{describe, describe_as, diff};
+use crate::explain::{BEFORE_AND_NOW, describe_as, diff};
 use crate::model::{Lang, Text};
 use crate::sim::Cluster;
 use crate::verdict::RunSummary;
@@ -27,8 +27,7 @@ impl Gist {
     /// cluster is stuck, the result, failed requests, outages and leaders.
     #[must_use]
     pub fn since(&self, before: &Self, lang: Lang) -> String {
-        let differences = diff(&before.0, &self.0);
-        differences.first().map_or_else(|| SAME_OUTCOME.get(lang).to_owned(), |first| describe(first, lang))
+        self.told(before, BEFORE_AND_NOW.map(|name| name.get(lang)), lang)
     }
 
     /// The same, with other names for the two runs than *before* and *now*.

@@ -44,10 +44,15 @@ impl Property for AnsweredKept {
             };
             let holders: NodeSet = crate::model::NodeId::all(nodes.count()).filter(had).collect();
             return Some(Witness {
-                text: text!(
-                    "{node} leads without {value} at index {index}, although a client was told that it is \
-                     done. It is lost but for: {holders}."
-                ),
+                text: match holders.is_empty() {
+                    true => text!(
+                        "{node} leads without {value} at index {index}, although a client was told that it is done. No node has it."
+                    ),
+                    false => text!(
+                        "{node} leads without {value} at index {index}, although a client was told that it is \
+                         done. It is lost but for: {holders}."
+                    ),
+                },
                 args: vec![
                     ("node", Arg::from(step.node)),
                     ("value", Arg::from(value)),

@@ -15,7 +15,8 @@ pub(super) fn writes(run: &dyn Cluster) -> Vec<(Time, Span)> {
 
 /// Whether a finished run still takes writes in the end.
 pub(super) fn keeps_writing(run: &dyn Cluster) -> bool {
-    !writes(run).is_empty() && RunSummary::of(run).outages.iter().all(|outage| outage.end_event.is_some())
+    let summary = RunSummary::of(run);
+    !writes(run).is_empty() && !summary.is_stuck() && !summary.ends_in_outage()
 }
 
 /// The number of acknowledged writes that a finished run has lost.

@@ -5,10 +5,10 @@ use super::aside::{Aside, Slot, Table, logs_until};
 use super::quorums::{Quorum, Quorums};
 use super::wording::{Fill, Tag, Wording};
 use super::{Actor, Scene};
-use crate::check::last_leader;
 use crate::model::picture::Card;
 use crate::model::{Command, Index, Inspection, Manner, NodeId, NodeSet, said};
 use crate::sim::{Fault, FaultKind, Frame, Health, Kind, NodeFrame, Sieve};
+use crate::verdict::RunSummary;
 use crate::view::HUES;
 
 /// The number of the last acknowledgements that are looked at, and of those that are kept for each node.
@@ -217,11 +217,15 @@ fn suffers(words: &Wording, frame: &Frame, node: NodeId, manner: Manner) -> bool
 
 /// Fills the entries that were acknowledged, and makes those red that will be lost.
 fn mark_logs(words: &Wording, table: &mut Table, ledger: &Ledger) {
-    let (lang, last, mut has_doomed) = (words.lang, last_leader(words.run), false);
+    let (lang, summary, mut has_doomed) = (words.lang, RunSummary::finished(words.run), false);
     let Ledger { seen, ends, writes, .. } = ledger;
     // The last primary of the whole run may have a write after all.
-    let is_doomed =
-        |write: &Write| ledger.is_missed(write) && !last.as_ref().is_some_and(|last| has(last, write));
+    let is_lost = |write: &Write, summary: &RunSummary| {
+        summary.requests.iter().any(|one| one.is_lost && one.operation.command == write.command)
+    };
+    let is_doomed = |write: &Write| {
+        ledger.is_missed(write) && summary.as_deref().is_none_or(|summary| is_lost(write, summary))
+    };
     for row in &mut table.rows {
         let kept = (ends[row.node.index()].0 + 1).saturating_sub(table.first);
         row.slots.iter_mut().skip(kept as usize).for_each(|slot| *slot = Slot::Empty);
