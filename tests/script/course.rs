@@ -145,6 +145,7 @@ fn skeletons_run_without_a_defect_and_fail() {
 fn an_election_of_another_design_is_judged_alike() {
     let other = Scenario::of_script(include_str!("other-election.js")).expect("a scenario");
     assert_passes(&other);
+    assert_passes(&changed(&other, &[[r#""leader""#, r#""Leader""#]]));
     let forgetful = changed(&other, &[["node.disk.choices", "node.state.choices"]]);
     assert_eq!(failure(&forgetful, "forgetful").0.property.as_deref(), Some("election-safety"));
 }

@@ -6,7 +6,6 @@ use crate::model::{Manner, NodeId, NodeSet, Span, Time};
 use crate::scenario::{Census, FaultEntry, Kept, Scenario, What, words};
 use crate::search::Found;
 use crate::sim::{Cluster, Fault, FaultKind, Kind, Progress, Record};
-use crate::verdict::RunSummary;
 
 /// The work of a slice, in the unit of [`Cluster::advance`].
 pub(super) const SLICE: u32 = 1_024;
@@ -102,7 +101,10 @@ impl Trial {
 
     fn count_leaders(&self) -> Verdict {
         let run = &*self.run;
-        if RunSummary::observed(run).leaders.iter().filter(|leader| leader.until.is_none()).count() == 1 {
+        // A script may give its leader any role name, so this asks the nodes.
+        if self.scenario.nodes().filter_map(|node| run.inspect_last(node)).filter(|seen| seen.leads).count()
+            == 1
+        {
             return Verdict::Passed;
         }
         let why = account::joined(&[self.scenario.text.clone(), account::roles(run)]);

@@ -115,10 +115,11 @@ fn timers(names: &Vocabulary) -> &'static [TimerWord] {
 fn roles(names: &Vocabulary) -> &'static [RoleWord] {
     let mut roles = ROLES.to_vec();
     for name in &names.roles {
-        if name == "leader" {
+        if name.eq_ignore_ascii_case("leader") {
             // Only then is a time without a leader worth telling.
             roles[usize::from(LEADER)].rank = 3;
-        } else if ROLES.iter().all(|role| role.id != name) {
+        }
+        if ROLES.iter().all(|role| role.id != name) {
             let id = &*name.clone().leak();
             roles.push(RoleWord { id, name: Text::same(id), rank: 0 });
         }
