@@ -6,7 +6,7 @@ use super::pages::{Format, Run, Source, Text};
 use super::recognise::{Content, misplaced};
 use super::{BAD_INPUT, BROKEN, Failure, complain, input, skipped, source, unless_gone, violated};
 use crate::model::{Lang, said};
-use crate::scenario::{DOCUMENT_MAX, Kept, Scenario, find, gallery, replay_with};
+use crate::scenario::{DOCUMENT_MAX, Scenario, find, gallery, replay_with};
 use std::io::Write;
 use std::path::Path;
 
@@ -255,15 +255,15 @@ impl<W: Write> Verifier<'_, W> {
             is_beside = true;
         });
         self.tally.runs += 1;
-        self.tally.broken += usize::from(kept.iter().any(|kept| !kept.ok));
-        for (number, broken) in kept.iter().enumerate().filter(|(_, kept)| !kept.ok) {
+        self.tally.broken += usize::from(kept.iter().any(|(_, kept)| !kept.ok));
+        for (field, broken) in kept.iter().filter(|(_, kept)| !kept.ok) {
             self.code = self.code.max(BROKEN);
-            let name = name(Some(&field(scenario, number, broken)));
+            let name = name(Some(field.as_deref().unwrap_or_default()));
             let [text, reason] =
                 [&broken.text, &broken.reason].map(|words| names.apply(words.get(self.lang)));
             self.say(&said!(self.lang, "broken {name}: {text} — {reason}", name, text, reason))?;
         }
-        if kept.iter().all(|kept| kept.ok) {
+        if kept.iter().all(|(_, kept)| kept.ok) {
             let (name, count) = (name(None), kept.len());
             self.say(&said!(self.lang, "ok {name}: {count} claims", name, count))?;
         }
@@ -273,16 +273,6 @@ impl<W: Write> Verifier<'_, W> {
         }
         Ok(())
     }
-}
-
-/// The field of the document that a result is about: the claims come first, and results of a story name their
-/// field.
-fn field(scenario: &Scenario, number: usize, kept: &Kept) -> String {
-    if number < scenario.claims.len() {
-        return format!("claims[{number}]");
-    }
-    let named = kept.text.en.strip_prefix('`').and_then(|text| text.split_once('`'));
-    named.map_or_else(String::new, |(field, _)| field.to_owned())
 }
 
 /// Whether a page belongs to a site that MkDocs builds.

@@ -27,17 +27,17 @@ pub(super) const SLICE: u32 = 1_000;
 /// claim says so.
 #[must_use]
 pub fn replay(scenario: &Scenario) -> Vec<Kept> {
-    replay_with(scenario, &mut |_, _| {})
+    replay_with(scenario, &mut |_, _| {}).into_iter().map(|(_, kept)| kept).collect()
 }
 
 /// Receives a finished run, and those of its violations that no claim counts.
 type Observer<'a> = &'a mut dyn FnMut(&dyn Cluster, &[&Violation]);
 
-/// As [`replay`], and shows each run to an observer.
-pub(crate) fn replay_with(scenario: &Scenario, observe: Observer<'_>) -> Vec<Kept> {
+/// As [`replay`], and shows each run to an observer. A result comes with the field that it is about, if that is known.
+pub(crate) fn replay_with(scenario: &Scenario, observe: Observer<'_>) -> Vec<(Option<String>, Kept)> {
     let mut kept = replay_one(scenario, observe);
     let beside = scenario.swapped().map(|other| Scenario { story: Vec::new(), ..other });
-    kept.extend(beside.map_or_else(Vec::new, |other| replay_one(&other, observe)));
+    kept.extend(beside.iter().flat_map(|other| replay_one(other, observe)).map(|(_, kept)| (None, kept)));
     kept
 }
 
@@ -52,11 +52,14 @@ fn whole(scenario: &Scenario) -> (Box<dyn Cluster>, Progress) {
     }
 }
 
-fn replay_one(scenario: &Scenario, observe: Observer<'_>) -> Vec<Kept> {
+fn replay_one(scenario: &Scenario, observe: Observer<'_>) -> Vec<(Option<String>, Kept)> {
     let (run, progress) = whole(scenario);
     let census = Census::of(&scenario.claims, &*run);
-    let mut kept: Vec<Kept> = scenario.claims.iter().map(|claim| claim.check_by(&census, &*run)).collect();
-    kept.extend(check_story(scenario, &*run).into_iter().map(|checked| checked.kept));
+    let claims = scenario.claims.iter().map(|claim| claim.check_by(&census, &*run));
+    let mut kept: Vec<_> = (0..).map(|index| Some(format!("claims[{index}]"))).zip(claims).collect();
+    kept.extend(
+        check_story(scenario, &*run).into_iter().map(|checked| (checked.field(scenario), checked.kept)),
+    );
     let defect = crate::script::defect(&*run).map(|(_, defect)| defect.property);
     let mut unclaimed = Vec::new();
     for violation in run.violations() {
@@ -65,7 +68,8 @@ fn replay_one(scenario: &Scenario, observe: Observer<'_>) -> Vec<Kept> {
         }
         if defect == Some(violation.property) {
             let reason = Words::each(|lang| violation.witness.sentence(lang));
-            kept.push(Kept { ok: false, text: words!("`script`: It runs without an error."), reason });
+            let text = words!("`script`: It runs without an error.");
+            kept.push((Some("script".to_owned()), Kept { ok: false, text, reason }));
         } else {
             unclaimed.push(violation);
         }
@@ -73,11 +77,8 @@ fn replay_one(scenario: &Scenario, observe: Observer<'_>) -> Vec<Kept> {
     observe(&*run, &unclaimed);
     if progress == Progress::TooLong {
         let at = ms_text(Span(run.computed().0));
-        kept.push(Kept {
-            ok: false,
-            text: words!("The run comes to its end."),
-            reason: words!("it has more events than are kept, by {at} ms", at),
-        });
+        let reason = words!("it has more events than are kept, by {at} ms", at);
+        kept.push((None, Kept { ok: false, text: words!("The run comes to its end."), reason }));
     }
     kept
 }

@@ -240,6 +240,19 @@ fn judged(scenario: &Scenario) -> Option<Box<dyn Cluster>> {
 }
 
 impl Checked {
+    /// The path of the field that has the mistake; `None` if there is no mistake.
+    pub(super) fn field(&self, scenario: &Scenario) -> Option<String> {
+        let field = match self.trouble? {
+            Trouble::TooLong => "story",
+            Trouble::Nowhere => "next",
+            Trouble::Never | Trouble::Elsewhere if scenario.story[self.beat?].cue?.before => "before",
+            Trouble::Never | Trouble::Elsewhere => "when",
+            Trouble::Open | Trouble::Reached => "goal",
+            Trouble::Unsolved => "solution",
+        };
+        Some(self.beat.map_or_else(|| field.to_owned(), |beat| format!("story[{beat}].{field}")))
+    }
+
     /// The mistake in a sentence, if it makes the story false.
     fn untrue(self) -> Option<Words> {
         let Self { beat, trouble, kept: Kept { text, reason, .. } } = self;

@@ -142,12 +142,9 @@ impl Cluster {
         })
     }
 
-    /// Whether the text of a scenario is the answer of the row that it shows.
+    /// Whether a scenario is the run of a row, so that its text is the row's answer. The text of a lesson is its author's.
     pub(crate) fn is_answered_in(&self, run: &Scenario) -> bool {
-        let rows = self.survey().rows;
-        let answers =
-            rows.iter().filter(|row| self.shows(run, row)).filter_map(|row| self.answer(&row.steps));
-        answers.into_iter().any(|answer| run.text.en.starts_with(&answer.en))
+        run.story.is_empty() && self.shown(run, &self.survey().rows).is_some()
     }
 
     /// The cluster with the sites and latencies that one of its runs was given.
