@@ -63,8 +63,9 @@ impl Overrides {
 pub(crate) struct Line {
     #[serde(flatten)]
     pub sample: Sample,
+    /// `None` in a line of an earlier release.
     #[serde(flatten)]
-    availability: Availability,
+    availability: Option<Availability>,
     /// The nodes that are left behind.
     #[serde(default)]
     pub behind: Vec<String>,
@@ -81,7 +82,7 @@ impl Line {
         let behind = verdict.behind.iter().map(|node| node.to_string()).collect();
         Self {
             sample,
-            availability,
+            availability: Some(availability),
             behind,
             unchecked: Unchecked::all(&verdict.unchecked),
             of: sweep.points(),

@@ -7,8 +7,7 @@ use serde::{Deserialize, Serialize};
 const OUTAGES_MAX: usize = 20;
 
 /// How available a cluster was in a run.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[serde(default)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Availability {
     /// The longest outages, in the order of time.
     pub outages: Vec<OutageEntry>,

@@ -17,6 +17,8 @@
 crate::model::translations!(crate::sweep);
 
 mod axis;
+#[cfg_attr(not(test), deprecated = "use `sweep::Sweep`")]
+mod compat;
 mod figure;
 mod group;
 mod interval;
@@ -24,6 +26,9 @@ mod ranges;
 
 pub use crate::verdict::Outcome;
 pub use axis::{Axis, Drawn};
+#[doc(hidden)]
+#[allow(deprecated, reason = "they keep their paths")]
+pub use compat::{STRETCHES_MAX, Stretch, Stretching};
 pub use figure::Figure;
 pub use group::{Group, grouped};
 pub(crate) use group::{Groups, key};
