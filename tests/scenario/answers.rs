@@ -99,6 +99,8 @@ fn an_abort_that_a_crash_causes_is_not_stuck() {
     set(&mut session, Parameter::Start(0), 25_000);
     assert_eq!(headline(&session), "Before: transactions commit. Now: transactions abort.");
     assert_eq!(Outcome::of(session.run()), Outcome::Fine);
+    set(&mut session, Parameter::Start(0), 10_000);
+    assert_eq!(Outcome::of(session.run()), Outcome::Fine, "nor is a crash before the request");
 }
 
 #[test]

@@ -143,7 +143,8 @@ fn a_large_cluster_that_replaces_its_leader_is_decided() {
 fn an_ending_says_that_a_loss_cannot_be_noticed() {
     let faults =
         ["S1", "S2", "S3"].map(|node| json!({"crash": node, "from": 800, "until": 1000, "amnesia": true}));
-    let told = narration(json!({"protocol": "abd", "nodes": 3, "clients": [{"limit": 2}], "faults": faults}));
+    let told =
+        narration(json!({"protocol": "vote", "nodes": 3, "clients": [{"limit": 8}], "faults": faults}));
     assert!(
         told.contains("with an empty disk") && told.contains("is not checked for this protocol"),
         "{told}"
@@ -335,7 +336,10 @@ fn a_stuck_ending_is_narrated_with_the_faults_that_cause_it() {
         json!([{"partition": [["S4"]], "from": 500}, {"partition": [["S2"]], "from": 600}]),
         1,
     ));
-    assert!(told.contains("is not answered: the network is split, and S2 cannot reach"), "{told}");
+    assert!(
+        told.contains("is not answered: the network is split, and S2 cannot exchange messages"),
+        "{told}"
+    );
 }
 
 #[test]
@@ -361,4 +365,120 @@ fn a_lock_is_released_before_the_next_client_is_said_to_hold_it() {
             assert!(holds.len() == 3 && holds[1].contains("releases the lock"), "{told}");
         }
     }
+}
+
+#[test]
+fn erasing_every_disk_loses_writes_also_without_a_log() {
+    let faults =
+        ["S1", "S2", "S3"].map(|node| json!({"crash": node, "from": 800, "until": 1000, "amnesia": true}));
+    for protocol in ["abd", "caspaxos", "paxos", "two-phase-commit", "version-store"] {
+        let summary =
+            summary(json!({"protocol": protocol, "nodes": 3, "clients": [{"limit": 1}], "faults": faults}));
+        assert_eq!(
+            (summary.verdict.outcome(), summary.lost_values().len()),
+            (Outcome::Lost, 1),
+            "{protocol}"
+        );
+    }
+}
+
+#[test]
+fn a_range_that_only_loses_a_write_is_red() {
+    let document = json!({"protocol": "raft", "nodes": 1, "duration": 1500, "clients": [{"limit": 1, "start": 400}],
+        "faults": [{"crash": "S1", "from": 800, "until": 810, "amnesia": true}]});
+    let found = ranges(document, Parameter::Fault(0), 700_000..=900_000, 20);
+    assert_eq!(
+        Vec::from_iter(found.iter().map(|range| (range.outcome, range.tone))),
+        [(Outcome::Lost, "tone-bad")]
+    );
+}
+
+#[test]
+#[allow(deprecated, reason = "b030bc42 recommends this type")]
+fn the_search_for_ranges_keeps_its_released_names() {
+    let scenario = find("raft/in-both").expect("a scenario");
+    let mut search = quorate::sweep::Stretching::new(scenario, Parameter::Fault(1), 280_000..=340_000, 96)
+        .expect("a range");
+    while search.advance() {}
+    let stretches: Vec<quorate::sweep::Stretch> = search.stretches();
+    assert!(stretches.iter().any(|one| one.say.en == "a write arrives but times out" && !one.is_mixed));
+}
+
+#[test]
+fn a_script_without_clients_is_not_fine_without_a_quorum() {
+    let script = Scenario::of_script(include_str!("../script/other-election.js")).expect("a scenario");
+    for (down, outcome) in [(1, Outcome::Fine), (2, Outcome::Undecided), (3, Outcome::Stuck)] {
+        let document = json!({"protocol": "script", "script": script.script(), "nodes": 3, "clients": [], "duration": 1500,
+            "faults": crashes(&["S1", "S2", "S3"][..down], 800)});
+        assert_eq!(summary(document.clone()).verdict.outcome(), outcome);
+        assert!(!narration(document).contains("is not stuck"), "nothing was tried");
+    }
+}
+
+#[test]
+fn a_short_run_is_stuck_if_its_fault_takes_effect_later_or_on_another_key() {
+    for document in [
+        json!({"protocol": "redis-sentinel", "faults": [{"partition": [["S2", "S3"]], "from": 800}],
+            "settings": {"min-replicas-to-write": 1, "down-after-milliseconds": 200, "failover-timeout": 500}}),
+        json!({"protocol": "version-store", "nodes": 6, "settings": {"sloppy": false}, "clients": [{"keys": 6}], "duration": 505,
+            "faults": crashes(&["S4", "S5"], 500)}),
+    ] {
+        assert_eq!(summary(document.clone()).verdict.outcome(), Outcome::Stuck, "{document}");
+    }
+}
+
+#[test]
+fn a_large_cluster_without_a_quorum_is_stuck() {
+    let faults = Vec::from_iter((1..=15).map(|node| json!({"crash": format!("S{node}"), "from": 300})));
+    let summary = summary(json!({"protocol": "pbft", "nodes": 40, "duration": 500, "faults": faults}));
+    assert_eq!(summary.verdict.outcome(), Outcome::Stuck);
+}
+
+#[test]
+fn messages_that_are_still_delayed_leave_nothing_stuck() {
+    let faults = json!([{"slow": {"by": 5000}, "from": 800, "until": 2500}]);
+    assert_eq!(
+        summary(json!({"protocol": "zab", "nodes": 3, "faults": faults})).verdict.outcome(),
+        Outcome::Fine
+    );
+}
+
+#[test]
+fn writes_that_keep_timing_out_at_every_node_show_an_outage() {
+    let found = outages(&summary(kafka(json!([{"slow": {"by": 2000}, "from": 800, "until": 2500}]), 2)));
+    assert_eq!(found[0], (800, 2813, "other"));
+}
+
+#[test]
+fn a_crash_during_start_up_is_an_outage_if_it_delays_the_first_leader() {
+    let faults = json!([{"crash": "S1", "from": 0, "until": 2000}]);
+    for protocol in ["kafka", "redis-sentinel", "mysql-semisync", "postgresql-patroni"] {
+        let found = outages(&summary(json!({"protocol": protocol, "faults": faults})));
+        assert!(matches!(found[..], [(0, 2000.., "no-leader")]), "{protocol}: {found:?}");
+    }
+    assert_eq!(outages(&summary(json!({"protocol": "raft", "faults": faults}))), []);
+}
+
+#[test]
+fn no_recovery_is_narrated_while_a_fault_lasts() {
+    let faults = ["S1", "S2", "S3"].map(|node| json!({"crash": node, "from": 0, "until": 600_000}));
+    let told = narration(json!({"protocol": "raft", "nodes": 5, "duration": 6000, "faults": faults}));
+    assert!(told.contains("2 of the 3 votes") && !told.contains("goes on"), "{told}");
+    let faults =
+        json!([{"partition": [["S1"]], "from": 500, "until": 900}, {"partition": [["S1"]], "from": 700}]);
+    let told = narration(json!({"protocol": "raft", "faults": faults}));
+    assert!(told.contains("still split") && !told.contains("The split is over"), "{told}");
+}
+
+#[test]
+fn an_attempt_at_a_goal_is_narrated_with_its_outages() {
+    let scenario = read(
+        json!({"protocol": "raft", "weights": [3, 1, 1], "faults": [{"crash": "S1", "from": 800, "until": 2200}]}),
+    );
+    let run = Run::of(&scenario).cluster;
+    let tale = Tale::plain(&scenario, &*run);
+    let told: String =
+        tale.stops().iter().map(|stop| stop.caption(&scenario, &*run, Lang::En).text).collect();
+    assert!(told.contains("S1 is down. Writes are unavailable (votes reachable: 2, needed: 3)."), "{told}");
+    assert!(told.contains("S1 is back. Writes are available again, after 1400 ms."), "{told}");
 }

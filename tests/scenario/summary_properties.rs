@@ -213,6 +213,10 @@ fn strips_miss_no_window(inputs: u64) {
         let mut search = RangeSearch::new(scenario, parameter, range.clone(), 400).expect("a range");
         while search.advance() {}
         let (ranges, mut seen) = (search.ranges(), counts.get());
+        assert!(
+            ranges.iter().all(|own| own.outcome > Outcome::Stuck || own.tone == "tone-bad"),
+            "{ranges:?}"
+        );
         let missed =
             (range.start().next_multiple_of(1_000)..=*range.end()).step_by(1_000).find_map(|value| {
                 let own = ranges.iter().find(|own| own.values.contains(&value)).expect("a range");

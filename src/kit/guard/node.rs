@@ -7,9 +7,9 @@ use super::{Defect, Place, attempt, properties};
 use quorate::catalogue::{Details, Listed};
 use quorate::model::picture::{Card, Layout};
 use quorate::model::{
-    Cell, Context, Durable, Effect, Effects, Field, Gathering, InForce, Input, Inspection, LocalTime,
+    Cell, Context, Durable, Effect, Effects, Field, Gathering, InForce, Input, Inspection, Key, LocalTime,
     Message, NodeId, NodeSet, Op, Outcome, Protocol, RequestId, RoleWord, Rule, Setup, Spec, Text, TimerKind,
-    Turn, Weight,
+    Turn, Weight, WritePath,
 };
 use std::hash::{Hash, Hasher};
 
@@ -266,6 +266,12 @@ impl<P: Protocol> Protocol for Guarded<P> {
 
     fn vouchers(config: &Config<P>) -> Weight {
         config.own.as_ref().map_or(Weight(0), P::vouchers)
+    }
+
+    fn write_path(&self, config: &Config<P>, me: NodeId, key: Key, now: LocalTime) -> WritePath {
+        let Some((node, config)) = self.with(config) else { return WritePath::NONE };
+        attempt(Place::Code("Protocol::write_path"), || node.write_path(config, me, key, now))
+            .unwrap_or(WritePath::QUORUM)
     }
 
     fn inspect(&self) -> Inspection<'_> {

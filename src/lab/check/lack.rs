@@ -219,7 +219,7 @@ impl Ground {
             text!("{what} not all nodes are up. Down: {down}.")
         } else if let Some(side) = smallest_side(nodes).filter(|_| self.phases.is_empty()) {
             args.extend([("side", Arg::Nodes(side)), ("rest", Arg::Nodes(nodes.up().minus(side)))]);
-            text!("{what} the network is split, and {side} cannot reach {rest}.")
+            text!("{what} the network is split, and {side} cannot exchange messages with {rest}.")
         } else if self.phases.is_empty() {
             text!("{what} all nodes are up and connected.")
         } else {

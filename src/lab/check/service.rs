@@ -5,26 +5,29 @@
 //! 1. Open requests finish. Nothing new is sent meanwhile, because a new request could end a duel of proposers.
 //! 2. If a fault lasts, its effects unfold. For example, a primary serves until its lease has expired.
 //! 3. Overdue goals come true.
-//! 4. One write to each shard succeeds, retried across nodes. If there is nothing to write, as after a single decision,
+//! 4. One write to each shard and key succeeds, retried across nodes. If there is nothing to write, as after a single decision,
 //!    each client that has requests left makes its next one instead.
 //!
 //! A client at a node that reaches no quorum is left out, as long as another client is served.
 
 use super::behind::{asked_in_vain, is_cut_off, served};
 use super::lack::groups;
+use super::reach::{is_up, reaches_quorum};
 use super::{Point, Sometimes};
 use crate::model::late::{Functions, Late};
 use crate::model::{
     Fate, Index, Key, NodeId, NodeSet, Op, Outcome, Path, PropertyKind, PropertyWord, Span, Stuck, Time,
     TreeOp, Value,
 };
-use crate::sim::{Asks, ClientPlan, Cluster, Continuation, Kind, Operation, Recorder};
+use crate::sim::{Asks, ClientPlan, Cluster, Continuation, Fault, FaultKind, Kind, Operation, Recorder};
 
 /// The most steps of an experiment for each node, counting from 5 to 25 nodes, unless the run itself has more events. It takes place in one
 /// piece, also in the page.
 const STEPS_PER_NODE: u32 = 40_000;
 /// The deadline for a protocol that declares none, such as a script.
 const DEADLINE_DEFAULT: Span = Span::ms(3_000);
+/// The most keys of one client that are written.
+const KEYS_MAX: u8 = 32;
 /// The first value that the experiment writes. No client gets that far.
 const FIRST_VALUE: u32 = 1 << 30;
 
@@ -35,9 +38,9 @@ pub enum Service {
     Serving,
     /// It does not.
     Stuck,
-    /// The experiment reached its limit of steps.
+    /// The experiment reached its limit of steps, or has nothing to try in a cluster without a quorum.
     Undecided,
-    /// The run cannot be continued: it is unfinished or a recording, or its timers only run out manually.
+    /// The run cannot be continued: it is unfinished or a recording, its timers only run out manually, or there is nothing to try.
     #[default]
     Untested,
 }
@@ -100,10 +103,22 @@ fn test(run: &dyn Cluster) -> Service {
     if is_healthy(run.history().operations()) {
         return Service::Serving;
     }
-    let repaired = begun().filter_map(|fault| fault.until).fold(end, Time::max);
+    let repaired = begun().filter_map(repair_time).fold(end, Time::max);
     let Some(mut experiment) = Experiment::new(run, repaired) else { return Service::Untested };
     // A deadline has room for several timeouts in a row, and the first of them shows what a fault does.
-    let settled = if is_faulty { calm + Span(run.patience().0 / 4) } else { end };
+    let grace = run.write_paths().iter().map(|change| change.path.grace_period).max().unwrap_or_default();
+    let settled = if is_faulty { calm + Span(run.patience().0 / 4) + grace } else { end };
+    let has_quorum = || NodeId::all(plan.rule.nodes()).any(|node| reaches_quorum(run, node, repaired));
+    // A script without clients has no request to try and no goal to wait for, and it need not use quorums.
+    if run.patience() == Span(0) && !experiment.takes_writes && writes_end(run).is_none() {
+        return match has_quorum() {
+            true => Service::Untested,
+            false if NodeId::all(plan.rule.nodes()).any(|node| is_up(run, node, repaired)) => {
+                Service::Undecided
+            }
+            false => Service::Stuck,
+        };
+    }
     let attempt = |experiment: &mut Experiment<'_>| {
         experiment.finish_requests(|experiment, one| !experiment.is_excused(one))
             && (is_healthy(experiment.operations()) || experiment.serves_from(settled))
@@ -116,9 +131,15 @@ fn test(run: &dyn Cluster) -> Service {
         };
     match is_serving {
         true => Service::Serving,
-        false if experiment.steps_left == 0 => Service::Undecided,
+        false if experiment.steps_left == 0 && has_quorum() => Service::Undecided,
         false => Service::Stuck,
     }
+}
+
+/// The time at which a fault has ended, and the messages that it has delayed have arrived; `None` if it is permanent.
+fn repair_time(fault: &Fault) -> Option<Time> {
+    let FaultKind::Slow { extra, .. } = &fault.kind else { return fault.until };
+    Some(fault.until? + extra.seldom_exceeded(true))
 }
 
 /// Whether a missed deadline makes a run stuck by itself. Lagging nodes do not, and requests show whether clients are served.
@@ -274,7 +295,9 @@ impl<'a> Experiment<'a> {
             client.limit.is_none_or(|limit| own.filter(|one| one.returned.is_some()).count() < limit as usize)
         });
         // Clients with the same location and kinds of requests stand for each other.
-        inside.dedup_by_key(|(client, _)| (client.stands(), client.asks, client.key, client.reads > 0));
+        inside.dedup_by_key(|(client, _)| {
+            (client.stands(), client.asks, client.key, client.keys, client.reads > 0)
+        });
         let manual = (&ClientPlan { limit: Some(0), ..ClientPlan::default() }, plan.clients.len() as u16);
         match (inside.is_empty(), outside.is_empty()) {
             (false, _) => inside.into_iter().all(|client| self.serves(client)),
@@ -302,7 +325,9 @@ impl<'a> Experiment<'a> {
             }
             Asks::Registers | Asks::Versions | Asks::Pairs => Op::Write { key, value },
         };
-        let mut keys = (0..shards).map(|shard| Key(client.key.0.wrapping_add(shard)));
+        // Each key may have replicas of its own.
+        let mut keys =
+            (0..shards.max(client.keys.min(KEYS_MAX))).map(|offset| Key(client.key.0.wrapping_add(offset)));
         let reads = client.reads > 0 && asks == Asks::Registers;
         keys.all(|key| self.succeeds(id, &|value| Some(write(key, value))))
             && (!reads || self.succeeds(id, &|_| Some(Op::Read { key: client.key })))

@@ -1,6 +1,6 @@
 //! What a node needs to acknowledge a write, and the reasons why no node can.
 
-use super::{NodeId, NodeSet, Weight};
+use super::{NodeId, NodeSet, Span, Weight};
 
 /// The reason for an outage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -79,6 +79,8 @@ pub struct WritePath {
     pub obstacle: Option<OutageCause>,
     /// Whether a refusal can be the result of a vote, and so is no sign of an outage.
     pub may_vote_no: bool,
+    /// The time for which it still acknowledges writes after a fault that will stop it, unless the protocol's deadline covers that.
+    pub grace_period: Span,
 }
 
 impl WritePath {
@@ -93,6 +95,7 @@ impl WritePath {
         controllers: (NodeSet::EMPTY, 0),
         obstacle: None,
         may_vote_no: false,
+        grace_period: Span(0),
     };
     /// The path of a server that needs a quorum in every phase.
     pub const QUORUM: Self = Self { phases: u8::MAX, ..Self::ALONE };

@@ -5,7 +5,9 @@ use super::network::Envelope;
 use super::observe::{Heard, Nodes, Observer};
 use super::record::{Detail, Record};
 use super::trace::Trace;
-use crate::model::{Command, Entry, Fact, InForce, Index, NodeId, Outcome, RequestId, Rule, Time, WritePath};
+use crate::model::{
+    Cell, Command, Entry, Fact, InForce, Index, NodeId, Outcome, RequestId, Rule, Time, WritePath,
+};
 
 /// What a node needs to acknowledge a write, from an event on. It is kept beside the trace.
 #[derive(Clone, Debug)]
@@ -37,6 +39,8 @@ pub struct Recorder {
     pub(super) decided: Vec<(Index, Entry)>,
     /// The number of the present event, for the digest and the observer.
     pub(super) event: u32,
+    /// The cells that nodes had when they lost their disks.
+    pub(super) erased_cells: Vec<Cell>,
     /// The changes of the nodes' write paths, in order.
     pub(super) paths: Vec<PathChange>,
     /// The last write path and lock of each node, with what determines its quorum rule.

@@ -184,6 +184,12 @@ pub trait Cluster {
         &[]
     }
 
+    /// The cells that nodes had when they lost their disks.
+    #[doc(hidden)]
+    fn erased_cells(&self) -> &[Cell] {
+        &[]
+    }
+
     /// The kind of operations that the replicated state machine takes.
     #[doc(hidden)]
     fn asks(&self) -> Asks {
@@ -589,6 +595,10 @@ impl<P: Protocol> Cluster for Timeline<P> {
 
     fn write_paths(&self) -> &[PathChange] {
         &self.recorder.paths
+    }
+
+    fn erased_cells(&self) -> &[Cell] {
+        &self.recorder.erased_cells
     }
 
     fn asks(&self) -> Asks {

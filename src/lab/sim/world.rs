@@ -499,12 +499,15 @@ impl<P: Protocol> World<P> {
 
     /// Records the node's write path, quorum rule and lock, if any of them has changed.
     fn note_path(&self, node: NodeId, recorder: &mut Recorder) {
+        if recorder.trace.is_none() {
+            return;
+        }
         let (state, core) = (self.node(node), &self.core);
         let key = core.plan.clients.first().map_or(Key(0), |client| client.key);
         let path = state.write_path(&self.config, self.identity(node), key, core.local_now(node));
         let lock = state.inspect().lease.filter(|lease| !lease.over).map(|lease| lease.token);
         let now = (path, lock, state.in_force(), core.file);
-        if recorder.trace.is_some() && recorder.paths_now.get(node.index()) != Some(&now) {
+        if recorder.paths_now.get(node.index()) != Some(&now) {
             recorder.paths_now.resize(recorder.paths_now.len().max(node.index() + 1), now);
             recorder.paths_now[node.index()] = now;
             recorder.paths.push(PathChange {

@@ -33,7 +33,7 @@ pub fn describe_as(difference: &Difference, [first, second]: [&str; 2], lang: La
 #[must_use]
 pub fn cause(cause: OutageCause, lang: Lang) -> String {
     match cause {
-        OutageCause::NoServer => said!(lang, "no server is running"),
+        OutageCause::NoServer => said!(lang, "no server is running that could take a write"),
         OutageCause::NoQuorum(Some((votes, needed))) => {
             said!(lang, "there is no quorum (votes reachable: {votes}, needed: {needed})", votes, needed)
         }
@@ -49,7 +49,7 @@ pub fn cause(cause: OutageCause, lang: Lang) -> String {
         }
         OutageCause::WaitingForReplica(nodes) => {
             let nodes = list(nodes.iter().map(|node| node.to_string()), lang.marks().list, LISTED_MAX);
-            said!(lang, "a write needs confirmation, and {nodes} cannot give it", nodes)
+            said!(lang, "a write needs confirmation, and gets none from {nodes}", nodes)
         }
         OutageCause::TooFewInSync { in_sync, needed } => {
             said!(lang, "too few replicas are in sync ({in_sync} of the {needed} required)", in_sync, needed)
@@ -100,12 +100,17 @@ impl Fact {
                 }
             },
             Self::Violation(None) => said!(lang, "no safety property is violated"),
-            Self::Stuck(false) => said!(lang, "the cluster is not stuck"),
+            Self::Violation(Some(property)) => said!(lang, "“{name}” is violated", name = property.name),
+            Self::Stuck(None) => said!(lang, "it is not known whether the cluster is stuck"),
+            Self::Stuck(Some(true)) => said!(lang, "the cluster is stuck"),
+            Self::Stuck(Some(false)) => said!(lang, "the cluster is not stuck"),
+            Self::Undecided(true) => said!(lang, "a check does not finish"),
             Self::Undecided(false) => said!(lang, "every check finishes"),
             Self::DisjointQuorums(None) => said!(lang, "quorums overlap"),
             Self::DisjointQuorums(Some(harm)) => {
                 said!(lang, "two quorums can be disjoint, so {harm}", harm = *harm)
             }
+            Self::LoneForker(Some(node)) => said!(lang, "{node} could fork the log if it lied", node),
             Self::LoneForker(None) => said!(lang, "no single Byzantine node could fork the log"),
             Self::Stale(reads) => counted(
                 *reads,
@@ -148,6 +153,7 @@ impl Fact {
             }
             Self::Point(point, true) => said!(lang, "“{point}” occurs", point = point.name),
             Self::Point(point, false) => said!(lang, "“{point}” does not occur", point = point.name),
+            Self::EndsInOutage(true) => said!(lang, "an outage lasts to the end"),
             Self::EndsInOutage(false) => said!(lang, "writes are available at the end"),
             Self::Outage(None) => said!(lang, "there is no outage"),
             Self::Outage(Some((length, why))) => {
@@ -158,42 +164,10 @@ impl Fact {
                     cause = cause(*why, lang)
                 )
             }
-            Self::Violation(Some(_))
-            | Self::Stuck(true)
-            | Self::Undecided(true)
-            | Self::EndsInOutage(true)
-            | Self::LoneForker(Some(_))
-            | Self::Result(Some(_))
-            | Self::CrashesTolerated(_)
-            | Self::SmallestQuorum(_)
-            | Self::ByzantineWeightTolerated(_)
-            | Self::Leaders(_)
-            | Self::FirstTry(_)
-            | Self::Latency(_) => self.label(lang),
-        }
-    }
-
-    /// The fact's [kind](Self::kind) in a few words.
-    #[must_use]
-    pub fn label(&self, lang: Lang) -> String {
-        match self {
-            Self::Lost(_) => said!(lang, "a write is lost"),
-            Self::Violation(Some(property)) => said!(lang, "“{name}” is violated", name = property.name),
-            Self::Stuck(true) => said!(lang, "the cluster is stuck"),
-            Self::Undecided(true) => said!(lang, "a check does not finish"),
-            Self::DisjointQuorums(_) => said!(lang, "quorums can be disjoint"),
-            Self::LoneForker(Some(node)) => said!(lang, "{node} could fork the log if it lied", node),
-            Self::Stale(_) => said!(lang, "a read is stale"),
-            Self::Unconfirmed(_) => said!(lang, "a write arrives but times out"),
-            Self::Refused(_) => said!(lang, "a request is refused"),
-            Self::TimedOut(_) => said!(lang, "a request times out"),
-            Self::EndsInOutage(true) => said!(lang, "an outage lasts to the end"),
-            Self::Outage(_) => said!(lang, "there is an outage"),
             Self::Result(Some(RunResult::Chosen(value))) => said!(lang, "“{value}” is chosen", value),
             Self::Result(Some(RunResult::Committed)) => said!(lang, "transactions commit"),
             Self::Result(Some(RunResult::Aborted)) => said!(lang, "transactions abort"),
             Self::Result(Some(RunResult::CommittedAndAborted)) => said!(lang, "there are commits and aborts"),
-            Self::Point(point, true) => point.name.get(lang).to_owned(),
             Self::CrashesTolerated(0) => said!(lang, "one crash can leave no quorum"),
             Self::CrashesTolerated(1) => said!(lang, "a quorum survives any one crash"),
             Self::CrashesTolerated(count) => said!(lang, "a quorum survives any {count} crashes", count),
@@ -211,13 +185,23 @@ impl Fact {
             Self::Latency(latency) => {
                 said!(lang, "the slowest successful request takes {ms} ms", ms = ms(*latency))
             }
-            Self::Violation(None)
-            | Self::Stuck(false)
-            | Self::Undecided(false)
-            | Self::EndsInOutage(false)
-            | Self::LoneForker(None)
-            | Self::Result(None | Some(RunResult::Holders(_) | RunResult::Mean(..)))
-            | Self::Point(_, false) => self.clause(lang),
+        }
+    }
+
+    /// The fact's [kind](Self::kind) in a few words.
+    #[must_use]
+    #[allow(clippy::wildcard_enum_match_arm, reason = "other kinds leave out no details")]
+    pub fn label(&self, lang: Lang) -> String {
+        match self {
+            Self::Lost(_) => said!(lang, "a write is lost"),
+            Self::DisjointQuorums(_) => said!(lang, "quorums can be disjoint"),
+            Self::Stale(_) => said!(lang, "a read is stale"),
+            Self::Unconfirmed(_) => said!(lang, "a write arrives but times out"),
+            Self::Refused(_) => said!(lang, "a request is refused"),
+            Self::TimedOut(_) => said!(lang, "a request times out"),
+            Self::Outage(_) => said!(lang, "there is an outage"),
+            Self::Point(point, true) => point.name.get(lang).to_owned(),
+            _ => self.clause(lang),
         }
     }
 }

@@ -3,7 +3,6 @@
 use super::{Fact, configuration_facts, facts};
 use crate::model::{Span, Time};
 use crate::verdict::RunSummary;
-use std::cmp::Ordering;
 use std::mem::discriminant;
 
 /// Two lengths of time count as equal if they differ by at most a tenth, or by at most this.
@@ -47,10 +46,10 @@ pub fn diff(original: &RunSummary, edited: &RunSummary) -> Vec<Difference> {
     let originals = all(original);
     let compare = |(edited, at): (Fact, Option<Time>)| {
         let (original, _) = originals.iter().find(|(original, _)| is_same_aspect(original, &edited))?;
-        let effect = match edited.rank_and_cost().1.cmp(&original.rank_and_cost().1) {
-            Ordering::Less => Effect::Better,
-            Ordering::Greater => Effect::Worse,
-            Ordering::Equal => Effect::Neither,
+        let effect = match edited.rank_and_cost().1.zip(original.rank_and_cost().1) {
+            Some((now, before)) if now < before => Effect::Better,
+            Some((now, before)) if now > before => Effect::Worse,
+            _ => Effect::Neither,
         };
         (!is_alike(original, &edited)).then(|| Difference { original: original.clone(), edited, effect, at })
     };

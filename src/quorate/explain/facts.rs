@@ -1,7 +1,9 @@
 //! The facts by which runs are compared, most important first.
 
 use crate::model::{NodeId, Op, OutageCause, PropertyWord, Span, Text, Time, Value};
-use crate::verdict::{Configuration, Finding, Outcome, Request, RequestOutcome, RunResult, RunSummary};
+use crate::verdict::{
+    Configuration, Finding, Outcome, Request, RequestOutcome, RunResult, RunSummary, Service,
+};
 
 /// Some requests of a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -19,8 +21,8 @@ pub enum Fact {
     Lost(Vec<Value>),
     /// The first safety property that is violated.
     Violation(Option<&'static PropertyWord>),
-    /// Whether the cluster is stuck at the end.
-    Stuck(bool),
+    /// Whether the cluster is stuck at the end; `None` if that is not known.
+    Stuck(Option<bool>),
     /// Whether a check has given up.
     Undecided(bool),
     /// What can go wrong because two quorums do not overlap.
@@ -70,6 +72,7 @@ pub fn facts(run: &RunSummary, since: Time) -> Vec<(Fact, Option<Time>)> {
     let timed_out = |one: &Request| one.timed_out.filter(|at| *at >= since);
     let found = |outcome: Outcome| run.verdict.findings.iter().find(|finding| finding.outcome() == outcome);
     let (violation, stuck) = (found(Outcome::Unsafe).copied(), found(Outcome::Stuck));
+    let is_stuck = stuck.map(|_| true).or((run.service == Service::Serving).then_some(false));
     let (lost, violated) = (run.lost_values(), violation.and_then(Finding::at));
     let outage =
         run.outages.iter().filter(|outage| outage.until >= since).max_by_key(|outage| outage.length());
@@ -80,7 +83,7 @@ pub fn facts(run: &RunSummary, since: Time) -> Vec<(Fact, Option<Time>)> {
     let mut facts = vec![
         (Fact::Lost(lost.clone()), (!lost.is_empty()).then(|| violated.unwrap_or(run.end))),
         (Fact::Violation(violation.and_then(Finding::property)), violated),
-        (Fact::Stuck(stuck.is_some()), stuck.map(|stuck| stuck.at().unwrap_or(run.end))),
+        (Fact::Stuck(is_stuck), stuck.map(|stuck| stuck.at().unwrap_or(run.end))),
         (Fact::Undecided(found(Outcome::Undecided).is_some()), None),
         some(Fact::Stale, &|one| one.ended().filter(|_| one.is_stale)),
         some(Fact::Unconfirmed, &|one| {
@@ -125,7 +128,7 @@ impl Fact {
         match self {
             Self::Lost(values) => (0, Some(values.len() as i64)),
             Self::Violation(property) => (1, Some(property.is_some().into())),
-            Self::Stuck(is_stuck) => (2, Some((*is_stuck).into())),
+            Self::Stuck(is_stuck) => (2, is_stuck.map(i64::from)),
             Self::Undecided(is_undecided) => (3, Some((*is_undecided).into())),
             Self::DisjointQuorums(harm) => (4, Some(harm.is_some().into())),
             Self::LoneForker(node) => (5, Some(node.is_some().into())),
@@ -169,13 +172,14 @@ impl Fact {
         }
         let any = Requests::default();
         Some(match self {
-            Self::Lost(_) => Self::Lost(Vec::new()),
+            Self::Lost(_) => Self::Lost(vec![Value(0)]),
             Self::Stale(_) => Self::Stale(any),
             Self::Unconfirmed(_) => Self::Unconfirmed(any),
             Self::Refused(_) => Self::Refused(any),
             Self::TimedOut(_) => Self::TimedOut(any),
             Self::Outage(_) => Self::Outage(None),
             Self::Result(None | Some(RunResult::Holders(_) | RunResult::Mean(..)))
+            | Self::Stuck(None)
             | Self::Point(_, false)
             | Self::ByzantineWeightTolerated(_)
             | Self::Leaders(_)

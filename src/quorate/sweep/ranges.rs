@@ -18,7 +18,8 @@ use std::ops::RangeInclusive;
 const SLICE: u32 = 32;
 /// Gaps between tried times are divided at multiples of this, in µs.
 const RESOLUTION: u64 = 1_000;
-
+/// A gap beside a fine run counts as this many times as wide, because a window that is missed there would reassure.
+const FINE_WEIGHT: u64 = 4;
 /// Borders get as many tries as the search itself, and these besides.
 const BORDER_TRIES: usize = 200;
 
@@ -147,6 +148,11 @@ impl RangeSearch {
                 let faults = self.scenario.faults[self.scenario.together(fault)].iter();
                 let affected = faults
                     .fold(NodeSet::EMPTY, |all, one| all.or(affected(&one.fault.kind, run.rule().nodes())));
+                let moved = self
+                    .parameter
+                    .fault_in(&self.scenario)
+                    .filter(|_| self.parameter == Parameter::Fault(fault));
+                let length = moved.and_then(|moved| Some(moved.until? - moved.from));
                 for record in run.trace().records() {
                     // A fault comes first among the events of its microsecond, so the border lies just after an event.
                     let around = [record.at().0, record.at().0 + 1];
@@ -155,6 +161,10 @@ impl RangeSearch {
                         relevant.extend(around);
                     } else if affected.contains(record.node) || affected.contains(record.peer) {
                         routine.insert(around[1]);
+                    }
+                    // The end of a fault that is moved passes the other faults too.
+                    if let Some(length) = length.filter(|_| record.kind == Kind::Fault) {
+                        relevant.extend(around.map(|at| at.saturating_sub(length.0)));
                     }
                 }
             }
@@ -192,8 +202,7 @@ impl RangeSearch {
         Some(events.get(events.len() / 2).copied().unwrap_or(low.midpoint(high)))
     }
 
-    /// A whole millisecond in the widest gap between two safe runs, if there is reason to expect an unsafe one. Gaps between
-    /// fine runs come first.
+    /// A whole millisecond in the widest gap between two runs, if there is reason to expect an unsafe one.
     fn widest_gap(&self) -> Option<u64> {
         let is_unsafe = |(outcome, _): &Sample| *outcome <= Outcome::Unsafe;
         if !self.samples.values().any(is_unsafe)
@@ -202,13 +211,13 @@ impl RangeSearch {
             return None;
         }
         let pairs = self.samples.iter().zip(self.samples.iter().skip(1));
-        let gaps = pairs.filter(|((_, one), (_, other))| !is_unsafe(one) && !is_unsafe(other));
-        let gaps = gaps.filter_map(|((low, one), (high, other))| {
+        let gaps = pairs.filter_map(|((low, one), (high, other))| {
             let middle = (low.midpoint(*high) + RESOLUTION / 2) / RESOLUTION * RESOLUTION;
             let is_fine = one.0 == Outcome::Fine || other.0 == Outcome::Fine;
-            (*low < middle && middle < *high).then_some((is_fine, high - low, middle))
+            (*low < middle && middle < *high)
+                .then_some(((high - low) * if is_fine { FINE_WEIGHT } else { 1 }, middle))
         });
-        Some(gaps.max()?.2)
+        Some(gaps.max()?.1)
     }
 
     /// Joins neighbouring samples with the same outcome and label. The label is the fact that has decided a failure, or else the

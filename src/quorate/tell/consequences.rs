@@ -5,10 +5,11 @@
 use super::{Said, Stop, TELLINGS};
 use crate::check::Service;
 use crate::explain;
-use crate::model::{Lang, Notice, Time, said};
+use crate::model::{Lang, Notice, OutageCause, Time, said};
 use crate::sim::{Cluster, FaultKind, Kind, Record, Sieve};
 use crate::verdict::{Finding, Outage, OutagePhase, Request, RunSummary};
 use crate::view::{self, Caption, Mood, names};
+use std::collections::BTreeSet;
 
 /// The most outages, and the most changes of leader, that are narrated.
 const EVENTS_MAX: usize = 12;
@@ -52,6 +53,67 @@ pub(super) fn stops(run: &dyn Cluster, existing: &[Stop]) -> Vec<Stop> {
     };
     let end = Stop { at: summary.end, event: run.trace().events(), said: Said::End };
     events.into_iter().filter_map(stop).chain([end]).collect()
+}
+
+/// Returns the stops that a tale without technical terms lacks for the starts and ends of outages.
+pub(super) fn plain_stops(run: &dyn Cluster, existing: &[Stop]) -> Vec<Stop> {
+    let (Some(summary), trace) = (RunSummary::finished(run), run.trace()) else { return Vec::new() };
+    let events =
+        outages(&summary).into_iter().flat_map(|outage| [Some(outage.phases[0].from.1), outage.end_event]);
+    let is_new = |event: &u32| !existing.iter().any(|stop| stop.event == *event && stop.said != Said::End);
+    let stop = |event: u32| {
+        Some(Stop {
+            at: trace.event(event).first()?.at(),
+            event,
+            said: Said::Plain(trace.records_until(event - 1)),
+        })
+    };
+    BTreeSet::from_iter(events.flatten()).into_iter().filter(is_new).filter_map(stop).collect()
+}
+
+/// Adds to the sentence of the record at an index that an outage starts or ends with its event, without technical terms.
+pub(super) fn with_plain_outages(sentence: String, index: usize, run: &dyn Cluster, lang: Lang) -> String {
+    let (Some(summary), event) = (RunSummary::finished(run), run.trace().event_of(index)) else {
+        return sentence;
+    };
+    let consequences = outages(&summary).into_iter().filter_map(|outage| {
+        let (writes, first) = (writes(outage, run, lang), outage.phases[0]);
+        if first.from.1 != event {
+            (outage.end_event == Some(event)).then(|| recovery(outage, run, lang))
+        } else if let OutageCause::NoQuorum(Some((votes, needed))) = first.cause {
+            Some(said!(
+                lang,
+                "{writes} are unavailable (votes reachable: {votes}, needed: {needed}).",
+                writes,
+                votes,
+                needed
+            ))
+        } else {
+            Some(said!(lang, "{writes} are unavailable.", writes))
+        }
+    });
+    let sentences = [sentence].into_iter().chain(consequences).filter(|text| !text.is_empty());
+    sentences.collect::<Vec<_>>().join(lang.marks().space)
+}
+
+/// Names the writes that an outage affects, as the subject of a sentence.
+fn writes(outage: &Outage, run: &dyn Cluster, lang: Lang) -> String {
+    match outage.shard.len() < run.rule().nodes() {
+        true => {
+            said!(lang, "Writes to {nodes}", nodes = names::few(&Vec::from_iter(outage.shard.iter()), lang))
+        }
+        false => said!(lang, "Writes"),
+    }
+}
+
+fn length_ms(outage: &Outage) -> f64 {
+    outage.length().as_ms().round().max(1.0)
+}
+
+/// Says that an outage has ended.
+fn recovery(outage: &Outage, run: &dyn Cluster, lang: Lang) -> String {
+    let (writes, ms) = (writes(outage, run, lang), length_ms(outage));
+    said!(lang, "{writes} are available again, after {ms} ms.", writes, ms)
 }
 
 /// The longest outages, and those that last to the end.
@@ -100,27 +162,18 @@ pub(super) fn add_to(caption: &mut Caption, index: usize, run: &dyn Cluster, lan
     let Some((_, record)) = main_record(event, run).filter(|(main, _)| *main == index) else { return };
     let (mut text, mut small) = (Vec::new(), Vec::new());
     for outage in outages(&summary) {
-        let writes = match outage.shard.len() < run.rule().nodes() {
-            true => said!(
-                lang,
-                "Writes to the shard of {nodes}",
-                nodes = names::few(&Vec::from_iter(outage.shard.iter()), lang)
-            ),
-            false => said!(lang, "Writes"),
-        };
-        let ms = outage.length().as_ms().round().max(1.0);
         if let Some(phase) = phases(outage).iter().find(|phase| phase.from.1 == event) {
-            let cause = explain::cause(phase.cause, lang);
+            let (writes, cause) = (writes(outage, run, lang), explain::cause(phase.cause, lang));
             text.push(match phase.from.0 == outage.from() {
                 true => said!(lang, "{writes} are unavailable, because {cause}.", writes, cause),
                 false => said!(lang, "{writes} are still unavailable, now because {cause}.", writes, cause),
             });
             small.push(match outage.end_event {
-                Some(_) => said!(lang, "The outage lasts {ms} ms.", ms),
+                Some(_) => said!(lang, "The outage lasts {ms} ms.", ms = length_ms(outage)),
                 None => said!(lang, "The outage lasts to the end of the run."),
             });
         } else if outage.end_event == Some(event) {
-            text.push(said!(lang, "{writes} are available again, after {ms} ms.", writes, ms));
+            text.push(recovery(outage, run, lang));
         }
     }
     let lost = losses(&summary)

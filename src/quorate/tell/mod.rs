@@ -43,7 +43,8 @@ const END: Text = text!("The run ends here.");
 /// What the first download does without: it reads no cluster or script, changes no run, and checks no deadline.
 struct Later {
     steps: fn(&Scenario, &dyn Cluster, u32) -> Option<Vec<Stop>>,
-    plain: fn(usize, &dyn Cluster, Lang) -> Option<Caption>,
+    plain: fn(usize, &Scenario, &dyn Cluster, Lang) -> Option<Caption>,
+    plain_outages: fn(&dyn Cluster, &[Stop]) -> Vec<Stop>,
     record: fn(&mut Caption, usize, &Scenario, &dyn Cluster, Lang),
     consequences: fn(&dyn Cluster, &[Stop]) -> Vec<Stop>,
     ending: fn(&mut Caption, &dyn Cluster, Lang),
@@ -55,12 +56,16 @@ impl Functions for Later {
         steps: |scenario, run, first| {
             row::stops(scenario, run, first).or_else(|| steps::steps(scenario, run, first))
         },
-        plain: |place, run, lang| {
+        plain: |place, scenario, run, lang| {
             let record = run.trace().records().get(place)?;
-            Some(
-                steps::caption(record, run, lang).unwrap_or_else(|| plain::caption(record, place, run, lang)),
-            )
+            let text = plain::sentence(record, run, lang);
+            let plain = |text| Caption { text, ..Caption::default() };
+            Some(match scenario.script() {
+                Some(_) => steps::caption(record, run, lang).unwrap_or_else(|| plain(text)),
+                None => plain(consequences::with_plain_outages(text, place, run, lang)),
+            })
         },
+        plain_outages: consequences::plain_stops,
         record: |caption, index, scenario, run, lang| match row::is_row(scenario) {
             true => row::count_crashes(caption, &run.trace().records()[index], run, lang),
             false => consequences::add_to(caption, index, run, lang),
@@ -178,6 +183,10 @@ impl Tale {
         let event = run.trace().events_until(at);
         let mut stops = vec![Stop { at, event, said: Said::Changed }];
         stops.extend(plain::plain(run, event));
+        if let Some(later) = LATER.get().filter(|_| scenario.script().is_none()) {
+            let outages = (later.plain_outages)(run, &stops);
+            stops.splice(1..1, outages.into_iter().filter(|stop| stop.event > event));
+        }
         stops.extend(breaks(run).filter(|stop| stop.event > event));
         Self::in_order(stops, run)
     }
@@ -282,10 +291,10 @@ impl Stop {
             }
             Said::Changed => plain(CHANGED.get(lang), ""),
             Said::Plain(place) => {
-                LATER.get().and_then(|later| (later.plain)(place, run, lang)).unwrap_or_default()
+                LATER.get().and_then(|later| (later.plain)(place, scenario, run, lang)).unwrap_or_default()
             }
             Said::End => {
-                let mut caption = plain(END.get(lang), &plain::below(run.trace().records().len(), run, lang));
+                let mut caption = plain(END.get(lang), "");
                 LATER.get().inspect(|later| (later.ending)(&mut caption, run, lang));
                 caption
             }

@@ -2,7 +2,7 @@
 //! changed the run to reach a goal.
 
 use super::{Said, Stop, rank, role_before};
-use crate::model::{Lang, NodeId, Outcome, Spec, Text, said};
+use crate::model::{Lang, NodeId, Outcome, Spec, said};
 use crate::scenario::TOLD_MAX;
 use crate::sim::{Cluster, Detail, Intervention, Kind, Loss, Record, Sieve, Which};
 use crate::view::{self, names};
@@ -100,39 +100,8 @@ pub(super) fn is_plain(outcome: Outcome) -> bool {
     outcome.is_yes() || outcome == Outcome::Refused
 }
 
-/// The role that no node has any more since its holder crashed, at the record with this index; `None` if
-/// there is no such role.
-fn missing(run: &dyn Cluster, place: usize) -> Option<Text> {
-    let (trace, spec) = (run.trace(), run.spec());
-    let is_first_rank = &mut |_, record: &Record| rank(spec, record) >= FIRST_RANK;
-    let taken = trace.last(0..place, &and_first_ranks(Sieve::of(&[]), spec), is_first_rank)?;
-    let mut lost = None;
-    let crash = trace.last(taken..place, &Sieve::of(&[Kind::Crash]), &mut |place, record| {
-        lost = held(run, record.node, place);
-        lost.is_some()
-    })?;
-    let is_vacant = NodeId::all(run.rule().nodes()).all(|node| held(run, node, crash + 1).is_none());
-    spec.roles.get(usize::from(lost?)).filter(|_| is_vacant).map(|role| role.name)
-}
-
-/// The small text below such a sentence: says that a role is still vacant.
-pub(super) fn below(place: usize, run: &dyn Cluster, lang: Lang) -> String {
-    let is_late = run.trace().records().get(place).is_none_or(|record| record.kind == Kind::Boot);
-    let Some(role) = is_late.then(|| missing(run, place)).flatten() else { return String::new() };
-    said!(lang, "No node has become {role} since the last one crashed.", role = names::within(role.get(lang)))
-}
-
-/// The caption of the record at a place in the trace.
-pub(super) fn caption(record: &Record, place: usize, run: &dyn Cluster, lang: Lang) -> view::Caption {
-    view::Caption {
-        text: sentence(record, run, lang),
-        small: below(place, run, lang),
-        ..view::Caption::default()
-    }
-}
-
 /// The sentence for such a record.
-fn sentence(record: &Record, run: &dyn Cluster, lang: Lang) -> String {
+pub(super) fn sentence(record: &Record, run: &dyn Cluster, lang: Lang) -> String {
     let me = record.node;
     match record.detail() {
         Detail::Role { role, .. } => {

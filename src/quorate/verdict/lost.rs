@@ -5,7 +5,8 @@
 //! identifies its write, because each value is written only once.
 
 use super::tenures;
-use crate::model::{Arg, ArgKind, Cell, Index, Inspection, NodeId, Op, Outcome, RequestId, Value};
+use crate::check::writes_end;
+use crate::model::{Arg, ArgKind, Cell, Index, Inspection, NodeId, Op, Outcome, RequestId, Time, Value};
 use crate::sim::{Cluster, Continuation, Detail, Kind, Operation, Record, Sieve};
 use std::collections::BTreeSet;
 
@@ -115,19 +116,8 @@ fn abandoned(run: &dyn Cluster, end: &dyn Continuation) -> Option<Vec<u32>> {
 
 /// The value that an operation writes to a register, if any.
 fn written(operation: &Operation) -> Option<Value> {
-    match operation.command.op {
-        Op::Write { value, .. } | Op::Cas { value, .. } | Op::Pair { value, .. } => Some(value),
-        Op::Noop
-        | Op::Read { .. }
-        | Op::ReadAt { .. }
-        | Op::Acquire { .. }
-        | Op::Prolong { .. }
-        | Op::Release { .. }
-        | Op::Reweigh { .. }
-        | Op::Clock { .. }
-        | Op::End { .. }
-        | Op::Tree(_) => None,
-    }
+    let op = operation.command.op;
+    op.value().filter(|_| matches!(op, Op::Write { .. } | Op::Cas { .. } | Op::Pair { .. }))
 }
 
 fn holdings<'a>(
@@ -135,7 +125,11 @@ fn holdings<'a>(
     nodes: impl Iterator<Item = (NodeId, Inspection<'a>)>,
     cells_of: &dyn Fn(NodeId, &mut Vec<Cell>),
 ) -> Holdings {
-    let mut held = Holdings::default();
+    let is_register = |cell: &&Cell| matches!(cell.name, Arg::Key(_) | Arg::Packed(ArgKind::Key, _));
+    // A node with an erased disk no longer shows its registers, or the one value that was chosen.
+    let (has_chosen, mut erased) = (|| writes_end(run) > Some(Time(0)), run.erased_cells().iter());
+    let mut held =
+        Holdings { shown: erased.any(|cell| is_register(&cell) || has_chosen()), ..Holdings::default() };
     let mut compacted = Index(0);
     let decisions: Vec<_> = run.trace().of_kind(Kind::Decide).collect();
     let decided = || decisions.iter().filter_map(|(_, record)| record.decides());
@@ -159,9 +153,7 @@ fn holdings<'a>(
         held.requests.extend(seen.transactions.iter().map(|open| open.command.request));
         cells.clear();
         cells_of(node, &mut cells);
-        for cell in
-            cells.iter().filter(|cell| matches!(cell.name, Arg::Key(_) | Arg::Packed(ArgKind::Key, _)))
-        {
+        for cell in cells.iter().filter(is_register) {
             held.shown = true;
             if let Arg::Packed(ArgKind::Value, value) = cell.value
                 && value != u32::MAX
@@ -172,7 +164,9 @@ fn holdings<'a>(
             }
         }
     }
-    let in_snapshot = decided().filter(|(slot, _)| *slot <= compacted);
+    // A single decision has the slot 0. Not every protocol shows where it is stored, so only an erased disk can lose it.
+    let first = Index(u32::from(!run.erased_cells().is_empty()));
+    let in_snapshot = decided().filter(|(slot, _)| (first..=compacted).contains(slot));
     in_snapshot.for_each(|(slot, command)| held.add(slot.0, command.request));
     held
 }

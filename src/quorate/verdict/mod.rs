@@ -11,6 +11,7 @@ mod requests;
 mod summary;
 mod tenures;
 
+pub use crate::check::Service;
 pub use configuration::{Configuration, Gap};
 pub use outages::{Outage, OutagePhase};
 pub use requests::{Request, RequestOutcome};
@@ -70,7 +71,7 @@ pub enum Finding {
     Missed(&'static PropertyWord, Time),
     /// The cluster is stuck at the end, although no deadline has passed yet.
     NoService,
-    /// Continuing the run took too long to show whether the cluster is stuck.
+    /// Continuing the run has not shown whether the cluster is stuck.
     ServiceUndecided,
     /// The run reached a limit of size at this time.
     CutShort(Time),

@@ -1,13 +1,17 @@
 //! Finds the intervals in which no node of a shard could acknowledge a write.
 //!
 //! They follow from the roles, the faults and each node's `WritePath`, so they need no client. The history has the last
-//! word: a write that succeeds refutes an outage, and writes that fail in a stuck run show one of an unknown cause.
+//! word: a write that succeeds refutes an outage, and writes that keep failing show one of an unknown cause.
 
 use super::Request;
 use super::connectivity::Connectivity;
 use crate::check::{Service, shards, writes_end};
 use crate::model::{NodeSet, OutageCause, Span, Time};
-use crate::sim::{Cluster, Kind};
+use crate::sim::{Cluster, Kind, Operation};
+use std::collections::BTreeSet;
+
+/// The time that start-up may take besides five round trips: if the first leader is elected, and if it is appointed.
+const START_UP: (Span, Span) = (Span::ms(1_000), Span::ms(100));
 
 /// A part of an outage that has one cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -66,6 +70,16 @@ impl Outage {
         }
     }
 
+    /// Appends an outage that begins where this one ends, and returns whether it does.
+    fn absorb(&mut self, next: &Self) -> bool {
+        let is_adjacent = self.until == next.from();
+        if is_adjacent {
+            self.phases.extend(&next.phases);
+            (self.until, self.end_event) = (next.until, next.end_event);
+        }
+        is_adjacent
+    }
+
     /// The part of it between two times; `None` if that is empty.
     fn within(&self, from: Time, until: Time, run: &dyn Cluster) -> Option<Self> {
         let (from, until) = (from.max(self.from()), until.min(self.until));
@@ -93,8 +107,7 @@ pub(super) fn find(run: &dyn Cluster, requests: &[Request], has_led: bool, servi
         && (has_led || end == run.computed() && requests.iter().all(|one| one.succeeded().is_none()));
     let mut outages = Vec::new();
     let of_shards = infer(run, &shards, needs_leader);
-    let is_explained = of_shards.iter().flatten().any(|outage| outage.end_event.is_none());
-    for (index, inferred) in of_shards.into_iter().enumerate() {
+    for (index, inferred) in of_shards.iter().enumerate() {
         let is_own = |one: &&Request| {
             let mut keys = one.operation.command.op.writes().into_iter().flatten();
             one.is_write()
@@ -102,22 +115,22 @@ pub(super) fn find(run: &dyn Cluster, requests: &[Request], has_led: bool, servi
         };
         let writes: Vec<&Request> = requests.iter().filter(is_own).collect();
         let is_stuck = service == Service::Stuck;
-        let mut own = Vec::new();
-        for outage in inferred
-            .iter()
-            .filter_map(|outage| after_start_up(outage, run, is_stuck)?.within(Time(0), end, run))
-        {
-            own.extend(unrefuted(outage, &writes, is_stuck, run));
+        let known = inferred.iter().filter_map(|outage| after_start_up(outage, run, is_stuck));
+        let mut own: Vec<Outage> =
+            known.flat_map(|outage| unrefuted(outage, &writes, is_stuck, run)).collect();
+        // A transaction fails if any of its shards has an outage.
+        let others = of_shards.iter().flatten().filter(|outage| outage.shard != shards[index]);
+        let start_up = inferred.first().filter(|first| first.from() == Time(0) && first.end_event.is_some());
+        let explained = own.iter().chain(others).chain(start_up).map(|outage| (outage.from(), outage.until));
+        for (from, until) in unexplained(explained.collect(), &writes, is_stuck, run) {
+            let event = |at: Time| run.trace().events_until(at);
+            let phases = vec![OutagePhase { from: (from, event(from)), cause: OutageCause::Other }];
+            let end_event = (until < run.computed()).then(|| event(until));
+            own.push(Outage { shard: shards[index], phases, until, end_event });
         }
-        let is_open = own.last().is_some_and(|last| last.end_event.is_none());
-        if is_stuck && !is_open && (shards.len() == 1 || !is_explained) {
-            let since = own.last().map_or(Time(0), |last| last.until);
-            own.extend(
-                unexplained(shards[index], since, &writes, run)
-                    .and_then(|outage| outage.within(since, end, run)),
-            );
-        }
-        outages.extend(own);
+        own.sort_by_cached_key(|outage| outage.from().0);
+        own.dedup_by(|next, last| last.absorb(next));
+        outages.extend(own.iter().filter_map(|outage| outage.within(Time(0), end, run)));
     }
     outages.sort_by_cached_key(|outage| outage.from().0);
     outages
@@ -175,18 +188,23 @@ fn note(outages: &mut Vec<Outage>, shard: NodeSet, cause: Option<OutageCause>, n
 }
 
 /// Removes start-up from an outage that begins with the run. Start-up ends when a fault has another effect than to delay the
-/// first leader. A cluster that is stuck without ever starting has an outage from the beginning.
+/// first leader a little. A cluster that is stuck without ever starting has an outage from the beginning.
 fn after_start_up(outage: &Outage, run: &dyn Cluster, is_stuck: bool) -> Option<Outage> {
     if outage.from() > Time(0) {
         return Some(outage.clone());
     }
+    let plan = run.plan();
     let is_by_fault = |phase: &&OutagePhase| {
-        let mut faults = run.plan().faults.iter();
         phase.cause.without_elections() != OutageCause::NoLeader
-            && faults.any(|fault| fault.lasts_at(phase.from.0))
+            && plan.faults.iter().any(|fault| fault.lasts_at(phase.from.0))
     };
+    let usual = if run.spec().roles.iter().any(|role| role.rank == 1) { START_UP.0 } else { START_UP.1 };
+    let is_late = outage.length().0 > usual.0 + 5 * plan.round_trip().0;
+    let first_fault =
+        plan.faults.iter().map(|fault| fault.from).filter(|from| is_late && *from < outage.until).min();
     let never_starts = (is_stuck && outage.end_event.is_none()).then_some(Time(0));
-    let from = outage.phases.iter().find(is_by_fault).map(|phase| phase.from.0).or(never_starts)?;
+    let from =
+        first_fault.or(outage.phases.iter().find(is_by_fault).map(|phase| phase.from.0)).or(never_starts)?;
     outage.within(from, outage.until, run)
 }
 
@@ -214,13 +232,59 @@ fn unrefuted(outage: Outage, writes: &[&Request], is_stuck: bool, run: &dyn Clus
     parts
 }
 
-/// The outage that the writes of a stuck run show: from the first that fails after the last that succeeds.
-fn unexplained(shard: NodeSet, since: Time, writes: &[&Request], run: &dyn Cluster) -> Option<Outage> {
-    let last = writes.iter().filter_map(|one| one.succeeded()).fold(since, Time::max);
-    let is_later = |one: &&&Request| one.succeeded().is_none() && one.ended().is_none_or(|at| at > last);
-    let failed = writes.iter().filter(is_later).find(|one| one.is_disturbed())?;
-    let from = failed.operation.called.max(last);
-    let phases =
-        vec![OutagePhase { from: (from, run.trace().events_until(from)), cause: OutageCause::Other }];
-    Some(Outage { shard, phases, until: run.computed(), end_event: None })
+/// Returns the intervals outside the `explained` ones in which writes fail and none succeeds. One client's timeouts must
+/// have given it two turns at every node. At the end of a stuck run, any failure is enough.
+fn unexplained(
+    mut explained: Vec<(Time, Time)>,
+    writes: &[&Request],
+    is_stuck: bool,
+    run: &dyn Cluster,
+) -> Vec<(Time, Time)> {
+    let (plan, history, end) = (run.plan(), run.history(), run.computed());
+    // A client that waits for a lock times out too.
+    let has_locks = run.write_paths().iter().any(|change| change.lock.is_some());
+    if !is_stuck && (has_locks || history.timeouts().len() < 2 * run.rule().nodes()) {
+        return Vec::new();
+    }
+    // A success explains the time from its request to its reply, or only the reply if it came too late.
+    explained.extend(writes.iter().filter_map(|one| {
+        one.succeeded()
+            .map(|at| (if one.timed_out.is_some() { Time(at.0 - 1) } else { one.operation.called }, at))
+    }));
+    explained.sort_by_cached_key(|(from, _)| from.0);
+    let own: BTreeSet<_> = writes.iter().map(|one| one.operation.command.request).collect();
+    let timeouts =
+        history.timeouts().iter().map(|one| (one.at, &history.operations()[one.operation as usize]));
+    let refused = writes.iter().filter(|one| is_stuck && one.succeeded().is_none());
+    let mut failures: Vec<_> = timeouts.filter(|(_, write)| own.contains(&write.command.request)).collect();
+    let is_persistent = |failures: &[(Time, &Operation)]| {
+        let mut attempts = vec![(0, Time(0)); plan.clients.len()];
+        failures.iter().any(|(at, write)| {
+            let id = usize::from(write.command.request.client.0);
+            // A client at a node may be cut off, and concurrent requests may all wait for one node.
+            let Some(client) = plan.clients.get(id).filter(|client| !client.local && *at >= attempts[id].1)
+            else {
+                return false;
+            };
+            attempts[id] = (attempts[id].0 + 1, *at + client.retry);
+            attempts[id].0 >= 2 * run.rule().nodes()
+        })
+    };
+    let last = explained.iter().map(|(_, until)| *until).max();
+    failures
+        .extend(refused.filter_map(|one| Some((one.ended().filter(|at| Some(*at) > last)?, &one.operation))));
+    failures.sort_by_cached_key(|(at, _)| at.0);
+    let (mut found, mut since) = (Vec::new(), Time(0));
+    for (until, next) in explained.into_iter().chain([(end, end)]) {
+        let later = &failures[failures.partition_point(|(at, _)| *at <= since)..];
+        let inside = &later[..later.partition_point(|(at, _)| *at <= until)];
+        if let Some((at, first)) = inside.first()
+            && (is_stuck && until == end || !has_locks && is_persistent(inside))
+        {
+            let faults = plan.faults.iter().map(|fault| fault.from).filter(|from| from < at);
+            found.push((faults.fold(first.called.max(since), Time::max), until));
+        }
+        since = since.max(next);
+    }
+    found
 }

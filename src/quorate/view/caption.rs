@@ -3,7 +3,7 @@
 use super::{TallyRing, names};
 use crate::model::{Arg, Lang, Manner, NodeId, NodeSet, Notice, Packed as _, Spec, Stuck, Violation, said};
 use crate::quorum::Rule;
-use crate::sim::{Cluster, Detail, FaultKind, Frame, Kind, Record, Trace};
+use crate::sim::{Cluster, Detail, Fault, FaultKind, Frame, Kind, Record, Trace};
 use crate::verdict::RunSummary;
 
 /// The kind of a sentence, which decides how it is shown.
@@ -134,7 +134,8 @@ pub(crate) fn of_missed(missed: &Stuck, run: &dyn Cluster, lang: Lang) -> Captio
     if crate::check::is_stuck(run, missed) {
         return caption;
     }
-    let goes_on = || RunSummary::finished(run).is_some_and(|summary| !summary.is_stuck());
+    let goes_on =
+        || RunSummary::finished(run).is_some_and(|summary| !summary.is_stuck() && !summary.ends_in_outage());
     let is_late = crate::check::left_behind(run, missed).is_none() && goes_on();
     let small = if is_late { said!(lang, "The cluster goes on all the same.") } else { String::new() };
     Caption { text: caption.text, small, ..Caption::default() }
@@ -352,6 +353,11 @@ pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
         Detail::Fault { which, opens } => {
             let fault = run.plan().faults.get(which).filter(|_| has_sentence(record, run));
             let Some(fault) = fault else { return Caption::default() };
+            let is_partitioning = |other: &Fault| {
+                matches!(other.kind, FaultKind::Partition { .. })
+                    && other.from < record.at()
+                    && other.lasts_at(record.at())
+            };
             match (&fault.kind, run.plan().manner(fault) == Manner::Agent, opens) {
                 (FaultKind::Pause { node }, true, true) => {
                     said!(lang, "The agent of {node} pauses. The rest of it runs on.", node)
@@ -364,6 +370,9 @@ pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
                     )
                 }
                 (FaultKind::Pause { node }, true, false) => said!(lang, "The agent of {node} resumes.", node),
+                (FaultKind::Partition { .. }, _, false) if run.plan().faults.iter().any(is_partitioning) => {
+                    said!(lang, "One partition ends, but the network is still split by another.")
+                }
                 (kind, ..) => weather(kind, opens, run.rule().nodes(), lang),
             }
         }

@@ -118,6 +118,9 @@ impl<P: Protocol> World<P> {
         }
         if amnesia {
             replica.disk = P::Durable::default();
+            if let Some(recorder) = recorder.as_deref_mut() {
+                replica.state.cells(&self.config, &mut recorder.erased_cells);
+            }
         }
         // Input that waited for a paused node is lost in the crash.
         let backlog = std::mem::take(&mut self.core.hosts[node.index()].backlog);

@@ -133,7 +133,8 @@ impl Protocol for Redis {
         let too_few = server::too_few_replicas(server, set, now)
             .map(|in_sync| OutageCause::TooFewInSync { in_sync, needed: set.min_replicas });
         let controllers = (sentinels, (sentinels.len() as u8 / 2 + 1).max(set.quorum as u8));
-        WritePath { controllers, obstacle: too_few.or(path.obstacle), ..path }
+        let grace_period = server::lag_limit(set).unwrap_or_default();
+        WritePath { controllers, grace_period, obstacle: too_few.or(path.obstacle), ..path }
     }
 
     fn inspect(&self) -> Inspection<'_> {

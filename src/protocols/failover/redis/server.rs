@@ -69,10 +69,15 @@ fn on_request(server: &mut Server, turn: &mut Turn<'_>, command: Command) {
 
 /// The number of a primary's good replicas, if it is below `min-replicas-to-write`.
 pub(super) fn too_few_replicas(server: &Server, set: &Set, now: LocalTime) -> Option<u32> {
-    let primary = server.primary().filter(|_| set.max_lag > Span(0) && set.min_replicas > 0)?;
+    Some(server.primary()?.heard_within(lag_limit(set)?, now).len() as u32)
+        .filter(|good| *good < set.min_replicas)
+}
+
+/// The time after which a silent replica no longer counts for `min-replicas-to-write`; `None` if that is off.
+pub(super) fn lag_limit(set: &Set) -> Option<Span> {
     // Redis counts the lag in whole seconds, and drops a replica that is silent for `repl-timeout`.
-    let lag = Span(set.max_lag.min(set.repl_timeout).0 + set.beats(1).0);
-    Some(primary.heard_within(lag, now).len() as u32).filter(|good| *good < set.min_replicas)
+    (set.max_lag > Span(0) && set.min_replicas > 0)
+        .then(|| Span(set.max_lag.min(set.repl_timeout).0 + set.beats(1).0))
 }
 
 fn on_save(server: &mut Server, turn: &mut Turn<'_>) {

@@ -221,7 +221,11 @@ fn mark_logs(words: &Wording, table: &mut Table, ledger: &Ledger) {
     let Ledger { seen, ends, writes, .. } = ledger;
     // The last primary of the whole run may have a write after all.
     let is_lost = |write: &Write, summary: &RunSummary| {
-        summary.requests.iter().any(|one| one.is_lost && one.operation.command == write.command)
+        words
+            .run
+            .history()
+            .place(write.command.request)
+            .is_some_and(|index| summary.requests[index as usize].is_lost)
     };
     let is_doomed = |write: &Write| {
         ledger.is_missed(write) && summary.as_deref().is_none_or(|summary| is_lost(write, summary))
