@@ -28,7 +28,7 @@ use crate::model::{Lang, NodeId, NodeSet, Notice, Spec, Stuck, Text, Time};
 use crate::scenario::{Beat, Scenario, TOLD_MAX, Task, is_short, told};
 use crate::sim::{Cluster, Detail, Fault, FaultKind, Intervention, Kind, Moment, Record, Sieve, Trace};
 use crate::view::{self, Caption};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 /// The number of times that each kind of event is told.
 const TELLINGS: u32 = 2;
@@ -361,9 +361,9 @@ fn breaks(run: &dyn Cluster) -> impl Iterator<Item = Stop> {
 fn events(run: &dyn Cluster, first: u32, least: Notice, tellings: u32) -> Vec<Stop> {
     let (trace, spec) = (run.trace(), run.spec());
     let mut often: BTreeMap<(u8, u8), u32> = BTreeMap::new();
-    let is_from_zero = |which: &usize| run.plan().faults[*which].from == Time(0);
-    let from_zero = (0..run.plan().faults.len()).filter(is_from_zero);
-    let mut begun: BTreeSet<usize> = from_zero.filter(|_| first == trace.events_until(Time(0))).collect();
+    let is_start = first == trace.events_until(Time(0));
+    let mut begun: Vec<bool> =
+        run.plan().faults.iter().map(|fault| is_start && fault.from == Time(0)).collect();
     let mut stops: Vec<Stop> = Vec::new();
     // The rules that are still looked for. A long run repeats the others millions of times.
     let all_wanted = || spec.rules.iter().map(|rule| rule.notice >= least).collect::<Vec<bool>>();
@@ -381,8 +381,9 @@ fn events(run: &dyn Cluster, first: u32, least: Notice, tellings: u32) -> Vec<St
         from = place + 1;
         if let Detail::Fault { which, opens } = record.detail() {
             // Ends of faults that began before the first moment shown are not told.
-            let is_known = if opens { begun.insert(which) } else { begun.remove(&which) };
-            if !is_known || begun.iter().any(|open| hides(run, *open, which)) {
+            let is_known =
+                begun.get_mut(which).is_some_and(|is_open| std::mem::replace(is_open, opens) != opens);
+            if !is_known || (0..begun.len()).any(|open| begun[open] && hides(run, open, which)) {
                 continue;
             }
             // What follows a split is news, even if the same kinds of events were told before.

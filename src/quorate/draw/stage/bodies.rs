@@ -121,7 +121,7 @@ impl Sheet<'_> {
         let (is_shown, scale) = (actor.has_pips && !self.places.is_plain, self.places.sizes.scale.max(0.75));
         (0..if is_shown { actor.weight } else { 0 }).map(move |pip| {
             let along = (f64::from(pip) - f64::from(actor.weight - 1) / 2.0) * 10.0 * scale;
-            let (sin, cos) = (along / (own.h / 2.0)).sin_cos();
+            let (sin, cos) = libm::sincos(along / (own.h / 2.0));
             let at = match body == Body::Server {
                 true => (own.right() - own.h / 2.0 * (1.0 - cos), own.h / 2.0 * sin),
                 false => (along, own.top()),

@@ -50,7 +50,7 @@ impl Room {
         is_allowed: &dyn Fn(Point) -> bool,
     ) -> Rect {
         let around = |thing: &Rect, step: u32| {
-            let (y, x) = (f64::from(step % DIRECTIONS) / f64::from(DIRECTIONS) * TAU).sin_cos();
+            let (y, x) = libm::sincos(f64::from(step % DIRECTIONS) / f64::from(DIRECTIONS) * TAU);
             let gap = 4.0 + 24.0 * f64::from(step / DIRECTIONS);
             let reach = Rect { w: thing.w + size.0, h: thing.h + size.1, ..*thing }.grown(gap);
             let area = Rect::at(reach.edge((x, y), false), size).within(&self.whole);

@@ -51,7 +51,7 @@ fn rows(sizes: &[usize], count: usize) -> Vec<Spot> {
 /// Points clockwise from the top.
 fn ring(count: usize, cross: usize) -> Vec<Spot> {
     const FINE: usize = 720;
-    let point = |turn: f64| [(turn * TAU).sin(), -(turn * TAU).cos()];
+    let point = |turn: f64| [libm::sin(turn * TAU), -libm::cos(turn * TAU)];
     if count < EVEN_FROM {
         return (0..count).map(|place| point(place as f64 / count as f64)).collect();
     }

@@ -194,7 +194,7 @@ impl Line {
 /// The straight line that keeps furthest from both sides, with the room between them; negative if it cuts a node.
 fn straight(places: &Places, one: NodeSet, other: NodeSet) -> (f64, Line) {
     let tried = (0..DIRECTIONS).map(|step| {
-        let (y, x) = (f64::from(step) / f64::from(DIRECTIONS) * TAU).sin_cos();
+        let (y, x) = libm::sincos(f64::from(step) / f64::from(DIRECTIONS) * TAU);
         let reach = |node: NodeId, sign: f64| {
             let body = places.body(node);
             let (wide, high) = (x.abs() * body.w / 2.0, y.abs() * body.h / 2.0);
