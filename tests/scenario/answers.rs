@@ -139,7 +139,7 @@ fn a_step_that_mends_the_last_one_says_so() {
     set(&mut session, S1, 3);
     assert_eq!(headline(&session), "Before: the cluster is not stuck. Now: the cluster is stuck.");
     set(&mut session, Parameter::Weight(NodeId(1)), 2);
-    assert!(more(&session).contains("As before, the cluster is stuck."), "{}", more(&session));
+    assert_eq!(headline(&session), "As before, the cluster is stuck.");
     set(&mut session, Parameter::Weight(NodeId(1)), 3);
     assert_eq!(headline(&session), "Before: the cluster is stuck. Now: the cluster is not stuck.");
 }

@@ -445,8 +445,26 @@ fn messages_that_are_still_delayed_leave_nothing_stuck() {
 
 #[test]
 fn writes_that_keep_timing_out_at_every_node_show_an_outage() {
-    let found = outages(&summary(kafka(json!([{"slow": {"by": 2000}, "from": 800, "until": 2500}]), 2)));
-    assert_eq!(found[0], (800, 2813, "other"));
+    let found = outages(&summary(
+        json!({"protocol": "abd", "duration": 6000, "faults": [{"loss": 0.95, "from": 800, "until": 4000}]}),
+    ));
+    assert_eq!(found, [(845, 3345, "other")], "a write that is sent at 3345 ms succeeds");
+}
+
+#[test]
+fn slow_writes_are_no_outage_but_their_timeouts_are_narrated() {
+    let document = json!({"protocol": "two-phase-commit", "duration": 1000, "clients": [{"retry": 5}]});
+    assert_eq!(outages(&summary(document.clone())), []);
+    assert!(narration(document).contains("requests have timed out"));
+}
+
+#[test]
+fn a_slow_first_election_is_no_outage() {
+    for election in [[1500, 3000], [3000, 4000]] {
+        let document = json!({"protocol": "raft", "duration": 2500, "settings": {"election": election},
+            "faults": [{"crash": "S5", "from": 10, "until": 20}]});
+        assert_eq!(outages(&summary(document)), []);
+    }
 }
 
 #[test]
@@ -481,4 +499,23 @@ fn an_attempt_at_a_goal_is_narrated_with_its_outages() {
         tale.stops().iter().map(|stop| stop.caption(&scenario, &*run, Lang::En).text).collect();
     assert!(told.contains("S1 is down. Writes are unavailable (votes reachable: 2, needed: 3)."), "{told}");
     assert!(told.contains("S1 is back. Writes are available again, after 1400 ms."), "{told}");
+}
+
+#[test]
+fn the_ranges_of_a_weight_show_where_one_crash_is_too_many() {
+    let mut search =
+        RangeSearch::new(find("raft/in-both").expect("a scenario"), Parameter::Weight(NodeId(0)), 0..=5, 400)
+            .expect("a range");
+    while search.advance() {}
+    let label = |weight| {
+        search.ranges().into_iter().find(|range| range.values.contains(&weight)).expect("a range").label.en
+    };
+    assert_eq!([1, 5].map(label), ["a quorum survives any 2 crashes", "one crash can leave no quorum"]);
+}
+
+#[test]
+fn a_write_that_only_reaches_the_store_has_not_arrived() {
+    let summary = summary(patroni(crashes(&["S1", "S2", "S3"], 0)));
+    let timed_out: Vec<_> = summary.requests.iter().filter(|request| request.timed_out.is_some()).collect();
+    assert!(timed_out.len() > 4 && timed_out.iter().all(|request| request.is_undelivered), "{timed_out:?}");
 }

@@ -115,7 +115,16 @@ fn outages_agree_with_the_history(inputs: u64) {
                     && holder.until.is_none_or(|(end, _)| end >= from)
                     && holder.node != write.operation.node
             };
+            // Such a node returns the lock at once if the grant comes too late, and never counts as its holder.
+            let grants = |(_, record): (usize, &quorate::sim::Record)| {
+                (from..=until).contains(&record.at())
+                    && record.peer != write.operation.node
+                    && record
+                        .sends()
+                        .is_some_and(|sent| run.spec().messages[usize::from(sent.code)].name == "Granted")
+            };
             !summary.outages.iter().any(overlaps)
+                && (run.spec().id != "lock-service" || !run.trace().of_kind(Kind::Send).any(grants))
                 && !summary.lock_holders.iter().any(holds)
                 && !run.plan().faults.iter().any(|fault| is_on_path(fault, write, &*run))
         });

@@ -5,7 +5,7 @@
 //! 1. Open requests finish. Nothing new is sent meanwhile, because a new request could end a duel of proposers.
 //! 2. If a fault lasts, its effects unfold. For example, a primary serves until its lease has expired.
 //! 3. Overdue goals come true.
-//! 4. One write to each shard and key succeeds, retried across nodes. If there is nothing to write, as after a single decision,
+//! 4. One write to each shard succeeds, retried across nodes. If there is nothing to write, as after a single decision,
 //!    each client that has requests left makes its next one instead.
 //!
 //! A client at a node that reaches no quorum is left out, as long as another client is served.
@@ -16,8 +16,8 @@ use super::reach::{is_up, reaches_quorum};
 use super::{Point, Sometimes};
 use crate::model::late::{Functions, Late};
 use crate::model::{
-    Fate, Index, Key, NodeId, NodeSet, Op, Outcome, Path, PropertyKind, PropertyWord, Span, Stuck, Time,
-    TreeOp, Value,
+    Fate, Index, Key, NodeId, NodeSet, Op, Outcome, Path, PropertyKind, PropertyWord, RoleWord, Span, Stuck,
+    Time, TreeOp, Value,
 };
 use crate::sim::{Asks, ClientPlan, Cluster, Continuation, Fault, FaultKind, Kind, Operation, Recorder};
 
@@ -325,9 +325,10 @@ impl<'a> Experiment<'a> {
             }
             Asks::Registers | Asks::Versions | Asks::Pairs => Op::Write { key, value },
         };
-        // Each key may have replicas of its own.
-        let mut keys =
-            (0..shards.max(client.keys.min(KEYS_MAX))).map(|offset| Key(client.key.0.wrapping_add(offset)));
+        // Without a leader, each key may have replicas of its own.
+        let has_leader = self.run.spec().roles.iter().any(RoleWord::is_office);
+        let count = if has_leader { shards } else { shards.max(client.keys.min(KEYS_MAX)) };
+        let mut keys = (0..count).map(|offset| Key(client.key.0.wrapping_add(offset)));
         let reads = client.reads > 0 && asks == Asks::Registers;
         keys.all(|key| self.succeeds(id, &|value| Some(write(key, value))))
             && (!reads || self.succeeds(id, &|_| Some(Op::Read { key: client.key })))

@@ -36,7 +36,7 @@ super::words! {
     RUN_LOSES: "In this run, an acknowledged write is lost.";
     RUN_BREAKS: "In this run, “{name}” breaks at {at}.";
     RUN_MISSES: "In this run, “{name}” gets stuck at {at}.";
-    RUN_NO_SERVICE: "The cluster is stuck at the end: it does not recover if the run continues.";
+    RUN_NO_SERVICE: "The cluster is stuck at the end: if the run continues, it does not recover within the deadline.";
     RUN_SERVICE_UNDECIDED: "It is not known whether the cluster recovers if the run continues.";
     RUN_UNFINISHED: "Nothing is checked after {at}, where this run becomes too large.";
     RUN_UNDECIDED: "In this run, “{name}” is not decided at {at}.";

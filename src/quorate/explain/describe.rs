@@ -20,7 +20,7 @@ pub fn describe(difference: &Difference, lang: Lang) -> String {
 #[must_use]
 pub fn describe_as(difference: &Difference, [first, second]: [&str; 2], lang: Lang) -> String {
     let original = match (&difference.original, &difference.edited) {
-        (Fact::Outage(Some((length, cause))), Fact::Outage(Some((_, same)))) if cause == same => {
+        (Fact::Outage(Some((length, _))), Fact::Outage(Some((other, _)))) if ms(*length) != ms(*other) => {
             said!(lang, "the longest outage lasts {ms} ms", ms = ms(*length))
         }
         (original, _) => original.clause(lang),

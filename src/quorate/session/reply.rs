@@ -152,6 +152,13 @@ fn compare(before: &RunSummary, lab: &Lab, parameter: Option<Parameter>) -> Opti
         let reason = witness.or_else(|| next.map(|next| describe(next, lang)));
         reason.into_iter().chain(caveats(lang)).collect::<Vec<_>>().join(lang.marks().space)
     });
+    // A run that still fails says so first, and a lesser difference below.
+    let say = match remaining.zip(first).filter(|((_, at), first)| {
+        at.is_some() && !first.edited.is_alarming() && !first.original.is_alarming()
+    }) {
+        Some(_) => (Words::each(|lang| caveats(lang).swap_remove(0)), Words::each(headline)),
+        None => (Words::each(headline), details),
+    };
     let is_of_quorums = matches!(alarm, Some(Fact::DisjointQuorums(_) | Fact::LoneForker(_)));
     let start = parameter.fault_in(&lab.scenario).map(|fault| fault.from);
     // Without a moment of its own, a change of votes is shown at the first quorum.
@@ -162,7 +169,7 @@ fn compare(before: &RunSummary, lab: &Lab, parameter: Option<Parameter>) -> Opti
         .or(now.requests.iter().find_map(|one| one.succeeded()));
     let at = subject.and_then(|(_, at)| at).max(start).or(quorum).unwrap_or(now.end);
     let consequence = Consequence {
-        say: (Words::each(headline), details),
+        say,
         is_bad: !alarms.is_empty(),
         view: if is_of_quorums { View::Quorums } else { View::Scene },
         from: Time(start.map_or(0, |start| start.0.saturating_sub(LEAD_IN.0))).max(lab.scenario.start),

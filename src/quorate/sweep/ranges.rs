@@ -134,7 +134,10 @@ impl RangeSearch {
             all.extend(configuration_facts(&summary.configuration));
         }
         let mut kinds: Vec<Fact> = all.iter().filter_map(Fact::kind).collect();
-        kinds.sort_by_cached_key(|kind| kind.rank_and_cost().0);
+        // That some outage occurs says less about a weight than the crashes that it tolerates.
+        kinds.sort_by_cached_key(|kind| {
+            if matches!(kind, Fact::Outage(_)) { u64::MAX } else { kind.rank_and_cost().0 }
+        });
         (summary.verdict.outcome(), kinds)
     }
 
@@ -197,7 +200,13 @@ impl RangeSearch {
             Vec::new()
         };
         let mut borders = groups.windows(2).map(|pair| (*pair[0].0.end(), *pair[1].0.start()));
-        let (low, high) = borders.find(|(low, high)| high - low > 1)?;
+        let Some((low, high)) = borders.find(|(low, high)| high - low > 1) else {
+            // No event of another run shows the races after a repair, so they take further tries.
+            let is_repaired =
+                self.parameter.fault_in(&self.scenario).is_some_and(|fault| fault.until.is_some());
+            let has_tries = self.relevant.is_empty() && self.samples.len() / 2 < self.tries;
+            return self.widest_gap().filter(|_| is_repaired && has_tries);
+        };
         let events: Vec<u64> = self.events.range(low + 1..high).copied().collect();
         Some(events.get(events.len() / 2).copied().unwrap_or(low.midpoint(high)))
     }
@@ -257,8 +266,11 @@ impl RangeSearch {
             ranges.extend((next < *values.start()).then(|| unexamined(next..=values.start() - 1)));
             next = values.end() + 1;
             let samples = self.samples.range(values.clone()).map(|(_, sample)| sample);
+            // The label explains the colour, but only a range without any trouble is green.
+            let has_trouble = samples.clone().flat_map(|(_, kinds)| kinds).any(|kind| tone(kind) > 0);
+            let tone = label.map_or(0, tone).max(has_trouble.into());
             let label = |lang: Lang| label.map_or_else(|| self.undisturbed(lang), |kind| kind.label(lang));
-            let common = shared(samples.clone());
+            let common = shared(samples);
             let description = |lang: Lang| {
                 let kinds = common.iter().map(|kind| kind.label(lang));
                 let mut all: Vec<String> =
@@ -266,7 +278,6 @@ impl RangeSearch {
                 all.extend((outcome == Outcome::Fine).then(|| said!(lang, "no loss or violation was found")));
                 said!(lang, "In these runs: {facts}.", facts = all.join(lang.marks().semicolon))
             };
-            let tone = samples.flat_map(|(_, kinds)| kinds).map(tone).max().unwrap_or(0);
             let tone = ["tone-good", "tone-plain", "tone-warn", "tone-bad"][tone];
             ranges.push(OutcomeRange {
                 values,
@@ -307,7 +318,8 @@ fn tone(kind: &Fact) -> usize {
     ) {
         2
     } else {
-        matches!(kind, Fact::Refused(_) | Fact::TimedOut(_) | Fact::Outage(_)).into()
+        matches!(kind, Fact::Refused(_) | Fact::TimedOut(_) | Fact::Outage(_) | Fact::CrashesTolerated(0))
+            .into()
     }
 }
 

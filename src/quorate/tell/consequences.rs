@@ -88,6 +88,9 @@ pub(super) fn with_plain_outages(sentence: String, index: usize, run: &dyn Clust
                 votes,
                 needed
             ))
+        } else if first.cause.without_elections() == OutageCause::NoLeader {
+            let cause = explain::cause(OutageCause::NoLeader, lang);
+            Some(said!(lang, "{writes} are unavailable, because {cause}.", writes, cause))
         } else {
             Some(said!(lang, "{writes} are unavailable.", writes))
         }
@@ -237,6 +240,11 @@ pub(super) fn add_ending(caption: &mut Caption, run: &dyn Cluster, lang: Lang) {
         sentences
             .push(said!(lang, "Whether a write was lost with the disk is not checked for this protocol."));
     }
+    // A slow cluster has no outage, and fails its clients all the same.
+    let count = summary.requests.iter().filter(|request| request.timed_out.is_some()).count();
+    if count > 1 && summary.outages.is_empty() {
+        sentences.push(said!(lang, "{count} requests have timed out at least once.", count));
+    }
     let is_out = summary.ends_in_outage();
     sentences.extend(match summary.service {
         Service::Stuck
@@ -244,9 +252,10 @@ pub(super) fn add_ending(caption: &mut Caption, run: &dyn Cluster, lang: Lang) {
         {
             Some(said!(lang, "The cluster is stuck: if the run continues, some requests do not succeed."))
         }
-        Service::Stuck => {
-            Some(said!(lang, "The cluster is stuck: it does not recover if the run continues."))
-        }
+        Service::Stuck => Some(said!(
+            lang,
+            "The cluster is stuck: if the run continues, it does not recover within the deadline."
+        )),
         _ if summary.is_stuck() => Some(said!(lang, "The cluster is stuck: it has missed a deadline.")),
         _ if findings.iter().any(|finding| matches!(finding, Finding::CutShort(_))) => {
             Some(said!(lang, "It has grown too large to reach its planned end."))

@@ -3,15 +3,15 @@
 //! They follow from the roles, the faults and each node's `WritePath`, so they need no client. The history has the last
 //! word: a write that succeeds refutes an outage, and writes that keep failing show one of an unknown cause.
 
-use super::Request;
 use super::connectivity::Connectivity;
+use super::{Request, RequestOutcome};
 use crate::check::{Service, shards, writes_end};
 use crate::model::{NodeSet, OutageCause, Span, Time};
 use crate::sim::{Cluster, Kind, Operation};
 use std::collections::BTreeSet;
 
-/// The time that start-up may take besides five round trips: if the first leader is elected, and if it is appointed.
-const START_UP: (Span, Span) = (Span::ms(1_000), Span::ms(100));
+/// The time that start-up may take besides five round trips, if the first leader is appointed and not elected.
+const START_UP: Span = Span::ms(100);
 
 /// A part of an outage that has one cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -120,7 +120,9 @@ pub(super) fn find(run: &dyn Cluster, requests: &[Request], has_led: bool, servi
             known.flat_map(|outage| unrefuted(outage, &writes, is_stuck, run)).collect();
         // A transaction fails if any of its shards has an outage.
         let others = of_shards.iter().flatten().filter(|outage| outage.shard != shards[index]);
-        let start_up = inferred.first().filter(|first| first.from() == Time(0) && first.end_event.is_some());
+        let start_up = inferred
+            .first()
+            .filter(|first| first.from() == Time(0) && (first.end_event.is_some() || !is_stuck));
         let explained = own.iter().chain(others).chain(start_up).map(|outage| (outage.from(), outage.until));
         for (from, until) in unexplained(explained.collect(), &writes, is_stuck, run) {
             let event = |at: Time| run.trace().events_until(at);
@@ -187,8 +189,8 @@ fn note(outages: &mut Vec<Outage>, shard: NodeSet, cause: Option<OutageCause>, n
     }
 }
 
-/// Removes start-up from an outage that begins with the run. Start-up ends when a fault has another effect than to delay the
-/// first leader a little. A cluster that is stuck without ever starting has an outage from the beginning.
+/// Removes start-up from an outage that begins with the run. Start-up ends with a fault that does more than delay the first
+/// election. A cluster that is stuck without ever starting has an outage from the beginning.
 fn after_start_up(outage: &Outage, run: &dyn Cluster, is_stuck: bool) -> Option<Outage> {
     if outage.from() > Time(0) {
         return Some(outage.clone());
@@ -198,13 +200,13 @@ fn after_start_up(outage: &Outage, run: &dyn Cluster, is_stuck: bool) -> Option<
         phase.cause.without_elections() != OutageCause::NoLeader
             && plan.faults.iter().any(|fault| fault.lasts_at(phase.from.0))
     };
-    let usual = if run.spec().roles.iter().any(|role| role.rank == 1) { START_UP.0 } else { START_UP.1 };
-    let is_late = outage.length().0 > usual.0 + 5 * plan.round_trip().0;
-    let first_fault =
-        plan.faults.iter().map(|fault| fault.from).filter(|from| is_late && *from < outage.until).min();
+    let has_candidates = run.spec().roles.iter().any(|role| role.rank == 1);
+    let due = Time(START_UP.0 + 5 * plan.round_trip().0);
+    let early = plan.faults.iter().map(|fault| fault.from).filter(|from| *from < due).min();
+    let delayed = early.filter(|_| !has_candidates && due < outage.until);
     let never_starts = (is_stuck && outage.end_event.is_none()).then_some(Time(0));
     let from =
-        first_fault.or(outage.phases.iter().find(is_by_fault).map(|phase| phase.from.0)).or(never_starts)?;
+        delayed.or(outage.phases.iter().find(is_by_fault).map(|phase| phase.from.0)).or(never_starts)?;
     outage.within(from, outage.until, run)
 }
 
@@ -246,10 +248,14 @@ fn unexplained(
     if !is_stuck && (has_locks || history.timeouts().len() < 2 * run.rule().nodes()) {
         return Vec::new();
     }
-    // A success explains the time from its request to its reply, or only the reply if it came too late.
+    // A write that gets its result was served while it waited, unless that took longer than the protocol's deadline.
+    let may_vote_no = run.write_paths().iter().any(|change| change.path.may_vote_no);
     explained.extend(writes.iter().filter_map(|one| {
-        one.succeeded()
-            .map(|at| (if one.timed_out.is_some() { Time(at.0 - 1) } else { one.operation.called }, at))
+        let at = one
+            .succeeded()
+            .or(one.ended().filter(|_| may_vote_no && one.outcome == RequestOutcome::Refused))?;
+        let is_late = run.patience() > Span(0) && at - one.operation.called > run.patience();
+        Some((if is_late { Time(at.0 - 1) } else { one.operation.called }, at))
     }));
     explained.sort_by_cached_key(|(from, _)| from.0);
     let own: BTreeSet<_> = writes.iter().map(|one| one.operation.command.request).collect();

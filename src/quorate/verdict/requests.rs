@@ -1,7 +1,7 @@
 //! The outcome of each request of a run.
 
 use crate::check::guarantees::Staleness;
-use crate::model::{Op, Outcome, Time, TreeOp};
+use crate::model::{NodeSet, Op, Outcome, Time, TreeOp};
 use crate::sim::{Cluster, Detail, Kind, Operation};
 
 /// How a request has ended. Following a redirect is not a retry.
@@ -29,7 +29,7 @@ pub struct Request {
     pub outcome: RequestOutcome,
     /// The time at which an attempt first timed out.
     pub timed_out: Option<Time>,
-    /// Whether it failed to reach a node before that, because the node was down or cut off.
+    /// Whether it failed to reach a server before that, because the node was down, cut off, or only a controller.
     pub is_undelivered: bool,
     /// Whether it is a write that was acknowledged and then lost.
     pub is_lost: bool,
@@ -74,6 +74,12 @@ pub(super) fn find(run: &dyn Cluster, lost: &[u32]) -> Vec<Request> {
         .iter()
         .for_each(|timeout| _ = timeouts[timeout.operation as usize].get_or_insert(timeout.at));
     let mut requests: Vec<Request> = history.operations().iter().zip(timeouts).map(request).collect();
+    let controllers =
+        run.write_paths().iter().fold(NodeSet::EMPTY, |all, change| all.or(change.path.controllers.0));
+    for request in requests.iter_mut().filter(|request| request.outcome == RequestOutcome::TimedOut) {
+        request.is_undelivered =
+            request.operation.returned.is_some_and(|(_, node, _)| controllers.contains(node));
+    }
     for (_, record) in run.trace().of_kind(Kind::Unheard) {
         if let Detail::LostRequest { command, .. } = record.detail()
             && let Some(index) = history.place(command.request)
