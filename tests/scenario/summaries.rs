@@ -455,7 +455,7 @@ fn writes_that_keep_timing_out_at_every_node_show_an_outage() {
 fn slow_writes_are_no_outage_but_their_timeouts_are_narrated() {
     let document = json!({"protocol": "two-phase-commit", "duration": 1000, "clients": [{"retry": 5}]});
     assert_eq!(outages(&summary(document.clone())), []);
-    assert!(narration(document).contains("requests have timed out"));
+    assert!(narration(document).contains("requests did not get a reply in time"));
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Compares the summaries of runs, and puts their facts into words.
 //!
-//! [`facts`] lists what matters about a run, [`diff`] finds where two runs differ, and [`describe`] says it. The first two
+//! `facts` lists what matters about a run, `diff` finds where two runs differ, and `describe` says it. The first two
 //! have no words, and the last makes no decisions.
 
 crate::model::translations!(crate::explain);

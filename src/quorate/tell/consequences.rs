@@ -231,9 +231,8 @@ pub(super) fn add_ending(caption: &mut Caption, run: &dyn Cluster, lang: Lang) {
         _ => Some(said!(lang, "{count} acknowledged writes are lost: {values}.", count, values)),
     });
     let (findings, faults) = (&summary.verdict.findings, &run.plan().faults);
-    let violation = findings.iter().find(|finding| matches!(finding, Finding::Broken(..)));
-    let name = violation.and_then(|finding| finding.property()).map(|property| property.name);
-    sentences.extend(name.map(|name| said!(lang, "“{name}” has been violated.", name)));
+    let is_unsafe = findings.iter().any(|finding| matches!(finding, Finding::Broken(..)));
+    sentences.extend(is_unsafe.then(|| said!(lang, "A safety property has been violated.")));
     if !summary.detects_loss
         && faults.iter().any(|fault| matches!(fault.kind, FaultKind::Crash { amnesia: true, .. }))
     {
@@ -243,7 +242,7 @@ pub(super) fn add_ending(caption: &mut Caption, run: &dyn Cluster, lang: Lang) {
     // A slow cluster has no outage, and fails its clients all the same.
     let count = summary.requests.iter().filter(|request| request.timed_out.is_some()).count();
     if count > 1 && summary.outages.is_empty() {
-        sentences.push(said!(lang, "{count} requests have timed out at least once.", count));
+        sentences.push(said!(lang, "{count} requests did not get a reply in time.", count));
     }
     let is_out = summary.ends_in_outage();
     sentences.extend(match summary.service {

@@ -252,8 +252,12 @@ fn a_plain_tale_tells_only_the_first_of_many_leaders() {
     let document = r#"{"version": 1, "protocol": "raft", "nodes": 3, "duration": 20000, "network": {"delay": 1},
         "settings": {"heartbeat": 50, "election": [10, 30]}, "clients": []}"#;
     let scenario = crate::scenario::from_json(document).expect("a scenario");
-    let tale = Tale::plain(&scenario, &*whole(&scenario));
-    let told = tale.stops().iter().filter(|stop| matches!(stop.said, Said::Plain(_)));
+    let run = whole(&scenario);
+    let tale = Tale::plain(&scenario, &*run);
+    let told = tale
+        .stops()
+        .iter()
+        .filter(|stop| matches!(stop.said, Said::Plain(index) if run.trace().records()[index].leads()));
     assert_eq!(told.count(), plain::ROLES_MAX);
     assert!(tale.stops().iter().any(|stop| stop.said == Said::End));
 }

@@ -7,7 +7,7 @@ use super::connectivity::Connectivity;
 use super::{Request, RequestOutcome};
 use crate::check::{Service, shards, writes_end};
 use crate::model::{NodeSet, OutageCause, Span, Time};
-use crate::sim::{Cluster, Kind, Operation};
+use crate::sim::{ClientPlan, Cluster, Kind, Operation};
 use std::collections::BTreeSet;
 
 /// The time that start-up may take besides five round trips, if the first leader is appointed and not elected.
@@ -235,7 +235,7 @@ fn unrefuted(outage: Outage, writes: &[&Request], is_stuck: bool, run: &dyn Clus
 }
 
 /// Returns the intervals outside the `explained` ones in which writes fail and none succeeds. One client's timeouts must
-/// have given it two turns at every node. At the end of a stuck run, any failure is enough.
+/// have given it two turns at every node. At the end of a stuck run, one failure is enough.
 fn unexplained(
     mut explained: Vec<(Time, Time)>,
     writes: &[&Request],
@@ -284,8 +284,13 @@ fn unexplained(
     for (until, next) in explained.into_iter().chain([(end, end)]) {
         let later = &failures[failures.partition_point(|(at, _)| *at <= since)..];
         let inside = &later[..later.partition_point(|(at, _)| *at <= until)];
+        // A client may be stuck while others are served.
+        let saw_no_success = |(at, write): &(Time, &Operation)| {
+            write.called >= since || *at - since >= ClientPlan::default().retry
+        };
         if let Some((at, first)) = inside.first()
-            && (is_stuck && until == end || !has_locks && is_persistent(inside))
+            && (is_stuck && until == end && inside.iter().any(saw_no_success)
+                || !has_locks && is_persistent(inside))
         {
             let faults = plan.faults.iter().map(|fault| fault.from).filter(|from| from < at);
             found.push((faults.fold(first.called.max(since), Time::max), until));

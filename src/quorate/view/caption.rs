@@ -371,7 +371,7 @@ pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
                 }
                 (FaultKind::Pause { node }, true, false) => said!(lang, "The agent of {node} resumes.", node),
                 (FaultKind::Partition { .. }, _, false) if run.plan().faults.iter().any(is_partitioning) => {
-                    said!(lang, "One partition ends, but the network is still split by another.")
+                    said!(lang, "One split of the network ends, but it is still split by another.")
                 }
                 (kind, ..) => weather(kind, opens, run.rule().nodes(), lang),
             }

@@ -13,10 +13,10 @@ pub(super) fn writes(run: &dyn Cluster) -> Vec<(Time, Span)> {
     writes.filter_map(|write| write.succeeded().map(|at| (at, at - write.operation.called))).collect()
 }
 
-/// Whether a finished run still takes writes in the end.
+/// Whether a finished run still takes writes in the end, even if a client that is sent to a lost primary is stuck.
 pub(super) fn keeps_writing(run: &dyn Cluster) -> bool {
-    let summary = RunSummary::of(run);
-    !writes(run).is_empty() && !summary.is_stuck() && !summary.ends_in_outage()
+    let calm = run.plan().calm_from(run.end());
+    writes(run).iter().any(|(at, _)| *at > calm) && !RunSummary::of(run).ends_in_outage()
 }
 
 /// The number of acknowledged writes that a finished run has lost.

@@ -17,12 +17,17 @@ fn writes(run: &Scenario) -> bool {
 }
 
 /// Whether a run writes on and loses writes as its row says. Where a survivor would have to be forced, none is lost.
-fn agrees(row: &Row, run: &Scenario) -> bool {
+fn agrees(cluster: &Cluster, row: &Row, run: &Scenario) -> bool {
     let played = played(run);
     let is_judged = row.loses_writes != Answer::NotApplicable
         && !(row.is_split_brain && row.loses_writes == Answer::Depends);
+    // A crashed Redis primary also loses its unsaved writes, but such a row is only about failovers.
+    let loses = match cluster.system == System::Redis && row.loses_writes == Answer::Depends {
+        true => played.violations().iter().any(|violation| violation.property.id == "writes-kept"),
+        false => lost_writes(&*played) > 0,
+    };
     keeps_writing(&*played) == (row.outcome.writes == Answer::Yes)
-        && (!is_judged || (lost_writes(&*played) > 0) == (row.loses_writes == Answer::Yes))
+        && (!is_judged || loses == (row.loses_writes == Answer::Yes))
 }
 
 /// A cluster with a node for each letter, which is its site. A capital is an arbiter.
@@ -91,7 +96,7 @@ fn every_row_with_a_sure_answer_opens_a_run_that_shows_it() {
                 Err(why) => panic!("{}: {}", row.lost.en, why.en),
             };
             assert!(cluster.shows(&run, &row), "{}", row.lost.en);
-            if row.outcome.writes != Answer::Depends && !agrees(&row, &run) {
+            if row.outcome.writes != Answer::Depends && !agrees(&cluster, &row, &run) {
                 wrong.push(format!("{}: {} in {}", row.lost.en, row.verdict.en, cluster.to_value()));
             }
         }
@@ -190,7 +195,7 @@ fn rows_and_runs_agree(count: usize) {
         }
         for row in cluster.survey().rows.iter().filter(|row| row.outcome.writes != Answer::Depends) {
             match cluster.run(&row.steps, row.leader) {
-                Ok(run) if agrees(row, &run) => played += 1,
+                Ok(run) if agrees(&cluster, row, &run) => played += 1,
                 Err(why) if why.en.contains("its loss depends on timing") => without_loss += 1,
                 Err(why) if why.en.starts_with("No run shows this row: ") && !cluster.system.fails_over() => {
                     without_run += 1
@@ -319,7 +324,7 @@ fn a_replica_that_no_sentinel_reaches_does_not_follow_the_promoted_one() {
     let row =
         rows.iter().find(|row| row.steps[0].losses == [Loss::Link(0, 1), Loss::Node(0)]).expect("a row");
     assert_eq!(row.outcome.writes, Answer::No);
-    assert!(agrees(row, &cluster.run(&row.steps, row.leader).expect("a run")));
+    assert!(agrees(&cluster, row, &cluster.run(&row.steps, row.leader).expect("a run")));
 }
 
 #[test]
