@@ -252,7 +252,7 @@ export interface CompareOptions {
 }
 
 /** What came of a run. Times are in µs. */
-export interface Figures {
+export interface Figures extends Partial<Availability> {
   protocol: Scenario["protocol"];
   asked: number;
   answered: number;
@@ -411,7 +411,7 @@ export interface SweepRow extends Record<SweepOutcome, number> {
 }
 
 /** A run of a sweep. */
-export interface SweepLine extends Omit<Figures, "protocol">, Availability {
+export interface SweepLine extends Omit<Figures, "protocol" | keyof Availability>, Availability {
   /** Its number, from 0, and the number of runs in all shards. */
   point: number;
   of: number;
