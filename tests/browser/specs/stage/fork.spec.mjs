@@ -11,7 +11,7 @@ test("a fork is changed alone, says when it parts, goes into the link, and is th
   for (let step = 0; step < 12; step += 1) await crash.press("ArrowRight");
   const parting = stage(page).getByRole("button", { name: /010\.0 ms/ });
   await expect(parting).toBeVisible();
-  await expect(stage(page)).toContainText(/Raft: 2 writes arrive but time out, .* Fork: “a” arrives but times out/);
+  await expect(stage(page)).toContainText("Raft: 2 writes arrive but time out. Fork: “a” arrives but times out.");
   await parting.click();
   await expect.poll(() => timeOf(page)).toBe(1_010);
   await stage(page).getByRole("textbox", { name: "Name of the fork" }).fill("later");
