@@ -9,12 +9,18 @@ use quorate::sim::{Fault, FaultKind, Operation};
 use quorate::tell::Reader;
 use quorate::verdict::{Outcome, RunSummary};
 
-fn story(id: &str) -> Session {
+pub(super) fn story(id: &str) -> Session {
     told(find(id).expect("a scenario"))
 }
 
-fn more(session: &Session) -> &str {
-    &session.consequence().expect("an answer").say.1.en
+pub(super) fn more(session: &Session) -> String {
+    session.what_changed().expect("an answer").comparison.reason(Lang::En).unwrap_or_default()
+}
+
+/// The original's and the edited run's value in a row of the table.
+pub(super) fn row(session: &Session, label: &str) -> Option<[String; 2]> {
+    let rows = session.what_changed()?.comparison.rows(Lang::En);
+    Some(rows.into_iter().find(|row| row.label == label)?.cells.map(|cell| cell.replace('\u{a0}', " ")))
 }
 
 fn add(session: &mut Session, kind: FaultKind, from: u64, until: u64) {
@@ -30,15 +36,14 @@ fn the_smallest_quorum_that_is_reported_is_the_smallest_of_all_sets_of_nodes() {
         for (node, step) in scenario.nodes().flat_map(|node| [(node, 1), (node, 2)]) {
             let mut session = told(scenario);
             set(&mut session, Parameter::Weight(node), u64::from(scenario.weights[node.index()]) + step);
-            let said = format!("{} {}", headline(&session), more(&session));
-            let Some((_, count)) = said.split_once("Now: the smallest quorum has ") else { continue };
+            let Some([_, count]) = row(&session, "Nodes in smallest quorum") else { continue };
             let rule = &session.scenario().rules()[0];
             let sets = (0..1_u32 << rule.nodes()).map(|bits| {
                 NodeId::all(rule.nodes()).filter(|node| bits >> node.0 & 1 == 1).collect::<NodeSet>()
             });
             let quorums = sets.filter(|set| (0..rule.phases()).all(|phase| rule.is_quorum(phase, *set)));
             let least = quorums.map(NodeSet::len).min().expect("a quorum");
-            assert!(count.starts_with(&format!("{least} node")), "{}: {said}", scenario.id);
+            assert_eq!(count, least.to_string(), "{}", scenario.id);
             reported += 1;
         }
     }
@@ -49,11 +54,10 @@ fn the_smallest_quorum_that_is_reported_is_the_smallest_of_all_sets_of_nodes() {
 fn a_cluster_that_becomes_stuck_is_reported_with_the_cause() {
     let mut session = story("caspaxos/without-a-log");
     set(&mut session, S1, 2);
-    assert_eq!(headline(&session), "Before: the cluster is not stuck. Now: the cluster is stuck.");
-    assert!(
-        more(&session).ends_with("because there is no quorum (votes reachable: 2, needed: 3)."),
-        "{}",
-        more(&session)
+    assert_eq!(headline(&session), "The cluster now gets stuck.");
+    assert_eq!(
+        more(&session),
+        "From 170 ms on, S1 is down, and there is no quorum (votes reachable: 2, needed: 3)."
     );
 }
 
@@ -62,8 +66,7 @@ fn votes_that_leave_a_run_as_it_was_are_said_to_and_its_loss_is_repeated() {
     let mut session = story("primary-backup/split-brain");
     let digest = session.run().trace().digest();
     set(&mut session, S1, 3);
-    assert_eq!(headline(&session), "The outcome is the same.");
-    assert!(more(&session).ends_with("As before, the acknowledged write “b” is lost."), "{}", more(&session));
+    assert_eq!(headline(&session), "The outcome is the same. As before, the acknowledged write “b” is lost.");
     assert_eq!(session.run().trace().digest(), digest);
 }
 
@@ -72,24 +75,25 @@ fn another_chosen_value_is_told_first() {
     let mut session = story("paxos/adopts");
     add(&mut session, FaultKind::Crash { node: NodeId(2), amnesia: false }, 150, 199);
     set(&mut session, Parameter::Start(0), 12_000);
-    assert_eq!(headline(&session), "Before: “a” is chosen. Now: “b” is chosen.");
+    assert_eq!(headline(&session), "“b” is chosen instead of “a”.");
     set(&mut session, Parameter::Start(0), 140_000);
-    assert_eq!(headline(&session), "Before: “b” is chosen. Now: “a” is chosen.");
-    set(&mut session, Parameter::Start(0), 141_000);
     assert_eq!(headline(&session), "The outcome is the same.");
     let mut session = story("paxos/adopts");
-    set(&mut session, Parameter::Weight(NodeId(2)), 0);
-    assert_eq!(headline(&session), "Before: “a” is chosen. Now: “b” is chosen.");
+    set(&mut session, Parameter::Weight(NodeId(3)), 3);
+    assert_eq!(
+        headline(&session),
+        "“b” is chosen instead of “a”, and a single crash can now stop the cluster."
+    );
 }
 
 #[test]
 fn a_point_that_a_fault_brings_about_is_told_at_its_moment_and_so_is_its_end() {
     let mut session = story("lock-service/fencing");
-    let stale = "“A holder’s token goes stale”";
     set(&mut session, Parameter::Fault(0), 700_000);
-    assert_eq!(headline(&session), format!("Before: {stale} occurs. Now: {stale} does not occur."));
+    assert!(headline(&session).starts_with("It no longer happens that a holder’s token goes stale"));
+    let mut session = told(session.scenario());
     set(&mut session, Parameter::Fault(0), 510_000);
-    assert_eq!(headline(&session), format!("Before: {stale} does not occur. Now: {stale} occurs."));
+    assert!(headline(&session).starts_with("In this run a holder’s token goes stale"));
     assert!((Time::ms(800)..Time::ms(970)).contains(&session.frame().at));
 }
 
@@ -97,7 +101,7 @@ fn a_point_that_a_fault_brings_about_is_told_at_its_moment_and_so_is_its_end() {
 fn an_abort_that_a_crash_causes_is_not_stuck() {
     let mut session = story("three-phase-commit/nobody-waits");
     set(&mut session, Parameter::Start(0), 25_000);
-    assert_eq!(headline(&session), "Before: transactions commit. Now: transactions abort.");
+    assert_eq!(headline(&session), "A transaction now aborts, and write “a” is refused.");
     assert_eq!(Outcome::of(session.run()), Outcome::Fine);
     set(&mut session, Parameter::Start(0), 10_000);
     assert_eq!(Outcome::of(session.run()), Outcome::Fine, "nor is a crash before the request");
@@ -107,50 +111,50 @@ fn an_abort_that_a_crash_causes_is_not_stuck() {
 fn an_average_is_shown_at_its_end() {
     let mut session = story("average/five-numbers");
     set(&mut session, S1, 11);
-    assert_eq!(headline(&session), "Before: the nodes end at 4.40. Now: the nodes end at 4.80.");
+    assert_eq!(headline(&session), "The nodes end at 4.80 instead of 4.40.");
     assert_eq!(session.frame().at, session.run().end());
     let (from, to) = (NodeSet::only(NodeId(0)), NodeSet::only(NodeId(1)));
     add(&mut session, FaultKind::Cut { from, to }, 0, 1);
     set(&mut session, Parameter::End(0), 101_000);
-    assert!(
-        headline(&session).starts_with("Before: the nodes end at 4.80. Now: the nodes end at 4."),
-        "{}",
-        headline(&session)
-    );
+    let [original, edited] = row(&session, "Result").expect("a result");
+    assert!(original == "4.40" && edited.starts_with("4.") && edited != "4.80", "{edited}");
 }
 
 #[test]
-fn a_mean_that_is_restored_is_compared_with_the_run_before() {
+fn a_mean_that_is_restored_is_compared_with_the_original() {
     let mut session = story("average/lost-message");
     set(&mut session, Parameter::Fault(0), 600_000);
-    assert_eq!(headline(&session), "Before: the nodes end at 3.73. Now: the nodes end at 4.40.");
+    assert_eq!(headline(&session), "The nodes end at 4.40 instead of 3.73.");
 }
 
 #[test]
 fn a_rule_that_a_run_does_not_use_is_not_told() {
     let mut session = story("version-store/siblings");
     set(&mut session, Parameter::Weight(NodeId(3)), 2);
-    assert_eq!((headline(&session), more(&session)), ("The outcome is the same.", ""));
+    assert_eq!((headline(&session), &*more(&session)), ("The outcome is the same.", ""));
 }
 
 #[test]
-fn a_step_that_mends_the_last_one_says_so() {
+fn a_second_edit_is_compared_with_the_original_too() {
     let mut session = story("paxos-commit/any-acceptor-ends-it");
     set(&mut session, S1, 3);
-    assert_eq!(headline(&session), "Before: the cluster is not stuck. Now: the cluster is stuck.");
+    assert_eq!(headline(&session), "The cluster now gets stuck.");
     set(&mut session, Parameter::Weight(NodeId(1)), 2);
-    assert_eq!(headline(&session), "As before, the cluster is stuck.");
+    assert_eq!(headline(&session), "The cluster now gets stuck.");
     set(&mut session, Parameter::Weight(NodeId(1)), 3);
-    assert_eq!(headline(&session), "Before: the cluster is stuck. Now: the cluster is not stuck.");
+    assert_eq!(headline(&session), "The outcome is the same.");
 }
 
 #[test]
 fn a_much_longer_outage_is_told_with_its_cause() {
     let mut session = story("multi-paxos/new-leader");
     set(&mut session, S1, 2);
-    let said = format!("{} {}", headline(&session), more(&session));
-    assert!(said.contains("Before: the longest outage lasts 242 ms"), "{said}");
-    assert!(said.contains("Now: the longest outage lasts 670 ms, because there is no quorum"), "{said}");
+    assert_eq!(row(&session, "Longest outage").expect("an outage"), ["242 ms", "670 ms"]);
+    assert!(
+        more(&session).starts_with("From 180 to 700 ms, S1 is down, and there is no quorum"),
+        "{}",
+        more(&session)
+    );
 }
 
 #[test]

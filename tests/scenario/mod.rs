@@ -25,3 +25,4 @@ mod stories;
 mod summaries;
 mod summary_properties;
 mod verdicts;
+mod what_changed;

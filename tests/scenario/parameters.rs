@@ -1,5 +1,6 @@
 //! Setting weights, thresholds and times of faults in a session, and what is said about it.
 
+use super::answers::more;
 use quorate::model::{Lang, NodeId, Time};
 use quorate::scenario::{Parameter, Path, Scenario, View, find, from_json, from_link, to_link};
 use quorate::session::{Action, Edit, Intent, Session, Side};
@@ -25,7 +26,7 @@ pub(super) fn set(session: &mut Session, parameter: Parameter, value: u64) {
 }
 
 pub(super) fn headline(session: &Session) -> &str {
-    &session.consequence().expect("an answer").say.0.en
+    &session.headlined().expect("an answer").headline.en
 }
 
 #[test]
@@ -35,17 +36,14 @@ fn a_majority_follows_the_weights_but_not_an_edit_of_a_weight() {
     assert_eq!(session.scenario().thresholds, [4, 4]);
     assert_eq!(
         headline(&session),
-        "Before: a quorum survives any 2 crashes. Now: a quorum survives any one crash."
+        "The smallest quorum has 2 nodes instead of 3, but the cluster tolerates 1 crash instead of 2."
     );
     session.apply(Action::Undo);
     session.apply(Action::Edit(Edit::Weight(NodeId(0), 3), None));
     session.settle();
     assert_eq!(session.scenario().thresholds, [3, 3]);
     let reply = session.reply(Side::First, Lang::En).expect("a reply");
-    assert_eq!(
-        reply,
-        "Before: quorums overlap. Now: two quorums can be disjoint, so two leaders can be elected in one term."
-    );
+    assert_eq!(reply, "Quorums no longer overlap, which is unsafe.");
 }
 
 #[test]
@@ -71,7 +69,10 @@ fn a_pinned_threshold_stays_also_where_it_is_a_majority_by_chance_and_in_a_link(
     for mut session in [session, told(&linked)] {
         set(&mut session, S1, 5);
         assert_eq!(session.scenario().thresholds, [4, 5]);
-        assert_eq!(session.consequence().map(|told| (told.is_bad, told.view)), Some((true, View::Quorums)));
+        assert_eq!(
+            session.headlined().map(|told| (told.comparison.is_alarming(), told.view)),
+            Some((true, View::Quorums))
+        );
         session.perform(Intent::Unpin).expect("no refusal");
         set(&mut session, S1, 7);
         assert_eq!(session.scenario().thresholds, [6, 6]);
@@ -114,7 +115,7 @@ fn a_lowered_threshold_is_answered_with_what_broke_at_its_moment() {
     set(&mut session, Parameter::Threshold(None), 2);
     assert_eq!(
         headline(&session),
-        "Before: no acknowledged write is lost. Now: 3 acknowledged writes are lost (“a”, “b”, “c”)."
+        "There is no longer an outage, but 3 acknowledged writes are lost (“a”, “b”, “c”)."
     );
     assert_eq!(session.frame().at, session.run().violations()[0].at);
 }
@@ -125,10 +126,10 @@ fn a_moved_crash_is_told_until_the_run_moves_on_and_undo_returns_to_the_story() 
     session.apply(Action::Tell(2));
     let place = (session.frame().at, session.stop());
     set(&mut session, Parameter::Start(1), 314_000);
-    assert!(headline(&session).contains("Now: “c” arrives but times out"));
+    assert_eq!(headline(&session), "Write “c” times out and needs a retry.");
     assert!((Time::ms(314)..Time::ms(500)).contains(&session.frame().at));
     session.apply(Action::Tell(1));
-    assert_eq!(session.consequence(), None);
+    assert_eq!(session.headlined(), None);
     session.apply(Action::Undo);
     session.settle();
     assert_eq!((session.frame().at, session.stop()), place);
@@ -141,7 +142,7 @@ fn the_playhead_of_the_workbench_stays() {
     set(&mut session, Parameter::Start(1), 314_000);
     assert_eq!(session.frame().at, Time::ms(900));
     let reply = session.reply(Side::First, Lang::En);
-    let expected = "Before: no write times out after it arrives. Now: “c” arrives but times out.";
+    let expected = "Write “c” times out and needs a retry.";
     assert_eq!(reply.as_deref(), Some(expected));
 }
 
@@ -276,41 +277,32 @@ fn steps_of_the_same_votes_are_compared_with_the_run_before_the_first() {
         set(&mut stepped, S1, 2);
         set(&mut stepped, S1, 3);
         set(&mut at_once, S1, 3);
-        assert_eq!(stepped.consequence(), at_once.consequence(), "{id}");
+        assert_eq!(stepped.what_changed(), at_once.what_changed(), "{id}");
     }
-}
-
-#[test]
-fn a_gain_is_reported_with_its_cost() {
-    let mut session = in_both();
-    set(&mut session, S1, 3);
-    let more = &session.consequence().expect("an answer").say.1.en;
-    assert!(headline(&session).ends_with("Now: a quorum survives any one crash."));
-    assert_eq!(more, "Before: the smallest quorum has 3 nodes. Now: the smallest quorum has 2 nodes.");
 }
 
 #[test]
 fn a_moved_fault_is_shown_while_the_request_that_it_meets_is_the_latest() {
     let mut session = in_both();
     set(&mut session, Parameter::Start(1), 211_000);
-    assert!(headline(&session).contains("Now: “b” arrives but times out"));
+    assert!(
+        more(&session).starts_with("S1 is down from 211 ms, after it has received write “b”"),
+        "{}",
+        more(&session)
+    );
     assert!((Time::ms(211)..Time::ms(300)).contains(&session.frame().at));
     let mut session = told(find("two-phase-commit/both-or-neither").expect("a scenario"));
     set(&mut session, Parameter::Start(0), 335_000);
     let answer = session.run().history().operations().last().and_then(|last| last.returned);
-    assert_eq!(headline(&session), "Before: there are commits and aborts. Now: transactions commit.");
+    assert_eq!(headline(&session), "No transaction aborts any more.");
     assert_eq!(answer.map(|(at, ..)| at), Some(session.frame().at));
 }
 
 #[test]
-fn a_step_back_is_compared_with_the_step_before() {
+fn a_step_back_to_the_original_leaves_nothing_to_compare() {
     let mut session = told(find("raft/two-leaders").expect("a scenario"));
     set(&mut session, Parameter::Threshold(Some(0)), 5);
-    assert!(headline(&session).ends_with("Now: no acknowledged write is lost."), "{}", headline(&session));
+    assert!(headline(&session).starts_with("No write is lost in this run"), "{}", headline(&session));
     set(&mut session, Parameter::Threshold(Some(0)), 4);
-    assert!(
-        headline(&session).starts_with("Before: no acknowledged write is lost."),
-        "{}",
-        headline(&session)
-    );
+    assert_eq!(session.what_changed(), None);
 }

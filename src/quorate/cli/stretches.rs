@@ -128,7 +128,9 @@ fn valid(parameter: Parameter, scenario: &Scenario) -> RangeInclusive<u64> {
             0..=fault.and_then(|fault| fault.until).map_or(end, |until| end.min(until.0 - 1))
         }
         Parameter::End(_) => fault.map_or(0, |fault| fault.from.0) + 1..=end,
-        Parameter::Weight(_) => 0..=crate::quorum::WEIGHT_MAX.into(),
+        Parameter::Weight(_) | Parameter::Setting(_) => {
+            parameter.clamp(scenario, 0)..=parameter.clamp(scenario, u64::MAX)
+        }
         Parameter::Threshold(_) => 1..=crate::quorum::spec::THRESHOLD_MAX.into(),
     }
 }

@@ -1,8 +1,8 @@
 //! Puts facts and differences into words.
 
 use super::{Difference, Fact, Requests};
-use crate::model::{Lang, NodeId, OutageCause, Span, Text, Value, said};
-use crate::verdict::RunResult;
+use crate::model::{Lang, NodeId, NodeSet, Op, OutageCause, Span, Text, Value, said};
+use crate::verdict::{ImpairmentKind, Request, RunResult};
 
 /// The most nodes or values that a clause lists.
 const LISTED_MAX: usize = 5;
@@ -48,8 +48,7 @@ pub fn cause(cause: OutageCause, lang: Lang) -> String {
             said!(lang, "more replicas must confirm a write than exist")
         }
         OutageCause::WaitingForReplica(nodes) => {
-            let nodes = list(nodes.iter().map(|node| node.to_string()), lang.marks().list, LISTED_MAX);
-            said!(lang, "a write needs confirmation, and gets none from {nodes}", nodes)
+            said!(lang, "a write needs confirmation, and gets none from {nodes}", nodes = listed(nodes, lang))
         }
         OutageCause::TooFewInSync { in_sync, needed } => {
             said!(lang, "too few replicas are in sync ({in_sync} of the {needed} required)", in_sync, needed)
@@ -57,6 +56,45 @@ pub fn cause(cause: OutageCause, lang: Lang) -> String {
         OutageCause::ControllerUnreachable => said!(lang, "the nodes that appoint a leader are unreachable"),
         OutageCause::Other => said!(lang, "requests fail for a reason that was not identified"),
     }
+}
+
+/// Describes what a fault does, as a clause.
+#[must_use]
+pub fn impairment(kind: ImpairmentKind, lang: Lang) -> String {
+    let (one, none) = (NodeSet::only, NodeSet::EMPTY);
+    let (text, nodes, others) = match kind {
+        ImpairmentKind::Down(node) => (text!("{nodes} is down"), one(node), none),
+        ImpairmentKind::Unpowered(node) => (text!("{nodes} has no power"), one(node), none),
+        ImpairmentKind::Paused(node) => (text!("{nodes} is paused"), one(node), none),
+        ImpairmentKind::AgentPaused(node) => (text!("{nodes} has its agent paused"), one(node), none),
+        ImpairmentKind::CutOff(nodes) if nodes.len() == 1 => (text!("{nodes} is cut off"), nodes, none),
+        ImpairmentKind::CutOff(nodes) => (text!("{nodes} are cut off"), nodes, none),
+        ImpairmentKind::Unreachable(from, to) => (text!("{nodes} cannot reach {others}"), from, to),
+        ImpairmentKind::Slow(nodes) => (text!("links from {nodes} are slow"), nodes, none),
+        ImpairmentKind::WrongClock(nodes) => (text!("the time on {nodes} is wrong"), nodes, none),
+        ImpairmentKind::Lossy(ppm) => {
+            return said!(lang, "{percent}% of messages are lost", percent = f64::from(ppm) / 1e4);
+        }
+    };
+    text.with(lang, &[("nodes", &listed(nodes, lang)), ("others", &listed(others, lang))])
+}
+
+/// Names a request within a sentence.
+#[must_use]
+pub fn request(request: &Request, lang: Lang) -> String {
+    let op = request.operation.command.op;
+    match op.value() {
+        Some(value) => said!(lang, "write “{value}”", value),
+        None if matches!(op, Op::Acquire { .. }) => said!(lang, "a lock request"),
+        None if request.is_write() => said!(lang, "one request"),
+        None => said!(lang, "a read"),
+    }
+}
+
+/// Turns a clause into a sentence.
+pub(super) fn sentence(mut clause: String, lang: Lang) -> String {
+    clause.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
+    clause + lang.marks().stop
 }
 
 /// Lists at most `most` values in quotation marks.
@@ -71,11 +109,21 @@ fn list(mut items: impl Iterator<Item = String>, separator: &str, most: usize) -
     listed.join(separator)
 }
 
-fn sequence(nodes: &[NodeId]) -> String {
+pub(super) fn listed(nodes: NodeSet, lang: Lang) -> String {
+    list(nodes.iter().map(|node| node.to_string()), lang.marks().list, LISTED_MAX)
+}
+
+/// The least and the greatest of some numbers, which are given in hundredths.
+pub(super) fn mean(least: i64, most: i64) -> String {
+    let [least, most] = [least, most].map(|hundredths| format!("{:.2}", hundredths as f64 / 100.0));
+    if least == most { least } else { format!("{least} – {most}") }
+}
+
+pub(super) fn sequence(nodes: &[NodeId]) -> String {
     list(nodes.iter().map(NodeId::to_string), " → ", LISTED_MAX)
 }
 
-fn ms(span: Span) -> u64 {
+pub(super) fn ms(span: Span) -> u64 {
     (span.0 + 500) / 1_000
 }
 
@@ -110,7 +158,9 @@ impl Fact {
             Self::DisjointQuorums(Some(harm)) => {
                 said!(lang, "two quorums can be disjoint, so {harm}", harm = *harm)
             }
-            Self::LoneForker(Some(node)) => said!(lang, "{node} could fork the log if it lied", node),
+            Self::LoneForker(Some(node)) => {
+                said!(lang, "{node} could fork the log if it were Byzantine", node)
+            }
             Self::LoneForker(None) => said!(lang, "no single Byzantine node could fork the log"),
             Self::Stale(reads) => counted(
                 *reads,
@@ -146,10 +196,7 @@ impl Fact {
                 said!(lang, "the lock goes to {nodes}", nodes = sequence(nodes))
             }
             Self::Result(Some(RunResult::Mean(least, most))) => {
-                let [least, most] =
-                    [least, most].map(|hundredths| format!("{:.2}", *hundredths as f64 / 100.0));
-                let range = if least == most { least } else { format!("{least} – {most}") };
-                said!(lang, "the nodes end at {range}", range)
+                said!(lang, "the nodes end at {range}", range = mean(*least, *most))
             }
             Self::Point(point, true) => said!(lang, "“{point}” occurs", point = point.name),
             Self::Point(point, false) => said!(lang, "“{point}” does not occur", point = point.name),
@@ -164,6 +211,8 @@ impl Fact {
                     cause = cause(*why, lang)
                 )
             }
+            Self::StartUp(time) => said!(lang, "the first leader takes over at {ms} ms", ms = ms(*time)),
+            Self::Downtime(total) => said!(lang, "outages last {ms} ms in total", ms = ms(*total)),
             Self::Result(Some(RunResult::Chosen(value))) => said!(lang, "“{value}” is chosen", value),
             Self::Result(Some(RunResult::Committed)) => said!(lang, "transactions commit"),
             Self::Result(Some(RunResult::Aborted)) => said!(lang, "transactions abort"),

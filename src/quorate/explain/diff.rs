@@ -7,6 +7,8 @@ use std::mem::discriminant;
 
 /// Two lengths of time count as equal if they differ by at most a tenth, or by at most this.
 const TOLERANCE: Span = Span::ms(5);
+/// The difference in start-up time that is put down to chance.
+const START_UP_TOLERANCE: Span = Span::ms(50);
 
 /// Whether a difference is a gain or a cost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,36 +31,48 @@ pub struct Difference {
     pub edited: Fact,
     /// Whether that is a gain or a cost.
     pub effect: Effect,
-    /// The moment of the edited run that shows it, if there is one.
+    /// The moment that shows the fact in the edited run, or else in the original.
     pub at: Option<Time>,
 }
 
 /// Returns the differences between two runs, most important first.
 #[must_use]
 pub fn diff(original: &RunSummary, edited: &RunSummary) -> Vec<Difference> {
-    let all = |run: &RunSummary| {
-        let mut all = facts(run, Time(0));
-        if original.configuration != edited.configuration {
-            all.extend(configuration_facts(&run.configuration).into_iter().map(|fact| (fact, None)));
-        }
-        all
+    let mut differences = aspects(original, edited);
+    differences.retain(|aspect| !is_alike(&aspect.original, &aspect.edited));
+    // A client that gets its replies a little sooner has time for one more request.
+    let is_by_pace = original.requests.len() != edited.requests.len();
+    differences.retain(|one| !(is_by_pace && matches!((&one.original, &one.edited), (Fact::FirstTry(a), Fact::FirstTry(b)) if a.abs_diff(*b) == 1)));
+    differences
+}
+
+/// Pairs all facts that both runs have, whether they differ or not, most important first.
+pub(super) fn aspects(original: &RunSummary, edited: &RunSummary) -> Vec<Difference> {
+    let rules = configuration_facts(&original.configuration);
+    let edited_rules = if original.configuration == edited.configuration {
+        rules.clone()
+    } else {
+        configuration_facts(&edited.configuration)
     };
-    let originals = all(original);
+    let all = |run, rules: Vec<Fact>| {
+        facts(run, Time(0)).into_iter().chain(rules.into_iter().map(|fact| (fact, None)))
+    };
+    let originals: Vec<_> = all(original, rules).collect();
     let compare = |(edited, at): (Fact, Option<Time>)| {
-        let (original, _) = originals.iter().find(|(original, _)| is_same_aspect(original, &edited))?;
+        let (original, original_at) =
+            originals.iter().find(|(original, _)| is_same_aspect(original, &edited))?;
+        let is_as_long = matches!((original, &edited), (Fact::Outage(Some(a)), Fact::Outage(Some(b))) if is_near(a.0, b.0));
         let effect = match edited.rank_and_cost().1.zip(original.rank_and_cost().1) {
+            _ if is_as_long || is_alike(original, &edited) => Effect::Neither,
             Some((now, before)) if now < before => Effect::Better,
             Some((now, before)) if now > before => Effect::Worse,
             _ => Effect::Neither,
         };
-        (!is_alike(original, &edited)).then(|| Difference { original: original.clone(), edited, effect, at })
+        Some(Difference { original: original.clone(), edited, effect, at: at.or(*original_at) })
     };
-    let mut differences: Vec<Difference> = all(edited).into_iter().filter_map(compare).collect();
-    // A client that gets its replies a little sooner has time for one more request.
-    let is_by_pace = original.requests.len() != edited.requests.len();
-    differences.retain(|one| !(is_by_pace && matches!((&one.original, &one.edited), (Fact::FirstTry(a), Fact::FirstTry(b)) if a.abs_diff(*b) == 1)));
-    differences.sort_by_cached_key(|difference| difference.edited.rank_and_cost().0);
-    differences
+    let mut aspects: Vec<Difference> = all(edited, edited_rules).filter_map(compare).collect();
+    aspects.sort_by_cached_key(|aspect| aspect.edited.rank_and_cost().0);
+    aspects
 }
 
 fn is_same_aspect(one: &Fact, other: &Fact) -> bool {
@@ -68,15 +82,20 @@ fn is_same_aspect(one: &Fact, other: &Fact) -> bool {
     }
 }
 
-fn is_alike(one: &Fact, other: &Fact) -> bool {
-    let is_near =
-        |one: Span, other: Span| one.0.abs_diff(other.0) <= TOLERANCE.0.max(one.0.min(other.0) / 10);
+fn is_near(one: Span, other: Span) -> bool {
+    one.0.abs_diff(other.0) <= TOLERANCE.0.max(one.0.min(other.0) / 10)
+}
+
+pub(super) fn is_alike(one: &Fact, other: &Fact) -> bool {
     match (one, other) {
         (Fact::Outage(Some((length, cause))), Fact::Outage(Some((other_length, other_cause)))) => {
             is_near(*length, *other_length)
                 && cause.without_elections().id() == other_cause.without_elections().id()
         }
-        (Fact::Latency(one), Fact::Latency(other)) => is_near(*one, *other),
+        (Fact::Latency(one), Fact::Latency(other)) | (Fact::Downtime(one), Fact::Downtime(other)) => {
+            is_near(*one, *other)
+        }
+        (Fact::StartUp(one), Fact::StartUp(other)) => one.0.abs_diff(other.0) <= START_UP_TOLERANCE.0,
         // Only a single request is named.
         (Fact::Stale(a), Fact::Stale(b))
         | (Fact::Unconfirmed(a), Fact::Unconfirmed(b))

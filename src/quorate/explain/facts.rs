@@ -45,6 +45,10 @@ pub enum Fact {
     TimedOut(Requests),
     /// The length and the main cause of the longest outage.
     Outage(Option<(Span, OutageCause)>),
+    /// The length of all outages together.
+    Downtime(Span),
+    /// The time until the first node leads, which is not counted as an outage.
+    StartUp(Span),
     /// The number of nodes that may crash with a quorum left.
     CrashesTolerated(u32),
     /// The number of nodes in the smallest quorum.
@@ -100,9 +104,11 @@ pub fn facts(run: &RunSummary, since: Time) -> Vec<(Fact, Option<Time>)> {
             Fact::Outage(outage.map(|outage| (outage.length(), outage.cause()))),
             outage.map(|outage| outage.from()),
         ),
+        (Fact::Downtime(run.downtime()), None),
         (Fact::Leaders(leaders), run.leaders.last().map(|tenure| tenure.from.0)),
         (Fact::FirstTry(requests().filter(|one| one.outcome == RequestOutcome::Succeeded).count()), None),
     ]);
+    facts.extend(run.leaders.first().map(|first| (Fact::StartUp(Span(first.from.0.0)), Some(first.from.0))));
     facts.extend(latency.map(|(latency, at)| (Fact::Latency(latency), at)));
     facts
 }
@@ -141,6 +147,7 @@ impl Fact {
             Self::Refused(requests) => (11, count(requests)),
             Self::TimedOut(requests) => (12, count(requests)),
             Self::Outage(outage) => (13, Some(outage.map_or(0, |(length, _)| length.0 as i64))),
+            Self::Downtime(total) | Self::StartUp(total) => (13, Some(total.0 as i64)),
             Self::CrashesTolerated(count) => (14, Some(-i64::from(*count))),
             Self::SmallestQuorum(count) => (15, Some((*count).into())),
             Self::ByzantineWeightTolerated(_) => (16, None),
@@ -182,6 +189,8 @@ impl Fact {
             | Self::Stuck(None)
             | Self::Point(_, false)
             | Self::ByzantineWeightTolerated(_)
+            | Self::Downtime(_)
+            | Self::StartUp(_)
             | Self::Leaders(_)
             | Self::FirstTry(_)
             | Self::Latency(_) => return None,

@@ -16,6 +16,7 @@ mod format;
 mod beside;
 mod claims;
 mod compat;
+mod deviation;
 mod error;
 mod faults;
 mod gallery;
@@ -46,6 +47,8 @@ pub use claims::replay::{Kept, replay};
 pub(crate) use claims::review::graded_if_decided;
 pub use claims::review::{Checked, Review, Trouble, check_story, graded, is_short};
 pub use compat::*;
+#[doc(hidden)]
+pub use deviation::Deviation;
 pub use error::{Found, Refusal};
 pub(crate) use faults::FaultEntry;
 pub(crate) use format::conditions::keep_nodes;
@@ -59,6 +62,8 @@ pub(crate) use format::json::parse;
 pub use format::json::too_large;
 pub use format::link::{LINK_MAX, from_address, from_link, lesson_of, of_goal, of_moment, to_link};
 pub(crate) use format::link::{field as link_field, fragment_of, moment as link_moment, packed, unpacked};
+#[doc(hidden)]
+pub use format::link::{of_original, original_in};
 pub(crate) use format::names::fitted_names;
 pub use format::quorums::Quorums;
 pub(crate) use format::reader::{Fields, Place, clipped, excerpt};

@@ -1,7 +1,7 @@
-//! The numbers of a scenario that a person drags: the times of a fault, a weight, a threshold.
+//! The numbers of a scenario that a person drags: the times of a fault, a weight, a threshold, a setting.
 
 use super::Scenario;
-use crate::model::{NodeId, Span, Time};
+use crate::model::{NodeId, Setting, SettingKind, SettingValue, Span, Time};
 use crate::quorum::WEIGHT_MAX;
 use crate::sim::Fault;
 use std::ops::RangeInclusive;
@@ -9,7 +9,7 @@ use std::ops::RangeInclusive;
 /// The shortest fault that dragging makes.
 const FAULT_LEAST: Span = Span::ms(1);
 
-/// A number of a scenario. Times are in µs, and faults and phases are given by their index.
+/// A number of a scenario. Times are in µs, and faults, phases and settings are given by their index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Parameter {
@@ -23,20 +23,61 @@ pub enum Parameter {
     Weight(NodeId),
     /// The threshold of a phase, or of all phases. Setting it pins it.
     Threshold(Option<usize>),
+    /// A setting of the protocol: a number, a length of time, the index of a choice, or 0 and 1 for a switch.
+    Setting(usize),
 }
 
 impl Parameter {
-    /// The index of its fault; `None` if it is about votes.
+    /// The index of its fault; `None` if it is about votes or a setting.
     #[must_use]
     pub const fn fault(self) -> Option<usize> {
         match self {
             Self::Fault(place) | Self::Start(place) | Self::End(place) => Some(place),
-            Self::Weight(_) | Self::Threshold(_) => None,
+            Self::Weight(_) | Self::Threshold(_) | Self::Setting(_) => None,
         }
     }
 
     pub(crate) fn fault_in(self, scenario: &Scenario) -> Option<&Fault> {
         Some(&scenario.faults.get(self.fault()?)?.fault)
+    }
+
+    /// The field of a document that it belongs to.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn field(self) -> &'static str {
+        match self {
+            Self::Fault(_) | Self::Start(_) | Self::End(_) => "faults",
+            Self::Weight(_) => "weights",
+            Self::Threshold(_) => "thresholds",
+            Self::Setting(_) => "settings",
+        }
+    }
+
+    /// Its setting, and what a value means for that; `None` if it is no setting, or the value is not valid.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn setting(self, scenario: &Scenario, value: u64) -> Option<(&'static Setting, SettingValue)> {
+        let Self::Setting(index) = self else { return None };
+        let setting =
+            scenario.spec().settings.get(index).filter(|setting| limits(setting).contains(&value))?;
+        let value = match setting.kind {
+            SettingKind::Span { .. } => SettingValue::Span(Span(value)),
+            SettingKind::Switch { .. } => SettingValue::Switch(value > 0),
+            SettingKind::Number { .. } => SettingValue::Number(value as u32),
+            SettingKind::Choice { .. } => SettingValue::Choice(value as u8),
+            SettingKind::Range { .. } | SettingKind::Links => return None,
+        };
+        Some((setting, value))
+    }
+
+    /// The nearest value that it can have.
+    pub(crate) fn clamp(self, scenario: &Scenario, value: u64) -> u64 {
+        let range = match self {
+            Self::Weight(_) => Some(0..=WEIGHT_MAX.into()),
+            Self::Setting(index) => scenario.spec().settings.get(index).map(limits),
+            Self::Fault(_) | Self::Start(_) | Self::End(_) | Self::Threshold(_) => self.range(scenario),
+        };
+        range.map_or(0, |range| value.clamp(*range.start(), *range.end()))
     }
 
     /// Its value in a scenario; `None` if that has no such thing.
@@ -48,6 +89,13 @@ impl Parameter {
             Self::End(_) => self.fault_in(scenario)?.until.map_or(for_good, |until| until.0.min(for_good)),
             Self::Weight(node) => (*scenario.weights.get(node.index())?).into(),
             Self::Threshold(phase) => (*scenario.thresholds.get(phase.unwrap_or(0))?).into(),
+            Self::Setting(index) => match scenario.settings.get(scenario.spec().settings.get(index)?.id)? {
+                SettingValue::Span(span) => span.0,
+                SettingValue::Switch(is_on) => is_on.into(),
+                SettingValue::Number(number) => number.into(),
+                SettingValue::Choice(choice) => choice.into(),
+                SettingValue::Range(_) | SettingValue::Links(_) => return None,
+            },
         })
     }
 
@@ -64,6 +112,24 @@ impl Parameter {
             Self::End(place) => (Self::Start(place).value(scenario)? + FAULT_LEAST.0, end + 1),
             Self::Weight(_) => (0, (total - value + 1).min(WEIGHT_MAX.into())),
             Self::Threshold(_) => (1, total),
+            Self::Setting(index) => {
+                let (entry, setting) = (scenario.entry, &scenario.spec().settings[index]);
+                let (least, most) = limits(setting).into_inner();
+                // The numbers among the deciding settings count replicas.
+                let is_deciding =
+                    entry.deciding.iter().chain(entry.also_deciding).any(|id| *id == setting.id);
+                match setting.kind {
+                    SettingKind::Span { .. } => (least, most.min(end)),
+                    SettingKind::Number { .. } if is_deciding => {
+                        (least, most.min(scenario.weights.len() as u64 - 1))
+                    }
+                    SettingKind::Number { .. }
+                    | SettingKind::Switch { .. }
+                    | SettingKind::Choice { .. }
+                    | SettingKind::Range { .. }
+                    | SettingKind::Links => (least, most),
+                }
+            }
         };
         Some(least.min(value)..=most.max(value))
     }
@@ -86,8 +152,25 @@ impl Parameter {
             Self::Threshold(phase) => {
                 changed.pin(phase, u32::try_from(value).ok().filter(|votes| *votes > 0)?)
             }
+            Self::Setting(_) => {
+                let (setting, value) = self.setting(scenario, value)?;
+                changed.settings.set(setting.id, value);
+                if changed.quorums.is_some() && changed.no_quorums().is_some() {
+                    changed.quorums = None;
+                }
+            }
         }
         let is_backwards = |fault: &Fault| fault.until.is_some_and(|until| until <= fault.from);
         (!self.fault_in(&changed).is_some_and(is_backwards)).then_some(changed)
+    }
+}
+
+/// The values that a setting can have as a parameter.
+fn limits(setting: &Setting) -> RangeInclusive<u64> {
+    match setting.kind {
+        SettingKind::Span { least, most, .. } => least.0..=most.0,
+        SettingKind::Number { least, most, .. } => least.into()..=most.into(),
+        SettingKind::Choice { options, .. } => 0..=options.len().saturating_sub(1) as u64,
+        SettingKind::Switch { .. } | SettingKind::Range { .. } | SettingKind::Links => 0..=1,
     }
 }

@@ -64,6 +64,17 @@ impl Scenario {
         rule.with_twins(&self.twins).twins().fold(layout, |layout, (node, twin)| layout.with_twin(node, twin))
     }
 
+    /// Whether other weights would give any node another name, role or shard. Some protocols assign these by which nodes
+    /// have votes.
+    pub(crate) fn is_recast_by(&self, weights: &[u8]) -> bool {
+        let has_same_voters =
+            self.weights.iter().zip(weights).all(|(own, other)| (*own == 0) == (*other == 0));
+        !has_same_voters
+            && self.quorums.is_none()
+            && weights.len() == self.weights.len()
+            && Self { weights: weights.to_vec(), ..self.unsaid() }.layout().groups != self.layout().groups
+    }
+
     /// The names of the nodes: the scenario's own, or else those of their jobs.
     #[must_use]
     pub fn names(&self, lang: Lang) -> Names {

@@ -14,7 +14,6 @@ impl Session {
             self.fixed = Some("names");
         } else if named != *self.scenario {
             self.change(Rc::new(named.named_after(&self.opened)), None);
-            self.reply = None;
         }
         Ok(())
     }

@@ -199,7 +199,7 @@ impl Session {
     pub(super) fn stop_recording(&mut self) -> Option<Lesson> {
         let mut task = self.task.take_if(|task| task.aside.is_some())?;
         (self.undo, self.redo) = task.aside.take().unwrap_or_default();
-        (self.gesture, self.reply) = (None, None);
+        self.gesture = None;
         self.show(Rc::clone(&task.scenario));
         Some(task)
     }

@@ -4,7 +4,7 @@ use super::edit::Now;
 use super::narrator::Lesson;
 use super::{Edit, Lab, Selection, Session, Side, fork};
 use crate::model::{COPIES, Time};
-use crate::scenario::{Parameter, Scenario};
+use crate::scenario::Scenario;
 use std::rc::Rc;
 
 /// The length of the undo list.
@@ -31,8 +31,8 @@ pub(super) enum Scope {
     Words,
     /// The run.
     Run,
-    /// The run, by one parameter, whose consequence is told; for a step of votes, with whether it goes upwards.
-    Of(Parameter, Option<bool>),
+    /// The run, by one parameter. The playhead goes to the moment that shows the effect.
+    Parameter,
     /// The run from the moment on show.
     Now,
     /// The nodes or the code that they run, so that interventions may no longer fit.
@@ -50,15 +50,6 @@ impl Scope {
         } else {
             Self::Run
         }
-    }
-
-    pub(super) const fn parameter(self) -> Option<Parameter> {
-        if let Self::Of(parameter, _) = self { Some(parameter) } else { None }
-    }
-
-    /// The votes that are stepped, and whether upwards.
-    pub(super) const fn step(self) -> Option<(Parameter, bool)> {
-        if let Self::Of(parameter, Some(is_up)) = self { Some((parameter, is_up)) } else { None }
     }
 }
 
@@ -130,13 +121,13 @@ impl Session {
             scenario.said_anew(&self.scenario, &self.opened)
         };
         let is_opened = scenario == *self.opened && scenario.has_pins_of(&self.opened);
-        self.change_by(scope, if is_opened { Rc::clone(&self.opened) } else { Rc::new(scenario) }, gesture);
+        let scenario = if is_opened { Rc::clone(&self.opened) } else { Rc::new(scenario) };
+        if scope == Scope::Parameter {
+            self.return_if_opened(&scenario);
+        }
+        self.change_by(scope, scenario, gesture);
         if let Some(last) = self.undo.last_mut() {
             last.side = fork::changed_side(&last.scenario, &self.scenario).filter(|_| scope != Scope::Words);
-        }
-        if scope == Scope::Words {
-            // The run is the same, so there is no difference to report.
-            self.reply = None;
         }
         true
     }
@@ -189,10 +180,10 @@ impl Session {
         self.change_by(Scope::Run, scenario, gesture);
     }
 
-    /// Brings back a scenario as a change that gets no reply, so that the page's first part needs no code to compare runs.
+    /// Brings back a scenario without preparing a comparison, so that the page's first part needs no code to compare runs.
     pub(super) fn restore(&mut self, scenario: Rc<Scenario>) {
         self.return_if_opened(&scenario);
-        (self.gesture, self.reply) = (None, None);
+        self.gesture = None;
         self.remember();
         self.show(scenario);
     }
@@ -207,7 +198,7 @@ impl Session {
     fn change_by(&mut self, scope: Scope, scenario: Rc<Scenario>, gesture: Option<u32>) {
         let same_gesture = gesture.is_some() && gesture == self.gesture;
         self.gesture = gesture;
-        self.expect_change(scope, same_gesture);
+        self.expect_edit(scope == Scope::Parameter);
         if same_gesture {
             self.redo.clear();
         } else {
@@ -251,7 +242,7 @@ impl Session {
             // The scenario that comes back is not an attempt at the goal.
             self.task = None;
         }
-        self.expect_change(Scope::Run, false);
+        self.expect_edit(self.left_at.is_some() && self.headline_moment() == Some(self.playback.wanted));
         if Rc::ptr_eq(&opened, &self.opened) {
             self.return_if_opened(&scenario);
             self.show(scenario);
@@ -277,7 +268,7 @@ impl Session {
         self.playback.playing = false;
         self.selection = Selection::Nothing;
         self.focus = Side::First;
-        (self.task, self.reply, self.left_at) = (None, None, None);
+        (self.task, self.left_at, self.comparisons.moves_playhead) = (None, None, false);
         self.narrator.forget();
         (self.scenario, self.opened) = (scenario, opened);
         self.playback.wanted = self.within(at);

@@ -20,7 +20,7 @@ pub type Clock = fn() -> f64;
 pub(super) const STOPPED: Clock = || 0.0;
 
 /// A function that says whether the computation that begins now may go on.
-fn at_once(clock: Clock) -> impl Fn() -> bool {
+pub(super) fn at_once(clock: Clock) -> impl Fn() -> bool {
     let start = clock();
     move || clock() - start < AT_ONCE_MS
 }
@@ -70,7 +70,7 @@ impl Session {
     /// Whether there is anything to compute, to replay or to answer.
     pub(super) fn has_work(&self) -> bool {
         let is_due = self.heading.is_some() || !self.later.is_empty() || self.question.is_some();
-        is_due || self.computing().is_some()
+        is_due || self.comparisons.has_work() || self.computing().is_some()
     }
 
     /// Carries out an action now, or as soon as the runs are computed. It is dropped if the scenario changes before
@@ -89,6 +89,9 @@ impl Session {
         }
         self.compute_side(Side::First, in_time);
         self.compute_side(Side::Second, in_time);
+        if self.comparisons.has_work() {
+            self.compare(in_time);
+        }
         if self.computing().is_none() {
             std::mem::take(&mut self.later).into_iter().for_each(|action| action(self));
         }
@@ -194,7 +197,9 @@ impl Session {
         let asked = (self.selection, self.why.take(), self.question);
         // The picture would go back for a moment if the clock cut this short. Only the first lesson is checked late.
         let clock = std::mem::replace(&mut self.clock, STOPPED);
+        self.comparisons.clear();
         self.recompute(false);
+        self.compare(&mut || true);
         self.clock = clock;
         (self.selection, self.why, self.question) = asked;
         // A change that was still being computed has been answered meanwhile, at a moment of its own.

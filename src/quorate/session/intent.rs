@@ -2,7 +2,7 @@
 
 use super::{Action, Arrange, Session};
 use crate::model::{Manner, NodeId};
-use crate::scenario::{Parameter, Refusal};
+use crate::scenario::{Deviation, Parameter, Refusal};
 use crate::sim::Intervention;
 use crate::survive::Cluster;
 
@@ -39,7 +39,7 @@ pub enum Intent {
         /// Moves with the same gesture number are undone together.
         gesture: u32,
     },
-    /// Sets a time of a fault, a weight or a threshold. Unlike with [`Edit::Weight`](super::Edit::Weight), a majority
+    /// Sets a time of a fault, a weight, a threshold or a setting. Unlike with [`Edit::Weight`](super::Edit::Weight), a majority
     /// follows the weights, unless it is pinned or a goal is being tried.
     Set {
         /// What is set.
@@ -51,6 +51,9 @@ pub enum Intent {
     },
     /// Gives each phase its usual threshold, which follows the weights from then on.
     Unpin,
+    /// Takes back one edit, and keeps the others.
+    #[doc(hidden)]
+    Revert(Deviation),
 }
 
 impl Session {
@@ -73,6 +76,7 @@ impl Session {
             }
             Intent::Set { parameter, value, gesture } => self.set(parameter, value, gesture),
             Intent::Unpin => self.unpin(),
+            Intent::Revert(edit) => self.revert(edit)?,
         }
         Ok(())
     }

@@ -26,9 +26,9 @@ mod moments;
 mod moves;
 mod narrator;
 mod nodes;
+mod original;
 mod parameters;
 mod playback;
-mod reply;
 mod script;
 mod selection;
 #[cfg(test)]
@@ -44,9 +44,9 @@ pub use edit::{Edit, Touch};
 pub use intent::Intent;
 pub use lab::{Lab, Side};
 pub use narrator::{Answer, Telling, Trial};
-pub use playback::{Playback, Speed};
 #[doc(hidden)]
-pub use reply::Consequence;
+pub use original::WhatChanged;
+pub use playback::{Playback, Speed};
 pub use selection::Selection;
 pub use variant::titled;
 
@@ -114,8 +114,7 @@ pub struct Session {
     left_out: usize,
     /// The fields of the scenario that may be changed; `None`: all.
     allowed: Option<Vec<&'static str>>,
-    /// What is said about the last change.
-    reply: Option<reply::Reply>,
+    comparisons: original::Comparisons,
     /// The moment at which the reader left the opened scenario, before the answer to a change showed another.
     left_at: Option<Time>,
     /// The explanation that was last asked for.
@@ -162,7 +161,7 @@ impl Session {
             is_cut: false,
             left_out: 0,
             allowed: None,
-            reply: None,
+            comparisons: original::Comparisons::default(),
             left_at: None,
             why: None,
             question: None,
@@ -260,6 +259,13 @@ impl Session {
     pub fn telling(&self, lang: Lang) -> Option<Telling> {
         let lab = self.focused();
         self.narrator.telling(&lab.scenario, &*lab.run, lang)
+    }
+
+    /// The time of the next unanswered question. What happens after it would give away the answer.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn next_question(&self) -> Option<Time> {
+        self.narrator.next_question(&self.focused().scenario).map(|stop| stop.at)
     }
 
     /// The index of the present stop in the tale.
@@ -416,6 +422,9 @@ impl Session {
         // Whoever moves the playhead has stopped watching the proof of a goal.
         if matches!(action, Action::Seek(_) | Action::SeekPast(_) | Action::Tell(..0)) && self.is_proving() {
             (self.playback.playing, self.playback.proof) = (false, None);
+        }
+        if matches!(action, Action::Toggle | Action::Play | Action::Tell(_) | Action::Seek(_)) {
+            self.comparisons.is_narrated = self.playback.playing || !matches!(action, Action::Seek(_));
         }
         match action {
             Action::Toggle if self.playback.playing => self.playback.playing = false,

@@ -207,15 +207,18 @@ impl Narrator {
     /// The moment of the first unanswered question between the present stop and the moment on show: the
     /// reader must not see beyond it.
     pub(super) fn barrier(&self, scenario: &Scenario, run: &dyn Cluster) -> Option<Moment> {
-        let event = run.moment().1;
+        self.next_question(scenario).filter(|stop| stop.event < run.moment().1).map(|stop| stop.moment(run))
+    }
+
+    /// The first unanswered question from the present stop on.
+    pub(super) fn next_question(&self, scenario: &Scenario) -> Option<&Stop> {
         let asks =
             |beat: usize| scenario.story.get(beat).is_some_and(|beat| matches!(beat.task, Task::Answer(_)));
         let is_open = |stop: &&Stop| {
             stop.said.beat().is_some_and(|beat| asks(beat) && !self.answers.contains_key(&beat))
         };
         // Earlier questions do not count: somebody who was further has answered them.
-        let passed = self.tale.stops().iter().skip(self.place);
-        passed.take_while(|stop| stop.event < event).find(is_open).map(|stop| stop.moment(run))
+        self.tale.stops().iter().skip(self.place).find(is_open)
     }
 
     /// Whether this event completed a quorum and is the one being told.

@@ -39,10 +39,10 @@ impl Session {
         self.judge();
     }
 
-    /// Checks the run against the reader's goal, and compares it with the run before the last change.
+    /// Checks the run against the reader's goal, and compares it with the original.
     fn judge(&mut self) {
         let is_whole = self.first.progress == Progress::Done && self.first.coming.is_none();
-        self.answer_change();
+        self.compare(&mut || false);
         let beat = self.task.as_ref().map(|task| task.beat);
         if self.first.coming.is_some() && beat == self.trial.as_ref().map(|trial| trial.beat) {
             // The old run stays on show, and so does its result.

@@ -1,5 +1,4 @@
-//! The title of a changed copy in its link. The copy has none of its own, and the receiver of the link does not
-//! have the original, so the link names it.
+//! The title of a changed copy in its link. The copy has none of its own, so the link names it after its original.
 
 use super::Session;
 use crate::model::said;
@@ -39,5 +38,7 @@ impl Session {
             Rc::make_mut(&mut self.scenario).title = Words::default();
         }
         self.opened = Rc::new(original);
+        self.expect_edit(false);
+        self.compare(&mut super::compute::at_once(self.clock));
     }
 }

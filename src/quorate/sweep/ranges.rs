@@ -127,16 +127,18 @@ impl RangeSearch {
         let since = match self.parameter {
             Parameter::Fault(_) | Parameter::Start(_) => Time(value),
             Parameter::End(_) => self.parameter.fault_in(&self.scenario).map_or(Time(0), |fault| fault.from),
-            Parameter::Weight(_) | Parameter::Threshold(_) => Time(0),
+            Parameter::Weight(_) | Parameter::Threshold(_) | Parameter::Setting(_) => Time(0),
         };
         let mut all: Vec<Fact> = facts(summary, since).into_iter().map(|(fact, _)| fact).collect();
         if self.parameter.fault().is_none() {
             all.extend(configuration_facts(&summary.configuration));
         }
         let mut kinds: Vec<Fact> = all.iter().filter_map(Fact::kind).collect();
-        // That some outage occurs says less about a weight than the crashes that it tolerates.
-        kinds.sort_by_cached_key(|kind| {
-            if matches!(kind, Fact::Outage(_)) { u64::MAX } else { kind.rank_and_cost().0 }
+        // An outage or a retry says less about a weight than that one crash stops the cluster.
+        kinds.sort_by_cached_key(|kind| match () {
+            () if matches!(kind, Fact::Outage(_)) => u64::MAX,
+            () if *kind == Fact::CrashesTolerated(0) => Fact::EndsInOutage(true).rank_and_cost().0,
+            () => kind.rank_and_cost().0,
         });
         (summary.verdict.outcome(), kinds)
     }
@@ -146,6 +148,13 @@ impl RangeSearch {
         let (mut relevant, mut routine) =
             (BTreeSet::from([*self.range.start(), self.present, *self.range.end()]), BTreeSet::new());
         match self.parameter.fault() {
+            None if matches!(self.parameter, Parameter::Setting(_)) => {
+                // A setting can have billions of values, so each try is a tenth above the last.
+                let values = std::iter::successors(Some(*self.range.start()), |value| {
+                    value.checked_add((value / 10).max(1))
+                });
+                relevant.extend(values.take_while(|value| value <= self.range.end()));
+            }
             None => relevant.extend(self.range.clone()),
             Some(fault) => {
                 let faults = self.scenario.faults[self.scenario.together(fault)].iter();
@@ -278,7 +287,7 @@ impl RangeSearch {
                 all.extend((outcome == Outcome::Fine).then(|| said!(lang, "no loss or violation was found")));
                 said!(lang, "In these runs: {facts}.", facts = all.join(lang.marks().semicolon))
             };
-            let tone = ["tone-good", "tone-plain", "tone-warn", "tone-bad"][tone];
+            let tone = ["tone-good", "tone-plain", "tone-mild", "tone-warn", "tone-bad"][tone];
             ranges.push(OutcomeRange {
                 values,
                 outcome,
@@ -308,18 +317,19 @@ fn shared<'a>(mut samples: impl Iterator<Item = &'a Sample>) -> Vec<Fact> {
     shared
 }
 
-/// How much attention a kind of fact deserves, from 0 to 3.
+/// How much attention a kind of fact deserves, from 0 to 4.
 fn tone(kind: &Fact) -> usize {
     if kind.is_alarming() {
-        3
+        4
     } else if matches!(
         kind,
         Fact::Undecided(_) | Fact::EndsInOutage(_) | Fact::Stale(_) | Fact::Unconfirmed(_)
     ) {
+        3
+    } else if matches!(kind, Fact::Refused(_) | Fact::TimedOut(_) | Fact::CrashesTolerated(0)) {
         2
     } else {
-        matches!(kind, Fact::Refused(_) | Fact::TimedOut(_) | Fact::Outage(_) | Fact::CrashesTolerated(0))
-            .into()
+        matches!(kind, Fact::Outage(_)).into()
     }
 }
 

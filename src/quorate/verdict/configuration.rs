@@ -82,6 +82,47 @@ impl Configuration {
         Some(both.min()?.saturating_sub(rule.total().0 + 1))
     }
 
+    /// The weights of the nodes in each group.
+    pub(crate) fn weights(&self) -> impl Iterator<Item = &[u8]> {
+        self.rules.iter().map(Rule::weights)
+    }
+
+    /// Whether every phase needs all nodes, whatever their weights.
+    pub(crate) fn is_unanimous(&self) -> bool {
+        self.spec.is_some_and(|spec| {
+            !spec.phases.is_empty() && spec.phases.iter().all(|phase| phase.is_unanimous())
+        })
+    }
+
+    /// The votes that a quorum needs, and the total; `None` unless one threshold holds for all phases and nodes.
+    pub(crate) fn threshold(&self) -> Option<(u32, u32)> {
+        let [rule] = &self.rules[..] else { return None };
+        let mut thresholds = rule.thresholds();
+        thresholds.dedup();
+        (self.needs_quorums && rule.others().is_empty() && thresholds.len() == 1)
+            .then(|| (thresholds[0], rule.total().0))
+    }
+
+    /// The fewest nodes whose crash leaves no quorum, with the votes that are left and those that are needed; `None` unless
+    /// votes decide.
+    #[must_use]
+    pub fn fatal_crashes(&self) -> Option<(NodeSet, u32, u32)> {
+        let of_rule = |rule: &Rule| {
+            let rule = Some(rule.with_twins(&[])).filter(|rule| rule.others().is_empty())?;
+            let (needed, mut left) = (rule.thresholds().into_iter().max()?, rule.voters());
+            while rule.weight(left).0 >= needed {
+                left = left
+                    .minus(NodeSet::only(left.iter().min_by_key(|node| u32::MAX - rule.weight_of(*node).0)?));
+            }
+            Some((rule.voters().minus(left), rule.weight(left).0, needed))
+        };
+        self.rules
+            .iter()
+            .filter(|_| self.needs_quorums)
+            .filter_map(of_rule)
+            .min_by_key(|(nodes, ..)| nodes.len())
+    }
+
     /// The number of nodes that may crash, whichever they are, with a quorum left; and the number of nodes in the smallest
     /// quorum of all phases. `None` if quorums do not decide, or there are none.
     #[must_use]

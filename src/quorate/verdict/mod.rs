@@ -5,6 +5,7 @@ crate::model::translations!(crate::verdict);
 
 mod configuration;
 mod connectivity;
+mod impairments;
 mod lost;
 mod outages;
 mod requests;
@@ -13,6 +14,7 @@ mod tenures;
 
 pub use crate::check::Service;
 pub use configuration::{Configuration, Gap};
+pub use impairments::{Impairment, ImpairmentKind};
 pub use outages::{Outage, OutagePhase};
 pub use requests::{Request, RequestOutcome};
 pub use summary::{RunResult, RunSummary};

@@ -7,7 +7,7 @@ use super::connectivity::Connectivity;
 use super::{Request, RequestOutcome};
 use crate::check::{Service, shards, writes_end};
 use crate::model::{NodeSet, OutageCause, Span, Time};
-use crate::sim::{ClientPlan, Cluster, Kind, Operation};
+use crate::sim::{ClientPlan, Cluster, FaultKind, Kind, Operation};
 use std::collections::BTreeSet;
 
 /// The time that start-up may take besides five round trips, if the first leader is appointed and not elected.
@@ -50,15 +50,34 @@ impl Outage {
         self.until - self.from()
     }
 
+    /// The start, the end and the cause of each phase.
+    fn periods(&self) -> impl Iterator<Item = (Time, Time, OutageCause)> {
+        let ends = self.phases.iter().skip(1).map(|phase| phase.from.0).chain([self.until]);
+        self.phases.iter().zip(ends).map(|(phase, until)| (phase.from.0, until, phase.cause))
+    }
+
+    /// The same, with each election joined to the time without a leader around it.
+    #[must_use]
+    pub fn joined_periods(&self) -> Vec<(Time, Time, OutageCause)> {
+        let mut periods: Vec<_> = self.periods().collect();
+        periods.dedup_by(|next, last| {
+            let joins = last.2.without_elections() == next.2.without_elections();
+            if joins {
+                *last = (last.0, next.1, last.2.without_elections());
+            }
+            joins
+        });
+        periods
+    }
+
     /// The cause that lasts longest. The time of an election counts as time without a leader.
     #[must_use]
     pub fn cause(&self) -> OutageCause {
-        let ends = self.phases.iter().skip(1).map(|phase| phase.from.0).chain([self.until]);
         let mut totals: Vec<(OutageCause, u64)> = Vec::new();
         let mut electing = 0;
-        for (phase, until) in self.phases.iter().zip(ends) {
-            let (cause, length) = (phase.cause.without_elections(), (until - phase.from.0).0);
-            electing += if phase.cause == OutageCause::Electing { length } else { 0 };
+        for (from, until, own) in self.periods() {
+            let (cause, length) = (own.without_elections(), (until - from).0);
+            electing += if own == OutageCause::Electing { length } else { 0 };
             match totals.iter_mut().find(|(known, _)| known.id() == cause.id()) {
                 Some((_, total)) => *total += length,
                 None => totals.push((cause, length)),
@@ -118,6 +137,7 @@ pub(super) fn find(run: &dyn Cluster, requests: &[Request], has_led: bool, servi
         let known = inferred.iter().filter_map(|outage| after_start_up(outage, run, is_stuck));
         let mut own: Vec<Outage> =
             known.flat_map(|outage| unrefuted(outage, &writes, is_stuck, run)).collect();
+        own.retain(|outage| !(service == Service::Serving && is_unnoticed_takeover(outage, &writes, run)));
         // A transaction fails if any of its shards has an outage.
         let others = of_shards.iter().flatten().filter(|outage| outage.shard != shards[index]);
         let start_up = inferred
@@ -136,6 +156,19 @@ pub(super) fn find(run: &dyn Cluster, requests: &[Request], has_led: bool, servi
     }
     outages.sort_by_cached_key(|outage| outage.from().0);
     outages
+}
+
+/// Whether no write has met the permanent crash of a coordinator. If the cluster is serving all the same, the next write
+/// makes another node take over, so the time until then is no outage.
+fn is_unnoticed_takeover(outage: &Outage, writes: &[&Request], run: &dyn Cluster) -> bool {
+    let [OutagePhase { cause: OutageCause::BlockedOnCoordinator(coordinator), .. }] = outage.phases[..]
+    else {
+        return false;
+    };
+    let mut permanent =
+        run.plan().faults.iter().filter(|fault| fault.until.is_none() && fault.from <= outage.from());
+    permanent.any(|fault| matches!(fault.kind, FaultKind::Crash { node, .. } if node == coordinator))
+        && writes.iter().all(|write| write.ended().is_some_and(|at| at <= outage.from()))
 }
 
 /// Returns the intervals of each shard in which no node has what it needs, start-up included.

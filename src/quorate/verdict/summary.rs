@@ -3,19 +3,25 @@
 use super::outages::{self, Outage};
 use super::requests::{self, Request};
 use super::tenures::{self, Tenure};
-use super::{Configuration, Finding, Verdict, lost};
-use crate::check::{Point, Service, Sometimes, writes_end};
+use super::{Configuration, Finding, Impairment, Verdict, lost};
+use crate::check::{Point, Service, Sometimes, shards, writes_end};
 use crate::model::late::{Functions, Late};
-use crate::model::{Fate, NodeId, PropertyKind, PropertyWord, Time, Value};
+use crate::model::{Fate, NodeId, NodeSet, PropertyKind, PropertyWord, Span, Time, Value, Witness};
 use crate::sim::{Cluster, Kind};
 use std::sync::Arc;
 
 /// What happened in a run.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct RunSummary {
     /// Violations, losses, and what was not checked.
     pub verdict: Verdict,
+    /// The evidence for the first violation.
+    pub witness: Option<Witness>,
+    /// The faults that begin within the run.
+    pub impairments: Vec<Impairment>,
+    /// The nodes of each shard.
+    pub shards: Vec<NodeSet>,
     /// Whether the cluster is serving or stuck at the end.
     pub service: Service,
     /// All requests, in the order of the history.
@@ -37,6 +43,8 @@ pub struct RunSummary {
     /// The time up to which the run is computed.
     pub end: Time,
 }
+
+impl Eq for RunSummary {}
 
 /// The result of a protocol that decides one thing.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -99,7 +107,11 @@ impl RunSummary {
         points.retain(|(point, _)| !Point::is_common(point));
         let requests = requests::find(run, lost.as_deref().unwrap_or_default());
         let leaders = tenures::leaders(run);
+        let faults = run.plan().faults.iter().filter(|fault| fault.from <= run.computed());
         Self {
+            witness: run.violations().first().map(|violation| violation.witness.clone()),
+            impairments: faults.map(|fault| Impairment::of(fault, run.plan().manner(fault))).collect(),
+            shards: shards(run),
             verdict: verdict(run, service, lost.as_ref().is_some_and(|lost| !lost.is_empty())),
             service,
             outages: outages::find(run, &requests, !leaders.is_empty(), service),
@@ -134,6 +146,26 @@ impl RunSummary {
     #[must_use]
     pub fn ends_in_outage(&self) -> bool {
         self.outages.iter().any(|outage| outage.end_event.is_none())
+    }
+
+    /// The end of the last request, outage or fault.
+    pub(crate) fn active_until(&self) -> Time {
+        let ends =
+            self.requests.iter().map(Request::ended).chain(self.impairments.iter().map(|one| one.until));
+        ends.map(|end| end.unwrap_or(self.end))
+            .chain(self.outages.iter().map(|one| one.until))
+            .max()
+            .unwrap_or(self.end)
+    }
+
+    /// The time for which any shard has an outage.
+    #[must_use]
+    pub fn downtime(&self) -> Span {
+        let add = |(total, counted): (u64, Time), outage: &Outage| {
+            let until = outage.until.max(counted);
+            (total + (until - outage.from().max(counted)).0, until)
+        };
+        Span(self.outages.iter().fold((0, Time(0)), add).0)
     }
 
     /// The longest outages, at most `count` of them, by their start.

@@ -1,16 +1,13 @@
 //! Says in one sentence how a change has altered a run.
 
-use crate::explain::{BEFORE_AND_NOW, describe_as, diff};
-use crate::model::{Lang, Text};
+use crate::explain::{BEFORE_AND_NOW, SAME_OUTCOME, describe_as, diff};
+use crate::model::Lang;
 use crate::sim::Cluster;
 use crate::verdict::RunSummary;
 use std::sync::Arc;
 
 /// The most records of a run that is summarised.
 const RECORDS_MAX: usize = 200_000;
-
-/// What is said about two runs without a difference.
-pub(crate) const SAME_OUTCOME: Text = text!("The outcome is the same.");
 
 /// The summary of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]

@@ -185,12 +185,8 @@ impl Lanes {
 
 /// Rounds a length in µs up to 1, 2 or 5 times a power of ten.
 fn nice(least: f64) -> f64 {
-    let power = 10f64.powf(least.max(1.0).log10().floor());
-    [1.0, 2.0, 5.0, 10.0]
-        .iter()
-        .map(|digit| digit * power)
-        .find(|step| *step >= least)
-        .unwrap_or(power * 10.0)
+    let powers = std::iter::successors(Some(1.0), |power| Some(power * 10.0)).take(20);
+    powers.flat_map(|power| [power, 2.0 * power, 5.0 * power]).find(|step| *step >= least).unwrap_or(least)
 }
 
 fn label(at: f64, step: f64) -> String {

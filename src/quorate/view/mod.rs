@@ -62,7 +62,6 @@ pub use compat::*;
 pub(crate) use flights::message_hue;
 pub use flights::{Curve, FLIGHT_S, Ink, answer, ink, share};
 pub use gist::Gist;
-pub(crate) use gist::SAME_OUTCOME;
 pub use held::{Held, HeldCell, HeldGroup, HeldRow, held};
 pub use history::{Doing, History, Mark, Stretch};
 pub use hue::{HUES, hue};

@@ -188,6 +188,14 @@ macro_rules! document {
             })+
         }
 
+        /// Gives the member that holds a field the value that it has in `other`.
+        pub(in crate::scenario) fn copy_field(name: &str, $run: &mut Scenario, other: &Scenario) {
+            $(if name == $name {
+                $($run.$member = Clone::clone(&other.$member);)?
+                $($run.$set(other.$get());)?
+            })+
+        }
+
         /// Whether a field differs between two scenarios.
         pub(in crate::scenario) fn differs(name: &str, one: &Scenario, other: &Scenario) -> bool {
             match name {

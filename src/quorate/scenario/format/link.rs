@@ -5,6 +5,7 @@
 //! #s=1.XY1NC8IwDIb_yshZB27uY7…&t=1200     any other: base64url(raw deflate(document))
 //! #json={"version":1,"protocol":"raft"}   the same as it is, for programs that put links together
 //! #s=1.XY1…&goal=8&of=raft/leader-crash   what somebody tries for a goal, and the lesson that the goal is of
+//! #s=1.XY1…&original=raft/leader-crash    an edited copy, and the scenario that it is compared with
 //! ```
 //!
 //! A link is read as it arrives in a mail or a chat: wrapped, percent-encoded, or with punctuation after it.
@@ -70,6 +71,30 @@ pub fn of_goal(lesson: &str, beat: usize) -> String {
 pub fn lesson_of(fragment: &str) -> Option<Scenario> {
     let value = field(fragment, "of")?;
     if value.starts_with(VERSION) { unpack(&value).ok() } else { gallery::read(&bare(&value)) }
+}
+
+/// The part of a link that names the original of an edited copy. Of a scenario outside the gallery, only the title and the
+/// conditions are included, because its story may have secret solutions.
+#[must_use]
+pub fn of_original(original: &Scenario) -> String {
+    match to_link(original, None).strip_prefix("#scenario=") {
+        Some(id) => format!("&original={id}"),
+        None => format!(
+            "&original={}",
+            packed(&to_json(&Scenario { title: original.title.clone(), ..original.unsaid() }))
+        ),
+    }
+}
+
+/// The original that a fragment names; `None` if it names none.
+#[must_use]
+pub fn original_in(fragment: &str) -> Option<Result<Scenario, Refusal>> {
+    let value = field(fragment, "original")?;
+    Some(if value.starts_with(VERSION) {
+        unpack(&value)
+    } else {
+        gallery::read(&bare(&value)).ok_or_else(|| unknown(&value))
+    })
 }
 
 /// The fragment of an address; `None` if it has none. The address may be percent-encoded within another one, as mail

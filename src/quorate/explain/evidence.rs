@@ -1,0 +1,143 @@
+//! Puts the reason for a difference into words.
+
+use super::describe::{cause, impairment, listed, ms, request, sentence, sequence};
+use super::reason::{Evidence, Reason};
+use crate::model::{Lang, Span, Time, said};
+use crate::verdict::Impairment;
+
+/// The most faults that a sentence names.
+const FAULTS_MAX: usize = 3;
+
+impl Reason {
+    pub(super) fn sentence(&self, lang: Lang) -> String {
+        let at = |time: Time| ms(Span(time.0));
+        let all = |faults: &[Impairment]| {
+            let mut clauses: Vec<_> =
+                faults.iter().take(FAULTS_MAX).map(|fault| impairment(fault.kind, lang)).collect();
+            clauses.extend((faults.len() > FAULTS_MAX).then(|| said!(lang, "more faults are active")));
+            let last = clauses.pop()?;
+            Some(if clauses.is_empty() {
+                last
+            } else {
+                said!(lang, "{others} and {last}", others = clauses.join(lang.marks().comma), last)
+            })
+        };
+        let period = |what: String, from: Time, until: Option<Time>| match until {
+            Some(until) => {
+                said!(lang, "{what} from {from} to {until} ms", what, from = at(from), until = at(until))
+            }
+            None => said!(lang, "{what} from {from} ms on", what, from = at(from)),
+        };
+        let clause = match &self.evidence {
+            Evidence::Witness(witness) if self.is_of_original => {
+                return said!(lang, "In the original run: {text}", text = witness.sentence(lang));
+            }
+            Evidence::Witness(witness) => return witness.sentence(lang),
+            Evidence::Outage { from, until, cause: why, faults } => {
+                let text = match (faults.is_empty(), until.is_some()) {
+                    (true, true) => text!("from {from} to {until} ms, {cause}"),
+                    (true, false) => text!("from {from} ms on, {cause}"),
+                    (false, true) => text!("from {from} to {until} ms, {faults}, and {cause}"),
+                    (false, false) => text!("from {from} ms on, {faults}, and {cause}"),
+                };
+                let (faults, until) = (all(faults).unwrap_or_default(), until.map_or(0, at));
+                text.with(
+                    lang,
+                    &[
+                        ("from", &at(*from)),
+                        ("until", &until),
+                        ("faults", &faults),
+                        ("cause", &cause(*why, lang)),
+                    ],
+                )
+            }
+            Evidence::Interrupted(one, fault) => {
+                let text = if one.is_write() {
+                    text!(
+                        "{fault} from {at} ms, after it has received {request}, so the client cannot tell whether that attempt took effect"
+                    )
+                } else {
+                    text!("{fault} from {at} ms, after it has received {request}")
+                };
+                text.with(
+                    lang,
+                    &[
+                        ("fault", &impairment(fault.kind, lang)),
+                        ("at", &at(fault.from)),
+                        ("request", &request(one, lang)),
+                    ],
+                )
+            }
+            Evidence::Request(one, faults) => said!(
+                lang,
+                "{request} is sent to {node} at {at} ms, and {faults} while the client waits",
+                request = request(one, lang),
+                node = one.operation.node,
+                at = at(one.operation.called),
+                faults = all(faults).unwrap_or_default()
+            ),
+            Evidence::Fault(fault) => period(impairment(fault.kind, lang), fault.from, fault.until),
+            Evidence::HarmlessFault(fault, requests) => {
+                let text = match requests {
+                    0 => text!("{fault}, when no request is in progress"),
+                    _ => text!("{fault}, but every request in that time succeeds on the first try"),
+                };
+                text.with(lang, &[("fault", &period(impairment(fault.kind, lang), fault.from, fault.until))])
+            }
+            Evidence::AcknowledgedBefore(one, fault) => said!(
+                lang,
+                "{request} is now acknowledged at {at} ms, and {fault} only from {from} ms",
+                request = request(one, lang),
+                at = one.ended().map_or(0, at),
+                fault = impairment(fault.kind, lang),
+                from = at(fault.from)
+            ),
+            Evidence::Leaders(now, before) => said!(
+                lang,
+                "leadership goes to {now} instead of {before}",
+                now = sequence(now),
+                before = sequence(before)
+            ),
+            Evidence::PointMoved(point, now, before) => said!(
+                lang,
+                "{point} at {now} ms instead of {before} ms",
+                point = *point,
+                now = at(*now),
+                before = at(*before)
+            ),
+            Evidence::Threshold(needed, total) => {
+                said!(lang, "a quorum now needs {needed} of {total} votes", needed, total)
+            }
+            Evidence::Unanimous => {
+                said!(lang, "every participant must agree, so its weight makes no difference")
+            }
+            Evidence::Disjoint([one, other], harm) => {
+                said!(
+                    lang,
+                    "the quorums ({one}) and ({other}) share no node, so {harm}",
+                    one = listed(*one, lang),
+                    other = listed(*other, lang),
+                    harm = *harm
+                )
+            }
+            Evidence::OnlyCommonNode(node) => said!(
+                lang,
+                "two quorums need not share any node but {node}, which could vote differently in each",
+                node
+            ),
+            Evidence::FatalCrashes(nodes, left, needed) => {
+                said!(
+                    lang,
+                    "a quorum needs {needed} votes, and losing {nodes} would leave {left}",
+                    nodes = listed(*nodes, lang),
+                    left,
+                    needed
+                )
+            }
+        };
+        sentence(
+            if self.is_of_original { said!(lang, "in the original run, {clause}", clause) } else { clause },
+            lang,
+        )
+    }
+}

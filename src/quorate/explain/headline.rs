@@ -1,0 +1,222 @@
+//! Puts the main gain and the main cost into words.
+
+use super::comparison::{Topic, failures, first_tries};
+use super::describe::{impairment, mean, ms, request, sentence, sequence};
+use super::reason::new_failures;
+use super::{Comparison, Difference, Effect, Fact};
+use crate::model::{Lang, Text, said};
+use crate::verdict::{Request, RequestOutcome, RunResult};
+
+/// What is said about two runs without a difference.
+pub(crate) const SAME_OUTCOME: Text = text!("The outcome is the same.");
+
+impl Comparison {
+    /// States the main gain and the main cost, and a failure that remains.
+    #[must_use]
+    pub fn headline(&self, lang: Lang) -> String {
+        let is_gain = self.gain.as_ref().is_some_and(|gain| gain.effect == Effect::Better);
+        let news = match [&self.gain, &self.cost]
+            .map(|aspect| aspect.as_ref().map(|aspect| self.clause(aspect, lang)))
+        {
+            [Some(gain), Some(cost)] if is_gain => {
+                sentence(said!(lang, "{gain}, but {cost}", gain, cost), lang)
+            }
+            [Some(change), Some(cost)] => sentence(said!(lang, "{change}, and {cost}", change, cost), lang),
+            [Some(only), None] | [None, Some(only)] => sentence(only, lang),
+            [None, None] => SAME_OUTCOME.get(lang).to_owned(),
+        };
+        let Some(Difference { original, edited, .. }) = &self.remaining else { return news };
+        let fact =
+            if matches!(edited, Fact::DisjointQuorums(_)) { edited.label(lang) } else { edited.clause(lang) };
+        match (original == edited, self.is_same()) {
+            (true, _) => news + lang.marks().space + &said!(lang, "As before, {fact}.", fact),
+            (false, true) => said!(lang, "The run still fails, but now {fact}.", fact),
+            (false, false) => news + lang.marks().space + &sentence(fact, lang),
+        }
+    }
+
+    /// States the circumstances behind the headline; `None` if the summaries do not show any.
+    #[must_use]
+    pub fn reason(&self, lang: Lang) -> Option<String> {
+        self.reason.as_ref().map(|reason| reason.sentence(lang))
+    }
+
+    fn clause(&self, aspect: &Difference, lang: Lang) -> String {
+        let instead =
+            |text: Text, before: u64, now: u64| text.with(lang, &[("before", &before), ("now", &now)]);
+        if (aspect.topic(), aspect.effect) == (Topic::Outages, Effect::Worse)
+            && let Some(fault) = self.reason.as_ref().and_then(|reason| reason.stopping_fault(&self.original))
+        {
+            return said!(lang, "writes now stop while {fault}", fault = impairment(fault.kind, lang));
+        }
+        match (&aspect.original, &aspect.edited) {
+            (_, Fact::Lost(now)) if now.is_empty() => said!(lang, "no write is lost in this run"),
+            (Fact::Lost(before), Fact::Lost(now)) if !before.is_empty() => instead(
+                text!("the number of lost writes goes from {before} to {now}"),
+                before.len() as u64,
+                now.len() as u64,
+            ),
+            (Fact::Violation(Some(property)), Fact::Violation(None)) => {
+                said!(lang, "“{name}” holds in this run", name = property.name)
+            }
+            (_, Fact::Stuck(Some(true))) => said!(lang, "the cluster now gets stuck"),
+            (_, Fact::Stuck(Some(false))) => said!(lang, "the cluster no longer gets stuck"),
+            (Fact::Stale(before), Fact::Stale(now)) if before.count.min(now.count) > 0 => instead(
+                text!("the number of stale reads goes from {before} to {now}"),
+                before.count as u64,
+                now.count as u64,
+            ),
+            (Fact::Result(Some(before)), Fact::Result(Some(now))) => result(before, now, lang),
+            (_, Fact::Point(point, occurs)) => {
+                let mut event = point.name.get(lang).to_owned();
+                event.get_mut(..1).into_iter().for_each(str::make_ascii_lowercase);
+                let text = if *occurs {
+                    text!("in this run {event}")
+                } else {
+                    text!("it no longer happens that {event}")
+                };
+                text.with(lang, &[("event", &event)])
+            }
+            (_, Fact::DisjointQuorums(Some(_))) => said!(lang, "quorums no longer overlap, which is unsafe"),
+            (Fact::StartUp(before), Fact::StartUp(now)) => instead(
+                text!("the first leader takes over at {now} ms instead of {before} ms"),
+                ms(*before),
+                ms(*now),
+            ),
+            (_, Fact::FirstTry(_)) => self.requests(aspect.effect, lang),
+            (_, Fact::EndsInOutage(true)) => said!(lang, "the run now ends during an outage"),
+            (_, Fact::EndsInOutage(false)) => said!(lang, "the run no longer ends during an outage"),
+            (_, Fact::Outage(None)) => said!(lang, "there is no longer an outage"),
+            (Fact::Outage(None), Fact::Outage(Some((now, _)))) => {
+                said!(lang, "there is now an outage of {ms} ms", ms = ms(*now))
+            }
+            (Fact::Outage(Some((before, _))), Fact::Outage(Some((now, _)))) => instead(
+                text!("the longest outage lasts {now} ms instead of {before} ms"),
+                ms(*before),
+                ms(*now),
+            ),
+            (Fact::Downtime(before), Fact::Downtime(now)) => {
+                instead(text!("outages add up to {now} ms instead of {before} ms"), ms(*before), ms(*now))
+            }
+            (Fact::Latency(before), Fact::Latency(now)) => instead(
+                text!("the slowest request takes {now} ms instead of {before} ms"),
+                ms(*before),
+                ms(*now),
+            ),
+            (Fact::CrashesTolerated(before), Fact::CrashesTolerated(now)) => {
+                let text = match now {
+                    0 => text!("a single crash can now stop the cluster"),
+                    1 => text!("the cluster tolerates 1 crash instead of {before}"),
+                    _ => text!("the cluster tolerates {now} crashes instead of {before}"),
+                };
+                instead(text, (*before).into(), (*now).into())
+            }
+            (_, Fact::SmallestQuorum(1)) => said!(lang, "one node is a quorum by itself"),
+            (Fact::SmallestQuorum(before), Fact::SmallestQuorum(now)) => instead(
+                text!("the smallest quorum has {now} nodes instead of {before}"),
+                (*before).into(),
+                (*now).into(),
+            ),
+            (Fact::ByzantineWeightTolerated(before), Fact::ByzantineWeightTolerated(now)) => instead(
+                text!("a fork needs a Byzantine weight above {now} instead of {before}"),
+                (*before).into(),
+                (*now).into(),
+            ),
+            (Fact::Leaders(before), Fact::Leaders(now)) if !before.is_empty() && !now.is_empty() => {
+                said!(
+                    lang,
+                    "leadership goes to {now} instead of {before}",
+                    now = sequence(now),
+                    before = sequence(before)
+                )
+            }
+            (_, now) => now.clause(lang),
+        }
+    }
+
+    /// Says how the requests fare. A single request that fares differently is named.
+    fn requests(&self, effect: Effect, lang: Lang) -> String {
+        let (original, edited) = (&*self.original, &*self.edited);
+        let (worse, better) = (new_failures(edited, original), new_failures(original, edited));
+        let writes = || edited.requests.iter().filter(|one| one.is_write());
+        let is_hopeless = writes().count() > 1
+            && writes().all(|one| one.succeeded().is_none())
+            && worse.iter().any(|one| one.is_write());
+        let now =
+            |old: &Request| edited.requests.iter().find(|one| one.operation.command == old.operation.command);
+        let single = match (effect, &worse[..], &better[..]) {
+            (Effect::Worse, [one], []) => Some(*one),
+            (Effect::Better, [], [one]) => now(one).filter(|one| one.succeeded().is_some()),
+            _ => None,
+        };
+        let [(failed_before, _), (failed, _)] = [original, edited].map(failures);
+        match single {
+            _ if is_hopeless && writes().all(|one| one.outcome == RequestOutcome::Refused) => {
+                said!(lang, "every write is refused")
+            }
+            _ if is_hopeless => said!(lang, "no write succeeds"),
+            Some(one) => {
+                let text = match one.outcome {
+                    RequestOutcome::Succeeded => text!("{request} now succeeds on the first try"),
+                    RequestOutcome::SucceededAfterRetry if effect == Effect::Better => {
+                        text!("{request} now succeeds after a retry")
+                    }
+                    RequestOutcome::SucceededAfterRetry => text!("{request} times out and needs a retry"),
+                    RequestOutcome::Refused => text!("{request} is refused"),
+                    RequestOutcome::TimedOut | RequestOutcome::Open => text!("{request} times out"),
+                };
+                text.with(lang, &[("request", &request(one, lang))])
+            }
+            None if failed != failed_before && effect != Effect::Neither => {
+                said!(
+                    lang,
+                    "the number of failed requests goes from {failed_before} to {failed}",
+                    failed_before,
+                    failed
+                )
+            }
+            None if failures(original) == failures(edited) => {
+                let [before, now] =
+                    [original, edited].map(|run| run.requests.iter().filter_map(Request::succeeded).count());
+                said!(lang, "the number of completed requests goes from {before} to {now}", before, now)
+            }
+            None => said!(
+                lang,
+                "first-try successes go from {before} of {sent_before} requests to {now} of {sent}",
+                before = first_tries(original),
+                sent_before = original.requests.len(),
+                now = first_tries(edited),
+                sent = edited.requests.len()
+            ),
+        }
+    }
+}
+
+fn result(before: &RunResult, now: &RunResult, lang: Lang) -> String {
+    match (before, now) {
+        (RunResult::Chosen(before), RunResult::Chosen(now)) => {
+            said!(lang, "“{now}” is chosen instead of “{before}”", before, now)
+        }
+        (RunResult::Holders(before), RunResult::Holders(now)) => {
+            said!(
+                lang,
+                "the lock goes to {now} instead of {before}",
+                now = sequence(now),
+                before = sequence(before)
+            )
+        }
+        (RunResult::Mean(low, high), RunResult::Mean(least, most)) => {
+            said!(
+                lang,
+                "the nodes end at {now} instead of {before}",
+                now = mean(*least, *most),
+                before = mean(*low, *high)
+            )
+        }
+        (RunResult::Committed, _) => said!(lang, "a transaction now aborts"),
+        (RunResult::Aborted, _) => said!(lang, "a transaction now commits"),
+        (_, RunResult::Committed) => said!(lang, "no transaction aborts any more"),
+        (_, RunResult::Aborted) => said!(lang, "no transaction commits any more"),
+        _ => Fact::Result(Some(now.clone())).clause(lang),
+    }
+}

@@ -1,0 +1,145 @@
+//! Lists the edits that separate a copy from its original, and takes back any one of them.
+
+use super::format::document::{copy_field, differs, unmarked};
+use super::format::marks::{ALIAS, SAID, SHOWN};
+use super::{Parameter, Scenario};
+use crate::model::NodeId;
+
+/// The fields whose edits are listed item by item.
+const ITEMISED: [&str; 6] = ["weights", "thresholds", "settings", "flaws", "faults", "by_hand"];
+
+/// The index of an item in the original and in the copy. An item that was added or removed has only one.
+type Indices = (Option<usize>, Option<usize>);
+
+/// One way in which a copy differs from its original.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Deviation {
+    /// The number of nodes.
+    Nodes,
+    /// The weight of a node.
+    Weight(NodeId),
+    /// The thresholds, beyond following the weights.
+    Thresholds,
+    /// A setting, by its index.
+    Setting(usize),
+    /// A flaw, by its index.
+    Flaw(usize),
+    /// A fault.
+    Fault(Indices),
+    /// An intervention.
+    Intervention(Indices),
+    /// Any other field of the document.
+    Field(&'static str),
+}
+
+impl Deviation {
+    /// Returns all deviations of a copy that has the protocol of its original.
+    #[must_use]
+    pub fn all(original: &Scenario, copy: &Scenario) -> Vec<Self> {
+        let (spec, [before, now]) = (copy.spec(), [&original.settings, &copy.settings]);
+        let mut all = Vec::from_iter((original.weights.len() != copy.weights.len()).then_some(Self::Nodes));
+        let is_reweighed = |node: &NodeId| {
+            copy.weights[node.index()] != original.weights.get(node.index()).copied().unwrap_or(1)
+        };
+        all.extend(copy.nodes().filter(is_reweighed).map(Self::Weight));
+        all.extend((copy.thresholds != unedited_thresholds(original, copy)).then_some(Self::Thresholds));
+        let settings =
+            spec.settings.iter().enumerate().filter(|(_, one)| before.get(one.id) != now.get(one.id));
+        all.extend(settings.map(|(index, _)| Self::Setting(index)));
+        let flaws = spec.flaws.iter().enumerate().filter(|(_, one)| before.flaw(one.id) != now.flaw(one.id));
+        all.extend(flaws.map(|(index, _)| Self::Flaw(index)));
+        let faults = changed_items(&original.fault_entries(), &copy.fault_entries(), |a, b| {
+            a.fault.kind == b.fault.kind
+        });
+        all.extend(faults.into_iter().map(Self::Fault));
+        let interventions = changed_items(&original.interventions, &copy.interventions, |a, b| {
+            std::mem::discriminant(a) == std::mem::discriminant(b)
+        });
+        all.extend(interventions.into_iter().map(Self::Intervention));
+        let others = unmarked(SAID | SHOWN | ALIAS).filter(|name| !ITEMISED.contains(name));
+        all.extend(others.filter(|name| differs(name, original, copy)).map(Self::Field));
+        all
+    }
+
+    /// The parameter that it has set, if any.
+    #[must_use]
+    pub fn parameter(self, original: &Scenario, copy: &Scenario) -> Option<Parameter> {
+        Some(match self {
+            Self::Weight(node) => Parameter::Weight(node),
+            Self::Setting(index) => Parameter::Setting(index),
+            Self::Thresholds => {
+                let phase = unedited_thresholds(original, copy)
+                    .iter()
+                    .zip(&copy.thresholds)
+                    .position(|(a, b)| a != b);
+                Parameter::Threshold(
+                    phase.filter(|_| copy.thresholds.windows(2).any(|pair| pair[0] != pair[1])),
+                )
+            }
+            Self::Fault((before, Some(index))) => {
+                let now = &copy.faults[index].fault;
+                match before.map(|before| &original.faults[before].fault) {
+                    Some(before) if before.until == now.until => Parameter::Start(index),
+                    Some(before) if before.from == now.from => Parameter::End(index),
+                    Some(_) | None => Parameter::Fault(index),
+                }
+            }
+            Self::Nodes | Self::Flaw(_) | Self::Fault(_) | Self::Intervention(_) | Self::Field(_) => {
+                return None;
+            }
+        })
+    }
+
+    /// Takes it back, unless it is about the nodes or a weight, which affect other fields. The result may name nodes that the
+    /// copy does not have.
+    pub(crate) fn revert(self, original: &Scenario, copy: &mut Scenario) {
+        let spec = copy.spec();
+        match self {
+            Self::Nodes | Self::Weight(_) => {}
+            Self::Thresholds => {
+                copy.thresholds = unedited_thresholds(original, copy);
+                *copy.as_written.pins_mut() = original.as_written.thresholds;
+            }
+            Self::Setting(index) => {
+                let id = spec.settings[index].id;
+                original.settings.get(id).into_iter().for_each(|value| copy.settings.set(id, value));
+            }
+            Self::Flaw(index) => {
+                copy.settings.set_flaw(spec.flaws[index].id, original.settings.flaw(spec.flaws[index].id))
+            }
+            Self::Fault(indices) => {
+                copy.edit_faults(|faults| restore(indices, &original.fault_entries(), faults))
+            }
+            Self::Intervention(indices) => restore(indices, &original.interventions, &mut copy.interventions),
+            Self::Field(name) => copy_field(name, copy, original),
+        }
+    }
+}
+
+/// The thresholds that the copy would have if only its nodes and weights had been edited.
+fn unedited_thresholds(original: &Scenario, copy: &Scenario) -> Vec<u32> {
+    let stays = |phase: usize| original.weights.len() == copy.weights.len() && original.is_pinned(phase);
+    let usual = copy.spec().usual(&copy.weights).into_iter().enumerate();
+    usual.map(|(phase, usual)| if stays(phase) { original.thresholds[phase] } else { usual }).collect()
+}
+
+/// Returns the items that differ. A removed item and an added one that are alike count as one changed item.
+fn changed_items<T: PartialEq>(original: &[T], copy: &[T], is_alike: fn(&T, &T) -> bool) -> Vec<Indices> {
+    let mut unmatched: Vec<usize> = (0..original.len()).collect();
+    let mut take = |index: usize, matches: fn(&T, &T) -> bool| {
+        let found = unmatched.iter().position(|known| matches(&original[*known], &copy[index]))?;
+        Some(unmatched.remove(found))
+    };
+    let new: Vec<usize> = (0..copy.len()).filter(|index| take(*index, T::eq).is_none()).collect();
+    let changed: Vec<Indices> = new.into_iter().map(|index| (take(index, is_alike), Some(index))).collect();
+    unmatched.into_iter().map(|index| (Some(index), None)).chain(changed).collect()
+}
+
+fn restore<T: Clone + PartialEq>((before, now): Indices, original: &[T], copy: &mut Vec<T>) {
+    now.into_iter().for_each(|index| drop(copy.remove(index)));
+    if let Some(index) = before {
+        // It goes before the items that follow it in the original, so that the order is restored too.
+        let next = copy.iter().position(|item| original[index + 1..].contains(item));
+        copy.insert(next.unwrap_or(copy.len()), original[index].clone());
+    }
+}

@@ -1,0 +1,264 @@
+//! Compares each lab's run with its original: the scenario as it was opened, or as the current goal set it up.
+//!
+//! The result depends on these two scenarios only, so undo, a reload and a shared link all show the same.
+
+use super::changes::Scope;
+use super::fitting::changed;
+use super::{Edit, Lab, SLICE, Selection, Session, Side};
+use crate::explain::Comparison;
+use crate::model::{Lang, Time};
+use crate::scenario::{Deviation, Parameter, Refusal, Scenario, View, Words, from_json, to_json};
+use crate::sim::{Cluster, Progress};
+use crate::verdict::RunSummary;
+use std::rc::Rc;
+use std::sync::Arc;
+
+/// What was edited in a lab, and what that did.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct WhatChanged {
+    /// The original scenario.
+    pub original: Rc<Scenario>,
+    /// The edited scenario.
+    pub edited: Rc<Scenario>,
+    /// The edits. There is at least one.
+    pub edits: Vec<Deviation>,
+    /// The comparison of the two runs.
+    pub comparison: Comparison,
+    /// Its headline.
+    pub headline: Words,
+    /// The view that shows what the headline is about.
+    pub view: View,
+    /// The end of the last request, outage or fault in either run.
+    pub active_until: Time,
+}
+
+/// The original of a lab.
+struct Original {
+    /// The session's origin from which it was derived.
+    origin: Rc<Scenario>,
+    scenario: Rc<Scenario>,
+    /// Its run, while that is being computed.
+    run: Option<Box<dyn Cluster>>,
+    summary: Option<Arc<RunSummary>>,
+}
+
+impl Original {
+    fn finish(&mut self, run: &dyn Cluster) {
+        // An edit replaces the numbers of messages by names, and that must not count as an edit itself.
+        if self.scenario.has_numbers() {
+            self.scenario = Rc::new(self.scenario.with_names(run.trace()));
+        }
+        self.summary = Some(RunSummary::of(run));
+    }
+}
+
+/// Updates the comparisons, and computes originals for as long as its argument returns true.
+type Update = fn(&mut Session, &mut dyn FnMut() -> bool);
+
+/// The originals and the comparisons of both labs.
+#[derive(Default)]
+pub(super) struct Comparisons {
+    /// It is set by the first edit, so that the page's first download does without its code.
+    update: Option<Update>,
+    originals: [Option<Original>; 2],
+    results: [Option<Rc<WhatChanged>>; 2],
+    /// Whether the playhead goes to the moment of the next headline.
+    pub(super) moves_playhead: bool,
+    /// Whether the reader plays or steps through the edited run, so that the narrator has the place of the headline.
+    pub(super) is_narrated: bool,
+}
+
+impl Comparisons {
+    /// Whether an original is being computed.
+    pub(super) fn has_work(&self) -> bool {
+        self.originals.iter().flatten().any(|original| original.run.is_some())
+    }
+
+    /// Discards the runs of the originals, and what was derived from them.
+    pub(super) fn clear(&mut self) {
+        (self.originals, self.results) = Default::default();
+    }
+}
+
+impl Session {
+    /// The main gain and the main cost of the edits in a lab, in words; `None` if its run is not edited, or has another
+    /// protocol than the original.
+    #[must_use]
+    pub fn reply(&self, side: Side, lang: Lang) -> Option<String> {
+        Some(self.comparisons.results[side as usize].as_ref()?.headline.get(lang).to_owned())
+    }
+
+    /// What was edited in the lab with the focus, and what that did. While a run is computed, this is about the run on show.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn what_changed(&self) -> Option<&Rc<WhatChanged>> {
+        // An author's edits make a lesson, and no experiment.
+        self.comparisons.results[self.focus as usize].as_ref().filter(|_| self.scenario.story.is_empty())
+    }
+
+    /// The same, if its headline takes the place of the narrator's sentence.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn headlined(&self) -> Option<&Rc<WhatChanged>> {
+        let is_narrated = self.playback.playing || self.comparisons.is_narrated && !self.is_at_end();
+        self.what_changed().filter(|_| !is_narrated && self.task.is_none())
+    }
+
+    /// Prepares for an edit. If the runs on show are the originals, they need not be computed again.
+    pub(super) fn expect_edit(&mut self, moves_playhead: bool) {
+        let state = &mut self.comparisons;
+        (state.update, state.moves_playhead, state.is_narrated) =
+            (Some(update as Update), moves_playhead, self.playback.playing);
+        if !Rc::ptr_eq(&self.scenario, self.origin()) {
+            return;
+        }
+        for side in [Side::First, Side::Second] {
+            let mut original = self.take_original(side);
+            if let Some((original, lab)) =
+                original.as_mut().zip(self.lab(side).filter(|lab| lab.computing().is_none()))
+            {
+                original.finish(lab.run());
+            }
+            self.comparisons.originals[side as usize] = original;
+        }
+    }
+
+    /// Updates the comparisons, if anything was ever edited.
+    pub(super) fn compare(&mut self, in_time: &mut dyn FnMut() -> bool) {
+        if let Some(update) = self.comparisons.update {
+            update(self, in_time);
+        }
+    }
+
+    /// Takes the known original of a lab, or else derives it. A lab with other code than the origin has none.
+    fn take_original(&mut self, side: Side) -> Option<Original> {
+        let known = self.comparisons.originals[side as usize].take();
+        let (origin, own) = (self.origin(), &self.lab(side)?.scenario);
+        let has_own_code = |other: &Scenario| other.entry == own.entry && other.script() == own.script();
+        if origin.entry != self.scenario.entry || origin.recording.is_some() {
+            return None;
+        }
+        known.filter(|known| Rc::ptr_eq(&known.origin, origin) && has_own_code(&known.scenario)).or_else(
+            || {
+                let scenario =
+                    match origin.swapped().filter(|second| side == Side::Second && second.entry == own.entry)
+                    {
+                        Some(second) => second.alone(),
+                        None if side == Side::First || self.scenario.fork().is_some() => origin.alone(),
+                        None => origin.with_beside(own.entry).swapped()?.alone(),
+                    };
+                has_own_code(&scenario).then(|| Original {
+                    origin: Rc::clone(origin),
+                    scenario: Rc::new(scenario),
+                    run: None,
+                    summary: None,
+                })
+            },
+        )
+    }
+
+    fn compare_lab(
+        &self,
+        side: Side,
+        original: &mut Original,
+        in_time: &mut dyn FnMut() -> bool,
+    ) -> Option<Rc<WhatChanged>> {
+        let (lab, run): (&Lab, _) = (self.lab(side)?, original.run.take());
+        let known = self.comparisons.results[side as usize]
+            .clone()
+            .filter(|known| Rc::ptr_eq(&known.original, &original.scenario));
+        if Rc::ptr_eq(&self.scenario, self.origin()) {
+            return None;
+        } else if lab.computing().is_some() {
+            original.run = run;
+            return known.filter(|_| lab.coming.is_some());
+        } else if known.as_ref().is_some_and(|known| Rc::ptr_eq(&known.edited, &lab.scenario)) {
+            return known;
+        }
+        let edits = |original: &Original| {
+            Some(Deviation::all(&self.with_pins(&original.scenario), &lab.scenario))
+                .filter(|edits| !edits.is_empty())
+        };
+        if original.summary.is_none() {
+            let mut run = run.or_else(|| edits(original).map(|_| original.scenario.run()))?;
+            while run.advance(SLICE) == Progress::Running {
+                if !in_time() {
+                    original.run = Some(run);
+                    return None;
+                }
+            }
+            original.finish(&*run);
+        }
+        let (edits, comparison) =
+            (edits(original)?, Comparison::new(original.summary.clone()?, RunSummary::of(lab.run())));
+        Some(Rc::new(WhatChanged {
+            original: Rc::clone(&original.scenario),
+            edited: Rc::clone(&lab.scenario),
+            edits,
+            headline: Words::each(|lang| comparison.headline(lang)),
+            view: if comparison.is_about_overlap() { View::Quorums } else { View::Scene },
+            active_until: comparison.original.active_until().max(comparison.edited.active_until()),
+            comparison,
+        }))
+    }
+
+    /// The moment that the headline is about.
+    pub(super) fn headline_moment(&self) -> Option<Time> {
+        self.headlined().map(|changed| changed.comparison.moment())
+    }
+
+    /// Takes back one edit of the lab with the focus, if it still has that edit.
+    pub(super) fn revert(&mut self, edit: Deviation) -> Result<(), Refusal> {
+        let Some(original) = self.what_changed().map(|changed| self.with_pins(&changed.original)) else {
+            return Ok(());
+        };
+        let (focus, mut reverted) = (self.focus, self.focused().scenario.unsaid());
+        if !Deviation::all(&original, &reverted).contains(&edit) {
+            return Ok(());
+        }
+        if edit == Deviation::Nodes {
+            self.edit(&Edit::Nodes(original.weights.len()), None);
+        } else if let Deviation::Weight(node) = edit {
+            self.set(
+                Parameter::Weight(node),
+                original.weights.get(node.index()).map_or(1, |weight| (*weight).into()),
+                None,
+            );
+        } else {
+            edit.revert(&original, &mut reverted);
+            from_json(&to_json(&reverted))?;
+            self.edit_by(Scope::Parameter, None, |before, _| {
+                changed(before, Some(focus), false, |scenario| {
+                    edit.revert(&original, scenario);
+                    true
+                })
+            });
+        }
+        Ok(())
+    }
+}
+
+fn update(session: &mut Session, in_time: &mut dyn FnMut() -> bool) {
+    for side in [Side::First, Side::Second] {
+        let mut original = session.take_original(side);
+        let result = original.as_mut().and_then(|original| session.compare_lab(side, original, in_time));
+        (session.comparisons.originals[side as usize], session.comparisons.results[side as usize]) =
+            (original, result);
+    }
+    session.changed.progress = true;
+    if session.computing().is_some() || session.comparisons.has_work() {
+        return;
+    }
+    // The playhead stays in the workbench, and beside the open menu of a node.
+    let may_move = std::mem::take(&mut session.comparisons.moves_playhead)
+        && session.narrator.reader.answers
+        && !matches!(session.selection, Selection::Node(_));
+    if let Some(at) = session.headline_moment().filter(|_| may_move) {
+        session.left_at.get_or_insert(session.playback.wanted);
+        session.when_computed(move |session| {
+            session.seek(at);
+            session.arrive();
+        });
+    }
+}

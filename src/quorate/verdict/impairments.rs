@@ -1,0 +1,75 @@
+//! What the faults of a run do to the cluster, and when.
+
+use crate::model::{Manner, NodeId, NodeSet, Time};
+use crate::sim::{Fault, FaultKind};
+
+/// The state in which a fault keeps nodes or links.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ImpairmentKind {
+    /// The node has crashed or stopped.
+    Down(NodeId),
+    /// The node has lost power.
+    Unpowered(NodeId),
+    /// The node is paused.
+    Paused(NodeId),
+    /// Only the node's failover agent is paused.
+    AgentPaused(NodeId),
+    /// These nodes are the smallest listed side of a partition.
+    CutOff(NodeSet),
+    /// Messages from the first nodes to the second are dropped.
+    Unreachable(NodeSet, NodeSet),
+    /// Some messages from these nodes are delayed.
+    Slow(NodeSet),
+    /// Messages are dropped at random, with this probability in parts per million.
+    Lossy(u32),
+    /// The clocks of these nodes have jumped.
+    WrongClock(NodeSet),
+}
+
+/// A fault, as far as it helps to explain an outcome.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Impairment {
+    /// What it does.
+    pub kind: ImpairmentKind,
+    /// Its start.
+    pub from: Time,
+    /// Its end; `None` if it is permanent.
+    pub until: Option<Time>,
+}
+
+impl Impairment {
+    /// Returns what a fault does.
+    #[must_use]
+    pub fn of(fault: &Fault, manner: Manner) -> Self {
+        let kind = match fault.kind {
+            FaultKind::Crash { node, .. } if manner == Manner::PowerCut => ImpairmentKind::Unpowered(node),
+            FaultKind::Crash { node, .. } => ImpairmentKind::Down(node),
+            FaultKind::Pause { node } if manner == Manner::Agent => ImpairmentKind::AgentPaused(node),
+            FaultKind::Pause { node } => ImpairmentKind::Paused(node),
+            FaultKind::Partition { ref groups } => ImpairmentKind::CutOff(
+                groups.iter().copied().min_by_key(|group| group.len()).unwrap_or_default(),
+            ),
+            FaultKind::Cut { from, to } => {
+                ImpairmentKind::Unreachable(from, if from.len() == 1 { to.minus(from) } else { to })
+            }
+            FaultKind::Slow { from, .. } => ImpairmentKind::Slow(from),
+            FaultKind::Loss { ppm } => ImpairmentKind::Lossy(ppm),
+            FaultKind::Jump { nodes, .. } => ImpairmentKind::WrongClock(nodes),
+        };
+        Self { kind, from: fault.from, until: fault.until }
+    }
+
+    /// Whether it is in effect at any time from `from` to `until`, both included.
+    #[must_use]
+    pub fn overlaps(&self, from: Time, until: Time) -> bool {
+        self.from <= until && self.until.is_none_or(|end| from < end)
+    }
+
+    /// Whether it keeps this node from doing anything.
+    #[must_use]
+    pub fn stops(&self, node: NodeId) -> bool {
+        [ImpairmentKind::Down(node), ImpairmentKind::Unpowered(node), ImpairmentKind::Paused(node)]
+            .contains(&self.kind)
+    }
+}

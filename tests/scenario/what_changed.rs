@@ -1,0 +1,154 @@
+//! An edited run is compared with its original, and its edits can be taken back one by one.
+
+use super::answers::{more, row, story};
+use super::parameters::{S1, headline, set, told};
+use quorate::catalogue::{self, PROTOCOLS};
+use quorate::explain::Effect;
+use quorate::model::{Lang, NodeId, Time};
+use quorate::scenario::{
+    Deviation, Parameter, Scenario, find, from_address, of_original, original_in, to_link,
+};
+use quorate::session::{Action, Edit, Intent, Session, Side, titled};
+use quorate::sweep::RangeSearch;
+use quorate::verdict::Outcome;
+
+fn first_stories() -> impl Iterator<Item = &'static Scenario> {
+    PROTOCOLS.iter().filter_map(|entry| find(entry.scenarios.first()?.0))
+}
+
+fn setting(session: &Session, id: &str) -> Parameter {
+    Parameter::Setting(
+        session.scenario().spec().settings.iter().position(|one| one.id == id).expect("a setting"),
+    )
+}
+
+fn edit(session: &mut Session, edit: Edit) {
+    session.apply(Action::Edit(edit, None));
+    session.settle();
+}
+
+fn edits(session: &Session) -> Vec<Deviation> {
+    session.what_changed().map(|changed| changed.edits.clone()).unwrap_or_default()
+}
+
+#[test]
+fn a_setting_that_saves_a_write_by_refusing_all_is_reported_with_both_and_has_a_strip() {
+    let mut session = story("kafka/last-replica");
+    let min_isr = setting(&session, "min.insync.replicas");
+    set(&mut session, min_isr, 3);
+    assert_eq!(headline(&session), "No write is lost in this run, but every write is refused.");
+    assert!(more(&session).contains("S3 is down, and too few replicas are in sync (2 of the 3 required)"));
+    assert_eq!(row(&session, "Succeeded on first try").expect("requests"), ["1 of 2", "0 of 2"]);
+    assert_eq!(session.frame().at, Time::ms(652));
+    let scenario = session.to_vary();
+    let mut search = RangeSearch::new(&scenario, min_isr, min_isr.range(&scenario).expect("a range"), 400)
+        .expect("a search");
+    while search.advance() {}
+    let ranges: Vec<_> = search.ranges().into_iter().map(|range| (range.values, range.outcome)).collect();
+    assert_eq!(ranges, [(1..=2, Outcome::Lost), (3..=3, Outcome::Fine)]);
+}
+
+#[test]
+fn a_heavy_node_stops_the_cluster_while_it_is_down() {
+    let mut session = story("raft/in-both");
+    set(&mut session, S1, 4);
+    assert_eq!(headline(&session), "Writes now stop while S1 is down.");
+    assert_eq!(row(&session, "Longest outage").expect("an outage"), ["188 ms", "556 ms"]);
+    assert!((Time::ms(330)..Time::ms(700)).contains(&session.frame().at));
+}
+
+#[test]
+fn an_outage_that_a_late_first_election_hides_is_no_gain() {
+    let mut session = story("multi-paxos/new-leader");
+    set(&mut session, Parameter::Start(0), 22_000);
+    let rows = session.what_changed().expect("a comparison").comparison.rows(Lang::En);
+    assert!(rows.iter().all(|row| row.effect != Effect::Better), "{rows:?}");
+    assert!(rows.iter().any(|row| row.label == "Time to first leader" && row.effect == Effect::Worse));
+}
+
+#[test]
+fn an_idle_cluster_that_would_replace_its_coordinator_has_no_outage() {
+    let mut session = story("paxos-commit/any-acceptor-ends-it");
+    set(&mut session, Parameter::Fault(0), 392_000);
+    assert_eq!(row(&session, "Longest outage").expect("an outage"), ["191 ms", "none"]);
+}
+
+#[test]
+fn a_link_gives_the_same_answer_and_taking_back_all_edits_gives_the_original() {
+    for (turn, original) in first_stories().enumerate() {
+        let mut session = told(original);
+        let node = original.nodes().find(|node| original.weights[node.index()] > 0).expect("a voter");
+        set(&mut session, Parameter::Weight(node), u64::from(original.weights[node.index()]) + 2);
+        set(&mut session, Parameter::Threshold(None), 2);
+        set(&mut session, Parameter::Fault(0), 77_000);
+        edit(&mut session, Edit::RemoveFault(1));
+        edit(&mut session, Edit::Crash(NodeId(1)));
+        edit(&mut session, Edit::RemoveIntervention(0));
+        edit(&mut session, Edit::Seed(99));
+
+        let link = to_link(&titled(session.scenario(), original), None) + &of_original(original);
+        let mut received = told(&from_address(&link).expect("a valid link").expect("a scenario").0);
+        assert_eq!(received.what_changed(), None);
+        received.apply(Action::MadeFrom(Box::new(
+            original_in(&link).expect("an original").expect("a valid one"),
+        )));
+        received.settle();
+        let [sent, got] = [&session, &received].map(|session| session.what_changed().expect("a comparison"));
+        assert!(sent.comparison == got.comparison && sent.edits == got.edits, "{}", original.id);
+
+        for left in (1..=edits(&session).len()).rev() {
+            let all = edits(&session);
+            assert!(all.len() <= left, "{}: {all:?}", original.id);
+            if let Some(edit) = all.get(turn % all.len().max(1)) {
+                session.perform(Intent::Revert(*edit)).expect("no refusal");
+                session.settle();
+            }
+        }
+        assert!(!session.is_edited(), "{}: {:?}", original.id, edits(&session));
+    }
+}
+
+#[test]
+fn the_original_in_a_link_has_no_solutions() {
+    let lesson = Scenario { id: String::new(), ..find("raft/in-both").expect("a scenario").clone() };
+    let linked = original_in(&of_original(&lesson)).expect("an original").expect("a valid one");
+    assert!(linked.story.is_empty() && linked.unsaid() == lesson.unsaid());
+    assert!(original_in("#scenario=raft/in-both&original=1.xyz").is_some_and(|found| found.is_err()));
+}
+
+#[test]
+fn each_side_is_compared_with_its_own_original_and_another_protocol_has_none() {
+    let mut session = story("raft/in-both");
+    edit(&mut session, Edit::Fork);
+    session.apply(Action::Look(Side::Second));
+    set(&mut session, S1, 4);
+    assert_eq!(
+        (edits(&session), session.reply(Side::First, Lang::En)),
+        (vec![Deviation::Weight(NodeId(0))], None)
+    );
+
+    let mut session = story("raft/in-both");
+    edit(&mut session, Edit::Beside(catalogue::find("multi-paxos")));
+    set(&mut session, S1, 4);
+    session.apply(Action::Look(Side::Second));
+    assert_eq!(edits(&session), [Deviation::Weight(NodeId(0))]);
+
+    let mut session = story("raft/in-both");
+    edit(&mut session, Edit::Protocol(catalogue::find("multi-paxos").expect("a protocol")));
+    assert_eq!(session.what_changed(), None);
+}
+
+#[test]
+fn no_weight_that_a_control_allows_changes_a_name_or_a_role() {
+    for original in first_stories() {
+        let session = Session::new(original.clone(), None);
+        for (parameter, weight) in
+            original.nodes().map(Parameter::Weight).flat_map(|one| [(one, 0), (one, 3)])
+        {
+            let edited = parameter.with(original, session.keeping_roles(parameter, weight)).expect("a node");
+            assert_eq!(edited.layout().groups, original.layout().groups, "{}: {parameter:?}", original.id);
+        }
+    }
+    assert_eq!(story("raft/in-both").keeping_roles(S1, 0), 0);
+    assert_eq!(story("majority-lock/two-clients").keeping_roles(S1, 0), 1);
+}
