@@ -103,6 +103,9 @@ function site() {
   for (const folder of [fresh("site"), fresh("site/1")]) {
     cpSync("dist", folder, { recursive: true });
     cpSync("www/scenario.schema.json", join(folder, "scenario.schema.json"));
+    // Most services that show a preview need the picture's absolute address.
+    const home = process.env.QUORATE_SITE?.replace(/\/?$/, "/") ?? "";
+    writeFileSync(join(folder, "index.html"), read("dist/index.html").replace('content="preview.png"', `content="${home}preview.png"`));
   }
 }
 

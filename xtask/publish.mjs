@@ -4,7 +4,7 @@
 
 import { transformSync } from "esbuild";
 import { createHash } from "node:crypto";
-import { readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { copyFileSync, readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { extname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
@@ -13,7 +13,7 @@ import { writeLicences } from "./licences.mjs";
 /** Scripts that Trunk copies under their own names, each before those that name it. */
 const SCRIPTS = ["first.js", "worker.js", "start.js"];
 /** What lies beside the page, and is no part of it. */
-const BESIDE = ["book", "index.html", "embed.js", "slides.js", "offline.js", "quorate.html"];
+const BESIDE = ["book", "index.html", "embed.js", "slides.js", "offline.js", "quorate.html", "preview.png"];
 const TYPES = { ".css": "text/css", ".js": "text/javascript", ".svg": "image/svg+xml", ".txt": "text/plain", ".wasm": "application/wasm" };
 
 const digest = (text) => createHash("sha256").update(text).digest("hex").slice(0, 8);
@@ -134,6 +134,7 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   nameByContent(dist);
   addLicences(dist);
   intoOneFile(dist);
+  copyFileSync(new URL("../docs/page.png", import.meta.url), join(dist, "preview.png"));
   // A page that is served from where offline.js lies can be kept.
   const index = join(dist, "index.html");
   writeFileSync(index, readFileSync(index, "utf8").replace("<script ", '<script data-offline="offline.js" '));

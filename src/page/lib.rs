@@ -15,6 +15,7 @@
 #![cfg(target_arch = "wasm32")]
 
 mod canvas;
+mod changes;
 mod class;
 mod controls;
 mod dialogs;

@@ -62,7 +62,6 @@ crate::words::words! {
     SLOW: "Slow down";
     MEND: "Mend";
     ONE_WAY: "One way";
-    IS_PAUSED: "is paused";
     PLAY_FIRST: "Play";
     PLAY: "Play";
     PAUSE: "Pause";
@@ -102,9 +101,4 @@ crate::words::words! {
     ON: "on";
     OFF: "off";
     REMOVE: "Remove";
-    LEADS: "leads";
-    IS_CUT_OFF: "cut off";
-    HAS_NO_POWER: "has no power";
-    HAS_AGENT_PAUSED: "has its agent paused";
-    IS_DOWN: "is down";
 }

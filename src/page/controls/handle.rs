@@ -71,8 +71,9 @@ fn shift(host: &Host, parameter: Parameter, (from, by): (u64, i64), reach: u64, 
     if parameter.fault().is_some() {
         // Whole milliseconds are easier to read.
         value = (value + 500) / 1_000 * 1_000;
-        let stretches = host.handled().stretches.borrow();
-        let near = stretches.iter().filter(|own| *own.start() <= value + reach && value <= own.end() + reach);
+        let ranges = host.ranges(parameter);
+        let all = ranges.as_deref().unwrap_or_default().iter().map(|range| &range.values);
+        let near = all.filter(|own| *own.start() <= value + reach && value <= own.end() + reach);
         if let Some(narrowest) = near.min_by_key(|own| own.end() - own.start()).filter(|_| reach > 0) {
             value = value.clamp(*narrowest.start(), *narrowest.end());
         }

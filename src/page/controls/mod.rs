@@ -95,7 +95,7 @@ pub(crate) fn input_value(event: &web_sys::Event) -> String {
 }
 
 /// Whether an arrow key increases the value or decreases it; `None` for other keys.
-fn arrow(event: &web_sys::KeyboardEvent) -> Option<bool> {
+pub(crate) fn arrow(event: &web_sys::KeyboardEvent) -> Option<bool> {
     if event.alt_key() || event.ctrl_key() || event.meta_key() {
         return None;
     }

@@ -50,7 +50,7 @@ pub(crate) fn Share(props: &ShareProps) -> Html {
 #[component]
 fn ShareBody(props: &ShareProps) -> Html {
     let (host, lang) = (&props.panel.host, props.panel.lang);
-    let at_moment = use_state(|| false);
+    let at_moment = use_state(|| host.read(links::has_original));
     let has_document = !host.read(Session::plays_recording);
     let (link, at, name) = host.read(|session| {
         let at = session.frame().at;
@@ -72,7 +72,9 @@ fn ShareBody(props: &ShareProps) -> Html {
     let save_page = {
         let host = host.clone();
         Callback::from(move |_: MouseEvent| {
-            links::save_page(&host, host.read(|session| links::link(&host, session, None)), name.to_owned());
+            let link =
+                host.read(|session| links::link(&host, session, links::has_original(session).then_some(at)));
+            links::save_page(&host, link, name.to_owned());
         })
     };
     let hand_out = host.read(|session| is_assignable(&class::lesson(session))).then(|| {

@@ -3,21 +3,32 @@
 use super::Host;
 use quorate::scenario::Parameter;
 use quorate::session::Intent;
+use quorate::sweep::OutcomeRange;
 use std::cell::{Cell, RefCell};
-use std::ops::RangeInclusive;
+use std::rc::Rc;
 
 #[derive(Default)]
 pub(crate) struct Handled {
     pub(crate) parameter: Cell<Option<Parameter>>,
     /// Whether a pointer holds it.
     pub(crate) is_dragged: Cell<bool>,
-    /// The values of each of its stretches, once they are known.
-    pub(crate) stretches: RefCell<Vec<RangeInclusive<u64>>>,
+    /// The parameter of the strip and its ranges, once they are known.
+    pub(crate) ranges: RefCell<Option<(Parameter, Rc<[OutcomeRange]>)>>,
 }
 
 impl Host {
     pub(crate) fn handled(&self) -> &Handled {
         &self.inner.handled
+    }
+
+    /// The ranges of a parameter, if the strip has them.
+    pub(crate) fn ranges(&self, parameter: Parameter) -> Option<Rc<[OutcomeRange]>> {
+        self.handled()
+            .ranges
+            .borrow()
+            .as_ref()
+            .filter(|(own, _)| *own == parameter)
+            .map(|(_, ranges)| Rc::clone(ranges))
     }
 
     /// Notes that a parameter has the focus, or is dragged.

@@ -17,7 +17,7 @@ mod tab;
 
 pub(crate) use page::Page;
 pub(crate) use props::{ByAddress, PanelProps};
-pub(crate) use rest::{Parting, PinsProps, Place, Rest, StripProps};
+pub(crate) use rest::{OutcomesProps, Parting, PinsProps, Place, Rest, StripProps};
 pub(crate) use shown::{Shown, Step};
 pub(crate) use tab::Tab;
 
@@ -123,6 +123,7 @@ struct Inner {
     handled: handled::Handled,
     /// The sentence of the story, which stays when the details are opened.
     said: RefCell<Option<said::Said>>,
+    caption_on_stage: RefCell<String>,
     embedded: bool,
     wish: Callback<Wish>,
     /// The functions of the rest of the page, once it is there.
@@ -167,6 +168,7 @@ impl Host {
             sought: Cell::new(None),
             handled: handled::Handled::default(),
             said: RefCell::default(),
+            caption_on_stage: RefCell::default(),
             embedded,
             wish,
             rest: Cell::new(None),
@@ -311,9 +313,14 @@ impl Host {
         self.inner.wish.emit(Wish::Watch);
     }
 
+    /// Whether the rest of the page is there.
+    pub(crate) fn has_rest(&self) -> bool {
+        self.inner.rest.get().is_some()
+    }
+
     /// Fetches the rest of the page, if it is not there yet.
     pub(crate) fn fetch_rest(&self) {
-        if self.inner.rest.get().is_none() {
+        if !self.has_rest() {
             self.inner.wish.emit(Wish::Change);
         }
     }
@@ -342,7 +349,22 @@ impl Host {
         self.inner.rest.get().map(|rest| (rest.pins)(props)).unwrap_or_default()
     }
 
-    /// The strip below a timeline, if a parameter is handled.
+    /// The requests, leaders and outages on a timeline.
+    pub(crate) fn outcomes(&self, props: OutcomesProps) -> Html {
+        self.inner.rest.get().map(|rest| (rest.outcomes)(props)).unwrap_or_default()
+    }
+
+    /// The table that compares the run with its original, and the list of the edits.
+    pub(crate) fn changes(&self, panel: &PanelProps) -> Html {
+        self.inner.rest.get().map(|rest| (rest.changes)(panel)).unwrap_or_default()
+    }
+
+    /// The sentence below the headline of that table.
+    pub(crate) fn reason(&self, lang: Lang) -> String {
+        self.inner.rest.get().map(|rest| (rest.reason)(self, lang)).unwrap_or_default()
+    }
+
+    /// The strip below a timeline, if there is a parameter to show.
     pub(crate) fn strip(&self, props: StripProps) -> Option<Html> {
         (self.inner.rest.get()?.strip)(props)
     }

@@ -4,7 +4,7 @@ use super::Host;
 use crate::words;
 use crate::words::manner_text;
 use quorate::model::picture::Layout;
-use quorate::model::{Lang, Manner, Names, NodeId, NodeSet};
+use quorate::model::{Lang, Manner, Names, NodeId, NodeSet, Setting, SettingKind, SettingValue};
 use std::rc::Rc;
 
 /// The most nodes that are named.
@@ -43,6 +43,40 @@ impl Host {
             false => [words::VOTES_OF, words::VOTES_FEWER, words::VOTES_MORE],
         };
         texts.map(|text| words::say(text, lang, &[("node", &self.name(node))]))
+    }
+
+    /// Whether the run on show models a real system, whose settings are known by their ids.
+    fn has_real_settings(&self) -> bool {
+        self.inner.naming.borrow().source.as_ref().is_some_and(|(layout, _)| layout.promotes)
+    }
+
+    /// The name of a setting.
+    pub(crate) fn setting_name(&self, setting: &Setting, lang: Lang) -> &'static str {
+        if self.has_real_settings() { setting.id } else { setting.name.get(lang) }
+    }
+
+    /// The value of a setting in words.
+    pub(crate) fn setting_value(&self, setting: &Setting, value: SettingValue, lang: Lang) -> String {
+        match value {
+            SettingValue::Span(span) => words::span(span.0),
+            SettingValue::Range(range) => words::span_range(range.least.0, range.most.0),
+            SettingValue::Switch(is_on) => {
+                if is_on { words::SWITCH_ON } else { words::SWITCH_OFF }.get(lang).to_owned()
+            }
+            SettingValue::Number(number) => number.to_string(),
+            SettingValue::Links(links) => links.count_ones().to_string(),
+            SettingValue::Choice(index) => {
+                let options =
+                    if let SettingKind::Choice { options, .. } = setting.kind { options } else { &[] };
+                let option = options.get(usize::from(index));
+                option
+                    .map_or(
+                        "",
+                        |option| if self.has_real_settings() { option.id } else { option.name.get(lang) },
+                    )
+                    .to_owned()
+            }
+        }
     }
 
     /// A text about the run on show, with the name of each node in place of its id.

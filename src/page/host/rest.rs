@@ -21,6 +21,12 @@ pub(crate) struct Rest {
     pub(crate) answer: fn(&Host, &Place) -> Html,
     /// Draws the interventions on a timeline.
     pub(crate) pins: fn(PinsProps) -> Html,
+    /// Draws the requests, leaders and outages on a timeline.
+    pub(crate) outcomes: fn(OutcomesProps) -> Html,
+    /// Draws the table that compares the run with its original, and the list of the edits.
+    pub(crate) changes: fn(&PanelProps) -> Html,
+    /// The sentence below the headline of that table.
+    pub(crate) reason: fn(&Host, Lang) -> String,
     /// Draws the strip below a timeline.
     pub(crate) strip: fn(StripProps) -> Option<Html>,
     /// The node that can fork the log alone, if it lies.
@@ -77,6 +83,15 @@ pub(crate) struct PinsProps {
     /// The height of the one line on which the reader's own pins stand, with labels; `None`: all pins stand on the
     /// lanes of their nodes.
     pub(crate) line: Option<f64>,
+}
+
+/// The properties of the outcomes on a timeline.
+#[derive(Clone, PartialEq, Properties)]
+pub(crate) struct OutcomesProps {
+    pub(crate) panel: PanelProps,
+    pub(crate) lanes: Lanes,
+    /// The height of all their rows, in px.
+    pub(crate) height: f64,
 }
 
 /// The properties of the strip below a timeline.

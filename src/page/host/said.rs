@@ -15,6 +15,11 @@ pub(super) struct Said {
 }
 
 impl Host {
+    /// The sentence below the picture of the details.
+    pub(crate) fn caption_on_stage(&self) -> &std::cell::RefCell<String> {
+        &self.inner.caption_on_stage
+    }
+
     /// Keeps the sentence about the moment on show, or forgets the last one.
     pub(crate) fn keep_sentence(&self, session: &Session, caption: Option<Caption>) {
         let of = (session.frame().at, session.frame().event, self.lang());

@@ -2,6 +2,7 @@
 
 use super::hue_class;
 use crate::host::{Host, PanelProps};
+use crate::platform::dom;
 use crate::words::{self, say};
 use quorate::model::{Lang, Time};
 use quorate::session::{Action, Session};
@@ -30,6 +31,7 @@ pub(crate) fn Why(props: &PanelProps) -> Html {
         let shown = chain.iter().take(SHOWN).filter_map(|cause| reason(host, session, *cause, lang));
         (shown.collect::<Vec<_>>(), chain.len().saturating_sub(SHOWN))
     });
+    // The sentence below the picture is not repeated beside it.
     let item = |(place, reason): (usize, &Reason)| {
         let record = reason.record;
         let go = {
@@ -42,7 +44,11 @@ pub(crate) fn Why(props: &PanelProps) -> Html {
             <li key={record} {class}>
                 <p>
                     if place > 0 { <b class="because">{ words::WHY_BECAUSE.get(lang) }{ " " }</b> }
-                    { reason.sentence.clone() }
+                    if place == 0 && reason.sentence == host.named(&host.caption_on_stage().borrow()) && dom::media("(min-width: 761px)") {
+                        { words::WHY_ON_STAGE.get(lang) }
+                    } else {
+                        { reason.sentence.clone() }
+                    }
                 </p>
                 <small>
                     <button class="plain at" type="button" title={say(words::GO_THERE, lang, &[("at", &at)])} onclick={go}>{ at.clone() }</button>

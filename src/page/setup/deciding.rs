@@ -6,7 +6,7 @@ use crate::host::{ByAddress, PanelProps};
 use crate::words::{self, say};
 use quorate::check::WRITES_KEPT;
 use quorate::model::{Setting, SettingKind, SettingValue};
-use quorate::session::{Action, Edit, Session};
+use quorate::session::Session;
 use quorate::sim::Plan;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -25,9 +25,12 @@ pub(crate) fn deciding(panel: &PanelProps) -> Option<Html> {
             html! { <>if may_edit("quorums") { <systems::Pick ..part.clone() /> }<systems::Drawn ..part /></> },
         );
     }
-    // The details list them among the other settings.
-    let ids =
-        entry.deciding.iter().chain(entry.also_deciding).filter(|_| may_edit("settings") && host.is_told());
+    // Where there are votes, the details list them among the other settings.
+    let ids = entry
+        .deciding
+        .iter()
+        .chain(entry.also_deciding)
+        .filter(|_| may_edit("settings") && (promotes || host.is_told()));
     let mut own = ids.filter_map(|id| entry.spec.settings.iter().find(|setting| setting.id == *id));
     if !promotes {
         return own.next().map(|setting| settings::control(&part, setting));
@@ -44,10 +47,8 @@ fn control(part: &PartProps, setting: &'static Setting) -> Html {
     else {
         return settings::control(part, setting);
     };
-    let name = setting.name.get(lang);
-    let on_step = Callback::from(move |to| {
-        host.act(Action::Edit(Edit::Setting(setting.id, SettingValue::Number(to)), None))
-    });
+    let (name, set) = (host.setting_name(setting, lang), settings::setter(part, setting));
+    let on_step = Callback::from(move |to: u32| set(to.into(), None));
     let names = [words::ONE_FEWER, words::ONE_MORE].map(|text| say(text, lang, &[("what", name)]));
     row(name, "", stepper(now, least..=most, names, &on_step))
 }

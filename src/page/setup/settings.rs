@@ -4,6 +4,7 @@ use super::{PartProps, fold, row};
 use crate::controls::{LinkMatrix, Picker, RangeSlider, Scale, Slider, Toggle};
 use crate::words::{self, say};
 use quorate::model::{Setting, SettingGroup, SettingKind, SettingValue, Span, SpanRange};
+use quorate::scenario::Parameter;
 use quorate::session::{Action, Edit};
 use yew::prelude::*;
 
@@ -18,7 +19,14 @@ pub(super) fn Switches(props: &PartProps) -> Html {
 }
 
 fn group(props: &PartProps, group: SettingGroup, title: &str) -> Html {
-    let settings = props.scenario.0.spec().settings.iter().filter(|setting| setting.group == group);
+    let (scenario, promotes) =
+        (&props.scenario.0, props.host.read(|session| session.focused().layout().promotes));
+    // These stand in the place of the votes.
+    let is_above = |id: &str| {
+        promotes && scenario.entry.deciding.iter().chain(scenario.entry.also_deciding).any(|own| *own == id)
+    };
+    let settings =
+        scenario.spec().settings.iter().filter(|setting| setting.group == group && !is_above(setting.id));
     let rows: Vec<Html> = settings.map(|setting| html! {
         <div key={setting.id} class="setting" title={setting.help.get(props.lang)}>{ control(props, setting) }</div>
     }).collect();
@@ -28,19 +36,25 @@ fn group(props: &PartProps, group: SettingGroup, title: &str) -> Html {
     fold(title, true, Html::default(), html! { <div>{ for rows }</div> })
 }
 
+/// Returns a function that sets a setting as a parameter, with a gesture, and shows its strip.
+pub(super) fn setter(props: &PartProps, setting: &Setting) -> impl Fn(u64, Option<u32>) + use<> {
+    let index = props.scenario.0.spec().settings.iter().position(|own| own.id == setting.id);
+    let (host, parameter) = (props.host.clone(), Parameter::Setting(index.unwrap_or(usize::MAX)));
+    move |value, gesture| {
+        host.handle(parameter, false);
+        host.set(parameter, value, gesture);
+    }
+}
+
 pub(super) fn control(props: &PartProps, setting: &'static Setting) -> Html {
     let lang = props.lang;
-    let name = setting.name.get(lang);
-    let set =
-        |value: SettingValue, gesture: Option<u32>| Action::Edit(Edit::Setting(setting.id, value), gesture);
+    let (name, set) = (props.host.setting_name(setting, lang), setter(props, setting));
     let host = props.host.clone();
     let value = props.scenario.0.settings.get(setting.id).unwrap_or(setting.kind.default_value());
     match (setting.kind, value) {
         (SettingKind::Span { least, most, .. }, SettingValue::Span(now)) => {
             let text = words::span(now.0);
-            let slide = Callback::from(move |(us, gesture)| {
-                host.act(set(SettingValue::Span(Span(us)), Some(gesture)))
-            });
+            let slide = Callback::from(move |(us, gesture)| set(us, Some(gesture)));
             row(
                 name,
                 text.clone(),
@@ -52,7 +66,7 @@ pub(super) fn control(props: &PartProps, setting: &'static Setting) -> Html {
         (SettingKind::Range { least, most, .. }, SettingValue::Range(now)) => {
             let slide = Callback::from(move |((low, high), gesture)| {
                 let range = SpanRange { least: Span(low), most: Span(high) };
-                host.act(set(SettingValue::Range(range), Some(gesture)));
+                host.act(Action::Edit(Edit::Setting(setting.id, SettingValue::Range(range)), Some(gesture)));
             });
             row(
                 name,
@@ -74,9 +88,7 @@ pub(super) fn control(props: &PartProps, setting: &'static Setting) -> Html {
         }
         (SettingKind::Number { least, most, .. }, SettingValue::Number(now)) => {
             let text = now.to_string();
-            let slide = Callback::from(move |(number, gesture): (u64, u32)| {
-                host.act(set(SettingValue::Number(number as u32), Some(gesture)));
-            });
+            let slide = Callback::from(move |(number, gesture)| set(number, Some(gesture)));
             let (least, most) = (u64::from(least), u64::from(most));
             let scale =
                 if most - least > 200 { Scale::Fine { least, most } } else { Scale::Whole { least, most } };
@@ -89,24 +101,25 @@ pub(super) fn control(props: &PartProps, setting: &'static Setting) -> Html {
             )
         }
         (SettingKind::Links, SettingValue::Links(links)) => {
-            let on_draw = Callback::from(move |links| host.act(set(SettingValue::Links(links), None)));
+            let on_draw = Callback::from(move |links| {
+                host.act(Action::Edit(Edit::Setting(setting.id, SettingValue::Links(links)), None))
+            });
             let nodes = props.scenario.0.weights.len();
             let matrix = html! { <LinkMatrix host={props.host.clone()} label={name} {nodes} {links} {lang} {on_draw} /> };
             row(name, links.count_ones().to_string(), matrix)
         }
         (SettingKind::Choice { options, .. }, SettingValue::Choice(now)) => {
-            let pick = Callback::from(move |place: usize| {
-                host.act(set(SettingValue::Choice(place as u8), None));
-            });
-            let names: Vec<AttrValue> =
-                options.iter().map(|option| AttrValue::Static(option.name.get(lang))).collect();
+            let pick = Callback::from(move |place: usize| set(place as u64, None));
+            let option =
+                |place: usize| host.setting_value(setting, SettingValue::Choice(place as u8), lang).into();
+            let names: Vec<AttrValue> = (0..options.len()).map(option).collect();
             let picker =
                 html! { <Picker label={name} options={names} chosen={usize::from(now)} on_pick={pick} /> };
             row(name, "", picker)
         }
         (_, value) => {
             let on = matches!(value, SettingValue::Switch(true));
-            let switch = Callback::from(move |on| host.act(set(SettingValue::Switch(on), None)));
+            let switch = Callback::from(move |on: bool| set(on.into(), None));
             html! { <Toggle label={name} help={setting.help.get(lang)} {on} on_switch={switch} /> }
         }
     }

@@ -20,6 +20,8 @@ pub(super) struct Address {
     at_ms: f64,
     /// The fragment that the browser showed then.
     seen: String,
+    /// The scenario that came by a link. It may be an edited copy, but the edits are somebody else's.
+    received: Option<Rc<Scenario>>,
 }
 
 /// The state of the page, as a reload should restore it.
@@ -31,6 +33,8 @@ struct Open {
     /// The scenario as it was opened. Opening another one adds an entry to the history.
     opened: Rc<Scenario>,
     at: Time,
+    /// Whether its link carries the original.
+    has_original: bool,
     /// The mode, if it is not the usual one.
     mode: Option<Mode>,
     /// The beat of the goal that the reader is trying to reach.
@@ -47,7 +51,16 @@ impl Open {
         let mode = Some(mode).filter(|mode| (*mode, *mode) != (Mode::usual(session), there));
         let opened = Rc::clone(session.opened());
         let (goal, recorded) = (session.goal(), session.recorded());
-        Self { scenario, original, opened, at: session.wanted(), mode, goal, recorded }
+        Self {
+            scenario,
+            original,
+            opened,
+            at: session.wanted(),
+            has_original: links::has_original(session),
+            mode,
+            goal,
+            recorded,
+        }
     }
 
     fn is(&self, other: &Self) -> bool {
@@ -64,7 +77,8 @@ impl Open {
     /// The link to this state, and the link to the original if the scenario was changed.
     fn links(&self, host: &Host) -> (String, Option<String>) {
         let Self { scenario, original, at, mode, goal, recorded, .. } = self;
-        let mut link = link_to(host, scenario, original) + &of_moment((*at != scenario.start).then_some(*at));
+        let write = if self.has_original { links::link_with_original } else { link_to };
+        let mut link = write(host, scenario, original) + &of_moment((*at != scenario.start).then_some(*at));
         if let Some(mode) = mode {
             link.push_str(&format!("&open={}", mode.name()));
         }
@@ -81,8 +95,9 @@ impl Address {
     /// The address of a session. `holds` is the fragment from which the session was opened, if any.
     pub(super) fn of(session: &Session, mode: Mode, holds: Option<String>) -> Self {
         let open = Open::of(session, mode);
+        let received = holds.as_ref().filter(|_| open.has_original).map(|_| Rc::clone(&open.scenario));
         let written = holds.map(|fragment| (fragment, open.clone()));
-        Self { written, open, at_ms: f64::MIN, seen: dom::fragment() }
+        Self { written, open, at_ms: f64::MIN, seen: dom::fragment(), received }
     }
 
     /// Whether a fragment is the one written last.
@@ -139,7 +154,7 @@ impl Address {
         }
         if self.is_behind() {
             let (link, made_from) = self.open.links(host);
-            store(&link, made_from.as_deref());
+            self.store(&link, made_from.as_deref());
         }
     }
 
@@ -148,16 +163,18 @@ impl Address {
         // In a frame, new entries would be steps back in the surrounding page.
         let is_another = is_another && !self.holds(&link) && !dom::is_framed();
         dom::set_fragment(&link, made_from.as_deref(), is_another);
-        store(&link, made_from.as_deref());
+        self.store(&link, made_from.as_deref());
         self.written = Some((link, self.open.clone()));
         (self.at_ms, self.seen) = (dom::now_ms(), dom::fragment());
     }
-}
 
-/// Stores a link for the next visit, with that of the original if the scenario was changed.
-fn store(link: &str, made_from: Option<&str>) {
-    // A scenario that is only looked at must not replace stored changes, as these may be somebody's work.
-    if made_from.is_some() || !storage::has_changes() {
-        storage::keep_session(link, made_from.unwrap_or_default());
+    /// Stores a link for the next visit, with that of the original if the scenario was changed.
+    fn store(&self, link: &str, made_from: Option<&str>) {
+        let is_received =
+            self.received.as_ref().is_some_and(|received| Rc::ptr_eq(received, &self.open.scenario));
+        // A scenario that is only looked at must not replace stored changes, as these may be somebody's work.
+        if made_from.is_some() && !is_received || !storage::has_changes() {
+            storage::keep_session(link, made_from.unwrap_or_default());
+        }
     }
 }

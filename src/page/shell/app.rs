@@ -149,8 +149,6 @@ pub(crate) struct App {
     dropping: bool,
     address: Address,
     keep: Option<Timeout>,
-    /// Whether the run was computed before all properties could be checked.
-    is_unchecked: bool,
     calls: Calls,
     /// The opened scenario whose story was checked last.
     reviewed: Weak<Scenario>,
@@ -289,7 +287,6 @@ impl Component for App {
             dropping: false,
             address,
             keep: None,
-            is_unchecked: rest::rest().is_none(),
             calls: Calls::new(&ctx.link().callback(|msg| msg)),
             waiting: None,
             _listeners: listeners(ctx, &host),
@@ -351,6 +348,10 @@ impl Component for App {
             Msg::Fetched => {
                 let waiting = self.waiting.take();
                 if let Some(rest) = rest::rest() {
+                    // The first picture was computed without the checks.
+                    if !self.host.has_rest() {
+                        self.host.act(Action::Check);
+                    }
                     self.host.take_rest(&rest.host);
                     // From now on the address is updated.
                     self.host.refresh();

@@ -9,7 +9,7 @@ use crate::words::{self, say};
 use quorate::catalogue::PROTOCOLS;
 use quorate::class::original_of;
 use quorate::model::{Lang, Text, Time};
-use quorate::scenario::{Refusal, Scenario, from_link, read};
+use quorate::scenario::{Refusal, Scenario, from_link, original_in, read};
 use quorate::session::{Action, Session, Starting};
 
 /// A scenario, and the moment at which it is opened.
@@ -50,7 +50,15 @@ pub(crate) fn original() -> Option<Box<Scenario>> {
 
 /// The original of the scenario in a link, given the link to it that the browser has `kept`, which may be empty.
 fn made_from(link: &str, kept: &str) -> Option<Box<Scenario>> {
-    original_of(link, from_link(kept).ok().flatten().map(|(scenario, _)| scenario)).map(Box::new)
+    original_of(link, from_link(kept).ok().flatten().map(|(scenario, _)| scenario))
+        .or_else(|| original_in(link)?.ok())
+        .map(Box::new)
+}
+
+/// Says why the original that the address names cannot be opened.
+pub(crate) fn complaint_about_original(lang: Lang) -> Option<String> {
+    let refusal = original_in(&dom::fragment())?.err()?;
+    Some(say(words::ORIGINAL_NOT_OPENED, lang, &[("why", &refusal.sentence(lang))]))
 }
 
 /// Continues the goal, or the recording of its solution, that an address names.
@@ -78,7 +86,10 @@ pub(crate) async fn opening(named: Result<Option<Found>, Refusal>, lang: Lang) -
         };
     let mut complaint = None;
     match named {
-        Ok(Some(found)) => return resumed(found, original(), task(&dom::fragment()), true, None).await,
+        Ok(Some(found)) => {
+            return resumed(found, original(), task(&dom::fragment()), true, complaint_about_original(lang))
+                .await;
+        }
         Ok(None) => {}
         Err(refusal) => complaint = Some(say(words::NOT_OPENED, lang, &[("why", &refusal.sentence(lang))])),
     }

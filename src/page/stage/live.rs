@@ -118,8 +118,8 @@ impl Live {
             });
         // The menu of a node belongs to the scene.
         let is_asked = matches!(session.selection(), Selection::Node(_));
-        if let Some(consequence) = session.consequence().filter(|_| self.told && !is_asked) {
-            story.view = consequence.view;
+        if let Some(changed) = session.headlined().filter(|_| self.told && !is_asked) {
+            story.view = changed.view;
         }
         if story.view != self.story.view {
             host.set_view(None);

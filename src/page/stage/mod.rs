@@ -232,12 +232,8 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
         let host = host.clone();
         Callback::from(move |_: MouseEvent| host.act(Action::Play))
     };
-    let bar = views::bar(
-        host,
-        &live,
-        lang,
-        is_fresh && told && host.read(|session| session.consequence().is_none()),
-    );
+    let bar =
+        views::bar(host, &live, lang, is_fresh && told && host.read(|session| session.headlined().is_none()));
     let live = live.borrow();
     let drawing = live.stage.drawing();
     // Messages cannot be aimed at while they come and go.

@@ -78,6 +78,13 @@ impl Sentence {
         if next == self.caption || (playing && next.text.is_empty()) {
             return false;
         }
+        if side == session.focus() {
+            host.caption_on_stage().replace(next.text.clone());
+            // The inspector may have been rendered before the first sentence.
+            if self.caption.text.is_empty() {
+                host.refresh();
+            }
+        }
         (self.said.0, self.caption) = (now, next);
         true
     }

@@ -1,113 +1,120 @@
-//! The whole run on a few lines: leaders and faults over time, with a playhead. Faults can be dragged if that is allowed,
-//! and the strip below shows what that would do.
+//! The timeline of a story: a time axis, the outcomes of the run, its faults, and the strip. Faults can be dragged if that
+//! is allowed. Its height comes from CSS, and does not depend on the run.
 
 use super::faults::{PlannedFault, Window, times};
-use crate::canvas::shapes::element;
+use crate::canvas::shapes::{element, elements};
 use crate::canvas::surface::{Size, use_size};
 use crate::canvas::words;
 use crate::controls::handle::capture;
-use crate::host::{Host, PanelProps, PinsProps, StripProps};
+use crate::host::{Host, OutcomesProps, PanelProps, PinsProps, StripProps};
 use crate::platform::dom;
 use crate::words::moment;
 use quorate::draw::{Shape, label_room, pane_label, round};
-use quorate::model::{Lang, Manner, Time};
+use quorate::explain::impairment;
+use quorate::model::{Lang, Time};
 use quorate::session::{Action, Session};
-use quorate::sim::FaultKind;
-use quorate::view::{History, Lanes, Pane, Reign, WindowMark, drawn_reigns};
+use quorate::verdict::Impairment;
+use quorate::view::{Lanes, Pane, WindowMark};
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// The step of an arrow key, as a share of the run.
 const KEY_SHARE: f64 = 0.01;
-/// Periods of the same leader with a smaller gap than this, in px, share a label.
-const JOINED: f64 = 4.0;
 /// The lines for faults. If there are no more faults than lines, each keeps one of its own while it is dragged.
 const LINES: usize = 3;
+/// The heights of the axis, the outcomes and the faults, in px for letters of 11 px. `.glance` is as high as all three.
+const HEIGHTS: [f64; 3] = [15.0, 64.0, 53.0];
+/// The greatest height of a line of faults, and the width of the rows' labels, in the same unit.
+const LINE: f64 = 24.0;
+const LABELS: f64 = 62.0;
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct GlanceProps {
     pub(crate) panel: PanelProps,
-    /// The time up to which the run is shown; `None`: all of it.
-    pub(crate) known: Option<Time>,
     /// Whether faults can be moved.
     pub(crate) movable: bool,
     /// Whether there is room for the strip.
     pub(crate) has_strip: bool,
 }
 
+/// The end of the part of the run in which something happens, with a margin.
+fn active_until(session: &Session) -> Time {
+    let (run, end) = (session.run(), session.run().end());
+    let requests = run.history().operations().iter().map(|one| one.returned.map_or(end, |(at, ..)| at));
+    let mut last = requests.max().unwrap_or(end);
+    for fault in &run.plan().faults {
+        last = last.max(fault.until.unwrap_or(end));
+    }
+    last = run.violations().iter().fold(last, |last, violation| last.max(violation.at));
+    if let Some(changed) = session.what_changed() {
+        last = last.max(changed.active_until);
+    }
+    // Whole quarters keep the axis still while a parameter is stepped.
+    let quarter = end.0.div_ceil(4).max(1);
+    let fitted = Time((last.0 + last.0 / 10).div_ceil(quarter).max(1) * quarter).min(end);
+    if session.frame().at > fitted { end } else { fitted }
+}
+
+/// The name of a row, where the axis leaves room for it.
+pub(super) fn row_label(text: &str, y: f64, lanes: &Lanes) -> Shape {
+    let text = if lanes.left >= LABELS * lanes.scale { text } else { "" };
+    Shape::words("row-name", (lanes.left - 10.0 * lanes.scale, y), text).with("aria-hidden", "true")
+}
+
+fn axis(lanes: &Lanes, top: f64, bottom: f64) -> Vec<Shape> {
+    let ticks = lanes
+        .ticks()
+        .into_iter()
+        .filter(|tick| tick.x + label_room(&tick.label, lanes.scale) - 18.0 <= lanes.width);
+    let tick = |tick: quorate::view::Tick| {
+        let line = Shape::path("", format!("M{} {}V{}", round(tick.x), round(top), round(bottom)));
+        Shape::group("axis-tick", vec![line, Shape::words("", (tick.x, 0.4 * top), tick.label)])
+    };
+    ticks.map(tick).collect()
+}
+
 #[component]
 pub(crate) fn Glance(props: &GlanceProps) -> Html {
-    let GlanceProps { panel, known, movable, has_strip } = props;
+    let GlanceProps { panel, movable, has_strip } = props;
     let PanelProps { host, lang, .. } = panel;
     let lang = *lang;
     let (field, head) = (use_node_ref(), use_node_ref());
-    let Size { width, letters: scale, .. } = use_size(&field);
-    let history = use_mut_ref(History::default);
+    let Size { width, height, .. } = use_size(&field);
+    let scale = (height / HEIGHTS.iter().sum::<f64>()).max(1.0);
+    let [above, outcomes, below] = HEIGHTS.map(|height| height * scale);
+    let (held, shown) = (use_mut_ref(|| false), use_mut_ref(|| Time(0)));
+    // The axis stays as it is under a pointer.
+    if !*held.borrow() && !host.handled().is_dragged.get() || *shown.borrow() == Time(0) {
+        shown.replace(host.read(active_until));
+    }
     let end = host.read(|session| session.run().end());
-    let plain = Lanes::new(width, 1.0, 1, (0.0, end.0.max(1) as f64), scale);
-    let lanes = Lanes { left: 12.0, right: 12.0, ..plain };
+    let plain = Lanes::new(width, 1.0, 1, (0.0, shown.borrow().0 as f64), scale);
+    let lanes =
+        Lanes { left: if width < 560.0 { 10.0 } else { LABELS * scale }, right: 10.0, scale, ..plain };
     {
         // The playhead is moved once per animation frame, outside Yew.
         let (host, head) = (host.clone(), head.clone());
         use_effect_with((host, lanes), move |(host, lanes)| {
             let lanes = *lanes;
             let painter = move |session: &Session| {
-                let x = lanes.x(session.frame().at);
+                let x = lanes.x(session.frame().at.min(lanes.end()));
                 dom::set_property(&head, "transform", &format!("translateX({x:.1}px)"));
             };
             let guard = host.on_paint(Rc::new(painter));
             move || drop(guard)
         });
     }
-    let row = 22.0 * scale;
-    let (bars, windows, height) = host.read(|session| {
-        let run = session.run();
-        let mut history = history.borrow_mut();
-        if !history.follow_some(run, History::SLICE) {
-            host.refresh();
-        }
-        let seen = known.unwrap_or(end);
-        // The number of lines is that of the whole run from the start, so that the picture above does not
-        // move.
-        let reigns = drawn_reigns(&history, run.spec());
-        let leads = |role: u8| match run.spec().roles.get(usize::from(role)) {
-            Some(role) if !role.is_office() => role.name.get(lang),
-            Some(_) | None => words::LEADS.get(lang),
-        };
-        let lines = reigns.iter().map(|reign| reign.line + 1).max().unwrap_or(1);
-        let shown: Vec<(&Reign, Pane)> = reigns
-            .iter()
-            .filter(|reign| reign.from <= seen)
-            .map(|reign| {
-                let (x, right) = (lanes.x(reign.from), lanes.x(reign.until.min(seen)));
-                let y = f64::from(reign.line) * row + 2.0;
-                (reign, Pane { x, y, width: (right - x).max(2.0), height: row - 4.0 })
-            })
-            .collect();
-        let bars = shown.iter().map(|(reign, pane)| {
-            html! { <g class={format!("reign hue-{}", reign.hue)}>{ body("", pane) }</g> }
-        });
-        // Consecutive periods of the same leader share a label.
-        let names = shown.chunk_by(|(one, pane), (next, after)| {
-            (one.node, one.line, one.role) == (next.node, next.line, next.role)
-                && after.x - (pane.x + pane.width) < JOINED
-        });
-        let names = names.filter_map(|same| {
-            let ((reign, first), (_, last)) = (same.first()?, same.last()?);
-            let pane = Pane { width: last.x + last.width - first.x, ..*first };
-            let node = host.name(reign.node);
-            let name = format!("{node} {}", leads(reign.role));
-            let text = pane_label(&pane, scale, [name.as_str(), node.as_str()].into_iter());
-            Some(element(Shape { class: "reign-name".into(), ..text }))
-        });
-        let bars: Vec<Html> = bars.chain(names).collect();
-        let windows =
-            |seen| windows(host, session, &lanes, (f64::from(lines) * row, row), seen, *movable, lang);
-        let all = windows(end).into_iter().flat_map(|mark| mark.panes);
-        let low = all.map(|pane| pane.y + pane.height + 2.0);
-        (bars, windows(if *movable { end } else { seen }), low.fold(row * f64::from(lines), f64::max))
-    });
     let scenario = host.read(|session| Rc::clone(session.scenario()));
+    let (at, has_pins) = host.read(|session| {
+        let is_own = |hand| !session.origin().interventions.contains(hand);
+        let has_lied = scenario.lies.iter().any(|lie| !session.origin().lies.contains(lie));
+        (session.frame().at, has_lied || scenario.interventions.iter().any(is_own))
+    });
+    let (top, lines) = (above + outcomes, scenario.faults.len().min(LINES) as f64);
+    let row = (below / (lines + f64::from(has_pins))).min(LINE * scale);
+    let windows = host.read(|session| windows(host, session, &lanes, (top, row), *movable, lang));
+    let mut ground = axis(&lanes, above, height);
+    ground.push(row_label(text!("Faults").get(lang), top + row / 2.0, &lanes));
     let faults = windows.into_iter().map(|mark| {
         let place = mark.place;
         if *movable {
@@ -117,9 +124,9 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
         }
         let pane = mark.panes.first().copied().unwrap_or(Pane { x: 0.0, y: 0.0, width: 0.0, height: 0.0 });
         html! {
-            <g key={place} class={mark.class.clone()}>
+            <g key={place} class={mark.class.clone()} role="img" aria-label={mark.name.clone()}>
                 <title>{ mark.name.clone() }</title>
-                { body("fault-body", &pane) }
+                <rect class="fault-body" x={round(pane.x)} y={round(pane.y)} width={round(pane.width)} height={round(pane.height)} rx="4" />
                 { element(pane_label(&pane, scale, mark.labels())) }
             </g>
         }
@@ -132,7 +139,6 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
             host.act(Action::Seek(lanes.time(x).min(end)));
         }
     };
-    let held = use_mut_ref(|| false);
     let onpointerdown = {
         let (go, held) = (go.clone(), held.clone());
         Callback::from(move |event: PointerEvent| {
@@ -151,7 +157,13 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
             }
         })
     };
-    let onpointerup = Callback::from(move |_: PointerEvent| *held.borrow_mut() = false);
+    let onpointerup = {
+        let host = host.clone();
+        Callback::from(move |_: PointerEvent| {
+            held.replace(false);
+            host.refresh();
+        })
+    };
     let onkeydown = {
         let host = host.clone();
         Callback::from(move |event: KeyboardEvent| {
@@ -169,31 +181,17 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
             host.act(Action::Seek(Time(to.max(0.0) as u64).min(end)));
         })
     };
-    let (at, has_pins) = host.read(|session| {
-        let is_own = |hand| !session.origin().interventions.contains(hand);
-        let has_lied = scenario.lies.iter().any(|lie| !session.origin().lies.contains(lie));
-        (session.frame().at, has_lied || scenario.interventions.iter().any(is_own))
-    });
-    let line = Some(height + row / 2.0);
-    let pins = has_pins.then(|| host.pins(PinsProps { panel: panel.clone(), lanes, line }));
-    let height = if has_pins { height + row } else { height };
-    let mut enabled = scenario.faults.iter().filter(|planned| planned.enabled).map(|planned| &planned.fault);
-    let hint = match enabled.clone().next() {
-        None => crate::words::STRIP_NO_FAULT,
-        Some(_)
-            if enabled.any(|fault| matches!(fault.kind, FaultKind::Crash { .. }) && fault.from.0 > 1_000) =>
-        {
-            crate::words::STRIP_CRASH
-        }
-        Some(_) => crate::words::STRIP_HINT,
-    };
+    let pins = has_pins
+        .then(|| host.pins(PinsProps { panel: panel.clone(), lanes, line: Some(top + (lines + 0.5) * row) }));
+    let has_faults = scenario.faults.iter().any(|planned| planned.enabled);
+    let hint = if has_faults { crate::words::STRIP_HINT } else { crate::words::STRIP_NO_FAULT };
     let strip = has_strip.then(|| {
         let hint =
-            || html! { <div class="strip"><p>{ if *movable { hint.get(lang) } else { "" } }</p></div> };
+            || html! { <div class="strip timed"><p>{ if *movable { hint.get(lang) } else { "" } }</p></div> };
         host.strip(StripProps { panel: panel.clone(), lanes }).unwrap_or_else(hint)
     });
     let glance = html! {
-        <div class="glance" ref={field}>
+        <div class="glance" ref={field} {onpointerdown} {onpointermove} onpointerup={onpointerup.clone()} onpointercancel={onpointerup}>
             // The draggable faults are not inside this element.
             <div
                 class="glance-scrub"
@@ -204,18 +202,15 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
                 aria-valuemax={(end.0 / 1_000).to_string()}
                 aria-valuenow={(at.0 / 1_000).to_string()}
                 aria-valuetext={moment(at)}
-                {onpointerdown}
-                {onpointermove}
-                onpointerup={onpointerup.clone()}
-                onpointercancel={onpointerup}
                 {onkeydown}
             ></div>
-            <svg width="100%" height={round(height.max(row))}>
-                <g aria-hidden="true">{ for bars }</g>
+            <div class="glance-head" ref={head}></div>
+            <svg width="100%" height="100%">
+                <g aria-hidden="true">{ elements(ground) }</g>
+                <g transform={format!("translate(0 {})", round(above))}>{ host.outcomes(OutcomesProps { panel: panel.clone(), lanes, height: outcomes }) }</g>
                 <g>{ for faults }</g>
                 { pins }
             </svg>
-            <div class="glance-head" ref={head}></div>
         </div>
     };
     html! { <>{ glance }<div>{ for strip }</div></> }
@@ -233,23 +228,17 @@ fn label(pane: &Pane, text: &str, lanes: &Lanes) -> Pane {
     }
 }
 
-/// A rectangle on a line.
-fn body(class: &'static str, pane: &Pane) -> Html {
-    html! { <rect {class} x={round(pane.x)} y={round(pane.y)} width={round(pane.width)} height={round(pane.height)} rx="4" /> }
-}
-
-/// The faults that have begun, on lines of their own. If they can be moved, their times are shown.
+/// The faults, on lines of their own. If they can be moved, their times are shown.
 fn windows(
     host: &Host,
     session: &Session,
     lanes: &Lanes,
     (top, row): (f64, f64),
-    seen: Time,
     movable: bool,
     lang: Lang,
 ) -> Vec<WindowMark> {
     let scenario = session.scenario();
-    let end = session.run().end();
+    let end = lanes.end();
     let faults = scenario.faults.iter().map(|planned| (&planned.fault, planned.enabled));
     let all = Lanes { nodes: scenario.instances(), ..*lanes };
     let marks = quorate::view::windows(faults, &all, end, lang).into_iter();
@@ -257,36 +246,21 @@ fn windows(
     let mut free = [0.0_f64; LINES];
     let shown = marks.filter_map(|mark| {
         let planned = scenario.faults.get(mark.place)?;
-        let fault = Some(&planned.fault).filter(|fault| planned.enabled && fault.from <= seen)?;
-        let (left, right) =
-            (lanes.x(fault.from), lanes.x(fault.until.unwrap_or(end).min(seen).max(fault.from)));
-        let own = Some(mark.place).filter(|_| movable && scenario.faults.len() <= LINES);
+        let fault =
+            Some(&planned.fault).filter(|fault| planned.enabled && fault.from <= session.run().end())?;
+        let (left, right) = (lanes.x(fault.from.min(end)), lanes.x(fault.until.unwrap_or(end).min(end)));
+        let own = Some(mark.place).filter(|_| scenario.faults.len() <= LINES);
         let line = own.or(free.iter().position(|free| *free <= left)).unwrap_or(LINES - 1);
         free[line] = free[line].max(right);
         let pane = Pane {
             x: left,
             y: top + row * line as f64 + 2.0,
             width: (right - left).max(3.0),
-            height: row - 4.0,
+            height: row - 3.0,
         };
-        let state = |usual: quorate::model::Text| match scenario.manner(fault) {
-            Manner::PowerCut => words::HAS_NO_POWER.get(lang),
-            Manner::Agent => words::HAS_AGENT_PAUSED.get(lang),
-            Manner::Plain | Manner::Clean | _ => usual.get(lang),
-        };
-        let label = match &fault.kind {
-            FaultKind::Crash { node, .. } => format!("{node} {}", state(words::IS_DOWN)),
-            FaultKind::Pause { node } => format!("{node} {}", state(words::IS_PAUSED)),
-            FaultKind::Partition { groups } => {
-                let few = groups.iter().min_by_key(|group| group.len()).copied().unwrap_or_default();
-                // A narrow box keeps the first word, which must be all of these nodes.
-                format!("{} {}", host.listed(few, lang).replace(' ', "\u{a0}"), words::IS_CUT_OFF.get(lang))
-            }
-            FaultKind::Cut { .. }
-            | FaultKind::Slow { .. }
-            | FaultKind::Loss { .. }
-            | FaultKind::Jump { .. } => mark.label,
-        };
+        // A narrow box keeps the first word, which must be all of the listed nodes.
+        let label =
+            impairment(Impairment::of(fault, scenario.manner(fault)).kind, lang).replace(", ", ",\u{a0}");
         let label = if movable { format!("{label} · {}", times(fault)) } else { label };
         Some(WindowMark {
             label: host.named(&label),

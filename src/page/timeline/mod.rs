@@ -1,4 +1,4 @@
-//! The timeline: a lane for each node, with movable faults and a playhead.
+//! The timeline of the details: the outcomes of the run and a lane for each node, with movable faults and a playhead.
 
 quorate::model::translations!(crate::timeline);
 
@@ -7,33 +7,36 @@ pub(crate) mod faults;
 pub(crate) mod glance;
 pub(crate) mod hands;
 pub(crate) mod lies;
+pub(crate) mod outcomes;
 pub(crate) mod overview;
+mod painter;
 pub(crate) mod pins;
 pub(crate) mod scrub;
-pub(crate) mod stretches;
 pub(crate) mod strip;
 pub(crate) mod transport;
 
 use crate::canvas::shapes::{element, elements};
 use crate::canvas::surface::{Size, use_size};
 use crate::canvas::words;
-use crate::host::{ByAddress, Host, PanelProps, PinsProps, StripProps};
+use crate::host::{ByAddress, Host, OutcomesProps, PanelProps, PinsProps, StripProps};
 use crate::platform::dom;
 use crate::stage::labs::use_parting;
 use faults::{Chip, PlannedFault, Window};
 use overview::{Back, Overview, OverviewProps};
+use painter::LanePainter;
 use quorate::draw::{self, round};
 use quorate::model::{Lang, NodeId, Time};
 use quorate::session::{Action, Selection, Session};
 use quorate::view::{Lanes, WindowMark};
 use scrub::{Hold, Scrub, use_wheel};
 use std::rc::Rc;
-use strip::Strip;
 use transport::{Transport, Zoom};
 use yew::prelude::*;
 
 /// The factor by which a zoom button shortens the window.
 const ZOOM_STEP: f64 = 0.5;
+/// The height of the requests and the cluster above the lanes, in px at the usual size of letters.
+const OUTCOMES: f64 = 54.0;
 /// The most violations that get a flag.
 const FLAGS_MAX: usize = 12;
 
@@ -41,7 +44,7 @@ const FLAGS_MAX: usize = 12;
 pub(crate) fn Timeline(props: &PanelProps) -> Html {
     let PanelProps { host, lang, version } = props;
     let lang = *lang;
-    let strip = use_mut_ref(Strip::default);
+    let painter = use_mut_ref(LanePainter::default);
     let (field, scroll, tip) = (use_node_ref(), use_node_ref(), use_node_ref());
     let Size { width, height, letters } = use_size(&scroll);
     let window = use_state_eq(|| None::<(f64, f64)>);
@@ -66,33 +69,33 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
     });
 
     {
-        let (strip, window, host) = (strip.clone(), window.setter(), host.clone());
+        let (painter, window, host) = (painter.clone(), window.setter(), host.clone());
         use_effect_with(host.clone(), move |_| {
             let again = host.clone();
-            let painter = move |session: &Session| {
-                let page = strip.borrow_mut().paint(session);
-                if strip.borrow().is_behind {
+            let paint = move |session: &Session| {
+                let page = painter.borrow_mut().paint(session);
+                if painter.borrow().is_behind {
                     again.repaint();
                 }
                 if page.is_some() {
                     window.set(page);
                 }
             };
-            let guard = host.on_paint(Rc::new(painter));
+            let guard = host.on_paint(Rc::new(paint));
             move || drop(guard)
         });
     }
     {
-        let (strip, host, colours) = (strip.clone(), host.clone(), host.colours());
+        let (painter, host, colours) = (painter.clone(), host.clone(), host.colours());
         let zoomed = window.filter(|(_, until)| *until <= whole);
         use_effect_with((lanes, lang, colours), move |(lanes, lang, _)| {
-            let mut strip = strip.borrow_mut();
-            strip.lanes = (lanes.width > 0.0).then_some(*lanes);
-            strip.window = zoomed;
-            strip.lang = *lang;
-            strip.lose_head();
-            strip.palette.expire();
-            drop(strip);
+            let mut painter = painter.borrow_mut();
+            painter.lanes = (lanes.width > 0.0).then_some(*lanes);
+            painter.window = zoomed;
+            painter.lang = *lang;
+            painter.lose_head();
+            painter.palette.expire();
+            drop(painter);
             host.repaint();
         });
     }
@@ -119,7 +122,7 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
 
     let scrub = Scrub {
         host: host.clone(),
-        strip: strip.clone(),
+        painter: painter.clone(),
         field: field.clone(),
         scroll: scroll.clone(),
         hold: use_mut_ref(Hold::default),
@@ -148,7 +151,7 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
         let tip = tip.clone();
         Callback::from(move |_: Event| dom::set_property(&tip, "opacity", "0"))
     };
-    let refs = strip.borrow();
+    let refs = painter.borrow();
     let (canvas, probe) = (refs.canvas.clone(), refs.probe.clone());
     let (head, future) = (refs.head.clone(), refs.future.clone());
     drop(refs);
@@ -166,6 +169,9 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
                 {onpointerleave}
             >
                 { axis(host, &lanes, lang) }
+                <svg class="pic-outcomes" width="100%" height={round(OUTCOMES * lanes.scale)}>
+                    { outcomes::outcomes(OutcomesProps { panel: props.clone(), lanes, height: OUTCOMES * lanes.scale }) }
+                </svg>
                 <div class="pic-scroll" ref={scroll} {onscroll}>
                     <div class="pic-rows">
                         <canvas class="pic-bars" ref={canvas} aria-hidden="true"></canvas>
@@ -179,7 +185,7 @@ pub(crate) fn Timeline(props: &PanelProps) -> Html {
                 <span class="pic-probe" ref={probe} aria-hidden="true"></span>
             </div>
             <div class="pic-below">
-                { for stretches::strip(StripProps { panel: props.clone(), lanes }) }
+                { for strip::strip(StripProps { panel: props.clone(), lanes }) }
             </div>
             if lanes.until - lanes.from < whole {
                 <Overview ..overview />

@@ -21,7 +21,7 @@ const OUT_OF_SIGHT: f64 = -40.0;
 
 /// The state that is kept from frame to frame.
 #[derive(Default)]
-pub(super) struct Strip {
+pub(super) struct LanePainter {
     pub(super) canvas: NodeRef,
     pub(super) probe: NodeRef,
     pub(super) head: NodeRef,
@@ -60,7 +60,7 @@ struct Drawn {
     lang: Lang,
 }
 
-impl Strip {
+impl LanePainter {
     /// Paints what has changed. Returns a new window if the playhead has left the present one.
     pub(super) fn paint(&mut self, session: &Session) -> Option<(f64, f64)> {
         let lanes = self.lanes?;

@@ -1,7 +1,7 @@
 //! Moves through time by hand: dragging moves the playhead, the wheel and two fingers zoom and move the
 //! window.
 
-use super::strip::Strip;
+use super::painter::LanePainter;
 use crate::canvas::surface::Grip;
 use crate::host::Host;
 use crate::platform::dom;
@@ -32,7 +32,7 @@ struct Finger {
 #[derive(Clone)]
 pub(super) struct Scrub {
     pub(super) host: Host,
-    pub(super) strip: Rc<RefCell<Strip>>,
+    pub(super) painter: Rc<RefCell<LanePainter>>,
     pub(super) field: NodeRef,
     pub(super) scroll: NodeRef,
     pub(super) hold: Rc<RefCell<Hold>>,
@@ -50,10 +50,10 @@ impl Scrub {
 
     pub(super) fn down(&self, event: &PointerEvent) {
         let Some((x, y)) = self.point(event).filter(|_| event.button() == 0) else { return };
-        let left = self.strip.borrow().lanes.map_or(0.0, |lanes| lanes.left);
+        let left = self.painter.borrow().lanes.map_or(0.0, |lanes| lanes.left);
         if x < left - 12.0 {
             // A click on a lane's name selects the node.
-            let node = self.strip.borrow().lanes.and_then(|lanes| lanes.node(y));
+            let node = self.painter.borrow().lanes.and_then(|lanes| lanes.node(y));
             if let Some(node) = node {
                 self.host.act(Action::Select(Selection::Node(node)));
             }
@@ -75,7 +75,7 @@ impl Scrub {
     fn touch(&self, pointer: i32, x: f64) -> bool {
         let mut hold = self.hold.borrow_mut();
         hold.fingers.push(Finger { pointer, x, time: 0.0 });
-        if let (2.., Some(lanes)) = (hold.fingers.len(), self.strip.borrow().lanes) {
+        if let (2.., Some(lanes)) = (hold.fingers.len(), self.painter.borrow().lanes) {
             hold.fingers.iter_mut().for_each(|finger| finger.time = lanes.time(finger.x).0 as f64);
         }
         let before = if hold.fingers.len() > 1 { hold.before.take() } else { None };
@@ -93,13 +93,13 @@ impl Scrub {
         hold.fingers.iter_mut().find(|finger| finger.pointer == pointer)?.x = x;
         let [one, other, ..] = hold.fingers.as_slice() else { return None };
         let whole = self.host.read(|session| session.run().end().0 as f64);
-        let lanes = self.strip.borrow().lanes?;
+        let lanes = self.painter.borrow().lanes?;
         Some(lanes.pinched((one.time, other.time), (one.x, other.x), whole))
     }
 
     fn seek(&self, x: f64, y: f64) {
         let end = self.host.read(|session| session.run().end());
-        let at = self.strip.borrow().time_at(x, y, end);
+        let at = self.painter.borrow().time_at(x, y, end);
         self.host.act(Action::Seek(at));
     }
 
@@ -122,7 +122,8 @@ impl Scrub {
     /// Shows a description of what is under the pointer.
     pub(super) fn tell(&self, event: &PointerEvent, tip: &NodeRef, lang: Lang) {
         let Some((x, y)) = self.point(event) else { return };
-        let told = self.host.read(|session| self.strip.borrow().tell(&self.host, x, y, session.run(), lang));
+        let told =
+            self.host.read(|session| self.painter.borrow().tell(&self.host, x, y, session.run(), lang));
         show_tip(tip, x, told.as_deref());
     }
 }

@@ -1,7 +1,7 @@
 //! A presenter's covers for the picture: a black screen, or a QR code with the link.
 
 use super::Veil;
-use crate::host::{ByAddress, PanelProps};
+use crate::host::{ByAddress, PanelProps, links};
 use crate::platform::dom;
 use crate::words;
 use qrcodegen::{QrCode, QrCodeEcc};
@@ -32,8 +32,14 @@ pub(crate) fn Code(props: &CodeProps) -> Html {
     });
     // Computed once per scenario, and only if it is wanted.
     let code = use_memo((scenario, wanted), |(scenario, wanted)| {
+        let fragment = || {
+            host.read(|session| match links::has_original(session) {
+                true => links::link(host, session, Some(session.frame().at)),
+                false => to_link(&scenario.0, None),
+            })
+        };
         let link = (*wanted && scenario.0.recording.is_none() && dom::has_address())
-            .then(|| format!("{}{}", dom::base_address(), to_link(&scenario.0, None)));
+            .then(|| format!("{}{}", dom::base_address(), fragment()));
         link.and_then(|link| QrCode::encode_text(&link, QrCodeEcc::Low).ok())
     });
     // A click takes it away, as any key does.

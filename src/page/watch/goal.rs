@@ -140,7 +140,7 @@ fn Tools(props: &ToolsProps) -> Html {
     });
     let fields: Vec<String> = fields;
     let has = |name: &str| fields.iter().any(|field| field == name);
-    // How the last change altered the run, and what the goal still lacks.
+    // How the attempt differs from the lesson, and what the goal still lacks.
     let reply = host.read(|session| {
         let reply = session.reply(session.focus(), lang)?;
         let obstacle = session.trial().and_then(|(_, trial)| trial.obstacle.as_ref());

@@ -1,5 +1,5 @@
 //! The mode for watching: the stage, a sentence with its buttons, the votes and the timeline. Presenting is the same, but
-//! larger and with less.
+//! larger.
 
 mod code;
 mod goal;
@@ -13,13 +13,13 @@ use crate::host::{ByAddress, Host, PanelProps, Shown, Step};
 use crate::platform::dom;
 use crate::stage::{Stage, ties};
 use crate::timeline::glance::Glance;
-use crate::words::{self, say, title};
+use crate::words::{self, in_a_minute, say, title};
 pub(crate) use code::Code;
 pub(crate) use goal::{fields_words, goal, tools};
 use quorate::catalogue::PROTOCOLS;
-use quorate::model::{Lang, Time};
+use quorate::model::{Lang, Span, Time};
 use quorate::scenario::{Question, Scenario};
-use quorate::session::{Action, Answer, Consequence, Session, Telling, Trial};
+use quorate::session::{Action, Answer, Session, Telling, Trial, WhatChanged};
 use quorate::view::{self, Caption};
 use std::rc::Rc;
 pub(crate) use votes::Votes;
@@ -27,6 +27,8 @@ use yew::prelude::*;
 
 /// The length from which a sentence is presented in smaller letters. In UTF-8, Chinese is about as wide per byte as English.
 const LONG_BYTES: usize = 95;
+/// The time by which the replay of an edited run begins before the first fault that was moved.
+const LEAD_IN: Span = Span::ms(15);
 
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct WatchProps {
@@ -62,10 +64,12 @@ struct Seen {
     goal: Option<Trial>,
     /// Whether the reader has left the goal that is being told.
     left: bool,
-    /// If the reader has changed the run that a story tells: how the change altered it.
-    reply: Option<String>,
-    /// The answer to a moved fault or to other votes, while it stands in place of the sentence.
-    consequence: Option<Consequence>,
+    /// Whether the reader has changed the run that a story tells.
+    has_left_story: bool,
+    /// Whether the run is compared with its original.
+    has_table: bool,
+    /// That comparison, while its headline stands in place of the sentence.
+    headlined: Option<Rc<WhatChanged>>,
     /// If the run of a row of a cluster's table has settled: the row's answer.
     answer: Option<String>,
 }
@@ -85,9 +89,9 @@ impl Seen {
             at_end: at >= run.end(),
             goal: session.trial().map(|(_, trial)| trial.clone()),
             left: session.goal().is_none() && telling.as_ref().is_some_and(|telling| telling.is_goal),
-            reply: (!is_lesson && !session.opened().story.is_empty())
-                .then(|| session.reply(session.focus(), lang).unwrap_or_default()),
-            consequence: session.consequence().cloned(),
+            has_left_story: !is_lesson && !session.opened().story.is_empty(),
+            has_table: session.what_changed().is_some(),
+            headlined: session.headlined().cloned(),
             answer: answer_of(session, lang),
             telling,
         }
@@ -112,32 +116,12 @@ fn is_handout(session: &Session) -> bool {
     session.opened().handout.is_some()
 }
 
-/// The title of a protocol's first story; `None` for others.
-pub(crate) fn in_a_minute(scenario: &Scenario, lang: Lang) -> Option<String> {
-    let is_minute = !scenario.story.is_empty()
-        && scenario.entry.scenarios.first().is_some_and(|(id, _)| *id == scenario.id);
-    is_minute.then(|| say(words::IN_A_MINUTE, lang, &[("protocol", scenario.spec().name.get(lang))]))
-}
-
 #[component]
 pub(crate) fn Watch(props: &WatchProps) -> Html {
     let WatchProps { panel, mode, .. } = props;
     let PanelProps { host, version, lang } = panel;
     let (lang, version) = (*lang, *version);
     let seen = host.read(|session| Seen::of(session, lang));
-    // The part of the run that was already seen. Later parts are not revealed in advance.
-    let known = use_mut_ref(|| (None::<Rc<Scenario>>, Time(0)));
-    let known = {
-        let mut known = known.borrow_mut();
-        let (at, opened) = host.read(|session| (session.frame().at, Rc::clone(session.opened())));
-        if !known.0.as_ref().is_some_and(|known| Rc::ptr_eq(known, &opened)) {
-            *known = (Some(opened), at);
-        }
-        known.1 = known.1.max(at);
-        // A run that the reader has changed keeps no secrets.
-        let is_story = |session: &Session| !session.is_edited() && session.scenario().cluster.is_none();
-        (seen.goal.is_none() && host.read(is_story)).then_some(known.1)
-    };
     // Read only once, when the last goal is reached.
     let next = {
         let lesson = ByAddress(host.read(|session| Rc::clone(session.origin())));
@@ -163,7 +147,7 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
         let place = seen.telling.as_ref().map(|telling| telling.place);
         let told = (opened, place, seen.goal.as_ref().map(|trial| trial.beat));
         // The answer to a change is the exception: the control stays under the finger.
-        let is_answer = host.read(|session| session.consequence().is_some());
+        let is_answer = seen.has_table;
         use_effect_with(told, move |_| {
             if let Some(main) = main.cast::<web_sys::Element>().filter(|_| !is_answer) {
                 main.set_scroll_top(0);
@@ -172,16 +156,28 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
     }
     let (movable, has_votes, has_side) = host.read(|session| {
         let has_side = has_table(session) || session.scenario().has_script();
-        (session.may_edit("faults"), votes::are_shown(host, session, *mode), has_side)
+        (session.may_edit("faults"), votes::are_shown(host, session), has_side)
     });
     // A cluster's table says what its failures do, and a goal about votes needs the room.
-    let has_strip = has_controls(host, *mode)
+    let has_strip = has_controls(host)
         && (movable || seen.goal.is_none())
         && host.read(|session| session.may_change() && !has_table(session));
     // In a low, wide window the words stand beside the picture.
-    let is_alone = has_votes && *mode == Mode::Watch && !has_side && !host.is_embedded();
+    let is_alone = has_votes && !has_side && !host.is_embedded();
     let is_inviting =
         seen.fresh && !seen.playing && *mode == Mode::Watch && !host.is_embedded() && host.read(is_first);
+    // A phone shows either the timeline or the votes. It turns to those that a link or a goal is about.
+    let is_about_votes = host.handled().parameter.get().map(|parameter| parameter.fault().is_none());
+    let shows_votes =
+        use_memo((is_about_votes, movable), |_| std::cell::Cell::new(is_about_votes.unwrap_or(!movable)));
+    let tab = |name: quorate::model::Text, is_votes: bool| {
+        let (host, shown) = (host.clone(), Rc::clone(&shows_votes));
+        let onclick = move |_| {
+            shown.set(is_votes);
+            host.refresh();
+        };
+        html! { <button type="button" aria-pressed={(shows_votes.get() == is_votes).to_string()} {onclick}>{ name.get(lang) }</button> }
+    };
     let onfocusin = {
         let focused = Rc::clone(&focused);
         Callback::from(move |_: FocusEvent| *focused.borrow_mut() = true)
@@ -191,28 +187,27 @@ pub(crate) fn Watch(props: &WatchProps) -> Html {
         *focused.borrow_mut() = event.related_target().is_none();
     });
     html! {
-        <main class={classes!("watch-main", is_alone.then_some("alone"), is_inviting.then_some("fresh"))} ref={main}>
+        <main class={classes!("watch-main", is_alone.then_some("alone"), is_inviting.then_some("fresh"), (has_votes && shows_votes.get()).then_some("shows-votes"))} ref={main}>
             <section class="page-stage" aria-label={words::STAGE.get(lang)}>
                 <Stage key={mode.name()} host={host.clone()} {version} {lang} told=true {has_votes} />
             </section>
             <section class="say" {onfocusin} {onfocusout}>{ sentence(props, &seen, (*next).as_ref()) }</section>
+            if has_votes { <div class="watch-tabs">{ tab(words::TIMELINE, false) }{ tab(host.read(votes::title), true) }</div> }
             <section class="page-time watch-time" aria-label={words::TIMELINE.get(lang)}>
                 { steps(&seen, lang) }
-                <Glance panel={panel.clone()} {known} {movable} {has_strip} />
+                <Glance panel={panel.clone()} {movable} {has_strip} />
             </section>
             if has_votes { <Votes ..panel.clone() /> }
         </main>
     }
 }
 
-/// Whether the votes and the strip are wanted: not by an audience, not beside an exercise, and in another page only with
-/// all controls.
-fn has_controls(host: &Host, mode: Mode) -> bool {
-    let is_wanted = match host.is_embedded() {
+/// Whether the votes and the strip are wanted: not beside an exercise, and in another page only with all controls.
+fn has_controls(host: &Host) -> bool {
+    match host.is_embedded() {
         true => host.page().asked().controls == Controls::Full,
         false => !host.read(|session| is_exercise(session.origin())),
-    };
-    mode == Mode::Watch && is_wanted
+    }
 }
 
 /// The most steps that fit into the row.
@@ -220,7 +215,9 @@ const STEPS_MAX: usize = 50;
 
 /// The position in the tale, as a row of steps. In a long tale a step stands for several stops.
 fn steps(seen: &Seen, lang: Lang) -> Html {
-    let Some(Telling { place, stops, .. }) = seen.telling.as_ref().filter(|_| seen.goal.is_none()) else {
+    let Some(Telling { place, stops, .. }) =
+        seen.telling.as_ref().filter(|_| seen.goal.is_none() && seen.headlined.is_none())
+    else {
         return html! { <div class="watch-steps"></div> };
     };
     let (place, stops) = (*place, *stops);
@@ -301,16 +298,21 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
             ..Caption::default()
         };
     }
-    let consequence = seen.consequence.as_ref();
-    if let Some(Consequence { say: (text, small), is_bad, .. }) = consequence {
-        let mood = if *is_bad { view::Mood::Broken } else { view::Mood::Telling };
-        caption =
-            Caption { text: text.get(lang).to_owned(), small: small.get(lang).to_owned(), mood, alert: None };
+    let headlined = seen.headlined.as_ref().filter(|_| seen.answer.is_none());
+    if let Some(changed) = headlined {
+        let mood = if changed.comparison.is_alarming() { view::Mood::Broken } else { view::Mood::Telling };
+        caption = Caption {
+            text: changed.headline.get(lang).to_owned(),
+            small: host.reason(lang),
+            mood,
+            alert: None,
+        };
     }
-    let kept = (seen.goal.is_none() && !seen.playing).then(|| caption.clone());
+    // The details have a place of their own for the headline.
+    let kept = (seen.goal.is_none() && !seen.playing && headlined.is_none()).then(|| caption.clone());
     host.read(|session| host.keep_sentence(session, kept));
     let is_last = seen.telling.as_ref().is_none_or(|telling| telling.place + 1 >= telling.stops);
-    let question = seen.telling.as_ref().filter(|telling| telling.answer.is_none() && consequence.is_none());
+    let question = seen.telling.as_ref().filter(|telling| telling.answer.is_none() && headlined.is_none());
     let question = question.and_then(|telling| telling.ask.as_ref());
     let answers = question.map(|question| {
         let answers = host.read(order).into_iter().enumerate().map(|(place, answer_at)| {
@@ -344,10 +346,12 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
         (Some(trial), None) if trial.is_reached() && !seen.playing => {
             Some((words::GOAL_ON.get(lang).to_owned(), act(Action::Tell(1))))
         }
-        (None, None) if seen.answer.is_some() || consequence.is_some() => {
-            let (host, from) = (host.clone(), consequence.map(|consequence| consequence.from));
+        (None, None) if seen.answer.is_some() || headlined.is_some() => {
+            let (host, from) =
+                (host.clone(), headlined.and_then(|changed| changed.comparison.first_new_fault()));
             let again = Callback::from(move |_: MouseEvent| {
-                host.act(Action::Seek(from.unwrap_or_else(|| host.read(|session| session.scenario().start))));
+                let from = Time(from.map_or(0, |from| from.0.saturating_sub(LEAD_IN.0)));
+                host.act(Action::Seek(from.max(host.read(|session| session.scenario().start))));
                 host.act(Action::Play);
             });
             Some((words::WATCH_IT_HAPPEN.get(lang).to_owned(), again))
@@ -386,7 +390,7 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
     });
     // The story does not describe a run that was changed, so it is one click away, unless that would take back code.
     let has_same_code = host.read(|session| session.scenario().script() == session.opened().script());
-    let back = (seen.reply.is_some() && has_same_code).then(|| {
+    let back = (seen.has_left_story && has_same_code).then(|| {
         html! { <button key="back" class="btn" type="button" onclick={act(Action::Revert)}>{ words::BACK_TO_LESSON.get(lang) }</button> }
     });
     // A failure that a search has found is left in the same way.
@@ -395,11 +399,12 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
             && session.scenario().cluster.is_none()
             && session.can_undo_redo().0
     };
-    let undo = (seen.goal.is_none() && host.read(|session| session.is_edited() || is_found(session))).then(|| {
+    // Where the edits are listed, each has a button of its own.
+    let undo = (seen.goal.is_none() && !(seen.has_table && seen.has_left_story) && host.read(|session| session.is_edited() || is_found(session))).then(|| {
         let name = words::UNDO.get(lang);
         html! { <button key="undo" class="btn icon-only" type="button" aria-label={name} title={name} onclick={act(Action::Undo)}>{ icon(Icon::Undo) }</button> }
     });
-    let before = (seen.goal.is_none() && seen.answer.is_none() && consequence.is_none() && seen.telling.as_ref().is_some_and(|telling| telling.place > 0)).then(|| {
+    let before = (seen.goal.is_none() && seen.answer.is_none() && headlined.is_none() && seen.telling.as_ref().is_some_and(|telling| telling.place > 0)).then(|| {
         html! { <button key="before" class="btn" type="button" onclick={act(Action::Tell(-1))}>{ words::WATCH_BACK.get(lang) }</button> }
     });
     let pause = seen.playing.then(|| {
@@ -412,15 +417,15 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
     let long = (caption.text.len() > LONG_BYTES).then_some("long");
     html! {
         <>
-            <div class={classes!("say-words", broken, long, past_words, consequence.map(|_| "answer"))}>
+            <div class={classes!("say-words", broken, long, past_words, headlined.map(|_| "answer"))}>
                 <div role="status" aria-live="polite" aria-atomic="true">
                     <h2>{ tied(&words::unbroken(&caption.text)) }</h2>
                     <p>{ tied(&caption.small) }</p>
                 </div>
-                if let Some(reply) = seen.reply.as_ref().filter(|_| consequence.is_none()) { <p class="say-reply" role="status">{ host.named(reply) }</p> }
                 { for answers }
                 if seen.goal.is_some() && !seen.is_proving { { host.tools(&props.panel, &props.on_mode) } }
             </div>
+            if seen.has_table { { host.changes(&props.panel) } }
             <div class="say-do">
                 if seen.goal.is_some() { { host.goal(&props.panel, false) } }
                 <span class="going">{ for undo.into_iter().chain(before).chain(pause).chain(past).chain(back).chain(replay).chain(on).chain(button) }</span>

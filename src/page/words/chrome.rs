@@ -3,7 +3,9 @@
 super::words! {
     APP: "Quorate";
     UNTITLED: "A cluster of {n}";
-    VARIANT: "{title} (your variant)";
+    VARIANT: "Edited copy of “{title}”";
+    EDITED_STORY: "{title} (edited)";
+    ORIGINAL_NOT_OPENED: "The run is shown without a comparison, because its original could not be opened. {why}";
     EDITED: "edited";
     EDITED_HELP: "Go back to the scenario as it was opened";
     CLAIMS: "Claims";

@@ -2,7 +2,7 @@
 
 super::words! {
     VOTES_TITLE: "Votes";
-    WHAT_A_WRITE_NEEDS: "What keeps a write";
+    SETTINGS_TITLE: "Settings";
     CAN_BE_LOST: "An acknowledged write can be lost: {why}.";
     KEPT_UNLESS_FORCED: "No crash or partition loses an acknowledged write. A promotion by hand voids that promise.";
     KEPT_UNLESS_UNPLUGGED: "No crash or partition loses an acknowledged write. A power cut or a promotion by hand voids that promise.";
@@ -19,9 +19,14 @@ super::words! {
     MEET_IN_GROUPS: "Within each group, any two quorums meet.";
     OUTLIVES_ONE: "A quorum outlives any one crash.";
     OUTLIVES: "A quorum outlives any {n} crashes.";
-    NEEDS_NODE: "A quorum depends on {node}.";
+    NEEDS_NODE: "No quorum is left if {node} crashes.";
+    NEEDS_NODES: "No quorum is left if any of {node} crashes.";
+    KEEPS_A_VOTE: "{node} keeps one vote. In this protocol, a node without votes would get another role or shard.";
+    GETS_NO_VOTE: "{node} gets no vote. In this protocol, a vote would give it another role or shard.";
+    SWITCH_ON: "on";
+    SWITCH_OFF: "off";
     CAN_MISS: "Two quorums can miss each other.";
-    FORKS_ALONE: "{node} can fork the log alone, if it lies.";
+    FORKS_ALONE: "{node} could fork the log alone if it were Byzantine.";
     NO_VOTES: "No node has a vote, so there is no quorum.";
     TOO_FEW_VOTES: "A quorum needs {n} votes, and there are only {total}.";
     ALL_NEEDED: "Every node with a vote must say yes, whatever its weight.";
@@ -37,13 +42,10 @@ super::words! {
     WITHIN_RUN: "A fault must begin within the run.";
     FOR_GOOD: "The fault now lasts for good.";
     OUTLASTS: "The run now ends before the fault does.";
-    STRIP_UNEXAMINED: "select to examine";
-    NEVER_ENDS: "never";
-    STRIP_TITLE: "Consequences of {what}";
+    STRIP_TITLE: "What if?";
     STRIP_HINT: "Drag a fault: what if it came earlier, or later?";
-    STRIP_CRASH: "Drag the crash: what if it came earlier?";
     STRIP_NO_FAULT: "Tap a node to crash it, then drag the crash.";
-    STRIP_TRIES: "{what} · trying other values… {n} %";
+    STRIP_TRIES: "Trying other values… {n} %";
     STRIP_LARGE: "This run is too large to try other values. Shorten it, or use “quorate sweep --stretches”.";
     VOTES_HINT: "Press +: what if {node} had more?";
 }

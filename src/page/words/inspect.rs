@@ -45,6 +45,7 @@ super::words! {
     WHY_TITLE: "Why this just happened";
     WHY_BECAUSE: "because";
     WHY_MORE: "Earlier causes: {n}";
+    WHY_ON_STAGE: "The step described below the picture";
     WHY_NONE: "Nothing has happened yet. Press play, or step with →.";
     WHY_WAITS: "The reason follows when the run is computed.";
     GO_THERE: "Go to {at}";

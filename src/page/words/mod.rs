@@ -19,7 +19,7 @@ pub(crate) use chrome::*;
 pub(crate) use controls::*;
 pub(crate) use inspect::*;
 pub(crate) use setup::*;
-pub(crate) use terms::{field_text, manner_text, round_word, title};
+pub(crate) use terms::{field_text, in_a_minute, manner_text, round_word, title};
 pub(crate) use watch::*;
 
 use quorate::model::{Lang, Span, Text, Time, fill};

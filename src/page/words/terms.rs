@@ -2,6 +2,7 @@
 
 use super::say;
 use quorate::model::{Lang, Manner, Spec, Text};
+use quorate::scenario::Scenario;
 use quorate::session::Session;
 
 /// The title of the scenario: its own, or that of its original, or its protocol and size.
@@ -13,11 +14,22 @@ pub(crate) fn title(session: &Session, lang: Lang) -> String {
                 && session.is_edited()
                 && scenario.spec().id == session.opened().spec().id =>
         {
-            say(super::VARIANT, lang, &[("title", original)])
+            // The original's title may state an outcome that the edit has changed, so it is only quoted.
+            match in_a_minute(session.opened(), lang) {
+                Some(story) => say(super::EDITED_STORY, lang, &[("title", &story)]),
+                None => say(super::VARIANT, lang, &[("title", original)]),
+            }
         }
         ("", _) => say(super::UNTITLED, lang, &[("n", &scenario.weights.len().to_string())]),
         (title, _) => title.to_owned(),
     }
+}
+
+/// The title of a protocol's first story; `None` for others.
+pub(crate) fn in_a_minute(scenario: &Scenario, lang: Lang) -> Option<String> {
+    let is_minute = !scenario.story.is_empty()
+        && scenario.entry.scenarios.first().is_some_and(|(id, _)| *id == scenario.id);
+    is_minute.then(|| say(super::IN_A_MINUTE, lang, &[("protocol", scenario.spec().name.get(lang))]))
 }
 
 /// A field of a scenario in words.

@@ -7,7 +7,7 @@ mod thumb;
 use crate::controls::{Dialog, book};
 use crate::host::{PanelProps, Shown, storage};
 use crate::script::COURSE;
-use crate::watch::in_a_minute;
+use crate::words::in_a_minute;
 use crate::words::{self, say};
 use quorate::model::{Lang, Text};
 use quorate::scenario::{Path, Scenario, gallery, nearest};

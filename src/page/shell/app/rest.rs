@@ -13,7 +13,7 @@ use crate::dialogs::share::Share;
 use crate::host::asked::{Controls, View, is_embedded};
 use crate::host::mode::{Mode, has_table};
 use crate::host::searches::Kind;
-use crate::host::{Host, Page, Rest as Hosted, Shown, Step, Tab, Wish};
+use crate::host::{Host, Page, Rest as Hosted, Shown, Step, Tab, Wish, links};
 use crate::inspector::{Inspector, keeps_logs};
 use crate::lesson::{Lesson, Recorder};
 use crate::platform::dom::{self, Timeout};
@@ -37,6 +37,7 @@ use crate::timeline::Timeline;
 use crate::watch::{Code, Votes, fields_words, goal, tools};
 use crate::words::{self, say};
 use quorate::model::late::{Functions, Late};
+use quorate::scenario::Parameter;
 use quorate::session::{Action, Intent, Session};
 use quorate::survive::from_address;
 use std::rc::Rc;
@@ -74,7 +75,10 @@ impl Functions for Rest {
             part: crate::stage::choices::part,
             answer,
             pins: crate::timeline::pins::pins,
-            strip: crate::timeline::stretches::strip,
+            outcomes: crate::timeline::outcomes::outcomes,
+            changes: crate::changes::table,
+            reason: crate::changes::reason,
+            strip: crate::timeline::strip::strip,
             lone_forker: quorate::scenario::Scenario::lone_forker,
             caption: quorate::view::caption,
             deciding,
@@ -119,7 +123,14 @@ later! {
 }
 
 /// Carries out an intent, or says why it is refused.
-fn change(host: &Host, session: &mut Session, intent: Intent) {
+fn change(host: &Host, session: &mut Session, mut intent: Intent) {
+    if let Intent::Set { parameter: Parameter::Weight(node), value, .. } = &mut intent {
+        let asked = std::mem::replace(value, session.keeping_roles(Parameter::Weight(*node), *value));
+        if asked != *value {
+            let text = if asked == 0 { words::KEEPS_A_VOTE } else { words::GETS_NO_VOTE };
+            host.notify(say(text, host.lang(), &[("node", &host.name(*node))]));
+        }
+    }
     let is_naming = matches!(intent, Intent::Rename(..) | Intent::Arrange(_));
     // The strip would be computed anew after every other change.
     if !matches!(
@@ -149,10 +160,6 @@ async fn begin(root: Element) {
 }
 
 fn update(app: &mut App, msg: Msg) {
-    // The first picture does not show checks, so the run is checked only now.
-    if !matches!(msg, Msg::Keep) && std::mem::take(&mut app.is_unchecked) {
-        app.host.act(Action::Check);
-    }
     if needs_simulation(&msg) && app.host.read(Session::plays_recording) {
         // A dialog would cover the message.
         app.shown = None;
@@ -201,6 +208,9 @@ fn follow(app: &mut App, ctx: &Context<App>, has_acted: bool) {
     let opened = app.host.read(|session| Rc::clone(session.opened()));
     if !app.reviewed.ptr_eq(&Rc::downgrade(&opened)) {
         app.reviewed = Rc::downgrade(&opened);
+        if let Some(parameter) = links::strip_in(&dom::fragment()) {
+            app.host.handle(parameter, false);
+        }
         spawn_local(review::notify_of_mistake(app.host.clone(), opened));
     }
 }
@@ -234,6 +244,9 @@ fn on_address(app: &mut App) {
             if let Some(original) = original {
                 app.host.act(Action::MadeFrom(original));
             }
+            opening::complaint_about_original(app.host.lang())
+                .into_iter()
+                .for_each(|why| app.host.complain(why));
             if let Some(task) = opening::task(&fragment) {
                 app.host.act(task);
             }
@@ -422,6 +435,7 @@ fn beside(app: &App) -> Html {
     let inspector = (!writes || records).then(|| {
         html! {
             <section key="inspector" class="panel page-inspect" aria-label={words::INSPECTOR.get(lang)}>
+                { crate::changes::panel(&panel) }
                 <Inspector host={app.host.clone()} version={app.version} {lang} tab={app.tab} on_tab={&app.calls.tab} />
             </section>
         }

@@ -14,7 +14,7 @@ use crate::platform::dom::{self, Listener, Timeout};
 use crate::words::{self, say, title};
 use js_sys::{JSON, Object, Reflect};
 use quorate::model::{Lang, PropertyKind, Time};
-use quorate::scenario::{Claim, LINK_MAX, Scenario, to_json, to_link, too_large};
+use quorate::scenario::{Claim, LINK_MAX, Scenario, to_json, too_large};
 use quorate::session::{Action, Session};
 use quorate::view::{Check, Face};
 use serde::{Deserialize, Serialize};
@@ -377,7 +377,7 @@ pub(crate) fn Around(props: &AroundProps) -> Html {
     }
     let (name, at, scenario) = host
         .read(|session| (title(session, lang), session.frame().at, ByAddress(Rc::clone(session.scenario()))));
-    let link = use_memo(scenario, |scenario| to_link(&scenario.0, None));
+    let link = use_memo(scenario, |_| host.read(|session| links::link_to_open(host, session)));
     if asked.controls == Controls::None {
         return html! { <header class="ways"><h1 class="unseen">{ name }</h1></header> };
     }
@@ -404,8 +404,7 @@ fn whole(link: &str, at: Time, mode: Mode) -> String {
 pub(crate) fn open_whole(host: &Host, mode: Mode) {
     let address = host.read(|session| {
         let goal = session.goal().map(|goal| links::goal(host, session.scenario(), session.origin(), goal));
-        whole(&links::link_to(host, session.scenario(), session.scenario()), session.frame().at, mode)
-            + &goal.unwrap_or_default()
+        whole(&links::link_to_open(host, session), session.frame().at, mode) + &goal.unwrap_or_default()
     });
     if let Some(window) = dom::window() {
         let _ = window.open_with_url_and_target_and_features(&address, "_blank", "noopener");
@@ -572,7 +571,7 @@ fn wanted(asked: Asked, nodes: usize) -> (i32, i32) {
     let caption = if width < 560 { 120 } else { 70 };
     // In a narrow frame the picture is upright.
     let stage = if width < 560 { 430 } else { (width / 2).clamp(360, 450) };
-    let lanes = 24 + 26 * nodes.min(12) as i32;
+    let lanes = 78 + 26 * nodes.min(12) as i32;
     let transport = if asked.controls == Controls::None { 0 } else { 46 };
     let run = match (asked.view, asked.mode) {
         (Some(View::Stage | View::Sequence | View::Quorums), _) => caption + stage + transport,
@@ -581,8 +580,10 @@ fn wanted(asked: Asked, nodes: usize) -> (i32, i32) {
         // As in `script.css`, the code is below the run in a narrow frame.
         (None, Mode::Watch) if width <= 760 && dom::has(".code-panel") => STACKED + own(".code-panel"),
         (None, Mode::Watch | Mode::Present) => {
-            let (run, table) =
-                (stage + own(".say") + own(".watch-time") + own(".votes"), own(".survive-all"));
+            let (run, table) = (
+                stage + own(".say") + own(".watch-tabs") + own(".watch-time") + own(".votes"),
+                own(".survive-all"),
+            );
             // As in `survive.css`, the table is beside the run if there is room.
             match (crate::platform::dom::has(".survive.alone"), width > 680) {
                 (true, _) => table,

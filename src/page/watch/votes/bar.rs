@@ -77,9 +77,12 @@ impl Bar<'_> {
         idle.iter()
             .zip(0_u8..)
             .for_each(|(node, place)| starts[node.index()] = 100.0 - stub + narrow * f64::from(place));
+        let width_of = |node: NodeId| {
+            if idle.contains(node) { narrow } else { vote * f64::from(rule.weight_of(node).0) }
+        };
         let part = |node: NodeId| {
             let (weight, name) = (rule.weight_of(node).0, self.host.name(node));
-            let wide = if weight == 0 { narrow } else { vote * f64::from(weight) };
+            let wide = width_of(node);
             let label = if weight == 1 { name.clone() } else { format!("{name} · {weight}") };
             let shape =
                 self.part(NodeSet::only(node), (starts[node.index()], wide), top, [label, name.clone()]);
@@ -111,13 +114,19 @@ impl Bar<'_> {
             )
         });
         let wall = |x: f64| line("votes-wall", x, (top - 0.2, top + HEIGHTS.1 + 0.2));
+        let mut parts = Vec::from_iter(own.iter().map(|node| (node, starts[node.index()], width_of(node))));
+        // Without parts of their own, the first node stands for the others.
+        parts.extend(small.iter().next().filter(|_| own.is_empty()).map(|node| (node, 0.0, 0.0)));
         html! {
-            <svg class="votes-bar" width="100%" height={em(top + HEIGHTS.1 + 0.3)}>
-                { element(hatch()) }
-                <g>{ for own.iter().map(part) }</g>
-                <g>{ for others.into_iter().chain(walls.into_iter().map(wall)) }</g>
-                <g>{ for (0..marks).map(|phase| self.mark(phase, vote, top)) }</g>
-            </svg>
+            <div>
+                <svg class="votes-bar" width="100%" height={em(top + HEIGHTS.1 + 0.3)}>
+                    { element(hatch()) }
+                    <g>{ for own.iter().map(part) }</g>
+                    <g>{ for others.into_iter().chain(walls.into_iter().map(wall)) }</g>
+                    <g>{ for (0..marks).filter(|_| total > 0).map(|phase| self.mark(phase, vote, top)) }</g>
+                </svg>
+                { self.steppers(parts) }
+            </div>
         }
     }
 

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 pub(super) struct Outlook {
     text: String,
-    /// The CSS class: `good`, `bad`, or none.
+    /// The CSS class: `good`, `warn`, `bad`, or none.
     class: &'static str,
     /// Whether a search could show a run that breaks.
     can_break: bool,
@@ -42,7 +42,6 @@ pub(super) fn of(host: &Host, scenario: &Scenario, lang: Lang) -> Outlook {
     } else if spec.must_meet.is_empty() {
         return said("", false, plain(words::NEED_NOT_MEET));
     }
-    let heaviest = |nodes: NodeSet| nodes.iter().min_by_key(|node| u32::MAX - votes.weight_of(*node).0);
     let named = |text: Text, node: Option<NodeId>| {
         say(text, lang, &[("node", &node.map(|node| host.name(node)).unwrap_or_default())])
     };
@@ -52,10 +51,18 @@ pub(super) fn of(host: &Host, scenario: &Scenario, lang: Lang) -> Outlook {
     }
     let phases: Vec<usize> = (0..spec.phases.len()).collect();
     let by_votes = rules.iter().filter(|rule| rule.others().is_empty());
-    let weakest =
-        by_votes.map(|rule| (survival_by_votes(rule, &phases).any, rule)).min_by_key(|(any, _)| *any);
-    let survives = weakest.map(|(any, rule)| match any {
-        0 => named(words::NEEDS_NODE, heaviest(rule.voters())),
+    let mut essential = NodeSet::EMPTY;
+    let tolerated = by_votes.map(|rule| {
+        let survival = survival_by_votes(rule, &phases);
+        essential = essential.or(rule.voters().minus(survival.single));
+        survival.any
+    });
+    let survives = tolerated.min().map(|any| match any {
+        0 => say(
+            if essential.len() == 1 { words::NEEDS_NODE } else { words::NEEDS_NODES },
+            lang,
+            &[("node", &host.listed(essential, lang))],
+        ),
         1 => plain(words::OUTLIVES_ONE),
         _ => say(words::OUTLIVES, lang, &[("n", &any.to_string())]),
     });
@@ -69,7 +76,7 @@ pub(super) fn of(host: &Host, scenario: &Scenario, lang: Lang) -> Outlook {
         (true, _) => words::MEET_IN_GROUPS,
     });
     said(
-        "good",
+        if essential.is_empty() { "good" } else { "warn" },
         false,
         [meet].into_iter().chain(survives).chain(change).collect::<Vec<_>>().join(lang.marks().space),
     )

@@ -1,0 +1,92 @@
+//! Lists the edits, each as a button that takes it back.
+
+use crate::host::Host;
+use crate::platform::dom;
+use crate::timeline::hands::hand_text;
+use crate::words::field_text;
+use quorate::model::{Lang, SettingValue, said};
+use quorate::scenario::{Deviation, EDITABLE, Scenario};
+use quorate::session::{Intent, Session, WhatChanged};
+use quorate::view::names;
+use yew::prelude::*;
+
+/// The most edits that are listed at once.
+const LISTED_MAX: usize = 20;
+
+pub(super) fn list(host: &Host, changed: &WhatChanged, lang: Lang) -> Html {
+    let may_change = host.read(Session::may_change);
+    let item = |edit: &Deviation| {
+        let (text, edit, host) = (describe(host, *edit, changed, lang), *edit, host.clone());
+        let name = said!(lang, "Take back: {text}", text);
+        let onclick = move |_| {
+            // This button goes.
+            dom::focus("#go-on, #inspector-panel");
+            host.perform(Intent::Revert(edit));
+        };
+        html! { <li><button class="pill" type="button" disabled={!may_change} aria-label={name.clone()} title={name} {onclick}><span>{ text }</span>{ "×" }</button></li> }
+    };
+    let more = changed.edits.len().checked_sub(LISTED_MAX).filter(|count| *count > 0);
+    let more = more.map(|count| html! { <li>{ said!(lang, "and {count} more", count) }</li> });
+    html! { <ul class="edits" aria-label={said!(lang, "Edits")}>{ for changed.edits.iter().take(LISTED_MAX).map(item).chain(more) }</ul> }
+}
+
+fn describe(
+    host: &Host,
+    edit: Deviation,
+    WhatChanged { original, edited, .. }: &WhatChanged,
+    lang: Lang,
+) -> String {
+    let spec = edited.spec();
+    let item = |(before, now): (Option<usize>, Option<usize>), text: &dyn Fn(&Scenario, usize) -> String| {
+        match now {
+            Some(index) => text(edited, index),
+            None => said!(lang, "Removed: {what}", what = text(original, before.unwrap_or(0))),
+        }
+    };
+    match edit {
+        Deviation::Nodes => said!(lang, "{count} nodes", count = edited.weights.len()),
+        Deviation::Weight(node) => {
+            let text = if host.has_numbers() {
+                text!("{node} starts with {weight}")
+            } else {
+                text!("{node} has {weight} votes")
+            };
+            text.with(lang, &[("node", &host.name(node)), ("weight", &edited.weights[node.index()])])
+        }
+        Deviation::Thresholds => {
+            let mut votes = Vec::from_iter(edited.thresholds.iter().map(u32::to_string));
+            votes.dedup();
+            said!(lang, "A quorum needs {votes} votes", votes = votes.join(" / "))
+        }
+        Deviation::Setting(index) => {
+            let setting = &spec.settings[index];
+            let value = edited.settings.get(setting.id).unwrap_or(SettingValue::Switch(false));
+            format!("{} = {}", host.setting_name(setting, lang), host.setting_value(setting, value, lang))
+        }
+        Deviation::Flaw(index) => {
+            let flaw = &spec.flaws[index];
+            let text = if edited.settings.flaw(flaw.id) {
+                text!("Flaw enabled: {name}")
+            } else {
+                text!("Flaw disabled: {name}")
+            };
+            text.with(lang, &[("name", &flaw.name)])
+        }
+        Deviation::Fault(indices) => item(indices, &|scenario, index| {
+            let planned = &scenario.faults[index];
+            host.fault_name(
+                &names::window(&planned.fault, scenario.instances(), planned.enabled, lang),
+                scenario.manner(&planned.fault),
+                lang,
+            )
+        }),
+        Deviation::Intervention(indices) => {
+            item(indices, &|scenario, index| hand_text(host, &scenario.interventions[index], spec, lang))
+        }
+        Deviation::Field(name) => said!(
+            lang,
+            "Changed: {what}",
+            what = if EDITABLE.contains(&name) { field_text(name).get(lang) } else { name }
+        ),
+    }
+}

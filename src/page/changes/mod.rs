@@ -1,0 +1,90 @@
+//! What an edit did: the table that compares the run with its original, and the list of the edits.
+
+quorate::model::translations!(crate::changes);
+
+mod edits;
+
+use crate::host::{Host, PanelProps};
+use crate::timeline::strip::nearest_change;
+use quorate::explain::{Effect, Row};
+use quorate::model::{Lang, Text};
+use yew::prelude::*;
+
+const TITLE: Text = text!("What changed");
+
+/// The sentence on the cause. If nothing differs, it also points to a value that would matter.
+pub(crate) fn reason(host: &Host, lang: Lang) -> String {
+    let Some(changed) = host.read(|session| session.what_changed().cloned()) else { return String::new() };
+    let hint = changed.comparison.is_same().then(|| nearest_change(host, lang)).flatten();
+    Vec::from_iter(changed.comparison.reason(lang).into_iter().chain(hint)).join(lang.marks().space)
+}
+
+pub(crate) fn table(panel: &PanelProps) -> Html {
+    html! { <Table ..panel.clone() /> }
+}
+
+/// The table with its headline, for the details.
+pub(crate) fn panel(panel: &PanelProps) -> Html {
+    let (host, lang) = (&panel.host, panel.lang);
+    let Some(changed) = host.read(|session| session.what_changed().cloned()) else {
+        return html! { <div hidden=true /> };
+    };
+    html! {
+        <div class={classes!("changes-panel", changed.comparison.is_alarming().then_some("broken"))}>
+            <div role="status" aria-atomic="true">
+                <b>{ crate::words::unbroken(&host.named(changed.headline.get(lang))) }</b>
+                <p>{ host.named(&reason(host, lang)) }</p>
+            </div>
+            { table(panel) }
+        </div>
+    }
+}
+
+/// Where room is short, CSS shows only the main rows until the table is unfolded.
+#[component]
+fn Table(PanelProps { host, lang, .. }: &PanelProps) -> Html {
+    let (lang, is_unfolded) = (*lang, use_state(|| false));
+    let Some(changed) = host.read(|session| session.what_changed().cloned()) else {
+        return html! { <div hidden=true /> };
+    };
+    let row = |row: Row| {
+        let [original, edited] = row.cells.map(|cell| host.named(&cell));
+        let (class, effect) = match row.effect {
+            Effect::Better => ("better", text!("better").get(lang)),
+            Effect::Worse => ("worse", text!("worse").get(lang)),
+            Effect::Neither => (if original == edited { "same" } else { "other" }, ""),
+        };
+        // A new value is a new element, so that its highlight is played.
+        html! {
+            <tr key={row.label} class={classes!(class, row.is_main.then_some("main"))}>
+                <th scope="row">{ row.label }</th>
+                <td>{ original }</td>
+                <td><b key={edited.clone()}>{ &edited }</b></td>
+                <td>{ effect }</td>
+            </tr>
+        }
+    };
+    let toggle = {
+        let is_unfolded = is_unfolded.clone();
+        move |_| is_unfolded.set(!*is_unfolded)
+    };
+    html! {
+        <div class={classes!("changes-table", is_unfolded.then_some("unfolded"))}>
+            <table aria-label={TITLE.get(lang)} onclick={toggle}>
+                <thead>
+                    <tr>
+                        <th scope="col">
+                            <span>{ TITLE.get(lang) }</span>
+                            <button class="plain" type="button" aria-expanded={is_unfolded.to_string()}>{ TITLE.get(lang) }</button>
+                        </th>
+                        <th scope="col">{ text!("Original").get(lang) }</th>
+                        <th scope="col">{ text!("Yours").get(lang) }</th>
+                        <td></td>
+                    </tr>
+                </thead>
+                <tbody>{ for changed.comparison.rows(lang).into_iter().map(row) }</tbody>
+            </table>
+            { edits::list(host, &changed, lang) }
+        </div>
+    }
+}

@@ -1,0 +1,97 @@
+//! The rows of a timeline that show a run's summary: its requests, and its leaders and outages.
+
+mod cluster;
+mod requests;
+
+use super::glance::row_label;
+use crate::canvas::shapes::element;
+use crate::host::sliced::run_key;
+use crate::host::{ByAddress, Host, OutcomesProps};
+use quorate::draw::{Shape, label_room};
+use quorate::model::{Lang, Time};
+use quorate::verdict::RunSummary;
+use quorate::view::Lanes;
+use std::rc::Rc;
+use std::sync::Arc;
+use yew::prelude::*;
+
+/// The most items of a row that are read out by a screen reader.
+const SPOKEN_MAX: usize = 12;
+
+/// What the rows are drawn with.
+struct Canvas<'a> {
+    host: &'a Host,
+    lanes: Lanes,
+    lang: Lang,
+    /// The time of an unanswered question, whose answer must not be given away.
+    question: Option<Time>,
+}
+
+impl Canvas<'_> {
+    /// The position of a time, within the axis.
+    fn x(&self, at: Time) -> f64 {
+        self.lanes.x(at).clamp(self.lanes.left, self.lanes.width - self.lanes.right)
+    }
+
+    /// The first of some texts that fits between two positions.
+    fn label(&self, class: &str, (left, right): (f64, f64), y: f64, texts: &[&str]) -> Option<Shape> {
+        let text = texts.iter().find(|text| label_room(text, self.lanes.scale) - 8.0 <= right - left)?;
+        Some(Shape::words(class, (left + 5.0, y), *text))
+    }
+
+    /// A row as an image, whose description lists its first items.
+    fn row(
+        &self,
+        class: &str,
+        title: &str,
+        mut items: impl Iterator<Item = String>,
+        shapes: Vec<Shape>,
+    ) -> Shape {
+        let (marks, mut spoken) = (self.lang.marks(), Vec::from_iter(items.by_ref().take(SPOKEN_MAX)));
+        spoken.extend(items.next().map(|_| "…".to_owned()));
+        let name = [title, marks.colon, &spoken.join(marks.semicolon)].concat();
+        Shape::group(class, shapes).with("role", "img").with("aria-label", name)
+    }
+}
+
+/// Shapes with a tooltip.
+fn titled(class: impl Into<String>, text: String, mut shapes: Vec<Shape>) -> Shape {
+    shapes.insert(0, Shape { text, ..Shape::new("title", "") });
+    Shape::group(class, shapes)
+}
+
+pub(crate) fn outcomes(props: OutcomesProps) -> Html {
+    html! { <Outcomes ..props /> }
+}
+
+#[component]
+fn Outcomes(OutcomesProps { panel, lanes, height }: &OutcomesProps) -> Html {
+    let (host, lang, lanes, height) = (&panel.host, panel.lang, *lanes, *height);
+    let (key, original, question) = host.read(|session| {
+        let original = session.what_changed().map(|changed| Arc::clone(&changed.comparison.original));
+        let key = (run_key(session, session.run()), ByAddress(Rc::clone(session.focused().scenario())));
+        (key, original, session.next_question())
+    });
+    let rows = use_memo((key, original.as_ref().map(Arc::as_ptr), question, lanes, height, lang), |_| {
+        let (run, epochs) = host.read(|session| {
+            let (run, is_computed) = (session.run(), session.computing().is_none());
+            let summary = RunSummary::finished(run)
+                .or_else(|| is_computed.then(|| Arc::new(RunSummary::observed(run))));
+            Some((summary?, run.spec().epoch.kind))
+        })?;
+        let canvas = Canvas { host, lanes, lang, question };
+        let (own, y) = if original.is_some() { (text!("Yours"), 0.43) } else { (text!("Requests"), 0.32) };
+        let mut shapes = vec![
+            row_label(own.get(lang), y * height, &lanes),
+            canvas.requests(&run, false, y * height),
+            row_label(text!("Cluster").get(lang), 0.8 * height, &lanes),
+            canvas.cluster(&run, epochs, (0.61 * height, 0.38 * height)),
+        ];
+        if let Some(original) = &original {
+            shapes.push(row_label(text!("Original").get(lang), 0.14 * height, &lanes));
+            shapes.push(canvas.requests(original, true, 0.14 * height));
+        }
+        Some(element(Shape::group("", shapes)))
+    });
+    html! { <g class="outcomes">{ (*rows).clone() }</g> }
+}

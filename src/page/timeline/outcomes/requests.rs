@@ -1,0 +1,157 @@
+//! Draws the requests of a run. Each outcome has a shape as well as a colour.
+
+use super::{Canvas, titled};
+use quorate::draw::{Shape, round};
+use quorate::explain;
+use quorate::model::{Lang, Text, said};
+use quorate::verdict::{Request, RequestOutcome, RunSummary};
+
+/// The radius of a mark, in px at the usual size of letters.
+const RADIUS: f64 = 7.5;
+
+/// How a request is drawn, the most important first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Look {
+    Lost,
+    Stale,
+    Refused,
+    TimedOut,
+    Retried,
+    Open,
+    Succeeded,
+    /// Its outcome could give away the answer to a question.
+    Withheld,
+}
+
+impl Look {
+    /// Its CSS class, and its description.
+    const fn style(self) -> (&'static str, Text) {
+        match self {
+            Self::Lost => ("request solid tone-bad", text!("acknowledged, then lost")),
+            Self::Stale => ("request tone-bad", text!("stale")),
+            Self::Refused => ("request tone-warn", text!("refused")),
+            Self::TimedOut => ("request waits unanswered tone-warn", text!("timed out")),
+            Self::Retried => ("request waits tone-warn", text!("retried")),
+            Self::Open => ("request waits unanswered tone-plain", text!("no reply yet")),
+            Self::Succeeded => ("request solid tone-good", text!("succeeded")),
+            Self::Withheld => ("request tone-plain", text!("outcome not shown yet")),
+        }
+    }
+
+    fn outline(self, (x, y): (f64, f64), radius: f64) -> Shape {
+        let (side, reach) = (2.0 * radius, 1.3 * radius);
+        match self {
+            Self::Lost | Self::Stale => {
+                let (top, reach) = (round(y - reach), round(reach));
+                Shape::path(
+                    "request-mark",
+                    format!("M{} {top}l{reach} {reach} -{reach} {reach} -{reach} -{reach}z", round(x)),
+                )
+            }
+            Self::Refused => Shape::new("rect", "request-mark").at([
+                ("x", x - radius),
+                ("y", y - radius),
+                ("width", side),
+                ("height", side),
+            ]),
+            Self::TimedOut | Self::Retried | Self::Open | Self::Succeeded | Self::Withheld => {
+                Shape::circle("request-mark", (x, y), radius)
+            }
+        }
+    }
+}
+
+fn describe(request: &Request, look: Look, lang: Lang) -> String {
+    let (what, at) = (explain::request(request, lang), request.operation.called.as_ms().round());
+    said!(lang, "{what} at {at} ms: {outcome}", what, at, outcome = look.style().1)
+}
+
+impl Canvas<'_> {
+    fn look(&self, request: &Request) -> Look {
+        match request.outcome {
+            _ if self.question.is_some_and(|at| request.ended().is_none_or(|ended| ended > at)) => {
+                Look::Withheld
+            }
+            _ if request.is_lost && self.question.is_none() => Look::Lost,
+            _ if request.is_stale => Look::Stale,
+            RequestOutcome::Succeeded => Look::Succeeded,
+            RequestOutcome::SucceededAfterRetry => Look::Retried,
+            RequestOutcome::Refused => Look::Refused,
+            RequestOutcome::Open if request.timed_out.is_none() => Look::Open,
+            RequestOutcome::TimedOut | RequestOutcome::Open => Look::TimedOut,
+        }
+    }
+
+    /// The row of a run's requests. Exceptions get marks first, and a request without room for a mark is a tick.
+    pub(super) fn requests(&self, run: &RunSummary, is_original: bool, y: f64) -> Shape {
+        let (lang, radius) = (self.lang, RADIUS * self.lanes.scale);
+        let mut all: Vec<(Look, &Request)> =
+            run.requests.iter().map(|request| (self.look(request), request)).collect();
+        all.sort_by_cached_key(|(look, _)| *look as u64);
+        let is_shown = |(_, request): &&(Look, &Request)| self.lanes.shows(request.operation.called.0 as f64);
+        let is_crowded = all.iter().filter(is_shown).count() as f64 * 2.0 * radius > self.lanes.span();
+        let (mut marked, mut shapes) = (Vec::<(f64, Look, &Request)>::new(), Vec::new());
+        let alike = || all.chunk_by(|one, next| one.0 == next.0);
+        for group in alike() {
+            let (look, mut ticks, mut last) = (group[0].0, String::new(), f64::MIN);
+            for (_, request) in group.iter().filter(is_shown) {
+                let x = self.x(request.operation.called);
+                if !(is_crowded && look >= Look::Open)
+                    && marked.iter().all(|(other, ..)| (x - other).abs() > 1.6 * radius)
+                {
+                    marked.push((x, look, request));
+                } else if (x - last).abs() >= 2.0 {
+                    // It is taller than a mark where one may cover it.
+                    let reach = radius * if is_crowded && look >= Look::Open { 0.6 } else { 1.4 };
+                    ticks += &format!("M{} {}v{}", round(x), round(y - reach), round(2.0 * reach));
+                    last = x;
+                }
+            }
+            shapes.insert(0, Shape::group(look.style().0, vec![Shape::path("request-ticks", ticks)]));
+        }
+        shapes.extend(marked.iter().filter(|(_, look, _)| *look != Look::Withheld).map(
+            |(x, look, request)| {
+                let end = self.x(request.ended().unwrap_or(run.end));
+                let line = Shape::path("request-wait", format!("M{} {}H{}", round(*x), round(y), round(end)));
+                let success = (*look == Look::Retried)
+                    .then(|| Shape::circle("request-success", (end, y), 0.45 * radius));
+                Shape::group(look.style().0, [line].into_iter().chain(success).collect())
+            },
+        ));
+        shapes.extend(marked.iter().rev().map(|&(x, look, request)| {
+            let next = marked
+                .iter()
+                .map(|(other, ..)| *other)
+                .filter(|other| *other > x)
+                .fold(self.lanes.width, f64::min);
+            let (class, note) = look.style();
+            let notes = [note.get(lang), if look == Look::Lost { text!("lost") } else { note }.get(lang)];
+            let note = self
+                .label("request-note", (x + radius, next - radius), y, &notes)
+                .filter(|_| look < Look::Succeeded && !is_crowded);
+            let value = request
+                .operation
+                .command
+                .op
+                .value()
+                .map(|value| value.to_string())
+                .filter(|value| value.len() < 3);
+            let letter = value.unwrap_or_else(|| if request.is_write() { "" } else { "R" }.to_owned());
+            let shapes = [look.outline((x, y), radius), Shape::words("request-value", (x, y - 0.5), letter)];
+            titled(class, describe(request, look, lang), shapes.into_iter().chain(note).collect())
+        }));
+        let none = all.is_empty().then(|| said!(lang, "no requests"));
+        shapes.extend(none.clone().map(|none| Shape::words("row-note", (self.lanes.left + 5.0, y), none)));
+        let counts = alike().map(|group| format!("{} {}", group.len(), group[0].0.style().1.get(lang)));
+        let items = none
+            .into_iter()
+            .chain(counts)
+            .chain(all.iter().map(|(look, request)| describe(request, *look, lang)));
+        let (class, title) = if is_original {
+            ("original", text!("Requests of the original run"))
+        } else {
+            ("", text!("Requests"))
+        };
+        self.row(class, title.get(lang), items, shapes)
+    }
+}

@@ -1,0 +1,335 @@
+//! The strip below a timeline: the ranges of a parameter's values whose runs have the same kind of outcome.
+//!
+//! The times of a fault lie on the axis of the timeline. The ranges of any other parameter are equally wide.
+
+mod search;
+mod wording;
+
+pub(crate) use wording::nearest_change;
+
+use super::glance::row_label;
+use crate::canvas::shapes::{element, elements};
+use crate::controls::arrow;
+use crate::controls::handle::capture;
+use crate::host::{Host, StripProps};
+use crate::words::{self, number, say};
+use quorate::draw::{Shape, label_room, round};
+use quorate::model::{Lang, Time, said};
+use quorate::scenario::{Parameter, Planned, Scenario};
+use quorate::session::Session;
+use quorate::sim::FaultKind;
+use quorate::sweep::OutcomeRange;
+use quorate::view::Lanes;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The height of the band, in px at the usual size of letters.
+const BAND: f64 = 18.0;
+/// The least width of a range, in px.
+const WIDTH_LEAST: f64 = 3.0;
+/// The distance from which a mouse and a finger snap into a narrow range, in px.
+const SNAP: (f64, f64) = (4.0, 10.0);
+/// The CSS classes of ranges, in the order in which they are painted: a narrow, bad range must not be covered.
+const TONES: [&str; 6] = ["tone-good", "tone-plain", "tone-unknown", "tone-mild", "tone-warn", "tone-bad"];
+
+/// The parameter in use, or else the last edited one. A story begins with its last crash, or its last fault.
+pub(crate) fn parameter(host: &Host, session: &Session) -> Option<Parameter> {
+    let scenario = session.focused().scenario();
+    let chosen =
+        host.handled().parameter.get().into_iter().chain(session.selection().fault().map(Parameter::Fault));
+    let edited = session.what_changed().into_iter().flat_map(|changed| {
+        changed.edits.iter().rev().filter_map(|edit| edit.parameter(&changed.original, &changed.edited))
+    });
+    let is_crash =
+        |planned: &Planned| planned.enabled && matches!(planned.fault.kind, FaultKind::Crash { .. });
+    let fault = scenario
+        .faults
+        .iter()
+        .rposition(is_crash)
+        .or(scenario.faults.iter().rposition(|planned| planned.enabled));
+    let unasked = edited
+        .chain(fault.map(Parameter::Start))
+        .filter(|_| host.is_told() && !scenario.has_script() && session.goal().is_none());
+    chosen.chain(unasked).find(|parameter| {
+        session.may_edit(parameter.field())
+            && parameter.value(scenario).is_some()
+            && parameter.fault().is_none_or(|place| scenario.faults[place].enabled)
+    })
+}
+
+/// The strip, if there is a parameter to show.
+pub(crate) fn strip(props: StripProps) -> Option<Html> {
+    let parameter = props.panel.host.read(|session| parameter(&props.panel.host, session))?;
+    Some(html! { <Strip key={format!("{parameter:?}")} {parameter} {props} /> })
+}
+
+/// The ranges with their places.
+struct Band {
+    host: Host,
+    lang: Lang,
+    scenario: Rc<Scenario>,
+    parameter: Parameter,
+    ranges: Rc<[OutcomeRange]>,
+    lanes: Lanes,
+    /// The range of the present value, if its outcome could give away the answer to a question.
+    withheld: Option<usize>,
+}
+
+impl Band {
+    fn extent(&self, index: usize) -> (f64, f64) {
+        let (lanes, values) = (&self.lanes, &self.ranges[index].values);
+        if self.parameter.fault().is_some() {
+            return [values.start(), values.end()]
+                .map(|value| lanes.x(Time(*value).clamp(lanes.begin(), lanes.end())))
+                .into();
+        }
+        [index, index + 1]
+            .map(|index| lanes.left + lanes.span() * index as f64 / self.ranges.len() as f64)
+            .into()
+    }
+
+    fn is_shown(&self, index: usize) -> bool {
+        let values = &self.ranges[index].values;
+        self.parameter.fault().is_none()
+            || *values.end() >= self.lanes.begin().0 && *values.start() <= self.lanes.end().0 + 1
+    }
+
+    /// The range at a position, or a narrow one within reach, and the value there.
+    fn at(&self, x: f64, reach: f64) -> Option<(usize, u64)> {
+        let distance = |index: &usize| {
+            let (left, right) = self.extent(*index);
+            let distance = (x - x.clamp(left, right)).abs();
+            (10.0 * if right - left < 2.0 * reach { distance } else { distance + reach }) as u64
+        };
+        let index = (0..self.ranges.len()).filter(|index| self.is_shown(*index)).min_by_key(distance)?;
+        let ((left, right), values) = (self.extent(index), &self.ranges[index].values);
+        let value = match self.parameter.fault() {
+            Some(_) => self.lanes.time(x).0,
+            None => {
+                values.start()
+                    + ((values.end() - values.start() + 1) as f64 * (x - left) / (right - left)) as u64
+            }
+        };
+        Some((index, self.within(index, value)))
+    }
+
+    /// The nearest value in a range. A time is a whole millisecond, if the range has one.
+    fn within(&self, index: usize, value: u64) -> u64 {
+        let (from, until) = self.ranges[index].values.clone().into_inner();
+        let unit = if until >= 1_000 && from.div_ceil(1_000) <= until / 1_000 { 1_000 } else { 1 };
+        ((value + unit / 2) / unit).clamp(from.div_ceil(unit), until / unit) * unit
+    }
+
+    /// Sets the parameter to the next range, or to the previous one.
+    fn step(&self, is_up: bool) {
+        let here = index_of(&self.ranges, self.host.value(self.parameter).unwrap_or(0));
+        let Some(index) =
+            here.checked_add_signed(if is_up { 1 } else { -1 }).filter(|index| *index < self.ranges.len())
+        else {
+            return;
+        };
+        let (from, until) = self.ranges[index].values.clone().into_inner();
+        let value = if self.parameter.fault().is_some() {
+            from.midpoint(until)
+        } else if is_up {
+            from
+        } else {
+            until
+        };
+        self.host.handle(self.parameter, false);
+        self.host.set(self.parameter, self.within(index, value), None);
+    }
+
+    fn values(&self, index: usize) -> String {
+        wording::values(&self.host, self.parameter, &self.ranges[index].values, &self.scenario, self.lang)
+    }
+
+    /// The tone, the label and the description of a range.
+    fn outcome(&self, index: usize) -> [&str; 3] {
+        let range = &self.ranges[index];
+        if self.withheld.is_some_and(|withheld| self.ranges[withheld].label == range.label) {
+            return ["tone-unknown", text!("shown after the question").get(self.lang), ""];
+        }
+        [range.tone, range.label.get(self.lang), range.description.get(self.lang)]
+    }
+
+    fn text(&self, index: usize) -> String {
+        [&self.values(index), self.lang.marks().colon, self.outcome(index)[1]].concat()
+    }
+
+    fn shapes(&self) -> Vec<Shape> {
+        let (scale, mut order) =
+            (self.lanes.scale, Vec::from_iter((0..self.ranges.len()).filter(|index| self.is_shown(*index))));
+        order.sort_by_cached_key(|index| {
+            TONES.iter().position(|tone| *tone == self.outcome(*index)[0]).unwrap_or(0) as u64
+        });
+        let shape = |index: usize| {
+            let ((left, right), [tone, label, description]) = (self.extent(index), self.outcome(index));
+            let texts = if self.parameter.fault().is_some() {
+                vec![label.to_owned()]
+            } else {
+                vec![self.text(index), self.values(index)]
+            };
+            let text = texts
+                .into_iter()
+                .find(|text| label_room(text, scale) - 10.0 <= right - left)
+                .unwrap_or_default();
+            let width = (right - left - 1.0).max(WIDTH_LEAST);
+            let body = Shape::new("rect", "").at([
+                ("x", left),
+                ("y", 1.0),
+                ("width", width),
+                ("height", BAND * scale - 2.0),
+                ("rx", 2.0),
+            ]);
+            let title = Shape { text: description.to_owned(), ..Shape::new("title", "") };
+            Shape::group(
+                format!("range {tone}"),
+                vec![title, body, Shape::words("", (left.midpoint(right), BAND * scale / 2.0), text)],
+            )
+        };
+        order.into_iter().map(shape).collect()
+    }
+
+    /// The frame around the range of the present value.
+    fn frame(&self, index: usize) -> Shape {
+        let (left, right) = self.extent(index);
+        let width = if self.is_shown(index) { (right - left - 1.0).max(WIDTH_LEAST) } else { 0.0 };
+        Shape::new("rect", "strip-here").at([
+            ("x", left),
+            ("y", 1.0),
+            ("width", width),
+            ("height", BAND * self.lanes.scale - 2.0),
+            ("rx", 2.0),
+        ])
+    }
+}
+
+fn index_of(ranges: &[OutcomeRange], value: u64) -> usize {
+    ranges.partition_point(|range| *range.values.end() < value).min(ranges.len().saturating_sub(1))
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct Props {
+    parameter: Parameter,
+    props: StripProps,
+}
+
+#[component]
+fn Strip(Props { parameter, props }: &Props) -> Html {
+    let (host, lang, parameter, lanes) = (&props.panel.host, props.panel.lang, *parameter, props.lanes);
+    let (found, svg, gesture) =
+        (search::use_ranges(host, parameter), use_node_ref(), use_mut_ref(|| None::<u32>));
+    let hovered = use_state_eq(|| None::<usize>);
+    let (scenario, is_large, is_asked) = host.read(|session| {
+        (Rc::clone(session.focused().scenario()), session.is_large(), session.next_question().is_some())
+    });
+    let ranges = found.clone().unwrap_or_default();
+    let here = index_of(&ranges, parameter.value(&scenario).unwrap_or(0));
+    let band = Rc::new(Band {
+        host: host.clone(),
+        lang,
+        scenario,
+        parameter,
+        ranges,
+        lanes,
+        withheld: is_asked.then_some(here),
+    });
+    let shapes = use_memo((Rc::clone(&band.ranges), lanes, lang, band.withheld), |_| elements(band.shapes()));
+    let (class, title) =
+        (classes!("strip", parameter.fault().map(|_| "timed")), words::STRIP_TITLE.get(lang));
+    if found.is_err() || parameter.value(&band.scenario).is_none() {
+        let text = if is_large { words::STRIP_LARGE } else { words::STRIP_TRIES };
+        let text = say(text, lang, &[("n", &number(found.err().unwrap_or(0.0) * 100.0, 0))]);
+        return html! { <div {class} role="group" aria-label={title} aria-busy={(!is_large).to_string()}><p>{ text }</p></div> };
+    }
+    let follow = {
+        let (band, svg, gesture, hovered) =
+            (Rc::clone(&band), svg.clone(), gesture.clone(), hovered.setter());
+        move |event: PointerEvent| {
+            let left =
+                svg.cast::<web_sys::Element>().map_or(0.0, |svg| svg.get_bounding_client_rect().left());
+            let reach = if event.pointer_type() == "touch" { SNAP.1 } else { SNAP.0 };
+            let (found, gesture) = (band.at(f64::from(event.client_x()) - left, reach), *gesture.borrow());
+            hovered.set(found.filter(|_| gesture.is_none()).map(|(index, _)| index));
+            if let Some((_, value)) = found.filter(|_| gesture.is_some()) {
+                band.host.set(parameter, value, gesture);
+            }
+        }
+    };
+    let onpointerdown = {
+        let (host, gesture, follow) = (host.clone(), gesture.clone(), follow.clone());
+        move |event: PointerEvent| {
+            if event.button() == 0 {
+                capture(&event);
+                gesture.replace(Some(host.gesture()));
+                host.handle(parameter, true);
+                // A finger may be about to scroll the page.
+                if event.pointer_type() != "touch" {
+                    follow(event);
+                }
+            }
+        }
+    };
+    let release = {
+        let (host, follow) = (host.clone(), follow.clone());
+        Callback::from(move |event: PointerEvent| {
+            if event.type_() == "pointerup" {
+                follow(event);
+            }
+            if gesture.take().is_some() {
+                host.handle(parameter, false);
+            }
+        })
+    };
+    let onkeydown = {
+        let band = Rc::clone(&band);
+        move |event: KeyboardEvent| {
+            if let Some(is_up) = arrow(&event) {
+                event.prevent_default();
+                event.stop_propagation();
+                band.step(is_up);
+            }
+        }
+    };
+    let button = |is_up: bool, name: String, sign: &'static str| {
+        let (band, is_last) = (Rc::clone(&band), here == if is_up { band.ranges.len() - 1 } else { 0 });
+        html! { <button class="btn" type="button" tabindex="-1" aria-label={name.clone()} title={name} aria-disabled={is_last.then_some("true")} onclick={move |_| band.step(is_up)}>{ sign }</button> }
+    };
+    let name = wording::name(host, parameter, &band.scenario, lang);
+    let legend = match hovered.filter(|index| *index < band.ranges.len()) {
+        None if is_asked => words::STRIP_HINT.get(lang).to_owned(),
+        index => format!("{name} {}", band.text(index.unwrap_or(here))),
+    };
+    html! {
+        <div {class} role="group" aria-label={title}>
+            <svg
+                ref={svg}
+                width="100%"
+                height={round(BAND * lanes.scale)}
+                role="slider"
+                tabindex="0"
+                aria-label={title}
+                aria-valuemin="1"
+                aria-valuemax={band.ranges.len().to_string()}
+                aria-valuenow={(here + 1).to_string()}
+                aria-valuetext={format!("{name} {}", band.text(here))}
+                {onkeydown}
+                {onpointerdown}
+                onpointermove={follow}
+                onpointerup={release.clone()}
+                onpointercancel={release}
+                onpointerleave={move |_| hovered.set(None)}
+            >
+                { element(row_label(title, BAND * lanes.scale / 2.0, &lanes)) }
+                <g>{ (*shapes).clone() }</g>
+                { element(band.frame(here)) }
+            </svg>
+            <div class="strip-legend">
+                { button(false, said!(lang, "Previous outcome"), "‹") }
+                { button(true, said!(lang, "Following outcome"), "›") }
+                <span>{ legend }</span>
+            </div>
+        </div>
+    }
+}

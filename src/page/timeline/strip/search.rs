@@ -1,0 +1,111 @@
+//! Finds the ranges of the strip, in slices between frames.
+
+use crate::host::sliced::in_slices;
+use crate::host::{ByAddress, Host};
+use crate::platform::dom;
+use quorate::scenario::{Parameter, Scenario};
+use quorate::session::Session;
+use quorate::sweep::{OutcomeRange, RangeSearch};
+use std::ops::RangeInclusive;
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+/// The values that are tried before borders are sought, and the same for a script, which runs more slowly.
+const TRIES: (usize, usize) = (400, 24);
+/// The time between two reports of progress, in ms.
+const REPORT_MS: f64 = 250.0;
+/// The delay of a search that nobody has asked for, in ms. It lets the page be drawn first.
+const UNASKED_MS: i32 = 300;
+
+/// All that determines the ranges. It stays the same while the parameter is dragged.
+#[derive(PartialEq)]
+struct Question {
+    range: RangeInclusive<u64>,
+    /// The scenario with the least value, and which of its thresholds are pinned.
+    scenario: (Scenario, Vec<bool>),
+}
+
+impl Question {
+    fn of(session: &Session, parameter: Parameter) -> Option<Self> {
+        let scenario = session.to_vary();
+        let (least, most) = parameter.range(&scenario)?.into_inner();
+        let range = session.keeping_roles(parameter, least)..=session.keeping_roles(parameter, most);
+        let least = parameter.with(&scenario, *range.start())?;
+        let pinned = (0..least.thresholds.len()).map(|phase| least.is_pinned(phase)).collect();
+        Some(Self { range, scenario: (least, pinned) })
+    }
+}
+
+/// Returns the ranges, or else the share of the search that is done. The search begins again when anything but the parameter
+/// changes, and when the parameter comes to rest in a range that was not examined.
+#[hook]
+pub(super) fn use_ranges(host: &Host, parameter: Parameter) -> Result<Rc<[OutcomeRange]>, f64> {
+    let (scenario, follows, is_large) = host.read(|session| {
+        (ByAddress(Rc::clone(session.focused().scenario())), session.follows_weights(), session.is_large())
+    });
+    let value = parameter.value(&scenario.0).unwrap_or(0);
+    let question = use_memo((scenario, follows), |_| host.read(|session| Question::of(session, parameter)));
+    let (progress, round) = (use_state_eq(|| 0.0), use_mut_ref(|| (0_u32, value)));
+    let is_unexamined = |range: &OutcomeRange| !range.is_examined && range.values.contains(&value);
+    if host.ranges(parameter).is_some_and(|all| all.iter().any(is_unexamined))
+        && !host.handled().is_dragged.get()
+    {
+        round.replace_with(|&mut (count, around)| (count + u32::from(around != value), value));
+    }
+    let (searching, report) = (host.clone(), progress.setter());
+    use_effect_with((question, round.borrow().0, is_large), move |(question, _, is_large)| {
+        let (host, wanted) = (searching, Rc::new(()));
+        report.set(0.0);
+        if let Some(question) = (**question).as_ref().filter(|_| !is_large) {
+            spawn_local(search(
+                host.clone(),
+                parameter,
+                question.range.clone(),
+                Rc::downgrade(&wanted),
+                report,
+            ));
+        }
+        move || {
+            drop(wanted);
+            if host.handled().ranges.take().is_some() {
+                host.refresh();
+            }
+        }
+    });
+    host.ranges(parameter).ok_or(*progress)
+}
+
+/// Searches for as long as that is `wanted`, and gives the ranges to the host.
+async fn search(
+    host: Host,
+    parameter: Parameter,
+    range: RangeInclusive<u64>,
+    wanted: std::rc::Weak<()>,
+    report: UseStateSetter<f64>,
+) {
+    let scenario = host.read(Session::to_vary);
+    if host.handled().parameter.get().is_none() {
+        dom::sleep(UNASKED_MS).await;
+    }
+    let (tries, is_wanted) =
+        (if scenario.has_script() { TRIES.1 } else { TRIES.0 }, || wanted.strong_count() > 0);
+    let Some(mut search) =
+        is_wanted().then(|| RangeSearch::new(&scenario, parameter, range, tries)).flatten()
+    else {
+        return;
+    };
+    let mut reported = dom::now_ms();
+    let step = || {
+        if dom::now_ms() - reported > REPORT_MS && is_wanted() {
+            reported = dom::now_ms();
+            report.set(search.progress());
+        }
+        (!is_wanted() || !search.advance()).then_some(())
+    };
+    in_slices(step).await;
+    if is_wanted() {
+        host.handled().ranges.replace(Some((parameter, search.ranges().into())));
+        host.refresh();
+    }
+}

@@ -1,0 +1,75 @@
+//! Names parameters and their values.
+
+use crate::host::Host;
+use crate::words::{self, number, say};
+use quorate::model::{Lang, SettingValue, said};
+use quorate::scenario::{Parameter, Scenario};
+use quorate::sweep::OutcomeRange;
+use quorate::view::names;
+use std::ops::RangeInclusive;
+use std::rc::Rc;
+
+/// The name of a parameter, as it stands before a value.
+pub(super) fn name(host: &Host, parameter: Parameter, scenario: &Scenario, lang: Lang) -> String {
+    let fault = parameter.fault().and_then(|place| scenario.faults.get(place));
+    let what =
+        fault.map(|planned| host.named(&names::fault_title(&planned.fault.kind, scenario.instances(), lang)));
+    let phase = |phase: usize| scenario.spec().phases.get(phase).map_or("", |word| word.name.get(lang));
+    match (parameter, what) {
+        (Parameter::End(_), Some(what)) => said!(lang, "{what}, ending at", what),
+        (_, Some(what)) => said!(lang, "{what} at", what),
+        (Parameter::Weight(node), _) => format!("{} =", host.weight_names(node, lang)[0]),
+        (Parameter::Setting(index), _) => {
+            format!("{} =", host.setting_name(&scenario.spec().settings[index], lang))
+        }
+        (Parameter::Threshold(Some(place)), _) => {
+            say(words::QUORUM_OF, lang, &[("phase", phase(place))]) + " ="
+        }
+        _ => format!("{} =", words::QUORUM.get(lang)),
+    }
+}
+
+/// Some values of a parameter in words.
+pub(super) fn values(
+    host: &Host,
+    parameter: Parameter,
+    values: &RangeInclusive<u64>,
+    scenario: &Scenario,
+    lang: Lang,
+) -> String {
+    let is_time = parameter.fault().is_some();
+    let one = |value: u64| match parameter.setting(scenario, value) {
+        Some((setting, value)) => host.setting_value(setting, value, lang),
+        None if is_time => number(value as f64 / 1e3, 1),
+        None => value.to_string(),
+    };
+    let (from, until, unit) = (one(*values.start()), one(*values.end()), if is_time { " ms" } else { "" });
+    let is_choice = matches!(
+        parameter.setting(scenario, 0),
+        Some((_, SettingValue::Choice(_) | SettingValue::Switch(_)))
+    );
+    match () {
+        () if is_time && *values.start() > scenario.duration.0 => "∞".to_owned(),
+        () if is_choice => Vec::from_iter(values.clone().map(one)).join(" / "),
+        () if from == until => format!("{from}{unit}"),
+        () => format!("{from}–{until}{unit}"),
+    }
+}
+
+/// Points to the nearest value on the strip that has another kind of outcome; `None` until the strip is known.
+pub(crate) fn nearest_change(host: &Host, lang: Lang) -> Option<String> {
+    let (parameter, ranges) = host.handled().ranges.borrow().clone()?;
+    let scenario = host.read(|session| Rc::clone(session.focused().scenario()));
+    let value = parameter.value(&scenario)?;
+    let own = ranges.iter().find(|range| range.values.contains(&value))?;
+    let distance =
+        |range: &&OutcomeRange| value.abs_diff(value.clamp(*range.values.start(), *range.values.end()));
+    let Some(nearest) =
+        ranges.iter().filter(|range| range.is_examined && range.label != own.label).min_by_key(distance)
+    else {
+        return Some(said!(lang, "Every other value that was tried has the same kind of outcome."));
+    };
+    let (what, values) =
+        (name(host, parameter, &scenario, lang), values(host, parameter, &nearest.values, &scenario, lang));
+    Some(said!(lang, "Try “{what} {values}”: {outcome}.", what, values, outcome = nearest.label))
+}
