@@ -9,13 +9,14 @@ const STORIES = [
   "abd/write-back", "dynamic-voting/in-turn", "pbft/lying-primary", "replicated-commit/coordinator-crash", "lock-service/fencing",
 ];
 
-/** Runs in the page: focuses a handle, and waits for its stretches. */
+/** Runs in the page: focuses a handle, and waits for its ranges. */
 function waited(selector) {
   const handle = document.querySelector(selector);
   if (!handle) return undefined;
   const begin = performance.now();
   return new Promise((resolve) => {
-    const look = () => document.querySelector(".stretch") && resolve(performance.now() - begin);
+    const earlier = document.querySelector(".strip svg");
+    const look = () => ![null, earlier].includes(document.querySelector(".strip svg")) && resolve(performance.now() - begin);
     new MutationObserver(look).observe(document.body, { childList: true, subtree: true });
     handle.focus();
     handle.dispatchEvent(new KeyboardEvent("keydown", { key: "ArrowRight", bubbles: true }));

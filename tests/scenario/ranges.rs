@@ -130,7 +130,10 @@ fn a_stake_that_can_fork_alone_is_a_range_of_its_own() {
     let scenario = find("tendermint/stakes").expect("a scenario");
     let found = ranges(scenario, Parameter::Weight(NodeId(0)), 0..=61, 400);
     let last = found.last().expect("a range");
-    assert_eq!((last.label.en.as_str(), last.tone), ("Mallory could fork the log if it lied", "tone-bad"));
+    assert_eq!(
+        (last.label.en.as_str(), last.tone),
+        ("Mallory could fork the log if it were Byzantine", "tone-bad")
+    );
     let forks = |votes| {
         let other = Parameter::Weight(NodeId(0)).with(scenario, votes).expect("a valid value");
         other.fork_sides(quorate::model::NodeSet::only(NodeId(0))).is_some()

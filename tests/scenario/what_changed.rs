@@ -152,3 +152,42 @@ fn no_weight_that_a_control_allows_changes_a_name_or_a_role() {
     assert_eq!(story("raft/in-both").keeping_roles(S1, 0), 0);
     assert_eq!(story("majority-lock/two-clients").keeping_roles(S1, 0), 1);
 }
+
+#[test]
+fn a_blocked_transaction_a_lost_write_and_a_shorter_run_are_no_gains() {
+    let mut session = story("two-phase-commit/both-or-neither");
+    set(&mut session, Parameter::End(0), 1_049_000);
+    assert_eq!(row(&session, "Result").expect("a result"), ["some abort", "unfinished"]);
+
+    let mut session = story("kafka/last-replica");
+    let min_isr = setting(&session, "min.insync.replicas");
+    set(&mut session, min_isr, 1);
+    assert!(
+        !headline(&session).contains("succeeds")
+            && headline(&session).ends_with("lost writes goes from 1 to 2.")
+    );
+
+    let mut session = story("kafka/last-replica");
+    edit(&mut session, Edit::Duration(quorate::model::Span::ms(2_000)));
+    let rows = session.what_changed().expect("a comparison").comparison.rows(Lang::En);
+    assert!(rows.iter().all(|row| row.effect != Effect::Better), "{rows:?}");
+}
+
+#[test]
+fn fewer_nodes_are_one_edit_and_so_is_a_weight_in_a_goal_that_is_reloaded() {
+    let mut session = story("raft/in-both");
+    edit(&mut session, Edit::Nodes(3));
+    assert_eq!(edits(&session), [Deviation::Nodes]);
+    session.perform(Intent::Revert(Deviation::Nodes)).expect("no refusal");
+    assert!(!session.is_edited());
+
+    session.apply(Action::Try(9));
+    set(&mut session, S1, 4);
+    let mut reloaded = told(session.scenario());
+    reloaded.apply(Action::MadeFrom(Box::new((**session.opened()).clone())));
+    reloaded.apply(Action::Try(9));
+    assert_eq!(edits(&reloaded), [Deviation::Weight(NodeId(0))]);
+    reloaded.allow(vec!["faults"]);
+    reloaded.perform(Intent::Revert(Deviation::Weight(NodeId(0)))).expect("no refusal");
+    assert_eq!(reloaded.take_fixed(), Some("weights"));
+}

@@ -26,12 +26,9 @@ pub(crate) fn deciding(panel: &PanelProps) -> Option<Html> {
         );
     }
     // Where there are votes, the details list them among the other settings.
-    let ids = entry
-        .deciding
-        .iter()
-        .chain(entry.also_deciding)
-        .filter(|_| may_edit("settings") && (promotes || host.is_told()));
-    let mut own = ids.filter_map(|id| entry.spec.settings.iter().find(|setting| setting.id == *id));
+    let ids =
+        part.scenario.0.deciding_settings().filter(|_| may_edit("settings") && (promotes || host.is_told()));
+    let mut own = ids.filter_map(|id| entry.spec.settings.iter().find(|setting| setting.id == id));
     if !promotes {
         return own.next().map(|setting| settings::control(&part, setting));
     }

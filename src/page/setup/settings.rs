@@ -22,9 +22,7 @@ fn group(props: &PartProps, group: SettingGroup, title: &str) -> Html {
     let (scenario, promotes) =
         (&props.scenario.0, props.host.read(|session| session.focused().layout().promotes));
     // These stand in the place of the votes.
-    let is_above = |id: &str| {
-        promotes && scenario.entry.deciding.iter().chain(scenario.entry.also_deciding).any(|own| *own == id)
-    };
+    let is_above = |id: &str| promotes && scenario.deciding_settings().any(|own| own == id);
     let settings =
         scenario.spec().settings.iter().filter(|setting| setting.group == group && !is_above(setting.id));
     let rows: Vec<Html> = settings.map(|setting| html! {

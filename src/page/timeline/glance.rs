@@ -13,7 +13,7 @@ use quorate::draw::{Shape, label_room, pane_label, round};
 use quorate::explain::impairment;
 use quorate::model::{Lang, Time};
 use quorate::session::{Action, Session};
-use quorate::verdict::Impairment;
+use quorate::verdict::{Impairment, RunSummary};
 use quorate::view::{Lanes, Pane, WindowMark};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -46,8 +46,10 @@ fn active_until(session: &Session) -> Time {
         last = last.max(fault.until.unwrap_or(end));
     }
     last = run.violations().iter().fold(last, |last, violation| last.max(violation.at));
-    if let Some(changed) = session.what_changed() {
-        last = last.max(changed.active_until);
+    let original = session.what_changed().map(|changed| &changed.comparison.original);
+    for summary in RunSummary::finished(run).iter().chain(original) {
+        last = summary.outages.iter().fold(last, |last, outage| last.max(outage.until));
+        last = summary.requests.iter().fold(last, |last, request| last.max(request.ended().unwrap_or(end)));
     }
     // Whole quarters keep the axis still while a parameter is stepped.
     let quarter = end.0.div_ceil(4).max(1);
@@ -260,7 +262,8 @@ fn windows(
         };
         // A narrow box keeps the first word, which must be all of the listed nodes.
         let label =
-            impairment(Impairment::of(fault, scenario.manner(fault)).kind, lang).replace(", ", ",\u{a0}");
+            impairment(Impairment::of(fault, scenario.manner(fault), scenario.instances()).kind, lang)
+                .replace(", ", ",\u{a0}");
         let label = if movable { format!("{label} · {}", times(fault)) } else { label };
         Some(WindowMark {
             label: host.named(&label),

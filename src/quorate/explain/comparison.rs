@@ -1,11 +1,11 @@
 //! Chooses the main gain and the main cost of an edit.
 
-use super::describe::ms;
+use super::describe::{LISTED_MAX, ms};
 use super::diff::{aspects, is_alike};
 use super::reason::Reason;
 use super::{Difference, Effect, Fact};
 use crate::model::Time;
-use crate::verdict::{Request, RequestOutcome, RunSummary};
+use crate::verdict::{Request, RequestOutcome, RunResult, RunSummary};
 use std::cmp::Ordering;
 use std::sync::Arc;
 
@@ -32,6 +32,7 @@ impl Difference {
             Fact::Stuck(_) | Fact::Undecided(_) => Topic::Liveness,
             Fact::DisjointQuorums(_) | Fact::LoneForker(_) => Topic::Overlap,
             Fact::Stale(_) => Topic::Staleness,
+            Fact::Result(Some(RunResult::Holders(ref nodes))) if nodes.len() > LISTED_MAX => Topic::Leaders,
             Fact::Result(_) | Fact::Point(..) => Topic::Result,
             Fact::Unconfirmed(_) | Fact::Refused(_) | Fact::TimedOut(_) | Fact::FirstTry(_) => {
                 Topic::Requests
@@ -136,9 +137,11 @@ pub(super) fn first_tries(run: &RunSummary) -> usize {
 /// Whether the clients are served better or worse.
 fn effect_on_requests(original: &RunSummary, edited: &RunSummary) -> Effect {
     let (before, now) = (first_tries(original), first_tries(edited));
-    // A client that waits for each reply sends fewer requests when it is held up, and one more or less by chance.
-    let is_paced = original.requests.len() != edited.requests.len();
-    let is_clear = !is_paced || before.abs_diff(now) > (before / 10).max(1) || before.min(now) == 0;
+    // The last request may end just before or after the run does, and more requests that all succeed are no better.
+    let by_chance =
+        (before / 10).max((original.requests.len() != edited.requests.len() && before.min(now) > 0).into());
+    let is_clear =
+        before.abs_diff(now) > by_chance && (before, now) != (original.requests.len(), edited.requests.len());
     let (by_successes, by_failures) = (
         if is_clear { before.cmp(&now) } else { Ordering::Equal },
         failures(edited).cmp(&failures(original)),
@@ -164,16 +167,18 @@ fn judged_aspects(original: &RunSummary, edited: &RunSummary) -> Vec<Difference>
             .any(|aspect| matches!(aspect.edited, Fact::StartUp(_)) && aspect.effect == Effect::Worse);
     let [before, now] =
         [original, edited].map(|run| run.requests.iter().filter_map(Request::succeeded).count());
+    let wrong_replies =
+        |run: &RunSummary| run.requests.iter().filter(|one| one.is_lost || one.is_stale).count();
     for aspect in &mut all {
         let is_void = match aspect.topic() {
             Topic::Requests => {
                 aspect.effect = requests;
-                false
+                wrong_replies(edited) > wrong_replies(original)
             }
-            Topic::Safety => is_undecided,
+            Topic::Safety => is_undecided || aspect.at > Some(edited.end),
             Topic::Tolerance | Topic::QuorumSize => is_unsafe,
             // Start-up can hide an outage, and the end of the run cuts one short.
-            Topic::Outages => starts_later || edited.ends_in_outage() && !original.ends_in_outage(),
+            Topic::Outages => starts_later || edited.ends_in_outage(),
             Topic::Latency => now < before || requests == Effect::Worse,
             Topic::Liveness | Topic::Overlap | Topic::Staleness | Topic::Result | Topic::Leaders => false,
         };
@@ -224,6 +229,7 @@ fn main_gain<'a>(aspects: &'a [Difference], cost: Option<&Difference>) -> Option
         (Fact::Outage(before), Fact::Outage(now)) => {
             before.map(|(length, _)| ms(length)) != now.map(|(length, _)| ms(length))
         }
+        (before, now) if aspect.topic() == Topic::Safety => before.is_alarming() && !now.is_alarming(),
         (before, now) => {
             matches!(aspect.topic(), Topic::Requests | Topic::Tolerance | Topic::QuorumSize) && before != now
         }

@@ -5,7 +5,7 @@ use crate::model::{Lang, NodeId, NodeSet, Op, OutageCause, Span, Text, Value, sa
 use crate::verdict::{ImpairmentKind, Request, RunResult};
 
 /// The most nodes or values that a clause lists.
-const LISTED_MAX: usize = 5;
+pub(super) const LISTED_MAX: usize = 5;
 
 /// The names of a run before a change and after it.
 pub const BEFORE_AND_NOW: [Text; 2] = [text!("Before"), text!("Now")];
@@ -72,6 +72,7 @@ pub fn impairment(kind: ImpairmentKind, lang: Lang) -> String {
         ImpairmentKind::Unreachable(from, to) => (text!("{nodes} cannot reach {others}"), from, to),
         ImpairmentKind::Slow(nodes) => (text!("links from {nodes} are slow"), nodes, none),
         ImpairmentKind::WrongClock(nodes) => (text!("the time on {nodes} is wrong"), nodes, none),
+        ImpairmentKind::Split(count) => return said!(lang, "the network is split into {count} parts", count),
         ImpairmentKind::Lossy(ppm) => {
             return said!(lang, "{percent}% of messages are lost", percent = f64::from(ppm) / 1e4);
         }
@@ -217,6 +218,9 @@ impl Fact {
             Self::Result(Some(RunResult::Committed)) => said!(lang, "transactions commit"),
             Self::Result(Some(RunResult::Aborted)) => said!(lang, "transactions abort"),
             Self::Result(Some(RunResult::CommittedAndAborted)) => said!(lang, "there are commits and aborts"),
+            Self::Result(Some(RunResult::Unanswered)) => {
+                said!(lang, "a transaction has no reply by the end of the run")
+            }
             Self::CrashesTolerated(0) => said!(lang, "one crash can leave no quorum"),
             Self::CrashesTolerated(1) => said!(lang, "a quorum survives any one crash"),
             Self::CrashesTolerated(count) => said!(lang, "a quorum survives any {count} crashes", count),

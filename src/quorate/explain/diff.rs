@@ -1,8 +1,9 @@
 //! Finds the differences between two runs.
 
+use super::describe::LISTED_MAX;
 use super::{Fact, configuration_facts, facts};
 use crate::model::{Span, Time};
-use crate::verdict::RunSummary;
+use crate::verdict::{RunResult, RunSummary};
 use std::mem::discriminant;
 
 /// Two lengths of time count as equal if they differ by at most a tenth, or by at most this.
@@ -96,6 +97,11 @@ pub(super) fn is_alike(one: &Fact, other: &Fact) -> bool {
             is_near(*one, *other)
         }
         (Fact::StartUp(one), Fact::StartUp(other)) => one.0.abs_diff(other.0) <= START_UP_TOLERANCE.0,
+        // Only the first few nodes are listed.
+        (Fact::Leaders(a), Fact::Leaders(b))
+        | (Fact::Result(Some(RunResult::Holders(a))), Fact::Result(Some(RunResult::Holders(b)))) => {
+            a.iter().take(LISTED_MAX).eq(b.iter().take(LISTED_MAX))
+        }
         // Only a single request is named.
         (Fact::Stale(a), Fact::Stale(b))
         | (Fact::Unconfirmed(a), Fact::Unconfirmed(b))

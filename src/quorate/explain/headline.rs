@@ -50,6 +50,9 @@ impl Comparison {
             return said!(lang, "writes now stop while {fault}", fault = impairment(fault.kind, lang));
         }
         match (&aspect.original, &aspect.edited) {
+            _ if aspect.topic() == Topic::Safety && aspect.at > Some(self.edited.end) => {
+                said!(lang, "the run ends before the moment at which the original fails")
+            }
             (_, Fact::Lost(now)) if now.is_empty() => said!(lang, "no write is lost in this run"),
             (Fact::Lost(before), Fact::Lost(now)) if !before.is_empty() => instead(
                 text!("the number of lost writes goes from {before} to {now}"),
@@ -212,6 +215,9 @@ fn result(before: &RunResult, now: &RunResult, lang: Lang) -> String {
                 now = mean(*least, *most),
                 before = mean(*low, *high)
             )
+        }
+        (RunResult::Unanswered, _) | (_, RunResult::Unanswered) => {
+            Fact::Result(Some(now.clone())).clause(lang)
         }
         (RunResult::Committed, _) => said!(lang, "a transaction now aborts"),
         (RunResult::Aborted, _) => said!(lang, "a transaction now commits"),

@@ -1,6 +1,7 @@
 //! Finds the circumstances that explain the main difference between two runs.
 
 use super::comparison::Topic;
+use super::diff::is_alike;
 use super::{Comparison, Difference, Effect, Fact};
 use crate::model::{NodeId, NodeSet, OutageCause, Text, Time, Witness};
 use crate::verdict::{Impairment, Outage, Request, RequestOutcome, RunSummary};
@@ -124,7 +125,7 @@ fn other_leaders(aspects: &[Difference], run: &RunSummary) -> Found {
         let (Fact::Leaders(before), Fact::Leaders(now)) = (&aspect.original, &aspect.edited) else {
             return None;
         };
-        (before != now && !before.is_empty() && !now.is_empty())
+        (!is_alike(&aspect.original, &aspect.edited) && !before.is_empty() && !now.is_empty())
             .then(|| (Evidence::Leaders(now.clone(), before.clone()), None))
     })
 }

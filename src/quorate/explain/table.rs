@@ -132,6 +132,7 @@ fn cell(fact: &Fact, run: &RunSummary, lang: Lang) -> String {
         Fact::Result(Some(RunResult::Committed)) => said!(lang, "commit"),
         Fact::Result(Some(RunResult::Aborted)) => said!(lang, "abort"),
         Fact::Result(Some(RunResult::CommittedAndAborted)) => said!(lang, "some abort"),
+        Fact::Result(Some(RunResult::Unanswered)) => said!(lang, "unfinished"),
         Fact::Result(Some(RunResult::Mean(least, most))) => mean(*least, *most),
         Fact::FirstTry(count) => said!(lang, "{count} of {all}", count, all = run.requests.len()),
         Fact::Outage(Some((length, _))) | Fact::Downtime(length) if run.ends_in_outage() => {

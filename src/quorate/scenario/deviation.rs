@@ -2,7 +2,7 @@
 
 use super::format::document::{copy_field, differs, unmarked};
 use super::format::marks::{ALIAS, SAID, SHOWN};
-use super::{Parameter, Scenario};
+use super::{FaultEntry, Parameter, Scenario};
 use crate::model::NodeId;
 
 /// The fields whose edits are listed item by item.
@@ -24,7 +24,7 @@ pub enum Deviation {
     Setting(usize),
     /// A flaw, by its index.
     Flaw(usize),
-    /// A fault.
+    /// A fault. That of a site is given by its first node's.
     Fault(Indices),
     /// An intervention.
     Intervention(Indices),
@@ -33,25 +33,27 @@ pub enum Deviation {
 }
 
 impl Deviation {
-    /// Returns all deviations of a copy that has the protocol of its original.
+    /// Returns all deviations of a copy that has the protocol and the number of nodes of its original.
     #[must_use]
     pub fn all(original: &Scenario, copy: &Scenario) -> Vec<Self> {
         let (spec, [before, now]) = (copy.spec(), [&original.settings, &copy.settings]);
-        let mut all = Vec::from_iter((original.weights.len() != copy.weights.len()).then_some(Self::Nodes));
-        let is_reweighed = |node: &NodeId| {
-            copy.weights[node.index()] != original.weights.get(node.index()).copied().unwrap_or(1)
-        };
-        all.extend(copy.nodes().filter(is_reweighed).map(Self::Weight));
+        let is_reweighed =
+            |node: &NodeId| copy.weights.get(node.index()) != original.weights.get(node.index());
+        let mut all: Vec<Self> = copy.nodes().filter(is_reweighed).map(Self::Weight).collect();
         all.extend((copy.thresholds != unedited_thresholds(original, copy)).then_some(Self::Thresholds));
         let settings =
             spec.settings.iter().enumerate().filter(|(_, one)| before.get(one.id) != now.get(one.id));
         all.extend(settings.map(|(index, _)| Self::Setting(index)));
         let flaws = spec.flaws.iter().enumerate().filter(|(_, one)| before.flaw(one.id) != now.flaw(one.id));
         all.extend(flaws.map(|(index, _)| Self::Flaw(index)));
-        let faults = changed_items(&original.fault_entries(), &copy.fault_entries(), |a, b| {
-            a.fault.kind == b.fault.kind
-        });
-        all.extend(faults.into_iter().map(Self::Fault));
+        let [before, now] = [original, copy].map(fault_groups);
+        let first_of = |groups: &[Vec<FaultEntry>], group: Option<usize>| {
+            group.map(|group| groups[..group].iter().map(Vec::len).sum())
+        };
+        let faults = changed_items(&before, &now, |a, b| a[0].fault.kind == b[0].fault.kind);
+        all.extend(
+            faults.into_iter().map(|(old, new)| Self::Fault((first_of(&before, old), first_of(&now, new)))),
+        );
         let interventions = changed_items(&original.interventions, &copy.interventions, |a, b| {
             std::mem::discriminant(a) == std::mem::discriminant(b)
         });
@@ -107,8 +109,17 @@ impl Deviation {
             Self::Flaw(index) => {
                 copy.settings.set_flaw(spec.flaws[index].id, original.settings.flaw(spec.flaws[index].id))
             }
-            Self::Fault(indices) => {
-                copy.edit_faults(|faults| restore(indices, &original.fault_entries(), faults))
+            Self::Fault((old, new)) => {
+                let [before, mut now] = [original, copy].map(fault_groups);
+                let group_of = |groups: &[Vec<FaultEntry>], fault: Option<usize>| {
+                    groups
+                        .iter()
+                        .enumerate()
+                        .flat_map(|(index, group)| std::iter::repeat_n(index, group.len()))
+                        .nth(fault?)
+                };
+                restore((group_of(&before, old), group_of(&now, new)), &before, &mut now);
+                copy.set_faults(now.concat());
             }
             Self::Intervention(indices) => restore(indices, &original.interventions, &mut copy.interventions),
             Self::Field(name) => copy_field(name, copy, original),
@@ -116,11 +127,21 @@ impl Deviation {
     }
 }
 
-/// The thresholds that the copy would have if only its nodes and weights had been edited.
+/// The thresholds that the copy would have if only its weights had been edited.
 fn unedited_thresholds(original: &Scenario, copy: &Scenario) -> Vec<u32> {
-    let stays = |phase: usize| original.weights.len() == copy.weights.len() && original.is_pinned(phase);
     let usual = copy.spec().usual(&copy.weights).into_iter().enumerate();
-    usual.map(|(phase, usual)| if stays(phase) { original.thresholds[phase] } else { usual }).collect()
+    usual
+        .map(|(phase, usual)| if original.is_pinned(phase) { original.thresholds[phase] } else { usual })
+        .collect()
+}
+
+/// The faults, with those of all nodes of a site as one.
+fn fault_groups(scenario: &Scenario) -> Vec<Vec<FaultEntry>> {
+    let (mut entries, mut groups) = (scenario.fault_entries(), Vec::new());
+    while !entries.is_empty() {
+        groups.push(entries.drain(..scenario.of_one_site(&entries)).collect());
+    }
+    groups
 }
 
 /// Returns the items that differ. A removed item and an added one that are alike count as one changed item.

@@ -269,6 +269,12 @@ impl Scenario {
         self.entry.spec
     }
 
+    /// The ids of the settings that decide a run where votes alone do not.
+    #[doc(hidden)]
+    pub fn deciding_settings(&self) -> impl Iterator<Item = &'static str> + use<> {
+        self.entry.deciding.iter().chain(self.entry.also_deciding).copied()
+    }
+
     /// Every node, without the twins.
     pub fn nodes(&self) -> impl DoubleEndedIterator<Item = NodeId> + ExactSizeIterator + Clone + use<> {
         NodeId::all(self.weights.len())

@@ -113,11 +113,10 @@ impl Parameter {
             Self::Weight(_) => (0, (total - value + 1).min(WEIGHT_MAX.into())),
             Self::Threshold(_) => (1, total),
             Self::Setting(index) => {
-                let (entry, setting) = (scenario.entry, &scenario.spec().settings[index]);
+                let setting = &scenario.spec().settings[index];
                 let (least, most) = limits(setting).into_inner();
                 // The numbers among the deciding settings count replicas.
-                let is_deciding =
-                    entry.deciding.iter().chain(entry.also_deciding).any(|id| *id == setting.id);
+                let is_deciding = scenario.deciding_settings().any(|id| id == setting.id);
                 match setting.kind {
                     SettingKind::Span { .. } => (least, most.min(end)),
                     SettingKind::Number { .. } if is_deciding => {

@@ -3,8 +3,9 @@
 //! The result depends on these two scenarios only, so undo, a reload and a shared link all show the same.
 
 use super::changes::Scope;
+use super::edit::Now;
 use super::fitting::changed;
-use super::{Edit, Lab, SLICE, Selection, Session, Side};
+use super::{Action, Edit, Lab, SLICE, Selection, Session, Side};
 use crate::explain::Comparison;
 use crate::model::{Lang, Time};
 use crate::scenario::{Deviation, Parameter, Refusal, Scenario, View, Words, from_json, to_json};
@@ -17,7 +18,7 @@ use std::sync::Arc;
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct WhatChanged {
-    /// The original scenario.
+    /// The original scenario, with as many nodes as the edited one.
     pub original: Rc<Scenario>,
     /// The edited scenario.
     pub edited: Rc<Scenario>,
@@ -29,8 +30,6 @@ pub struct WhatChanged {
     pub headline: Words,
     /// The view that shows what the headline is about.
     pub view: View,
-    /// The end of the last request, outage or fault in either run.
-    pub active_until: Time,
 }
 
 /// The original of a lab.
@@ -165,23 +164,19 @@ impl Session {
         in_time: &mut dyn FnMut() -> bool,
     ) -> Option<Rc<WhatChanged>> {
         let (lab, run): (&Lab, _) = (self.lab(side)?, original.run.take());
-        let known = self.comparisons.results[side as usize]
-            .clone()
-            .filter(|known| Rc::ptr_eq(&known.original, &original.scenario));
+        let known = self.comparisons.results[side as usize].clone();
+        let known = known.filter(|known| {
+            original.summary.as_ref().is_some_and(|own| Arc::ptr_eq(own, &known.comparison.original))
+        });
         if Rc::ptr_eq(&self.scenario, self.origin()) {
             return None;
         } else if lab.computing().is_some() {
             original.run = run;
             return known.filter(|_| lab.coming.is_some());
-        } else if known.as_ref().is_some_and(|known| Rc::ptr_eq(&known.edited, &lab.scenario)) {
-            return known;
         }
-        let edits = |original: &Original| {
-            Some(Deviation::all(&self.with_pins(&original.scenario), &lab.scenario))
-                .filter(|edits| !edits.is_empty())
-        };
         if original.summary.is_none() {
-            let mut run = run.or_else(|| edits(original).map(|_| original.scenario.run()))?;
+            let mut run = run
+                .or_else(|| self.edits(&original.scenario, &lab.scenario).map(|_| original.scenario.run()))?;
             while run.advance(SLICE) == Progress::Running {
                 if !in_time() {
                     original.run = Some(run);
@@ -190,17 +185,37 @@ impl Session {
             }
             original.finish(&*run);
         }
-        let (edits, comparison) =
-            (edits(original)?, Comparison::new(original.summary.clone()?, RunSummary::of(lab.run())));
+        let (resized, edits) = self.edits(&original.scenario, &lab.scenario)?;
+        if known
+            .as_ref()
+            .is_some_and(|known| Rc::ptr_eq(&known.edited, &lab.scenario) && known.edits == edits)
+        {
+            return known;
+        }
+        let comparison = Comparison::new(original.summary.clone()?, RunSummary::of(lab.run()));
         Some(Rc::new(WhatChanged {
-            original: Rc::clone(&original.scenario),
+            original: Rc::new(resized),
             edited: Rc::clone(&lab.scenario),
             edits,
             headline: Words::each(|lang| comparison.headline(lang)),
             view: if comparison.is_about_overlap() { View::Quorums } else { View::Scene },
-            active_until: comparison.original.active_until().max(comparison.edited.active_until()),
             comparison,
         }))
+    }
+
+    /// The edits, if there are any, and the original that they refer to. What follows from another number of nodes is a part of
+    /// that one edit.
+    fn edits(&self, original: &Scenario, edited: &Scenario) -> Option<(Scenario, Vec<Deviation>)> {
+        let original = self.with_pins(original);
+        let resized = Edit::Nodes(edited.weights.len()).made(
+            &original,
+            Side::First,
+            &Now { at: Time(0), flights: &[] },
+        );
+        let mut edits = Vec::from_iter(resized.is_some().then_some(Deviation::Nodes));
+        let original = resized.unwrap_or(original);
+        edits.extend(Deviation::all(&original, edited));
+        (!edits.is_empty()).then_some((original, edits))
     }
 
     /// The moment that the headline is about.
@@ -210,15 +225,15 @@ impl Session {
 
     /// Takes back one edit of the lab with the focus, if it still has that edit.
     pub(super) fn revert(&mut self, edit: Deviation) -> Result<(), Refusal> {
-        let Some(original) = self.what_changed().map(|changed| self.with_pins(&changed.original)) else {
-            return Ok(());
-        };
+        let known = self.comparisons.originals[self.focus as usize].as_ref();
+        let found = known.and_then(|known| self.edits(&known.scenario, &self.focused().scenario));
+        let Some((original, edits)) = found.filter(|(_, edits)| edits.contains(&edit)) else { return Ok(()) };
         let (focus, mut reverted) = (self.focus, self.focused().scenario.unsaid());
-        if !Deviation::all(&original, &reverted).contains(&edit) {
-            return Ok(());
-        }
-        if edit == Deviation::Nodes {
-            self.edit(&Edit::Nodes(original.weights.len()), None);
+        if edits == [Deviation::Nodes] && self.second.is_none() && self.allowed.is_none() {
+            // This also brings back the faults and weights of nodes that were removed.
+            self.act(Action::Revert);
+        } else if edit == Deviation::Nodes {
+            self.edit(&Edit::Nodes(self.origin().weights.len()), None);
         } else if let Deviation::Weight(node) = edit {
             self.set(
                 Parameter::Weight(node),

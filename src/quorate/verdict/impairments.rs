@@ -14,8 +14,10 @@ pub enum ImpairmentKind {
     Paused(NodeId),
     /// Only the node's failover agent is paused.
     AgentPaused(NodeId),
-    /// These nodes are the smallest listed side of a partition.
+    /// These nodes are the smaller of the two sides of a partition.
     CutOff(NodeSet),
+    /// A partition has this many sides, other than two.
+    Split(usize),
     /// Messages from the first nodes to the second are dropped.
     Unreachable(NodeSet, NodeSet),
     /// Some messages from these nodes are delayed.
@@ -39,17 +41,26 @@ pub struct Impairment {
 }
 
 impl Impairment {
-    /// Returns what a fault does.
+    /// Returns what a fault does to a cluster of this many nodes.
     #[must_use]
-    pub fn of(fault: &Fault, manner: Manner) -> Self {
+    pub fn of(fault: &Fault, manner: Manner, nodes: usize) -> Self {
         let kind = match fault.kind {
             FaultKind::Crash { node, .. } if manner == Manner::PowerCut => ImpairmentKind::Unpowered(node),
             FaultKind::Crash { node, .. } => ImpairmentKind::Down(node),
             FaultKind::Pause { node } if manner == Manner::Agent => ImpairmentKind::AgentPaused(node),
             FaultKind::Pause { node } => ImpairmentKind::Paused(node),
-            FaultKind::Partition { ref groups } => ImpairmentKind::CutOff(
-                groups.iter().copied().min_by_key(|group| group.len()).unwrap_or_default(),
-            ),
+            FaultKind::Partition { ref groups } => {
+                let rest = groups.iter().fold(NodeSet::full(nodes), |rest, group| rest.minus(*group));
+                match (&groups[..], rest.is_empty()) {
+                    (&[one, other], true) => {
+                        ImpairmentKind::CutOff(if other.len() < one.len() { other } else { one })
+                    }
+                    (&[one], false) => {
+                        ImpairmentKind::CutOff(if rest.len() < one.len() { rest } else { one })
+                    }
+                    _ => ImpairmentKind::Split(groups.len() + usize::from(!rest.is_empty())),
+                }
+            }
             FaultKind::Cut { from, to } => {
                 ImpairmentKind::Unreachable(from, if from.len() == 1 { to.minus(from) } else { to })
             }

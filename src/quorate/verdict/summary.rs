@@ -57,6 +57,8 @@ pub enum RunResult {
     Aborted,
     /// Some transactions commit, and some abort.
     CommittedAndAborted,
+    /// Some transactions are decided, but one that has timed out still has no reply at the end.
+    Unanswered,
     /// The nodes that hold a lock, one after another.
     Holders(Vec<NodeId>),
     /// The least and the greatest of the nodes' last numbers, in hundredths.
@@ -103,14 +105,16 @@ impl RunSummary {
             .map(|point| (point.word, if let Fate::True { at, .. } = point.fate { Some(at) } else { None }))
             .collect();
         let lock_holders = tenures::lock_holders(run);
-        let result = result(run, &points, &lock_holders);
-        points.retain(|(point, _)| !Point::is_common(point));
         let requests = requests::find(run, lost.as_deref().unwrap_or_default());
+        let result = result(run, &points, &lock_holders, &requests);
+        points.retain(|(point, _)| !Point::is_common(point));
         let leaders = tenures::leaders(run);
         let faults = run.plan().faults.iter().filter(|fault| fault.from <= run.computed());
         Self {
             witness: run.violations().first().map(|violation| violation.witness.clone()),
-            impairments: faults.map(|fault| Impairment::of(fault, run.plan().manner(fault))).collect(),
+            impairments: faults
+                .map(|fault| Impairment::of(fault, run.plan().manner(fault), run.rule().nodes()))
+                .collect(),
             shards: shards(run),
             verdict: verdict(run, service, lost.as_ref().is_some_and(|lost| !lost.is_empty())),
             service,
@@ -146,16 +150,6 @@ impl RunSummary {
     #[must_use]
     pub fn ends_in_outage(&self) -> bool {
         self.outages.iter().any(|outage| outage.end_event.is_none())
-    }
-
-    /// The end of the last request, outage or fault.
-    pub(crate) fn active_until(&self) -> Time {
-        let ends =
-            self.requests.iter().map(Request::ended).chain(self.impairments.iter().map(|one| one.until));
-        ends.map(|end| end.unwrap_or(self.end))
-            .chain(self.outages.iter().map(|one| one.until))
-            .max()
-            .unwrap_or(self.end)
     }
 
     /// The time for which any shard has an outage.
@@ -198,6 +192,7 @@ fn result(
     run: &dyn Cluster,
     points: &[(&'static PropertyWord, Option<Time>)],
     lock_holders: &[Tenure],
+    requests: &[Request],
 ) -> Option<(RunResult, Time)> {
     let levels = NodeId::all(run.rule().nodes()).filter_map(|node| run.inspect_last(node)?.level);
     let hundredths = levels.map(|level| (level as f64 / 1e7).round() as i64);
@@ -211,7 +206,10 @@ fn result(
     }
     let reached = |point: Point| points.iter().find(|(word, _)| *word == point.word())?.1;
     let last_reply = run.history().operations().iter().filter_map(|one| Some(one.returned?.0)).max();
+    let is_blocked =
+        requests.iter().any(|one| one.is_write() && one.ended().is_none() && one.timed_out.is_some());
     match (reached(Point::transaction_committed()), reached(Point::transaction_aborted())) {
+        (Some(_), _) | (_, Some(_)) if is_blocked => Some((RunResult::Unanswered, run.computed())),
         (Some(_), Some(at)) => Some((RunResult::CommittedAndAborted, at)),
         (Some(at), None) => Some((RunResult::Committed, last_reply.unwrap_or(at))),
         (None, Some(at)) => Some((RunResult::Aborted, last_reply.unwrap_or(at))),

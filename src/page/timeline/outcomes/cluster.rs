@@ -210,8 +210,10 @@ impl Canvas<'_> {
         }));
         let note = match self.question {
             Some(at) => Some((self.x(at), text!("shown after the question"))),
-            None => (bars.is_empty() && run.outages.is_empty())
-                .then_some((self.lanes.left, text!("no outage found"))),
+            None => (bars.is_empty()
+                && run.outages.is_empty()
+                && run.requests.iter().any(|one| one.succeeded().is_some()))
+            .then_some((self.lanes.left, text!("no outage found"))),
         };
         shapes.extend(note.and_then(|(x, note)| {
             self.label("row-note", (x, right), band.0 + band.1 / 2.0, &[note.get(lang)])

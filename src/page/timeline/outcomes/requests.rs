@@ -19,6 +19,8 @@ enum Look {
     Retried,
     Open,
     Succeeded,
+    /// Whether it is lost later could give away the answer to a question.
+    Acknowledged,
     /// Its outcome could give away the answer to a question.
     Withheld,
 }
@@ -34,6 +36,7 @@ impl Look {
             Self::Retried => ("request waits tone-warn", text!("retried")),
             Self::Open => ("request waits unanswered tone-plain", text!("no reply yet")),
             Self::Succeeded => ("request solid tone-good", text!("succeeded")),
+            Self::Acknowledged => ("request solid tone-good", text!("acknowledged")),
             Self::Withheld => ("request tone-plain", text!("outcome not shown yet")),
         }
     }
@@ -54,9 +57,12 @@ impl Look {
                 ("width", side),
                 ("height", side),
             ]),
-            Self::TimedOut | Self::Retried | Self::Open | Self::Succeeded | Self::Withheld => {
-                Shape::circle("request-mark", (x, y), radius)
-            }
+            Self::TimedOut
+            | Self::Retried
+            | Self::Open
+            | Self::Succeeded
+            | Self::Acknowledged
+            | Self::Withheld => Shape::circle("request-mark", (x, y), radius),
         }
     }
 }
@@ -74,6 +80,7 @@ impl Canvas<'_> {
             }
             _ if request.is_lost && self.question.is_none() => Look::Lost,
             _ if request.is_stale => Look::Stale,
+            RequestOutcome::Succeeded if self.question.is_some() => Look::Acknowledged,
             RequestOutcome::Succeeded => Look::Succeeded,
             RequestOutcome::SucceededAfterRetry => Look::Retried,
             RequestOutcome::Refused => Look::Refused,

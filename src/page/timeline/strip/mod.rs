@@ -25,6 +25,8 @@ use yew::prelude::*;
 
 /// The height of the band, in px at the usual size of letters.
 const BAND: f64 = 18.0;
+/// The size of a run beyond which its strip is only computed for a parameter in use.
+const UNASKED_RECORDS_MAX: usize = 20_000;
 /// The least width of a range, in px.
 const WIDTH_LEAST: f64 = 3.0;
 /// The distance from which a mouse and a finger snap into a narrow range, in px.
@@ -47,9 +49,12 @@ pub(crate) fn parameter(host: &Host, session: &Session) -> Option<Parameter> {
         .iter()
         .rposition(is_crash)
         .or(scenario.faults.iter().rposition(|planned| planned.enabled));
-    let unasked = edited
-        .chain(fault.map(Parameter::Start))
-        .filter(|_| host.is_told() && !scenario.has_script() && session.goal().is_none());
+    let unasked = edited.chain(fault.map(Parameter::Start)).filter(|_| {
+        host.is_told()
+            && !scenario.has_script()
+            && session.goal().is_none()
+            && session.run().trace().records().len() <= UNASKED_RECORDS_MAX
+    });
     chosen.chain(unasked).find(|parameter| {
         session.may_edit(parameter.field())
             && parameter.value(scenario).is_some()

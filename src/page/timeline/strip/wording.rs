@@ -67,7 +67,8 @@ pub(crate) fn nearest_change(host: &Host, lang: Lang) -> Option<String> {
     let Some(nearest) =
         ranges.iter().filter(|range| range.is_examined && range.label != own.label).min_by_key(distance)
     else {
-        return Some(said!(lang, "Every other value that was tried has the same kind of outcome."));
+        return (ranges.len() == 1)
+            .then(|| said!(lang, "No other value that was tried changes the main outcome."));
     };
     let (what, values) =
         (name(host, parameter, &scenario, lang), values(host, parameter, &nearest.values, &scenario, lang));

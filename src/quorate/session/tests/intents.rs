@@ -50,6 +50,8 @@ const fn restricted(intent: &Intent) -> Restricted {
         Intent::Act(_) | Intent::StopCleanly(_) | Intent::Fail(..) | Intent::Set { .. } => {
             Restricted::Needs("faults")
         }
+        // It needs an earlier edit, so `tests/scenario/what_changed.rs` has its cases.
+        Intent::Revert(_) => Restricted::Refused,
         Intent::Unpin => Restricted::Needs("thresholds"),
         Intent::MoveIntervention { .. } => Restricted::Needs("by_hand"),
         Intent::Rename(..) | Intent::Arrange(_) | Intent::SetScript(_) => Restricted::Refused,

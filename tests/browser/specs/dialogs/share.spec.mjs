@@ -25,7 +25,7 @@ test("a link opened in a new context gives the same trace at the same moment", a
   expect(await open(other, link)).toBe(trace);
   await expect(playhead(other)).toHaveAttribute("aria-valuenow", "500");
   await expect(votesOf(other, "S4")).toHaveAttribute("aria-valuenow", "3");
-  await expect(other).toHaveTitle(/^The leader crashes.* \(variant\)/);
+  await expect(other).toHaveTitle(/^Edited copy of “The leader crashes/);
 });
 
 test("the link of an unmodified scenario is its name", { tag: "@full" }, async ({ page, visitor, baseURL }) => {

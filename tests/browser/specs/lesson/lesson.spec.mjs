@@ -20,7 +20,7 @@ test("a changed copy does not bear its original's words until it is the original
   const told = await caption(page).getByRole("paragraph").innerText();
   await weigh(page, "S5", 9);
   await traceAfter(page, before);
-  await expect(page).toHaveTitle(/^The leader crashes.* \(your variant\)/);
+  await expect(page).toHaveTitle(/^Edited copy of “The leader crashes/);
   await expect(stage(page)).not.toContainText(told);
   await tab(page, "Checks").click();
   await expect(inspector(page).getByRole("region", { name: "Claims" })).toContainText("Nothing is claimed of this run.");
@@ -76,7 +76,7 @@ test("who wants the original's words for a copy can have them", { tag: "@full" }
   await expect(field(page, "Title")).toHaveValue(/^The leader crashes/);
   await lesson(page).getByRole("button", { name: "Close" }).click();
   await page.keyboard.press("Control+z");
-  await expect(page).toHaveTitle(/\(your variant\)/);
+  await expect(page).toHaveTitle(/^Edited copy of /);
 });
 
 test("a teacher writes a lesson beside the run, tries it and shares it", { tag: "@full" }, async ({ page, visitor }) => {

@@ -21,7 +21,7 @@ test("a majority follows the weights, and a lowered mark leads to a run that bre
 
   await mark(page).press("ArrowLeft");
   await expect(outlook(page)).toHaveText("Two quorums can miss each other.");
-  await expect(sentence(page)).toHaveText(/^Before: quorums overlap\. Now: two quorums can be disjoint/);
+  await expect(sentence(page)).toHaveText(/^Quorums no longer overlap/);
   await page.getByRole("button", { name: "Show it break" }).click();
   await expect(page.getByRole("banner")).toContainText(/Found by search: “.+” is violated/);
 });
@@ -51,7 +51,7 @@ test("a part is dragged, and the drag is undone as one", { tag: "@full" }, async
   await page.mouse.move(x + 72, y, { steps: 6 });
   await page.mouse.up();
   await expect(part(page, "S2")).toHaveAttribute("aria-valuenow", "3");
-  await page.getByRole("button", { name: "Undo" }).click();
+  await page.keyboard.press("Control+z");
   await expectTrace(page, before);
   await expect(part(page, "S2")).toHaveAttribute("aria-valuenow", "1");
 });
@@ -62,7 +62,7 @@ test("a cluster without votes is told so, and gets them back", { tag: "@full" },
   for (const name of ["S1", "S2", "S3", "S4", "S5"]) await part(page, name).press("ArrowLeft");
   await expect(outlook(page)).toHaveText("No node has a vote, so there is no quorum.");
   await part(page, "S3").press("ArrowRight");
-  await expect(outlook(page)).toHaveText(/depends on S3/);
+  await expect(outlook(page)).toHaveText(/No quorum is left if S3 crashes/);
 });
 
 test("quorums of one phase that need not meet are not said to", { tag: "@full" }, async ({ page }) => {
@@ -80,7 +80,8 @@ test("a finger drags the mark", async ({ visitor }) => {
   await page.goto("./");
   await traceOf(page);
   const knob = mark(page).locator("circle");
-  await knob.scrollIntoViewIfNeeded();
+  await page.getByRole("button", { name: "Votes", exact: true }).tap();
+  await expect(knob).toBeInViewport();
   const [x, y] = await middleOf(knob);
   const browser = await page.context().newCDPSession(page);
   const touch = (type, ...xs) => browser.send("Input.dispatchTouchEvent", { type, touchPoints: xs.map((x) => ({ x, y })) });
@@ -88,5 +89,5 @@ test("a finger drags the mark", async ({ visitor }) => {
   for (const way of [25, 50, 75]) await touch("touchMove", x - way);
   await touch("touchEnd");
   await expect(mark(page)).toHaveAttribute("aria-valuetext", "2 of 5");
-  await expect(sentence(page)).toContainText("Now: 3 acknowledged writes are lost");
+  await expect(sentence(page)).toContainText("3 acknowledged writes are lost");
 });

@@ -22,7 +22,7 @@ test("a reload keeps what is open, and where, and what it was made from", async 
   expect(await traceOf(page)).toBe(trace);
   await expect(playhead(page)).toHaveAttribute("aria-valuenow", "740");
   await expect(votesOf(page, "S5")).toHaveAttribute("aria-valuenow", "6");
-  await expect(page).toHaveTitle(/^The leader crashes.* \(your variant\)/);
+  await expect(page).toHaveTitle(/^Edited copy of “The leader crashes/);
   await page.getByRole("banner").getByRole("button", { name: "edited" }).click();
   await expectTrace(page, before);
 });
@@ -51,7 +51,7 @@ test("Back goes to what was open before, as it was left, and many changes are on
   expect(await page.evaluate(() => history.length)).toBe(entries + 1);
   await page.goBack();
   await expectTrace(page, left);
-  await expect(page).toHaveTitle(/^The leader crashes.* \(your variant\)/);
+  await expect(page).toHaveTitle(/^Edited copy of “The leader crashes/);
   await page.goForward();
   await expectTrace(page, other);
   await expect(page).toHaveTitle(/^Half is not a majority/);

@@ -5,7 +5,7 @@ import { caption, linkTo, tab, timeOf, traceAfter, traceOf } from "../../support
 
 const details = (page) => page.getByRole("button", { name: "Details" });
 
-/** The names of the controls in view. The picture, the bar with its buttons, the timeline and the strip count as one each. */
+/** The names of the controls in view. The picture, the bar with its buttons, the timeline, the strip and the edits count as one each. */
 function controls(page) {
   return page.evaluate(() => {
     const all = document.querySelectorAll("button, a[href], input, select, textarea, summary, [role=button], [role=slider]");
@@ -13,7 +13,7 @@ function controls(page) {
       const { left, top, width, height } = control.getBoundingClientRect();
       return control.checkVisibility() && control.contains(document.elementFromPoint(left + width / 2, top + height / 2));
     };
-    const apart = [...all].filter((control) => !control.closest(".pic-field, .votes-bar, .votes-steps, .glance, .pic-lanes, .strip"));
+    const apart = [...all].filter((control) => !control.closest(".pic-field, .votes-bar, .votes-steps, .glance, .pic-lanes, .strip, .edits > li + li"));
     return ["picture", "bar", "timeline", "strip", ...apart.filter(isInView).map((control) => control.ariaLabel ?? control.textContent)];
   });
 }
@@ -30,6 +30,17 @@ for (const moment of ["raft/in-both", "raft/in-both&t=520", "raft/in-both&goal=9
     expect(open.length, open.join(" | ")).toBeLessThanOrEqual(50);
   });
 }
+
+test("the same limits hold after edits", async ({ page }) => {
+  await page.goto("./#scenario=raft/in-both");
+  for (const name of ["S1", "S2"]) await page.getByRole("slider", { name: `Votes of ${name}` }).press("ArrowRight");
+  await expect(page.getByRole("button", { name: /^Take back/ })).toHaveCount(2);
+  const told = await controls(page);
+  expect(told.length, told.join(" | ")).toBeLessThanOrEqual(14);
+  await details(page).click();
+  await expect(tab(page, "Why")).toBeVisible();
+  expect((await controls(page)).length).toBeLessThanOrEqual(50);
+});
 
 test("the details keep the moment and the sentence, draw the logs once, and are in the link", async ({ page }) => {
   await page.goto("./#scenario=raft/in-both&t=520");

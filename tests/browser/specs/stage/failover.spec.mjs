@@ -2,14 +2,14 @@ import { check } from "../../support/axe.mjs";
 import { expect, test } from "../../support/page.mjs";
 import { linkTo, node, traceAfter, traceOf } from "../../support/steps.mjs";
 
-const settings = (page) => page.getByRole("region", { name: "What keeps a write" });
+const settings = (page) => page.getByRole("region", { name: "Settings" });
 
 test("the deciding settings stand where the votes do, and say whether a write can be lost", async ({ page }) => {
   await page.goto("./#scenario=postgresql-patroni/fence");
   const first = await traceOf(page);
   await expect(settings(page).getByRole("status")).toHaveText("An acknowledged write can be lost: a commit waits for no standby.");
   await expect(page.getByRole("slider", { name: /^Votes of/ })).toHaveCount(0);
-  await settings(page).getByRole("combobox", { name: "Synchronous mode" }).selectOption({ label: "on" });
+  await settings(page).getByRole("combobox", { name: "synchronous_mode" }).selectOption({ label: "on" });
   await traceAfter(page, first);
   await expect(settings(page).getByRole("status")).toHaveText(/^No crash or partition loses an acknowledged write\. A promotion by hand voids/);
   await check(page, "the settings of a failover");

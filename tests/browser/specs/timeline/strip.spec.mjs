@@ -3,8 +3,8 @@
 import { expect, test } from "../../support/page.mjs";
 import { expectTrace, faults, middleOf, open, setup, traceAfter, traceOf } from "../../support/steps.mjs";
 
-const strip = (page) => page.getByRole("group", { name: /^Consequences of/ });
-const stretch = (page, name) => strip(page).getByRole("button", { name });
+const strip = (page) => page.getByRole("slider", { name: "What if?" });
+const expectRange = (page, text) => expect(strip(page)).toHaveAttribute("aria-valuetext", text);
 const sentence = (page) => page.getByRole("heading", { level: 2 });
 const start = (page) => page.getByRole("slider", { name: "Crash of S1: start" });
 
@@ -14,22 +14,23 @@ test("the crash of the first story is dragged to where a write arrives but times
   const [x, y] = await middleOf(start(page).locator(".fault-edge"));
   await page.mouse.move(x, y);
   await page.mouse.down();
-  await expect(stretch(page, "301–321 ms a write arrives but times out")).toBeVisible();
+  await expectRange(page, /^Crash of S1 at 321–.*: shown after the question$/);
   await page.mouse.move(x - 12, y, { steps: 4 });
   await page.mouse.up();
-  await expect(stretch(page, /^301–321 ms/)).toHaveAttribute("aria-pressed", "true");
-  await expect(sentence(page)).toHaveText(/Now: “c” arrives but times out/);
-  await page.getByRole("button", { name: "Undo" }).click();
+  await expectRange(page, "Crash of S1 at 301–321 ms: a write arrives but times out");
+  await expect(sentence(page)).toHaveText("Write “c” times out and needs a retry.");
+  await page.getByRole("button", { name: /^Take back: Crash of S1/ }).click();
   await expectTrace(page, before);
 });
 
-test("keys move a fault's edge and choose a stretch; an edge stops before the other", async ({ page }) => {
+test("keys move a fault's edge and choose a range; an edge stops before the other", async ({ page }) => {
   await page.goto("./");
   await traceOf(page);
   await start(page).press("ArrowLeft");
   await expect(start(page)).toHaveAttribute("aria-valuenow", "320");
-  await stretch(page, "221–301 ms a request times out").press("Enter");
-  await expect(sentence(page)).toHaveText(/Now: no write times out after it arrives\.$/);
+  await strip(page).press("ArrowLeft");
+  await expectRange(page, /221–301 ms: a request times out$/);
+  await expect(start(page)).toHaveAttribute("aria-valuenow", "261");
   const end = page.getByRole("slider", { name: "Crash of S1: end" });
   const [x, y] = await middleOf(end.locator(".fault-edge"));
   await page.mouse.move(x, y);
@@ -44,16 +45,18 @@ test("a finger moves the crash on a phone", { tag: "@full" }, async ({ visitor }
   await page.goto("./");
   const before = await traceOf(page);
   await start(page).locator(".fault-edge").tap();
-  await stretch(page, /^301–321 ms/).tap();
+  // The range is five pixels wide, and the finger lands beside it.
+  const [x, y] = await middleOf(strip(page).locator(".tone-warn rect").nth(2));
+  await page.touchscreen.tap(x + 8, y);
   await traceAfter(page, before);
-  await expect(sentence(page)).toHaveText(/Now: “c” arrives but times out/);
+  await expect(sentence(page)).toHaveText("Write “c” times out and needs a retry.");
 });
 
 test("in the workbench, a press on the strip moves a fault to where it does no harm", async ({ page }) => {
   const before = await open(page, "./#scenario=paxos/unsafe-thresholds");
   await faults(page).first().focus();
-  await expect(strip(page).getByRole("button", { pressed: true })).toContainText("“Chosen is stable” is violated");
-  await strip(page).getByRole("button").last().click();
+  await expectRange(page, /“Chosen is stable” is violated$/);
+  await strip(page).click({ position: { x: (await strip(page).boundingBox()).width - 40, y: 8 } });
   await traceAfter(page, before);
   await expect(page.getByRole("button", { name: /properties hold/ })).toBeVisible();
   await page.keyboard.press("Control+z");
@@ -64,9 +67,9 @@ test("the other values of a threshold are foretold while its slider is in use", 
   const before = await open(page, "./#scenario=paxos/unsafe-thresholds");
   const prepare = setup(page).getByRole("slider", { name: /prepare/i });
   await prepare.focus();
-  await expect(stretch(page, "2–3 “Chosen is stable” is violated")).toHaveAttribute("aria-pressed", "true");
+  await expectRange(page, /= 2–3: “Chosen is stable” is violated$/);
   await prepare.press("ArrowRight");
   await traceAfter(page, before);
   await expect(page.getByRole("button", { name: /properties hold/ })).toBeVisible();
-  await expect(stretch(page, /^4–5 /)).toHaveAttribute("aria-pressed", "true");
+  await expectRange(page, /= 4–5: /);
 });

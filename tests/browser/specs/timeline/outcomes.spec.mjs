@@ -1,0 +1,103 @@
+// The timeline shows how requests end, and a table compares an edited run with its original.
+
+import { check } from "../../support/axe.mjs";
+import { expect, test } from "../../support/page.mjs";
+import { addressWith, kept, linkTo, middleOf, timeOf, traceOf, votesOf } from "../../support/steps.mjs";
+
+const headline = (page) => page.getByRole("heading", { level: 2 });
+const table = (page) => page.getByRole("table", { name: "What changed" });
+const strip = (page) => page.getByRole("slider", { name: "What if?" });
+const row = (page, name) => page.getByRole("img", { name: new RegExp(`^${name}: `) });
+const phone = (height) => ({ hasTouch: true, isMobile: true, viewport: { width: 390, height } });
+
+test("a setting is answered with its gain and its cost, and a link opens on all of that", async ({ page, visitor }) => {
+  await page.goto("./#scenario=kafka/last-replica");
+  await expect(row(page, "Requests"), "a question is still ahead").not.toHaveAccessibleName(/lost/);
+  await page.getByRole("button", { name: "min.insync.replicas: one more" }).click();
+  await expect(table(page)).toBeVisible();
+  await check(page, "what changed");
+  await page.getByRole("button", { name: "Share" }).click();
+  const other = await visitor();
+  await other.goto(await page.getByRole("textbox", { name: "Link" }).inputValue());
+  await page.keyboard.press("Escape");
+  for (const reader of [page, other]) {
+    await expect(headline(reader)).toHaveText("No write is lost in this run, but every write is refused.");
+    await expect(table(reader).getByRole("row", { name: /^Acknowledged/ }).getByRole("cell")).toHaveText(["1", "0", "better"]);
+    await expect(row(reader, "Requests")).toHaveAccessibleName(/2 refused/);
+    await expect(row(reader, "Requests of the original run")).toHaveAccessibleName(/“a” at 650 ms: acknowledged, then lost/);
+    await expect(row(reader, "Cluster")).toHaveAccessibleName(/S1 leads.*too few/);
+    await expect(strip(reader)).toHaveAttribute("aria-valuetext", "min.insync.replicas = 3: a request is refused");
+    await expect(reader).toHaveTitle(/^Kafka in a minute \(edited\)/);
+    expect(await timeOf(reader)).toBe(652);
+  }
+  await other.getByRole("button", { name: "Take back: min.insync.replicas = 3" }).click();
+  await expect(table(other)).toHaveCount(0);
+});
+
+test("somebody else's edits do not replace stored ones", { tag: "@full" }, async ({ page }) => {
+  await page.goto("./#scenario=raft/in-both");
+  await votesOf(page, "S2").press("ArrowRight");
+  await addressWith(page, ({ weights }) => weights?.[1] === 2);
+  await page.goto(`./${linkTo({ version: 1, protocol: "raft", seed: 5 })}&original=raft/in-both&open=watch`);
+  await expect(page.getByRole("button", { name: /^Take back: Removed/ }).first()).toBeAttached();
+  await page.getByRole("slider", { name: "Playhead" }).press("End");
+  await expect(page).toHaveURL(/&t=3000/);
+  expect((await kept(page)).weights).toEqual([1, 2, 1, 1, 1]);
+});
+
+test("a weight stops at one where zero would recast the node", async ({ page }) => {
+  await page.goto("./#scenario=majority-lock/two-clients");
+  await page.getByRole("button", { name: "L2: one vote fewer" }).click();
+  await expect(page.getByRole("alert")).toContainText("L2 keeps one vote");
+  await expect(votesOf(page, "L2")).toHaveAttribute("aria-valuenow", "1");
+});
+
+for (const height of [760, 844]) {
+  test(`a phone shows the picture, the answer and the control together: 390 × ${height}`, async ({ visitor }) => {
+    const page = await visitor(phone(height));
+    await page.goto("./#scenario=raft/in-both");
+    await page.getByRole("button", { name: "Votes", exact: true }).tap();
+    for (let votes = 1; votes < 4; votes += 1) await page.getByRole("button", { name: "S1: one vote more" }).tap();
+    await expect(headline(page)).toHaveText("Writes now stop while S1 is down.");
+    for (const part of [page.locator(".pic-field"), headline(page), table(page), votesOf(page, "S1"), strip(page)]) {
+      await expect(part).toBeInViewport({ ratio: 0.99 });
+    }
+  });
+}
+
+test("Present has both controls", { tag: "@full" }, async ({ page }) => {
+  await page.goto("./#scenario=raft/in-both&open=present");
+  await votesOf(page, "S1").press("ArrowRight");
+  for (const part of [table(page), strip(page), page.getByRole("slider", { name: "Crash of S1: start" })]) await expect(part).toBeInViewport();
+});
+
+test("thousands of requests are a few elements", { tag: "@full" }, async ({ page }) => {
+  const clients = Array(4).fill({ every: 1 });
+  await page.goto(`./${linkTo({ version: 1, protocol: "raft", nodes: 3, network: { delay: 1 }, clients, faults: [{ crash: "S1", from: 900, until: 1300 }] })}&open=watch`);
+  await expect(row(page, "Requests")).toHaveAccessibleName(/\d{4} succeeded/);
+  expect(await row(page, "Requests").locator("*").count()).toBeLessThan(200);
+});
+
+test("a vertical swipe over an embedded story scrolls the page around it", async ({ visitor, baseURL }) => {
+  const page = await visitor(phone(844));
+  const body = `<!DOCTYPE html><meta name="viewport" content="width=device-width"><body style="margin: 0; height: 4000px">
+    <iframe width="380" height="800" src="./?embed&controls=full#scenario=raft/in-both&open=watch"></iframe>`;
+  await page.route("**/article", (route) => route.fulfill({ contentType: "text/html", body }));
+  await page.goto(`${baseURL}article`);
+  const [frame, browser] = [page.frameLocator("iframe"), await page.context().newCDPSession(page)];
+  const trace = await traceOf(frame);
+  for (const part of [".pic-field", ".glance", ".crash .fault-hold"]) {
+    await page.evaluate(() => scrollTo(0, 0));
+    const [x, y] = await middleOf(frame.locator(part));
+    await browser.send("Input.synthesizeScrollGesture", { x, y, yDistance: -150, gestureSourceType: "touch" });
+    await expect.poll(() => page.evaluate(() => scrollY), part).toBeGreaterThan(50);
+  }
+  expect(await traceOf(frame)).toBe(trace);
+});
+
+test("the page names a preview picture that it has", async ({ page, request }) => {
+  await page.goto("./");
+  await expect(page.locator('meta[property="og:title"]')).toHaveAttribute("content", /^Quorate/);
+  const picture = await request.get(await page.locator('meta[property="og:image"]').getAttribute("content"));
+  expect((await picture.body()).subarray(1, 4).toString()).toBe("PNG");
+});
