@@ -26,5 +26,6 @@ pub(super) fn state<R>(card: &mut Card, replica: &Replica<R>, chip: Option<Chip>
 /// The number of entries that a power cut would take, if there are any.
 pub(super) fn unflushed<R>(replica: &Replica<R>) -> Option<Chip> {
     let count = replica.disk.log.last_index().since(replica.disk.flushed);
-    (count > 0).then(|| Chip::of(count).worded(text!("{0} not on disk")).pending())
+    let words = if count == 1 { text!("{0} unflushed entry") } else { text!("{0} unflushed entries") };
+    (count > 0).then(|| Chip::of(count).worded(words).pending())
 }
