@@ -1,4 +1,5 @@
-//! The picture of CASPaxos: a ring of cards with the promised and accepted ballots of the first register.
+//! The picture of CASPaxos: a ring of cards with the promised and accepted ballots of the first register, and the
+//! comparison that a proposer makes in it.
 
 use super::{ACCEPT, CasPaxos, Config, PREPARE};
 use crate::model::Ballot;
@@ -26,4 +27,10 @@ pub(super) fn card(node: &CasPaxos, card: &mut Card) {
     card.row(text!("promised"), promised.map(|ballot| Chip::epoch(ballot).keyed(key)));
     let accepted = register.map(|register| &register.accepted).filter(|state| state.ballot != Ballot::ZERO);
     card.row(text!("accepted"), accepted.map(|state| Chip::epoch(state.ballot).and(state.value)));
+    let comparison =
+        key.and_then(|key| node.proposer.comparison(*key)).map(|(expected, found)| match found {
+            Some(found) => Chip::of(expected).and(found.value).worded(text!("{0}, finds {1}")).refused(),
+            None => Chip::of(expected).pending(),
+        });
+    card.row(text!("expects"), comparison);
 }

@@ -4,7 +4,7 @@ use super::work::{Attempt, Fate, Ready, Work, applied, stand_back};
 use super::{
     ACCEPT, Accept, Accepted, Durable, Nack, PREPARE, Prepare, Promise, Role, State, Timer, Turn, Why, Write,
 };
-use crate::model::{Ballot, Command, Gathering, Key, NodeId, Op, Outcome};
+use crate::model::{Ballot, Command, Gathering, Key, NodeId, Op, Outcome, Value};
 use crate::quorum::{Standing, Tally};
 use std::collections::BTreeMap;
 
@@ -43,6 +43,16 @@ impl Proposer {
             let phase = tally.phase() as u8;
             Some(Gathering { phase, epoch: ballot.bits(), yes: tally.yes(), no: tally.no() })
         })
+    }
+
+    /// The value that the compare-and-set under way in a register expects, and the state found instead if it differs.
+    pub(super) fn comparison(&self, key: Key) -> Option<(Value, Option<State>)> {
+        let work = self.works.get(&key)?;
+        let Op::Cas { expect, .. } = work.queue.front()?.op else { return None };
+        let Attempt::Proposing { state, outcome: Outcome::Differs, .. } = work.attempt else {
+            return Some((expect, None));
+        };
+        Some((expect, Some(state)))
     }
 
     pub(super) fn waiting(&self) -> u32 {
