@@ -290,7 +290,11 @@ fn the_holders_of_a_write_and_those_that_may_be_promoted_meet_or_leave_a_gap() {
         (
             "redis-sentinel/wait",
             1_350,
-            &["S3: leads without “c” (1 of 3 nodes)", "will be lost"],
+            &[
+                "S3: leads without “c” (replaces S1)",
+                "S1 and S2: hold “c” (acknowledged write)",
+                "will be lost",
+            ],
             "may be promoted",
         ),
         ("redis-sentinel/quick-restart", 900, &["lost: a, b"], "hold “b”"),
@@ -298,7 +302,7 @@ fn the_holders_of_a_write_and_those_that_may_be_promoted_meet_or_leave_a_gap() {
         (
             "kafka/last-replica",
             1_550,
-            &["S2: hold “a” (1 of 3 nodes)", "no power", "no node may be promoted"],
+            &["S2: holds “a” (1 of 3 nodes)", "no power", "no node may be promoted"],
             "Log of S1 up to index 1: a",
         ),
         ("postgresql-patroni/fence", 1_450, &["agent paused"], "will be lost"),

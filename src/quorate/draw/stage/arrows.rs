@@ -3,7 +3,7 @@
 //! Heartbeats, and messages in a crowd, are only dots.
 
 use super::parts::{chip_size, head, rect};
-use super::room::Room;
+use super::room::{LINE, Placement, Request, Room};
 use super::{Sight, Target, Thing};
 use crate::draw::{Colour, Letters, Line, Pen, Shape};
 use crate::model::{Fact, NodeId, Span, Time, Tone, said};
@@ -26,6 +26,8 @@ const BESIDE_GAP_MAX: usize = 4;
 const DOTS_MAX: usize = 3_000;
 /// The distance of an arrow from the line between its ends, so that the two directions of a link are apart.
 const OFFSET: f64 = 7.0;
+/// The share of an arrow that should be seen between labels.
+const SEEN_MIN: f64 = 0.55;
 /// The share of its way at which a lost message ends.
 const LOST_AT: f64 = 2.0 / 3.0;
 /// Messages of clients usually take no time. A request is drawn on its way for this long before it is made, and an
@@ -41,7 +43,9 @@ pub(in crate::draw) struct Arrow {
     pub curve: Curve,
     pub ink: Ink,
     text: String,
-    label: Option<Rect>,
+    label: Option<Placement>,
+    /// The pieces of the curve that cross no text, as ranges of its parameter.
+    pieces: Vec<(f64, f64)>,
     font: f64,
     is_answer: bool,
     is_lost: bool,
@@ -77,16 +81,8 @@ pub(super) struct Arrows {
 }
 
 impl Arrows {
-    pub(super) fn set(
-        &mut self,
-        words: &Wording,
-        sight: &Sight,
-        scene: &Scene,
-        places: &Places,
-        room: &Room,
-    ) {
+    pub(super) fn set(&mut self, words: &Wording, sight: &Sight, scene: &Scene, places: &Places) {
         let (frame, spec) = (sight.frame, words.spec);
-        let old = std::mem::take(&mut self.all);
         if places.bodies.len() != frame.nodes.len() {
             return;
         }
@@ -109,6 +105,7 @@ impl Arrows {
                 is_faint: !is_shown(from) && !is_shown(to) && !is_lost && motion != Motion::Arrived,
                 text,
                 label: None,
+                pieces: Vec::new(),
                 font,
                 is_answer: matches!(tone, Some(Tone::Yes | Tone::No)),
                 is_lost,
@@ -181,8 +178,31 @@ impl Arrows {
             }
             all.push(arrow);
         }
-        label(&mut all, &old, room.clone(), frame.at);
         self.all = all;
+    }
+
+    /// Adds the arrows to the lines that labels avoid.
+    pub(super) fn add_lines(&self, room: &mut Room, now: Time) {
+        for arrow in self.all.iter().filter(|arrow| arrow.is_seen(now)) {
+            let lane = arrow.lane(&self.all);
+            let at = |step: u8| arrow.curve.at(arrow.end() * f64::from(step) / 4.0);
+            (0..4).for_each(|step| room.add_line([at(step), at(step + 1)], LINE * arrow.opacity(), lane));
+        }
+    }
+
+    /// Interrupts the arrows at the texts in a room, and places their labels.
+    pub(super) fn place(&mut self, old: &Self, mut room: Room, now: Time) {
+        for arrow in &mut self.all {
+            arrow.avoid_labels(&room);
+            let length = distance(arrow.curve.start, arrow.curve.end);
+            // Not even its own label should hide its head.
+            if let Some((_, tip)) = arrow.pieces.last().filter(|_| arrow.is_seen(now)) {
+                let head = [tip - 12.0 / length.max(12.0), *tip].map(|share| arrow.curve.at(share));
+                room.add_line(head, 2.0 * LINE, None);
+            }
+        }
+        self.add_lines(&mut room, now);
+        label(&mut self.all, &old.all, room, now);
     }
 
     fn is_held_back(&self, flight: &Flight, at: Time) -> bool {
@@ -228,7 +248,7 @@ impl Arrows {
             pen.fill((*ink).into(), if *ink == Ink::Grey { 0.6 } else { 1.0 });
         }
         let now = sight.frame.at;
-        let seen = || self.all.iter().filter(|arrow| (arrow.seen.0..arrow.seen.1).contains(&now));
+        let seen = || self.all.iter().filter(|arrow| arrow.is_seen(now));
         for arrow in seen() {
             arrow.line(pen);
             arrow.share(now, is_still).into_iter().for_each(|share| arrow.dot(pen, arrow.curve.at(share)));
@@ -246,8 +266,10 @@ impl Arrows {
         point: Point,
         reach: f64,
     ) -> Option<MessageName> {
-        let labelled =
-            self.all.iter().find(|arrow| arrow.label.is_some_and(|label| label.grown(2.0).contains(point)));
+        let labelled = self
+            .all
+            .iter()
+            .find(|arrow| arrow.label.is_some_and(|label| label.area.grown(2.0).contains(point)));
         let heads = self.all.iter().filter_map(|arrow| {
             Some((arrow.name()?, arrow.curve.at(arrow.share(sight.frame.at, is_still)?)))
         });
@@ -291,32 +313,74 @@ impl Arrow {
     }
 
     fn area(&self) -> Rect {
-        self.label.unwrap_or_else(|| Rect::at(self.curve.at(0.5), (16.0, 16.0)))
+        self.label.map_or_else(|| Rect::at(self.curve.at(0.5), (16.0, 16.0)), |label| label.area)
+    }
+
+    /// Interrupts the curve at labels. If these would hide much of it, it bends to where most of it is seen.
+    fn avoid_labels(&mut self, room: &Room) {
+        let (usual, end, mut best) = (self.curve, self.end(), 0.0);
+        let (x, y) = direction(usual.start, usual.end);
+        // A message that crosses a text is better than one that cannot be seen.
+        self.pieces = vec![(0.0, end)];
+        for bend in [0.0, 35.0, -35.0, 70.0, -70.0, 110.0, -110.0] {
+            let curve = Curve { control: (usual.control.0 + y * bend, usual.control.1 - x * bend), ..usual };
+            let length =
+                distance(curve.start, curve.at(end / 2.0)) + distance(curve.at(end / 2.0), curve.at(end));
+            let mut pieces = room.pieces(length, &|share| curve.at(share * end));
+            let seen: f64 = pieces.iter().map(|(from, until)| until - from).sum();
+            let seen = if bend == 0.0 || room.shows(curve.at(0.5)) { seen } else { seen / 4.0 };
+            if seen > best * 1.3 {
+                pieces.iter_mut().for_each(|piece| *piece = (piece.0 * end, piece.1 * end));
+                (self.curve, self.pieces, best) = (curve, pieces, seen);
+            }
+            if best > SEEN_MIN {
+                break;
+            }
+        }
+    }
+
+    /// The index of the first arrow with the same curve.
+    fn lane(&self, all: &[Self]) -> Option<usize> {
+        all.iter().position(|other| other.curve == self.curve)
+    }
+
+    fn is_seen(&self, now: Time) -> bool {
+        (self.seen.0..self.seen.1).contains(&now)
+    }
+
+    /// The share of its curve at which it ends.
+    const fn end(&self) -> f64 {
+        if self.is_lost { LOST_AT } else { 1.0 }
     }
 
     /// Whether another arrow is the same message.
     pub(in crate::draw) fn is(&self, other: &Self) -> bool {
-        (self.curve, &self.text, self.seen.0) == (other.curve, &other.text, other.seen.0)
+        (self.curve.start, self.curve.end, &self.text, self.seen.0)
+            == (other.curve.start, other.curve.end, &other.text, other.seen.0)
     }
 
     /// The share of its way that the dot has covered at a time; `None` if there is no dot then.
     pub(in crate::draw) fn share(&self, at: Time, is_still: bool) -> Option<f64> {
-        match &self.motion {
+        let share = match &self.motion {
             Motion::Flies(flight) => Some(share(flight, at, is_still)),
             Motion::Errand(sent) => {
                 let share = at.0.checked_sub(sent.0)? as f64 / ERRAND.0 as f64;
                 (share < 1.0 && !self.is_lost).then_some(if is_still { 0.5 } else { share })
             }
             Motion::Arrived | Motion::Dropped => None,
-        }
+        }?;
+        Some(share.max(self.pieces.first()?.0).min(self.pieces.last()?.1))
     }
 
     /// Draws the line, with a head, or with a cross if the message is lost.
     pub(in crate::draw) fn line(&self, pen: &mut impl Pen) {
-        let way = self.curve.part(0.0, if self.is_lost { LOST_AT } else { 1.0 });
+        let ways = || self.pieces.iter().map(|(from, until)| self.curve.part(*from, *until));
+        let Some(way) = ways().next_back() else { return };
         pen.begin();
-        pen.move_to(way.start);
-        pen.bend_to(way.control, way.end);
+        for way in ways() {
+            pen.move_to(way.start);
+            pen.bend_to(way.control, way.end);
+        }
         let (wide, opacity) = match self.motion {
             Motion::Arrived => (3.2, 1.0),
             Motion::Flies(_) | Motion::Errand(_) | Motion::Dropped => (1.8, 0.42 * self.opacity()),
@@ -347,7 +411,13 @@ impl Arrow {
 
     /// Draws the label: filled for a request, hollow for an answer.
     pub(in crate::draw) fn label(&self, pen: &mut impl Pen, is_chosen: bool) {
-        let Some(area) = self.label else { return };
+        let Some(Placement { area, callout }) = self.label else { return };
+        if let Some([from, to]) = callout {
+            pen.begin();
+            pen.move_to(from);
+            pen.line_to(to);
+            pen.stroke(Line(self.ink.into(), 1.0, 1.0, true));
+        }
         let mut tile = |area: Rect, colour: Colour| {
             pen.begin();
             pen.tile((area.left(), area.top()), (area.w, area.h), 7.0 + (area.h - self.font * 1.75) / 2.0);
@@ -387,6 +457,7 @@ fn errand(places: &Places, client: &Rect, errand: &Errand, is_next: bool, font: 
         ink: if errand.is_wrong { Ink::Red } else { Ink::Hue(0) },
         text,
         label: None,
+        pieces: Vec::new(),
         font,
         is_answer,
         is_lost,
@@ -440,7 +511,13 @@ fn route(places: &Places, from: NodeId, to: NodeId) -> Curve {
     let is_between = |(body, _): &(Rect, _)| {
         ![one, other].contains(body) && beside(body.centre(), curve.start, curve.end) < 20.0
     };
-    let is_short = distance(curve.start, curve.end) < 56.0 * places.sizes.scale && !places.is_round(from);
+    // In a column, the words of the upper server take a part of the way.
+    let least = match places.is_round(from) {
+        true if places.is_plain || (one.x - other.x).abs() >= 1.0 => 0.0,
+        true => 5.5 * places.sizes.font,
+        false => 56.0 * places.sizes.scale,
+    };
+    let is_short = distance(curve.start, curve.end) < least;
     let is_in_line = is_in_line && (is_short || places.is_round(from));
     if !is_in_line || !is_short && !places.bodies.iter().any(is_between) {
         // A line can be followed behind a circle, but not behind a card.
@@ -461,7 +538,9 @@ fn route(places: &Places, from: NodeId, to: NodeId) -> Curve {
 /// had a place keep it; then the newest are served.
 fn label(all: &mut [Arrow], old: &[Arrow], mut room: Room, now: Time) {
     let kept = |arrow: &Arrow| {
-        old.iter().find(|known| known.is(arrow)).and_then(|known| Some((known.label?, known.font)))
+        old.iter()
+            .find(|known| known.is(arrow) && known.curve == arrow.curve && known.pieces == arrow.pieces)
+            .and_then(|known| Some((known.label?, known.font)))
     };
     let mut order: Vec<usize> = (0..all.len()).collect();
     order.sort_by_cached_key(|place| match all[*place].motion {
@@ -475,6 +554,7 @@ fn label(all: &mut [Arrow], old: &[Arrow], mut room: Room, now: Time) {
     for place in order {
         let is_equal = |other: &Arrow| (&other.text, other.ink) == (&all[place].text, all[place].ink);
         let is_said = all.iter().any(|other| other.label.is_some() && is_equal(other));
+        let lane = all[place].lane(all);
         let arrow = &mut all[place];
         // The request that a client will make next has no label yet.
         let is_seen = now < arrow.seen.1
@@ -482,31 +562,22 @@ fn label(all: &mut [Arrow], old: &[Arrow], mut room: Room, now: Time) {
         if is_said || left == 0 || !is_seen || arrow.is_faint {
             continue;
         }
-        let end = if arrow.is_lost { 0.55 } else { 1.0 };
-        let on = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8].map(|share| arrow.curve.at(share * end));
-        // On the line, or else smaller, or beside it.
-        let near: &[Point] =
-            &[(0.0, 0.0), (0.0, -0.8), (0.0, 0.8), (-0.55, 0.0), (0.55, 0.0), (0.0, -1.7), (0.0, 1.7)];
-        let far: &[Point] = &[(0.0, -2.9), (0.0, 2.9), (0.0, -3.8), (0.0, 3.8), (1.05, 0.0), (-1.05, 0.0)];
-        let mut found =
-            kept(arrow).and_then(|(area, font)| Some((room.first((area.w, area.h), [area.centre()])?, font)));
-        for (scale, offsets) in [(1.0, near), (0.82, near), (0.9, far)] {
-            let font = (arrow.font * scale).max(LEGIBLE);
-            let size = chip_size(&arrow.text, font);
-            let spots = offsets
-                .iter()
-                .flat_map(|(wide, high)| on.map(|(x, y)| (x + wide * size.0, y + high * size.1)));
-            found = found.or_else(|| Some((room.first(size, spots)?, font)));
-        }
-        if found.is_none() && arrow.is_named && left + NAMED_MAX > LABELS_MAX {
-            let (middle, size) = (Rect::at(on[0], (4.0, 4.0)), chip_size(&arrow.text, LEGIBLE));
-            let area = room.clone().beside(size, &[middle], on[0]);
-            // It may touch something, but not cover it.
-            if room.covered(&area.grown(-3.0)) == 0.0 {
-                room.take(area);
-                found = Some((area, LEGIBLE));
-            }
-        }
+        let found = kept(arrow).filter(|(label, _)| room.keep(label)).or_else(|| {
+            let longest = arrow.pieces.iter().max_by_key(|(from, until)| ((until - from) * 100.0) as u32)?;
+            let way = arrow.curve.part(longest.0, longest.1);
+            let reach = match arrow.motion {
+                // The client's own words say the same.
+                Motion::Errand(_) if distance(way.start, way.end) < 5.0 * arrow.font => return None,
+                Motion::Errand(_) => 0.0,
+                _ if arrow.is_named && left + NAMED_MAX > LABELS_MAX => 110.0,
+                Motion::Flies(_) | Motion::Arrived | Motion::Dropped => 32.0,
+            };
+            let (anchors, fonts) =
+                (room.anchors(&|share| way.at(share)), [arrow.font, (arrow.font * 0.82).max(LEGIBLE)]);
+            let request = Request { reach, arrow: lane, ..Request::near(&anchors) };
+            let (form, label) = room.place(&fonts.map(|font| chip_size(&arrow.text, font)), &request)?;
+            Some((label, fonts[form]))
+        });
         if let Some((area, font)) = found {
             (arrow.label, arrow.font, left) = (Some(area), font, left - 1);
         }

@@ -16,7 +16,7 @@ use crate::view::scene::wording::{CHANGES, Fill, Tag};
 impl Sheet<'_> {
     pub(super) fn aside(&mut self) -> Shape {
         let Some(area) = self.places.aside else { return Shape::group("", Vec::new()) };
-        self.room.take(area);
+        self.room.take_label(Rect { w: area.w + 6.0, ..area });
         Shape::group(
             "sc-aside",
             match &self.scene.aside {
@@ -73,7 +73,9 @@ impl Sheet<'_> {
                     Slot::Empty if index == first && row.last + 1 < first => {
                         text("dim", cell.centre(), font - 3.0, format!("‹ {}", row.last))
                     }
-                    Slot::Empty | Slot::Hole | Slot::Compacted | Slot::Entry(..) => self.slot(slot, &cell),
+                    Slot::Empty | Slot::Hole | Slot::Missing | Slot::Compacted | Slot::Entry(..) => {
+                        self.slot(slot, &cell)
+                    }
                 });
             }
             shapes.push(Shape::group(if row.is_down { "sc-log down" } else { "sc-log" }, inside));
@@ -111,6 +113,7 @@ impl Sheet<'_> {
         match slot {
             Slot::Empty => rect("sc-track", cell, corner),
             Slot::Hole => marked("sc-chip void", said!(self.words.lang, "hole")),
+            Slot::Missing => marked("sc-chip dashed failed", "✕".to_owned()),
             Slot::Compacted => marked("sc-chip hollow hue-0", "…".to_owned()),
             Slot::Entry(tag, stamp) => {
                 let is_low = cell.h < 30.0 || stamp.is_empty();
@@ -180,7 +183,7 @@ impl Sheet<'_> {
     fn speak_of(&mut self, row: &LogRow, skipped: u32) {
         let (lang, node) = (self.words.lang, self.name(row.node));
         let entry = |slot: &Slot| match slot {
-            Slot::Empty | Slot::Compacted => None,
+            Slot::Empty | Slot::Missing | Slot::Compacted => None,
             Slot::Hole => Some(said!(lang, "hole")),
             Slot::Entry(tag, _) if tag.fill != Fill::Dashed => Some(tag.text.clone()),
             Slot::Entry(tag, _) => Some(said!(lang, "{entry} (not committed)", entry = tag.text)),
@@ -253,7 +256,7 @@ impl Sheet<'_> {
         ];
         let title = said!(self.words.lang, "numbers, round by round");
         let mut shapes =
-            vec![Shape::path("sc-axis", way(axis)), text("dim", (plot.x, area.bottom() - 8.0), font, title)];
+            vec![Shape::path("sc-axis", way(axis)), text("dim", (area.x, area.bottom() - 8.0), font, title)];
         let mean = lines.iter().filter_map(|(_, levels)| levels.first()).sum::<f64>() / lines.len() as f64;
         if least < most {
             let ((_, y), mean) = (point((0, &mean)), (mean * 100.0).round() / 100.0);

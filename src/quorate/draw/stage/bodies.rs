@@ -17,16 +17,17 @@ impl Sheet<'_> {
             PAINTERS.get().filter(|_| self.words.layout.snapshot_rule.is_some() && !self.places.is_plain);
         for (crew, area) in self.scene.groups.iter().zip(&self.places.groups) {
             let is_boxed = crew.group.frame != Frame::None;
-            shapes.extend(is_boxed.then(|| rect("sc-box", area, 16.0)));
-            for y in [area.top(), area.bottom()].into_iter().filter(|_| is_boxed) {
-                self.room.take(Rect::at((area.x, y), (area.w, 2.0)));
+            if is_boxed {
+                shapes.push(rect("sc-box", area, 16.0));
+                self.room.add_box(area);
             }
             if let Some(title) = &crew.title {
                 let wide = width(title, sizes.font + 1.0);
                 let x = if is_boxed { area.left() + sizes.inset + wide / 2.0 } else { area.x };
                 let at = (x, area.top() + sizes.title * if is_boxed { 0.6 } else { 0.3 });
-                self.room.take(Rect::at(at, (wide + 16.0, 26.0)));
-                shapes.push(text("dim bold", at, sizes.font + 1.0, title));
+                let label = Rect::at(at, (wide + 6.0, sizes.font * 1.3)).within(&self.places.whole());
+                self.room.take_label(label);
+                shapes.push(text("dim bold", label.centre(), sizes.font + 1.0, title));
             }
             shapes.extend(self.structure(&crew.group.places, crew.group.nodes));
             if self.places.is_plain || versioned.is_some() {
@@ -41,7 +42,7 @@ impl Sheet<'_> {
                 kept(&crew.lines, self.places.rows - usize::from(crew.log.is_some())).collect();
             for line in lines.into_iter().rev() {
                 shapes.extend(self.line(line, &row));
-                self.room.take(row);
+                self.room.take_label(row);
                 self.drawing.spoken.extend(
                     line.spoken().zip(crew.title.as_ref()).map(|(line, title)| format!("{title}: {line}")),
                 );
@@ -49,7 +50,7 @@ impl Sheet<'_> {
             }
             if let Some(table) = &crew.log {
                 shapes.extend(self.short_log(table, &row));
-                self.room.take(row);
+                self.room.take_label(row);
             }
         }
         shapes.extend(versioned.map(|late| (late.versions)(self)).unwrap_or_default());
@@ -71,16 +72,19 @@ impl Sheet<'_> {
         (!lines.is_empty()).then(|| Shape::path("sc-structure", lines))
     }
 
-    /// Adds the nodes, and returns the words around them.
-    pub(super) fn nodes(&mut self, shown: NodeSet, accused: NodeSet, has_steppers: bool) -> Shape {
-        let mut notes = Vec::new();
+    /// Adds the nodes.
+    pub(super) fn nodes(&mut self, shown: NodeSet, accused: NodeSet, has_steppers: bool) {
         for (actor, (area, body)) in self.scene.actors.iter().zip(&self.places.bodies) {
             let own = Rect::at((0.0, 0.0), (area.w, area.h));
             let corner = if *body == Body::Server { area.h } else { 14.0 };
             let mut shapes = vec![rect("node-focus", &own.grown(5.0), corner + 5.0)];
             if *body == Body::Server {
                 shapes.extend(self.server(actor, &own));
-                notes.push(self.notes(actor, area, has_steppers));
+                if actor.is_crowned {
+                    let scale = area.h / 72.0;
+                    self.room
+                        .take(Rect::at((area.x, area.top() - 14.0 * scale), (28.0 * scale, 22.0 * scale)));
+                }
             } else {
                 shapes.extend(self.card(actor, &own, *body));
             }
@@ -101,7 +105,14 @@ impl Sheet<'_> {
             let kind = if *body == Body::Server { "round" } else { "square" };
             let class = format!("node {kind} {health} rank-{} hue-{}{marks}", actor.rank, actor.hue);
             let shape = tie(moved(Shape::group(class, shapes), area.centre()), &actor.id.to_string());
-            self.room.take(area.grown(3.0));
+            let outer = area.grown(2.0);
+            if *body == Body::Server && !self.places.is_plain {
+                // The corners around a circle stay free.
+                self.room.take(Rect { w: outer.w - outer.h * 0.28, ..outer });
+                self.room.take(Rect { h: outer.h * 0.72, ..outer });
+            } else {
+                self.room.take(outer);
+            }
             self.drawing.things.push(Thing {
                 target: Target::Node(actor.id),
                 name: actor.spoken.clone(),
@@ -113,7 +124,6 @@ impl Sheet<'_> {
         {
             self.steppers(actor);
         }
-        Shape::group("node-words", notes)
     }
 
     /// A dot for each vote on the edge of a node.
@@ -169,42 +179,6 @@ impl Sheet<'_> {
             ));
         }
         shapes
-    }
-
-    /// The chips, role and epoch below a server.
-    fn notes(&mut self, actor: &Actor, area: &Rect, has_steppers: bool) -> Shape {
-        let font = (self.places.sizes.font - 1.0).max(LEGIBLE);
-        let (mut shapes, mut y) = (Vec::new(), area.h / 2.0 + if has_steppers { 32.0 } else { 3.0 });
-        if actor.is_crowned {
-            self.room.take(Rect::at((area.x, area.top() - 12.0), (30.0, 22.0)));
-        }
-        if !self.places.is_plain {
-            let tags: Vec<_> = actor.lines.iter().flat_map(|line| line.tags.clone()).take(3).collect();
-            if !tags.is_empty() {
-                let row =
-                    Rect::at((0.0, y + font), (chips_width(&tags, font).min(area.w + 60.0), font * 1.85));
-                shapes.extend(chips(&tags, &row, 0.5, font));
-                self.room.take(Rect::at((area.x, area.y + row.y), (row.w, row.h)));
-                y += font * 2.0;
-            }
-            let class = match actor.health {
-                Health::Up if actor.rank > 0 => "hued bold",
-                Health::Up => "dim",
-                Health::Paused | Health::Crashed => "bad bold",
-            };
-            let role = actor.role.iter().map(|role| (role, class));
-            let epoch = actor.epoch.iter().filter(|_| !self.places.is_tight).map(|epoch| (epoch, "dim"));
-            for (words, class) in role.chain(epoch) {
-                let size = fitted(words, font, area.w + 80.0);
-                let (high, middle) = (font * 1.15, y + font * 0.65);
-                let line = Rect::at((area.x, area.y + middle), (width(words, size), high))
-                    .within(&self.places.whole());
-                shapes.push(text(&format!("rimmed {class}"), (line.x - area.x, middle), size, words));
-                self.room.take(line);
-                y += high;
-            }
-        }
-        moved(Shape::group(format!("words hue-{}", actor.hue), shapes), area.centre())
     }
 
     /// The buttons for a node's votes.
@@ -341,11 +315,15 @@ impl Sheet<'_> {
             let own = Rect::at((0.0, 0.0), (area.w, area.h));
             let lines = own.bottom() - font * 0.6;
             let figure = (own.h - font * 2.5) / 46.0;
+            // The state may be wider than the figure where there is room.
+            let wider = Rect::at((area.x, area.y + lines), (own.w + 22.0, font));
+            let is_roomy = self.room.is_free(&wider) && wider.within(&self.places.whole()) == wider;
+            let room = if is_roomy { wider.w } else { own.w };
             let shapes = vec![
                 rect("node-focus", &own, 12.0),
                 person((0.0, own.top() + 24.0 * figure), figure),
                 text("dim rimmed", (0.0, lines - font * 1.15), font - 1.5, &client.name),
-                squeezed("hued bold rimmed", (0.0, lines), font, own.w + 22.0, &client.state),
+                squeezed("hued bold rimmed", (0.0, lines), font, room, &client.state),
             ];
             let mood = match client.is_done {
                 Some(true) => "served",
@@ -359,7 +337,10 @@ impl Sheet<'_> {
                 .filter(|part| !part.is_empty())
                 .cloned()
                 .collect::<Vec<_>>();
-            self.room.take(*area);
+            self.room.take(Rect { w: 42.0 * figure, ..*area });
+            for (words, y) in [(&client.name, wider.y - font * 1.15), (&client.state, wider.y)] {
+                self.room.take_label(Rect::at((area.x, y), (width(words, font).min(room), font * 1.15)));
+            }
             self.drawing.things.push(Thing {
                 target: Target::Client(client.id),
                 name: name.join(self.words.lang.marks().comma),

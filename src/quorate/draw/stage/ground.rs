@@ -1,14 +1,20 @@
 //! Draws what lies below the nodes: the shapes of quorums, the sides of a partition with their wall, and links. Each
 //! function returns that layer, and the words that belong to it.
 
-use super::parts::{chip, chip_size, cross, fitted, head, rect, text, way};
+use super::parts::{cross, head, rect, way};
+use super::room::{BORDER, LINE, Request};
 use super::{Sheet, Target, Thing};
 use crate::draw::Shape;
 use crate::model::{NodeId, NodeSet, said};
 use crate::view::names;
-use crate::view::scene::geometry::{LEGIBLE, Point, Rect, along, direction, distance, middle, width};
+use crate::view::scene::geometry::{Point, Rect, along, direction, distance, middle};
 use crate::view::scene::network::LinkState;
-use crate::view::scene::wording::{Fill, Tag};
+use std::f64::consts::TAU;
+
+/// Identifies the line between two disjoint quorums among the arrows.
+const GAP: usize = usize::MAX;
+/// The most slow links that are labelled.
+const DELAYS_MAX: usize = 12;
 
 impl Sheet<'_> {
     /// The width of the margin that marks a node as a member.
@@ -22,13 +28,37 @@ impl Sheet<'_> {
         margin * self.places.sizes.scale
     }
 
-    fn halos(&self, nodes: NodeSet) -> Vec<Rect> {
-        nodes.iter().map(|node| self.places.body(node).grown(self.margin(node))).collect()
-    }
-
     fn halo(&self, class: &str, node: NodeId) -> Shape {
         let area = self.places.body(node).grown(self.margin(node));
         rect(class, &area, if self.places.is_round(node) { area.h } else { 22.0 })
+    }
+
+    /// The outline of a node's margin, which is open where the node's words are.
+    fn outline(&self, class: &str, node: NodeId) -> Shape {
+        if !self.places.is_round(node) || self.places.is_plain {
+            return self.halo(class, node);
+        }
+        let area = self.places.body(node).grown(self.margin(node));
+        let at = |turn: f64| {
+            let (x, y) = libm::sincos(turn * TAU);
+            // A node with a long name is wider than it is high.
+            let stretch = (x * 4.0).clamp(-1.0, 1.0) * (area.w - area.h);
+            (area.x + (x * area.h + stretch) / 2.0, area.y + y * area.h / 2.0)
+        };
+        Shape::path(class, self.interrupted(area.w * 3.2, 36, &at))
+    }
+
+    /// The path of a line, without the parts that would cross a label. Each piece has so many segments.
+    fn interrupted(&self, length: f64, segments: u32, at: &dyn Fn(f64) -> Point) -> String {
+        let piece = |(from, to): (f64, f64)| {
+            way((0..=segments).map(|step| at(from + (to - from) * f64::from(step) / f64::from(segments))))
+        };
+        self.room.pieces(length, at).into_iter().map(piece).collect()
+    }
+
+    /// The same for a straight line.
+    fn segment(&self, from: Point, to: Point) -> String {
+        self.interrupted(distance(from, to), 1, &|share| along(from, to, share))
     }
 
     /// One shape around some nodes: each has a margin, and a band to the nearest of those before it.
@@ -57,61 +87,65 @@ impl Sheet<'_> {
         middle(nodes.iter().map(|node| self.places.body(node).centre()))
     }
 
-    /// The middle of the groups that have some of these nodes.
-    fn centre(&self, nodes: NodeSet) -> Point {
-        let groups =
-            self.scene.groups.iter().map(|crew| crew.group.nodes).filter(|own| !own.and(nodes).is_empty());
-        self.middle(groups.fold(NodeSet::EMPTY, NodeSet::or))
-    }
-
     fn listed(&self, nodes: NodeSet) -> String {
         self.words.names.apply(&names::nodes(nodes.iter(), self.words.lang))
     }
 
-    /// Takes a place of a size next to some nodes, where the nearest node is one of a side.
-    fn nearer(&mut self, size: Point, nodes: NodeSet, side: NodeSet) -> Rect {
-        let (halos, centre, places) = (self.halos(nodes), self.centre(nodes), self.places);
-        let is_own = |at: Point| {
-            let far = |node: &NodeId| distance(at, places.body(*node).centre()) as u32;
-            NodeId::all(places.bodies.len()).min_by_key(far).is_some_and(|node| side.contains(node))
+    /// A caption at the margin of one of some nodes. It keeps away from other nodes, and from the middle, where arrows run.
+    fn sign(&mut self, class: &str, title: &str, detail: &str, nodes: NodeSet) -> Option<Shape> {
+        let (places, all) = (self.places, NodeSet::full(self.scene.actors.len()));
+        let anchors: Vec<_> = nodes
+            .iter()
+            .map(|node| (places.body(node).grown(self.margin(node)), places.is_round(node)))
+            .collect();
+        let centre = self.middle(all);
+        let cost = |area: &Rect| {
+            let far = |node: &NodeId| {
+                let (x, y) = places.body(*node).nearest(area.centre());
+                ((x - area.x).abs() + (y - area.y).abs()) as u32
+            };
+            let is_ambiguous = all.iter().min_by_key(far).is_some_and(|node| !nodes.contains(node));
+            (300.0 - distance(centre, area.centre())).max(0.0) / 10.0
+                + if is_ambiguous { 2.0 * LINE } else { 0.0 }
         };
-        self.room.beside_where(size, &halos, centre, &is_own)
-    }
-
-    /// A chip next to some nodes, and nearer to them than to any other.
-    fn sign(&mut self, tag: &Tag, nodes: NodeSet) -> Shape {
-        let font = self.places.sizes.font - if self.places.is_tight { 2.5 } else { 0.5 };
-        let font = font * ((self.places.size.0 - 8.0) / chip_size(&tag.text, font).0).min(1.0);
-        let area = self.nearer(chip_size(&tag.text, font), nodes, nodes);
-        chip(tag, area.centre(), font)
+        self.caption(class, title, detail, &Request { cost: &cost, ..Request::near(&anchors) })
     }
 
     pub(super) fn quorums(&mut self) -> (Shape, Shape) {
-        let (quorums, font, lang) = (&self.scene.quorums, self.places.sizes.font, self.words.lang);
+        let (quorums, lang) = (&self.scene.quorums, self.words.lang);
         let (mut shapes, mut words) = (Vec::new(), Vec::new());
-        if let Some((from, to)) = quorums.gap.and_then(|(one, other)| self.nearest(one, other)) {
-            let tag = Tag::new(said!(lang, "no node in both"), 0, Fill::Refused);
-            let [from, to] = [from, to].map(|node| self.places.body(node).centre());
-            let (at, size) = (along(from, to, 0.5), chip_size(&tag.text, font));
-            let mut area = Rect::at(at, size);
-            // It may cover the wall, which runs through the gap. Between two servers in a column, it would cover their words.
-            let is_short = (from.0 - to.0).abs() < 1.0;
-            if self.words.layout.promotes && is_short
-                || self.places.bodies.iter().any(|(body, _)| body.overlap(&area) > 0.0)
-            {
-                area = self.room.beside(size, &[Rect::at(at, (8.0, 8.0))], at);
-            }
-            self.room.take(area);
-            shapes.push(Shape::path("sc-gap", way([from, to])));
-            words.push(chip(&tag, area.centre(), font));
-            self.drawing.spoken.push(tag.text);
-        }
+        // Outlines come first, so that the captions that touch them do not interrupt them.
         for quorum in quorums.shown.iter().rev() {
             shapes.push(self.blob(format!("sc-quorum hue-{}", quorum.hue), quorum.members));
             if !quorum.is_complete {
                 let class = format!("sc-open hue-{}", quorum.hue);
-                shapes.extend(quorum.members.iter().map(|node| self.halo(&class, node)));
+                shapes.extend(quorum.members.iter().map(|node| self.outline(&class, node)));
             }
+        }
+        shapes.extend(quorums.both.iter().map(|node| self.outline("sc-both", node)));
+        let gap = quorums.gap.and_then(|(one, other)| self.nearest(one, other));
+        let gap = gap.map(|(from, to)| {
+            [(from, to), (to, from)].map(|(own, other)| {
+                let body = self.places.body(own);
+                body.edge(
+                    direction(body.centre(), self.places.body(other).centre()),
+                    self.places.is_round(own),
+                )
+            })
+        });
+        if let Some([from, to]) = gap {
+            shapes.push(Shape::path("sc-gap", self.segment(from, to)));
+            self.room.add_line([from, to], LINE, Some(GAP));
+        }
+        if !quorums.both.is_empty() {
+            let (both, class) = match quorums.is_double {
+                true => (said!(lang, "voted twice"), "of-both failed"),
+                false => (said!(lang, "in both"), "of-both"),
+            };
+            words.extend(self.sign(class, &both, "", quorums.both));
+            self.drawing.spoken.push(format!("{}{}{both}", self.listed(quorums.both), lang.marks().colon));
+        }
+        for quorum in quorums.shown.iter().rev() {
             let marks = lang.marks();
             self.drawing.spoken.push(format!(
                 "{}{}{} ({})",
@@ -127,49 +161,41 @@ impl Sheet<'_> {
             let own = Some(quorum.members.minus(quorums.both))
                 .filter(|own| !own.is_empty())
                 .unwrap_or(quorum.members);
-            let small = (font - 1.0).max(LEGIBLE);
-            let large = fitted(&quorum.title, font + 1.5, self.places.size.0 * 0.45);
-            let size = (width(&quorum.title, large).max(width(&quorum.detail, small)), font * 2.6);
-            let side = self.scene.sides.iter().map(|side| side.nodes).find(|side| side.and(own) == own);
-            let area = self.nearer(size, own, side.unwrap_or(NodeSet::full(self.scene.actors.len())));
-            words.push(Shape::group(
-                format!("hue-{}", quorum.hue),
-                vec![
-                    text("hued bold rimmed", (area.x, area.y - font * 0.62), large, &quorum.title),
-                    text("hued rimmed", (area.x, area.y + font * 0.68), small, &quorum.detail),
-                ],
+            let class = format!("of-quorum hue-{}", quorum.hue);
+            let mut sign = |nodes| self.sign(&class, &quorum.title, &quorum.detail, nodes);
+            words.extend(sign(own).or_else(|| sign(quorum.members)));
+        }
+        if let Some([from, to]) = gap {
+            let (title, anchors) =
+                (said!(lang, "no node in both"), self.room.anchors(&|share| along(from, to, share)));
+            words.extend(self.caption(
+                "of-gap failed",
+                &title,
+                "",
+                &Request { arrow: Some(GAP), ..Request::near(&anchors) },
             ));
+            self.drawing.spoken.push(title);
         }
-        if !quorums.both.is_empty() {
-            shapes.extend(quorums.both.iter().map(|node| self.halo("sc-both", node)));
-            let (both, class) = match quorums.is_double {
-                true => (said!(lang, "voted twice"), "bad bold rimmed"),
-                false => (said!(lang, "in both"), "bold rimmed"),
+        for (note, node) in &quorums.notes {
+            // A remark on the whole cluster stands by the logs, or else among the nodes.
+            let middle = Rect::at(self.middle(NodeSet::full(self.scene.actors.len())), (0.0, 0.0));
+            let (class, anchor, shrinking) = match node {
+                Some(node) => ("of-node failed", self.places.body(*node), LINE),
+                None => ("of-cluster failed", self.places.aside.unwrap_or(middle), BORDER),
             };
-            let (halos, centre) = (self.halos(quorums.both), self.centre(quorums.both));
-            let area = self.room.beside((width(&both, font + 1.5), font * 1.4), &halos, centre);
-            self.drawing.spoken.push(format!("{}{}{both}", self.listed(quorums.both), lang.marks().colon));
-            words.push(text(class, area.centre(), font + 1.5, both));
-        }
-        for note in &quorums.notes {
-            let (tag, all) =
-                (Tag::new(note.clone(), 0, Fill::Refused), NodeSet::full(self.scene.actors.len()));
-            let ((x, y), size) = (self.middle(all), chip_size(note, font));
-            let free = self.room.first(size, [0.0, 32.0, -32.0].map(|by| (x, y + by)));
-            words.push(free.map_or_else(|| self.sign(&tag, all), |area| chip(&tag, area.centre(), font)));
-            self.drawing.spoken.push(tag.text);
+            let anchors = [(anchor.grown(5.0), node.is_some())];
+            let cost = |area: &Rect| (area.x - anchor.x).abs() / 10.0;
+            let request =
+                Request { shrinking, cost: &cost, has_callout: node.is_some(), ..Request::near(&anchors) };
+            words.extend(self.caption(class, note, "", &request));
+            self.drawing.spoken.push(note.clone());
         }
         (Shape::group("sc-quorums", shapes), Shape::group("sc-captions", words))
     }
 
     pub(super) fn sides(&mut self) -> (Shape, Shape) {
         let (mut shapes, mut words, lang) = (Vec::new(), Vec::new(), self.words.lang);
-        let wall: String = self.places.wall.iter().map(|(from, to)| way([*from, *to])).collect();
-        for (from, to) in self.places.wall.iter().filter(|_| self.places.is_wall_straight) {
-            for step in 0..=24 {
-                self.room.take(Rect::at(along(*from, *to, f64::from(step) / 24.0), (14.0, 14.0)));
-            }
-        }
+        let wall: String = self.places.wall.iter().map(|(from, to)| self.segment(*from, *to)).collect();
         let mut spoken = Vec::new();
         for side in &self.scene.sides {
             let has_quorum = side.verdict.as_ref().is_some_and(|(_, has_quorum)| *has_quorum);
@@ -184,8 +210,11 @@ impl Sheet<'_> {
                 }
             );
             shapes.push(if self.places.is_wall_straight {
+                let clients = self.scene.clients.iter().zip(&self.places.clients);
+                let clients =
+                    clients.filter(|(client, _)| client.side == side.nodes).map(|(_, area)| area.centre());
                 let centres: Vec<Point> =
-                    side.nodes.iter().map(|node| self.places.body(node).centre()).collect();
+                    side.nodes.iter().map(|node| self.places.body(node).centre()).chain(clients).collect();
                 let wide = self.places.sizes.radius * 3.5;
                 let hull = Shape::path("hull", way(hull(centres)) + "z").at([("stroke-width", wide)]);
                 Shape::group(class, side.nodes.iter().map(|node| self.halo("", node)).chain([hull]).collect())
@@ -194,11 +223,8 @@ impl Sheet<'_> {
             });
             let mut said = self.listed(side.nodes);
             if let Some((verdict, _)) = side.verdict.as_ref().filter(|_| self.scene.sides.len() <= 6) {
-                let sign = self.sign(&Tag::new(verdict.clone(), 0, Fill::Hollow), side.nodes);
-                words.push(Shape {
-                    class: format!("sc-chip hollow {}", if has_quorum { "served" } else { "failed" }),
-                    ..sign
-                });
+                let class = if has_quorum { "of-side served" } else { "of-side failed" };
+                words.extend(self.sign(class, verdict, "", side.nodes));
                 said = format!("{said} ({verdict})");
             }
             spoken.push(said);
@@ -222,9 +248,10 @@ impl Sheet<'_> {
             let to = other.grown(3.0).edge((-x, -y), self.places.is_round(link.to));
             let (from_name, to_name) = (self.name(link.from), self.name(link.to));
             let ends = format!("{from_name} {} {to_name}", if link.is_mutual { "↔" } else { "→" });
+            let line = self.segment(from, to);
             let (class, name) = match &link.state {
                 LinkState::Plain => {
-                    shapes.push(Shape::path("link", way([from, to])));
+                    shapes.push(Shape::path("link", line));
                     continue;
                 }
                 LinkState::Cut => {
@@ -232,16 +259,19 @@ impl Sheet<'_> {
                     ("cut", said!(lang, "Link {ends}, cut", ends))
                 }
                 LinkState::Slow(extra) => {
-                    let font = (self.places.sizes.font - 2.0).max(LEGIBLE);
-                    let free = self.room.first(
-                        (width(extra, font), font),
-                        [0.62, 0.5, 0.75, 0.35].map(|share| along(from, to, share)),
-                    );
-                    words.extend(free.map(|area| text("slow bold rimmed", area.centre(), font, extra)));
+                    let anchors = self.room.anchors(&|share| along(from, to, share));
+                    if words.len() < DELAYS_MAX {
+                        words.push(self.caption(
+                            "of-link",
+                            extra,
+                            "",
+                            &Request { reach: 0.0, ..Request::near(&anchors) },
+                        ));
+                    }
                     ("slow", said!(lang, "Link {ends}, {extra}", ends, extra))
                 }
             };
-            shapes.push(Shape::path(format!("link {class}"), way([from, to])));
+            shapes.push(Shape::path(format!("link {class}"), line));
             shapes.extend(
                 (!link.is_mutual)
                     .then(|| Shape::path(format!("link-head {class}"), way(head(from, to)) + "z")),
@@ -252,7 +282,7 @@ impl Sheet<'_> {
                 self.drawing.things.push(Thing { target, name, shape });
             }
         }
-        (Shape::group("sc-links", shapes), Shape::group("", words))
+        (Shape::group("sc-links", shapes), Shape::group("", words.into_iter().flatten().collect()))
     }
 }
 

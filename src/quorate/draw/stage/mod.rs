@@ -5,6 +5,7 @@ mod arrows;
 mod aside;
 mod bodies;
 mod ground;
+mod labels;
 mod parts;
 mod room;
 mod sequence;
@@ -19,7 +20,7 @@ pub use ties::{Tie, tied};
 use super::{Pen, Shape, round};
 use crate::model::late::{Functions, Late};
 use crate::model::picture::Layout;
-use crate::model::{ClientId, Lang, NodeId, NodeSet};
+use crate::model::{ClientId, Lang, NodeId, NodeSet, Time};
 use crate::scenario::View;
 use crate::sim::{Cluster, Frame, MessageName};
 use crate::view::scene::aside::Aside;
@@ -29,7 +30,7 @@ use crate::view::scene::stakes::Stakes;
 use crate::view::scene::wording::Wording;
 use crate::view::scene::{DETAILED_MAX, Scene};
 use arrows::Arrows;
-use room::Room;
+use room::{BORDER, Room};
 
 /// The distance within which a link or the wall can be tapped, in pixels.
 const REACH: f64 = 14.0;
@@ -102,7 +103,7 @@ pub struct Sight<'a> {
 }
 
 /// A step in a sequence diagram: its lane and its time.
-pub type Moment = (usize, crate::model::Time);
+pub type Moment = (usize, Time);
 
 /// The logical clocks that a sequence diagram shows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -248,15 +249,15 @@ impl Stage {
             (self.places, self.arrows) = (needs.places(), Arrows::default());
             self.needs = needs;
         }
+        let old = std::mem::take(&mut self.arrows);
+        if !is_trial {
+            self.arrows.set(&words, sight, &scene, &self.places);
+        }
         if is_new {
             (self.scene, self.marks) = (scene, marks);
-            self.draw(&words, has_steppers);
+            self.draw(&words, has_steppers, sight.frame.at);
         }
-        if is_trial {
-            self.arrows = Arrows::default();
-        } else {
-            self.arrows.set(&words, sight, &self.scene, &self.places, &self.room);
-        }
+        self.arrows.place(&old, self.room.clone(), sight.frame.at);
         let messages: Vec<Thing> = self.arrows.things(&words).collect();
         let have_moved = self.drawing.things[self.still..] != messages;
         self.drawing.things.truncate(self.still);
@@ -264,16 +265,19 @@ impl Stage {
         is_new || have_moved
     }
 
-    fn draw(&mut self, words: &Wording, has_steppers: bool) {
+    fn draw(&mut self, words: &Wording, has_steppers: bool, now: Time) {
         let Self { scene, places, marks: (shown, accused, _), .. } = &*self;
         let mut sheet =
-            Sheet { words, scene, places, room: Room::new(places.whole()), drawing: Drawing::default() };
+            Sheet { words, scene, places, room: self.room.next(places.whole()), drawing: Drawing::default() };
         if places.bodies.len() == scene.actors.len() {
             let mut groups = sheet.groups();
             let (sites, of_sites) = PAINTERS.get().map(|late| (late.sites)(&mut sheet)).unwrap_or_default();
-            let notes = sheet.nodes(*shown, *accused, has_steppers);
-            sheet.clients();
+            sheet.nodes(*shown, *accused, has_steppers);
             let aside = sheet.aside();
+            sheet.clients();
+            places.wall.iter().for_each(|ends| sheet.room.add_line((*ends).into(), BORDER, None));
+            self.arrows.add_lines(&mut sheet.room, now);
+            let notes = sheet.notes(has_steppers);
             let (sides, verdicts) = sheet.sides();
             let (quorums, captions) = sheet.quorums();
             let (links, delays) = sheet.links();
@@ -282,7 +286,8 @@ impl Stage {
             sheet.drawing.under = vec![groups, sides, quorums, links, aside];
             sheet.drawing.over = vec![notes, verdicts, captions, delays];
         }
-        let Sheet { room, drawing, .. } = sheet;
+        let Sheet { mut room, drawing, .. } = sheet;
+        room.finish();
         (self.still, self.room, self.drawing) =
             (drawing.things.len(), room, Drawing { zoom: places.zoom.max(0.01), ..drawing });
     }

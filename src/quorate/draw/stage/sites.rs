@@ -28,7 +28,7 @@ impl Sheet<'_> {
                 let size = (width(latency, (font - 3.0).max(LEGIBLE)), font);
                 let away = 4.0 + (size.0 * y.abs() + size.1 * x.abs()) / 2.0;
                 let at = (middle.0 + y * away, middle.1 - x * away);
-                self.room.take(Rect::at(at, size));
+                self.room.take_label(Rect::at(at, size));
                 shapes.push(text("dim rimmed", at, font - 3.0, latency));
                 name = format!("{name}{}{latency}", lang.marks().comma);
             }
@@ -45,10 +45,8 @@ impl Sheet<'_> {
             );
             shapes.push(rect(if own.is_down { "sc-site down" } else { "sc-site" }, area, 16.0));
             shapes.push(text(class, title.centre(), font, name));
-            self.room.take(title);
-            for y in [area.top(), area.bottom()] {
-                self.room.take(Rect::at((area.x, y), (area.w, 2.0)));
-            }
+            self.room.take_label(title);
+            self.room.add_box(area);
             let mut spoken = said!(lang, "Site {name}", name);
             if own.is_down {
                 let down = said!(lang, "down");
@@ -58,7 +56,7 @@ impl Sheet<'_> {
                 );
                 spoken = format!("{spoken}{}{down}", lang.marks().comma);
                 shapes.push(text(class, note.centre(), font - 2.0, down));
-                self.room.take(note);
+                self.room.take_label(note);
             }
             let shape = Shape::group("", vec![rect("node-focus", &title, 8.0)]);
             things.push(Thing { target: Target::Site(*place), name: spoken, shape });

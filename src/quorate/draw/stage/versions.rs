@@ -31,13 +31,13 @@ impl Sheet<'_> {
             for (place, line) in crew.lines.iter().take(self.places.rows).enumerate() {
                 let cut = line.cut.filter(|cut| line.tags.get(*cut) == flag);
                 shapes.extend(self.cut_line(line, cut, &row(place), end));
-                self.room.take(row(place));
+                self.room.take_label(row(place));
                 let said = line.spoken().zip(crew.title.as_ref());
                 self.drawing.spoken.extend(said.map(|(line, title)| format!("{title}: {line}")));
             }
             if let Some(table) = crew.log.as_ref().filter(|_| crew.lines.len() < self.places.rows) {
                 shapes.extend(self.short_log(table, &row(crew.lines.len())));
-                self.room.take(row(crew.lines.len()));
+                self.room.take_label(row(crew.lines.len()));
             }
             let Some(flag) = flag else { continue };
             let size = chip_size(&flag.text, font);
@@ -53,7 +53,7 @@ impl Sheet<'_> {
             }
             last = (flag.fill != Fill::Refused).then_some((flag, end, area.right() + 5.0));
             leftmost = leftmost.min(label.left());
-            self.room.take(label);
+            self.room.take_label(label);
             shapes.push(chip(flag, label.centre(), font));
         }
         if let Some(area) = self.places.groups.first() {
@@ -61,7 +61,7 @@ impl Sheet<'_> {
             // Letters that are not bold take less than their estimate.
             let wide = width(&legend, LEGIBLE) * 0.92;
             let at = ((area.left() + sizes.inset).min(leftmost - wide - 3.0).max(0.0), area.bottom() + 6.5);
-            self.room.take(Rect::at((at.0 + wide / 2.0, at.1), (wide, LEGIBLE)));
+            self.room.take_label(Rect::at((at.0 + wide / 2.0, at.1), (wide, LEGIBLE)));
             shapes.push(text("dim start", at, LEGIBLE, legend));
         }
         shapes

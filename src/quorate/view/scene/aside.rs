@@ -55,6 +55,8 @@ pub(crate) enum Slot {
     Empty,
     /// Empty, though a later one is not.
     Hole,
+    /// Empty in the log of a primary, though a write was acknowledged there.
+    Missing,
     /// Replaced by a snapshot.
     Compacted,
     /// An entry, with its epoch in words.

@@ -1,7 +1,8 @@
 //! The clients of a scene: what each asks of which node, and the answer.
 
+use super::Scene;
 use super::wording::Wording;
-use crate::model::{ClientId, NodeId, Op, Outcome, Time, said};
+use crate::model::{ClientId, NodeId, NodeSet, Op, Outcome, Time, said};
 use crate::sim::{Detail, Frame, Kind, Record, Sieve};
 use crate::verdict::is_wrong_answer;
 
@@ -24,6 +25,8 @@ pub(crate) struct Client {
     /// Its last message, and its next request.
     pub last: Option<Errand>,
     pub next: Option<Errand>,
+    /// The nodes on its side of a partition; empty if it has no side.
+    pub side: NodeSet,
 }
 
 /// A message between a client and a node.
@@ -89,9 +92,23 @@ pub(super) fn of(words: &Wording, frame: &Frame) -> Vec<Client> {
                 .unwrap_or_default(),
             last,
             next,
+            side: NodeSet::EMPTY,
         }
     };
     ids.iter().map(client).collect()
+}
+
+/// Gives each client its side of a partition: that of the node at which it is located, or else of the node that it talks
+/// to. A client that picks any node has no side.
+pub(super) fn locate(words: &Wording, scene: &mut Scene) {
+    for client in &mut scene.clients {
+        let node = match words.run.plan().clients.get(usize::from(client.id.0)) {
+            Some(plan) if plan.local || plan.target.is_none() => plan.target,
+            Some(_) | None => client.last.as_ref().or(client.next.as_ref()).map(|errand| errand.node),
+        };
+        let side = node.and_then(|node| scene.sides.iter().find(|side| side.nodes.contains(node)));
+        client.side = side.map(|side| side.nodes).unwrap_or_default();
+    }
 }
 
 fn state(words: &Wording, op: Op, outcome: Option<Outcome>) -> String {

@@ -63,6 +63,23 @@ impl Rect {
         wide.max(0.0) * high.max(0.0)
     }
 
+    /// Whether the two overlap. Either may be a point.
+    pub(crate) fn meets(&self, other: &Self) -> bool {
+        2.0 * (self.x - other.x).abs() < self.w + other.w && 2.0 * (self.y - other.y).abs() < self.h + other.h
+    }
+
+    /// Whether a segment runs through it.
+    pub(crate) fn is_crossed(&self, [from, to]: [Point; 2]) -> bool {
+        let Self { x, y, w, h } = Self::between(from, to);
+        self.meets(&Self { x, y, w: w.abs(), h: h.abs() })
+            && 2.0 * (w * (self.y - y) - h * (self.x - x)).abs() <= w.abs() * self.h + h.abs() * self.w
+    }
+
+    /// Its point that is nearest to another one.
+    pub(crate) fn nearest(&self, point: Point) -> Point {
+        Self::at(point, (0.0, 0.0)).within(self).centre()
+    }
+
     pub(crate) fn contains(&self, (x, y): Point) -> bool {
         (x - self.x).abs() <= self.w / 2.0 && (y - self.y).abs() <= self.h / 2.0
     }

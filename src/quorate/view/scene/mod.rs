@@ -8,6 +8,7 @@
 //! | logs, aligned by index; the chosen value; levels | `aside` |
 //! | quorums of the run; the quorums alone | `quorums`; `trial` |
 //! | who holds a write, and who may be promoted | `succession` |
+//! | logs that conflict with the committed one | `divergence` |
 //! | the votes for a bar beside the picture | `count` |
 //! | the weights behind signed votes, and evidence | `stakes` |
 //! | sides of a partition, cut and slow links | `network` |
@@ -19,6 +20,7 @@ pub(crate) mod actors;
 pub(crate) mod aside;
 pub(crate) mod clients;
 pub(crate) mod count;
+mod divergence;
 pub(crate) mod geometry;
 pub(crate) mod network;
 mod pattern;
@@ -35,7 +37,7 @@ mod walls;
 pub(crate) mod wording;
 
 use crate::model::late::{Functions, Late};
-use crate::model::picture::{Body, Frame as Framed, Group};
+use crate::model::picture::{Body, Frame as Framed, Group, Logs};
 use crate::model::{NodeSet, Rule};
 use crate::sim::{Frame, NodeFrame};
 use actors::{Actor, Line};
@@ -53,7 +55,10 @@ struct Builders {
     sites: fn(&Wording, &Frame, &mut Vec<Link>) -> sites::Sites,
     arrange: fn(NodeSet, plots::Room<'_>) -> Option<plots::Arrangement>,
     stakes: fn(&Wording, &Frame) -> stakes::Stakes,
-    succession: fn(&Wording, &Frame, &mut Scene),
+    succession: fn(&Wording, &Frame, bool, &mut Scene),
+    divergence: fn(&Wording, &Frame, &mut Scene),
+    locate_clients: fn(&Wording, &mut Scene),
+    seat_clients: fn(&mut places::Places, &[NodeSet], Option<walls::Line>),
     snapshot: fn(&Wording, &Frame, &mut Scene),
     trial: fn(&Wording, &Frame, NodeSet) -> Scene,
     settle: fn(&plots::Plot, geometry::Point, f64, &mut places::Places),
@@ -65,6 +70,9 @@ impl Functions for Builders {
         arrange: plots::arrange,
         stakes: stakes::of,
         succession: succession::add,
+        divergence: divergence::add,
+        locate_clients: clients::locate,
+        seat_clients: walls::seat_clients,
         snapshot: snapshots::add,
         trial: trial::of,
         settle: plots::settle,
@@ -141,7 +149,13 @@ impl Scene {
             sides,
         };
         if let Some(late) = BUILDERS.get().filter(|_| words.layout.promotes) {
-            (late.succession)(words, frame, &mut scene);
+            (late.succession)(words, frame, is_told, &mut scene);
+        }
+        if let Some(late) = BUILDERS.get().filter(|_| words.layout.logs == Logs::Counters) {
+            (late.divergence)(words, frame, &mut scene);
+        }
+        if let Some(late) = BUILDERS.get() {
+            (late.locate_clients)(words, &mut scene);
         }
         if let Some(late) = BUILDERS.get().filter(|_| words.layout.snapshot_rule.is_some()) {
             (late.snapshot)(words, frame, &mut scene);

@@ -14,7 +14,13 @@ use crate::model::picture::{Body, Frame, Places as Pattern};
 use std::ops::RangeInclusive;
 
 /// Below this width in pixels, cards are narrow.
-const NARROW: f64 = 560.0;
+pub(crate) const NARROW: f64 = 560.0;
+/// Below this height in pixels, a narrow picture is not enlarged, because its labels need the room.
+const LOW: f64 = 330.0;
+/// The scale of a ring that is squeezed to keep its logs in a narrow picture, and its greatest height beside them.
+const SQUEEZED: (f64, f64) = (0.6, 150.0);
+/// The most plain circles that keep their whole names.
+const NAMED_MAX: usize = 9;
 /// The least scale at which nodes are drawn with their state.
 const READABLE: f64 = 0.56;
 /// The least scale at which sites share the picture with logs.
@@ -102,6 +108,8 @@ impl Sizes {
 #[derive(Clone, Copy)]
 struct Detail {
     has_aside: bool,
+    /// Whether a ring may lose its proportions, and the clients stand wherever there is room.
+    is_squeezed: bool,
     /// The most rows of a card; `None`: the nodes are plain circles.
     rows: Option<usize>,
 }
@@ -115,7 +123,8 @@ pub(crate) struct Needs {
     groups: Vec<Need>,
     /// For each node, the width of its name at font size 1, and its weight if that is shown.
     nodes: Vec<(f64, u8)>,
-    clients: usize,
+    /// For each client, the nodes on its side of a partition.
+    clients: Vec<NodeSet>,
     /// The kind of picture beside the nodes, with the number of its rows.
     aside: Option<(Beside, usize)>,
     sides: Vec<NodeSet>,
@@ -237,7 +246,7 @@ impl Needs {
                 .iter()
                 .map(|actor| (width(&actor.name, 1.0), actor.votes.as_ref().map_or(1, |_| actor.weight)))
                 .collect(),
-            clients: scene.clients.len(),
+            clients: scene.clients.iter().map(|client| client.side).collect(),
             aside: match &scene.aside {
                 Aside::Nothing => None,
                 Aside::Logs(table) => {
@@ -263,7 +272,9 @@ impl Needs {
                 Some(_) if self.nodes.len() > DETAILED_MAX => return None,
                 Some(_) => (self.zoom, if has_aside && !self.sites.is_empty() { ROOMY } else { READABLE }),
             };
-            self.fit(least..=greatest, Detail { has_aside, rows })
+            let is_low = self.size.0 < NARROW && self.size.1 < LOW;
+            let greatest = if is_low { greatest.min(0.92) } else { greatest };
+            self.fit(least..=greatest, Detail { has_aside, is_squeezed: false, rows })
         };
         let rows = self.groups.iter().map(|need| need.rows.max(need.foot)).fold(1, usize::max);
         let detailed = |has_aside| (1..=rows).rev().find_map(|rows| fit(has_aside, Some(rows)));
@@ -271,6 +282,7 @@ impl Needs {
         let has_bars = matches!(self.aside, Some((Beside::Stakes, _)));
         let is_spare = self.aside.is_some() && !has_bars || !self.sites.is_empty();
         let mut places = detailed(true)
+            .or_else(|| self.squeezed())
             .or_else(|| is_spare.then(|| detailed(false))?)
             .or_else(|| has_bars.then(|| fit(true, None))?)
             .or_else(|| fit(false, None))
@@ -280,9 +292,23 @@ impl Needs {
             let free = self.groups.iter().filter(is_free).filter(|_| self.sites.is_empty());
             let is_ring = matches!(&self.groups[..], [only] if only.pattern == Pattern::Ring);
             let free: Vec<NodeSet> = free.map(|need| need.nodes).collect();
-            walls::part(&mut places, &self.sides, &free, is_ring && self.sites.is_empty());
+            walls::part(&mut places, &self.sides, &self.clients, &free, is_ring && self.sites.is_empty());
         }
         places
+    }
+
+    /// Whether the scene is one ring of a few nodes, with at most two clients.
+    fn is_small_ring(&self) -> bool {
+        matches!(&self.groups[..], [only] if only.pattern == Pattern::Ring && (3..=5).contains(&only.nodes.len()))
+            && self.clients.len() <= 2
+            && self.sites.is_empty()
+    }
+
+    /// A small ring with its logs in a low picture: three nodes stand above their logs, and more beside them.
+    fn squeezed(&self) -> Option<Places> {
+        let detail = Detail { has_aside: true, is_squeezed: true, rows: Some(1) };
+        (self.is_small_ring() && matches!(self.aside, Some((Beside::Logs(..=5), _))))
+            .then(|| self.fit_along(usize::from(self.nodes.len() == 3), SQUEEZED.0, detail))?
     }
 
     /// The positions at the greatest of some zooms at which they fit: in a row, or in an upright picture in a column. The
@@ -298,7 +324,8 @@ impl Needs {
         down_to(1 - main, least).or(usual)
     }
 
-    fn fit_along(&self, main: usize, zoom: f64, Detail { has_aside, rows }: Detail) -> Option<Places> {
+    fn fit_along(&self, main: usize, zoom: f64, detail: Detail) -> Option<Places> {
+        let Detail { has_aside, is_squeezed, rows } = detail;
         let (zoom, scale) = (zoom.max(1.0), zoom.min(1.0));
         let (size, cross) = ([self.size.0 / zoom, self.size.1 / zoom], 1 - main);
         let is_tight = self.size.0 < NARROW || self.size.1 < 330.0 * self.zoom;
@@ -307,13 +334,16 @@ impl Needs {
         if is_plain {
             sizes.radius = DOT * scale;
         }
+        if is_tight && self.size.0 >= NARROW {
+            sizes.card *= 1.08;
+        }
         let room = size[cross] - 2.0 * MARGIN;
         let mut places =
             Places { zoom, size: (size[0], size[1]), sizes, is_tight, is_plain, rows, ..Places::default() };
-        let clients = if scale < WITH_CLIENTS { 0 } else { self.clients.min(if is_tight { 3 } else { 4 }) };
+        let clients =
+            if scale < WITH_CLIENTS { 0 } else { self.clients.len().min(if is_tight { 3 } else { 4 }) };
         // On a phone, two clients have room in the corners above a ring.
-        let is_ring = matches!(self.groups.as_slice(), [only] if only.pattern == Pattern::Ring && (3..=5).contains(&only.nodes.len()));
-        let in_corners = main == 1 && is_ring && clients <= 2 && self.sites.is_empty();
+        let in_corners = (main == 1 || is_squeezed) && self.is_small_ring();
         let mut parts = Vec::new();
         if clients > 0 && !in_corners {
             let cell = [sizes.client.0, sizes.client.1];
@@ -326,11 +356,13 @@ impl Needs {
         let first = parts.len();
         places.bodies = vec![(Rect::default(), Body::Server); self.nodes.len()];
         for need in &self.groups {
-            parts.push(self.group(need, &mut places, main, room)?);
+            parts.push(self.group(need, &mut places, main, room, is_squeezed)?);
         }
         let aside = self.aside.filter(|_| has_aside);
         if let (Some((kind, rows)), Some(last)) = (aside, parts.last_mut()) {
             last.gap = if main == 0 { (30.0, 90.0) } else { (6.0, 24.0) };
+            let is_short = kind == Beside::Logs(5) && (is_squeezed || self.groups.len() > 1);
+            let kind = if is_short { Beside::Logs(4) } else { kind };
             parts.push(beside(kind, rows, &sizes, main, room));
         }
         let areas = spread(&mut parts, main, size, scale)?;
@@ -364,11 +396,28 @@ impl Needs {
             places.groups.push(*area);
         }
         places.aside = aside.and(areas.last().copied());
+        if let Some(logs) = places.aside.as_mut().filter(|_| is_squeezed && main == 0) {
+            // The clients stand above the logs.
+            if logs.h + sizes.client.1 > room {
+                return None;
+            }
+            logs.y += sizes.client.1 / 2.0;
+            for (client, x) in places.clients.iter_mut().zip([logs.x + logs.w / 4.0, logs.x - logs.w / 4.0]) {
+                (client.x, client.y) = (x, logs.top() - client.h / 2.0 - 6.0);
+            }
+        }
         Some(places)
     }
 
     /// The part of a group, whose bodies get their sizes; `None` if it needs more `room` across the main axis.
-    fn group(&self, need: &Need, places: &mut Places, main: usize, room: f64) -> Option<Part> {
+    fn group(
+        &self,
+        need: &Need,
+        places: &mut Places,
+        main: usize,
+        room: f64,
+        is_squeezed: bool,
+    ) -> Option<Part> {
         let (sizes, cross, mut count) = (places.sizes, 1 - main, need.nodes.len());
         let (scale, rows) = (sizes.scale, need.rows.min(places.rows));
         let body = if places.is_plain { Body::Server } else { need.body };
@@ -380,6 +429,7 @@ impl Needs {
             pattern = Pattern::Line;
         }
         let is_roomy = places.is_tight && main == 1 && pattern == Pattern::Line && count <= 2;
+        let is_named = self.nodes.len() <= NAMED_MAX && scale >= READABLE;
         let mut cell: Spot = [0.0; 2];
         let weights = need.nodes.iter().map(|node| f64::from(self.nodes[node.index()].1.max(1)));
         let (lightest, heaviest) =
@@ -389,7 +439,8 @@ impl Needs {
             // The area grows with the weight, as far as there is room.
             let weight = f64::from(weight.max(1));
             let size = if places.is_plain {
-                (2.0 * sizes.radius, 2.0 * sizes.radius)
+                let wide = if is_named { name.min(7.0) * (LEGIBLE + 2.0) + 2.0 } else { 0.0 };
+                (wide.max(2.0 * sizes.radius), 2.0 * sizes.radius)
             } else if body == Body::Server {
                 let high = 2.0 * sizes.radius * (weight / lightest).sqrt().min(1.45);
                 (high.max((name * (sizes.font + 2.0) + 20.0 * scale).min(10.0 * sizes.font)), high)
@@ -404,6 +455,7 @@ impl Needs {
         }
         // A server has a crown above it, and its role and chips below.
         let (above, below, beside) = match (places.is_plain, body == Body::Server) {
+            (true, _) if is_named => (9.0 * scale, 2.0 * scale, 4.0 * scale),
             (true, _) => (2.0 * scale, 2.0 * scale, 4.0 * scale),
             (false, true) => {
                 let lines = if places.is_tight { 1.45 } else { 2.4 } + rows.min(1) as f64 * 1.9;
@@ -427,17 +479,23 @@ impl Needs {
         let points = pattern::points(&pattern, count, cross, (across / cell[cross]).max(0.0) as usize + 1);
         let is_ring = matches!(pattern, Pattern::Ring | Pattern::Wheel);
         let wanted = |axis: usize| match (is_ring, need.is_boxed) {
+            (true, false) if is_squeezed && main == 0 => SQUEEZED.1,
             (true, false) => count as f64 * 80.0,
             (true, true) => count as f64 * 42.0,
+            // A caption may stand between two servers.
+            (false, false) if need.body == Body::Server && count <= 3 && plots.is_empty() => {
+                pattern::spread(&points, axis, cell[axis] + 96.0)
+            }
             (false, _) => pattern::spread(&points, axis, cell[axis] + 44.0),
         };
         let mut span = [0.0; 2];
         span[cross] = Some(wanted(cross).min(across)).filter(|span| *span >= 0.0)?;
         let least = pattern::least_span(&points, cell, main, span[cross], places.is_plain)?;
-        span[main] = if is_ring { least.max(span[cross] * [0.8, 0.55][main]) } else { least };
+        span[main] = if is_ring && !is_squeezed { least.max(span[cross] * [0.8, 0.55][main]) } else { least };
         let roomy = if is_ring { (span[cross] * [1.35, 1.0][main]).max(least * 1.7) } else { wanted(main) };
         let gap = match (main, places.is_plain) {
             (_, true) => (16.0, 60.0),
+            (0, false) if is_crowded => (50.0, 250.0),
             (0, false) => (110.0, 250.0),
             (_, false) => (34.0, 90.0),
         };

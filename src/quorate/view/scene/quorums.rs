@@ -27,8 +27,8 @@ pub(crate) struct Quorums {
     pub gap: Option<(NodeSet, NodeSet)>,
     /// Whether the present event has completed one.
     pub is_fresh: bool,
-    /// Phases without a quorum, in words.
-    pub notes: Vec<String>,
+    /// Remarks, such as on a phase without a quorum, each with the node that it is about if there is one.
+    pub notes: Vec<(String, Option<NodeId>)>,
 }
 
 /// The nodes that have said yes.

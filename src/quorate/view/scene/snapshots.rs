@@ -10,7 +10,10 @@ use crate::sim::{Detail, Frame};
 pub(super) fn add(words: &Wording, frame: &Frame, scene: &mut Scene) {
     for missed in scene.clients.iter_mut().filter_map(|client| complete(words, frame, client)) {
         let value = words.arg(missed);
-        scene.quorums.notes.push(said!(words.lang, "the read must see “{value}”, and misses it", value));
+        scene
+            .quorums
+            .notes
+            .push((said!(words.lang, "the read must see “{value}”, and misses it", value), None));
     }
 }
 

@@ -6,7 +6,7 @@ use super::quorums::{Quorum, Quorums};
 use super::wording::{Fill, Tag, Wording};
 use super::{Actor, Scene};
 use crate::model::picture::Card;
-use crate::model::{Command, Index, Inspection, Manner, NodeId, NodeSet, said};
+use crate::model::{Command, Index, Inspection, Manner, NodeId, NodeSet, Time, said};
 use crate::sim::{Fault, FaultKind, Frame, Health, Kind, NodeFrame, Sieve};
 use crate::verdict::RunSummary;
 use crate::view::HUES;
@@ -24,6 +24,9 @@ struct Write {
     /// Its epoch; 0 if no node holds it.
     epoch: u32,
     holders: NodeSet,
+    /// The node that acknowledged it, and when.
+    by: NodeId,
+    at: Time,
 }
 
 /// What the logs hold at a moment.
@@ -62,12 +65,12 @@ impl<'a> Ledger<'a> {
 }
 
 /// Puts the two sets in the place of a scene's quorums, and marks its logs and its nodes.
-pub(super) fn add(words: &Wording, frame: &Frame, scene: &mut Scene) {
+pub(super) fn add(words: &Wording, frame: &Frame, is_told: bool, scene: &mut Scene) {
     let ledger = Ledger::of(words, frame);
     scene.quorums = sets(words, frame, &ledger);
+    let missed = ledger.writes.iter().find(|write| !write.holders.is_empty() && ledger.is_missed(write));
     if let Aside::Logs(table) = &mut scene.aside {
         // A write that the primary lacks stays in sight while that one's log grows.
-        let missed = ledger.writes.iter().find(|write| !write.holders.is_empty() && ledger.is_missed(write));
         let about = missed.map(|write| write.slot.0).filter(|slot| slot + 2 < table.last);
         if let Some(earlier) = about.and_then(|slot| logs_until(words, frame, ledger.servers, slot + 1)) {
             *table = earlier;
@@ -75,6 +78,10 @@ pub(super) fn add(words: &Wording, frame: &Frame, scene: &mut Scene) {
         mark_logs(words, table, &ledger);
     }
     for actor in &mut scene.actors {
+        // Once a write is missing, a story is no longer about what else is at risk.
+        if is_told && missed.is_some() && ledger.servers.contains(actor.id) {
+            actor.lines.iter_mut().for_each(|line| line.tags.retain(|tag| tag.fill != Fill::Dashed));
+        }
         mark_node(words, frame, actor, ledger.servers);
     }
 }
@@ -98,7 +105,10 @@ fn sets(words: &Wording, frame: &Frame, ledger: &Ledger) -> Quorums {
     let (mut quorums, mut hue) = (Quorums::default(), 2);
     if let Some(write) = missed.map(|(write, _)| write).or(held.next()) {
         let own = words.hue(write.epoch);
-        let title = said!(lang, "hold “{value}”", value = name(write));
+        let title = match write.holders.len() {
+            1 => said!(lang, "holds “{value}”", value = name(write)),
+            _ => said!(lang, "hold “{value}”", value = name(write)),
+        };
         quorums.shown.push(set(write.holders, own, title, Some(write.slot.0)));
         quorums.both = write.holders.and(next);
         quorums.gap = (quorums.both.is_empty() && !next.is_empty()).then_some((next, write.holders));
@@ -108,11 +118,19 @@ fn sets(words: &Wording, frame: &Frame, ledger: &Ledger) -> Quorums {
             .unwrap_or(own % HUES + 1);
     }
     quorums.shown.extend((!next.is_empty()).then(|| set(next, hue, title, None)));
+    if let (Some((write, primary)), [holders, leader]) = (missed, &mut quorums.shown[..]) {
+        holders.detail = said!(lang, "acknowledged write");
+        if let Some(cause) = cause(words, frame, write, primary.id) {
+            leader.detail = cause;
+        }
+    }
     let has_led = frame.nodes.iter().any(|node| node.epoch != 0 && servers.contains(node.id));
     if next.is_empty() && servers.len() > 1 && has_led {
         quorums.notes.push(match primary {
-            Some(node) => said!(lang, "no node may replace {node}", node = words.names.of(node.id)),
-            None => said!(lang, "no node may be promoted"),
+            Some(node) => {
+                (said!(lang, "no node may replace {node}", node = words.names.of(node.id)), Some(node.id))
+            }
+            None => (said!(lang, "no node may be promoted"), None),
         });
     }
     let mut lost: Vec<String> = writes.iter().rev().filter(|write| ledger.is_gone(write)).map(name).collect();
@@ -120,13 +138,28 @@ fn sets(words: &Wording, frame: &Frame, ledger: &Ledger) -> Quorums {
         lost.splice(NAMED_MAX - 1..lost.len() - 1, ["…".to_owned()]);
     }
     quorums.notes.extend(
-        (!lost.is_empty()).then(|| said!(lang, "lost: {values}", values = lost.join(lang.marks().list))),
+        (!lost.is_empty())
+            .then(|| (said!(lang, "lost: {values}", values = lost.join(lang.marks().list)), None)),
     );
     // Until the next write, a loss is the point, and not that an earlier write is safe.
     if missed.is_none() && writes.first().is_some_and(|last| ledger.is_gone(last)) {
         quorums = Quorums { notes: quorums.notes, ..Quorums::default() };
     }
     quorums
+}
+
+/// How a primary came to lead without a write, if that is known.
+fn cause(words: &Wording, frame: &Frame, write: &Write, primary: NodeId) -> Option<String> {
+    if write.by != primary {
+        return Some(said!(words.lang, "replaces {node}", node = words.names.of(write.by)));
+    }
+    let plan = words.run.plan();
+    let is_power_cut = |fault: &Fault| {
+        matches!(fault.kind, FaultKind::Crash { node, .. } if node == primary)
+            && (write.at..=frame.at).contains(&fault.from)
+            && plan.manner(fault) == Manner::PowerCut
+    };
+    plan.faults.iter().any(is_power_cut).then(|| said!(words.lang, "after a power cut"))
 }
 
 /// Says that a node has no power, or that its agent is paused.
@@ -165,7 +198,7 @@ fn acknowledged(words: &Wording, frame: &Frame, seen: &[Inspection], ends: &[Ind
             };
             let holders: NodeSet = NodeId::all(seen.len()).filter(|node| entry(node).is_some()).collect();
             let epoch = holders.iter().find_map(|node| entry(&node)).map_or(0, |entry| entry.term.0);
-            writes.push(Write { slot, command, epoch, holders });
+            writes.push(Write { slot, command, epoch, holders, by: record.node, at: record.at() });
         }
         read == READ_MAX
     });
@@ -234,6 +267,12 @@ fn mark_logs(words: &Wording, table: &mut Table, ledger: &Ledger) {
         let kept = (ends[row.node.index()].0 + 1).saturating_sub(table.first);
         row.slots.iter_mut().skip(kept as usize).for_each(|slot| *slot = Slot::Empty);
         for (slot, index) in row.slots.iter_mut().zip(table.first..) {
+            if *slot == Slot::Empty
+                && ledger.primary.is_some_and(|primary| primary.id == row.node)
+                && writes.iter().any(|write| write.slot.0 == index && is_doomed(write))
+            {
+                *slot = Slot::Missing;
+            }
             let Slot::Entry(tag, stamp) = slot else { continue };
             let command = seen[row.node.index()].held(Index(index)).map(|entry| entry.command);
             let write = writes.iter().find(|write| Some(write.command) == command);

@@ -49,7 +49,7 @@ pub(super) fn of(words: &Wording, frame: &Frame, down: NodeSet) -> Scene {
         try_rule(words, rule, rule.voters().minus(down), &mut quorums);
     }
     if rules.is_empty() {
-        quorums.notes.push(said!(lang, "no quorums in this protocol"));
+        quorums.notes.push((said!(lang, "no quorums in this protocol"), None));
     }
     let ground = |site: &Site| Ground {
         site: site.clone(),
@@ -69,7 +69,7 @@ fn try_rule(words: &Wording, rule: &Rule, up: NodeSet, out: &mut Quorums) {
     let lang = words.lang;
     for phase in (0..rule.phases()).filter(|phase| !rule.is_quorum(*phase, up)) {
         let (phase, left) = (words.phase(phase), share(words, rule, phase, up));
-        out.notes.push(said!(lang, "no quorum to {phase}: {left}", phase, left));
+        out.notes.push((said!(lang, "no quorum to {phase}: {left}", phase, left), None));
     }
     let pair = |(a, b): (usize, usize)| {
         let is_up = |(one, other): &(NodeSet, NodeSet)| one.or(*other).minus(up).is_empty();

@@ -1,6 +1,7 @@
 //! Moves the sides of a partition apart, and finds the wall between them.
 
-use super::geometry::{Point, Rect, along, beside, direction, distance, middle};
+use super::BUILDERS;
+use super::geometry::{Point, Rect, along, direction, distance, middle};
 use super::places::Places;
 use crate::model::picture::Body;
 use crate::model::{NodeId, NodeSet};
@@ -17,7 +18,14 @@ const CLEAR: f64 = 20.0;
 const DIRECTIONS: u32 = 72;
 
 /// Parts the sides. Within each of the `free` groups, the nodes of a side come to stand next to each other.
-pub(super) fn part(places: &mut Places, sides: &[NodeSet], free: &[NodeSet], is_ring: bool) {
+/// `clients` has the side of each client.
+pub(super) fn part(
+    places: &mut Places,
+    sides: &[NodeSet],
+    clients: &[NodeSet],
+    free: &[NodeSet],
+    is_ring: bool,
+) {
     if sides.is_empty() {
         return;
     }
@@ -35,9 +43,16 @@ pub(super) fn part(places: &mut Places, sides: &[NodeSet], free: &[NodeSet], is_
     } else if let [one, other] = sides {
         reseat(places, [*one, *other], free);
     }
+    let straight = if let [one, other] = sides { Some(straight(places, *one, *other)) } else { None };
+    let straight = straight.filter(|(gap, _)| *gap > GAP).map(|(_, line)| line);
+    places.is_wall_straight = straight.is_some();
+    if let Some(late) = BUILDERS.get() {
+        (late.seat_clients)(places, clients, straight);
+    }
     let bodies = places.bodies.iter().map(|(body, _)| *body);
     let hull = bodies.reduce(Rect::with).unwrap_or_default();
-    let mut area = hull.grown(44.0);
+    let seated = places.clients.iter().zip(clients).filter(|(_, side)| !side.is_empty());
+    let mut area = seated.fold(hull.grown(44.0), |area, (client, _)| area.with(*client));
     // The wall ends before the logs, which are on the right or below.
     if let Some(aside) = places.aside {
         let end = if aside.x > hull.right() {
@@ -47,9 +62,6 @@ pub(super) fn part(places: &mut Places, sides: &[NodeSet], free: &[NodeSet], is_
         };
         area = Rect::between((area.left(), area.top()), end);
     }
-    let straight = if let [one, other] = sides { Some(straight(places, *one, *other)) } else { None };
-    let straight = straight.filter(|(gap, _)| *gap > GAP).map(|(_, line)| line);
-    places.is_wall_straight = straight.is_some();
     let clipped = |line: Line| line.within(&area)?.within(&places.whole().grown(-4.0)).map(Line::ends);
     places.wall = match straight {
         Some(line) => places
@@ -65,6 +77,54 @@ pub(super) fn part(places: &mut Places, sides: &[NodeSet], free: &[NodeSet], is_
             pairs.filter_map(|(one, other)| clipped(border(places, one, other)?)).collect()
         }
     };
+}
+
+/// Moves each client to the nearest free place on its own side. Without a straight `wall`, a place belongs to the side of
+/// the nearest node.
+pub(super) fn seat_clients(places: &mut Places, sides: &[NodeSet], wall: Option<Line>) {
+    const STEPS: u32 = 24;
+    for (client, side) in sides.iter().enumerate().take(places.clients.len()) {
+        let Some(member) = side.iter().next() else { continue };
+        let (usual, font) = (places.clients[client], places.sizes.font);
+        let is_own = |point: Point| match wall {
+            Some(wall) => wall.offset(point) * wall.offset(places.body(member).centre()) > 0.0,
+            None => {
+                let far = |node: &NodeId| distance(point, places.body(*node).centre()) as u32;
+                NodeId::all(places.bodies.len()).min_by_key(far).is_some_and(|node| side.contains(node))
+            }
+        };
+        let cost = |seat: &Rect| {
+            let others = places.clients.iter().enumerate().filter(|(other, _)| *other != client);
+            let bodies = || places.bodies.iter().map(|(body, _)| body);
+            let mut solid = bodies().chain(&places.aside).chain(others.map(|(_, other)| other));
+            // A node below it may have a crown.
+            let needed = Rect { y: seat.y + font / 2.0, h: seat.h + font, ..*seat };
+            if !is_own(seat.centre())
+                || solid.any(|area| area.meets(if *seat == usual { seat } else { &needed }))
+            {
+                return None;
+            }
+            // Nodes need room for their labels and arrows, and boxes for their rows.
+            let crowding: f64 = bodies().map(|body| body.grown(3.0 * font).overlap(seat)).sum();
+            let boxes = places.groups.iter().chain(places.sites.iter().map(|(_, area)| area));
+            let intrusion: f64 = boxes.map(|area| area.overlap(seat)).sum();
+            let is_clear = [seat.left(), seat.right()]
+                .iter()
+                .all(|x| is_own((*x, seat.top())) && is_own((*x, seat.bottom())));
+            let on_wall = if is_clear { 0.0 } else { 600.0 };
+            let moved = distance(usual.centre(), seat.centre());
+            Some((on_wall + moved + if moved > 0.0 { crowding / 6.0 + intrusion / 60.0 } else { 0.0 }) as u32)
+        };
+        if cost(&usual) == Some(0) {
+            continue;
+        }
+        let grid = (0..STEPS * STEPS).map(|step| {
+            let [x, y] = [step % STEPS, step / STEPS].map(|part| f64::from(part) / f64::from(STEPS - 1));
+            Rect { x: x * places.size.0, y: y * places.size.1, ..usual }.within(&places.whole().grown(-4.0))
+        });
+        let seats = std::iter::once(usual).chain(grid).filter_map(|seat| Some((cost(&seat)?, seat)));
+        places.clients[client] = seats.min_by_key(|(cost, _)| *cost).map_or(usual, |(_, seat)| seat);
+    }
 }
 
 /// Unless a straight wall parts two sides, exchanges places within groups and moves the sides apart, if then one does.
@@ -141,7 +201,7 @@ fn huddle(places: &mut Places, sides: &[NodeSet]) {
 
 /// A part of a straight line: a point, a direction, and the distances from the point between which it runs.
 #[derive(Clone, Copy)]
-struct Line {
+pub(super) struct Line {
     through: Point,
     towards: Point,
     range: (f64, f64),
@@ -151,6 +211,11 @@ impl Line {
     /// The line through a point that is perpendicular to a direction.
     const fn across(through: Point, (x, y): Point) -> Self {
         Self { through, towards: (-y, x), range: (-1e6, 1e6) }
+    }
+
+    /// The distance of a point from the line, with a sign for its side.
+    fn offset(self, (x, y): Point) -> f64 {
+        (x - self.through.0) * self.towards.1 - (y - self.through.1) * self.towards.0
     }
 
     /// The part that lies behind a point, seen in a direction.
@@ -170,7 +235,7 @@ impl Line {
     /// The part that ends before a figure, seen from a point; all of it if it passes the figure.
     fn short_of(self, figure: &Rect, seen_from: Point) -> Option<Self> {
         let ((from, to), radius) = (self.ends(), figure.w.max(figure.h) / 2.0);
-        if beside(figure.centre(), from, to) > radius {
+        if !figure.is_crossed([from, to]) {
             return Some(self);
         }
         let (x, y) = direction(seen_from, figure.centre());

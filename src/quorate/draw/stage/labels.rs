@@ -1,0 +1,132 @@
+//! Draws the labels that [`Room`](super::room::Room) places: the words at a server, and captions.
+
+use super::parts::{chips, chips_width, fitted, rect, text, way};
+use super::room::{Placement, Request};
+use super::{Sheet, moved};
+use crate::draw::Shape;
+use crate::sim::Health;
+use crate::view::scene::actors::Actor;
+use crate::view::scene::geometry::{LEGIBLE, Point, Rect, width};
+use crate::view::scene::places::NARROW;
+
+/// The height of a line of text, and of a row of chips, in font sizes.
+const LEADING: f64 = 1.15;
+const CHIPS: f64 = 1.9;
+
+impl Sheet<'_> {
+    /// The words at all servers.
+    pub(super) fn notes(&mut self, has_steppers: bool) -> Shape {
+        let places = self.places;
+        let servers = self.scene.actors.iter().filter(|actor| places.is_round(actor.id));
+        let note = |actor: &Actor| {
+            let shapes = self.note(actor, has_steppers).unwrap_or_default();
+            moved(Shape::group(format!("words hue-{}", actor.hue), shapes), places.body(actor.id).centre())
+        };
+        Shape::group("node-words", servers.map(note).collect())
+    }
+
+    /// The chips, role and epoch of a server, relative to its centre. They stand below it unless something is in the way.
+    fn note(&mut self, actor: &Actor, has_steppers: bool) -> Option<Vec<Shape>> {
+        let (body, font) = (self.places.body(actor.id), (self.places.sizes.font - 1.0).max(LEGIBLE));
+        let tags: Vec<_> = actor.lines.iter().flat_map(|line| line.tags.clone()).take(3).collect();
+        let class = match actor.health {
+            Health::Up if actor.rank > 0 => "rimmed hued bold",
+            Health::Up => "rimmed dim",
+            Health::Paused | Health::Crashed => "rimmed bad bold",
+        };
+        let epoch = actor.epoch.as_ref().filter(|_| !self.places.is_tight);
+        let lines = [(actor.role.as_ref(), class), (epoch, "rimmed dim")];
+        let lines = || lines.iter().filter_map(|(words, class)| Some(((*words)?, *class)));
+        let size_of = |words: &str| fitted(words, font, body.w + 80.0);
+        let bare = lines().fold((0.0, 0.0), |(wide, high), (words, _)| {
+            (width(words, size_of(words)).max(wide), high + font * LEADING)
+        });
+        let row =
+            (chips_width(&tags, font).min(body.w + 100.0), if tags.is_empty() { 0.0 } else { font * CHIPS });
+        let full = (bare.0.max(row.0), bare.1 + row.1);
+        if self.places.is_plain || full.1 == 0.0 {
+            return None;
+        }
+        let top = body.bottom() + if has_steppers { 32.0 } else { 4.0 };
+        let area = Rect::at((body.x, top + full.1 / 2.0), full).within(&self.places.whole());
+        let (form, Placement { area, callout }) = if self.room.is_clear(&area.grown(-1.0)) {
+            self.room.take_label(area);
+            (0, Placement { area, callout: None })
+        } else {
+            let sizes = &[full, bare][..1 + usize::from(bare.1 > 0.0)];
+            self.room.place(sizes, &Request::near(&[(body.grown(5.0), true)]))?
+        };
+        let (x, mut y, mut shapes) = (area.x - body.x, area.top() - body.y, Vec::new());
+        shapes.extend(callout.map(|ends| callout_line(ends.map(|(x, y)| (x - body.x, y - body.y)))));
+        if form == 0 {
+            shapes.extend(chips(&tags, &Rect::at((x, y + row.1 / 2.0), row), 0.5, font));
+            y += row.1;
+        }
+        for (words, class) in lines() {
+            shapes.push(text(class, (x, y + font * LEADING / 2.0), size_of(words), words));
+            y += font * LEADING;
+        }
+        Some(shapes)
+    }
+
+    /// A title and its detail on a plate. Where room is short, it shrinks, then loses the detail, then is wrapped, and at
+    /// last is left to screen readers.
+    pub(super) fn caption(
+        &mut self,
+        class: &str,
+        title: &str,
+        detail: &str,
+        request: &Request,
+    ) -> Option<Shape> {
+        let font = self.places.sizes.font;
+        let [start, end] = halves(title);
+        let [second, third] = halves(end);
+        let forms = [
+            (font, [title, "", "", detail]),
+            ((font * 0.85).max(LEGIBLE), [title, "", "", detail]),
+            (LEGIBLE, [title, "", "", ""]),
+            (LEGIBLE, [start, end, "", ""]),
+            (LEGIBLE, [start, second, third, ""]),
+        ];
+        let small = |font: f64| (font - 1.5).max(LEGIBLE);
+        let sizes = forms.map(|(font, lines)| {
+            // Latin letters that are not bold take less than their estimate.
+            let lean = if detail.is_ascii() { 0.9 } else { 1.0 };
+            let wide = lines[..3]
+                .iter()
+                .fold(width(lines[3], small(font)) * lean, |wide, line| wide.max(width(line, font)));
+            (
+                wide + font * 0.7,
+                font * (0.45 + LEADING * lines.iter().filter(|line| !line.is_empty()).count() as f64),
+            )
+        });
+        // A wide picture has room for a callout, which is better than a wrapped title.
+        let usual = if self.places.size.0 < NARROW { 4 } else { 3 };
+        let (form, Placement { area, callout }) =
+            self.room.place(&sizes[..usual], request).or_else(|| self.room.place(&sizes, request))?;
+        let ((font, lines), mut shapes) = (forms[form], Vec::new());
+        shapes.extend(callout.map(callout_line));
+        shapes.push(rect("", &area, 5.0));
+        let mut y = area.top() + font * 0.78;
+        for (place, line) in lines.into_iter().enumerate().filter(|(_, line)| !line.is_empty()) {
+            let (class, size) = if place < 3 { ("hued bold", font) } else { ("hued", small(font)) };
+            shapes.push(text(class, (area.x, y), size, line));
+            y += font * LEADING;
+        }
+        Some(Shape::group(format!("sc-caption {class}"), shapes))
+    }
+}
+
+/// Breaks a text into two lines, as near to its middle as possible.
+fn halves(text: &str) -> [&str; 2] {
+    let breaks = text.char_indices().filter(|(_, letter)| matches!(letter, ' ' | '：' | '，'));
+    let middle = breaks
+        .map(|(place, letter)| place + letter.len_utf8())
+        .min_by_key(|place| place.abs_diff(text.len() / 2));
+    let (start, end) = text.split_at(middle.unwrap_or(text.len()));
+    [start.strip_suffix("· ").unwrap_or(start).trim(), end.strip_prefix("· ").unwrap_or(end)]
+}
+
+fn callout_line(ends: [Point; 2]) -> Shape {
+    Shape::path("sc-callout", way(ends))
+}

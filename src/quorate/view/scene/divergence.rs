@@ -1,0 +1,45 @@
+//! Logs that have left the committed history. Where each transaction builds on the one before, as in Zab, an entry that
+//! conflicts with a committed one takes all later entries with it.
+
+use super::Scene;
+use super::aside::{Aside, Slot};
+use super::quorums::Quorum;
+use super::wording::{Fill, Wording};
+use crate::model::{Index, NodeSet, said};
+use crate::sim::Frame;
+
+/// Marks the diverged entries in the logs, and names them at the first node that has any.
+pub(super) fn add(words: &Wording, frame: &Frame, scene: &mut Scene) {
+    let Aside::Logs(table) = &mut scene.aside else { return };
+    let Some(furthest) = frame.nodes.iter().max_by_key(|node| node.commit) else { return };
+    let (lang, committed, mut caption) = (words.lang, words.run.inspect(furthest.id), None);
+    for row in &mut table.rows {
+        let seen = words.run.inspect(row.node);
+        let conflict = |index: Index| {
+            let (own, other) = (seen.held(index)?, committed.held(index)?);
+            (own != other).then_some((index, own, other))
+        };
+        let first = Index(table.first).through(committed.commit).find_map(conflict);
+        // Two committed entries in conflict are a violation, which has its own picture.
+        let Some((index, own, other)) = first.filter(|(index, ..)| *index > seen.commit) else { continue };
+        for slot in row.slots.iter_mut().skip((index.0 - table.first) as usize) {
+            if let Slot::Entry(tag, _) = slot {
+                tag.fill = Fill::Refused;
+            }
+        }
+        let hue = words.hue(own.term.0);
+        let [own, other] = [own, other].map(|entry| words.entry(row.node, index, entry.command));
+        caption.get_or_insert(Quorum {
+            members: NodeSet::only(row.node),
+            hue,
+            title: said!(lang, "log has diverged"),
+            detail: said!(lang, "has {own}, not {other}", own, other),
+            is_complete: true,
+            slot: None,
+        });
+    }
+    if let Some(caption) = caption {
+        table.keys = vec![(said!(lang, "committed"), Some("solid")), (said!(lang, "diverged"), Some("void"))];
+        scene.quorums.shown.push(caption);
+    }
+}
