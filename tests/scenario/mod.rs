@@ -8,6 +8,7 @@ mod documents;
 mod fields;
 mod fuzz;
 mod gallery;
+mod labels;
 mod legible;
 mod liars;
 mod manners;
