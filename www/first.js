@@ -11,7 +11,7 @@ const RING = [0, 1, 2, 3, 4].map((place) => [
 ]);
 
 /** The servers' circles, if client, ring and logs fit along the axis `main` (0: in a row) of a picture of this size. */
-function circles(size, main, isTight, scale) {
+function circles(size, main, isTight, scale, isSqueezed) {
   const [cross, room] = [1 - main, size[1 - main] - 2 * MARGIN];
   const font = Math.max((isTight ? 13.5 : 15) * scale, 11);
   const shrunk = (tight, wide, letters) => Math.max((isTight ? tight : wide) * scale, letters * font);
@@ -19,14 +19,14 @@ function circles(size, main, isTight, scale) {
   const [above, below] = [20 * scale, (isTight ? 1.45 : 2.4) * font];
   const cell = [2 * radius + 30 * scale, 2 * radius + above + below];
   const span = [0, 0];
-  span[cross] = Math.min(400, room - cell[cross]);
+  span[cross] = Math.min(isSqueezed ? 150 : 400, room - cell[cross]);
   const pairs = RING.flatMap((one, place) => RING.slice(0, place).map((other) => one.map((at, axis) => Math.abs(at - other[axis]))));
   const least = Math.max(0, ...pairs.filter((far) => far[cross] * span[cross] < 0.999 * cell[cross]).map((far) => cell[main] / far[main]));
-  span[main] = Math.max(least, span[cross] * [0.8, 0.55][main]);
+  span[main] = isSqueezed ? least : Math.max(least, span[cross] * [0.8, 0.55][main]);
   const want = Math.max(span[cross] * [1.35, 1][main], least * 1.7) - span[main];
   // What stands before and after the ring, with the gap: its least length, and what it would like more.
-  const before = main ? [0, 0] : [client + 20 * scale, 110 - 20 * scale];
-  const after = main ? [6 * scale + 12.45 * font, 64 - 6 * scale] : [30 * scale + 3.7 * font + 5 * slot, 90 - 30 * scale + 4 * slot];
+  const before = main || isSqueezed ? [0, 0] : [client + 20 * scale, 110 - 20 * scale];
+  const after = main ? [6 * scale + 12.45 * font, 64 - 6 * scale] : [30 * scale + 3.7 * font + (isSqueezed ? 4 : 5) * slot, 90 - 30 * scale + 4 * slot];
   const spare = size[main] - 2 * MARGIN - before[0] - span[main] - cell[main] - after[0];
   if (span[cross] < 0 || spare < 0 || (!main && size[1] < 12.95 * font)) return null;
   const wanted = before[1] + want + after[1];
@@ -41,17 +41,17 @@ function circles(size, main, isTight, scale) {
 function picture({ clientWidth: width, clientHeight: height }) {
   const letters = Math.min(Math.max(parseFloat(getComputedStyle(document.documentElement).fontSize) / 13, 1), 2);
   const isTight = width < 560 || height < 330 * letters;
-  const downTo = (main, least) => {
-    for (let zoom = letters; zoom >= least; zoom *= 0.96) {
+  const downTo = (main, least, isSqueezed) => {
+    for (let zoom = isSqueezed ? least : width < 560 && height < 330 ? 0.92 : letters; zoom >= least; zoom *= 0.96) {
       const size = [width, height].map((length) => length / Math.max(zoom, 1));
-      const nodes = circles(size, main, isTight, Math.min(zoom, 1));
+      const nodes = circles(size, main, isTight, Math.min(zoom, 1), isSqueezed);
       if (nodes) return { zoom, svg: `<svg viewBox="0 0 ${size.join(" ")}">${nodes}</svg>` };
     }
     return null;
   };
   const main = Number(width < 560 && height > 0.7 * width);
   const usual = downTo(main, 0.56);
-  return (downTo(1 - main, usual ? usual.zoom * 1.3 : 0.56) ?? usual)?.svg ?? "";
+  return (downTo(1 - main, usual ? usual.zoom * 1.3 : 0.56) ?? usual ?? downTo(0, 0.6, true))?.svg ?? "";
 }
 
 /** What the browser keeps, where it may be asked. */

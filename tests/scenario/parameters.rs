@@ -115,7 +115,7 @@ fn a_lowered_threshold_is_answered_with_what_broke_at_its_moment() {
     set(&mut session, Parameter::Threshold(None), 2);
     assert_eq!(
         headline(&session),
-        "There is no longer an outage, but 3 acknowledged writes are lost (“a”, “b”, “c”)."
+        "3 acknowledged writes are lost (“a”, “b”, “c”), although there is no longer an outage."
     );
     assert_eq!(session.frame().at, session.run().violations()[0].at);
 }

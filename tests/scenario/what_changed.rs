@@ -164,7 +164,7 @@ fn a_blocked_transaction_a_lost_write_and_a_shorter_run_are_no_gains() {
     set(&mut session, min_isr, 1);
     assert!(
         !headline(&session).contains("succeeds")
-            && headline(&session).ends_with("lost writes goes from 1 to 2.")
+            && headline(&session).starts_with("The number of lost writes goes from 1 to 2")
     );
 
     let mut session = story("kafka/last-replica");

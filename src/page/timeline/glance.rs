@@ -147,21 +147,29 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
             if event.button() == 0 {
                 capture(&event);
                 *held.borrow_mut() = true;
-                go(&event);
+                // A finger may be about to scroll the page.
+                if event.pointer_type() != "touch" {
+                    go(&event);
+                }
             }
         })
     };
     let onpointermove = {
-        let held = held.clone();
+        let (go, held) = (go.clone(), held.clone());
         Callback::from(move |event: PointerEvent| {
-            if *held.borrow() {
+            if *held.borrow()
+                && (event.pointer_type() != "touch" || event.movement_x().abs() >= event.movement_y().abs())
+            {
                 go(&event);
             }
         })
     };
     let onpointerup = {
         let host = host.clone();
-        Callback::from(move |_: PointerEvent| {
+        Callback::from(move |event: PointerEvent| {
+            if *held.borrow() && event.type_() == "pointerup" {
+                go(&event);
+            }
             held.replace(false);
             host.refresh();
         })

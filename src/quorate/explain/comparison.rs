@@ -4,7 +4,7 @@ use super::describe::{LISTED_MAX, ms};
 use super::diff::{aspects, is_alike};
 use super::reason::Reason;
 use super::{Difference, Effect, Fact};
-use crate::model::Time;
+use crate::model::{Outcome, Time};
 use crate::verdict::{Request, RequestOutcome, RunResult, RunSummary};
 use std::cmp::Ordering;
 use std::sync::Arc;
@@ -19,6 +19,7 @@ pub(super) enum Topic {
     Result,
     Requests,
     Outages,
+    Replies,
     Tolerance,
     Latency,
     QuorumSize,
@@ -38,6 +39,7 @@ impl Difference {
                 Topic::Requests
             }
             Fact::EndsInOutage(_) | Fact::Outage(_) | Fact::Downtime(_) | Fact::StartUp(_) => Topic::Outages,
+            Fact::Read(_) | Fact::Conditional(..) => Topic::Replies,
             Fact::CrashesTolerated(_) => Topic::Tolerance,
             Fact::Latency(_) => Topic::Latency,
             Fact::SmallestQuorum(_) | Fact::ByzantineWeightTolerated(_) => Topic::QuorumSize,
@@ -110,8 +112,10 @@ impl Comparison {
     pub fn moment(&self) -> Time {
         let run = &self.edited;
         let result = self.gain.as_ref().filter(|gain| {
-            matches!(gain.edited, Fact::Result(Some(_)) | Fact::Point(_, true))
-                && self.cost.as_ref().is_none_or(|cost| cost.topic() > Topic::Result)
+            matches!(
+                gain.edited,
+                Fact::Result(Some(_)) | Fact::Point(_, true) | Fact::Read(_) | Fact::Conditional(..)
+            ) && self.cost.as_ref().is_none_or(|cost| cost.topic() > Topic::Result)
         });
         let at = (result.and_then(|result| result.at))
             .or(self.reason.as_ref().and_then(|reason| reason.at))
@@ -153,10 +157,37 @@ fn effect_on_requests(original: &RunSummary, edited: &RunSummary) -> Effect {
     }
 }
 
+/// The first request that is answered in both runs, but differently.
+fn other_reply(original: &RunSummary, edited: &RunSummary) -> Option<Difference> {
+    /// With more requests than this, replies differ by chance.
+    const FEW: usize = 8;
+    if original.result.is_some() || original.requests.len().max(edited.requests.len()) > FEW {
+        return None;
+    }
+    let reply = |one: &Request| match (one.operation.command.op.value(), one.operation.returned?.2) {
+        (None, Outcome::Value(value)) if !one.is_write() => Some(Fact::Read(value)),
+        (Some(value), reply @ (Outcome::Done | Outcome::Differs)) => {
+            Some(Fact::Conditional(value, reply == Outcome::Done))
+        }
+        _ => None,
+    };
+    edited.requests.iter().find_map(|now| {
+        let before = original.requests.iter().find(|one| one.operation.command == now.operation.command)?;
+        let (original, edited) = (reply(before)?, reply(now)?);
+        (original != edited).then(|| Difference {
+            original,
+            edited,
+            effect: Effect::Neither,
+            at: now.ended(),
+        })
+    })
+}
+
 /// Returns the aspects by topic. An improvement that only comes from a failure is not counted as a gain.
 fn judged_aspects(original: &RunSummary, edited: &RunSummary) -> Vec<Difference> {
     let mut all = aspects(original, edited);
     all.retain(|aspect| aspect.topic() != Topic::Requests || matches!(aspect.edited, Fact::FirstTry(_)));
+    all.extend(other_reply(original, edited));
     all.sort_by_cached_key(|aspect| aspect.topic() as u64);
     let requests = effect_on_requests(original, edited);
     let is_unsafe = all.iter().any(|aspect| aspect.topic() == Topic::Overlap && aspect.edited.is_alarming());
@@ -180,7 +211,12 @@ fn judged_aspects(original: &RunSummary, edited: &RunSummary) -> Vec<Difference>
             // Start-up can hide an outage, and the end of the run cuts one short.
             Topic::Outages => starts_later || edited.ends_in_outage(),
             Topic::Latency => now < before || requests == Effect::Worse,
-            Topic::Liveness | Topic::Overlap | Topic::Staleness | Topic::Result | Topic::Leaders => false,
+            Topic::Liveness
+            | Topic::Overlap
+            | Topic::Staleness
+            | Topic::Result
+            | Topic::Replies
+            | Topic::Leaders => false,
         };
         // A slow request that used to fail is no cost either.
         let is_slow_success = aspect.topic() == Topic::Latency && failures(edited).0 < failures(original).0;
@@ -202,7 +238,13 @@ fn main_cost<'a>(
     // If all requests get through in the end, a much longer outage says more than their retries.
     let is_only_retries = first.topic() == Topic::Requests && failures(edited).0 <= failures(original).0;
     let is_much_longer = edited.downtime().0 > original.downtime().0 * 3 / 2;
-    costs.find(|cost| cost.topic() == Topic::Outages && is_only_retries && is_much_longer).or(Some(first))
+    // Elections vary by chance, so an outage that is somewhat longer says less than a lower tolerance.
+    let is_by_chance = first.topic() == Topic::Outages && !is_much_longer && !edited.ends_in_outage();
+    let says_more = |cost: &&Difference| {
+        cost.topic() == Topic::Outages && is_only_retries && is_much_longer
+            || cost.topic() == Topic::Tolerance && is_by_chance
+    };
+    costs.find(says_more).or(Some(first))
 }
 
 fn main_gain<'a>(aspects: &'a [Difference], cost: Option<&Difference>) -> Option<&'a Difference> {
@@ -212,11 +254,18 @@ fn main_gain<'a>(aspects: &'a [Difference], cost: Option<&Difference>) -> Option
         Some(Topic::Safety | Topic::Overlap | Topic::Staleness | Topic::Requests | Topic::Outages) => {
             Topic::Latency
         }
-        Some(Topic::Result | Topic::Tolerance | Topic::Latency | Topic::QuorumSize | Topic::Leaders)
+        Some(
+            Topic::Result
+            | Topic::Replies
+            | Topic::Tolerance
+            | Topic::Latency
+            | Topic::QuorumSize
+            | Topic::Leaders,
+        )
         | None => Topic::Leaders,
     };
     let is_news = |aspect: &&Difference| {
-        let is_neutral = matches!(aspect.topic(), Topic::Result | Topic::Leaders)
+        let is_neutral = matches!(aspect.topic(), Topic::Result | Topic::Replies | Topic::Leaders)
             || matches!(aspect.edited, Fact::ByzantineWeightTolerated(_));
         let is_other = is_neutral && !is_alike(&aspect.original, &aspect.edited);
         aspect.effect == Effect::Better || is_other && !cost.is_some_and(|cost| cost.edited.is_alarming())

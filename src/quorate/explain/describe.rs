@@ -42,7 +42,7 @@ pub fn cause(cause: OutageCause, lang: Lang) -> String {
         OutageCause::Electing => said!(lang, "a leader is being elected"),
         OutageCause::CompetingProposers => said!(lang, "proposers keep preempting each other"),
         OutageCause::BlockedOnCoordinator(node) => {
-            said!(lang, "transactions need {node}, which is unreachable", node)
+            said!(lang, "there is no working coordinator ({node} is unreachable)", node)
         }
         OutageCause::WaitingForReplica(nodes) if nodes.is_empty() => {
             said!(lang, "more replicas must confirm a write than exist")
@@ -118,6 +118,10 @@ pub(super) fn listed(nodes: NodeSet, lang: Lang) -> String {
 pub(super) fn mean(least: i64, most: i64) -> String {
     let [least, most] = [least, most].map(|hundredths| format!("{:.2}", hundredths as f64 / 100.0));
     if least == most { least } else { format!("{least} – {most}") }
+}
+
+pub(super) fn read_value(value: Option<Value>, lang: Lang) -> String {
+    value.map_or_else(|| said!(lang, "no value"), |value| format!("“{value}”"))
 }
 
 pub(super) fn sequence(nodes: &[NodeId]) -> String {
@@ -201,6 +205,13 @@ impl Fact {
             }
             Self::Point(point, true) => said!(lang, "“{point}” occurs", point = point.name),
             Self::Point(point, false) => said!(lang, "“{point}” does not occur", point = point.name),
+            Self::Read(value) => said!(lang, "a read returns {value}", value = read_value(*value, lang)),
+            Self::Conditional(value, true) => {
+                said!(lang, "the conditional write “{value}” now takes effect", value)
+            }
+            Self::Conditional(value, false) => {
+                said!(lang, "write “{value}” has no effect because its condition fails", value)
+            }
             Self::EndsInOutage(true) => said!(lang, "an outage lasts to the end"),
             Self::EndsInOutage(false) => said!(lang, "writes are available at the end"),
             Self::Outage(None) => said!(lang, "there is no outage"),

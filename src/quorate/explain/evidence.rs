@@ -51,6 +51,20 @@ impl Reason {
                     ],
                 )
             }
+            Evidence::Endless(from, why) => said!(
+                lang,
+                "the outage that begins at {from} ms never ends: at the end of the run, {cause}",
+                from = at(*from),
+                cause = cause(*why, lang)
+            ),
+            Evidence::JustAfter(one, fault) => said!(
+                lang,
+                "{fault}, and {request} is sent to {node} just afterwards, at {at} ms",
+                fault = period(impairment(fault.kind, lang), fault.from, fault.until),
+                request = request(one, lang),
+                node = one.operation.node,
+                at = at(one.operation.called)
+            ),
             Evidence::Interrupted(one, fault) => {
                 let text = if one.is_write() {
                     text!(

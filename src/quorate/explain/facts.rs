@@ -39,6 +39,10 @@ pub enum Fact {
     Result(Option<RunResult>),
     /// Whether a point of the protocol is reached.
     Point(&'static PropertyWord, bool),
+    /// The value that a read returns. Runs are compared by the first read that differs.
+    Read(Option<Value>),
+    /// The value of a conditional write, and whether its condition holds. Runs are compared by the first that differs.
+    Conditional(Value, bool),
     /// The requests that are refused.
     Refused(Requests),
     /// The requests of which any attempt times out.
@@ -141,7 +145,7 @@ impl Fact {
             Self::Stale(reads) => (6, count(reads)),
             Self::Result(Some(RunResult::Holders(_))) | Self::Leaders(_) => (17, None),
             Self::Result(_) => (7, None),
-            Self::Point(..) => (8, None),
+            Self::Point(..) | Self::Read(_) | Self::Conditional(..) => (8, None),
             Self::EndsInOutage(is_out) => (9, Some((*is_out).into())),
             Self::Unconfirmed(writes) => (10, count(writes)),
             Self::Refused(requests) => (11, count(requests)),
@@ -189,6 +193,8 @@ impl Fact {
             | Self::Stuck(None)
             | Self::Point(_, false)
             | Self::ByzantineWeightTolerated(_)
+            | Self::Read(_)
+            | Self::Conditional(..)
             | Self::Downtime(_)
             | Self::StartUp(_)
             | Self::Leaders(_)

@@ -1,7 +1,7 @@
 //! Puts the main gain and the main cost into words.
 
 use super::comparison::{Topic, failures, first_tries};
-use super::describe::{impairment, mean, ms, request, sentence, sequence};
+use super::describe::{impairment, mean, ms, read_value, request, sentence, sequence};
 use super::reason::new_failures;
 use super::{Comparison, Difference, Effect, Fact};
 use crate::model::{Lang, Text, said};
@@ -15,9 +15,14 @@ impl Comparison {
     #[must_use]
     pub fn headline(&self, lang: Lang) -> String {
         let is_gain = self.gain.as_ref().is_some_and(|gain| gain.effect == Effect::Better);
+        let is_grave =
+            self.cost.as_ref().is_some_and(|cost| matches!(cost.topic(), Topic::Safety | Topic::Overlap));
         let news = match [&self.gain, &self.cost]
             .map(|aspect| aspect.as_ref().map(|aspect| self.clause(aspect, lang)))
         {
+            [Some(gain), Some(cost)] if is_gain && is_grave => {
+                sentence(said!(lang, "{cost}, although {gain}", gain, cost), lang)
+            }
             [Some(gain), Some(cost)] if is_gain => {
                 sentence(said!(lang, "{gain}, but {cost}", gain, cost), lang)
             }
@@ -47,7 +52,13 @@ impl Comparison {
         if (aspect.topic(), aspect.effect) == (Topic::Outages, Effect::Worse)
             && let Some(fault) = self.reason.as_ref().and_then(|reason| reason.stopping_fault(&self.original))
         {
-            return said!(lang, "writes now stop while {fault}", fault = impairment(fault.kind, lang));
+            let reads_fail = new_failures(&self.edited, &self.original).iter().any(|one| !one.is_write());
+            let text = if reads_fail {
+                text!("requests now stall while {fault}")
+            } else {
+                text!("writes now stop while {fault}")
+            };
+            return text.with(lang, &[("fault", &impairment(fault.kind, lang))]);
         }
         match (&aspect.original, &aspect.edited) {
             _ if aspect.topic() == Topic::Safety && aspect.at > Some(self.edited.end) => {
@@ -70,6 +81,12 @@ impl Comparison {
                 now.count as u64,
             ),
             (Fact::Result(Some(before)), Fact::Result(Some(now))) => result(before, now, lang),
+            (Fact::Read(before), Fact::Read(now)) => said!(
+                lang,
+                "a read returns {now} instead of {before}",
+                now = read_value(*now, lang),
+                before = read_value(*before, lang)
+            ),
             (_, Fact::Point(point, occurs)) => {
                 let mut event = point.name.get(lang).to_owned();
                 event.get_mut(..1).into_iter().for_each(str::make_ascii_lowercase);
@@ -125,6 +142,9 @@ impl Comparison {
                 (*before).into(),
                 (*now).into(),
             ),
+            (Fact::Leaders(before), Fact::Leaders(now)) if now.len() == 1 && before.starts_with(now) => {
+                said!(lang, "no other node takes over from {node}", node = now[0])
+            }
             (Fact::Leaders(before), Fact::Leaders(now)) if !before.is_empty() && !now.is_empty() => {
                 said!(
                     lang,
@@ -148,7 +168,7 @@ impl Comparison {
         let now =
             |old: &Request| edited.requests.iter().find(|one| one.operation.command == old.operation.command);
         let single = match (effect, &worse[..], &better[..]) {
-            (Effect::Worse, [one], []) => Some(*one),
+            (Effect::Worse, [one], _) => Some(*one),
             (Effect::Better, [], [one]) => now(one).filter(|one| one.succeeded().is_some()),
             _ => None,
         };

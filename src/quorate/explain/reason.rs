@@ -14,10 +14,14 @@ pub(super) enum Evidence {
     Witness(Witness),
     /// A phase of an outage, and the faults that last throughout it.
     Outage { from: Time, until: Option<Time>, cause: OutageCause, faults: Vec<Impairment> },
+    /// The start of an outage that has several phases and no end, and its final cause.
+    Endless(Time, OutageCause),
     /// The node that has received a request stops before the client has a reply.
     Interrupted(Request, Impairment),
     /// A request, and the faults while it waits.
     Request(Request, Vec<Impairment>),
+    /// A request, and a fault that has ended shortly before it is sent.
+    JustAfter(Request, Impairment),
     /// A fault that the other run does not have.
     Fault(Impairment),
     /// The same if no request fails during it, with the number of requests that are in progress then.
@@ -165,13 +169,7 @@ fn explain(aspect: &Difference, run: &RunSummary, other: &RunSummary) -> Found {
     let of_request = || around_request(new_failure(run, other)?, run);
     match aspect.topic() {
         Topic::Safety => run.witness.clone().map(|witness| (Evidence::Witness(witness), aspect.at)),
-        Topic::Liveness => {
-            let last =
-                run.outages.iter().find(|outage| outage.end_event.is_none()).filter(|_| run.is_stuck());
-            last.and_then(|last| last.joined_periods().pop())
-                .map(|period| during(period, run))
-                .or_else(of_request)
-        }
+        Topic::Liveness => final_outage(run).or_else(of_request),
         Topic::Overlap if matches!(aspect.edited, Fact::LoneForker(_)) => {
             Some((Evidence::OnlyCommonNode(run.configuration.lone_forker()?), None))
         }
@@ -188,8 +186,23 @@ fn explain(aspect: &Difference, run: &RunSummary, other: &RunSummary) -> Found {
             around_request(run.requests.iter().max_by_key(latency)?, run)
         }
         Topic::Tolerance | Topic::QuorumSize => fatal_crashes(run, other),
-        Topic::Result | Topic::Leaders => None,
+        Topic::Result | Topic::Replies | Topic::Leaders => None,
     }
+}
+
+/// Why a run is stuck: the final cause of its last outage, or else the missed deadline.
+fn final_outage(run: &RunSummary) -> Found {
+    let last = run.outages.iter().find(|outage| outage.end_event.is_none());
+    let periods = last.map(Outage::joined_periods).unwrap_or_default();
+    let found = match periods.last().filter(|(.., cause)| *cause != OutageCause::Other) {
+        Some(&(from, until, cause)) => {
+            let (evidence, at) = during((from, until, cause), run);
+            let since = periods[0].0;
+            (if since < from { Evidence::Endless(since, cause) } else { evidence }, at)
+        }
+        None => (Evidence::Witness(run.missed_deadline.clone()?), Some(run.end)),
+    };
+    run.is_stuck().then_some(found)
 }
 
 fn fatal_crashes(run: &RunSummary, other: &RunSummary) -> Found {
@@ -231,7 +244,12 @@ fn around_request(request: &Request, run: &RunSummary) -> Found {
         (Some(stop), _) if request.timed_out.is_some() => {
             (Evidence::Interrupted(*request, stop), Some(stop.from))
         }
-        _ if faults.is_empty() => return None,
+        _ if faults.is_empty() => {
+            let is_recent = |fault: &&Impairment| {
+                fault.until.is_some_and(|end| end <= from && from - end <= until - from)
+            };
+            (Evidence::JustAfter(*request, *run.impairments.iter().rfind(is_recent)?), Some(from))
+        }
         _ => (Evidence::Request(*request, faults), Some(until)),
     })
 }

@@ -1,6 +1,6 @@
 //! The rows of the table that compares an edited run with its original.
 
-use super::describe::{mean, ms, sequence};
+use super::describe::{mean, ms, read_value, sequence};
 use super::{Comparison, Difference, Effect, Fact};
 use crate::model::{Lang, Text, said};
 use crate::verdict::{Finding, Outcome, RunResult, RunSummary};
@@ -78,6 +78,8 @@ impl Comparison {
             }
             Fact::Result(_) => (text!("Result"), either(|run| run.result.is_some())),
             Fact::Point(point, _) => (point.name, false),
+            Fact::Read(_) => (text!("First read that differs"), true),
+            Fact::Conditional(..) => (text!("Conditional write takes effect"), true),
             Fact::FirstTry(_) => (text!("Succeeded on first try"), either(|run| !run.requests.is_empty())),
             Fact::EndsInOutage(_) => (text!("Outage at the end"), false),
             Fact::Outage(_) => {
@@ -85,7 +87,9 @@ impl Comparison {
             }
             Fact::Downtime(_) => (
                 text!("All outages together"),
-                aspect.effect != Effect::Neither && either(|run| run.outages.len() > 1),
+                aspect.effect != Effect::Neither
+                    && either(|run| run.outages.len() > 1)
+                    && !either(|run| run.outages.is_empty()),
             ),
             Fact::StartUp(_) => (text!("Time to first leader"), aspect.effect != Effect::Neither),
             Fact::CrashesTolerated(_) => (text!("Crashes tolerated"), true),
@@ -114,7 +118,9 @@ fn cell(fact: &Fact, run: &RunSummary, lang: Lang) -> String {
         Fact::Stuck(Some(is_so))
         | Fact::Undecided(is_so)
         | Fact::EndsInOutage(is_so)
+        | Fact::Conditional(_, is_so)
         | Fact::Point(_, is_so) => yes_or_no(*is_so),
+        Fact::Read(value) => read_value(*value, lang),
         Fact::DisjointQuorums(harm) => yes_or_no(harm.is_none()),
         Fact::LoneForker(Some(node)) => node.to_string(),
         Fact::Stale(requests)

@@ -18,6 +18,8 @@ pub struct RunSummary {
     pub verdict: Verdict,
     /// The evidence for the first violation.
     pub witness: Option<Witness>,
+    /// The evidence for the last liveness property that has missed its deadline.
+    pub missed_deadline: Option<Witness>,
     /// The faults that begin within the run.
     pub impairments: Vec<Impairment>,
     /// The nodes of each shard.
@@ -112,6 +114,7 @@ impl RunSummary {
         let faults = run.plan().faults.iter().filter(|fault| fault.from <= run.computed());
         Self {
             witness: run.violations().first().map(|violation| violation.witness.clone()),
+            missed_deadline: run.stuck().last().map(|stuck| stuck.witness.clone()),
             impairments: faults
                 .map(|fault| Impairment::of(fault, run.plan().manner(fault), run.rule().nodes()))
                 .collect(),

@@ -3,11 +3,13 @@
 use super::{Canvas, titled};
 use quorate::draw::{Shape, round};
 use quorate::explain;
-use quorate::model::{Lang, Text, said};
+use quorate::model::{Lang, Outcome, Text, said};
 use quorate::verdict::{Request, RequestOutcome, RunSummary};
 
 /// The radius of a mark, in px at the usual size of letters.
 const RADIUS: f64 = 7.5;
+/// The most requests whose marks are moved apart.
+const FEW: usize = 5;
 
 /// How a request is drawn, the most important first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -17,6 +19,8 @@ enum Look {
     Refused,
     TimedOut,
     Retried,
+    /// A conditional write whose condition does not hold.
+    Mismatched,
     Open,
     Succeeded,
     /// Whether it is lost later could give away the answer to a question.
@@ -34,6 +38,7 @@ impl Look {
             Self::Refused => ("request tone-warn", text!("refused")),
             Self::TimedOut => ("request waits unanswered tone-warn", text!("timed out")),
             Self::Retried => ("request waits tone-warn", text!("retried")),
+            Self::Mismatched => ("request tone-plain", text!("condition failed")),
             Self::Open => ("request waits unanswered tone-plain", text!("no reply yet")),
             Self::Succeeded => ("request solid tone-good", text!("succeeded")),
             Self::Acknowledged => ("request solid tone-good", text!("acknowledged")),
@@ -51,7 +56,7 @@ impl Look {
                     format!("M{} {top}l{reach} {reach} -{reach} {reach} -{reach} -{reach}z", round(x)),
                 )
             }
-            Self::Refused => Shape::new("rect", "request-mark").at([
+            Self::Refused | Self::Mismatched => Shape::new("rect", "request-mark").at([
                 ("x", x - radius),
                 ("y", y - radius),
                 ("width", side),
@@ -80,6 +85,11 @@ impl Canvas<'_> {
             }
             _ if request.is_lost && self.question.is_none() => Look::Lost,
             _ if request.is_stale => Look::Stale,
+            RequestOutcome::Succeeded
+                if matches!(request.operation.returned, Some((.., Outcome::Differs))) =>
+            {
+                Look::Mismatched
+            }
             RequestOutcome::Succeeded if self.question.is_some() => Look::Acknowledged,
             RequestOutcome::Succeeded => Look::Succeeded,
             RequestOutcome::SucceededAfterRetry => Look::Retried,
@@ -98,18 +108,29 @@ impl Canvas<'_> {
         let is_shown = |(_, request): &&(Look, &Request)| self.lanes.shows(request.operation.called.0 as f64);
         let is_crowded = all.iter().filter(is_shown).count() as f64 * 2.0 * radius > self.lanes.span();
         let (mut marked, mut shapes) = (Vec::<(f64, Look, &Request)>::new(), Vec::new());
+        // A few requests all get a mark, which moves to the right if the one before is in its way.
+        let mut places = Vec::<(&Request, f64)>::new();
+        for request in run
+            .requests
+            .iter()
+            .filter(|one| all.len() <= FEW && self.lanes.shows(one.operation.called.0 as f64))
+        {
+            let least = places.last().map_or(0.0, |(_, x)| x + 1.7 * radius);
+            places.push((request, self.x(request.operation.called).max(least)));
+        }
         let alike = || all.chunk_by(|one, next| one.0 == next.0);
         for group in alike() {
             let (look, mut ticks, mut last) = (group[0].0, String::new(), f64::MIN);
             for (_, request) in group.iter().filter(is_shown) {
                 let x = self.x(request.operation.called);
-                if !(is_crowded && look >= Look::Open)
+                let x = places.iter().find(|(one, _)| std::ptr::eq(*one, *request)).map_or(x, |(_, x)| *x);
+                if !(is_crowded && look >= Look::Mismatched)
                     && marked.iter().all(|(other, ..)| (x - other).abs() > 1.6 * radius)
                 {
                     marked.push((x, look, request));
                 } else if (x - last).abs() >= 2.0 {
                     // It is taller than a mark where one may cover it.
-                    let reach = radius * if is_crowded && look >= Look::Open { 0.6 } else { 1.4 };
+                    let reach = radius * if is_crowded && look >= Look::Mismatched { 0.6 } else { 1.4 };
                     ticks += &format!("M{} {}v{}", round(x), round(y - reach), round(2.0 * reach));
                     last = x;
                 }
@@ -118,7 +139,7 @@ impl Canvas<'_> {
         }
         shapes.extend(marked.iter().filter(|(_, look, _)| *look != Look::Withheld).map(
             |(x, look, request)| {
-                let end = self.x(request.ended().unwrap_or(run.end));
+                let end = self.x(request.ended().unwrap_or(run.end)).max(*x);
                 let line = Shape::path("request-wait", format!("M{} {}H{}", round(*x), round(y), round(end)));
                 let success = (*look == Look::Retried)
                     .then(|| Shape::circle("request-success", (end, y), 0.45 * radius));

@@ -303,7 +303,7 @@ fn Strip(Props { parameter, props }: &Props) -> Html {
     };
     let name = wording::name(host, parameter, &band.scenario, lang);
     let legend = match hovered.filter(|index| *index < band.ranges.len()) {
-        None if is_asked => words::STRIP_HINT.get(lang).to_owned(),
+        None if is_asked && parameter.fault().is_some() => words::STRIP_HINT.get(lang).to_owned(),
         index => format!("{name} {}", band.text(index.unwrap_or(here))),
     };
     html! {

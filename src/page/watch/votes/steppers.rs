@@ -51,7 +51,10 @@ impl Bar<'_> {
             let [fewer, more] = steps(weight, 0..=WEIGHT_MAX.into(), [fewer, more], false, &on_step);
             html! { <Placed key={node.index()} centre={round(centre) + "%"}>{ fewer }<span aria-hidden="true">{ name }</span>{ more }</Placed> }
         };
-        html! { <div class="votes-steps">{ for parts.iter().zip(centres).map(stepper) }</div> }
+        // An element that is moved in the document would jump away from the pointer at once.
+        let placed =
+            (0..self.rule.nodes()).filter_map(|node| parts.iter().position(|part| part.0.index() == node));
+        html! { <div class="votes-steps">{ for placed.map(|index| stepper((&parts[index], centres[index]))) }</div> }
     }
 }
 

@@ -102,7 +102,7 @@ test("a change is answered, and the lesson is one click away", async ({ page }) 
   const box = page.getByRole("dialog", { name: "S2" });
   await box.getByRole("button", { name: "S2: one vote more" }).click();
   await box.getByRole("button", { name: "Close" }).click();
-  await expect(sentence(page)).toHaveText(/uorums no longer overlap, which is unsafe\.$/);
+  await expect(sentence(page)).toHaveText(/^Quorums no longer overlap, which is unsafe/);
   await expect(page.getByText(/so a leader can be elected without the committed entries\.$/)).toBeVisible();
   await page.getByRole("button", { name: "Back to the lesson" }).click();
   await expect(sentence(page)).toHaveText(told);
