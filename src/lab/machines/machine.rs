@@ -2,6 +2,7 @@
 
 use super::{Item, Kv, Locks, Namespace, Partition, Sessions, Shard};
 use crate::model::declare::{Settable, choices, settings};
+use crate::model::late::{Functions, Late};
 use crate::model::{
     Arg, ArgKind, Cell, CellState, Command, LocalTime, Op, Outcome, Packed, RequestId, Settings, Span, Value,
 };
@@ -126,7 +127,35 @@ impl Default for Machine {
     }
 }
 
+/// The state machines other than the store, which the first download of the page does without.
+struct Others {
+    locks: fn(&mut Locks, &Command) -> Outcome,
+    tree: fn(&mut Namespace, &Command) -> Outcome,
+    shard: fn(&mut Shard, &Command) -> Outcome,
+    shard_cells: fn(&Shard, &mut Vec<Cell>),
+}
+
+impl Functions for Others {
+    const TABLE: &'static Self =
+        &Self { locks: Locks::apply, tree: Namespace::apply, shard: Shard::apply, shard_cells: Shard::cells };
+}
+
+static OTHERS: Late<Others> = Late::empty();
+
+#[inline]
+fn others() -> &'static Others {
+    OTHERS.get().unwrap_or_else(|| {
+        unreachable!("these machines are loaded with the settings and protocols that use them")
+    })
+}
+
 impl Machine {
+    /// Makes all kinds of machines available in a page that is split into parts.
+    #[doc(hidden)]
+    pub fn fill() {
+        OTHERS.fill();
+    }
+
     /// A machine before any command.
     #[must_use]
     pub fn new(setup: MachineSetup) -> Self {
@@ -149,9 +178,9 @@ impl Machine {
         let outcome = match self {
             Self::Register(_) if !is_of_register(command.op) => Outcome::Refused,
             Self::Kv(kv) | Self::Register(kv) => kv.apply(command),
-            Self::Locks(locks) => locks.apply(command),
-            Self::Tree(tree) => tree.apply(command),
-            Self::Shard(shard) => shard.apply(command),
+            Self::Locks(locks) => (others().locks)(locks, command),
+            Self::Tree(tree) => (others().tree)(tree, command),
+            Self::Shard(shard) => (others().shard)(shard, command),
         };
         // A leader's own no-op belongs to no client.
         let asked_noop = matches!(command.op, Op::Noop) && *command != Command::NOOP;
@@ -279,7 +308,7 @@ impl Machine {
                 version: None,
                 state: CellState::Settled,
             })),
-            Self::Shard(shard) => shard.cells(out),
+            Self::Shard(shard) => (others().shard_cells)(shard, out),
         }
     }
 }

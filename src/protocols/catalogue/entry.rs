@@ -192,6 +192,7 @@ pub(super) static CHECKS: Late<Checks> = Late::empty();
 pub fn fill() {
     CHECKS.fill();
     crate::check::Service::fill();
+    crate::machines::Machine::fill();
     for (entry, protocol) in ENTRIES.iter().zip(super::ALL) {
         entry.fetched.get_or_init(|| *protocol);
     }
