@@ -327,7 +327,7 @@ fn every_label_of_a_first_story_is_attached_and_uncrossed() {
     assert!(pictures > 1_000, "{pictures}");
 }
 
-/// The shapes that have lost their captions, so that leaving a label out is no way to pass.
+/// The shapes that have no caption in their colour. Roles and the labels of messages may be left out where room is short.
 fn unnamed(marks: &[Mark]) -> Vec<String> {
     let has = |class: &str, colour: &str| marks.iter().any(|mark| mark.is(class) && mark.is(colour));
     let mut faults = Vec::new();

@@ -291,7 +291,7 @@ fn the_holders_of_a_write_and_those_that_may_be_promoted_meet_or_leave_a_gap() {
             "redis-sentinel/wait",
             1_350,
             &[
-                "S3: leads without “c” (replaces S1)",
+                "S3: leads without “c” (took over after S1)",
                 "S1 and S2: hold “c” (acknowledged write)",
                 "will be lost",
             ],

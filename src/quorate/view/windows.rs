@@ -39,8 +39,12 @@ pub struct WindowMark {
 impl WindowMark {
     /// The texts for the box: the whole label, and a shorter one for a narrow box.
     pub fn labels(&self) -> impl Iterator<Item = &str> {
-        [self.label.as_str(), self.label.split(' ').next().unwrap_or_default().trim_end_matches(',')]
-            .into_iter()
+        [
+            self.label.as_str(),
+            self.label.split(" · ").next().unwrap_or_default(),
+            self.label.split(' ').next().unwrap_or_default().trim_end_matches(','),
+        ]
+        .into_iter()
     }
 }
 

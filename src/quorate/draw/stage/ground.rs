@@ -145,6 +145,32 @@ impl Sheet<'_> {
             words.extend(self.sign(class, &both, "", quorums.both));
             self.drawing.spoken.push(format!("{}{}{both}", self.listed(quorums.both), lang.marks().colon));
         }
+        // Failures are placed before quorums, because a caption without room is left out.
+        if let Some([from, to]) = gap {
+            let (title, anchors) =
+                (said!(lang, "no node in both"), self.room.anchors(&|share| along(from, to, share)));
+            words.extend(self.caption(
+                "of-gap failed",
+                &title,
+                "",
+                &Request { arrow: Some(GAP), ..Request::near(&anchors) },
+            ));
+            self.drawing.spoken.push(title);
+        }
+        for (note, node) in &quorums.notes {
+            // A remark on the whole cluster stands by the logs, or else among the nodes.
+            let middle = Rect::at(self.middle(NodeSet::full(self.scene.actors.len())), (0.0, 0.0));
+            let (class, anchor, shrinking) = match node {
+                Some(node) => ("of-node failed", self.places.body(*node), LINE),
+                None => ("of-cluster failed", self.places.aside.unwrap_or(middle), BORDER),
+            };
+            let anchors = [(anchor.grown(5.0), node.is_some_and(|node| self.places.is_round(node)))];
+            let cost = |area: &Rect| (area.x - anchor.x).abs() / 10.0;
+            let request =
+                Request { shrinking, cost: &cost, has_callout: node.is_some(), ..Request::near(&anchors) };
+            words.extend(self.caption(class, note, "", &request));
+            self.drawing.spoken.push(note.clone());
+        }
         for quorum in quorums.shown.iter().rev() {
             let marks = lang.marks();
             self.drawing.spoken.push(format!(
@@ -164,31 +190,6 @@ impl Sheet<'_> {
             let class = format!("of-quorum hue-{}", quorum.hue);
             let mut sign = |nodes| self.sign(&class, &quorum.title, &quorum.detail, nodes);
             words.extend(sign(own).or_else(|| sign(quorum.members)));
-        }
-        if let Some([from, to]) = gap {
-            let (title, anchors) =
-                (said!(lang, "no node in both"), self.room.anchors(&|share| along(from, to, share)));
-            words.extend(self.caption(
-                "of-gap failed",
-                &title,
-                "",
-                &Request { arrow: Some(GAP), ..Request::near(&anchors) },
-            ));
-            self.drawing.spoken.push(title);
-        }
-        for (note, node) in &quorums.notes {
-            // A remark on the whole cluster stands by the logs, or else among the nodes.
-            let middle = Rect::at(self.middle(NodeSet::full(self.scene.actors.len())), (0.0, 0.0));
-            let (class, anchor, shrinking) = match node {
-                Some(node) => ("of-node failed", self.places.body(*node), LINE),
-                None => ("of-cluster failed", self.places.aside.unwrap_or(middle), BORDER),
-            };
-            let anchors = [(anchor.grown(5.0), node.is_some())];
-            let cost = |area: &Rect| (area.x - anchor.x).abs() / 10.0;
-            let request =
-                Request { shrinking, cost: &cost, has_callout: node.is_some(), ..Request::near(&anchors) };
-            words.extend(self.caption(class, note, "", &request));
-            self.drawing.spoken.push(note.clone());
         }
         (Shape::group("sc-quorums", shapes), Shape::group("sc-captions", words))
     }

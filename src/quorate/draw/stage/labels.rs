@@ -103,7 +103,9 @@ impl Sheet<'_> {
         // A wide picture has room for a callout, which is better than a wrapped title.
         let usual = if self.places.size.0 < NARROW { 4 } else { 3 };
         let (form, Placement { area, callout }) =
-            self.room.place(&sizes[..usual], request).or_else(|| self.room.place(&sizes, request))?;
+            self.room.place(&sizes[..usual], request).or_else(|| {
+                self.room.place(&sizes[usual..], request).map(|(form, placed)| (usual + form, placed))
+            })?;
         let ((font, lines), mut shapes) = (forms[form], Vec::new());
         shapes.extend(callout.map(callout_line));
         shapes.push(rect("", &area, 5.0));

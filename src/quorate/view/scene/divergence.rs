@@ -33,7 +33,11 @@ pub(super) fn add(words: &Wording, frame: &Frame, scene: &mut Scene) {
             members: NodeSet::only(row.node),
             hue,
             title: said!(lang, "log has diverged"),
-            detail: said!(lang, "has {own}, not {other}", own, other),
+            detail: if own == other {
+                said!(lang, "has {own} from another epoch", own)
+            } else {
+                said!(lang, "has {own}, not {other}", own, other)
+            },
             is_complete: true,
             slot: None,
         });

@@ -130,7 +130,10 @@ fn sets(words: &Wording, frame: &Frame, ledger: &Ledger) -> Quorums {
             Some(node) => {
                 (said!(lang, "no node may replace {node}", node = words.names.of(node.id)), Some(node.id))
             }
-            None => (said!(lang, "no node may be promoted"), None),
+            None => (
+                said!(lang, "no node may be promoted"),
+                frame.nodes.iter().map(|node| node.id).find(|node| !servers.contains(*node)),
+            ),
         });
     }
     let mut lost: Vec<String> = writes.iter().rev().filter(|write| ledger.is_gone(write)).map(name).collect();
@@ -138,8 +141,9 @@ fn sets(words: &Wording, frame: &Frame, ledger: &Ledger) -> Quorums {
         lost.splice(NAMED_MAX - 1..lost.len() - 1, ["…".to_owned()]);
     }
     quorums.notes.extend(
-        (!lost.is_empty())
-            .then(|| (said!(lang, "lost: {values}", values = lost.join(lang.marks().list)), None)),
+        writes.iter().find(|write| ledger.is_gone(write)).map(|write| {
+            (said!(lang, "lost: {values}", values = lost.join(lang.marks().list)), Some(write.by))
+        }),
     );
     // Until the next write, a loss is the point, and not that an earlier write is safe.
     if missed.is_none() && writes.first().is_some_and(|last| ledger.is_gone(last)) {
@@ -151,7 +155,7 @@ fn sets(words: &Wording, frame: &Frame, ledger: &Ledger) -> Quorums {
 /// How a primary came to lead without a write, if that is known.
 fn cause(words: &Wording, frame: &Frame, write: &Write, primary: NodeId) -> Option<String> {
     if write.by != primary {
-        return Some(said!(words.lang, "replaces {node}", node = words.names.of(write.by)));
+        return Some(said!(words.lang, "took over after {node}", node = words.names.of(write.by)));
     }
     let plan = words.run.plan();
     let is_power_cut = |fault: &Fault| {

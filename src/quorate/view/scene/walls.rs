@@ -122,8 +122,13 @@ pub(super) fn seat_clients(places: &mut Places, sides: &[NodeSet], wall: Option<
             let [x, y] = [step % STEPS, step / STEPS].map(|part| f64::from(part) / f64::from(STEPS - 1));
             Rect { x: x * places.size.0, y: y * places.size.1, ..usual }.within(&places.whole().grown(-4.0))
         });
-        let seats = std::iter::once(usual).chain(grid).filter_map(|seat| Some((cost(&seat)?, seat)));
-        places.clients[client] = seats.min_by_key(|(cost, _)| *cost).map_or(usual, |(_, seat)| seat);
+        let mut best = (u32::MAX, usual);
+        for seat in std::iter::once(usual).chain(grid) {
+            if (distance(usual.centre(), seat.centre()) as u32) < best.0 {
+                best = cost(&seat).filter(|cost| *cost < best.0).map_or(best, |cost| (cost, seat));
+            }
+        }
+        places.clients[client] = best.1;
     }
 }
 
