@@ -191,3 +191,27 @@ fn fewer_nodes_are_one_edit_and_so_is_a_weight_in_a_goal_that_is_reloaded() {
     reloaded.perform(Intent::Revert(Deviation::Weight(NodeId(0)))).expect("no refusal");
     assert_eq!(reloaded.take_fixed(), Some("weights"));
 }
+
+#[test]
+fn a_read_that_returns_another_value_is_not_the_same_outcome() {
+    let mut session = story("abd/write-back");
+    set(&mut session, Parameter::End(0), 263_000);
+    set(&mut session, Parameter::Fault(1), 257_000);
+    assert!(headline(&session).starts_with("A read returns “a” instead of “b”"), "{}", headline(&session));
+}
+
+#[test]
+fn the_reason_names_the_fault_that_was_edited() {
+    let mut session = story("three-phase-commit/nobody-waits");
+    edit(&mut session, Edit::Crash(NodeId(1)));
+    assert!(more(&session).starts_with("S2 is down"), "{}", more(&session));
+
+    let mut session = story("version-store/siblings");
+    set(&mut session, Parameter::End(0), 724_000);
+    assert!(
+        headline(&session).starts_with("A read returns “eggs” instead of both"),
+        "{}",
+        headline(&session)
+    );
+    assert!(more(&session).ends_with("which now overlaps a read (sent at 600 ms)."), "{}", more(&session));
+}

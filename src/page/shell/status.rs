@@ -36,7 +36,7 @@ pub(super) fn status(panel: &PanelProps, searches: &Searches) -> Html {
                 }</span>
                 <span class="checks-slot"><ChecksPill ..panel.clone() /></span>
                 { small(Icon::Undo, words::UNDO, Action::Undo, undo) }
-                { small(Icon::Redo, words::REDO, Action::Redo, redo) }
+                <span class="redo not-phone">{ small(Icon::Redo, words::REDO, Action::Redo, redo) }</span>
             }
         </>
     }

@@ -84,6 +84,7 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
     let Size { width, height, .. } = use_size(&field);
     let scale = (height / HEIGHTS.iter().sum::<f64>()).max(1.0);
     let [above, outcomes, below] = HEIGHTS.map(|height| height * scale);
+    let outcomes = if height < above + outcomes { 0.0 } else { outcomes };
     let (held, shown) = (use_mut_ref(|| false), use_mut_ref(|| Time(0)));
     // The axis stays as it is under a pointer.
     if !*held.borrow() && !host.handled().is_dragged.get() || *shown.borrow() == Time(0) {
@@ -217,7 +218,7 @@ pub(crate) fn Glance(props: &GlanceProps) -> Html {
             <div class="glance-head" ref={head}></div>
             <svg width="100%" height="100%">
                 <g aria-hidden="true">{ elements(ground) }</g>
-                <g transform={format!("translate(0 {})", round(above))}>{ host.outcomes(OutcomesProps { panel: panel.clone(), lanes, height: outcomes }) }</g>
+                <g transform={format!("translate(0 {})", round(above))}>if outcomes > 0.0 { { host.outcomes(OutcomesProps { panel: panel.clone(), lanes, height: outcomes }) } }</g>
                 <g>{ for faults }</g>
                 { pins }
             </svg>

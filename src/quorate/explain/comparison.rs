@@ -1,10 +1,11 @@
 //! Chooses the main gain and the main cost of an edit.
 
+use super::causes::new_failures;
 use super::describe::{LISTED_MAX, ms};
 use super::diff::{aspects, is_alike};
 use super::reason::Reason;
 use super::{Difference, Effect, Fact};
-use crate::model::{Outcome, Time};
+use crate::model::{OutageCause, Time};
 use crate::verdict::{Request, RequestOutcome, RunResult, RunSummary};
 use std::cmp::Ordering;
 use std::sync::Arc;
@@ -41,7 +42,7 @@ impl Difference {
             Fact::EndsInOutage(_) | Fact::Outage(_) | Fact::Downtime(_) | Fact::StartUp(_) => Topic::Outages,
             Fact::Read(_) | Fact::Conditional(..) => Topic::Replies,
             Fact::CrashesTolerated(_) => Topic::Tolerance,
-            Fact::Latency(_) => Topic::Latency,
+            Fact::Latency(_) | Fact::Convergence(_) => Topic::Latency,
             Fact::SmallestQuorum(_) | Fact::ByzantineWeightTolerated(_) => Topic::QuorumSize,
             Fact::Leaders(_) => Topic::Leaders,
         }
@@ -72,7 +73,7 @@ impl Comparison {
     pub fn new(original: Arc<RunSummary>, edited: Arc<RunSummary>) -> Self {
         let aspects = judged_aspects(&original, &edited);
         let cost = main_cost(&aspects, &original, &edited).cloned();
-        let gain = main_gain(&aspects, cost.as_ref()).cloned();
+        let gain = main_gain(&aspects, cost.as_ref(), original.impairments != edited.impairments).cloned();
         let remaining = aspects.iter().find(|aspect| aspect.edited.is_alarming()).filter(|failure| {
             Some(*failure) != gain.as_ref() && cost.as_ref().is_none_or(|cost| failure.topic() < cost.topic())
         });
@@ -157,37 +158,10 @@ fn effect_on_requests(original: &RunSummary, edited: &RunSummary) -> Effect {
     }
 }
 
-/// The first request that is answered in both runs, but differently.
-fn other_reply(original: &RunSummary, edited: &RunSummary) -> Option<Difference> {
-    /// With more requests than this, replies differ by chance.
-    const FEW: usize = 8;
-    if original.result.is_some() || original.requests.len().max(edited.requests.len()) > FEW {
-        return None;
-    }
-    let reply = |one: &Request| match (one.operation.command.op.value(), one.operation.returned?.2) {
-        (None, Outcome::Value(value)) if !one.is_write() => Some(Fact::Read(value)),
-        (Some(value), reply @ (Outcome::Done | Outcome::Differs)) => {
-            Some(Fact::Conditional(value, reply == Outcome::Done))
-        }
-        _ => None,
-    };
-    edited.requests.iter().find_map(|now| {
-        let before = original.requests.iter().find(|one| one.operation.command == now.operation.command)?;
-        let (original, edited) = (reply(before)?, reply(now)?);
-        (original != edited).then(|| Difference {
-            original,
-            edited,
-            effect: Effect::Neither,
-            at: now.ended(),
-        })
-    })
-}
-
 /// Returns the aspects by topic. An improvement that only comes from a failure is not counted as a gain.
 fn judged_aspects(original: &RunSummary, edited: &RunSummary) -> Vec<Difference> {
     let mut all = aspects(original, edited);
     all.retain(|aspect| aspect.topic() != Topic::Requests || matches!(aspect.edited, Fact::FirstTry(_)));
-    all.extend(other_reply(original, edited));
     all.sort_by_cached_key(|aspect| aspect.topic() as u64);
     let requests = effect_on_requests(original, edited);
     let is_unsafe = all.iter().any(|aspect| aspect.topic() == Topic::Overlap && aspect.edited.is_alarming());
@@ -204,7 +178,15 @@ fn judged_aspects(original: &RunSummary, edited: &RunSummary) -> Vec<Difference>
         let is_void = match aspect.topic() {
             Topic::Requests => {
                 aspect.effect = requests;
+                let is_lost_now = |old: &&Request| {
+                    edited
+                        .requests
+                        .iter()
+                        .any(|one| one.is_lost && one.operation.command == old.operation.command)
+                };
                 wrong_replies(edited) > wrong_replies(original)
+                    || requests == Effect::Better
+                        && new_failures(original, edited).first().is_some_and(is_lost_now)
             }
             Topic::Safety => is_undecided || aspect.at > Some(edited.end),
             Topic::Tolerance | Topic::QuorumSize => is_unsafe,
@@ -239,7 +221,11 @@ fn main_cost<'a>(
     let is_only_retries = first.topic() == Topic::Requests && failures(edited).0 <= failures(original).0;
     let is_much_longer = edited.downtime().0 > original.downtime().0 * 3 / 2;
     // Elections vary by chance, so an outage that is somewhat longer says less than a lower tolerance.
-    let is_by_chance = first.topic() == Topic::Outages && !is_much_longer && !edited.ends_in_outage();
+    let is_election = |cause| matches!(cause, OutageCause::Electing | OutageCause::NoLeader);
+    let is_by_chance = first.topic() == Topic::Outages
+        && !is_much_longer
+        && !edited.ends_in_outage()
+        && edited.outages.iter().flat_map(|outage| &outage.phases).all(|phase| is_election(phase.cause));
     let says_more = |cost: &&Difference| {
         cost.topic() == Topic::Outages && is_only_retries && is_much_longer
             || cost.topic() == Topic::Tolerance && is_by_chance
@@ -247,7 +233,11 @@ fn main_cost<'a>(
     costs.find(says_more).or(Some(first))
 }
 
-fn main_gain<'a>(aspects: &'a [Difference], cost: Option<&Difference>) -> Option<&'a Difference> {
+fn main_gain<'a>(
+    aspects: &'a [Difference],
+    cost: Option<&Difference>,
+    faults_differ: bool,
+) -> Option<&'a Difference> {
     let least_important = match cost.map(Difference::topic) {
         // A cluster that is stuck can only be safer.
         Some(Topic::Liveness) => Topic::Safety,
@@ -283,5 +273,13 @@ fn main_gain<'a>(aspects: &'a [Difference], cost: Option<&Difference>) -> Option
             matches!(aspect.topic(), Topic::Requests | Topic::Tolerance | Topic::QuorumSize) && before != now
         }
     };
-    others.clone().find(is_news).or_else(|| others.find(differs_slightly).filter(|_| cost.is_none()))
+    let mut news = others.clone().filter(is_news);
+    let Some(first) = news.next() else { return others.find(differs_slightly).filter(|_| cost.is_none()) };
+    // A reply says more than an event inside the protocol, and the latency around a fault varies by chance.
+    let says_more = |other: &&Difference| match (&first.edited, &other.edited) {
+        (Fact::Point(..), Fact::Read(_)) => true,
+        (Fact::Latency(_), Fact::Leaders(_)) => faults_differ,
+        _ => false,
+    };
+    news.find(says_more).or(Some(first))
 }

@@ -120,12 +120,32 @@ pub(super) fn mean(least: i64, most: i64) -> String {
     if least == most { least } else { format!("{least} – {most}") }
 }
 
-pub(super) fn read_value(value: Option<Value>, lang: Lang) -> String {
-    value.map_or_else(|| said!(lang, "no value"), |value| format!("“{value}”"))
+pub(super) fn read_value(read: &[Value], lang: Lang) -> String {
+    match read {
+        [] => said!(lang, "no value"),
+        [one, other] => said!(lang, "both “{one}” and “{other}”", one, other),
+        _ => values(read, LISTED_MAX, lang),
+    }
 }
 
 pub(super) fn sequence(nodes: &[NodeId]) -> String {
     list(nodes.iter().map(NodeId::to_string), " → ", LISTED_MAX)
+}
+
+/// Says how the leaders of a run differ from those before.
+pub(super) fn leadership(before: &[NodeId], now: &[NodeId], lang: Lang) -> String {
+    match (before.strip_prefix(now), now.strip_prefix(before)) {
+        (Some([node]), _) if !now.contains(node) => {
+            said!(lang, "{node} no longer takes over as leader", node)
+        }
+        (_, Some([node])) => said!(lang, "{node} now takes over as leader", node),
+        _ => said!(
+            lang,
+            "leadership goes to {now} instead of {before}",
+            now = sequence(now),
+            before = sequence(before)
+        ),
+    }
 }
 
 pub(super) fn ms(span: Span) -> u64 {
@@ -205,9 +225,9 @@ impl Fact {
             }
             Self::Point(point, true) => said!(lang, "“{point}” occurs", point = point.name),
             Self::Point(point, false) => said!(lang, "“{point}” does not occur", point = point.name),
-            Self::Read(value) => said!(lang, "a read returns {value}", value = read_value(*value, lang)),
+            Self::Read(value) => said!(lang, "a read returns {value}", value = read_value(value, lang)),
             Self::Conditional(value, true) => {
-                said!(lang, "the conditional write “{value}” now takes effect", value)
+                said!(lang, "the conditional write “{value}” takes effect", value)
             }
             Self::Conditional(value, false) => {
                 said!(lang, "write “{value}” has no effect because its condition fails", value)
@@ -223,6 +243,7 @@ impl Fact {
                     cause = cause(*why, lang)
                 )
             }
+            Self::Convergence(time) => said!(lang, "the nodes converge in {ms} ms", ms = ms(*time)),
             Self::StartUp(time) => said!(lang, "the first leader takes over at {ms} ms", ms = ms(*time)),
             Self::Downtime(total) => said!(lang, "outages last {ms} ms in total", ms = ms(*total)),
             Self::Result(Some(RunResult::Chosen(value))) => said!(lang, "“{value}” is chosen", value),

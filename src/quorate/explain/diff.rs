@@ -2,8 +2,8 @@
 
 use super::describe::LISTED_MAX;
 use super::{Fact, configuration_facts, facts};
-use crate::model::{Span, Time};
-use crate::verdict::{RunResult, RunSummary};
+use crate::model::{Outcome, Span, Time};
+use crate::verdict::{Request, RunResult, RunSummary};
 use std::mem::discriminant;
 
 /// Two lengths of time count as equal if they differ by at most a tenth, or by at most this.
@@ -72,8 +72,38 @@ pub(super) fn aspects(original: &RunSummary, edited: &RunSummary) -> Vec<Differe
         Some(Difference { original: original.clone(), edited, effect, at: at.or(*original_at) })
     };
     let mut aspects: Vec<Difference> = all(edited, edited_rules).filter_map(compare).collect();
+    aspects.extend(other_reply(original, edited));
     aspects.sort_by_cached_key(|aspect| aspect.edited.rank_and_cost().0);
     aspects
+}
+
+/// The first request that is answered in both runs, but differently.
+fn other_reply(original: &RunSummary, edited: &RunSummary) -> Option<Difference> {
+    /// With more requests than this, replies differ by chance.
+    const FEW: usize = 8;
+    if original.result.is_some() || original.requests.len().max(edited.requests.len()) > FEW {
+        return None;
+    }
+    let reply = |one: &Request| match (one.operation.command.op.value(), one.operation.returned?.2) {
+        (None, Outcome::Value(value)) if !one.is_write() => Some(Fact::Read(Vec::from_iter(value))),
+        (None, Outcome::Siblings { first, second, more: 0 }) => {
+            Some(Fact::Read(vec![first.min(second), first.max(second)]))
+        }
+        (Some(value), reply @ (Outcome::Done | Outcome::Differs)) => {
+            Some(Fact::Conditional(value, reply == Outcome::Done))
+        }
+        _ => None,
+    };
+    edited.requests.iter().find_map(|now| {
+        let before = original.requests.iter().find(|one| one.operation.command == now.operation.command)?;
+        let (original, edited) = (reply(before)?, reply(now)?);
+        (original != edited).then(|| Difference {
+            original,
+            edited,
+            effect: Effect::Neither,
+            at: now.ended(),
+        })
+    })
 }
 
 fn is_same_aspect(one: &Fact, other: &Fact) -> bool {
@@ -93,9 +123,9 @@ pub(super) fn is_alike(one: &Fact, other: &Fact) -> bool {
             is_near(*length, *other_length)
                 && cause.without_elections().id() == other_cause.without_elections().id()
         }
-        (Fact::Latency(one), Fact::Latency(other)) | (Fact::Downtime(one), Fact::Downtime(other)) => {
-            is_near(*one, *other)
-        }
+        (Fact::Latency(one), Fact::Latency(other))
+        | (Fact::Convergence(one), Fact::Convergence(other))
+        | (Fact::Downtime(one), Fact::Downtime(other)) => is_near(*one, *other),
         (Fact::StartUp(one), Fact::StartUp(other)) => one.0.abs_diff(other.0) <= START_UP_TOLERANCE.0,
         // Only the first few nodes are listed.
         (Fact::Leaders(a), Fact::Leaders(b))

@@ -1,9 +1,10 @@
 //! Puts the reason for a difference into words.
 
-use super::describe::{cause, impairment, listed, ms, request, sentence, sequence};
+use super::describe::{cause, impairment, leadership, listed, ms, request, sentence};
 use super::reason::{Evidence, Reason};
-use crate::model::{Lang, Span, Time, said};
+use crate::model::{Lang, OutageCause, Span, Time, said};
 use crate::verdict::Impairment;
+use crate::verdict::ImpairmentKind::Down;
 
 /// The most faults that a sentence names.
 const FAULTS_MAX: usize = 3;
@@ -12,6 +13,11 @@ impl Reason {
     pub(super) fn sentence(&self, lang: Lang) -> String {
         let at = |time: Time| ms(Span(time.0));
         let all = |faults: &[Impairment]| {
+            if let [Impairment { kind: Down(one), .. }, Impairment { kind: Down(other), .. }] = faults
+                && one != other
+            {
+                return Some(said!(lang, "{one} and {other} are down", one, other));
+            }
             let mut clauses: Vec<_> =
                 faults.iter().take(FAULTS_MAX).map(|fault| impairment(fault.kind, lang)).collect();
             clauses.extend((faults.len() > FAULTS_MAX).then(|| said!(lang, "more faults are active")));
@@ -22,11 +28,12 @@ impl Reason {
                 said!(lang, "{others} and {last}", others = clauses.join(lang.marks().comma), last)
             })
         };
-        let period = |what: String, from: Time, until: Option<Time>| match until {
-            Some(until) => {
-                said!(lang, "{what} from {from} to {until} ms", what, from = at(from), until = at(until))
+        let period = |fault: &Impairment| {
+            let (what, from) = (impairment(fault.kind, lang), at(fault.from));
+            match fault.until {
+                Some(until) => said!(lang, "{what} from {from} to {until} ms", what, from, until = at(until)),
+                None => said!(lang, "{what} from {from} ms on", what, from),
             }
-            None => said!(lang, "{what} from {from} ms on", what, from = at(from)),
         };
         let clause = match &self.evidence {
             Evidence::Witness(witness) if self.is_of_original => {
@@ -34,7 +41,8 @@ impl Reason {
             }
             Evidence::Witness(witness) => return witness.sentence(lang),
             Evidence::Outage { from, until, cause: why, faults } => {
-                let text = match (faults.is_empty(), until.is_some()) {
+                let is_in_cause = matches!((why, &faults[..]), (OutageCause::BlockedOnCoordinator(node), [fault]) if fault.stops(*node));
+                let text = match (faults.is_empty() || is_in_cause, until.is_some()) {
                     (true, true) => text!("from {from} to {until} ms, {cause}"),
                     (true, false) => text!("from {from} ms on, {cause}"),
                     (false, true) => text!("from {from} to {until} ms, {faults}, and {cause}"),
@@ -60,7 +68,7 @@ impl Reason {
             Evidence::JustAfter(one, fault) => said!(
                 lang,
                 "{fault}, and {request} is sent to {node} just afterwards, at {at} ms",
-                fault = period(impairment(fault.kind, lang), fault.from, fault.until),
+                fault = period(fault),
                 request = request(one, lang),
                 node = one.operation.node,
                 at = at(one.operation.called)
@@ -82,6 +90,14 @@ impl Reason {
                     ],
                 )
             }
+            Evidence::Outvoted(one, faults, needed, total) => said!(
+                lang,
+                "a quorum now needs {needed} of {total} votes, and {faults} while {request} waits",
+                needed,
+                total,
+                faults = all(faults).unwrap_or_default(),
+                request = request(one, lang)
+            ),
             Evidence::Request(one, faults) => said!(
                 lang,
                 "{request} is sent to {node} at {at} ms, and {faults} while the client waits",
@@ -90,13 +106,13 @@ impl Reason {
                 at = at(one.operation.called),
                 faults = all(faults).unwrap_or_default()
             ),
-            Evidence::Fault(fault) => period(impairment(fault.kind, lang), fault.from, fault.until),
+            Evidence::Fault(fault) => period(fault),
             Evidence::HarmlessFault(fault, requests) => {
                 let text = match requests {
                     0 => text!("{fault}, when no request is in progress"),
                     _ => text!("{fault}, but every request in that time succeeds on the first try"),
                 };
-                text.with(lang, &[("fault", &period(impairment(fault.kind, lang), fault.from, fault.until))])
+                text.with(lang, &[("fault", &period(fault))])
             }
             Evidence::AcknowledgedBefore(one, fault) => said!(
                 lang,
@@ -106,11 +122,43 @@ impl Reason {
                 fault = impairment(fault.kind, lang),
                 from = at(fault.from)
             ),
-            Evidence::Leaders(now, before) => said!(
+            Evidence::Leaders(now, before) => leadership(before, now, lang),
+            Evidence::Overlap(fault, one, overlaps) => {
+                let text = if *overlaps {
+                    text!("{fault}, which now overlaps {request} (sent at {at} ms)")
+                } else {
+                    text!("{fault}, which no longer overlaps {request} (sent at {at} ms)")
+                };
+                text.with(
+                    lang,
+                    &[
+                        ("fault", &period(fault)),
+                        ("request", &request(one, lang)),
+                        ("at", &at(one.operation.called)),
+                    ],
+                )
+            }
+            Evidence::SameOverlap(fault) => {
+                said!(lang, "{fault}, which overlaps the same requests as before", fault = period(fault))
+            }
+            Evidence::TakenOver(fault, node, time) => said!(
                 lang,
-                "leadership goes to {now} instead of {before}",
-                now = sequence(now),
-                before = sequence(before)
+                "{fault}, and {node} takes over at {at} ms in both runs",
+                fault = period(fault),
+                node,
+                at = at(*time)
+            ),
+            Evidence::Unacknowledged(one) => said!(
+                lang,
+                "{request}, which the original loses, is now never acknowledged",
+                request = request(one, lang)
+            ),
+            Evidence::ReplyMoved(one, now, before) => said!(
+                lang,
+                "{request} completes at {now} ms instead of {before} ms",
+                request = request(one, lang),
+                now = at(*now),
+                before = at(*before)
             ),
             Evidence::PointMoved(point, now, before) => said!(
                 lang,

@@ -39,8 +39,8 @@ pub enum Fact {
     Result(Option<RunResult>),
     /// Whether a point of the protocol is reached.
     Point(&'static PropertyWord, bool),
-    /// The value that a read returns. Runs are compared by the first read that differs.
-    Read(Option<Value>),
+    /// The values that a read returns. Runs are compared by the first read that differs.
+    Read(Vec<Value>),
     /// The value of a conditional write, and whether its condition holds. Runs are compared by the first that differs.
     Conditional(Value, bool),
     /// The requests that are refused.
@@ -65,6 +65,8 @@ pub enum Fact {
     FirstTry(usize),
     /// The longest time that a successful request takes.
     Latency(Span),
+    /// The time until nodes that average their numbers agree.
+    Convergence(Span),
 }
 
 /// Returns the facts about a run, each with the moment that shows it. Requests and outages that have ended before `since`
@@ -113,6 +115,11 @@ pub fn facts(run: &RunSummary, since: Time) -> Vec<(Fact, Option<Time>)> {
         (Fact::FirstTry(requests().filter(|one| one.outcome == RequestOutcome::Succeeded).count()), None),
     ]);
     facts.extend(run.leaders.first().map(|first| (Fact::StartUp(Span(first.from.0.0)), Some(first.from.0))));
+    if let Some((RunResult::Mean(least, most), at)) = run.result
+        && most - least <= 1
+    {
+        facts.push((Fact::Convergence(Span(at.0)), Some(at)));
+    }
     facts.extend(latency.map(|(latency, at)| (Fact::Latency(latency), at)));
     facts
 }
@@ -145,7 +152,8 @@ impl Fact {
             Self::Stale(reads) => (6, count(reads)),
             Self::Result(Some(RunResult::Holders(_))) | Self::Leaders(_) => (17, None),
             Self::Result(_) => (7, None),
-            Self::Point(..) | Self::Read(_) | Self::Conditional(..) => (8, None),
+            Self::Point(..) => (8, None),
+            Self::Read(_) | Self::Conditional(..) => (13, None),
             Self::EndsInOutage(is_out) => (9, Some((*is_out).into())),
             Self::Unconfirmed(writes) => (10, count(writes)),
             Self::Refused(requests) => (11, count(requests)),
@@ -156,7 +164,7 @@ impl Fact {
             Self::SmallestQuorum(count) => (15, Some((*count).into())),
             Self::ByzantineWeightTolerated(_) => (16, None),
             Self::FirstTry(count) => (18, Some(-(*count as i64))),
-            Self::Latency(latency) => (19, Some(latency.0 as i64)),
+            Self::Latency(latency) | Self::Convergence(latency) => (19, Some(latency.0 as i64)),
         }
     }
 
@@ -199,6 +207,7 @@ impl Fact {
             | Self::StartUp(_)
             | Self::Leaders(_)
             | Self::FirstTry(_)
+            | Self::Convergence(_)
             | Self::Latency(_) => return None,
             Self::Violation(_)
             | Self::Stuck(_)

@@ -1,8 +1,8 @@
 //! Puts the main gain and the main cost into words.
 
+use super::causes::new_failures;
 use super::comparison::{Topic, failures, first_tries};
-use super::describe::{impairment, mean, ms, read_value, request, sentence, sequence};
-use super::reason::new_failures;
+use super::describe::{impairment, leadership, mean, ms, read_value, request, sentence, sequence};
 use super::{Comparison, Difference, Effect, Fact};
 use crate::model::{Lang, Text, said};
 use crate::verdict::{Request, RequestOutcome, RunResult};
@@ -15,8 +15,10 @@ impl Comparison {
     #[must_use]
     pub fn headline(&self, lang: Lang) -> String {
         let is_gain = self.gain.as_ref().is_some_and(|gain| gain.effect == Effect::Better);
-        let is_grave =
-            self.cost.as_ref().is_some_and(|cost| matches!(cost.topic(), Topic::Safety | Topic::Overlap));
+        let is_grave = self
+            .cost
+            .as_ref()
+            .is_some_and(|cost| matches!(cost.topic(), Topic::Safety | Topic::Overlap | Topic::Staleness));
         let news = match [&self.gain, &self.cost]
             .map(|aspect| aspect.as_ref().map(|aspect| self.clause(aspect, lang)))
         {
@@ -73,6 +75,12 @@ impl Comparison {
             (Fact::Violation(Some(property)), Fact::Violation(None)) => {
                 said!(lang, "“{name}” holds in this run", name = property.name)
             }
+            (_, Fact::Stuck(Some(true)))
+                if !self.edited.requests.is_empty()
+                    && self.edited.requests.iter().all(|one| one.succeeded().is_some()) =>
+            {
+                said!(lang, "the cluster ends up stuck, although the requests of this run succeed")
+            }
             (_, Fact::Stuck(Some(true))) => said!(lang, "the cluster now gets stuck"),
             (_, Fact::Stuck(Some(false))) => said!(lang, "the cluster no longer gets stuck"),
             (Fact::Stale(before), Fact::Stale(now)) if before.count.min(now.count) > 0 => instead(
@@ -84,8 +92,8 @@ impl Comparison {
             (Fact::Read(before), Fact::Read(now)) => said!(
                 lang,
                 "a read returns {now} instead of {before}",
-                now = read_value(*now, lang),
-                before = read_value(*before, lang)
+                now = read_value(now, lang),
+                before = read_value(before, lang)
             ),
             (_, Fact::Point(point, occurs)) => {
                 let mut event = point.name.get(lang).to_owned();
@@ -142,16 +150,11 @@ impl Comparison {
                 (*before).into(),
                 (*now).into(),
             ),
-            (Fact::Leaders(before), Fact::Leaders(now)) if now.len() == 1 && before.starts_with(now) => {
-                said!(lang, "no other node takes over from {node}", node = now[0])
+            (Fact::Convergence(before), Fact::Convergence(now)) => {
+                instead(text!("the nodes converge in {now} ms instead of {before} ms"), ms(*before), ms(*now))
             }
             (Fact::Leaders(before), Fact::Leaders(now)) if !before.is_empty() && !now.is_empty() => {
-                said!(
-                    lang,
-                    "leadership goes to {now} instead of {before}",
-                    now = sequence(now),
-                    before = sequence(before)
-                )
+                leadership(before, now, lang)
             }
             (_, now) => now.clause(lang),
         }

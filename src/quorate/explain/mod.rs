@@ -5,6 +5,7 @@
 
 crate::model::translations!(crate::explain);
 
+mod causes;
 mod comparison;
 mod describe;
 mod diff;

@@ -94,6 +94,7 @@ impl Comparison {
             Fact::StartUp(_) => (text!("Time to first leader"), aspect.effect != Effect::Neither),
             Fact::CrashesTolerated(_) => (text!("Crashes tolerated"), true),
             Fact::Latency(_) => (text!("Slowest successful request"), false),
+            Fact::Convergence(_) => (text!("Time to converge"), true),
             Fact::SmallestQuorum(_) => (text!("Nodes in smallest quorum"), true),
             Fact::ByzantineWeightTolerated(_) => {
                 (text!("Safe up to Byzantine weight"), aspect.original != aspect.edited)
@@ -120,7 +121,7 @@ fn cell(fact: &Fact, run: &RunSummary, lang: Lang) -> String {
         | Fact::EndsInOutage(is_so)
         | Fact::Conditional(_, is_so)
         | Fact::Point(_, is_so) => yes_or_no(*is_so),
-        Fact::Read(value) => read_value(*value, lang),
+        Fact::Read(value) => read_value(value, lang),
         Fact::DisjointQuorums(harm) => yes_or_no(harm.is_none()),
         Fact::LoneForker(Some(node)) => node.to_string(),
         Fact::Stale(requests)
@@ -147,6 +148,7 @@ fn cell(fact: &Fact, run: &RunSummary, lang: Lang) -> String {
         Fact::Outage(Some((length, _)))
         | Fact::Downtime(length)
         | Fact::StartUp(length)
+        | Fact::Convergence(length)
         | Fact::Latency(length) => format!("{}\u{a0}ms", ms(*length)),
         Fact::CrashesTolerated(number)
         | Fact::SmallestQuorum(number)

@@ -304,6 +304,9 @@ impl RangeSearch {
     /// The label of runs in which nothing of note happens.
     fn undisturbed(&self, lang: Lang) -> String {
         match self.parameter.fault() {
+            _ if self.scenario.clients.is_empty() && self.scenario.interventions.is_empty() => {
+                said!(lang, "no failure was found")
+            }
             Some(_) => said!(lang, "no later request fails"),
             None => said!(lang, "no request fails"),
         }

@@ -7,7 +7,7 @@ use super::{Configuration, Finding, Impairment, Verdict, lost};
 use crate::check::{Point, Service, Sometimes, shards, writes_end};
 use crate::model::late::{Functions, Late};
 use crate::model::{Fate, NodeId, NodeSet, PropertyKind, PropertyWord, Span, Time, Value, Witness};
-use crate::sim::{Cluster, Kind};
+use crate::sim::{Cluster, Detail, Kind};
 use std::sync::Arc;
 
 /// What happened in a run.
@@ -200,7 +200,7 @@ fn result(
     let levels = NodeId::all(run.rule().nodes()).filter_map(|node| run.inspect_last(node)?.level);
     let hundredths = levels.map(|level| (level as f64 / 1e7).round() as i64);
     if let Some((least, most)) = hundredths.clone().min().zip(hundredths.max()) {
-        return Some((RunResult::Mean(least, most), run.computed()));
+        return Some((RunResult::Mean(least, most), converged(run, least, most)));
     }
     if let Some(last) = lock_holders.last() {
         let mut holders: Vec<NodeId> = lock_holders.iter().map(|tenure| tenure.node).collect();
@@ -222,4 +222,17 @@ fn result(
             Some((RunResult::Chosen(command.op.value()?), at))
         }
     }
+}
+
+/// The time from which all numbers stay within a hundredth of their common end; the end of the run if they have none.
+fn converged(run: &dyn Cluster, least: i64, most: i64) -> Time {
+    let (mut is_near, mut since) = (vec![false; run.rule().nodes()], run.computed());
+    for (_, record) in run.trace().of_kind(Kind::Level).filter(|_| most - least <= 1) {
+        let Detail::Level { level } = record.detail() else { continue };
+        let is_now = (level as f64 / 1e7 - least as f64).abs() <= 1.5;
+        if std::mem::replace(&mut is_near[record.node.index()], is_now) != is_now {
+            since = record.at();
+        }
+    }
+    since
 }

@@ -38,7 +38,7 @@ impl Look {
             Self::Refused => ("request tone-warn", text!("refused")),
             Self::TimedOut => ("request waits unanswered tone-warn", text!("timed out")),
             Self::Retried => ("request waits tone-warn", text!("retried")),
-            Self::Mismatched => ("request tone-plain", text!("condition failed")),
+            Self::Mismatched => ("request solid tone-plain", text!("condition failed")),
             Self::Open => ("request waits unanswered tone-plain", text!("no reply yet")),
             Self::Succeeded => ("request solid tone-good", text!("succeeded")),
             Self::Acknowledged => ("request solid tone-good", text!("acknowledged")),

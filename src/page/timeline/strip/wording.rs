@@ -50,6 +50,7 @@ pub(super) fn values(
     );
     match () {
         () if is_time && *values.start() > scenario.duration.0 => "∞".to_owned(),
+        () if is_choice && values.end() - values.start() > 2 => format!("{from} … {until}"),
         () if is_choice => Vec::from_iter(values.clone().map(one)).join(" / "),
         () if from == until => format!("{from}{unit}"),
         () => format!("{from}–{until}{unit}"),

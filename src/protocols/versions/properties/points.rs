@@ -7,7 +7,7 @@ use crate::model::PropertyWord;
 pub const WRITES_CONFLICT: Point = Point::new(
     &PropertyWord {
         id: "writes-conflict",
-        name: text!("Writes conflict"),
+        name: text!("A node holds conflicting writes"),
         statement: text!("a node keeps two versions that do not know of each other"),
     },
     |now, _| now.versions.windows(2).any(|pair| pair[0].key == pair[1].key),

@@ -39,7 +39,8 @@ test("the same limits hold after edits", async ({ page }) => {
   expect(told.length, told.join(" | ")).toBeLessThanOrEqual(14);
   await details(page).click();
   await expect(tab(page, "Why")).toBeVisible();
-  expect((await controls(page)).length).toBeLessThanOrEqual(50);
+  const open = await controls(page);
+  expect(open.length, open.join(" | ")).toBeLessThanOrEqual(50);
 });
 
 test("the details keep the moment and the sentence, draw the logs once, and are in the link", async ({ page }) => {

@@ -21,7 +21,7 @@ test("every change is taken back and made again in order", async ({ quorate: pag
     await redo.click();
     await expectTrace(page, trace);
   }
-  await expect(redo).toBeDisabled();
+  await expect(redo).toBeHidden();
   await page.keyboard.press("Control+z");
   await expectTrace(page, traces[1]);
   await page.keyboard.press("Control+Shift+z");

@@ -89,7 +89,11 @@ test("a vertical swipe over an embedded story scrolls the page around it", async
   for (const part of [".pic-field", ".glance", ".crash .fault-hold"]) {
     await page.evaluate(() => scrollTo(0, 0));
     const [x, y] = await middleOf(frame.locator(part));
-    await browser.send("Input.synthesizeScrollGesture", { x, y, yDistance: -150, gestureSourceType: "touch" });
+    for (let step = 0; step <= 10; step++) {
+      await browser.send("Input.dispatchTouchEvent", { type: step ? "touchMove" : "touchStart", touchPoints: [{ x, y: y - 12 * step }] });
+    }
+    // A finger that is lifted in motion would fling the page.
+    await browser.send("Input.dispatchTouchEvent", { type: "touchCancel", touchPoints: [] });
     await expect.poll(() => page.evaluate(() => scrollY), part).toBeGreaterThan(50);
   }
   expect(await traceOf(frame)).toBe(trace);
