@@ -272,7 +272,7 @@ fn names(label: &Mark, mark: &Mark) -> bool {
         Some("of-both") => mark.is("sc-both"),
         Some("of-gap") => mark.is("sc-gap"),
         Some("of-link") => mark.is("slow"),
-        Some("of-node") => mark.is("node-body") && mark.is("leads"),
+        Some("of-node") => mark.is("node-body"),
         Some(other) => panic!("unknown caption {other}"),
         None if label.is("words") => mark.is("node-body") && mark.origin == label.origin,
         None => mark.is("arrow") && mark.ink == label.ink,

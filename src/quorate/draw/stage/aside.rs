@@ -23,7 +23,10 @@ impl Sheet<'_> {
                 Aside::Nothing => Vec::new(),
                 Aside::Logs(table) => self.logs(table, &area),
                 Aside::Chosen(value) => self.chosen(value.as_ref(), &area),
-                Aside::Levels(lines, changes) => self.levels(lines, *changes, &area),
+                Aside::Levels(lines, changes) => super::PAINTERS
+                    .get()
+                    .map(|late| (late.levels)(self, lines, *changes, &area))
+                    .unwrap_or_default(),
                 Aside::Stakes(stakes) => {
                     PAINTERS.get().map(|late| (late.stakes)(self, stakes, &area)).unwrap_or_default()
                 }
@@ -235,7 +238,7 @@ impl Sheet<'_> {
     }
 
     /// A line for each node, through its levels.
-    fn levels(&mut self, lines: &[(NodeId, Vec<f64>)], changes: usize, area: &Rect) -> Vec<Shape> {
+    pub(super) fn levels(&mut self, lines: &[(NodeId, Vec<f64>)], changes: usize, area: &Rect) -> Vec<Shape> {
         let font = (self.places.sizes.font - 1.5).max(LEGIBLE);
         let all = || lines.iter().flat_map(|(_, levels)| levels.iter().copied());
         let (least, most) = (all().fold(f64::INFINITY, f64::min), all().fold(f64::NEG_INFINITY, f64::max));

@@ -35,11 +35,15 @@ use room::{BORDER, Room};
 /// The distance within which a link or the wall can be tapped, in pixels.
 const REACH: f64 = 14.0;
 
+/// The numbers that each node has held.
+type Levels = [(NodeId, Vec<f64>)];
+
 /// The drawings that the first picture of the page does without.
 struct Painters {
     sequence: fn(&Wording, &Sight) -> Drawing,
     sites: fn(&mut Sheet) -> (Vec<Shape>, Vec<Thing>),
     stakes: fn(&mut Sheet, &Stakes, &Rect) -> Vec<Shape>,
+    levels: fn(&mut Sheet, &Levels, usize, &Rect) -> Vec<Shape>,
     versions: fn(&mut Sheet) -> Vec<Shape>,
 }
 
@@ -48,6 +52,7 @@ impl Functions for Painters {
         sequence: sequence::draw,
         sites: |sheet| sheet.sites(),
         stakes: |sheet, stakes, area| sheet.stakes(stakes, area),
+        levels: |sheet, lines, changes, area| sheet.levels(lines, changes, area),
         versions: |sheet| sheet.versions(),
     };
 }

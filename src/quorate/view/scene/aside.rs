@@ -72,8 +72,9 @@ pub(super) fn of(words: &Wording, frame: &Frame) -> Aside {
         Aside::Stakes(Box::new((late.stakes)(words, frame)))
     } else if frame.nodes.len() > DETAILED_MAX {
         Aside::Nothing
-    } else if words.run.inspect(NodeId(0)).level.is_some() {
-        levels(words, frame)
+    } else if let Some(late) = super::BUILDERS.get().filter(|_| words.run.inspect(NodeId(0)).level.is_some())
+    {
+        (late.levels)(words, frame)
     } else {
         logs(words, frame, apart.minus(words.run.plan().rule.topology().arbiters))
             .map_or(Aside::Nothing, Aside::Logs)
@@ -156,7 +157,7 @@ fn chosen(words: &Wording, frame: &Frame, phase: usize) -> Option<Tag> {
     })
 }
 
-fn levels(words: &Wording, frame: &Frame) -> Aside {
+pub(super) fn levels(words: &Wording, frame: &Frame) -> Aside {
     let trace = words.run.trace();
     let line = |node: NodeId| {
         let mut levels = Vec::new();
