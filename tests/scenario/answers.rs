@@ -138,9 +138,9 @@ fn a_rule_that_a_run_does_not_use_is_not_told() {
 fn a_second_edit_is_compared_with_the_original_too() {
     let mut session = story("paxos-commit/any-acceptor-ends-it");
     set(&mut session, S1, 3);
-    assert_eq!(headline(&session), "The cluster now gets stuck.");
+    assert_eq!(headline(&session), "The cluster ends up stuck, although the requests of this run succeed.");
     set(&mut session, Parameter::Weight(NodeId(1)), 2);
-    assert_eq!(headline(&session), "The cluster now gets stuck.");
+    assert_eq!(headline(&session), "The cluster ends up stuck, although the requests of this run succeed.");
     set(&mut session, Parameter::Weight(NodeId(1)), 3);
     assert_eq!(headline(&session), "The outcome is the same.");
 }

@@ -147,7 +147,7 @@ fn a_point_that_only_some_runs_reach_tells_ranges_apart() {
         "faults": [{"cut": {"from": ["S1"], "to": ["S2"]}, "from": 30, "until": 40}]}"#;
     let found = ranges(&from_json(document).expect("a document"), Parameter::End(0), 40_000..=200_000, 400);
     let said: Vec<&str> = found.iter().map(|own| own.label.en.as_str()).collect();
-    assert_eq!(said, ["no later request fails", "The mean has changed"]);
+    assert_eq!(said, ["no failure was found", "The mean has changed"]);
 }
 
 #[test]

@@ -134,11 +134,18 @@ fn boxes(panes: &[Pane], x: f64, width: f64) -> String {
 fn text(mark: &WindowMark, pane: &Pane, first: bool, scale: f64, lang: Lang) -> Html {
     let hint = text!("drag to move, edges to resize").get(lang);
     let long = (first && mark.solid).then(|| format!("{} · {hint}", mark.label));
-    // If there are times, they stay longer than all words but the first.
+    // Where not even the words fit, the first one stands with the times.
     let (first_word, times) = (mark.labels().last().unwrap_or_default(), mark.label.rsplit_once(" · "));
     let timed = times.map(|(_, times)| format!("{first_word} · {times}"));
-    let texts =
-        [long.as_deref(), Some(&mark.label), timed.as_deref(), Some(first_word)].into_iter().flatten();
+    let texts = [
+        long.as_deref(),
+        Some(&mark.label),
+        times.map(|(words, _)| words),
+        timed.as_deref(),
+        Some(first_word),
+    ]
+    .into_iter()
+    .flatten();
     element(pane_label(pane, scale, texts))
 }
 

@@ -4,8 +4,8 @@ use super::comparison::Topic;
 use super::diff::is_alike;
 use super::reason::Evidence;
 use super::{Difference, Fact};
-use crate::model::{OutageCause, Span, Time};
-use crate::verdict::{Impairment, Outage, Request, RequestOutcome, RunSummary};
+use crate::model::{NodeId, OutageCause, Span, Time};
+use crate::verdict::{Impairment, ImpairmentKind, Outage, Request, RequestOutcome, RunSummary};
 use std::collections::BTreeMap;
 
 /// The time after a fault in which it is mentioned with a request.
@@ -40,14 +40,15 @@ fn meets(fault: &Impairment, request: &Request, run: &RunSummary) -> bool {
     fault.overlaps(request.operation.called, request.ended().unwrap_or(run.end))
 }
 
-/// The first request that an edited fault overlaps in only one of the runs.
+/// The first request that an edited fault overlaps in only one of the runs, preferably one that ends differently.
 pub(super) fn other_overlap(run: &RunSummary, other: &RunSummary) -> Found {
     run.impairments.iter().filter(|one| !other.impairments.contains(one)).find_map(|fault| {
         let old =
             other.impairments.iter().find(|old| old.kind == fault.kind && !run.impairments.contains(old));
-        let (request, _) = paired(run, other).find(|(now, before)| {
+        let passed = paired(run, other).filter(|(now, before)| {
             meets(fault, now, run) != old.is_some_and(|old| meets(old, before, other))
-        })?;
+        });
+        let (request, _) = passed.min_by_key(|(now, before)| now.outcome == before.outcome)?;
         Some((Evidence::Overlap(*fault, *request, meets(fault, request, run)), None))
     })
 }
@@ -85,7 +86,8 @@ pub(super) fn moved_point(run: &RunSummary, other: &RunSummary) -> Found {
 }
 
 pub(super) fn new_fault(run: &RunSummary, other: &RunSummary, has_no_effect: bool) -> Found {
-    let fault = *run.impairments.iter().rfind(|one| !other.impairments.contains(one))?;
+    let new = Vec::from_iter(run.impairments.iter().copied().filter(|one| !other.impairments.contains(one)));
+    let fault = *new.last()?;
     let met = run.requests.iter().filter(|one| meets(&fault, one, run));
     let is_harmless = has_no_effect
         && !run.requests.is_empty()
@@ -99,9 +101,14 @@ pub(super) fn new_fault(run: &RunSummary, other: &RunSummary, has_no_effect: boo
     let evidence = match (successor, other_overlap(run, other)) {
         (Some(leader), _) if is_moved => Evidence::TakenOver(fault, leader.node, leader.from.0),
         _ if is_harmless => Evidence::HarmlessFault(fault, met.count()),
+        (_, Some(_))
+            if has_no_effect && paired(run, other).all(|(now, before)| now.outcome == before.outcome) =>
+        {
+            Evidence::IneffectiveFault(fault)
+        }
         (_, Some((overlap, _))) => overlap,
         _ if is_moved && !run.requests.is_empty() => Evidence::SameOverlap(fault),
-        _ => Evidence::Fault(fault),
+        _ => Evidence::Faults(new),
     };
     Some((evidence, None))
 }
@@ -121,6 +128,17 @@ pub(super) fn with_votes(
         }
         _ => (evidence, at),
     }
+}
+
+pub(super) fn spared_node(run: &RunSummary, other: &RunSummary) -> Found {
+    let (now, before) = run.configuration.weights().zip(other.configuration.weights()).next()?;
+    let node = NodeId::at(now.iter().zip(before).position(|(now, before)| now > before)?);
+    let spares = |fault: &Impairment| matches!(fault.kind, ImpairmentKind::Down(down) if down != node);
+    (!run.configuration.is_unanimous()
+        && !run.requests.is_empty()
+        && !run.impairments.is_empty()
+        && run.impairments.iter().all(spares))
+    .then_some((Evidence::Spared(node), None))
 }
 
 pub(super) fn new_votes(run: &RunSummary, other: &RunSummary) -> Found {

@@ -2,7 +2,7 @@
 
 use super::describe::{cause, impairment, leadership, listed, ms, request, sentence};
 use super::reason::{Evidence, Reason};
-use crate::model::{Lang, OutageCause, Span, Time, said};
+use crate::model::{Lang, NodeSet, OutageCause, Span, Time, said};
 use crate::verdict::Impairment;
 use crate::verdict::ImpairmentKind::Down;
 
@@ -12,14 +12,8 @@ const FAULTS_MAX: usize = 3;
 impl Reason {
     pub(super) fn sentence(&self, lang: Lang) -> String {
         let at = |time: Time| ms(Span(time.0));
-        let all = |faults: &[Impairment]| {
-            if let [Impairment { kind: Down(one), .. }, Impairment { kind: Down(other), .. }] = faults
-                && one != other
-            {
-                return Some(said!(lang, "{one} and {other} are down", one, other));
-            }
-            let mut clauses: Vec<_> =
-                faults.iter().take(FAULTS_MAX).map(|fault| impairment(fault.kind, lang)).collect();
+        let joined = |faults: &[Impairment], clause: &dyn Fn(&Impairment) -> String| {
+            let mut clauses: Vec<_> = faults.iter().take(FAULTS_MAX).map(clause).collect();
             clauses.extend((faults.len() > FAULTS_MAX).then(|| said!(lang, "more faults are active")));
             let last = clauses.pop()?;
             Some(if clauses.is_empty() {
@@ -27,6 +21,21 @@ impl Reason {
             } else {
                 said!(lang, "{others} and {last}", others = clauses.join(lang.marks().comma), last)
             })
+        };
+        let all = |faults: &[Impairment]| {
+            let down: NodeSet = faults
+                .iter()
+                .filter_map(|fault| if let Down(node) = fault.kind { Some(node) } else { None })
+                .collect();
+            match down.iter().last().filter(|_| down.len() == faults.len().max(2)) {
+                Some(other) => Some(said!(
+                    lang,
+                    "{one} and {other} are down",
+                    one = listed(down.minus(NodeSet::only(other)), lang),
+                    other
+                )),
+                None => joined(faults, &|fault| impairment(fault.kind, lang)),
+            }
         };
         let period = |fault: &Impairment| {
             let (what, from) = (impairment(fault.kind, lang), at(fault.from));
@@ -106,7 +115,15 @@ impl Reason {
                 at = at(one.operation.called),
                 faults = all(faults).unwrap_or_default()
             ),
-            Evidence::Fault(fault) => period(fault),
+            Evidence::Faults(faults) => joined(faults, &period).unwrap_or_default(),
+            Evidence::IneffectiveFault(fault) => {
+                said!(lang, "{fault}, but every request ends as it did before", fault = period(fault))
+            }
+            Evidence::Spared(node) => said!(
+                lang,
+                "{node} never crashes in this run, so its additional votes are always available",
+                node
+            ),
             Evidence::HarmlessFault(fault, requests) => {
                 let text = match requests {
                     0 => text!("{fault}, when no request is in progress"),

@@ -99,7 +99,12 @@ pub fn facts(run: &RunSummary, since: Time) -> Vec<(Fact, Option<Time>)> {
         some(Fact::Unconfirmed, &|one| {
             timed_out(one).filter(|_| one.is_write() && !one.is_undelivered).map(|_| one.operation.called)
         }),
-        (Fact::Result(run.result.clone().map(|(result, _)| result)), run.result.as_ref().map(|(_, at)| *at)),
+        (
+            Fact::Result(run.result.clone().map(|(result, _)| result)),
+            run.result
+                .as_ref()
+                .map(|(result, at)| if matches!(result, RunResult::Mean(..)) { run.end } else { *at }),
+        ),
     ];
     facts.extend(run.points.iter().map(|(point, at)| (Fact::Point(point, at.is_some()), *at)));
     facts.extend([

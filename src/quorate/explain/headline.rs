@@ -3,6 +3,7 @@
 use super::causes::new_failures;
 use super::comparison::{Topic, failures, first_tries};
 use super::describe::{impairment, leadership, mean, ms, read_value, request, sentence, sequence};
+use super::diff::is_alike;
 use super::{Comparison, Difference, Effect, Fact};
 use crate::model::{Lang, Text, said};
 use crate::verdict::{Request, RequestOutcome, RunResult};
@@ -19,6 +20,7 @@ impl Comparison {
             .cost
             .as_ref()
             .is_some_and(|cost| matches!(cost.topic(), Topic::Safety | Topic::Overlap | Topic::Staleness));
+        let is_slight = self.gain.as_ref().is_some_and(|gain| is_alike(&gain.original, &gain.edited));
         let news = match [&self.gain, &self.cost]
             .map(|aspect| aspect.as_ref().map(|aspect| self.clause(aspect, lang)))
         {
@@ -29,6 +31,7 @@ impl Comparison {
                 sentence(said!(lang, "{gain}, but {cost}", gain, cost), lang)
             }
             [Some(change), Some(cost)] => sentence(said!(lang, "{change}, and {cost}", change, cost), lang),
+            [Some(only), None] if is_slight => sentence(said!(lang, "little changes: {only}", only), lang),
             [Some(only), None] | [None, Some(only)] => sentence(only, lang),
             [None, None] => SAME_OUTCOME.get(lang).to_owned(),
         };

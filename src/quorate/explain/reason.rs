@@ -2,7 +2,7 @@
 
 use super::causes::{
     Found, explain, moved_point, moved_reply, new_fault, new_outage, new_votes, other_leaders, other_overlap,
-    saved_write, unacknowledged_write, with_votes,
+    saved_write, spared_node, unacknowledged_write, with_votes,
 };
 use super::comparison::Topic;
 use super::{Comparison, Difference, Effect};
@@ -36,9 +36,13 @@ pub(super) enum Evidence {
     ReplyMoved(Request, Time, Time),
     /// A request, and a fault that has ended shortly before it is sent.
     JustAfter(Request, Impairment),
-    /// A fault that the other run does not have.
-    Fault(Impairment),
-    /// The same if no request fails during it, with the number of requests that are in progress then.
+    /// The faults that the other run does not have.
+    Faults(Vec<Impairment>),
+    /// Such a fault, if every request ends in the same way in both runs.
+    IneffectiveFault(Impairment),
+    /// A node whose weight has grown, and which no fault affects.
+    Spared(NodeId),
+    /// A new fault if no request fails during it, with the number of requests that are in progress then.
     HarmlessFault(Impairment, usize),
     /// A write that the other run loses is acknowledged before a fault that was moved.
     AcknowledgedBefore(Request, Impairment),
@@ -140,6 +144,7 @@ impl Reason {
             .or(first)
             .or_else(|| of_edited(new_outage(edited, original).filter(|_| comparison.is_same())))
             .or_else(|| of_edited(new_fault(edited, original, comparison.is_same())))
+            .or_else(|| of_edited(spared_node(edited, original).filter(|_| comparison.is_same())))
             .or_else(|| of_edited(new_votes(edited, original)))
             .or_else(|| of_edited(moved_point(edited, original).filter(|_| comparison.is_same())))
             .or_else(|| of_edited(moved_reply(edited, original)))

@@ -25,7 +25,7 @@ pub type Stretching = RangeSearch;
 impl RangeSearch {
     #[must_use]
     pub fn stretches(&self) -> Vec<Stretch> {
-        let stretch = |OutcomeRange { values, outcome, label, description, tone, is_examined }| Stretch {
+        let stretch = |OutcomeRange { values, outcome, label, description, tone, is_examined, .. }| Stretch {
             values,
             outcome,
             say: label,

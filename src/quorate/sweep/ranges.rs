@@ -39,6 +39,19 @@ pub struct OutcomeRange {
     pub tone: &'static str,
     /// Whether the search has tried all relevant values in it.
     pub is_examined: bool,
+    /// The kind of fact that its label names, and the kinds that all its runs have.
+    kinds: (Option<Fact>, Vec<Fact>),
+}
+
+impl OutcomeRange {
+    /// Whether it has another outcome than `other`, or a label that is not true of `other` as well.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn differs_from(&self, other: &Self) -> bool {
+        let is_shared =
+            self.kinds.0.as_ref().map_or(other.kinds.0.is_none(), |kind| other.kinds.1.contains(kind));
+        self.is_examined && (self.outcome != other.outcome || !is_shared)
+    }
 }
 
 /// The outcome of one run, and the kinds of its facts, most important first.
@@ -269,6 +282,7 @@ impl RangeSearch {
             }),
             tone: "tone-unknown",
             is_examined: false,
+            kinds: (None, Vec::new()),
         };
         let (mut ranges, mut next) = (Vec::new(), *self.range.start());
         for (values, outcome, label) in self.groups() {
@@ -278,6 +292,7 @@ impl RangeSearch {
             // The label explains the colour, but only a range without any trouble is green.
             let has_trouble = samples.clone().flat_map(|(_, kinds)| kinds).any(|kind| tone(kind) > 0);
             let tone = label.map_or(0, tone).max(has_trouble.into());
+            let main = label.cloned();
             let label = |lang: Lang| label.map_or_else(|| self.undisturbed(lang), |kind| kind.label(lang));
             let common = shared(samples);
             let description = |lang: Lang| {
@@ -295,6 +310,7 @@ impl RangeSearch {
                 description: named(&description),
                 tone,
                 is_examined: true,
+                kinds: (main, common.clone()),
             });
         }
         ranges.extend((next <= *self.range.end()).then(|| unexamined(next..=*self.range.end())));

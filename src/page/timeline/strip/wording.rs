@@ -5,6 +5,7 @@ use crate::words::{self, number, say};
 use quorate::model::{Lang, SettingValue, said};
 use quorate::scenario::{Parameter, Scenario};
 use quorate::sweep::OutcomeRange;
+use quorate::verdict::Outcome;
 use quorate::view::names;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -65,13 +66,19 @@ pub(crate) fn nearest_change(host: &Host, lang: Lang) -> Option<String> {
     let own = ranges.iter().find(|range| range.values.contains(&value))?;
     let distance =
         |range: &&OutcomeRange| value.abs_diff(value.clamp(*range.values.start(), *range.values.end()));
-    let Some(nearest) =
-        ranges.iter().filter(|range| range.is_examined && range.label != own.label).min_by_key(distance)
-    else {
+    let Some(nearest) = ranges.iter().filter(|range| range.differs_from(own)).min_by_key(distance) else {
         return (ranges.len() == 1)
-            .then(|| said!(lang, "No other value that was tried changes the main outcome."));
+            .then(|| said!(lang, "The other values that were tried give the same kind of outcome."));
     };
     let (what, values) =
         (name(host, parameter, &scenario, lang), values(host, parameter, &nearest.values, &scenario, lang));
+    if nearest.outcome == Outcome::Fine && own.outcome <= Outcome::Unsafe {
+        return Some(said!(
+            lang,
+            "Try “{what} {values}”: no loss or violation was found there.",
+            what,
+            values
+        ));
+    }
     Some(said!(lang, "Try “{what} {values}”: {outcome}.", what, values, outcome = nearest.label))
 }

@@ -62,7 +62,7 @@ fn a_goal_is_reached_by_what_it_allows_and_by_nothing_else() {
     edit(&mut session, Edit::Weight(NodeId(1), 1));
     assert!(session.take_fixed().is_none() && session.trial().expect("a goal").1.is_reached());
     let reply = session.reply(Side::First, Lang::En).expect("an answer");
-    assert!(reply.contains("outage"), "{reply}");
+    assert_eq!(reply, "Writes now stop while S1 is down.");
     session.apply(Action::Tell(1));
     let (_, trial) = session.trial().expect("the next goal");
     assert!(!session.is_edited() && trial.number == (1, 2) && !trial.is_reached());
