@@ -299,7 +299,17 @@ fn strays(marks: &[Mark]) -> Vec<String> {
         let text = &parts.iter().find(|part| part.kind == Kind::Text)?.text;
         (!is_attached).then(|| format!("“{text}” is not attached"))
     };
-    marks.chunk_by(|one, other| one.owner == other.owner).filter_map(stray).collect()
+    let labels = || marks.chunk_by(|one, other| one.owner == other.owner);
+    // Messages on one line may be listed one below the other, if the first is attached.
+    let is_stacked = |parts: &[Mark]| {
+        let mut plates = labels()
+            .filter(|other| stray(other).is_none())
+            .flatten()
+            .filter(|mark| mark.is("message") && !mark.is("sc-callout"));
+        parts[0].is("message")
+            && plates.any(|plate| plate.ink == parts[0].ink && plate.gap(&parts[0].area) <= TOUCH)
+    };
+    labels().filter_map(|parts| stray(parts).filter(|_| !is_stacked(parts))).collect()
 }
 
 #[test]

@@ -51,6 +51,8 @@ pub(in crate::draw) struct Arrow {
     is_lost: bool,
     /// Whether it is between nodes that the sentence is not about.
     is_faint: bool,
+    /// Whether its label touches that of another message on the same line, instead of the line.
+    is_stacked: bool,
     /// Whether the sentence is about it: it has just arrived, or comes from a node that is pointed out.
     is_named: bool,
     /// The time in which it is seen.
@@ -105,6 +107,7 @@ impl Arrows {
                 is_faint: !is_shown(from) && !is_shown(to) && !is_lost && motion != Motion::Arrived,
                 text,
                 label: None,
+                is_stacked: false,
                 pieces: Vec::new(),
                 font,
                 is_answer: matches!(tone, Some(Tone::Yes | Tone::No)),
@@ -457,6 +460,7 @@ fn errand(places: &Places, client: &Rect, errand: &Errand, is_next: bool, font: 
         ink: if errand.is_wrong { Ink::Red } else { Ink::Hue(0) },
         text,
         label: None,
+        is_stacked: false,
         pieces: Vec::new(),
         font,
         is_answer,
@@ -540,6 +544,7 @@ fn label(all: &mut [Arrow], old: &[Arrow], mut room: Room, now: Time) {
     let kept = |arrow: &Arrow| {
         old.iter()
             .find(|known| known.is(arrow) && known.curve == arrow.curve && known.pieces == arrow.pieces)
+            .filter(|known| !known.is_stacked)
             .and_then(|known| Some((known.label?, known.font)))
     };
     let mut order: Vec<usize> = (0..all.len()).collect();
@@ -555,6 +560,12 @@ fn label(all: &mut [Arrow], old: &[Arrow], mut room: Room, now: Time) {
         let is_equal = |other: &Arrow| (&other.text, other.ink) == (&all[place].text, all[place].ink);
         let is_said = all.iter().any(|other| other.label.is_some() && is_equal(other));
         let lane = all[place].lane(all);
+        let is_beside = |other: &&Arrow| {
+            (other.curve, other.ink) == (all[place].curve, all[place].ink)
+                && !other.is_stacked
+                && other.is_seen(now)
+        };
+        let neighbour = all.iter().filter(is_beside).find_map(|other| other.label);
         let arrow = &mut all[place];
         // The request that a client will make next has no label yet.
         let is_seen = now < arrow.seen.1
@@ -577,6 +588,21 @@ fn label(all: &mut [Arrow], old: &[Arrow], mut room: Room, now: Time) {
             let request = Request { reach, arrow: lane, ..Request::near(&anchors) };
             let (form, label) = room.place(&fonts.map(|font| chip_size(&arrow.text, font)), &request)?;
             Some((label, fonts[form]))
+        });
+        arrow.is_stacked = found.is_none();
+        let found = found.or_else(|| {
+            let (base, font) = (neighbour?.area, (arrow.font * 0.82).max(LEGIBLE));
+            let size = chip_size(&arrow.text, font);
+            let mut areas = [1.0, -1.0]
+                .into_iter()
+                .map(|side| Rect::at((base.x, base.y + side * ((base.h + size.1) / 2.0 + 1.5)), size));
+            let area = areas.find(|area| {
+                room.shows((area.left(), area.top()))
+                    && room.shows((area.right(), area.bottom()))
+                    && room.is_clear(area)
+            })?;
+            room.take_label(area);
+            Some((Placement { area, callout: None }, font))
         });
         if let Some((area, font)) = found {
             (arrow.label, arrow.font, left) = (Some(area), font, left - 1);
