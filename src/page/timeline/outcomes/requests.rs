@@ -85,11 +85,7 @@ impl Canvas<'_> {
             }
             _ if request.is_lost && self.question.is_none() => Look::Lost,
             _ if request.is_stale => Look::Stale,
-            RequestOutcome::Succeeded
-                if matches!(request.operation.returned, Some((.., Outcome::Differs))) =>
-            {
-                Look::Mismatched
-            }
+            _ if matches!(request.operation.returned, Some((.., Outcome::Differs))) => Look::Mismatched,
             RequestOutcome::Succeeded if self.question.is_some() => Look::Acknowledged,
             RequestOutcome::Succeeded => Look::Succeeded,
             RequestOutcome::SucceededAfterRetry => Look::Retried,

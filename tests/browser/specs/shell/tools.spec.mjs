@@ -1,7 +1,7 @@
 // The workbench shows its tools, and each of them starts with something useful.
 
 import { expect, test } from "../../support/page.mjs";
-import { dialogOf, expectTrace, inspector, linkTo, open, setup, timeOf, tool, traceAfter, transport } from "../../support/steps.mjs";
+import { caption, dialogOf, expectTrace, inspector, linkTo, open, setup, timeOf, tool, traceAfter, transport } from "../../support/steps.mjs";
 
 const TOOLS = ["Find a failure", "Explore every state", "Check a history", "Compare protocols", "Many runs"];
 const header = (page, name) => page.getByRole("banner").getByRole("button", { name, exact: true });
@@ -102,7 +102,8 @@ for (const [disk, start] of [[0, 1261], [2, 1198]]) {
     const faults = [{ crash: "S1", from: 1010 }];
     await open(page, `./${linkTo({ version: 1, protocol: "raft", weights: [3, 2, 1, 1, 1], seed: 269, disk, faults, start })}`);
     const chain = inspector(page).getByRole("region", { name: "Why this just happened" }).getByRole("listitem");
-    await expect(chain).toHaveText([/^S3 leads term 2/, /^because S\d votes for S3.*on RequestVote from S3/, /^because S3 .*timer: /, /^because S1 crashes/]);
+    await expect(caption(page)).toContainText(/S3\sleads\sterm\s2/);
+    await expect(chain).toHaveText([/^The step described below the picture.*on VoteGranted/, /^because S\d votes for S3.*on RequestVote from S3/, /^because S3 .*timer: /, /^because S1 crashes/]);
     await chain.last().getByRole("button").click();
     await expect.poll(() => timeOf(page)).toBe(1010);
   });

@@ -65,7 +65,7 @@ test("a client writes, and a node gets a name that stays text", { tag: "@full" }
   await expectTrace(page, written);
 });
 
-test("a request is told at once, and Escape closes a menu that the mouse has opened", { tag: "@full" }, async ({ page }) => {
+test("a request is answered at once, and Escape closes a menu that the mouse has opened", { tag: "@full" }, async ({ page }) => {
   await show(page, "present");
   await page.locator(".sc-client").first().click();
   await expect(page.getByRole("dialog")).toBeVisible();
@@ -73,7 +73,7 @@ test("a request is told at once, and Escape closes a menu that the mouse has ope
   await expect(page.getByRole("dialog")).toHaveCount(0);
   await page.locator(".sc-client").first().click();
   await page.getByRole("dialog").getByRole("button", { name: "Write" }).click();
-  await expect(page.locator(".say h2")).toHaveText(/^A\sclient\sasks\sS\d\sto\swrite\s[a-z]+\sto\sx\.$/);
+  await expect(page.locator(".say h2")).toHaveText("The number of completed requests goes from 15 to 16.");
 });
 
 test("on a phone, a story that was changed still fits the screen", { tag: "@full" }, async ({ page }) => {
@@ -83,7 +83,7 @@ test("on a phone, a story that was changed still fits the screen", { tag: "@full
   await node(page, "S2").click();
   await button(page, "Isolate").click();
   await traceAfter(page, before);
-  await button(page, "Play").click();
+  await button(page, "Play this run").click();
   await expect(button(page, "Next")).toBeInViewport({ ratio: 1 });
   await expect(node(page, "S2")).toBeInViewport({ ratio: 1 });
 });

@@ -51,6 +51,7 @@ async function farFromHalfWay(page) {
       arc.call(this, x, y, radius, ...args);
     };
   });
+  await page.setViewportSize({ width: 1440, height: 1000 });
   await open(page, "./#scenario=raft/leader-crash");
   await press(page, "Next notable event");
   await expect(node(page, "S1")).toHaveAccessibleName(/^S1, candidate/);

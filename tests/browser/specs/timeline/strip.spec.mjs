@@ -71,5 +71,5 @@ test("the other values of a threshold are foretold while its slider is in use", 
   await prepare.press("ArrowRight");
   await traceAfter(page, before);
   await expect(page.getByRole("button", { name: /properties hold/ })).toBeVisible();
-  await expectRange(page, /= 4–5: /);
+  await expectRange(page, /= 4: /);
 });
