@@ -140,7 +140,7 @@ fn a_second_edit_is_compared_with_the_original_too() {
     set(&mut session, S1, 3);
     assert_eq!(headline(&session), "The cluster ends up stuck, although the requests of this run succeed.");
     set(&mut session, Parameter::Weight(NodeId(1)), 2);
-    assert_eq!(headline(&session), "The cluster ends up stuck, although the requests of this run succeed.");
+    assert_eq!(headline(&session), "The cluster now gets stuck.");
     set(&mut session, Parameter::Weight(NodeId(1)), 3);
     assert_eq!(headline(&session), "The outcome is the same.");
 }
