@@ -21,7 +21,18 @@ fn paired<'a>(
 ) -> impl Iterator<Item = (&'a Request, &'a Request)> {
     let known: BTreeMap<_, _> =
         other.requests.iter().map(|one| (one.operation.command.request, one)).collect();
-    run.requests.iter().filter_map(move |one| Some((one, *known.get(&one.operation.command.request)?)))
+    run.requests
+        .iter()
+        .filter_map(move |one| Some((one, *known.get(&one.operation.command.request)?)))
+        .filter(|(now, before)| now.operation.command == before.operation.command)
+}
+
+/// The faults that `run` has and `other` does not.
+pub(super) fn own_faults<'a>(
+    run: &'a RunSummary,
+    other: &'a RunSummary,
+) -> impl Iterator<Item = &'a Impairment> {
+    run.impairments.iter().filter(|fault| !other.impairments.contains(fault))
 }
 
 pub(super) fn unacknowledged_write(run: &RunSummary, other: &RunSummary) -> Found {
@@ -42,9 +53,8 @@ fn meets(fault: &Impairment, request: &Request, run: &RunSummary) -> bool {
 
 /// The first request that an edited fault overlaps in only one of the runs, preferably one that ends differently.
 pub(super) fn other_overlap(run: &RunSummary, other: &RunSummary) -> Found {
-    run.impairments.iter().filter(|one| !other.impairments.contains(one)).find_map(|fault| {
-        let old =
-            other.impairments.iter().find(|old| old.kind == fault.kind && !run.impairments.contains(old));
+    own_faults(run, other).find_map(|fault| {
+        let old = own_faults(other, run).find(|old| old.kind == fault.kind);
         let passed = paired(run, other).filter(|(now, before)| {
             meets(fault, now, run) != old.is_some_and(|old| meets(old, before, other))
         });
@@ -60,11 +70,7 @@ pub(super) fn saved_write(run: &RunSummary, other: &RunSummary) -> Found {
     let was_earlier = |fault: &&Impairment| {
         other.impairments.iter().any(|old| old.kind == fault.kind && old.from < lost_at)
     };
-    let moved = run
-        .impairments
-        .iter()
-        .filter(|fault| !other.impairments.contains(fault) && fault.from > at)
-        .find(was_earlier)?;
+    let moved = own_faults(run, other).filter(|fault| fault.from > at).find(was_earlier)?;
     Some((Evidence::AcknowledgedBefore(*write, *moved), Some(at)))
 }
 
@@ -86,14 +92,13 @@ pub(super) fn moved_point(run: &RunSummary, other: &RunSummary) -> Found {
 }
 
 pub(super) fn new_fault(run: &RunSummary, other: &RunSummary, has_no_effect: bool) -> Found {
-    let new = Vec::from_iter(run.impairments.iter().copied().filter(|one| !other.impairments.contains(one)));
+    let new = Vec::from_iter(own_faults(run, other).copied());
     let fault = *new.last()?;
     let met = run.requests.iter().filter(|one| meets(&fault, one, run));
     let is_harmless = has_no_effect
         && !run.requests.is_empty()
         && met.clone().all(|one| one.outcome == RequestOutcome::Succeeded);
-    let is_moved = has_no_effect
-        && other.impairments.iter().any(|old| old.kind == fault.kind && !run.impairments.contains(old));
+    let is_moved = has_no_effect && own_faults(other, run).any(|old| old.kind == fault.kind);
     let successor = run.leaders.iter().find(|own| {
         fault.overlaps(own.from.0, own.from.0)
             && other.leaders.iter().any(|old| (old.node, old.from.0) == (own.node, own.from.0))

@@ -1,6 +1,6 @@
 //! Chooses the main gain and the main cost of an edit.
 
-use super::causes::new_failures;
+use super::causes::{new_failures, own_faults};
 use super::describe::{LISTED_MAX, ms};
 use super::diff::{aspects, is_alike};
 use super::reason::Reason;
@@ -104,8 +104,7 @@ impl Comparison {
     /// The start of the first fault that the original does not have.
     #[must_use]
     pub fn first_new_fault(&self) -> Option<Time> {
-        let new = self.edited.impairments.iter().filter(|one| !self.original.impairments.contains(one));
-        new.map(|one| one.from).min()
+        own_faults(&self.edited, &self.original).map(|one| one.from).min()
     }
 
     /// The moment of the edited run that the headline is about. Without one, it is that of the first quorum.

@@ -138,9 +138,9 @@ impl Reason {
             && original.configuration == edited.configuration)
             .then(|| other_overlap(edited, original))
             .flatten();
-        let is_safer = gain.as_ref().is_some_and(|gain| gain.topic() == Topic::Safety)
+        let hides_failed_write = gain.as_ref().is_some_and(|gain| gain.topic() == Topic::Safety)
             && cost.as_ref().is_none_or(|cost| cost.topic() > Topic::Requests);
-        of_edited(unacknowledged_write(edited, original).filter(|_| is_safer).or(of_gain).or(moved))
+        of_edited(unacknowledged_write(edited, original).filter(|_| hides_failed_write).or(of_gain).or(moved))
             .or(first)
             .or_else(|| of_edited(new_outage(edited, original).filter(|_| comparison.is_same())))
             .or_else(|| of_edited(new_fault(edited, original, comparison.is_same())))

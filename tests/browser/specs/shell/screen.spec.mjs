@@ -18,16 +18,20 @@ function controls(page) {
   });
 }
 
+async function expectFewControls(page) {
+  const told = await controls(page);
+  expect(told.length, told.join(" | ")).toBeLessThanOrEqual(14);
+  await details(page).click();
+  await expect(tab(page, "Why")).toBeVisible();
+  const open = await controls(page);
+  expect(open.length, open.join(" | ")).toBeLessThanOrEqual(50);
+}
+
 for (const moment of ["raft/in-both", "raft/in-both&t=520", "raft/in-both&goal=9", "multi-paxos/new-leader&t=180", "tendermint/stakes&t=150", "average/five-numbers&t=100"]) {
   test(`at most 14 controls are in view, and 50 with the details: ${moment}`, async ({ page }) => {
     await page.goto(`./#scenario=${moment}`);
     await traceOf(page);
-    const told = await controls(page);
-    expect(told.length, told.join(" | ")).toBeLessThanOrEqual(14);
-    await details(page).click();
-    await expect(tab(page, "Why")).toBeVisible();
-    const open = await controls(page);
-    expect(open.length, open.join(" | ")).toBeLessThanOrEqual(50);
+    await expectFewControls(page);
   });
 }
 
@@ -35,12 +39,7 @@ test("the same limits hold after edits", async ({ page }) => {
   await page.goto("./#scenario=raft/in-both");
   for (const name of ["S1", "S2"]) await page.getByRole("slider", { name: `Votes of ${name}` }).press("ArrowRight");
   await expect(page.getByRole("button", { name: /^Take back/ })).toHaveCount(2);
-  const told = await controls(page);
-  expect(told.length, told.join(" | ")).toBeLessThanOrEqual(14);
-  await details(page).click();
-  await expect(tab(page, "Why")).toBeVisible();
-  const open = await controls(page);
-  expect(open.length, open.join(" | ")).toBeLessThanOrEqual(50);
+  await expectFewControls(page);
 });
 
 test("the details keep the moment and the sentence, draw the logs once, and are in the link", async ({ page }) => {
