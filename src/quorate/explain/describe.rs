@@ -33,11 +33,11 @@ pub fn describe_as(difference: &Difference, [first, second]: [&str; 2], lang: La
 #[must_use]
 pub fn cause(cause: OutageCause, lang: Lang) -> String {
     match cause {
-        OutageCause::NoServer => said!(lang, "no server is running that could take a write"),
+        OutageCause::NoServer => said!(lang, "no server that can accept writes is running"),
         OutageCause::NoQuorum(Some((votes, needed))) => {
             said!(lang, "there is no quorum (votes reachable: {votes}, needed: {needed})", votes, needed)
         }
-        OutageCause::NoQuorum(None) => said!(lang, "the nodes that reach each other form no quorum"),
+        OutageCause::NoQuorum(None) => said!(lang, "the nodes that can reach each other do not form a quorum"),
         OutageCause::NoLeader => said!(lang, "there is no working leader"),
         OutageCause::Electing => said!(lang, "a leader is being elected"),
         OutageCause::CompetingProposers => said!(lang, "proposers keep preempting each other"),
@@ -45,16 +45,16 @@ pub fn cause(cause: OutageCause, lang: Lang) -> String {
             said!(lang, "there is no working coordinator ({node} is unreachable)", node)
         }
         OutageCause::WaitingForReplica(nodes) if nodes.is_empty() => {
-            said!(lang, "more replicas must confirm a write than exist")
+            said!(lang, "a write must be acknowledged by more replicas than the cluster has")
         }
         OutageCause::WaitingForReplica(nodes) => {
-            said!(lang, "a write needs confirmation, and gets none from {nodes}", nodes = listed(nodes, lang))
+            said!(lang, "writes are waiting for an acknowledgement from {nodes}", nodes = listed(nodes, lang))
         }
         OutageCause::TooFewInSync { in_sync, needed } => {
             said!(lang, "too few replicas are in sync ({in_sync} of the {needed} required)", in_sync, needed)
         }
         OutageCause::ControllerUnreachable => said!(lang, "the nodes that appoint a leader are unreachable"),
-        OutageCause::Other => said!(lang, "requests fail for a reason that was not identified"),
+        OutageCause::Other => said!(lang, "requests fail for an unknown reason"),
     }
 }
 
@@ -66,7 +66,7 @@ pub fn impairment(kind: ImpairmentKind, lang: Lang) -> String {
         ImpairmentKind::Down(node) => (text!("{nodes} is down"), one(node), none),
         ImpairmentKind::Unpowered(node) => (text!("{nodes} has no power"), one(node), none),
         ImpairmentKind::Paused(node) => (text!("{nodes} is paused"), one(node), none),
-        ImpairmentKind::AgentPaused(node) => (text!("{nodes} has its agent paused"), one(node), none),
+        ImpairmentKind::AgentPaused(node) => (text!("the agent on {nodes} is paused"), one(node), none),
         ImpairmentKind::CutOff(nodes) if nodes.len() == 1 => (text!("{nodes} is cut off"), nodes, none),
         ImpairmentKind::CutOff(nodes) => (text!("{nodes} are cut off"), nodes, none),
         ImpairmentKind::Unreachable(from, to) => (text!("{nodes} cannot reach {others}"), from, to),
@@ -194,17 +194,17 @@ impl Fact {
             ),
             Self::Unconfirmed(writes) => {
                 let texts = [
-                    text!("no write times out after it arrives"),
-                    text!("{request} arrives but times out"),
-                    text!("{count} writes arrive but time out"),
+                    text!("no write times out after reaching a node"),
+                    text!("{request} reaches a node but times out"),
+                    text!("{count} writes reach a node but time out"),
                 ];
                 counted(*writes, texts, lang)
             }
             Self::Refused(requests) => {
                 let texts = [
-                    text!("no request is refused"),
-                    text!("{request} is refused"),
-                    text!("{count} requests are refused"),
+                    text!("no request is rejected"),
+                    text!("{request} is rejected"),
+                    text!("{count} requests are rejected"),
                 ];
                 counted(*requests, texts, lang)
             }
@@ -218,13 +218,13 @@ impl Fact {
             }
             Self::Result(None) => said!(lang, "nothing is decided"),
             Self::Result(Some(RunResult::Holders(nodes))) => {
-                said!(lang, "the lock goes to {nodes}", nodes = sequence(nodes))
+                said!(lang, "the lock is granted to {nodes}", nodes = sequence(nodes))
             }
             Self::Result(Some(RunResult::Mean(least, most))) => {
-                said!(lang, "the nodes end at {range}", range = mean(*least, *most))
+                said!(lang, "the nodes’ final values are {range}", range = mean(*least, *most))
             }
-            Self::Point(point, true) => said!(lang, "“{point}” occurs", point = point.name),
-            Self::Point(point, false) => said!(lang, "“{point}” does not occur", point = point.name),
+            Self::Point(point, true) => said!(lang, "the event “{point}” occurs", point = point.name),
+            Self::Point(point, false) => said!(lang, "the event “{point}” does not occur", point = point.name),
             Self::Read(value) => said!(lang, "a read returns {value}", value = read_value(value, lang)),
             Self::Conditional(value, true) => {
                 said!(lang, "the conditional write “{value}” takes effect", value)
@@ -232,7 +232,7 @@ impl Fact {
             Self::Conditional(value, false) => {
                 said!(lang, "write “{value}” has no effect because its condition fails", value)
             }
-            Self::EndsInOutage(true) => said!(lang, "an outage lasts to the end"),
+            Self::EndsInOutage(true) => said!(lang, "an outage lasts until the run ends"),
             Self::EndsInOutage(false) => said!(lang, "writes are available at the end"),
             Self::Outage(None) => said!(lang, "there is no outage"),
             Self::Outage(Some((length, why))) => {
@@ -249,24 +249,24 @@ impl Fact {
             Self::Result(Some(RunResult::Chosen(value))) => said!(lang, "“{value}” is chosen", value),
             Self::Result(Some(RunResult::Committed)) => said!(lang, "transactions commit"),
             Self::Result(Some(RunResult::Aborted)) => said!(lang, "transactions abort"),
-            Self::Result(Some(RunResult::CommittedAndAborted)) => said!(lang, "there are commits and aborts"),
+            Self::Result(Some(RunResult::CommittedAndAborted)) => said!(lang, "some transactions commit and others abort"),
             Self::Result(Some(RunResult::Unanswered)) => {
-                said!(lang, "a transaction has no reply by the end of the run")
+                said!(lang, "a transaction is still waiting for a reply when the run ends")
             }
-            Self::CrashesTolerated(0) => said!(lang, "one crash can leave no quorum"),
-            Self::CrashesTolerated(1) => said!(lang, "a quorum survives any one crash"),
-            Self::CrashesTolerated(count) => said!(lang, "a quorum survives any {count} crashes", count),
+            Self::CrashesTolerated(0) => said!(lang, "a single crash can cause a loss of quorum"),
+            Self::CrashesTolerated(1) => said!(lang, "the cluster keeps a quorum after any single crash"),
+            Self::CrashesTolerated(count) => said!(lang, "the cluster keeps a quorum after any {count} crashes", count),
             Self::SmallestQuorum(count) => said!(lang, "the smallest quorum has {count} nodes", count),
             Self::ByzantineWeightTolerated(weight) => {
-                said!(lang, "a fork needs a Byzantine weight above {weight}", weight)
+                said!(lang, "a fork requires Byzantine nodes with a total weight above {weight}", weight)
             }
             Self::Leaders(nodes) => match nodes[..] {
-                [] => said!(lang, "no node leads"),
-                [node] => said!(lang, "{node} leads", node),
+                [] => said!(lang, "no node becomes leader"),
+                [node] => said!(lang, "{node} is the leader", node),
                 _ => said!(lang, "the leaders are {nodes}", nodes = sequence(nodes)),
             },
-            Self::FirstTry(1) => said!(lang, "one request succeeds at the first try"),
-            Self::FirstTry(count) => said!(lang, "{count} requests succeed at the first try", count),
+            Self::FirstTry(1) => said!(lang, "one request succeeds on the first try"),
+            Self::FirstTry(count) => said!(lang, "{count} requests succeed on the first try", count),
             Self::Latency(latency) => {
                 said!(lang, "the slowest successful request takes {ms} ms", ms = ms(*latency))
             }
@@ -281,8 +281,8 @@ impl Fact {
             Self::Lost(_) => said!(lang, "a write is lost"),
             Self::DisjointQuorums(_) => said!(lang, "quorums can be disjoint"),
             Self::Stale(_) => said!(lang, "a read is stale"),
-            Self::Unconfirmed(_) => said!(lang, "a write arrives but times out"),
-            Self::Refused(_) => said!(lang, "a request is refused"),
+            Self::Unconfirmed(_) => said!(lang, "a delivered write times out"),
+            Self::Refused(_) => said!(lang, "a request is rejected"),
             Self::TimedOut(_) => said!(lang, "a request times out"),
             Self::Outage(_) => said!(lang, "there is an outage"),
             Self::Point(point, true) => point.name.get(lang).to_owned(),

@@ -14,7 +14,7 @@ impl Reason {
         let at = |time: Time| ms(Span(time.0));
         let joined = |faults: &[Impairment], clause: &dyn Fn(&Impairment) -> String| {
             let mut clauses: Vec<_> = faults.iter().take(FAULTS_MAX).map(clause).collect();
-            clauses.extend((faults.len() > FAULTS_MAX).then(|| said!(lang, "more faults are active")));
+            clauses.extend((faults.len() > FAULTS_MAX).then(|| said!(lang, "other faults are also active")));
             let last = clauses.pop()?;
             Some(if clauses.is_empty() {
                 last
@@ -41,7 +41,7 @@ impl Reason {
             let (what, from) = (impairment(fault.kind, lang), at(fault.from));
             match fault.until {
                 Some(until) => said!(lang, "{what} from {from} to {until} ms", what, from, until = at(until)),
-                None => said!(lang, "{what} from {from} ms on", what, from),
+                None => said!(lang, "{what} from {from} ms onwards", what, from),
             }
         };
         let clause = match &self.evidence {
@@ -53,9 +53,9 @@ impl Reason {
                 let is_in_cause = matches!((why, &faults[..]), (OutageCause::BlockedOnCoordinator(node), [fault]) if fault.stops(*node));
                 let text = match (faults.is_empty() || is_in_cause, until.is_some()) {
                     (true, true) => text!("from {from} to {until} ms, {cause}"),
-                    (true, false) => text!("from {from} ms on, {cause}"),
+                    (true, false) => text!("from {from} ms onwards, {cause}"),
                     (false, true) => text!("from {from} to {until} ms, {faults}, and {cause}"),
-                    (false, false) => text!("from {from} ms on, {faults}, and {cause}"),
+                    (false, false) => text!("from {from} ms onwards, {faults}, and {cause}"),
                 };
                 let (faults, until) = (all(faults).unwrap_or_default(), until.map_or(0, at));
                 text.with(
@@ -70,7 +70,7 @@ impl Reason {
             }
             Evidence::Endless(from, why) => said!(
                 lang,
-                "the outage that begins at {from} ms never ends: at the end of the run, {cause}",
+                "the outage that begins at {from} ms lasts until the end of the run, when {cause}",
                 from = at(*from),
                 cause = cause(*why, lang)
             ),
@@ -85,10 +85,11 @@ impl Reason {
             Evidence::Interrupted(one, fault) => {
                 let text = if one.is_write() {
                     text!(
-                        "{fault} from {at} ms, after it has received {request}, so the client cannot tell whether that attempt took effect"
+                        "{fault} from {at} ms, after the node has received {request}. The client cannot \
+                         tell whether that attempt took effect"
                     )
                 } else {
-                    text!("{fault} from {at} ms, after it has received {request}")
+                    text!("{fault} from {at} ms, after the node has received {request}")
                 };
                 text.with(
                     lang,
@@ -101,7 +102,7 @@ impl Reason {
             }
             Evidence::Outvoted(one, faults, needed, total) => said!(
                 lang,
-                "a quorum now needs {needed} of {total} votes, and {faults} while {request} waits",
+                "a quorum now needs {needed} of {total} votes, and {faults} while {request} is pending",
                 needed,
                 total,
                 faults = all(faults).unwrap_or_default(),
@@ -117,7 +118,7 @@ impl Reason {
             ),
             Evidence::Faults(faults) => joined(faults, &period).unwrap_or_default(),
             Evidence::IneffectiveFault(fault) => {
-                said!(lang, "{fault}, but every request ends as it did before", fault = period(fault))
+                said!(lang, "{fault}, but every request has the same outcome as before", fault = period(fault))
             }
             Evidence::Spared(node) => said!(
                 lang,
@@ -127,13 +128,13 @@ impl Reason {
             Evidence::HarmlessFault(fault, requests) => {
                 let text = match requests {
                     0 => text!("{fault}, when no request is in progress"),
-                    _ => text!("{fault}, but every request in that time succeeds on the first try"),
+                    _ => text!("{fault}, but every request in that period succeeds on the first try"),
                 };
                 text.with(lang, &[("fault", &period(fault))])
             }
             Evidence::AcknowledgedBefore(one, fault) => said!(
                 lang,
-                "{request} is now acknowledged at {at} ms, and {fault} only from {from} ms",
+                "{request} is now acknowledged at {at} ms, before the fault begins ({fault} from {from} ms)",
                 request = request(one, lang),
                 at = one.ended().map_or(0, at),
                 fault = impairment(fault.kind, lang),
@@ -142,9 +143,9 @@ impl Reason {
             Evidence::Leaders(now, before) => leadership(before, now, lang),
             Evidence::Overlap(fault, one, overlaps) => {
                 let text = if *overlaps {
-                    text!("{fault}, which now overlaps {request} (sent at {at} ms)")
+                    text!("{fault}, which now overlaps with {request} (sent at {at} ms)")
                 } else {
-                    text!("{fault}, which no longer overlaps {request} (sent at {at} ms)")
+                    text!("{fault}, which no longer overlaps with {request} (sent at {at} ms)")
                 };
                 text.with(
                     lang,
@@ -156,7 +157,7 @@ impl Reason {
                 )
             }
             Evidence::SameOverlap(fault) => {
-                said!(lang, "{fault}, which overlaps the same requests as before", fault = period(fault))
+                said!(lang, "{fault}, which overlaps with the same requests as before", fault = period(fault))
             }
             Evidence::TakenOver(fault, node, time) => said!(
                 lang,
@@ -167,7 +168,7 @@ impl Reason {
             ),
             Evidence::Unacknowledged(one) => said!(
                 lang,
-                "{request}, which the original loses, is now never acknowledged",
+                "{request}, which was lost in the original run, is never acknowledged in this run",
                 request = request(one, lang)
             ),
             Evidence::ReplyMoved(one, now, before) => said!(
@@ -179,7 +180,7 @@ impl Reason {
             ),
             Evidence::PointMoved(point, now, before) => said!(
                 lang,
-                "{point} at {now} ms instead of {before} ms",
+                "the event “{point}” occurs at {now} ms instead of {before} ms",
                 point = *point,
                 now = at(*now),
                 before = at(*before)
@@ -188,12 +189,12 @@ impl Reason {
                 said!(lang, "a quorum now needs {needed} of {total} votes", needed, total)
             }
             Evidence::Unanimous => {
-                said!(lang, "every participant must agree, so its weight makes no difference")
+                said!(lang, "every participant must agree, so weights make no difference")
             }
             Evidence::Disjoint([one, other], harm) => {
                 said!(
                     lang,
-                    "the quorums ({one}) and ({other}) share no node, so {harm}",
+                    "the quorums ({one}) and ({other}) do not overlap, so {harm}",
                     one = listed(*one, lang),
                     other = listed(*other, lang),
                     harm = *harm
@@ -201,13 +202,13 @@ impl Reason {
             }
             Evidence::OnlyCommonNode(node) => said!(
                 lang,
-                "two quorums need not share any node but {node}, which could vote differently in each",
+                "two quorums may overlap only in {node}, which could vote differently in each",
                 node
             ),
             Evidence::FatalCrashes(nodes, left, needed) => {
                 said!(
                     lang,
-                    "a quorum needs {needed} votes, and losing {nodes} would leave {left}",
+                    "a quorum needs {needed} votes, but losing {nodes} would leave {left} votes",
                     nodes = listed(*nodes, lang),
                     left,
                     needed

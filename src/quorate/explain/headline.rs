@@ -31,7 +31,7 @@ impl Comparison {
                 sentence(said!(lang, "{gain}, but {cost}", gain, cost), lang)
             }
             [Some(change), Some(cost)] => sentence(said!(lang, "{change}, and {cost}", change, cost), lang),
-            [Some(only), None] if is_slight => sentence(said!(lang, "little changes: {only}", only), lang),
+            [Some(only), None] if is_slight => sentence(said!(lang, "the difference is small: {only}", only), lang),
             [Some(only), None] | [None, Some(only)] => sentence(only, lang),
             [None, None] => SAME_OUTCOME.get(lang).to_owned(),
         };
@@ -67,7 +67,7 @@ impl Comparison {
         }
         match (&aspect.original, &aspect.edited) {
             _ if aspect.topic() == Topic::Safety && aspect.at > Some(self.edited.end) => {
-                said!(lang, "the run ends before the moment at which the original fails")
+                said!(lang, "this run ends before the point where the original run fails")
             }
             (_, Fact::Lost(now)) if now.is_empty() => said!(lang, "no write is lost in this run"),
             (Fact::Lost(before), Fact::Lost(now)) if !before.is_empty() => instead(
@@ -82,7 +82,7 @@ impl Comparison {
                 if !self.edited.requests.is_empty()
                     && self.edited.requests.iter().all(|one| one.succeeded().is_some()) =>
             {
-                said!(lang, "the cluster ends up stuck, although the requests of this run succeed")
+                said!(lang, "the cluster ends up stuck, although all requests in this run succeed")
             }
             (_, Fact::Stuck(Some(true))) => said!(lang, "the cluster now gets stuck"),
             (_, Fact::Stuck(Some(false))) => said!(lang, "the cluster no longer gets stuck"),
@@ -102,9 +102,9 @@ impl Comparison {
                 let mut event = point.name.get(lang).to_owned();
                 event.get_mut(..1).into_iter().for_each(str::make_ascii_lowercase);
                 let text = if *occurs {
-                    text!("in this run {event}")
+                    text!("the event “{event}” now occurs")
                 } else {
-                    text!("it no longer happens that {event}")
+                    text!("the event “{event}” no longer occurs")
                 };
                 text.with(lang, &[("event", &event)])
             }
@@ -127,7 +127,7 @@ impl Comparison {
                 ms(*now),
             ),
             (Fact::Downtime(before), Fact::Downtime(now)) => {
-                instead(text!("outages add up to {now} ms instead of {before} ms"), ms(*before), ms(*now))
+                instead(text!("total downtime is {now} ms instead of {before} ms"), ms(*before), ms(*now))
             }
             (Fact::Latency(before), Fact::Latency(now)) => instead(
                 text!("the slowest request takes {now} ms instead of {before} ms"),
@@ -142,14 +142,14 @@ impl Comparison {
                 };
                 instead(text, (*before).into(), (*now).into())
             }
-            (_, Fact::SmallestQuorum(1)) => said!(lang, "one node is a quorum by itself"),
+            (_, Fact::SmallestQuorum(1)) => said!(lang, "a single node can form a quorum"),
             (Fact::SmallestQuorum(before), Fact::SmallestQuorum(now)) => instead(
                 text!("the smallest quorum has {now} nodes instead of {before}"),
                 (*before).into(),
                 (*now).into(),
             ),
             (Fact::ByzantineWeightTolerated(before), Fact::ByzantineWeightTolerated(now)) => instead(
-                text!("a fork needs a Byzantine weight above {now} instead of {before}"),
+                text!("a fork requires Byzantine nodes with a total weight above {now} instead of {before}"),
                 (*before).into(),
                 (*now).into(),
             ),
@@ -181,7 +181,7 @@ impl Comparison {
         let [(failed_before, _), (failed, _)] = [original, edited].map(failures);
         match single {
             _ if is_hopeless && writes().all(|one| one.outcome == RequestOutcome::Refused) => {
-                said!(lang, "every write is refused")
+                said!(lang, "every write is rejected")
             }
             _ if is_hopeless => said!(lang, "no write succeeds"),
             Some(one) => {
@@ -191,7 +191,7 @@ impl Comparison {
                         text!("{request} now succeeds after a retry")
                     }
                     RequestOutcome::SucceededAfterRetry => text!("{request} times out and needs a retry"),
-                    RequestOutcome::Refused => text!("{request} is refused"),
+                    RequestOutcome::Refused => text!("{request} is rejected"),
                     RequestOutcome::TimedOut | RequestOutcome::Open => text!("{request} times out"),
                 };
                 text.with(lang, &[("request", &request(one, lang))])
@@ -211,7 +211,8 @@ impl Comparison {
             }
             None => said!(
                 lang,
-                "first-try successes go from {before} of {sent_before} requests to {now} of {sent}",
+                "the number of requests that succeed on the first try goes from {before}/{sent_before} to \
+                 {now}/{sent}",
                 before = first_tries(original),
                 sent_before = original.requests.len(),
                 now = first_tries(edited),
@@ -229,7 +230,7 @@ fn result(before: &RunResult, now: &RunResult, lang: Lang) -> String {
         (RunResult::Holders(before), RunResult::Holders(now)) => {
             said!(
                 lang,
-                "the lock goes to {now} instead of {before}",
+                "the lock is granted to {now} instead of {before}",
                 now = sequence(now),
                 before = sequence(before)
             )
@@ -237,7 +238,7 @@ fn result(before: &RunResult, now: &RunResult, lang: Lang) -> String {
         (RunResult::Mean(low, high), RunResult::Mean(least, most)) => {
             said!(
                 lang,
-                "the nodes end at {now} instead of {before}",
+                "the nodes’ final values are {now} instead of {before}",
                 now = mean(*least, *most),
                 before = mean(*low, *high)
             )
@@ -247,8 +248,8 @@ fn result(before: &RunResult, now: &RunResult, lang: Lang) -> String {
         }
         (RunResult::Committed, _) => said!(lang, "a transaction now aborts"),
         (RunResult::Aborted, _) => said!(lang, "a transaction now commits"),
-        (_, RunResult::Committed) => said!(lang, "no transaction aborts any more"),
-        (_, RunResult::Aborted) => said!(lang, "no transaction commits any more"),
+        (_, RunResult::Committed) => said!(lang, "transactions no longer abort"),
+        (_, RunResult::Aborted) => said!(lang, "transactions no longer commit"),
         _ => Fact::Result(Some(now.clone())).clause(lang),
     }
 }

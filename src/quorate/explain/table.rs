@@ -72,7 +72,7 @@ impl Comparison {
             ),
             Fact::Stuck(_) => (text!("Stuck at the end"), true),
             Fact::DisjointQuorums(_) => (text!("Quorums overlap"), is_alarming),
-            Fact::LoneForker(_) => (text!("Could fork the log alone"), is_alarming),
+            Fact::LoneForker(_) => (text!("Node that could fork the log"), is_alarming),
             Fact::Stale(_) => {
                 (text!("Stale reads"), either(|run| run.requests.iter().any(|one| !one.is_write())))
             }
@@ -86,7 +86,7 @@ impl Comparison {
                 (text!("Longest outage"), either(|run| !run.requests.is_empty() || !run.outages.is_empty()))
             }
             Fact::Downtime(_) => (
-                text!("All outages together"),
+                text!("Total downtime"),
                 aspect.effect != Effect::Neither
                     && either(|run| run.outages.len() > 1)
                     && !either(|run| run.outages.is_empty()),
@@ -97,7 +97,7 @@ impl Comparison {
             Fact::Convergence(_) => (text!("Time to converge"), true),
             Fact::SmallestQuorum(_) => (text!("Nodes in smallest quorum"), true),
             Fact::ByzantineWeightTolerated(_) => {
-                (text!("Safe up to Byzantine weight"), aspect.original != aspect.edited)
+                (text!("Byzantine weight tolerated"), aspect.original != aspect.edited)
             }
             Fact::Leaders(_) => (text!("Leaders"), false),
             Fact::Undecided(_) | Fact::Unconfirmed(_) | Fact::Refused(_) | Fact::TimedOut(_) => return None,

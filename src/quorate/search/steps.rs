@@ -36,14 +36,14 @@ impl Odd {
     #[must_use]
     pub fn sentence(&self, lang: Lang) -> String {
         match self {
-            Self::Long => said!(lang, "The run has more steps than a scenario may have."),
+            Self::Long => said!(lang, "The run exceeds the maximum number of steps in a scenario."),
             Self::Thrice => {
-                said!(lang, "A message arrives more than twice, which no scenario can say.")
+                said!(lang, "A message is delivered more than twice, which cannot be expressed in a scenario.")
             }
             Self::Holds { property } => said!(
                 lang,
-                "The search found a run that breaks {property}, and in the simulator the same steps do not \
-                 break it: please report this.",
+                "The search found a run that violates {property}, but replaying it in the simulator does \
+                 not reproduce the violation. Please report this bug.",
                 property
             ),
         }
@@ -75,7 +75,8 @@ pub(crate) fn explored(explorer: &Explorer, scenario: Option<&Scenario>, lang: L
     if scenario.is_some_and(|scenario| scenario.entry.failover.is_some()) {
         let blind = said!(
             lang,
-            "In the explorer no time passes and no operator acts, so it misses failovers that a search finds."
+            "The explorer does not model time or operator actions, so it misses failovers that a random \
+             search can find."
         );
         found = [found, blind].join(marks.space);
     }
@@ -85,7 +86,7 @@ pub(crate) fn explored(explorer: &Explorer, scenario: Option<&Scenario>, lang: L
     }
     let fields: Vec<String> = fields.iter().map(|field| format!("`{field}`")).collect();
     let fields = fields.join(marks.list);
-    let without = said!(lang, "The explorer runs without these parts of the scenario: {fields}.", fields);
+    let without = said!(lang, "The explorer ignores these parts of the scenario: {fields}.", fields);
     [found, without].join(marks.space)
 }
 
@@ -100,7 +101,7 @@ pub fn shortest(explorer: &mut Explorer, scenario: &Scenario) -> Option<Result<S
     let count = explorer.path(found.state).len().saturating_sub(1);
     let made = way_to(explorer, found.state, scenario)?;
     Some(made.and_then(|made| {
-        let title = words!("{name} is broken in {count} steps", name = property.name, count);
+        let title = words!("“{name}” is violated in {count} steps", name = property.name, count);
         let broken = What::Violated(Some(property));
         let claim = Claim { what: broken, from: Time(0), by: None, at_least: 1, at_most: None };
         verified(Scenario { title, claims: vec![claim], ..made }, property)

@@ -36,7 +36,7 @@ const LOOK: Text = text!("Look here.");
 const TRY: Text = text!("Your turn.");
 const NEXT: Text = text!("What happens next?");
 const NOTHING: Text = text!("Nothing");
-const ON: Text = text!("It goes on as before");
+const ON: Text = text!("The run continues as before");
 
 impl Session {
     /// A new step of the story for the moment on show, and its index in the story. In one language, it starts

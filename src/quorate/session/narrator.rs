@@ -17,9 +17,9 @@ const BETWEEN_MS: f64 = 1_500.0;
 /// A rough average of the time to read a sentence without technical terms, in ms.
 const PLAIN_MS: f64 = 2_500.0;
 
-const REACHED: Text = text!("Your goal is reached.");
-const NOT_REACHED: Text = text!("Your goal is not reached yet.");
-const RULED_OUT: Text = text!("That is what must not happen.");
+const REACHED: Text = text!("You have reached the goal.");
+const NOT_REACHED: Text = text!("You have not reached the goal yet.");
+const RULED_OUT: Text = text!("To reach the goal, you must prevent this.");
 
 /// The tale of the run with the focus, and a position in it.
 #[derive(Default)]

@@ -29,11 +29,12 @@ impl Axis {
     pub fn parse(text: &str) -> Result<Self, Words> {
         let (path, values) = text.split_once('=').unwrap_or((text, ""));
         let steps = steps(path).ok_or_else(|| {
-            words!("`{path}` should be the path of a field, such as `faults[0].from`.", path)
+            words!("`{path}` must be a field path, such as `faults[0].from`.", path)
         })?;
         check_count(path, values).map_err(|refusal| Words::each(|lang| refusal.sentence(lang)))?;
         let values = spaced(values).or_else(|| listed(values)).ok_or_else(|| {
-            words!("`{path}` needs values, such as 1,2,3 or 0..100/11, not `{values}`.", path, values)
+            words!("Invalid values `{values}` for `{path}`. Use a list such as 1,2,3 or a range such as \
+                 0..100/11.", path, values)
         })?;
         Ok(Self { path: path.to_owned(), steps, values })
     }
@@ -65,7 +66,7 @@ impl Axis {
         };
         Err(Refusal {
             path: if self.path.is_empty() { "sweep.cases".to_owned() } else { self.path.clone() },
-            expected: words!("varied over different values"),
+            expected: words!("given distinct values"),
             found: Found::Value(words!("{value} twice", value = clipped(&value))),
         })
     }
@@ -106,7 +107,7 @@ impl Axis {
             }
             .ok_or_else(|| Refusal {
                 path: self.path.clone(),
-                expected: words!("a field of the document"),
+                expected: words!("a field in the scenario"),
                 found: Found::Nothing,
             })?;
         }
@@ -127,7 +128,7 @@ impl Axis {
 pub(super) fn unwritten(name: &str, path: &str) -> Refusal {
     Refusal {
         path: format!("sweep.{name}"),
-        expected: words!("paths of fields with their values, such as \"faults[0].from\""),
+        expected: words!("a map from field paths (such as \"faults[0].from\") to values"),
         found: Found::Value(words!("`{path}`", path)),
     }
 }
@@ -206,7 +207,7 @@ pub(super) fn check_count(path: &str, values: &str) -> Result<(), Refusal> {
     }
     Err(Refusal {
         path: path.to_owned(),
-        expected: words!("varied over 1 to {VALUES_MAX} values", VALUES_MAX),
+        expected: words!("given between 1 and {VALUES_MAX} values", VALUES_MAX),
         found: Found::Value(Words::each(|_| clipped(&count))),
     })
 }

@@ -155,8 +155,8 @@ impl Sweep {
         if rows as u64 > groups {
             return Err(Refusal {
                 path: "sweep.published".to_owned(),
-                expected: words!("a list of at most {groups}, one for each combination of values", groups),
-                found: Found::Value(words!("one of {rows}", rows)),
+                expected: words!("a list of at most {groups} entries (one per combination of values)", groups),
+                found: Found::Value(words!("a list of {rows} entries", rows)),
             });
         }
         Ok(sweep)
@@ -188,7 +188,7 @@ impl Sweep {
         if let Some(twice) = sweep.axes.windows(2).find(|pair| pair[0].path == pair[1].path) {
             return Err(Refusal {
                 path: twice[0].path.clone(),
-                expected: words!("varied once"),
+                expected: words!("varied only once"),
                 found: Found::Value(words!("twice")),
             });
         }
@@ -250,7 +250,7 @@ impl Sweep {
         }
         Err(Refusal {
             path: "protocol".to_owned(),
-            expected: words!("the same in all runs that are measured or checked by claims"),
+            expected: words!("constant in a sweep that uses claims to measure or check runs"),
             found: Found::Value(words!("varied")),
         })
     }

@@ -276,9 +276,9 @@ impl RangeSearch {
         let unexamined = |values: RangeInclusive<u64>| OutcomeRange {
             values,
             outcome: Outcome::Undecided,
-            label: named(&|lang| said!(lang, "not examined")),
+            label: named(&|lang| said!(lang, "not tested")),
             description: named(&|lang| {
-                said!(lang, "These values were not tried, so any outcome is possible.")
+                said!(lang, "These values were not tested, so any outcome is possible.")
             }),
             tone: "tone-unknown",
             is_examined: false,
@@ -299,7 +299,7 @@ impl RangeSearch {
                 let kinds = common.iter().map(|kind| kind.label(lang));
                 let mut all: Vec<String> =
                     if common.is_empty() { vec![label(lang)] } else { kinds.collect() };
-                all.extend((outcome == Outcome::Fine).then(|| said!(lang, "no loss or violation was found")));
+                all.extend((outcome == Outcome::Fine).then(|| said!(lang, "no lost write or violation was found")));
                 said!(lang, "In these runs: {facts}.", facts = all.join(lang.marks().semicolon))
             };
             let tone = ["tone-good", "tone-plain", "tone-mild", "tone-warn", "tone-bad"][tone];

@@ -34,7 +34,7 @@ pub(super) fn begin(order: &CompareOrder) -> Result<Box<dyn Work>, Words> {
     let scenario = from_json(&order.document).map_err(|why| Words::each(|lang| why.sentence(lang)))?;
     let mut entries = Vec::new();
     for name in &order.protocols {
-        let unknown = || words!("No protocol is called {name}.", name);
+        let unknown = || words!("Unknown protocol “{name}”.", name);
         entries.push(scenario.comparable().into_iter().find(|entry| entry.id == name).ok_or_else(unknown)?);
     }
     Ok(Box::new(Comparison::new(&scenario, &entries)))

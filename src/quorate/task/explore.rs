@@ -43,13 +43,13 @@ pub enum What {
 
 /// The bounds of an exploration: their names, and the greatest value that the page offers.
 pub const BOUNDS: [(Text, u8); 7] = [
-    (text!("requests of clients"), 6),
-    (text!("reads after these"), 6),
-    (text!("time-outs"), 12),
-    (text!("messages lost"), 12),
-    (text!("messages that arrive twice"), 12),
+    (text!("client requests"), 6),
+    (text!("follow-up reads"), 6),
+    (text!("timeouts"), 12),
+    (text!("lost messages"), 12),
+    (text!("duplicated messages"), 12),
     (text!("crashes"), 12),
-    (text!("messages in flight at once"), 64),
+    (text!("messages in flight"), 64),
 ];
 
 /// The usual bounds, in the order of [`BOUNDS`].

@@ -97,7 +97,7 @@ pub(super) fn begin(order: &StrategyOrder) -> Result<Box<dyn Work>, Words> {
     match best(&rule, asked_phases(scenario.spec()), &wish) {
         Ok(Some(best)) => Ok(Box::new(best)),
         Ok(None) => Err(words!("With this many crashes, there may be no quorum left.")),
-        Err(_) => Err(words!("These quorums are too many to find their best strategy.")),
+        Err(_) => Err(words!("There are too many quorums to compute the optimal strategy.")),
     }
 }
 

@@ -97,9 +97,9 @@ pub(super) fn begin(order: &SweepOrder) -> Result<Box<dyn Work>, Words> {
     let (runs, combinations) = (sweep.points(), sweep.points() / series.seeds.max(1));
     if runs > RUNS_MAX || combinations > ROWS_MAX {
         return Err(words!(
-            "These would be {runs} runs with {combinations} combinations of values. The page carries out \
-             {RUNS_MAX} runs and {ROWS_MAX} combinations at most; the command `quorate sweep` has no such \
-             limit.",
+            "This sweep is too large for the browser (runs: {runs}, combinations of values: \
+             {combinations}). The limit is {RUNS_MAX} runs and {ROWS_MAX} combinations. Use `quorate \
+             sweep` for larger sweeps.",
             runs,
             combinations,
             RUNS_MAX,
@@ -112,8 +112,8 @@ pub(super) fn begin(order: &SweepOrder) -> Result<Box<dyn Work>, Words> {
     let is_wide = fields > PATHS_MAX || combinations as usize * fields + figures > CELLS_MAX;
     if is_wide || sweep.varied_bytes() > VARIED_MAX || read_to_open(order, &series) > DOCUMENT_MAX {
         return Err(words!(
-            "The scenario is too large for many runs in the page, or too much of it is varied. The command \
-             `quorate sweep` has no such limit."
+            "This sweep cannot run in the browser because the scenario is too large or too many values are \
+             varied. Use `quorate sweep` instead."
         ));
     }
     let samples = vec![Vec::new(); combinations as usize];
@@ -274,7 +274,7 @@ mod tests {
         refused(r#"{"vary": {"protocol": ["raft", "zab"]}, "to": {"role": "leader"}}"#, "protocol");
         refused(
             r#"{"vary": {"disk": [1, 2, 1]}}"#,
-            "`disk` should be varied over different values, not 1 twice",
+            "`disk` should be given distinct values, not 1 twice",
         );
         refused(&format!(r#"{{"vary": {{"next": ["{}"]}}}}"#, "x".repeat(VARIED_MAX)), "too large");
         refused(&format!(r#"{{"draw": {{"seed": {:?}}}}}"#, Vec::from_iter(0..10_000)), "too large");

@@ -90,7 +90,7 @@ pub(super) fn with_plain_outages(sentence: String, index: usize, run: &dyn Clust
             ))
         } else if first.cause.without_elections() == OutageCause::NoLeader {
             let cause = explain::cause(OutageCause::NoLeader, lang);
-            Some(said!(lang, "{writes} are unavailable, because {cause}.", writes, cause))
+            Some(said!(lang, "{writes} are unavailable because {cause}.", writes, cause))
         } else {
             Some(said!(lang, "{writes} are unavailable.", writes))
         }
@@ -116,7 +116,7 @@ fn length_ms(outage: &Outage) -> f64 {
 /// Says that an outage has ended.
 fn recovery(outage: &Outage, run: &dyn Cluster, lang: Lang) -> String {
     let (writes, ms) = (writes(outage, run, lang), length_ms(outage));
-    said!(lang, "{writes} are available again, after {ms} ms.", writes, ms)
+    said!(lang, "{writes} are available again after {ms} ms.", writes, ms)
 }
 
 /// The longest outages, and those that last to the end.
@@ -168,12 +168,12 @@ pub(super) fn add_to(caption: &mut Caption, index: usize, run: &dyn Cluster, lan
         if let Some(phase) = phases(outage).iter().find(|phase| phase.from.1 == event) {
             let (writes, cause) = (writes(outage, run, lang), explain::cause(phase.cause, lang));
             text.push(match phase.from.0 == outage.from() {
-                true => said!(lang, "{writes} are unavailable, because {cause}.", writes, cause),
+                true => said!(lang, "{writes} are unavailable because {cause}.", writes, cause),
                 false => said!(lang, "{writes} are still unavailable, now because {cause}.", writes, cause),
             });
             small.push(match outage.end_event {
                 Some(_) => said!(lang, "The outage lasts {ms} ms.", ms = length_ms(outage)),
-                None => said!(lang, "The outage lasts to the end of the run."),
+                None => said!(lang, "The outage lasts until the end of the run."),
             });
         } else if outage.end_event == Some(event) {
             text.push(recovery(outage, run, lang));
@@ -184,7 +184,7 @@ pub(super) fn add_to(caption: &mut Caption, index: usize, run: &dyn Cluster, lan
     for value in lost.filter_map(|write| write.operation.command.op.value()) {
         text.push(said!(
             lang,
-            "The client is told that “{value}” is written, but this write will be lost.",
+            "The write of “{value}” is acknowledged to the client, but it will be lost later.",
             value
         ));
     }
@@ -214,9 +214,9 @@ fn repeats(index: usize, record: &Record, run: &dyn Cluster, lang: Lang) -> Opti
         .then(|| count(index + 1..usize::MAX, REPEATS_MAX))?
     {
         0 => None,
-        1 => Some(said!(lang, "A step like this occurs once more.")),
-        REPEATS_MAX => Some(said!(lang, "Steps like this occur many more times.")),
-        count => Some(said!(lang, "Steps like this occur {count} more times.", count)),
+        1 => Some(said!(lang, "A similar step occurs once more.")),
+        REPEATS_MAX => Some(said!(lang, "Similar steps occur many more times.")),
+        count => Some(said!(lang, "Similar steps occur {count} more times.", count)),
     }
 }
 
@@ -237,7 +237,7 @@ pub(super) fn add_ending(caption: &mut Caption, run: &dyn Cluster, lang: Lang) {
         && faults.iter().any(|fault| matches!(fault.kind, FaultKind::Crash { amnesia: true, .. }))
     {
         sentences
-            .push(said!(lang, "Whether a write was lost with the disk is not checked for this protocol."));
+            .push(said!(lang, "For this protocol, Quorate does not check whether losing a disk caused a write to be lost."));
     }
     // A slow cluster has no outage, and fails its clients all the same.
     let count = summary.requests.iter().filter(|request| request.timed_out.is_some()).count();
@@ -249,19 +249,19 @@ pub(super) fn add_ending(caption: &mut Caption, run: &dyn Cluster, lang: Lang) {
         Service::Stuck
             if !is_out && findings.contains(&Finding::NoService) && !summary.requests.is_empty() =>
         {
-            Some(said!(lang, "The cluster is stuck: if the run continues, some requests do not succeed."))
+            Some(said!(lang, "The cluster is stuck. Even if the run continued, some requests would not succeed."))
         }
         Service::Stuck => Some(said!(
             lang,
-            "The cluster is stuck: if the run continues, it does not recover within the deadline."
+            "The cluster is stuck. Even if the run continued, it would not recover before the deadline."
         )),
-        _ if summary.is_stuck() => Some(said!(lang, "The cluster is stuck: it has missed a deadline.")),
+        _ if summary.is_stuck() => Some(said!(lang, "The cluster is considered stuck because it missed a liveness deadline.")),
         _ if findings.iter().any(|finding| matches!(finding, Finding::CutShort(_))) => {
-            Some(said!(lang, "It has grown too large to reach its planned end."))
+            Some(said!(lang, "The simulation stopped early because the run became too large."))
         }
         Service::Undecided => Some(said!(lang, "It is not known whether the cluster recovers.")),
         Service::Serving if is_out => {
-            Some(said!(lang, "The cluster is not stuck: if the run continues, a write succeeds again."))
+            Some(said!(lang, "The cluster is not stuck. If the run continued, a write would succeed again."))
         }
         Service::Serving if summary.verdict.failure().is_none() && !faults.is_empty() => {
             Some(said!(lang, "The cluster is not stuck."))

@@ -37,7 +37,7 @@ const FAULTS_MAX: u32 = 16;
 /// If there are fewer notable stops than this, each kind of ordinary step is told once as well.
 const STOPS_LEAST: usize = 4;
 
-const CHANGED: Text = text!("The run again, as you have set it.");
+const CHANGED: Text = text!("Replaying the run with your changes.");
 const END: Text = text!("The run ends here.");
 
 /// What the first download does without: it reads no cluster or script, changes no run, and checks no deadline.

@@ -106,23 +106,23 @@ pub(super) fn sentence(record: &Record, run: &dyn Cluster, lang: Lang) -> String
     match record.detail() {
         Detail::Role { role, .. } => {
             let role = run.spec().roles.get(usize::from(role)).map_or("?", |role| role.name.get(lang));
-            said!(lang, "{me} is now {role}.", me, role = names::within(role))
+            said!(lang, "{me} changes its state to “{role}”.", me, role = names::within(role))
         }
         Detail::Return { outcome: Outcome::Value(None), .. } => {
             said!(lang, "{me} tells a client that there is no value.", me)
         }
         Detail::Return { outcome: Outcome::Differs, .. } => {
-            said!(lang, "{me} refuses a client’s compare-and-set.", me)
+            said!(lang, "{me} rejects a client’s compare-and-set.", me)
         }
         Detail::Return { outcome, .. } => {
             let told = run.literals().found(outcome).unwrap_or_else(|| view::answer(outcome, lang));
-            said!(lang, "{me} tells a client “{told}”.", me, told)
+            said!(lang, "{me} replies “{told}” to a client.", me, told)
         }
         Detail::Crash { .. } => said!(lang, "{me} is down.", me),
         Detail::Vanish { .. } => {
             said!(lang, "A message from {peer} to {me} is lost.", peer = record.peer, me)
         }
-        Detail::Boot => said!(lang, "{me} is back.", me),
+        Detail::Boot => said!(lang, "{me} is back up.", me),
         Detail::Call { command, .. } => {
             said!(lang, "A client asks {me} to {task}.", me, task = command.op.task(run.literals(), lang))
         }

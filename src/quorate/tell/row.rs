@@ -53,6 +53,6 @@ pub(super) fn count_crashes(caption: &mut Caption, record: &Record, run: &dyn Cl
     let at_once = since.iter().take_while(|other| other.at() == record.at());
     let count = at_once.filter(|other| other.kind == Kind::Crash).count();
     if record.kind == Kind::Crash && count > 1 {
-        caption.text = said!(lang, "{count} nodes go down at once.", count);
+        caption.text = said!(lang, "{count} nodes go down at the same time.", count);
     }
 }

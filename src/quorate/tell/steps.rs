@@ -74,7 +74,7 @@ pub(super) fn caption(record: &Record, run: &dyn Cluster, lang: Lang) -> Option<
     let (trace, me, peer) = (run.trace(), record.node, record.peer);
     if let Some((_, command)) = record.decides() {
         return Some(Caption {
-            text: said!(lang, "{me} takes {op} as decided.", me, op = command.op),
+            text: said!(lang, "{me} considers “{op}” decided.", me, op = command.op),
             ..Caption::default()
         });
     }
@@ -85,13 +85,13 @@ pub(super) fn caption(record: &Record, run: &dyn Cluster, lang: Lang) -> Option<
     } else if trace.message(record, run.spec())?.copy {
         said!(
             lang,
-            "{me} gets “{message}” from {peer}: the network has doubled a message.",
+            "{me} receives “{message}” from {peer}. The network duplicated this message.",
             me,
             message,
             peer
         )
     } else {
-        said!(lang, "{me} gets “{message}” from {peer}.", me, message, peer)
+        said!(lang, "{me} receives “{message}” from {peer}.", me, message, peer)
     };
     Some(Caption {
         text,

@@ -150,20 +150,20 @@ fn who_made_a_node_what_it_is_is_told_whole() {
             "raft/leader-crash",
             1,
             "leader",
-            "S1 leads term 1: it has 5 votes, and 5 are needed. S1 (3) and S2 (2) said yes.",
+            "S1 leads term 1: it has 5 votes, and 5 are needed. S1 (3) and S2 (2) voted yes.",
             "S2（2）赞成。",
         ),
         (
             "majority-lock/two-clients",
             6,
             "holder",
-            "S2, S3 and S5 said yes: 3 of 5 votes",
+            "S2, S3 and S5 voted yes (3 of 5 votes",
             "S2、S3 和 S5 赞成",
         ),
         // The lock was granted by a leader after a quorum had recorded that.
         ("lock-service/fencing", 4, "holder", "grants the lock to S4 with token 33. S", "赞成"),
-        ("paxos/two-proposers", 5, "decided", "S2, S3 and S5 said yes: 3 of 5 votes", "S2、S3 和 S5 赞成"),
-        ("paxos/two-proposers", 3, "decided", "S3, S4 and S5 said yes: 3 of 5 votes", "S3、S4 和 S5 赞成"),
+        ("paxos/two-proposers", 5, "decided", "S2, S3 and S5 voted yes (3 of 5 votes", "S2、S3 和 S5 赞成"),
+        ("paxos/two-proposers", 3, "decided", "S3, S4 and S5 voted yes (3 of 5 votes", "S3、S4 和 S5 赞成"),
         ("two-phase-commit/both-or-neither", 1, "committed", "everybody is prepared.", "赞成"),
         // S3 is told by S1, which counted the votes.
         ("two-phase-commit/both-or-neither", 3, "committed", "S1 commits 1.S2 and tells all", "赞成"),
@@ -183,7 +183,7 @@ fn what_a_node_did_last_is_explained_with_what_it_is() {
             "raft/leader-crash",
             1,
             400,
-            "5 are needed. S1 (3) and S2 (2) said yes. At 320 ms: S1 commits up to index 3",
+            "5 are needed. S1 (3) and S2 (2) voted yes. At 320 ms: S1 commits up to index 3",
         ),
         ("majority-lock/two-clients", 7, 46, "At 45 ms: S7 cannot get enough grants any more (attempt 1)"),
         ("paxos/two-proposers", 1, 60, "S1 gives up ballot 1.S1 and waits: too many have promised 2.S5"),
@@ -207,7 +207,7 @@ fn a_slot_is_decided_by_a_quorum_of_whoever_decided_it_first() {
             let event = run.trace().event_of(place);
             let told = why(&mut *run, event, Topic::Slot(record.node, 1));
             assert!(
-                told[0].contains(" said yes: ") && told[1].contains("赞成"),
+                told[0].contains(" voted yes (") && told[1].contains("赞成"),
                 "{id}, {}: {told:?}",
                 record.node
             );

@@ -165,7 +165,7 @@ impl Why {
             }));
         }
         if self.reasons.iter().any(|reason| reason.quorum.is_err()) {
-            told.push(said!(lang, "The run is too long to look up the votes."));
+            told.push(said!(lang, "The votes cannot be shown because the run is too long."));
         }
         told.join(lang.marks().space)
     }

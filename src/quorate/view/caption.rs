@@ -91,7 +91,7 @@ pub fn caption(frame: &Frame, run: &dyn Cluster, told: Told, lang: Lang) -> Capt
 
 /// A property's statement. Alone it would read as a fact of the run.
 fn promised(property: &crate::model::PropertyWord, lang: Lang) -> String {
-    said!(lang, "The promise: {statement}", statement = property.statement)
+    said!(lang, "Requirement: {statement}", statement = property.statement)
 }
 
 /// The witness of a violation, as a caption.
@@ -111,8 +111,8 @@ pub fn of_stuck(stuck: &Stuck, lang: Lang) -> Caption {
     if let Some((behind, others)) = cut_off(stuck) {
         let [nodes, others] = [behind, others].map(|set| names::nodes(set.iter(), lang));
         let text = match behind.len() {
-            1 => said!(lang, "{nodes} is cut off from {others}, and falls behind.", nodes, others),
-            _ => said!(lang, "{nodes} are cut off from {others}, and fall behind.", nodes, others),
+            1 => said!(lang, "{nodes} is cut off from {others} and falls behind.", nodes, others),
+            _ => said!(lang, "{nodes} are cut off from {others} and fall behind.", nodes, others),
         };
         return Caption { text, ..Caption::default() };
     }
@@ -129,7 +129,7 @@ pub(crate) fn of_missed(missed: &Stuck, run: &dyn Cluster, lang: Lang) -> Captio
     let mut caption = of_stuck(missed, lang);
     if let Some((client, node)) = crate::check::stranded_client(run, missed) {
         caption.text =
-            said!(lang, "c{client} is not answered: it is at {node}, which reaches no quorum.", client, node);
+            said!(lang, "Client c{client} gets no reply because its node, {node}, cannot reach a quorum.", client, node);
     }
     if crate::check::is_stuck(run, missed) {
         return caption;
@@ -137,7 +137,7 @@ pub(crate) fn of_missed(missed: &Stuck, run: &dyn Cluster, lang: Lang) -> Captio
     let goes_on =
         || RunSummary::finished(run).is_some_and(|summary| !summary.is_stuck() && !summary.ends_in_outage());
     let is_late = crate::check::left_behind(run, missed).is_none() && goes_on();
-    let small = if is_late { said!(lang, "The cluster goes on all the same.") } else { String::new() };
+    let small = if is_late { said!(lang, "However, the cluster can still make progress.") } else { String::new() };
     Caption { text: caption.text, small, ..Caption::default() }
 }
 
@@ -156,7 +156,7 @@ fn stuck_since(stuck: &Stuck, lang: Lang) -> String {
 
 fn alert(violation: &Violation, lang: Lang) -> String {
     let (name, at) = (violation.property.name.get(lang), violation.at.as_ms());
-    said!(lang, "“{name}” broke at {at} ms", name, at = format_args!("{at:.0}"))
+    said!(lang, "“{name}” was violated at {at} ms", name, at = format_args!("{at:.0}"))
 }
 
 /// The most important quorum that is still being gathered: an election comes before a quorum that a leader
@@ -178,7 +178,7 @@ fn of_gathering(ring: &TallyRing, frame: &Frame, spec: &Spec, rule: &Rule, lang:
     let phase = names::within(phase);
     let mut text = said!(
         lang,
-        "{gatherer} has {weight} of the {threshold} it needs to {phase} ({epoch}).",
+        "{gatherer} has {weight} of the {threshold} votes needed to {phase} ({epoch}).",
         gatherer,
         weight,
         threshold,
@@ -188,33 +188,33 @@ fn of_gathering(ring: &TallyRing, frame: &Frame, spec: &Spec, rule: &Rule, lang:
     if ring.total < *threshold {
         let total = ring.total;
         text.push_str(lang.marks().space);
-        text.push_str(&said!(lang, "All nodes together have only {total}, so nobody ever can.", total));
+        text.push_str(&said!(lang, "This is impossible because the cluster has only {total} votes in total.", total));
     } else if let voters @ [_, ..] = ring.tipping(rule) {
         let (from, is_one) = (names::few(voters, lang), voters.len() == 1);
         text.push_str(lang.marks().space);
         text.push_str(&if is_one {
-            said!(lang, "The yes on its way from {from} will be enough.", from)
+            said!(lang, "The vote in flight from {from} will complete the quorum.", from)
         } else {
-            said!(lang, "The yeses on their way from {from} will be enough.", from)
+            said!(lang, "The votes in flight from {from} will complete the quorum.", from)
         });
     } else if ring.possible < *threshold {
         let possible = ring.possible;
         text.push_str(lang.marks().space);
         text.push_str(&said!(
             lang,
-            "It can get {possible} at most: the others refuse, are down, or are cut off.",
+            "It can get at most {possible} votes because the other nodes have refused or are unreachable.",
             possible
         ));
     } else if !ring.coming.is_empty() {
         let coming = names::few(&ring.coming, lang);
         text.push_str(lang.marks().space);
-        text.push_str(&said!(lang, "A yes is on its way from {coming}: not enough yet.", coming));
+        text.push_str(&said!(lang, "Even with the votes in flight from {coming}, it will not have enough yet.", coming));
     }
     let list = |set: crate::model::NodeSet| {
         if set.len() <= 8 { names::nodes(set.iter(), lang) } else { set.len().to_string() }
     };
     let mut parts = Vec::new();
-    for (set, what) in [(ring.yes, text!("yes")), (ring.no, text!("no")), (ring.open, text!("no answer yet"))]
+    for (set, what) in [(ring.yes, text!("yes")), (ring.no, text!("no")), (ring.open, text!("no reply yet"))]
     {
         if !set.is_empty() {
             parts.push(format!("{}{}{}", what.get(lang), lang.marks().colon, list(set)));
@@ -223,12 +223,12 @@ fn of_gathering(ring: &TallyRing, frame: &Frame, spec: &Spec, rule: &Rule, lang:
     Caption { text, small: parts.join(" · "), alert: None, mood: Mood::Gathering }
 }
 
-/// Progress of a quorum in brief: `to commit, S3 has 4 of 5`.
+/// Progress of a quorum in brief: `S3 has 4 of 5 votes needed to commit`.
 fn short(ring: &TallyRing, spec: &Spec, lang: Lang) -> String {
     let TallyRing { gatherer, weight, threshold, .. } = ring;
     let phase =
         spec.phases.get(ring.phase).map(|phase| names::within(phase.name.get(lang))).unwrap_or_default();
-    said!(lang, "to {phase}, {gatherer} has {weight} of {threshold}", phase, gatherer, weight, threshold)
+    said!(lang, "{gatherer} has {weight} of {threshold} votes needed to {phase}", phase, gatherer, weight, threshold)
 }
 
 /// Whether a record can be told to people as a sentence.
@@ -323,7 +323,7 @@ pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
             let small = match counts && !run.plan().rule.others().is_empty() {
                 true => said!(
                     lang,
-                    "{cite}. A written rule asks for certain nodes; each counts as one vote.",
+                    "{cite}. The custom quorum rule requires specific nodes, and each counts as one vote.",
                     cite = word.cite
                 ),
                 false => word.cite.to_owned(),
@@ -331,10 +331,10 @@ pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
             return Caption { text, small, ..Caption::default() };
         }
         Detail::Crash { amnesia: true } => {
-            said!(lang, "{me} crashes and loses its disk: it forgets everything.", me)
+            said!(lang, "{me} crashes and loses all data on its disk.", me)
         }
         Detail::Crash { .. } if run.plan().rule.topology().is_stop(me, record.at()) => {
-            said!(lang, "{me} is stopped cleanly.", me)
+            said!(lang, "{me} shuts down cleanly.", me)
         }
         Detail::Crash { .. } if run.plan().rule.topology().has_manner(me, record.at(), Manner::PowerCut) => {
             said!(lang, "{me} loses power.", me)
@@ -345,11 +345,11 @@ pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
                 fault.kind == FaultKind::Crash { node: me, amnesia: true } && fault.until == Some(record.at())
             }) =>
         {
-            said!(lang, "{me} starts again, with an empty disk.", me)
+            said!(lang, "{me} restarts with an empty disk.", me)
         }
-        Detail::Boot => said!(lang, "{me} starts again, with what is on its disk.", me),
-        Detail::Pause => said!(lang, "{me} pauses: messages to it have to wait.", me),
-        Detail::Resume => said!(lang, "{me} resumes, as if no time had passed.", me),
+        Detail::Boot => said!(lang, "{me} restarts from the state on its disk.", me),
+        Detail::Pause => said!(lang, "{me} pauses. Its incoming messages are queued.", me),
+        Detail::Resume => said!(lang, "{me} resumes, unaware that it was paused.", me),
         Detail::Fault { which, opens } => {
             let fault = run.plan().faults.get(which).filter(|_| has_sentence(record, run));
             let Some(fault) = fault else { return Caption::default() };
@@ -360,18 +360,19 @@ pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
             };
             match (&fault.kind, run.plan().manner(fault) == Manner::Agent, opens) {
                 (FaultKind::Pause { node }, true, true) => {
-                    said!(lang, "The agent of {node} pauses. The rest of it runs on.", node)
+                    said!(lang, "The agent on {node} pauses, but the rest of the node keeps running.", node)
                 }
                 (FaultKind::Loss { ppm }, _, true) if run.plan().network.fifo => {
                     said!(
                         lang,
-                        "From now on, {percent} % of all packets get lost. TCP sends them again, so messages arrive late.",
+                        "The network starts dropping {percent}% of packets. TCP retransmits them, so \
+                         messages arrive late.",
                         percent = f64::from(*ppm) / 1e4
                     )
                 }
-                (FaultKind::Pause { node }, true, false) => said!(lang, "The agent of {node} resumes.", node),
+                (FaultKind::Pause { node }, true, false) => said!(lang, "The agent on {node} resumes.", node),
                 (FaultKind::Partition { .. }, _, false) if run.plan().faults.iter().any(is_partitioning) => {
-                    said!(lang, "One split of the network ends, but it is still split by another.")
+                    said!(lang, "One network partition heals, but another is still in place.")
                 }
                 (kind, ..) => weather(kind, opens, run.rule().nodes(), lang),
             }
@@ -382,14 +383,14 @@ pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
             if by_log {
                 said!(
                     lang,
-                    "Somebody edits every configuration file: the weights in it are now {weights}. Whoever \
-                     has a configuration in its log goes on by that.",
+                    "An operator sets the weights to {weights} in every configuration file. Nodes with a \
+                     configuration in their log ignore the file.",
                     weights
                 )
             } else {
                 said!(
                     lang,
-                    "Somebody edits every configuration file: the weights are now {weights}.",
+                    "An operator sets the weights to {weights} in every configuration file.",
                     weights
                 )
             }
@@ -425,33 +426,33 @@ fn weather(kind: &FaultKind, opens: bool, nodes: usize, lang: Lang) -> String {
             let sides = sides(groups, nodes).map(|side| names::ends(side, NodeSet::EMPTY, lang).0);
             let sides = sides.collect::<Vec<_>>().join(" | ");
             if opens {
-                said!(lang, "The network splits: {sides}.", sides)
+                said!(lang, "The network is partitioned: {sides}.", sides)
             } else {
-                said!(lang, "The split is over (it was {sides}).", sides)
+                said!(lang, "The partition ({sides}) heals.", sides)
             }
         }
         FaultKind::Cut { from, to } => {
             let (from, to) = names::ends(*from, *to, lang);
             if opens {
-                said!(lang, "Nothing from {from} reaches {to} any more.", from, to)
+                said!(lang, "Messages from {from} no longer reach {to}.", from, to)
             } else {
-                said!(lang, "The cut from {from} to {to} is over.", from, to)
+                said!(lang, "The link from {from} to {to} is restored.", from, to)
             }
         }
         FaultKind::Slow { from, to, .. } => {
             let (from, to) = names::ends(*from, *to, lang);
             if opens {
-                said!(lang, "Messages from {from} to {to} become slow.", from, to)
+                said!(lang, "Messages from {from} to {to} are now delayed.", from, to)
             } else {
-                said!(lang, "Messages from {from} to {to} are no longer slowed down.", from, to)
+                said!(lang, "Messages from {from} to {to} are no longer delayed.", from, to)
             }
         }
         FaultKind::Loss { ppm } => {
             let percent = f64::from(*ppm) / 1e4;
             if opens {
-                said!(lang, "From now on, {percent} % of all messages get lost.", percent)
+                said!(lang, "The network starts dropping {percent}% of messages.", percent)
             } else {
-                said!(lang, "The loss of {percent} % of all messages is over.", percent)
+                said!(lang, "The period of {percent}% message loss ends.", percent)
             }
         }
         FaultKind::Jump { nodes, by_ms } => jump(*nodes, *by_ms, opens, lang),
@@ -463,12 +464,12 @@ fn jump(nodes: NodeSet, by_ms: i32, opens: bool, lang: Lang) -> String {
     let (who, by) = (names::nodes(nodes.iter(), lang), by_ms.unsigned_abs());
     match (opens, by_ms < 0) {
         (true, false) => {
-            said!(lang, "The clock of {who} jumps {by} ms ahead: leases and timers end early.", who, by)
+            said!(lang, "The clock on {who} jumps forward by {by} ms, so leases and timers expire early.", who, by)
         }
         (true, true) => {
-            said!(lang, "The clock of {who} jumps {by} ms back: leases and timers last longer.", who, by)
+            said!(lang, "The clock on {who} jumps back by {by} ms, so leases and timers last longer.", who, by)
         }
-        (false, _) => said!(lang, "The clock of {who} is as it was before.", who),
+        (false, _) => said!(lang, "The clock jump on {who} is reverted.", who),
     }
 }
 
@@ -496,10 +497,10 @@ mod tests {
         let caption = said(&[3, 2, 1, 1, 1], 5, mock, Lang::En);
         assert_eq!(
             caption.text,
-            "S3 has 4 of the 5 it needs to elect a leader (term 3). The yes on its way from S4 will be \
-             enough."
+            "S3 has 4 of the 5 votes needed to elect a leader (term 3). The vote in flight from S4 will \
+             complete the quorum."
         );
-        assert_eq!(caption.small, "yes: S2, S3 and S5 · no answer yet: S1");
+        assert_eq!(caption.small, "yes: S2, S3 and S5 · no reply yet: S1");
         let caption = said(&[3, 2, 1, 1, 1], 5, mock, Lang::Zh);
         assert_eq!(
             caption.text,
@@ -546,12 +547,12 @@ mod tests {
         run.seek(crate::sim::Moment::Time(crate::model::Time::ms(150)));
         run.frame(&mut frame);
         let told = |lang| caption(&frame, &*run, Told::Watching, lang).text;
-        assert_eq!(told(Lang::En), "The clock of S3 jumps 500 ms ahead: leases and timers end early.");
+        assert_eq!(told(Lang::En), "The clock on S3 jumps forward by 500 ms, so leases and timers expire early.");
         assert_eq!(told(Lang::Zh), "S3 的时钟向前跳了 500 ms：租约与定时器提前到期。");
         let one = NodeSet::only(NodeId(1));
         assert_eq!(
             jump(one, -7, true, Lang::En),
-            "The clock of S2 jumps 7 ms back: leases and timers last longer."
+            "The clock on S2 jumps back by 7 ms, so leases and timers last longer."
         );
         assert_eq!(jump(one, -7, false, Lang::Zh), "S2 的时钟恢复原状。");
     }
@@ -580,7 +581,7 @@ mod tests {
                 gathered += 1;
             }
             let text = caption(&frame, &*run, Told::Watching, Lang::En).text;
-            assert!(!text.contains("needs 4"), "{ms} ms: {text}");
+            assert!(!text.contains("of the 4 votes"), "{ms} ms: {text}");
         }
         assert!(gathered > 10, "{gathered}");
     }
@@ -592,9 +593,9 @@ mod tests {
             frame.nodes[2].health = Health::Crashed;
         };
         let caption = said(&[1, 1, 1], 2, alone, Lang::En);
-        assert!(caption.text.ends_with("It can get 1 at most: the others refuse, are down, or are cut off."));
+        assert!(caption.text.ends_with("It can get at most 1 vote because the other nodes have refused or are unreachable."));
         let caption = said(&[1, 1, 1], 4, alone, Lang::En);
-        assert!(caption.text.ends_with("All nodes together have only 3, so nobody ever can."));
+        assert!(caption.text.ends_with("This is impossible because the cluster has only 3 votes in total."));
     }
 
     #[test]

@@ -103,24 +103,24 @@ impl Check {
     pub const fn text(self, kind: PropertyKind) -> (Text, Option<Time>) {
         match (self, kind) {
             (Self::Holds, _) => (text!("holds"), None),
-            (Self::Breaks(at), _) => (text!("holds here; breaks at {at}"), Some(at)),
-            (Self::Broken(at), _) => (text!("broken since {at}"), Some(at)),
-            (Self::Undecided(at), _) => (text!("not decided since {at}"), Some(at)),
-            (Self::Partly(at), _) => (text!("holds here; not decided for a while from {at} on"), Some(at)),
+            (Self::Breaks(at), _) => (text!("holds now; violated at {at}"), Some(at)),
+            (Self::Broken(at), _) => (text!("violated since {at}"), Some(at)),
+            (Self::Undecided(at), _) => (text!("inconclusive since {at}"), Some(at)),
+            (Self::Partly(at), _) => (text!("holds now; temporarily inconclusive from {at}"), Some(at)),
             (Self::Came(at), PropertyKind::Sometimes) => (text!("reached at {at}"), Some(at)),
-            (Self::Came(at), _) => (text!("came true by {at}"), Some(at)),
-            (Self::Comes(at), PropertyKind::Sometimes) => (text!("not yet; reached at {at}"), Some(at)),
-            (Self::Comes(at), _) => (text!("not yet; true by {at}"), Some(at)),
+            (Self::Came(at), _) => (text!("satisfied by {at}"), Some(at)),
+            (Self::Comes(at), PropertyKind::Sometimes) => (text!("will be reached at {at}"), Some(at)),
+            (Self::Comes(at), _) => (text!("will be satisfied by {at}"), Some(at)),
             (Self::Waits(due), PropertyKind::Eventually) => match due {
-                Some(due) => (text!("not yet; must be by {at}"), Some(due)),
-                None => (text!("nothing to wait for yet"), None),
+                Some(due) => (text!("pending; deadline at {at}"), Some(due)),
+                None => (text!("no deadline yet"), None),
             },
             (Self::Waits(_), _) => (text!("not yet"), None),
-            (Self::WillBeStuck(at), _) => (text!("not yet; stuck at {at}"), Some(at)),
+            (Self::WillBeStuck(at), _) => (text!("pending; gets stuck at {at}"), Some(at)),
             (Self::Stuck(at), _) => (text!("stuck since {at}"), Some(at)),
-            (Self::NotJudged(due), _) => (text!("not judged: it would have until {at}"), Some(due)),
+            (Self::NotJudged(due), _) => (text!("no verdict: run ends before the deadline ({at})"), Some(due)),
             (Self::Never, PropertyKind::Eventually) => {
-                (text!("not judged: no wait was seen to its end"), None)
+                (text!("no verdict: no deadline was reached"), None)
             }
             (Self::Never, _) => (text!("not reached in this run"), None),
         }

@@ -102,7 +102,7 @@ pub fn share(flight: &Flight, at: Time, still: bool) -> f64 {
 pub fn answer(outcome: Outcome, lang: Lang) -> String {
     match outcome {
         Outcome::Done => said!(lang, "done"),
-        Outcome::Refused => said!(lang, "refused"),
+        Outcome::Refused => said!(lang, "rejected"),
         Outcome::Unknown => said!(lang, "unknown"),
         Outcome::Value(_)
         | Outcome::Differs

@@ -113,11 +113,11 @@ pub fn quorum(ring: &TallyRing, is_told: bool, lang: Lang) -> String {
     let TallyRing { weight, total, threshold, .. } = ring;
     let is_all = threshold == total && *total > 1;
     let text = match (is_told, is_all) {
-        (true, _) => said!(lang, "{who} said yes.", who),
-        (false, true) => said!(lang, "{who} said yes: all {total} votes are needed.", who, total),
+        (true, _) => said!(lang, "{who} voted yes.", who),
+        (false, true) => said!(lang, "{who} voted yes (all {total} votes are needed).", who, total),
         (false, false) => said!(
             lang,
-            "{who} said yes: {weight} of {total} votes, and {threshold} are enough.",
+            "{who} voted yes ({weight} of {total} votes, {threshold} needed).",
             who,
             weight,
             total,
@@ -127,7 +127,7 @@ pub fn quorum(ring: &TallyRing, is_told: bool, lang: Lang) -> String {
     let Some(TallyRing { weight, total, threshold, .. }) = ring.next.as_deref() else { return text };
     let next = said!(
         lang,
-        "By the weights to come, it has {weight} of {total}, and needs {threshold}.",
+        "Under the new weights, that is {weight} of {total} votes ({threshold} needed).",
         weight,
         total,
         threshold
@@ -198,7 +198,7 @@ pub fn fault(kind: &FaultKind, nodes: usize, lang: Lang) -> String {
         }
         FaultKind::Loss { ppm } => {
             let percent = f64::from(*ppm) / 1e4;
-            said!(lang, "loss {percent} %", percent)
+            said!(lang, "{percent}% loss", percent)
         }
         FaultKind::Jump { nodes, by_ms } => {
             let (whose, sign, by) =
@@ -237,10 +237,10 @@ pub fn window(what: &Fault, nodes: usize, enabled: bool, lang: Lang) -> String {
     let until = what.until.map(|until| until.as_ms().round());
     out = match until {
         Some(until) => said!(lang, "{what} from {from} to {until} ms", what = out, from, until),
-        None => said!(lang, "{what} from {from} ms on", what = out, from),
+        None => said!(lang, "{what} from {from} ms onwards", what = out, from),
     };
     if !enabled {
-        out.push_str(text!(", switched off").get(lang));
+        out.push_str(text!(", disabled").get(lang));
     }
     out
 }
@@ -272,7 +272,7 @@ mod tests {
         assert_eq!(window(&what, 5, false, Lang::Zh), "S1 崩溃，1010 至 1600 ms，已停用");
         let groups = vec![[NodeId(3), NodeId(4)].into_iter().collect()];
         let what = Fault { kind: FaultKind::Partition { groups }, from: Time(0), until: None };
-        assert_eq!(window(&what, 5, true, Lang::En), "Partition {S4, S5} | rest from 0 ms on");
+        assert_eq!(window(&what, 5, true, Lang::En), "Partition {S4, S5} | rest from 0 ms onwards");
         let back = FaultKind::Jump { nodes: NodeSet::only(NodeId(2)), by_ms: -250 };
         let what = Fault { kind: back, from: Time::ms(40), until: Some(Time::ms(90)) };
         assert_eq!(window(&what, 5, true, Lang::En), "Clock {S3} −250 ms from 40 to 90 ms");

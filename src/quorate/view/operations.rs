@@ -283,7 +283,7 @@ fn name(
                 parts.push(said!(lang, "takes effect at {at} ms or later", at));
             }
         }
-        (_, _) => parts.push(said!(lang, "not answered yet")),
+        (_, _) => parts.push(said!(lang, "awaiting reply")),
     }
     parts.join(" · ")
 }
@@ -351,7 +351,7 @@ mod tests {
         assert_eq!((seen.bars[0].point, seen.bars[0].label.as_str()), (Some(0.15), "x=b"));
         let open = &seen.bars[2];
         assert_eq!((open.until, open.open, open.unordered), (1.0, true, false));
-        assert!(open.name.contains("not answered yet"), "{}", open.name);
+        assert!(open.name.contains("awaiting reply"), "{}", open.name);
         assert_eq!(seen.now, 0.22);
     }
 

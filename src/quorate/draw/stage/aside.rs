@@ -152,15 +152,15 @@ impl Sheet<'_> {
         };
         let number = match table.is_given {
             true => said!(lang, "number: {epoch}", epoch),
-            false => said!(lang, "small: {epoch}", epoch),
+            false => said!(lang, "small number: {epoch}", epoch),
         };
         let is_pale = |slot: &Slot| matches!(slot, Slot::Entry(tag, _) if tag.fill == Fill::Pale);
         let last = match table.rows.iter().flat_map(|row| &row.slots).any(is_pale) {
-            true => (said!(lang, "not told yet"), Some("pale")),
+            true => (said!(lang, "committed elsewhere"), Some("pale")),
             false => (number, None),
         };
         let usual =
-            vec![(said!(lang, "committed"), Some("solid")), (said!(lang, "not yet"), Some("dashed")), last];
+            vec![(said!(lang, "committed"), Some("solid")), (said!(lang, "pending"), Some("dashed")), last];
         let keys = if table.keys.is_empty() { usual } else { table.keys.clone() };
         let all: String = keys.iter().map(|(words, _)| words.as_str()).collect();
         let font = fitted(&all, self.places.sizes.font - 2.0, (area.w - 76.0) / 0.92);
@@ -257,7 +257,7 @@ impl Sheet<'_> {
             (plot.left(), plot.bottom() + 8.0),
             (plot.right(), plot.bottom() + 8.0),
         ];
-        let title = said!(self.words.lang, "numbers, round by round");
+        let title = said!(self.words.lang, "values by round");
         let mut shapes =
             vec![Shape::path("sc-axis", way(axis)), text("dim", (area.x, area.bottom() - 8.0), font, title)];
         let mean = lines.iter().filter_map(|(_, levels)| levels.first()).sum::<f64>() / lines.len() as f64;

@@ -187,8 +187,8 @@ impl Sheet<'_> {
         for (more, sign, x) in [(false, "−", -19.0), (true, "+", 19.0)] {
             let button = Rect::at((area.x + x, area.bottom() + 18.0), (34.0, 27.0));
             let name = match more {
-                true => said!(lang, "{node}: one vote more", node),
-                false => said!(lang, "{node}: one vote fewer", node),
+                true => said!(lang, "Add a vote to {node}", node),
+                false => said!(lang, "Remove a vote from {node}", node),
             };
             let shape = Shape::group(
                 "sc-button",

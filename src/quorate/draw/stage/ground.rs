@@ -148,7 +148,7 @@ impl Sheet<'_> {
         // Failures are placed before quorums, because a caption without room is left out.
         if let Some([from, to]) = gap {
             let (title, anchors) =
-                (said!(lang, "no node in both"), self.room.anchors(&|share| along(from, to, share)));
+                (said!(lang, "no overlap"), self.room.anchors(&|share| along(from, to, share)));
             words.extend(self.caption(
                 "of-gap failed",
                 &title,

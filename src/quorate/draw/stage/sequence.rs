@@ -253,7 +253,7 @@ impl Diagram<'_> {
                 stamps.get(self.grid.column(place) - self.grid.first),
             );
             let (lane, time) = (&sequence.lanes[step.lane], step.at.as_ms().round());
-            let mut name = said!(lang, "Step of {lane} at {time} ms", lane, time);
+            let mut name = said!(lang, "Event on {lane} at {time} ms", lane, time);
             if let Some(stamp) = stamp {
                 let (size, (x, y)) = ((width(stamp, FONT - 2.0), FONT), at);
                 let spots = [
@@ -379,14 +379,14 @@ impl Diagram<'_> {
         let lang = self.words.lang;
         match clocks {
             _ if !self.past.is_empty() => {
-                said!(lang, "Dark: what happened before the chosen step, without heartbeats.")
+                said!(lang, "Dark events happened before the selected one (ignoring heartbeats).")
             }
-            Clocks::None => said!(lang, "Heartbeats are left out. Time is not to scale."),
-            Clocks::Lamport if self.sequence.is_whole => said!(lang, "Lamport clocks, without heartbeats."),
+            Clocks::None => said!(lang, "Heartbeats are hidden. Time is not to scale."),
+            Clocks::Lamport if self.sequence.is_whole => said!(lang, "Lamport clocks (heartbeats not counted)."),
             Clocks::Vector if self.has_vectors() => {
-                said!(lang, "Vector clocks in the order of the lanes, without heartbeats.")
+                said!(lang, "Vector clocks, in lane order (heartbeats not counted).")
             }
-            Clocks::Lamport | Clocks::Vector => said!(lang, "The run is too large for clocks."),
+            Clocks::Lamport | Clocks::Vector => said!(lang, "The run is too large to show logical clocks."),
         }
     }
 }

@@ -199,7 +199,7 @@ struct WhatIf {
 pub(super) fn begin(order: &WhatIfOrder) -> Result<Box<dyn Work>, Words> {
     let scenario = from_json(&order.document).map_err(super::said)?;
     if order.values.iter().any(|value| order.varied.with(&scenario, *value).is_none()) {
-        return Err(words!("The scenario has nothing to vary there."));
+        return Err(words!("This parameter cannot be varied in this scenario."));
     }
     let mut left: Vec<usize> = (0..order.values.len()).collect();
     // Neighbours have their bits reversed far apart.

@@ -142,7 +142,7 @@ fn duty(words: &Wording, node: &NodeFrame) -> Option<String> {
     let topology = rule.topology();
     let duty = match topology.priority(node.id) {
         _ if rule.identity(node.id) != node.id => said!(lang, "twin"),
-        _ if rule.liars().contains(node.id) => said!(lang, "liar"),
+        _ if rule.liars().contains(node.id) => said!(lang, "Byzantine"),
         _ if topology.arbiters.contains(node.id) => said!(lang, "arbiter"),
         PRIORITY_USUAL => return None,
         priority => said!(lang, "priority {priority}", priority),

@@ -80,7 +80,7 @@ fn verdict(words: &Wording, frame: &Frame, side: NodeSet) -> Option<(String, boo
             None => format!("{} · {verdict}", share(words, rule, 0, up)),
             Some(missing) if enough.is_empty() && would_do && (1..=3).contains(&missing.len()) => {
                 let missing = words.names.apply(&crate::view::names::nodes(missing.iter(), lang));
-                said!(lang, "no quorum; {missing} would make one", missing)
+                said!(lang, "no quorum; add {missing} to form one", missing)
             }
             Some(_) => verdict,
         };

@@ -13,7 +13,7 @@ pub(super) fn add(words: &Wording, frame: &Frame, scene: &mut Scene) {
         scene
             .quorums
             .notes
-            .push((said!(words.lang, "the read must see “{value}”, and misses it", value), None));
+            .push((said!(words.lang, "the read should see “{value}” but misses it", value), None));
     }
 }
 

@@ -174,9 +174,9 @@ fn proof(words: &Wording, evidence: &Evidence) -> Option<Proof> {
     Some(Proof {
         title: match votes[0].round == votes[1].round {
             true => said!(lang, "Evidence: {node} signed both", node),
-            false => said!(lang, "Evidence: {node} broke its lock", node),
+            false => said!(lang, "Evidence: {node} ignored its lock", node),
         },
         votes: votes.each_ref().map(row),
-        others: if others.is_empty() { String::new() } else { said!(lang, "also convicted: {names}", names) },
+        others: if others.is_empty() { String::new() } else { said!(lang, "also at fault: {names}", names) },
     })
 }

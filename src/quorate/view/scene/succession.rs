@@ -98,7 +98,7 @@ fn sets(words: &Wording, frame: &Frame, ledger: &Ledger) -> Quorums {
     };
     let (next, title) = match missed {
         Some((write, primary)) => {
-            (NodeSet::only(primary.id), said!(lang, "leads without “{value}”", value = name(write)))
+            (NodeSet::only(primary.id), said!(lang, "leader without “{value}”", value = name(write)))
         }
         None => (promotable(words, frame, servers, primary), said!(lang, "may be promoted")),
     };
@@ -128,10 +128,10 @@ fn sets(words: &Wording, frame: &Frame, ledger: &Ledger) -> Quorums {
     if next.is_empty() && servers.len() > 1 && has_led {
         quorums.notes.push(match primary {
             Some(node) => {
-                (said!(lang, "no node may replace {node}", node = words.names.of(node.id)), Some(node.id))
+                (said!(lang, "no node can replace {node}", node = words.names.of(node.id)), Some(node.id))
             }
             None => (
-                said!(lang, "no node may be promoted"),
+                said!(lang, "no node can be promoted"),
                 frame.nodes.iter().map(|node| node.id).find(|node| !servers.contains(*node)),
             ),
         });
@@ -163,7 +163,7 @@ fn cause(words: &Wording, frame: &Frame, write: &Write, primary: NodeId) -> Opti
             && (write.at..=frame.at).contains(&fault.from)
             && plan.manner(fault) == Manner::PowerCut
     };
-    plan.faults.iter().any(is_power_cut).then(|| said!(words.lang, "after a power cut"))
+    plan.faults.iter().any(is_power_cut).then(|| said!(words.lang, "after power failure"))
 }
 
 /// Says that a node has no power, or that its agent is paused.
