@@ -23,7 +23,7 @@ export function history(name) {
   const [all, end] = [operations(events), events.length + 2];
   const bar = ({ client, label, from, to }) =>
     `<span${to < 0 ? ' class="open"' : ""} style="grid-area: ${clients.indexOf(client) + 1} / ${from + 2} / auto / ${to < 0 ? end : to + 3}">${escaped(label)}</span>`;
-  const spoken = (one) => say(one.to < 0 ? "{client}: {label}, from time {from}, no answer." : "{client}: {label}, from time {from} to {to}.", one);
+  const spoken = (one) => say(one.to < 0 ? "{client}: {label}, from time {from}, no reply." : "{client}: {label}, from time {from} to {to}.", one);
   const names = clients.map((client, row) => `<b style="grid-area: ${row + 1} / 1">${escaped(client)}</b>`);
   const axis = `<small style="grid-area: ${clients.length + 1} / 2 / auto / ${end}">${say("time")} →</small>`;
   return `<div class="history" role="img" aria-label="${escaped(all.map(spoken).join(" "))}">${[...names, ...all.map(bar), axis].join("")}</div>`;

@@ -28,7 +28,7 @@ function problems(source, page) {
   if (!existsSync(source)) return ["this chapter exists only in another language."];
   if (!existsSync(page)) return ["SUMMARY.md does not list this chapter."];
   const dead = [...new Set(values(page, "href|src"))].filter((target) => !leadsSomewhere(page, target));
-  return dead.map((target) => `the link to ${target} leads nowhere.`);
+  return dead.map((target) => `the link to ${target} is broken.`);
 }
 
 for (const [sources, built] of books) {

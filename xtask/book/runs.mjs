@@ -21,10 +21,10 @@ export function figure(source, attributes, home) {
   const link = fragment(source) + (attributes.at ? `&t=${attributes.at}` : "");
   const view = ["sequence", "quorums"].includes(attributes.open) ? ["--view", attributes.open] : [];
   const poster = quorate(["render", link, ...view, "--ground", "none", "--width", "440", "--lang", LANG]);
-  const opens = (name) => `<a href="${escaped(`${home}${link}&open=${name.toLowerCase()}`)}" target="_blank">${say(name)}</a>`;
+  const opens = (view, label) => `<a href="${escaped(`${home}${link}&open=${view}`)}" target="_blank">${say(label)}</a>`;
   const written = Object.entries({ ...attributes, scenario: source }).map(([name, value]) => `${name}="${escaped(value)}"`);
   return [
-    `<figure class="run"><figcaption><b>${escaped(titleOf(source))}</b> <span>${opens("Present")} · ${opens("Workbench")}</span></figcaption>`,
+    `<figure class="run"><figcaption><b>${escaped(titleOf(source))}</b> <span>${opens("present", "Present")} · ${opens("workbench", "Details")}</span></figcaption>`,
     `<quorate-run ${written.join(" ")}><img alt="" src="${dataAddress("image/svg+xml", poster)}"></quorate-run></figure>\n`,
   ].join("");
 }

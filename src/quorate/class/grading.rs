@@ -53,10 +53,10 @@ impl Grading {
     /// If the list is empty or cannot be read. The sentence begins with `name`, that of its file.
     pub fn new(lesson: Scenario, name: &str, list: &str) -> Result<Self, Words> {
         let entries = list::entries(list).map_err(|list::Unclosed { line }| {
-            words!("{name}:{line}: a quotation mark is not closed.", name, line)
+            words!("{name}:{line}: missing closing quotation mark.", name, line)
         })?;
         if entries.is_empty() {
-            return Err(words!("{name}: there is nobody in this list.", name));
+            return Err(words!("{name}: the list contains no students.", name));
         }
         Ok(Self {
             entries,
@@ -214,20 +214,22 @@ impl Grading {
     fn grade(&mut self, place: usize) {
         let mut problems = Vec::new();
         if self.rows[place].links.is_empty() {
-            problems.push(words!("there is no link."));
+            problems.push(words!("the link is missing."));
         }
         for link in 0..self.rows[place].links.len() {
             problems.extend(self.grade_link(place, link).err());
         }
         let (entry, person) = (&self.entries[place], self.rows[place].person);
         if self.firsts[person] == place && self.outvoted.contains(&person) {
-            problems.push(words!("these answers reach more goals in another edition of the lesson: grade them in a list of their own, by the gallery’s lesson."));
+            problems.push(words!("this submission reaches more goals in another version of the lesson. Put it in a separate \
+                 list and grade it against the gallery lesson."));
         }
         let mut earlier =
             self.rows.iter().zip(&self.entries).take(place).filter(|(row, _)| row.person == person);
         if let Some((_, other)) = earlier.find(|(_, other)| other.has_other_name_than(entry)) {
             problems.push(words!(
-                "this row is merged with that of “{name}” in line {line}, which has the same id: make the names equal, or the ids different.",
+                "this row was merged with “{name}” on line {line} because they have the same ID. Use the \
+                 same name in both rows, or different IDs.",
                 name = other.name.as_str(),
                 line = other.line
             ));
@@ -263,7 +265,7 @@ impl Grading {
             };
             if handout.varies && !entry.may_sign(student) {
                 return Err(words!(
-                    "this answer is signed “{student}”, and counts only under that name.",
+                    "this submission is signed “{student}” and only counts for that student.",
                     student
                 ));
             }
@@ -271,13 +273,15 @@ impl Grading {
                 self.rows.iter().zip(&self.entries).filter(|(other, _)| other.person != row.person);
             if handout.varies && others.any(|(other, entry)| has_it(other) && entry.may_sign(student)) {
                 return Err(words!(
-                    "several people have handed in answers signed “{student}”, so only exactly that name counts.",
+                    "several students submitted work signed “{student}”, so it only counts for the student \
+                     with exactly that name.",
                     student
                 ));
             }
         }
         if self.varies && !handed.handout().is_some_and(|handout| handout.varies) {
-            return Err(words!("this was not made from a student’s own copy, as the other links were."));
+            return Err(words!("unlike the other submissions, this one was not made from a personalised copy of the \
+                 lesson."));
         }
         let code = exercise_set_by(lesson).map(|_| handed.code_for(lesson)).transpose()?;
         let copies = handed.copies(lesson)?;
@@ -286,14 +290,15 @@ impl Grading {
             && !is_same_name(&handout.student, own)
         {
             return Err(words!(
-                "this answer is signed “{student}”, but another under this name “{own}”: give each student a row and an id of their own.",
+                "this submission is signed “{student}”, but another one for the same student is signed \
+                 “{own}”. Give each student a separate row and ID.",
                 student = handout.student.as_str(),
                 own
             ));
         }
         if let Some(code) = code {
             let attempt = self.tested.get(code).cloned().flatten();
-            let attempt = attempt.ok_or_else(|| words!("the test of this code could not finish."))?;
+            let attempt = attempt.ok_or_else(|| words!("the tests for this code did not finish."))?;
             if attempt.is_reached || person.reached().all(|is_reached| !is_reached) {
                 person.attempts = vec![Some(attempt)];
             }
@@ -339,7 +344,8 @@ impl Grading {
             person.is_graded |=
                 person.attempts.iter().any(Option::is_some) || person.answers.iter().any(Option::is_some);
             return Err(words!(
-                "an attempt is not decided: a step of its script took so long that only the clock could stop it."
+                "an attempt could not be graded, because a step of its script exceeded the wall-clock time \
+                 limit."
             ));
         }
         person.is_graded = true;

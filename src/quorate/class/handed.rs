@@ -37,7 +37,7 @@ impl Handed {
                 Ok(Self { lesson: Some(lesson), content: Content::Attempt(None, Box::new(scenario)) })
             }
             None if scenario.handout.is_some() => {
-                Err(words!("this is the lesson without answers: they are in the link under “Hand in”."))
+                Err(words!("this link contains the lesson but no answers. Use the link shown under “Submit”."))
             }
             None => {
                 let beat = link_field(&fragment, "goal").and_then(|beat| beat.parse().ok());
@@ -69,7 +69,7 @@ impl Handed {
         let Content::Attempt(_, copy) = &self.content else { return self.check(lesson).and(Err(damaged())) };
         let exercise = exercise_set_by(copy);
         if let Some(other) = exercise.filter(|own| Some(*own) != exercise_set_by(lesson)) {
-            return Err(words!("this is code for another exercise, “{title}”.", title = other.title));
+            return Err(words!("this code is for a different exercise, “{title}”.", title = other.title));
         }
         self.check(lesson)?;
         exercise.and(copy.script()).ok_or_else(no_exercise)
@@ -84,7 +84,7 @@ impl Handed {
     pub(super) fn check_tasks(&self, lesson: &Scenario) -> Result<(), Words> {
         match self.has_tasks_of(lesson) {
             true => Ok(()),
-            false => Err(words!("this answers another lesson, or another version of it.")),
+            false => Err(words!("this submission is for a different lesson, or a different version of this lesson.")),
         }
     }
 
@@ -100,19 +100,20 @@ impl Handed {
                 Content::Attempt(_, copy) => !varies || work::has_names_of(copy, own),
             };
             if !is_own || own.signed(student).names != own.names {
-                return Err(words!("this was made from another student’s copy."));
+                return Err(words!("this submission was made from another student’s copy."));
             }
         }
         let Content::Attempt(_, copy) = &self.content else { return Ok(()) };
         if copy.entry != lesson.entry {
             let (one, other) = (lesson.spec().name, copy.spec().name);
-            return Err(words!("this is a run of {other}, but the lesson is about {one}.", other, one));
+            return Err(words!("this submission uses {other}, but the lesson uses {one}.", other, one));
         }
         let fixed: Option<Vec<&str>> = lesson.goals().map(|(_, goal)| lesson.fixed(goal, copy)).collect();
         match fixed.and_then(|fields| fields.first().copied()) {
             None => Ok(()),
             Some(field) => {
-                Err(words!("this does not answer any goal of the lesson: its `{field}` was changed.", field))
+                Err(words!("this submission does not count for any goal in the lesson, because `{field}` was \
+                     changed.", field))
             }
         }
     }
@@ -139,11 +140,11 @@ fn is_signed_code(scenario: &Scenario) -> bool {
 }
 
 fn no_exercise() -> Words {
-    words!("this code names no exercise: its line “// exercise:” is missing or was changed.")
+    words!("this code does not specify an exercise. Its “// exercise:” line is missing or was changed.")
 }
 
 fn damaged() -> Words {
-    words!("the answers in this link are damaged: it may have been cut short.")
+    words!("the answers in this link are corrupted. The link may have been truncated.")
 }
 
 /// Whether two lessons have the same run, questions and goals. Their words may differ. Of an exercise, only the name counts.

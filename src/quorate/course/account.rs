@@ -56,9 +56,9 @@ fn history(scenario: &Scenario, witness: &Witness, end: Time) -> Option<Words> {
         && before.iter().all(|deed| deed.returned.is_some_and(|(at, _)| at <= last.called));
     let mut sentences: Vec<Words> = steps.into_iter().map(|(_, sentence)| sentence).collect();
     sentences
-        .extend([request(&last, is_later), words!("No order of the operations explains this last answer.")]);
+        .extend([request(&last, is_later), words!("No ordering of the operations is consistent with this last reply.")]);
     if let Some(Arg::Wide(more @ 1..)) = witness.arg("more") {
-        sentences.push(words!("Earlier operations that also matter: {more}.", more));
+        sentences.push(words!("Number of earlier operations also involved: {more}.", more));
     }
     Some(joined(&sentences))
 }
@@ -82,14 +82,14 @@ pub fn wrong_refusal(scenario: &Scenario, run: &dyn Cluster) -> Option<(Words, T
             matches!(outcome, Outcome::Refused | Outcome::Differs) && !matches!(op, Op::Cas { .. });
         is_wrong.then(|| {
             let task = Words::each(|lang| op.task(Literals::NONE, lang));
-            (words!("{node} refuses to {task}, but only a compare-and-set may be refused.", node, task), at)
+            (words!("{node} rejected a request to {task}, but only a compare-and-set may be rejected.", node, task), at)
         })
     })
 }
 
 /// Where and when something happened that a claim forbids.
 pub(super) fn excess(node: NodeId, at: Time) -> Words {
-    words!("It happens at {node}, at {ms} ms.", node, ms = ms(at))
+    words!("This happens on {node} at {ms} ms.", node, ms = ms(at))
 }
 
 /// How far a finished run came towards a claim that it has missed.
@@ -119,7 +119,7 @@ fn answers(claim: &Claim, client: Option<ClientId>, run: &dyn Cluster) -> Words 
         open.map(|it| request(&Deed { command: it.command, called: it.called, returned: None }, false));
     let whom = client.map_or_else(|| words!("clients"), |it| words!("client {number}", number = it.0 + 1));
     let count = words!(
-        "Answers to {whom} between {from} and {by} ms: {expected} expected, {count} given.",
+        "Replies to {whom} between {from} and {by} ms: expected {expected}, got {count}.",
         whom,
         from = ms(claim.from),
         by = ms(by),
@@ -132,26 +132,26 @@ fn answers(claim: &Claim, client: Option<ClientId>, run: &dyn Cluster) -> Words 
 /// Who leads at the end of a run.
 pub(super) fn roles(run: &dyn Cluster) -> Words {
     states(run, |node, seen| match run.spec().roles.get(usize::from(seen.role)) {
-        _ if seen.leads => words!("{node} leads term {term}", node, term = seen.epoch),
+        _ if seen.leads => words!("{node} is the leader of term {term}", node, term = seen.epoch),
         Some(role) if role.id == "candidate" => {
             words!("{node} is a candidate in term {term}", node, term = seen.epoch)
         }
-        Some(_) | None => words!("{node} does not lead", node),
+        Some(_) | None => words!("{node} is not a leader", node),
     })
 }
 
 fn commit(node: NodeId, seen: &Inspection<'_>) -> Words {
     match seen.log {
         Some(_) => words!("{node} has committed up to index {commit}", node, commit = seen.commit.0),
-        None => words!("{node} shows no log", node),
+        None => words!("{node} reports no log", node),
     }
 }
 
 fn decision(node: NodeId, seen: &Inspection<'_>) -> Words {
     match seen.decided.map(|command| command.op.value()) {
-        Some(Some(value)) => words!("{node} has decided {value}", node, value),
-        Some(None) => words!("{node} has decided something that no client proposed", node),
-        None => words!("{node} shows no decision", node),
+        Some(Some(value)) => words!("{node} has decided “{value}”", node, value),
+        Some(None) => words!("{node} has decided a value that no client proposed", node),
+        None => words!("{node} reports no decision", node),
     }
 }
 

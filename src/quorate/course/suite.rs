@@ -118,7 +118,7 @@ impl Suite {
     /// The scenario itself, and a search around it.
     fn free(scenario: &Scenario) -> Self {
         let mut own =
-            Scenario { title: words!("Nothing goes wrong in this scenario"), ..scenario.alone().untold() };
+            Scenario { title: words!("The current scenario passes"), ..scenario.alone().untold() };
         // An earlier failure claims its violation, which mended code does not have.
         own.claims.retain(|claim| !matches!(claim.what, What::Violated(_)));
         Self {
@@ -180,5 +180,5 @@ fn with_jumps(mut fields: Fields) -> Fields {
 fn unknown(name: &str) -> Words {
     let ids: Vec<&str> = EXERCISES.iter().map(|exercise| exercise.id).collect();
     let (name, names) = (Quote::one_line(name, 40), Words::each(|lang: Lang| ids.join(lang.marks().list)));
-    words!("The line “// exercise:” should name one of {names}, not “{name}”.", names, name)
+    words!("The “// exercise:” line must specify one of {names}, not “{name}”.", names, name)
 }

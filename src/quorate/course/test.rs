@@ -69,7 +69,7 @@ impl Test {
     pub fn sample(scenario: &Scenario, seed: u32, schedules: u32) -> Self {
         let mut report = TestReport::default();
         let suite = Suite::of(scenario).unwrap_or_else(|why| {
-            let named = Scenario { title: words!("The exercise is known"), ..scenario.clone() };
+            let named = Scenario { title: words!("The exercise name is valid"), ..scenario.clone() };
             report.failure = Some(Failure::of_check(&named, why, Time(scenario.duration.0)));
             Suite::default()
         });

@@ -82,7 +82,8 @@ impl Trial {
     /// The verdict on nodes that have used up the steps of a whole test in this run.
     pub fn exhausted(&self) -> Verdict {
         let why = words!(
-            "The nodes compute too much: the test has ended after {millions} million steps. Look for a long loop that runs often.",
+            "The test was stopped after {millions} million steps because the code does too much work. Look \
+             for a long loop that runs often.",
             millions = STEPS_MAX / 1_000_000
         );
         Verdict::Fatal(Failure::of_check(&self.scenario, why, self.run.computed()))
@@ -166,7 +167,7 @@ mod tests {
             "claims": [{"answered": "anyone", "from": 500, "by": 800}],
         });
         let first = refusal(&document.to_string());
-        assert!(first.sentence.en.starts_with("S1 refuses to write"), "{first:?}");
+        assert!(first.sentence.en.starts_with("S1 rejected a request to write"), "{first:?}");
         assert_eq!(refusal(&first.document).sentence, first.sentence);
     }
 }

@@ -302,7 +302,7 @@ forms! {
         };
         schema(run) => {
             let mut shapes = document::describe_fields(&OF_PROTOCOL, run);
-            shapes.field(FORK, "Weights and faults that only the second run has.", &ForkForm.optional(), run);
+            shapes.field(FORK, "Weights and faults that apply only to the second run.", &ForkForm.optional(), run);
             let object = schema::with(shapes.schema(), json!({ "allOf": [schema::reference("own")] }));
             json!({ "anyOf": [Protocol.schema(run), object] })
         };
@@ -322,9 +322,9 @@ object! {
     [ForkFields { name, weights, faults }] => {
         /// The name of the second run.
         name: Plain(TITLE_MAX).or(String::new());
-        /// The weight of each node; by default as in the first run.
+        /// The weight of each node. Defaults to the weights of the first run.
         weights: OtherWeights.or_usual(run.weights.clone());
-        /// The faults; by default those of the first run.
+        /// The faults. Defaults to the faults of the first run.
         faults: FAULTS.or_usual(run.fault_entries());
     }
 }

@@ -10,7 +10,7 @@ use std::fmt;
 pub struct Refusal {
     /// The place, such as `faults[2].until`, or `#s` for a part of a link; empty for the whole document.
     pub path: String,
-    /// The expected value, worded to follow "should be" and 应为; for an unknown field, the list of known ones.
+    /// The expected value, worded to follow "must be" and 应为; for an unknown field, the list of known ones.
     pub expected: Words,
     /// The value that was found instead.
     pub found: Found,
@@ -33,25 +33,25 @@ impl Refusal {
     pub fn sentence(&self, lang: Lang) -> String {
         let expected = self.expected.get(lang);
         let whole = self.path.is_empty();
-        let path = if whole { said!(lang, "The document") } else { format!("`{}`", self.path) };
+        let path = if whole { said!(lang, "The input") } else { format!("`{}`", self.path) };
         match &self.found {
             Found::Nothing => {
                 said!(
                     lang,
-                    "{path} is missing: it should be {expected}.",
+                    "{path} is missing. It must be {expected}.",
                     path,
                     expected = spaced(expected, lang)
                 )
             }
             Found::UnknownField if expected.is_empty() => {
-                said!(lang, "{path} is not a known field: this protocol has none there.", path)
+                said!(lang, "{path} is not a known field. This protocol accepts no fields here.", path)
             }
             Found::UnknownField => {
                 said!(lang, "{path} is not a known field. Known fields: {expected}.", path, expected)
             }
             Found::Value(found) => said!(
                 lang,
-                "{path} should be {expected}, not {found}.",
+                "{path} must be {expected}. Found {found}.",
                 path,
                 expected = spaced(expected, lang),
                 found = spaced(found.get(lang), lang)
@@ -87,7 +87,7 @@ mod tests {
             found,
         };
         let value = refusal("faults[2].until", Found::Value(Words::new("900", "900")));
-        assert_eq!(value.to_string(), "`faults[2].until` should be a time after `from` (1010 ms), not 900.");
+        assert_eq!(value.to_string(), "`faults[2].until` must be a time after `from` (1010 ms). Found 900.");
         assert_eq!(
             value.sentence(Lang::Zh),
             "`faults[2].until` 应为晚于 `from`（1010 ms）的时间，而不是 900。"
@@ -106,7 +106,7 @@ mod tests {
             expected: Words::new("an object", "对象"),
             found: Found::Value(list),
         };
-        assert_eq!(whole.to_string(), "The document should be an object, not a list.");
+        assert_eq!(whole.to_string(), "The input must be an object. Found a list.");
         assert_eq!(whole.sentence(Lang::Zh), "文档应为对象，而不是列表。");
     }
 }

@@ -46,7 +46,8 @@ impl Scenario {
         };
         let can = is_own(self.entry) || self.beside.as_ref().is_some_and(|beside| is_own(beside.entry));
         (!can)
-            .then(|| words!("a message that the liar signs itself (it cannot forge what it only passes on)"))
+            .then(|| words!("a message that the Byzantine node signs itself (it cannot forge messages that it only \
+                 forwards)"))
     }
 
     /// Drops the lies that can no longer be told.

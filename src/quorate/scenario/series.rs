@@ -153,26 +153,27 @@ object! {
     /// A series.
     struct SeriesForm: Series, |fields, run|
     [Series { vary, cases, draw, seeds, from, to, uncounted, published }] => {
-        /// Fields of this document by their paths, such as `faults[0].from`, each with its values: a list, or a text
-        /// such as "0..100/11". Each value is combined with each one of the other fields.
+        /// The fields to vary, keyed by path (such as `faults[0].from`). Give the values as a list or as a
+        /// range such as "0..100/11". Every combination of values is run.
         vary: Axes.or(Map::new());
-        /// Combinations of values: fields of this document by their paths, each with a value.
+        /// The combinations of values to run. Each combination maps field paths to values.
         cases: List(Case, 1, VALUES_MAX).or(Vec::new());
-        /// Fields that are drawn anew for each run: from a range given as a text, such as "1000..1075", or from a
-        /// list of values.
+        /// Fields whose values are chosen at random for each run, either from a range such as "1000..1075" or
+        /// from a list.
         draw: Axes.or(Map::new());
         /// The number of runs with different seeds for each combination.
         seeds: Whole(1, i64::from(SEEDS_MAX)).or(1), get *seeds as i64;
-        /// The event that starts the measured time; by default the start of the run.
+        /// The event that starts the measurement. Defaults to the start of the run.
         from: ClaimForm.optional();
-        /// The event that ends the measured time.
+        /// The event that ends the measurement.
         to: ClaimForm.optional();
-        /// Kinds of messages that are not counted, by their names in the trace.
+        /// Message types to exclude from the count, named as in the trace.
         uncounted: Kinds.or(Vec::new());
-        /// The published figures for each combination in turn: min, mean, max and quantiles (q90) of the time in ms,
-        /// the share of runs within a time (by210), quantiles of the latency of reads and writes (read99.9, write50),
-        /// the share of runs without an outdated read (fresh), and in the time the mean numbers of messages and of
-        /// writes to disk (disk).
+        /// The published results for each combination, in order. The supported metrics are the measured time
+        /// in ms (min, mean, max, or a quantile such as q90), the fraction of runs that finish within a given
+        /// time (by210), read and write latency quantiles (read99.9, write50), the fraction of runs without a
+        /// stale read (fresh), and the mean number of messages (messages) and disk writes (disk) during the
+        /// measurement.
         published: List(Figures, 0, PUBLISHED_MAX).or(Vec::new());
 
         let seeds = seeds as u64;
@@ -238,7 +239,7 @@ fn paths(
 ) -> Result<Map<String, Value>, Refusal> {
     let Some(Value::Object(paths)) = place.value() else {
         return Err(
-            place.refuse(words!("an object with the paths of fields, such as {\"network.loss\": [0, 0.1]}"))
+            place.refuse(words!("an object keyed by field path, such as {\"network.loss\": [0, 0.1]}"))
         );
     };
     if paths.len() > PATHS_MAX || paths.keys().any(|path| path.chars().nth(PATH_MAX).is_some()) {
@@ -254,7 +255,7 @@ fn paths(
 }
 
 fn row(place: &Place<'_>) -> Result<Vec<(Measure, f64)>, Refusal> {
-    let expected = || words!("numbers by measure, such as {\"mean\": 180.7, \"q99.9\": 603.3}");
+    let expected = || words!("an object that maps metrics to numbers, such as {\"mean\": 180.7, \"q99.9\": 603.3}");
     let Some(Value::Object(numbers)) = place.value() else { return Err(place.refuse(expected())) };
     if numbers.len() > FIGURES_MAX {
         return Err(place.refuse(words!("an object with at most {FIGURES_MAX} numbers", FIGURES_MAX)));

@@ -11,7 +11,8 @@ const DETAIL_MAX: usize = 200;
 pub(super) const LINE: &str = "line";
 /// The cause of a stop that proves nothing about the script.
 pub(super) const TOO_SLOW: Text = text!(
-    "a single step takes too long by the clock. The machine may be to blame, so this run is not decided."
+    "a single step exceeded the wall-clock time limit. This computer may just be slow, so the run is \
+     inconclusive."
 );
 
 /// A mistake of a script, or a limit that it has passed.
@@ -36,8 +37,8 @@ impl Defect {
 
     pub(super) fn witness(&self, node: NodeId) -> Witness {
         let text = match self.line {
-            0 => text!("{node} is stopped: {cause}"),
-            _ => text!("{node} is stopped in line {line}: {cause}"),
+            0 => text!("{node} stopped: {cause}"),
+            _ => text!("{node} stopped at line {line}: {cause}"),
         };
         // A sentence is filled in three times. The detail comes last, so that its own braces stay as they are.
         let args = vec![
@@ -55,13 +56,13 @@ impl From<Halt> for Defect {
     fn from(Halt { cause, line }: Halt) -> Self {
         let cause = match cause {
             Cause::Error(error) => return Self::new(Text::same("{detail}"), error).at(line),
-            Cause::Steps => text!("a single step takes too long, as in an endless loop."),
+            Cause::Steps => text!("a single step took too long. Check for an infinite loop."),
             Cause::Clock => TOO_SLOW,
-            Cause::Memory => text!("it needs more memory than a script may use."),
-            Cause::Depth => text!("its calls or data are nested too deeply, as in an endless recursion."),
+            Cause::Memory => text!("the script exceeded the memory limit."),
+            Cause::Depth => text!("calls or data are nested too deeply. Check for infinite recursion."),
             // The journal tries again without freezing, after which this cannot be the cause.
             Cause::Frozen | Cause::NoInterpreter => {
-                text!("the interpreter for scripts is not available here.")
+                text!("the script interpreter is not available here.")
             }
         };
         Self::new(cause, "").at(line)

@@ -106,7 +106,8 @@ impl Journal {
     ) -> Result<Realm, Defect> {
         if input.spins > SPINS_MAX {
             return Err(Defect::new(
-                text!("it keeps waking itself with messages, timers or redirects, so that no time passes."),
+                text!("simulated time cannot advance, because the node keeps triggering itself with \
+                     messages, timers or redirects."),
                 "",
             ));
         }
@@ -167,7 +168,7 @@ fn refuse_unexported(handler: &str, source: &str) -> Result<(), Defect> {
     };
     match source.lines().position(declares).filter(|_| uses == 1) {
         Some(line) => {
-            Err(Defect::new(text!("`function {detail}` needs `export` before it."), handler)
+            Err(Defect::new(text!("`function {detail}` is missing the `export` keyword."), handler)
                 .at(line as u32 + 1))
         }
         None => Ok(()),

@@ -30,7 +30,7 @@ impl Body {
         }
         let body = wire::parse(text)?;
         if !body.is_object() {
-            return Err(Defect::new(text!("a message is an object with a `type`, not {detail}."), text));
+            return Err(Defect::new(text!("a message must be an object with a `type`, not {detail}."), text));
         }
         let (name, tone) = (body["type"].as_str().unwrap_or_default(), tone(&body));
         let code = |name| spec.messages.iter().position(|word| word.tone == tone && word.name == name);

@@ -133,15 +133,16 @@ fn two_leaders(mut witness: Witness, nodes: &dyn Nodes, step: &Step<'_>) -> Opti
         Some(NodeSet::EMPTY) if witness.quorums.is_some() => return Some(witness),
         _ if term == 0 => {
             witness.text =
-                text!("{first} and {second} have both led, and neither shows a `term` that tells them apart.")
+                text!("{first} and {second} both became leader, but neither reports a `term` to distinguish \
+                     them.")
         }
         None | Some(NodeSet::EMPTY) => {
             witness.text = text!("{first} and {second} both became the leader of term {epoch}.")
         }
         Some(both) => {
             witness.text = text!(
-                "{first} and {second} both became the leader of term {epoch}: each counted a vote of {both}. Did {both} \
-                 vote twice, or was an old vote or a refusal counted?"
+                "{first} and {second} both became the leader of term {epoch}, and each counted a vote from \
+                 {both}. Did {both} vote twice, or was a stale or denied vote counted?"
             );
             witness.args.push(("both", both.into()));
         }
@@ -164,9 +165,9 @@ fn two_decisions(mut witness: Witness, _: &dyn Nodes, _: &Step<'_>) -> Option<Wi
     witness.cells.retain(|(_, slot)| slot.0 > 0);
     let has_values = matches!(values[..], [one, other] if one != other);
     witness.text = match (witness.cells.is_empty(), witness.nodes.len(), has_values) {
-        (true, 1, _) => text!("{one} changed what it had decided."),
+        (true, 1, _) => text!("{one} changed its decision."),
         (true, _, true) => text!("{one} decided {first}, and {other} decided {second}."),
-        (true, _, false) => text!("{one} and {other} decided differently."),
+        (true, _, false) => text!("{one} and {other} decided different values."),
         (false, 1, _) => text!("{one} changed its committed entry at index {slot}."),
         (false, _, true) => text!("At index {slot}, {one} committed {first} and {other} committed {second}."),
         (false, _, false) => text!("{one} and {other} committed different entries at index {slot}."),

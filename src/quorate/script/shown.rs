@@ -35,7 +35,7 @@ impl Shown {
             let wrong = |cause| Defect::new(cause, format_args!("`{name}: {value}`"));
             let count = || {
                 wire::whole(value)
-                    .ok_or_else(|| wrong(text!("`show` needs a whole number from 0 in {detail}.")))
+                    .ok_or_else(|| wrong(text!("`show` expects a non-negative integer in {detail}.")))
             };
             match name.as_str() {
                 "role" | "term" | "commit" | "votes" | "leads" if value.is_null() => {}
@@ -47,7 +47,7 @@ impl Shown {
                     shown.votes = Some(names.map(|name| wire::node(name, nodes)).collect::<Result<_, _>>()?);
                 }
                 "leads" if value.is_boolean() => {}
-                "leads" => return Err(wrong(text!("`show` needs true or false in {detail}."))),
+                "leads" => return Err(wrong(text!("`show` expects true or false in {detail}."))),
                 _ if shown.rows.len() < ROWS_MAX => shown.rows.push((name.clone(), value.clone())),
                 _ => {}
             }
@@ -79,7 +79,7 @@ pub(super) fn plain(value: &Json) -> String {
 /// entries that both begin with.
 pub(super) fn log(kept: Index, entries: Json, before: Option<&Log>) -> Result<(Log, Index), Defect> {
     let Json::Array(entries) = entries else {
-        return Err(Defect::new(text!("the `log` of `show` is an array, not {detail}."), entries));
+        return Err(Defect::new(text!("the `log` passed to `show` must be an array, not {detail}."), entries));
     };
     let (entries, mut log): (Vec<Entry>, _) =
         (entries.into_iter().map(entry).collect(), before.cloned().unwrap_or_default());

@@ -51,13 +51,13 @@ const fn rule(name: &'static str, notice: Notice, text: Text) -> RuleWord {
 const RULES: [RuleWord; Why::Stop as usize + 1] = [
     rule("Say", Notice::Notable, text!("{me}: “{quote}”")),
     rule("Print", Notice::Step, text!("{me} prints: {quote}")),
-    rule("Timeout", Notice::Routine, text!("{me}'s timer “{quote}” runs out.")),
-    rule("Reply", Notice::Routine, text!("{me} answers the request {quote}.")),
+    rule("Timeout", Notice::Routine, text!("{me}'s “{quote}” timer fires.")),
+    rule("Reply", Notice::Routine, text!("{me} replies to request {quote}.")),
     rule("Follow", Notice::Step, text!("{me} is a follower in term {term}.")),
     rule("Stand", Notice::Notable, text!("{me} is a candidate in term {term}.")),
     rule("Lead", Notice::Notable, text!("{me} becomes the leader of term {term}.")),
     rule("Become", Notice::Notable, text!("{me} is now “{quote}”.")),
-    rule("Stop", Notice::Notable, text!("{me} is stopped by a defect in its code.")),
+    rule("Stop", Notice::Notable, text!("{me} stops because of an error in its code.")),
 ];
 
 /// What all scripts have in common.
@@ -68,7 +68,7 @@ pub(super) const SPEC: Spec = Spec {
     must_meet: &[MeetRule {
         a: QUORUM,
         b: QUORUM,
-        why: text!("two quorums could decide without knowing of each other"),
+        why: text!("two disjoint quorums could make conflicting decisions"),
     }],
     roles: &ROLES,
     rules: &RULES,

@@ -95,7 +95,7 @@ impl Outcome {
             let [name, line, first, second] = [(); 4].map(|()| parts.next().unwrap_or_default());
             let line = line.parse().unwrap_or(0);
             if count == CALLS_MAX {
-                let cause = text!("it calls `node` or `console` more than {detail} times in a single step.");
+                let cause = text!("the script called `node` or `console` more than {detail} times in a single step.");
                 return Err(Defect::new(cause, CALLS_MAX).at(line));
             }
             self.call(name, line, first, second).map_err(|defect| defect.at(line))?;
@@ -125,7 +125,7 @@ impl Outcome {
             }
             _ if is_large => {
                 return Err(Defect::new(
-                    text!("it passes on a value of more than {detail} KB."),
+                    text!("the script passed a value larger than {detail} KB."),
                     VALUE_KB_MAX,
                 ));
             }
@@ -176,7 +176,8 @@ impl Outcome {
         let ends =
             ends[0].as_f64().zip(ends[1].as_f64()).filter(|(least, most)| (0.0..=*most).contains(least));
         let cause =
-            text!("`setTimer` takes a name, a time in ms and perhaps a longer one, not the times {detail}.");
+            text!("`setTimer` expects a name, a delay in ms and an optional maximum delay. Invalid delays: \
+                 {detail}.");
         let (least, most) = ends.ok_or_else(|| Defect::new(cause, range))?;
         let [least, most] = [least, most].map(|ms| Span((ms.min(TIMER_MS_MAX) * 1e3).round() as u64));
         let timer = self.take_timer(name).map_or_else(|| self.free_timer(name), Ok)?;
@@ -197,12 +198,12 @@ impl Outcome {
         let found = timers.find(|(word, timer)| {
             (word.name == name.trim_matches('"') || word.name.starts_with(COMPUTED)) && is_free(*timer)
         });
-        let cause = text!("it has more than {detail} timers running.");
+        let cause = text!("more than {detail} timers are running.");
         found.map(|(_, timer)| timer).ok_or_else(|| Defect::new(cause, COMPUTED_TIMERS))
     }
 
     fn reply(&mut self, id: &str, answer: &str, line: u32) -> Result<(), Defect> {
-        let cause = text!("`reply` takes the id of a request, not {detail}.");
+        let cause = text!("`reply` expects a request ID, not {detail}.");
         let (request, f) = wire::request_id(id.trim_matches('"')).ok_or_else(|| Defect::new(cause, id))?;
         let outcome = wire::outcome(f, &parse(answer)?, self.member.nodes)?;
         self.quote(Why::Reply, line, &request.to_string());
@@ -281,12 +282,12 @@ fn unquoted(json: &str) -> String {
 /// A mistake that the driver has noticed.
 fn misuse(name: &str, detail: &str) -> Defect {
     let cause = match name {
-        "set-in-message" => text!("a message is JSON, which has no Set or Map; use an array or an object."),
-        "set-on-disk" => text!("`node.disk` is JSON, which has no Set or Map; use an array or an object."),
-        "no-names" => text!("`isQuorum` takes an array or a Set of the names of nodes, not {detail}."),
-        "no-facts" => text!("`show` takes an object, not {detail}."),
-        "no-handler" => text!("the script needs `export function` before start, message, timer or request."),
-        _ => text!("it has changed a built-in function that `node` relies on."),
+        "set-in-message" => text!("messages are sent as JSON and cannot contain a Set or Map. Use an array or an object."),
+        "set-on-disk" => text!("`node.disk` is stored as JSON and cannot contain a Set or Map. Use an array or an object."),
+        "no-names" => text!("`isQuorum` expects an array or a Set of node names, not {detail}."),
+        "no-facts" => text!("`show` expects an object, not {detail}."),
+        "no-handler" => text!("the script must define start, message, timer or request with `export function`."),
+        _ => text!("the script modified a built-in function that `node` relies on."),
     };
     Defect::new(cause, unquoted(detail))
 }

@@ -7,7 +7,7 @@ use serde_json::{Value as Json, json};
 
 /// Reads a value that the driver has written.
 pub(super) fn parse(text: &str) -> Result<Json, Defect> {
-    let cause = text!("a value is nested more than 127 deep, or is not valid text: {detail}");
+    let cause = text!("a value is nested more than 127 levels deep or contains invalid text: {detail}");
     serde_json::from_str(text).map_err(|_| Defect::new(cause, text))
 }
 
@@ -50,7 +50,8 @@ pub(super) fn outcome(f: &str, answer: &Json, nodes: usize) -> Result<Outcome, D
     let is_known = |field: &String| ["value", "refused", "redirect"].contains(&field.as_str());
     if !answer.as_object().is_some_and(|fields| fields.keys().all(is_known)) {
         let cause = text!(
-            "an answer is an object that is empty or has `value`, `refused` or `redirect`, not {detail}."
+            "a reply must be an empty object or an object with `value`, `refused` or `redirect`, not \
+             {detail}."
         );
         return Err(Defect::new(cause, answer));
     }
@@ -62,7 +63,7 @@ pub(super) fn outcome(f: &str, answer: &Json, nodes: usize) -> Result<Outcome, D
         ("read", _, Json::Null) => Outcome::Value(None),
         ("read", _, read) => {
             let cause =
-                text!("a read returns a value that a client wrote, such as \"a\", or null, not {detail}.");
+                text!("a read must return null or a value that a client wrote (such as \"a\"), not {detail}.");
             Outcome::Value(Some(value(read).ok_or_else(|| Defect::new(cause, read))?))
         }
         _ => Outcome::Done,
@@ -71,7 +72,7 @@ pub(super) fn outcome(f: &str, answer: &Json, nodes: usize) -> Result<Outcome, D
 
 pub(super) fn node(name: &Json, nodes: usize) -> Result<NodeId, Defect> {
     let node = name.as_str().and_then(NodeId::parse).filter(|node| node.index() < nodes);
-    node.ok_or_else(|| Defect::new(text!("{detail} is not one of `node.nodes`."), name))
+    node.ok_or_else(|| Defect::new(text!("{detail} is not in `node.nodes`."), name))
 }
 
 pub(super) fn value(letters: &Json) -> Option<Value> {

@@ -147,7 +147,7 @@ const ANYWHERE: &str = "anywhere";
 const EVERYWHERE: &str = "everywhere";
 
 impl Claim {
-    /// Nothing is ever violated.
+    /// No property is ever violated.
     pub const CLEAN: Self =
         Self { what: What::Violated(None), from: Time(0), by: None, at_least: 0, at_most: Some(0) };
 
@@ -321,11 +321,11 @@ object! {
     struct Bounded: Claim, |fields, run|
     [Claim { what, from, by, at_least, at_most }] => {
         ..what: Counted;
-        /// The start of the window; by default that of the run.
+        /// The start of the window. Defaults to the start of the run.
         from: MOMENT.or(Time(0));
-        /// The end of the window; by default that of the run.
+        /// The end of the window. Defaults to the end of the run.
         by(from: Time): Moment(from, DURATION_MAX).optional();
-        /// The minimum count; 1 if neither bound is given.
+        /// The minimum count. Defaults to 1 if neither bound is given.
         at_least: Whole(1, COUNT_MAX).optional(), get Some(*at_least).filter(|least| *least != implied(*at_most));
         /// The maximum count.
         at_most(at_least: Option<u32>): Whole(at_least.unwrap_or(0), COUNT_MAX).optional();
@@ -343,55 +343,56 @@ variants! {
     /// The events that a claim counts.
     struct Counted: What, |run|
     [What::Violated(violated)] => {
-        /// Counts violations of this property, or of `anything`.
+        /// Counts violations of this property. Use `anything` to match any property.
         violated: Property(PropertyKind::Always);
     }
     [What::Stuck(stuck)] => {
-        /// Counts the times that this property, or `anything`, did not come true in time.
+        /// Counts how often this liveness property is not satisfied in time. Use `anything` to match any
+        /// property.
         stuck: Property(PropertyKind::Eventually);
     }
     [What::Reached(reached)] => {
-        /// Counts once if the run comes to this point.
+        /// Counts once if the run reaches this milestone.
         reached: Point;
     }
     [What::Role { role, node }] => {
-        /// Counts the times that a node takes this role, or enters a new epoch in it.
+        /// Counts how often a node assumes this role or enters a new epoch in this role.
         role: Listed(|spec| spec.roles.iter().map(|role| role.id).collect());
-        /// The node or site that takes the role; by default any.
+        /// The node or site that assumes the role. Defaults to any node.
         node: NodeOrSite.optional();
     }
     [What::Rule { rule, node }] => {
-        /// Counts the times that this rule fires.
+        /// Counts how often this rule fires.
         rule: Listed(|spec| spec.rules.iter().map(|rule| rule.name).collect());
-        /// The node or site that follows the rule; by default any.
+        /// The node or site where the rule fires. Defaults to any node.
         node: NodeOrSite.optional();
     }
     [What::Decided { at: decided, value }] => {
-        /// Counts the slots that are decided at some node, at every node, or at this node.
+        /// Counts the slots decided on at least one node, on every node, or on the given node.
         decided: Deciders;
-        /// The decided value; by default any.
+        /// The decided value. Defaults to any value.
         value: ValueName.optional();
     }
     [What::Fault { which: fault, node }] => {
-        /// Counts faults that begin: those of a kind, or the one with this number among those that are switched on.
+        /// Counts faults as they begin. Specify a fault type, or a fault's position among the enabled faults.
         fault: WhichFaults;
-        /// A node or site that the fault affects; by default any.
+        /// A node or site affected by the fault. Defaults to any node.
         node: NodeOrSite.optional();
     }
     [What::Hand(by_hand)] => {
-        /// Counts interventions of this kind.
+        /// Counts manual actions of this type.
         by_hand: OrAnything(Hand::TAGS);
     }
     [What::Answered { client: answered, node }] => {
-        /// Counts the answers to this client (`c1`, `c2`…), or to `anyone`.
+        /// Counts replies to this client (`c1`, `c2`…). Use `anyone` to match any client.
         answered: Asker;
-        /// The node or site that answers; by default any.
+        /// The node or site that replies. Defaults to any node.
         node: NodeOrSite.optional();
     }
 }
 
 forms! {
-    /// A claim: it counts events in a window of time, and bounds their number.
+    /// A claim about how many times an event occurs within a time window.
     pub(in crate::scenario) struct ClaimForm: Claim as "claim" {
         read(place, run) => match place.word() {
             CLEAN => Ok(Claim::CLEAN),
@@ -400,7 +401,7 @@ forms! {
         };
         write(claim, run) => if *claim == Claim::CLEAN { CLEAN.into() } else { Bounded.write(claim, run) };
         schema(run) => {
-            let clean = json!({ "const": CLEAN, "description": "Nothing is ever violated." });
+            let clean = json!({ "const": CLEAN, "description": "No property is ever violated." });
             schema::either([clean, Bounded.schema(run)])
         };
     }
@@ -438,7 +439,7 @@ forms! {
             name if NodeId::parse(name).is_some() || !run.names.is_empty() || !run.sites.is_empty() || !run.twins.is_empty() =>
                 NodeOrSite.read(place, run).map(Where::Node),
             _ => Err(place.refuse(
-                words!("\"anywhere\", \"everywhere\" or a node, \"S1\" to \"S{nodes}\"", nodes = run.weights.len()),
+                words!("\"anywhere\", \"everywhere\" or a node from \"S1\" to \"S{nodes}\"", nodes = run.weights.len()),
             )),
         };
         write(at, run) => match *at {

@@ -110,7 +110,7 @@ impl Claim {
         }
         let what = plain(self.what);
         let is_rare = hits.len() < self.at_least as usize;
-        is_rare.then(|| words!("Still to happen: {what}.", what))
+        is_rare.then(|| words!("Still needed: {what}.", what))
     }
 }
 

@@ -68,7 +68,7 @@ fn replay_one(scenario: &Scenario, observe: Observer<'_>) -> Vec<(Option<String>
         }
         if defect == Some(violation.property) {
             let reason = Words::each(|lang| violation.witness.sentence(lang));
-            let text = words!("`script`: It runs without an error.");
+            let text = words!("`script`: The script runs without errors.");
             kept.push((Some("script".to_owned()), Kept { ok: false, text, reason }));
         } else {
             unclaimed.push(violation);
@@ -77,8 +77,8 @@ fn replay_one(scenario: &Scenario, observe: Observer<'_>) -> Vec<(Option<String>
     observe(&*run, &unclaimed);
     if progress == Progress::TooLong {
         let at = ms_text(Span(run.computed().0));
-        let reason = words!("it has more events than are kept, by {at} ms", at);
-        kept.push((None, Kept { ok: false, text: words!("The run comes to its end."), reason }));
+        let reason = words!("it exceeded the event limit at {at} ms", at);
+        kept.push((None, Kept { ok: false, text: words!("The run completes."), reason }));
     }
     kept
 }

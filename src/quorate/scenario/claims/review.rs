@@ -140,8 +140,8 @@ fn checked(scenario: &Scenario, run: &dyn Cluster, census: &Census, solved: &[us
             None,
             "story",
             Some(Trouble::TooLong),
-            words!("The run is short enough to be told."),
-            words!("it has more than {TOLD_MAX} records", TOLD_MAX),
+            words!("The run is short enough to narrate."),
+            words!("it has more than {TOLD_MAX} trace records", TOLD_MAX),
         ));
     }
     if !scenario.next.is_empty() {
@@ -149,8 +149,8 @@ fn checked(scenario: &Scenario, run: &dyn Cluster, census: &Census, solved: &[us
             None,
             "next",
             unless(scenario.leads_to().is_some(), Trouble::Nowhere),
-            words!("There is such a scenario."),
-            words!("it is no name in the gallery, and no link to a scenario"),
+            words!("The scenario exists."),
+            words!("it is neither the name of a gallery scenario nor a link to a scenario"),
         ));
     }
     let places = told_by(census, &scenario.story, scenario.start, run);
@@ -167,10 +167,11 @@ fn checked(scenario: &Scenario, run: &dyn Cluster, census: &Census, solved: &[us
                     words!("it happens at {at} ms", at)
                 }
                 None if beat.heard.is_empty() => {
-                    words!("this never happens after the beat before")
+                    words!("this never happens after the previous story step")
                 }
                 None => words!(
-                    "this never happens after the beat before with the answers of `heard` and as many votes"
+                    "this never happens after the previous story step with replies from the nodes in \
+                     `heard` and the stated number of votes"
                 ),
             };
             let trouble = unless(told.is_some(), Trouble::Never);
@@ -180,8 +181,8 @@ fn checked(scenario: &Scenario, run: &dyn Cluster, census: &Census, solved: &[us
                     place,
                     field,
                     Some(Trouble::Elsewhere),
-                    words!("It names a `node` that the beat shows."),
-                    words!("it may happen elsewhere"),
+                    words!("The claim specifies a `node` that the story step shows."),
+                    words!("the event may happen on another node"),
                 ));
             }
         }
@@ -190,7 +191,7 @@ fn checked(scenario: &Scenario, run: &dyn Cluster, census: &Census, solved: &[us
                 place,
                 "goal",
                 Some(Trouble::Open),
-                words!("The goal asks for something."),
+                words!("The goal has a condition."),
                 words!("it has no condition yet"),
             ));
         } else if let Task::Reach(goal) = &beat.task {
@@ -198,8 +199,8 @@ fn checked(scenario: &Scenario, run: &dyn Cluster, census: &Census, solved: &[us
                 place,
                 "goal",
                 unless(!goal.is_reached_by(census, run), Trouble::Reached),
-                words!("The goal is open at first."),
-                words!("it is reached before anything is changed"),
+                words!("The goal is not reached initially."),
+                words!("it is already reached without any changes"),
             ));
             if scenario.handout.is_some() && !goal.solution.is_recorded() {
                 continue;
@@ -210,7 +211,7 @@ fn checked(scenario: &Scenario, run: &dyn Cluster, census: &Census, solved: &[us
                 unless(solved.contains(&number), Trouble::Unsolved),
                 words!("The goal is reached."),
                 goal.solution.refusal(scenario, number).map_or_else(
-                    || words!("it is not"),
+                    || words!("it is not reached"),
                     |refusal| {
                         Words::each(|lang| {
                             refusal.sentence(lang).trim_end_matches(lang.marks().stop).to_owned()
@@ -259,7 +260,7 @@ impl Checked {
         let beat = beat.unwrap_or_default();
         Some(match trouble? {
             Trouble::Unsolved => words!("`story[{beat}].solution` does not reach the goal.", beat),
-            Trouble::Reached => words!("`story[{beat}].goal` is reached before anything is changed.", beat),
+            Trouble::Reached => words!("`story[{beat}].goal` is already reached without any changes.", beat),
             Trouble::Never => {
                 let text = Words::each(|lang| text.get(lang).trim_end_matches(lang.marks().stop).to_owned());
                 words!("{text}, but {reason}.", text, reason)

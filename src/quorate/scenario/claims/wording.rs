@@ -21,7 +21,7 @@ impl Claim {
     #[must_use]
     pub fn text_at(&self, spec: &Spec, sites: &[Site]) -> Words {
         if *self == Self::CLEAN {
-            return words!("Nothing is ever violated.");
+            return words!("No property is ever violated.");
         }
         let subject = self.what.text(spec, sites);
         let times = match (self.at_least, self.at_most) {
@@ -42,10 +42,10 @@ impl Claim {
         match (self.from, self.by) {
             (Time(0), None) => words!("{subject}: {times}.", subject, times),
             (Time(0), Some(by)) => words!("{subject}: {times} by {by} ms.", subject, times, by = ms(by)),
-            (from, None) => words!("{subject}: {times} from {from} ms on.", subject, times, from = ms(from)),
+            (from, None) => words!("{subject}: {times} from {from} ms onwards.", subject, times, from = ms(from)),
             (from, Some(by)) => {
                 words!(
-                    "{subject}: {times} from {from} to {by} ms.",
+                    "{subject}: {times} between {from} and {by} ms.",
                     subject,
                     times,
                     from = ms(from),
@@ -61,18 +61,18 @@ impl What {
         let who = |node: Option<NodeId>| match (node, node.and_then(crate::scenario::site_member)) {
             (_, Some(node)) => match sites.iter().find(|site| site.nodes.contains(node)) {
                 Some(site) => words!("a node in {site}", site = site.name),
-                None => words!("a node at the site of {node}", node),
+                None => words!("a node in the same site as {node}", node),
             },
             (Some(node), None) => Words::each(|_| node.to_string()),
-            (None, None) => words!("some node"),
+            (None, None) => words!("a node"),
         };
         let named = |node: NodeId| who(Some(node));
         match self {
             Self::Violated(Some(property)) => words!("“{name}” is violated", name = property.name),
-            Self::Violated(None) => words!("some property is violated"),
+            Self::Violated(None) => words!("a property is violated"),
             Self::Stuck(Some(property)) => words!("“{name}” is stuck", name = property.name),
-            Self::Stuck(None) => words!("something is stuck"),
-            Self::Reached(property) => words!("the point “{name}” is reached", name = property.name),
+            Self::Stuck(None) => words!("a liveness check is stuck"),
+            Self::Reached(property) => words!("the milestone “{name}” is reached", name = property.name),
             Self::Role { role, node } => {
                 // The role may be missing if the claim was written for another protocol.
                 let role = spec.roles.get(usize::from(role)).map_or(text!("?"), |role| role.name);
@@ -82,17 +82,17 @@ impl What {
             Self::Rule { rule, node } => {
                 let (who, rule) =
                     (who(node), spec.rules.get(usize::from(rule)).map_or("?", |rule| rule.name));
-                words!("rule {rule} fires at {who}", rule, who)
+                words!("rule {rule} fires on {who}", rule, who)
             }
             Self::Decided { at, value } => {
                 let at = match at {
-                    Where::Anywhere => words!("at some node"),
-                    Where::Everywhere => words!("at every node"),
-                    Where::Node(node) => words!("at {node}", node = named(node)),
+                    Where::Anywhere => words!("on at least one node"),
+                    Where::Everywhere => words!("on every node"),
+                    Where::Node(node) => words!("on {node}", node = named(node)),
                 };
                 let what = match value {
                     None => words!("a value"),
-                    Some(value) => words!("the value {value}", value),
+                    Some(value) => words!("the value “{value}”", value),
                 };
                 words!("{what} is decided {at}", what, at)
             }
@@ -106,7 +106,7 @@ impl What {
                 };
                 match node {
                     Some(node) => {
-                        words!("{what} hits {node}", what, node = named(node))
+                        words!("{what} affects {node}", what, node = named(node))
                     }
                     None => words!("{what} begins", what),
                 }
@@ -115,11 +115,11 @@ impl What {
             Self::Answered { client, node } => {
                 let who = match client {
                     Some(client) => words!("client c{number}", number = client.0 + 1),
-                    None => words!("some client"),
+                    None => words!("a client"),
                 };
                 match node {
-                    Some(node) => words!("{who} is answered by {node}", who, node = named(node)),
-                    None => words!("{who} is answered", who),
+                    Some(node) => words!("{who} receives a reply from {node}", who, node = named(node)),
+                    None => words!("{who} receives a reply", who),
                 }
             }
         }
@@ -141,7 +141,7 @@ impl Cue {
         match (self.before, self.when.at_least) {
             (true, _) => words!("before {what}", what, gap),
             (false, 0 | 1) => words!("when {what}", what, gap),
-            (false, times) => words!("when {what}, {times} times", what, gap, times),
+            (false, times) => words!("when {what} ({times} times)", what, gap, times),
         }
     }
 }
@@ -164,10 +164,10 @@ pub(super) fn not_decided(doubt: &Undecided) -> Words {
     let (from, name, why) = (ms(doubt.from.0), doubt.property.name, doubt.why);
     match doubt.until {
         None => {
-            words!("not decided: “{name}” could not be told from {from} ms on, as {why}", name, from, why)
+            words!("inconclusive: “{name}” could not be checked from {from} ms onwards, because {why}", name, from, why)
         }
         Some((until, _)) => words!(
-            "not decided: “{name}” could not be told from {from} ms on until {until} ms, as {why}",
+            "inconclusive: “{name}” could not be checked between {from} and {until} ms, because {why}",
             name,
             from,
             until = ms(until),

@@ -1,6 +1,6 @@
 /** @import { Body, Node, Op } from "./node.js" */
-// Every node runs this code. S1 keeps the values, and sends the others a copy.
-// Try to answer reads from the copies, and press Test.
+// Every node runs this code. S1 stores the values and copies them to the other nodes.
+// Try serving reads from the copies, then press Test.
 
 /** @param {Node} node */
 export function start(node) {

@@ -8,8 +8,8 @@ pub static EXERCISES: &[Exercise] = &[
         id: "register",
         title: text!("A register that survives a crash"),
         task: text!(
-            "One node stores values under keys. Answer every read, write and compare-and-set at once. The \
-             node can crash at any moment, and must never forget a write that it has answered."
+            "Implement a key-value store on one node. Reply immediately to every read, write and \
+             compare-and-set. The node can crash at any time and must never lose an acknowledged write."
         ),
         template: include_str!("register.js"),
         conditions: r#"{"nodes": 1, "duration": 600, "faults": [{"crash": "S1", "from": 120, "until": 140}],
@@ -19,8 +19,9 @@ pub static EXERCISES: &[Exercise] = &[
         id: "weighted-vote",
         title: text!("A weighted vote"),
         task: text!(
-            "A client’s write proposes a value. Decide it within 500 ms if a quorum can vote for it: nodes \
-             with over half of all weight. Tell all nodes. A split vote may decide nothing, but two values must never be decided."
+            "A client’s write proposes a value. If a quorum (over half of the total weight) can vote for \
+             it, decide it within 500 ms and notify all nodes. A split vote may end without a decision, \
+             but never decide two different values."
         ),
         template: include_str!("weighted-vote.js"),
         conditions: r#"{"weights": [3, 2, 1, 1, 1], "duration": 500, "clients": [{"limit": 1, "target": "S3", "start": 10}],
@@ -30,8 +31,9 @@ pub static EXERCISES: &[Exercise] = &[
         id: "election",
         title: text!("A leader election"),
         task: text!(
-            "Elect a leader within a second wherever a quorum by weight is connected, and nowhere else. Keep \
-             it while nothing fails, and replace it when it is gone. No term may ever have two leaders."
+            "Elect a leader within one second if, and only if, a weighted quorum is connected. Keep the \
+             same leader while there are no faults, and replace it if it fails. A term must never have two \
+             leaders."
         ),
         template: include_str!("election.js"),
         conditions: r#"{"nodes": 3, "duration": 1500, "clients": []}"#,
@@ -40,9 +42,9 @@ pub static EXERCISES: &[Exercise] = &[
         id: "log",
         title: text!("A replicated log"),
         task: text!(
-            "The election is given. Copy the leader’s log to all nodes, and answer a request once its entry \
-             is committed by a quorum. A committed entry must never change. After a fault, serve clients \
-             again within a second."
+            "Leader election is provided. Replicate the leader’s log to all nodes, and reply to a request \
+             once its entry is committed by a quorum. Committed entries must never change. After a fault, \
+             resume service within one second."
         ),
         template: include_str!("log.js"),
         conditions: r#"{"nodes": 3, "duration": 1500, "clients": [{"start": 300, "think": 100}]}"#,
@@ -51,8 +53,8 @@ pub static EXERCISES: &[Exercise] = &[
         id: "reads",
         title: text!("Reads that are never stale"),
         task: text!(
-            "The log is given. Answer reads without adding entries to it. A read must see every write that \
-             was answered before it began, even at a leader that has been replaced. Do not trust clocks or \
+            "Log replication is provided. Serve reads without appending entries. A read must see every \
+             write acknowledged before it began, even on a deposed leader. Do not rely on clocks or \
              timers."
         ),
         template: include_str!("reads.js"),
@@ -65,7 +67,7 @@ pub static EXERCISES: &[Exercise] = &[
 pub(crate) static EXAMPLE: Exercise = Exercise {
     id: "example",
     title: text!("Your own node"),
-    task: text!("Every node runs the same code. Change it, and the run changes."),
+    task: text!("Every node runs the same code. Edit it to see how the run changes."),
     template: include_str!("example.js"),
     conditions: r#"{"nodes": 3, "duration": 1000, "clients": [{"reads": 40, "think": 100}]}"#,
 };

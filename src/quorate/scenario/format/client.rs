@@ -18,38 +18,39 @@ object! {
     /// A client.
     pub(in crate::scenario) struct ClientForm: ClientPlan as "client", |fields, run|
     [ClientPlan { start, limit, pace, in_turn, target, local, asks, reads, cas, key, keys, retry }] => {
-        /// The time of its first request.
+        /// The time of the client's first request.
         start: MOMENT.or(usual().start);
-        /// The number of all its requests; by default without end.
+        /// The total number of requests to send. Unlimited by default.
         limit: Whole(0, LIMIT_MAX).optional();
-        /// The number of requests that may be under way at once.
+        /// The maximum number of concurrent requests.
         window: Whole(1, WINDOW_MAX).or(usual_pace().0), in pace: [Pace::Closed { window, .. }],
             absent if fields.has("every") => never_waits();
-        /// The pause after an answer.
+        /// How long the client waits after a reply before sending its next request.
         think: Range(Span(0), DURATION_MAX).or(usual_pace().1), in pace: [Pace::Closed { think, .. }],
             absent if fields.has("every") => never_waits();
-        /// The interval between requests that do not wait for answers.
+        /// Sends requests at this interval, without waiting for replies.
         every: Range(EVERY_LEAST, DURATION_MAX).optional(), in pace: [Pace::Open { every }];
-        /// Whether it asks each time that a request of the previous client in the list has ended, instead of its
-        /// own. The first client begins, and follows the last.
+        /// Whether clients take turns. If set, this client sends a request whenever the previous client in
+        /// the list finishes one. The first client starts, and goes again after the last client.
         in_turn: Flag.or(usual().in_turn), absent if every.is_some() => never_waits();
-        /// The node that it asks first. A site stands for its first node, and makes the client `local`.
+        /// The node that the client contacts first. Specifying a site selects the site's first node and makes
+        /// the client `local`.
         target: NodeOrSite.optional();
-        /// Whether the client is near that node only, and reaches the others over its links. By default it is near
-        /// every node.
+        /// Whether the client is located next to its target node and reaches other nodes over that node's
+        /// links. By default, it is close to every node.
         local: Flag.or(usual().local);
-        /// The kind of its requests; by default they are about registers.
+        /// The type of requests that the client sends. Defaults to register operations.
         asks: ASKS.or(usual().asks);
         /// The percentage of reads.
         reads: Whole(0, 100).or(usual().reads);
         /// The percentage of compare-and-set requests.
         cas: Whole(0, 100).or(usual().cas), wrong if reads + cas > 100
-            => words!("at most {rest}, as {reads} of 100 requests are reads", rest = 100 - reads, reads);
-        /// The first of its keys.
+            => words!("at most {rest}, because {reads}% of the requests are reads", rest = 100 - reads, reads);
+        /// The first key that the client uses.
         key: KeyName.or(usual().key);
-        /// The number of its keys.
+        /// The number of keys that the client uses.
         keys: Whole(1, KEYS_MAX).or(usual().keys);
-        /// The time that it waits for an answer before it asks the next node.
+        /// How long the client waits for a reply before trying the next node.
         retry: Length(RETRY_LEAST, DURATION_MAX).or(usual().retry);
 
         let local = local || !fields.has("local") && target.and_then(site_member).is_some();
@@ -72,5 +73,5 @@ fn usual_pace() -> (u16, SpanRange) {
 }
 
 fn never_waits() -> Words {
-    words!("left out, as `every` asks regardless of answers")
+    words!("omitted, because `every` sends requests without waiting for replies")
 }

@@ -12,17 +12,18 @@ object! {
     /// The links.
     pub(in crate::scenario) struct NetworkForm: Network, |fields, run|
     [Network { delay, own: delays, clients, loss_ppm: loss, duplicate_ppm: duplicates, fifo }] => {
-        /// The time that a message takes from one node to another.
+        /// The one-way delay between two nodes.
         delay: Law.or(Network::default().delay);
-        /// Kinds of messages, by their names in the trace, that have a delay of their own.
+        /// Delays for specific message types, keyed by the names shown in the trace.
         delays: Delays.or(Vec::new());
-        /// The time that a request or an answer takes between a client and a node near it.
+        /// The one-way delay between a client and a nearby node.
         clients: Law.or(Network::default().clients);
-        /// The share of messages that are lost.
+        /// The fraction of messages that are lost.
         loss: Share.or(0);
-        /// The share of messages that arrive twice.
+        /// The fraction of messages that are duplicated.
         duplicates: Share.or(0);
-        /// Links like TCP: in order, nothing lost, broken by a crash. By default only if the protocol needs them.
+        /// Whether links behave like TCP connections, which deliver messages in order without loss and break
+        /// when a node crashes. By default, this is enabled only if the protocol requires it.
         fifo: Flag.or_usual(run.entry.fifo);
     }
 }
@@ -31,9 +32,9 @@ object! {
     /// A clock.
     pub(in crate::scenario) struct ClockForm: Clock, |fields, run|
     [Clock { offset, drift_ppm }] => {
-        /// The time that the clock shows at the start.
+        /// The clock's reading at the start of the run.
         offset: Micros(OFFSET_MAX).or(0);
-        /// The error of its rate, in parts per million; above 0 it is fast.
+        /// The clock drift in parts per million. Positive values make the clock run fast.
         drift_ppm: Whole(-DRIFT_MAX as i32, DRIFT_MAX as i32).or(0);
     }
 }
@@ -62,7 +63,7 @@ forms! {
     pub(in crate::scenario) struct Logs: Vec<Vec<Term>> {
         read(place, run) => {
             if !run.takes_logs() {
-                return Err(refuse(place, words!("left out, as this protocol keeps no log"), words!("these logs")));
+                return Err(refuse(place, words!("omitted, because this protocol has no log"), words!("initial logs")));
             }
             let logs = ByNode(Terms).read(place, run)?;
             // All entries of a term come from the log of its leader. This implies Log Matching.
@@ -71,8 +72,8 @@ forms! {
                 for (start, term) in log.iter().enumerate().filter(|(start, term)| !log[..*start].ends_with(&[**term])) {
                     let (earlier, other) = *before.entry(term).or_insert((&log[..start], node));
                     if *earlier != log[..start] {
-                        let found = words!("those of {other} and {node}, which differ before term {term}", other, node, term);
-                        return Err(refuse(place, words!("logs that are equal before each term that both have"), found));
+                        let found = words!("logs for {other} and {node} that differ before term {term}", other, node, term);
+                        return Err(refuse(place, words!("logs that are identical before any term they share"), found));
                     }
                 }
             }
@@ -88,7 +89,7 @@ forms! {
             let terms: Vec<Term> = TERMS.read(place, run)?.into_iter().map(Term).collect();
             match terms.windows(2).find(|pair| pair[0] > pair[1]) {
                 Some(&[first, next]) => {
-                    Err(refuse(place, words!("terms that never fall"), words!("{next} after {first}", next, first)))
+                    Err(refuse(place, words!("a list of non-decreasing terms"), words!("{next} after {first}", next, first)))
                 }
                 Some(_) | None => Ok(terms),
             }
@@ -123,7 +124,7 @@ impl<F: Form<Value: Default + PartialEq>> Form for ByNode<F> {
         let mut values = Vec::new();
         for (node, [name, id]) in run.nodes().zip(&names) {
             if name != id && fields.has(name) {
-                fields.forbid(id, words!("left out, as the node is given by its name"))?;
+                fields.forbid(id, words!("omitted, because the node is specified by name"))?;
             }
             let site = run.sites.iter().find(|site| site.nodes.contains(node));
             let place = fields.get(name).or_else(|| fields.get(id)).or_else(|| fields.get(&site?.name));

@@ -47,15 +47,15 @@ const PROTOCOL: &str = "protocol";
 
 document! {
     |run|
-    /// The address of this schema, for editors. It is not kept.
+    /// The URL of this schema, for use by editors. It is dropped when the scenario is saved.
     "$schema": Ignored;
-    /// The version of the format.
+    /// The file format version.
     "version" [REQUIRED EXEC]: Version;
-    /// Its name in the gallery.
+    /// The scenario's name in the gallery.
     "id" [SAID]: Id => id;
-    /// The title, in one line.
+    /// A one-line title.
     "title" [SAID]: Translated(TITLE_MAX) => title;
-    /// A paragraph that says what to look at.
+    /// A paragraph that tells the reader what to look for.
     "text" [SAID]: Translated(TEXT_MAX) => text;
     /// The protocol that the nodes run.
     "protocol" [REQUIRED OWN MODEL]: Protocol => entry;
@@ -64,82 +64,89 @@ document! {
         written if run.weights.len() != NODES_USUAL && run.weights.iter().all(|weight| *weight == 1);
     /// The weight of each node.
     "weights" [RUN MODEL EXPLORED]: WEIGHTS => weights;
-    /// The names of the nodes, from the first on. A name stands wherever `S1` may, and is shown in its place.
+    /// The node names, in order. They are displayed instead of `S1`, `S2`… and can be used wherever a node is
+    /// expected.
     "names" [SHOWN]: NodeNames => names;
-    /// The nodes that lie. A twin stands wherever a node may in faults, interventions, claims and stories, and as a
-    /// client's `target`. The explorer runs without liars.
+    /// The Byzantine nodes. A twin can be used in place of a node in faults, manual actions, claims and
+    /// stories, and as a client's `target`. The explorer ignores this field.
     "liars" [FITTED MODEL]: Liars => twins;
-    /// The lies that liars and their twins tell besides. To withhold a message, drop it in `by_hand`.
+    /// Messages that Byzantine nodes and their twins falsify. To withhold a message, drop it in `by_hand`.
     "lies" [RARE]: LIES => lies;
-    /// The sites, each with its nodes. A site stands wherever a node may: in faults, in claims, and as a client's `target`.
+    /// The sites and their nodes. A site name can be used in place of a node in faults, in claims and as a
+    /// client's `target`.
     "sites" [FITTED MODEL EXEC EXPLORED]: Sites => sites;
-    /// The time that a message takes between two sites. Within a site it then takes 0.2 to 0.6 ms, unless the network
-    /// has a `delay`.
+    /// The one-way delays between sites. If set, the delay within a site is 0.2 to 0.6 ms, unless the network
+    /// specifies a `delay`.
     "latencies" [RARE FITTED EXEC EXPLORED]: Latencies => latencies;
-    /// The nodes that hold data and do not vote. They get the weight 0.
+    /// Nodes that store data but do not vote. Their weight is set to 0.
     "learners" [ALIAS]: Learners => weights, written if false;
-    /// The nodes that vote, hold no data and never lead.
+    /// Nodes that vote but store no data and never become the leader.
     "arbiters" [RARE FITTED MODEL EXPLORED]: Arbiters => arbiters,
         written if !run.arbiters.is_empty() && run.heeds(|heeds| heeds.arbiters);
-    /// The priorities that are not 1, by node. A leader hands over to a node with a higher one; with 0, a node never leads.
+    /// Election priorities, keyed by node. The default is 1. A leader transfers leadership to a node with a
+    /// higher priority. A node with priority 0 never becomes the leader.
     "priorities" [RARE FITTED MODEL EXPLORED]: Priorities => priorities,
         written if !run.priorities.is_empty() && run.heeds(|heeds| heeds.priorities);
-    /// The node that leads first: it stands for election as the run begins.
+    /// The initial leader. This node starts an election as soon as the run begins.
     "leader" [RARE FITTED EXPLORED]: FirstLeader.optional() => leader,
         written if run.leader.is_some() && run.heeds(|heeds| heeds.leader);
-    /// The weight that a quorum of each phase needs; by default more than half of the total, or of the usual number
-    /// of copies if that is less, and more than two thirds where liars are tolerated.
+    /// The quorum threshold for each phase. Defaults to more than half of the total weight, or more than half
+    /// of the default replication factor if that is smaller. Byzantine fault-tolerant protocols default to
+    /// more than two thirds.
     "thresholds" [RUN OWN MODEL EXPLORED]: Thresholds(usual_thresholds(run)) => thresholds,
         written if run.thresholds != usual_thresholds(run) || run.as_written.thresholds != 0 || has_one_copy(run);
-    /// Quorums that votes do not decide.
+    /// A quorum system to use instead of weighted voting.
     "quorums" [RUN OWN RARE MODEL EXPLORED]: QuorumsForm => quorums;
     /// The protocol's settings.
     "settings" [RUN OWN EXPLORED]: Fetched(SettingsForm, |late| late.settings) => settings, equal if |a, b| a.has_values_of(b);
-    /// Settings that hold for one write only, by the value that it writes.
+    /// Settings for individual writes, keyed by the value written.
     "write_settings" [OWN RARE EXPLORED]: OfWrites => settings, equal if |a, b| a.of_writes() == b.of_writes();
-    /// The flaws of the protocol that are switched on.
+    /// The protocol flaws (deliberate bugs) to enable.
     "flaws" [RUN OWN EXPLORED]: Fetched(Flaws, |late| late.flaws) => settings, equal if |a, b| a.flaws().eq(b.flaws());
-    /// The seed of all random numbers.
+    /// The random seed.
     "seed" [RUN EXEC EXPLORED]: Seed => seed;
-    /// The length of the run.
+    /// The duration of the run.
     "duration" [RUN EXEC EXPLORED]: Length(DURATION_LEAST, DURATION_MAX) => duration;
-    /// The moment shown when the scenario opens.
+    /// The point in time shown when the scenario opens.
     "start" [SAID]: MOMENT => start;
     /// The links between nodes, and between clients and nodes.
     "network" [RUN EXEC]: NetworkForm => network;
-    /// The time that a write to disk takes.
+    /// The disk write latency.
     "disk" [RUN]: Law => disk;
-    /// Clocks that are wrong, by node.
+    /// Clock offset and drift, keyed by node.
     "clocks" [RUN RARE]: CLOCKS => clocks, written if run.clocks.iter().any(is_wrong);
-    /// The logs that nodes start with, by node: the term, round or epoch of each entry. The entries change no value,
-    /// and none is known to be committed. Every node starts in the highest of these terms. The explorer starts
-    /// without them.
+    /// The initial log of each node, given as the term, round or epoch of each entry. The entries are no-ops
+    /// and are not known to be committed. Every node starts in the highest term listed. The explorer ignores
+    /// this field.
     "logs" [RUN RARE]: Logs => logs, written if run.takes_logs() && run.logs.iter().any(|log| !log.is_empty());
-    /// Whether timers run out and clients ask again on their own, or only by hand.
+    /// Whether timers and client retries fire automatically or must be triggered manually.
     "timers" [RUN OWN EXPLORED]: Choice([("run", false), ("by-hand", true)]) => timers_by_hand;
-    /// The clients; by default a single usual one.
+    /// The clients. Defaults to one client with default settings.
     "clients" [RUN EXEC]: List(Fetched(ClientForm, |late| late.client), 0, CLIENTS_MAX) => clients;
     /// The faults.
     "faults" [RUN EXEC]: FAULTS, by fault_entries and set_faults;
     /// Changes of weights and thresholds during the run.
     "changes" [OWN RARE]: List(ChangeForm, 0, CHANGES_MAX) => changes;
-    /// Interventions on single messages and nodes.
+    /// Manual actions on individual messages and nodes.
     "by_hand" [RUN OWN]: List(Hand, 0, INTERVENTIONS_MAX) => interventions;
-    /// Claims about the run, which tests check.
+    /// Claims about the run, which are checked by tests.
     "claims" [OWN SAID]: CLAIMS => claims;
-    /// A second protocol under the same conditions: its name, or an object with its own fields.
+    /// A second protocol to run under the same conditions. Specify its name, or an object with its
+    /// configuration.
     "beside" [RARE]: Second.optional(), by second and set_second;
-    /// The story of the run, step by step.
+    /// A step-by-step narration of the run.
     "story" [LAST SAID]: Story => story;
-    /// Runs that differ in some fields and in their seeds, as `quorate sweep` carries them out.
+    /// A parameter sweep for `quorate sweep`, which repeats the run with different field values and seeds.
     "sweep" [RARE SAID]: Sweep.optional() => sweep;
-    /// The real cluster of which the run is a model, as `quorate survive` takes it. The page shows its table beside the run.
+    /// The real cluster that this run models, in the format used by `quorate survive`. The playground shows
+    /// the cluster's results table next to the run.
     "cluster" [RARE SHOWN]: Modelled.optional() => cluster;
     /// The next lesson: the name of a gallery scenario, or a link.
     "next" [SAID]: Plain(LINK_MAX) => next;
-    /// Makes the lesson a student's copy: its goals need no solutions, and the page collects the student's answers.
+    /// Marks the lesson as a student handout. Its goals do not need solutions, and the playground records the
+    /// student's answers.
     "handout" [RARE SAID]: HandoutForm.optional() => handout;
-    /// The JavaScript that the nodes run if the protocol is `script`: a text, or a list of its lines.
+    /// The JavaScript that the nodes run if the protocol is `script`, as a string or a list of lines.
     "script" [RUN OWN RARE EXPLORED]: Source => settings, equal if |a, b| a.script() == b.script();
 }
 
@@ -186,7 +193,7 @@ pub(in crate::scenario) fn read(value: &Value) -> Result<Scenario, Refusal> {
     version(&fields.need("version"))?;
     let mut run = plain(&fields, NODES_USUAL)?;
     if fields.has("weights") {
-        fields.forbid("nodes", words!("left out, as `weights` has one for each node"))?;
+        fields.forbid("nodes", words!("omitted, because `weights` already determines the number of nodes"))?;
     }
     // `network` may name messages of the second protocol, which is read in full later.
     let second = fields.get("beside").and_then(|place| plain_second(&place, &run).ok());
@@ -279,7 +286,8 @@ pub(in crate::scenario) fn write_fields(names: &[&'static str], run: &Scenario) 
 pub(in crate::scenario) fn schema(run: &Scenario) -> Value {
     let whole = serde_json::json!({
         "title": "Quorate scenario",
-        "description": "A simulated cluster: its quorums, its faults, and the claims of its author. Times are in milliseconds, to the microsecond.",
+        "description": "Describes a simulated cluster, its quorums and faults, and claims about the run. Times are in \
+             milliseconds, with microsecond precision.",
         "dependentSchemas": { "weights": { "properties": { "nodes": false } } },
     });
     with(describe_fields(FIELDS, run).schema(), whole)
@@ -391,7 +399,7 @@ pub(in crate::scenario) static READERS: Late<Readers> = Late::empty();
 
 /// The late readers, or the refusal of a field that needs them.
 pub(super) fn needed(place: &Place<'_>) -> Result<&'static Readers, Refusal> {
-    READERS.get().ok_or_else(|| place.refuse(words!("left out until the page is loaded")))
+    READERS.get().ok_or_else(|| place.refuse(words!("omitted until the page has loaded")))
 }
 
 /// Makes all documents readable in a page that is split into parts.
@@ -408,7 +416,7 @@ forms! {
         schema(_) => json!({ "type": "string" });
     }
 
-    /// The version of the format.
+    /// The file format version.
     struct Version: () {
         read(place, _) => version(place);
         write(_, _) => VERSION.into();
@@ -440,7 +448,7 @@ forms! {
 pub(crate) fn version(place: &Place<'_>) -> Result<(), Refusal> {
     let is_known =
         place.is(|version| version.as_f64() == Some(VERSION.into())) || matches!(place.word(), "1" | "1.0");
-    if is_known { Ok(()) } else { Err(place.refuse(words!("1, the version that is read here"))) }
+    if is_known { Ok(()) } else { Err(place.refuse(words!("1, the only supported format version"))) }
 }
 
 fn protocol_names() -> Vec<&'static str> {
@@ -455,7 +463,7 @@ pub(in crate::scenario) fn entry(place: &Place<'_>) -> Result<&'static Entry, Re
         return Err(place.refuse(words!("an object with `protocol` and `script`")));
     }
     let entry = catalogue::find(names[found]).filter(|entry| entry.details().is_some());
-    entry.ok_or_else(|| place.refuse(words!("a protocol that is loaded")))
+    entry.ok_or_else(|| place.refuse(words!("a protocol that has been loaded")))
 }
 
 fn name(place: &Place<'_>) -> Result<String, Refusal> {
@@ -467,7 +475,7 @@ fn name(place: &Place<'_>) -> Result<String, Refusal> {
         .and_then(Value::as_str)
         .filter(fits)
         .map(str::to_owned)
-        .ok_or_else(|| place.refuse(words!("a name of at most {ID_MAX} of a–z, 0–9, - and /", ID_MAX)))
+        .ok_or_else(|| place.refuse(words!("a name of at most {ID_MAX} characters (a–z, 0–9, - and /)", ID_MAX)))
 }
 
 pub(crate) fn seed(place: &Place<'_>) -> Result<u64, Refusal> {
@@ -482,6 +490,6 @@ pub(crate) fn seed(place: &Place<'_>) -> Result<u64, Refusal> {
         }
     };
     number.ok_or_else(|| {
-        place.refuse(words!("a whole number from 0 to 2⁵³, or one up to {max} as a text", max = u64::MAX))
+        place.refuse(words!("an integer from 0 to 2⁵³, or a string containing an integer up to {max}", max = u64::MAX))
     })
 }

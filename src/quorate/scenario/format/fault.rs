@@ -13,29 +13,31 @@ pub(in crate::scenario) const FAULTS: FaultList = FaultList;
 const WRITTEN: List<FaultForm> = List(FaultForm, 0, FAULTS_MAX);
 
 object! {
-    /// A fault, and the window of time in which it lasts.
+    /// A fault and the time window in which it is active.
     pub(in crate::scenario) struct FaultForm: FaultEntry as "fault", |fields, run|
     [FaultEntry { fault: Fault { kind, from, until }, enabled, manner }] => {
         ..kind: Breakage;
-        /// The start.
+        /// The start time.
         from: MOMENT;
-        /// The end; by default never.
+        /// The end time. By default, the fault never ends.
         until: Moment(Time(0), UNTIL_MAX).optional(), wrong if until.is_some_and(|until| until <= from)
             => words!("a time after `from` ({from} ms)", from = ms_text(Span(from.0)));
-        /// Whether the node loses its disk as well.
+        /// Whether the node also loses the data on its disk.
         amnesia: Flag.or(false), in kind: [FaultKind::Crash { amnesia, .. }],
-            absent if !matches!(kind, FaultKind::Crash { .. }) => words!("left out, as only a `crash` has it");
-        /// Whether the node is stopped cleanly: it finishes its writes, and tells the others if its protocol can.
+            absent if !matches!(kind, FaultKind::Crash { .. }) => words!("omitted, because it only applies to a `crash`");
+        /// Whether this is a clean shutdown. The node finishes its writes and notifies the other nodes if the
+        /// protocol supports it.
         clean: Flag.or(false), get *manner == Manner::Clean,
-            absent if !matches!(kind, FaultKind::Crash { .. }) => words!("left out, as only a `crash` has it");
-        /// Whether the node loses power, and with it all that it has written and not flushed.
+            absent if !matches!(kind, FaultKind::Crash { .. }) => words!("omitted, because it only applies to a `crash`");
+        /// Whether this is a power failure, in which the node loses all unflushed writes.
         power_cut: Flag.or(false), get *manner == Manner::PowerCut,
-            absent if !matches!(kind, FaultKind::Crash { .. }) => words!("left out, as only a `crash` has it"),
-            wrong if power_cut && clean => words!("left out, as the stop is `clean`");
-        /// Whether only the node's agent pauses, such as Patroni beside its database. A node that has none pauses whole.
+            absent if !matches!(kind, FaultKind::Crash { .. }) => words!("omitted, because it only applies to a `crash`"),
+            wrong if power_cut && clean => words!("omitted, because this is a `clean` shutdown");
+        /// Whether to pause only the node's agent (for example, Patroni but not its database). If the node
+        /// has no agent, the whole node pauses.
         agent: Flag.or(false), get *manner == Manner::Agent,
-            absent if !matches!(kind, FaultKind::Pause { .. }) => words!("left out, as only a `pause` has it");
-        /// Whether the fault happens. If not, it only stays in the list.
+            absent if !matches!(kind, FaultKind::Pause { .. }) => words!("omitted, because it only applies to a `pause`");
+        /// Whether the fault is enabled. A disabled fault stays in the list but has no effect.
         enabled: Flag.or(true);
 
         let kind = if let FaultKind::Crash { node, .. } = kind { FaultKind::Crash { node, amnesia } } else { kind };
@@ -60,49 +62,51 @@ variants! {
     /// The kind of a fault, and the nodes or links that it hits.
     pub(in crate::scenario) struct Breakage: FaultKind, |run|
     [FaultKind::Crash { node: crash, amnesia }] said text!("a crash") => {
-        /// The node, or each of a site, stops, loses everything that is not on disk, and starts again.
+        /// Crashes this node, or every node in this site. A crashed node loses all state that is not on disk,
+        /// and restarts when the fault ends.
         crash: NodeOrSite;
         // Documents have it after the window, so `FaultForm` reads it.
         let amnesia = false;
     }
     [FaultKind::Pause { node: pause }] said text!("a pause") => {
-        /// The node, or each of a site, pauses, keeps everything, and continues.
+        /// Pauses this node, or every node in this site. A paused node keeps its state and resumes when the
+        /// fault ends.
         pause: NodeOrSite;
     }
     [FaultKind::Partition { groups: partition }] said text!("a partition") => {
-        /// Groups of nodes that cannot reach each other; all nodes that are in none form another one.
+        /// Partitions the network into these groups of nodes. Any unlisted nodes form one additional group.
         partition: Groups;
     }
-    [FaultKind::Cut { from, to }] said text!("a cut link") => {
-        /// Messages in one direction are lost.
+    [FaultKind::Cut { from, to }] said text!("a link failure") => {
+        /// Drops all messages in one direction.
         cut {
-            /// The senders; by default all nodes.
+            /// The senders. Defaults to all nodes.
             from: some_or_all(run);
-            /// The receivers; by default all nodes.
+            /// The receivers. Defaults to all nodes.
             to: some_or_all(run);
         }
     }
-    [FaultKind::Slow { from, to, extra: by }] said text!("a slow link") => {
-        /// Messages take longer.
+    [FaultKind::Slow { from, to, extra: by }] said text!("a link slowdown") => {
+        /// Delays messages.
         slow {
-            /// The senders; by default all nodes.
+            /// The senders. Defaults to all nodes.
             from: some_or_all(run);
-            /// The receivers; by default all nodes.
+            /// The receivers. Defaults to all nodes.
             to: some_or_all(run);
             /// The additional delay.
             by: Law;
         }
     }
-    [FaultKind::Loss { ppm: loss }] said text!("a loss of messages") => {
-        /// The share of messages that are lost, on every link.
+    [FaultKind::Loss { ppm: loss }] said text!("message loss") => {
+        /// The fraction of messages lost on every link.
         loss: Share;
     }
     [FaultKind::Jump { nodes, by_ms: by }] said text!("a clock jump") => {
-        /// Clocks jump, and return at the end.
+        /// Makes clocks jump. The jump is reversed when the fault ends.
         jump {
-            /// The nodes whose clocks jump; by default all.
+            /// The nodes whose clocks jump. Defaults to all nodes.
             nodes: some_or_all(run);
-            /// The size of the jump in ms: forward, or (below 0) back.
+            /// The size of the jump in ms. Negative values move the clock backwards.
             by: Whole(-JUMP_MAX as i32, JUMP_MAX as i32);
         }
     }
@@ -139,7 +143,7 @@ forms! {
                 }
             }
             if faults.len() > FAULTS_MAX {
-                return Err(place.refuse(words!("at most {FAULTS_MAX} faults, counting each node of a site", FAULTS_MAX)));
+                return Err(place.refuse(words!("a list of at most {FAULTS_MAX} faults (each node of a site counts separately)", FAULTS_MAX)));
             }
             preempt_stops(&mut faults);
             Ok(faults)
@@ -164,7 +168,7 @@ forms! {
             for group in place.items(1, nodes)? {
                 let set = nodes_at(&group, 1, run)?;
                 if groups.iter().any(|other| !set.and(*other).is_empty()) {
-                    return Err(group.refuse(words!("nodes that are in no other group")));
+                    return Err(group.refuse(words!("nodes that are not in any other group")));
                 }
                 groups.push(set);
             }

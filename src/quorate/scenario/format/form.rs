@@ -235,7 +235,7 @@ pub(in crate::scenario) fn nodes_at(
     for item in if is_site { vec![place.clone()] } else { place.items(least, run.instances())? } {
         let nodes = stands_for(NodeOrSite.read(&item, run)?, &run.sites);
         if !set.and(nodes).is_empty() {
-            return Err(item.refuse(words!("a node that is not yet in the list")));
+            return Err(item.refuse(words!("a node that is not already in the list")));
         }
         set = set.or(nodes);
     }
@@ -262,7 +262,7 @@ forms! {
         });
     }
 
-    /// A share from 0 to 1, exact to one part in a million.
+    /// A fraction from 0 to 1, with a precision of six decimal places.
     pub(in crate::scenario) struct Share: u32 as "share" {
         read(place, _) => place.decimal(0.0, 1.0).map(|share| (share * 1e6).round() as u32);
         write(ppm, _) => Json::decimal(f64::from(*ppm) / 1e6);
@@ -333,7 +333,7 @@ forms! {
         };
     }
 
-    /// A node: `S1`, `S2`…, or one of the `names`; with a `'` after it, its twin.
+    /// A node, given as `S1`, `S2`… or one of the `names`. Append `'` to refer to the node's twin.
     pub(in crate::scenario) struct Node: NodeId as "node" {
         read(place, run) => match run.site(place.word()).map(|site| site.nodes) {
             Some(nodes) => nodes.iter().next().filter(|_| nodes.len() == 1)
@@ -341,7 +341,7 @@ forms! {
             None => super::liars::twin_at(place, run).unwrap_or_else(|| {
                 place.node(run.weights.len(), &run.names).map_err(|refusal| match run.sites.is_empty() {
                     true => refusal,
-                    false => place.refuse(words!("one of the nodes or `sites`")),
+                    false => place.refuse(words!("a node or one of the `sites`")),
                 })
             }),
         };
@@ -355,7 +355,7 @@ forms! {
     /// A node, or the id that [stands for](crate::scenario::stands_for) a site.
     pub(in crate::scenario) struct NodeOrSite: NodeId {
         read(place, run) => match run.site(place.word()).map(|site| site.nodes.iter().next()) {
-            Some(first) => first.map(of_site).ok_or_else(|| place.refuse(words!("a site that has nodes"))),
+            Some(first) => first.map(of_site).ok_or_else(|| place.refuse(words!("a site with at least one node"))),
             None => Node.read(place, run),
         };
         write(id, run) => {
@@ -365,7 +365,7 @@ forms! {
         schema(run) => Node.schema(run);
     }
 
-    /// A list of different nodes. A site in it stands for all its nodes.
+    /// A list of distinct nodes. A site name expands to all nodes in that site.
     pub(in crate::scenario) struct Nodes: NodeSet as "nodes" {
         read(place, run) => nodes_at(place, 0, run);
         write(set, run) => {

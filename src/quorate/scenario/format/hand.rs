@@ -12,60 +12,60 @@ const TIMER: Listed = Listed(|spec| spec.timers.iter().map(|timer| timer.name).c
 const NUMBER: Whole<u32> = Whole(1, u32::MAX);
 
 variants! {
-    /// An intervention on a single message or node.
+    /// A manual action on a single message or node.
     pub(in crate::scenario) struct Hand: Intervention as "by_hand", |run|
-    [Intervention::Drop { message: drop, at }] said text!("a message is dropped by hand") => {
-        /// The message is lost.
+    [Intervention::Drop { message: drop, at }] said text!("a message is dropped manually") => {
+        /// Drops this message.
         drop: Message;
-        /// The time when it is lost.
+        /// The time at which the message is dropped.
         at: MOMENT;
     }
-    [Intervention::Deliver { message: deliver, at }] said text!("a message is delivered by hand") => {
-        /// The message arrives at a chosen time.
+    [Intervention::Deliver { message: deliver, at }] said text!("a message is delivered manually") => {
+        /// Delivers this message at the given time.
         deliver: Message;
-        /// The time when it arrives.
+        /// The delivery time.
         at: MOMENT;
     }
-    [Intervention::Hold { message: hold, at, until }] said text!("a message is held by hand") => {
-        /// The message stands still.
+    [Intervention::Hold { message: hold, at, until }] said text!("a message is held manually") => {
+        /// Holds this message in transit.
         hold: Message;
-        /// The time when it stops.
+        /// The time from which the message is held.
         at: MOMENT;
-        /// The time when it continues; by default never.
+        /// The time at which the message is released. By default, it is never released.
         until(at: Time): Moment(at, UNTIL_MAX).optional();
     }
-    [Intervention::Delay { message: delay, by }] said text!("a message is delayed by hand") => {
-        /// The message takes longer.
+    [Intervention::Delay { message: delay, by }] said text!("a message is delayed manually") => {
+        /// Delays this message.
         delay: Message;
         /// The additional delay.
         by: LATER;
     }
-    [Intervention::Duplicate { message: duplicate, by }] said text!("a message is doubled by hand") => {
-        /// The message arrives twice.
+    [Intervention::Duplicate { message: duplicate, by }] said text!("a message is duplicated manually") => {
+        /// Delivers this message twice.
         duplicate: Message;
-        /// The time between the two arrivals.
+        /// The time between the two deliveries.
         by: LATER;
     }
-    [Intervention::Timeout { node: timeout, timer, at }] said text!("a timer runs out by hand") => {
-        /// A timer of this node runs out.
+    [Intervention::Timeout { node: timeout, timer, at }] said text!("a timer is fired manually") => {
+        /// Fires a timer on this node.
         timeout: Node;
-        /// The timer, by its name in the trace.
+        /// The timer's name, as shown in the trace.
         timer: TIMER;
-        /// The time when it runs out.
+        /// The time at which the timer fires.
         at: MOMENT;
     }
-    [Intervention::PutOff { node: put_off, timer, by, at }] said text!("a timer is put off by hand") => {
-        /// A timer of this node runs out later.
+    [Intervention::PutOff { node: put_off, timer, by, at }] said text!("a timer is postponed manually") => {
+        /// Postpones a timer on this node.
         put_off: Node;
-        /// The timer, by its name in the trace.
+        /// The timer's name, as shown in the trace.
         timer: TIMER;
-        /// The additional time.
+        /// How long to postpone the timer.
         by: LATER;
-        /// A time when the timer is running.
+        /// Any time at which the timer is running.
         at: MOMENT;
     }
-    [Intervention::Propose { node: propose, op, at }] said text!("something is proposed by hand") => {
-        /// This node is asked to carry out an operation.
+    [Intervention::Propose { node: propose, op, at }] said text!("a request is sent manually") => {
+        /// Sends a client request to this node.
         propose: Node;
         ..op: Operation;
         /// The time of the request.
@@ -80,19 +80,21 @@ object! {
         /// The sender.
         from: Node;
         /// The receiver.
-        to: Node, wrong if to == from => words!("another node than `from`");
-        /// The message, by its name in the trace.
+        to: Node, wrong if to == from => words!("a node other than `from`");
+        /// The message type, as shown in the trace.
         kind: MessageKind;
-        /// Its number among the messages of this kind between the two nodes, as in the trace: `#3`.
+        /// The sequence number among messages of this type between the two nodes, as shown in the trace (for
+        /// example, `#3`).
         nth: Whole(1, NTH_MAX).or(1);
-        /// Whether it is the second copy of a message that arrives twice, or an answer to such a copy. These are
-        /// counted separately, as in the trace: `#3 copy`.
+        /// Whether this is the second copy of a duplicated message, or a reply to such a copy. Copies are
+        /// numbered separately and appear in the trace as, for example, `#3 copy`.
         copy: Flag.or(false);
     }
 }
 
 forms! {
-    /// A message between two nodes. Older documents have its number in the run instead of its name.
+    /// A message between two nodes. Older scenario files identify a message by its sequence number in the run
+    /// instead.
     struct Message: Which as "message" {
         read(place, run) => match place.value() {
             Some(Value::Number(_)) => NUMBER.read(place, run).map(Which::Numbered),
@@ -118,5 +120,5 @@ forms! {
 
 /// An intervention's kind, as it stands in a sentence; `None`: any kind.
 pub(in crate::scenario) fn said(name: Option<&str>) -> Words {
-    Words::from(name.and_then(Hand::said).unwrap_or(text!("something is done by hand")))
+    Words::from(name.and_then(Hand::said).unwrap_or(text!("a manual action is performed")))
 }

@@ -17,18 +17,18 @@ pub(crate) fn parse(text: &str) -> Result<Value, Refusal> {
     serde_json::from_str(text).map(|Single(value)| value).map_err(|error| {
         let (line, column) = (error.line(), error.column());
         let what = match error.classify() {
-            serde_json::error::Category::Eof => text!("text that ends too early,"),
+            serde_json::error::Category::Eof => text!("an unexpected end of input"),
             // The only mistake that is not one of syntax.
             serde_json::error::Category::Data => {
-                text!("text that has the same field twice,")
+                text!("a duplicate field")
             }
             serde_json::error::Category::Syntax | serde_json::error::Category::Io => {
-                text!("text that is broken")
+                text!("a syntax error")
             }
         };
         let what = READERS.get().and_then(|late| (late.slip)(text, &error)).unwrap_or(what);
         let found = words!("{what} at line {line}, column {column}", what, line, column);
-        Refusal { path: String::new(), expected: words!("JSON"), found: Found::Value(found) }
+        Refusal { path: String::new(), expected: words!("valid JSON"), found: Found::Value(found) }
     })
 }
 
@@ -115,14 +115,14 @@ mod tests {
         for (text, said) in [
             (
                 r#"{"a": {"b": 1, "c": 2, "b": 3}}"#,
-                "text that has the same field twice, at line 1, column 30",
+                "a duplicate field at line 1, column 30",
             ),
-            (r#"{"a": "#, "text that ends too early, at line 1, column 6"),
-            ("{\n 'a'}", "text with single quotes at line 2, column 2"),
-            ("{\n ?}", "text that is broken at line 2, column 2"),
+            (r#"{"a": "#, "an unexpected end of input at line 1, column 6"),
+            ("{\n 'a'}", "single quotes at line 2, column 2"),
+            ("{\n ?}", "a syntax error at line 2, column 2"),
         ] {
             let refusal = parse(text).expect_err("a mistake").sentence(Lang::En);
-            assert_eq!(refusal, format!("The document should be JSON, not {said}."));
+            assert_eq!(refusal, format!("The input must be valid JSON. Found {said}."));
         }
     }
 }

@@ -12,7 +12,7 @@ variants! {
     /// A distribution with a name.
     struct Named: Delay, |run|
     [Delay::Uniform { least, most }] => {
-        /// Every length from the first to the second, equally likely.
+        /// A uniform distribution between the two values.
         uniform: Ends, get [*least, *most];
         let [least, most] = uniform;
     }
@@ -37,9 +37,9 @@ variants! {
     [Delay::Pareto { least, alpha }] => {
         /// A Pareto distribution.
         pareto {
-            /// The shortest time.
+            /// The minimum duration.
             least: Parameter;
-            /// The shape: the smaller it is, the heavier the tail.
+            /// The shape parameter. Smaller values give a heavier tail.
             alpha: Decimal(ALPHA_LEAST, ALPHA_MAX);
         }
     }
@@ -51,22 +51,23 @@ variants! {
         }
     }
     [Delay::Empirical(values)] => {
-        /// Measured values, equally likely.
+        /// Measured values, sampled with equal probability.
         empirical: List(DELAY, 1, EMPIRICAL_MAX), get values.to_vec();
         let values = empirical.into();
     }
     [Delay::Mixed(parts)] => {
-        /// Distributions that are no mixtures, each with its share; the shares add up to 1.
+        /// A mixture of distributions, each with a probability. The probabilities must add up to 1, and
+        /// mixtures cannot be nested.
         mixed: List(Part, 1, MIXED_MAX), get parts.to_vec(),
             wrong if mixed.iter().map(|(ppm, _)| ppm).sum::<u32>() != 1_000_000
-            => words!("parts whose shares add up to 1");
+            => words!("a list of distributions whose probabilities add up to 1");
         let parts = mixed.into();
     }
     else Delay::Constant(us) => DELAY.write(us, run);
 }
 
 forms! {
-    /// A length of time: a constant, or a random distribution.
+    /// A duration, given as a constant or a probability distribution.
     pub(in crate::scenario) struct Law: Delay as "law" {
         read(place, run) => match cfg!(feature = "story") {
             // The first story of the page has only constants.
@@ -115,7 +116,7 @@ fn read_one_of(laws: &[&str], place: &Place<'_>, run: &Scenario) -> Result<Delay
         return DELAY.read(place, run).map(Delay::Constant);
     }
     if !place.is(Value::is_object) {
-        let expected = words!("a time in ms, or an object that names a law, such as {\"uniform\": [8, 14]}");
+        let expected = words!("a time in ms or a distribution, such as {\"uniform\": [8, 14]}");
         return Err(place.refuse(expected));
     }
     let fields = place.fields(laws)?;

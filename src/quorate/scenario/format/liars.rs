@@ -18,7 +18,7 @@ object! {
     /// A node that lies.
     struct LiarForm: Liar, |fields, run|
     [Liar { twin }] => {
-        /// The node that runs twice under one identity. The twin of `S1` is called `S1'`.
+        /// The node that runs as two instances with the same identity. The twin of `S1` is called `S1'`.
         twin: Node;
     }
 }
@@ -37,22 +37,24 @@ forms! {
 pub(super) const LIES: List<LieForm> = List(LieForm, 0, LIES_MAX);
 
 variants! {
-    /// A lie.
+    /// A falsified message or reply.
     pub(super) struct LieForm: Lie as "lie", |run|
     [Lie::Message { from, to, kind, nth, how: change }] => {
-        /// This liar or twin changes one of its messages.
+        /// Makes this Byzantine node or twin falsify one of its messages.
         from: Teller;
         /// The receiver.
-        to: Node, wrong if to == from => words!("another node than `from`");
-        /// The message, by its name in the trace.
+        to: Node, wrong if to == from => words!("a node other than `from`");
+        /// The message type, as shown in the trace.
         kind: OwnMessage;
-        /// Its number among the messages of this kind between the two nodes, as in the trace: `#3`.
+        /// The sequence number among messages of this type between the two nodes, as shown in the trace (for
+        /// example, `#3`).
         nth: Whole(1, NTH_MAX).or(1);
-        /// It gets the value `X`, or a round, view, term or ballot that is one more or one less.
+        /// How the message is falsified. Either its value is replaced with `X`, or its round, view, term or
+        /// ballot is increased or decreased by one.
         change: Choice(Forgery::NAMED);
     }
     [Lie::Answers { from: answers }] => {
-        /// This liar or twin answers every read with the value `X`.
+        /// Makes this Byzantine node or twin reply to every read with the value `X`.
         answers: Teller;
     }
     else _ => Object::default().into();
@@ -63,7 +65,7 @@ forms! {
     struct Teller: NodeId {
         read(place, run) => match Node.read(place, run)? {
             node if run.is_liar(node) => Ok(node),
-            _ => Err(place.refuse(words!("one of the `liars` or its twin (a liar cannot sign for an honest node)"))),
+            _ => Err(place.refuse(words!("a node in `liars` or its twin (a Byzantine node cannot sign for an honest node)"))),
         };
         write(node, run) => Node.write(node, run);
         schema(run) => Node.schema(run);
@@ -86,12 +88,12 @@ pub(super) fn read(place: &Place<'_>, run: &Scenario) -> Result<Vec<NodeId>, Ref
     for item in place.items(0, LIARS.2)? {
         let Liar { twin } = LiarForm.read(&item, run)?;
         if twins.contains(&twin) {
-            return Err(item.refuse(words!("a node that is not yet in the list")));
+            return Err(item.refuse(words!("a node that is not already in the list")));
         }
         twins.push(twin);
     }
     if run.weights.len() + twins.len() > NODES_MAX {
-        return Err(place.refuse(words!("so few that nodes and twins are at most {NODES_MAX}", NODES_MAX)));
+        return Err(place.refuse(words!("short enough that there are at most {NODES_MAX} nodes, including twins", NODES_MAX)));
     }
     Ok(twins)
 }
@@ -108,14 +110,14 @@ pub(super) fn twin_at(place: &Place<'_>, run: &Scenario) -> Option<Result<NodeId
     let is_named =
         |node: &&NodeId| [super::names::written(**node, run), node.to_string()].iter().any(|own| own == name);
     let twin = run.twins.iter().find(is_named).and_then(|node| run.twin(*node));
-    Some(twin.ok_or_else(|| place.refuse(words!("a node, or the twin of one of the `liars`"))))
+    Some(twin.ok_or_else(|| place.refuse(words!("a node, or the twin of a node in `liars`"))))
 }
 
 /// Refuses twins where only nodes can stand.
 pub(super) fn originals(place: &Place<'_>, nodes: NodeSet, run: &Scenario) -> Result<NodeSet, Refusal> {
     let has_twin = !nodes.minus(NodeSet::full(run.weights.len())).is_empty();
     if has_twin {
-        Err(place.refuse(words!("without twins, which have no site or duty of their own")))
+        Err(place.refuse(words!("a list without twins, because a twin cannot be assigned its own site or role")))
     } else {
         Ok(nodes)
     }

@@ -191,7 +191,7 @@ pub fn from_address(fragment: &str) -> Result<Option<(Scenario, Option<Time>)>, 
     if found.is_some() || asked.is_empty() || (asked.starts_with("open=") && !asked.contains('&')) {
         return Ok(found);
     }
-    let expected = words!("`scenario=` and a name, or `s=` and a document");
+    let expected = words!("`scenario=` followed by a name, or `s=` followed by an encoded scenario");
     Err(refuse("#", expected, quoted(asked)))
 }
 
@@ -202,12 +202,12 @@ fn unpack(packed: &str) -> Result<Scenario, Refusal> {
 /// The text that [`packed`] was given.
 pub(crate) fn unpacked(packed: &str) -> Result<String, Refusal> {
     let damaged = || {
-        let expected = words!("a whole link of Quorate, copied to its last letter");
-        refuse("#s", expected, words!("a damaged one"))
+        let expected = words!("a complete Quorate link");
+        refuse("#s", expected, words!("a truncated or corrupted link"))
     };
     let Some(body) = packed.strip_prefix(VERSION) else {
         let start = quoted(packed.split('.').next().unwrap_or_default());
-        return Err(refuse("#s", words!("a link of version 1 (\"1.…\")"), start));
+        return Err(refuse("#s", words!("a version 1 link (\"1.…\")"), start));
     };
     let bytes = Base64UrlUnpadded::decode_vec(&bare(body)).map_err(|_| damaged())?;
     let text = decompress_to_vec_with_limit(&bytes, DOCUMENT_MAX).map_err(|error| {
@@ -217,8 +217,8 @@ pub(crate) fn unpacked(packed: &str) -> Result<String, Refusal> {
         let most = DOCUMENT_MAX / 1024;
         refuse(
             "#s",
-            words!("a link that unpacks to at most {most} KB", most),
-            words!("one that unpacks to more"),
+            words!("a link that decompresses to at most {most} KB", most),
+            words!("a larger link"),
         )
     })?;
     String::from_utf8(text).map_err(|_| damaged())
@@ -248,7 +248,7 @@ fn unknown(id: &str) -> Refusal {
         Words::each(|lang| {
             said!(
                 lang,
-                "the name of a scenario of the gallery, such as {list}",
+                "the name of a gallery scenario, such as {list}",
                 list = names.join(lang.marks().list)
             )
         }),
@@ -354,7 +354,7 @@ mod tests {
         assert!(from_link(&format!("{}.", &link[..link.len() - 8])).is_err());
         assert!(from_link(&format!("{link}&t=1,200")).is_err());
         let yaml = from_link("#scenario=version%3A%201%0Aprotocol%3A%20raft").expect_err("no name");
-        assert!(yaml.to_string().starts_with("The document should be JSON, not YAML"), "{yaml}");
+        assert!(yaml.to_string().starts_with("The input must be valid JSON. Found YAML"), "{yaml}");
     }
 
     #[test]

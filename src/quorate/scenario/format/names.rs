@@ -34,7 +34,7 @@ impl Scenario {
     /// If the name is too long, is that of another node, or is more than plain words.
     pub fn with_name(&self, node: NodeId, name: &str) -> Result<Self, Refusal> {
         if self.sites.iter().any(|site| site.name.to_lowercase() == name.trim().to_lowercase()) {
-            return Err(Place::named("names", &name.into()).refuse(words!("a name that no site has")));
+            return Err(Place::named("names", &name.into()).refuse(words!("a name that is not used by a site")));
         }
         let mut names = self.names.clone();
         names.resize(self.weights.len(), String::new());
@@ -59,12 +59,12 @@ pub(super) fn unfit(name: &str, node: NodeId, earlier: &[String]) -> Option<Word
     if name.is_empty() {
         None
     } else if !name.chars().all(is_plain) || name.trim() != name || !name.contains(char::is_alphabetic) {
-        Some(words!("a name of letters, with digits, spaces and - _ . : between them"))
+        Some(words!("a name with at least one letter, using only letters, digits, inner spaces and “-_.:”"))
     } else if hides_an_id(&name.to_ascii_uppercase(), node) || RESERVED.contains(&name) {
-        Some(words!("a name that cannot be taken for another node"))
+        Some(words!("a name that cannot be confused with another node"))
     } else {
         let is_taken = earlier.iter().any(|other| other.to_lowercase() == name.to_lowercase());
-        is_taken.then(|| words!("a name that no other node has"))
+        is_taken.then(|| words!("a name that is not used by another node"))
     }
 }
 

@@ -27,7 +27,7 @@ variants! {
         cas {
             /// The register.
             key: KeyName.or(Key(0));
-            /// The value that it must hold.
+            /// The expected value.
             expect: ValueName;
             /// The new value.
             value: ValueName;
@@ -38,11 +38,11 @@ variants! {
         noop: True, get ();
     }
     [Op::ReadAt { key, version }] => {
-        /// Reads a register in an earlier version of the whole store.
+        /// Reads a register from an earlier version of the store.
         read_at {
             /// The register.
             key: KeyName.or(Key(0));
-            /// The number of commands that had changed the store.
+            /// The store version, which is the number of commands that had modified the store at that point.
             version: Whole(0, u32::MAX);
         }
     }
@@ -58,7 +58,7 @@ variants! {
         release {
             /// The lock.
             key: KeyName.or(Key(0));
-            /// The fencing token of the grant.
+            /// The fencing token issued when the lock was granted.
             token: Whole(0, u32::MAX);
         }
     }
@@ -69,7 +69,7 @@ variants! {
             a: KeyName;
             /// The second register.
             b: KeyName;
-            /// The new value of both.
+            /// The new value of both registers.
             value: ValueName;
         }
     }
@@ -127,7 +127,7 @@ forms! {
     /// A key: `x`, `y`, `z`, `k3`…
     pub(in crate::scenario) struct KeyName: Key {
         read(place, _) => Key::parse(place.word())
-            .ok_or_else(|| place.refuse(words!("a key: x, y, z, k3, k4… k255")));
+            .ok_or_else(|| place.refuse(words!("a key (x, y, z, k3, k4… k255)")));
         write(key, _) => key.to_string().into();
         schema(_) => schema::pattern("^([xyz]|k[1-9][0-9]{0,2})$");
     }
@@ -135,7 +135,7 @@ forms! {
     /// A value: `a` to `z`, `aa`…
     pub(in crate::scenario) struct ValueName: Value {
         read(place, _) => Value::parse(place.word())
-            .ok_or_else(|| place.refuse(words!("a value in small letters: a, b… z, aa, ab…")));
+            .ok_or_else(|| place.refuse(words!("a value in lowercase letters (a, b… z, aa, ab…)")));
         write(value, _) => format!("{value:#}").into();
         schema(_) => schema::pattern("^[a-z]{1,7}$");
     }
@@ -143,7 +143,7 @@ forms! {
     /// A path: `/`, `/a`, `/a/b`…
     struct PathName: Path {
         read(place, _) => Path::parse(place.word())
-            .ok_or_else(|| place.refuse(words!("a path of up to four names from `a` to `o`: /, /a, /a/b…")));
+            .ok_or_else(|| place.refuse(words!("a path with up to four components named `a` to `o`, such as /, /a or /a/b")));
         write(path, _) => path.to_string().into();
         schema(_) => schema::pattern("^/([a-o](/[a-o]){0,3})?$");
     }

@@ -127,18 +127,18 @@ impl Scenario {
         };
         let named = rule.others().iter().flatten().fold(NodeSet::EMPTY, |nodes, rule| nodes.or(rule.nodes()));
         if named.is_empty() || deciding.is_empty() {
-            Some(words!("left out, as in this protocol no quorum of the whole cluster decides"))
+            Some(words!("omitted, because this protocol does not use cluster-wide quorums"))
         } else if self.spec().byzantine.is_some() {
-            Some(words!("left out, as this protocol counts thirds of the weight"))
+            Some(words!("omitted, because this protocol defines its quorums in thirds of the total weight"))
         } else if !named.minus(deciding).is_empty() {
-            Some(words!("about the nodes that decide, {nodes}", nodes = deciding))
+            Some(words!("limited to the voting nodes, {nodes}", nodes = deciding))
         } else if copies < nodes {
-            Some(words!("left out unless `settings.{COPIES}` is {nodes}", COPIES, nodes))
+            Some(words!("omitted unless `settings.{COPIES}` is {nodes}", COPIES, nodes))
         } else if matches!(self.quorums, Some(Quorums::System(_))) || answerable(&rule).is_ok() {
             // The diagrams of well-known systems are small.
             None
         } else if rule.others().contains(&None) && self.weights.iter().any(|own| *own != self.weights[0]) {
-            Some(words!("simpler, or used with fewer different weights"))
+            Some(words!("simpler, or used with fewer distinct weights"))
         } else {
             Some(words!("simpler"))
         }
@@ -164,7 +164,8 @@ forms! {
             });
             schema::either(systems.into_iter().chain([json!({
                 "type": "object",
-                "description": "A rule for each phase, such as S1*S2 + S3*S4, or dual; a phase without one has votes.",
+                "description": "A quorum rule for each phase, such as S1*S2 + S3*S4 or `dual`. Phases without a rule \
+                     use weighted voting.",
                 "propertyNames": { "not": { "enum": System::KINDS.map(|(name, _)| name) } },
                 "additionalProperties": Plain(RULE_MAX).schema(run),
             })]))
@@ -177,23 +178,28 @@ forms! {
 #[cfg(not(target_arch = "wasm32"))]
 fn description(path: &[&str]) -> &'static str {
     match path {
-        ["grid"] => "Nodes in rows and columns.",
+        ["grid"] => "A grid of nodes arranged in rows and columns.",
         ["grid", "rows"] => "The number of rows.",
         ["grid", "columns"] => "The number of columns.",
         ["tree"] => {
-            "A binary tree: a path from the root to a leaf. Paths from both children can replace a node."
+            "A binary tree in which a quorum is a path from the root to a leaf. A missing node can be \
+             replaced by paths from both of its children."
         }
         ["tree", "levels"] => "The number of levels.",
-        ["hierarchy"] => "Groups of groups: a majority of the groups, and a majority within each of them.",
-        ["hierarchy", "branches"] => "The number of groups on each level, down to the nodes.",
-        ["wall"] => "Rows of any widths: a complete row, and one node of each row below it.",
+        ["hierarchy"] => "A hierarchy of groups. A quorum needs a majority of the groups, and a majority within each of \
+             those groups.",
+        ["hierarchy", "branches"] => "The branching factor at each level, from the top down to the nodes.",
+        ["wall"] => "Nodes arranged in rows of any width. A quorum is one complete row plus one node from each row \
+             below it.",
         ["wall", "rows"] => "The number of nodes in each row.",
-        ["wheel"] => "The hub S1 and one other node, or all others.",
+        ["wheel"] => "A quorum is either the hub (S1) plus one other node, or all nodes except the hub.",
         ["wheel", "n"] => "The number of nodes.",
-        ["plane"] => "A line of a projective plane; any two lines meet in one point.",
-        ["plane", "order"] => "The number of points on a line, less one.",
+        ["plane"] => "A projective plane in which each line is a quorum. Any two lines intersect in exactly one \
+             point.",
+        ["plane", "order"] => "The number of points on a line, minus one.",
         ["sites"] => {
-            "Two sites and a witness: two of these three; a site counts with a majority of its nodes."
+            "Two sites and a witness. A quorum needs two of the three, and a site counts if a majority of \
+             its nodes are included."
         }
         ["sites", "n"] => "The number of nodes in each site.",
         _ => "",
@@ -202,7 +208,7 @@ fn description(path: &[&str]) -> &'static str {
 
 /// Refuses rules that cannot decide, whatever their notation.
 fn refuse(place: &Place<'_>, expected: Words) -> Refusal {
-    Refusal { found: Found::Value(words!("these rules")), ..place.refuse(expected) }
+    Refusal { found: Found::Value(words!("unsupported quorum rules")), ..place.refuse(expected) }
 }
 
 /// Reads the quorums of a scenario; `None` if votes decide every phase.
@@ -218,8 +224,8 @@ fn read(place: &Place<'_>, run: &Scenario) -> Result<Option<Quorums>, Refusal> {
             place.fields(&systems)?.one_of(&systems)?;
             let system = system(kind, &own)?;
             let n = system.nodes();
-            let expected = words!("a system of at most {nodes} nodes", nodes);
-            let found = Found::Value(words!("one of {n}", n));
+            let expected = words!("a quorum system with at most {nodes} nodes", nodes);
+            let found = Found::Value(words!("one with {n} nodes", n));
             if n <= nodes {
                 Ok(Some(Quorums::System(system)))
             } else {
@@ -239,7 +245,7 @@ fn rules(fields: &Fields<'_>, run: &Scenario) -> Result<Option<Quorums>, Refusal
         let rule = match own.first() {
             Some((_, first)) if text.trim() == DUAL => first.dual(),
             None if text.trim() == DUAL => {
-                return Err(place.refuse(words!("a rule, as `dual` refers to the one of an earlier phase")));
+                return Err(place.refuse(words!("an explicit rule, because `dual` refers to the rule of an earlier phase")));
             }
             Some(_) | None => {
                 Expr::parse(&super::names::with_ids(text, &run.names), nodes).map_err(|why| {
@@ -371,26 +377,26 @@ mod tests {
             (
                 "paxos",
                 r#"{"grid": {"rows": 3, "columns": 3}}"#,
-                "`quorums.grid` should be a system of at most 6 nodes, not one of 9.",
+                "`quorums.grid` must be a quorum system with at most 6 nodes. Found one with 9 nodes.",
             ),
             ("paxos", r#"{"grid": {"rows": 2}}"#, "`quorums.grid.columns` "),
             (
                 "paxos",
                 r#"{"prepare": "S1*"}"#,
-                "`quorums.prepare` should be a rule such as S1*S2 + S3*S4, with a node",
+                "`quorums.prepare` must be a rule such as S1*S2 + S3*S4, with a node",
             ),
             (
                 "paxos",
                 r#"{"prepare": "S7"}"#,
-                "`quorums.prepare` should be a rule such as S1*S2 + S3*S4, with one of the nodes S1",
+                "`quorums.prepare` must be a rule such as S1*S2 + S3*S4, with one of the nodes S1",
             ),
             ("paxos", r#"{"square": 3}"#, "`quorums"),
-            ("paxos", r#"{"accept": "dual"}"#, "`quorums.accept` should be a rule, as `dual` refers to"),
+            ("paxos", r#"{"accept": "dual"}"#, "`quorums.accept` must be an explicit rule, because `dual` refers to"),
             ("paxos", r#"{"wheel": {"n": 6}, "prepare": "S1"}"#, "`quorums.prepare` is not a known field"),
             (
                 "two-phase-commit",
                 r#"{"grid": {"rows": 2, "columns": 3}}"#,
-                "`quorums` should be left out, as in this protocol",
+                "`quorums` must be omitted, because this protocol does not use",
             ),
         ] {
             let refusal = from_json(&document(protocol, 6, quorums)).expect_err(quorums).to_string();
@@ -422,7 +428,7 @@ mod tests {
         let refusal = from_json(&document(6)).expect_err("clients").to_string();
         assert_eq!(
             refusal,
-            "`quorums` should be about the nodes that decide, {S1, S2, S3, S4}, not these rules."
+            "`quorums` must be limited to the voting nodes, {S1, S2, S3, S4}. Found unsupported quorum rules."
         );
     }
 }

@@ -127,16 +127,16 @@ impl<'a> Place<'a> {
     /// Reads a list of `least` to `most` items.
     pub(crate) fn items(&self, least: usize, most: usize) -> Result<Vec<Self>, Refusal> {
         let bounds = || match (least == most, least) {
-            (true, _) => words!("a list of {most}", most),
-            (false, 0) => words!("a list of at most {most}", most),
+            (true, _) => words!("a list of length {most}", most),
+            (false, 0) => words!("a list of at most {most} items", most),
             (false, _) => {
-                words!("a list of {least} to {most}", least, most)
+                words!("a list of {least} to {most} items", least, most)
             }
         };
         let Some(Value::Array(items)) = self.value else { return Err(self.refuse(bounds())) };
         if items.len() < least || items.len() > most {
             let len = items.len();
-            let found = Found::Value(words!("one of {len}", len));
+            let found = Found::Value(words!("a list of length {len}", len));
             return Err(Refusal { path: self.path(), expected: bounds(), found });
         }
         let path: Rc<str> = self.path().into();
@@ -150,7 +150,7 @@ impl<'a> Place<'a> {
             .filter(|number| number.fract() == 0.0)
             .map(|number| number as i64)
             .filter(|whole| (least..=most).contains(whole))
-            .ok_or_else(|| self.refuse(words!("a whole number from {least} to {most}", least, most)))
+            .ok_or_else(|| self.refuse(words!("an integer from {least} to {most}", least, most)))
     }
 
     /// Reads a whole number that is not negative.
@@ -178,7 +178,7 @@ impl<'a> Place<'a> {
             return self.span(least, most).map(SpanRange::exactly);
         }
         let (least, most) = (ms_text(least), ms_text(most));
-        Err(self.refuse(words!("a time, or the two ends of a range, from {least} to {most} ms", least, most)))
+        Err(self.refuse(words!("a time or a [min, max] range between {least} and {most} ms", least, most)))
     }
 
     /// Reads the two ends of a range of times.
@@ -206,7 +206,7 @@ impl<'a> Place<'a> {
         self.value
             .and_then(Value::as_str)
             .filter(|text| text.chars().count() <= most)
-            .ok_or_else(|| self.refuse(words!("a text of at most {most} characters", most)))
+            .ok_or_else(|| self.refuse(words!("a string of at most {most} characters", most)))
     }
 
     /// Reads one of `names` and gives its index among them.
@@ -214,7 +214,7 @@ impl<'a> Place<'a> {
         let name = self.value.and_then(Value::as_str);
         name.and_then(|name| names.iter().position(|known| *known == name)).ok_or_else(|| {
             if names.is_empty() {
-                return self.refuse(words!("left out, as there is none to name"));
+                return self.refuse(words!("omitted, because there are no valid values here"));
             }
             let quoted =
                 |names: &[&str]| -> Vec<String> { names.iter().map(|name| format!("\"{name}\"")).collect() };
@@ -251,7 +251,7 @@ impl<'a> Place<'a> {
         let node = named.or(NodeId::parse(name).filter(|node| node.to_string() == name));
         node.filter(|node| node.index() < nodes).ok_or_else(|| {
             self.refuse(match names.is_empty() {
-                true => words!("a node, \"S1\" to \"S{nodes}\"", nodes),
+                true => words!("a node from \"S1\" to \"S{nodes}\"", nodes),
                 false => words!("one of the `names`, or S1 to S{nodes}", nodes),
             })
         })
@@ -267,7 +267,7 @@ impl<'a> Place<'a> {
         let mut set = NodeSet::EMPTY;
         for item in self.items(least, nodes)? {
             if !set.insert(item.node(nodes, names)?) {
-                return Err(item.refuse(words!("a node that is not yet in the list")));
+                return Err(item.refuse(words!("a node that is not already in the list")));
             }
         }
         Ok(set)
@@ -312,12 +312,12 @@ impl<'a> Fields<'a> {
             (Some(_), Some(second)) => Err(self.need(second).refuse(Words::each(|lang| {
                 said!(
                     lang,
-                    "left out, as there can be only one of {list}",
+                    "omitted, because only one of {list} is allowed",
                     list = list(names, lang.marks().list)
                 )
             }))),
             (None, _) => {
-                let found = words!("one without");
+                let found = words!("none of these fields");
                 Err(Refusal {
                     path: self.path.clone(),
                     expected: Words::each(|lang| {

@@ -10,7 +10,7 @@ forms! {
     pub(super) struct Source: Settings {
         read(place, run) => match run.script() {
             Some(_) => Ok(run.settings.clone()),
-            None => Err(place.refuse(words!("left out, unless `protocol` is \"script\""))),
+            None => Err(place.refuse(words!("omitted unless `protocol` is \"script\""))),
         };
         write(settings, _) => Json::list(settings.script().unwrap_or_default().split('\n'));
         schema(_) => json!({ "anyOf": [{ "type": "string" }, { "type": "array", "items": { "type": "string" } }] });
@@ -27,7 +27,7 @@ pub(super) fn read(fields: &Fields<'_>, nodes: usize) -> Result<Scenario, Refusa
     let source = lines.map(|lines| lines.join("\n").replace("\r\n", "\n").replace('\r', "\n"));
     let source = source.filter(|source| source.len() <= SOURCE_MAX).ok_or_else(|| {
         place.refuse(words!(
-            "JavaScript of at most {most} KB, as a text or a list of lines",
+            "at most {most} KB of JavaScript, as a string or a list of lines",
             most = SOURCE_MAX / 1024
         ))
     })?;

@@ -38,9 +38,9 @@ forms! {
         read(place, run) => {
             let (ids, mut settings) = (run.entry.per_write, run.settings.clone());
             if ids.is_empty() {
-                return Err(place.refuse(words!("left out, as no write of this protocol has settings of its own")));
+                return Err(place.refuse(words!("omitted, because this protocol has no per-write settings")));
             }
-            let refusal = || place.refuse(words!("an object with the settings for each value: a, b…"));
+            let refusal = || place.refuse(words!("an object that maps written values (a, b…) to settings"));
             let names = place.value().and_then(|all| all.as_object()).ok_or_else(refusal)?.keys();
             let names: Vec<&str> = names.map(String::as_str).collect();
             for (name, own) in place.fields(&names)?.iter() {
@@ -127,7 +127,7 @@ forms! {
             for place in place.items(0, names.len())? {
                 let flaw = names[place.choice(&names)?];
                 if settings.flaw(flaw) {
-                    return Err(place.refuse(words!("a flaw that is not yet in the list")));
+                    return Err(place.refuse(words!("a flaw that is not already in the list")));
                 }
                 settings.set_flaw(flaw, true);
             }

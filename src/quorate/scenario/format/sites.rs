@@ -17,7 +17,7 @@ object! {
     [Link { between, delay }] => {
         /// The two sites.
         between: List(SiteName, 2, 2);
-        /// The time in one direction, in place of the network's `delay`.
+        /// The one-way delay. Overrides the network's `delay`.
         delay: Range(Span(0), DELAY_MAX);
     }
 }
@@ -73,8 +73,8 @@ forms! {
                 let Link { between, delay } = LatencyForm.read(&item, run)?;
                 let [one, other] = [0, 1].map(|end| between[end].clone());
                 if all.iter().any(|known| known.joins(&one, &other)) {
-                    let found = Found::Value(words!("a second one for {one} and {other}", one, other));
-                    return Err(Refusal { found, ..item.refuse(words!("the only latency of its sites")) });
+                    let found = Found::Value(words!("a second entry for {one} and {other}", one, other));
+                    return Err(Refusal { found, ..item.refuse(words!("the only latency entry for its pair of sites")) });
                 }
                 all.push(Latency::new([one, other], delay));
             }
@@ -101,7 +101,7 @@ forms! {
     /// Arbiters.
     pub(super) struct Arbiters: NodeSet {
         read(place, run) => {
-            heeded(place, run, |heeds| heeds.arbiters, words!("left out, as this protocol has no arbiters"))?;
+            heeded(place, run, |heeds| heeds.arbiters, words!("omitted, because this protocol has no arbiters"))?;
             originals(place, Nodes.read(place, run)?, run)
         };
         write(nodes, run) => Nodes.write(nodes, run);
@@ -111,7 +111,7 @@ forms! {
     /// Priorities, by node.
     pub(super) struct Priorities: Vec<u16> {
         read(place, run) => {
-            heeded(place, run, |heeds| heeds.priorities, words!("left out, as this protocol has no priorities"))?;
+            heeded(place, run, |heeds| heeds.priorities, words!("omitted, because this protocol has no priorities"))?;
             Ok(ByNode(PriorityForm).read(place, run)?.into_iter().map(|priority| priority.0).collect())
         };
         write(all, run) => ByNode(PriorityForm).write(&all.iter().copied().map(Priority).collect(), run);
@@ -128,10 +128,10 @@ forms! {
     /// A node that can lead, or a site, which stands for the first such node at it.
     pub(super) struct FirstLeader: NodeId {
         read(place, run) => {
-            heeded(place, run, |heeds| heeds.leader, words!("left out, as this protocol cannot start with a leader"))?;
+            heeded(place, run, |heeds| heeds.leader, words!("omitted, because this protocol does not support an initial leader"))?;
             let named = crate::scenario::stands_for(NodeOrSite.read(place, run)?, &run.sites);
             let able = named.iter().find(|node| run.can_lead(*node));
-            able.ok_or_else(|| place.refuse(words!("a voter that is no arbiter, and whose priority is above 0")))
+            able.ok_or_else(|| place.refuse(words!("a voting node that is not an arbiter and has a priority above 0")))
         };
         write(node, run) => Node.write(node, run);
         schema(run) => Node.schema(run);
@@ -158,14 +158,14 @@ fn heeded(place: &Place<'_>, run: &Scenario, what: fn(Heeds) -> bool, why: Words
 /// Reads the sites. Checking their names needs the tables of Unicode.
 pub(super) fn read(place: &Place<'_>, run: &Scenario) -> Result<Vec<Site>, Refusal> {
     let given = place.value().and_then(Value::as_object).filter(|sites| sites.len() <= SITES_MAX);
-    let expected = || words!("an object with the nodes of at most {SITES_MAX} sites", SITES_MAX);
+    let expected = || words!("an object that maps at most {SITES_MAX} sites to their nodes", SITES_MAX);
     let names: Vec<&str> =
         given.ok_or_else(|| place.refuse(expected()))?.keys().map(String::as_str).collect();
     let mut sites: Vec<Site> = Vec::new();
     for (name, members) in place.fields(&names)?.iter() {
         if let Some(expected) = unfit_site(name, &run.names, &sites) {
             let found = Found::Value(Words::each(|_| format!("\"{}\"", clipped(name))));
-            return Err(Refusal { found, ..place.refuse(words!("sites, each with {expected}", expected)) });
+            return Err(Refusal { found, ..place.refuse(words!("an object in which each site has {expected}", expected)) });
         }
         let mut nodes = NodeSet::EMPTY;
         for item in members.items(0, run.weights.len())? {
@@ -173,7 +173,7 @@ pub(super) fn read(place: &Place<'_>, run: &Scenario) -> Result<Vec<Site>, Refus
             originals(&members, NodeSet::only(node), run)?;
             let other = sites.iter().find(|site| site.nodes.contains(node)).map_or(name, |site| &site.name);
             if !nodes.insert(node) || other != name {
-                return Err(item.refuse(words!("a node that is not already at {other}", other)));
+                return Err(item.refuse(words!("a node that is not already in {other}", other)));
             }
         }
         sites.push(Site::new(name.to_owned(), nodes));
@@ -188,7 +188,7 @@ fn unfit_site(name: &str, nodes: &[String], sites: &[Site]) -> Option<Words> {
     if name.is_empty() || name.chars().count() > NAME_MAX {
         Some(words!("a name of 1 to {NAME_MAX} characters", NAME_MAX))
     } else if others.any(|other| other.to_lowercase() == name.to_lowercase()) {
-        Some(words!("a name that no node and no other site has"))
+        Some(words!("a name that is not used by a node or another site"))
     } else {
         unfit(name, NodeId(u8::MAX), &[])
     }

@@ -30,28 +30,28 @@ pub(crate) fn slip(text: &str, error: &serde_json::Error) -> Option<Text> {
     let line = before.rsplit('\n').next().unwrap_or_default();
     let is_smart = line.rsplit('"').take(2).any(|part| part.matches('”').count() > part.matches('“').count());
     Some(match rest.chars().next()? {
-        _ if message.starts_with("recursion limit") => text!("text nested more than 127 deep"),
-        _ if message.starts_with("number out of range") => text!("text with a number beyond 1.8e308"),
+        _ if message.starts_with("recursion limit") => text!("more than 127 levels of nesting"),
+        _ if message.starts_with("number out of range") => text!("a number whose magnitude exceeds 1.8e308"),
         '{' | '[' | '`' | '~'
             if message.starts_with("trailing characters") && rest.contains(['{', '[', ':']) =>
         {
-            text!("text with a second document")
+            text!("a second document")
         }
         _ if text.trim_start().starts_with(char::is_alphabetic) && text.contains('{') => {
-            text!("text with prose before the document")
+            text!("prose before the JSON")
         }
-        '}' | ']' if last == Some(',') => text!("text with a trailing comma"),
-        '/' | '#' if !before.ends_with(char::is_alphanumeric) => text!("text with a comment"),
-        '，' | '：' | '｛' | '｝' | '［' | '］' => text!("text with full-width punctuation"),
+        '}' | ']' if last == Some(',') => text!("a trailing comma"),
+        '/' | '#' if !before.ends_with(char::is_alphanumeric) => text!("a comment"),
+        '，' | '：' | '｛' | '｝' | '［' | '］' => text!("full-width punctuation"),
         '\u{a0}' | '\u{200b}' | '\u{202f}' | '\u{3000}' | '\u{feff}' => {
-            text!("text with a no-break or invisible space")
+            text!("a no-break or invisible space")
         }
-        '\'' => text!("text with single quotes"),
-        '`' if rest.starts_with("```") => text!("text with a Markdown fence"),
-        '"' | '{' | '[' if message.starts_with("expected `,`") => text!("text with a missing comma"),
-        first if SMART_QUOTES.contains(&first) || is_smart => text!("text with smart quotes (“ ”)"),
+        '\'' => text!("single quotes"),
+        '`' if rest.starts_with("```") => text!("a Markdown code fence"),
+        '"' | '{' | '[' if message.starts_with("expected `,`") => text!("a missing comma"),
+        first if SMART_QUOTES.contains(&first) || is_smart => text!("smart quotes (“ ”)"),
         first if first.is_alphabetic() && message.starts_with("key must") => {
-            text!("text with a field name without quotes")
+            text!("a field name without quotes")
         }
         _ => return None,
     })

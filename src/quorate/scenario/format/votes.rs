@@ -18,11 +18,12 @@ object! {
     [Change { at, by, rule }] => {
         /// The time of the change.
         at: MOMENT;
-        /// Through the log, by the protocol itself, or by hand in all configuration files at once.
+        /// How the change is applied: by the protocol through its log, or manually in all configuration files
+        /// at the same time.
         by: Choice([("log", Way::Log), ("hand", Way::Hand)]).or_written(Way::Log);
         /// The new weight of each node.
         weights: OtherWeights, get rule.weights().to_vec();
-        /// The new weight that a quorum of each phase needs; by default the usual one for the new weights.
+        /// The new quorum threshold for each phase. Defaults to the standard threshold for the new weights.
         thresholds(weights: Vec<u8>): Thresholds(run.spec().usual(&weights)).or_usual(run.spec().usual(&weights)),
             get rule.thresholds();
 

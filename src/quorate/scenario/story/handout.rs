@@ -28,11 +28,11 @@ object! {
     /// A student's copy of a lesson.
     pub(in crate::scenario) struct HandoutForm: Handout, |fields, run|
     [Handout { varies, renames, student }] => {
-        /// Whether an answer counts only for the student who signed it.
+        /// Whether a submission counts only for the student who signed it.
         varies: Flag.or(false);
-        /// The nodes whose names are drawn from the student's.
+        /// The nodes whose names are generated from the student's name.
         renames: Nodes.or(NodeSet::EMPTY);
-        /// The student whose copy this is. The page asks for it.
+        /// The name of the student who owns this copy. The playground prompts for it.
         student: Plain(STUDENT_MAX).or(String::new());
     }
 }

@@ -36,7 +36,7 @@ use crate::model::{Lang, NodeSet};
 use crate::script;
 use serde_json::{Map, Value, json};
 
-/// A step of a story.
+/// A story step.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Beat {
     /// The event at which the beat is told; `None`: directly after the beat before.
@@ -302,38 +302,40 @@ pub(super) fn stagings(place: &Place<'_>, run: &Scenario) -> Result<Vec<Staging>
 }
 
 object! {
-    /// A step of a story.
+    /// A story step.
     struct BeatForm: (Beat, View, bool, Words) as "beat", |fields, run|
     [(Beat { cue, say, more, show, heard, task }, view, poster, why)] => {
-        /// The claim whose event brings this step, counted from the step before.
+        /// A claim describing the event that triggers this step. Events are counted from the previous step.
         when: ClaimForm.optional(), in cue: [Some(Cue { when, before: false })],
             wrong if when.is_some_and(has_no_event) => an_event();
         /// Like `when`, but the run stops before that event.
         before: ClaimForm.optional(), in cue: [Some(Cue { when: before, before: true })],
-            absent if when.is_some() => words!("left out, as there is a `when`"),
+            absent if when.is_some() => words!("omitted, because `when` is set"),
             wrong if before.is_some_and(has_no_event) => an_event();
-        /// The sentence.
+        /// The caption.
         say: SAY, wrong if is_blank(&say) => words!("a sentence");
-        /// A smaller text below the sentence.
+        /// Additional text, shown in smaller type below the caption.
         more: SAY.or(Words::default());
-        /// The nodes that the sentence is about.
+        /// The nodes that the caption refers to.
         show: Nodes.or(NodeSet::EMPTY);
         /// The view in which the step is shown.
         view: VIEWS.or(View::Scene);
-        /// Whether this is the moment that posters show; by default it is the first question.
+        /// Whether to use this step for the preview image. By default, the first question is used.
         poster: Flag.or(false);
-        /// The nodes whose answers cause the event. If it is caused by others, or if the votes of these nodes differ
-        /// from those in the sentence (3 + 2 = 5, 3 of 5), the story ends before this step.
+        /// The nodes whose replies trigger the event. The story ends before this step if other nodes trigger
+        /// it, or if these nodes' votes do not match the numbers in the caption (such as 3 + 2 = 5, or 3 of
+        /// 5).
         heard: Nodes.or(NodeSet::EMPTY);
-        /// A question: its possible answers, one of which is right. The run waits for an answer.
+        /// The possible answers to a question, exactly one of which is correct. Playback waits for the reader
+        /// to answer.
         answers: Answers.optional(), in task: [Task::Answer(Question { answers, .. })];
-        /// The text that is shown after an answer.
+        /// The explanation shown after the reader answers.
         then: SAY.or(Words::default()), in task: [Task::Answer(Question { then, .. })],
             absent if answers.is_none() => only_with("answers");
-        /// The claims that the reader has to make true by changing the scenario. While there are none, the step is
-        /// left out.
+        /// The claims that the reader must satisfy by changing the scenario. If the list is empty, the step
+        /// is skipped.
         goal: CLAIMS.optional(), in task: [Task::Reach(Goal { claims: goal, .. })],
-            absent if answers.is_some() => words!("left out, as there are `answers`");
+            absent if answers.is_some() => words!("omitted, because `answers` is set");
         /// The difficulty of the goal.
         grade: Whole(1, GRADE_MAX).or(1), in task: [Task::Reach(Goal { grade, .. })],
             absent if goal.is_none() => only_with("goal");
@@ -343,11 +345,11 @@ object! {
         /// Whether the solution is hidden from readers who try to reach the goal.
         secret: Flag.or(false), in task: [Task::Reach(Goal { secret, .. })],
             absent if goal.is_none() => only_with("goal");
-        /// The fields of this document, with values that reach the goal. The reader may change only these. The
-        /// solution leaves a field that is `null` as it is.
+        /// Scenario fields, set to values that reach the goal. The reader may change only these fields. Use
+        /// `null` for a field that is editable but that the solution does not change.
         solution: SolutionForm.optional(), in task: [Task::Reach(Goal { solution, .. })],
             absent if goal.is_none() => only_with("goal");
-        /// Why the goal is reached; shown once it is.
+        /// An explanation of why the solution works, shown once the goal is reached.
         why: SAY.or(Words::default()), absent if goal.is_none() => only_with("goal");
 
         let cue = when.or(before).map(|when| Cue { when, before: before.is_some() });
@@ -369,7 +371,7 @@ object! {
     [(say, right)] => {
         /// The answer.
         say: SAY, wrong if is_blank(&say) => words!("a sentence");
-        /// Whether it is the right one.
+        /// Whether this is the correct answer.
         right: Flag.or(false);
     }
 }
@@ -381,7 +383,7 @@ forms! {
             let is_goal = |beat: &&Place<'_>| beat.is(|beat| beat.get("goal").is_some());
             let beats = place.items(0, BEATS_MAX)?;
             match beats.iter().filter(is_goal).nth(GOALS_MAX) {
-                Some(extra) => Err(extra.refuse(words!("one of at most {GOALS_MAX} goals", GOALS_MAX))),
+                Some(extra) => Err(extra.refuse(words!("within the limit of {GOALS_MAX} goals per story", GOALS_MAX))),
                 None => Ok(BEATS.read(place, run)?.into_iter().map(|(beat, ..)| beat).collect()),
             }
         };
@@ -403,8 +405,8 @@ forms! {
             match answers.iter().filter(|(_, right)| *right).count() {
                 1 => Ok(answers),
                 right => Err(Refusal {
-                    found: Found::Value(words!("one with {right}", right)),
-                    ..place.refuse(words!("a list with one answer that is `right`"))
+                    found: Found::Value(words!("{right} such answers", right)),
+                    ..place.refuse(words!("a list with exactly one answer marked `right`"))
                 }),
             }
         };
@@ -420,7 +422,7 @@ forms! {
             place.fields(EDITABLE)?;
             let solution = Solution(place.value().and_then(Value::as_object).cloned().unwrap_or_default());
             if solution.0.is_empty() {
-                return Err(place.refuse(words!("an object that changes something")));
+                return Err(place.refuse(words!("an object that changes at least one field")));
             }
             Ok(solution)
         };
@@ -439,7 +441,7 @@ fn has_no_event(claim: Claim) -> bool {
 }
 
 fn an_event() -> Words {
-    words!("a claim that an event makes true, without `at_most`")
+    words!("a claim that is satisfied by an event and has no `at_most`")
 }
 
 fn is_blank(sentence: &Words) -> bool {
@@ -447,5 +449,5 @@ fn is_blank(sentence: &Words) -> bool {
 }
 
 fn only_with(owner: &str) -> Words {
-    words!("left out without `{owner}`", owner)
+    words!("omitted unless `{owner}` is set", owner)
 }

@@ -249,8 +249,8 @@ mod tests {
         let said: Vec<String> = claims.iter().map(|claim| claim.text(lesson().spec()).en).collect();
         assert!(claims.iter().all(|claim| !claim.check(&*run).ok), "{said:#?}");
         assert!(said.contains(&"S5 becomes “leader”: at least once.".to_owned()), "{said:#?}");
-        for window in ["", " from 1000 ms on"] {
-            assert!(said.contains(&format!("some node becomes “leader”: never{window}.")), "{said:#?}");
+        for window in ["", " from 1000 ms onwards"] {
+            assert!(said.contains(&format!("a node becomes “leader”: never{window}.")), "{said:#?}");
         }
     }
 }

@@ -48,7 +48,7 @@
 
   /** `Math.pow` by multiplications, which round alike everywhere. @param {number} base @param {number} exponent */
   function pow(base, exponent) {
-    if (exponent % 1 !== 0) throw new RangeError("Math.pow takes only whole exponents: others differ between machines");
+    if (exponent % 1 !== 0) throw new RangeError("Math.pow only supports integer exponents, because other results differ between machines");
     let power = 1;
     for (let rest = Math.abs(exponent); rest > 0; rest = Math.floor(rest / 2), base *= base) {
       if (rest % 2) power *= base;
@@ -222,7 +222,7 @@
     /** @param {object} exports */
     load(exports) {
       throwUnhandled();
-      if (!isEvaluated) throw new Error("an await outside of a function never ends");
+      if (!isEvaluated) throw new Error("a top-level await never resolves");
       driver.load(exports);
     },
     /** @param {string} text */
@@ -237,7 +237,7 @@
     /** A thrown value as `error LINE MESSAGE`. @param {unknown} error */
     describe(error) {
       const line = lineOf(isError(error) ? apply(sitesOf, error, []) : (hooks.rejectedAt ?? thrownAt));
-      let text = "a value was thrown that cannot be shown";
+      let text = "the script threw a value that cannot be displayed";
       try {
         text = isError(error) ? String(error) : `Uncaught ${JSON.stringify(error) ?? String(error)}`;
       } catch {
@@ -249,11 +249,11 @@
   };
 
   delete global.InternalError;
-  forbid(global, "Date", "the simulated time is node.now");
-  forbid(global.Date, "now", "the simulated time is node.now");
+  forbid(global, "Date", "use node.now for the simulated time");
+  forbid(global.Date, "now", "use node.now for the simulated time");
   forbid(global, "setTimeout setInterval", "use node.setTimer(name, ms)");
   forbid(global, "clearTimeout clearInterval", "use node.cancelTimer(name)");
-  forbid(Math, "random", "node.setTimer(name, least, most) draws a random delay");
+  forbid(Math, "random", "use node.setTimer(name, least, most) for a random delay");
   const inexact = "acos acosh asin asinh atan atan2 atanh cbrt cos cosh exp expm1 hypot log log10 log1p log2 sin sinh tan tanh";
   forbid(Math, inexact, "its results differ between machines");
   Math.pow = pow;
