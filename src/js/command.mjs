@@ -18,7 +18,7 @@ function isMusl() {
 }
 
 function missing() {
-  console.error(`quorate: the optional package ${name} is missing or does not run here; \`cargo install quorate\` builds the command.`);
+  console.error(`quorate: the optional package ${name} is missing or does not run on this platform. Run \`cargo install quorate\` to build the CLI from source.`);
   process.exit(127);
 }
 

@@ -84,7 +84,7 @@ function yieldToEventLoop() {
 
 function wrong(option, expected) {
   const path = `options.${option}`;
-  return Object.assign(new Error(`\`${path}\` should be ${expected}.`), { path });
+  return Object.assign(new Error(`\`${path}\` must be ${expected}.`), { path });
 }
 
 /** Begins a job of the core, and advances it in slices until it ends or is aborted. */

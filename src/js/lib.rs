@@ -100,7 +100,7 @@ fn open_find() -> Result<Question<ask::Job>, SplitLoaderError> {
 
 /// A part that was fetched, or an error if that failed.
 fn part<T>(fetched: Result<T, SplitLoaderError>) -> Result<T, JsValue> {
-    Ok(fetched.map_err(|_| Error::new("A part of Quorate could not be fetched."))?)
+    Ok(fetched.map_err(|_| Error::new("Could not load one of Quorate's WebAssembly modules."))?)
 }
 
 /// The scenario of a text. If it cannot be read with Raft alone, the rest is fetched.

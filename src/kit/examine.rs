@@ -45,10 +45,10 @@ impl Mistakes {
         expect!(
             self,
             Spec::is_id(spec.id),
-            "`id` should be lower-case letters, digits and hyphens, a letter first."
+            "`id` must start with a letter and contain only lower-case letters, digits and hyphens."
         );
         let namesakes = PROTOCOLS.iter().filter(|entry| entry.id == spec.id).count();
-        expect!(self, namesakes == 1, "another protocol has this `id`.");
+        expect!(self, namesakes == 1, "another protocol already uses this `id`.");
         self.table("roles", spec.roles.iter().map(|role| role.id), CODES_MAX);
         self.table("phases", spec.phases.iter().map(|phase| phase.id), CODES_MAX);
         self.table("timers", spec.timers.iter().map(|timer| timer.name), BITS_MAX);
@@ -56,17 +56,17 @@ impl Mistakes {
         self.table("flaws", spec.flaws.iter().map(|flaw| flaw.id), CODES_MAX);
         // The compiler keeps these names apart, except from those of a protocol that runs inside this one.
         for (table, lines) in [("rules", spec.rules.len()), ("messages", spec.messages.len())] {
-            expect!(self, lines <= CODES_MAX, "`{table}` should have at most {CODES_MAX} lines.");
+            expect!(self, lines <= CODES_MAX, "`{table}` must have at most {CODES_MAX} entries.");
         }
         let are_known = spec.must_meet.iter().all(|rule| rule.a.max(rule.b) < spec.phases.len());
-        expect!(self, are_known, "`must_meet` names a phase that is not in `phases`.");
+        expect!(self, are_known, "`must_meet` refers to a phase that is not in `phases`.");
     }
 
     fn table<'a>(&mut self, table: &str, names: impl Iterator<Item = &'a str>, most: usize) {
         let names: Vec<&str> = names.collect();
-        expect!(self, names.len() <= most, "`{table}` should have at most {most} lines.");
+        expect!(self, names.len() <= most, "`{table}` must have at most {most} entries.");
         for (place, name) in names.iter().enumerate() {
-            expect!(self, !names[..place].contains(name), "`{table}` has `{name}` twice.");
+            expect!(self, !names[..place].contains(name), "`{table}` contains `{name}` twice.");
         }
     }
 
@@ -74,7 +74,7 @@ impl Mistakes {
         let most = Fact::default().args.len();
         let messages = spec.messages.iter().map(|word| (word.name, word.args));
         for (name, facts) in messages.chain(spec.rules.iter().map(|rule| (rule.name, rule.args))) {
-            expect!(self, facts.len() <= most, "`{name}` should show at most {most} values.");
+            expect!(self, facts.len() <= most, "`{name}` must show at most {most} values.");
         }
         for rule in spec.rules {
             let pieces = Lang::ALL.iter().flat_map(|lang| rule.text.get(*lang).split('{').skip(1));
@@ -83,7 +83,7 @@ impl Mistakes {
                 named.find(|name| *name != "me" && rule.args.iter().all(|(known, _)| known != name))
             {
                 self.0.push(format!(
-                    "the sentence of `{}` has {{{name}}}, which is none of its fields.",
+                    "the description of `{}` uses {{{name}}}, which is not one of its fields.",
                     rule.name
                 ));
             }
@@ -101,7 +101,7 @@ impl Mistakes {
                 SettingKind::Choice { options, default } => usize::from(default) < options.len(),
                 SettingKind::Switch { .. } | SettingKind::Links => true,
             };
-            expect!(self, fits, "the default of `{}` should lie within its limits.", setting.id);
+            expect!(self, fits, "the default value of `{}` must be within its limits.", setting.id);
         }
     }
 
@@ -113,13 +113,13 @@ impl Mistakes {
         self.table("properties", words.iter().map(|(_, word)| word.id), CODES_MAX);
         let safety = words.iter().filter(|(kind, _)| *kind == PropertyKind::Always);
         let known: Vec<&str> = safety.map(|(_, word)| word.id).collect();
-        expect!(self, known.len() <= BITS_MAX, "there should be at most {BITS_MAX} safety properties.");
+        expect!(self, known.len() <= BITS_MAX, "a protocol can have at most {BITS_MAX} safety properties.");
         let flaws = entry.spec.flaws.iter().map(|flaw| (flaw.id, flaw.breaks));
         for (place, name) in flaws.chain(entry.unpromised.iter().map(|one| ("unpromised", one.property))) {
             expect!(
                 self,
                 known.contains(&name),
-                "`{place}` should name one of {}, not {name}.",
+                "`{place}` must be one of {}, not {name}.",
                 known.join(", ")
             );
         }
@@ -129,11 +129,11 @@ impl Mistakes {
         let id = entry.id;
         self.table("scenarios", entry.scenarios.iter().map(|(name, _)| *name), usize::MAX);
         for (name, document) in entry.scenarios {
-            expect!(self, name.starts_with(&format!("{id}/")), "{name}: the name should begin with {id}/.");
+            expect!(self, name.starts_with(&format!("{id}/")), "{name}: the name must begin with {id}/.");
             match scenario::from_json(document) {
                 Ok(read) => {
-                    expect!(self, read.id == *name, "{name}: `id` should be \"{name}\".");
-                    expect!(self, read.entry == entry, "{name}: `protocol` should be \"{id}\".");
+                    expect!(self, read.id == *name, "{name}: `id` must be \"{name}\".");
+                    expect!(self, read.entry == entry, "{name}: `protocol` must be \"{id}\".");
                 }
                 Err(refusal) => self.0.push(format!("scenario {name}: {refusal}")),
             }
@@ -219,10 +219,10 @@ mod tests {
         found.facts(&spec);
         found.settings(&spec);
         let expected = [
-            "`settings` has `wait` twice.",
-            "`Ask` should show at most 4 values.",
-            "the sentence of `Ask` has {nobody}, which is none of its fields.",
-            "the default of `wait` should lie within its limits.",
+            "`settings` contains `wait` twice.",
+            "`Ask` must show at most 4 values.",
+            "the description of `Ask` uses {nobody}, which is not one of its fields.",
+            "the default value of `wait` must be within its limits.",
         ];
         assert_eq!(found.0, expected);
     }

@@ -12,7 +12,7 @@ use std::process::ExitCode;
 
 /// The work that is done at a time.
 const SLICE: u32 = 10_000;
-const STORM: &str = "reached the limit of events before its end. Do the messages multiply?";
+const STORM: &str = "reached the event limit before it finished. Check whether the nodes cause a message storm.";
 
 /// Quorate with protocols of your own, which come before the built-in ones.
 ///
@@ -70,7 +70,8 @@ impl Playground {
                 );
             }
             let digest = || finished(&scenario).trace().digest();
-            assert!(digest() == digest(), "{}: two runs differ; does a node read a clock?", scenario.id);
+            assert!(digest() == digest(), "{}: two runs of this scenario gave different results. Check whether a node reads the \
+                 system clock.", scenario.id);
         }
     }
 
@@ -92,7 +93,7 @@ impl Playground {
                 let mut flawed = around.clone();
                 flawed.settings.set_flaw(flaw.id, true);
                 let Some(found) = search(&flawed, Some(flaw.breaks), schedules) else {
-                    panic!("`{}` does not break `{}` in {schedules} schedules", flaw.id, flaw.breaks);
+                    panic!("flaw `{}` did not cause a violation of `{}` in {schedules} schedules", flaw.id, flaw.breaks);
                 };
                 assert!(!is_defect(&found.violation.witness), "{}", simplified(&found));
             }
@@ -112,7 +113,7 @@ impl Playground {
         if let Some(broken) = run.violations().first() {
             panic!("{} at {} ms: {}", broken.property.id, broken.at, broken.witness.sentence(Lang::En));
         }
-        assert!(run.undecided().is_empty(), "A check gave up on this run.");
+        assert!(run.undecided().is_empty(), "A check was inconclusive in this run.");
     }
 
     fn entries(&self) -> Vec<&'static Entry> {
@@ -122,7 +123,7 @@ impl Playground {
     /// Puts the protocols into the catalogue. The error has a line for each mistake in their declarations.
     fn register(&self) -> Result<Vec<&'static Entry>, String> {
         if !catalogue::register(&self.guests) {
-            return Err("All playgrounds of one program should name the same protocols.".to_owned());
+            return Err("All playgrounds in a program must use the same protocols.".to_owned());
         }
         let entries: Vec<_> = self.guests.iter().filter_map(|guest| catalogue::find(guest.id)).collect();
         let mistakes: Vec<String> = entries.iter().flat_map(|entry| examine::mistakes(entry)).collect();
@@ -154,5 +155,5 @@ fn simplified(found: &Found) -> String {
         .as_ref()
         .map_or((&found.scenario, &found.violation), |small| (&small.scenario, &small.violation));
     let (why, link) = (broken.witness.sentence(Lang::En), scenario::to_link(scenario, None));
-    format!("{}: {why}\nTo watch it, add this to the address of your page:\n{link}", broken.property.id)
+    format!("{}: {why}\nTo watch this run, append the following to your playground's URL:\n{link}", broken.property.id)
 }

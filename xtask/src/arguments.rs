@@ -9,19 +9,19 @@ pub const DEFAULT_PORT: u16 = 8080;
 
 /// The help text, also shown after a wrong argument.
 pub const HELP: &str = "\
-cargo xtask serve [--port PORT] [--open]  the playground on http://127.0.0.1:8080, rebuilt on change
-cargo xtask test [STEP…]                  the quick checks, native and in Chromium; or only some of
+cargo xtask serve [--port PORT] [--open]  serve the playground at http://127.0.0.1:8080 and rebuild on change
+cargo xtask test [STEP…]                  run the quick checks, natively and in Chromium. Steps:
                                           fmt js clippy native page browser
-cargo xtask test --full [STEP…]           the same with their slow tests, and the other steps:
+cargo xtask test --full [STEP…]           also run the slow tests and these additional steps:
                                           doc benches wasm book guests npm hosts firefox
-cargo xtask build [--quick]               the page as plain files in dist/; or, much sooner, large and
-                                          slow ones, as `serve` shows them
-cargo xtask book                          the book in dist/book/, beside the page
-cargo xtask npm                           the core for JavaScript, as an npm package in target/npm/
-cargo xtask bench [PART…]                 the benchmarks, native and in a browser; or only those of the page:
-                                          page, or some of sizes opening playing dragging strips clusters scripts
+cargo xtask build [--quick]               build the playground as static files in dist/. With --quick,
+                                          skip optimisation for a much faster build, as `serve` does
+cargo xtask book                          build the book in dist/book/, next to the playground
+cargo xtask npm                           build the npm package in target/npm/
+cargo xtask bench [PART…]                 run the native and browser benchmarks. For the browser only, pass
+                                          page, or any of: sizes opening playing dragging strips clusters scripts
                                           actions large
-cargo xtask doctor                        what is there, what is missing, how it would be got";
+cargo xtask doctor                        list the installed and missing tools, and how to install them";
 
 /// One task with its options.
 #[derive(Debug, PartialEq, Eq)]
@@ -78,7 +78,7 @@ pub fn parse(arguments: impl IntoIterator<Item = String>) -> Outcome<Task> {
         "finish" => alone(Task::Finish, arguments),
         "doctor" => alone(Task::Doctor, arguments),
         "help" | "--help" | "-h" => Ok(Task::Help),
-        _ => Err(Failure::new(format!("There is no task `{name}`."))),
+        _ => Err(Failure::new(format!("Unknown task `{name}`."))),
     }
 }
 
@@ -128,7 +128,7 @@ fn alone(task: Task, mut arguments: impl Iterator<Item = String>) -> Outcome<Tas
 }
 
 fn unknown(argument: &str) -> Failure {
-    Failure::new(format!("`{argument}` means nothing here."))
+    Failure::new(format!("Unexpected argument `{argument}`."))
 }
 
 #[cfg(test)]

@@ -55,14 +55,14 @@ fn build_with(project: &Project, quorate: &Path) -> Outcome {
     if !index.exists() {
         page::build(project, Effort::Full)?;
     }
-    let program = tools::mdbook(project).ok_or_else(|| Failure::new("mdBook has gone."))?;
+    let program = tools::mdbook(project).ok_or_else(|| Failure::new("Cannot find mdBook."))?;
     for Edition { folder, tag, title, built } in EDITIONS {
         let mut mdbook = Command::new(&program);
         mdbook.args(["build", "--dest-dir"]).arg(project.path(built)).current_dir(project.path(SOURCES));
         mdbook.env("MDBOOK_BOOK__SRC", folder).env("MDBOOK_BOOK__LANGUAGE", tag);
         run(mdbook.env("MDBOOK_BOOK__TITLE", title).env("QUORATE", quorate))?;
     }
-    println!("\nThe book is in dist/book/. Serve all of dist/: its runs need the page.");
+    println!("\nThe book is in dist/book/. Serve all of dist/, because the embedded runs need the playground.");
     announce(&index)
 }
 
@@ -76,7 +76,7 @@ fn announce(index: &Path) -> Outcome {
 /// The command `quorate`: the file that the variable `QUORATE` names, or that of the native tests.
 fn command(project: &Project, tier: Tier) -> Outcome<PathBuf> {
     if let Some(named) = env::var_os("QUORATE") {
-        return path::absolute(named).map_err(Failure::io("QUORATE should name a file"));
+        return path::absolute(named).map_err(Failure::io("QUORATE must be the path of a file"));
     }
     cargo::program(project, tier, "quorate", "determinism")
 }

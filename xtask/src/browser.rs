@@ -17,7 +17,7 @@ const NODE_OLDEST: u32 = 20;
 /// Runs the browser tests, the wasm tests, and wasm-opt when it comes from npm.
 pub const NODE: Need = Need {
     name: "Node and npm",
-    way: "by hand: Node 20 or newer, from your system's packages or nodejs.org",
+    way: "install Node 20 or newer manually, from your system's packages or nodejs.org",
     found: |_| {
         let version = output(Command::new("node").arg("--version"))?;
         let new_enough = machine::major(&version)? >= NODE_OLDEST;
@@ -56,7 +56,7 @@ const HEADLESS_SHELL: &str = "chromium-headless-shell";
 /// The browser.
 pub const CHROMIUM: Need = Need {
     name: "Chromium",
-    way: "apt-get on Debian, else Playwright's own (about 30 s)",
+    way: "apt-get on Debian, otherwise Playwright's download (about 30 s)",
     found: |project| chromium(project).map(|path| project.shown(&path)),
     get: |project| {
         if debian::can_install() && install(HEADLESS_SHELL).is_ok() {
@@ -64,9 +64,9 @@ pub const CHROMIUM: Need = Need {
         }
         run(playwright(project).args(["install", "chromium"])).map_err(|failure| {
             Failure::new(format!(
-                "{failure}\nChromium is missing and could not be got: install Chromium or Chrome \
-                 by hand (on Debian `apt-get install chromium`), or name one in the variable \
-                 CHROMIUM, then run this again."
+                "{failure}\nChromium is missing and could not be installed. Install Chromium or Chrome \
+                 manually (on Debian, `apt-get install chromium`) or set CHROMIUM to its path, then run \
+                 this again."
             ))
         })
     },

@@ -25,8 +25,8 @@ pub const FMT_AND_CLIPPY: Need = Need {
         let mut rustup = Command::new("rustup");
         run(rustup.args(["component", "add", "rustfmt", "clippy"])).map_err(|_| {
             Failure::new(
-                "Install rustfmt and clippy of your compiler's version (rustup's components or \
-                 your system's packages), then run this again.",
+                "Install the rustfmt and clippy versions that match your compiler (from rustup or your \
+                 system's packages), then run this again.",
             )
         })
     },
@@ -35,13 +35,13 @@ pub const FMT_AND_CLIPPY: Need = Need {
 /// Builds TiKV's crate, which brings one along for most systems.
 pub const PROTOC: Need = Need {
     name: "protoc",
-    way: "by hand",
+    way: "install manually",
     found: |project| {
         let is_bundled = cfg!(any(windows, target_os = "linux", target_arch = "x86_64"));
         let installed = machine::installed("PROTOC", &["protoc"], &[]).map(|path| project.shown(&path));
-        installed.or_else(|| is_bundled.then(|| "the one that comes with TiKV's crate".to_owned()))
+        installed.or_else(|| is_bundled.then(|| "bundled with TiKV's crate".to_owned()))
     },
-    get: |_| Err(Failure::new("No step can build TiKV's crate: name a `protoc` 3.x in the variable PROTOC.")),
+    get: |_| Err(Failure::new("Cannot build TiKV's crate. Set PROTOC to the path of `protoc` 3.x.")),
 };
 
 /// The packages whose tests are in the quick tier.

@@ -80,7 +80,7 @@ const STEPS: &[Step] = &[
     },
     Step {
         name: "wasm",
-        what: "the same results in wasm, for every law of delays and for searches",
+        what: "wasm gives the same results for every delay distribution and for searches",
         tier: Tier::Full,
         needs: &[&WASM_TARGET, &WASM_BINDGEN, &NODE],
         run: cargo::wasm,
@@ -96,35 +96,36 @@ const STEPS: &[Step] = &[
     },
     Step {
         name: "book",
-        what: "the runs and links of the book work",
+        what: "the book's runs and links work",
         tier: Tier::Full,
         needs: &book::BOOK,
         run: book::test,
     },
     Step {
         name: "guests",
-        what: "outside protocols, TiKV's crate among them, build their own page",
+        what: "external protocols, including TiKV's crate, build their own playgrounds",
         tier: Tier::Full,
         needs: &[&WASM_TARGET, &PROTOC],
         run: cargo::guests,
     },
     Step {
         name: "npm",
-        what: "the package for JavaScript builds",
+        what: "the JavaScript package builds",
         tier: Tier::Full,
         needs: &npm::PACKAGE,
         run: |project, _| npm::build(project),
     },
     Step {
         name: "browser",
-        what: "the page works in Chromium, and gives the native traces",
+        what: "the page works in Chromium, and its traces match the native ones",
         tier: Tier::Quick,
         needs: &[&NODE, &NODE_PACKAGES, &CHROMIUM],
         run: browser::test,
     },
     Step {
         name: "hosts",
-        what: "the examples and the wheel work in their hosts, and so do installs from git; Python passes ruff and mypy",
+        what: "the examples, the wheel and installs from git work in their host tools; Python passes ruff \
+             and mypy",
         tier: Tier::Full,
         needs: &[&NODE, &NODE_PACKAGES, &CHROMIUM, &MDBOOK, &PYTHON_PACKAGES],
         run: hosts::test,
@@ -244,7 +245,7 @@ fn conclusion(reports: &[Report], tier: Tier, on_github: bool, time: Duration) -
     let (skipped, time) = (names(&Report::skipped), spoken(time));
     if !failed.is_empty() {
         let full = if tier == Tier::Full { "--full " } else { "" };
-        Err(Failure::new(format!("FAILED after {time}. To run that again: cargo xtask test {full}{failed}")))
+        Err(Failure::new(format!("FAILED after {time}. To rerun the failed steps: cargo xtask test {full}{failed}")))
     } else if skipped.is_empty() {
         Ok(format!("PASSED in {time}."))
     } else {
@@ -256,7 +257,7 @@ fn conclusion(reports: &[Report], tier: Tier, on_github: bool, time: Duration) -
 fn chosen(tier: Tier, names: &[String]) -> Outcome<Vec<&'static Step>> {
     if let Some(name) = names.iter().find(|name| STEPS.iter().all(|step| step.name != *name)) {
         let known: Vec<_> = STEPS.iter().map(|step| step.name).collect();
-        return Err(Failure::new(format!("There is no step `{name}`; there are: {}.", known.join(" "))));
+        return Err(Failure::new(format!("Unknown step `{name}`. Available steps: {}.", known.join(" "))));
     }
     let asked = |step: &Step| {
         if names.is_empty() { step.tier <= tier } else { names.iter().any(|name| name == step.name) }
@@ -296,7 +297,7 @@ mod tests {
     #[test]
     fn an_unknown_step_is_refused_with_the_known_ones() {
         let failure = chosen(Tier::Quick, &["fmt".into(), "lint".into()]).map(|_| ()).expect_err("unknown");
-        assert!(failure.to_string().contains("`lint`; there are: fmt js clippy"));
+        assert!(failure.to_string().contains("`lint`. Available steps: fmt js clippy"));
     }
 
     #[test]

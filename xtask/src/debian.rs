@@ -15,7 +15,7 @@ pub fn can_install() -> bool {
 /// Installs packages of this machine's own suite.
 pub fn install(packages: &[&str]) -> Outcome {
     if run(Command::new("apt-get").arg("update")).is_err() {
-        println!("Going on with the package lists that are there.");
+        println!("Continuing with the existing package lists.");
     }
     let mut apt = Command::new("apt-get");
     apt.env("DEBIAN_FRONTEND", "noninteractive");
@@ -32,7 +32,7 @@ impl Suites {
     /// Fetches the package lists of `suites` into `folder`.
     pub fn fetch(folder: &Path, suites: &str) -> Outcome<Self> {
         let (name, text) = sources(suites)
-            .ok_or_else(|| Failure::new("This machine names no Debian package source under /etc/apt."))?;
+            .ok_or_else(|| Failure::new("No Debian package source is configured under /etc/apt."))?;
         let cannot = || format!("Cannot write to {}", folder.display());
         for inside in ["sources", "lists/partial", "cache/archives/partial"] {
             fs::create_dir_all(folder.join(inside)).map_err(Failure::io(cannot()))?;
@@ -62,7 +62,7 @@ impl Suites {
             .flatten()
             .map(|file| file.path())
             .find(|path| path.extension().is_some_and(|ending| ending == "deb"))
-            .ok_or_else(|| Failure::new(format!("The package {package} did not arrive.")))?;
+            .ok_or_else(|| Failure::new(format!("The package {package} was not downloaded.")))?;
         run(Command::new("dpkg").arg("-x").arg(archive).arg(folder))
     }
 

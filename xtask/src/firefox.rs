@@ -12,7 +12,7 @@ use crate::{browser, debian, machine};
 /// An ordinary Firefox, not the patched one of Playwright.
 pub const FIREFOX: Need = Need {
     name: "Firefox",
-    way: "apt-get on Debian (about 20 s), else by hand",
+    way: "apt-get on Debian (about 20 s), otherwise install manually",
     found: |project| firefox().map(|path| project.shown(&path)),
     get: |_| if debian::can_install() { browser::install("firefox-esr") } else { Err(missing()) },
 };
@@ -37,7 +37,7 @@ fn firefox() -> Option<PathBuf> {
 
 fn missing() -> Failure {
     Failure::new(
-        "Install a current Firefox (on Debian `apt-get install firefox-esr`), or name one in the variable \
-         FIREFOX, then run this again.",
+        "Install a current Firefox (on Debian, `apt-get install firefox-esr`) or set FIREFOX to its path, \
+         then run this again.",
     )
 }

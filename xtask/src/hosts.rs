@@ -71,7 +71,7 @@ fn python(project: &Project) -> Outcome<PathBuf> {
         return Ok(installed);
     }
     tools::conda(project, "python", PYTHON_OF_CONDA).map_err(|_| {
-        Failure::new("Install Python 3 with its module `venv`, or micromamba, then run this again.")
+        Failure::new("Install Python 3 with the `venv` module, or micromamba, then run this again.")
     })?;
     Ok(project.tools("conda/python").join(if cfg!(windows) { "python.exe" } else { "bin/python" }))
 }

@@ -51,11 +51,12 @@ fn get_if_missing(project: &Project, need: &Need) -> Outcome {
     match (need.found)(project) {
         Some(place) => {
             let time = spoken(start.elapsed());
-            println!("Now there: {}, {place} ({time}).\n", need.name);
+            println!("Installed: {}, {place} ({time}).\n", need.name);
             Ok(())
         }
         None => Err(Failure::new(format!(
-            "{} was installed but still cannot be found; `cargo xtask doctor` shows what can.",
+            "{} was installed but still cannot be found. Run `cargo xtask doctor` to see which tools are \
+             detected.",
             need.name
         ))),
     }
@@ -66,7 +67,7 @@ pub fn doctor(project: &Project) {
     let mut missing = 0;
     for need in ALL {
         match (need.found)(project) {
-            Some(place) => println!("there    {:22} {place}", need.name),
+            Some(place) => println!("found    {:22} {place}", need.name),
             None => {
                 missing += 1;
                 println!("missing  {:22} to get it: {}", need.name, need.way);
@@ -75,6 +76,6 @@ pub fn doctor(project: &Project) {
     }
     match missing {
         0 => println!("\nNothing is missing."),
-        _ => println!("\nEach task gets what it needs of this."),
+        _ => println!("\nEach task installs the missing tools that it needs, where possible."),
     }
 }

@@ -31,11 +31,11 @@ const ARGUMENTS: [&str; 9] = [
 /// its own.
 pub fn all(project: &Project, folder: &Path, kept: &str) -> Outcome {
     let Some(program) = tools::wasm_opt(project) else {
-        println!("wasm-opt is missing, so the wasm is larger and slower than that of `cargo xtask build`.");
+        println!("wasm-opt is missing, so the wasm is larger and slower than with `cargo xtask build`.");
         return Ok(());
     };
     let kept = project.tools(kept);
-    fs::create_dir_all(&kept).map_err(Failure::io("Cannot create the folder of what is optimised"))?;
+    fs::create_dir_all(&kept).map_err(Failure::io("Cannot create the cache folder for optimised wasm"))?;
     let mut used = BTreeSet::new();
     for file in
         files(folder).into_iter().filter(|path| path.extension().is_some_and(|ending| ending == "wasm"))
@@ -43,7 +43,7 @@ pub fn all(project: &Project, folder: &Path, kept: &str) -> Outcome {
         used.insert(optimise(&program, &file, &kept)?);
     }
     for old in files(&kept).into_iter().filter(|path| !used.contains(path)) {
-        fs::remove_file(old).map_err(Failure::io("Cannot clear what was optimised before"))?;
+        fs::remove_file(old).map_err(Failure::io("Cannot clear the cache of optimised wasm"))?;
     }
     Ok(())
 }
@@ -58,7 +58,7 @@ fn optimise(program: &Path, file: &Path, kept: &Path) -> Outcome<PathBuf> {
         // The file gets its final name only when it is complete.
         let partial = result.with_extension("partial");
         run(Command::new(program).args(ARGUMENTS).arg(file).arg("--output").arg(&partial))?;
-        fs::rename(&partial, &result).map_err(Failure::io("Cannot keep what is optimised"))?;
+        fs::rename(&partial, &result).map_err(Failure::io("Cannot cache the optimised wasm"))?;
     }
     fs::copy(&result, file).map_err(Failure::io("Cannot write the wasm"))?;
     Ok(result)

@@ -42,12 +42,12 @@ pub fn build(project: &Project, effort: Effort) -> Outcome {
     run(Command::new("node").args(["xtask/publish.mjs", "dist"]).current_dir(project.path("")))?;
     if effort == Effort::Quick {
         // By this file, `quorate site` knows that the page is not one to publish.
-        let notice = "This page is not optimised. `cargo xtask build` makes the one to publish.\n";
+        let notice = "This build is not optimised. Use `cargo xtask build` for a build to publish.\n";
         fs::write(project.path("dist/quick.txt"), notice).map_err(Failure::io("Cannot write to dist/"))?;
     }
     println!(
-        "\nThe page is in dist/, to be copied anywhere below a web server. dist/quorate.html is all of it in \
-         one file, which opens without one:"
+        "\nThe playground is in dist/, which you can copy to any path on a web server. dist/quorate.html \
+         is a single-file version that works without a server:"
     );
     list(&project.path("dist"));
     if effort == Effort::Full {
@@ -69,8 +69,9 @@ pub fn serve(project: &Project, port: u16, open: bool) -> Outcome {
         trunk.arg("--open");
     }
     println!(
-        "Building; then the page is at http://127.0.0.1:{port}, rebuilt on change, until Ctrl-C.\n\
-         The first build takes about 5 minutes on two cores, later ones about one."
+        "Building the playground. It will be served at http://127.0.0.1:{port}, and rebuilt on every \
+         change. Press Ctrl-C to stop.\nThe first build takes about 5 minutes on two cores, and later \
+         builds take about 1 minute."
     );
     go_on_as(trunk)
 }
@@ -78,7 +79,7 @@ pub fn serve(project: &Project, port: u16, open: bool) -> Outcome {
 /// Finishes a build of the page before Trunk moves it to its folder. Called by Trunk.
 pub fn finish(project: &Project) -> Outcome {
     let staging = env::var_os("TRUNK_STAGING_DIR").map(PathBuf::from);
-    let staging = staging.ok_or_else(|| Failure::new("`cargo xtask finish` is for Trunk to call."))?;
+    let staging = staging.ok_or_else(|| Failure::new("`cargo xtask finish` is an internal task that only Trunk should call."))?;
     preload_parts(&staging)?;
     if env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release") {
         optimise::all(project, &staging, "optimised")?;
@@ -99,7 +100,7 @@ fn preload_parts(staging: &Path) -> Outcome {
     let Some((before, (names, after))) =
         page.split_once("<!-- parts:").and_then(|(before, rest)| Some((before, rest.split_once("-->")?)))
     else {
-        return Err(Failure::new("The page does not say which parts it needs first: see Trunk.toml."));
+        return Err(Failure::new("The page does not list the parts to preload. See Trunk.toml."));
     };
     let folder = list.parent().and_then(|folder| folder.strip_prefix(staging).ok()).unwrap_or(&list);
     let links = links(&folder.display().to_string().replace('\\', "/"), names, &needed)?;
@@ -147,7 +148,7 @@ fn fetch_crates(project: &Project) -> Outcome {
     let shown = line(&cargo);
     match cargo.arg("--quiet").status() {
         Ok(status) if status.success() => Ok(()),
-        Ok(_) | Err(_) => Err(Failure::new(format!("`{shown}` failed: the page's crates could not be got."))),
+        Ok(_) | Err(_) => Err(Failure::new(format!("`{shown}` failed. The playground's dependencies could not be downloaded."))),
     }
 }
 
@@ -155,7 +156,7 @@ fn fetch_crates(project: &Project) -> Outcome {
 fn trunk(project: &Project, task: &str, effort: Effort) -> Outcome<Command> {
     needs::ensure(project, if effort == Effort::Full { &OPTIMISED } else { &QUICK })?;
     fetch_crates(project)?;
-    let program = tools::trunk(project).ok_or_else(|| Failure::new("Trunk has gone."))?;
+    let program = tools::trunk(project).ok_or_else(|| Failure::new("Cannot find Trunk."))?;
     let mut trunk = Command::new(program);
     trunk.current_dir(project.path("")).env("PATH", tools::path(project));
     trunk.env("TRUNK_SKIP_VERSION_CHECK", "true");
@@ -189,7 +190,7 @@ fn check_port_is_free(port: u16) -> Outcome {
         Ok(_) => Ok(()),
         Err(error) if error.kind() == ErrorKind::AddrInUse => Err(Failure::new(busy(port))),
         Err(error) => Err(Failure::new(format!(
-            "Port {port} cannot be used ({error}): choose another one with `--port`."
+            "Cannot listen on port {port} ({error}). Choose another port with `--port`."
         ))),
     }
 }
@@ -197,8 +198,8 @@ fn check_port_is_free(port: u16) -> Outcome {
 fn busy(port: u16) -> String {
     let other = if port == DEFAULT_PORT { DEFAULT_PORT + 1 } else { DEFAULT_PORT };
     format!(
-        "Port {port} is busy: another program listens on it. Choose another one, such as \
-         `cargo xtask serve --port {other}`."
+        "Port {port} is busy because another program is listening on it. Choose another port, for example \
+         with `cargo xtask serve --port {other}`."
     )
 }
 

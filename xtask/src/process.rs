@@ -66,8 +66,9 @@ impl Beside {
 
     /// Waits for the task to end and prints its output.
     pub fn end(mut self) -> Outcome {
-        println!("It began with the first step; until it ends, {} has what it says.", self.log.display());
-        let status = self.task.wait().map_err(Failure::io("It was lost"))?;
+        println!("This task has been running in the background since the first step. Its output is in {} until \
+             it finishes.", self.log.display());
+        let status = self.task.wait().map_err(Failure::io("Cannot wait for the background task"))?;
         print!("{}", fs::read_to_string(&self.log).unwrap_or_default());
         if status.success() { Ok(()) } else { Err(Failure::new("See above.")) }
     }

@@ -40,7 +40,7 @@ pub const WASM_BINDGEN: Need = Need {
 /// Builds and serves the page.
 pub const TRUNK: Need = Need {
     name: "trunk",
-    way: "its makers' program or conda-forge's, or built from crates.io (about 3 minutes on 2 cores)",
+    way: "the official binary or conda-forge's, or built from crates.io (about 3 minutes on 2 cores)",
     found: |project| {
         let path = trunk(project)?;
         Some(format!("{TRUNK_VERSION}, {}", project.shown(&path)))
@@ -54,7 +54,7 @@ pub const TRUNK: Need = Need {
 /// Makes the wasm smaller and faster.
 pub const WASM_OPT: Need = Need {
     name: "wasm-opt",
-    way: "conda-forge's package binaryen (a second), else npm's (much slower at its work)",
+    way: "conda-forge's binaryen package (about 1 s), otherwise the npm package (which runs much slower)",
     found: |project| Some(project.shown(&wasm_opt(project)?)),
     get: |project| {
         conda(project, "binaryen", BINARYEN_OF_CONDA).or_else(|_| {
@@ -63,7 +63,7 @@ pub const WASM_OPT: Need = Need {
             npm.arg(project.tools("node"));
             run(npm.arg(format!("binaryen@{BINARYEN_OF_NPM}"))).map_err(|_| {
                 Failure::new(
-                    "wasm-opt is missing: install Binaryen 121 or newer, or Node 20 or newer with npm, \
+                    "wasm-opt is missing. Install Binaryen 121 or newer, or Node 20 or newer with npm, \
                      then run this again.",
                 )
             })
@@ -129,7 +129,7 @@ fn version(program: &Path) -> Option<String> {
 pub fn conda(project: &Project, package: &str, version: &str) -> Outcome {
     let tools = ["micromamba", "mamba", "conda"];
     let tool = tools.into_iter().flat_map(machine::on_path).next();
-    let tool = tool.ok_or_else(|| Failure::new("There is no conda."))?;
+    let tool = tool.ok_or_else(|| Failure::new("Cannot find conda."))?;
     let mut create = Command::new(tool);
     create.args(["create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge"]);
     let folder = project.tools("conda").join(package);
@@ -153,7 +153,7 @@ fn trunk_released(project: &Project) -> Outcome {
 }
 
 fn trunk_built(project: &Project) -> Outcome {
-    println!("There is no ready-made Trunk to be had; building it instead.");
+    println!("No prebuilt Trunk binary is available. Building it from source instead.");
     from_crates(project, "trunk", TRUNK_VERSION)
 }
 
@@ -167,7 +167,7 @@ fn from_crates(project: &Project, name: &str, version: &str) -> Outcome {
     // A package registry that lags behind may not have every version of the crate's own lock
     // file yet: then newer or older ones of the same series do.
     run(install().arg("--locked")).or_else(|_| {
-        println!("Once more, without the lock file of {name}.");
+        println!("Retrying without the lock file for {name}.");
         run(&mut install())
     })
 }

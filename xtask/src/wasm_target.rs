@@ -48,14 +48,14 @@ fn from_rustup() -> Outcome {
 
 fn from_debian(project: &Project) -> Outcome {
     let by_hand = Failure::new(format!(
-        "The {TARGET} target is missing, and neither rustup's server nor a matching rust-src of \
-         Debian's can be reached: run `rustup target add {TARGET}` where the internet is, or \
-         install your system's package of Rust's {TARGET} library, then run this again."
+        "The {TARGET} target is missing, and neither rustup's server nor a matching Debian rust-src \
+         package is reachable. Run `rustup target add {TARGET}` with internet access, or install your \
+         system's package of Rust's {TARGET} library, then run this again."
     ));
     if !machine::is_debian() {
         return Err(by_hand);
     }
-    println!("rustup could not get it; building it from Debian's rust-src instead.");
+    println!("rustup could not install the target. Building it from Debian's rust-src instead.");
     let scratch = project.tools("rust-src");
     let outcome = build(&scratch);
     let removed = fs::remove_dir_all(&scratch);
@@ -67,14 +67,14 @@ fn from_debian(project: &Project) -> Outcome {
 
 /// Downloads the source into `scratch`, compiles it there, and copies the result to where rustc looks for it.
 fn build(scratch: &Path) -> Outcome {
-    let unknown = || Failure::new("`rustc` does not say its version.");
+    let unknown = || Failure::new("Cannot determine the `rustc` version.");
     let text = output(Command::new("rustc").arg("-V")).ok_or_else(unknown)?;
     let compiler = text.split_whitespace().nth(1).ok_or_else(unknown)?;
 
     let suites = Suites::fetch(&scratch.join("apt"), SUITES)?;
     let versions = suites.versions("rust-src");
     let version = of_compiler(&versions, compiler)
-        .ok_or_else(|| Failure::new(format!("Debian has no rust-src of version {compiler} at present.")))?;
+        .ok_or_else(|| Failure::new(format!("Debian currently has no rust-src package for version {compiler}.")))?;
     suites.unpack("rust-src", version, scratch)?;
 
     let source = scratch.join(format!("usr/src/rustc-{compiler}/library/sysroot"));

@@ -35,7 +35,7 @@ pub(crate) enum Place {
 
 /// The most characters of a panic's message that are shown.
 const DETAIL_MAX: usize = 300;
-const ENDLESS: Text = text!("{place} does not return: it seems to loop for ever.");
+const ENDLESS: Text = text!("{place} did not return. It seems to be stuck in an infinite loop.");
 const PANICS: Text = text!("{place} panicked: {detail}");
 
 thread_local! {

@@ -42,8 +42,9 @@ fn watched() -> Arc<Mutex<Running>> {
             running.looks += 1;
             if running.looks > LOOKS_MAX && env::var_os(PATIENT).is_none() {
                 let why = place.defect(ENDLESS, "").sentence(Lang::En);
-                let page = "The page can stop a loop: open the run there, or search there for its schedule.";
-                let _ = writeln!(io::stderr(), "{why}\n{page}\nTo wait, as for a debugger, set {PATIENT}=1.");
+                let page = "The playground can interrupt infinite loops. Open the run there, or search there for \
+                     the schedule that causes the loop.";
+                let _ = writeln!(io::stderr(), "{why}\n{page}\nTo keep waiting, for example while debugging, set {PATIENT}=1.");
                 process::exit(1);
             }
         }

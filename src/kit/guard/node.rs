@@ -18,15 +18,15 @@ const SPINS_MAX: u32 = 900;
 /// The highest slot. Properties keep a list of all slots, and no run has more events than this.
 const SLOT_MAX: u32 = quorate::sim::EVENTS_MAX;
 
-const SPINS: Text = text!("{place} keeps waking itself with messages or timers, so that no time passes.");
+const SPINS: Text = text!("{place} keeps triggering itself with messages or timers, so simulated time cannot advance.");
 const DIFFERS: Text = text!(
-    "{place} gave two results for the same input. Look for random numbers, clocks, global variables, state behind \
-     shared pointers, or a loop over a HashMap."
+    "{place} produced different results for the same input. Look for random numbers, clocks, global \
+     variables, state behind shared pointers, or iteration over a HashMap."
 );
-const UNDECLARED: Text = text!("{place} uses something that is missing from `{detail}` in its Spec.");
-const STRANGER: Text = text!("{place} names a node that is not in the cluster.");
-const FAR_SLOT: Text = text!("{place} decides a slot with a huge number. Count slots from 0 or 1.");
-const EMPTY_RANGE: Text = text!("{place} sets a timer whose range ends before it begins.");
+const UNDECLARED: Text = text!("{place} uses an item that is not listed under `{detail}` in the protocol's Spec.");
+const STRANGER: Text = text!("{place} refers to a node that is not in the cluster.");
+const FAR_SLOT: Text = text!("{place} decides a slot whose number is too large. Number slots consecutively from 0 or 1.");
+const EMPTY_RANGE: Text = text!("{place} sets a timer whose maximum delay is less than its minimum.");
 
 /// A node twice, and a copy of its disk on which each write is tried first.
 type Twins<P> = ([P; 2], <P as Protocol>::Durable);
@@ -50,7 +50,7 @@ pub(crate) struct Config<P: Protocol> {
 impl<P: Protocol> Guarded<P> {
     /// The protocol's roles, followed by that of a stopped node.
     const ROLES: &'static [RoleWord] = &{
-        assert!(!P::SPEC.roles.is_empty(), "`roles` in the Spec should have at least one role");
+        assert!(!P::SPEC.roles.is_empty(), "`roles` in the Spec must contain at least one role");
         let mut roles = [RoleWord { id: "defective", name: text!("stopped by a defect"), rank: 0 }; 256];
         roles.split_at_mut(P::SPEC.roles.len()).0.copy_from_slice(P::SPEC.roles);
         roles

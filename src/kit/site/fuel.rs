@@ -7,7 +7,7 @@ use anyhow::{Context, Result, ensure};
 use walrus::ir::{BinaryOp, InstrSeqId, Loop, UnaryOp, Value, Visitor, dfs_in_order};
 use walrus::{ConstExpr, Function, FunctionKind, GlobalId, LocalFunction, Module, ValType};
 
-const STRIPPED: &str = "The wasm has no names: remove `strip` from the profile in Cargo.toml.";
+const STRIPPED: &str = "The wasm module has no symbol names. Remove `strip` from the profile in Cargo.toml.";
 
 /// Adds the fuel, and exports it with the stack pointer, which has to be restored after a trap.
 pub(super) fn add(module: &mut Module) -> Result<()> {
@@ -18,7 +18,7 @@ pub(super) fn add(module: &mut Module) -> Result<()> {
     // A trap inside the allocator would leave the heap broken.
     let allocates =
         |function: &Function| function.name.as_ref().is_some_and(|name| name.contains("dlmalloc"));
-    ensure!(module.funcs.iter().any(allocates), "The page needs Rust's default allocator.");
+    ensure!(module.funcs.iter().any(allocates), "The playground requires Rust's default allocator.");
     for function in module.funcs.iter_mut().filter(|function| !allocates(function)) {
         if let FunctionKind::Local(code) = &mut function.kind {
             burn(code, fuel);

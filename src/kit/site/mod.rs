@@ -13,18 +13,18 @@ use std::process::ExitCode;
 
 #[derive(Subcommand)]
 enum Site {
-    /// Build the page with this protocol and serve it. Reloading the page builds it again.
+    /// Build and serve the playground with this protocol. Reload the page to rebuild.
     Serve {
-        /// The port on 127.0.0.1.
+        /// The port to listen on at 127.0.0.1.
         #[arg(long, default_value_t = 8080)]
         port: u16,
         /// The Cargo profile.
         #[arg(long, default_value = "dev")]
         profile: String,
     },
-    /// Write the page with this protocol as plain files, for any web server.
+    /// Export the playground with this protocol as static files for any web server.
     Build {
-        /// The folder for the files.
+        /// The output folder.
         #[arg(long, value_name = "FOLDER", default_value = "dist")]
         out: PathBuf,
         /// The Cargo profile.
@@ -53,7 +53,7 @@ fn execute(mistakes: Option<String>) -> Result<ExitCode> {
         Site::Serve { port, profile } => serve::serve(&Builder::new(profile)?, port)?,
         Site::Build { out, profile } => {
             build::write(&Builder::new(profile)?.compile()?, &out)?;
-            println!("The page is in {}. Other pages embed it with its embed.js.", out.display());
+            println!("Exported the playground to {}. Use its embed.js to embed runs in other pages.", out.display());
         }
     }
     Ok(ExitCode::SUCCESS)

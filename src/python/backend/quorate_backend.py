@@ -35,7 +35,7 @@ def _check_tools() -> None:
 
 def _run(*command: str) -> None:
     if code := subprocess.run(command).returncode:
-        sys.exit(f"Quorate's page was not packed: `{' '.join(command)}` failed with exit code {code}; see above.")
+        sys.exit(f"Cannot package the playground: `{' '.join(command)}` failed with exit code {code}; see above.")
 
 
 def _pack_page() -> None:
@@ -47,9 +47,9 @@ def _pack_page() -> None:
             _run("cargo", "xtask", "build")
         _run("node", ".github/release.mjs", "wheel")
     elif not PAGE.is_file():
-        sys.exit(f"This source distribution lacks {PAGE}: make it with `python -m build --sdist`, not with maturin.")
+        sys.exit(f"This source distribution lacks {PAGE}. Build it with `python -m build --sdist`, not with maturin.")
     elif is_named:
-        print("QUORATE_PAGE is not packed: a source distribution has its own page.", file=sys.stderr)
+        print("QUORATE_PAGE is ignored because a source distribution includes the playground.", file=sys.stderr)
 
 
 def get_requires_for_build_wheel(config_settings: Settings = None) -> list[str]:

@@ -29,7 +29,7 @@ def executable() -> str:
     folders += [sysconfig.get_path("scripts"), *os.get_exec_path()]
     found = shutil.which("quorate", path=os.pathsep.join(folders))
     if found is None:
-        raise QuorateError("The command `quorate` is missing. Install the package quorate-playground again.")
+        raise QuorateError("The `quorate` command is missing. Reinstall the quorate-playground package.")
     return str(Path(found).resolve())
 
 

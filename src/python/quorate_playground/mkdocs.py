@@ -67,7 +67,7 @@ def _start_tag(element: Element, page: Page, config: MkDocsConfig, files: Files)
     if run.path:
         file = _published(run.path, page, files)
         if file is None or file.abs_src_path is None:
-            raise QuorateError(f"{where}: the built site will not have {run.path}: it is excluded, or not in docs_dir.")
+            raise QuorateError(f"{where}: {run.path} will not be published because it is excluded or outside docs_dir.")
         run, document = run.with_src(file.url_relative_to(page.file)), Path(file.abs_src_path)
     run.verify(where, document)
     if element.has_poster:

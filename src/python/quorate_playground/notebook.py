@@ -86,17 +86,17 @@ class Display:
 def show(scenario: str | Mapping[str, object] | os.PathLike[str], **options: str | float) -> Display:
     """Shows a live run, as the last expression of a cell or through `IPython.display.display`.
 
-    `scenario` is a name in the gallery, a document (a mapping, or JSON text), or the path of a `.json` file.
+    `scenario` is a gallery name, a scenario (a mapping or a JSON string), or the path of a `.json` file.
     `options` are attributes of `<quorate-run>`: `at`, `open`, `controls`, `edits`, `theme` and `lang`.
 
         show({"version": 1, "protocol": "raft", "weights": [3, 2, 1, 1, 1]}, open="split")
 
-    Raises `QuorateError` if the scenario or an option is invalid, or if a claim or the story does not come true.
+    Raises `QuorateError` if the scenario or an option is invalid, a claim fails, or the story does not match the run.
     The browser must run on the same computer as the kernel.
     """
     known = [name for name in OPTIONS if name != "load"]
     if unknown := options.keys() - known:
-        raise TypeError(f"show() has no option {min(unknown)!r}; it takes {', '.join(known)}")
+        raise TypeError(f"show() has no option {min(unknown)!r}. Valid options: {', '.join(known)}")
     attributes = {name: str(value) for name, value in options.items()}
     if isinstance(scenario, Mapping):
         run = Run.of(json.dumps(dict(scenario)), attributes)

@@ -65,7 +65,7 @@ class Run:
         except OSError as error:
             raise QuorateError(f"cannot read {file}: {error.strerror}.") from None
         if not script.lstrip().startswith("{"):
-            raise QuorateError(f"{file} should be a scenario in JSON, saved as UTF-8.")
+            raise QuorateError(f"{file} must be a JSON scenario file encoded as UTF-8.")
         return Run({name: value for name, value in self.attributes.items() if name != "src"}, script)
 
     def start_tag(self) -> str:

@@ -91,7 +91,7 @@ pub fn find(text: &str, options: &str) -> Result<Job, Wrong> {
         lang: lang(&options)?,
     };
     if query.promised && query.property.is_some() {
-        let expected = Words::only(Lang::En, "left out if a `property` is named");
+        let expected = Words::only(Lang::En, "omitted when `property` is set");
         return Err(options.need("promised").refuse(expected).into());
     }
     Ok(Job(Box::new(Finding::new(&scenario, query))))

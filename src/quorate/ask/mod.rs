@@ -126,7 +126,7 @@ fn simulated(text: &str) -> Result<(Scenario, Option<Time>), Wrong> {
     opened(text).map_err(|wrong| match recording::is_recording(text) {
         true => Wrong {
             path: String::new(),
-            sentence: "A recording cannot be changed, searched or linked.".into(),
+            sentence: "A recording cannot be modified, searched for counterexamples or shared as a link.".into(),
         },
         false => wrong,
     })
@@ -147,7 +147,7 @@ fn opened(text: &str) -> Result<(Scenario, Option<Time>), Wrong> {
             from_link(&format!("scenario={text}")).map_err(|why| Refusal { path: "scenario".into(), ..why })
         }
     };
-    let nothing = || Wrong { path: String::new(), sentence: "There is no scenario in the link.".into() };
+    let nothing = || Wrong { path: String::new(), sentence: "The link does not contain a scenario.".into() };
     found?.ok_or_else(nothing)
 }
 

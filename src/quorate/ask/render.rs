@@ -115,7 +115,7 @@ fn film(options: &Fields<'_>, scenario: &Scenario) -> Result<Option<(Time, Time)
     if !options.has("from") && !options.has("to") {
         return Ok(None);
     }
-    options.forbid("view", Words::only(Lang::En, "left out of an animation"))?;
+    options.forbid("view", Words::only(Lang::En, "omitted for an animation"))?;
     let end = |name| super::moment(&options.need(name), scenario.duration);
     Ok(Some((end("from")?, end("to")?)))
 }

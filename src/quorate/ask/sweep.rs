@@ -134,7 +134,8 @@ pub fn sweep(text: &str, options: &str) -> Result<Job, Wrong> {
         return Err(Wrong {
             path: format!("options.{name}"),
             sentence: format!(
-                "An answer has at most {ENTRIES_MAX} rows or lines, not {entries}: divide the sweep with `shard`."
+                "The result would have {entries} rows or lines, but the limit is {ENTRIES_MAX}. Split the \
+                 sweep with `shard`."
             ),
         });
     }
@@ -158,7 +159,7 @@ fn varied<T>(options: &Fields<'_>, name: &str, read: fn(&str) -> Result<T, Words
     let Some(paths) = place.value().and_then(Value::as_object).filter(|paths| paths.len() <= PATHS_MAX)
     else {
         let expected = format!(
-            "an object with up to {PATHS_MAX} paths of fields, such as {{\"network.loss\": [0, 0.1]}}"
+            "an object with up to {PATHS_MAX} field paths, such as {{\"network.loss\": [0, 0.1]}}"
         );
         return Err(place.refuse(Words::only(Lang::En, expected)).into());
     };
@@ -184,7 +185,7 @@ fn clock(options: &Fields<'_>, scenario: &Scenario) -> Result<Option<Clock>, Ref
     if from.is_some() && to.is_none() {
         return Err(options
             .need("to")
-            .refuse(Words::only(Lang::En, "the claim that ends the measured time")));
+            .refuse(Words::only(Lang::En, "a claim that marks the end of the measured interval")));
     }
     Ok(to.map(|to| Clock { from, to }))
 }

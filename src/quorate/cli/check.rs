@@ -19,17 +19,17 @@ use std::time::Instant;
 #[command(after_help = "\
 Formats:
   knossos  {:process 0, :type :invoke, :f :cas, :value [3 4]}
-           history.edn; `:fail` means that the operation did not take effect; a read answered
-           nil matches any value; a value may be [key value]
+           Used in history.edn. `:fail` means that the operation did not take effect. A read that
+           returns nil matches any value. A value may be [key value].
   jepsen   0  :invoke  :cas  [3 4]
-           history.txt, jepsen.log or the console, with the same meaning
+           Used in history.txt, jepsen.log and console output. Interpreted like knossos.
   etcd     INFO  jepsen.util - 0  :invoke  :cas  [3 4]
-           old logs; `:fail :cas` means that the value differed, and nil that nothing was there
+           Used in old logs. `:fail :cas` means that the comparison failed, and nil means no value.
   jsonl    {\"process\": 0, \"type\": \"invoke\", \"f\": \"cas\", \"value\": [3, 4]}
-           the type is invoke, ok, differs, fail or info; \"key\" is optional; an optional first line
-           gives the model and initial value: {\"model\": \"cas-register\", \"initial\": 0}
-           the recording of a cluster is such a history too; one array of events is elle-cli's
-           form, and means what EDN means
+           The type is invoke, ok, differs, fail or info. \"key\" is optional. An optional first line
+           sets the model and initial value: {\"model\": \"cas-register\", \"initial\": 0}
+           Cluster recordings also use this format. A single array of events (elle-cli's format)
+           is interpreted like knossos.
 
 Models and their operations:
   register      read, write
@@ -45,14 +45,14 @@ Models and their operations:
 Exit codes:
   0  every history is linearizable
   1  at least one history is not linearizable
-  2  a file is not a history, or could not be decided within --budget and --memory
+  2  a file is not a history, or the check reached the --budget or --memory limit
 
 Examples:
   quorate check store/latest/history.edn
   quorate check *.edn --model cas-register --initial 0
   quorate check - --format jsonl < history.jsonl")]
 pub(crate) struct Histories {
-    /// Files, or `-` for standard input.
+    /// History files, or `-` for standard input.
     #[arg(required = true, value_name = "HISTORY")]
     files: Vec<PathBuf>,
     /// The format: jepsen, etcd, knossos or jsonl. By default it is detected from the first lines.
@@ -62,12 +62,12 @@ pub(crate) struct Histories {
     /// operations.
     #[arg(long, value_parser = model)]
     model: Option<Options>,
-    /// The value with which each register or counter starts, such as 0, nil or '"text"'. By default a register
+    /// The initial value of each register or counter, such as 0, nil or '"text"'. By default, a register
     /// starts at nil.
     #[arg(long, value_name = "VALUE", allow_hyphen_values = true)]
     initial: Option<String>,
-    /// Give up after trying this many operations. An operation counts each time that it is tried. The
-    /// default is 8000000, or 100 for each operation of a longer history.
+    /// Give up after trying this many operations, counting every attempt. The default is 8000000, or 100 per
+    /// operation in the history if that is larger.
     #[arg(long, value_name = "N")]
     budget: Option<u64>,
     /// Give up if the search for one key needs more memory than this.
@@ -119,7 +119,7 @@ fn history(
         // A history skips the lines about nodes, which may be broken too.
         source::recorded(&name, bytes, lang)?;
     }
-    let reading = |seconds| said!(lang, "{name}: reading, for {seconds} s", name, seconds);
+    let reading = |seconds| said!(lang, "{name}: reading ({seconds} s elapsed)", name, seconds);
     let history = meanwhile(reading, || history::read_with(bytes, options)).map_err(|refusal| {
         misplaced(path, &text, &[Content::History, Content::Recording], lang)
             .unwrap_or_else(|| Failure::Input(format!("{name}: {}", refusal.sentence(lang))))
@@ -128,7 +128,7 @@ fn history(
     let looks = args.budget.unwrap_or(history.budget().looks);
     let count = history.calls.len();
     let checking =
-        |seconds| said!(lang, "{name}: checking {count} operations, for {seconds} s", name, count, seconds);
+        |seconds| said!(lang, "{name}: checking {count} operations ({seconds} s elapsed)", name, count, seconds);
     let findings =
         meanwhile(checking, || history.examine(Budget { looks, words: args.memory.saturating_mul(1 << 17) }));
     let checked = &findings.checked;
@@ -152,7 +152,8 @@ fn undecided(name: &str, limit: Option<Limit>, sentence: &str, lang: Lang) -> St
     let option = if limit == Some(Limit::Memory) { "--memory" } else { "--budget" };
     said!(
         lang,
-        "{name}: not decided within the limits; {option} raises them. {sentence}",
+        "{name}: the check reached its limit and is inconclusive. Use {option} to raise the limit. \
+         {sentence}",
         name,
         option,
         sentence

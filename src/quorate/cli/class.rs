@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 /// The arguments of `quorate grade`.
 #[derive(Args)]
 #[command(after_help = "\
-Prints a line for each person, with a mark for each goal: ✓ reached, · not reached, ? no link could be graded.
+Prints one line per student, with a symbol for each goal: ✓ reached, · not reached, ? no link could be graded.
 
 Examples:
   quorate grade primary-backup/split-brain class.csv
@@ -20,13 +20,14 @@ Examples:
 pub(super) struct Options {
     /// The lesson or exercise: a file, the name of a gallery scenario, or a link.
     lesson: String,
-    /// The answers: a name and links on each line, or a table as a spreadsheet or a form exports it; `-` for standard
-    /// input.
+    /// The file of submissions, or `-` for standard input. It contains a name and links on each line, or a
+    /// table exported from a spreadsheet or form.
     file: PathBuf,
     /// Print the grades as CSV: the name, then 1 or 0 for each goal.
     #[arg(long)]
     csv: bool,
-    /// Print the full table as CSV, as the page saves it: a heading, goals, questions and points.
+    /// Print the full table as CSV, with a header row, goals, questions and points. This is the same table
+    /// that the playground exports.
     #[arg(long)]
     table: bool,
 }
@@ -86,7 +87,7 @@ pub(crate) fn grade(
     let (has_goals, has_questions) = (grades.goals() > 0, lesson.questions().next().is_some());
     let has_answers = people.iter().flat_map(|person| &person.answers).any(Option::is_some);
     if format != Format::Table && has_questions && (has_answers || !has_goals) {
-        complain(&said!(lang, "{word}: only --table shows the points for its questions.", word));
+        complain(&said!(lang, "{word}: use --table to see the points for this lesson's questions.", word));
     }
     // An earlier edition may have goals although today's has none.
     if !(has_goals || has_questions && format == Format::Table) {
@@ -95,7 +96,8 @@ pub(crate) fn grade(
     if *source == Source::Edition {
         complain(&said!(
             lang,
-            "{id}: the links answer this lesson as an earlier release had it, and are graded by its goals.",
+            "{id}: these links were submitted for an earlier release of this lesson, so they are graded \
+             against that release's goals.",
             id = lesson.id
         ));
     }

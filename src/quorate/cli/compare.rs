@@ -12,34 +12,34 @@ use std::io::Write;
 /// The arguments of `quorate compare`.
 #[derive(Args)]
 #[command(after_help = "\
-All protocols run with the scenario's nodes, weights, links, disks, clocks, clients, faults and seed. \
-A protocol that the scenario itself sets up keeps its settings. The others have their defaults, \
-except for thresholds of phases with the same name, as long as the quorums still meet. Interventions on single messages and timers \
-only apply to the protocol that they were made for.
+All protocols run with the scenario's nodes, weights, links, disks, clocks, clients, faults and seed. A \
+protocol that is configured in the scenario keeps its settings. Other protocols use their defaults, but \
+inherit the thresholds of phases with the same name if their quorums still overlap. Manual actions on \
+individual messages and timers apply only to the protocol that they were created for.
 
-answered     answered requests, without refusals, of all requests
-refused      refusals, writes that lost to another value, and waits that
-             exceeded the client's patience; a request can count several times
+answered     requests with a reply other than a rejection, out of all requests
+refused      rejections, writes that lost to another value, and client timeouts
+             (one request can be counted several times)
 stale        reads that returned an outdated value
-lost         acknowledged writes that no disk has, or that the cluster went on
-             without; - if the protocol does not show where it stores writes
-unavailable  time during which requests waited that exceeded the client's patience
-latency      of answered writes: median / 95th percentile
-trips        round trips between nodes until a write is answered: median
-messages     between nodes + between clients and nodes
-bytes        of the messages between nodes, estimated: 16 for each message,
-             4 for each of its fields, and its payload
-outage       the longest time in which no node could acknowledge a write
+lost         acknowledged writes that are not on any disk or that the cluster
+             discarded (- if the protocol does not expose where it stores writes)
+unavailable  time spent waiting for requests that exceeded the client's timeout
+latency      write latency: median / 95th percentile
+trips        median number of round trips between nodes to complete a write
+messages     messages between nodes + messages between clients and nodes
+bytes        estimated traffic between nodes: 16 bytes per message and
+             4 per field, plus the payload
+outage       the longest period in which no node could acknowledge a write
 outcome      lost, unsafe, stuck, undecided or fine, as in `quorate sweep`
-!            a property was violated, possibly one that is not promised
+!            a property was violated, possibly one that is not guaranteed
 
 Examples:
   quorate compare raft/partitioned-leader
   quorate compare my.json --protocols raft,paxos --json")]
 pub(crate) struct Compare {
-    /// A file, `-` for standard input, the name of a gallery scenario, or a link.
+    /// A scenario file, `-` for standard input, the name of a gallery scenario, or a link.
     scenario: String,
-    /// The protocols to compare; by default all of them.
+    /// The protocols to compare. Defaults to all protocols.
     #[arg(long, value_name = "ID,ID", value_delimiter = ',')]
     protocols: Vec<String>,
     /// Print a JSON object per protocol instead of a table.
@@ -91,7 +91,8 @@ impl Compare {
         for (id, ..) in comparison.finished().filter(|(_, figures, ..)| figures.cut_short) {
             let note = said!(
                 lang,
-                "{id}: the run grew too large and stopped early; its figures are of that part.",
+                "{id}: the run grew too large and stopped early. Its statistics cover only the completed \
+                 part.",
                 id
             );
             unless_gone(writeln!(out, "{note}"))?;
@@ -109,7 +110,7 @@ fn named(id: &str, all: &[&'static Entry], lang: Lang) -> Result<&'static Entry,
     all.iter().copied().find(|entry| entry.id.eq_ignore_ascii_case(id)).ok_or_else(|| {
         let names: Vec<&str> = all.iter().map(|entry| entry.spec.id).collect();
         let names = names.join(", ");
-        Failure::Input(said!(lang, "--protocols should list some of {names}, not {id}.", names, id))
+        Failure::Input(said!(lang, "--protocols: unknown protocol {id}. Choose from {names}.", names, id))
     })
 }
 

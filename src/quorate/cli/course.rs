@@ -14,7 +14,7 @@ use std::path::PathBuf;
 /// The arguments of `quorate exercise`.
 #[derive(Args)]
 pub(super) struct ExerciseOptions {
-    /// The exercise. Without one, all tasks are printed.
+    /// The name of the exercise. If omitted, all exercises are listed.
     #[arg(value_parser = PossibleValuesParser::new(EXERCISES.iter().map(|exercise| exercise.id)))]
     name: Option<String>,
     /// Print the reference solution.
@@ -30,9 +30,9 @@ Examples:
   quorate test election.js --out failure.json
   quorate tell failure.json")]
 pub(super) struct TestOptions {
-    /// A .js file, or a scenario with a script: a file, a name or a link.
+    /// A .js file, or a scenario that contains a script (a file, a gallery name or a link).
     script: String,
-    /// Write the smallest failure to this file, as a scenario.
+    /// Write the minimised counterexample to this file as a scenario.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
     /// Print the report as JSON.
@@ -58,7 +58,8 @@ pub(super) fn test(options: &TestOptions, lang: Lang, out: &mut impl Write) -> R
         if scenario.cluster.is_some() {
             return Err(Content::Cluster.refusal(name, lang));
         }
-        let why = said!(lang, "{name}: it has no script; `verify` and `find` test other scenarios.", name);
+        let why = said!(lang, "{name}: this scenario has no script. Use `verify` or `find` to test scenarios without a \
+             script.", name);
         return Err(Failure::Input(why));
     }
     spare_input(name, "--out", options.out.as_deref(), lang)?;
@@ -77,7 +78,7 @@ pub(super) fn test(options: &TestOptions, lang: Lang, out: &mut impl Write) -> R
         print(&report, lang, out)
     })?;
     if !options.json && scenario.script().and_then(exercise_of).is_none() {
-        let note = said!(lang, "The code names no exercise, so the requirements of none were tested.");
+        let note = said!(lang, "The code does not specify an exercise, so no exercise requirements were tested.");
         unless_gone(writeln!(out, "{note}"))?;
     }
     let Some(failure) = report.failure else { return Ok(0) };
@@ -87,7 +88,7 @@ pub(super) fn test(options: &TestOptions, lang: Lang, out: &mut impl Write) -> R
 
 fn progress(report: &TestReport, lang: Lang) -> String {
     if report.is_shrinking {
-        return said!(lang, "a failure is found; simplifying it");
+        return said!(lang, "found a counterexample, minimising it");
     }
     said!(lang, "{tried} of {total} schedules tried", tried = report.tried, total = report.total)
 }
@@ -100,7 +101,7 @@ fn print(report: &TestReport, lang: Lang, out: &mut impl Write) -> io::Result<()
     let verdict = match &report.failure {
         Some(failure) if failure.is_undecided => failure.sentence.get(lang).to_owned(),
         Some(failure) => said!(lang, "Failed. {why}", why = failure.sentence),
-        None => said!(lang, "Passed, with {tried} schedules tried.", tried = report.tried),
+        None => said!(lang, "Passed. Schedules tried: {tried}.", tried = report.tried),
     };
     writeln!(out, "\n{verdict}")
 }

@@ -25,13 +25,15 @@ const SLICE: u64 = 1 << 16;
 /// The arguments of `quorate explore`.
 #[derive(Args)]
 pub(crate) struct Arguments {
-    /// A specification from the list below, or a scenario whose protocol and settings are explored: a file, `-` for
-    /// standard input, the name of a gallery scenario, or a link. The result names what it leaves out, such as liars.
+    /// A specification from the list below, or a scenario (a file, `-` for standard input, a gallery name or
+    /// a link). For a scenario, its protocol and settings are explored. The result lists anything that was
+    /// not modelled, such as Byzantine nodes.
     model: String,
-    /// The constants: name=value, separated by commas.
+    /// The specification's constants, as comma-separated name=value pairs.
     #[arg(long, default_value = "", hide_default_value = true, help_heading = SPECIFICATION)]
     constants: String,
-    /// A quorum system as sets: `{{a1,a2},{a3,a4}}`, or `q1={{a1},{a2}}` for one phase; may be repeated.
+    /// A quorum system written as sets, such as `{{a1,a2},{a3,a4}}`, or `q1={{a1},{a2}}` for a single phase.
+    /// May be repeated.
     #[arg(long, help_heading = SPECIFICATION)]
     quorums: Vec<String>,
     /// How many messages may be lost.
@@ -46,16 +48,18 @@ pub(crate) struct Arguments {
     /// How many timers may expire.
     #[arg(long, value_name = "N", default_value_t = USUAL.timeouts, help_heading = PROTOCOL)]
     timeouts: u8,
-    /// How many changes clients request.
+    /// How many updates the clients request.
     #[arg(long, value_name = "N", default_value_t = USUAL.requests, help_heading = PROTOCOL)]
     requests: u8,
-    /// How many reads clients request after the changes. With reads, answers are checked for linearizability.
+    /// How many reads the clients send after the updates. If there are any reads, the replies are checked for
+    /// linearizability.
     #[arg(long, value_name = "N", default_value_t = USUAL.reads, help_heading = PROTOCOL)]
     reads: u8,
     /// How many messages may be in flight at the same time.
     #[arg(long, value_name = "N", default_value_t = USUAL.in_flight, help_heading = PROTOCOL)]
     in_flight: u8,
-    /// Count states as equal if they differ only by a renaming of interchangeable things.
+    /// Enable symmetry reduction, which treats states as equal if they differ only in the names of
+    /// interchangeable elements.
     #[arg(long, help_heading = SPECIFICATION)]
     symmetry: bool,
     /// Continue after a violation, to count all states.
@@ -125,7 +129,7 @@ fn specification(
 ) -> Result<Explorer, Failure> {
     let refused = |refusal: Refusal| Failure::Input(refusal.sentence(lang));
     if arguments.bounds() != USUAL {
-        complain(&said!(lang, "warning: bounds apply to protocols only; a specification has --constants."));
+        complain(&said!(lang, "warning: bounds apply only to protocols. Use --constants for a specification."));
     }
     let quorums: Vec<&str> = arguments.quorums.iter().map(String::as_str).collect();
     let constants = Constants::read(model, &arguments.constants, &quorums).map_err(refused)?;
@@ -221,7 +225,7 @@ fn run(explorer: &mut Explorer, lang: Lang, told: &mut Map<String, Value>) {
         let (counts, mib) = (explorer.counts(), explorer.bytes() >> 20);
         let (distinct, depth) = (counts.distinct, counts.depth);
         ticker
-            .tick(|| said!(lang, "{distinct} states, to depth {depth}, in {mib} MiB", distinct, depth, mib));
+            .tick(|| said!(lang, "{distinct} states, depth {depth}, {mib} MiB used", distinct, depth, mib));
     }
     let seconds = start.elapsed().as_secs_f64();
     let rate = explorer.counts().distinct as f64 / seconds.max(1e-9);

@@ -23,12 +23,12 @@ const SLICE: u32 = 20_000;
 /// The arguments of `quorate find`.
 #[derive(Args)]
 #[command(after_help = "\
-Schedules are numbered: the same scenario, --seed and number give the same run on every machine. \
+Schedules are numbered. The same scenario, --seed and number give the same run on every machine. \
 Shard I/N tries the schedules I, I + N, I + 2N and so on, so N shards together try each schedule \
 exactly once.
 
-Ctrl-C stops the search and prints what it has so far, with \"interrupted\": true and the exit code 130. A second Ctrl-C \
-ends it at once.
+Ctrl-C stops the search, prints the partial result with \"interrupted\": true, and exits with code 130. \
+Press Ctrl-C again to exit immediately.
 
 Examples:
   quorate find raft/leader-crash --flaw votes-without-log
@@ -38,40 +38,40 @@ Examples:
   parallel quorate find my.json --schedules 25000 --shard {}/4 ::: 0 1 2 3 > all.jsonl
   quorate find --merge all.jsonl")]
 pub(crate) struct Find {
-    /// A file, `-` for standard input, the name of a gallery scenario, or a link.
+    /// A scenario file, `-` for standard input, the name of a gallery scenario, or a link.
     #[arg(required_unless_present = "merge")]
     scenario: Option<String>,
-    /// Stop searching after this many seconds. Simplifying a failure can take a few seconds more.
+    /// Stop searching after this many seconds. Minimising a counterexample can take a few more seconds.
     #[arg(long, value_name = "N", value_parser = seconds)]
     seconds: Option<f64>,
     /// Stop after this many schedules. Without --seconds, the default is 20,000.
     #[arg(long, value_name = "N")]
     schedules: Option<u64>,
-    /// Try only part I of N, counted from 0, to spread a search over several machines.
+    /// Run only shard I of N (numbered from 0), to spread a search over several machines.
     #[arg(long, value_name = "I/N", value_parser = shard, default_value = "0/1")]
     shard: Shard,
-    /// Seed of all schedules.
+    /// The seed used to generate the schedules.
     #[arg(long, default_value_t = 0)]
     seed: u64,
-    /// Enable a flaw of the protocol; may be repeated.
+    /// Enable a flaw (a deliberate bug) in the protocol. May be repeated.
     #[arg(long, value_name = "ID")]
     flaw: Vec<String>,
     /// Search for a violation of this property and ignore all others.
     #[arg(long, value_name = "ID")]
     property: Option<String>,
-    /// Ignore violations of properties that the protocol does not promise, unless a flaw causes them.
+    /// Ignore violations of properties that the protocol does not guarantee, unless a flaw causes them.
     #[arg(long, conflicts_with = "property")]
     promised: bool,
-    /// Do not simplify the failure.
+    /// Do not minimise the counterexample.
     #[arg(long)]
     no_shrink: bool,
-    /// Write the failure to this file, as a scenario.
+    /// Write the counterexample to this file as a scenario.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
-    /// Write the failure to this file, as a Rust test.
+    /// Write the counterexample to this file as a Rust test.
     #[arg(long, value_name = "FILE")]
     test: Option<PathBuf>,
-    /// Read the reports of several shards, and print them as one.
+    /// Merge the reports from several shards and print the result.
     #[arg(long, value_name = "FILE", num_args = 1.., conflicts_with = "scenario")]
     merge: Vec<PathBuf>,
     #[command(flatten)]
@@ -130,7 +130,7 @@ impl Find {
             ticker.tick(|| progress(finding.finder(), begun.elapsed(), lang));
         }
         let simplifying =
-            |seconds| said!(lang, "a failure is found; simplifying it, for {seconds} s", seconds);
+            |seconds| said!(lang, "found a counterexample, minimising it ({seconds} s elapsed)", seconds);
         meanwhile(simplifying, || {
             while finding.simplify(SLICE) {
                 if interrupt.is_caught() {
@@ -150,10 +150,10 @@ impl Find {
         unless_gone(self.output.print(&report, readable::search, lang, out).and_then(|()| out.flush()))?;
         if interrupted {
             complain(&match finding.failure() {
-                Some(_) => said!(lang, "interrupted; the failure may not be the simplest one."),
+                Some(_) => said!(lang, "interrupted. The counterexample may not be minimal."),
                 None => said!(
                     lang,
-                    "interrupted after {tried} schedules; the search is incomplete.",
+                    "interrupted after {tried} schedules, so the search is incomplete.",
                     tried = finding.finder().tried()
                 ),
             });
@@ -167,7 +167,7 @@ impl Find {
 fn known_name(option: &str, word: &str, known: &[&'static str], lang: Lang) -> Result<&'static str, Failure> {
     known.iter().copied().find(|name| *name == word).ok_or_else(|| {
         let names = known.join(", ");
-        Failure::Input(said!(lang, "{option} should be one of {names}, not {word}.", option, names, word))
+        Failure::Input(said!(lang, "{option} must be one of {names}, not {word}.", option, names, word))
     })
 }
 

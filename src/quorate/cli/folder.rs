@@ -89,10 +89,10 @@ fn kind(path: &Path, lang: Lang) -> Option<Kind> {
     let is_scenario =
         words.contains("version") && words.contains("protocol") && words.iter().any(|word| is_protocol(word));
     if is(&YAML) && is_scenario {
-        return Some(Kind::Doubtful(text!("a scenario is written in JSON, not YAML")));
+        return Some(Kind::Doubtful(text!("scenarios must be written in JSON, not YAML")));
     }
     let has_run = ["<quorate-run", "```quorate", "source,quorate"].iter().any(|mark| text.contains(mark));
-    (is(&FOREIGN) && has_run).then_some(Kind::Doubtful(text!("pages in this format are not read")))
+    (is(&FOREIGN) && has_run).then_some(Kind::Doubtful(text!("this page format is not supported")))
 }
 
 /// Tells a scenario from other JSON by two signs, so that one typo cannot hide it.
@@ -103,11 +103,11 @@ pub(super) fn of_json(text: &str) -> Option<Kind> {
         let is_ours = words.iter().any(|word| is_protocol(word)) || TELLING.into_iter().any(has);
         let is_scenario = has("version") && has("protocol") || (has("version") || has("protocol")) && is_ours;
         return Some(if text.len() > PARSED_MAX {
-            Kind::Doubtful(text!("the file is too large for a scenario"))
+            Kind::Doubtful(text!("the file is too large to be a scenario"))
         } else if is_scenario {
             Kind::Document
         } else {
-            Kind::Doubtful(text!("this is not valid JSON, and does not look like a scenario"))
+            Kind::Doubtful(text!("the file is not valid JSON and does not look like a scenario"))
         });
     };
     let fields = value.get(0).unwrap_or(&value).as_object()?;
@@ -132,7 +132,7 @@ pub(super) fn of_json(text: &str) -> Option<Kind> {
         return Some(Kind::Document);
     }
     (names_protocol && (get("protocol").is_some() || is_telling))
-        .then_some(Kind::Doubtful(text!("this names a protocol, but has no `version` as a scenario does")))
+        .then_some(Kind::Doubtful(text!("the file specifies a protocol, but lacks the `version` field that scenarios require")))
 }
 
 fn words(text: &str) -> BTreeSet<&str> {

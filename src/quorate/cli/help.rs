@@ -9,8 +9,8 @@ use std::fmt::Write;
 /// The subcommands by what one wants to do, first things first. A program need not have them all.
 const GROUPS: [(&str, &[&str]); 6] = [
     ("Watch a run", &["serve", "list", "tell", "run"]),
-    ("Put a scenario to the test", &["verify", "find", "sweep", "compare", "explore"]),
-    ("Examine a real system", &["survive", "quorum", "check", "exec"]),
+    ("Test a scenario", &["verify", "find", "sweep", "compare", "explore"]),
+    ("Analyse a real system", &["survive", "quorum", "check", "exec"]),
     ("Learn and teach", &["exercise", "test", "grade"]),
     ("Share a run", &["link", "unlink", "render", "site", "build"]),
     ("Build your own", &["new", "protocols", "schema"]),
@@ -48,7 +48,7 @@ fn groups(command: &Command) -> String {
     });
     let is_grouped = |own: &Command| GROUPS.iter().any(|(_, names)| names.contains(&own.get_name()));
     let others = command.get_subcommands().filter(|own| !is_grouped(own)).map(line);
-    let help = ("help".to_owned(), "Print the options and examples of a subcommand".to_owned());
+    let help = ("help".to_owned(), "Print the options and examples for a subcommand".to_owned());
     let width = command.get_subcommands().map(|own| own.get_name().len()).max().unwrap_or(0);
     let (header, literal) = (command.get_styles().get_header(), command.get_styles().get_literal());
     let mut text = String::new();

@@ -45,7 +45,7 @@ pub(crate) fn read(path: &Path, most: usize, lang: Lang) -> Result<String, Failu
     if let Some((_, what)) = SIGNATURES.iter().find(|(start, _)| bytes.starts_with(start)) {
         return Err(Failure::Input(said!(
             lang,
-            "{name}: this is {what}; save it as plain text in UTF-8, or a table as CSV.",
+            "{name}: this file is {what}. Save it as UTF-8 plain text, or as CSV if it is a table.",
             name,
             what = what.get(lang)
         )));

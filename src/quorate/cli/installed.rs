@@ -14,41 +14,45 @@ use std::thread;
 
 #[derive(Subcommand)]
 enum Installed {
-    /// Serve the playground on this machine, with a scenario, a lesson or a recording.
+    /// Serve the playground locally, optionally with a scenario, lesson or recording.
     ///
-    /// The page follows each change of the file. Nothing is served but the page and that file. The first line of the
-    /// output is the address.
+    /// The playground updates whenever the file changes. Only the playground and that file are served. The
+    /// first line of output is the URL.
     #[command(display_order = 0)]
     Serve(serve::Options),
-    /// Write the page as plain files, for embedding runs in a site of your own.
+    /// Export the playground as static files, to embed runs in your own site.
     Site {
-        /// A folder that is new or empty, or that this command has written before.
+        /// The output folder. It must be new, empty, or previously written by this command.
         folder: PathBuf,
     },
-    /// List the scenarios of the gallery and the ready-made clusters.
+    /// List the built-in scenarios (the gallery) and the example clusters.
     List {
-        /// List only those with this word in their name or title.
+        /// List only entries whose name or title contains this word.
         word: Option<String>,
     },
-    /// Print the skeleton of an exercise of the course, in JavaScript.
+    /// Print the JavaScript starter code for a course exercise.
     Exercise(course::ExerciseOptions),
-    /// Test the code of a node, written in JavaScript, and find its smallest failure.
+    /// Test a node written in JavaScript, and minimise any counterexample.
     ///
-    /// A line such as `// exercise: election` selects the scenarios of that exercise. Other code is tested in its own
-    /// scenario. A search follows. The exit code is 0 if all pass, 1 if not, and 2 if only the clock has stopped the script.
+    /// A line such as `// exercise: election` selects that exercise's test scenarios. Without such a line,
+    /// the code is tested in its own scenario. Random fault schedules are tried next. The exit code is 0 if
+    /// all tests pass, 1 if a test fails, and 2 if the result is inconclusive because the script reached the
+    /// wall-clock time limit.
     Test(course::TestOptions),
-    /// Grade a class: which goals of a lesson each student's links reach.
+    /// Grade the links that students submitted for a lesson.
     ///
-    /// All links of a person count together. For an exercise such as `script/election`, the test of each code grades it.
-    /// The exit code is 2 if a link cannot be graded.
+    /// A student reaches a goal if any of their links reaches it. For an exercise such as `script/election`,
+    /// the submitted code is graded by running the exercise's tests. The exit code is 2 if a link cannot be
+    /// graded.
     Grade(class::Options),
-    /// Run a program for Maelstrom's lin-kv as a cluster, and check that it is linearizable.
+    /// Run a Maelstrom lin-kv program as a cluster and check it for linearizability.
     ///
-    /// The nodes may be in any language; other workloads are not run. They run in real time, with the scenario's clients,
-    /// delays, partitions, crashes and pauses, so a run cannot be repeated exactly. Prints the verdict as `check` does, and
-    /// writes a recording that `serve` plays.
+    /// The program can be written in any language. Other Maelstrom workloads are not supported. The nodes run
+    /// with the scenario's clients, delays, partitions, crashes and pauses. They run in real time, so a run
+    /// is not exactly reproducible. Prints the verdict in the same format as `check`, and writes a recording
+    /// that you can play with `serve`.
     Exec(exec::Options),
-    /// Print a script that completes subcommands and options in a shell.
+    /// Print a shell completion script.
     #[command(after_help = "\
 Examples:
   quorate completions bash > ~/.local/share/bash-completion/completions/quorate

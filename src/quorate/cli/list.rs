@@ -28,7 +28,7 @@ pub(super) fn print(word: &str, lang: Lang, out: &mut impl Write) -> Result<(), 
     let rows: Vec<_> = rows.filter(|row| row.iter().any(has_word)).collect();
     if rows.is_empty() {
         let offer = offer(word, lang);
-        return Err(Failure::Input(said!(lang, "no name or title has {word} in it; {offer}.", word, offer)));
+        return Err(Failure::Input(said!(lang, "no name or title contains “{word}”; {offer}.", word, offer)));
     }
     table::print(&rows, 2, out)
 }
@@ -42,8 +42,8 @@ pub(super) fn offer(word: &str, lang: Lang) -> String {
     let mut names: Vec<_> = named(lang).into_iter().map(|(name, _)| (score(&name), name)).collect();
     names.sort_by(|one, other| other.0.total_cmp(&one.0));
     if names.first().is_none_or(|(best, _)| *best < LIKENESS_LEAST) {
-        return said!(lang, "`quorate list` has all names");
+        return said!(lang, "run `quorate list` to see all names");
     }
     let names = names.into_iter().take(OFFERED).map(|(_, name)| name).collect::<Vec<_>>().join(", ");
-    said!(lang, "the nearest are {names}", names)
+    said!(lang, "similar names: {names}", names)
 }

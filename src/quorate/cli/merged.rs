@@ -46,18 +46,19 @@ impl Misfit {
         let file = file.display();
         Failure::Input(match self {
             Self::NoReport => {
-                said!(lang, "{file}, line {line}: this is not a report of `quorate find`.", file, line)
+                said!(lang, "{file}, line {line}: this is not a `quorate find` report.", file, line)
             }
             Self::OtherSearch => {
                 said!(
                     lang,
-                    "{file}, line {line}: its scenario, --seed or number of shards differs from the others.",
+                    "{file}, line {line}: this report has a different scenario, --seed or shard count from \
+                     the other reports.",
                     file,
                     line
                 )
             }
             Self::Twice(shard) => {
-                said!(lang, "{file}, line {line}: shard {shard} is there twice.", file, line, shard)
+                said!(lang, "{file}, line {line}: shard {shard} appears twice.", file, line, shard)
             }
         })
     }

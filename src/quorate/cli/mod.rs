@@ -63,31 +63,31 @@ use terminal::{Escaping, escaped};
     version,
     max_term_width = 100,
     after_help = "\
-Wherever they are offered, -o and --out name the file that a subcommand makes, and --json prints its
-result as JSON. Into a pipe, check, exec, explore, find and quorum print JSON unasked.
+Where supported, -o or --out sets the output file, and --json prints the result as JSON.
+The check, exec, explore, find and quorum subcommands always print JSON when output is piped.
 
 Exit codes:
-  0    success; run and verify name a violated property on standard error
-  1    a claim is broken, a history is not linearizable, or a search or a test found a failure
+  0    success (run and verify may still report property violations on standard error)
+  1    a claim or test failed, a history is not linearizable, or a counterexample was found
   2    an argument, a file, a link or a line of input is invalid
   3    the output could not be written
   4    a search reached its memory limit
-  130  interrupted by Ctrl-C (143 by SIGTERM); find and sweep first print what they have so far
+  130  interrupted by Ctrl-C (143 for SIGTERM); find and sweep print partial results first
 
 Examples:
-  quorate serve my.json --open         the playground, following a file
+  quorate serve my.json --open         open the playground and watch the file for changes
   quorate run raft/first-election | head
   quorate run my.json --seed 7 --until 900 --json
   quorate run my.json --format shiviz > trace.log
   quorate tell raft/leader-crash
   quorate render raft/leader-crash --at 1010 -o picture.svg
-  quorate verify                       check the claims of the whole gallery
+  quorate verify                       check the claims of all built-in scenarios
   quorate verify docs/                 check every run embedded in these pages
-  quorate check etcd_001.log           is this history linearizable?
-  quorate exec -- python3 node.py      check your node for Maelstrom's lin-kv
-  quorate find my.json --seconds 60    search for a schedule that breaks it
+  quorate check etcd_001.log           check a history for linearizability
+  quorate exec -- python3 node.py      test your Maelstrom lin-kv node
+  quorate find my.json --seconds 60    search for a counterexample
   quorate compare my.json --protocols raft,paxos
-  quorate sweep my.json --vary 'faults[0]=0..2000/41'   what if it began earlier, or later?
+  quorate sweep my.json --vary 'faults[0]=0..2000/41'   vary the start time of the first fault
   quorate link my.json --base https://example.org/quorate/
   quorate unlink 'https://example.org/quorate/#s=1.…' > my.json
   echo '{\"threshold\": {\"n\": 5, \"r\": 3, \"w\": 3}}' | quorate quorum
@@ -107,19 +107,20 @@ struct Cli {
 enum Command {
     /// Run a scenario and print its trace, one event per line.
     ///
-    /// The lines are the same as in the page's event list. They do not depend on --lang. A violated property or a
-    /// script's error is named on standard error, and the exit code stays 0.
+    /// The lines match the playground's event list and do not depend on --lang. Property violations and
+    /// script errors are reported on standard error, but the exit code is still 0.
     Run {
         /// A scenario file or a recording, `-` for standard input, the name of a gallery scenario, or a link.
         scenario: String,
-        /// The form of the trace: lines, a JSON object per event, a CSV table, or a log with vector clocks that ShiViz
-        /// draws.
+        /// The trace format: plain text, one JSON object per event, a CSV table, or a log with vector clocks
+        /// for ShiViz.
         #[arg(long, value_enum, default_value = "text")]
         format: Format,
-        /// Print each event as a JSON object: short for `--format json`.
+        /// Print each event as a JSON object. Short for `--format json`.
         #[arg(long, conflicts_with = "format")]
         json: bool,
-        /// Print only a fingerprint of the trace. Equal runs have equal fingerprints, here and in JavaScript.
+        /// Print only a fingerprint of the trace. Identical runs have the same fingerprint, both in the CLI
+        /// and in the JavaScript package.
         #[arg(long, conflicts_with_all = ["json", "format"])]
         digest: bool,
         /// Use this seed instead of the scenario's.
@@ -129,45 +130,48 @@ enum Command {
         #[arg(long, value_name = "MS", allow_negative_numbers = true)]
         until: Option<f64>,
     },
-    /// Print a run as the page tells it, sentence by sentence.
+    /// Print the narration of a run, sentence by sentence.
     ///
-    /// Each line has the time in the run, the time it takes to read the sentence, and the sentence.
+    /// Each line shows the simulated time, the estimated reading time and the sentence.
     Tell {
         /// A scenario file or a recording, `-` for standard input, the name of a gallery scenario, or a link.
         scenario: String,
     },
-    /// Replay scenarios, or the runs embedded in documentation, and confirm what they claim.
+    /// Replay scenarios, or runs embedded in documentation, and check their claims.
     ///
-    /// Prints a line for each broken claim, and a line for each scenario without any. The exit code is 1 if a
-    /// claim is broken, or a script has an error that no claim expects. Any other violated property that no claim
-    /// counts is named on standard error, and the exit code stays 0.
+    /// Prints one line for each failed claim, and one for each scenario whose claims all hold. The exit code
+    /// is 1 if a claim fails or a script has an error that no claim expects. Other property violations that
+    /// no claim covers are reported on standard error and do not affect the exit code.
     ///
-    /// In Markdown and HTML files, the runs are code blocks in the language `quorate`, <quorate-run> elements, and
-    /// frames and links that open a scenario. In a folder, all pages and scenario documents are checked, except
-    /// hidden files and those that git ignores. The last lines say what was checked, and what was not.
+    /// In Markdown and HTML files, this command checks `quorate` code blocks, <quorate-run> elements, and
+    /// frames and links that open a scenario. In a folder, it checks all pages and scenario files, except
+    /// hidden files and files that git ignores. The output ends with a summary of what was checked and what
+    /// was skipped.
     Verify {
-        /// Scenarios, web pages or folders; by default the whole gallery.
+        /// Scenarios, web pages or folders. Defaults to the whole gallery.
         scenarios: Vec<String>,
-        /// Grade a class: read links from this file, and print which goals of the given scenario each person has
-        /// reached. Each line has a name and links; or the file is a table, as a spreadsheet or a form exports it. All
-        /// links of a person count together. For an exercise such as `script/election`, the test of each code grades it.
+        /// Grade the submissions in this file, and print which of the scenario's goals each student reached.
+        /// The file contains a name and links on each line, or a table exported from a spreadsheet or form. A
+        /// student reaches a goal if any of their links reaches it. For an exercise such as
+        /// `script/election`, the submitted code is graded by running the exercise's tests.
         #[arg(long, value_name = "FILE")]
         links: Option<PathBuf>,
         /// Print the grades as CSV: the name, then 1 or 0 for each goal.
         #[arg(long, requires = "links")]
         csv: bool,
-        /// Print the full table as CSV, as the page saves it: a heading, goals, questions and points.
+        /// Print the full table as CSV, with a header row, goals, questions and points. This is the same
+        /// table that the playground exports.
         #[arg(long, requires = "links")]
         table: bool,
     },
-    /// Analyse the quorums of a scenario or a quorum system: intersection, resilience, load.
+    /// Analyse quorum overlap, fault tolerance and load for a scenario or quorum system.
     ///
-    /// Reads JSON objects, each on a line or indented over several, and prints a line for each. An object is a system, or
-    /// has the system under "spec" and, optionally, an "id" and the names of its "nodes". Invalid objects are reported on
-    /// standard error and skipped; unknown fields get a warning.
+    /// Reads JSON objects, which may span several lines, and prints one result for each. An object is either
+    /// a quorum system, or a wrapper with the system in "spec", an optional "id" and optional node names in
+    /// "nodes". Invalid objects are reported on standard error and skipped. Unknown fields produce a warning.
     ///
-    /// A scenario gets a line for each pair of phases whose quorums must meet. "phases" says which of the two stands for
-    /// reads, and which for writes.
+    /// For a scenario, prints one result for each pair of phases whose quorums must overlap. The "phases"
+    /// field shows which phase is treated as the read phase and which as the write phase.
     #[command(after_long_help = quorum::HELP)]
     Quorum {
         /// Files, names of gallery scenarios, links, or `-` for standard input, which is the default.
@@ -175,69 +179,72 @@ enum Command {
         #[command(flatten)]
         output: readable::Output,
     },
-    /// Say what a real cluster survives: the loss of nodes, sites and links.
+    /// Report which node, site and link failures a real cluster can survive.
     ///
-    /// Prints a table, what is weak, and the single step that would help. With --lose or --stop, the exit code is 0 if the
-    /// cluster still takes writes, and 1 if not.
+    /// Prints a table of failures, the cluster's weaknesses, and one recommended change. With --lose or
+    /// --stop, the exit code is 0 if the cluster still accepts writes, and 1 otherwise.
     Survive(survive::Options),
     /// Explore every reachable state of a specification or a protocol.
     ///
-    /// Into a pipe, prints a JSON object: the number of states, the depth, the speed, the result for each property, and the
-    /// shortest run that violates one, step by step. The exit code is 1 if a property is violated, and 4 if the memory
-    /// limit is reached first.
+    /// When output is piped, prints a JSON object with the number of states, the depth, the speed, the result
+    /// for each property, and the steps of the shortest counterexample. The exit code is 1 if a property is
+    /// violated, and 4 if the memory limit is reached first.
     #[command(after_help = explore::help())]
     Explore(explore::Arguments),
-    /// Check a history, the log of what any system's clients saw, for linearizability.
+    /// Check a history of client operations from any system for linearizability.
     ///
-    /// Into a pipe, prints a JSON object for each file: the verdict and, if the history is not linearizable, the operations that
-    /// cannot be ordered and a sentence that explains why.
+    /// When output is piped, prints a JSON object with the verdict for each file. If a history is not
+    /// linearizable, the object also contains the operations that cannot be ordered and an explanation.
     Check(check::Histories),
-    /// Search for a schedule that makes a scenario violate a property, and simplify it.
+    /// Search for a fault schedule that violates a property, and minimise it.
     ///
-    /// Runs the scenario with other faults and timings. Into a pipe, prints a JSON object: the number of schedules tried, the speed,
-    /// the rules of the protocol that never fired, and the failure found, or null. The exit code is 1 if one was found.
+    /// Runs the scenario repeatedly with different faults and timings. When output is piped, prints a JSON
+    /// object with the number of schedules tried, the speed, the protocol rules that never fired, and the
+    /// counterexample (or null). The exit code is 1 if a counterexample was found.
     Find(find::Find),
     /// Run a scenario under several protocols and compare the results.
     Compare(compare::Compare),
-    /// Run a scenario with many values of its fields, and summarise what comes of it.
+    /// Run a scenario over a range of parameter values and summarise the results.
     ///
-    /// Prints a table with a row for each combination of values, or a JSON object per run with --lines.
+    /// Prints a table with a row for each combination of values. With --lines, prints a JSON object for each
+    /// run instead.
     Sweep(sweep::Arguments),
-    /// Draw a moment of a run, or an animation, as an SVG picture.
+    /// Render a run as a static or animated SVG image.
     ///
-    /// The picture looks as in the page. It has a title and a description for screen readers.
+    /// The image matches what the playground shows. It includes a title and a description for screen readers.
     Render(render::Render),
-    /// Print a link that opens a scenario in the page.
+    /// Print a link that opens a scenario in the playground.
     Link {
-        /// A file, `-` for standard input, the name of a gallery scenario, or a link.
+        /// A scenario file, `-` for standard input, the name of a gallery scenario, or a link.
         scenario: String,
         /// Open the run at this time, in ms.
         #[arg(long, value_name = "MS", allow_negative_numbers = true)]
         at: Option<f64>,
-        /// Address of the page; without it, only the part from the # on is printed.
+        /// The URL of the playground. If omitted, only the URL fragment (starting with #) is printed.
         #[arg(long, value_name = "URL", default_value = "", hide_default_value = true)]
         base: String,
     },
-    /// Print the scenario document that a link contains.
+    /// Decode a link and print its scenario as JSON.
     ///
-    /// Files and names of gallery scenarios are accepted too, and printed in the usual layout. Messages that an old
-    /// document identifies by number are identified by link, kind and position.
+    /// Also accepts a file or the name of a gallery scenario, and prints it with standard formatting. If an
+    /// older scenario refers to messages by number, each number is replaced with the message's network link,
+    /// type and position.
     Unlink {
-        /// An address, or its part from the # on.
+        /// A URL, or just its fragment (starting with #).
         link: String,
     },
     /// List the protocols.
     Protocols {
-        /// Print every name that a scenario may use, as JSON: phases, settings, flaws, roles, messages, timers, rules,
-        /// properties, and the scenarios of the gallery.
+        /// Print every name that a scenario may use, as JSON: phases, settings, flaws, roles, messages,
+        /// timers, rules, properties and gallery scenarios.
         #[arg(long)]
         json: bool,
     },
-    /// Print the JSON Schema of scenario documents.
+    /// Print the JSON Schema for scenario files.
     Schema,
-    /// Write a package for a protocol of your own, with its tests, its command and its page.
+    /// Create a Rust package for your own protocol, with tests, a CLI and a playground.
     New {
-        /// A new folder. Its name is that of the protocol: my-protocol.
+        /// The folder to create. Its name becomes the name of the protocol, such as my-protocol.
         folder: PathBuf,
     },
 }
@@ -327,7 +334,8 @@ fn carry_out(
     #[cfg(not(target_arch = "wasm32"))]
     crate::script::sandbox::on_stall(|| {
         complain(
-            &"not decided: a script is stuck in a built-in function that cannot be interrupted. The page shows its line.",
+            &"not decided: a script is stuck in a built-in function that cannot be interrupted. Open \
+                 the script in the playground to see which line is stuck.",
         );
         std::process::exit(BAD_INPUT.into());
     });
@@ -374,7 +382,7 @@ impl Command {
                 [lesson] => class::grade(lesson, &file, class::Format::of(csv, table), lang, out),
                 _ => Err(Failure::Input(said!(
                     lang,
-                    "--links needs exactly one scenario: the lesson whose goals are graded."
+                    "--links requires exactly one scenario, the lesson to grade."
                 ))),
             },
             Self::Quorum { files, output } => quorum::answer(&files, output, lang, out),
@@ -400,7 +408,8 @@ impl Command {
                 if scenario.has_numbers() {
                     complain(&said!(
                         lang,
-                        "warning: messages that are given by number get names; check them, as the run may have changed since."
+                        "warning: message numbers were converted to names. Check that they refer to the \
+                         right messages, because the run may have changed since the scenario was written."
                     ));
                 }
                 let scenario = scenario.named();
@@ -428,7 +437,7 @@ fn span(option: &str, ms: f64, range: RangeInclusive<Span>, lang: Lang) -> Resul
     let ms = ms.trim_end_matches(".0");
     Err(Failure::Input(said!(
         lang,
-        "{option} should be a time from {least} to {most} ms, not {ms}.",
+        "{option} must be between {least} and {most} ms, not {ms}.",
         option,
         least,
         most,
@@ -493,7 +502,7 @@ fn run(
         let (entry, id) = (scenario.entry, violation.property.id);
         let never = entry.unpromised(id).filter(|_| entry.failover.is_some()).map(|known| known.why);
         if let Some(why) = never.or_else(|| entry.unmet(id, run.cluster.plan(), &scenario.settings)) {
-            let unpromised = said!(lang, "That is not promised in this run: {why}.", why = why.get(lang));
+            let unpromised = said!(lang, "This property is not guaranteed in this run: {why}.", why = why.get(lang));
             complain(&format_args!("{name}: {unpromised}"));
         }
     }
@@ -508,15 +517,15 @@ fn run(
         if run.cluster.is_overgrown() && scenario.script().is_none() {
             return Err(Failure::Input(said!(
                 lang,
-                "{name}: the run stopped at {at} ms, as a node holds too much, such as 256 siblings of a key; use \
-                 --until to end it earlier.",
+                "{name}: the run stopped at {at} ms because a node's state grew too large (for example, \
+                 256 siblings for one key). Use --until to end the run earlier.",
                 name,
                 at
             )));
         }
         return Err(Failure::Input(said!(
             lang,
-            "{name}: the run reached the limit of events and stopped at {at} ms; use --until to end it \
+            "{name}: the run reached the event limit and stopped at {at} ms. Use --until to end the run \
              earlier.",
             name,
             at

@@ -30,16 +30,16 @@ pub(crate) fn package(folder: &Path, lang: Lang, out: &mut impl Write) -> Result
     let refusal = if !Spec::is_id(id) {
         said!(
             lang,
-            "{path}: the name should be lower-case letters, digits and hyphens, such as my-protocol.",
+            "{path}: the name must consist of lower-case letters, digits and hyphens, such as my-protocol.",
             path
         )
     } else if catalogue::find(id).is_some() || RESERVED.split(' ').any(|word| word == id) {
-        said!(lang, "{path}: this name is taken; try my-{id}.", path, id)
+        said!(lang, "{path}: this name is already taken. Try my-{id}.", path, id)
     } else if fs::read_dir(folder).is_ok_and(|mut files| files.next().is_some()) {
-        said!(lang, "{path}: the folder should be new or empty.", path)
+        said!(lang, "{path}: the folder must be new or empty.", path)
     } else {
         write(folder, id).map_err(|error| Failure::Input(format!("{path}: {error}.")))?;
-        let said = said!(lang, "Your protocol is in {path}/src/lib.rs. To check it and to watch it:", path);
+        let said = said!(lang, "Your protocol is in {path}/src/lib.rs. To test it and watch it run:", path);
         writeln!(out, "{said}\n\n  cd {path}\n  cargo test\n  cargo run -- serve")?;
         return Ok(0);
     };

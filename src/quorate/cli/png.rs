@@ -22,7 +22,7 @@ pub(crate) fn png(picture: &str, lang: Lang) -> Result<Vec<u8>, Failure> {
         let face = fonts.faces().next()?;
         face.families.first().map(|(family, _)| family.clone())
     }) else {
-        return Err(Failure::Input(said!(lang, "PNG pictures need a font, but none is installed.")));
+        return Err(Failure::Input(said!(lang, "Rendering a PNG image requires a font, but no fonts are installed.")));
     };
     fonts.set_sans_serif_family(&font);
     options.font_family = font;
@@ -33,5 +33,5 @@ pub(crate) fn png(picture: &str, lang: Lang) -> Result<Vec<u8>, Failure> {
         pixels.encode_png().ok()
     });
     // The SVG was written by this command and its width is limited, so this is not expected to fail.
-    drawn.ok_or_else(|| io::Error::other("the picture could not be converted to PNG").into())
+    drawn.ok_or_else(|| io::Error::other("the image could not be converted to PNG").into())
 }

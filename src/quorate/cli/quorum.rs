@@ -17,7 +17,7 @@ use std::path::{Path, PathBuf};
 pub(crate) const HELP: &str = r#"Systems:
   {"threshold": {"n": 5, "r": 3, "w": 3}}             any 3 of 5 nodes to read, any 3 to write
   {"weighted": {"votes": [2, 1, 1], "r": 2, "w": 3}}  2 votes to read, 3 to write
-  {"expr": "reads=a*b+c*d writes=dual"}               any rule: * is and, + is or; also
+  {"expr": "reads=a*b+c*d writes=dual"}               any rule: * is AND, + is OR; also
                                                       choose(2, a, b, c), majority(a, b, c)
   {"majority": {"n": 5}}                              more than half of the nodes
   {"grid": {"rows": 3, "columns": 4}}                 read a row, write one node of each row
@@ -30,15 +30,15 @@ pub(crate) const HELP: &str = r#"Systems:
   {"sites": {"n": 3}}                                 two of: a majority of the first site, a
                                                       majority of the second, the witness
 
-A threshold, weighted or majority system has up to 1,000 nodes, any other up to 101. Votes go up to 2^60; write them and their thresholds in plain digits, above 2^53 best as strings. Nothing is estimated: a field that is too costly to compute is listed under "left_out", with the reason.
+Threshold, weighted and majority systems can have up to 1,000 nodes, and other systems up to 101. Votes can be as large as 2^60. Write votes and thresholds in plain digits, preferably as strings above 2^53. Results are never estimated. If a field is too expensive to compute, it is listed under "left_out" with the reason.
 
-The rule "dual", the default of "expr", means all sets that meet every quorum of the other side.
+In "expr", the default rule is "dual". For writes, it means all sets that overlap every read quorum, and vice versa.
 
-Optional fields beside the system:
+Optional fields alongside the system:
   "node_params": {"a": {"read_capacity": 4000, "write_capacity": 1000, "latency_ms": 20}}
   "strategy": {"reads": 0.9, "least": "latency", "most": {"load": 0.0005}, "failures": 1}
 
-A strategy says how often to use each quorum, for this share of "reads". It minimises "least" (load, network or latency), keeps the others within "most", and always asks enough nodes to have a quorum after this many "failures"."#;
+A strategy specifies how often to use each quorum, given the fraction of reads in "reads". It minimises the metric in "least" (load, network or latency) and keeps the other metrics within the limits in "most". It always contacts enough nodes to tolerate the number of failures in "failures"."#;
 
 /// Answers every question in some files. An invalid one is reported and skipped.
 pub(crate) fn answer(
@@ -88,7 +88,7 @@ fn questions(path: &Path, output: Output, lang: Lang, out: &mut impl Write) -> R
         let (question, after) = rest.split_at(first_length(rest));
         if !question.trim().is_empty() {
             let analysing =
-                |seconds| said!(lang, "{name}:{number}: analysing, for {seconds} s", name, number, seconds);
+                |seconds| said!(lang, "{name}:{number}: analysing ({seconds} s elapsed)", name, number, seconds);
             match meanwhile(analysing, || report(question.trim())) {
                 Ok((answer, ignored)) => {
                     output.print(&answer, readable::quorums, lang, out)?;
@@ -96,7 +96,7 @@ fn questions(path: &Path, output: Output, lang: Lang, out: &mut impl Write) -> R
                         let fields = format!("`{}`", ignored.join("`, `"));
                         complain(&said!(
                             lang,
-                            "{name}:{number}: warning: unknown and ignored: {fields}",
+                            "{name}:{number}: warning: ignoring unknown fields: {fields}",
                             name,
                             number,
                             fields
@@ -140,7 +140,8 @@ fn of_scenario(
     } else if scenario.has_copies() {
         return Err(Failure::Input(said!(
             lang,
-            "{name}: each key has its own replicas and quorums; ask about those as a `threshold` or `weighted` system.",
+            "{name}: each key has its own replicas and quorums. To analyse them, describe them as a \
+             `threshold` or `weighted` system.",
             name
         )));
     }
@@ -148,7 +149,7 @@ fn of_scenario(
     let Some(last) = spec.phases.len().checked_sub(1) else {
         return Err(Failure::Input(said!(
             lang,
-            "{name}: its protocol has no fixed quorums to analyse.",
+            "{name}: this protocol has no fixed quorums to analyse.",
             name
         )));
     };
@@ -161,7 +162,7 @@ fn of_scenario(
     for rule in scenario.rules() {
         let nodes: Vec<_> = (0..rule.nodes()).map(|place| names.of(NodeId::at(place))).collect();
         for pair in &pairs {
-            let analysing = |seconds| said!(lang, "{name}: analysing, for {seconds} s", name, seconds);
+            let analysing = |seconds| said!(lang, "{name}: analysing ({seconds} s elapsed)", name, seconds);
             let mut answer = meanwhile(analysing, || of_phases(&rule, *pair, &nodes))
                 .map_err(|why| Failure::Input(format!("{name}: {why}")))?;
             answer["id"] = name.into();
@@ -173,28 +174,30 @@ fn of_scenario(
     if !scenario.changes.is_empty() {
         complain(&said!(
             lang,
-            "{name}: warning: these are the quorums at the start; its `changes` are not analysed.",
+            "{name}: warning: only the initial quorums are analysed. The scenario's `changes` are ignored.",
             name
         ));
     }
     if spec.must_meet.is_empty() {
         complain(&said!(
             lang,
-            "{name}: warning: its protocol does not promise that these quorums meet.",
+            "{name}: warning: this protocol does not guarantee that these quorums overlap.",
             name
         ));
     }
     if scenario.settings.flaws().next().is_some() {
         complain(&said!(
             lang,
-            "{name}: warning: a flaw is on, so its run may count other quorums than these.",
+            "{name}: warning: a flaw is enabled, so the run may use different quorums from those shown \
+             here.",
             name
         ));
     }
     if spec.byzantine.is_some() {
         complain(&said!(
             lang,
-            "{name}: warning: with liars, quorums must also share an honest node; that is not analysed.",
+            "{name}: warning: with Byzantine nodes, quorums must also overlap in an honest node. This \
+             analysis does not check that.",
             name
         ));
     }

@@ -14,7 +14,7 @@ type Wording = fn(&Value, Lang) -> Vec<String>;
 /// The choice between JSON and sentences.
 #[derive(Args, Clone, Copy)]
 pub(crate) struct Output {
-    /// Print JSON at a terminal too. A pipe or a file always gets JSON.
+    /// Print JSON even in a terminal. Output to a pipe or a file is always JSON.
     #[arg(long)]
     json: bool,
 }
@@ -63,7 +63,7 @@ pub(super) fn history(result: &Value, lang: Lang) -> Vec<String> {
     let verdict = match result["verdict"].as_str() {
         Some("linearizable") => said!(lang, "linearizable"),
         Some("not linearizable") => said!(lang, "NOT linearizable"),
-        _ => said!(lang, "not decided"),
+        _ => said!(lang, "inconclusive"),
     };
     let [file, model, operations, keys] =
         ["file", "model", "operations", "keys"].map(|name| plain(&result[name]));
@@ -80,7 +80,7 @@ pub(super) fn history(result: &Value, lang: Lang) -> Vec<String> {
         ["sentence", "assumed"].into_iter().filter_map(|name| result[name].as_str().map(str::to_owned));
     let failed = Value::from_iter(items(&result["failures"]).iter().map(|failure| failure["key"].clone()));
     let keys = (items(&failed).len() > 1)
-        .then(|| said!(lang, "Keys that fail: {keys}", keys = listed(&failed, plain)));
+        .then(|| said!(lang, "Non-linearizable keys: {keys}", keys = listed(&failed, plain)));
     lines.extend(indented(sentences.chain(keys)));
     lines
 }
@@ -92,23 +92,23 @@ pub(super) fn search(result: &Value, lang: Lang) -> Vec<String> {
     let [fired, rules] = ["fired", "rules"].map(|name| plain(&coverage[name]));
     let mut lines = Vec::new();
     if found.is_null() && result["interrupted"] == true {
-        lines.push(said!(lang, "No failure was found before the search was cut short."));
+        lines.push(said!(lang, "The search stopped early without finding a counterexample."));
     } else if found.is_null() {
-        lines.push(said!(lang, "No failure was found; that is no proof."));
+        lines.push(said!(lang, "No counterexample was found. This does not prove that none exists."));
     } else {
         let [property, at, sentence] = ["property", "at", "sentence"].map(|name| plain(&found[name]));
         lines.push(said!(lang, "{property} is violated at {at} ms: {sentence}", property, at, sentence));
     }
     lines.push(said!(
         lang,
-        "Schedules tried: {tried}, in {seconds} s. {fired} of {rules} rules fired.",
+        "Schedules tried: {tried} in {seconds} s. Protocol rules fired: {fired} of {rules}.",
         tried,
         seconds,
         fired,
         rules
     ));
     if undecided != "0" {
-        lines.push(said!(lang, "In {undecided} of them, a check gave up.", undecided));
+        lines.push(said!(lang, "A check was inconclusive in {undecided} of the schedules.", undecided));
     }
     let unchecked = items(&result["unchecked"]).iter().filter_map(|check| check["property"].as_str());
     lines.extend(crate::verdict::not_checked(&unchecked.collect::<Vec<_>>(), lang));
@@ -120,7 +120,7 @@ pub(super) fn search(result: &Value, lang: Lang) -> Vec<String> {
 }
 
 fn to_watch(link: &Value, lang: Lang) -> Option<String> {
-    Some(format!("{}\n  quorate serve --open \"{}\"", said!(lang, "To watch it:"), link.as_str()?))
+    Some(format!("{}\n  quorate serve --open \"{}\"", said!(lang, "To watch this run:"), link.as_str()?))
 }
 
 /// The result of `quorate explore`.
@@ -128,7 +128,7 @@ pub(super) fn exploration(result: &Value, lang: Lang) -> Vec<String> {
     let [distinct, depth, seconds] = ["distinct", "depth", "seconds"].map(|name| plain(&result[name]));
     let mut lines = vec![
         plain(&result["message"]),
-        said!(lang, "States: {distinct}, to depth {depth}, in {seconds} s.", distinct, depth, seconds),
+        said!(lang, "States explored: {distinct} (depth {depth}) in {seconds} s.", distinct, depth, seconds),
     ];
     lines.extend(indented(items(&result["properties"]).iter().map(|property| {
         let verdict = match (property["expect"] == "always", property["holds"].as_bool()) {
@@ -143,11 +143,11 @@ pub(super) fn exploration(result: &Value, lang: Lang) -> Vec<String> {
     })));
     let run = items(&result["violation"]["run"]);
     if let Some(last) = run.last() {
-        lines.push(said!(lang, "The shortest run that violates it:"));
+        lines.push(said!(lang, "Shortest counterexample:"));
         lines.extend(
             (1..).zip(&run[1..]).map(|(number, step)| format!("{number:4}. {}", plain(&step["action"]))),
         );
-        lines.push(said!(lang, "It ends in: {state}", state = plain(&last["state"])));
+        lines.push(said!(lang, "Final state: {state}", state = plain(&last["state"])));
     }
     lines
         .extend(result["odd"].as_str().map(str::to_owned).into_iter().chain(to_watch(&result["link"], lang)));
@@ -157,15 +157,15 @@ pub(super) fn exploration(result: &Value, lang: Lang) -> Vec<String> {
 /// The result of `quorate quorum`.
 pub(super) fn quorums(result: &Value, lang: Lang) -> Vec<String> {
     let verdict = match (result["valid"].as_bool(), items(&result["witness"])) {
-        (Some(true), _) => said!(lang, "Every read quorum meets every write quorum."),
+        (Some(true), _) => said!(lang, "Every read quorum overlaps every write quorum."),
         (_, [read, write]) => said!(
             lang,
-            "The read quorum {read} MISSES the write quorum {write}.",
+            "The read quorum {read} does NOT overlap the write quorum {write}.",
             read = set(read),
             write = set(write)
         ),
-        (Some(false), _) => said!(lang, "Reads or writes have no quorum, or their quorums do not all meet."),
-        (None, _) => said!(lang, "It is not known whether all quorums meet."),
+        (Some(false), _) => said!(lang, "Either reads or writes have no quorum, or some read and write quorums do not overlap."),
+        (None, _) => said!(lang, "Could not determine whether all quorums overlap."),
     };
     let mut facts = Vec::new();
     let mut add = |label: Text, value: Option<String>| {
@@ -174,16 +174,16 @@ pub(super) fn quorums(result: &Value, lang: Lang) -> Vec<String> {
     let known = |pointer: &str| result.pointer(pointer).filter(|value| !value.is_null());
     let rounded = |value: &Value| value.as_f64().map(|number| format!("{number:.4}"));
     let yes = |value: &Value| if *value == true { said!(lang, "yes") } else { said!(lang, "no") };
-    add(text!("phase that stands for reads"), known("/phases/read").map(plain));
-    add(text!("phase that stands for writes"), known("/phases/write").map(plain));
+    add(text!("read phase"), known("/phases/read").map(plain));
+    add(text!("write phase"), known("/phases/write").map(plain));
     add(text!("nodes"), Some(items(&result["nodes"]).len().to_string()));
-    add(text!("write quorums meet each other"), known("/every_write_meets_every_write").map(yes));
+    add(text!("write quorums overlap each other"), known("/every_write_meets_every_write").map(yes));
     add(text!("minimal read quorums"), known("/min_read_quorums").map(|list| listed(list, set)));
     add(text!("minimal write quorums"), known("/min_write_quorums").map(|list| listed(list, set)));
-    add(text!("fewest nodes for a read"), known("/min_read_size").map(plain));
-    add(text!("fewest nodes for a write"), known("/min_write_size").map(plain));
-    add(text!("failures that reads survive"), known("/read_resilience").map(plain));
-    add(text!("failures that writes survive"), known("/write_resilience").map(plain));
+    add(text!("smallest read quorum size"), known("/min_read_size").map(plain));
+    add(text!("smallest write quorum size"), known("/min_write_size").map(plain));
+    add(text!("failures tolerated for reads"), known("/read_resilience").map(plain));
+    add(text!("failures tolerated for writes"), known("/write_resilience").map(plain));
     // Rounding must not promise a quorum for certain.
     let down = |share: f64| {
         format!("{:.4}", (share * 1e4 + 1e-9).floor().min(if share < 1.0 { 9999.0 } else { 1e4 }) / 1e4)
@@ -192,11 +192,11 @@ pub(super) fn quorums(result: &Value, lang: Lang) -> Vec<String> {
         text!("availability if each node is down 10 % of the time"),
         known("/availability/0.1/both").and_then(Value::as_f64).map(down),
     );
-    add(text!("load of the busiest node, with half reads"), known("/load/0.5").and_then(rounded));
+    add(text!("load on the busiest node with 50 % reads"), known("/load/0.5").and_then(rounded));
     add(text!("load under the strategy"), known("/strategy/load").and_then(rounded));
     let left_out = result["left_out"].as_object().map(|fields| Value::from_iter(fields.keys().cloned()));
-    add(text!("too costly to compute"), left_out.map(|names| listed(&names, plain)));
-    facts.push(said!(lang, "--json prints all figures."));
+    add(text!("too expensive to compute"), left_out.map(|names| listed(&names, plain)));
+    facts.push(said!(lang, "Use --json to see all metrics."));
     let head = known("/id").map_or(verdict.clone(), |id| format!("{}: {verdict}", plain(id)));
     std::iter::once(head).chain(indented(facts)).collect()
 }

@@ -90,26 +90,31 @@ impl Content {
     pub fn refusal(self, name: &str, lang: Lang) -> Failure {
         let what = match self {
             Self::Scenario => {
-                text!("this is a scenario; `quorate serve` plays it, and `quorate verify` checks its claims.")
+                text!("this file is a scenario. Use `quorate serve` to play it or `quorate verify` to check \
+                     its claims.")
             }
             Self::Lesson => text!(
-                "this is a lesson; `quorate serve` plays it, `quorate verify` checks its claims, and `quorate grade` grades a class's answers."
+                "this file is a lesson. Use `quorate serve` to play it, `quorate verify` to check its \
+                 claims, or `quorate grade` to grade submissions."
             ),
-            Self::Script => text!("this is a node in JavaScript; `quorate test` tests it."),
+            Self::Script => text!("this file is a node written in JavaScript. Use `quorate test` to test it."),
             Self::Program => {
-                text!("this is a program; `quorate exec -- COMMAND` runs a node for Maelstrom's lin-kv.")
+                text!("this file is a program. Use `quorate exec -- COMMAND` to run it as a Maelstrom lin-kv \
+                     node.")
             }
             Self::Link => {
-                text!("this is a link to a scenario; give it as an argument, as in `quorate run LINK`.")
+                text!("this file contains a link to a scenario. Pass the link as an argument, as in `quorate \
+                     run LINK`.")
             }
             Self::Recording => text!(
-                "this is a recording; `quorate serve` plays it, and `quorate check` checks it for linearizability."
+                "this file is a recording. Use `quorate serve` to play it or `quorate check` to check it \
+                 for linearizability."
             ),
-            Self::History => text!("this is a history; `quorate check` checks it for linearizability."),
-            Self::Cluster => text!("this describes a cluster; `quorate survive` says what it survives."),
-            Self::QuorumSystem => text!("this is a quorum system; `quorate quorum` analyses it."),
-            Self::Page => text!("this is a page of documentation; `quorate verify` checks the runs in it."),
-            Self::Links => text!("this is a list of links; `quorate grade LESSON FILE` grades it."),
+            Self::History => text!("this file is a history. Use `quorate check` to check it for linearizability."),
+            Self::Cluster => text!("this file describes a cluster. Use `quorate survive` to see which failures it can survive."),
+            Self::QuorumSystem => text!("this file describes a quorum system. Use `quorate quorum` to analyse it."),
+            Self::Page => text!("this file is a documentation page. Use `quorate verify` to check its embedded runs."),
+            Self::Links => text!("this file is a list of links. Use `quorate grade LESSON FILE` to grade them."),
         };
         Failure::Input(said!(lang, "{label}: {value}", label = name, value = what.get(lang)))
     }

@@ -15,34 +15,34 @@ use std::path::PathBuf;
 pub(crate) struct Render {
     /// A scenario file or a recording, `-` for standard input, the name of a gallery scenario, or a link.
     scenario: String,
-    /// Draw the run at this time, in ms. By default, the time in the link, or else the telling moment of the
-    /// run: the poster of its story, its start if it has one, or its first violation.
+    /// Draw the run at this time, in ms. Defaults to the time in the link, if any. Otherwise a representative
+    /// time is chosen, such as the story's `poster` step, the scenario's `start` time or the first violation.
     #[arg(long, value_name = "MS", allow_negative_numbers = true)]
     at: Option<f64>,
-    /// Draw an animation that starts at this time, in ms. Readers who prefer reduced motion see a still picture
-    /// instead: the moment --at, or the start.
+    /// Draw an animation that starts at this time, in ms. Viewers who prefer reduced motion see a still image
+    /// instead, taken at --at or at the start.
     #[arg(long, value_name = "MS", requires = "to")]
     from: Option<f64>,
     /// End the animation at this time, in ms.
     #[arg(long, value_name = "MS", requires = "from")]
     to: Option<f64>,
-    /// Write to this file instead of standard output. A name that ends in .png gives a PNG picture, at twice the
-    /// --width; this needs a build with `--features png`.
+    /// Write to this file instead of standard output. If the name ends in .png, a PNG image is written at
+    /// twice the --width. PNG output requires a build with `--features png`.
     #[arg(long, short, value_name = "FILE")]
     output: Option<PathBuf>,
-    /// The part of the page to draw.
+    /// The part of the playground to draw.
     #[arg(long, value_enum, default_value = "watch")]
     show: Part,
-    /// The view on the stage. By default the scene, or the view that the story chooses at that moment.
+    /// The diagram view. Defaults to the view that the story selects at that time, or to the Scene view.
     #[arg(long, value_enum, conflicts_with = "from")]
     view: Option<Sight>,
-    /// The colours.
+    /// The colour theme.
     #[arg(long, value_enum, default_value = "auto")]
     theme: Colours,
-    /// The background of the picture.
+    /// The background of the image.
     #[arg(long, value_enum, default_value = "own")]
     ground: Ground,
-    /// The width in pixels. The height follows from it.
+    /// The width in pixels. The height is calculated automatically.
     #[arg(long, value_name = "PIXELS", default_value_t = WIDTH_USUAL)]
     #[arg(value_parser = clap::value_parser!(u16).range(i64::from(WIDTH_MIN)..=i64::from(WIDTH_MAX)))]
     width: u16,
@@ -50,13 +50,13 @@ pub(crate) struct Render {
 
 #[derive(Clone, Copy, ValueEnum)]
 enum Part {
-    /// The stage as in Watch: names, votes and the leader.
+    /// The diagram as shown in the Watch view, with names, votes and the leader.
     Watch,
-    /// The stage with all details of the nodes.
+    /// The diagram with full node details.
     Stage,
     /// The timeline, with a lane for each node.
     Lanes,
-    /// The stage, with the timeline below.
+    /// The diagram with the timeline below it.
     Both,
 }
 
@@ -64,9 +64,9 @@ enum Part {
 enum Sight {
     /// The nodes with their state.
     Scene,
-    /// A sequence diagram of the messages up to that moment.
+    /// A sequence diagram of the messages up to the selected time.
     Sequence,
-    /// The quorums alone.
+    /// Only the quorums.
     Quorums,
 }
 
@@ -74,15 +74,15 @@ enum Sight {
 enum Colours {
     Light,
     Dark,
-    /// Light or dark, as the reader's system is set.
+    /// Light or dark, following the viewer's system setting.
     Auto,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum Ground {
-    /// The ground of Quorate's page.
+    /// The playground's background colour.
     Own,
-    /// Nothing: the page around shows through.
+    /// A transparent background.
     None,
 }
 
@@ -116,12 +116,13 @@ impl Render {
         let is_png =
             self.output.as_ref().is_some_and(|file| file.extension().is_some_and(|end| end == "png"));
         if is_png && film.is_some() {
-            return Err(Failure::Input(said!(lang, "Animations are always SVG: -o should not end in .png.")));
+            return Err(Failure::Input(said!(lang, "Animations are always SVG, so the -o file name must not end in .png.")));
         }
         let text = shot.draw(&picture, &scenario).ok_or_else(|| {
             Failure::Input(said!(
                 lang,
-                "--from should be before --to and before the end of the run, and --at between them."
+                "--from must be earlier than both --to and the end of the run, and --at must be between \
+                 --from and --to."
             ))
         })?;
         match &self.output {
@@ -146,6 +147,6 @@ fn pixels(picture: &str, lang: Lang) -> Result<Vec<u8>, Failure> {
 fn pixels(_picture: &str, lang: Lang) -> Result<Vec<u8>, Failure> {
     Err(Failure::Input(said!(
         lang,
-        "This build cannot write PNG: build it with `--features png`, or write an SVG."
+        "This build does not support PNG. Rebuild with `--features png`, or use SVG instead."
     )))
 }

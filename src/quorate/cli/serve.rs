@@ -20,13 +20,13 @@ use std::time::UNIX_EPOCH;
 /// The arguments of `quorate serve`.
 #[derive(Args)]
 pub(super) struct Options {
-    /// A scenario or a lesson in JSON, a recording or a cluster; or the name of a gallery scenario, or a link.
+    /// A scenario, lesson, recording or cluster file, the name of a gallery scenario, or a link.
     #[arg(value_name = "FILE")]
     scenario: Option<String>,
-    /// The port on 127.0.0.1; 0 takes any free one.
+    /// The port to listen on at 127.0.0.1. Use 0 to pick any free port.
     #[arg(long, value_name = "N", default_value_t = 8080)]
     port: u16,
-    /// Open the page in the browser.
+    /// Open the playground in a browser.
     #[arg(long)]
     open: bool,
 }
@@ -45,7 +45,7 @@ pub(super) fn serve(
         let (port, error) = (options.port, error.to_string());
         Failure::Input(said!(
             lang,
-            "port {port} cannot be used ({error}); choose another with --port.",
+            "cannot listen on port {port} ({error}). Choose another port with --port.",
             port,
             error
         ))
@@ -70,15 +70,15 @@ pub(super) fn serve(
     let server = server.bind(address).spawn().map_err(taken)?;
     let query = if lang == Lang::En { String::new() } else { format!("?lang={}", lang.code()) };
     let link = format!("http://{address}/{query}{fragment}");
-    writeln!(out, "{link}\n{}", said!(lang, "Open this address in a browser. Ctrl-C stops the server."))?;
+    writeln!(out, "{link}\n{}", said!(lang, "Open this address in a browser. Press Ctrl-C to stop the server."))?;
     if let Some(file) = followed {
-        writeln!(out, "{}", said!(lang, "The page follows each change of {file}.", file))?;
+        writeln!(out, "{}", said!(lang, "The playground updates whenever {file} changes.", file))?;
     }
     out.flush()?;
     // The file may still be mended.
     followed.and_then(|file| source::read(file, lang).err()).inspect(|failure| complain(failure));
     if options.open && open::that_detached(&link).is_err() {
-        complain(&said!(lang, "warning: no browser could be opened."));
+        complain(&said!(lang, "warning: could not open a browser."));
     }
     Ok(server.join()?)
 }
@@ -90,7 +90,9 @@ fn refusal(request: &Request<Body>, address: SocketAddr, lang: Lang) -> Option<R
     if !matches!(host, "127.0.0.1" | "localhost") {
         let why = said!(
             lang,
-            "The host name {host} is refused, so that no other site can read your file: open http://{address}/ or use the name localhost. For other machines, `quorate site` writes the page as files.",
+            "The host name {host} is rejected to prevent other sites from reading your file. Open \
+             http://{address}/ or use localhost instead. To make the playground available to other \
+             machines, export it with `quorate site`.",
             host,
             address
         );

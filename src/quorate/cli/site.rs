@@ -19,7 +19,7 @@ pub(super) fn write(
         let inner = folder.join("quorate");
         return Err(Failure::Input(said!(
             lang,
-            "{path}: the folder has other files, which could be overwritten; try {inner}.",
+            "{path}: the folder contains other files that could be overwritten. Try {inner} instead.",
             path,
             inner = inner.display()
         )));
@@ -33,6 +33,6 @@ pub(super) fn write(
             fs::create_dir_all(file.parent().unwrap_or(folder)).and_then(|()| fs::write(&file, bytes));
         written.map_err(|error| Failure::Input(format!("{}: {error}.", file.display())))?;
     }
-    writeln!(out, "{}", said!(lang, "The page is in {path}. Other pages embed it with its embed.js.", path))?;
+    writeln!(out, "{}", said!(lang, "Exported the playground to {path}. Use its embed.js to embed runs in other pages.", path))?;
     Ok(())
 }

@@ -22,7 +22,8 @@ pub(crate) fn simulated(name: &str, scenario: &Scenario, lang: Lang) -> Result<(
     }
     Err(Failure::Input(said!(
         lang,
-        "{name}: a recording cannot be changed, searched or linked; `check`, `run`, `tell` and `render` read it as it is.",
+        "{name}: a recording cannot be modified, searched for counterexamples or shared as a link. You can \
+         use it unmodified with `check`, `run`, `tell` and `render`.",
         name
     )))
 }
@@ -41,7 +42,7 @@ pub(super) fn read(word: &str, lang: Lang) -> Result<(Scenario, Option<Time>), F
     if let Some(fragment) = fragment(word).filter(|_| !path.is_file()) {
         let opened =
             survive::from_link(&fragment).map_err(|refusal| Failure::refused("link", &refusal, lang))?;
-        return opened.ok_or_else(|| Failure::Input(said!(lang, "link: it contains no scenario.")));
+        return opened.ok_or_else(|| Failure::Input(said!(lang, "link: the URL does not contain a scenario.")));
     }
     if let Some(known) = scenario::find(word) {
         return Ok((known.clone(), None));
@@ -54,7 +55,7 @@ pub(super) fn read(word: &str, lang: Lang) -> Result<(Scenario, Option<Time>), F
         let offer = super::list::offer(word, lang);
         return Err(Failure::Input(said!(
             lang,
-            "{word}: no such file, and no such scenario in the gallery; {offer}.",
+            "{word}: no such file or gallery scenario; {offer}.",
             word,
             offer
         )));

@@ -44,13 +44,15 @@ pub(super) fn print(
     let parameter = parameter(path, scenario).ok_or_else(|| {
         refused(said!(
             lang,
-            "`{path}` is no fault, weight or threshold of this scenario. --stretches varies fields such as `faults[0]`, `faults[0].from`, `faults[0].until`, `weights[0]` and `thresholds.elect`.",
+            "`{path}` is not a fault, weight or threshold in this scenario. --stretches accepts fields \
+             such as `faults[0]`, `faults[0].from`, `faults[0].until`, `weights[0]` and \
+             `thresholds.elect`.",
             path
         ))
     })?;
     let unit = if parameter.fault().is_some() { 1_000 } else { 1 };
     let (range, tries) = range(values, unit).ok_or_else(|| {
-        refused(said!(lang, "`{path}` needs a rising range, such as 0..5, not `{values}`.", path, values))
+        refused(said!(lang, "`{path}` needs an increasing range, such as 0..5, not `{values}`.", path, values))
     })?;
     let valid = valid(parameter, scenario);
     let is_valid = valid.contains(range.start()) && valid.contains(range.end());
@@ -59,7 +61,7 @@ pub(super) fn print(
         let [least, most] = [valid.start(), valid.end()].map(|end| number(*end, unit));
         refused(said!(
             lang,
-            "`{path}` can go from {least} to {most} here, not `{values}`.",
+            "`{path}` must be between {least} and {most} in this scenario, not `{values}`.",
             path,
             least,
             most,

@@ -14,24 +14,26 @@ const FILE_MAX: usize = 64 << 20;
 
 #[derive(Args)]
 pub(crate) struct Options {
-    /// A cluster document, a configuration file, `-` for standard input, or the name of a ready-made cluster.
+    /// A cluster file, a configuration file, `-` for standard input, or the name of an example cluster.
     #[arg(value_name = "FILE", long_help = file_help())]
     file: PathBuf,
     #[command(flatten)]
     steps: Steps,
-    /// Put nodes at a site. May be repeated.
+    /// Assign nodes to a site. May be repeated.
     #[arg(long, value_name = "NAME=NODES")]
     site: Vec<String>,
-    /// Print the answer as JSON.
+    /// Print the result as JSON.
     #[arg(long, group = "print")]
     json: bool,
-    /// Print the cluster document.
+    /// Print the cluster description as a Quorate cluster file.
     #[arg(long, group = "print", conflicts_with_all = ["lose", "stop"])]
     cluster: bool,
-    /// Print the cluster document after the step that is advised; one that keeps writes comes first.
+    /// Print the cluster file with the recommended change applied. A change that prevents lost writes takes
+    /// priority.
     #[arg(long, group = "print", conflicts_with_all = ["lose", "stop"])]
     advised: bool,
-    /// Print a scenario that shows this row of the table; without a number, the steps of --lose and --stop.
+    /// Print a scenario that demonstrates this row of the table. Without a row number, the scenario shows the
+    /// failures given with --lose and --stop.
     #[arg(long, value_name = "ROW", group = "print")]
     run: Option<Option<usize>>,
 }
@@ -39,10 +41,11 @@ pub(crate) struct Options {
 fn file_help() -> String {
     let ready: Vec<&str> = READY.iter().map(|ready| ready.id).collect();
     format!(
-        "A cluster document; zoo.cfg, corosync.conf, genesis.json, controller.quorum.voters, sentinel.conf with \
-         redis.conf, or the output of rs.conf(), etcdctl member list, pvecm status, consul operator raft list-peers, \
-         patronictl list with show-config, or kafka-topics --describe; \
-         `-` for standard input; or a ready-made cluster: {}.",
+        "The file that describes the cluster, or `-` for standard input. Accepts a Quorate cluster file, a \
+         configuration (zoo.cfg, corosync.conf, genesis.json, controller.quorum.voters, or sentinel.conf \
+         with redis.conf), or command output (rs.conf(), etcdctl member list, pvecm status, consul \
+         operator raft list-peers, patronictl list with show-config, or kafka-topics --describe). You can \
+         also name an example cluster: {}.",
         ready.join(", ")
     )
 }
@@ -56,10 +59,12 @@ impl Args for Steps {
             |name: &'static str| Arg::new(name).long(name).value_name("NAMES").action(ArgAction::Append);
         command
             .arg(step("lose").help(
-                "Lose these nodes, racks, sites or links (east..west; db-1.. cuts a primary off) at once. Each further --lose or --stop comes \
-                 after the cluster has settled. The exit code is 0 if it is sure to take writes, and 1 if not",
+                "Fail these nodes, racks, sites or links at the same time. Write east..west for a link, or \
+                 db-1.. to isolate a primary. Each additional --lose or --stop is applied after the \
+                 cluster has settled. The exit code is 0 if the cluster is guaranteed to accept writes, \
+                 and 1 otherwise",
             ))
-            .arg(step("stop").help("As --lose, but the nodes stop cleanly"))
+            .arg(step("stop").help("Like --lose, but the nodes shut down cleanly"))
     }
 
     fn augment_args_for_update(command: Command) -> Command {
@@ -101,7 +106,7 @@ pub(crate) fn answer(options: Options, lang: Lang, out: &mut impl Write) -> Resu
     if options.steps.0.len() > STEPS_MAX {
         return Err(Failure::Input(said!(
             lang,
-            "--lose and --stop may be given {STEPS_MAX} times at most.",
+            "--lose and --stop can be used at most {STEPS_MAX} times in total.",
             STEPS_MAX
         )));
     }
@@ -135,7 +140,7 @@ fn text_of(file: &Path, lang: Lang) -> Result<String, Failure> {
         let list = READY.iter().map(|ready| ready.id).collect::<Vec<_>>().join(lang.marks().list);
         return Err(Failure::Input(said!(
             lang,
-            "{name}: there is no such file; the ready-made clusters are {list}.",
+            "{name}: no such file. The example clusters are {list}.",
             name,
             list
         )));
@@ -144,7 +149,7 @@ fn text_of(file: &Path, lang: Lang) -> Result<String, Failure> {
     if text.len() > FILE_MAX {
         return Err(Failure::Input(said!(
             lang,
-            "{name}: a cluster's file may have {most} MB at most.",
+            "{name}: a cluster file must not exceed {most} MB.",
             name,
             most
         )));
@@ -169,7 +174,7 @@ fn run(cluster: &Cluster, row: Option<usize>, steps: &[Step], lang: Lang) -> Res
             let row = number.checked_sub(1).and_then(|index| rows.get(index)).ok_or_else(|| {
                 Failure::Input(said!(
                     lang,
-                    "--run should be a row from 1 to {most}, not {number}.",
+                    "--run must be a row number from 1 to {most}, not {number}.",
                     most = rows.len(),
                     number
                 ))
@@ -179,7 +184,7 @@ fn run(cluster: &Cluster, row: Option<usize>, steps: &[Step], lang: Lang) -> Res
         (None, []) | (Some(_), [_, ..]) => {
             return Err(Failure::Input(said!(
                 lang,
-                "--run takes either the number of a row, or --lose and --stop."
+                "Use --run either with a row number or with --lose or --stop."
             )));
         }
     };

@@ -24,31 +24,44 @@ use std::time::{Duration, Instant};
 /// The arguments of `quorate sweep`.
 #[derive(Args)]
 #[command(after_help = "\
-A field is named by its path in the scenario's document, as `quorate unlink` prints it. Values are JSON, or \
-FROM..TO/COUNT for evenly spaced numbers. A number for a fault or a client moves it to that time. With several \
-fields, every combination of their values is run.
+Specify a field by its path in the scenario, as printed by `quorate unlink`. Values are JSON, or \
+FROM..TO/COUNT for evenly spaced numbers. Assigning a number to a fault or a client moves it to that \
+time. If you vary several fields, every combination of their values is run.
 
-A document may have a `sweep` of its own, which these options replace. Published figures in it are printed beside ours: \
-min, mean and max of the time in ms; q90, the time that 90 % of the runs do not exceed, and in the same way read90 and \
-write90 for the latency of requests; by210, the share of runs with at most 210 ms; fresh, the share of runs in which no \
-read was outdated; messages and disk, the mean numbers of messages between nodes and of writes to disk in that time. \
-With 30 runs or more, our figures have a 95 % confidence interval.
+A scenario can define its own `sweep`, which these options override. If it includes published results, \
+they are printed next to Quorate's. With 30 or more runs, Quorate's results include a 95 % confidence \
+interval. The metrics are:
+  min, mean, max   the measured time, in ms
+  q90              the 90th percentile of the measured time
+  read90, write90  the 90th percentile of read or write latency
+  by210            the fraction of runs that took at most 210 ms
+  fresh            the fraction of runs with no stale reads
+  messages, disk   the mean number of messages between nodes, or disk writes, in the measured time
 
-A run is lost if no disk has an acknowledged write or the cluster went on without it, else unsafe if a safety \
-property is violated, else stuck if the cluster does not serve its clients when a copy of the run continues, else undecided \
-if it was cut short or a check gave up. With --lines, each run also has its `outages`, and the numbers of requests that \
-succeeded at the `first_try` and that `timed_out`. The column `left behind` counts the runs in which a node lags or is cut off. --from and \
---to are claims as in documents; the time between the two is measured, and counts as endless if --to does not happen.
+Each run is counted under the first of these outcomes that applies:
+  lost       an acknowledged write is not on any disk, or the cluster continued without it
+  unsafe     a safety property is violated
+  stuck      the cluster does not serve its clients even when the run is extended
+  undecided  the run stopped early, or a check was inconclusive
 
-The claims of --claim, or else those of a document that has a `sweep`, are checked in each run. The exit code is 1 if \
-one is false in any run.
+The `left behind` column counts the runs in which a node is lagging or cut off. With --lines, each run \
+also reports its `outages`, and how many requests succeeded on the first attempt (`first_try`) or timed \
+out (`timed_out`).
 
-With --stretches, one time of a fault, one weight or one threshold is varied over FROM..TO. Each line is a range of \
-values whose runs have the same kind of outcome: its first and last value, its outcome, and what happens, briefly and in \
-full. Up to 1,000 values are tried, or COUNT, nearest to the scenario's own value first. If that is not enough for every \
-relevant event, the remaining values are undecided, and `examined` is false.
+--from and --to take claims in the same syntax as scenario files. The sweep measures the time between \
+the two events, and treats it as infinite if the --to event never happens.
 
-Ctrl-C stops the sweep and prints the runs so far, with the exit code 130. A second Ctrl-C ends it at once.
+Claims given with --claim are checked in every run. Without --claim, the scenario's own claims are \
+checked if it defines a `sweep`. The exit code is 1 if a claim fails in any run.
+
+With --stretches, a single fault time, weight or threshold is varied over FROM..TO. Each output line \
+describes a range of values whose runs have the same kind of outcome. It contains the first and last \
+value, the outcome, and a short and a full description. Up to COUNT values are tried (1,000 by default), \
+starting with those closest to the scenario's own value. If that does not cover every relevant event, \
+the remaining values are reported as `undecided`, with `examined` set to false.
+
+Ctrl-C stops the sweep, prints the completed runs, and exits with code 130. Press Ctrl-C again to exit \
+immediately.
 
 Examples:
   quorate sweep raft/in-both --vary 'faults[1]=280..340' --stretches
@@ -64,43 +77,45 @@ Examples:
   parallel quorate sweep my.json --seeds 1000 --lines --shard {}/4 ::: 0 1 2 3 > all.jsonl
   quorate sweep --merge all.jsonl")]
 pub(crate) struct Arguments {
-    /// A file, `-` for standard input, the name of a gallery scenario, or a link.
+    /// A scenario file, `-` for standard input, the name of a gallery scenario, or a link.
     #[arg(required_unless_present = "merge")]
     scenario: Option<String>,
-    /// A field of the document with its values; may be repeated.
+    /// A scenario field and the values to try for it. May be repeated.
     #[arg(long, value_name = "FIELD=VALUES")]
     vary: Vec<String>,
-    /// A field that is drawn anew for each run, from a range such as 1000..1075 or from values; may be repeated.
+    /// A field to sample randomly for each run, from a range such as 1000..1075 or from a list of values. May
+    /// be repeated.
     #[arg(long, value_name = "FIELD=RANGE")]
     draw: Vec<String>,
-    /// The number of runs with different seeds for each combination of values; 1 without it.
+    /// The number of seeds to run for each combination of values. Defaults to 1.
     #[arg(long, value_name = "N")]
     seeds: Option<u64>,
-    /// Measure the time from this event; by default, from the start of the run.
+    /// Measure the time from this event. Defaults to the start of the run.
     #[arg(long, value_name = "CLAIM", requires = "to")]
     from: Option<String>,
     /// Measure the time until this event.
     #[arg(long, value_name = "CLAIM")]
     to: Option<String>,
-    /// A claim that must be true in every run; may be repeated.
+    /// A claim that must hold in every run. May be repeated.
     #[arg(long, value_name = "CLAIM")]
     claim: Vec<String>,
-    /// Add columns with the means of these figures per run.
+    /// Add columns with the mean of each of these per-run metrics.
     #[arg(long, value_name = "FIGURES", value_delimiter = ',', conflicts_with = "lines")]
     mean: Vec<Figure>,
-    /// Carry out only part I of N, counted from 0, to spread a sweep over several machines.
+    /// Run only shard I of N (numbered from 0), to spread a sweep over several machines.
     #[arg(long, value_name = "I/N", value_parser = shard, default_value = "0/1")]
     shard: Shard,
-    /// Print a JSON object per run instead of a table. --mean and --merge make tables; --csv prints those for programs.
+    /// Print a JSON object per run instead of a table. --mean and --merge always produce tables, so use --csv
+    /// to get machine-readable output from them.
     #[arg(long)]
     lines: bool,
     /// Print the table as CSV.
     #[arg(long, conflicts_with = "lines")]
     csv: bool,
-    /// Print the ranges of values whose runs have the same kind of outcome, as a JSON object each.
+    /// Print one JSON object for each range of values whose runs have the same kind of outcome.
     #[arg(long, conflicts_with_all = ["draw", "seeds", "to", "claim", "mean", "shard", "csv", "merge"])]
     stretches: bool,
-    /// Read the lines of one or more shards, and print their table.
+    /// Merge the --lines output of one or more shards and print the table.
     #[arg(long, value_name = "FILE", num_args = 1.., conflicts_with_all = ["scenario", "vary", "draw", "seeds", "to", "claim", "lines"])]
     merge: Vec<PathBuf>,
 }
@@ -126,7 +141,7 @@ impl Arguments {
             Err(failure @ Failure::Input(_)) => return Err(failure),
             Ok(_) => unless_gone(out.flush())?,
         }
-        complain(&said!(lang, "interrupted; the result is incomplete, and has only the runs so far."));
+        complain(&said!(lang, "interrupted. The result includes only the runs completed so far."));
         Ok(interrupt.pass_on())
     }
 
@@ -170,7 +185,7 @@ impl Arguments {
         if merged < all || merged == 0 && !self.merge.is_empty() {
             return Err(Failure::Input(said!(
                 lang,
-                "The files have only {merged} of {all} runs: a shard is missing or incomplete.",
+                "The files contain only {merged} of {all} runs. A shard is missing or incomplete.",
                 merged,
                 all
             )));
@@ -311,7 +326,7 @@ fn read(file: &Path, lang: Lang, lines: &mut Vec<Line>) -> Result<u64, Failure> 
         let line: Line = serde_json::from_str(line).map_err(|_| {
             Failure::Input(said!(
                 lang,
-                "{name}:{number}: expected a line that `quorate sweep --lines` prints.",
+                "{name}:{number}: expected a line of output from `quorate sweep --lines`.",
                 name,
                 number
             ))

@@ -23,7 +23,7 @@ pub(crate) fn tell(name: &str, lang: Lang, out: &mut impl Write) -> Result<u8, F
         out.flush()?;
         complain(&said!(
             lang,
-            "{name}: the run is too large, and stopped at {at} ms.",
+            "{name}: the run grew too large and stopped at {at} ms.",
             name,
             at = run.computed()
         ));

@@ -83,7 +83,7 @@ impl<W: Write> Verifier<'_, W> {
         if !ignored.is_empty() {
             self.say(&said!(
                 lang,
-                "left out as hidden or ignored by git: {list}",
+                "skipped (hidden or ignored by git): {list}",
                 list = ignored.join(comma)
             ))?;
         }
@@ -132,7 +132,7 @@ impl<W: Write> Verifier<'_, W> {
 
     fn warn_of_none(&mut self, path: &Path) -> Result<(), Failure> {
         let path = path.display();
-        self.say(&said!(self.lang, "warning: {path}: no runs", path))
+        self.say(&said!(self.lang, "warning: {path}: no runs found", path))
     }
 
     /// Checks a scenario file.
@@ -203,7 +203,8 @@ impl<W: Write> Verifier<'_, W> {
             let (line, _) = position(&page, run.place);
             let name = format!("{}:{line}", path.display());
             if is_mkdocs && run.is_torn {
-                let why = text!("MkDocs moves the document out of this element: put a `<div>` around it.")
+                let why = text!("MkDocs moves the scenario out of this element. Wrap the element in a `<div>` to \
+                     prevent this.")
                     .get(self.lang);
                 self.wrong(path, &page, &Wrong { place: run.place, why: why.to_owned() });
                 self.tally.unchecked.push(name);
@@ -228,7 +229,7 @@ impl<W: Write> Verifier<'_, W> {
                     })?;
                 }
                 Ok(None) => {
-                    self.pass_over(name, text!("the document is on another server").get(self.lang))?
+                    self.pass_over(name, text!("the scenario file is on another server").get(self.lang))?
                 }
                 Err(wrong) => {
                     self.wrong(path, &page, &wrong);
@@ -286,7 +287,7 @@ fn read(path: &Path, format: Format, lang: Lang) -> Result<(String, Vec<Run>), F
     let told = |why: String| Failure::Input(format!("{}: {why}", path.display()));
     let page = input::read(path, PAGE_MAX_MB << 20, lang)?;
     if page.len() > PAGE_MAX_MB << 20 {
-        return Err(told(said!(lang, "a page should be at most {PAGE_MAX_MB} MB.", PAGE_MAX_MB)));
+        return Err(told(said!(lang, "a page must not exceed {PAGE_MAX_MB} MB.", PAGE_MAX_MB)));
     }
     let runs = format.runs(&page);
     let runs =

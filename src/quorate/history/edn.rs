@@ -58,7 +58,7 @@ impl<'a> Reader<'a> {
                 return Err(BadHistory::at(
                     line,
                     words!(
-                        "expected the end after the list of events, found {rest}",
+                        "expected the end of the file after the list of events, found {rest}",
                         rest = quoted(&self.rest())
                     ),
                 ));
@@ -130,21 +130,21 @@ impl<'a> Reader<'a> {
     }
 
     fn cut_off(&self, close: char) -> BadHistory {
-        BadHistory::at(self.line, words!("the file ends where `{close}` was expected: it is cut off", close))
+        BadHistory::at(self.line, words!("the file is truncated (expected `{close}`)", close))
     }
 
     fn value(&mut self, depth: u32) -> Result<Value<'a>, BadHistory> {
         if depth > DEEP {
             return Err(BadHistory::at(
                 self.line,
-                words!("values stand in one another more than {DEEP} deep", DEEP),
+                words!("values are nested more than {DEEP} levels deep", DEEP),
             ));
         }
         self.blank(depth)?;
         let Some(c) = self.peek() else {
             return Err(BadHistory::at(
                 self.line,
-                words!("the file ends where a value was expected: it is cut off"),
+                words!("the file is truncated (expected a value)"),
             ));
         };
         match c {

@@ -52,7 +52,7 @@ impl Entry<'_> {
         if matches!(self.kind, Type::Fail | Type::Info) {
             return Ok(self);
         }
-        let what = text!("a transaction of one `[:r key value]` or `[:w key value]`");
+        let what = text!("a transaction with a single `[:r key value]` or `[:w key value]`");
         Err(expected(self.line, what, &self.value.shown()))
     }
 
@@ -235,7 +235,7 @@ fn shows_key(call: &Entry<'_>, function: Function) -> Result<Option<bool>, BadHi
     if function == Function::Read && (is_blank(call.value) || is_blank(second)) {
         return Err(BadHistory::at(
             call.line,
-            words!("this call has `[version value]`, but an earlier one has not"),
+            words!("this call uses the form `[version value]`, but an earlier call does not"),
         ));
     }
     Ok(if function == Function::Cas && second.pair().is_none() {

@@ -146,11 +146,11 @@ impl History {
         if let Verdict::Not(failure) = &findings.checked.verdict
             && let Some(node) = self.node(failure.stuck).filter(|_| failure.is_exact)
         {
-            let source = said!(lang, "The first answer that no order explains came from {node}.", node);
+            let source = said!(lang, "The first non-linearizable reply came from {node}.", node);
             first = [first, source].join(lang.marks().space);
         }
         if let Some(line) = findings.failures.first().and_then(|failure| self.unended_answer(failure.stuck)) {
-            first = said!(lang, "Unless line {line} is cut off: {first}", line, first);
+            first = said!(lang, "Assuming that line {line} is not truncated: {first}", line, first);
         }
         let others = findings.failures.get(1..).unwrap_or_default();
         let keys: Vec<String> =
@@ -158,8 +158,8 @@ impl History {
         let (more, keys) = (others.len() - keys.len(), keys.join(lang.marks().list));
         let also = match (others.len(), more) {
             (0, _) => return Some(first),
-            (_, 0) => said!(lang, "Other keys that fail: {keys}.", keys),
-            _ => said!(lang, "Other keys that fail: {keys} and {more} more.", keys, more),
+            (_, 0) => said!(lang, "Other non-linearizable keys: {keys}.", keys),
+            _ => said!(lang, "Other non-linearizable keys: {keys} and {more} more.", keys, more),
         };
         Some([first, also].join(lang.marks().space))
     }
@@ -174,19 +174,21 @@ impl History {
     pub fn assumed(&self, findings: &Findings, lang: Lang) -> Option<String> {
         let mut sentences = Vec::new();
         sentences.extend(
-            self.initial().map(|initial| said!(lang, "The initial value is taken to be {initial}.", initial)),
+            self.initial().map(|initial| said!(lang, "The initial value is assumed to be {initial}.", initial)),
         );
         if let Some(OtherStart { initial, stuck }) = findings.other_start {
             let when = stuck.map(|stuck| self.span(stuck, lang));
             sentences.push(match when {
                 None => said!(
                     lang,
-                    "From {initial} (--initial {initial}), the history would be linearizable.",
+                    "With an initial value of {initial} (--initial {initial}), the history would be \
+                     linearizable.",
                     initial
                 ),
                 Some(when) => said!(
                     lang,
-                    "From {initial} (--initial {initial}), the first wrong answer would be in {when}.",
+                    "With an initial value of {initial} (--initial {initial}), the first non-linearizable \
+                     reply would be at {when}.",
                     initial,
                     when
                 ),
@@ -195,28 +197,29 @@ impl History {
         let is_blind =
             |call: &Call| call.doing == Doing::Read && matches!(call.returned, Some((_, Answer::Done)));
         if self.calls.iter().any(is_blind) {
-            sentences.push(said!(lang, "A read answered nil matches any value, as in Knossos."));
+            sentences.push(said!(lang, "A read that returns nil matches any value, as in Knossos."));
         }
         let fails = !findings.failures.is_empty();
         if let Some(Total::Versioned(_)) = self.total {
-            sentences.push(said!(lang, "Versions start at 0, and each write raises them by one."));
+            sentences.push(said!(lang, "Versions start at 0, and each write increments the version by one."));
         } else if self.total.is_some() && fails {
             sentences.push(said!(
                 lang,
-                "Every read must be up to date; Jepsen's checkers of sets and counters ask for less."
+                "This check requires every read to be up to date. Jepsen's set and counter checkers are \
+                 less strict."
             ));
         }
         if let Some(field) = self.ignored.as_ref().filter(|_| fails) {
             sentences.push(said!(
                 lang,
-                "The field {field} is ignored; if it holds the key, name it `key`.",
+                "The field {field} is ignored. If it contains the key, rename it to `key`.",
                 field
             ));
         }
         if let Some(line) = findings.failures.iter().find_map(|failure| self.unended_answer(failure.stuck)) {
             sentences.push(said!(
                 lang,
-                "The file ends within line {line}, so its answer may be cut off.",
+                "The file ends in the middle of line {line}, so the reply on that line may be truncated.",
                 line
             ));
         }

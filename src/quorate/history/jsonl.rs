@@ -53,7 +53,7 @@ impl<'a> Objects<'a> {
         }
         let (line, rest) = (self.line, self.rest);
         let cut_off = |close: char| {
-            BadHistory::at(line, words!("the file ends where `{close}` was expected: it is cut off", close))
+            BadHistory::at(line, words!("the file is truncated (expected `{close}`)", close))
         };
         match Value::of_json(rest) {
             Some(Ok((object @ Value::Map(_), length))) => {

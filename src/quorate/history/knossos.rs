@@ -39,7 +39,7 @@ pub(super) fn parse<'a>(line: u32, event: &'a Value<'a>) -> Result<Option<Entry<
         // `:nemesis` is the process that injects faults.
         Value::Keyword(_) => return Ok(None),
         Value::Nil | Value::List(_) | Value::Set(_) | Value::Map(_) => {
-            return Err(expected(line, text!("a process by its number"), &process.shown()));
+            return Err(expected(line, text!("a process number"), &process.shown()));
         }
     };
     let kind = kind
@@ -49,7 +49,7 @@ pub(super) fn parse<'a>(line: u32, event: &'a Value<'a>) -> Result<Option<Entry<
         .ok_or_else(|| expected(line, text!(":invoke, :ok, :fail or :info"), &kind.shown()))?;
     let name = function
         .name()
-        .ok_or_else(|| expected(line, text!("an operation by its name"), &function.shown()))?;
+        .ok_or_else(|| expected(line, text!("an operation name"), &function.shown()))?;
     let value = items.get(3).map_or_else(|| value_of(line, event, kind, name), Ok)?;
     Ok(Some(Entry {
         line,

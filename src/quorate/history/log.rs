@@ -61,7 +61,7 @@ pub(super) fn entries(text: &str, sink: Sink<'_>) -> Result<(), BadHistory> {
             } else if has_begun && line.contains("jepsen.core") && line.contains("Running test") {
                 return Err(BadHistory::at(
                     number,
-                    words!("a second test begins; check each test's own log"),
+                    words!("a second test begins here. Check each test's log separately"),
                 ));
             }
             continue;
@@ -81,7 +81,7 @@ pub(super) fn entries(text: &str, sink: Sink<'_>) -> Result<(), BadHistory> {
         if goes_on && entry.as_ref().is_some_and(|entry| entry.kind == Type::Invoke) {
             return Err(BadHistory::at(
                 number,
-                words!("a string has no quotes, so its end is not clear; check the run's history.edn"),
+                words!("cannot tell where an unquoted string ends. Check the run's history.edn instead"),
             ));
         }
         if let Some(entry) = entry.as_mut().filter(|entry| is_old && entry.kind == Type::Fail) {

@@ -263,7 +263,7 @@ impl History {
             let from = line(doubt.from);
             let lines = match doubt.until.map(line) {
                 Some(until) => said!(lang, "in lines {from}–{until}", from, until),
-                None => said!(lang, "from line {from} on", from),
+                None => said!(lang, "from line {from} onwards", from),
             };
             match names.key(self.calls[doubt.from.place as usize].key) {
                 None => lines,
@@ -274,11 +274,11 @@ impl History {
         let said = doubts.iter().take(SHOWN).map(stretch).collect::<Vec<_>>().join(between);
         let more = doubts.len().saturating_sub(SHOWN);
         match more {
-            _ if doubts.is_empty() => said!(lang, "Too many operations overlap to try every order."),
-            0 => said!(lang, "Too many operations overlap to try every order: {said}.", said),
+            _ if doubts.is_empty() => said!(lang, "There are too many concurrent operations to try every ordering."),
+            0 => said!(lang, "There are too many concurrent operations to try every ordering ({said}).", said),
             _ => said!(
                 lang,
-                "Too many operations overlap to try every order: {said}; and {more} more.",
+                "There are too many concurrent operations to try every ordering ({said}, and {more} more).",
                 said,
                 more
             ),
@@ -345,25 +345,25 @@ pub fn read_with(bytes: &[u8], options: &Options) -> Result<History, BadHistory>
     if bytes.len() > BYTES_MAX {
         let most = BYTES_MAX >> 20;
         return Err(BadHistory::whole(words!(
-            "The file has more than {most} MiB, and a history has at most {OPERATIONS_MAX} operations",
+            "The file is larger than {most} MiB. A history can contain at most {OPERATIONS_MAX} operations",
             most,
             OPERATIONS_MAX
         )));
     }
     let text = std::str::from_utf8(bytes).map_err(|error| {
         let line = 1 + bytes[..error.valid_up_to()].iter().filter(|byte| **byte == b'\n').count();
-        BadHistory::at(line as u32, words!("expected UTF-8 text, found other bytes"))
+        BadHistory::at(line as u32, words!("the text is not valid UTF-8"))
     })?;
     let (text, stray) = unfenced(text);
     let text = &*stray.map_or(Ok(text), Err)?;
     let Some(first) = text.lines().find(|line| !line.trim().is_empty()) else {
-        return Err(BadHistory::whole(words!("There is nothing in the file")));
+        return Err(BadHistory::whole(words!("The file is empty")));
     };
     let Some(format) = options.format.or_else(|| Format::sniff(text)) else {
         let found = error::quoted(first);
         return Err(BadHistory::at(
             1,
-            words!("expected a history (a log of Jepsen's, EDN or JSON), found {found}", found),
+            words!("expected a history (a Jepsen log, EDN or JSON), found {found}", found),
         ));
     };
     let (entries, is_jepsen): (Entries, bool) = match format {

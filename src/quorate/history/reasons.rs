@@ -60,19 +60,19 @@ impl History {
                 [one, other] if failure.is_exact => {
                     said!(
                         lang,
-                        "{one}, and {other}: no order explains both.",
+                        "{one}, and {other}. No ordering of the operations explains both results.",
                         one = told(one),
                         other = told(other)
                     )
                 }
                 _ if failure.is_exact => said!(
                     lang,
-                    "{what}: this is the first answer that no order explains.",
+                    "{what}. This is the first reply that no ordering of the operations can explain.",
                     what = told(&failure.stuck)
                 ),
                 _ => said!(
                     lang,
-                    "{what}: no order explains the answers up to this one.",
+                    "{what}. No ordering of the operations explains all the replies up to this one.",
                     what = told(&failure.stuck)
                 ),
             };
@@ -83,7 +83,7 @@ impl History {
         let is_long = failure.is_exact && failure.unordered.len() > NAMED_MAX;
         let mut sentences = vec![if is_long {
             let what = told(failure.stuck);
-            let first = said!(lang, "{what}: this is the first answer that no order explains.", what);
+            let first = said!(lang, "{what}. This is the first reply that no ordering of the operations can explain.", what);
             names
                 .key(failure.key)
                 .map_or(first.clone(), |key| said!(lang, "On key {key}, {first}", key, first))
@@ -95,14 +95,14 @@ impl History {
         if let Some(writer) = self.writer(failure).filter(|writer| !is_named(*writer)) {
             let write = &self.calls[writer as usize];
             let (value, what) = (names.value(written(write).unwrap_or(Datum::NIL)), told(writer));
-            sentences.push(said!(lang, "The last write of {value}: {what}.", value, what));
+            sentences.push(said!(lang, "The value {value} was last written when {what}.", value, what));
             let is_between = |(_, call): &(u32, &Call)| {
                 written(call).is_some() && end(write) < call.called && end(call) < stuck.called
             };
             if let Some((other, _)) =
                 self.before(failure).find(is_between).filter(|(other, _)| !is_named(*other))
             {
-                sentences.push(said!(lang, "After it, {what}.", what = told(other)));
+                sentences.push(said!(lang, "After that, {what}.", what = told(other)));
             }
         } else if self.writer(failure).is_none() {
             sentences.extend(
@@ -131,19 +131,19 @@ impl History {
             let found: i128 = self.object.text(value).parse().unwrap_or_default();
             let allowed = if least == most { least.to_string() } else { format!("{least}…{most}") };
             return (!(least..=most).contains(&found))
-                .then(|| said!(lang, "The additions allow only {allowed}.", allowed));
+                .then(|| said!(lang, "Given the add operations, the counter could only be {allowed}.", allowed));
         };
         let read = reads.get(&failure.stuck)?;
         let added = |call: &Call| if let Doing::Add(value) = call.doing { Some(value.0) } else { None };
         let mut all: Vec<u32> = self.before(failure).filter_map(|(_, call)| added(call)).collect();
         all.sort_unstable();
         if let Some(value) = read.iter().find(|value| all.binary_search(value).is_err()) {
-            return Some(said!(lang, "Nobody had added {value}.", value = names.value(Datum(*value))));
+            return Some(said!(lang, "No client had added {value}.", value = names.value(Datum(*value))));
         }
         let others = || failure.unordered.iter().filter(|place| **place != failure.stuck);
         let shown = others().filter_map(|place| reads.get(place)).flatten().copied();
         let mut due = others().filter_map(|place| added(&self.calls[*place as usize])).chain(shown);
         let value = due.find(|value| read.binary_search(value).is_err())?;
-        Some(said!(lang, "The read lacks {value}.", value = names.value(Datum(value))))
+        Some(said!(lang, "The set returned by the read is missing {value}.", value = names.value(Datum(value))))
     }
 }

@@ -70,7 +70,8 @@ impl Conditions {
             plan.clients.iter_mut().for_each(|client| client.reads = 50);
             complain(&said!(
                 lang,
-                "the scenario's clients only write; here, half of their requests are reads."
+                "the scenario's clients only send writes, so half of their requests are changed to reads \
+                 for this run."
             ));
         }
         let retry = RETRY_USUAL.max(Span(5 * plan.round_trip().0));
@@ -102,7 +103,7 @@ fn within(option: &str, number: f64, range: RangeInclusive<f64>, lang: Lang) -> 
     let number = number.trim_end_matches(".0");
     Err(Failure::Input(said!(
         lang,
-        "{option} should be from {least} to {most}, not {number}.",
+        "{option} must be between {least} and {most}, not {number}.",
         option,
         least,
         most,
@@ -123,11 +124,12 @@ fn add_partitions(scenario: &mut Scenario, duration: Span, interval: Span, seed:
         faults.extend(partitions.by_ref().take(room).map(|fault| FaultEntry::new(fault, Manner::Plain)));
     });
     if nodes == 1 {
-        complain(&said!(lang, "warning: one node cannot be partitioned."));
+        complain(&said!(lang, "warning: a single-node cluster cannot be partitioned."));
     } else if partitions.next().is_some() {
         complain(&said!(
             lang,
-            "warning: the partitions end early, at the limit of {FAULTS_MAX} faults; raise --nemesis-interval.",
+            "warning: no more partitions are injected after the limit of {FAULTS_MAX} faults is reached. \
+             Increase --nemesis-interval.",
             FAULTS_MAX
         ));
     }
@@ -143,14 +145,14 @@ fn scenario(options: &Options, lang: Lang) -> Result<Scenario, Failure> {
     if let Some(count) = options.node_count.filter(|count| usize::from(*count) != nodes) {
         return Err(Failure::Input(said!(
             lang,
-            "--node-count should be {nodes}, as in {name}, not {count}.",
+            "--node-count is {count}, but must be {nodes} to match {name}.",
             nodes,
             name,
             count
         )));
     }
     let fields = unapplied(&scenario).join(", ");
-    complain(&said!(lang, "these parts of the scenario are not applied to a program: {fields}.", fields));
+    complain(&said!(lang, "these scenario fields are ignored when running an external program: {fields}.", fields));
     Ok(scenario)
 }
 

@@ -39,32 +39,34 @@ impl Defect {
                 said!(lang, "{node} printed a line of more than {mib} MiB.", node, mib = LINE_MAX >> 20)
             }
             Self::Floods => {
-                said!(lang, "{node} floods standard output; does it send in an endless loop?", node)
+                said!(lang, "{node} is flooding standard output. Check whether it sends messages in an infinite \
+                     loop.", node)
             }
             Self::FloodsLog => {
-                said!(lang, "{node} floods standard error; does it log in an endless loop?", node)
+                said!(lang, "{node} is flooding standard error. Check whether it logs in an infinite loop.", node)
             }
             Self::NoInit(time) => said!(
                 lang,
-                "{node} hangs: no `init_ok` within {seconds} s. End each message with a newline and flush it, or raise --timeout.",
+                "{node} did not send `init_ok` within {seconds} s. End each message with a newline and \
+                 flush the output, or increase --timeout.",
                 node,
                 seconds = time.as_secs_f64()
             ),
             Self::Silent(time) => {
                 said!(
                     lang,
-                    "{node} hangs: it has sent nothing for {seconds} s after a request.",
+                    "{node} is not responding. It sent nothing for {seconds} s after receiving a request.",
                     node,
                     seconds = time.as_secs_f64()
                 )
             }
             Self::NotReading => said!(
                 lang,
-                "{node} does not read its input; {mib} MiB are waiting.",
+                "{node} is not reading its standard input ({mib} MiB queued).",
                 node,
                 mib = BACKLOG_MAX >> 20
             ),
-            Self::Died(status) => said!(lang, "{node} died ({status}).", node, status),
+            Self::Died(status) => said!(lang, "{node} exited unexpectedly ({status}).", node, status),
         }
     }
 }

@@ -36,14 +36,14 @@ use std::path::PathBuf;
 /// The arguments of `quorate exec`.
 #[derive(Args)]
 #[command(after_help = "\
-A node finds a folder that survives its crashes in the variable QUORATE_DATA.
-A clean stop sends it SIGTERM, and kills it if it has not exited after 5 s.
+The QUORATE_DATA environment variable gives each node a folder that persists across crashes.
+A clean shutdown sends SIGTERM to the node, and kills it if it has not exited after 5 s.
 
 Exit codes:
   0  the history is linearizable
   1  the history is not linearizable
-  2  not decided: a node misbehaved or is written for another workload than lin-kv, or nothing
-     succeeded; or an argument is invalid
+  2  an argument is invalid, or the run is inconclusive (a node misbehaved, the program does not
+     implement lin-kv, or no operation succeeded)
   3  the recording could not be written
 
 Examples:
@@ -52,47 +52,51 @@ Examples:
   quorate exec faults.json --warm-up 5000 -o run.jsonl -- ./raft
   quorate serve run.jsonl --open")]
 pub(super) struct Options {
-    /// A scenario file, the name of a gallery scenario, or a link. By default three nodes run for ten seconds without
-    /// faults, with clients on all of them that share keys.
+    /// A scenario file, the name of a gallery scenario, or a link. By default, three nodes run for ten
+    /// seconds without faults, and clients access the same keys through all three nodes.
     scenario: Option<String>,
-    /// The program of a node, and its arguments.
+    /// The program to run for each node, followed by its arguments.
     #[arg(last = true, required = true)]
     program: Vec<OsString>,
-    /// Where to write the recording. Only an earlier recording of this command is replaced.
+    /// Where to write the recording. An existing file is overwritten only if it is a recording made by this
+    /// command.
     #[arg(short, long, value_name = "FILE", default_value = "quorate-exec.jsonl")]
     out: PathBuf,
     /// The number of nodes, if there is no scenario. They are named n1, n2, …
     #[arg(long, value_name = "N", conflicts_with = "scenario", value_parser = value_parser!(u8).range(1..=NODES_MAX as i64))]
     nodes: Option<u8>,
-    /// The number of nodes, named n0, n1, … as with Maelstrom's option. A scenario must have as many.
+    /// The number of nodes, named n0, n1, … as in Maelstrom. If a scenario is given, it must have the same
+    /// number of nodes.
     #[arg(long, value_name = "N", conflicts_with = "nodes", value_parser = value_parser!(u8).range(1..=NODES_MAX as i64))]
     node_count: Option<u8>,
-    /// Add faults at random, as Maelstrom does.
+    /// Inject random faults, as Maelstrom does.
     #[arg(long, value_name = "FAULT", value_enum)]
     nemesis: Option<Nemesis>,
-    /// The mean time from a partition to its healing, and from that to the next, in seconds. By default 10, or a fifth
-    /// of a shorter run.
+    /// The mean duration of a partition, and the mean time between partitions, in seconds. The default is 10
+    /// seconds or a fifth of the run, whichever is shorter.
     #[arg(long, value_name = "SECONDS", allow_negative_numbers = true)]
     nemesis_interval: Option<f64>,
-    /// Maelstrom's option, for commands that are copied from there.
+    /// Accepted for compatibility with Maelstrom command lines. Only lin-kv is supported.
     #[arg(short, long, hide = true, default_value = "lin-kv")]
     workload: String,
-    /// Make about this many requests a second, of all clients together, as far as answers allow.
+    /// The target number of requests per second across all clients. The actual rate is lower if replies are
+    /// slow.
     #[arg(long, value_name = "N", allow_negative_numbers = true)]
     rate: Option<f64>,
-    /// Like --until, in seconds.
+    /// Like --until, but in seconds.
     #[arg(long, value_name = "SECONDS", conflicts_with = "until", allow_negative_numbers = true)]
     time_limit: Option<f64>,
     /// End the run at this time, in ms, instead of at the scenario's end.
     #[arg(long, value_name = "MS", allow_negative_numbers = true)]
     until: Option<f64>,
-    /// Let the nodes run for this long, in ms, before the scenario begins: time to elect a leader.
+    /// Let the nodes run for this many ms before the scenario begins, so that they can elect a leader.
     #[arg(long, value_name = "MS", default_value_t = 0.0, allow_negative_numbers = true)]
     warm_up: f64,
-    /// A node hangs if it takes this long, in ms, to answer `init`, or to send anything after a request.
+    /// Treat a node as unresponsive if it takes this many ms to reply to `init`, or to send any message after
+    /// a request.
     #[arg(long, value_name = "MS", default_value_t = 10_000.0, allow_negative_numbers = true)]
     timeout: f64,
-    /// Append the standard error of the nodes to n1.log, n2.log, … in this folder.
+    /// Append each node's standard error to n1.log, n2.log, … in this folder.
     #[arg(long, value_name = "FOLDER")]
     logs: Option<PathBuf>,
     #[command(flatten)]
@@ -109,7 +113,7 @@ pub(super) fn exec(options: &Options, lang: Lang, out: &mut impl Write) -> Resul
     if options.workload != "lin-kv" {
         let why = said!(
             lang,
-            "`exec` runs only Maelstrom's workload lin-kv, not {other}.",
+            "`exec` supports only Maelstrom's lin-kv workload, not {other}.",
             other = options.workload
         );
         return Err(Failure::Input(why));
@@ -122,7 +126,8 @@ pub(super) fn exec(options: &Options, lang: Lang, out: &mut impl Write) -> Resul
         let router = Router::start(&conditions, &launcher, lang)?;
         complain(&said!(
             lang,
-            "running for {seconds} s in real time (nodes: {nodes}); such a run cannot be repeated exactly.",
+            "running {nodes} nodes for {seconds} s in real time. Real-time runs are not exactly \
+             reproducible.",
             seconds = conditions.end.as_ms() / 1e3,
             nodes = conditions.roster.size
         ));
@@ -134,7 +139,7 @@ pub(super) fn exec(options: &Options, lang: Lang, out: &mut impl Write) -> Resul
         output::write(&options.out, recording, lang)?;
     }
     let code = if let Some(code) = interrupted {
-        complain(&said!(lang, "interrupted; all nodes are stopped."));
+        complain(&said!(lang, "interrupted. All nodes have been stopped."));
         code
     } else {
         report::print(&run, &conditions, options, lang, out)?

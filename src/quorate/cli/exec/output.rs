@@ -19,7 +19,8 @@ pub(super) fn check(path: &Path, lang: Lang) -> Result<(), Failure> {
         Ok(_) => {
             return Err(Failure::Input(said!(
                 lang,
-                "{file} exists, and is no recording of `quorate exec`; choose another file with --out.",
+                "{file} already exists and is not a `quorate exec` recording. Choose another file with \
+                 --out.",
                 file = path.display()
             )));
         }

@@ -65,7 +65,8 @@ impl<'a> Launcher<'a> {
         Process::spawn(&mut command, node, self.lines.clone(), log).map_err(|error| {
             Failure::Input(said!(
                 self.lang,
-                "{program} cannot be started ({error}); write a command such as `./node` or `python3 node.py` after `--`.",
+                "cannot start {program} ({error}). Specify a command such as `./node` or `python3 node.py` \
+                 after `--`.",
                 program = program.display(),
                 error
             ))
@@ -134,8 +135,8 @@ impl Process {
         drop(self.group);
         let _ = self.log_end.recv_timeout(LOG_WAIT);
         let outputs = [
-            (said!(lang, "Its last lines on standard output:"), self.stdout.lines(5)),
-            (said!(lang, "Its last lines on standard error:"), self.stderr.lines(20)),
+            (said!(lang, "Last lines of standard output:"), self.stdout.lines(5)),
+            (said!(lang, "Last lines of standard error:"), self.stderr.lines(20)),
         ];
         let shown = outputs.iter().filter(|(_, lines)| !lines.is_empty());
         shown.map(|(title, lines)| format!("\n  {title}\n  | {}", lines.join("\n  | "))).collect()

@@ -52,11 +52,12 @@ impl Tally {
         if self.succeeded == 0 {
             return Some(said!(
                 lang,
-                "No operation succeeded, so the run shows nothing. If the nodes need time to elect a leader, use --warm-up."
+                "No operation succeeded, so the run is inconclusive. If the nodes need time to elect a \
+                 leader, use --warm-up."
             ));
         }
         let kind = ["read", "write"].into_iter().find(|kind| self.kinds.get(kind) == Some(&false))?;
-        Some(said!(lang, "No `{kind}` succeeded, so the run shows nothing.", kind))
+        Some(said!(lang, "No `{kind}` operation succeeded, so the run is inconclusive.", kind))
     }
 }
 
@@ -80,7 +81,7 @@ fn doubt(run: &Run, conditions: &Conditions, lang: Lang) -> Option<String> {
         None => run.tally.succeeded == 0 && !run.tally.kinds.is_empty(),
     };
     if may_lack_n0 && conditions.roster.first > 0 {
-        sentences.push(said!(lang, "If it expects a node n0, use --node-count."));
+        sentences.push(said!(lang, "If the program expects a node named n0, use --node-count."));
     }
     Some(sentences.join("\n  "))
 }
@@ -105,7 +106,8 @@ pub(super) fn print(
     if tally.kinds.len() == 1 && doubt.is_none() {
         complain(&said!(
             lang,
-            "warning: the clients did not both read and write, so the check finds little; see their `reads`."
+            "warning: the clients did not send both reads and writes, so the check is unlikely to find \
+             bugs. Adjust their `reads` setting."
         ));
     }
     let (mut answer, mut code) = check(recording, &name, lang)?;
@@ -133,7 +135,7 @@ pub(super) fn print(
     if was_calm && code == 0 && conditions.roster.size > 1 {
         complain(&said!(
             lang,
-            "this run had no faults, and many mistakes show only with them; try --nemesis partition."
+            "this run had no faults. Many bugs appear only when faults occur, so try --nemesis partition."
         ));
     } else if was_calm && code != BAD_INPUT {
         complain(&said!(lang, "this run had no faults."));
@@ -147,7 +149,7 @@ fn check(recording: &str, name: &str, lang: Lang) -> Result<(Value, u8), Failure
         .map_err(|refusal| Failure::Input(format!("{name}: {}", refusal.sentence(lang))))?;
     let count = history.calls.len();
     let checking =
-        |seconds| said!(lang, "{name}: checking {count} operations, for {seconds} s", name, count, seconds);
+        |seconds| said!(lang, "{name}: checking {count} operations ({seconds} s elapsed)", name, count, seconds);
     let findings = meanwhile(checking, || history.examine(history.budget()));
     let code = match findings.checked.verdict {
         Verdict::Linearizable { .. } => 0,
@@ -155,7 +157,8 @@ fn check(recording: &str, name: &str, lang: Lang) -> Result<(Value, u8), Failure
         Verdict::Undecided => {
             complain(&said!(
                 lang,
-                "{name}: not decided within the limits; `quorate check` can raise them.",
+                "{name}: the check reached its limit and is inconclusive. Run `quorate check` with higher \
+                 limits.",
                 name
             ));
             BAD_INPUT

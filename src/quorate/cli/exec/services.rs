@@ -119,7 +119,7 @@ impl Services {
     }
 }
 
-const UNKNOWN_TYPE: (u64, &str) = (NOT_SUPPORTED, "unknown type of request");
+const UNKNOWN_TYPE: (u64, &str) = (NOT_SUPPORTED, "unknown request type");
 
 /// Carries out a request on one version of its key.
 fn perform(version: &mut Version, request: &Value) -> Reply {
@@ -131,7 +131,7 @@ fn perform(version: &mut Version, request: &Value) -> Reply {
         "write" => (&request["value"], "write_ok"),
         "cas" => {
             if !creates && old? != request["from"] {
-                return Err((PRECONDITION_FAILED, "the key has another value"));
+                return Err((PRECONDITION_FAILED, "the key has a different value"));
             }
             (&request["to"], "cas_ok")
         }

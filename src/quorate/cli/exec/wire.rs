@@ -75,17 +75,17 @@ impl Message {
         let mut object = serde_json::from_str(line)
             .ok()
             .filter(Value::is_object)
-            .ok_or(text!("expected one JSON object; logs belong on standard error"))?;
-        let src = object["src"].as_str().ok_or(text!("`src` should be the name of the sender"))?.to_owned();
+            .ok_or(text!("expected one JSON object; write logs to standard error"))?;
+        let src = object["src"].as_str().ok_or(text!("`src` must be the name of the sender"))?.to_owned();
         let dest = object["dest"].as_str().and_then(|name| Address::parse(name, roster));
         let dest = dest.ok_or(if object["dest"] == "n0" {
-            text!("there is no n0; use --node-count to name the nodes from n0, as in Maelstrom")
+            text!("there is no node n0; use --node-count to number the nodes from n0, as in Maelstrom")
         } else {
-            text!("`dest` should be a node, a client or a service")
+            text!("`dest` must be a node, a client or a service")
         })?;
         let body = Some(object["body"].take())
             .filter(Value::is_object)
-            .ok_or(text!("`body` should be an object"))?;
+            .ok_or(text!("`body` must be an object"))?;
         Ok(Self { src, dest, body })
     }
 }
@@ -130,12 +130,12 @@ impl Call {
     pub fn completion(self, body: &Value) -> Result<Completion, Text> {
         match (self, body["type"].as_str().unwrap_or_default()) {
             (Self::Read, "read_ok") => {
-                Ok(Completion::Ok(found(body.get("value").ok_or(text!("`read_ok` needs a `value`"))?)))
+                Ok(Completion::Ok(found(body.get("value").ok_or(text!("`read_ok` must include a `value`"))?)))
             }
             (Self::Write(_), "write_ok") | (Self::Cas(..), "cas_ok") => Ok(Completion::Ok(Value::Null)),
             // Maelstrom's library for Go leaves out the code 0, a timeout.
             (_, "error") => Ok(whole(&body["code"]).map_or(Completion::Info, |code| self.failed(code))),
-            _ => Err(text!("`type` should be that of the request with `_ok`, or `error`")),
+            _ => Err(text!("`type` must be `error`, or the request's type followed by `_ok`")),
         }
     }
 

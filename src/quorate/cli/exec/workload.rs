@@ -46,15 +46,16 @@ impl Workload {
     /// The sentence for nodes whose answers point to another workload.
     pub fn mismatch(&self, lang: Lang) -> Option<String> {
         let sign = if self.has_read_set {
-            said!(lang, "it answers `read` with a list")
+            said!(lang, "it replies to `read` with a list")
         } else if self.lacks_write && !self.has_stored {
-            said!(lang, "it answers `write` with error 10, not supported")
+            said!(lang, "it replies to `write` with error 10 (not supported)")
         } else {
             return None;
         };
         Some(said!(
             lang,
-            "The program seems to be written for another of Maelstrom's workloads: {sign}. `exec` runs only lin-kv, so it cannot judge it.",
+            "The program seems to implement a different Maelstrom workload, because {sign}. `exec` \
+             supports only lin-kv, so it cannot check this program.",
             sign
         ))
     }
@@ -65,7 +66,8 @@ impl Workload {
         (!self.has_stored && !self.was_unavailable || self.has_read_zero && !self.has_read_other).then(|| {
             said!(
                 lang,
-                "`exec` runs only Maelstrom's workload lin-kv: `read`, `write` and `cas`. If the program is written for another, such as echo or broadcast, that is the reason."
+                "`exec` supports only Maelstrom's lin-kv workload (`read`, `write` and `cas`). Programs \
+                 written for other workloads, such as echo or broadcast, will not work."
             )
         })
     }

@@ -25,7 +25,7 @@ pub(super) fn run(source: &Path, effort: Effort, log: &Path, lang: Lang) -> Resu
     if !library.is_some_and(|folder| Path::new(folder.trim()).is_dir()) {
         complain(&said!(
             lang,
-            "Rust's target for WebAssembly is missing, and is added first: `rustup target add {TARGET}`.",
+            "Rust's WebAssembly target is missing. Installing it first with `rustup target add {TARGET}`.",
             TARGET
         ));
     }
@@ -33,13 +33,15 @@ pub(super) fn run(source: &Path, effort: Effort, log: &Path, lang: Lang) -> Resu
     complain(&match effort {
         Effort::Quick => said!(
             lang,
-            "building the page once, in {folder}. This needs a network, and about {minutes} minutes on two cores.",
+            "building the playground in {folder}. This one-time build needs network access and takes about \
+             {minutes} minutes on two cores.",
             folder,
             minutes
         ),
         Effort::Optimised => said!(
             lang,
-            "building the optimised page once, in {folder}. This needs a network, and about {minutes} minutes on two cores.",
+            "building the optimised playground in {folder}. This one-time build needs network access and \
+             takes about {minutes} minutes on two cores.",
             folder,
             minutes
         ),
@@ -53,7 +55,7 @@ pub(super) fn run(source: &Path, effort: Effort, log: &Path, lang: Lang) -> Resu
     let log = log.display();
     Err(Failure::Input(said!(
         lang,
-        "the page was not built, for the reason above; {log} has the full output.",
+        "the playground build failed with the error above. See {log} for the full output.",
         log
     )))
 }
@@ -72,8 +74,9 @@ fn check_programs(lang: Lang) -> Result<(), Failure> {
     }
     Err(Failure::Input(said!(
         lang,
-        "building the page needs Rust and Node {NODE_OLDEST} or newer; missing or too old: {missing}. Install what is missing, or set \
-         {VARIABLE} to a folder with the page.",
+        "building the playground requires Rust and Node {NODE_OLDEST} or newer (missing or too old: \
+         {missing}). Install the required tools, or set {VARIABLE} to a folder that contains a built \
+         playground.",
         NODE_OLDEST,
         missing = missing.join(", "),
         VARIABLE
@@ -102,8 +105,8 @@ fn watch(source: &Path, effort: Effort, log: &Path, lang: Lang) -> io::Result<Ex
             let spent = format!("{}:{:02}", spent.as_secs() / 60, spent.as_secs() % 60);
             let (minutes, step) = (effort.minutes(), step(&read(log)).to_owned());
             complain(&match is_late {
-                false => said!(lang, "{spent} of about {minutes}:00, at {step}", spent, minutes, step),
-                true => said!(lang, "{spent}, longer than usual, at {step}", spent, step),
+                false => said!(lang, "{spent} of about {minutes}:00, current step: {step}", spent, minutes, step),
+                true => said!(lang, "{spent} (longer than usual), current step: {step}", spent, step),
             });
         }
         thread::sleep(Duration::from_millis(100));

@@ -27,7 +27,8 @@ pub(super) fn page(source: &Path, effort: Effort, lang: Lang) -> Result<PathBuf,
     let caches = choose_native_strategy().map_err(|_| {
         let sentence = said!(
             lang,
-            "there is no home folder to build the page in; set {VARIABLE} to a folder with the page.",
+            "cannot build the playground because there is no home folder. Set {VARIABLE} to a folder that \
+             contains a built playground.",
             VARIABLE
         );
         Failure::Input(sentence)
@@ -49,14 +50,15 @@ fn kept_or_built(
 ) -> Result<PathBuf, Failure> {
     let unusable = |error: io::Error| {
         let (folder, error) = (cache.display(), error.to_string());
-        Failure::Input(said!(lang, "the page cannot be built in {folder}: {error}.", folder, error))
+        Failure::Input(said!(lang, "cannot build the playground in {folder}: {error}.", folder, error))
     };
     let copy = cache.join(COPY);
     if !is_source(source) && !is_source(&copy) {
         return Err(Failure::Input(said!(
             lang,
-            "this command was built without the page, and its source is gone from {folder}; run `cargo install` again with \
-             --force, or set {VARIABLE} to a folder with the page.",
+            "this binary does not include the playground, and the source code is no longer in {folder}. \
+             Run `cargo install` again with --force, or set {VARIABLE} to a folder that contains a built \
+             playground.",
             folder = source.display(),
             VARIABLE
         )));
@@ -74,7 +76,7 @@ fn kept_or_built(
     let lock = fs::create_dir_all(cache).and_then(|()| File::create(cache.with_extension("lock")));
     let lock = lock.map_err(unusable)?;
     if let Err(TryLockError::WouldBlock) = FileExt::try_lock(&lock) {
-        complain(&said!(lang, "waiting for another quorate, which is building the page."));
+        complain(&said!(lang, "waiting for another quorate process to finish building the playground."));
         FileExt::lock(&lock).map_err(unusable)?;
     }
     if let Some(page) = kept() {
@@ -169,7 +171,7 @@ mod tests {
                 |page| fs::read_to_string(page.join("embed.js")).expect("a page"),
             )
         };
-        assert!(ask(Effort::Quick, "none").contains("its source is gone"));
+        assert!(ask(Effort::Quick, "none").contains("the source code is no longer in"));
         write(&source.join("xtask/main.rs"), "1");
         assert_eq!(ask(Effort::Quick, "fails"), "no page");
         assert!(cache.join("source/target").exists(), "the next try goes on from here");

@@ -60,7 +60,7 @@ impl Page {
                 let folder = Path::new(&folder).display();
                 return Err(Failure::Input(said!(
                     lang,
-                    "{VARIABLE}: there is no built page in {folder}.",
+                    "{VARIABLE}: {folder} does not contain a built playground.",
                     VARIABLE,
                     folder
                 )));
@@ -69,7 +69,7 @@ impl Page {
             (None, None) => page.add_folder(&built(Path::new(SOURCE), effort, lang)?, ""),
         };
         read.map_err(|error| {
-            Failure::Input(said!(lang, "the page cannot be read: {error}.", error = error.to_string()))
+            Failure::Input(said!(lang, "cannot read the playground's files: {error}.", error = error.to_string()))
         })?;
         page.edit(" data-book", "");
         Ok(page)
@@ -140,6 +140,6 @@ mod tests {
     fn without_a_page_or_a_source_it_says_what_to_do() {
         let failure =
             built(&Path::new(SOURCE).join("nowhere"), Effort::Quick, Lang::En).expect_err("no page");
-        assert!(failure.to_string().contains("set QUORATE_PAGE"), "{failure}");
+        assert!(failure.to_string().contains("Set QUORATE_PAGE"), "{failure}");
     }
 }

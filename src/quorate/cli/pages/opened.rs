@@ -43,7 +43,7 @@ pub(crate) fn scenario(run: &Run, page: &Path, lang: Lang) -> Result<Option<Scen
             let file = beside(page, address).ok_or_else(|| {
                 wrong(&Refusal {
                     path: "src".into(),
-                    expected: Words::from(text!("the address of a document, from this page")),
+                    expected: Words::from(text!("the path of a scenario file, relative to this page")),
                     found: Found::Value(Words::each(|_| format!("“{address}”"))),
                 })
             })?;
@@ -99,11 +99,11 @@ pub(crate) fn explained(text: &Text, refusal: &Refusal, lang: Lang) -> Wrong {
         return Wrong { place: text.place(place_in(json, &refusal.path)), why: refusal.sentence(lang) };
     };
     let why = match slip::slip(json, &error) {
-        Some(slip) => said!(lang, "This should be a scenario in JSON, not {slip}.", slip = slip.get(lang)),
+        Some(slip) => said!(lang, "Expected a scenario in JSON, but found {slip}.", slip = slip.get(lang)),
         None => {
             let why = error.to_string();
             let why = why.rsplit_once(" at line ").map_or(why.as_str(), |(why, _)| why);
-            said!(lang, "This should be a scenario in JSON: {why}.", why)
+            said!(lang, "The scenario is not valid JSON: {why}.", why)
         }
     };
     Wrong { place: text.place(slip::place_of(json, &error)), why }
@@ -140,7 +140,7 @@ pub(crate) fn refused<'a>(attributes: &'a [Attribute], scenario: &Scenario) -> V
         match name.as_str() {
             "at" if value.is_empty() => None,
             "at" if !value.parse().is_ok_and(|at: f64| (0.0..=end).contains(&at)) => {
-                Some(Words::each(|lang| said!(lang, "a time from 0 to {end} ms, the end of the run", end)))
+                Some(Words::each(|lang| said!(lang, "a time from 0 to {end} ms (the end of the run)", end)))
             }
             "edits" if !["all", "none"].contains(&value.as_str()) => {
                 let is_known = value.split(',').all(|field| EDITABLE.contains(&field));

@@ -30,7 +30,7 @@ impl Builder {
         if self.drafts.is_empty() {
             let what = format.expects();
             return Err(BadHistory::whole(words!(
-                "There is no operation in the file: expected {what}",
+                "The file contains no operations. Expected {what}",
                 what
             )));
         }
@@ -57,7 +57,8 @@ impl Builder {
                     && !["[]", "#{}"].contains(&list) =>
             {
                 return Err(BadHistory::whole(words!(
-                    "A set, queue or stack begins empty: give its first elements as operations"
+                    "A set, queue or stack always starts empty. Add its initial elements as operations in \
+                     the history"
                 )));
             }
             _ if !model.takes(Doing::Read) => initial = None,
@@ -148,7 +149,7 @@ impl Builder {
             Some((_, (value, line)))
                 if !options.is_counter && (options.model.is_some() || !self.sets.is_empty()) =>
             {
-                return Err(expected(line, text!("the values of a set"), text(value)));
+                return Err(expected(line, text!("the elements of a set"), text(value)));
             }
             Some(_) | None => {}
         }
@@ -159,7 +160,7 @@ impl Builder {
     fn fits_counter(&self, initial: &str) -> Result<(), BadHistory> {
         let initial: i128 = initial.parse().map_err(|_| {
             BadHistory::whole(words!(
-                "The initial value of a counter must be a whole number from −2¹²⁷ to 2¹²⁷ − 1"
+                "The initial value of a counter must be an integer from −2¹²⁷ to 2¹²⁷ − 1"
             ))
         })?;
         // For each key, the sums of its negative and of its positive numbers.
@@ -173,8 +174,8 @@ impl Builder {
             let text = self.texts.get(value.0).unwrap_or_default();
             let number: i128 = text.parse().map_err(|_| {
                 let what = match text.trim_start_matches('-').bytes().all(|byte| byte.is_ascii_digit()) {
-                    true => text!("a number from −2¹²⁷ to 2¹²⁷ − 1 for a counter"),
-                    false => text!("a whole number for a counter"),
+                    true => text!("a counter value from −2¹²⁷ to 2¹²⁷ − 1"),
+                    false => text!("an integer counter value"),
                 };
                 expected(line, what, text)
             })?;
@@ -183,7 +184,8 @@ impl Builder {
                 let sum = &mut own[usize::from(number > 0)];
                 *sum = sum.checked_add(number).ok_or_else(|| {
                     let why = words!(
-                        "the additions of this sign so far exceed the range of a counter, −2¹²⁷ to 2¹²⁷ − 1"
+                        "the sum of the increments or of the decrements up to this line overflows the \
+                         counter range (−2¹²⁷ to 2¹²⁷ − 1)"
                     );
                     BadHistory::at(line, why)
                 })?;
@@ -208,7 +210,7 @@ impl Builder {
             let function = draft.function.name();
             return Err(BadHistory::at(
                 draft.lines.0,
-                words!("expected an operation of the model {name}, found {function}", name, function),
+                words!("expected an operation supported by the {name} model, found {function}", name, function),
             ));
         }
         let is_other = |draft: &&Draft| match (draft.call.doing, draft.call.returned) {
@@ -237,7 +239,7 @@ impl Builder {
             if let Some((value, line)) = draft.read()
                 && let Some(list) = old.get(value.0).filter(|text| text.starts_with('['))
             {
-                return Err(expected(line, text!("a text that was appended to"), list));
+                return Err(expected(line, text!("a string built by append operations"), list));
             }
             if let Doing::Cas { expect, .. } = &mut draft.call.doing {
                 plain(expect);

@@ -141,7 +141,7 @@ fn not_the_same(line: u32, called: u32, function: Function) -> BadHistory {
     BadHistory::at(
         line,
         words!(
-            "expected for {name} what it was called with on line {called}, found something else",
+            "the value in this {name} response differs from the value in its call on line {called}",
             name,
             called
         ),
@@ -160,7 +160,7 @@ fn yes_or_no(line: u32, function: Function, given: &Given) -> Result<Answer, Bad
 /// The refusal of an answer that is neither `true` nor `false`.
 fn neither(line: u32, function: Function) -> BadHistory {
     let name = function.name();
-    BadHistory::at(line, words!("expected true or false for {name}, found something else", name))
+    BadHistory::at(line, words!("the result of {name} must be true or false", name))
 }
 
 /// Builds calls from events.
@@ -262,7 +262,7 @@ impl Builder {
             let who = quoted(&event.process);
             return Err(BadHistory::at(
                 event.line,
-                words!("expected a call of process {who} before its return", who),
+                words!("process {who} has a response without a matching call", who),
             ));
         };
         let told = self.told(event, place)?;
@@ -272,7 +272,8 @@ impl Builder {
             return Err(BadHistory::at(
                 event.line,
                 words!(
-                    "expected the return of {called} (called on line {line}), found that of {returned}",
+                    "expected a response to {called} (called on line {line}), found a response to \
+                     {returned}",
                     called,
                     line,
                     returned
@@ -313,7 +314,7 @@ impl Builder {
                     let name = event.function.name();
                     return Err(BadHistory::at(
                         event.line,
-                        words!("expected ok, fail or info for {name}, found differs", name),
+                        words!("expected `ok`, `fail` or `info` for {name}, found `differs`", name),
                     ));
                 }
             }
@@ -361,7 +362,7 @@ impl Builder {
             return Err(BadHistory::at(
                 event.line,
                 words!(
-                    "expected the return of process {who}'s call of line {since} before its next call",
+                    "process {who} makes a new call before its call on line {since} has returned",
                     who,
                     since
                 ),
@@ -371,7 +372,7 @@ impl Builder {
             return Err(BadHistory::at(
                 event.line,
                 words!(
-                    "a history has at most {OPERATIONS_MAX} operations, and this one goes on",
+                    "the history exceeds the limit of {OPERATIONS_MAX} operations",
                     OPERATIONS_MAX
                 ),
             ));

@@ -74,8 +74,8 @@ impl Clients {
             (Function::Cas, Given::Two(Some(expect), Some(value))) => {
                 Ok(Op::Cas { key, expect: self.value(expect), value: self.value(value) })
             }
-            (Function::Write, _) => Err(line.wrong("value", words!("a number or a text"))),
-            (Function::Cas, _) => Err(line.wrong("value", words!("two numbers or texts"))),
+            (Function::Write, _) => Err(line.wrong("value", words!("a number or a string"))),
+            (Function::Cas, _) => Err(line.wrong("value", words!("two numbers or strings"))),
             (_, _) => Err(line.wrong("f", words!("read, write or cas"))),
         }
     }

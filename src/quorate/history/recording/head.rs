@@ -28,7 +28,7 @@ pub(super) struct Head {
 
 impl Head {
     pub(super) fn read(line: &Line<'_>) -> Result<Self, BadHistory> {
-        line.read("recording", || words!("the version 1"), |version| (*version == 1).then_some(()))?;
+        line.read("recording", || words!("version 1"), |version| (*version == 1).then_some(()))?;
         if let Some(other) = line.fields.keys().find(|field| !FIELDS.contains(&field.as_str())) {
             let (known, found) = (FIELDS.join(", "), quoted(other));
             let why = words!("expected only the fields {known}, found {found}", known, found);
@@ -36,7 +36,7 @@ impl Head {
         }
         let nodes = line.names("nodes")?;
         if !(1..=NODES_MAX).contains(&nodes.len()) || BTreeSet::from_iter(&nodes).len() < nodes.len() {
-            return Err(line.wrong("nodes", words!("a list of 1 to {NODES_MAX} different names", NODES_MAX)));
+            return Err(line.wrong("nodes", words!("a list of 1 to {NODES_MAX} distinct names", NODES_MAX)));
         }
         let layout = layout(line, &nodes)?;
         Ok(Self {
@@ -56,7 +56,7 @@ impl Head {
 
     /// The node that a field names.
     pub(super) fn node(&self, line: &Line<'_>, field: &str) -> Result<NodeId, BadHistory> {
-        line.read(field, || words!("one of the `nodes` of the first line"), |name| self.find(name))
+        line.read(field, || words!("one of the `nodes` declared on the first line"), |name| self.find(name))
     }
 
     /// The sides of a partition.
@@ -66,7 +66,7 @@ impl Head {
             let names = names.as_array().filter(|names| !names.is_empty())?;
             names.iter().map(|name| self.find(name).filter(|node| named.insert(*node))).collect()
         };
-        let what = || words!("lists of the `nodes` of the first line, with no node twice");
+        let what = || words!("lists of the `nodes` declared on the first line, with no node repeated");
         line.read("groups", what, |all| {
             all.as_array().filter(|all| !all.is_empty())?.iter().map(group).collect()
         })
@@ -87,7 +87,7 @@ fn layout(line: &Line<'_>, nodes: &[String]) -> Result<Layout, BadHistory> {
     let boxes = match line.fields.contains_key("boxes") {
         false => Vec::new(),
         true => {
-            let what = || words!("short titles, each with a list of the `nodes`, and no node twice");
+            let what = || words!("an object that maps short titles to lists of `nodes`, with no node repeated");
             line.read("boxes", what, |all| all.as_object()?.iter().map(&mut group).collect())?
         }
     };

@@ -40,8 +40,8 @@ impl<'a> Line<'a> {
     /// The refusal of a field that is not `what` it should be.
     pub(super) fn wrong(&self, field: &str, what: Words) -> BadHistory {
         let why = match self.fields.get(field).map(|found| quoted(&found.to_string())) {
-            Some(found) => words!("`{field}` should be {what}, not {found}", field, what, found),
-            None => words!("`{field}` is missing, and should be {what}", field, what),
+            Some(found) => words!("`{field}` must be {what}, not {found}", field, what, found),
+            None => words!("`{field}` is missing. It must be {what}", field, what),
         };
         BadHistory::at(self.number, why)
     }
@@ -81,7 +81,7 @@ impl<'a> Line<'a> {
 
     /// The epoch; 0 if there is none.
     pub(super) fn epoch(&self) -> Result<u32, BadHistory> {
-        let what = || words!("a whole number from 0 to {most}", most = u32::MAX);
+        let what = || words!("an integer from 0 to {most}", most = u32::MAX);
         Ok(self.maybe("epoch", |line, field| line.read(field, what, whole))?.unwrap_or(0))
     }
 
@@ -101,5 +101,5 @@ pub(super) fn limit(line: u32, count: usize, most: usize, things: Text) -> Resul
     if count <= most {
         return Ok(());
     }
-    Err(BadHistory::at(line, words!("a recording has at most {most} {things}", most, things)))
+    Err(BadHistory::at(line, words!("a recording can contain at most {most} {things}", most, things)))
 }

@@ -46,7 +46,7 @@ pub(super) fn retold(violation: &Violation, history: &History, literals: &Litera
     let node = wrong.and_then(|operation| operation.returned).map(|(_, node, _)| node);
     let sentence = |lang: Lang| -> &'static str {
         let told = violation.witness.literal_sentence(literals, lang);
-        let source = node.map(|node| said!(lang, "That answer came from {node}.", node));
+        let source = node.map(|node| said!(lang, "That reply came from {node}.", node));
         Vec::from_iter([told].into_iter().chain(source)).join(lang.marks().space).leak()
     };
     let mut violation = violation.clone();

@@ -57,7 +57,7 @@ impl Names {
         values.insert(0, line.epoch()?);
         let kind = self.messages.iter().position(|known| known.name == name);
         let code = code(&mut self.messages, Message { name, tone, facts });
-        limit(line.number, code + 1, CODES_MAX, text!("kinds of messages"))?;
+        limit(line.number, code + 1, CODES_MAX, text!("message types"))?;
         Ok((Fact::of(code as u8, &values), kind.unwrap_or(code) as u8))
     }
 
@@ -73,7 +73,7 @@ impl Names {
         Box::leak(Box::new(Spec {
             id: format!("recording-{:08x}", id.finish() as u32).leak(),
             name: Text::same(system),
-            summary: text!("The recorded run of a real cluster."),
+            summary: text!("A run recorded from a real cluster."),
             sources: &[],
             epoch: Epoch { name: epoch, kind: ArgKind::Number },
             phases: &[],
@@ -100,7 +100,7 @@ fn tone(line: &Line<'_>, field: &str) -> Result<usize, BadHistory> {
 
 /// The names and values of a message's facts.
 fn facts(line: &Line<'_>, field: &str) -> Result<(Vec<String>, Vec<u32>), BadHistory> {
-    let what = || words!("an object with up to three whole numbers from 0 to {most}", most = u32::MAX);
+    let what = || words!("an object with up to three integers from 0 to {most}", most = u32::MAX);
     line.read(field, what, |facts| {
         let facts = facts.as_object().filter(|facts| facts.len() <= 3)?;
         facts.iter().map(|(name, value)| is_name(name).then(|| name.clone()).zip(whole(value))).collect()

@@ -53,7 +53,7 @@ impl Reader {
             self.bytes += piece.len();
             limit(number, number as usize, LINES_MAX, text!("lines"))?;
             limit(number, self.bytes, BYTES_MAX, text!("bytes"))?;
-            limit(number, self.rest.len() + piece.len(), LINE_MAX, text!("bytes in a line"))?;
+            limit(number, self.rest.len() + piece.len(), LINE_MAX, text!("bytes per line"))?;
             self.rest.extend_from_slice(piece);
             if piece.ends_with(b"\n") {
                 self.end_line()?;
@@ -68,13 +68,13 @@ impl Reader {
     /// If the last line is broken, or the file is empty.
     pub fn finish(mut self) -> Result<Scenario, BadHistory> {
         self.end_line()?;
-        self.body.ok_or_else(|| BadHistory::whole(words!("There is nothing in the file")))?.finish()
+        self.body.ok_or_else(|| BadHistory::whole(words!("The file is empty")))?.finish()
     }
 
     fn end_line(&mut self) -> Result<(), BadHistory> {
         self.lines += 1;
         let text = std::str::from_utf8(&self.rest)
-            .map_err(|_| BadHistory::at(self.lines, words!("expected UTF-8 text, found other bytes")))?;
+            .map_err(|_| BadHistory::at(self.lines, words!("the text is not valid UTF-8")))?;
         let text = text.trim_start_matches('\u{feff}').trim();
         if !text.is_empty() {
             let line = Line::parse(self.lines, text)?;
@@ -147,7 +147,7 @@ impl Body {
         }
         let ends = line.time(if is_lost { "lost" } else { "arrives" }, self.at)?;
         self.tape.send(link, self.names.message(line)?, ends, is_lost);
-        limit(line.number, self.tape.under_way(), UNDER_WAY_MAX, text!("messages under way at once"))
+        limit(line.number, self.tape.under_way(), UNDER_WAY_MAX, text!("messages in flight at the same time"))
     }
 
     fn role(&mut self, line: &Line<'_>) -> Result<(), BadHistory> {

@@ -45,7 +45,7 @@ impl Router<'_> {
             Address::Init if message.body["type"] == "init_ok" => {
                 self.nodes.entry(from).and_modify(|node| node.on_init_ok());
             }
-            Address::Init => return Err(text!("the answer to `init` should be `init_ok`")),
+            Address::Init => return Err(text!("the reply to `init` must be `init_ok`")),
         }
         Ok(())
     }

@@ -212,7 +212,7 @@ impl<'a> Router<'a> {
         if let Some((id, _)) = self.nodes.iter().find(|(_, node)| self.began.is_none() && !node.is_ready()) {
             return said!(
                 self.lang,
-                "waiting for the `init_ok` of {node}",
+                "waiting for `init_ok` from {node}",
                 node = self.conditions.roster.name(*id)
             );
         }
@@ -238,7 +238,7 @@ impl<'a> Router<'a> {
         let sentence = if count >= UNANSWERED_LEAST {
             said!(
                 self.lang,
-                "warning: the last {count} requests to {node} got no answer in time.",
+                "warning: the last {count} requests to {node} timed out.",
                 count,
                 node
             )
@@ -254,16 +254,19 @@ impl<'a> Router<'a> {
         let (lang, count) = (self.lang, self.recorder.left_out);
         let warnings = [
             (self.clients.issued == OPERATIONS_MAX)
-                .then(|| said!(lang, "warning: the run ended at the limit of {OPERATIONS_MAX} operations.", OPERATIONS_MAX)),
-            (count > 0).then(|| said!(lang, "warning: {count} messages or faults did not fit into the recording; it has all operations.", count)),
-            self.services.weak_store().map(|service| said!(lang, "warning: the nodes use {service}, which may return old values.", service)),
-            self.codeless.map(|id| said!(lang, "warning: {node} sent an error without a whole number as its `code`; the outcome counts as unknown.", node = self.conditions.roster.name(id))),
+                .then(|| said!(lang, "warning: the run ended early because it reached the limit of {OPERATIONS_MAX} \
+                     operations.", OPERATIONS_MAX)),
+            (count > 0).then(|| said!(lang, "warning: the recording is full, so {count} messages or faults were omitted. All client \
+                 operations were recorded.", count)),
+            self.services.weak_store().map(|service| said!(lang, "warning: the nodes use {service}, which may return stale values.", service)),
+            self.codeless.map(|id| said!(lang, "warning: {node} sent an error without an integer `code`, so the request's outcome is \
+                 treated as unknown.", node = self.conditions.roster.name(id))),
         ];
         let overdue = self.overdue.iter().map(|id| {
             let (node, seconds) = (self.conditions.roster.name(*id), GRACE.as_secs());
             said!(
                 lang,
-                "warning: {node} was killed, as it had not stopped {seconds} s after SIGTERM.",
+                "warning: {node} was killed because it did not exit within {seconds} s of SIGTERM.",
                 node,
                 seconds
             )

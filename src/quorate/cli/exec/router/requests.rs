@@ -42,7 +42,7 @@ impl Router<'_> {
     pub(super) fn on_reply(&mut self, from: NodeId, lane: usize, body: &Value) -> Result<(), Text> {
         let msg_id = wire::whole(&body["in_reply_to"])
             .filter(|msg_id| self.clients.has_sent(lane, *msg_id))
-            .ok_or(text!("`in_reply_to` should be the `msg_id` of a request"))?;
+            .ok_or(text!("`in_reply_to` must be the `msg_id` of a request"))?;
         let request = self.clients.pending().find(|open| (open.lane, open.msg_id) == (lane, msg_id));
         if let Some(request) = request {
             self.nodes.entry(request.node).and_modify(|node| node.unanswered = 0);

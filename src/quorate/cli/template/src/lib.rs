@@ -1,13 +1,13 @@
-//! A small protocol to start from: S1 chooses the first value that a client writes, and tells the others.
+//! A starter protocol. S1 chooses the first value that a client writes and sends it to the other nodes.
 
 use quorate_kit::{prelude::*, text};
 
 variants! {
     /// The messages between nodes.
     pub enum Message {
-        /// The sender wants to know the choice.
+        /// Asks S1 for the chosen value.
         Ask {},
-        /// S1 has chosen.
+        /// Announces the value that S1 has chosen.
         Chosen {
             /// The client's command.
             command: Command,
@@ -28,7 +28,7 @@ impl model::Message for Message {
         self.fact()
     }
 
-    /// A choice is sent only when it is on disk.
+    /// The chosen value is sent only after it has been flushed to disk.
     fn promises(&self) -> bool {
         matches!(self, Self::Chosen(_))
     }
@@ -37,7 +37,7 @@ impl model::Message for Message {
 timers! {
     /// The timers of a node.
     pub enum Timer {
-        /// A node that does not know the choice asks for it.
+        /// When this timer fires, a node that has not learned the chosen value asks S1 for it.
         Ask "ask" Shown,
     }
 }
@@ -51,25 +51,25 @@ roles! {
 }
 
 reasons! {
-    /// The rules. Each comment is the sentence that people read in the page.
+    /// The rules. Each comment is shown in the playground when its rule fires.
     pub enum Why {
         /// {me} starts.
         Start {} Routine "",
-        /// {me} chooses {value}, the first value that reached it.
+        /// {me} chooses “{value}”, the first value that it received.
         Choose { value: Option<Value> } Notable "",
-        /// {me} learns that {value} is chosen.
+        /// {me} learns that “{value}” is chosen.
         Learn { value: Option<Value> } Step "",
-        /// {me} has heard nothing, and asks S1.
+        /// {me} has not learned the chosen value yet, so it asks S1.
         Ask {} Routine "",
-        /// {me} tells {node} the choice, if there is one.
+        /// {me} sends the chosen value to {node}, if a value has been chosen.
         Tell { node: NodeId } Routine "",
     }
 }
 
 flaws! {
-    /// Mistakes that can be switched on.
+    /// Deliberate bugs that can be enabled.
     pub struct Flaws {
-        forgets = "forgets" "Forgets its choice in a crash" breaks "agreement",
+        forgets = "forgets" "Forgets the chosen value after a crash" breaks "agreement",
     }
 }
 
@@ -87,14 +87,14 @@ impl Durable for Disk {
     }
 }
 
-/// Everything that is fixed for a run.
+/// The configuration, which does not change during a run.
 #[derive(Clone, Debug)]
 pub struct Config {
     all: NodeSet,
     flaws: Flaws,
 }
 
-/// A node. It reads no clock, draws no random number and does no I/O: `turn` does all that for it.
+/// A node. It must use `turn` for all access to time, randomness and I/O.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Node {
     disk: Disk,
@@ -110,7 +110,7 @@ impl Protocol for Node {
     type Config = Config;
 
     const SPEC: &'static Spec = &Spec {
-        summary: text!("S1 chooses the first value that a client writes, and tells the others."),
+        summary: text!("S1 chooses the first value that a client writes and sends it to the other nodes."),
         roles: Role::WORDS,
         messages: Message::WORDS,
         rules: Why::WORDS,

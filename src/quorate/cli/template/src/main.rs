@@ -1,4 +1,4 @@
-//! The command and the page of Quorate, with this package's protocol.
+//! The Quorate CLI and playground, with this package's protocol.
 
 fn main() -> std::process::ExitCode {
     quorate_kit::Playground::of::<my_protocol::Node>().run()
