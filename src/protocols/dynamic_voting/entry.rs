@@ -14,30 +14,32 @@ use crate::model::{Heeds, Span};
 impl Listed for DynamicVoting {
     const DETAILS: Details = Details {
         about: About {
-            problem: text!("about.problem", "one log for a cluster that loses its nodes one after another"),
+            problem: text!("about.problem", "a replicated log that stays available as nodes fail one after another"),
             solves: &[Problem::Log, Problem::Register],
             guarantees: text!(
                 "about.guarantees",
-                "one primary component at a time, and linearizable answers, whatever the timing"
+                "at most one primary component at a time and linearizable operations, regardless of timing"
             ),
             cost: text!(
                 "about.cost",
-                "one round trip to every member for a request, three for a change of members; all nodes send \
-                 heartbeats to all"
+                "one round trip to every member per request and three per membership change, plus \
+                 heartbeats between all nodes"
             ),
             tolerates: text!(
                 "about.tolerates",
-                "the loss of less than half of the votes of the last primary component, again after each change"
+                "the loss of less than half of the votes in the last primary component. This limit resets \
+                 after each membership change"
             ),
             misreadings: &[
                 text!(
                     "misreading",
-                    "It is not always more available than a fixed majority: once the primary component has \
-                     shrunk, most of the cluster can be up and still have to wait for it."
+                    "Dynamic voting is not always more available than a fixed majority. Once the primary \
+                     component has shrunk, the cluster can be unavailable even though most nodes are up."
                 ),
                 text!(
                     "misreading-2",
-                    "A crash is not a clean stop: only a node that says goodbye gives up its votes."
+                    "A crash is different from a clean shutdown. A node gives up its votes only if it \
+                     announces that it is leaving."
                 ),
             ],
         },
@@ -78,7 +80,7 @@ impl Listed for DynamicVoting {
             "forgets-attempt",
             "forgets-primary",
         ],
-        keywords: "Galera MariaDB Percona corosync Pacemaker Proxmox split brain 脑裂 主分量",
+        keywords: "Galera MariaDB Percona corosync Pacemaker Proxmox split brain 脑裂 主分量 主组件",
         deciding: Some("tie-breaker"),
         ..Details::of::<Self>()
     };

@@ -113,7 +113,7 @@ variants! {
 
 messages! {
     impl Message {
-        Self::Beat(Beat { epoch, .. }) => Beat "beat" Routine { epoch },
+        Self::Beat(Beat { epoch, .. }) => Beat "heartbeat" Routine { epoch },
         Self::Gather(Gather { epoch, members, .. }) => Gather "join?" Plain { epoch, count: members.len() as u32 },
         Self::Report(Report { epoch, history, .. }) =>
             Report "report" Yes { epoch, count: history.last.members.len() as u32 },

@@ -225,12 +225,12 @@ impl Protocol for DynamicVoting {
         fields! { out;
             Disk "epoch joined" = *joined,
             Disk "last primary component" = history.last.members,
-            Disk "left it cleanly" = history.last.left,
+            Disk "left cleanly" = history.last.left,
             Disk "unfinished attempts" = history.attempts.len() as u32,
             Disk "log ends at" = log.last_index(),
             Memory "applied up to" = self.store.commit,
-            Memory "in touch with" = self.detector.reach(),
-            Memory "backs" = self.detector.backs(),
+            Memory "reachable nodes" = self.detector.reach(),
+            Memory "supported leader" = self.detector.backs(),
         }
     }
 }

@@ -26,12 +26,12 @@ pub(super) fn card(node: &DynamicVoting, config: &Config, card: &mut Card) {
     card.row(text!("attempt"), history.attempts.last().map(|attempt| members(attempt).pending()));
     let so_far = |present: NodeSet| votes(electorate.count(&history.last, present)).pending();
     let (label, chip) = match node.seat.map(|seat| (seat.stage, seat.members)) {
-        None => (text!("votes in touch"), so_far(node.detector.reach())),
+        None => (text!("reachable votes"), so_far(node.detector.reach())),
         Some((Stage::Reported | Stage::Refused(Lack::Data), present)) => (text!("votes"), so_far(present)),
         Some((Stage::Attempted(count), _)) => (text!("votes"), votes(count).pending()),
         Some((Stage::Refused(Lack::Votes(count)), _)) => (text!("votes"), votes(count).refused()),
         Some((Stage::Refused(Lack::VotesOfAttempt(count)), _)) => {
-            (text!("of the attempt"), votes(count).refused())
+            (text!("attempt votes"), votes(count).refused())
         }
         Some((Stage::Formed(count), _)) => (text!("votes"), votes(count).coloured(history.last.epoch)),
     };

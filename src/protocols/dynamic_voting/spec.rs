@@ -10,8 +10,8 @@ pub(super) const SPEC: Spec = Spec {
     name: text!("name", "Dynamic voting"),
     summary: text!(
         "summary",
-        "A quorum is a majority of the last primary component, so it shrinks with the cluster. Five nodes \
-         survive three crashes one after another, but not the same three at once."
+        "A quorum is a majority of the last primary component (the group serving clients), so it shrinks \
+         with the cluster. Five nodes tolerate three crashes one after another, but not simultaneously."
     ),
     sources: &[
         Source {
@@ -62,13 +62,13 @@ timers! {
 settings! {
     /// What can be set.
     pub struct Set {
-        /// How often each node tells all others that it is there.
+        /// How often each node sends a heartbeat to all other nodes.
         heartbeat: Span = ("heartbeat", "Heartbeat", Timing, span(1..=10_000, 40)),
-        /// How long a node may be silent before the others form a component without it. It is rounded up to
-        /// whole heartbeats.
+        /// How long a node can be unresponsive before the others form a component without it. The time is
+        /// rounded up to a multiple of the heartbeat interval.
         suspect: Span = ("suspect", "Suspect after", Timing, span(1..=60_000, 160)),
-        /// Exactly half of the votes is enough for the side with the first voter of the last primary
-        /// component (dynamic-linear voting).
+        /// If the votes are split evenly, the side that contains the first voter of the last primary
+        /// component wins (dynamic-linear voting).
         tie_breaker: bool = ("tie-breaker", "Tie-breaker", Switch, switch(false)),
     }
 }

@@ -6,73 +6,77 @@ use crate::model::{Ballot, Index, NodeId, Weight};
 reasons! {
     /// Why a node acts.
     pub enum Why {
-        /// {me} starts outside any component. It counts by its last primary component (members: {count}).
+        /// {me} starts outside any component. Its quorum is based on its last primary component, which had
+        /// {count} members.
         Start { count: u32 } Routine "Jajodia and Mutchler 1990",
-        /// {me} has forgotten its last primary component, and counts by the whole cluster again.
+        /// {me} has forgotten its last primary component, so it bases its quorum on the whole cluster again.
         StartBlank {} Notable "Jajodia and Mutchler 1990",
-        /// {me} tells all others whom it hears, and which leader it backs.
+        /// {me} broadcasts a heartbeat that lists the nodes it has heard from and the leader it supports.
         Heartbeat {} Routine "Yeger Lotem et al. 1997 (membership)",
-        /// {me} hears that {from} is there.
+        /// {me} receives a heartbeat from {from}.
         Hear { from: NodeId } Routine "Yeger Lotem et al. 1997 (membership)",
-        /// {me} has not heard from {node} for too long, and takes it for gone.
+        /// {me} times out waiting for {node} and considers it down.
         Suspect { node: NodeId } Step "Yeger Lotem et al. 1997 (membership)",
-        /// {me} no longer backs {from} as leader, and leaves its component.
+        /// {me} stops supporting {from} as the leader and leaves the component.
         Withdraw { from: NodeId } Step "Yeger Lotem et al. 1997 (membership)",
-        /// {me} proposes a new component in epoch {epoch} (members: {count}), and asks what they know.
+        /// {me} proposes a new component with {count} members in epoch {epoch} and asks each member for its
+        /// state.
         Propose { count: u32, epoch: Ballot } Step "Yeger Lotem et al. 1997 (membership)",
-        /// {me} reports its last primary component to {to} (members: {count}; unfinished attempts:
+        /// {me} reports its last primary component to {to} ({count} members, unfinished attempts:
         /// {attempts}).
         Report { to: NodeId, count: u32, attempts: u32 } Step "Yeger Lotem et al. 1997",
-        /// {me} has the answer of {from}, and needs those of all members (missing: {missing}).
+        /// {me} receives {from}'s reply. It needs a reply from every member ({missing} outstanding).
         CountAnswer { from: NodeId, missing: u32 } Step "Yeger Lotem et al. 1997",
-        /// {me} counts {votes} of the {total} votes of the last primary component. That is enough to attempt
-        /// the next.
+        /// {me} counts {votes} of the {total} votes in the last primary component. That is enough, so it
+        /// attempts to form a new one.
         Attempt { votes: Weight, total: Weight } Step "Jajodia and Mutchler 1990",
-        /// {me} counts only {votes} of the {total} votes of the last primary component. Its component serves
-        /// nobody.
+        /// {me} counts only {votes} of the {total} votes in the last primary component, so its component
+        /// cannot serve clients.
         NoMajority { votes: Weight, total: Weight } Notable "Jajodia and Mutchler 1990",
-        /// {me} finds an unfinished attempt, and counts only {votes} of its {total} votes. The others may
-        /// have formed it, so this component serves nobody.
+        /// {me} counts only {votes} of the {total} votes in a previously attempted component. That attempt
+        /// may have succeeded, so {me} cannot serve clients.
         InDoubt { votes: Weight, total: Weight } Notable "Yeger Lotem et al. 1997 (ambiguous sessions)",
-        /// {me} counts enough votes, but no member has the data of the last primary component. Its component
-        /// serves nobody.
+        /// {me} counts enough votes but cannot serve clients, because no member has the data from the last
+        /// primary component.
         NoData {} Notable "Jajodia and Mutchler 1990",
         /// {me} learns that its component is not primary.
         StayOut {} Step "Jajodia and Mutchler 1990",
-        /// {me} records the attempt on disk (members: {count}). From now on it must reckon with this
-        /// component.
+        /// {me} records on disk the attempt to form a component with {count} members. Future quorums must
+        /// take this attempt into account.
         RecordAttempt { count: u32 } Step "Yeger Lotem et al. 1997 (attempt step)",
-        /// {me} hears that all members have recorded the attempt, and declares them the primary component
-        /// (members: {count}).
+        /// All members have recorded the attempt, so {me} announces a new primary component with {count}
+        /// members.
         Form { count: u32 } Notable "Yeger Lotem et al. 1997 (form step)",
-        /// {me} is in the new primary component (members: {count}). The next one is counted by its votes:
-        /// {total}.
+        /// {me} joins the new primary component, which has {count} members. The next quorum will be based on
+        /// its {total} votes.
         Install { count: u32, total: Weight } Step "Yeger Lotem et al. 1997 (form step)",
-        /// {me} has done this already, and tells {to} again.
+        /// {me} has already completed this step, so it resends its confirmation to {to}.
         ConfirmAgain { to: NodeId } Routine "Yeger Lotem et al. 1997",
-        /// {me} puts the request into the log at {index}, and sends it to all members with data.
+        /// {me} appends the request to its log at index {index} and sends it to all members that store data.
         Order { index: Index } Step "Jajodia and Mutchler 1990",
-        /// {me} has this request in its log; the client waits for the members.
+        /// {me} already has this request in its log and is still waiting for the members to store it.
         WaitsAlready {} Routine "Jajodia and Mutchler 1990",
-        /// {me} stores the log up to {upto}.
+        /// {me} stores the log up to index {upto}.
         Append { upto: Index } Step "Jajodia and Mutchler 1990",
-        /// {me} hears that {from} has the log up to {upto}.
+        /// {me} learns that {from} has stored the log up to index {upto}.
         CountStored { from: NodeId, upto: Index } Routine "Jajodia and Mutchler 1990",
-        /// {me} commits the log up to {upto}: every member with data has stored it.
+        /// {me} commits the log up to index {upto} because every data-bearing member has stored it.
         Commit { upto: Index } Step "Jajodia and Mutchler 1990",
-        /// {me} learns that the log is committed up to {commit}.
+        /// {me} learns that the log is committed up to index {commit}.
         LearnCommit { commit: Index } Routine "Jajodia and Mutchler 1990",
-        /// {me} sends the client to {to}, the leader.
+        /// {me} redirects the client to the leader, {to}.
         Redirect { to: NodeId } Step "Jajodia and Mutchler 1990",
-        /// {me} is in no primary component, and cannot answer the client.
+        /// {me} cannot serve the client because it is not in a primary component.
         NotPrimary {} Step "Jajodia and Mutchler 1990",
-        /// {me} stops cleanly. It gives up its votes on disk, and tells the others.
+        /// {me} shuts down cleanly. It records on disk that it has given up its votes and notifies the other
+        /// nodes.
         Leave {} Notable "Galera Cluster, Weighted Quorum",
-        /// {me} notes that {node} has left cleanly. Its votes no longer count towards the total.
+        /// {me} records that {node} has shut down cleanly. That node's votes no longer count towards the
+        /// total.
         NoteLeft { node: NodeId } Step "Galera Cluster, Weighted Quorum",
-        /// {me} ignores the proposal of {from}, which it does not back as leader.
+        /// {me} ignores {from}'s proposal because it does not support that node as the leader.
         IgnoredRival { from: NodeId } Routine "Yeger Lotem et al. 1997 (membership)",
-        /// {me} ignores {from}'s message of epoch {epoch}: it does not concern its present state.
+        /// {me} ignores {from}'s message from epoch {epoch}, which does not apply to its current state.
         IgnoredLate { from: NodeId, epoch: Ballot } Routine "Yeger Lotem et al. 1997",
     }
 }

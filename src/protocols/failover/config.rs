@@ -5,8 +5,8 @@ use crate::model::{NodeId, NodeSet, Op, Settings, Setup, Span, Value};
 use std::collections::BTreeMap;
 
 settings! {
-    /// A node that is not the primary sends clients there, as a proxy or a client that knows the cluster does. Otherwise
-    /// it refuses their writes.
+    /// Other nodes redirect clients to the primary, which models a proxy or a cluster-aware client. If this
+    /// is off, they reject writes.
     pub(super) const REDIRECT = ("redirect", "Clients find the primary", Switch, switch(true));
 }
 

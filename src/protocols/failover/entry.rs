@@ -42,18 +42,18 @@ fn commands(spec: &Spec, plan: &Plan, name: &str) -> bool {
 /// What can lose a write under any settings, if this run has it.
 pub(super) fn forced(spec: &Spec, plan: &Plan) -> Option<Text> {
     if commands(spec, plan, PROMOTE) {
-        Some(text!("an operator promotes a node, whatever it lacks"))
+        Some(text!("an operator promotes a node that may be missing writes"))
     } else if plan.faults.iter().any(|fault| matches!(fault.kind, FaultKind::Crash { amnesia: true, .. })) {
         Some(text!("a node loses its disk"))
     } else {
-        commands(spec, plan, FOLLOW).then_some(text!("an operator tells a node whom to follow"))
+        commands(spec, plan, FOLLOW).then_some(text!("an operator manually changes which primary a node follows"))
     }
 }
 
 /// Says that weights decide nothing, if they differ.
 pub(super) fn weights(setup: &Setup<'_>) -> Option<Witness> {
     let are_given = setup.rule.weights().iter().any(|weight| *weight != 1);
-    are_given.then(|| Witness::plain(text!("This system counts no votes, so the weights have no effect.")))
+    are_given.then(|| Witness::plain(text!("This system does not use weighted voting, so the weights have no effect.")))
 }
 
 /// Says that a setting asks for more nodes than there are, if it does.
@@ -65,7 +65,7 @@ pub(super) fn too_many(setting: &'static str, asked: u32, there: usize, then: Te
             ("there", (there as u32).into()),
             ("then", Arg::Word(then)),
         ],
-        ..Witness::plain(text!("`{setting}` is {asked}, but this cluster allows at most {there}: {then}."))
+        ..Witness::plain(text!("`{setting}` is {asked}, but this cluster allows at most {there}, so {then}."))
     })
 }
 

@@ -96,53 +96,55 @@ timers! {
 reasons! {
     /// Why a node acts, in any of the systems.
     pub enum Shared {
-        /// {me} starts; its log ends at {last}.
+        /// {me} starts with a log that ends at index {last}.
         Start { last: Index } Routine "log shipping",
-        /// {me} takes writes from now on. Its log ends at {last}.
+        /// {me} starts accepting writes. Its log ends at index {last}.
         Lead { last: Index } Notable "log shipping",
-        /// {me} copies the log of {primary} from now on.
+        /// {me} starts replicating from {primary}.
         Follow { primary: NodeId } Step "log shipping",
-        /// {me} takes no more writes.
+        /// {me} stops accepting writes.
         Demote {} Notable "log shipping",
-        /// {me} writes {value} to its log at {index}.
+        /// {me} appends “{value}” to its log at index {index}.
         Append { index: Index, value: Option<Value> } Step "log shipping",
-        /// {me} tells the client “done” for {value}. No replica has confirmed it.
+        /// {me} acknowledges “{value}” to the client, although no replica has confirmed the write.
         AcknowledgeAlone { index: Index, value: Option<Value> } Notable "log shipping",
-        /// {me} tells the client “done” for {value}. It has confirmation from {copies} replicas.
+        /// {me} acknowledges “{value}” to the client after receiving confirmation from {copies} replicas.
         Acknowledge { index: Index, value: Option<Value>, copies: u32 } Notable "log shipping",
-        /// {me} stops waiting for copies of {value}. The client does not learn whether it is written.
+        /// {me} stops waiting for “{value}” to be replicated. The client does not know whether the write
+        /// succeeded.
         GiveUp { index: Index, value: Option<Value> } Notable "log shipping",
-        /// {me} answers with what it has: {value}.
+        /// {me} serves the read from its local data (value: {value}).
         Read { value: Option<Value> } Step "log shipping",
-        /// {me} takes no writes, and sends the client to {to}.
+        /// {me} does not accept writes, so it redirects the client (known primary: {to}).
         Redirect { to: Option<NodeId> } Step "log shipping",
-        /// {me} takes no writes, and refuses.
+        /// {me} rejects the request because it is not accepting writes.
         ReadOnly {} Step "log shipping",
-        /// {me} asks {primary} for what follows {last}.
+        /// {me} asks {primary} for the entries after index {last}.
         AskForMore { primary: NodeId, last: Index } Routine "log shipping",
-        /// {me} hears that {from} has the log up to {upto}.
+        /// {me} learns that {from} has replicated the log up to index {upto}.
         CountCopy { from: NodeId, upto: Index } Routine "log shipping",
-        /// {me} lacks the last entry of {from}, and tells it so.
+        /// {me} does not have {from}'s last entry, so it replies that their logs have diverged.
         TellDiverged { from: NodeId } Step "log shipping",
-        /// {me} copies from {primary}, from {first} on (entries: {count}).
+        /// {me} copies {count} entries from {primary}, starting at index {first}.
         Copy { first: Index, count: u32, primary: NodeId } Step "log shipping",
-        /// {me} hears from {primary}, and gets nothing new that it can append.
+        /// {me} receives a message from {primary} with no new entries that it can append.
         NothingNew { primary: NodeId } Routine "log shipping",
-        /// {me} discards its log from entry {from} on.
+        /// {me} discards its log entries from index {from} onwards.
         Discard { from: Index } Notable "log shipping",
-        /// {me} keeps its entries from {from} on, although {primary} lacks them: they are errant.
+        /// {me} keeps its entries from index {from} onwards, although {primary} does not have them. These are
+        /// called errant transactions.
         KeepErrant { from: Index, primary: NodeId } Notable "MySQL manual, GTID auto-positioning",
-        /// {me} has lost its process, and its connections are reset.
+        /// The process on {me} has died, so its connections are reset.
         Killed {} Routine "TCP",
-        /// {me} finds its connection to {from} closed.
+        /// {me} detects that its connection to {from} has closed.
         Closed { from: NodeId } Step "TCP",
-        /// {me} flushes its log up to {last}.
+        /// {me} flushes its log up to index {last}.
         Flush { last: Index } Routine "log shipping",
-        /// {me} ignores {from}'s message: it is late, or not for its present role.
+        /// {me} ignores {from}'s message because it is stale or does not apply to its current role.
         Late { from: NodeId } Routine "log shipping",
-        /// {me} has no use for this timer in its present role.
+        /// {me} ignores a timer that does not apply to its current role.
         IgnoredTimer {} Routine "log shipping",
-        /// {me} keeps registers: a client may read or write, nothing else.
+        /// {me} rejects the request because it only supports reads and writes.
         IgnoredRequest {} Step "log shipping",
     }
 }

@@ -13,30 +13,31 @@ use crate::quorum::survival_by_votes;
 impl Listed for Pbft {
     const DETAILS: Details = Details {
         about: About {
-            problem: text!("about.problem", "one log for replicas of which some lie, the primary included"),
+            problem: text!("about.problem", "a replicated log in which some replicas, including the primary, may be Byzantine"),
             solves: &[Problem::Log, Problem::Register],
             guarantees: text!(
                 "about.guarantees",
-                "one order of requests and linearizable answers, whatever the timing"
+                "a total order of requests and linearizable operations, regardless of timing"
             ),
             cost: text!(
                 "about.cost",
-                "three message delays and 2n(n − 1) messages for a request at the primary, and a reply of every replica"
+                "three message delays and 2n(n − 1) messages per request sent to the primary, plus a reply \
+                 from every replica"
             ),
             tolerates: text!(
                 "about.tolerates",
-                "liars and crashes with less than a third of the weight together"
+                "Byzantine and crashed replicas that together have less than a third of the total weight"
             ),
             misreadings: &[
                 text!(
                     "misreading",
-                    "The commit phase is not there for the normal case: it makes sure that a new view finds every \
-                     request that a replica has executed."
+                    "The commit phase exists for view changes rather than normal operation. It ensures \
+                     that a new view includes every request that any replica has executed."
                 ),
                 text!(
                     "misreading-2",
-                    "Agreement among the replicas does not protect a client: it must compare the replies of more \
-                     than a third."
+                    "Agreement among the replicas does not protect a client from false replies. The client \
+                     must wait for matching replies from more than a third of the replicas."
                 ),
             ],
         },

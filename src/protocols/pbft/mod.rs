@@ -215,9 +215,9 @@ impl Protocol for Pbft {
             Memory "primary" = config.primary(self.disk.view),
             Disk "executed up to" = self.executed(),
             Disk "stable checkpoint" = self.disk.stable,
-            Memory "high water mark" = self.high_water(config),
+            Memory "high watermark" = self.high_water(config),
             Disk "prepared certificates" = self.disk.prepared.len() as u32,
-            Memory "requests that wait" = self.service.waiting.len() as u32,
+            Memory "pending requests" = self.service.waiting.len() as u32,
         }
     }
 }

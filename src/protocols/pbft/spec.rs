@@ -11,8 +11,9 @@ pub(super) const SPEC: Spec = Spec {
     name: text!("name", "PBFT"),
     summary: text!(
         "summary",
-        "A primary orders requests, and two rounds of votes among all replicas check that it does not lie. It \
-         tolerates liars with less than a third of the weight: one of four."
+        "A primary orders requests, and the replicas verify the order in two rounds of voting. PBFT \
+         tolerates Byzantine replicas with less than a third of the total weight, such as one replica out \
+         of four."
     ),
     sources: &[
         Source { by: "M. Castro, B. Liskov", title: "Practical Byzantine Fault Tolerance, OSDI", year: 1999 },
@@ -24,7 +25,7 @@ pub(super) const SPEC: Spec = Spec {
         MeetRule {
             a: PREPARE,
             b: PREPARE,
-            why: text!("apart.prepare", "a lying primary could get two requests prepared for one number"),
+            why: text!("apart.prepare", "a Byzantine primary could get two requests prepared with the same sequence number"),
         },
         MeetRule {
             a: COMMIT,
@@ -72,12 +73,13 @@ timers! {
 settings! {
     /// What can be set.
     pub struct Set {
-        /// How long a backup waits for a request to be executed before it leaves the view. It doubles with each view
-        /// that fails.
-        timeout: Span = ("timeout", "View time-out", Timing, span(1..=60_000, 200)),
-        /// How often a replica says where it is while it executes nothing, so that what was lost is sent again.
-        status: Span = ("status", "Status every", Timing, span(1..=60_000, 120)),
-        /// The number of requests between two checkpoints. Twice as many can be ordered after the last stable one.
+        /// How long a backup waits for a request to be executed before it starts a view change. The timeout
+        /// doubles after each failed view.
+        timeout: Span = ("timeout", "View timeout", Timing, span(1..=60_000, 200)),
+        /// How often an idle replica broadcasts its status so that lost messages can be resent.
+        status: Span = ("status", "Status interval", Timing, span(1..=60_000, 120)),
+        /// The number of requests between checkpoints. Up to twice this many requests can be ordered after
+        /// the last stable checkpoint.
         checkpoint: u32 = ("checkpoint", "Checkpoint every", Switch, number(1..=128, 10)),
     }
 }

@@ -6,74 +6,82 @@ use crate::model::{Index, NodeId, Weight};
 reasons! {
     /// Why a replica acts.
     pub enum Why {
-        /// {me} starts in view {view}, and has executed up to number {executed}.
+        /// {me} starts in view {view}. It has executed requests up to sequence number {executed}.
         Start { view: u32, executed: Index } Routine "PBFT §4",
-        /// {me} is the primary, and takes the request.
+        /// {me} is the primary, so it accepts the request.
         TakeRequest {} Routine "PBFT §4.1",
-        /// {me} passes the request on to all replicas, and waits for it to be executed.
+        /// {me} forwards the request to all replicas and waits for it to be executed.
         PassRequest {} Step "PBFT §4.1",
-        /// {me} keeps the request that {from} has passed on.
+        /// {me} stores the request forwarded by {from}.
         HearRequest { from: NodeId } Routine "PBFT §4.1",
-        /// {me} has executed this request, and answers the client again.
+        /// {me} has already executed this request, so it resends the reply.
         AnswerAgain {} Routine "PBFT §4.1",
-        /// {me}, the primary of view {view}, gives a request the number {n}.
+        /// {me}, the primary of view {view}, assigns sequence number {n} to a request.
         PrePrepare { n: Index, view: u32 } Notable "PBFT §4.2",
-        /// {me} gets the pre-prepare of {from} for number {n} in view {view}.
+        /// {me} receives {from}'s pre-prepare message for sequence number {n} in view {view}.
         HearPrePrepare { from: NodeId, n: Index, view: u32 } Routine "PBFT §4.2",
-        /// {me} has accepted another request for number {n} in this view, and refuses the second one of {from}.
+        /// {me} rejects {from}'s proposal because it has already accepted a different request for sequence
+        /// number {n} in this view.
         RefuseSecond { from: NodeId, n: Index } Notable "PBFT §4.2",
-        /// {me} accepts the request for number {n} in view {view}, and tells all.
+        /// {me} accepts the request for sequence number {n} in view {view} and broadcasts a prepare message.
         Prepare { n: Index, view: u32 } Step "PBFT §4.2",
-        /// {me} counts the prepare of {from} for number {n}.
+        /// {me} counts {from}'s prepare message for sequence number {n}.
         CountPrepare { from: NodeId, n: Index } Routine "PBFT §4.2",
-        /// {me} is prepared: {weight} of {total} votes have accepted the same request for number {n}.
+        /// {me} marks sequence number {n} as prepared because a quorum ({weight} of {total} votes) has
+        /// accepted the same request.
         Prepared { n: Index, weight: Weight, total: Weight } Step "PBFT §4.2",
-        /// {me} counts the commit of {from} for number {n}.
+        /// {me} counts {from}'s commit message for sequence number {n}.
         CountCommit { from: NodeId, n: Index } Routine "PBFT §4.2",
-        /// {me} executes number {n}: {weight} of {total} votes are prepared for it.
+        /// {me} executes the request at sequence number {n} because a quorum ({weight} of {total} votes) has
+        /// prepared it.
         Execute { n: Index, weight: Weight, total: Weight } Step "PBFT §4.2",
-        /// {me}, the primary, has executed number {n}.
+        /// The primary {me} has executed the request at sequence number {n}.
         Succeed { n: Index } Notable "PBFT §4.2",
-        /// {me} executes number {n} as soon as it is prepared, without knowing that others are.
+        /// {me} executes the request at sequence number {n} as soon as it is prepared, without waiting for
+        /// other replicas to prepare it.
         ExecuteEarly { n: Index } Step "PBFT §4.2",
-        /// {me} signs a checkpoint of its state after number {n}.
+        /// {me} signs a checkpoint of its state at sequence number {n}.
         Checkpoint { n: Index } Step "PBFT §4.3",
-        /// {me} gets the checkpoint of {from} at number {n}.
+        /// {me} receives {from}'s checkpoint for sequence number {n}.
         CountCheckpoint { from: NodeId, n: Index } Routine "PBFT §4.3",
-        /// {me} learns that a quorum has signed the checkpoint at number {n}, and drops the votes up to there.
+        /// {me} learns that a quorum has signed the checkpoint at sequence number {n}, so it discards the
+        /// votes up to that point.
         Stable { n: Index } Step "PBFT §4.3",
-        /// {me} gives up on {primary} as the primary, and leaves view {view}.
+        /// {me} suspects that the primary ({primary}) is faulty and leaves view {view}.
         Suspect { view: u32, primary: NodeId } Notable "PBFT §4.4",
-        /// {me} has waited in vain for {primary} to begin view {view}, and asks for the next.
+        /// {me} times out waiting for {primary} to start view {view} and requests the next view.
         GiveUpView { view: u32, primary: NodeId } Notable "PBFT §4.5.2",
-        /// {me} hears that {from} wants view {view}.
+        /// {me} receives {from}'s request to change to view {view}.
         CountViewChange { from: NodeId, view: u32 } Step "PBFT §4.4",
-        /// {me} joins the change to view {view}: {weight} votes have left, and the rest are no quorum.
+        /// {me} joins the change to view {view}, because replicas with {weight} votes in total have left its
+        /// view and the rest cannot form a quorum.
         JoinViewChange { view: u32, weight: Weight } Step "PBFT §4.5.2",
-        /// {me} has the view changes of a quorum, and begins view {view}. What they have prepared keeps its place
-        /// (numbers: {carried}).
+        /// {me} starts view {view} after a quorum has requested it. Prepared requests keep their sequence
+        /// numbers ({carried} carried over).
         NewView { view: u32, carried: u32 } Notable "PBFT §4.4",
-        /// {me} begins view {view}, and ignores what was prepared before.
+        /// {me} starts view {view} and ignores the requests prepared in earlier views.
         NewViewBlank { view: u32 } Notable "PBFT §4.4",
-        /// {me} enters view {view}, whose primary is {primary}.
+        /// {me} enters view {view} with {primary} as the primary.
         EnterView { view: u32, primary: NodeId } Step "PBFT §4.4",
-        /// {me} tells all that it has executed up to number {executed}, and passes on the votes that it holds.
+        /// {me} announces that it has executed requests up to sequence number {executed} and forwards the
+        /// votes it has collected.
         Status { executed: Index } Routine "Castro 2001 §5.2",
-        /// {me} hears where {from} is.
+        /// {me} receives a status message from {from}.
         HearStatus { from: NodeId } Routine "Castro 2001 §5.2",
-        /// {me} gets signed votes that it lacked from {from} (new: {count}).
+        /// {me} receives {count} votes that it was missing, forwarded by {from}.
         LearnVotes { from: NodeId, count: u32 } Step "Castro 2001 §5.2",
-        /// {me} passes the start of view {view} on to {to}.
+        /// {me} forwards the new-view message for view {view} to {to}.
         PassNewView { to: NodeId, view: u32 } Step "Castro 2001 §5.2",
-        /// {me} sends {to} the requests from number {first} on, with the commits that prove them.
+        /// {me} sends {to} the requests from sequence number {first} onwards, with their commit messages as
+        /// proof.
         SendTransfer { to: NodeId, first: Index } Step "PBFT §4.3",
-        /// {me} catches up: it executes the requests up to number {last} that {from} has sent.
+        /// {me} catches up by executing the requests sent by {from}, up to sequence number {last}.
         CatchUp { from: NodeId, last: Index } Step "PBFT §4.3",
         /// {me} learns nothing new from {from}.
         NothingNew { from: NodeId } Routine "PBFT §4.4",
-        /// {me} has this vote of {from} already. A replica counts once.
+        /// {me} ignores a duplicate vote from {from}. Each replica is counted only once.
         IgnoredDouble { from: NodeId } Routine "PBFT §4.2",
-        /// {me} ignores the vote of {from}: number {n} is outside its water marks.
+        /// {me} ignores {from}'s vote because sequence number {n} is not between its low and high watermarks.
         IgnoredOutside { from: NodeId, n: Index } Routine "PBFT §4.3",
     }
 }

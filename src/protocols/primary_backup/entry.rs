@@ -12,36 +12,38 @@ impl Listed for PrimaryBackup {
         about: About {
             problem: text!(
                 "about.problem",
-                "a store that outlives its machine and answers as fast as one machine"
+                "a store that survives a machine failure and responds as quickly as a single machine"
             ),
             solves: &[Problem::Backup, Problem::Available],
             guarantees: text!(
                 "about.guarantees",
-                "it always answers, and once links hold again all copies become alike; no more than that"
+                "only that the system stays available and that all replicas converge once the network \
+                 recovers"
             ),
             cost: text!(
                 "about.cost",
-                "no message before the answer; n − 1 and their acknowledgements after it"
+                "no messages before the reply, then n − 1 messages and their acknowledgements"
             ),
             tolerates: text!(
                 "about.tolerates",
-                "any failure, as to being answered; none, as to what was answered: a crash or a partition \
-                 loses acknowledged writes"
+                "the system stays available through failures, but any crash or partition can lose \
+                 acknowledged writes"
             ),
             misreadings: &[
                 text!(
                     "misreading",
-                    "Replication is not consensus: copies alone do not say which of them is right."
+                    "Replication is not consensus. When replicas disagree, replication alone cannot \
+                     determine which one is correct."
                 ),
                 text!(
                     "misreading-2",
-                    "A time-out does not tell a dead primary from a slow or cut-off one; whoever takes over \
-                     must ask a quorum."
+                    "A timeout cannot distinguish a crashed primary from a slow or unreachable one. A \
+                     backup must consult a quorum to take over safely."
                 ),
                 text!(
                     "misreading-3",
-                    "Waiting for a majority of backups does not make it safe while whoever takes over asks \
-                     nobody."
+                    "Waiting for a majority of backups does not make writes durable if a backup can take \
+                     over without consulting a quorum."
                 ),
             ],
         },
@@ -76,7 +78,7 @@ impl Listed for PrimaryBackup {
                 property: "one-primary",
                 why: text!(
                     "unpromised.one-primary",
-                    "a backup that hears nothing takes over, whether the primary is down or only cut off"
+                    "a backup takes over after a timeout, whether the primary is down or only unreachable"
                 ),
                 assumes: &[
                     Assumption::Whole,
@@ -96,7 +98,8 @@ impl Listed for PrimaryBackup {
                 property: "answered-kept",
                 why: text!(
                     "unpromised.answered-kept",
-                    "the primary answers before anybody else has the write, and who takes over asks nobody"
+                    "the primary replies before any backup has the write, and a backup takes over without \
+                     consulting the others"
                 ),
                 assumes: &[],
             },
@@ -104,7 +107,8 @@ impl Listed for PrimaryBackup {
                 property: "linearizable",
                 why: text!(
                     "unpromised.linearizable",
-                    "two primaries answer from two logs, and a write that was acknowledged may be gone"
+                    "two primaries can serve clients from different logs, and acknowledged writes can be \
+                     lost"
                 ),
                 assumes: &[],
             },

@@ -43,7 +43,7 @@ variants! {
 
 messages! {
     impl Message {
-        Self::Ship(Ship { epoch, last, entries, .. }) if entries.is_empty() => Ship "beat" Routine { epoch, last },
+        Self::Ship(Ship { epoch, last, entries, .. }) if entries.is_empty() => Ship "heartbeat" Routine { epoch, last },
         Self::Ship(Ship { epoch, prev, entries, .. }) =>
             ShipEntries as "Ship" "Append" Plain {
                 epoch, first: prev.index + 1, count: entries.len() as u32,

@@ -224,8 +224,8 @@ impl Protocol for PrimaryBackup {
         }
         if let Role::Primary(primary) = &self.role {
             fields! { out;
-                Memory "answered up to" = primary.answered(last),
-                Memory "all backups have up to" = primary.everywhere(self.me),
+                Memory "acknowledged up to" = primary.answered(last),
+                Memory "on all backups up to" = primary.everywhere(self.me),
             }
         }
     }

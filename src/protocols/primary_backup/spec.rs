@@ -10,9 +10,9 @@ pub const SPEC: Spec = Spec {
     name: text!("name", "Primary and backups"),
     summary: text!(
         "summary",
-        "The baseline without consensus: the primary answers before its backups have the write, and a \
-         backup that hears nothing takes over. It loses acknowledged writes, and has two primaries in a \
-         partition."
+        "A baseline without consensus. The primary replies before its backups have the write, and a backup \
+         takes over after a timeout. Acknowledged writes can be lost, and a partition can create two \
+         primaries."
     ),
     sources: &[
         Source {
@@ -60,7 +60,7 @@ timers! {
     /// Its timers.
     pub enum Timer {
         /// A backup has not heard from a primary for this time.
-        Failover "take over" Shown,
+        Failover "failover timeout" Shown,
         /// The primary ships entries again that have not been acknowledged.
         Heartbeat "heartbeat" Hidden,
     }
@@ -71,10 +71,10 @@ settings! {
     pub struct Set {
         /// How long a backup waits without hearing from a primary before it takes over.
         failover: SpanRange = ("failover", "Take over after", Timing, range(1..=60_000, 150..=300)),
-        /// How often the primary lets its backups know that it is there, and ships what they lack.
+        /// How often the primary sends heartbeats and any missing entries to its backups.
         heartbeat: Span = ("heartbeat", "Heartbeat", Timing, span(1..=10_000, 50)),
-        /// The primary answers when nodes of the weight to acknowledge have an entry, or when its backups
-        /// have long been silent. It loses less, not nothing.
+        /// The primary replies only after a quorum has stored the entry or the backups have timed out. This
+        /// reduces write loss but does not prevent it.
         wait: bool = ("wait", "Wait for backups", Switch, switch(false)),
     }
 }

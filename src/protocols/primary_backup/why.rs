@@ -6,58 +6,60 @@ use crate::model::{Ballot, Index, NodeId, Value, Weight};
 reasons! {
     /// Why a node acts.
     pub enum Why {
-        /// {me} starts as a backup: its log ends at {last}, and the last epoch it heard of is {epoch}.
+        /// {me} starts as a backup. Its log ends at index {last}, and its last known epoch is {epoch}.
         Start { last: Index, epoch: Ballot } Routine "Alsberg and Day 1976",
-        /// {me} takes over as primary of epoch {epoch}, with a log up to {last}. It asks nobody: neither
-        /// whether the old primary is really down, nor what it lacks itself.
+        /// {me} becomes the primary of epoch {epoch} with a log ending at index {last}. It does not check
+        /// whether the old primary is down or has newer entries.
         TakeOver { epoch: Ballot, last: Index } Notable "Alsberg and Day 1976",
-        /// {me} hears of epoch {epoch} and is {leader}'s backup from now on.
+        /// {me} learns about epoch {epoch} and becomes {leader}'s backup.
         Follow { leader: NodeId, epoch: Ballot } Step "Alsberg and Day 1976",
-        /// {me} gives way: {leader} has been primary in the later epoch {epoch}. What {me} has answered
-        /// meanwhile may be lost.
+        /// {me} steps down because {leader} became the primary in a later epoch, {epoch}. Writes that {me}
+        /// acknowledged in the meantime may be lost.
         StepDown { leader: NodeId, epoch: Ballot } Notable "Gray et al. 1996 §1",
-        /// {me} writes {value} to its own log at {index} and tells the client “done”. No backup has it yet.
+        /// {me} appends “{value}” to its log at index {index} and acknowledges the write. No backup has it
+        /// yet.
         AnswerAtOnce { index: Index, value: Option<Value> } Notable "Gray et al. 1996 §1 (lazy replication)",
-        /// {me} writes {value} to its own log at {index}. The client waits until enough backups have it.
+        /// {me} appends “{value}” to its log at index {index}. The client waits until enough backups have the
+        /// entry.
         WaitForBackups { index: Index, value: Option<Value> } Step "Alsberg and Day 1976",
-        /// {me} tells the client “done”: nodes with {weight} votes have the entry at {index}.
+        /// {me} acknowledges the write at index {index} because a quorum ({weight} votes) has stored it.
         AnswerHeld { index: Index, weight: Weight } Notable "Alsberg and Day 1976",
-        /// {me} has waited too long for its backups, and tells the client “done” for the write at {index}.
-        /// Too few backups have confirmed it.
+        /// {me} times out waiting for its backups and acknowledges the write at index {index}, although too
+        /// few backups have confirmed it.
         AnswerAlone { index: Index } Notable "Gray et al. 1996 §1 (lazy replication)",
-        /// {me} has this request in its log; the client waits for the backups.
+        /// {me} already has this request in its log and is still waiting for the backups.
         WaitsAlready {} Routine "Alsberg and Day 1976",
-        /// {me} has done this request already, and says so again.
+        /// {me} has already executed this request, so it resends the reply.
         AnswerAgain {} Step "Alsberg and Day 1976",
-        /// {me} takes itself for the primary, and answers with what it has: {value}.
+        /// {me} believes it is the primary and serves the read from its local data (value: {value}).
         Read { value: Option<Value> } Step "Gray et al. 1996 §1",
-        /// {me} is a backup and sends the client to {to}.
+        /// {me} is a backup, so it redirects the client (known primary: {to}).
         Redirect { to: Option<NodeId> } Step "Alsberg and Day 1976",
-        /// {me} appends what {leader} sent from {first} on (entries: {count}).
+        /// {me} appends {count} entries from {leader}, starting at index {first}.
         Append { first: Index, count: u32, leader: NodeId } Step "Alsberg and Day 1976",
-        /// {me} hears from its primary {from}, and has its log up to {upto}.
+        /// {me} hears from the primary {from} and already has its log up to index {upto}.
         HasAll { from: NodeId, upto: Index } Routine "Alsberg and Day 1976",
-        /// {me} discards its log from entry {from} on: the log of {leader} differs there.
+        /// {me} discards its entries from index {from} onwards because they conflict with {leader}'s log.
         Discard { from: Index, until: Index, leader: NodeId } Notable "Gray et al. 1996 §1",
-        /// {me} cannot append after {prev}: its own log ends at {own} or differs there. It asks for
-        /// everything from {next} on.
+        /// {me} has no matching entry at index {prev} (its log ends at {own}), so it requests the entries
+        /// from index {next} onwards.
         LacksBefore { prev: Index, own: Index, next: Index } Step "Alsberg and Day 1976",
-        /// {me} hears that {from} has the log up to {upto}.
+        /// {me} learns that {from} has replicated the log up to index {upto}.
         CountShipped { from: NodeId, upto: Index } Routine "Alsberg and Day 1976",
-        /// {me} ships its log to {to} from {next} on.
+        /// {me} sends {to} its log entries from index {next} onwards.
         ShipFrom { to: NodeId, next: Index } Step "Alsberg and Day 1976",
-        /// {me} sends heartbeats to its backups, with the entries that they have not confirmed. All have
-        /// the log up to {everywhere}.
+        /// {me} sends heartbeats and any unconfirmed entries to its backups. All backups have the log up to
+        /// index {everywhere}.
         Heartbeat { everywhere: Index } Routine "Alsberg and Day 1976",
-        /// {to} speaks of epoch {epoch}; {me} tells it that {own} has begun.
+        /// {to} is still in epoch {epoch}, so {me} tells it that epoch {own} has started.
         TellDeposed { to: NodeId, epoch: Ballot, own: Ballot } Step "Gray et al. 1996 §1",
-        /// {me} knows by {from} of epoch {epoch}, and waits to hear from its primary.
+        /// {me} learns about epoch {epoch} from {from} and waits to hear from that epoch's primary.
         KnowsEpoch { from: NodeId, epoch: Ballot } Routine "Alsberg and Day 1976",
-        /// {me} ignores {from}'s message of epoch {epoch}: it does not concern its present role.
+        /// {me} ignores {from}'s message from epoch {epoch}, which does not apply to its current role.
         Late { from: NodeId, epoch: Ballot } Routine "Alsberg and Day 1976",
-        /// {me} has no use for this timer in its present role.
+        /// {me} ignores a timer that does not apply to its current role.
         IgnoredTimer {} Routine "Alsberg and Day 1976",
-        /// {me} keeps registers: a client may read, write, or compare and set, nothing else.
+        /// {me} rejects the request because it only supports read, write and compare-and-set operations.
         IgnoredRequest {} Step "Alsberg and Day 1976",
     }
 }

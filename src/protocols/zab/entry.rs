@@ -18,43 +18,43 @@ impl Listed for Zab {
         about: About {
             problem: text!(
                 "about.problem",
-                "one primary turns requests into changes that build on each other, and backups deliver them \
-                 in its order, also across a change of primary"
+                "delivering a primary's state changes to its backups in order, even when the primary is \
+                 replaced, because each change may depend on earlier ones"
             ),
             solves: &[Problem::Log, Problem::Register],
             guarantees: text!(
                 "about.guarantees",
-                "one order for all, no change without those that its primary sent before it, and no new \
-                 primary before the old one's changes are delivered; writes are linearizable, local reads are \
-                 not"
+                "all servers deliver changes in the same order, without skipping earlier changes from the \
+                 same primary. A new primary delivers its predecessor's surviving changes first. Writes \
+                 are linearizable, but local reads are not"
             ),
             cost: text!(
                 "about.cost",
-                "one round trip from the leader to a commit quorum a write and 3(n − 1) messages; a follower \
-                 adds a hop; local reads cost no message; a new leader needs five more message delays after \
-                 the election"
+                "each write takes one round trip from the leader to a commit quorum and 3(n − 1) messages, \
+                 plus one hop if it is sent to a follower. Local reads need no messages. After an \
+                 election, the new leader needs five more message delays"
             ),
             tolerates: text!(
                 "about.tolerates",
-                "crashes and restarts with the disk intact, cuts and partitions that break connections, as \
-                 long as discover, sync and commit quorums are left to make progress; where only some links \
-                 are cut, progress is not promised"
+                "crashes and restarts without disk loss, link failures and partitions. Progress requires a \
+                 quorum for discovery, synchronisation and commit, and is not guaranteed during a partial \
+                 partition"
             ),
             misreadings: &[
                 text!(
                     "misreading",
-                    "Zab is not a version-vector protocol: a zxid is one pair of numbers from one primary, \
-                     and all changes have one order."
+                    "Zab does not use version vectors. A zxid is a pair of numbers assigned by a single \
+                     primary, and all changes are totally ordered."
                 ),
                 text!(
                     "misreading-2",
-                    "Zab is not derived from Raft: ZooKeeper ran it from 2007 and its paper is of 2011, \
-                     Raft's of 2014. They have much in common."
+                    "Zab is not derived from Raft, although they have much in common. ZooKeeper has used \
+                     it since 2007. The Zab paper was published in 2011 and the Raft paper in 2014."
                 ),
                 text!(
                     "misreading-3",
-                    "Zab is not Paxos under another name: with several proposals in flight Multi-Paxos may \
-                     choose a change without the one it rests on (Figure 1)."
+                    "Zab is not the same as Paxos. With several proposals in flight, Multi-Paxos can \
+                     choose a change without the earlier change that it depends on (Figure 1)."
                 ),
             ],
         },
@@ -123,7 +123,7 @@ const GROUND: Ground = Ground {
     epoch: Zab::SPEC.epoch,
     torn: Some(text!(
         "torn",
-        "Where links are cut one way, or only some of them, Zab does not promise progress: the node that \
-         all vote for may hear only some of them."
+        "Zab does not guarantee progress during a one-way or partial partition, because the elected node \
+         may receive messages from only some of its voters."
     )),
 };

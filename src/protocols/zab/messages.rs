@@ -130,7 +130,7 @@ messages! {
                 epoch: vote.epoch, round, leader: vote.leader, counter: vote.zxid.counter,
             },
         Self::Notification(Notification { round, vote, stance }) =>
-            Settled "we follow" Plain {
+            Settled "elected" Plain {
                 epoch: vote.epoch, round, leader: vote.leader, leads: *stance >= Stance::Leading,
             },
         Self::FollowerInfo(FollowerInfo { accepted }) => FOLLOWERINFO "connect" Plain { epoch: accepted },
@@ -140,15 +140,15 @@ messages! {
                 epoch, current: summary.epoch, of: summary.last.epoch, counter: summary.last.counter,
             },
         Self::Packet(Packet { epoch, body: Body::AckEpoch { summary, counts: false }, .. }) =>
-            HadPromised as "ACKEPOCH-again" "had promised" Plain {
+            HadPromised as "ACKEPOCH-again" "old promise" Plain {
                 epoch, current: summary.epoch, of: summary.last.epoch, counter: summary.last.counter,
             },
         Self::Packet(Packet { epoch, body: Body::Sync(sync), .. }) if sync.snapshot.is_none() && sync.keep >= sync.from =>
-            DIFF "missing" Plain {
+            DIFF "diff" Plain {
                 epoch, of: sync.keep.epoch, counter: sync.keep.counter, entries: sync.entries.len() as u32,
             },
         Self::Packet(Packet { epoch, body: Body::Sync(sync), .. }) if sync.snapshot.is_none() =>
-            TRUNC "cut back" Plain {
+            TRUNC "truncate" Plain {
                 epoch, of: sync.keep.epoch, counter: sync.keep.counter, entries: sync.entries.len() as u32,
             },
         Self::Packet(Packet { epoch, body: Body::Sync(sync), .. }) =>
@@ -157,9 +157,9 @@ messages! {
             },
         Self::Packet(Packet { epoch, body: Body::NewLeader, .. }) => NEWLEADER "new leader" Plain { epoch },
         Self::Packet(Packet { epoch, body: Body::AckNewLeader, .. }) =>
-            AckNewLeader as "ACK-NEWLEADER" "have it all" Yes { epoch },
+            AckNewLeader as "ACK-NEWLEADER" "synced" Yes { epoch },
         Self::Packet(Packet { epoch, body: Body::UpToDate { commit }, .. }) =>
-            UPTODATE "serve" Plain { epoch, of: commit.epoch, counter: commit.counter },
+            UPTODATE "up to date" Plain { epoch, of: commit.epoch, counter: commit.counter },
         Self::Packet(Packet { epoch, body: Body::Propose { counter, command }, .. }) =>
             PROPOSE "propose" Plain { epoch, counter, value: command.op.value() },
         Self::Packet(Packet { epoch, body: Body::Ack { counter }, .. }) => ACK "ack" Yes { epoch, counter },

@@ -142,7 +142,7 @@ impl Protocol for Zab {
         match &self.role {
             Role::Looking(looking) => fields! { out;
                 Memory "vote for" = vote.leader,
-                Memory "votes heard" = looking.received.keys().copied().collect::<NodeSet>(),
+                Memory "votes received" = looking.received.keys().copied().collect::<NodeSet>(),
             },
             Role::Follower(role) => {
                 let stage = match role.stage {
@@ -163,7 +163,7 @@ impl Protocol for Zab {
                 fields! { out;
                     Memory "phase" = phase,
                     Memory "connected" = connected,
-                    Memory "serve" = active,
+                    Memory "serving" = active,
                 }
             }
         }

@@ -11,8 +11,8 @@ pub const SPEC: Spec = Spec {
     name: text!("name", "Zab"),
     summary: text!(
         "summary",
-        "ZooKeeper's atomic broadcast. Each epoch has one primary, which sends its changes in order. A \
-         new primary first brings a quorum to its own history."
+        "ZooKeeper's atomic broadcast protocol. Each epoch has one primary, which broadcasts its changes \
+         in order. A new primary first synchronises its history to a quorum."
     ),
     sources: &[
         Source {
@@ -32,20 +32,20 @@ pub const SPEC: Spec = Spec {
         MeetRule {
             a: DISCOVER,
             b: DISCOVER,
-            why: text!("apart.discover-discover", "two leaders can begin the same epoch"),
+            why: text!("apart.discover-discover", "two leaders can start the same epoch"),
         },
         MeetRule {
             a: DISCOVER,
             b: SYNC,
             why: text!(
                 "apart.discover-sync",
-                "a leader can begin without the history that an epoch started with"
+                "a new leader can be missing the initial history of an earlier epoch"
             ),
         },
         MeetRule {
             a: DISCOVER,
             b: COMMIT,
-            why: text!("apart.discover-commit", "a leader can begin without the committed transactions"),
+            why: text!("apart.discover-commit", "a new leader can be missing committed transactions"),
         },
     ],
     roles: Office::WORDS,
@@ -81,11 +81,11 @@ timers! {
     /// Its timers.
     pub enum Timer {
         /// A server that looks for a leader repeats its vote.
-        Notify "repeat the vote" Hidden,
+        Notify "vote resend timer" Hidden,
         /// An election with a quorum has waited long enough for a better vote.
-        Settle "wait for a better vote" Hidden,
+        Settle "election wait timer" Hidden,
         /// A follower has not heard from its leader, or a leader checks whether it hears from a quorum.
-        Contact "contact" Shown,
+        Contact "contact timeout" Shown,
         /// A leader shows that it is alive; a follower asks again for a connection.
         Tick "tick" Hidden,
     }
@@ -102,21 +102,23 @@ choices! {
 settings! {
     /// What can be set.
     pub struct Set {
-        /// How long a follower waits for its leader, and a leader for its quorum, before either looks for a
-        /// leader anew.
-        timeout: SpanRange = ("timeout", "Contact time-out", Timing, range(10..=60_000, 200..=300)),
-        /// How often leader and followers show that they are there; well below the time-out.
+        /// How long a follower waits to hear from its leader, or a leader from a quorum, before starting a
+        /// new election.
+        timeout: SpanRange = ("timeout", "Contact timeout", Timing, range(10..=60_000, 200..=300)),
+        /// How often the leader and its followers exchange heartbeats. This should be much shorter than the
+        /// timeout.
         tick: Span = ("tick", "Tick", Timing, span(1..=10_000, 50)),
-        /// How often a server that looks for a leader repeats its vote.
-        notify: Span = ("notify", "Repeat of votes", Timing, span(1..=10_000, 60)),
-        /// How long an election waits for a better vote once a quorum is of one mind; with all votes in,
-        /// not at all.
+        /// How often a server resends its vote during an election.
+        notify: Span = ("notify", "Resend votes every", Timing, span(1..=10_000, 60)),
+        /// How long a server waits for a better candidate once a quorum agrees. It does not wait if all votes
+        /// have arrived.
         settle: Span = ("settle", "Wait for a better vote", Timing, span(1..=10_000, 30)),
-        /// Whether a read is ordered like a write, or answered by the server that is asked, which may be
-        /// behind: as ZooKeeper does.
+        /// Whether reads are ordered like writes or served locally, as in ZooKeeper. Local reads can be
+        /// stale.
         reads: Reads = ("reads", "Reads", Switch, Reads::KIND),
         machine: Offered = (MACHINE),
-        /// After how many delivered transactions a snapshot takes their place; 0: never.
+        /// The number of transactions that a server delivers before it takes a snapshot. Use 0 to disable
+        /// snapshots.
         snapshot: u32 = ("snapshot", "Snapshot after", Switch, number(0..=10_000, 0)),
     }
 }
@@ -127,8 +129,8 @@ flaws! {
         skips_sync = "skips-sync" "the leader skips synchronisation" breaks "total-order",
         acks_before_durable = "acks-before-durable"
             "acknowledges NEWLEADER before the history is on disk" breaks "primary-integrity",
-        stale_epoch = "stale-epoch" "the leader counts on from its own epoch" breaks "leadership",
+        stale_epoch = "stale-epoch" "the leader only increments its own epoch" breaks "leadership",
         unordered_channels = "unordered-channels"
-            "takes messages in whatever order they come" breaks "local-primary-order",
+            "processes messages out of order" breaks "local-primary-order",
     }
 }

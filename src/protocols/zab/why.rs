@@ -8,226 +8,238 @@ reasons! {
     /// The rules of Zab.
     pub enum Why {
         // Election.
-        /// {me} starts in epoch {epoch}; its history ends at ({of}, {counter}).
+        /// {me} starts in epoch {epoch}. Its history ends at zxid ({of}, {counter}).
         Start { epoch: Epoch, of: Epoch, counter: u32 } Step "Zab §IV",
-        /// {me} looks for a leader in round {round}: first it votes for itself, from epoch {epoch}.
+        /// {me} starts election round {round} and votes for itself. Its current epoch is {epoch}.
         Look { round: u32, epoch: Epoch, counter: u32 } Step "ZooKeeper, FastLeaderElection",
-        /// {me} looks for a leader to learn from: it has no vote, and asks whom the others follow.
+        /// {me} is an observer and cannot vote, so it asks the other servers who the leader is.
         LookOn {} Step "ZooKeeper, observers",
-        /// {me} asks again whom the others follow.
+        /// {me} asks the other servers again who the leader is.
         AskOn {} Routine "ZooKeeper, observers",
-        /// {me} leaves {leader}, which has given up and looks for a leader itself.
+        /// {me} stops following {leader}, which has stepped down and started a new election.
         LeaderLooks { leader: NodeId } Step "ZooKeeper, Follower",
-        /// {me} repeats its vote for {leader} in round {round}.
+        /// {me} resends its vote for {leader} in round {round}.
         RepeatVote { leader: NodeId, round: u32 } Routine "ZooKeeper, FastLeaderElection",
-        /// {me} hears from {from} that it is round {round} already, drops older votes, and votes for
+        /// {me} learns from {from} that round {round} has started. It discards older votes and votes for
         /// {leader}.
         EnterRound { from: NodeId, round: u32, leader: NodeId } Step "ZooKeeper, FastLeaderElection",
-        /// {me} changes its vote to {leader}, as {from} proposes: {leader} was last in epoch {epoch}, later
-        /// than {mine}.
+        /// {me} adopts {from}'s vote for {leader}, because that candidate's epoch, {epoch}, is higher than
+        /// {mine}.
         ChangeVoteEpoch { from: NodeId, leader: NodeId, epoch: Epoch, mine: Epoch }
             Step "ZooKeeper, FastLeaderElection",
-        /// {me} changes its vote to {leader}, as {from} proposes: the history of {leader} is longer, up to
-        /// ({epoch}, {counter}).
+        /// {me} adopts {from}'s vote for {leader}, because that candidate has a longer history, ending at
+        /// zxid ({epoch}, {counter}).
         ChangeVoteLonger { from: NodeId, leader: NodeId, epoch: Epoch, counter: u32 }
             Step "ZooKeeper, FastLeaderElection",
-        /// {me} changes its vote from {before} to {leader}, as {from} proposes: both histories are the
-        /// same, so the greater id wins.
+        /// {me} changes its vote from {before} to {leader} after hearing from {from}. Their histories are
+        /// equal, so the higher server ID wins.
         ChangeVoteId { from: NodeId, leader: NodeId, before: NodeId } Step "ZooKeeper, FastLeaderElection",
-        /// {me} notes that {from} votes for {leader} in round {round}.
+        /// {me} records {from}'s vote for {leader} in round {round}.
         CountVote { from: NodeId, leader: NodeId, round: u32 } Step "ZooKeeper, FastLeaderElection",
-        /// {me} tells {to}, which is still in round {round}, that it is round {mine}.
+        /// {me} tells {to}, which is still in round {round}, that the current round is {mine}.
         TellRound { to: NodeId, round: u32, mine: u32 } Step "ZooKeeper, FastLeaderElection",
-        /// {me} tells {to}, which looks for a leader, that it has settled on {leader} in round {round}.
+        /// {me} replies to {to}, which is looking for a leader, that it elected {leader} in round {round}.
         TellVote { to: NodeId, leader: NodeId, round: u32 } Step "ZooKeeper, FastLeaderElection",
-        /// {me} does not count {from}'s notification: a server without votes takes no part in the election,
-        /// and joins later.
+        /// {me} does not count {from}'s notification, because observers do not take part in elections. They
+        /// join afterwards.
         AwaitOutcome { from: NodeId } Step "ZooKeeper, observers",
-        /// {me} knows of {weight} votes for {leader} (needed: {threshold}), and waits a little for a better
-        /// candidate.
+        /// {me} counts {weight} votes for {leader} ({threshold} needed) and waits briefly in case a better
+        /// candidate appears.
         AwaitBetter { leader: NodeId, weight: Weight, threshold: Weight } Step "ZooKeeper, FastLeaderElection",
-        /// {me} is elected in round {round} with {weight} votes (needed: {threshold}): it becomes a
+        /// {me} is elected in round {round} with {weight} votes ({threshold} needed) and becomes the
         /// prospective leader.
         Elected { round: u32, weight: Weight, threshold: Weight } Step "ZooKeeper, FastLeaderElection",
-        /// {me} settles on {leader} in round {round}: {weight} votes (needed: {threshold}).
+        /// {me} accepts {leader} as the winner of round {round}, with {weight} votes ({threshold} needed).
         Elect { leader: NodeId, round: u32, weight: Weight, threshold: Weight }
             Step "ZooKeeper, FastLeaderElection",
-        /// {me} joins {leader}, which is about to lead: {weight} votes follow it (needed: {threshold}).
+        /// {me} joins the prospective leader {leader}, which has {weight} votes ({threshold} needed).
         JoinLeader { leader: NodeId, weight: Weight, threshold: Weight } Step "ZooKeeper, FastLeaderElection",
-        /// {me} joins {leader}, whose epoch has begun.
+        /// {me} joins {leader}, which is already the established leader.
         JoinEstablished { leader: NodeId } Step "ZooKeeper, FastLeaderElection",
-        /// {me} hears that {from} has settled on {leader}. It joins when {leader} says that its epoch has
-        /// begun, or that it is about to, with {threshold} votes behind it (so far {weight}).
+        /// {me} learns that {from} has elected {leader}. It joins once that server is the established leader,
+        /// or a prospective leader with {threshold} votes ({weight} so far).
         HearSettled { from: NodeId, leader: NodeId, weight: Weight, threshold: Weight }
             Step "ZooKeeper, FastLeaderElection",
-        /// {me} needs no vote from {from}: it has settled on {leader}.
+        /// {me} ignores {from}'s vote because it has already elected {leader}.
         HaveLeader { from: NodeId, leader: NodeId } Routine "ZooKeeper, FastLeaderElection",
         // Discovery.
-        /// {me} asks {leader} for a connection again.
+        /// {me} tries again to connect to {leader}.
         ConnectAgain { leader: NodeId } Routine "Zab §IV, Phase 1",
-        /// {me} does not lead, or not yet: {from} has to ask again.
+        /// {me} is not currently the leader, so it does not accept {from}'s connection request.
         RefuseConnection { from: NodeId } Step "Zab §IV, Phase 1",
-        /// {me} learns that {from} has promised epoch {accepted}: it has heard from {weight} of the
-        /// {threshold} votes needed.
+        /// {me} learns that {from} last promised epoch {accepted}. The servers that have reported so far have
+        /// {weight} of the {threshold} votes needed.
         CountInfo { from: NodeId, accepted: Epoch, weight: Weight, threshold: Weight } Step "Zab §IV, Phase 1",
-        /// {me} proposes epoch {epoch}: a quorum has promised none above {highest}.
+        /// {me} proposes epoch {epoch} because the highest epoch promised by any server in its quorum is
+        /// {highest}.
         ChooseEpoch { epoch: Epoch, highest: Epoch } Step "Zab §IV, Phase 1",
-        /// {me} proposes epoch {epoch}, the one after its own, without asking what others have promised
-        /// (the flaw).
+        /// Because the flaw is enabled, {me} increments its own epoch to {epoch} without checking which
+        /// epochs other servers have promised.
         ChooseStale { epoch: Epoch } Notable "against Zab §IV, Phase 1",
         /// {me} opens a connection to {from} and asks it to promise epoch {epoch}.
         Connect { from: NodeId, epoch: Epoch } Step "Zab §IV, Phase 1",
-        /// {me} has asked {from} for epoch {epoch} already, and asks again on the same connection.
+        /// {me} resends its proposal for epoch {epoch} to {from} on the same connection.
         AskAgain { from: NodeId, epoch: Epoch } Step "Zab §IV, Phase 1",
-        /// {me} gives up epoch {epoch}: {from} has promised {accepted} and could not follow. All can join a
-        /// later epoch.
+        /// {me} abandons epoch {epoch} because {from} has already promised epoch {accepted} and cannot join.
+        /// A higher epoch is needed.
         Outranked { from: NodeId, accepted: Epoch, epoch: Epoch } Notable "Zab §IV, Phase 1",
-        /// {me} promises epoch {epoch} to {leader} (before: {before}): from now on it ignores older
-        /// leaders.
+        /// {me} promises to follow {leader} in epoch {epoch} and to ignore older leaders. Its previous
+        /// promise was for epoch {before}.
         Promise { leader: NodeId, epoch: Epoch, before: Epoch } Step "Zab §IV, Phase 1",
-        /// {me} had promised epoch {epoch} before: it tells {leader} where it stands, but this is no second
-        /// promise.
+        /// {me} has already promised epoch {epoch}. It reports its state to {leader}, but the reply does not
+        /// count as a new promise.
         HavePromised { leader: NodeId, epoch: Epoch } Step "ZooKeeper, Learner",
-        /// {me} leaves {leader}: it proposes epoch {epoch}, and {me} has promised {accepted}.
+        /// {me} rejects epoch {epoch} and disconnects from {leader}, because it has already promised epoch
+        /// {accepted}.
         RefuseOldEpoch { leader: NodeId, epoch: Epoch, accepted: Epoch } Notable "Zab §IV, Phase 1",
-        /// {me} has {from}'s promise of epoch {epoch}: {weight} of the {threshold} votes needed.
+        /// {me} receives {from}'s promise for epoch {epoch} and now has {weight} of the {threshold} votes
+        /// needed.
         CountPromise { from: NodeId, epoch: Epoch, weight: Weight, threshold: Weight } Step "Zab §IV, Phase 1",
-        /// {me} does not count {from}: its promise of epoch {epoch} was given before, perhaps to another.
+        /// {me} does not count {from}'s reply, because that server had already promised epoch {epoch},
+        /// possibly to another leader.
         NotAPromise { from: NodeId, epoch: Epoch } Notable "ZooKeeper, Leader",
-        /// {me} closes {from}'s connection: {from} was in epoch {current} with a history up to ({epoch},
-        /// {counter}), which is ahead of its own.
+        /// {me} closes the connection to {from}, because {from} has a more recent history: epoch {current},
+        /// last zxid ({epoch}, {counter}).
         Ahead { from: NodeId, current: Epoch, epoch: Epoch, counter: u32 } Notable "ZooKeeper, Leader",
-        /// {me} takes {from} into epoch {epoch}, which has begun already.
+        /// {me} admits {from} to epoch {epoch}, which has already started.
         LateLearner { from: NodeId, epoch: Epoch } Step "Zab §IV, Phase 3",
         // Synchronisation.
-        /// {me} has a quorum's promise of epoch {epoch}, and nobody in it is ahead: the epoch begins with
-        /// its history, up to ({of}, {counter}).
+        /// A quorum has promised epoch {epoch}, and {me} has the latest history in that quorum. The epoch
+        /// starts from its last zxid, ({of}, {counter}).
         BeginSync { epoch: Epoch, of: Epoch, counter: u32 } Step "Zab §IV, Phase 2",
-        /// {me} sends {to}, whose history ends with ({of}, {counter}), the {count} transactions after it.
+        /// {me} sends {count} transactions to {to}, whose history ends at zxid ({of}, {counter}).
         SendDifference { to: NodeId, of: Epoch, counter: u32, count: u32 } Step "ZooKeeper, DIFF",
-        /// {me} tells {to} to cut its history back to counter {keep}: its end, ({of}, {counter}), is not in
-        /// the history of {me}.
+        /// {me} tells {to} to truncate its history to counter {keep}, because its last zxid, ({of},
+        /// {counter}), is not in the leader's history.
         SendTruncate { to: NodeId, of: Epoch, counter: u32, keep: u32 } Notable "ZooKeeper, TRUNC",
-        /// {me} sends {to} a snapshot: what follows ({of}, {counter}) is compacted away.
+        /// {me} sends {to} a snapshot because the transactions after zxid ({of}, {counter}) have been
+        /// compacted.
         SendSnapshot { to: NodeId, of: Epoch, counter: u32 } Notable "ZooKeeper, SNAP",
-        /// {me} lets {to} into epoch {epoch} with whatever history it has (the flaw).
+        /// Because the flaw is enabled, {me} admits {to} to epoch {epoch} without synchronising its history.
         SkipSync { to: NodeId, epoch: Epoch } Step "against Zab §IV, Phase 2",
-        /// {me} leaves {leader}: what it was sent does not fit a history that ends at ({epoch}, {counter}).
+        /// {me} disconnects from {leader} because the synchronisation data does not match its history, which
+        /// ends at zxid ({epoch}, {counter}).
         RefuseSync { leader: NodeId, epoch: Epoch, counter: u32 } Notable "Zab §IV, Phase 2",
-        /// {me} takes {leader}'s snapshot in place of its history: all up to ({epoch}, {counter}).
+        /// {me} replaces its history with {leader}'s snapshot, which covers all transactions up to zxid
+        /// ({epoch}, {counter}).
         TakeSnapshot { leader: NodeId, epoch: Epoch, counter: u32 } Notable "ZooKeeper, SNAP",
-        /// {me} drops the {gone} transactions after ({epoch}, {counter}), which its leader {leader} does not
-        /// have.
+        /// {me} discards {gone} transactions after zxid ({epoch}, {counter}) to match the history of its
+        /// leader, {leader}.
         Truncate { leader: NodeId, epoch: Epoch, counter: u32, gone: u32 } Notable "ZooKeeper, TRUNC",
-        /// {me} leaves {leader}: it was told to keep its history up to ({epoch}, {counter}), which it does
-        /// not have. It drops any transactions of later epochs, unless it has delivered one.
+        /// {me} disconnects from {leader} because it lacks the truncation point, zxid ({epoch}, {counter}).
+        /// It discards transactions from later epochs unless it has delivered any.
         CannotTruncate { leader: NodeId, epoch: Epoch, counter: u32 } Notable "ZooKeeper, TRUNC",
-        /// {me} drops its history from index {index} on, as {leader} wants it, although it had delivered up
-        /// to {commit}.
+        /// {me} discards its history from index {index} onwards at {leader}'s request, although it has
+        /// already delivered up to index {commit}.
         LoseDelivered { leader: NodeId, index: Index, commit: Index } Notable "against Zab §VI-B",
-        /// {me} takes over {count} transactions of {leader}: both histories end at ({epoch}, {counter})
-        /// now.
+        /// {me} copies {count} transactions from {leader}. Both histories now end at zxid ({epoch},
+        /// {counter}).
         TakeHistory { leader: NodeId, count: u32, epoch: Epoch, counter: u32 } Step "Zab §IV, Phase 2",
-        /// {me} enters epoch {epoch} with the history up to ({of}, {counter}) on disk, and acknowledges
-        /// {leader}.
+        /// {me} saves the history up to zxid ({of}, {counter}) to disk, enters epoch {epoch} and sends
+        /// {leader} an acknowledgement.
         EnterEpoch { leader: NodeId, epoch: Epoch, of: Epoch, counter: u32 } Step "Zab §IV, Phase 2",
-        /// {me} acknowledges {leader} and enters epoch {epoch} although its history up to ({of}, {counter})
-        /// is not on disk yet (the flaw).
+        /// Because the flaw is enabled, {me} enters epoch {epoch} and replies to {leader} before its history
+        /// up to zxid ({of}, {counter}) is on disk.
         EnterEarly { leader: NodeId, epoch: Epoch, of: Epoch, counter: u32 } Notable "against Zab §IV, Phase 2",
-        /// {me} enters {leader}'s epoch {epoch} with its own history, up to ({of}, {counter}) (the flaw).
+        /// Because the flaw is enabled, {me} joins {leader} in epoch {epoch} with an unsynchronised history
+        /// ending at zxid ({of}, {counter}).
         EnterUnsynced { leader: NodeId, epoch: Epoch, of: Epoch, counter: u32 } Step "against Zab §IV, Phase 2",
-        /// {me} knows that {from} has entered epoch {epoch} with its history: {weight} of the {threshold}
-        /// votes needed.
+        /// {me} records that {from} has synchronised and entered epoch {epoch}. It now has {weight} of the
+        /// {threshold} votes needed.
         CountHistory { from: NodeId, epoch: Epoch, weight: Weight, threshold: Weight } Step "Zab §IV, Phase 2",
-        /// {me} leads epoch {epoch}: servers with {weight} votes have its history (needed: {threshold}). It
-        /// delivers all of that before it proposes anything.
+        /// {me} becomes the leader of epoch {epoch} because a quorum has its history ({weight} votes,
+        /// {threshold} needed). It delivers that history before making proposals.
         Establish { epoch: Epoch, weight: Weight, threshold: Weight } Notable "Zab §IV, Phase 2",
         /// {me} tells {to} that it is up to date in epoch {epoch}.
         Activate { to: NodeId, epoch: Epoch } Step "Zab §IV, Phase 3",
-        /// {me} serves under {leader} in epoch {epoch}: all up to ({of}, {counter}) is committed.
+        /// {me} starts serving clients in epoch {epoch}, led by {leader}. All transactions up to zxid ({of},
+        /// {counter}) are committed.
         ServeEpoch { leader: NodeId, epoch: Epoch, of: Epoch, counter: u32 } Step "Zab §IV, Phase 3",
         // Broadcast.
-        /// {me} proposes request {seq} of client {client} as ({epoch}, {counter}).
+        /// {me} proposes request {seq} from client {client} as transaction ({epoch}, {counter}).
         Propose { client: u32, seq: u32, epoch: Epoch, counter: u32 } Step "Zab §IV, Phase 3",
-        /// {me} proposes request {seq} of client {client}, which {from} passes on, with counter {counter}.
+        /// {me} proposes client {client}'s request {seq}, forwarded by {from}, as transaction {counter} of
+        /// this epoch.
         ProposeFor { from: NodeId, client: u32, seq: u32, counter: u32 } Step "Zab §IV, Phase 3",
-        /// {me} takes {leader}'s transaction ({epoch}, {counter}), the next in its history, and
-        /// acknowledges it.
+        /// {me} appends {leader}'s transaction ({epoch}, {counter}) to its history and acknowledges it.
         Accept { leader: NodeId, epoch: Epoch, counter: u32 } Step "Zab §IV, Phase 3",
-        /// {me} learns from {leader} that ({epoch}, {counter}) is committed, and adds it to its history.
-        /// Nobody waits for {me}: it has no vote.
+        /// {me} appends the committed transaction ({epoch}, {counter}) from {leader}. {me} is an observer, so
+        /// the leader does not wait for it.
         TakeInformed { leader: NodeId, epoch: Epoch, counter: u32 } Step "ZooKeeper, observers",
-        /// {me} takes {leader}'s transaction ({epoch}, {counter}) although one before it is missing (the
-        /// flaw).
+        /// Because the flaw is enabled, {me} accepts {leader}'s transaction ({epoch}, {counter}) although an
+        /// earlier transaction is missing.
         AcceptHole { leader: NodeId, epoch: Epoch, counter: u32 } Notable "against Zab §III",
-        /// {me} has {leader}'s transaction ({epoch}, {counter}) already.
+        /// {me} already has {leader}'s transaction ({epoch}, {counter}).
         HaveAlready { leader: NodeId, epoch: Epoch, counter: u32 } Step "Zab §IV, Phase 3",
-        /// {me} leaves {leader}: ({epoch}, {counter}) is not the next transaction of its history.
+        /// {me} disconnects from {leader} because transaction ({epoch}, {counter}) is out of sequence.
         RefuseHole { leader: NodeId, epoch: Epoch, counter: u32 } Notable "Zab §VI-B",
-        /// {me} knows that {from} has all up to ({epoch}, {counter}) on disk.
+        /// {me} records that {from} has saved all transactions up to zxid ({epoch}, {counter}) to disk.
         CountAck { from: NodeId, epoch: Epoch, counter: u32 } Step "Zab §IV, Phase 3",
-        /// {me} commits up to ({epoch}, {counter}): servers with at least {threshold} votes have it on
-        /// disk.
+        /// {me} commits the transactions up to zxid ({epoch}, {counter}) because a quorum (at least
+        /// {threshold} votes) has them on disk.
         Commit { epoch: Epoch, counter: u32, threshold: Weight } Notable "Zab §IV, Phase 3",
-        /// {me} commits up to ({epoch}, {counter}): servers with at least {threshold} votes have it on
-        /// disk. Later ones are on their way.
+        /// {me} commits the transactions up to zxid ({epoch}, {counter}) because a quorum (at least
+        /// {threshold} votes) has them on disk. Later ones are still pending.
         CommitSome { epoch: Epoch, counter: u32, threshold: Weight } Step "Zab §IV, Phase 3",
-        /// {me} learns from {leader} that all up to ({epoch}, {counter}) is committed, and delivers it.
+        /// {me} learns from {leader} that the transactions up to zxid ({epoch}, {counter}) are committed, so
+        /// it delivers them.
         LearnCommit { leader: NodeId, epoch: Epoch, counter: u32 } Step "Zab §IV, Phase 3",
-        /// {me} shows its followers that it is there, in epoch {epoch}.
+        /// {me} pings its followers in epoch {epoch}.
         SendPings { epoch: Epoch } Routine "ZooKeeper, Leader",
-        /// {me} hears {leader} and answers.
+        /// {me} replies to a ping from {leader}.
         HearPing { leader: NodeId } Routine "ZooKeeper, Follower",
-        /// {me} hears {from}.
+        /// {me} receives a ping reply from {from}.
         HearPong { from: NodeId } Routine "ZooKeeper, Leader",
-        /// {me} goes on leading epoch {epoch}: it hears {weight} votes, and {threshold} are needed.
+        /// {me} remains the leader of epoch {epoch} because it is still in contact with a quorum ({weight}
+        /// votes, {threshold} needed).
         KeepLeading { epoch: Epoch, weight: Weight, threshold: Weight } Routine "ZooKeeper, Leader",
-        /// {me} gives up epoch {epoch}: it hears only {weight} of the {threshold} votes needed.
+        /// {me} steps down in epoch {epoch} because the servers it can reach have only {weight} of the
+        /// {threshold} votes needed.
         GiveUp { epoch: Epoch, weight: Weight, threshold: Weight } Notable "Zab §IV, Phase 3",
-        /// {me} gives up: no quorum has made it the leader in time.
+        /// {me} steps down because a quorum did not confirm it as the leader in time.
         GiveUpEarly {} Notable "Zab §IV, Phase 1",
-        /// {me} has not heard from {leader} (epoch {epoch}) for too long: it looks for a leader.
+        /// {me} times out waiting for {leader} in epoch {epoch} and starts looking for a new leader.
         LoseLeader { leader: NodeId, epoch: Epoch } Step "Zab §IV, Phase 3",
-        /// {me} keeps a snapshot in place of {long} transactions that it has delivered, up to ({epoch},
-        /// {counter}).
+        /// {me} compacts {long} transactions, delivered up to zxid ({epoch}, {counter}), into a snapshot.
         Compact { epoch: Epoch, counter: u32, long: u32 } Step "ZooKeeper, snapshots",
         // Clients.
-        /// {me} does not serve at present: client {client} has to ask again for request {seq}.
+        /// {me} is not currently serving clients, so client {client} must retry request {seq}.
         NotServing { client: u32, seq: u32 } Step "ZooKeeper, clients",
-        /// {me} passes request {seq} of client {client} on to {leader}, and will answer when it delivers
-        /// it.
+        /// {me} forwards client {client}'s request {seq} to {leader} and will reply once the transaction is
+        /// delivered.
         Forward { leader: NodeId, client: u32, seq: u32 } Step "ZooKeeper, clients",
-        /// {me} answers read {seq} of client {client} from what it has delivered, up to ({epoch},
-        /// {counter}): it may be behind.
+        /// {me} serves client {client}'s read request {seq} from its local state at zxid ({epoch},
+        /// {counter}). The result may be stale.
         ReadLocally { client: u32, seq: u32, epoch: Epoch, counter: u32 } Step "ZooKeeper, clients",
-        /// {me} has delivered request {seq} of client {client} before: it answers again.
+        /// {me} has already delivered request {seq} from client {client}, so it resends the reply.
         AnswerRetry { client: u32, seq: u32 } Step "ZooKeeper, clients",
-        /// {me} has request {seq} of client {client} in its history already, and does not propose it twice.
+        /// {me} already has request {seq} from client {client} in its history, so it does not propose it
+        /// again.
         AwaitRetry { client: u32, seq: u32 } Step "ZooKeeper, clients",
-        /// {me} does not lead yet, and drops request {seq} of client {client}.
+        /// {me} is not the leader yet, so it drops request {seq} from client {client}.
         NotEstablished { client: u32, seq: u32 } Step "Zab §IV, Phase 3",
         // What does not fit.
-        /// {me} holds message {number} of {from}'s connection back: one before it is missing ({waiting}
-        /// waiting).
+        /// {me} buffers message {number} from {from} because an earlier message is missing ({waiting}
+        /// buffered).
         HoldEarly { from: NodeId, number: u32, waiting: u32 } Step "Zab §III, channels",
-        /// {me} has taken message {number} of {from}'s connection already.
+        /// {me} ignores a duplicate of message {number} from {from}.
         DropDouble { from: NodeId, number: u32 } Step "Zab §III, channels",
-        /// {me} closes the connection with {from}: too many messages wait for one that is missing.
+        /// {me} closes the connection to {from} because too many messages are queued behind a missing
+        /// message.
         LoseConnection { from: NodeId } Notable "Zab §III, channels",
-        /// {me} ignores a message of {from}'s from epoch {epoch}: its connection {session} is not, or no
-        /// longer, open.
+        /// {me} ignores {from}'s message from epoch {epoch} because connection {session} is not open.
         IgnoreConnection { from: NodeId, epoch: Epoch, session: u32 } Step "Zab §III, channels",
-        /// {me} ignores {from}: epoch {epoch} is not at that stage here.
+        /// {me} ignores {from}'s message because it belongs to a different phase of epoch {epoch}.
         IgnoreStage { from: NodeId, epoch: Epoch } Step "Zab §IV",
-        /// {me} ignores {from}: it is neither its leader nor its follower.
+        /// {me} ignores a message from {from}, which is neither its leader nor its follower.
         IgnoreStray { from: NodeId } Step "Zab §IV",
-        /// {me} ignores a timer that its role does not use.
+        /// {me} ignores a timer that does not apply to its current role.
         IgnoreTimer {} Routine "Zab §IV",
-        /// {me} has no vote any more: it looks for a leader to learn from.
+        /// {me} is no longer a voter, so it looks for a leader to join as an observer.
         LoseVote {} Notable "ZooKeeper, observers",
-        /// {me} has a vote from now on: it looks for a leader to follow.
+        /// {me} is now a voter, so it looks for a leader to follow.
         GainVote {} Notable "ZooKeeper, observers",
-        /// {me} votes for {leader}, which has no vote any more: it starts a new round.
+        /// {me} starts a new round because its candidate, {leader}, is no longer a voter.
         VoteInVain { leader: NodeId } Step "ZooKeeper, observers",
     }
 }

@@ -17,7 +17,8 @@ static WORD: PropertyWord = PropertyWord {
     id: "primary-chain",
     name: text!("One primary component at a time"),
     statement: text!(
-        "the primary components form one chain, in which each shares a member with the one before"
+        "primary components form a single sequence in which each component shares a member with the \
+         previous one"
     ),
 };
 
@@ -36,8 +37,8 @@ impl Property for PrimaryChain {
         let rival = neighbours.into_iter().flatten().find(|(_, members)| members.and(own).is_empty());
         let witness = rival.map(|(other, members)| Witness {
             text: text!(
-                "The primary components of epoch {first} ({one}) and epoch {second} ({two}) share no member, and \
-                 none lies between them. Each can serve clients without the other."
+                "The consecutive primary components of epoch {first} ({one}) and epoch {second} ({two}) \
+                 have no member in common, so they can serve clients independently."
             ),
             args: vec![
                 ("first", Arg::from(Ballot::from_bits(*other))),

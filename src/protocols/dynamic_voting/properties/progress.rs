@@ -24,7 +24,7 @@ pub struct PrimaryAnswers {
 static WORD: PropertyWord = PropertyWord {
     id: "primary-in-time",
     name: text!("A primary component forms"),
-    statement: text!("once nothing breaks any more, there is a primary component before long"),
+    statement: text!("once faults stop, a primary component eventually forms"),
 };
 
 impl PrimaryForms {
@@ -97,10 +97,11 @@ impl Eventually for PrimaryAnswers {
         witness.args.push(("primary", Arg::Nodes(primary)));
         witness.nodes = NodeSet::full(nodes.count()).minus(primary);
         witness.text = if witness.nodes.is_empty() {
-            text!("{what} all nodes are in the primary component, so votes are not what is missing.")
+            text!("{what} all nodes are in the primary component, so the cause is not a lack of votes.")
         } else {
             witness.args.push(("down", Arg::Nodes(witness.nodes)));
-            text!("{what} only the primary component ({primary}) serves clients. Outside it: {down}.")
+            text!("{what} only the primary component ({primary}) serves clients, and it does not include \
+                 {down}.")
         };
         Some(witness)
     }
@@ -145,23 +146,25 @@ fn explained(mut witness: Witness, electorate: &Electorate, nodes: &dyn Nodes) -
     let has_role = |role: Office| circle.iter().any(|node| nodes.inspect(node).role == role as u8);
     let text = if has_role(Office::InDoubt) {
         text!(
-            "{what} the nodes that are up and hear each other ({circle}) have no majority of an unfinished \
-             attempt, which others may have formed."
+            "{what} the running nodes that can reach each other ({circle}) lack a majority of an attempted \
+             component, which other nodes may have formed."
         )
     } else if last.staying().is_empty() && !electorate.is_quorum(&last, circle) {
         text!(
-            "{what} all members of the last primary component have left it, and not all are back ({circle})."
+            "{what} all members of the last primary component have left it, and only some nodes ({circle}) \
+             have returned."
         )
     } else if !electorate.is_quorum(&last, circle) {
         text!(
-            "{what} the nodes that are up and hear each other ({circle}) have {votes} of the {total} votes of \
-             the last primary component that they know ({last}), which is not more than half."
+            "{what} the running nodes that can reach each other ({circle}) have {votes} of the {total} \
+             votes in their last known primary component ({last}), which is not a majority."
         )
     } else if has_role(Office::Stale) || circle.and(with_data).is_empty() {
-        text!("{what} none of the nodes that are up and hear each other ({circle}) has the current data.")
+        text!("{what} none of the running nodes that can reach each other ({circle}) has the current data.")
     } else {
         let text = text!(
-            "{what} enough votes of the last primary component are in touch, but no change comes through."
+            "{what} the connected nodes have enough votes from the last primary component, but no \
+             membership change completes."
         );
         return Witness { text, ..witness };
     };

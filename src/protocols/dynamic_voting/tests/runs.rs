@@ -102,8 +102,8 @@ fn a_standstill_is_explained_by_the_last_primary_component() {
     );
     assert_eq!(
         reason(&*run),
-        "There is no primary component: the nodes that are up and hear each other (S1, S2) have 2 of the 4 votes \
-         of the last primary component that they know (S1, S2, S3, S4), which is not more than half."
+        "There is no primary component: the running nodes that can reach each other (S1, S2) have 2 of the \
+         4 votes in their last known primary component (S1, S2, S3, S4), which is not a majority."
     );
 }
 

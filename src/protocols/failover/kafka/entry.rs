@@ -10,20 +10,22 @@ use crate::sim::{Fault, FaultKind, Plan};
 impl Listed for Kafka {
     const DETAILS: Details = Details {
         about: About {
-            problem: text!("about.problem", "a log that outlives all but one of its copies"),
+            problem: text!("about.problem", "a replicated log that survives the loss of all but one replica"),
             solves: &[Problem::Backup],
             guarantees: text!(
                 "about.guarantees",
-                "with acks=all and clean elections, an acknowledged write is kept unless a power cut takes it"
+                "with acks=all and clean elections, an acknowledged write survives unless it is lost in a \
+                 power failure"
             ),
             cost: text!("about.cost", "with acks=all, a round trip to the slowest in-sync replica"),
             tolerates: text!(
                 "about.tolerates",
-                "the loss of all brokers but one of the ISR, while the controller works"
+                "the loss of all but one of the in-sync replicas, as long as the controller is available"
             ),
             misreadings: &[text!(
                 "misreading",
-                "acks=all means all in-sync replicas, and that may be the leader alone: min.insync.replicas is 1 by default."
+                "acks=all waits only for the in-sync replicas. Because min.insync.replicas is 1 by \
+                 default, that may be just the leader."
             )],
         },
         goals: |setup| {
@@ -62,13 +64,13 @@ fn conditions(property: &str, plan: &Plan, settings: &Settings) -> Option<Text> 
     if property == LOGS_AGREE {
         None
     } else if config.sets().any(|set| set.acks == Acks::Leader) {
-        Some(text!("with acks=1, the leader acknowledges alone"))
+        Some(text!("with acks=1, the leader acknowledges writes without waiting for followers"))
     } else if config.set.unclean {
         Some(text!("an unclean election may choose a broker that lacks the write"))
     } else if has_power_cut && !config.set.eligible {
-        Some(text!("a power cut takes what a broker has not flushed, and it may lead all the same"))
+        Some(text!("a broker can lose unflushed writes in a power failure and still become the leader"))
     } else if has_power_cut && unclean_stops >= config.min_isr() {
-        Some(text!("power cuts and crashes together may hit every copy of a write"))
+        Some(text!("a combination of power failures and crashes can destroy every copy of a write"))
     } else {
         forced(&SPEC, plan)
     }

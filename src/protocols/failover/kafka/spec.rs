@@ -13,8 +13,9 @@ use crate::model::{ArgKind, Ballot, Epoch, Index, Message as _, NodeId, NodeSet,
 pub(super) const SPEC: Spec = Spec {
     summary: text!(
         "summary",
-        "One partition: a write is acknowledged when all in-sync replicas have it, and the controller elects only from \
-         them. Nothing is flushed for a write, so a power cut can take it."
+        "A single Kafka partition. A write is acknowledged once all in-sync replicas have it, and only \
+         those replicas can be elected. Writes are not flushed immediately, so they can be lost in a power \
+         failure."
     ),
     sources: &[
         Source {
@@ -54,20 +55,22 @@ choices! {
 settings! {
     /// What can be set.
     pub struct Set {
-        /// Who must have a write before the producer is answered.
+        /// Which replicas must have a write before it is acknowledged to the producer.
         acks: Acks = ("acks", "Acknowledged by", Switch, Acks::KIND),
-        /// With a smaller ISR, writes with acks=all are refused, and the high watermark stops.
-        min_isr: u32 = ("min.insync.replicas", "Smallest ISR", Switch, number(1..=100, 1)),
-        /// If no replica with all committed writes is there, any other may lead.
+        /// If the ISR is smaller than this, writes with acks=all are rejected and the high watermark stops
+        /// advancing.
+        min_isr: u32 = ("min.insync.replicas", "Minimum ISR size", Switch, number(1..=100, 1)),
+        /// Allows any replica to become the leader if no replica with all committed writes is available.
         unclean: bool = ("unclean.leader.election.enable", "Unclean elections", Switch, switch(false)),
-        /// The controller remembers who has all committed writes, although the ISR is too small.
+        /// When the ISR is below its minimum size, the controller tracks which other replicas still have all
+        /// committed writes.
         eligible: bool = ("eligible.leader.replicas", "Eligible leader replicas", Switch, switch(false)),
-        /// How long a follower may lag before the leader takes it out of the ISR.
-        lag: Span = ("replica.lag.time.max.ms", "Greatest lag", Timing, span(60..=3_600_000, 30_000)),
-        /// How long a broker may be silent before the controller fences it.
-        session: Span = ("broker.session.timeout.ms", "Session time-out", Timing, span(45..=3_600_000, 9_000)),
-        /// How long a producer waits for its acknowledgement; 0 for no limit.
-        delivery: Span = ("delivery.timeout.ms", "Delivery time-out", Timing, span(0..=3_600_000, 120_000)),
+        /// How long a follower can lag before the leader removes it from the ISR.
+        lag: Span = ("replica.lag.time.max.ms", "Maximum lag", Timing, span(60..=3_600_000, 30_000)),
+        /// How long the controller waits for a broker's heartbeat before fencing the broker.
+        session: Span = ("broker.session.timeout.ms", "Session timeout", Timing, span(45..=3_600_000, 9_000)),
+        /// How long a producer waits for an acknowledgement. Use 0 for no limit.
+        delivery: Span = ("delivery.timeout.ms", "Delivery timeout", Timing, span(0..=3_600_000, 120_000)),
         /// How often the operating system flushes a broker's log.
         writeback: Span = ("writeback", "Flush every", Timing, span(10..=86_400_000, 30_000)),
         redirect: bool = (REDIRECT),
@@ -125,7 +128,7 @@ variants! {
 
 messages! {
     impl Message {
-        Self::Heartbeat(Heartbeat { epoch, .. }) => Heartbeat "beat" Routine { epoch },
+        Self::Heartbeat(Heartbeat { epoch, .. }) => Heartbeat "heartbeat" Routine { epoch },
         Self::Metadata(Metadata { partition }) =>
             Metadata "metadata" Routine { epoch: partition.epoch, version: partition.version },
         Self::AlterIsr(AlterIsr { epoch, isr, .. }) => AlterIsr "ISR?" Plain { epoch, size: isr.len() as u32 },
@@ -155,35 +158,37 @@ timers! {
 reasons! {
     /// Why a node acts.
     pub enum Why after Shared {
-        /// {me} tells the controller that it is there.
+        /// {me} sends a heartbeat to the controller.
         SendHeartbeat {} Routine "Kafka, KIP-631",
-        /// {me} learns the controller's record: the ISR has {size} members.
+        /// {me} learns from the controller that the ISR has {size} members.
         LearnIsr { size: u32 } Step "Kafka, KIP-631",
-        /// {me} refuses the write: the ISR has {size} members, and needs {needed}.
+        /// {me} rejects the write because the ISR has only {size} members and the minimum is {needed}.
         NotEnoughReplicas { size: u32, needed: u32 } Notable "Kafka design, replication",
-        /// The whole ISR has the log up to {watermark}: {me} moves the high watermark there.
+        /// {me} advances the high watermark to {watermark} because all in-sync replicas have reached that
+        /// offset.
         AdvanceWatermark { watermark: Index } Step "Kafka design, replication",
-        /// {follower} has caught up, and {me} proposes it for the ISR.
+        /// {follower} has caught up, so {me} proposes adding it to the ISR.
         Expand { follower: NodeId } Step "Kafka design, replication",
-        /// {me} has not seen {follower} catch up for too long, and proposes an ISR without it.
+        /// {me} proposes removing {follower} from the ISR because it has been lagging for too long.
         Shrink { follower: NodeId } Notable "Kafka design, replication",
-        /// The operator asks the controller to elect {me}, whatever it lacks.
+        /// The operator asks the controller to elect {me}, even if it is missing writes.
         AskForElection {} Notable "Kafka, KIP-460",
-        /// {me} finds that no session has ended.
+        /// {me} checks the broker sessions and finds that none has expired.
         SessionsHold {} Routine "Kafka, KIP-631",
-        /// {me} renews the session of {broker}.
+        /// {me} renews {broker}'s session.
         RenewSession { broker: NodeId } Routine "Kafka, KIP-631",
-        /// {me} hears that {broker} is back.
+        /// {me} registers {broker}, which is back online.
         Register { broker: NodeId } Step "Kafka, KIP-631",
-        /// {me} fences {broker}: its session is over.
+        /// {me} fences {broker} because the broker's session has ended.
         Fence { broker: NodeId } Notable "Kafka, KIP-631",
-        /// {me} records an ISR of {size} members.
+        /// {me} records that the ISR now has {size} members.
         RecordIsr { size: u32 } Notable "Kafka, KIP-497",
-        /// {me} elects {leader} for epoch {epoch}, without comparing logs.
+        /// {me} elects {leader} as the leader of epoch {epoch} without comparing logs.
         Elect { leader: NodeId, epoch: Ballot } Notable "Kafka, KIP-966",
-        /// {me} elects {leader} for epoch {epoch}, although it may lack committed writes.
+        /// {me} elects {leader} as the leader of epoch {epoch}, although it may be missing committed writes.
         ElectUnclean { leader: NodeId, epoch: Ballot } Notable "Kafka design, unclean leader election",
-        /// {me} refuses to elect {broker}: it elects only a registered broker, and only while it counts no other as the leader.
+        /// {me} refuses to elect {broker}, because either that broker is not registered or there is already a
+        /// leader.
         RefuseElection { broker: NodeId } Notable "Kafka, KIP-460",
     }
 }

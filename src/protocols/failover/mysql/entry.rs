@@ -7,20 +7,23 @@ use crate::failover::entry::{details, forced, goals, too_many, weights};
 impl Listed for MySql {
     const DETAILS: Details = Details {
         about: About {
-            problem: text!("about.problem", "a database whose commits are on a second machine as well"),
+            problem: text!("about.problem", "a database that copies each commit to a second machine"),
             solves: &[Problem::Backup],
             guarantees: text!(
                 "about.guarantees",
-                "a commit is on a replica before it is acknowledged, until a wait times out"
+                "each commit reaches a replica before it is acknowledged, unless a timeout has made \
+                 replication asynchronous"
             ),
-            cost: text!("about.cost", "a round trip to one replica before the answer"),
+            cost: text!("about.cost", "one round trip to a replica before the reply"),
             tolerates: text!(
                 "about.tolerates",
-                "the loss of any replica; that of the source needs an operator, who may promote the wrong replica"
+                "the loss of any replica. If the source fails, an operator must promote a replica and may \
+                 choose the wrong one"
             ),
             misreadings: &[text!(
                 "misreading",
-                "Semi-synchronous replication is not synchronous: after a time-out, commits succeed without a copy, and no client is told."
+                "Semi-synchronous replication is not synchronous. After a timeout, commits succeed without \
+                 being replicated, and clients are not notified."
             )],
         },
         goals: |setup| goals(&SPEC, 2 * Set::of(setup.settings).timeout.0),
@@ -33,7 +36,7 @@ impl Listed for MySql {
                 "rpl_semi_sync_source_wait_for_replica_count",
                 asked,
                 replicas,
-                text!("every wait times out"),
+                text!("waiting for replicas always times out"),
             )
             .or_else(|| weights(setup))
         }),

@@ -12,8 +12,8 @@ use crate::model::{ArgKind, Ballot, Epoch, Message as _, NodeId, Source, Span, S
 pub(super) const SPEC: Spec = Spec {
     summary: text!(
         "summary",
-        "The source waits until a replica has a transaction, but only up to a time-out; then it goes on alone. An \
-         operator promotes a replica, and nothing checks what that one lacks."
+        "The source waits until a replica has received each transaction. After a timeout, it continues \
+         without replicas. Failover is manual, with no check that the promoted replica has every write."
     ),
     sources: &[Source {
         by: "Oracle",
@@ -40,21 +40,22 @@ roles! {
 choices! {
     /// The moment at which a transaction waits for replicas.
     pub enum WaitPoint {
-        AfterSync = "AFTER_SYNC" "before others see it",
-        AfterCommit = "AFTER_COMMIT" "when others see it already",
+        AfterSync = "AFTER_SYNC" "before it is visible",
+        AfterCommit = "AFTER_COMMIT" "after it is visible",
     }
 }
 
 settings! {
     /// What can be set.
     pub struct Set {
-        /// The source waits for replicas before it acknowledges.
+        /// The source waits for replicas before it acknowledges a commit.
         enabled: bool = ("rpl_semi_sync_source_enabled", "Semi-synchronous", Switch, switch(false)),
-        /// How long the source waits. Then it acknowledges, and waits no more until replicas have caught up.
+        /// How long the source waits for replicas. After this timeout, replication is asynchronous until the
+        /// replicas catch up.
         timeout: Span = ("rpl_semi_sync_source_timeout", "Wait at most", Timing, span(1..=4_294_967_295, 10_000)),
         /// The number of replicas that must have a transaction.
         replicas: u32 = ("rpl_semi_sync_source_wait_for_replica_count", "Replicas to wait for", Switch, number(1..=100, 1)),
-        /// Whether other clients see a transaction while it waits.
+        /// Whether a transaction is visible to other clients while it waits for replicas.
         wait_point: WaitPoint = ("rpl_semi_sync_source_wait_point", "A transaction waits", Switch, WaitPoint::KIND),
         redirect: bool = (REDIRECT),
     }
@@ -103,13 +104,14 @@ timers! {
 reasons! {
     /// Why a server acts.
     pub enum Why after Shared {
-        /// {me} has waited too long for its replicas. It acknowledges without them from now on, and warns no client.
+        /// {me} times out waiting for its replicas and falls back to asynchronous replication without warning
+        /// clients.
         FallBack {} Notable "MySQL manual, semisynchronous replication",
-        /// Enough replicas of {me} have caught up, and it waits for them again.
+        /// {me} resumes semi-synchronous replication because enough replicas have caught up.
         SwitchOn {} Notable "MySQL manual, semisynchronous replication",
-        /// The operator promotes {me}. Nothing checks what it lacks, or stops the old source.
+        /// The operator promotes {me} without checking for missing writes or stopping the old source.
         Promoted {} Notable "MySQL manual, switching sources",
-        /// The operator looks for the source that {me} is to follow.
+        /// The operator looks for a source for {me} to replicate from.
         SeekSource {} Step "MySQL manual, switching sources",
         /// {me} tells {to} that it is a source.
         TellSource { to: NodeId } Routine "MySQL manual, switching sources",

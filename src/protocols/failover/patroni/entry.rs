@@ -12,7 +12,7 @@ impl Listed for Patroni {
         about: About {
             problem: text!(
                 "about.problem",
-                "a database that gets a new primary without an operator, and never has two"
+                "automatic database failover without ever having two primaries"
             ),
             solves: &[Problem::Backup],
             guarantees: text!(
@@ -21,15 +21,17 @@ impl Listed for Patroni {
             ),
             cost: text!(
                 "about.cost",
-                "no message before the answer; in synchronous mode a round trip to one standby"
+                "no messages before the reply, or one round trip to a standby in synchronous mode"
             ),
             tolerates: text!(
                 "about.tolerates",
-                "the loss of the primary while etcd works; in synchronous mode, not together with its standby"
+                "the loss of the primary, as long as etcd is available. In synchronous mode, the \
+                 synchronous standby must also be available"
             ),
             misreadings: &[text!(
                 "misreading",
-                "Synchronous mode does not mean two copies of every commit: unless it is strict, the primary goes on alone."
+                "Synchronous mode does not guarantee two copies of every commit. Unless strict mode is \
+                 enabled, a primary that loses its standby continues without it."
             )],
         },
         goals: |setup| {
@@ -58,12 +60,12 @@ fn conditions(property: &str, plan: &Plan, settings: &Settings) -> Option<Text> 
     }
     let config = Patroni::configure(&Setup::new(&plan.rule, settings));
     let unsynchronised = if config.set.mode == Mode::Off {
-        Some(text!("a commit waits for no standby"))
+        Some(text!("commits do not wait for a standby"))
     } else if config.sets().any(|set| matches!(set.commit, Commit::Local | Commit::Off)) {
-        Some(text!("with this `synchronous_commit`, a commit waits for no standby"))
+        Some(text!("with this `synchronous_commit` setting, commits do not wait for a standby"))
     } else {
         let is_cancelled = config.sets().any(|set| set.cancel_after > Span(0));
-        is_cancelled.then_some(text!("a commit whose wait is cancelled succeeds without a copy"))
+        is_cancelled.then_some(text!("if a client cancels a waiting commit, it succeeds without being replicated"))
     };
     // Where no standby holds the old primary back, only its lease does.
     let unfenced = unsynchronised.and_then(|_| unfenced(plan, &config.set));
@@ -76,15 +78,15 @@ fn unfenced(plan: &Plan, set: &Set) -> Option<Text> {
     let is_timed =
         |hand: &Intervention| matches!(hand, Intervention::Timeout { .. } | Intervention::PutOff { .. });
     if has(|kind| matches!(kind, FaultKind::Pause { .. })) {
-        Some(text!("an agent that pauses does not demote its database in time"))
+        Some(text!("a paused agent cannot demote its database in time"))
     } else if has(|kind| matches!(kind, FaultKind::Jump { .. }))
         || plan.clocks.iter().any(|clock| clock.drift_ppm != 0)
         || plan.timers_by_hand
         || plan.interventions.iter().any(is_timed)
     {
-        Some(text!("a lease needs clocks and timers that keep time"))
+        Some(text!("leases depend on accurate clocks and timers"))
     } else {
-        set.failsafe.then_some(text!("in failsafe mode, a primary goes on without a lease"))
+        set.failsafe.then_some(text!("in failsafe mode, a primary keeps running without a lease"))
     }
 }
 
@@ -96,7 +98,8 @@ fn objection(setup: &Setup<'_>) -> Option<Witness> {
         args: vec![("loop", ms(set.loop_wait)), ("retry", ms(set.retry_timeout))],
         ..Witness::plain(text!(
             "shortened",
-            "`loop_wait` and twice `retry_timeout` do not fit into `ttl`, so Patroni shortens them to {loop} and {retry} ms."
+            "`loop_wait` plus twice `retry_timeout` exceeds `ttl`, so Patroni reduces them to {loop} and \
+             {retry} ms."
         ))
     };
     too_few(setup).or_else(|| is_shortened.then(shortened)).or_else(|| weights(setup))

@@ -13,8 +13,9 @@ use crate::model::{ArgKind, Ballot, Epoch, LocalTime, Message as _, NodeId, Node
 pub(super) const SPEC: Spec = Spec {
     summary: text!(
         "summary",
-        "The primary's agent renews a lease in etcd, and demotes its database if it cannot. Then the standbys race \
-         for the lease. In synchronous mode, only a standby that etcd names may win."
+        "The primary's agent renews a lease in etcd and demotes its database if the renewal fails. The \
+         standbys then compete for the lease. In synchronous mode, only a standby listed in etcd can \
+         acquire it."
     ),
     sources: &[Source {
         by: "The Patroni developers",
@@ -64,25 +65,29 @@ settings! {
     pub struct Set {
         /// How long the leader's lease lasts.
         ttl: Span = ("ttl", "Lease", Timing, span(30..=3_600_000, 30_000)),
-        /// How often each agent asks the store.
-        loop_wait: Span = ("loop_wait", "Loop", Timing, span(10..=3_600_000, 10_000)),
+        /// How often each agent polls etcd.
+        loop_wait: Span = ("loop_wait", "Loop interval", Timing, span(10..=3_600_000, 10_000)),
         /// How long the primary's agent tries to renew the lease before it demotes its database.
         retry_timeout: Span = ("retry_timeout", "Retry for", Timing, span(10..=3_600_000, 10_000)),
-        /// How many bytes a standby may be behind the published position, and still be promoted.
-        max_lag: u32 = ("maximum_lag_on_failover", "Greatest lag", Switch, number(0..=u32::MAX, 1 << 20)),
-        /// Whether commits wait for one named standby, for any one, or for none.
+        /// The maximum number of bytes by which a standby can lag behind the primary's published position and
+        /// still be promoted.
+        max_lag: u32 = ("maximum_lag_on_failover", "Maximum lag", Switch, number(0..=u32::MAX, 1 << 20)),
+        /// Whether commits wait for a specific standby, wait for any one standby, or do not wait.
         mode: Mode = ("synchronous_mode", "Synchronous mode", Switch, Mode::KIND),
-        /// Without a standby, commits wait. Otherwise the primary goes on alone.
+        /// Blocks commits while no standby is available. If this is off, the primary continues without a
+        /// standby.
         strict: bool = ("synchronous_mode_strict", "Strict", Switch, switch(false)),
-        /// A primary that cannot reach the store goes on while all members answer it.
+        /// Allows a primary that cannot reach etcd to keep running as long as all other members respond to
+        /// it.
         failsafe: bool = ("failsafe_mode", "Failsafe mode", Switch, switch(false)),
-        /// After how long the primary gives up a silent standby.
-        wal_sender_timeout: Span = ("wal_sender_timeout", "Standby time-out", Timing, span(10..=3_600_000, 60_000)),
-        /// With local or off, a commit waits for no standby.
+        /// How long the primary waits before disconnecting an unresponsive standby.
+        wal_sender_timeout: Span = ("wal_sender_timeout", "Standby timeout", Timing, span(10..=3_600_000, 60_000)),
+        /// With “local” or “off”, commits do not wait for a standby.
         commit: Commit = ("synchronous_commit", "A commit waits", Switch, Commit::KIND),
         /// The size of a write in the log, in bytes.
-        bytes: u32 = ("bytes", "Size of a write", Switch, number(1..=u32::MAX, 200)),
-        /// After how long a client cancels its wait for a standby, which makes the commit succeed; 0 for never.
+        bytes: u32 = ("bytes", "Write size", Switch, number(1..=u32::MAX, 200)),
+        /// How long a client waits for a standby before cancelling, which makes the commit succeed. Use 0 to
+        /// never cancel.
         cancel_after: Span = ("cancel-after", "Cancel after", Timing, span(0..=3_600_000, 0)),
         redirect: bool = (REDIRECT),
     }
@@ -214,49 +219,49 @@ timers! {
 reasons! {
     /// Why a node acts.
     pub enum Why after Shared {
-        /// The agent of {me} asks the store.
+        /// {me}'s agent polls etcd.
         Cycle {} Routine "Patroni, ha.py",
-        /// The agent of {me} reads the keys. The leader is {leader}.
+        /// {me}'s agent reads the cluster state from etcd (leader: {leader}).
         ReadKeys { leader: Option<NodeId> } Routine "Patroni, ha.py",
-        /// The agent of {me} could not renew its lease, and demotes its database.
+        /// {me}'s agent could not renew its lease, so it demotes the database.
         GiveUpLease {} Notable "Patroni, ha.py",
-        /// {me} cannot reach the store, and asks all members to stay with it.
+        /// {me} cannot reach etcd, so it asks all members to confirm that it is still the primary.
         CheckFailsafe {} Step "Patroni, ha.py",
-        /// {me} stays with {primary}, which has no lease.
+        /// {me} continues to follow {primary}, although that primary cannot renew its lease.
         StayWith { primary: NodeId } Step "Patroni, ha.py",
-        /// {me} notes the answer of {from}.
+        /// {me} records {from}'s reply.
         CountMember { from: NodeId } Routine "Patroni, ha.py",
-        /// {me} changes whom its commits wait for. Standbys to choose from: {count}.
+        /// {me} updates the list of standbys that its commits wait for ({count} listed).
         WaitFor { count: u32 } Notable "Patroni, ha.py",
-        /// {me} may not be promoted: the store does not name it.
+        /// {me} cannot be promoted because etcd does not list it as a synchronous standby.
         NotInKey {} Step "Patroni, ha.py",
-        /// {me} may not be promoted: it is too far behind the published position.
+        /// {me} cannot be promoted because it is too far behind the primary's last published position.
         TooFarBehind {} Step "Patroni, ha.py",
-        /// {me} asks who else could lead, and for their positions.
+        /// {me} asks the other members for their WAL positions and whether they can be promoted.
         ComparePositions {} Step "Patroni, ha.py",
-        /// {me} tells {to} its position.
+        /// {me} reports its WAL position to {to}.
         ReportPosition { to: NodeId } Routine "Patroni, api.py",
-        /// {me} leaves the lease to {to}.
+        /// {me} does not request the lease because {to} is a better candidate.
         Yield { to: NodeId } Step "Patroni, ha.py",
-        /// {me} may not be promoted: a standby that it cannot reach may have acknowledged a write.
+        /// {me} cannot be promoted because an unreachable standby may have acknowledged newer writes.
         TooFewCompared {} Step "Patroni, ha.py",
-        /// {me} asks for the lease.
+        /// {me} requests the lease.
         AskForLease {} Step "Patroni, ha.py",
-        /// The operator asks for a failover to {me}, whatever it lacks.
+        /// The operator requests a failover to {me}, even if it is missing writes.
         AskForFailover {} Notable "Patroni, ctl.py",
-        /// {me} cannot reach {candidate}, and calls the failover off.
+        /// {me} cancels the failover because it cannot reach {candidate}.
         CallOff { candidate: NodeId } Notable "Patroni, ha.py",
-        /// {me} shows {to} the keys.
+        /// {me} sends the cluster state to {to}.
         ShowKeys { to: NodeId } Routine "Patroni, dcs/etcd3.py",
-        /// {me} renews the lease of {leader}.
+        /// {me} renews {leader}'s lease.
         RenewLease { leader: NodeId } Routine "Patroni, dcs/etcd3.py",
-        /// {me} gives the lease to {leader}, for timeline {epoch}.
+        /// {me} grants the lease to {leader} for timeline {epoch}.
         GrantLease { leader: NodeId, epoch: Ballot } Notable "Patroni, dcs/etcd3.py",
-        /// The lease of {leader} at {me} is over.
+        /// {me} records that {leader}'s lease has ended.
         EndLease { leader: NodeId } Notable "Patroni, dcs/etcd3.py",
-        /// {me} records the standbys that may be promoted: {count}.
+        /// {me} updates the list of standbys that can be promoted ({count} listed).
         RecordStandbys { count: u32 } Notable "Patroni, dcs/etcd3.py",
-        /// {me} records that {candidate} is to be promoted.
+        /// {me} records {candidate} as the failover candidate.
         NameCandidate { candidate: NodeId } Step "Patroni, dcs/etcd3.py",
     }
 }

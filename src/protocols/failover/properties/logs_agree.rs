@@ -13,7 +13,7 @@ pub(super) struct LogsAgree;
 static WORD: PropertyWord = PropertyWord {
     id: LOGS_AGREE,
     name: text!("Logs agree"),
-    statement: text!("a replica that copies its primary keeps no write that the primary lacks"),
+    statement: text!("a replica that follows a primary does not keep writes that the primary lacks"),
 };
 
 impl Property for LogsAgree {
@@ -28,7 +28,8 @@ impl Property for LogsAgree {
                 args: vec![("node", node.into()), ("count", seen.errant.into())],
                 nodes: NodeSet::only(node),
                 ..Witness::plain(text!(
-                    "{node} goes on copying, and keeps writes that its primary lacks: {count}."
+                    "{node} continues to replicate but keeps {count} entries that its primary does not \
+                     have."
                 ))
             });
         }
@@ -46,7 +47,7 @@ impl Property for LogsAgree {
             nodes: NodeSet::only(node).or(NodeSet::only(other)),
             cells: vec![(node, last), (other, last)],
             ..Witness::plain(text!(
-                "{node} and {other} have the same write at {index}, and different ones before it."
+                "{node} and {other} have the same write at index {index}, but their logs differ before it."
             ))
         })
     }

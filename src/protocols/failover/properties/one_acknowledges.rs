@@ -18,7 +18,7 @@ pub(super) struct OneAcknowledges {
 static WORD: PropertyWord = PropertyWord {
     id: ONE_ACKNOWLEDGES,
     name: text!("One primary acknowledges"),
-    statement: text!("once a new primary has acknowledged a write, the old one acknowledges no new write"),
+    statement: text!("once a new primary has acknowledged a write, the old primary does not acknowledge any new writes"),
 };
 
 impl Property for OneAcknowledges {
@@ -54,7 +54,8 @@ impl Property for OneAcknowledges {
                     ],
                     nodes: NodeSet::only(step.node).or(NodeSet::only(successor)),
                     ..Witness::plain(text!(
-                        "{old} takes {value} and acknowledges it, although {new} has replaced it."
+                        "{old} accepts and acknowledges the write “{value}”, although {new} has replaced \
+                         it as the primary."
                     ))
                 });
             }

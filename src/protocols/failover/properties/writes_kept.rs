@@ -14,8 +14,8 @@ pub(super) struct WritesKept {
 
 static WORD: PropertyWord = PropertyWord {
     id: WRITES_KEPT,
-    name: text!("Acknowledged writes are kept"),
-    statement: text!("a write that was acknowledged is in the log of every later primary"),
+    name: text!("Acknowledged writes survive"),
+    statement: text!("every acknowledged write is in the log of every later primary"),
 };
 
 fn holds(nodes: &dyn Nodes, node: NodeId, (index, entry): &(Index, Entry)) -> bool {
@@ -43,9 +43,10 @@ impl WritesKept {
         let write @ (index, entry) = writes.iter().find(is_lost)?;
         let holders = holders(nodes, write);
         let text = if holders.is_empty() {
-            text!("{value} was acknowledged, and is in no log any more.")
+            text!("The write “{value}” was acknowledged but is no longer in any log.")
         } else {
-            text!("{node} leads without {value}, which was acknowledged. Only {holders} may still have it.")
+            text!("{node} is the primary but is missing the acknowledged write “{value}”. Only {holders} may \
+                 still have it.")
         };
         let args = vec![
             ("node", node.into()),

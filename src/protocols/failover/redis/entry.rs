@@ -8,20 +8,22 @@ use crate::model::{Heeds, Protocol, Setup, Span, Witness};
 impl Listed for Redis {
     const DETAILS: Details = Details {
         about: About {
-            problem: text!("about.problem", "a store in memory that gets a new primary without an operator"),
+            problem: text!("about.problem", "an in-memory store with automatic failover"),
             solves: &[Problem::Backup],
             guarantees: text!(
                 "about.guarantees",
-                "all replicas come to have the last primary's data; no write is safe from a failover"
+                "all replicas eventually have the latest primary's data, but any write can be lost in a \
+                 failover"
             ),
-            cost: text!("about.cost", "no message before the answer, or a round trip with WAIT"),
+            cost: text!("about.cost", "no messages before the reply, or one round trip with WAIT"),
             tolerates: text!(
                 "about.tolerates",
-                "the loss of the primary, if a majority of sentinels reaches a replica"
+                "the loss of the primary, as long as a majority of sentinels can reach a replica"
             ),
             misreadings: &[text!(
                 "misreading",
-                "WAIT reports copies. It does not make Redis strongly consistent: a replica without the write can still be promoted."
+                "WAIT only reports how many replicas have a write. It does not make Redis strongly \
+                 consistent, because a replica without the write can still be promoted."
             )],
         },
         goals: |setup| {
@@ -31,12 +33,12 @@ impl Listed for Redis {
         unpromised: &[
             Unpromised {
                 property: WRITES_KEPT,
-                why: text!("a promoted replica may lack it, and so may a primary that restarts"),
+                why: text!("a promoted replica or a restarted primary may be missing the write"),
                 assumes: &[],
             },
             Unpromised {
                 property: ONE_ACKNOWLEDGES,
-                why: text!("nothing stops an old primary that is cut off"),
+                why: text!("an old primary that is cut off is not fenced"),
                 assumes: &[],
             },
         ],
@@ -59,10 +61,10 @@ fn objection(setup: &Setup<'_>) -> Option<Witness> {
     let config = Redis::configure(setup);
     let (set, sentinels, replicas) = (&config.set, config.controllers.len(), config.servers.len() - 1);
     let wait = config.sets().map(|set| set.wait).max().unwrap_or(0);
-    too_many("sentinels", set.sentinels, sentinels, text!("the first node stays a server"))
-        .or_else(|| too_many("quorum", set.quorum, sentinels, text!("there is never a failover")))
+    too_many("sentinels", set.sentinels, sentinels, text!("the first node remains a data server"))
+        .or_else(|| too_many("quorum", set.quorum, sentinels, text!("a failover can never start")))
         .or_else(|| {
-            too_many("min-replicas-to-write", set.min_replicas, replicas, text!("every write is refused"))
+            too_many("min-replicas-to-write", set.min_replicas, replicas, text!("every write is rejected"))
         })
         .or_else(|| too_many("wait", wait, replicas, text!("WAIT never succeeds")))
         .or_else(|| weights(setup))

@@ -10,8 +10,9 @@ use crate::model::{ArgKind, Ballot, Epoch, Index, Message as _, NodeId, Source, 
 pub(super) const SPEC: Spec = Spec {
     summary: text!(
         "summary",
-        "The primary answers at once, and replicas copy it. When enough sentinels miss it, they elect one that \
-         promotes a replica. That replica need not have the last writes, and nothing stops the old primary."
+        "The primary replies immediately and replicates asynchronously. If enough sentinels cannot reach \
+         it, they elect a sentinel to promote a replica. That replica may lack the latest writes, and the \
+         old primary is not fenced."
     ),
     sources: &[
         Source { by: "Redis", title: "High availability with Redis Sentinel", year: 2026 },
@@ -38,31 +39,32 @@ roles! {
 settings! {
     /// What can be set.
     pub struct Set {
-        /// The number of the last nodes that are sentinels.
+        /// The number of sentinels. The last nodes in the cluster take this role.
         sentinels: u32 = ("sentinels", "Sentinels", Switch, number(1..=15, 3)),
-        /// The number of sentinels that must take the primary for down. To lead a failover, one needs as many votes,
-        /// and a majority.
+        /// The number of sentinels that must agree that the primary is down. To lead a failover, a sentinel
+        /// needs at least this many votes and a majority.
         quorum: u32 = ("quorum", "Quorum", Switch, number(1..=15, 2)),
-        /// How long the primary may be silent before a sentinel takes it for down.
+        /// How long the primary can be unresponsive before a sentinel considers it down.
         down_after: Span = ("down-after-milliseconds", "Down after", Timing, span(30..=3_600_000, 30_000)),
         /// How long a promotion may take. A sentinel tries again after twice this time.
-        failover_timeout: Span = ("failover-timeout", "Failover time-out", Timing, span(10..=3_600_000, 180_000)),
-        /// The primary refuses writes unless so many replicas have been heard lately.
-        min_replicas: u32 = ("min-replicas-to-write", "Replicas to write", Switch, number(0..=100, 0)),
-        /// How long a silent replica still counts for that; 0 switches the check off.
-        max_lag: Span = ("min-replicas-max-lag", "Greatest lag", Timing, span(0..=3_600_000, 10_000)),
-        /// After how long a replica takes the link to a silent primary for down.
-        repl_timeout: Span = ("repl-timeout", "Link time-out", Timing, span(10..=3_600_000, 60_000)),
+        failover_timeout: Span = ("failover-timeout", "Failover timeout", Timing, span(10..=3_600_000, 180_000)),
+        /// The primary rejects writes unless at least this many replicas have responded recently.
+        min_replicas: u32 = ("min-replicas-to-write", "Minimum replicas", Switch, number(0..=100, 0)),
+        /// How long an unresponsive replica still counts towards the minimum number of replicas. Use 0 to
+        /// disable the check.
+        max_lag: Span = ("min-replicas-max-lag", "Maximum lag", Timing, span(0..=3_600_000, 10_000)),
+        /// How long a replica waits to hear from the primary before it considers the link down.
+        repl_timeout: Span = ("repl-timeout", "Link timeout", Timing, span(10..=3_600_000, 60_000)),
         /// How often the primary pings its replicas.
         ping: Span = ("repl-ping-replica-period", "Ping every", Timing, span(10..=3_600_000, 10_000)),
-        /// Servers take snapshots now and then, and at a clean stop.
+        /// Servers take snapshots periodically and on a clean shutdown.
         save: bool = ("save", "Snapshots", Switch, switch(true)),
-        /// Servers append every write to a file, and flush it once a second.
+        /// Servers append every write to a file and flush it once per second.
         appendonly: bool = ("appendonly", "Append-only file", Switch, switch(false)),
-        /// The number of replicas that a client waits for with WAIT, after its write.
+        /// The number of replicas that a client waits for by calling WAIT after each write.
         wait: u32 = ("wait", "WAIT for", Switch, number(0..=100, 0)),
-        /// How long WAIT blocks; 0 for no limit.
-        wait_timeout: Span = ("wait-timeout", "WAIT at most", Timing, span(0..=3_600_000, 0)),
+        /// The maximum time that WAIT blocks. Use 0 for no limit.
+        wait_timeout: Span = ("wait-timeout", "WAIT timeout", Timing, span(0..=3_600_000, 0)),
         redirect: bool = (REDIRECT),
     }
 }
@@ -154,31 +156,34 @@ timers! {
 reasons! {
     /// Why a node acts.
     pub enum Why after Shared {
-        /// {me} refuses the write: it has lately heard of {good} replicas, and needs {needed}.
+        /// {me} rejects the write because it has recently heard from {good} replicas and the minimum is
+        /// {needed}.
         TooFewReplicas { good: u32, needed: u32 } Notable "Redis, replication.c",
-        /// {me} has too few changes to save.
+        /// {me} skips the snapshot because there have been too few changes.
         NothingToSave {} Routine "Redis, server.c",
-        /// The operator promotes {me}, without telling the sentinels.
+        /// The operator promotes {me} without notifying the sentinels.
         PromotedByHand {} Notable "Redis, replication.c",
-        /// {me} answers {to}.
+        /// {me} replies to {to}.
         Report { to: NodeId } Routine "Redis, server.c and sentinel.c",
         /// {me} pings the servers.
         Watch {} Routine "Redis, sentinel.c",
-        /// {me} notes what {from} reports.
+        /// {me} records the status reported by {from}.
         NoteReport { from: NodeId } Routine "Redis, sentinel.c",
-        /// {me} has not heard from {primary} for too long, and asks the other sentinels.
+        /// {me} times out waiting for {primary} and asks the other sentinels whether they also consider it
+        /// down.
         SubjectivelyDown { primary: NodeId } Step "Redis, sentinel.c",
-        /// Enough sentinels ({count}) take {primary} for down. {me} asks for their votes in epoch {epoch}.
+        /// Enough sentinels ({count}) agree that {primary} is down, so {me} requests their votes in epoch
+        /// {epoch}.
         ObjectivelyDown { primary: NodeId, count: u32, epoch: u32 } Notable "Redis, sentinel.c",
-        /// {me} votes for {candidate} to lead the failover of epoch {epoch}.
+        /// {me} votes for {candidate} to lead the failover in epoch {epoch}.
         Vote { candidate: NodeId, epoch: u32 } Step "Redis, sentinel.c",
-        /// {me} has {votes} votes, and promotes {replica}, the best of the replicas that it can reach.
+        /// {me} is elected with {votes} votes and promotes {replica}, the best replica it can reach.
         Select { replica: NodeId, votes: u32 } Notable "Redis, sentinel.c",
-        /// {me} is elected, but finds no replica that it may promote.
+        /// {me} is elected but cannot find a replica that is eligible for promotion.
         NoGoodReplica {} Notable "Redis, sentinel.c",
-        /// {me} gives up its failover.
+        /// {me} aborts the failover.
         Abort {} Notable "Redis, sentinel.c",
-        /// {me} takes {primary} for the primary, since epoch {epoch}.
+        /// {me} recognises {primary} as the primary as of epoch {epoch}.
         Switch { primary: NodeId, epoch: u32 } Step "Redis, sentinel.c",
         /// {me} tells {server} to follow {primary}.
         Correct { server: NodeId, primary: NodeId } Notable "Redis, sentinel.c",

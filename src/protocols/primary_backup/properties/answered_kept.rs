@@ -15,8 +15,8 @@ pub struct AnsweredKept {
 
 static WORD: PropertyWord = PropertyWord {
     id: "answered-kept",
-    name: text!("Answered writes are kept"),
-    statement: text!("a write that a client was told is done is in the log of every later primary"),
+    name: text!("Acknowledged writes survive"),
+    statement: text!("every acknowledged write is in the log of every later primary"),
 };
 
 /// Whether a client has asked for an entry; none has for those that a log starts with.
@@ -46,11 +46,12 @@ impl Property for AnsweredKept {
             return Some(Witness {
                 text: match holders.is_empty() {
                     true => text!(
-                        "{node} leads without {value} at index {index}, although a client was told that it is done. No node has it."
+                        "{node} is the primary but is missing the acknowledged write “{value}” at index \
+                         {index}. No node has this write."
                     ),
                     false => text!(
-                        "{node} leads without {value} at index {index}, although a client was told that it is \
-                         done. It is lost but for: {holders}."
+                        "{node} is the primary but is missing the acknowledged write “{value}” at index \
+                         {index}. The write exists only on {holders}."
                     ),
                 },
                 args: vec![

@@ -18,7 +18,7 @@ static WORD: PropertyWord = PropertyWord {
     id: "logs-converge",
     name: text!("Logs converge"),
     statement: text!(
-        "once nothing breaks any more, one node leads and every log becomes a part of its log before long"
+        "once faults stop, there is eventually one primary and every log is a prefix of its log"
     ),
 };
 
@@ -84,7 +84,7 @@ impl Eventually for LogsConverge {
                 Some(self.ground.stuck(nodes, what, args, None, None).about_lagging(missing))
             }
             (Some(_), None) => None,
-            (None, _) => Some(self.ground.stuck(nodes, text!("Nobody leads:"), Vec::new(), None, None)),
+            (None, _) => Some(self.ground.stuck(nodes, text!("There is no primary:"), Vec::new(), None, None)),
         }
     }
 }

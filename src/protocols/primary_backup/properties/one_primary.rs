@@ -12,7 +12,7 @@ pub struct OnePrimary;
 static WORD: PropertyWord = PropertyWord {
     id: "one-primary",
     name: text!("One primary at a time"),
-    statement: text!("no two nodes that are up take themselves for the primary at once"),
+    statement: text!("at most one running node acts as the primary at any time"),
 };
 
 impl Property for OnePrimary {
@@ -31,7 +31,7 @@ impl Property for OnePrimary {
         let leads = |node: &NodeId| *node != step.node && nodes.inspect(*node).leads;
         let other = nodes.up().iter().find(leads)?;
         Some(Witness {
-            text: text!("{one} and {two} both take themselves for the primary, and both answer clients."),
+            text: text!("{one} and {two} are both acting as the primary and serving clients."),
             args: vec![("one", Arg::from(other)), ("two", Arg::from(step.node))],
             nodes: NodeSet::only(step.node).or(NodeSet::only(other)),
             cells: Vec::new(),

@@ -9,7 +9,7 @@ use crate::sim::{Nodes, Step};
 pub static GLOBAL_PRIMARY_ORDER: PropertyWord = PropertyWord {
     id: "global-primary-order",
     name: text!("Global Primary Order"),
-    statement: text!("who delivers transactions of two epochs delivers those of the earlier one first"),
+    statement: text!("a server delivers transactions from earlier epochs before transactions from later epochs"),
 };
 
 /// Every node delivers transactions in the order of their epochs.
@@ -41,7 +41,8 @@ impl Property for GlobalPrimaryOrder {
             if epoch < *last {
                 return Some(Witness {
                     text: text!(
-                        "{node} delivers {value} of epoch {epoch} at index {slot}, after one of epoch {last}."
+                        "{node} delivers a transaction from epoch {epoch} (index {slot}, value: {value}) \
+                         after a transaction from epoch {last}."
                     ),
                     args: vec![
                         ("node", Arg::from(step.node)),

@@ -9,7 +9,7 @@ use crate::sim::{Nodes, Step};
 pub static INTEGRITY: PropertyWord = PropertyWord {
     id: "integrity",
     name: text!("Integrity"),
-    statement: text!("what a server delivers, some primary has broadcast in its epoch"),
+    statement: text!("a server delivers a transaction only if a primary broadcast it in that epoch"),
 };
 
 /// Every transaction that a node delivers was broadcast by a primary of its epoch.
@@ -49,8 +49,8 @@ impl Property for Integrity {
         })?;
         Some(Witness {
             text: text!(
-                "{node} delivers {value} of epoch {epoch} at index {slot}, which no primary of that epoch \
-                 has broadcast."
+                "{node} delivers a transaction from epoch {epoch} (index {slot}, value: {value}) that no \
+                 primary of that epoch has broadcast."
             ),
             args: vec![
                 ("node", Arg::from(step.node)),

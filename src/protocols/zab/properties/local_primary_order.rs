@@ -11,7 +11,8 @@ pub static LOCAL_PRIMARY_ORDER: PropertyWord = PropertyWord {
     id: "local-primary-order",
     name: text!("Local Primary Order"),
     statement: text!(
-        "who delivers what a primary has broadcast has delivered all that it broadcast before, in order"
+        "a server delivers each primary's transactions in the order in which they were broadcast, without \
+         gaps"
     ),
 };
 
@@ -75,8 +76,8 @@ impl Property for LocalPrimaryOrder {
         let (slot, epoch, command, by, place, count) = broken?;
         Some(Witness {
             text: text!(
-                "{node} delivers {value}, number {place} that {by} broadcast in epoch {epoch}, at index \
-                 {slot} without number {lacks}."
+                "{node} delivers {by}'s transaction number {place} from epoch {epoch} (index {slot}, \
+                 value: {value}) without first delivering number {lacks}."
             ),
             args: vec![
                 ("node", Arg::from(step.node)),
@@ -122,7 +123,8 @@ mod tests {
         assert_eq!(deliver(&[1]), None);
         let witness = deliver(&[1, 3]).expect("a hole");
         let sentence = witness.sentence(crate::model::Lang::En);
-        assert!(sentence.contains("number 3") && sentence.ends_with("without number 2."), "{sentence}");
+        assert!(sentence.contains("number 3"), "{sentence}");
+        assert!(sentence.ends_with("without first delivering number 2."), "{sentence}");
         assert!(deliver(&[2, 1]).is_some());
     }
 }

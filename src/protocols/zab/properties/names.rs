@@ -8,7 +8,8 @@ pub static PREFIX_CONSISTENCY: PropertyWord = PropertyWord {
     id: "prefix-consistency",
     name: text!("Agreement"),
     statement: text!(
-        "of any two servers, one has delivered everything that the other has, in the same order"
+        "for any two servers, the transactions delivered by one are a prefix of those delivered by the \
+         other"
     ),
 };
 
@@ -16,5 +17,5 @@ pub static PREFIX_CONSISTENCY: PropertyWord = PropertyWord {
 pub static LEADERSHIP: PropertyWord = PropertyWord {
     id: "leadership",
     name: text!("Leadership"),
-    statement: text!("at most one leader begins an epoch"),
+    statement: text!("each epoch has at most one leader"),
 };

@@ -13,7 +13,8 @@ pub static PRIMARY_INTEGRITY: PropertyWord = PropertyWord {
     id: "primary-integrity",
     name: text!("Primary Integrity"),
     statement: text!(
-        "before a primary broadcasts, it has delivered whatever any server delivers from earlier epochs"
+        "before a primary broadcasts, it has delivered every transaction from earlier epochs that any \
+         server delivers"
     ),
 };
 
@@ -62,14 +63,14 @@ impl PrimaryIntegrity {
         let text = if let Some((one, other)) = quorums {
             args.extend([("one", Arg::Nodes(one)), ("other", Arg::Nodes(other))]);
             text!(
-                "{primary} broadcasts in epoch {epoch} without having delivered {value} of epoch {of}, \
-                 which {by} delivers at index {slot}. A quorum that promises ({one}) need not meet one that \
-                 commits ({other})."
+                "{primary} broadcasts in epoch {epoch} without first delivering a transaction from epoch \
+                 {of} that {by} delivers (index {slot}, value: {value}). A discovery quorum ({one}) and a \
+                 commit quorum ({other}) can be disjoint."
             )
         } else {
             text!(
-                "{primary} broadcasts in epoch {epoch} without having delivered {value} of epoch {of}, \
-                 which {by} delivers at index {slot}."
+                "{primary} broadcasts in epoch {epoch} without first delivering a transaction from epoch \
+                 {of} that {by} delivers (index {slot}, value: {value})."
             )
         };
         let involved = [primary, by].into_iter().collect::<NodeSet>();

@@ -11,7 +11,7 @@ pub static TOTAL_ORDER: PropertyWord = PropertyWord {
     id: "total-order",
     name: text!("Total Order"),
     statement: text!(
-        "if a server delivers a before b, every server that delivers b has delivered a before it"
+        "if one server delivers “a” before “b”, every server that delivers “b” delivers “a” first"
     ),
 };
 
@@ -90,8 +90,8 @@ impl Property for TotalOrder {
         let (slot, epoch, command, by) = broken?;
         Some(Witness {
             text: text!(
-                "{one} and {other} both deliver {value} of epoch {epoch} ({one} at index {slot}), but not \
-                 after the same transactions."
+                "{one} and {other} deliver the same transaction from epoch {epoch} (index {slot} on {one}, \
+                 value: {value}), but the transactions they delivered before it differ."
             ),
             args: vec![
                 ("one", Arg::from(step.node)),
