@@ -103,17 +103,17 @@ impl Property for Agreement {
             let has_log = now.log.is_some();
             let text = match (has_log, quorums) {
                 (true, None) => text!(
-                    "At index {slot} {one} applied {first} and {other} applied {second}. They can never \
-                     agree again."
+                    "At index {slot}, {one} applied “{first}” but {other} applied “{second}”. Their state \
+                     machines have diverged."
                 ),
-                (false, None) => text!("{one} decided {first} and {other} decided {second}."),
+                (false, None) => text!("{one} decided “{first}” but {other} decided “{second}”."),
                 (true, Some(_)) => text!(
-                    "At index {slot} {one} applied {first} and {other} applied {second}: two quorums, \
-                     ({a}) and ({b}), share no node, so neither knew of the other."
+                    "At index {slot}, {one} applied “{first}” but {other} applied “{second}”. This is \
+                     possible because the quorums ({a}) and ({b}) do not overlap."
                 ),
                 (false, Some(_)) => text!(
-                    "{one} decided {first} and {other} decided {second}: two quorums, ({a}) and ({b}), \
-                     share no node, so neither knew of the other."
+                    "{one} decided “{first}” but {other} decided “{second}”. This is possible because the \
+                     quorums ({a}) and ({b}) do not overlap."
                 ),
             };
             if let Some((a, b)) = quorums {
@@ -170,7 +170,7 @@ mod tests {
                 .expect("two values");
             assert_eq!(witness.quorums.is_some(), quorums);
             let sentence = witness.sentence(crate::model::Lang::En);
-            assert!(sentence.starts_with("At index 3 S1 applied a and S3 applied b"), "{sentence}");
+            assert!(sentence.starts_with("At index 3, S1 applied “a” but S3 applied “b”"), "{sentence}");
         }
     }
 }

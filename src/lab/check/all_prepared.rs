@@ -13,8 +13,8 @@ pub struct AllPrepared {
 
 static WORD: PropertyWord = PropertyWord {
     id: "commit-validity",
-    name: text!("AC3: a commit has all votes"),
-    statement: text!("a transaction is committed only if everybody who takes part has voted yes"),
+    name: text!("AC3: commit is unanimous"),
+    statement: text!("a transaction commits only if every participant has voted yes"),
 };
 
 impl Property for AllPrepared {
@@ -33,10 +33,10 @@ impl Property for AllPrepared {
             }
             Some(Witness {
                 text: if missing.is_empty() {
-                    text!("{node} commits transaction {tx}, though nobody has voted yes on it.")
+                    text!("{node} committed transaction {tx}, although no participant had voted yes.")
                 } else {
                     text!(
-                        "{node} commits transaction {tx}, though these have not voted yes on it: {missing}."
+                        "{node} committed transaction {tx}, although {missing} had not voted yes."
                     )
                 },
                 args: vec![
@@ -68,9 +68,9 @@ mod tests {
             let witness = property.observe(stage, &stage.step(0, &decided));
             witness.map(|witness| witness.sentence(lang)).unwrap_or_default()
         };
-        assert!(said(&stage, Lang::En).ends_with("though nobody has voted yes on it."));
+        assert!(said(&stage, Lang::En).ends_with("although no participant had voted yes."));
         assert!(said(&stage, Lang::Zh).ends_with("没有任何节点对它投过赞成票。"));
         stage.prepares(0, tx, [0, 2].map(NodeId).into_iter().collect());
-        assert!(said(&stage, Lang::En).ends_with("have not voted yes on it: S3."));
+        assert!(said(&stage, Lang::En).ends_with("although S3 had not voted yes."));
     }
 }

@@ -37,15 +37,15 @@ type Asked = (Command, Time, NodeId);
 
 static WORD: PropertyWord = PropertyWord {
     id: "answered-in-time",
-    name: text!("Answers in time"),
-    statement: text!("once nothing breaks any more, each client that asks is answered before long"),
+    name: text!("Timely replies"),
+    statement: text!("once faults stop, every client that sends a request receives a reply within a time limit"),
 };
 
 static ONE_BY_ONE: PropertyWord = PropertyWord {
     id: "served-in-time",
     name: text!("Clients are served"),
     statement: text!(
-        "once nothing breaks any more, waiting clients are answered before long, one after another"
+        "once faults stop, the cluster keeps replying to waiting clients without long gaps"
     ),
 };
 
@@ -163,11 +163,11 @@ impl Eventually for Answers {
         let open = self.waiting.iter().filter(|(_, over)| !over).count() as u32;
         let what = if open > 1 && self.answered > called {
             text!(
-                "c{client}.{seq}, asked of {node} at {at} ms, is not answered, while others are; {open} \
-                 requests wait:"
+                "Request c{client}.{seq}, sent to {node} at {at} ms, has received no reply ({open} \
+                 requests pending), although others have:"
             )
         } else {
-            text!("c{client}.{seq}, asked of {node} at {at} ms, is not answered:")
+            text!("Request c{client}.{seq}, sent to {node} at {at} ms, has received no reply:")
         };
         let args = vec![
             ("client", Arg::Packed(ArgKind::Number, u32::from(request.client.0) + 1)),
@@ -188,7 +188,8 @@ impl Eventually for Answers {
         if let Some(leader) = leader.filter(|_| !names_a_fault(&witness) && side != nodes.up()) {
             witness.args.push(("leader", Arg::from(leader)));
             witness.nodes.insert(leader);
-            witness.text = text!("{what} {leader} still leads on its side, and reaches no quorum.");
+            witness.text = text!("{what} {leader} is still the leader on its side of the partition but cannot reach a \
+                 quorum.");
         }
         Some(witness.about_clients())
     }
@@ -278,8 +279,8 @@ mod tests {
         let witness = property.lacks(&stage).expect("it waits");
         assert_eq!(
             witness.sentence(Lang::En),
-            "c1.1, asked of S2 at 10 ms, is not answered: the nodes that are up and hear each other (S1, S2, S3) \
-             have 3 of the 4 votes needed for “Commit”."
+            "Request c1.1, sent to S2 at 10 ms, has received no reply: the nodes that are up and connected \
+             (S1, S2, S3) have 3 of the 4 votes needed for “Commit”."
         );
         assert!(!witness.sentence(Lang::Zh).contains(['{', '}']));
     }

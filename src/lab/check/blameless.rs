@@ -21,8 +21,8 @@ pub struct Blameless {
 
 static WORD: PropertyWord = PropertyWord {
     id: "blameless",
-    name: text!("No evidence against the honest"),
-    statement: text!("an honest node never signs two votes that exclude each other"),
+    name: text!("No evidence against honest nodes"),
+    statement: text!("an honest node never signs two conflicting votes"),
 };
 
 impl Blameless {
@@ -78,7 +78,8 @@ impl Property for Blameless {
         *last = now.signed.last().copied();
         let votes = pair?;
         Some(Box::new(Witness {
-            text: text!("{signed}. It does not lie, but the two votes would convict it."),
+            text: text!("{signed}. The node is honest, but these two votes would count as proof that it is \
+                 Byzantine."),
             args: contradiction(self.spec, step.node, &votes).to_vec(),
             nodes: NodeSet::only(step.node),
             cells: Vec::new(),
@@ -102,9 +103,10 @@ pub(super) fn contradiction(
         Arg::Word(spec.phases.get(usize::from(vote.phase)).map_or(text!("proposal"), |word| word.name))
     };
     let signed = match one.step() == other.step() {
-        true => text!("{signer} signed a {phase} for {this} and one for {that} in {round} {early}"),
+        true => text!("{signer} signed a {phase} for “{this}” and another for “{that}” in {round} {early}"),
         false => text!(
-            "{signer} signed a {phase} for {this} in {round} {early}, and against that lock a {next} for {that} in {round} {late}"
+            "{signer} signed a {phase} for “{this}” in {round} {early}, then violated that lock by signing \
+             a {next} for “{that}” in {round} {late}"
         ),
     };
     [

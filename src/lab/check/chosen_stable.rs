@@ -18,7 +18,7 @@ pub struct ChosenStable {
 
 static WORD: PropertyWord = PropertyWord {
     id: "chosen-stable",
-    name: text!("Chosen is stable"),
+    name: text!("Chosen value is stable"),
     statement: text!(
         "once a quorum has accepted a value in one ballot, no other value is ever chosen or learned"
     ),
@@ -65,22 +65,25 @@ impl ChosenStable {
         let (missed, apart) = prepared.flatten().map_or((false, apart), |own| (true, own));
         let text = if first.0 == second.0 {
             text!(
-                "In the same ballot {early}, {first} was chosen by {one} and then {second} by {two}: a \
-                 ballot number was used twice."
+                "Ballot {early} was used twice. First “{first}” was chosen by {one}, and then “{second}” \
+                 was chosen by {two}."
             )
         } else if missed {
             text!(
-                "{first} was chosen in ballot {early} by {one}; then {second} was chosen in ballot {late} by {two}. \
-                 Its proposer needed no promise of {one}: {apart} can prepare alone, and none of them had accepted {first}."
+                "“{first}” was chosen in ballot {early} by {one}, and then “{second}” was chosen in ballot \
+                 {late} by {two}. The second proposer needed no promise from {one}, because there is a \
+                 prepare quorum ({apart}) in which no node had accepted “{first}”."
             )
         } else if may_miss {
             text!(
-                "{first} was chosen in ballot {early} by {one}; then {second} was chosen in ballot {late} by {two}."
+                "“{first}” was chosen in ballot {early} by {one}, and then “{second}” was chosen in ballot \
+                 {late} by {two}."
             )
         } else {
             text!(
-                "{first} was chosen in ballot {early} by {one}; then {second} was chosen in ballot {late} by {two}. \
-                 Every quorum that prepares has one of {one} in it, so somebody did not keep a promise, forgot it, or was not listened to."
+                "“{first}” was chosen in ballot {early} by {one}, and then “{second}” was chosen in ballot \
+                 {late} by {two}. Every prepare quorum overlaps the first group ({one}), so an acceptor \
+                 broke or forgot a promise, or its reply was ignored."
             )
         };
         Witness {
@@ -118,8 +121,8 @@ impl ChosenStable {
         let (number, most) = accepters.max_by_key(|(_, set)| behind(*set).0).unwrap_or_default();
         let (weight, needed) = behind(most);
         let text = text!(
-            "{node} learned {second}, which is not chosen: no ballot has more weight behind it than {number}, \
-             and that is {weight} ({most}) of the {needed} needed."
+            "{node} learned “{second}”, which has not been chosen. It came closest in ballot {number}, \
+             where the nodes that accepted it ({most}) have {weight} of the {needed} votes needed."
         );
         let args = vec![
             ("node", Arg::from(step.node)),

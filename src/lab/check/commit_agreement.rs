@@ -22,7 +22,7 @@ pub struct CommitAgreement {
 pub static COMMIT_AGREEMENT: PropertyWord = PropertyWord {
     id: "commit-agreement",
     name: text!("AC1: agreement"),
-    statement: text!("no node commits a transaction that another one aborts"),
+    statement: text!("no node commits a transaction that another node aborts"),
 };
 
 impl CommitAgreement {
@@ -67,12 +67,12 @@ impl Property for CommitAgreement {
                 })
             });
             let text = match quorums {
-                None => text!("{one} has {first} transaction {tx}, and {other} has {second} it."),
+                None => text!("{one} {first} transaction {tx}, but {other} {second} it."),
                 Some((a, b)) => {
                     args.extend([("a", Arg::Nodes(a)), ("b", Arg::Nodes(b))]);
                     text!(
-                        "{one} has {first} transaction {tx}, and {other} has {second} it: two quorums, \
-                         ({a}) and ({b}), share no node, so neither knew of the other."
+                        "{one} {first} transaction {tx}, but {other} {second} it. This is possible because \
+                         the quorums ({a}) and ({b}) do not overlap."
                     )
                 }
             };
@@ -91,7 +91,7 @@ mod tests {
     fn one_commits_and_another_aborts() {
         let stage = Stage::new(&[1; 3], &[2, 1]);
         for (mut property, because) in
-            [(CommitAgreement::default(), "."), (CommitAgreement::resting_on(0, 1), ": two quorums, (")]
+            [(CommitAgreement::default(), "."), (CommitAgreement::resting_on(0, 1), ". This is possible because the quorums (")]
         {
             for node in [0, 1, 0] {
                 assert_eq!(
@@ -102,7 +102,7 @@ mod tests {
             let witness =
                 property.observe(&stage, &stage.step(2, &[(Index(4), Command::NOOP.into())])).expect("both");
             let sentence = witness.sentence(crate::model::Lang::En);
-            let told = format!("S1 has committed transaction 2.S2, and S3 has aborted it{because}");
+            let told = format!("S1 committed transaction 2.S2, but S3 aborted it{because}");
             assert!(sentence.starts_with(&told), "{sentence}");
         }
     }

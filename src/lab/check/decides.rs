@@ -19,9 +19,9 @@ pub struct Decides {
 
 static WORD: PropertyWord = PropertyWord {
     id: "decided-in-time",
-    name: text!("A decision in time"),
+    name: text!("Timely decision"),
     statement: text!(
-        "once nothing breaks any more and a client has asked for a write, a value is decided before long"
+        "once faults stop and a client has requested a write, a value is decided within a time limit"
     ),
 };
 
@@ -63,7 +63,7 @@ impl Eventually for Decides {
 
     fn lacks(&mut self, nodes: &dyn Nodes) -> Option<Witness> {
         let (at, command) = self.asked?;
-        let what = text!("Nothing is decided, though {value} was asked for at {at} ms:");
+        let what = text!("No value has been decided, although a client proposed “{value}” at {at} ms:");
         let args = vec![("value", Arg::Op(command.op)), ("at", Arg::Wide(at.0 / 1_000))];
         Some(self.ground.stuck(nodes, what, args, None, self.since))
     }

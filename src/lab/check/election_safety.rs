@@ -94,17 +94,18 @@ impl Property for ElectionSafety {
         let text = if let Some((a, b)) = quorums {
             args.extend([("one", Arg::Nodes(a)), ("other", Arg::Nodes(b))]);
             text!(
-                "{first} and {second} were both elected in {term} {epoch}: two quorums, ({one}) and \
-                 ({other}), share no node, so nobody had to choose between them."
+                "{first} and {second} were both elected in {term} {epoch}. The quorums ({one}) and \
+                 ({other}) do not overlap, so no node had to vote twice."
             )
         } else if may_blame_voter {
             text!(
-                "{first} and {second} were both elected in {term} {epoch}, although their quorums share \
-                 a node: some node voted twice in {term} {epoch}."
+                "{first} and {second} were both elected in {term} {epoch}. Their quorums overlap, so some \
+                 node voted twice in {term} {epoch}."
             )
         } else {
             text!(
-                "{first} and {second} were both elected in {term} {epoch}. Two quorums need not share a node."
+                "{first} and {second} were both elected in {term} {epoch}. Quorums are not guaranteed to \
+                 overlap in this configuration."
             )
         };
         Some(Box::new(Witness {

@@ -99,8 +99,8 @@ impl Hasty {
         let said = std::mem::replace(
             &mut witness.text,
             text!(
-                "{said} “{timeout}” may run out after {after} ms, and until another node has answered it \
-                 takes up to {answer} ms here."
+                "{said} “{timeout}” can be as short as {after} ms, but a reply from another node can take \
+                 up to {answer} ms."
             ),
         );
         let ms = |span: Span| Arg::Wide(span.0 / 1_000);

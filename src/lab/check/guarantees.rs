@@ -30,28 +30,28 @@ use std::collections::BTreeMap;
 pub static READ_YOUR_WRITES: PropertyWord = PropertyWord {
     id: "read-your-writes",
     name: text!("Read your writes"),
-    statement: text!("a client reads nothing older than what it has written"),
+    statement: text!("a client never reads a value that is older than its own last write"),
 };
 
 /// The names of *monotonic reads*.
 pub static MONOTONIC_READS: PropertyWord = PropertyWord {
     id: "monotonic-reads",
     name: text!("Monotonic reads"),
-    statement: text!("a client reads nothing older than what it has read"),
+    statement: text!("a client never reads a value that is older than one it has already read"),
 };
 
 /// The names of *monotonic writes*.
 pub static MONOTONIC_WRITES: PropertyWord = PropertyWord {
     id: "monotonic-writes",
     name: text!("Monotonic writes"),
-    statement: text!("who has seen a client's later write never sees its earlier one again"),
+    statement: text!("after seeing a client's later write, a reader never sees that client's earlier write"),
 };
 
 /// The names of *writes follow reads*.
 pub static WRITES_FOLLOW_READS: PropertyWord = PropertyWord {
     id: "writes-follow-reads",
     name: text!("Writes follow reads"),
-    statement: text!("who has seen a write never sees again what its writer had read before it"),
+    statement: text!("after seeing a write, a reader never sees an older value that the writer had read"),
 };
 
 /// All four guarantees, in the order of the paper.
@@ -406,15 +406,15 @@ fn has_read(read: &Deed, value: Value) -> bool {
 
 fn witness(word: &'static PropertyWord, read: Deed, should: Deed, by: Deed) -> Witness {
     let text = if *word == READ_YOUR_WRITES {
-        text!("{should}. {read}, which is older than its own write.")
+        text!("{should}. {read}. This result is older than the client's own write.")
     } else if *word == MONOTONIC_READS {
-        text!("{should}. {by}. {read}, which is older.")
+        text!("{should}. {by}. {read}. This result is older than the earlier read.")
     } else if *word == WRITES_FOLLOW_READS {
-        text!("{should}. {by}, whose writer had seen that first write. Yet {read}.")
+        text!("{should}. {by}, a value whose writer had seen the first write. However, {read}.")
     } else if should.command.op.value().is_some_and(|value| has_read(&by, value)) {
-        text!("{should}. {by}. Yet {read}, which the first client had written earlier.")
+        text!("{should}. {by}. However, {read}, a value that the first client had written earlier.")
     } else {
-        text!("{should}. {by}, which the first client wrote later. Yet {read}.")
+        text!("{should}. {by}, a value that the first client wrote later. However, {read}.")
     };
     let args = vec![("read", Arg::Deed(read)), ("should", Arg::Deed(should)), ("by", Arg::Deed(by))];
     Witness { text, args, nodes: NodeSet::EMPTY, cells: Vec::new(), quorums: None }

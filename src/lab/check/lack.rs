@@ -181,17 +181,18 @@ impl Ground {
             ]);
             if is_written {
                 text!(
-                    "{what} the nodes that are up and hear each other ({circle}) are no quorum for “{phase}”."
+                    "{what} the nodes that are up and connected ({circle}) do not form a quorum for \
+                     “{phase}”."
                 )
             } else if group.len() < nodes.count() {
                 text!(
-                    "{what} of {group} the nodes that are up and hear each other ({circle}) have {weight} \
-                     of the {needed} votes needed for “{phase}”."
+                    "{what} among {group}, the nodes that are up and connected ({circle}) have {weight} of \
+                     the {needed} votes needed for “{phase}”."
                 )
             } else {
                 text!(
-                    "{what} the nodes that are up and hear each other ({circle}) have {weight} of the \
-                     {needed} votes needed for “{phase}”."
+                    "{what} the nodes that are up and connected ({circle}) have {weight} of the {needed} \
+                     votes needed for “{phase}”."
                 )
             }
         } else if let Some(asked) = down {
@@ -203,7 +204,7 @@ impl Ground {
             text!("{what} {asked} is cut off from {out}.")
         } else if let Some(torn) = self.torn.filter(|_| is_torn(nodes)) {
             args.push(("torn", Arg::Word(torn)));
-            text!("{what} a quorum is in touch, but not every link works. {torn}")
+            text!("{what} a quorum is reachable, but some links are down. {torn}")
         } else if let Some(since) = since.filter(|since| *since < now) {
             args.extend([
                 ("epoch", Arg::Word(self.epoch.name)),
@@ -211,19 +212,19 @@ impl Ground {
                 ("last", Arg::Packed(self.epoch.kind, now)),
             ]);
             text!(
-                "{what} a quorum is in touch, but the {epoch} went from {first} to {last} meanwhile, and \
-                 none came through."
+                "{what} a quorum is reachable, but the {epoch} rose from {first} to {last} without any \
+                 attempt succeeding."
             )
         } else if self.phases.is_empty() && nodes.up().len() < nodes.count() {
             args.push(("down", Arg::Nodes(NodeSet::full(nodes.count()).minus(nodes.up()))));
-            text!("{what} not all nodes are up. Down: {down}.")
+            text!("{what} at least one node is down ({down}).")
         } else if let Some(side) = smallest_side(nodes).filter(|_| self.phases.is_empty()) {
             args.extend([("side", Arg::Nodes(side)), ("rest", Arg::Nodes(nodes.up().minus(side)))]);
-            text!("{what} the network is split, and {side} cannot exchange messages with {rest}.")
+            text!("{what} the network is partitioned, and {side} cannot exchange messages with {rest}.")
         } else if self.phases.is_empty() {
             text!("{what} all nodes are up and connected.")
         } else {
-            text!("{what} a quorum is in touch, so votes are not what is missing.")
+            text!("{what} a quorum is reachable, so the cause is not a lack of votes.")
         };
         let out = lacking.map_or(NodeSet::EMPTY, |lacking| lacking.group.minus(lacking.circle));
         let nodes = asked.map_or(NodeSet::EMPTY, NodeSet::only).or(out);

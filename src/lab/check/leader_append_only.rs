@@ -8,7 +8,7 @@ use crate::sim::{Nodes, Step};
 pub static LEADER_APPEND_ONLY: PropertyWord = PropertyWord {
     id: "leader-append-only",
     name: text!("Leader Append-Only"),
-    statement: text!("a leader never overwrites or deletes entries of its log"),
+    statement: text!("a leader never overwrites or deletes entries in its log"),
 };
 
 /// A leader only appends to its log. For each leader, the length and fingerprint of its log are remembered.
@@ -66,13 +66,13 @@ impl Property for LeaderAppendOnly {
         }
         let text = if last < before.last {
             text!(
-                "{node} led term {epoch} with {before} entries in its log, and has {after} now: it deleted \
-                 entries of its own."
+                "{node} deleted entries from its own log while it was the leader of term {epoch}. The log \
+                 shrank from {before} entries to {after}."
             )
         } else {
             text!(
-                "{node} leads term {epoch}, and the first {before} entries of its log are no longer what \
-                 they were: it overwrote entries of its own."
+                "{node} overwrote part of its own log, at or before index {before}, while it was the \
+                 leader of term {epoch}."
             )
         };
         Some(Box::new(Witness {

@@ -11,7 +11,7 @@ use crate::sim::{Nodes, Step};
 pub static LEADER_COMPLETENESS: PropertyWord = PropertyWord {
     id: "leader-completeness",
     name: text!("Leader Completeness"),
-    statement: text!("an entry committed in a term is in the logs of the leaders of all later terms"),
+    statement: text!("an entry committed in one term is present in the log of every leader of a later term"),
 };
 
 /// Every leader has all entries that were committed in earlier epochs. One mark per epoch is enough to
@@ -94,22 +94,24 @@ impl LeaderCompleteness {
         }
         let text = match (here.is_some(), quorums) {
             (true, None) => text!(
-                "{leader} leads term {epoch} without index {index} ({value}, of term {term}), which {by} \
-                 had committed in term {when}: it has {its_value} of term {its_term} there."
+                "{leader} is the leader of term {epoch} but is missing entry {index} (“{value}”, term \
+                 {term}), which {by} committed in term {when}. It has “{its_value}” from term {its_term} \
+                 at that index."
             ),
             (false, None) => text!(
-                "{leader} leads term {epoch} without index {index} ({value}, of term {term}), which {by} \
-                 had committed in term {when}: its log ends before it."
+                "{leader} is the leader of term {epoch} but is missing entry {index} (“{value}”, term \
+                 {term}), which {by} committed in term {when}. Its log ends before that index."
             ),
             (true, Some(_)) => text!(
-                "{leader} leads term {epoch} without index {index} ({value}, of term {term}), which {by} \
-                 had committed in term {when}: it has {its_value} of term {its_term} there. A quorum that \
-                 elects ({one}) need not meet one that commits ({other})."
+                "{leader} is the leader of term {epoch} but is missing entry {index} (“{value}”, term \
+                 {term}), which {by} committed in term {when}. It has “{its_value}” from term {its_term} \
+                 at that index. The election quorum ({one}) and the commit quorum ({other}) do not \
+                 overlap."
             ),
             (false, Some(_)) => text!(
-                "{leader} leads term {epoch} without index {index} ({value}, of term {term}), which {by} \
-                 had committed in term {when}: its log ends before it. A quorum that elects ({one}) need \
-                 not meet one that commits ({other})."
+                "{leader} is the leader of term {epoch} but is missing entry {index} (“{value}”, term \
+                 {term}), which {by} committed in term {when}. Its log ends before that index. The \
+                 election quorum ({one}) and the commit quorum ({other}) do not overlap."
             ),
         };
         if let Some((one, other)) = quorums {
@@ -232,6 +234,6 @@ mod tests {
         stage.leads(0, 2);
         stage.commit(0, 2);
         let witness = property.observe(&stage, &stage.step(0, &[])).expect("incomplete");
-        assert!(witness.sentence(crate::model::Lang::En).contains("its log ends before it"));
+        assert!(witness.sentence(crate::model::Lang::En).contains("Its log ends before that index"));
     }
 }

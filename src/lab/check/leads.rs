@@ -18,8 +18,8 @@ pub struct Leads {
 
 static WORD: PropertyWord = PropertyWord {
     id: "leader-in-time",
-    name: text!("A leader in time"),
-    statement: text!("once nothing breaks any more, a leader that can reach a quorum is there before long"),
+    name: text!("Timely election"),
+    statement: text!("once faults stop, a leader that can reach a quorum emerges within a time limit"),
 };
 
 impl Leads {
@@ -58,7 +58,7 @@ impl Eventually for Leads {
     }
 
     fn lacks(&mut self, nodes: &dyn Nodes) -> Option<Witness> {
-        let what = text!("Nobody leads with a quorum in touch:");
+        let what = text!("There is no leader that can reach a quorum:");
         Some(self.ground.stuck(nodes, what, Vec::new(), None, self.since.map(|(_, epoch)| epoch)))
     }
 }
@@ -81,7 +81,7 @@ mod tests {
         assert_eq!(property.wait(), Wait::Since(Time(0)));
         stage.role(1, 5, false);
         let said = property.lacks(&stage).map(|witness| witness.sentence(Lang::En)).unwrap_or_default();
-        assert!(said.ends_with("the term went from 2 to 5 meanwhile, and none came through."), "{said}");
+        assert!(said.ends_with("the term rose from 2 to 5 without any attempt succeeding."), "{said}");
         property.observe(&stage, &stage.step(0, &[]), true);
         assert_eq!(property.wait(), Wait::Over);
     }

@@ -11,14 +11,15 @@ use std::collections::BTreeMap;
 pub static LEASE_EXCLUSION: PropertyWord = PropertyWord {
     id: "lease-exclusion",
     name: text!("One lease at a time"),
-    statement: text!("no two nodes that are awake hold a lease of the same lock, each by its own clock"),
+    statement: text!("no two running nodes hold a valid lease on the same lock at the same time, according to their own \
+         clocks"),
 };
 
 /// The names of [`NoLateWrites`].
 pub static NO_LATE_WRITES: PropertyWord = PropertyWord {
     id: "no-late-writes",
-    name: text!("Nothing written once it is over"),
-    statement: text!("a node that has seen its lease end sends no more writes under it"),
+    name: text!("No writes after lease expiry"),
+    statement: text!("a node that knows its lease has expired sends no more writes under that lease"),
 };
 
 /// No two nodes that are awake hold a lease of the same lock at the same time.
@@ -81,13 +82,13 @@ impl Property for LeaseExclusion {
         let text = if let Some((a, b)) = quorums {
             args.extend([("one", Arg::Nodes(a)), ("two", Arg::Nodes(b))]);
             text!(
-                "{node} holds lock {lock} (grant {token}) while {other} does (grant {theirs}): two \
-                 quorums, ({one}) and ({two}), share no node, so nobody had to choose."
+                "{node} (grant {token}) and {other} (grant {theirs}) both hold lock {lock}. The quorums \
+                 ({one}) and ({two}) do not overlap, so no server had to grant the lock twice."
             )
         } else {
             text!(
-                "{node} holds lock {lock} (grant {token}) while {other} does (grant {theirs}): both are \
-                 awake, and by its own clock neither lease is over."
+                "{node} (grant {token}) and {other} (grant {theirs}) both hold lock {lock}. Neither node \
+                 is paused, and each lease is still valid according to its holder's clock."
             )
         };
         let nodes = [step.node, other].into_iter().collect::<NodeSet>();
@@ -127,8 +128,8 @@ impl Property for NoLateWrites {
         let is_late = (known.key, known.token) == (lease.key, lease.token) && known.writes < lease.writes;
         is_late.then(|| Witness {
             text: text!(
-                "{node} writes under grant {token} of lock {lock}, although it has seen before that this \
-                 lease is over: somebody else may hold the lock."
+                "{node} sent a write under lock {lock} (grant {token}), although it knew that its lease \
+                 had expired. Another client may hold the lock by now."
             ),
             args: vec![
                 ("node", Arg::from(step.node)),
@@ -171,7 +172,7 @@ mod tests {
         stage.lease(0, lease(4));
         let witness = property.observe(&stage, &stage.step(0, &[])).expect("two at once");
         let said = witness.sentence(Lang::En);
-        assert!(said.starts_with("S1 holds lock x (grant 4) while S3 does (grant 3)"), "{said}");
+        assert!(said.starts_with("S1 (grant 4) and S3 (grant 3) both hold lock x"), "{said}");
         assert!(!witness.sentence(Lang::Zh).contains('{'));
     }
 

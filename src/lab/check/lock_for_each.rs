@@ -15,10 +15,10 @@ pub struct LockForEach {
 
 static WORD: PropertyWord = PropertyWord {
     id: "lock-for-each",
-    name: text!("A lock for each"),
+    name: text!("No starvation"),
     statement: text!(
-        "once nothing breaks any more, whoever waits for a lock gets it before long, however many others \
-         want it too"
+        "once faults stop, every waiting client acquires the lock within a time limit, even under \
+         contention"
     ),
 };
 
@@ -58,7 +58,7 @@ impl Eventually for LockForEach {
             self.waiting.remove(0);
             return None;
         }
-        let what = text!("{node} has waited for the lock {key} since {at} ms, and has not had its turn:");
+        let what = text!("{node} has been waiting for lock {key} since {at} ms and has not acquired it:");
         let args = vec![
             ("node", Arg::from(node)),
             ("key", Arg::Packed(ArgKind::Key, key.pack())),
@@ -98,7 +98,7 @@ mod tests {
         assert!(!goal.observe(&stage, &at(50, &stage, 1), true), "it waits on");
         let said = goal.lacks(&stage).map(|witness| witness.sentence(Lang::En)).unwrap_or_default();
         assert!(
-            said.starts_with("S2 has waited for the lock x since 11 ms, and has not had its turn:"),
+            said.starts_with("S2 has been waiting for lock x since 11 ms and has not acquired it:"),
             "{said}"
         );
         stage.alone = Some(NodeId(1));

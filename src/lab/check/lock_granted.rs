@@ -19,10 +19,10 @@ pub struct LockGranted {
 
 static WORD: PropertyWord = PropertyWord {
     id: "lock-in-time",
-    name: text!("A lock in time"),
+    name: text!("Timely lock grant"),
     statement: text!(
-        "once nothing breaks any more, a lock that somebody waits for is granted before long, also when \
-         its holder is gone"
+        "once faults stop, a requested lock is granted within a time limit, even if its previous holder \
+         has failed"
     ),
 };
 
@@ -75,7 +75,7 @@ impl Eventually for LockGranted {
             self.since.remove(&key);
             return None;
         }
-        let what = text!("Nobody is granted the lock wanted by {who}:");
+        let what = text!("The lock requested by {who} has not been granted to any client:");
         // This node has the most contact; if it is cut off, all of them are.
         let best = who.iter().max_by_key(|node| nodes.in_touch(*node).len());
         Some(self.ground.stuck(nodes, what, vec![("who", Arg::Nodes(who))], best, None))
@@ -103,7 +103,7 @@ mod tests {
         assert!(goal.observe(&stage, &at(30, &stage, 0), true));
         assert_eq!(goal.wait(), Wait::Since(Time::ms(30)));
         let said = goal.lacks(&stage).map(|witness| witness.sentence(Lang::En)).unwrap_or_default();
-        assert!(said.starts_with("Nobody is granted the lock wanted by S2:"), "{said}");
+        assert!(said.starts_with("The lock requested by S2 has not been granted to any client:"), "{said}");
         stage.alone = Some(NodeId(1));
         let said = goal.lacks(&stage).map(|witness| witness.sentence(Lang::En)).unwrap_or_default();
         assert!(said.ends_with("S2 is cut off from S1 and S3."), "{said}");
@@ -126,7 +126,7 @@ mod tests {
         goal.observe(&stage, &at(30, &stage, 1), true);
         assert_eq!(goal.wait(), Wait::Since(Time::ms(10)), "nobody has been granted the other");
         let said = goal.lacks(&stage).map(|witness| witness.sentence(Lang::En)).unwrap_or_default();
-        assert!(said.starts_with("Nobody is granted the lock wanted by S1:"), "{said}");
+        assert!(said.starts_with("The lock requested by S1 has not been granted to any client:"), "{said}");
         // This grant has the same number, but is of the other lock.
         stage.waits(0, None);
         stage.waits(2, Some(Key(0)));

@@ -10,7 +10,7 @@ pub static LOG_MATCHING: PropertyWord = PropertyWord {
     id: "log-matching",
     name: text!("Log Matching"),
     statement: text!(
-        "if two logs have an entry of the same term at the same index, they are the same up to there"
+        "if two logs contain an entry with the same index and term, they are identical up to that index"
     ),
 };
 
@@ -106,8 +106,8 @@ impl Property for LogMatching {
         let held = |log: &Log| Arg::Op(log.get(at).map_or(Op::Noop, |entry| entry.command.op));
         Some(Box::new(Witness {
             text: text!(
-                "{one} and {other} both hold an entry of term {term} at index {index}, yet their logs \
-                 differ at index {at}: {one} holds {mine} there and {other} holds {theirs}."
+                "{one} and {other} both have an entry from term {term} at index {index}, but their logs \
+                 differ at index {at}, where {one} has “{mine}” and {other} has “{theirs}”."
             ),
             args: vec![
                 ("one", Arg::from(step.node)),

@@ -16,8 +16,8 @@ pub static LINEARIZABLE: PropertyWord = PropertyWord {
     id: "linearizable",
     name: text!("Linearizable"),
     statement: text!(
-        "every answer to a client fits one order of all operations, in which each takes effect between its \
-         call and its answer"
+        "all replies are consistent with a single order of operations, in which each operation takes \
+         effect between its request and its reply"
     ),
 };
 
@@ -182,7 +182,7 @@ impl Monitor {
         if is_open && so_far != SoFar::Undecided {
             self.undecided.iter_mut().rev().take(1).for_each(|last| last.until = Some((at, event)));
         } else if !is_open && so_far == SoFar::Undecided {
-            let why = text!("too many requests overlap to try every order");
+            let why = text!("there are too many concurrent requests to check every order");
             self.undecided.push(Undecided { property: &LINEARIZABLE, from: (at, event), until: None, why });
         }
         if so_far == SoFar::Not {

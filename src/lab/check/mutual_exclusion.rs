@@ -8,9 +8,9 @@ use std::collections::BTreeMap;
 /// The names of the property.
 pub static MUTUAL_EXCLUSION: PropertyWord = PropertyWord {
     id: "mutual-exclusion",
-    name: text!("Mutual exclusion at the storage"),
+    name: text!("Mutual exclusion in storage"),
     statement: text!(
-        "once somebody has come in under a grant of a lock, nobody else writes under an earlier one"
+        "once a lock holder has accessed the storage, no earlier holder of that lock writes to it"
     ),
 };
 
@@ -91,9 +91,9 @@ impl MutualExclusion {
         }
         Some(Witness {
             text: text!(
-                "{storage} took a write of {by} under grant {token} of lock {lock} after {other} had come \
-                 in under grant {later}: both were at work at once, and one overwrites what the other has \
-                 not seen."
+                "{storage} accepted a write from {by} (lock {lock}, grant {token}) after an access by \
+                 {other} (grant {later}). Both clients were in the critical section at the same time, so \
+                 an update can be lost."
             ),
             args: vec![
                 ("storage", Arg::from(storage)),
@@ -173,7 +173,7 @@ mod tests {
     fn a_write_under_an_earlier_grant_is_found_and_explained() {
         let said = played(&[(0, 33, false), (1, 34, false), (1, 34, true), (0, 33, true)]).expect("broken");
         assert!(
-            said.starts_with("S4 took a write of S1 under grant 33 of lock x after S2 had come in"),
+            said.starts_with("S4 accepted a write from S1 (lock x, grant 33) after an access by S2"),
             "{said}"
         );
         assert!(

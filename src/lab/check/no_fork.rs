@@ -24,7 +24,7 @@ pub struct NoFork {
 static WORD: PropertyWord = PropertyWord {
     id: "no-fork",
     name: text!("No fork"),
-    statement: text!("no two honest nodes commit different blocks at the same place in the log"),
+    statement: text!("no two honest nodes commit different blocks at the same position in the log"),
 };
 
 impl NoFork {
@@ -77,7 +77,8 @@ impl NoFork {
         let evidence = Evidence { event: step.event, ..self.examine(&nodes.signed(slot), commands, rule) };
         let guilty: NodeSet = evidence.convicted.iter().map(|(node, _)| *node).collect();
         let fork = text!(
-            "The log has forked: at {place} {slot}, {one} committed {first} and {other} committed {second}."
+            "The log has forked at {place} {slot}, where {one} committed “{first}” and {other} committed \
+             “{second}”."
         );
         let mut args = vec![
             ("fork", Arg::Word(fork)),
@@ -100,9 +101,10 @@ impl NoFork {
         );
         let text = match guilty.len() {
             0 => fork,
-            1 => text!("{fork} The evidence: {signed}."),
+            1 => text!("{fork} Evidence: {signed}."),
             _ => text!(
-                "{fork} The evidence: {signed}. Such pairs convict {guilty}, with a weight of {weight} of {total}."
+                "{fork} Evidence: {signed}. Conflicting signatures prove misbehaviour by {guilty} \
+                 ({weight} of {total} votes)."
             ),
         };
         self.evidence = Some(evidence);

@@ -13,7 +13,7 @@ pub struct NoGap {
 static WORD: PropertyWord = PropertyWord {
     id: "no-gap",
     name: text!("No gap"),
-    statement: text!("a node executes the command of a slot only after those of all slots before it"),
+    statement: text!("a node executes the command in a slot only after executing the commands in all earlier slots"),
 };
 
 impl NoGap {
@@ -52,8 +52,8 @@ impl Property for NoGap {
 fn witness(node: NodeId, slot: Index, gap: Index, op: Op) -> Witness {
     Witness {
         text: text!(
-            "{node} executed {op} of slot {slot}, and did not know what is chosen in slot {gap}: whatever \
-             that is, others execute it first."
+            "{node} executed “{op}” in slot {slot} without knowing which command was chosen in slot {gap}. \
+             Other nodes execute that command first."
         ),
         args: vec![
             ("node", Arg::from(node)),

@@ -16,7 +16,7 @@ static WORD: PropertyWord = PropertyWord {
     id: "no-needless-abort",
     name: text!("AC4: no abort without cause"),
     statement: text!(
-        "if everybody votes yes and nobody is suspected of having failed, the transaction is committed"
+        "if every participant votes yes and no node is suspected of having failed, the transaction commits"
     ),
 };
 
@@ -40,8 +40,8 @@ impl Property for NoNeedlessAbort {
             }
             Some(Witness {
                 text: text!(
-                    "{node} aborts transaction {tx}, on which all have voted yes, and nobody was suspected \
-                     of having failed."
+                    "{node} aborted transaction {tx}, although every participant voted yes and no node was \
+                     suspected of having failed."
                 ),
                 args: vec![("node", Arg::from(step.node)), ("tx", Arg::from(tx))],
                 nodes: NodeSet::only(step.node),
@@ -79,7 +79,7 @@ mod tests {
     #[test]
     fn an_abort_after_every_yes_needs_a_suspicion() {
         let witness = decided(&[0, 1, 2], None, Command::NOOP).expect("an abort without cause");
-        let told = "S1 aborts transaction 2.S2, on which all have voted yes";
+        let told = "S1 aborted transaction 2.S2, although every participant voted yes";
         assert!(witness.sentence(Lang::En).starts_with(told), "{}", witness.sentence(Lang::En));
         assert_eq!(decided(&[0, 1, 2], Some(1), Command::NOOP), None, "somebody was suspected");
         assert_eq!(decided(&[0, 2], None, Command::NOOP), None, "S2 may have voted no");

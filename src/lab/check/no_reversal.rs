@@ -18,7 +18,7 @@ pub struct NoReversal {
 static WORD: PropertyWord = PropertyWord {
     id: "no-reversal",
     name: text!("AC2: no decision is reversed"),
-    statement: text!("no node that has committed or aborted a transaction does the other later"),
+    statement: text!("a node that has committed or aborted a transaction never reverses that decision"),
 };
 
 impl Property for NoReversal {
@@ -36,7 +36,7 @@ impl Property for NoReversal {
             let before = *self.decided.entry((step.node, *slot)).or_insert(commit);
             (before != commit).then(|| Witness {
                 text: text!(
-                    "{node} has {second} transaction {tx}, on which it had decided otherwise before."
+                    "{node} has {second} transaction {tx}, reversing its earlier decision."
                 ),
                 args: vec![
                     ("node", Arg::from(step.node)),

@@ -23,8 +23,8 @@ static WORD: PropertyWord = PropertyWord {
     id: "p2c",
     name: text!("P2c"),
     statement: text!(
-        "a quorum of acceptors backs each proposal: they have accepted nothing before, or the proposal has \
-         the value of the highest ballot that they have"
+        "for every proposal, there is a quorum of acceptors that either accepted nothing in earlier \
+         ballots, or whose highest earlier accepted ballot has the proposed value"
     ),
 };
 
@@ -64,8 +64,7 @@ impl P2c {
         let set = |command| self.accepted.of((number, command));
         Witness {
             text: text!(
-                "{node} proposes {two} in ballot {ballot}, in which it has proposed {one} before: a ballot \
-                 number was used twice."
+                "{node} used ballot {ballot} twice. It first proposed “{one}” and then “{two}”."
             ),
             args: vec![
                 ("node", Arg::from(node)),
@@ -117,8 +116,9 @@ impl Property for P2c {
             against.unwrap_or(Against { ballot: Ballot::ZERO, value: Command::NOOP, by: NodeSet::EMPTY });
         Some(Witness {
             text: text!(
-                "{node} proposes {value} in ballot {ballot}, but {by} accepted {other} in {earlier}. The nodes that back {value} ({backers}) \
-                 weigh {weight}, and preparing needs {needed}: {other} may have been chosen."
+                "{node} proposed “{value}” in ballot {ballot}, but {by} accepted “{other}” in ballot \
+                 {earlier}. The nodes that allow “{value}” ({backers}) have only {weight} of the {needed} \
+                 votes needed for a prepare quorum, so “{other}” may already have been chosen."
             ),
             args: vec![
                 ("node", Arg::from(step.node)),

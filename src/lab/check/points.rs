@@ -184,23 +184,23 @@ points! {
     LEADER_ELECTED "leader-elected" "A leader is elected"
         "a node becomes leader";
     LEADER_REPLACED "leader-replaced" "The leader changes"
-        "another node leads in a later term";
+        "a different node becomes leader in a later term";
     COMMITTED "command-committed" "A command is committed"
-        "what a client asked for is committed and applied at a node";
+        "a client's command is committed and applied on some node";
     CHOSEN "value-learned" "A value is learned"
         "a node learns the value that was chosen";
-    CONTENDED "ballots-contend" "Two ballots contend"
-        "two nodes propose in different ballots at once";
+    CONTENDED "ballots-contend" "Two ballots compete"
+        "two nodes propose concurrently in different ballots";
     LOCK_GRANTED "lock-granted" "A lock is granted"
-        "a node holds a lock that it has waited for";
-    WRITTEN "written-under-lock" "A write under a lock"
-        "what a lock protects is written by who was granted it";
+        "a node acquires a lock that it was waiting for";
+    WRITTEN "written-under-lock" "A lock holder writes"
+        "a lock holder writes to the data that the lock protects";
     TRANSACTION_COMMITTED "transaction-committed" "A transaction is committed"
         "a node has committed a transaction";
     TRANSACTION_ABORTED "transaction-aborted" "A transaction is aborted"
         "a node has aborted a transaction";
-    KNOWN_TO_ALL "known-to-all" "All nodes know"
-        "every node has decided what was decided first";
-    ANSWERED "client-answered" "A client is answered"
-        "a client has its answer";
+    KNOWN_TO_ALL "known-to-all" "All nodes learn the decision"
+        "every node has learned the first decided value";
+    ANSWERED "client-answered" "A client receives a reply"
+        "at least one client request receives a reply";
 }

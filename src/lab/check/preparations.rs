@@ -132,7 +132,7 @@ mod tests {
     #[test]
     fn a_commit_needs_every_yes() {
         let said = decided(&mut AllPrepared::default(), &[0, 2], &[], entry(1, 7)).unwrap_or_default();
-        assert!(said.ends_with("these have not voted yes on it: S2."), "{said}");
+        assert!(said.ends_with("although S2 had not voted yes."), "{said}");
         assert!(decided(&mut AllPrepared::default(), &[], &[], entry(1, 7)).is_some(), "nobody has");
         assert_eq!(decided(&mut AllPrepared::default(), &[0, 1, 2], &[], entry(1, 7)), None);
         let abort = Entry { command: Command::NOOP, ..entry(1, 7) };

@@ -22,8 +22,8 @@ static WORD: PropertyWord = PropertyWord {
     id: "serializable",
     name: text!("Serialisable"),
     statement: text!(
-        "the committed transactions could have run one after another: no two overwrite each other in \
-         different orders"
+        "committed transactions are equivalent to a serial execution, so any two of them write their \
+         shared keys in the same order"
     ),
 };
 
@@ -68,8 +68,9 @@ impl Property for Serializable {
         let number = |number: u32| Arg::Packed(ArgKind::Number, number);
         Some(Witness {
             text: text!(
-                "{node} lets c{one}.{first} overwrite what c{other}.{second} wrote to {key}, but elsewhere \
-                 it came before: no order of the two fits."
+                "On {node}, transaction c{one}.{first} overwrote the value that c{other}.{second} wrote to \
+                 {key}, but elsewhere they took effect in the opposite order. No serial order explains \
+                 both."
             ),
             args: vec![
                 ("node", Arg::Packed(ArgKind::Node, u32::from(step.node.0))),
@@ -120,8 +121,8 @@ mod tests {
         assert_eq!((place, witness.nodes), (3, NodeSet::only(NodeId(1))));
         assert_eq!(
             witness.sentence(Lang::En),
-            "S2 lets c1.2 overwrite what c1.3 wrote to y, but elsewhere it came before: no order of the \
-             two fits."
+            "On S2, transaction c1.2 overwrote the value that c1.3 wrote to y, but elsewhere they took \
+             effect in the opposite order. No serial order explains both."
         );
     }
 

@@ -15,10 +15,10 @@ pub struct Settles {
 
 static WORD: PropertyWord = PropertyWord {
     id: "decided-by-all",
-    name: text!("AC5: all decide"),
+    name: text!("AC5: all participants decide"),
     statement: text!(
-        "once nothing breaks any more, whoever has voted yes on a transaction commits or aborts it before \
-         long"
+        "once faults stop, every participant that voted yes commits or aborts the transaction within a \
+         time limit"
     ),
 };
 
@@ -63,7 +63,7 @@ impl Eventually for Settles {
             self.open.remove(0);
             return None;
         }
-        let what = text!("{voter} voted yes on transaction {tx} at {at} ms, and does not know the outcome:");
+        let what = text!("{voter} voted yes on transaction {tx} at {at} ms and still does not know the outcome:");
         let args = vec![("voter", Arg::from(voter)), ("tx", Arg::from(tx)), ("at", Arg::Wide(at.0 / 1_000))];
         let mut witness = self.ground.stuck(nodes, what, args, Some(voter), None);
         witness.nodes.insert(voter);

@@ -26,9 +26,9 @@ pub struct Spreads {
 
 static WORD: PropertyWord = PropertyWord {
     id: "known-in-time",
-    name: text!("Known to all in time"),
+    name: text!("Timely propagation"),
     statement: text!(
-        "once nothing breaks any more, what is decided comes to every node that is up before long"
+        "once faults stop, every running node learns each decision within a time limit"
     ),
 };
 
@@ -102,10 +102,10 @@ impl Eventually for Spreads {
         let slot = self.followed.0.before();
         let has_log = nodes.inspect(first).log.is_some();
         let what = match (has_log, missing.len()) {
-            (true, 1) => text!("{missing} does not know what was committed at index {slot} by {at} ms:"),
-            (true, _) => text!("{missing} do not know what was committed at index {slot} by {at} ms:"),
-            (false, 1) => text!("{missing} does not know what was decided at {at} ms:"),
-            (false, _) => text!("{missing} do not know what was decided at {at} ms:"),
+            (true, 1) => text!("{missing} has not learned the entry at index {slot}, which was committed by {at} ms:"),
+            (true, _) => text!("{missing} have not learned the entry at index {slot}, which was committed by {at} ms:"),
+            (false, 1) => text!("{missing} has not learned the value decided at {at} ms:"),
+            (false, _) => text!("{missing} have not learned the value decided at {at} ms:"),
         };
         let args = vec![
             ("missing", Arg::Nodes(missing)),

@@ -20,7 +20,7 @@ pub struct StaleRead {
 static WORD: PropertyWord = PropertyWord {
     id: "stale-read",
     name: text!("A read is stale"),
-    statement: text!("a read misses a write that had been acknowledged before it was asked for"),
+    statement: text!("a read misses a write that was acknowledged before the read started"),
 };
 
 impl StaleRead {

@@ -22,7 +22,7 @@ pub struct Validity {
 static WORD: PropertyWord = PropertyWord {
     id: "validity",
     name: text!("Validity"),
-    statement: text!("only a value that a client asked for is proposed, decided or held"),
+    statement: text!("only values submitted by a client are proposed, decided or stored"),
 };
 
 impl Validity {
@@ -103,7 +103,7 @@ impl Property for Validity {
             return Some(witness(
                 step.node,
                 held.value,
-                text!("{node} holds {value}, which no client ever asked for."),
+                text!("{node} stores “{value}”, which no client ever submitted."),
             ));
         }
         if now.proposed.is_none() && step.decided.is_empty() {
@@ -117,9 +117,9 @@ impl Property for Validity {
             .find(|command| !is_own(command) && !self.was_requested(step.requested, command))?;
         let is_decided = step.decided.iter().any(|(_, entry)| entry.command == stray);
         let text = if is_decided {
-            text!("{node} decided {value}, which no client ever asked for.")
+            text!("{node} decided “{value}”, which no client ever submitted.")
         } else {
-            text!("{node} proposes {value}, which no client ever asked for.")
+            text!("{node} proposed “{value}”, which no client ever submitted.")
         };
         Some(witness(step.node, stray.op.value(), text))
     }

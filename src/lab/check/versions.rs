@@ -48,7 +48,8 @@ static WORD: PropertyWord = PropertyWord {
     id: "versions",
     name: text!("Versions"),
     statement: text!(
-        "at each replica a register's version only grows, and a version has one value wherever it is held"
+        "a register's version never decreases on any replica, and each version has the same value on all \
+         replicas"
     ),
 };
 
@@ -76,14 +77,15 @@ impl Property for Versions {
         let (text, nodes) = if version < before {
             args.push(("before", Arg::from(before)));
             let text = text!(
-                "{node} holds {key} = {value} of version {version}, and has held version {before} before."
+                "{node} went back from version {before} of {key} to the older version {version} (value: \
+                 {value})."
             );
             (text, NodeSet::only(step.node))
         } else if (first, other) != (by, value) {
             args.extend([("other", shown(other)), ("at", Arg::from(at))]);
             let text = text!(
-                "{node} holds {key} = {value} of version {version}, of which {at} has held {other}: it was \
-                 used twice."
+                "Version {version} of {key} was used twice. {node} stores it with the value “{value}”, but \
+                 {at} stored it with “{other}”."
             );
             (text, NodeSet::only(step.node).or(NodeSet::only(at)))
         } else {

@@ -46,18 +46,18 @@ impl Progress {
         match self {
             Self::Running => text!("The search is running."),
             Self::Complete => {
-                text!("Every state that can be reached was visited.")
+                text!("All reachable states were visited.")
             }
             Self::Bounded => text!(
-                "Every state that can be reached within the bounds was visited; successors left out \
-                 because they lie beyond: {n}. What was not seen may still happen there; wider bounds let \
-                 them in."
+                "All reachable states within the bounds were visited. Successor states skipped as out of \
+                 bounds: {n}. Other behaviour may be possible in those states, so widen the bounds to \
+                 explore them."
             ),
-            Self::Violated => text!("A property is broken; no shorter run breaks any."),
+            Self::Violated => text!("A property is violated. This is a shortest counterexample."),
             Self::OutOfMemory => text!(
-                "The search reached its memory limit and stopped: what it found up to there holds, what \
-                 lies beyond is not known. Smaller constants or budgets, symmetry, or a higher limit let it \
-                 finish."
+                "The search stopped at its memory limit, so the results cover only the states visited so \
+                 far. To let it finish, reduce the constants or budgets, enable symmetry reduction, or \
+                 raise the limit."
             ),
         }
     }

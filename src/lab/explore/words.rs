@@ -15,15 +15,15 @@ impl Refusal {
             Self::Model { name } => {
                 let known: Vec<&str> = MODELS.iter().map(|model| model.id).collect();
                 let known = known.join(", ");
-                said!(lang, "There is no model `{name}`; there are {known}.", name, known)
+                said!(lang, "Unknown model `{name}`. Available models: {known}.", name, known)
             }
             Self::Unknown { name, known } => {
-                said!(lang, "There is no constant `{name}`; there are {known}.", name, known)
+                said!(lang, "Unknown constant `{name}`. Available constants: {known}.", name, known)
             }
-            Self::Twice { name } => said!(lang, "{name} should be given once.", name),
+            Self::Twice { name } => said!(lang, "{name} must be specified only once.", name),
             Self::Number { name, least, most, found } => said!(
                 lang,
-                "{name} should be a whole number from {least} to {most}, not `{found}`.",
+                "{name} must be a whole number from {least} to {most}, not `{found}`.",
                 name,
                 least,
                 most,
@@ -31,38 +31,40 @@ impl Refusal {
             ),
             Self::Weights { found, most } => said!(
                 lang,
-                "weights should be 1 to {most} whole numbers from 0 to {WEIGHT_MAX} with colons between \
-                 them, as in 3:1:1:1, not `{found}`.",
+                "weights must be a colon-separated list of 1 to {most} whole numbers from 0 to \
+                 {WEIGHT_MAX}, such as 3:1:1:1, not `{found}`.",
                 most,
                 WEIGHT_MAX,
                 found
             ),
             Self::Quorums { text, acceptors } => said!(
                 lang,
-                "A quorum system is written as {sets} with acceptors from a1 to a{acceptors}, not `{text}`.",
+                "A quorum system must have the form {sets}, with acceptors from a1 to a{acceptors}, not \
+                 `{text}`.",
                 sets = "{{a1,a2},{a1,a3}}",
                 acceptors,
                 text
             ),
             Self::Other { theirs, own } => {
-                said!(lang, "These are constants of {theirs}, not of {own}.", theirs, own)
+                said!(lang, "These constants belong to {theirs}, not to {own}.", theirs, own)
             }
             Self::NoQuorum => {
-                said!(lang, "All acceptors together do not reach the threshold: there is no quorum.")
+                said!(lang, "No quorum exists, because the threshold is higher than the total weight of all \
+                     acceptors.")
             }
             Self::Renamings { many, most } => said!(
                 lang,
-                "Symmetry has {many} renamings here, and at most {most} are tried for a state: take \
-                 smaller constants, or explore without symmetry.",
+                "Symmetry reduction would need {many} permutations per state, but the limit is {most}. Use \
+                 smaller constants or turn symmetry off.",
                 many,
                 most
             ),
             Self::NoSymmetry => {
-                said!(lang, "Nothing is interchangeable here: explore without symmetry.")
+                said!(lang, "This model has no interchangeable nodes or values. Turn symmetry off to explore it.")
             }
             Self::ManyQuorums { many } => said!(
                 lang,
-                "The quorum system has {many} sets, and at most {SETS_MAX} are explored.",
+                "The quorum system has {many} sets, but the explorer supports at most {SETS_MAX}.",
                 many,
                 SETS_MAX
             ),

@@ -8,8 +8,8 @@ use crate::model::{
 };
 
 settings! {
-    /// The state machine that the log drives: a store, locks with leases, or a small file system. Clients have to ask
-    /// for operations that it offers.
+    /// The state machine that applies the log: a key-value store, locks with leases, or a small file system.
+    /// Clients must use operations that it supports.
     pub const MACHINE = ("machine", "State machine", Switch, Offered::KIND);
 }
 

@@ -3,25 +3,25 @@
 use super::{Deed, Lang, Literals, Op, Outcome, Time, said};
 
 impl Op {
-    /// What it asks for, to follow "to": `write a to x`.
+    /// What it asks for, to follow "to": `write “a” to x`.
     #[doc(hidden)]
     #[must_use]
     pub fn task(self, literals: &Literals, lang: Lang) -> String {
         if let Self::Read { key } = self {
             said!(lang, "read {key}", key = literals.key(key))
         } else if let Self::Write { key, value } = self {
-            said!(lang, "write {value} to {key}", key = literals.key(key), value = literals.value(value))
+            said!(lang, "write “{value}” to {key}", key = literals.key(key), value = literals.value(value))
         } else if let Self::Cas { key, expect, value } = self {
             let (key, expect, value) = (literals.key(key), literals.value(expect), literals.value(value));
-            said!(lang, "compare-and-set {key} from {expect} to {value}", key, expect, value)
+            said!(lang, "compare-and-set {key} from “{expect}” to “{value}”", key, expect, value)
         } else {
-            said!(lang, "do “{op}”", op = self)
+            said!(lang, "run “{op}”", op = self)
         }
     }
 }
 
 impl Deed {
-    /// A sentence without its full stop: `Client 2 read nothing from x (3–4.5 ms)`. `is_later` adds a "then".
+    /// A sentence without its full stop: `Client 2 read x and found no value (3–4.5 ms)`. `is_later` adds a "then".
     #[doc(hidden)]
     #[must_use]
     pub fn told(&self, literals: &Literals, is_later: bool, lang: Lang) -> String {
@@ -36,7 +36,7 @@ impl Deed {
             None | Some((_, Outcome::Redirect(_))) => {
                 return said!(
                     lang,
-                    "{who} asked to {task} at {from} ms, and had no answer yet",
+                    "{who} asked to {task} at {from} ms and was still waiting for a reply",
                     who,
                     task,
                     from
@@ -45,7 +45,7 @@ impl Deed {
             Some((_, Outcome::Unknown)) => {
                 return said!(
                     lang,
-                    "{who} asked to {task} at {from} ms, and never learnt the outcome",
+                    "{who} asked to {task} at {from} ms and never learned the outcome",
                     who,
                     task,
                     from
@@ -56,22 +56,22 @@ impl Deed {
         let told = literals.found(outcome).unwrap_or_else(|| outcome.to_string());
         let what = match (op, outcome) {
             (Op::Read { key }, Outcome::Value(None)) => {
-                said!(lang, "read nothing from {key}", key = literals.key(key))
+                said!(lang, "read {key} and found no value", key = literals.key(key))
             }
             (Op::Read { key }, Outcome::Value(_) | Outcome::Siblings { .. }) => {
-                said!(lang, "read {told} from {key}", told, key = literals.key(key))
+                said!(lang, "read “{told}” from {key}", told, key = literals.key(key))
             }
             (Op::Write { key, value }, Outcome::Done) => {
-                said!(lang, "wrote {value} to {key}", key = literals.key(key), value = literals.value(value))
+                said!(lang, "wrote “{value}” to {key}", key = literals.key(key), value = literals.value(value))
             }
-            (_, Outcome::Done) => said!(lang, "asked to {task}, and succeeded", task),
+            (_, Outcome::Done) => said!(lang, "asked to {task} and succeeded", task),
             (Op::Cas { .. }, Outcome::Differs) => {
-                said!(lang, "asked to {task}, and was told that another value was there", task)
+                said!(lang, "asked to {task}, but the current value was different", task)
             }
             (_, Outcome::Differs | Outcome::Refused | Outcome::Held) => {
-                said!(lang, "asked to {task}, and was refused", task)
+                said!(lang, "asked to {task} and was rejected", task)
             }
-            _ => said!(lang, "asked to {task}, and was told “{told}”", task, told),
+            _ => said!(lang, "asked to {task} and received “{told}”", task, told),
         };
         said!(lang, "{who} {what} ({from}–{until} ms)", who, what, from, until = ms(at))
     }
@@ -92,16 +92,16 @@ mod tests {
         let (key, value) = (Key(0), Value(1));
         let (read, cas) = (Op::Read { key }, Op::Cas { key, expect: Value(0), value });
         let told = |op, outcome| deed(op, outcome).told(Literals::NONE, false, Lang::En);
-        assert_eq!(told(read, Some(Outcome::Value(None))), "Client 2 read nothing from x (3–4.5 ms)");
-        assert_eq!(told(read, Some(Outcome::Value(Some(value)))), "Client 2 read b from x (3–4.5 ms)");
-        assert_eq!(told(Op::Write { key, value }, Some(Outcome::Done)), "Client 2 wrote b to x (3–4.5 ms)");
+        assert_eq!(told(read, Some(Outcome::Value(None))), "Client 2 read x and found no value (3–4.5 ms)");
+        assert_eq!(told(read, Some(Outcome::Value(Some(value)))), "Client 2 read “b” from x (3–4.5 ms)");
+        assert_eq!(told(Op::Write { key, value }, Some(Outcome::Done)), "Client 2 wrote “b” to x (3–4.5 ms)");
         assert_eq!(
             told(cas, Some(Outcome::Differs)),
-            "Client 2 asked to compare-and-set x from a to b, and was told that another value was there (3–4.5 ms)"
+            "Client 2 asked to compare-and-set x from “a” to “b”, but the current value was different (3–4.5 ms)"
         );
         assert_eq!(
             told(read, Some(Outcome::Unknown)),
-            "Client 2 asked to read x at 3 ms, and never learnt the outcome"
+            "Client 2 asked to read x at 3 ms and never learned the outcome"
         );
     }
 
@@ -109,6 +109,6 @@ mod tests {
     fn a_real_system_keeps_its_keys_and_values() {
         let literals = Literals { keys: vec!["[0]".into()], values: vec!["7".into()] };
         let read = deed(Op::Read { key: Key(0) }, Some(Outcome::Value(Some(Value(0)))));
-        assert_eq!(read.told(&literals, true, Lang::En), "Client 2 then read 7 from [0] (3–4.567 ms)");
+        assert_eq!(read.told(&literals, true, Lang::En), "Client 2 then read “7” from [0] (3–4.567 ms)");
     }
 }

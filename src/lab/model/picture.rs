@@ -337,7 +337,7 @@ impl Layout {
             match words.map(|word| label.lacks(word.args)).min() {
                 None => Some(format!("`layout` has a label for `{name}`, which is not in `messages`.")),
                 Some(fact) => {
-                    Some(format!("the label of `{name}` has {{{}}}, which is none of its facts.", fact?))
+                    Some(format!("the label of `{name}` has {{{}}}, which is not one of its facts.", fact?))
                 }
             }
         })
@@ -488,7 +488,7 @@ mod tests {
                 "the steps of `layout` name the role `boss`, which is not in `roles`.",
             ),
             (label("Tell", "tell"), "`layout` has a label for `Tell`, which is not in `messages`."),
-            (label("Ask", "{value}"), "the label of `Ask` has {value}, which is none of its facts."),
+            (label("Ask", "{value}"), "the label of `Ask` has {value}, which is not one of its facts."),
             (Layout::default().choosing(2), "`layout` names phase 2, which is not in `phases`."),
         ] {
             assert_eq!(layout.mistake(&SPEC).as_deref(), Some(sentence));

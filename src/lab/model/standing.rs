@@ -64,7 +64,7 @@ pub struct Undecided {
 impl Undecided {
     /// A whole run in which a property is not checked, because a node lies.
     pub(crate) const fn skipped(property: &'static PropertyWord) -> Self {
-        let why = text!("a node lies, and this check needs the true state of all");
+        let why = text!("this check needs the true state of every node, and at least one node is Byzantine");
         Self { property, from: (Time(0), 0), until: None, why }
     }
 

@@ -25,9 +25,9 @@ impl fmt::Display for Unanswered {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::TooLarge => {
-                "this quorum system is too large to be worked out: its nodes stand together in too many ways"
+                "this quorum system is too large to analyse because it has too many combinations of nodes"
             }
-            Self::Unproven => "no strategy was found that can be proven to be the best",
+            Self::Unproven => "no provably optimal strategy was found",
         })
     }
 }

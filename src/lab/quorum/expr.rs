@@ -106,7 +106,7 @@ fn tokens(text: &str, path: &str) -> Result<Vec<Token>, SpecError> {
             _ if letter.is_whitespace() => {}
             _ => {
                 let found = format!("`{letter}` at character {at}");
-                return Err(error(path, "names and the signs + * ( ) , =".into(), found));
+                return Err(error(path, "names and the symbols + * ( ) , =".into(), found));
             }
         }
         word_goes_on = in_word(letter);
@@ -197,7 +197,7 @@ impl<'a> Parser<'a> {
     fn sum(&mut self) -> Result<Expr, SpecError> {
         self.depth += 1;
         if self.depth > DEPTH_MAX {
-            return Err(self.expected(&format!("at most {DEPTH_MAX} rules in each other")));
+            return Err(self.expected(&format!("at most {DEPTH_MAX} levels of nesting")));
         }
         let mut terms = vec![self.product()?];
         while self.take("+") {
@@ -326,7 +326,7 @@ mod tests {
             ("", "expected a node, `(` or `choose(`, found the end"),
             ("a*", "expected a node, `(` or `choose(`, found the end"),
             ("a b", "expected `+`, `*`, `writes=` or the end, found `b` at character 3"),
-            ("a/b", "expected names and the signs + * ( ) , =, found `/` at character 2"),
+            ("a/b", "expected names and the symbols + * ( ) , =, found `/` at character 2"),
             ("(a+b", "expected `+`, `*` or `)`, found the end"),
             ("choose(4, a, b)", "expected a number from 1 to 2, found `4` at character 8"),
             ("choose0(a, b)", "expected a number from 1 to 2, found `choose0` at character 1"),
@@ -338,7 +338,7 @@ mod tests {
             assert_eq!(seen(text), Err(format!("expr: {sentence}")), "{text}");
         }
         let deep = "(".repeat(200) + "a";
-        assert!(seen(&deep).is_err_and(|told| told.contains("at most 100 rules in each other")));
+        assert!(seen(&deep).is_err_and(|told| told.contains("at most 100 levels of nesting")));
         assert!(seen(&"a".repeat(30_000)).is_err_and(|told| told.contains("at most 20000 characters")));
         let many: Vec<String> = (0..102).map(|node| format!("n{node}")).collect();
         assert!(seen(&many.join("+")).is_err_and(|told| told.contains("at most 101 nodes, found `n101`")));

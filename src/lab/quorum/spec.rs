@@ -287,7 +287,7 @@ pub(super) fn node_names(value: &Value, most: usize) -> Result<Vec<String>, Spec
         let fresh = name.as_str().filter(|own| !own.is_empty() && names.iter().all(|n| n != own));
         let Some(own) = fresh else {
             let path = format!("nodes[{i}]");
-            return Err(error(&path, "a name no other node has", shown(Some(name))));
+            return Err(error(&path, "a unique node name", shown(Some(name))));
         };
         names.push(own.to_owned());
     }

@@ -11,29 +11,31 @@ impl Listed for Abd {
         about: About {
             problem: text!(
                 "about.problem",
-                "shared memory for machines that only send messages: registers that are read and written"
+                "providing shared read/write registers to nodes that communicate only by messages"
             ),
             solves: &[Problem::Register],
             guarantees: text!(
                 "about.guarantees",
-                "each register is linearizable, as one cell of memory is, and never waits for a slow replica"
+                "each register is linearizable, and operations never have to wait for a slow minority of \
+                 replicas"
             ),
             cost: text!(
                 "about.cost",
-                "two round trips and 4(n − 1) messages a read or write; with a single writer, one round trip a \
-                 write"
+                "two round trips and 4(n − 1) messages per read or write, or one round trip per write with \
+                 a single writer"
             ),
             tolerates: text!(
                 "about.tolerates",
-                "crashes of any minority, restarts with the disk intact, any loss and delay; no timing \
-                 assumption at all"
+                "crashes of any minority of nodes, restarts with the disk intact, and arbitrary message \
+                 loss and delay, with no timing assumptions"
             ),
             misreadings: &[
                 text!(
                     "misreading",
-                    "To read from a majority is not enough: without writing back, a later read may be older."
+                    "Reading from a majority is not enough. Without the write-back, a later read can \
+                     return an older value."
                 ),
-                text!("misreading-2", "Linearizable storage does not need consensus; compare-and-set does."),
+                text!("misreading-2", "Linearizable reads and writes do not require consensus, but compare-and-set does."),
             ],
         },
         // The phases: read, write.

@@ -206,8 +206,8 @@ impl Protocol for Abd {
 
     fn fields(&self, _config: &Config, out: &mut Vec<Field>) {
         fields! { out;
-            Disk "last number written with" = self.disk.number,
-            Memory "operations under way" = self.operations.count(),
+            Disk "last tag number used" = self.disk.number,
+            Memory "pending operations" = self.operations.count(),
         }
     }
 

@@ -14,7 +14,7 @@ const LABELS: &[Label] = &[
 pub(super) fn layout(config: &Config) -> Layout {
     Layout::cards(config.rule.nodes())
         .labels(LABELS)
-        .quorum(READ, text!("phase 1: answered {by}"))
+        .quorum(READ, text!("phase 1: replied to {by}"))
         .quorum(WRITE, text!("phase 2: stored for {by}"))
 }
 

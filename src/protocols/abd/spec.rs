@@ -10,8 +10,8 @@ pub const SPEC: Spec = Spec {
     name: text!("name", "ABD register"),
     summary: text!(
         "summary",
-        "An atomic register over messages, as if it were shared memory: whoever reads a value first sees \
-         to it that a write quorum holds it. No leader and no consensus."
+        "An atomic register built on message passing, with no leader and no consensus. Before a read \
+         returns a value, it makes sure that a write quorum has stored it."
     ),
     sources: &[
         Source {
@@ -32,8 +32,8 @@ pub const SPEC: Spec = Spec {
         b: WRITE,
         why: text!(
             "apart.read-write",
-            "an operation could ask a read quorum in which nobody holds what was written last: a read \
-                 returns an old value, a write takes a tag that is too low"
+            "a read quorum could miss the latest write, so a read could return a stale value or a write \
+             could pick a tag that is too low"
         ),
     }],
     roles: Role::WORDS,
@@ -65,19 +65,19 @@ timers! {
     /// Its timers.
     pub enum Timer {
         /// Asks replicas again that have not answered.
-        Resend "ask again" Shown,
+        Resend "resend" Shown,
     }
 }
 
 settings! {
     /// What can be set.
     pub struct Set {
-        /// How often a node asks those again that have not answered.
-        resend: SpanRange = ("resend", "Ask again after", Timing, range(1..=10_000, 60..=80)),
-        /// Only the first replica writes, and need not ask for tags: one round trip a write. Once weights
-        /// were changed by hand it asks, as another may have written before it.
+        /// How often a node resends a request to replicas that have not replied.
+        resend: SpanRange = ("resend", "Resend interval", Timing, range(1..=10_000, 60..=80)),
+        /// Only the first replica writes, so it can skip the tag query and write in one round trip. After a
+        /// manual weight change it must query first, because another node may have written.
         single_writer: bool = ("single-writer", "Single writer", Switch, switch(false)),
-        /// A read whose newest value a write quorum holds already does not store it again.
+        /// A read skips the write-back if a write quorum already has the newest value.
         fast_reads: bool = ("fast-reads", "Fast reads", Switch, switch(false)),
     }
 }

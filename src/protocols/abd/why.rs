@@ -6,63 +6,66 @@ use crate::model::{Ballot, Key, NodeId, Value};
 reasons! {
     /// Why a node acts.
     pub enum Why {
-        /// {me} starts: it holds nothing.
+        /// {me} starts with no stored values.
         Start {} Routine "Attiya et al. 1995",
-        /// {me} is back with {registers} registers on its disk. It has forgotten the operations that it
-        /// coordinated: they may have taken effect or not.
+        /// {me} restarts with {registers} registers on disk. Any operations that it was coordinating are
+        /// lost, and may or may not have taken effect.
         Restart { registers: u32 } Step "Lynch and Shvartsman 1997",
-        /// {me} is at this operation on {key} already.
+        /// {me} is already processing this operation on {key}.
         UnderWay { key: Key } Routine "Attiya et al. 1995",
-        /// {me} is to write {value}: it first asks a read quorum for the highest tag of {key}.
+        /// Before writing “{value}”, {me} asks a read quorum for the highest tag of {key}.
         AskBeforeWriting { key: Key, value: Value } Step "Lynch and Shvartsman 1997",
-        /// {me} is to read {key}: it asks a read quorum what it holds.
+        /// {me} starts a read of {key} by asking a read quorum for their tags and values.
         AskToRead { key: Key } Step "Attiya et al. 1995",
-        /// {me} stores {value} with {tag} at once: nobody else writes {key}, so no tag can be higher.
+        /// {me} writes “{value}” with tag {tag} immediately. It is the only writer of {key}, so no higher tag
+        /// can exist.
         WriteAlone { key: Key, tag: Ballot, value: Value } Step "Attiya et al. 1995",
-        /// {me} stores {value} of {key} with its own next tag, {tag}, although another node may have
-        /// written with a higher one (the flaw).
+        /// Because the flaw is enabled, {me} writes “{value}” to {key} with its own next tag, {tag}, although
+        /// another node may have used a higher tag.
         WriteUnasked { key: Key, tag: Ballot, value: Value } Notable "against Attiya et al. 1995 §3",
-        /// {me} does not write {key}: the single writer is {writer}.
+        /// {me} does not write {key} because it is not the single writer (current writer: {writer}).
         NotTheWriter { key: Key, writer: Option<NodeId> } Step "Attiya et al. 1995",
-        /// {me} hears that {from} holds {key} = {value} with tag {tag}.
+        /// {me} learns that {from} has {key} = {value} with tag {tag}.
         CountAnswer { key: Key, from: NodeId, tag: Ballot, value: Option<Value> } Step "Attiya et al. 1995",
-        /// {me} stores {value} with tag {tag}, the next after {newest}: that is the highest tag of {key} in
-        /// a read quorum.
+        /// The highest tag for {key} in the read quorum is {newest}, so {me} writes “{value}” with the next
+        /// tag, {tag}.
         WriteNewer { key: Key, newest: Ballot, tag: Ballot, value: Value } Step "Lynch and Shvartsman 1997",
-        /// {me} found {key} = {value} (tag {tag}), which few may hold. It stores it at a write quorum
-        /// before it answers, so that no later read finds an older value.
+        /// {me} found {key} = {value} (tag {tag}). Before replying, it writes the value back to a write
+        /// quorum, so that no later read returns an older one.
         WriteBack { key: Key, tag: Ballot, value: Option<Value> } Notable "Attiya et al. 1995",
-        /// {me} need not store {value} again: a write quorum has the same tag {tag} of {key} already, so no
+        /// {me} skips the write-back because a write quorum already has {key} = {value} with tag {tag}. No
         /// later read can miss it.
         ReadAgreed { key: Key, tag: Ballot, value: Option<Value> } Step "Attiya et al. 1995",
-        /// {me} answers {key} = {value} (tag {tag}) at once, however few hold it: the next read may miss it
-        /// (the flaw).
+        /// Because the flaw is enabled, {me} returns {key} = {value} (tag {tag}) without writing it back. The
+        /// next read may return an older value.
         ReadBlindly { key: Key, tag: Ballot, value: Option<Value> } Notable "against Attiya et al. 1995 §3",
-        /// {me} tells {to} that it holds {key} = {value} with tag {tag}.
+        /// {me} replies to {to} that it has {key} = {value} with tag {tag}.
         TellWhatIsHeld { key: Key, to: NodeId, tag: Ballot, value: Option<Value> } Step "Attiya et al. 1995",
-        /// {me} takes {value}: its tag {tag} is higher than the one that {me} had for {key}.
+        /// {me} stores {key} = {value} because tag {tag} is higher than its current tag.
         Store { key: Key, tag: Ballot, value: Option<Value> } Step "Attiya et al. 1995",
-        /// {me} holds {key} = {value} with tag {tag} already, and says so.
+        /// {me} already has {key} = {value} with tag {tag}, so it only sends an acknowledgement.
         StoredAlready { key: Key, tag: Ballot, value: Option<Value> } Routine "Attiya et al. 1995",
-        /// {me} is asked to store {key} with tag {tag}, but has {value} with the newer tag {own}: it keeps
-        /// that, and confirms.
+        /// {me} acknowledges the write with tag {tag} but keeps {key} = {value}, which has the higher tag
+        /// {own}.
         HasNewer { key: Key, tag: Ballot, own: Ballot, value: Option<Value> } Step "Attiya et al. 1995",
-        /// {me} counts that {from} holds {key} with tag {tag} or newer.
+        /// {me} records that {from} has stored {key} with tag {tag} or higher.
         CountStored { key: Key, from: NodeId, tag: Ballot } Step "Attiya et al. 1995",
-        /// {me} tells its client that {key} = {value} is written: a write quorum has tag {tag} or a newer
-        /// one.
+        /// {me} acknowledges the client's write of “{value}” to {key}, because a write quorum now has tag
+        /// {tag} or higher.
         Written { key: Key, tag: Ballot, value: Value } Notable "Lynch and Shvartsman 1997",
-        /// {me} tells its client {key} = {value}: a write quorum has tag {tag} or a newer one.
+        /// {me} returns {key} = {value} to the client, because a write quorum now has tag {tag} or higher.
         Read { key: Key, tag: Ballot, value: Option<Value> } Notable "Attiya et al. 1995",
-        /// {me} asks those again that have not answered, for {operations} operations under way.
+        /// {me} has {operations} operations in progress and resends its requests to the replicas that have
+        /// not replied.
         AskAgain { operations: u32 } Step "Attiya et al. 1995",
-        /// {from} holds {key} with tag {tag}, but {me} has its quorum already.
+        /// {me} ignores a late reply from {from} about {key} (tag {tag}) because it already has a quorum.
         LateAnswer { key: Key, from: NodeId, tag: Ballot } Routine "Attiya et al. 1995",
-        /// {from} holds {key} with tag {tag}, too: {me} does not wait for it any more.
+        /// {me} ignores a late acknowledgement from {from} for {key} (tag {tag}) because it is no longer
+        /// needed.
         LateStored { key: Key, from: NodeId, tag: Ballot } Routine "Attiya et al. 1995",
-        /// {me} has nothing under way to ask again for.
+        /// {me} has no operations in progress, so there is nothing to resend.
         IgnoredResend {} Routine "Attiya et al. 1995",
-        /// {me} only reads and writes registers: compare-and-set needs consensus.
+        /// {me} supports only reads and writes. Compare-and-set requires consensus.
         IgnoredRequest {} Step "Attiya et al. 1995 §2",
     }
 }

@@ -17,28 +17,31 @@ impl Listed for LockService {
         about: About {
             problem: text!(
                 "about.problem",
-                "clients that may stop at any moment work one at a time on a storage that they share"
+                "giving one client at a time access to shared storage, when clients can pause or crash at \
+                 any time"
             ),
             solves: &[Problem::Lock, Problem::Log],
             guarantees: text!(
                 "about.guarantees",
-                "no write under an earlier grant once a later one has come in, whatever clocks do; a lock \
-                 whose holder is gone is granted again"
+                "once a new lock holder has accessed the storage, writes from earlier holders are \
+                 rejected, regardless of clock errors. If a holder fails, the lock becomes available again"
             ),
             cost: text!(
                 "about.cost",
-                "a grant takes a request to the leader and one round trip to a commit quorum; each access to \
-                 the storage carries a number"
+                "acquiring the lock takes one request to the leader and one round trip to a commit quorum. \
+                 Every storage request carries a token"
             ),
             tolerates: text!(
                 "about.tolerates",
-                "crashes and pauses of clients, of servers as Raft does, and clocks that are off. Then two \
-                 clients may both believe that they hold the lock: the storage has to look at the tokens"
+                "client crashes and pauses, the same server failures as Raft, and inaccurate clocks. Clock \
+                 errors can make two clients believe that they hold the lock, so the storage must check \
+                 tokens"
             ),
             misreadings: &[text!(
                 "misreading",
-                "A lease alone does not keep a late client out: it cannot know at the moment of its write \
-                 that its lease is over. Only who takes the write can refuse it."
+                "A lease alone does not prevent late writes, because a client cannot know whether its \
+                 lease will still be valid when its write arrives. Only the storage can reject such a \
+                 write."
             )],
         },
         // The phases: elect, commit.
@@ -97,6 +100,6 @@ const GROUND: Ground = Ground {
     epoch: LockService::SPEC.epoch,
     torn: Some(text!(
         "figure.where-only-some-links-are-cut-a-client-m",
-        "Where only some links are cut, a client may not reach the server that leads."
+        "During a partial partition, a client may be unable to reach the leader."
     )),
 };

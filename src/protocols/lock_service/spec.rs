@@ -15,8 +15,8 @@ pub const SPEC: Spec = Spec {
     name: text!("name", "Lock service"),
     summary: text!(
         "summary",
-        "Locks kept by a replicated log. Each grant is a lease with a token, a number that only grows; \
-         the storage turns away whoever comes with an old one."
+        "A lock service built on a replicated log. Each lock is granted with a lease and an increasing \
+         fencing token, and the storage rejects requests with a stale token."
     ),
     sources: &[
         papers::LEASES,
@@ -58,17 +58,17 @@ const ROLES: &[RoleWord] = &joined_roles::<{ locking::Role::WORDS.len() + raft::
 settings! {
     /// What can be set.
     pub struct Set {
-        /// How long a grant lasts unless it is prolonged.
+        /// How long a lease lasts unless it is renewed.
         lease: Span = ("lease", "Lease", Timing, span(1..=60_000, 400)),
-        /// How much earlier a client stops than its lease ends, as clocks do not run alike.
-        margin: Span = ("margin", "Margin for clocks", Timing, span(0..=60_000, 10)),
+        /// How long before its lease expires a client stops using it, to allow for clock drift.
+        margin: Span = ("margin", "Clock drift margin", Timing, span(0..=60_000, 10)),
         work: SpanRange = (locking::WORK),
         retry: SpanRange = (locking::RETRY),
-        /// How long a server waits for a leader before it stands for election.
-        election: SpanRange = ("election", "Election time-out", Timing, range(1..=60_000, 150..=300)),
-        /// How often a leader makes itself heard.
+        /// How long a server waits to hear from a leader before it starts an election.
+        election: SpanRange = ("election", "Election timeout", Timing, range(1..=60_000, 150..=300)),
+        /// How often the leader sends heartbeats.
         heartbeat: Span = ("heartbeat", "Heartbeat", Timing, span(1..=10_000, 50)),
-        /// The token of a lock's first grant.
+        /// The fencing token issued the first time that a lock is granted.
         first_token: u32 = ("first-token", "First token", Switch, number(1..=1_000_000, 1)),
     }
 }
@@ -76,11 +76,11 @@ settings! {
 flaws! {
     /// Classic mistakes.
     pub struct Flaws {
-        no_fencing = "no-fencing" "the storage does not look at tokens" breaks "mutual-exclusion",
+        no_fencing = "no-fencing" "the storage does not check fencing tokens" breaks "mutual-exclusion",
         careless_release = "careless-release"
-            "gives a lock back without asking whose it is" breaks "lease-exclusion",
-        same_token = "same-token" "gives a client that asks anew the token that it had" breaks "tokens-rise",
+            "releases a lock without checking its owner" breaks "lease-exclusion",
+        same_token = "same-token" "reuses the token when the holder requests the lock again" breaks "tokens-rise",
         no_margin = "no-margin"
-            "counts the whole lease from the moment it hears of it, without a margin" breaks "lease-exclusion",
+            "times the lease from when the reply arrives, with no drift margin" breaks "lease-exclusion",
     }
 }

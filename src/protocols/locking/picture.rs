@@ -13,13 +13,13 @@ const fn number(number: u32) -> Arg {
 pub fn fields(terms: &Terms, me: NodeId, section: &Section, disk: &Disk, out: &mut Vec<Field>) {
     if terms.crew.clients.contains(me) {
         fields! { out;
-            Memory "requests in line" = section.waiting(),
-            Disk "asked so far" = disk.seq,
+            Memory "queued requests" = section.waiting(),
+            Disk "requests sent" = disk.seq,
         }
         if let Some(hold) = section.hold() {
             fields! { out;
-                Memory "holds token" = hold.token,
-                Memory "lease until (ms)" = Arg::Wide(hold.until.0 / 1_000),
+                Memory "current token" = hold.token,
+                Memory "lease expiry (ms)" = Arg::Wide(hold.until.0 / 1_000),
             }
         }
     }
@@ -38,12 +38,12 @@ pub fn cells(section: &Section, disk: &Disk, out: &mut Vec<Cell>) {
         state,
     };
     if let Some(key) = section.waits() {
-        out.push(lease(Arg::Key(key), Arg::Word(text!("lease.waits", "waits")), CellState::Pending));
+        out.push(lease(Arg::Key(key), Arg::Word(text!("lease.waits", "waiting")), CellState::Pending));
     }
     if let Some(hold) = section.hold() {
         let state = if hold.over { CellState::Refused } else { CellState::Settled };
         let value =
-            Arg::Word(if hold.over { text!("lease.over", "over") } else { text!("lease.holds", "holds") });
+            Arg::Word(if hold.over { text!("lease.over", "expired") } else { text!("lease.holds", "held") });
         out.push(Cell { version: Some(number(hold.token)), ..lease(Arg::Key(hold.key), value, state) });
     }
     out.extend(disk.highest.iter().map(|(key, token)| Cell {
@@ -58,7 +58,7 @@ pub fn cells(section: &Section, disk: &Disk, out: &mut Vec<Cell>) {
 const LABELS: &[Label] = &[
     Label::new("Acquire", text!("acquire")),
     Label::new("Granted", text!("granted")),
-    Label::new("Held", text!("held by another")),
+    Label::new("Held", text!("already held")),
     Label::new("Open", text!("read")),
     Label::new("Opened", text!("value {value}")),
     Label::new("Write", text!("write {value}")),
@@ -69,7 +69,7 @@ pub(crate) const TOKEN_LABELS: &[Label] = &[
     Label::new("Granted", text!("granted · {token}")),
     Label::new("Open", text!("read · token {token}")),
     Label::new("Write", text!("write {value} · token {token}")),
-    Label::new("Refused", text!("refused: {token} is old")),
+    Label::new("Refused", text!("rejected: {token} is stale")),
 ];
 
 /// Adds the lock servers, the clients and the storage to a layout.
@@ -119,6 +119,6 @@ pub(crate) fn card<P: Locking>(
             card.row(text!("highest token"), highest.map(|(_, token)| Chip::epoch(*token)));
         }
         let stored = highest.and_then(|(key, _)| Some(Chip::of(*key).and(disk.store.get(*key)?)));
-        card.row(text!("holds"), stored.map(|chip| chip.worded(text!("{0} = {1}"))));
+        card.row(text!("data"), stored.map(|chip| chip.worded(text!("{0} = {1}"))));
     }
 }

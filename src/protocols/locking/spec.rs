@@ -19,7 +19,7 @@ timers! {
     /// A client's timers.
     pub enum Timer {
         /// A question was not answered, or the lock was refused: ask again.
-        Retry "asks again" Hidden,
+        Retry "retry" Hidden,
         /// The work under the lock is done.
         Work "work" Shown,
         /// The lease is over, by the client's own clock.
@@ -30,8 +30,8 @@ timers! {
 }
 
 settings! {
-    /// How long a client works between what it reads and what it writes.
-    pub const WORK = ("work", "Work under the lock", Timing, range(0..=60_000, 30..=50));
-    /// How long a client waits before it asks again: for a lock that is held, or for an answer.
-    pub const RETRY = ("retry", "Asks again after", Timing, range(1..=60_000, 50..=90));
+    /// How long a client works between reading a value and writing its update.
+    pub const WORK = ("work", "Critical section length", Timing, range(0..=60_000, 30..=50));
+    /// How long a client waits before retrying when the lock is held or no reply arrives.
+    pub const RETRY = ("retry", "Retry interval", Timing, range(1..=60_000, 50..=90));
 }

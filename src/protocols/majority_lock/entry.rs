@@ -14,27 +14,29 @@ impl Listed for MajorityLock {
         about: About {
             problem: text!(
                 "about.problem",
-                "the same as the lock service, with servers that know nothing of each other"
+                "giving one client at a time access to shared storage, using lock servers that do not \
+                 communicate with each other"
             ),
             solves: &[Problem::Lock],
             guarantees: text!(
                 "about.guarantees",
-                "no two clients that are awake hold a lease at once, as long as clocks are off by less than \
-                 the margin; not that their writes exclude each other"
+                "no two running clients hold the lock at the same time, as long as clock drift stays \
+                 within the margin. Their writes can still conflict"
             ),
             cost: text!(
                 "about.cost",
-                "one round trip to every server for a lock, one message each to give it back; no log and no \
-                 leader"
+                "one round trip to every server to acquire the lock and one message per server to release \
+                 it, with no log and no leader"
             ),
             tolerates: text!(
                 "about.tolerates",
-                "the loss of servers whose weight is not needed; neither long pauses nor clocks that jump"
+                "server failures that leave a quorum, but not long pauses or clock jumps"
             ),
             misreadings: &[text!(
                 "misreading",
-                "A majority does not make a lock safe: it decides who is granted a lease, not when the \
-                 holder's write arrives. It is fine where a lock only saves double work."
+                "A majority does not make a lock safe. It decides which client gets the lease, but cannot \
+                 control when that client's write arrives. This is fine if the lock is only used to avoid \
+                 duplicate work."
             )],
         },
         properties: || {
@@ -61,8 +63,8 @@ impl Listed for MajorityLock {
             property: MUTUAL_EXCLUSION.id,
             why: text!(
                 "unpromised.mutual-exclusion",
-                "a client that stands still, or a write that is slow, comes in when its lease is long over, \
-                 and no number tells the storage"
+                "a paused client or a delayed write can reach the storage after the lease has expired, and \
+                 there is no fencing token to detect this"
             ),
             assumes: &[
                 // The servers keep a grant for a lease, and its holder writes until the margin before its end.

@@ -14,8 +14,8 @@ pub const SPEC: Spec = Spec {
     name: text!("name", "Majority lock"),
     summary: text!(
         "summary",
-        "A lease from a quorum of servers that know nothing of each other (Redlock). It is safe only \
-         while clocks and clients keep time."
+        "A client holds the lock if it has leases from a quorum of independent servers (Redlock). This is \
+         safe only if clock drift, pauses and delays stay small."
     ),
     sources: &[
         Source {
@@ -31,7 +31,7 @@ pub const SPEC: Spec = Spec {
     must_meet: &[MeetRule {
         a: ACQUIRE,
         b: ACQUIRE,
-        why: text!("apart.acquire-acquire", "two clients can be granted the lock at once"),
+        why: text!("apart.acquire-acquire", "two clients can be granted the lock at the same time"),
     }],
     roles: ROLES,
     messages: locking::Message::WORDS,
@@ -64,10 +64,10 @@ roles! {
 settings! {
     /// What can be set.
     pub struct Set {
-        /// How long a server's grant lasts.
+        /// How long a lease from a server lasts.
         lease: Span = ("lease", "Lease", Timing, span(1..=60_000, 400)),
-        /// How much earlier a client stops than its lease ends, as clocks do not run alike.
-        margin: Span = ("margin", "Margin for clocks", Timing, span(0..=60_000, 10)),
+        /// How long before its lease expires a client stops using it, to allow for clock drift.
+        margin: Span = ("margin", "Clock drift margin", Timing, span(0..=60_000, 10)),
         work: SpanRange = (locking::WORK),
         retry: SpanRange = (locking::RETRY),
     }
@@ -77,9 +77,9 @@ flaws! {
     /// Classic mistakes.
     pub struct Flaws {
         careless_release = "careless-release"
-            "gives a lock back without asking whose it is" breaks "lease-exclusion",
-        late_writes = "late-writes" "sends a write again although the lease is over" breaks "no-late-writes",
+            "releases a lock without checking its owner" breaks "lease-exclusion",
+        late_writes = "late-writes" "resends a write after the lease has expired" breaks "no-late-writes",
         no_margin = "no-margin"
-            "counts the whole lease from the last grant, without a margin" breaks "lease-exclusion",
+            "times the lease from the last grant, with no drift margin" breaks "lease-exclusion",
     }
 }

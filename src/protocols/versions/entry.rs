@@ -20,46 +20,46 @@ impl Listed for VersionStore {
         about: About {
             problem: text!(
                 "about.problem",
-                "to take every write and answer every read, whatever is cut off from what"
+                "staying available for reads and writes during any network partition"
             ),
             solves: &[Problem::Available],
             guarantees: text!(
                 "about.guarantees",
-                "no acknowledged write is lost, and copies that can reach each other become the same; not \
-                 that a read sees the last write"
+                "no acknowledged write is lost, and replicas that can reach each other converge. A read is \
+                 not guaranteed to see the latest write"
             ),
             cost: text!(
                 "about.cost",
-                "one round trip from the coordinator to the replicas for a read and for a write: 2N messages, \
-                 two fewer where it is a replica itself"
+                "one round trip from the coordinator to the replicas per read or write (2N messages, or \
+                 two fewer if the coordinator is a replica)"
             ),
             tolerates: text!(
                 "about.tolerates",
-                "the crash or the isolation of any nodes, as long as so many others can stand in; clocks \
-                 matter only where the last writer wins"
+                "any nodes crashing or being isolated, as long as enough fallback nodes remain. Clock skew \
+                 matters only with “last writer wins”"
             ),
             misreadings: &[
                 text!(
                     "misreading",
-                    "CAP is not “pick two of three”: partitions are not picked, they happen. While one lasts, \
-                     a node that cannot reach the others answers at the risk of being stale (this store) or \
-                     does not answer (Raft). And without one there is still a choice, of latency against \
-                     consistency: that is what PACELC adds."
+                    "CAP does not mean “pick two of three”, because you cannot choose to avoid partitions. \
+                     During a partition, an isolated node either returns possibly stale data (this store) \
+                     or does not reply (Raft). PACELC adds that even without a partition, there is a \
+                     trade-off between latency and consistency."
                 ),
                 text!(
                     "misreading-2",
-                    "R + W > N does not make it linearizable: stand-ins may have taken the write, and two \
-                     reads at once may disagree."
+                    "R + W > N does not make the store linearizable. A write may be stored only on \
+                     fallback nodes, and two concurrent reads may disagree."
                 ),
                 text!(
                     "misreading-3",
-                    "Version vectors find conflicts; they do not solve them. Somebody has to merge the \
+                    "Version vectors detect conflicts but do not resolve them. The client has to merge the \
                      siblings."
                 ),
                 text!(
                     "misreading-4",
-                    "“The last writer wins” means the latest clock wins: a write that was acknowledged is \
-                     lost without a word."
+                    "With “last writer wins”, the write with the latest timestamp wins, so an acknowledged \
+                     write can be silently lost."
                 ),
             ],
         },
@@ -95,8 +95,8 @@ impl Listed for VersionStore {
             property: "linearizable",
             why: text!(
                 "unpromised.linearizable",
-                "a write is answered before all replicas have it, and a read may ask others: that is what \
-                 being always available costs"
+                "to stay available, the store acknowledges a write before all replicas have it, and a read \
+                 may query other replicas"
             ),
             assumes: &[],
         }],
@@ -166,24 +166,24 @@ fn figures(setup: &Setup<'_>, run: &dyn Cluster) -> Vec<Figure> {
             ..figure(
                 text!(
                     "figure.reads-that-missed-a-write-foretold-where",
-                    "reads that missed a write (foretold: where replicas are drawn at random and nothing \
-                     is repaired)"
+                    "fraction of stale reads (the prediction assumes randomly chosen replicas and no \
+                     repair)"
                 ),
                 share.map(|milli| Arg::Packed(ArgKind::Milli, Milli(milli as i32).pack())),
             )
         },
         figure(
-            text!("figure.most-writes-that-a-read-was-behind", "most writes that a read was behind"),
+            text!("figure.most-writes-that-a-read-was-behind", "maximum read staleness, in writes"),
             reads.iter().map(|read| read.versions).max().map(|most| Arg::Packed(ArgKind::Number, most)),
         ),
         figure(
-            text!("figure.longest-that-a-read-was-behind-in-ms", "longest that a read was behind, in ms"),
+            text!("figure.longest-that-a-read-was-behind-in-ms", "maximum read staleness, in ms"),
             reads.iter().map(|read| read.behind.0).max().map(|most| Arg::Wide(most / 1_000)),
         ),
         figure(
             text!(
                 "figure.from-the-end-of-the-fault-until-copies-a",
-                "from the end of the fault until copies agreed again, in ms"
+                "time for replicas to converge after the fault ended, in ms"
             ),
             healed,
         ),
@@ -192,7 +192,7 @@ fn figures(setup: &Setup<'_>, run: &dyn Cluster) -> Vec<Figure> {
             number(siblings.count()),
         ),
         figure(
-            text!("figure.acknowledged-writes-that-are-gone", "acknowledged writes that are gone"),
+            text!("figure.acknowledged-writes-that-are-gone", "acknowledged writes lost"),
             number(lost(operations, now, &there).len()),
         ),
     ]

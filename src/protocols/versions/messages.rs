@@ -94,7 +94,7 @@ messages! {
             Put "put" Plain { version: version.event, key: version.key, value: version.value, for: owner },
         Self::Stored(Stored { key, event, owner, .. }) => Stored "stored" Yes { version: event, key, for: owner },
         Self::Put(Put { version, owner, purpose: Purpose::HandOff }) =>
-            HandOff "hand over" Plain {
+            HandOff "handoff" Plain {
                 version: version.event, key: version.key, value: version.value, for: owner,
             },
         Self::Put(Put { version, owner, purpose: Purpose::Repair }) =>

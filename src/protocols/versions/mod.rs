@@ -308,22 +308,22 @@ impl Protocol for VersionStore {
         let disk = &self.replica.disk;
         fields! { out;
             Disk "conflicts" = config.set.conflicts.name(),
-            Disk "versions kept" = disk.copies.len() as u32,
-            Disk "held for others" = disk.held.len() as u32,
-            Disk "dropped by clock" = disk.overruled,
+            Disk "stored versions" = disk.copies.len() as u32,
+            Disk "stored hints" = disk.held.len() as u32,
+            Disk "dropped by timestamp" = disk.overruled,
         }
         for (key, count) in &disk.issued {
             fields! { out;
-                Disk "writes taken of" = Arg::Key(*key),
-                Disk "as many as" = *count,
+                Disk "write counter for key" = Arg::Key(*key),
+                Disk "counter value" = *count,
             }
         }
-        fields! { out; Memory "requests under way" = self.coordinator.open() as u32 }
+        fields! { out; Memory "pending requests" = self.coordinator.open() as u32 }
     }
 
     fn cells(&self, _config: &Config, out: &mut Vec<Cell>) {
         let disk = &self.replica.disk;
-        let (keys, hints) = (text!("cell.keys", "Keys"), text!("cell.hints", "Held for others"));
+        let (keys, hints) = (text!("cell.keys", "Keys"), text!("cell.hints", "Stored hints"));
         let kept = disk.copies.iter().map(|version| (keys, version, CellState::Settled));
         let held = disk.held.iter().map(|(_, version)| (hints, version, CellState::Pending));
         out.extend(kept.chain(held).map(|(group, version, state)| Cell {

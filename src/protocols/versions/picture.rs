@@ -30,7 +30,7 @@ pub(super) fn layout(config: &Config) -> Layout {
         .group(replicas.titled(text!("replicas of x")))
         .group(Group::new(NodeSet::full(config.nodes), Body::Card).titled(text!("fallbacks")))
         .labels(LABELS)
-        .quorum(READ, text!("answered {by}"))
+        .quorum(READ, text!("replied to {by}"))
         .quorum(WRITE, text!("stored for {by}"))
 }
 

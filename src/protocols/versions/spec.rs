@@ -11,10 +11,10 @@ pub const SPEC: Spec = Spec {
     name: text!("name", "Version-vector store"),
     summary: text!(
         "summary",
-        "Dynamo's design: every node takes reads and writes, whatever fails. Version vectors show which \
-         writes had seen which; those that had not seen each other are kept as siblings. It answers where \
-         consensus would refuse, but the answer may be old. R + W above the votes of all copies buys \
-         fresher reads, not agreement."
+        "A Dynamo-style store in which any node accepts reads and writes. Version vectors detect \
+         concurrent writes, which are kept as siblings. It stays available when consensus would not, but \
+         reads can be stale. Overlapping read and write quorums make reads fresher, but do not provide \
+         consensus."
     ),
     sources: &[
         Source {
@@ -56,7 +56,7 @@ roles! {
         Keeper = "keeper" "replica" 0,
         Coordinating = "coordinating" "coordinating" 1,
         Split = "split" "keeps siblings" 1,
-        StandIn = "stand-in" "stands in" 1,
+        StandIn = "stand-in" "fallback" 1,
     }
 }
 
@@ -64,11 +64,11 @@ timers! {
     /// Its timers.
     pub enum Timer {
         /// Asks the replicas that have not answered again, or stand-ins for them.
-        Retry "ask again" Hidden,
+        Retry "retry" Hidden,
         /// Compares versions with another replica.
         Compare "anti-entropy" Shown,
         /// Tries to hand over the versions that are held for others.
-        HandOff "hand over" Shown,
+        HandOff "handoff" Shown,
     }
 }
 
@@ -76,39 +76,39 @@ choices! {
     /// The rule for versions of which neither covers the other.
     pub enum Conflicts {
         Siblings = "siblings" "siblings",
-        LastWriterWins = "last-writer-wins" "the last writer wins",
+        LastWriterWins = "last-writer-wins" "last writer wins",
     }
 }
 
 settings! {
     /// What can be set.
     pub struct Set {
-        /// How many nodes keep a key, from its place on the ring on; others may stand in for them. A
-        /// threshold above their weight is never reached.
-        copies: u32 = ("copies", "Copies of a key (N)", Switch, number(1..=101, 3)),
-        /// How many of the nodes without votes keep a copy of every key, from the first one on. A read then also
-        /// asks the voters for the names of their versions, and takes the value from any copy that is current.
-        weak: u32 = ("weak", "Copies without votes", Switch, number(0..=100, 0)),
-        /// What becomes of versions that do not know of each other: both stay, or the later clock wins and
-        /// the other write is lost.
+        /// The number of nodes that store each key, starting at the key's position on the ring. Other nodes
+        /// can act as fallbacks. A threshold above the replicas' total weight can never be reached.
+        copies: u32 = ("copies", "Replicas per key (N)", Switch, number(1..=101, 3)),
+        /// The number of non-voting nodes (taken in order) that store a copy of every key. A read then also
+        /// asks the voters for their version numbers, and takes the value from any up-to-date copy.
+        weak: u32 = ("weak", "Non-voting replicas", Switch, number(0..=100, 0)),
+        /// How concurrent versions are resolved. Either both are kept as siblings, or the later timestamp
+        /// wins and the other write is lost.
         conflicts: Conflicts = ("conflicts", "Conflicts", Switch, Conflicts::KIND),
-        /// Where a replica does not answer, another node takes its place and hands over later.
+        /// If a replica does not respond, a fallback node takes its place and hands off the data later.
         sloppy: bool = ("sloppy", "Sloppy quorum", Switch, switch(true)),
-        /// A read brings the replicas up to date that it finds behind.
+        /// A read updates any stale replicas that it finds.
         read_repair: bool = ("read_repair", "Read repair", Switch, switch(true)),
-        /// Replicas compare what they have from time to time.
+        /// Replicas periodically compare their data and exchange missing versions.
         anti_entropy: bool = ("anti_entropy", "Anti-entropy", Switch, switch(true)),
-        /// How long a coordinator waits for replicas before it asks again, and others in their place.
-        retry: SpanRange = ("retry", "Ask again after", Timing, range(1..=60_000, 60..=90)),
-        /// How often a node compares with the next one, and tries to hand over what it holds.
-        compare: SpanRange = ("compare", "Compare every", Timing, range(1..=60_000, 100..=150)),
+        /// How long a coordinator waits for replicas before it retries and contacts fallback nodes.
+        retry: SpanRange = ("retry", "Retry interval", Timing, range(1..=60_000, 60..=90)),
+        /// How often a node compares its data with the next replica and tries to hand off its hints.
+        compare: SpanRange = ("compare", "Anti-entropy interval", Timing, range(1..=60_000, 100..=150)),
     }
 }
 
 flaws! {
     /// Classic mistakes.
     pub struct Flaws {
-        forgets_count = "forgets-count" "Counts its writes in memory only" breaks "acknowledged-kept",
+        forgets_count = "forgets-count" "The write counter is not saved to disk" breaks "acknowledged-kept",
         repair_replaces = "repair-replaces" "Read repair replaces instead of merging" breaks "vectors-grow",
     }
 }

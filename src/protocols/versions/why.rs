@@ -6,114 +6,119 @@ use crate::model::{Ballot, Key, NodeId, Value, Weight};
 reasons! {
     /// Why a node acts.
     pub enum Why {
-        /// {me} starts with nothing on its disk.
+        /// {me} starts with an empty disk.
         Start {} Routine "Dynamo §4.3",
-        /// {me} is back with {kept} versions of its own and {held} held for others.
+        /// {me} restarts with {kept} versions on disk, plus {held} stored on behalf of other nodes.
         Restart { kept: u32, held: u32 } Step "Dynamo §4.6",
-        /// {me} coordinates a read of {key}: it asks all replicas, and answers once it has heard a quorum (at least
-        /// {needed} votes).
+        /// {me} coordinates a read of {key}. It queries all replicas and replies once a quorum (at least
+        /// {needed} votes) has responded.
         CoordinateRead { key: Key, needed: Weight } Step "Dynamo §4.5",
-        /// {me} takes {key} = {value} as version {version}. It replaces what its client had read, and is
-        /// done once a quorum has stored it (at least {needed} votes).
+        /// {me} writes “{value}” to {key} as version {version}, replacing the versions that the client has
+        /// seen. It waits for a quorum (at least {needed} votes).
         CoordinateWrite { version: Ballot, key: Key, value: Value, needed: Weight } Step "Dynamo §4.4, §4.5",
-        /// {me} takes {key} = {value} as version {version}. Its client had read nothing, so it replaces
-        /// nothing. It is done once a quorum has stored it (at least {needed} votes).
+        /// {me} writes “{value}” to {key} as version {version} and waits for a quorum (at least {needed}
+        /// votes). The client had read no version, so none is replaced.
         WriteBlind { version: Ballot, key: Key, value: Value, needed: Weight } Step "Dynamo §4.4",
-        /// {me} knows this write of {key} = {value} as {version}: it makes no second version, and only sees
-        /// to it that a quorum stores it (at least {needed} votes).
+        /// {me} recognises a retry of the write of “{value}” to {key}. It reuses version {version} and waits
+        /// for a quorum (at least {needed} votes) to store it.
         WriteAgain { version: Ballot, key: Key, value: Value, needed: Weight } Step "Dynamo §4.5",
-        /// {me} has answered this write of {key} = {value} before, and does so again.
+        /// {me} has already acknowledged this write of “{value}” to {key}, so it repeats its reply.
         DoneAlready { key: Key, value: Value } Step "Dynamo §4.5",
-        /// {me} is at this request for {key} already.
+        /// {me} is already processing this request for {key}.
         UnderWay { key: Key } Routine "Dynamo §4.5",
-        /// {me} tells {to} all that it has of {key} (versions: {count}).
+        /// {me} replies to {to} with {count} versions of {key}.
         TellVersions { key: Key, to: NodeId, count: u32 } Routine "Dynamo §4.5",
-        /// {me} answers {to} in {owner}'s place with what it holds of {key} (versions: {count}): a sloppy
-        /// quorum.
+        /// As the fallback for {owner} in a sloppy quorum, {me} replies to {to} with {count} versions of
+        /// {key}.
         TellHeld { key: Key, to: NodeId, owner: NodeId, count: u32 } Step "Dynamo §4.6",
-        /// {me} keeps {version} of {key} ({value}), from {from}.
+        /// {me} stores version {version} of {key} (“{value}”), received from {from}.
         Keep { version: Ballot, key: Key, value: Value, from: NodeId } Step "Dynamo §4.5",
-        /// {me} keeps {version} of {key} ({value}), and drops what its writer had seen (versions:
-        /// {replaced}).
+        /// {me} stores version {version} of {key} (“{value}”), which replaces {replaced} versions that the
+        /// writer had seen.
         Replace { version: Ballot, key: Key, value: Value, replaced: u32 } Step "Dynamo §4.4",
-        /// {me} keeps both {version} of {key} ({value}) and {other}: neither writer had seen the other's,
-        /// so they are siblings.
+        /// {me} keeps versions {version} (“{value}”) and {other} of {key} as siblings, because the two writes
+        /// were concurrent.
         Conflict { version: Ballot, key: Key, value: Value, other: Ballot } Notable "Dynamo §4.4",
-        /// {me} drops {loser} of {key}, although nobody had replaced it: {winner} has the later clock, and
-        /// the later clock wins.
+        /// {me} discards version {loser} of {key} because the concurrent version {winner} has a later
+        /// timestamp, and the last writer wins.
         Overrule { winner: Ballot, loser: Ballot, key: Key } Notable "Dynamo §6.1",
-        /// {me} has {version} of {key} already.
+        /// {me} already has version {version} of {key}.
         KnownAlready { version: Ballot, key: Key } Routine "Dynamo §4.5",
-        /// {me} does not take {version} of {key}: it has {newer}, whose writer had seen and replaced it.
+        /// {me} ignores version {version} of {key} because it already has version {newer}, which supersedes
+        /// it.
         Old { version: Ballot, key: Key, newer: Ballot } Step "Dynamo §4.4",
-        /// {from} has {version} on disk: {weight} of the {needed} votes needed.
+        /// {from} has stored version {version} on disk. The write now has {weight} of the {needed} votes
+        /// needed.
         CountStored { from: NodeId, version: Ballot, weight: Weight, needed: Weight } Step "Dynamo §4.5",
-        /// {from} holds it for {owner}, and counts in its place: {weight} of the {needed} votes needed.
+        /// {from} has stored the write on behalf of {owner}. The write now has {weight} of the {needed} votes
+        /// needed.
         CountHeld { from: NodeId, owner: NodeId, weight: Weight, needed: Weight } Step "Dynamo §4.6",
-        /// {me} tells the client that {key} = {value} is written: replicas with {weight} votes have
-        /// {version}.
+        /// {me} acknowledges the client's write of “{value}” to {key}, because replicas with {weight} votes
+        /// have stored version {version}.
         Written { version: Ballot, key: Key, value: Value, weight: Weight } Notable "Dynamo §4.5",
-        /// {from} has told what it has (versions: {count}): {weight} of the {needed} votes needed.
+        /// {from} has replied with {count} versions. The read now has {weight} of the {needed} votes needed.
         CountFound { from: NodeId, count: u32, weight: Weight, needed: Weight } Step "Dynamo §4.5",
-        /// {me} answers that there is no {key}: the replicas that it asked ({weight} votes) have nothing.
+        /// {me} replies that {key} does not exist, because none of the replicas that responded ({weight}
+        /// votes) has it.
         ReadNothing { key: Key, weight: Weight } Notable "Dynamo §4.5",
-        /// {me} answers {value}: of all that replicas with {weight} votes have of {key}, {version} is the
-        /// newest.
+        /// {me} returns “{value}” because {version} is the newest version of {key} on the replicas that
+        /// responded ({weight} votes).
         ReadOne { key: Key, value: Value, version: Ballot, weight: Weight } Notable "Dynamo §4.5",
-        /// {me} answers with {count} values of {key}, {first} and {second} among them: no writer had seen
-        /// the others, so the client has to merge them.
+        /// {me} returns {count} values for {key}, including “{first}” and “{second}”. They were written
+        /// concurrently, so the client must merge them.
         ReadSiblings { key: Key, first: Value, second: Value, count: u32 } Notable "Dynamo §4.4, §6.1",
-        /// {keeper} did not have {version} of {key}: {me} sends it, so that the next read finds it.
+        /// {me} performs a read repair, sending the missing version {version} of {key} to {keeper}.
         Repair { keeper: NodeId, version: Ballot, key: Key } Step "Dynamo §5, read repair",
-        /// {me} replaces all that it has of {key} by {version} ({value}), even what the writer of {version}
-        /// had not seen (the flaw).
+        /// Because the flaw is enabled, {me} replaces all its versions of {key}, even concurrent ones, with
+        /// version {version} (“{value}”).
         RepairReplaces { version: Ballot, key: Key, value: Value } Notable "Dynamo §5 (broken)",
-        /// {me} has not heard from enough replicas of {key}: it asks {keeper} and all others that are silent
-        /// again.
+        /// {me} does not have enough replies for {key}, so it resends the request to {keeper} and any other
+        /// replicas that have not responded.
         AskAgain { key: Key, keeper: Option<NodeId> } Step "Dynamo §4.5",
-        /// {owner} does not answer for {key}: {me} asks {stand_in} to stand in for it.
+        /// {owner} has not responded to the request for {key}, so {me} uses {stand_in} as a fallback.
         AskStandIn { stand_in: NodeId, owner: NodeId, key: Key } Notable "Dynamo §4.6",
-        /// The client has its answer about {key}; {me} waits no longer for {keeper}.
+        /// {me} has already replied to the client's request for {key}, so it stops waiting for {keeper}.
         LeaveOut { key: Key, keeper: Option<NodeId> } Routine "Dynamo §4.5",
-        /// {me} cannot reach enough replicas of {key} and gives up: its client has to ask again.
+        /// {me} gives up because it cannot reach enough replicas of {key}. The client must retry.
         GiveUp { key: Key } Step "Dynamo §4.5",
-        /// {me} holds {version} of {key} for {owner}, with a hint to hand it over when {owner} can be
-        /// reached.
+        /// {me} stores version {version} of {key} with a hint, so that it can hand it off when {owner} is
+        /// reachable again.
         HoldFor { version: Ballot, key: Key, owner: NodeId } Notable "Dynamo §4.6",
-        /// {me} tries to hand over the {count} versions that it holds for others, starting with {owner}.
+        /// {me} tries to hand off {count} versions stored on behalf of other nodes, starting with {owner}.
         HandOff { count: u32, owner: NodeId } Step "Dynamo §4.6",
-        /// {owner} has {version} of {key} now: {me} need not hold it any longer.
+        /// {owner} now has version {version} of {key}, so {me} deletes its hinted copy.
         HandedOver { version: Ballot, key: Key, owner: NodeId } Notable "Dynamo §4.6",
-        /// {me} compares with {to}: a sum for each of the keys that both keep ({keys}).
+        /// {me} starts anti-entropy by sending {to} a checksum for each key that they share ({keys} in
+        /// total).
         Compare { to: NodeId, keys: u32 } Routine "Dynamo §4.7",
-        /// {me} and {from} have the same versions of all keys that both keep.
+        /// {me} and {from} have the same versions of all the keys that they share.
         Same { from: NodeId } Routine "Dynamo §4.7",
-        /// {me} and {from} differ in {key} (keys that differ: {keys}): they give each other what they have.
+        /// {me} and {from} disagree about {key}, so they exchange their versions (differing keys: {keys}).
         Differ { from: NodeId, keys: u32, key: Key } Step "Dynamo §4.7",
-        /// {from}'s answer about {key} comes late: {me} does not wait for it any more.
+        /// {me} ignores a late reply from {from} about {key} because it is no longer needed.
         IgnoredAnswer { from: NodeId, key: Key } Routine "Dynamo §4.5",
-        /// {me} is no replica of {key}, and does not keep what {from} sends.
+        /// {me} is not a replica of {key}, so it ignores the version from {from}.
         NotMine { from: NodeId, key: Key } Step "Dynamo §4.2",
-        /// {me} has no request under way.
+        /// {me} has no requests in progress.
         NothingOpen {} Routine "Dynamo §4.5",
-        /// {me} holds nothing for others.
+        /// {me} has no hints to hand off.
         NothingHeld {} Routine "Dynamo §4.6",
-        /// {me} compares with nobody.
+        /// {me} skips this round of anti-entropy.
         NobodyToCompare {} Routine "Dynamo §4.7",
-        /// {me} has not waited long for the replicas of {key} yet, and goes on.
+        /// {me} keeps waiting for the replicas of {key} because it is too early to retry.
         StillWaits { key: Key } Routine "Dynamo §4.5",
-        /// {me} only reads and writes single keys: whatever has to compare first needs consensus.
+        /// {me} supports only reads and writes of single keys. Conditional operations require consensus.
         IgnoredRequest {} Step "Dynamo §2.3",
-        /// No replica of {key} has a vote any more: whatever they have counts for nothing, and {me} tells the
-        /// client so at once.
+        /// No replica of {key} has any votes, so no quorum is possible. {me} reports this to the client
+        /// immediately.
         NobodyCounts { key: Key } Notable "Dynamo §4.5",
-        /// {me} tells {to} the names of its versions of {key} ({count}), without their values.
+        /// {me} replies to {to} with its version numbers for {key} ({count} in total), but not the values.
         TellNames { key: Key, to: NodeId, count: u32 } Routine "Gifford 1979",
-        /// {from} has named its versions of {key}: {weight} of the {needed} votes needed. A copy with these versions is
-        /// needed as well.
+        /// {from} has reported its version numbers for {key}. The read has {weight} of the {needed} votes
+        /// needed, and also needs the values from an up-to-date copy.
         CountNames { from: NodeId, key: Key, weight: Weight, needed: Weight } Step "Gifford 1979",
-        /// {me} has every version of {key} that replicas with {weight} votes have named, or a later one: it
-        /// need not wait for their values.
+        /// {me} already has the newest versions of {key} reported by a quorum ({weight} votes), so it does
+        /// not wait for those replicas to send the values.
         FoundCurrent { key: Key, weight: Weight } Step "Gifford 1979",
     }
 }

@@ -135,8 +135,8 @@ pub fn events(operations: &[Operation]) -> Vec<Event> {
 /// let (_, witness) = clients.witness().unwrap();
 /// assert_eq!(
 ///     witness.sentence(quorate_lab::model::Lang::En),
-///     "Client 1 wrote a to x (1–2 ms). Client 2 read nothing from x (3–4 ms). No order of the operations explains this \
-///      last answer."
+///     "Client 1 wrote “a” to x (1–2 ms). Client 2 read x and found no value (3–4 ms). No order of the \
+///      operations explains this last result."
 /// );
 /// ```
 #[derive(Clone, Debug)]
@@ -239,17 +239,18 @@ impl Clients {
             (2, _) => text!("{a}. {b}."),
             (3, _) => text!("{a}. {b}. {c}."),
             (_, 0) => text!("{a}. {b}. {c}. {d}."),
-            (_, _) => text!("Earlier operations that also matter: {more}. {a}. {b}. {c}. {d}."),
+            (_, _) => text!("The violation also involves {more} operations not shown here. {a}. {b}. {c}. {d}."),
         };
         args.push(("earlier", Arg::Word(earlier)));
         let text = if !failure.is_exact {
             text!(
-                "{answer}. No order explains all answers, and none was found that goes past about this one."
+                "{answer}. No order of the operations explains all the results. The violation appears to \
+                 be near this operation."
             )
         } else if others.is_empty() {
-            text!("{answer}. Nothing that had been asked for by then can lead to this answer.")
+            text!("{answer}. No request sent by then could have produced this result.")
         } else {
-            text!("{earlier} {answer}. No order of the operations explains this last answer.")
+            text!("{earlier} {answer}. No order of the operations explains this last result.")
         };
         let witness = Witness { text, args, nodes: NodeSet::EMPTY, cells: Vec::new(), quorums: None };
         Some((failure, witness))

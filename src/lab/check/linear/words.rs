@@ -28,11 +28,11 @@ pub fn deed(call: &Call, model: Model, names: &dyn Names, lang: Lang) -> String 
         (Doing::Read, _) => said!(lang, "read"),
         (Doing::Write(own), Some(Answer::Value(other))) => {
             let (own, other) = (value(own), value(other));
-            said!(lang, "proposed {own} and was told that {other} is decided", own, other)
+            said!(lang, "proposed {own} and learned that {other} had been decided", own, other)
         }
         (Doing::Write(own), Some(Answer::Done)) if model == Model::Once => {
             let own = value(own);
-            said!(lang, "had {own} decided", own)
+            said!(lang, "successfully proposed {own}", own)
         }
         (Doing::Write(own), Some(Answer::Done)) => {
             let own = value(own);
@@ -49,7 +49,7 @@ pub fn deed(call: &Call, model: Model, names: &dyn Names, lang: Lang) -> String 
                     said!(lang, "changed {expect} to {new}", expect, new)
                 }
                 Some(Answer::Differs | Answer::Late) => {
-                    said!(lang, "could not change {expect} to {new}, as another value was there", expect, new)
+                    said!(lang, "failed to change {expect} to {new} because the current value was different", expect, new)
                 }
                 None => {
                     said!(lang, "tried to change {expect} to {new}", expect, new)
@@ -65,7 +65,7 @@ pub fn deed(call: &Call, model: Model, names: &dyn Names, lang: Lang) -> String 
             if model == Model::Stack {
                 said!(lang, "pushed {new}", new)
             } else {
-                said!(lang, "put {new} into the queue", new)
+                said!(lang, "enqueued {new}", new)
             }
         }
         (Doing::Take, told) => taken(told, model, names, lang),
@@ -73,13 +73,13 @@ pub fn deed(call: &Call, model: Model, names: &dyn Names, lang: Lang) -> String 
             looked_up(call.doing, told, &value(own), lang)
         }
         (Doing::Acquire, Some(Answer::Differs | Answer::Late)) => {
-            said!(lang, "found the lock held")
+            said!(lang, "found the lock already held")
         }
-        (Doing::Acquire, _) => said!(lang, "took the lock"),
+        (Doing::Acquire, _) => said!(lang, "acquired the lock"),
         (Doing::Release | Doing::Return(_), Some(Answer::Differs | Answer::Late)) => {
-            said!(lang, "was told that the lock is not its own")
+            said!(lang, "was told that it did not hold the lock")
         }
-        (Doing::Release | Doing::Return(_), _) => said!(lang, "gave the lock back"),
+        (Doing::Release | Doing::Return(_), _) => said!(lang, "released the lock"),
         (Doing::Both { value: new, .. }, _) => {
             let new = value(new);
             said!(lang, "wrote {new} to two registers", new)
@@ -99,11 +99,11 @@ fn taken(told: Option<Answer>, model: Model, names: &dyn Names, lang: Lang) -> S
             if is_stack {
                 said!(lang, "popped {value}", value)
             } else {
-                said!(lang, "took {value} from the queue", value)
+                said!(lang, "dequeued {value}", value)
             }
         }
         _ if is_stack => said!(lang, "popped a value"),
-        _ => said!(lang, "took from the queue"),
+        _ => said!(lang, "dequeued a value"),
     }
 }
 
@@ -113,12 +113,12 @@ fn looked_up(doing: Doing, told: Option<Answer>, value: &str, lang: Lang) -> Str
     match (doing, is_told) {
         (Doing::Add(_), Some(true)) => said!(lang, "added {value}", value),
         (Doing::Add(_), Some(false)) => {
-            said!(lang, "could not add {value}, as the set had it", value)
+            said!(lang, "could not add {value} because it was already in the set", value)
         }
         (Doing::Add(_), None) => said!(lang, "tried to add {value}", value),
         (Doing::Remove(_), Some(true)) => said!(lang, "removed {value}", value),
         (Doing::Remove(_), Some(false)) => {
-            said!(lang, "could not remove {value}, as the set did not have it", value)
+            said!(lang, "could not remove {value} because it was not in the set", value)
         }
         (Doing::Remove(_), None) => said!(lang, "tried to remove {value}", value),
         (_, Some(true)) => said!(lang, "found {value} in the set", value),
@@ -153,8 +153,8 @@ impl Failure {
         if !self.is_exact {
             return said!(
                 lang,
-                "{what}: no order of all operations was found that goes past about here, and there is none for \
-                 all; the exact place was not found within the budget.",
+                "{what}. No order of the operations explains the whole history. The violation appears to \
+                 be near this operation, but the search budget ran out before it could be located exactly.",
                 what
             );
         }
@@ -162,12 +162,12 @@ impl Failure {
         let more = others.len().saturating_sub(SHOWN);
         let mut parts: Vec<String> = others[more..].iter().map(|place| whole(*place)).collect();
         if more > 0 {
-            parts.insert(0, said!(lang, "{more} more operations returned before", more));
+            parts.insert(0, said!(lang, "{more} operations not shown here returned earlier", more));
         }
         let Some(last) = parts.pop() else {
             return said!(
                 lang,
-                "{what}, and nothing that had been called by then can lead to that answer.",
+                "{what}, but no operation invoked by then could have produced that result.",
                 what
             );
         };
@@ -176,6 +176,6 @@ impl Failure {
         } else {
             said!(lang, "{some} and {last}", some = parts.join(lang.marks().comma), last)
         };
-        said!(lang, "{what}, which no order of the operations explains, given that {reasons}.", what, reasons)
+        said!(lang, "{what}. No order of the operations explains this result, given that {reasons}.", what, reasons)
     }
 }

@@ -34,12 +34,12 @@ pub(super) fn action(replicas: &dyn Replicas, action: Action, lang: Lang) -> Str
     match kind {
         Kind::Deliver => message(text!("{what} arrives")),
         Kind::Lose => message(text!("{what} is lost")),
-        Kind::Duplicate => message(text!("{what} is doubled")),
-        Kind::Timeout => at_node(text!("{me}: {timer} runs out")),
+        Kind::Duplicate => message(text!("{what} is duplicated")),
+        Kind::Timeout => at_node(text!("{me}: {timer} fires")),
         Kind::Crash => at_node(text!("{me} crashes")),
-        Kind::Restart => at_node(text!("{me} starts again")),
-        Kind::Request if which == READS => at_node(text!("a client reads at {me}")),
-        Kind::Request => at_node(text!("a client asks {me}")),
+        Kind::Restart => at_node(text!("{me} restarts")),
+        Kind::Request if which == READS => at_node(text!("a client reads from {me}")),
+        Kind::Request => at_node(text!("a client sends a request to {me}")),
     }
 }
 

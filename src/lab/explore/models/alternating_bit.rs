@@ -13,21 +13,21 @@ pub(super) const MODEL: Model = Model {
     id: "alternating-bit",
     name: text!("Alternating bit"),
     summary: text!(
-        "A sender and a receiver agree on one value after the other over channels that lose messages."
+        "A sender transmits a sequence of values to a receiver over lossy channels."
     ),
     source: "L. Lamport, Specifying Systems: AlternatingBit.tla with MCAlternatingBit.tla",
     constants: &[
         Constant { id: "data", help: text!("values that may be sent"), ..VALUE },
         Constant {
             id: "msgqlen",
-            help: text!("the longest queue of messages"),
+            help: text!("maximum length of the message queue"),
             least: 0,
             most: 8,
             default: 2,
         },
         Constant {
             id: "ackqlen",
-            help: text!("the longest queue of acknowledgements"),
+            help: text!("maximum length of the acknowledgement queue"),
             least: 0,
             most: 8,
             default: 2,
@@ -41,8 +41,8 @@ pub(super) const MODEL: Model = Model {
 /// Every acknowledged message was received.
 static RECEIVED: PropertyWord = PropertyWord {
     id: "acknowledged-received",
-    name: text!("What is acknowledged was received"),
-    statement: text!("when the sender may send a new value, the receiver has the last one"),
+    name: text!("Acknowledged values were received"),
+    statement: text!("the sender can send a new value only after the receiver has received the previous one"),
 };
 
 const ACTIONS: [&str; 7] = ["SndNewValue", "ReSndMsg", "RcvMsg", "SndAck", "RcvAck", "LoseMsg", "LoseAck"];

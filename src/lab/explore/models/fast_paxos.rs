@@ -12,7 +12,7 @@ use crate::model::{Lang, PropertyWord};
 pub(super) const MODEL: Model = Model {
     id: "fast-paxos-classic",
     name: text!("Fast Paxos, classic ballots"),
-    summary: text!("Paxos with a decision that may be made again and again, and must stay the same."),
+    summary: text!("A variant of Paxos that can decide repeatedly but must always decide the same value."),
     source: "L. Kwiatkowski et al., SimplifiedFastPaxos: Paxos.tla",
     constants: &[
         Constant { default: 4, ..ACCEPTOR },

@@ -75,7 +75,7 @@ pub fn model(id: &str) -> Option<&'static Model> {
 static TC_CONSISTENT: PropertyWord = PropertyWord {
     id: "tc-consistent",
     name: text!("Consistency"),
-    statement: text!("no resource manager commits where another aborts"),
+    statement: text!("no resource manager commits if another one aborts"),
 };
 
 /// Transaction commit: some run commits.
@@ -89,7 +89,7 @@ static CAN_COMMIT: PropertyWord = PropertyWord {
 static ONE_VALUE: PropertyWord = PropertyWord {
     id: "one-value",
     name: text!("At most one value is chosen"),
-    statement: text!("no two values are ever chosen"),
+    statement: text!("two different values are never both chosen"),
 };
 
 /// Consensus: some run chooses a value.

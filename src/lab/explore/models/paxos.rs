@@ -15,7 +15,7 @@ use crate::model::Lang;
 pub(super) const PAXOS: Model = Model {
     id: "paxos",
     name: text!("Paxos"),
-    summary: text!("Ballots of two phases among acceptors; one quorum system for both."),
+    summary: text!("Each ballot has two phases, and both phases use the same quorum system."),
     source: "L. Lamport: Paxos.tla",
     constants: &[ACCEPTOR, VALUE, BALLOT],
     quorums: &["quorums"],
@@ -26,7 +26,8 @@ pub(super) const PAXOS: Model = Model {
 pub(super) const FPAXOS: Model = Model {
     id: "fpaxos",
     name: text!("Flexible Paxos"),
-    summary: text!("Paxos with a quorum system for each phase; only those of different phases must meet."),
+    summary: text!("Paxos with a separate quorum system for each phase. Only quorums from different phases must \
+         overlap."),
     source: "H. Howard, D. Malkhi, A. Spiegelman, Flexible Paxos: FPaxos.tla",
     constants: &[ACCEPTOR, VALUE, BALLOT],
     quorums: &["q1", "q2"],

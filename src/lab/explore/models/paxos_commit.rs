@@ -16,8 +16,8 @@ pub(super) const MODEL: Model = Model {
     id: "paxos-commit",
     name: text!("Paxos Commit"),
     summary: text!(
-        "Transaction commit that no single failure blocks: every resource manager's choice is agreed on by \
-         acceptors."
+        "A commit protocol that no single failure can block. The acceptors reach consensus on each \
+         resource manager's vote."
     ),
     source: "J. Gray and L. Lamport, Consensus on Transaction Commit: PaxosCommit.tla",
     constants: &[Constant { default: 2, most: 6, ..RMS }, ACCEPTOR, BALLOT],

@@ -14,13 +14,13 @@ use crate::model::{Lang, PropertyWord};
 pub(super) const MODEL: Model = Model {
     id: "single-copy-register",
     name: text!("Single-copy register"),
-    summary: text!("Each server keeps a register of its own; clients write at one and read at the next."),
+    summary: text!("Each server has its own copy of the register. Clients write to one server and read from the next."),
     source: "stateright, examples/single-copy-register.rs",
     constants: &[
-        Constant { id: "servers", help: text!("servers, a copy each"), least: 1, most: 4, default: 2 },
+        Constant { id: "servers", help: text!("servers, each with one copy"), least: 1, most: 4, default: 2 },
         Constant {
             id: "clients",
-            help: text!("clients, a write and a read each"),
+            help: text!("clients, each of which writes once and reads once"),
             least: 1,
             most: 4,
             default: 2,
@@ -35,7 +35,7 @@ pub(super) const MODEL: Model = Model {
 static LINEARIZABLE: PropertyWord = PropertyWord {
     id: "linearizable",
     name: text!("Linearizable"),
-    statement: text!("each operation seems to happen at once, between its call and its return"),
+    statement: text!("each operation appears to take effect atomically between its call and its return"),
 };
 
 /// Some client reads a value that was written.

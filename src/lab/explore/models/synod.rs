@@ -13,7 +13,7 @@ use crate::model::Lang;
 pub(super) const MODEL: Model = Model {
     id: "synod",
     name: text!("Synod"),
-    summary: text!("Single-decree Paxos of proposers and acceptors over a network that reorders messages."),
+    summary: text!("Single-decree Paxos with proposers and acceptors, on a network that reorders messages."),
     source: "L. Lamport, The Part-Time Parliament: the single-decree synod",
     constants: &[
         Constant {
@@ -25,7 +25,7 @@ pub(super) const MODEL: Model = Model {
         },
         Constant {
             id: ACCEPTORS,
-            help: text!("acceptors; more than half of them decide"),
+            help: text!("acceptors (a majority is a quorum)"),
             least: 1,
             most: 7,
             default: 3,

@@ -13,7 +13,8 @@ pub(super) const MODEL: Model = Model {
     id: "two-phase",
     name: text!("Two-phase commit"),
     summary: text!(
-        "A transaction manager commits when every resource manager has prepared, and may abort until then."
+        "The transaction manager commits once every resource manager has prepared. It can abort at any \
+         time before it commits."
     ),
     source: "J. Gray and L. Lamport, Consensus on Transaction Commit: TwoPhase.tla",
     constants: &[RMS],

@@ -12,8 +12,8 @@ pub(super) use overtaken::Overtaken;
 /// The names of [`TokensRise`].
 pub static TOKENS_RISE: PropertyWord = PropertyWord {
     id: "tokens-rise",
-    name: text!("Tokens never go back"),
-    statement: text!("each grant of a lock has a higher token than every grant before it"),
+    name: text!("Tokens always increase"),
+    statement: text!("each time a lock is granted, its token is higher than all previous tokens"),
 };
 
 /// Each grant of a lock has a higher token than all grants before it.
@@ -57,8 +57,8 @@ impl Property for TokensRise {
         self.granted.entry((key, token)).or_insert(step.node);
         before.map(|(highest, holder)| Witness {
             text: text!(
-                "{node} is granted lock {lock} with token {token}, although {other} was granted it with \
-                 {highest} before."
+                "{node} was granted lock {lock} with token {token}, although {other} had already received \
+                 token {highest} for that lock."
             ),
             args: vec![
                 ("node", Arg::Packed(NodeId::KIND, step.node.pack())),

@@ -35,10 +35,9 @@ struct Open {
 
 static WORD: PropertyWord = PropertyWord {
     id: "copies-converge",
-    name: text!("Copies converge"),
+    name: text!("Replicas converge"),
     statement: text!(
-        "once nothing breaks any more, each version comes to all replicas of its key that can be reached \
-         before long"
+        "once faults stop, every version reaches all reachable replicas of its key within a time limit"
     ),
 };
 
@@ -143,8 +142,8 @@ impl Eventually for Converges {
             return None;
         };
         let text = text!(
-            "{holder} has had version {version} of {key} since {at} ms, and {node} still has nothing that \
-             has seen it."
+            "{holder} has had version {version} of {key} since {at} ms, but {node} still has neither that \
+             version nor one that supersedes it."
         );
         let holder = holders.first().copied().unwrap_or(node);
         let args = vec![
@@ -170,9 +169,9 @@ pub struct AgreeAgain {
 /// The names of the point.
 pub static AGREE_AGAIN: PropertyWord = PropertyWord {
     id: "copies-agree-again",
-    name: text!("Copies agree again"),
+    name: text!("Replicas agree again"),
     statement: text!(
-        "copies that came to differ while nodes could not reach each other are all the same again"
+        "replicas that diverged while they could not reach each other become identical again"
     ),
 };
 

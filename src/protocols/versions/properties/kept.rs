@@ -49,7 +49,8 @@ pub static ACKNOWLEDGED_KEPT: PropertyWord = PropertyWord {
     id: "acknowledged-kept",
     name: text!("No acknowledged write is lost"),
     statement: text!(
-        "some node still has each write that a client was told is done, or a version whose writer had seen it"
+        "every acknowledged write is still stored on some node, unless a client that had seen it has \
+         overwritten it"
     ),
 };
 
@@ -96,8 +97,8 @@ impl Property for Kept {
         });
         if let Some(Open { key, value, at, .. }) = lost {
             let text = text!(
-                "{value} was written to {key}, and acknowledged at {at} ms. Now nobody has it, nor any \
-                 version whose writer had seen it."
+                "The write of “{value}” to {key} was acknowledged at {at} ms, but no node now has that \
+                 version or one that supersedes it."
             );
             let args = vec![
                 ("value", Arg::from(value)),
@@ -143,7 +144,7 @@ mod tests {
         lost.kept[0] = Vec::new();
         let mut other = property.clone();
         let said = other.observe(&lost, &lost.step(0, 3, &[])).expect("nobody has it").sentence(Lang::En);
-        assert!(said.starts_with("b was written to x, and acknowledged at 1 ms."), "{said}");
+        assert!(said.starts_with("The write of “b” to x was acknowledged at 1 ms,"), "{said}");
         // A version held for another node counts as stored, and a repeated answer is no second write.
         lost.hints[1] = vec![(NodeId(0), second)];
         assert_eq!(property.observe(&lost, &lost.step(0, 3, &[])), None);

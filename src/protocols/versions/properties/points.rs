@@ -8,7 +8,7 @@ pub const WRITES_CONFLICT: Point = Point::new(
     &PropertyWord {
         id: "writes-conflict",
         name: text!("A node holds conflicting writes"),
-        statement: text!("a node keeps two versions that do not know of each other"),
+        statement: text!("a node stores two concurrent versions of a key"),
     },
     |now, _| now.versions.windows(2).any(|pair| pair[0].key == pair[1].key),
 );
@@ -17,8 +17,8 @@ pub const WRITES_CONFLICT: Point = Point::new(
 pub const WRITE_OVERRULED: Point = Point::new(
     &PropertyWord {
         id: "write-overruled",
-        name: text!("A later clock wins"),
-        statement: text!("a write is dropped for one of a later clock that did not know of it"),
+        name: text!("The later timestamp wins"),
+        statement: text!("a write is discarded in favour of a concurrent write with a later timestamp"),
     },
     |now, _| now.overruled > 0,
 );
@@ -27,8 +27,8 @@ pub const WRITE_OVERRULED: Point = Point::new(
 pub const STANDS_IN: Point = Point::new(
     &PropertyWord {
         id: "stands-in",
-        name: text!("A node stands in"),
-        statement: text!("a node holds a version for a replica that does not answer"),
+        name: text!("A fallback stores a hint"),
+        statement: text!("a node stores a version on behalf of an unresponsive replica"),
     },
     |now, _| !now.hints.is_empty(),
 );

@@ -20,7 +20,7 @@ pub struct VectorsGrow {
 pub static VECTORS_GROW: PropertyWord = PropertyWord {
     id: "vectors-grow",
     name: text!("Version vectors only grow"),
-    statement: text!("what a node's versions of a key have seen, its later versions have seen, too"),
+    statement: text!("a node's version vector for a key always includes its earlier vectors for that key"),
 };
 
 impl VectorsGrow {
@@ -47,7 +47,7 @@ impl Property for VectorsGrow {
             let old = self.vectors.remove(&(step.node, key)).unwrap_or_default();
             if !step.booted && !new.covers(&old) {
                 let text =
-                    text!("{node} had seen {old} of {key}, and has versions that have seen {new} only.");
+                    text!("On {node}, the version vector of {key} went backwards from [{old}] to [{new}].");
                 let args = vec![
                     ("node", Arg::from(step.node)),
                     ("key", Arg::Packed(ArgKind::Key, key.pack())),
@@ -83,7 +83,7 @@ mod tests {
         assert_eq!(look(&nodes, &mut sound), None);
         nodes.kept[0] = vec![b];
         let said = look(&nodes, &mut property).expect("a is gone").sentence(Lang::En);
-        assert_eq!(said, "S1 had seen S1:1 S2:1 of x, and has versions that have seen S2:1 only.");
+        assert_eq!(said, "On S1, the version vector of x went backwards from [S1:1 S2:1] to [S2:1].");
         // The crash has lost events that were not on disk.
         let booted = Step { booted: true, ..nodes.step(0, 2, &[]) };
         assert_eq!(sound.observe(&nodes, &booted), None);
