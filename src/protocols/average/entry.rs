@@ -10,31 +10,33 @@ use crate::sim::{Cluster, Detail, Kind, Sieve};
 impl Listed for Average {
     const DETAILS: Details = Details {
         about: About {
-            problem: text!("about.problem", "each node holds a number, and all are to hold the mean of all"),
+            problem: text!("about.problem", "each node starts with a number, and every node must learn the mean of these numbers"),
             solves: &[Problem::Average],
             guarantees: text!(
                 "about.guarantees",
-                "all come as near to each other as one likes, and to the mean if no message is gone without; \
-                 nobody knows when"
+                "the nodes converge to a common value, which is the mean if no message is missed. No node \
+                 can tell when they have converged"
             ),
             cost: text!(
                 "about.cost",
-                "one message a round on each link in each direction; the distance shrinks by the graph's \
-                 factor a round"
+                "one message per round in each direction on every link. Each round multiplies the error by \
+                 the graph's convergence factor"
             ),
             tolerates: text!(
                 "about.tolerates",
-                "any delay within a round; lost messages shift the mean, but with push-sum do not"
+                "any delay shorter than a round. Lost messages shift the mean unless push-sum is used"
             ),
             misreadings: &[
                 text!(
                     "misreading",
-                    "It shares the word “consensus” with Paxos and Raft, and nothing else: no value is \
-                     chosen, there is no quorum, and a partition gives two means."
+                    "Despite its name, average consensus solves a different problem from Paxos and Raft. \
+                     No value is chosen, there is no quorum, and each side of a partition converges to its \
+                     own mean."
                 ),
                 text!(
                     "misreading-2",
-                    "More links are not always faster: with 1/d for every link an even ring never converges."
+                    "Adding links does not always speed up convergence. If every link has weight 1/d, a \
+                     ring with an even number of nodes never converges."
                 ),
             ],
         },
@@ -155,12 +157,12 @@ fn figures(setup: &Setup<'_>, run: &dyn Cluster) -> Vec<Figure> {
         name: if predicted < 1.0 - 1e-9 {
             text!(
                 "figure.distance",
-                "distance from the mean, a round to the next; foretold for the slowest start"
+                "convergence factor per round (predicted for the worst-case initial values)"
             )
         } else {
             text!(
                 "figure.distance-2",
-                "distance from the mean, a round to the next: from some starts this graph never converges"
+                "convergence factor per round (for some initial values, this graph never converges)"
             )
         },
         predicted: Some(shown(predicted)),
@@ -177,7 +179,7 @@ fn figures(setup: &Setup<'_>, run: &dyn Cluster) -> Vec<Figure> {
     );
     let round = |level: i64| Arg::Nano(level / 1_000 * 1_000);
     let mean = Figure {
-        name: text!("figure.mean-of-all-numbers", "mean of all numbers"),
+        name: text!("figure.mean-of-all-numbers", "mean of all values"),
         predicted: Some(round(should)),
         measured: Some(round(is)),
         // Between two rounds some nodes have moved and others have not, and the numbers of push-sum are

@@ -299,8 +299,8 @@ impl Protocol for Average {
 
     fn fields(&self, config: &Config, out: &mut Vec<Field>) {
         fields! { out;
-            Disk "own number" = Arg::Nano(config.own[self.me.index()]),
-            Disk "holds" = Arg::Nano(self.level()),
+            Disk "initial value" = Arg::Nano(config.own[self.me.index()]),
+            Disk "current value" = Arg::Nano(self.level()),
         }
         if config.scheme == Scheme::PushSum {
             fields! { out;
@@ -310,8 +310,8 @@ impl Protocol for Average {
         }
         fields! { out;
             Memory "neighbours" = config.graph.neighbours(self.me.index()),
-            Memory "heard in this round" = self.heard.keys().copied().collect::<NodeSet>(),
-            Disk "messages gone without" = self.disk.missed,
+            Memory "heard from this round" = self.heard.keys().copied().collect::<NodeSet>(),
+            Disk "missed messages" = self.disk.missed,
         }
     }
 
@@ -326,7 +326,7 @@ impl Protocol for Average {
     fn cells(&self, _config: &Config, out: &mut Vec<Cell>) {
         let state = if self.without.is_empty() { CellState::Settled } else { CellState::Pending };
         out.push(Cell {
-            group: text!("cell.numbers", "Numbers"),
+            group: text!("cell.numbers", "Values"),
             name: text!("cell.number", "x").into(),
             value: milli(self.level()).into(),
             version: None,

@@ -10,8 +10,8 @@ pub const SPEC: Spec = Spec {
     name: text!("name", "Average consensus"),
     summary: text!(
         "summary",
-        "Each node holds a number and moves towards those of its neighbours, until all hold the mean. \
-         Nothing is decided and nobody leads: this is not the consensus of Paxos, only the same word."
+        "Each node repeatedly averages its value with its neighbours' values until all nodes converge to \
+         the mean. Unlike in Paxos, there is no leader and no final decision."
     ),
     sources: &[
         Source {
@@ -46,7 +46,7 @@ roles! {
     /// The roles of a node.
     pub enum Role {
         Averaging = "averaging" "averaging" 0,
-        Short = "short" "short of messages" 1,
+        Short = "short" "missing messages" 1,
     }
 }
 
@@ -54,7 +54,7 @@ timers! {
     /// Its timers.
     pub enum Timer {
         /// The round is over.
-        Round "round is over" Shown,
+        Round "end of round" Shown,
     }
 }
 
@@ -67,7 +67,7 @@ choices! {
         Complete = "complete" "complete",
         Grid = "grid" "grid",
         Random = "random" "random",
-        Drawn = "drawn" "as drawn",
+        Drawn = "drawn" "custom",
     }
 }
 
@@ -75,9 +75,9 @@ choices! {
     /// The share of a link; d is the number of neighbours.
     pub enum Scheme usually MetropolisLazy {
         /// 1/d, with d the greatest degree.
-        MaxDegree = "max-degree" "1 / greatest d",
+        MaxDegree = "max-degree" "1 / max d",
         /// 1/(1 + d), with d the greatest degree.
-        MaxDegreeLazy = "max-degree-lazy" "1 / (1 + greatest d)",
+        MaxDegreeLazy = "max-degree-lazy" "1 / (1 + max d)",
         /// 1/max(dᵢ, dⱼ).
         Metropolis = "metropolis" "Metropolis, 1 / max(d, d′)",
         /// 1/(1 + max(dᵢ, dⱼ)).
@@ -94,7 +94,7 @@ choices! {
 choices! {
     /// The first number of each node.
     pub enum Start {
-        Weight = "weight" "its weight",
+        Weight = "weight" "node weights",
         Place = "place" "0, 1, 2, …",
         Spike = "spike" "n, 0, 0, …",
     }
@@ -103,24 +103,26 @@ choices! {
 settings! {
     /// What can be set.
     pub struct Set {
-        /// Messages that take longer are gone without, and the mean is lost.
-        round: Span = ("round", "Length of a round", Timing, span(1..=10_000, 60)),
-        /// Who hears whom.
+        /// Messages that take longer than one round are skipped, which can change the mean.
+        round: Span = ("round", "Round length", Timing, span(1..=10_000, 60)),
+        /// The topology that determines which nodes exchange messages.
         graph: Links = ("graph", "Graph", Switch, Links::KIND),
-        /// Another number, another random graph.
-        shuffle: u32 = ("shuffle", "Random graph number", Switch, number(0..=999, 1)),
-        /// The links of the graph as drawn, among the first 16 nodes.
-        drawn: u128 = ("drawn", "Drawn links", Switch, SettingKind::Links),
-        /// How far a node moves towards each neighbour: d is a node's number of neighbours.
-        shares: Scheme = ("shares", "Weights of links", Switch, Scheme::KIND),
-        /// The node's weight, its place, or n for the first and 0 for all others.
-        start: Start = ("start", "Numbers at first", Switch, Start::KIND),
+        /// Each seed generates a different random graph.
+        shuffle: u32 = ("shuffle", "Random graph seed", Switch, number(0..=999, 1)),
+        /// The links in the custom graph. Only the first 16 nodes can be linked.
+        drawn: u128 = ("drawn", "Custom links", Switch, SettingKind::Links),
+        /// How far a node moves its value towards each neighbour's value per round. In the formulas, d is a
+        /// node's number of neighbours.
+        shares: Scheme = ("shares", "Link weights", Switch, Scheme::KIND),
+        /// Each node starts with its weight or its index. Alternatively, the first node starts with n and all
+        /// others with 0.
+        start: Start = ("start", "Initial values", Switch, Start::KIND),
     }
 }
 
 flaws! {
     /// Classic mistakes.
     pub struct Flaws {
-        own_degree = "own-degree" "Weighs links by its own degree alone" breaks "mean-preserved",
+        own_degree = "own-degree" "Uses only its own degree for link weights" breaks "mean-preserved",
     }
 }

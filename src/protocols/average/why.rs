@@ -6,39 +6,41 @@ use crate::model::{Milli, NodeId};
 reasons! {
     /// Why a node acts.
     pub enum Why {
-        /// {me} starts with its own number, {own}, and tells its neighbours.
+        /// {me} starts with the value {own} and sends it to its neighbours.
         Start { own: Milli } Step "Xiao, Boyd 2004 §1",
-        /// {me} is back in round {round} with {level}, as its disk has it, and says so again.
+        /// {me} restarts in round {round}, recovers the value {level} from disk and resends it to its
+        /// neighbours.
         Restart { round: u32, level: Milli } Step "Xiao, Boyd 2004 §1",
-        /// {me} hears from {from}: {level}.
+        /// {me} receives the value {level} from {from}.
         Hear { from: NodeId, level: Milli } Routine "Xiao, Boyd 2004 (1)",
-        /// {me} moves by {by} towards its neighbours, to {level}, at the end of round {round}.
+        /// At the end of round {round}, {me} averages its value with its neighbours' values and gets {level}
+        /// (a change of {by}).
         Move { round: u32, level: Milli, by: Milli } Step "Xiao, Boyd 2004 (1)",
-        /// {me} moves to {level} at the end of round {round}, without having heard from {missing} of its
-        /// neighbours. If such a neighbour has heard from it, the mean has changed for good.
+        /// {me} ends round {round} at {level} with no message from {missing} of its neighbours. If the loss
+        /// was in one direction only, the mean has changed permanently.
         MoveWithout { round: u32, missing: u32, level: Milli } Notable "Xiao, Boyd 2004 §1",
-        /// {me} holds {level} at the end of round {round}, without having heard from {missing} of its
-        /// neighbours. The next totals make up for that: nothing is lost.
+        /// {me} ends round {round} at {level} with no message from {missing} of its neighbours. Messages
+        /// carry running totals, so later ones will make up for the loss.
         MoveLater { round: u32, missing: u32, level: Milli } Step "Hadjicostis et al. 2016 §III",
-        /// {me} gives nothing away for now and keeps {level}: nearly all its weight has gone to neighbours
-        /// that do not answer.
+        /// {me} stops giving out shares for now and keeps the value {level}, because it has sent nearly all
+        /// its weight to unresponsive neighbours.
         KeepAll { level: Milli } Step "Kempe, Dobra, Gehrke 2003 §2",
-        /// {me} goes on to round {round}, as {from} is there already.
+        /// {me} advances to round {round} because {from} has already reached it.
         GoOn { from: NodeId, round: u32 } Routine "Xiao, Boyd 2004 §1",
-        /// What {from} said in round {round} comes too late or again: {me} is in round {now}.
+        /// {from}'s message for round {round} is late or a duplicate, so {me} ignores it. The current round
+        /// is {now}.
         IgnoredLate { from: NodeId, round: u32, now: u32 } Routine "Xiao, Boyd 2004 §1",
-        /// {me} has gone without {from} only because it was ahead: it lets round {round} begin anew, so
-        /// that they meet.
+        /// {me} missed {from}'s message because it was running ahead. It restarts the timer for round {round}
+        /// to get back in sync.
         LastLonger { from: NodeId, round: u32 } Step "Xiao, Boyd 2004 §1",
-        /// {from} (round {round}) is no neighbour of {me}.
+        /// {me} ignores {from}'s message for round {round} because they are not neighbours.
         IgnoredStranger { from: NodeId, round: u32 } Routine "Xiao, Boyd 2004 §1",
-        /// {me} answers with the number that it holds now, {level}: it may be near the mean, but nobody
-        /// knows.
+        /// {me} replies with its current value, {level}. It cannot tell how close this is to the mean.
         AnswerRead { level: Milli } Step "Xiao, Boyd 2004 §1",
-        /// {me} averages what the nodes hold: a client may read its number, nothing else.
+        /// {me} rejects the request because clients can only read a node's value in this protocol.
         IgnoredRequest {} Step "Xiao, Boyd 2004 §1",
-        /// {me} weighs its links by its own number of neighbours. What it gains is not what they lose (the
-        /// flaw).
+        /// Because the flaw is enabled, {me} computes link weights from its own degree only, so the amount it
+        /// gains differs from the amount its neighbours lose.
         OwnDegree {} Notable "Xiao, Boyd 2004 §2 (broken)",
     }
 }

@@ -26,12 +26,12 @@ impl Assumption {
     #[must_use]
     pub const fn text(self) -> Text {
         match self {
-            Self::Whole => text!("no partition"),
-            Self::Heard => text!("no message lost"),
-            Self::InTime(_) => text!("no message and no node late"),
-            Self::CrashStop => text!("crashes for good"),
-            Self::Timers => text!("every timer in its time"),
-            Self::Apart => text!("never two that take over at once"),
+            Self::Whole => text!("no partitions"),
+            Self::Heard => text!("no message loss"),
+            Self::InTime(_) => text!("no slow messages or nodes"),
+            Self::CrashStop => text!("no restarts after a crash"),
+            Self::Timers => text!("timers that fire on time"),
+            Self::Apart => text!("no simultaneous takeovers"),
         }
     }
 
@@ -47,12 +47,12 @@ impl Assumption {
             (Self::InTime(_), FaultKind::Slow { .. }) => Some(SLOW),
             (Self::InTime(_), FaultKind::Pause { .. }) => Some(text!("a node pauses")),
             (Self::InTime(_), FaultKind::Jump { .. }) => Some(text!("a clock jumps")),
-            (Self::CrashStop, FaultKind::Crash { .. }) => fault.until.map(|_| text!("a node comes back")),
+            (Self::CrashStop, FaultKind::Crash { .. }) => fault.until.map(|_| text!("a node restarts")),
             // A silent node is replaced, and several nodes wait to take over; so does a node that comes back.
             (Self::Apart, FaultKind::Crash { .. } | FaultKind::Pause { .. })
                 if plan.rule.nodes() > 2 || fault.until.is_some() =>
             {
-                Some(text!("two time-outs may run out together"))
+                Some(text!("two timeouts may expire at the same time"))
             }
             (
                 Self::Whole | Self::Heard | Self::InTime(_) | Self::CrashStop | Self::Timers | Self::Apart,
@@ -70,10 +70,10 @@ impl Assumption {
                 (Self::Heard, Intervention::Drop { .. }) => Some(LOST),
                 (Self::InTime(_), Intervention::Delay { .. } | Intervention::Hold { .. }) => Some(SLOW),
                 (Self::InTime(_), Intervention::Deliver { .. } | Intervention::Duplicate { .. }) => {
-                    Some(text!("messages are delivered by hand"))
+                    Some(text!("messages are delivered manually"))
                 }
-                (Self::Timers, Intervention::Timeout { .. }) => Some(text!("timers run out by hand")),
-                (Self::Timers, Intervention::PutOff { .. }) => Some(text!("timers are put off by hand")),
+                (Self::Timers, Intervention::Timeout { .. }) => Some(text!("timers are fired manually")),
+                (Self::Timers, Intervention::PutOff { .. }) => Some(text!("timers are postponed manually")),
                 (
                     Self::Whole
                     | Self::Heard
@@ -124,11 +124,11 @@ impl Wait {
             Clock { drift_ppm: drift.unwrap_or_default(), ..Clock::default() }.true_span(span)
         };
         if pause > patience {
-            Some(text!("heartbeats are further apart than nodes wait for them"))
+            Some(text!("the heartbeat interval is longer than the timeout"))
         } else if is_late(pause, patience) {
-            Some(text!("messages and disks may take longer than nodes wait for them"))
+            Some(text!("network and disk latency may exceed the timeout"))
         } else if is_late(on(drifts().min(), pause), on(drifts().max(), patience)) {
-            Some(text!("clocks run at rates that are too different"))
+            Some(text!("clock rates differ too much"))
         } else {
             None
         }
@@ -136,4 +136,4 @@ impl Wait {
 }
 
 const LOST: Text = text!("messages are lost");
-const SLOW: Text = text!("messages are slowed down");
+const SLOW: Text = text!("messages are delayed");

@@ -28,7 +28,7 @@ use std::sync::Arc;
 
 /// A protocol that can stand in the catalogue.
 #[diagnostic::on_unimplemented(
-    message = "`{Self}` does not say what it promises",
+    message = "`{Self}` does not declare its guarantees",
     note = "begin with `impl Listed for {Self} {{ const DETAILS: Details = Details::of::<Self>(); }}`"
 )]
 pub trait Listed: Protocol {

@@ -43,7 +43,7 @@ impl Problem {
     #[must_use]
     pub const fn name(self) -> Text {
         match self {
-            Self::Value => text!("one value"),
+            Self::Value => text!("a single value"),
             Self::Log => text!("a log"),
             Self::Register => text!("a register"),
             Self::Available => text!("always writable"),

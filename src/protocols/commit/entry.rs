@@ -15,33 +15,34 @@ impl Listed for TwoPhase {
         about: About {
             problem: text!(
                 "two-phase.about.problem",
-                "a transaction over several shards must happen on all of them or on none"
+                "a transaction that spans several shards must commit on all of them or on none"
             ),
             solves: &[Problem::Commit],
             guarantees: text!(
                 "two-phase.about.guarantees",
-                "no node commits what another aborts, and a commit has everybody's yes; the committed \
-                 transactions are serialisable"
+                "all nodes that decide reach the same outcome, a transaction commits only if every \
+                 participant votes yes, and committed transactions are serialisable"
             ),
             cost: text!(
                 "two-phase.about.cost",
-                "four delays and 3N − 1 messages for N participants; N + 1 writes to disk that are waited for"
+                "four message delays, 3N − 1 messages and N + 1 synchronous disk writes for N participants"
             ),
             tolerates: text!(
                 "two-phase.about.tolerates",
-                "any crashes, in that nothing goes wrong; but while the coordinator is down, those who have \
-                 voted yes wait and keep their locks"
+                "stays safe under any number of crashes. However, while the coordinator is down, \
+                 participants that voted yes must wait and keep their locks"
             ),
             misreadings: &[
                 text!(
                     "two-phase.misreading",
-                    "Two-phase commit is not consensus: consensus goes on with a majority, a commit needs \
-                     everybody. And it is not two-phase locking, which is about the order of transactions."
+                    "Two-phase commit is not consensus. Consensus needs only a majority, whereas a commit \
+                     needs every participant. It also differs from two-phase locking, which orders \
+                     concurrent transactions."
                 ),
                 text!(
                     "two-phase.misreading-2",
-                    "That it blocks is no defect of an implementation. Whoever has voted yes cannot know what \
-                     the others were told."
+                    "Blocking is inherent in the protocol and is not an implementation bug. A participant \
+                     that has voted yes cannot know what the coordinator has told the others."
                 ),
             ],
         },
@@ -69,27 +70,27 @@ impl Listed for ThreePhase {
         about: About {
             problem: text!(
                 "three-phase.about.problem",
-                "the same as two-phase commit, without waiting for a coordinator that is down"
+                "atomic commit that does not block when the coordinator crashes"
             ),
             solves: &[Problem::Commit],
             guarantees: text!(
                 "three-phase.about.guarantees",
-                "nobody waits for a crashed node; and all decide alike if nodes stop for good and messages \
-                 come in time"
+                "participants do not block on a crashed node. All nodes reach the same decision, provided \
+                 that crashed nodes never restart and messages arrive on time"
             ),
             cost: text!(
                 "three-phase.about.cost",
-                "six delays and 5N − 1 messages for N participants; 2N + 1 writes to disk that are waited for"
+                "six message delays, 5N − 1 messages and 2N + 1 synchronous disk writes for N participants"
             ),
             tolerates: text!(
                 "three-phase.about.tolerates",
-                "crashes of any nodes, one after another; not a partition, nor messages later than its \
-                 time-outs"
+                "any sequence of node crashes, but not partitions or message delays that exceed the \
+                 timeouts"
             ),
             misreadings: &[text!(
                 "three-phase.misreading",
-                "Three phases do not make a commit non-blocking on a real network: where messages can be \
-                 late, both sides of a partition end the transaction, each in its own way."
+                "Three-phase commit does not solve blocking safely on a real network. If messages can be \
+                 delayed, the two sides of a partition can reach opposite decisions."
             )],
         },
         properties: || properties(CommitAgreement::default()),
@@ -101,8 +102,8 @@ impl Listed for ThreePhase {
             property: COMMIT_AGREEMENT.id,
             why: text!(
                 "three-phase.unpromised.commit-agreement",
-                "it rests on time: where messages are late or cut off, or nodes come back, each side ends the \
-                 transaction as far as it knows"
+                "the protocol relies on timeouts, so nodes can reach different decisions if messages are \
+                 delayed or lost, or if a crashed node restarts"
             ),
             assumes: &[
                 Assumption::Whole,
@@ -137,27 +138,30 @@ impl Listed for PaxosCommit {
         about: About {
             problem: text!(
                 "paxos.about.problem",
-                "the same as two-phase commit, without a node whose failure leaves the others in doubt"
+                "atomic commit in which no single node failure leaves the participants in doubt"
             ),
             solves: &[Problem::Commit],
             guarantees: text!(
                 "paxos.about.guarantees",
-                "what two-phase commit guarantees, and progress as long as a quorum of acceptors is up"
+                "all the guarantees of two-phase commit, plus progress as long as a quorum of acceptors is \
+                 up"
             ),
             cost: text!(
                 "paxos.about.cost",
-                "five delays and (N + 1)(F + 3) − 4 messages for N participants and F faults; or four delays and \
-                 N(2F + 3) − 1; N + F + 1 writes to disk that are waited for"
+                "five message delays, (N + 1)(F + 3) − 4 messages and N + F + 1 synchronous disk writes \
+                 for N participants and F tolerated faults. The faster variant needs four delays and N(2F \
+                 + 3) − 1 messages"
             ),
             tolerates: text!(
                 "paxos.about.tolerates",
-                "the failure of F of 2F + 1 acceptors, at any time; a transaction still needs all its \
-                 participants to vote"
+                "the failure of any F out of 2F + 1 acceptors at any time. A commit still needs a vote \
+                 from every participant"
             ),
             misreadings: &[text!(
                 "paxos.misreading",
-                "It does not replace the vote of all by one of a majority. Each participant's vote is an \
-                 instance of Paxos of its own; with one acceptor it is two-phase commit."
+                "Paxos Commit still requires a unanimous vote, not a majority. Each participant's vote is \
+                 recorded by a separate Paxos instance. With a single acceptor, the protocol reduces to \
+                 two-phase commit."
             )],
         },
         properties: || properties(CommitAgreement::resting_on(PREPARE, ACCEPT)),
@@ -243,7 +247,7 @@ fn figures(id: &str, setup: &Setup<'_>, run: &dyn Cluster) -> Vec<Figure> {
         row(
             text!(
                 "paxos.figure.message-delays-of-the-last-transaction",
-                "message delays of the last transaction"
+                "message delays in the last transaction"
             ),
             predicted.delays,
             spent.map(|spent| spent.delays),
@@ -256,7 +260,7 @@ fn figures(id: &str, setup: &Setup<'_>, run: &dyn Cluster) -> Vec<Figure> {
         row(
             text!(
                 "paxos.figure.writes-to-disk-that-are-waited-for-with-",
-                "writes to disk that are waited for (with slow disks)"
+                "synchronous disk writes (with slow disks)"
             ),
             predicted.writes,
             spent.and_then(|spent| spent.writes),

@@ -178,11 +178,11 @@ messages! {
         Self::Inquire(Inquire { tx, .. }) => Inquire "outcome?" Plain { tx },
         Self::PreCommit(PreCommit { tx }) => PreCommit "PreCommit" Plain { tx },
         Self::PreAck(PreAck { tx }) => Ack "ack" Yes { tx },
-        Self::Poll(Poll { tx }) => StateReq "how far?" Plain { tx },
+        Self::Poll(Poll { tx }) => StateReq "state?" Plain { tx },
         Self::State(State { tx, stage: Reached::Waiting }) => StateWaiting as "State" "waiting" Plain { tx },
         Self::State(State { tx, stage: Reached::PreCommitted }) =>
             StatePreCommitted as "State" "pre-committed" Yes { tx },
-        Self::State(State { tx, stage: Reached::Over(commit) }) => StateKnows as "State" "knows" Plain { tx, commit },
+        Self::State(State { tx, stage: Reached::Over(commit) }) => StateKnows as "State" "decided" Plain { tx, commit },
         Self::Propose(Propose { tx, ballot, yes, no, .. }) if no.is_empty() =>
             Phase2a "prepared" Yes { tx, ballot, votes: yes.len() as u32 },
         Self::Propose(Propose { tx, ballot, no, .. }) =>
@@ -195,10 +195,10 @@ messages! {
         Self::Promise(Promise { tx, ballot, accepted }) =>
             Phase1b "promise" Yes { tx, ballot, votes: accepted.len() as u32 },
         Self::Nack(Nack { tx, ballot, promised }) => Nack "refused" No { tx, ballot, promised },
-        Self::Back(Back { era }) => Back "I am back" Routine { starts: era },
-        Self::Seek(Seek { request }) => Seek "got it?" Routine { client: u32::from(request.client.0) + 1, seq: request.seq },
-        Self::Found(Found { request }) => Found "got it" Routine { client: u32::from(request.client.0) + 1, seq: request.seq },
-        Self::Drop(Drop { request }) => Drop "drop it" Routine { client: u32::from(request.client.0) + 1, seq: request.seq },
+        Self::Back(Back { era }) => Back "restarted" Routine { starts: era },
+        Self::Seek(Seek { request }) => Seek "received?" Routine { client: u32::from(request.client.0) + 1, seq: request.seq },
+        Self::Found(Found { request }) => Found "received" Routine { client: u32::from(request.client.0) + 1, seq: request.seq },
+        Self::Drop(Drop { request }) => Drop "discard" Routine { client: u32::from(request.client.0) + 1, seq: request.seq },
     }
 }
 

@@ -239,20 +239,20 @@ impl Node {
             };
             fields! { out;
                 Disk "votes" = votes,
-                Disk "in doubt about" = self.site.disk.prepared.len() as u32,
+                Disk "transactions in doubt" = self.site.disk.prepared.len() as u32,
                 Memory "waiting for locks" = self.manager.waiting(),
-                Memory "turns to" = self.manager.leader(),
+                Memory "coordinator" = self.manager.leader(),
             }
         }
         fields! { out;
-            Disk "outcomes known" = self.site.disk.outcomes.count(),
-            Disk "commits not acknowledged" = self.site.disk.commits.len() as u32,
+            Disk "known outcomes" = self.site.disk.outcomes.count(),
+            Disk "unacknowledged commits" = self.site.disk.commits.len() as u32,
             Memory "transactions coordinated" = self.roles.coordinator.open(),
         }
         if config.acceptors.contains(self.site.me) {
-            fields! { out; Disk "instances held" = self.site.disk.polls.len() as u32 }
+            fields! { out; Disk "stored instances" = self.site.disk.polls.len() as u32 }
         }
-        fields! { out; Disk "starts" = self.site.disk.era }
+        fields! { out; Disk "incarnation" = self.site.disk.era }
     }
 
     pub(super) fn cells(&self, out: &mut Vec<Cell>) {

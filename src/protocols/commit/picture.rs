@@ -55,7 +55,7 @@ pub(super) fn card(node: &Node, config: &Config, card: &mut Card) {
         let pair = |key: Key, value: u32| {
             Chip::of(key).and(Arg::Packed(crate::model::ArgKind::Value, value)).worded(text!("{0} = {1}"))
         };
-        card.row(text!("holds"), disk.stored.first().map(|own| pair(own.key, own.value.pack())));
+        card.row(text!("data"), disk.stored.first().map(|own| pair(own.key, own.value.pack())));
         let locked = disk.prepared.iter().find_map(|tx| {
             let key = tx.keys.into_iter().flatten().next()?;
             Some(pair(key, tx.command.op.value().pack()).coloured(tx.id).pending())

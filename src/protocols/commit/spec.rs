@@ -11,8 +11,8 @@ pub(super) const TWO_PHASE: &Spec = &Spec {
     name: text!("two-phase.name", "Two-phase commit"),
     summary: text!(
         "two-phase.summary",
-        "A transaction over several shards happens on all of them or on none. A coordinator asks all to \
-         prepare, logs the outcome, and tells them. While it is down, those in doubt wait."
+        "A transaction commits on all shards or on none. A coordinator asks the participants to prepare, \
+         then logs and announces the outcome. If it fails, prepared participants must wait."
     ),
     sources: &[papers::DATABASES, MOHAN, papers::COMMIT],
     epoch: EPOCH,
@@ -26,12 +26,12 @@ pub(super) const TWO_PHASE: &Spec = &Spec {
     flaws: &[
         Flaw {
             id: ABORTS_AFTER_YES,
-            name: text!("flaw.aborts-after-yes", "A participant aborts on its own after voting yes"),
+            name: text!("flaw.aborts-after-yes", "A participant aborts unilaterally after voting yes"),
             breaks: "commit-agreement",
         },
         Flaw {
             id: DECIDES_BEFORE_LOG,
-            name: text!("two-phase.decides-before-log", "The coordinator tells before its log is durable"),
+            name: text!("two-phase.decides-before-log", "The coordinator announces a commit before it is on disk"),
             breaks: "commit-agreement",
         },
     ],
@@ -44,8 +44,8 @@ pub(super) const THREE_PHASE: &Spec = &Spec {
     name: text!("three-phase.name", "Three-phase commit"),
     summary: text!(
         "three-phase.summary",
-        "Before anybody commits, all learn that all have voted yes. So if the coordinator stops, the \
-         others can end the transaction. That needs messages that arrive in time: a partition breaks it."
+        "An extra phase tells the participants that they all voted yes, so they can finish if the \
+         coordinator crashes. This relies on timely messages and is unsafe during a partition."
     ),
     sources: &[SKEEN, papers::COMMIT],
     epoch: EPOCH,
@@ -59,14 +59,14 @@ pub(super) const THREE_PHASE: &Spec = &Spec {
     flaws: &[
         Flaw {
             id: ABORTS_AFTER_YES,
-            name: text!("flaw.aborts-after-yes", "A participant aborts on its own after voting yes"),
+            name: text!("flaw.aborts-after-yes", "A participant aborts unilaterally after voting yes"),
             breaks: "no-reversal",
         },
         Flaw {
             id: ASKS_ANOTHER,
             name: text!(
                 "three-phase.asks-another",
-                "A participant that hears nothing asks a second coordinator"
+                "A participant asks a second coordinator after a timeout"
             ),
             breaks: "commit-agreement",
         },
@@ -80,8 +80,8 @@ pub(super) const PAXOS: &Spec = &Spec {
     name: text!("paxos.name", "Paxos Commit"),
     summary: text!(
         "paxos.summary",
-        "Every participant's vote on a transaction is agreed on by acceptors, with Paxos. So any acceptor can \
-         find out what was voted and end the transaction: no single failure leaves anybody in doubt."
+        "Acceptors use Paxos to agree on each participant's vote. Any acceptor can recover the votes and \
+         finish the transaction, so no single failure leaves participants in doubt."
     ),
     sources: &[papers::COMMIT],
     epoch: EPOCH,
@@ -91,8 +91,8 @@ pub(super) const PAXOS: &Spec = &Spec {
         b: ACCEPT,
         why: text!(
             "apart.prepare-accept",
-            "a new leader could hear from no acceptor of a vote that is already chosen, propose “aborted” \
-             for it, and end a committed transaction the other way"
+            "a new leader could miss a vote that is already chosen and abort a transaction that has \
+             committed"
         ),
     }],
     roles: Role::WORDS,
@@ -103,12 +103,12 @@ pub(super) const PAXOS: &Spec = &Spec {
     flaws: &[
         Flaw {
             id: ABORTS_AFTER_YES,
-            name: text!("flaw.aborts-after-yes", "A participant aborts on its own after voting yes"),
+            name: text!("flaw.aborts-after-yes", "A participant aborts unilaterally after voting yes"),
             breaks: "commit-agreement",
         },
         Flaw {
             id: DECIDES_BEFORE_LOG,
-            name: text!("paxos.decides-before-log", "An acceptor tells before its log is durable"),
+            name: text!("paxos.decides-before-log", "An acceptor replies before the votes are on disk"),
             breaks: "commit-agreement",
         },
     ],
@@ -151,7 +151,7 @@ timers! {
     /// Its timers.
     pub enum Timer {
         /// The coordinator has waited long enough; an acceptor considers leading itself.
-        Retry "give up waiting" Shown,
+        Retry "stop waiting" Shown,
         /// A participant in doubt asks for the outcome.
         Doubt "still in doubt" Shown,
     }
@@ -168,7 +168,7 @@ choices! {
 choices! {
     /// Whether coordinators, or acceptors, are participants too.
     pub enum Layout {
-        Apart = "apart" "nodes of their own",
+        Apart = "apart" "on separate nodes",
         Together = "together" "co-located",
     }
 }
@@ -176,32 +176,33 @@ choices! {
 choices! {
     /// The rule for a transaction that needs a lock that another one holds.
     pub enum Conflict {
-        WaitDie = "wait-die" "the older waits, the younger aborts",
-        Abort = "abort" "aborts",
+        WaitDie = "wait-die" "older waits, younger aborts",
+        Abort = "abort" "always abort",
     }
 }
 
 settings! {
-    /// How long a coordinator waits for votes, and an acceptor for an outcome, before it acts.
-    pub const RETRY = ("retry", "Give up after", Timing, range(1..=60_000, 60..=80));
-    /// How long a participant in doubt waits before it asks, or stands in for the coordinator. In three phases
-    /// it must be longer than everything that a live coordinator may take.
-    pub const DOUBT = ("doubt", "Ask after", Timing, range(1..=60_000, 160..=200));
-    /// Whom acceptors tell: the leader, or (Faster Paxos Commit) the participants, which saves a delay and
-    /// costs messages.
-    pub const VARIANT = ("variant", "Acceptors tell", Switch, Variant::KIND);
-    /// Whether the coordinator (in Paxos: each node with votes) has a node of its own, or is a
-    /// participant, too. A node without votes is no acceptor of Paxos, and no participant in two and
-    /// three phases. The roles are settled when the run begins.
+    /// How long a coordinator waits for votes, or an acceptor waits for the outcome, before timing out.
+    pub const RETRY = ("retry", "Coordinator timeout", Timing, range(1..=60_000, 60..=80));
+    /// How long an in-doubt participant waits before it asks for the outcome or takes over from the
+    /// coordinator. In three-phase commit, this must exceed the longest time that a healthy coordinator can
+    /// take.
+    pub const DOUBT = ("doubt", "In-doubt timeout", Timing, range(1..=60_000, 160..=200));
+    /// Whether acceptors notify the leader or the participants. Notifying the participants directly (Faster
+    /// Paxos Commit) saves one message delay but uses more messages.
+    pub const VARIANT = ("variant", "Acceptors notify", Switch, Variant::KIND);
+    /// Whether the coordinator (or each Paxos acceptor) runs on a dedicated node or is also a participant. A
+    /// node with no votes cannot be an acceptor in Paxos Commit or a participant in 2PC and 3PC. Roles are
+    /// assigned at the start of the run.
     pub const LAYOUT = ("layout", "Roles", Switch, Layout::KIND);
-    /// What a transaction does that finds a lock taken: the older one waits and the younger aborts, or both
-    /// abort. So no two transactions can wait for each other.
-    pub const CONFLICT = ("conflict", "A lock is taken", Switch, Conflict::KIND);
-    /// Only participants that hold a register of the transaction take part. Off: everybody votes, as in the
-    /// papers.
-    pub const TOUCHED_ONLY = ("touched_only", "Only shards concerned", Switch, switch(false));
-    /// So many participants, from the last on, vote no.
-    pub const NO_VOTERS = ("no_voters", "Vote no", Switch, number(0..=101, 0));
+    /// What happens when a transaction needs a lock that another transaction holds. It either waits only if
+    /// it is older (wait-die) or always aborts. Both policies prevent deadlocks.
+    pub const CONFLICT = ("conflict", "On lock conflict", Switch, Conflict::KIND);
+    /// A participant votes only if the transaction writes one of its registers. When this is off, all
+    /// participants vote, as in the papers.
+    pub const TOUCHED_ONLY = ("touched_only", "Affected shards only", Switch, switch(false));
+    /// The number of participants that vote no, counting back from the last one.
+    pub const NO_VOTERS = ("no_voters", "Nodes voting no", Switch, number(0..=101, 0));
 }
 
 /// The flaw of a participant that aborts after it has voted yes.

@@ -6,189 +6,211 @@ use crate::model::{Ballot, NodeId, Value};
 reasons! {
     /// Why a node acts.
     pub enum Why {
-        /// {me} starts: it knows of no transaction.
+        /// {me} starts with no transactions.
         Start {} Routine "Gray and Lamport §3.1",
-        /// {me} is back. On its disk: {open} transactions in doubt, whose locks it takes again, and {log}
-        /// transactions whose commit it has to tell again.
+        /// {me} restarts. It reacquires the locks for {open} transactions in doubt and must resend the commit
+        /// decision for {log} transactions.
         Restart { open: u32, log: u32 } Step "Gray 1978 §5.8.3",
-        /// {me} locks and writes down what transaction {tx} ({value}) changes here: it is prepared, and asks
-        /// for the commit (participants: {parties}).
+        /// {me} prepares transaction {tx} (“{value}”) by taking its locks and logging the changes, then
+        /// requests a commit (participants: {parties}).
         Begin { tx: Ballot, value: Option<Value>, parties: u32 } Step "Gray and Lamport §3.1",
-        /// {me} waits for a lock that transaction {tx} holds. Until it has that, it holds none itself.
+        /// {me} waits for a lock held by transaction {tx}. The request holds no locks while it waits.
         BeginWaits { tx: Ballot } Step "Gray 1978 §5.7",
-        /// {me} cannot answer this read yet: transaction {tx} is in doubt and holds the lock.
+        /// {me} cannot serve the read yet because transaction {tx} is in doubt and holds the lock.
         ReadWaits { tx: Ballot } Step "Gray 1978 §5.7",
-        /// {me} answers the read with {value}: no transaction holds the lock.
+        /// {me} serves the read (value: {value}) because no transaction holds the lock.
         AnswerRead { value: Option<Value> } Step "Gray 1978 §5.7",
-        /// {me} knows how this request has ended (committed: {commit}) and says so.
+        /// {me} already knows the outcome of this request and replies to the client (committed: {commit}).
         AnswerDecided { commit: bool } Step "Gray and Lamport §2",
-        /// {me} has begun the transaction of this request already: its outcome is the answer.
+        /// {me} has already started a transaction for this request and will reply when it finishes.
         UnderWay {} Routine "Gray and Lamport §2",
-        /// {me} refuses the client: it cannot carry this out, and begins nothing.
+        /// {me} cannot execute the request, so it rejects it without starting a transaction.
         RefuseClient {} Step "Gray and Lamport §2",
-        /// {me} sends the client to {to}, which is in charge of this request.
+        /// {me} redirects the client to {to}, which is responsible for this request.
         Redirect { to: NodeId } Step "Gray and Lamport §2",
-        /// {me} writes down that it votes no on this request, and refuses the client: {owner}, which keeps
-        /// the register, does not answer. Nobody can commit the request any more.
+        /// {me} rejects the request because {owner}, which stores the register, is not responding. It logs a
+        /// no vote so that the request can never commit.
         RefuseForGood { owner: NodeId } Notable "Gray and Lamport §2",
-        /// {me} refuses the client: only {owner} keeps the register, and it does not answer.
+        /// {me} rejects the read because {owner}, the only node that stores the register, is not responding.
         RefuseRead { owner: NodeId } Notable "Gray and Lamport §2",
-        /// {me} refuses: no node is a participant.
+        /// {me} rejects the request because the cluster has no participants.
         NoManagers {} Step "Gray and Lamport §2",
-        /// {me} refuses: a client may read a register, or write one or two in a transaction.
+        /// {me} rejects the request. Clients can only read a register or write up to two registers in a
+        /// transaction.
         IgnoredRequest {} Step "Gray and Lamport §2",
-        /// {me} is asked to commit transaction {tx} ({value}): it asks the other participants to prepare.
+        /// {me} receives a request to commit transaction {tx} (“{value}”) and asks the other participants to
+        /// prepare.
         AskAll { tx: Ballot, value: Option<Value> } Step "Gray and Lamport §3.1",
-        /// {me} locks what {tx} ({value}) changes, writes that down, and votes yes. From now on it is in
-        /// doubt: it may neither commit nor abort until it is told.
+        /// {me} takes the locks for transaction {tx} (“{value}”), logs the changes and votes yes. It is now
+        /// in doubt until it learns the outcome.
         VoteYes { tx: Ballot, value: Option<Value> } Step "Gray 1978 §5.8.3",
-        /// {me} cannot carry out {tx} and votes no. Nobody can commit without it, so it aborts at once.
+        /// {me} cannot execute transaction {tx} and votes no. It aborts immediately because a commit requires
+        /// every participant to vote yes.
         VoteNo { tx: Ballot } Notable "Gray and Lamport §3.1",
-        /// {tx} waits for a lock that {holder} holds at {me}. By its number it is the older of the two, so
-        /// it may wait (wait-die).
+        /// Transaction {tx} needs a lock that transaction {holder} holds on {me}. It is allowed to wait
+        /// because it is older (the wait-die rule).
         LockWaits { tx: Ballot, holder: Ballot } Step "Rosenkrantz et al. 1978",
-        /// {me} votes no on {tx}: it needs a lock that {holder} holds, and may not wait for it. So no two
-        /// transactions can wait for each other.
+        /// {me} votes no on transaction {tx}, which needs a lock held by transaction {holder}. Waiting is not
+        /// allowed because it could cause a deadlock.
         LockDies { tx: Ballot, holder: Ballot } Notable "Rosenkrantz et al. 1978",
-        /// {me} is prepared for {tx} already and says so again.
+        /// {me} has already prepared transaction {tx} and resends its yes vote.
         RepeatVote { tx: Ballot } Routine "Gray and Lamport §3.1",
-        /// {me} counts that {from} is prepared for {tx}; others are missing.
+        /// {me} counts {from}'s yes vote on transaction {tx} and waits for the remaining votes.
         CountYes { from: NodeId, tx: Ballot } Step "Gray and Lamport §3.1",
-        /// {me} commits {tx} and tells all: everybody is prepared.
+        /// {me} commits transaction {tx} and announces the decision, because all participants have voted yes.
         DecideCommit { tx: Ballot } Notable "Gray and Lamport §3.1",
-        /// {me} aborts {tx} and tells all: {from} has refused it. It writes nothing down: what is not in
-        /// its log counts as aborted.
+        /// {me} aborts transaction {tx} because {from} voted no. It announces the decision without logging it
+        /// (presumed abort).
         DecideAbort { from: NodeId, tx: Ballot } Notable "Gray and Lamport §3.1",
-        /// {me} aborts {tx}: not all have answered in time, and it takes the silent ones for dead.
+        /// {me} aborts transaction {tx} because some participants did not vote in time. It assumes that they
+        /// have crashed.
         GiveUp { tx: Ballot } Notable "Gray and Lamport §3.1",
-        /// {me} announces that {tx} is committed, while its log record is still in memory (the flaw).
+        /// Because the flaw is enabled, {me} announces that transaction {tx} has committed before the log
+        /// record is on disk.
         CommitUnlogged { tx: Ballot } Notable "against Gray 1978 §5.8.3",
-        /// {me} tells {to} that {tx} is aborted, as its log has no open commit of it (presumed abort). A
-        /// participant that has committed already ignores that.
+        /// {me} has no commit record for transaction {tx}, so it tells {to} to abort (presumed abort). A
+        /// participant that has already committed ignores this.
         PresumeAbort { to: NodeId, tx: Ballot } Notable "Mohan, Lindsay and Obermarck 1986 §3",
-        /// {from} has the commit of {tx} on its disk; {me} keeps it in its log until all have.
+        /// {from} acknowledges the commit of transaction {tx}. {me} keeps the commit record until all
+        /// participants have acknowledged it.
         CountDone { from: NodeId, tx: Ballot } Routine "Mohan, Lindsay and Obermarck 1986 §3",
-        /// {me} forgets {tx}: everybody has the commit on disk, so nobody can ask any more.
+        /// {me} discards its record of transaction {tx} because every participant has written the commit to
+        /// disk.
         Forget { tx: Ballot } Routine "Mohan, Lindsay and Obermarck 1986 §3",
-        /// {me} tells the commit of {open} transactions again: not all participants have acknowledged it.
+        /// {me} resends the commit decision for {open} transactions because some participants have not
+        /// acknowledged it.
         TellAgain { open: u32 } Step "Mohan, Lindsay and Obermarck 1986 §3",
-        /// {me} hears from {from} that {tx} is committed: it carries it out and frees its locks.
+        /// {me} learns from {from} that transaction {tx} has committed. It applies the changes and releases
+        /// the locks.
         LearnCommit { from: NodeId, tx: Ballot } Step "Gray and Lamport §3.1",
-        /// {me} hears from {from} that {tx} is aborted: it drops it and frees its locks.
+        /// {me} learns from {from} that transaction {tx} has aborted. It discards the changes and releases
+        /// the locks.
         LearnAbort { from: NodeId, tx: Ballot } Step "Gray and Lamport §3.1",
-        /// {me} voted yes on {tx} and does not know the outcome. It may not guess, so it keeps its locks
-        /// and asks ({open} in doubt).
+        /// {me} voted yes on transaction {tx} and cannot decide alone, so it keeps its locks and asks for the
+        /// outcome ({open} transactions in doubt).
         InDoubt { tx: Ballot, open: u32 } Step "Gray and Lamport §3.3",
-        /// {me} has voted yes on {tx}, loses patience, and aborts on its own (the flaw).
+        /// {me} times out after voting yes on transaction {tx}. Because the flaw is enabled, it aborts
+        /// unilaterally.
         AbortAlone { tx: Ballot } Notable "against Gray 1978 §5.8.3",
-        /// {me} had aborted {tx} on its own. Now {from} says otherwise, and it commits after all (the
-        /// flaw).
+        /// {me} aborted transaction {tx} unilaterally because the flaw is enabled. It now receives a commit
+        /// from {from} and reverses its decision.
         ChangeMind { from: NodeId, tx: Ballot } Notable "against Gray and Lamport §2",
-        /// {me} knows how {tx} ended, and tells {to} (committed: {commit}).
+        /// {me} sends the outcome of transaction {tx} to {to} (committed: {commit}).
         AnswerOutcome { to: NodeId, tx: Ballot, commit: bool } Step "Gray 1978 §5.8.3",
-        /// {me} hears nothing of {tx}, which {coordinator} coordinates, and asks {leader} to coordinate it
-        /// as well (the flaw). Neither knows what the other decides.
+        /// {me} has no reply from {coordinator} about transaction {tx}. Because the flaw is enabled, it asks
+        /// {leader} to act as a second, independent coordinator.
         AskAnother { tx: Ballot, leader: NodeId, coordinator: NodeId } Notable "against Skeen 1981 §6",
-        /// {me} does not know how {tx} ended either, and cannot help {to}.
+        /// {me} cannot help {to} because it does not know the outcome of transaction {tx} either.
         CannotTell { to: NodeId, tx: Ballot } Routine "Gray and Lamport §3.3",
-        /// {me} lets all know that everybody has voted yes on {tx}. Only then will anybody commit.
+        /// {me} sends a pre-commit for transaction {tx} to tell the participants that they all voted yes. No
+        /// node commits before this step.
         PreCommitAll { tx: Ballot } Notable "Skeen 1981 §5",
-        /// {me} hears from {from} that all have voted yes on {tx}: it writes that down and says so.
+        /// {me} learns from {from} that all participants voted yes on transaction {tx}. It logs the
+        /// pre-commit and acknowledges it.
         PreCommit { from: NodeId, tx: Ballot } Step "Skeen 1981 §5",
-        /// {me} knows already that all have voted yes on {tx} and tells {from} again.
+        /// {me} has already pre-committed transaction {tx} and resends its acknowledgement to {from}.
         RepeatAck { from: NodeId, tx: Ballot } Routine "Skeen 1981 §5",
-        /// {from} knows that all have voted yes on {tx}; {me} waits for the others.
+        /// {from} acknowledges the pre-commit for transaction {tx}. {me} waits for the remaining
+        /// acknowledgements.
         CountAck { from: NodeId, tx: Ballot } Step "Skeen 1981 §5",
-        /// {me} commits {tx}: all have voted yes, and it takes those that have not confirmed in time for
-        /// dead.
+        /// {me} commits transaction {tx} because all participants voted yes. It assumes that any that did not
+        /// acknowledge the pre-commit in time have crashed.
         CommitWithout { tx: Ballot } Notable "Skeen 1981 §5",
-        /// {me} is ending {tx} already and gives the others time to answer.
+        /// {me} is already resolving transaction {tx} and keeps waiting for the other nodes to reply.
         NotYet { tx: Ballot } Routine "Skeen 1981 §6",
-        /// {me} may not end {tx}: it was down for a while, and not all nodes have answered (answers:
-        /// {heard}). The silent ones may have ended it already.
+        /// {me} cannot resolve transaction {tx} until all nodes reply (replies so far: {heard}), because they
+        /// may have decided while it was down.
         WasAway { tx: Ballot, heard: u32 } Notable "Skeen 1981 §6",
-        /// {me} takes the coordinator for dead: it has heard nothing of {tx} for {silence} ms. It stands in
-        /// for it, and asks all how far they are.
+        /// {me} has received nothing about transaction {tx} for {silence} ms and assumes that the coordinator
+        /// has crashed. It takes over and polls the other nodes.
         StandIn { tx: Ballot, silence: u32 } Notable "Skeen 1981 §6",
-        /// {me} tells {to} how far it is with {tx}.
+        /// {me} reports its state for transaction {tx} to {to}.
         TellState { to: NodeId, tx: Ballot } Step "Skeen 1981 §6",
-        /// {me} notes how far {from} is with {tx}.
+        /// {me} records {from}'s state for transaction {tx}.
         CountState { from: NodeId, tx: Ballot } Routine "Skeen 1981 §6",
-        /// {me} tells all how {tx} ended, as one of them knows (committed: {commit}).
+        /// {me} learns the outcome of transaction {tx} from one of the replies and announces it (committed:
+        /// {commit}).
         EndAsOne { tx: Ballot, commit: bool } Notable "Skeen 1981 §6",
-        /// {me} leads all to commit {tx}: it or a node that answered knows that all voted yes, so somebody
-        /// may have committed (answers: {heard}).
+        /// {me} proceeds to commit transaction {tx}. At least one node is pre-committed, so another may
+        /// already have committed (replies: {heard}).
         EndByCommit { tx: Ballot, heard: u32 } Notable "Skeen 1981 §6",
-        /// {me} aborts {tx}: neither it nor any node that answered knows that all voted yes, so none of them
-        /// can have committed (answers: {heard}).
+        /// {me} aborts transaction {tx} because neither it nor any node that replied has pre-committed or
+        /// committed (replies: {heard}).
         EndByAbort { tx: Ballot, heard: u32 } Notable "Skeen 1981 §6",
-        /// {me} has {from}'s vote on {tx} and waits for {missing} more, to write and tell all of them at
-        /// once.
+        /// {me} receives {from}'s vote on transaction {tx} and waits for {missing} more so that it can accept
+        /// all the votes in one batch.
         HoldVote { from: NodeId, tx: Ballot, missing: u32 } Step "Gray and Lamport §4.3",
-        /// {me} accepts in ballot {ballot} for {tx}: {yes} prepared, {no} aborted.
+        /// {me} accepts the votes on transaction {tx} in ballot {ballot} ({yes} prepared, {no} aborted).
         Accept { tx: Ballot, ballot: Ballot, yes: u32, no: u32 } Step "Gray and Lamport §4.2",
-        /// {me} has accepted that for {tx} in ballot {ballot} already, and says so again.
+        /// {me} has already accepted these votes on transaction {tx} in ballot {ballot} and resends its
+        /// reply.
         AcceptAgain { tx: Ballot, ballot: Ballot } Routine "Gray and Lamport §4.2",
-        /// {me} says that it accepted the votes on {tx} in ballot {ballot}, while they are still in memory
-        /// (the flaw).
+        /// Because the flaw is enabled, {me} acknowledges the votes on transaction {tx} in ballot {ballot}
+        /// before they are on disk.
         AcceptUnlogged { tx: Ballot, ballot: Ballot } Notable "against Gray and Lamport §4.2",
-        /// {me} has promised ballot {promised} for {tx}, which is above {ballot}, and accepts nothing.
+        /// {me} rejects the proposal in ballot {ballot} for transaction {tx} because it has promised the
+        /// higher ballot {promised}.
         RefuseAccept { tx: Ballot, ballot: Ballot, promised: Ballot } Step "Gray and Lamport §4.1",
-        /// {me} has not heard in time how {tx} ended: it starts ballot {ballot} and asks the acceptors what
-        /// they have accepted.
+        /// {me} times out waiting for the outcome of transaction {tx}. It starts ballot {ballot} and asks the
+        /// acceptors which votes they have accepted.
         TakeOver { tx: Ballot, ballot: Ballot } Notable "Gray and Lamport §4.2",
-        /// {me} promises to accept nothing below ballot {ballot} for {tx}, and reports {votes} votes that
-        /// it has accepted.
+        /// {me} promises to reject ballots below {ballot} for transaction {tx} and reports that it has
+        /// accepted {votes} votes.
         Promise { tx: Ballot, ballot: Ballot, votes: u32 } Step "Gray and Lamport §4.1",
-        /// {me} has promised ballot {promised} for {tx}, which is above {ballot}, and promises nothing.
+        /// {me} rejects ballot {ballot} for transaction {tx} because it has promised the higher ballot
+        /// {promised}.
         RefusePrepare { tx: Ballot, ballot: Ballot, promised: Ballot } Step "Gray and Lamport §4.1",
-        /// {me} counts {from}'s promise of ballot {ballot} for {tx}.
+        /// {me} counts {from}'s promise for ballot {ballot} of transaction {tx}.
         CountPromise { from: NodeId, tx: Ballot, ballot: Ballot } Step "Gray and Lamport §4.1",
-        /// {me} has a quorum's promise of ballot {ballot} for {tx}. It proposes again any accepted vote
-        /// ({yes} prepared), and “aborted” for any participant without one ({free} missing).
+        /// {me} has a quorum of promises for ballot {ballot} of transaction {tx}. It proposes the accepted
+        /// votes ({yes} prepared) and “aborted” for any missing votes ({free}).
         ProposeRest { tx: Ballot, ballot: Ballot, yes: u32, free: u32 } Notable "Gray and Lamport §4.2",
-        /// {me} counts that {from} accepted the votes on {tx} in ballot {ballot}.
+        /// {me} records that {from} has accepted the votes on transaction {tx} in ballot {ballot}.
         CountAccepted { from: NodeId, tx: Ballot, ballot: Ballot } Step "Gray and Lamport §4.2",
-        /// {me} aborts {tx} and tells all: in ballot {ballot}, a quorum has accepted “aborted” for one of
-        /// its participants.
+        /// {me} announces that transaction {tx} has aborted, because a quorum accepted “aborted” as one
+        /// participant's vote in ballot {ballot}.
         Chosen { tx: Ballot, ballot: Ballot } Notable "Gray and Lamport §4.2",
-        /// {from} refuses {me}: it has promised ballot {promised} for {tx}.
+        /// {from} rejects {me}'s ballot because it has promised ballot {promised} for transaction {tx}.
         CountNack { from: NodeId, tx: Ballot, promised: Ballot } Step "Gray and Lamport §4.1",
-        /// {me} knows already how {tx} ended; {from}'s message changes nothing.
+        /// {me} already knows the outcome of transaction {tx}, so {from}'s message has no effect.
         KnownAlready { from: NodeId, tx: Ballot } Routine "Gray and Lamport §2",
-        /// {me} ignores {from}, which says the opposite of what is decided about {tx} (committed: {known}).
-        /// A decision never changes.
+        /// {me} ignores {from}'s message because it contradicts the final decision on transaction {tx}
+        /// (committed: {known}).
         IgnoredContrary { from: NodeId, tx: Ballot, known: bool } Notable "Gray and Lamport §2",
-        /// {me} has begun {tx} already, or cannot know whether it has: {from}'s message opens nothing.
+        /// {me} ignores {from}'s request to begin transaction {tx} because the transaction has already
+        /// started.
         IgnoredBegin { from: NodeId, tx: Ballot } Routine "Gray and Lamport §3.1",
-        /// {me} is not waiting for {from}'s vote on {tx}.
+        /// {me} ignores {from}'s vote on transaction {tx} because it is not waiting for that vote.
         IgnoredVote { from: NodeId, tx: Ballot } Routine "Gray and Lamport §3.1",
-        /// {me} has forgotten {tx} already; {from}'s acknowledgement changes nothing.
+        /// {me} ignores {from}'s acknowledgement because it is no longer tracking transaction {tx}.
         IgnoredAck { from: NodeId, tx: Ballot } Routine "Mohan, Lindsay and Obermarck 1986 §3",
-        /// {me} has not voted on {tx}: {from}'s message is not for it.
+        /// {me} has not voted on transaction {tx}, so it ignores {from}'s message.
         IgnoredPreCommit { from: NodeId, tx: Ballot } Routine "Skeen 1981 §5",
-        /// {me} does not ask any more how far {from} is with {tx}.
+        /// {me} ignores {from}'s reply because it is no longer collecting states for transaction {tx}.
         IgnoredState { from: NodeId, tx: Ballot } Routine "Skeen 1981 §6",
-        /// {me} is not preparing ballot {ballot} of {tx} any more: {from}'s promise changes nothing.
+        /// {me} ignores {from}'s promise because it is no longer preparing ballot {ballot} for transaction
+        /// {tx}.
         IgnoredPromise { from: NodeId, tx: Ballot, ballot: Ballot } Routine "Gray and Lamport §4.1",
-        /// {me} is not waiting to hear that {from} accepted ballot {ballot} of {tx}.
+        /// {me} ignores {from}'s reply because it is not waiting for ballot {ballot} of transaction {tx} to
+        /// be accepted.
         IgnoredAccepted { from: NodeId, tx: Ballot, ballot: Ballot } Routine "Gray and Lamport §4.2",
-        /// {me} has given up ballot {ballot} of {tx} already: {from}'s refusal changes nothing.
+        /// {me} ignores {from}'s rejection because it has already abandoned ballot {ballot} for transaction
+        /// {tx}.
         IgnoredNack { from: NodeId, tx: Ballot, ballot: Ballot } Routine "Gray and Lamport §4.1",
-        /// {me} coordinates nothing: there is nothing to wait for.
+        /// {me} ignores the timeout because it is not coordinating any transaction.
         IgnoredRetry {} Routine "Gray and Lamport §3.1",
-        /// {me} is in doubt about nothing and asks nobody.
+        /// {me} ignores the timeout because it has no transactions in doubt.
         IgnoredDoubt {} Routine "Gray and Lamport §3.3",
-        /// {me} notes that {from} has started again (start {era}): what it begins from now on belongs to
-        /// this life of {from}.
+        /// {me} learns that {from} has restarted and tags new transactions with the new incarnation number,
+        /// {era}.
         NoteLife { from: NodeId, era: u32 } Step "Mohan, Lindsay and Obermarck 1986 §3",
-        /// {me} has the request that {from} asks about, and tells it so.
+        /// {me} confirms to {from} that it has received the client's request.
         HaveRequest { from: NodeId } Routine "Gray and Lamport §2",
-        /// {me} does not have the request that {from} asks about.
+        /// {me} has not received the client request that {from} is asking about.
         LackRequest { from: NodeId } Routine "Gray and Lamport §2",
-        /// {me} leaves the client to {from}, which has its request.
+        /// {me} lets {from} reply to the client because that node already has the request.
         LeaveTo { from: NodeId } Routine "Gray and Lamport §2",
-        /// {me} writes down that a request is refused: {from} votes no on it for good.
+        /// {me} records the request as rejected because {from} will always vote no on it.
         DropRequest { from: NodeId } Step "Gray and Lamport §2",
     }
 }

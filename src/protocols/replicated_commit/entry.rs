@@ -20,30 +20,30 @@ impl Listed for ReplicatedCommit {
         about: About {
             problem: text!(
                 "about.problem",
-                "a transaction over several shards must happen on all of them or on none, and no single \
-                 machine may hold it up"
+                "a transaction that spans several shards must commit on all of them or on none, and no \
+                 single node failure may block it"
             ),
             solves: &[Problem::Commit, Problem::Log, Problem::Register],
             guarantees: text!(
                 "about.guarantees",
-                "what two-phase commit guarantees, and each register linearizable; nobody stays in doubt \
-                 while a quorum of each shard is up"
+                "all the guarantees of two-phase commit, plus linearizability for each register. No \
+                 transaction stays in doubt while every shard has a quorum"
             ),
             cost: text!(
                 "about.cost",
-                "six delays until the client hears of it: prepare, a round trip in one group, the vote, a \
-                 round trip in the other; one more for the outcome, and a last round trip until that is in \
-                 the first group's log"
+                "six message delays before the client gets a reply: the prepare request, the vote and one \
+                 replication round trip in each group. Delivering the outcome to the participant and \
+                 replicating it there takes three more"
             ),
             tolerates: text!(
                 "about.tolerates",
-                "crashes, restarts, lost and late messages and partitions, as long as each shard that takes \
-                 part has its quorums"
+                "crashes, restarts, partitions and lost or delayed messages, as long as every \
+                 participating shard has a quorum"
             ),
             misreadings: &[text!(
                 "misreading",
-                "Consensus does not replace two-phase commit here, and two-phase commit does not replace \
-                 consensus. Consensus keeps each shard alive; a commit still needs the yes of every shard."
+                "Consensus and two-phase commit solve different problems here. Consensus keeps each shard \
+                 available, but a commit still needs a yes vote from every participating shard."
             )],
         },
         // The phases of each group: elect, commit.
@@ -156,7 +156,7 @@ fn conditions(property: &str, plan: &Plan, settings: &Settings) -> Option<Text> 
         return Some(text!("a clock may be off by more than the error bound"));
     }
     let drifts = plan.clocks.iter().any(|clock| clock.drift_ppm != 0);
-    drifts.then_some(text!("a clock drifts, and so exceeds the error bound sooner or later"))
+    drifts.then_some(text!("a clock drifts and will eventually exceed the error bound"))
 }
 
 const GROUND: Ground = Ground {

@@ -108,16 +108,16 @@ impl Protocol for ReplicatedCommit {
         let shard = config.shard_of(self.server.me).unwrap_or(0) as u8;
         fields! { out;
             Memory "shard" = u32::from(shard) + 1,
-            Memory "kept by" = config.group(shard),
+            Memory "replicas" = config.group(shard),
         }
         if let Some(office) = &self.office {
             fields! { out;
-                Memory "coordinates" = office.open.len() as u32,
-                Memory "wait for a lock" = office.waiting.len() as u32,
+                Memory "transactions coordinated" = office.open.len() as u32,
+                Memory "waiting for locks" = office.waiting.len() as u32,
             }
         }
         for (_, leader) in self.server.leaders.into_iter().flatten() {
-            fields! { out; Memory "leads another shard" = leader }
+            fields! { out; Memory "other shard's leader" = leader }
         }
         self.server.raft.fields(config.log_of(self.server.me), out);
     }

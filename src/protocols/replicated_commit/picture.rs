@@ -29,7 +29,7 @@ pub(super) fn layout(config: &Config) -> Layout {
 pub(super) fn card(shard: &Shard, last: Option<Op>, card: &mut Card) {
     let pair = text!("{0} = {1}");
     let stored = shard.stored().iter().take(2).map(|own| Chip::of(own.key).and(own.value).worded(pair));
-    card.row(text!("holds"), stored);
+    card.row(text!("data"), stored);
     let locked = shard.prepared().iter().find_map(|tx| {
         let key = tx.keys.into_iter().flatten().next()?;
         let chip = Chip::of(key).and(tx.command.op.value()).and(tx.id).pending();

@@ -14,8 +14,8 @@ pub const SPEC: Spec = Spec {
     name: text!("name", "2PC over Raft groups"),
     summary: text!(
         "summary",
-        "Two-phase commit whose participants and coordinator are groups that each keep a replicated log: \
-         no single crash leaves anybody in doubt."
+        "Two-phase commit in which the coordinator and each participant are Raft groups, so a single crash \
+         cannot block a transaction."
     ),
     sources: &[
         Source {
@@ -92,17 +92,17 @@ timers! {
 settings! {
     /// What can be set.
     pub struct Set {
-        /// Nodes that have a weight are dealt out to so many groups, in order. Each group keeps a shard and
-        /// has its share of the thresholds.
+        /// The number of Raft groups. Voting nodes are divided among the groups in order. Each group stores
+        /// one shard, and its quorum thresholds are scaled to its share of the votes.
         shards: u32 = ("shards", "Shards", Switch, number(1..=SHARDS_MAX as u32, 2)),
-        /// How long a coordinator waits for a vote before it asks again, of every node of the other shard.
-        /// After some times it aborts.
-        retry: SpanRange = ("retry", "Ask again after", Timing, range(1..=60_000, 60..=80)),
+        /// How long a coordinator waits for a vote before resending the request to every node in the other
+        /// shard. It aborts the transaction after several attempts.
+        retry: SpanRange = ("retry", "Retry after", Timing, range(1..=60_000, 60..=80)),
         /// How long a shard that has voted yes waits before it asks for the outcome.
-        doubt: SpanRange = ("doubt", "In doubt, ask after", Timing, range(1..=60_000, 160..=200)),
-        /// How long a server waits for a leader of its shard before it stands for election.
-        election: SpanRange = ("election", "Election time-out", Timing, range(1..=60_000, 150..=300)),
-        /// How often a leader makes itself heard.
+        doubt: SpanRange = ("doubt", "In-doubt timeout", Timing, range(1..=60_000, 160..=200)),
+        /// How long a server waits to hear from its shard's leader before it starts an election.
+        election: SpanRange = ("election", "Election timeout", Timing, range(1..=60_000, 150..=300)),
+        /// How often a leader sends heartbeats.
         heartbeat: Span = ("heartbeat", "Heartbeat", Timing, span(1..=10_000, 50)),
     }
 }
@@ -111,8 +111,8 @@ flaws! {
     /// Classic mistakes.
     pub struct Flaws {
         votes_unreplicated = "votes-unreplicated"
-            "votes yes before a quorum has it that the shard is prepared" breaks "commit-validity",
+            "Votes yes before a quorum stores the prepare record" breaks "commit-validity",
         decides_unreplicated = "decides-unreplicated"
-            "tells its decision before a quorum has it" breaks "commit-agreement",
+            "Announces its decision before a quorum stores it" breaks "commit-agreement",
     }
 }

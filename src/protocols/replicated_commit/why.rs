@@ -6,94 +6,98 @@ use crate::model::{Ballot, NodeId, Value};
 reasons! {
     /// Why who speaks for a shard acts.
     pub enum Why {
-        /// {me} leads its shard now. Its log has {doubts} transactions in the prepared state, whose locks it
-        /// takes over.
+        /// {me} is now the leader of its shard. It takes over the locks for {doubts} transactions marked as
+        /// prepared in its log.
         TakeUp { doubts: u32 } Notable "Corbett et al. §4.2.1",
-        /// {me} no longer leads. It forgets what is in no log: {open} transactions without a vote and
-        /// {waiting} requests in the queue. Nobody was told anything of them.
+        /// {me} is no longer the leader and discards work that it has not logged: {open} transactions
+        /// awaiting a vote and {waiting} requests in the queue.
         LeaveOpen { open: u32, waiting: u32 } Step "Corbett et al. §4.2.1",
-        /// {me} sends the client to {to}: another shard keeps this register.
+        /// {me} redirects the client to {to} because the register belongs to another shard.
         OtherShard { to: Option<NodeId> } Step "Corbett et al. §2.1",
-        /// {me} refuses: a client may read, write, or compare and set one register, or set two in a
-        /// transaction.
+        /// {me} rejects the request. Clients can only read, write or compare-and-set one register, or write
+        /// two registers in a transaction.
         IgnoredRequest {} Step "Corbett et al. §2.1",
-        /// {me} refuses: there is no number left for a transaction of this request.
+        /// {me} rejects the request because no transaction ID is available for it.
         NoNumberLeft {} Step "Gray and Lamport §3.1",
-        /// {me} is at this request already: its end is the answer.
+        /// {me} is already processing this request and will reply when it finishes.
         UnderWay {} Routine "Corbett et al. §4.2.1",
-        /// {me} takes this request up later: transaction {holder} holds the lock. While it waits, it holds
-        /// none.
+        /// {me} queues the request because transaction {holder} holds the lock. The request holds no locks
+        /// while it waits.
         AskWaits { holder: Ballot } Step "Rosenkrantz et al. 1978",
-        /// {me} coordinates transaction {tx} ({value}): it locks the register of its own shard and asks the
+        /// {me} coordinates transaction {tx} (“{value}”). It locks the register in its own shard and asks the
         /// other shard to prepare.
         Begin { tx: Ballot, value: Option<Value> } Step "Corbett et al. §4.2.1",
-        /// {me} has no vote on {tx} yet: it asks every node of the other shard, whichever leads it by now.
+        /// {me} has not received a vote on transaction {tx}. It asks every node in the other shard, in case
+        /// the leader has changed.
         AskAgain { tx: Ballot } Step "Corbett et al. §4.2.1",
-        /// {me} has waited long enough for a vote on {tx}: it writes into its log that the transaction is
-        /// aborted.
+        /// {me} times out waiting for a vote on transaction {tx} and logs an abort record.
         GiveUp { tx: Ballot } Notable "Gray and Lamport §3.1",
-        /// {me} writes the commit of {tx} into its log, as {from} has voted yes for its shard. Nobody hears
-        /// of it before a quorum has it.
+        /// {me} logs a commit record for transaction {tx} because {from}'s shard voted yes. It announces the
+        /// commit only after a quorum has stored the record.
         DecideCommit { from: NodeId, tx: Ballot } Notable "Corbett et al. §4.2.1",
-        /// {me} commits {tx} and tells the other shard at once, although nobody else has the decision in
-        /// its log (the flaw). {from} has voted yes.
+        /// {me} receives {from}'s yes vote on transaction {tx}. Because the flaw is enabled, it commits and
+        /// tells the other shard before the decision is replicated.
         DecideUnlogged { from: NodeId, tx: Ballot } Notable "Corbett et al. §4.2.1",
-        /// {me} writes the abort of {tx} into its log: {from} has refused it for its shard.
+        /// {me} logs an abort record for transaction {tx} because {from}'s shard voted no.
         DecideAbort { from: NodeId, tx: Ballot } Notable "Gray and Lamport §3.1",
-        /// {me} does not wait for a vote of {from} on {tx}.
+        /// {me} ignores {from}'s vote on transaction {tx} because it is not waiting for that vote.
         IgnoredVote { from: NodeId, tx: Ballot } Routine "Gray and Lamport §3.1",
-        /// {me} tells the other shard that {tx} is committed: a quorum has that in its logs, so no crash
-        /// can undo it.
+        /// {me} tells the other shard that transaction {tx} has committed. A quorum has stored the commit
+        /// record, so a crash cannot undo it.
         TellCommit { tx: Ballot } Notable "Corbett et al. §4.2.1",
-        /// {me} tells the client, and whoever has asked, that {tx} is aborted: a quorum has that in its
-        /// logs.
+        /// A quorum has stored the abort record for transaction {tx}, so {me} notifies the client and any
+        /// nodes that asked for the outcome.
         TellAbort { tx: Ballot } Notable "Corbett et al. §4.2.1",
-        /// {me} finds in its log how {tx} ended (committed: {commit}) and tells {to}.
+        /// {me} finds the outcome of transaction {tx} in its log and sends it to {to} (committed: {commit}).
         AnswerOutcome { to: NodeId, tx: Ballot, commit: bool } Step "Bernstein, Hadzilacos, Goodman §7.4",
-        /// {me} has the outcome of {tx} in its log, but a quorum does not yet: {from} is told when it does.
+        /// {me} has logged the outcome of transaction {tx} but will not reply to {from} until a quorum has
+        /// stored it.
         NotYet { from: NodeId, tx: Ballot } Step "Corbett et al. §4.2.1",
-        /// {me} knows nothing of {tx}, about which {from} asks, so it presumes that nothing was decided. It
-        /// first writes into its log that {tx} is aborted, and then tells.
+        /// {from} asks about transaction {tx}, but {me} has no record of it. It presumes that no decision was
+        /// made and logs an abort before replying.
         AbortUnknown { from: NodeId, tx: Ballot } Notable "Mohan, Lindsay, Obermarck §3",
-        /// {me} locks what {tx} ({value}) changes in this shard and writes that into its log. It votes once
-        /// a quorum has it.
+        /// {me} takes the locks for transaction {tx} (“{value}”) and logs a prepare record. It will vote once
+        /// a quorum has stored the record.
         Prepare { tx: Ballot, value: Option<Value> } Step "Corbett et al. §4.2.1",
-        /// {me} votes yes on {tx}: a quorum of its shard has it that {tx} is prepared. From now on the
-        /// shard is in doubt, whoever leads it.
+        /// {me} votes yes on transaction {tx} because a quorum of its shard has stored the prepare record.
+        /// The shard is now in doubt, even if its leader changes.
         VoteYes { tx: Ballot } Step "Corbett et al. §4.2.1",
-        /// {me} votes no on {tx}: a quorum of its shard has it that {tx} is refused, so no later leader can
-        /// vote otherwise.
+        /// {me} votes no on transaction {tx}. A quorum of its shard has stored the rejection, so no later
+        /// leader can vote differently.
         VoteNo { tx: Ballot } Step "Corbett et al. §4.2.1",
-        /// {me} votes yes on {tx} at once, although nobody else has the record in its log (the flaw). The
-        /// next leader may know nothing of it.
+        /// Because the flaw is enabled, {me} votes yes on transaction {tx} before the prepare record is
+        /// replicated. The next leader may not have the record.
         VoteUnlogged { tx: Ballot } Notable "Corbett et al. §4.2.1",
-        /// {me} finds {tx} prepared in the log and votes yes again.
+        /// {me} finds the prepare record for transaction {tx} in its log and resends its yes vote.
         RepeatVote { tx: Ballot } Routine "Gray and Lamport §3.1",
-        /// {me} is at {tx} already and votes when it may.
+        /// {me} is already processing transaction {tx} and will vote when it is ready.
         VoteLater { tx: Ballot } Routine "Corbett et al. §4.2.1",
-        /// {tx} has ended here: {me} tells {from} what it would have voted.
+        /// Transaction {tx} has already finished in this shard, so {me} sends {from} a vote that matches the
+        /// outcome.
         EndedBefore { from: NodeId, tx: Ballot } Routine "Gray and Lamport §3.1",
-        /// {tx} waits for a lock that {holder} holds in this shard. It is the older of the two, so it may
-        /// wait (wait-die).
+        /// Transaction {tx} needs a lock that transaction {holder} holds in this shard. It is allowed to wait
+        /// because it is older (the wait-die rule).
         LockWaits { tx: Ballot, holder: Ballot } Step "Rosenkrantz et al. 1978",
-        /// {me} writes into its log that the shard refuses {tx}: it needs a lock that {holder} holds, and
-        /// may not wait for it. So no two transactions can wait for each other.
+        /// {me} logs a no vote on transaction {tx}, which needs a lock held by transaction {holder}. Waiting
+        /// is not allowed because it could cause a deadlock.
         LockDies { tx: Ballot, holder: Ballot } Notable "Rosenkrantz et al. 1978",
-        /// {me} hears from {from} that {tx} is committed: it writes that into its log and frees the locks.
+        /// {me} learns from {from} that transaction {tx} has committed. It logs the outcome and releases the
+        /// locks.
         LearnCommit { from: NodeId, tx: Ballot } Step "Corbett et al. §4.2.1",
-        /// {me} hears from {from} that {tx} is aborted: it writes that into its log and frees the locks.
+        /// {me} learns from {from} that transaction {tx} has aborted. It logs the outcome and releases the
+        /// locks.
         LearnAbort { from: NodeId, tx: Ballot } Step "Corbett et al. §4.2.1",
-        /// {me} is not prepared for {tx}, of which {from} tells the end: it has it in its log already, or
-        /// never began.
+        /// {me} ignores {from}'s message about transaction {tx} because it has already logged the outcome or
+        /// never prepared the transaction.
         KnownAlready { from: NodeId, tx: Ballot } Routine "Gray and Lamport §3.1",
-        /// {me} asks every node of the coordinating shard: its own shard is in doubt about transaction {tx}
-        /// ({open} in doubt in all).
+        /// {me} asks every node in the coordinating shard for the outcome of transaction {tx}. Its own shard
+        /// has {open} transactions in doubt.
         InDoubt { tx: Ballot, open: u32 } Notable "Bernstein, Hadzilacos, Goodman §7.4",
-        /// {me} does not lead its shard: what {from} says is for who does.
+        /// {me} is not the leader of its shard, so it ignores {from}'s message.
         DoesNotLead { from: NodeId } Routine "Corbett et al. §2.1",
-        /// {me} ignores {from}: its message is not for this node.
+        /// {me} ignores {from}'s message, which is meant for another node.
         IgnoredStranger { from: NodeId } Routine "Corbett et al. §2.1",
-        /// {me} was not waiting for this timer: nothing changes.
+        /// {me} ignores a timeout that no longer applies.
         IgnoredTimer {} Routine "Corbett et al. §4.2.1",
     }
 }

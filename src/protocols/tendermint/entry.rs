@@ -13,31 +13,35 @@ impl Listed for Tendermint {
         about: About {
             problem: text!(
                 "about.problem",
-                "one chain of blocks among validators with stakes, some of which lie"
+                "agreeing on a single blockchain among stake-weighted validators, some of which may be \
+                 Byzantine"
             ),
             solves: &[Problem::Log, Problem::Register],
             guarantees: text!(
                 "about.guarantees",
-                "no fork and linearizable answers, whatever the timing; after a fork, signed evidence against \
-                 more than a third of the stake"
+                "no forks and linearizable operations, regardless of timing. If there is enough Byzantine \
+                 stake to cause a fork, signed evidence implicates more than a third of the stake"
             ),
             cost: text!(
                 "about.cost",
-                "three message delays and (2n + 1)(n − 1) messages for a block; a request is passed on to all first"
+                "three message delays and (2n + 1)(n − 1) messages per block, after the request has been \
+                 forwarded to all validators"
             ),
             tolerates: text!(
                 "about.tolerates",
-                "liars and crashes with less than a third of the stake together"
+                "Byzantine and crashed validators that together hold less than a third of the stake"
             ),
             misreadings: &[
                 text!(
                     "misreading",
-                    "A third of the stake is the least that can fork, and is not always enough: the honest \
-                     validators must fall into two sides that are both quorums with the liars."
+                    "A fork requires at least a third of the stake, but that is not always enough. The \
+                     honest validators must also split into two groups that each form a quorum with the \
+                     Byzantine validators."
                 ),
                 text!(
                     "misreading-2",
-                    "Halting is easier than forking: a third of the stake only has to stay silent, and leaves no evidence."
+                    "Halting the chain is easier than forking it. Validators with a third of the stake \
+                     only have to stop voting, which leaves no evidence."
                 ),
             ],
         },

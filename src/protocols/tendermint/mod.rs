@@ -237,7 +237,7 @@ impl Protocol for Tendermint {
             Disk "locked in round" = round(self.lock),
             Memory "valid block" = block(valid),
             Memory "valid in round" = round(valid),
-            Memory "requests that wait" = self.service.waiting.len() as u32,
+            Memory "pending requests" = self.service.waiting.len() as u32,
         }
     }
 }

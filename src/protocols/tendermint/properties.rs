@@ -13,8 +13,9 @@ pub struct Certified {
 
 static WORD: PropertyWord = PropertyWord {
     id: "certified",
-    name: text!("Every step has its quorum"),
-    statement: text!("a validator locks or commits only on the votes of a quorum of different validators"),
+    name: text!("Valid quorum certificates"),
+    statement: text!("a validator locks on or commits a block only after a quorum of distinct validators has voted for \
+         it"),
 };
 
 impl Property for Certified {
@@ -44,8 +45,8 @@ impl Property for Certified {
         (stake < needed).then(|| {
             Box::new(Witness {
                 text: text!(
-                    "At height {height}, {node} took the votes of {signers} for a quorum. They have a stake of \
-                     {stake}, and a quorum needs {needed}."
+                    "At height {height}, {node} treated the votes from {signers} as a quorum. Their total \
+                     stake is {stake}, but a quorum needs {needed}."
                 ),
                 args: vec![
                     ("height", Arg::from(vote.slot)),

@@ -11,8 +11,8 @@ pub(super) const SPEC: Spec = Spec {
     name: text!("name", "Tendermint"),
     summary: text!(
         "summary",
-        "Validators vote by stake, twice for each block, and a quorum is more than two thirds. Liars with less than \
-         a third cannot fork the chain, and those that do fork it leave signed evidence."
+        "Validators vote twice on each block, and a quorum is over two thirds of the stake. Byzantine \
+         validators with under a third cannot fork the chain, and any fork leaves signed evidence."
     ),
     sources: &[Source {
         by: "E. Buchman, J. Kwon, Z. Milosevic",
@@ -25,7 +25,7 @@ pub(super) const SPEC: Spec = Spec {
         MeetRule {
             a: PREVOTE,
             b: PREVOTE,
-            why: text!("apart.prevote", "validators could lock on two blocks in one round"),
+            why: text!("apart.prevote", "validators could lock on two different blocks in the same round"),
         },
         MeetRule {
             a: PRECOMMIT,
@@ -80,15 +80,17 @@ timers! {
 settings! {
     /// What can be set.
     pub struct Set {
-        /// How long a validator waits for the proposal of round 0 before it prevotes nil.
-        propose: Span = ("propose", "Wait for a proposal", Timing, span(1..=60_000, 80)),
-        /// How long it waits in round 0 for more votes, once a quorum has voted but does not agree.
-        vote: Span = ("vote", "Wait for more votes", Timing, span(1..=60_000, 30)),
-        /// How much longer both time-outs are in each further round.
-        growth: Span = ("growth", "Growth per round", Timing, span(0..=60_000, 20)),
-        /// How long validators wait for a request before they make a block without one.
+        /// How long a validator waits for a proposal in round 0 before it prevotes nil.
+        propose: Span = ("propose", "Proposal timeout", Timing, span(1..=60_000, 80)),
+        /// How long a validator waits for more votes in round 0 when a quorum has voted but the votes do not
+        /// match.
+        vote: Span = ("vote", "Vote timeout", Timing, span(1..=60_000, 30)),
+        /// How much the proposal and vote timeouts increase with each round.
+        growth: Span = ("growth", "Increase per round", Timing, span(0..=60_000, 20)),
+        /// How long validators wait for a request before they create an empty block.
         idle: Span = ("idle", "Empty block after", Timing, span(1..=60_000, 200)),
-        /// How often a validator passes on all votes that it holds, as long as a height is not decided.
+        /// How often a validator forwards the votes that it has collected while the current height is
+        /// undecided.
         gossip: Span = ("gossip", "Gossip every", Timing, span(1..=60_000, 120)),
     }
 }
@@ -97,8 +99,8 @@ flaws! {
     /// Classic mistakes.
     pub struct Flaws {
         ignores_lock = "ignores-lock" "Ignores its lock" breaks "no-fork",
-        simple_majority = "simple-majority" "A simple majority is a quorum" breaks "no-fork",
+        simple_majority = "simple-majority" "Treats a simple majority as a quorum" breaks "no-fork",
         counts_twice = "counts-twice" "Counts a twin twice" breaks "certified",
-        forgets_vote = "forgets-vote" "Forgets its votes in a restart" breaks "blameless",
+        forgets_vote = "forgets-vote" "Forgets its votes on restart" breaks "blameless",
     }
 }

@@ -10,18 +10,18 @@ use crate::model::{Protocol, Span};
 impl Listed for Vote {
     const DETAILS: Details = Details {
         about: About {
-            problem: text!("about.problem", "a coordinator asks everybody and counts weights"),
+            problem: text!("about.problem", "deciding a yes-or-no question by a weighted vote that one coordinator counts"),
             solves: &[Problem::Vote],
-            guarantees: text!("about.guarantees", "what is decided had the weight to be decided"),
+            guarantees: text!("about.guarantees", "every decision is backed by enough votes"),
             cost: text!("about.cost", "one round trip from the coordinator to the voters"),
             tolerates: text!(
                 "about.tolerates",
-                "the loss of voters whose weight is not needed; not the loss of its coordinator"
+                "voter failures, as long as enough votes remain, but not a coordinator failure"
             ),
             misreadings: &[text!(
                 "misreading",
-                "A vote is not yet consensus: when the coordinator fails, voters are left in doubt, and may \
-                 not simply vote again."
+                "Voting alone is not consensus. If the coordinator fails, the voters are left in doubt and \
+                 cannot safely hold a new vote."
             )],
         },
         // The phase: decide.

@@ -130,7 +130,7 @@ messages! {
         Self::Answer(Answer { motion, yes: true }) => Yes "yes" Yes { motion },
         Self::Answer(Answer { motion, yes: false }) => No "no" No { motion },
         Self::Decision(Decision { motion, command, carried: true }) =>
-            Carried "carried" Plain { motion, value: command.op.value() },
+            Carried "passed" Plain { motion, value: command.op.value() },
         Self::Decision(Decision { motion, command, carried: false }) =>
             Rejected "rejected" Plain { motion, value: command.op.value() },
         Self::Inquire(Inquire { motion }) => Inquire "outcome?" Routine { motion },
@@ -296,19 +296,19 @@ impl Protocol for Vote {
             Disk "votes" = opinion,
             Disk "weight" = config.rule.weight_of(self.me),
             Disk "in doubt about" = self.voter.in_doubt(),
-            Disk "motions known" = self.voter.disk.motions.count(),
-            Disk "value last carried" = self.voter.last_carried(),
+            Disk "known motions" = self.voter.disk.motions.count(),
+            Disk "last adopted value" = self.voter.last_carried(),
             Disk "own motion" = self.voter.disk.open.map(|(motion, _)| motion),
         }
         if let Some(count) = self.coordinator.count(config) {
             fields! { out;
-                Memory "yes weighs" = count.yes,
-                Memory "no weighs" = count.no,
-                Memory "needed" = config.rule.needed(DECIDE),
+                Memory "votes for" = count.yes,
+                Memory "votes against" = count.no,
+                Memory "votes needed" = config.rule.needed(DECIDE),
                 Memory "mean vote V" = count.mean,
             }
         }
-        fields! { out; Memory "motions waiting" = self.coordinator.queued() }
+        fields! { out; Memory "queued motions" = self.coordinator.queued() }
     }
 }
 

@@ -5,8 +5,8 @@ use crate::model::picture::{Card, Chip, Label, Layout};
 
 const LABELS: &[Label] = &[
     Label::new("Ask", text!("{value}?")),
-    Label::new("Carried", text!("{value} is carried")),
-    Label::new("Rejected", text!("{value} is rejected")),
+    Label::new("Carried", text!("“{value}” passed")),
+    Label::new("Rejected", text!("“{value}” rejected")),
 ];
 
 pub(super) fn layout(config: &Config) -> Layout {
@@ -21,7 +21,7 @@ pub(super) fn card(node: &Vote, config: &Config, card: &mut Card) {
     } else {
         voted.map(|(motion, _)| Chip::of(text!("opinion.for", "yes")).coloured(motion))
     };
-    card.row(text!("says"), vote);
+    card.row(text!("vote"), vote);
     let outcome = match (voted.filter(|_| node.voter.in_doubt().is_some()), last) {
         (Some((motion, _)), _) => {
             let record = node.voter.disk.motions.get(motion);

@@ -11,8 +11,8 @@ pub const SPEC: Spec = Spec {
     name: text!("name", "Weighted vote"),
     summary: text!(
         "summary",
-        "A coordinator asks, every node answers yes or no, and the weights decide. The smallest protocol, \
-         and not yet consensus: when the coordinator dies, the voters are left in doubt."
+        "A coordinator collects a weighted yes or no vote from every node. This minimal protocol is not \
+         consensus, because the voters are left in doubt if the coordinator crashes."
     ),
     sources: &[
         papers::WEIGHTED,
@@ -30,8 +30,7 @@ pub const SPEC: Spec = Spec {
         b: DECIDE,
         why: text!(
             "apart.decide-decide",
-            "two motions that exclude each other could both be carried, by voters who have nothing to \
-                 do with each other"
+            "two disjoint sets of voters could pass conflicting motions"
         ),
     }],
     roles: Role::WORDS,
@@ -55,8 +54,8 @@ roles! {
         Idle = "idle" "idle" 0,
         Coordinating = "coordinating" "coordinating" 2,
         InDoubt = "in-doubt" "in doubt" 1,
-        Carried = "carried" "knows: carried" 0,
-        Rejected = "rejected" "knows: rejected" 0,
+        Carried = "carried" "motion passed" 0,
+        Rejected = "rejected" "motion rejected" 0,
     }
 }
 
@@ -67,7 +66,7 @@ timers! {
         /// The coordinator asks again.
         Retry "ask again" Shown,
         /// A voter in doubt asks the other nodes.
-        Doubt "ask around" Shown,
+        Doubt "ask peers" Shown,
     }
 }
 
@@ -75,21 +74,21 @@ timers! {
 settings! {
     /// What can be set.
     pub struct Set {
-        /// How long a coordinator waits for votes before it asks everybody again.
-        retry: SpanRange = ("retry", "Ask again after", Timing, range(1..=60_000, 100..=200)),
-        /// How long a voter waits for the outcome before it asks the others for it.
-        doubt: SpanRange = ("doubt", "Inquire after", Timing, range(1..=60_000, 300..=600)),
-        /// How many nodes vote no, from the last on.
-        no_voters: u32 = ("no_voters", "Vote no", Switch, number(0..=101, 2)),
-        /// They vote no on b, d, f… only, and yes on a, c, e…
-        picky: bool = ("picky", "Only against some", Switch, switch(false)),
+        /// How long the coordinator waits for votes before it asks all nodes again.
+        retry: SpanRange = ("retry", "Retry after", Timing, range(1..=60_000, 100..=200)),
+        /// How long a voter waits for the outcome before it asks the other nodes.
+        doubt: SpanRange = ("doubt", "In-doubt timeout", Timing, range(1..=60_000, 300..=600)),
+        /// The number of nodes that vote no, counting back from the last node.
+        no_voters: u32 = ("no_voters", "Nodes voting no", Switch, number(0..=101, 2)),
+        /// The opposing nodes vote no only on every second value (“b”, “d”, “f”, …) and vote yes on the rest.
+        picky: bool = ("picky", "Oppose only some values", Switch, switch(false)),
     }
 }
 
 flaws! {
     /// Classic mistakes.
     pub struct Flaws {
-        counts_heads = "counts-heads" "Counts heads instead of weights" breaks "decision-backed",
-        counts_twice = "counts-twice" "Counts a repeated answer twice" breaks "decision-backed",
+        counts_heads = "counts-heads" "Counts nodes instead of weights" breaks "decision-backed",
+        counts_twice = "counts-twice" "Counts a duplicate vote twice" breaks "decision-backed",
     }
 }

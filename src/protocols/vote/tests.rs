@@ -82,7 +82,7 @@ fn flaw_counts_twice() {
         assert_eq!(rig.decides().len(), usize::from(flaw), "two votes of three are no three");
         if flaw {
             let said = rig.violations()[0].witness.sentence(Lang::En);
-            assert!(said.contains("only 2 votes are for it (S1, S2), and 3 are needed"), "{said}");
+            assert!(said.contains("only 2 votes are in favour (S1, S2) and 3 are needed"), "{said}");
         }
     }
 }

@@ -7,73 +7,75 @@ use crate::model::{Ballot, Milli, NodeId, Value, Weight};
 reasons! {
     /// Why a node acts.
     pub enum Why {
-        /// {me} puts motion {motion} to the vote: {value}, yes or no?
+        /// {me} starts a vote on motion {motion}, which proposes “{value}”.
         Move { motion: Ballot, value: Option<Value> } Step "after Gifford 1979",
-        /// {me} will move {value} when motion {motion} is decided.
+        /// {me} will propose “{value}” once motion {motion} has been decided.
         MoveLater { value: Option<Value>, motion: Ballot } Step "Thomas 1979",
-        /// {me} has this request ({value}) before it already.
+        /// {me} is already processing the request for “{value}”.
         MovedAlready { value: Option<Value> } Routine "Thomas 1979",
-        /// {me} finds its motion {motion} ({value}) undecided on its disk and puts it to the vote again.
+        /// {me} finds its undecided motion {motion} (“{value}”) on disk and restarts the vote.
         Reopen { motion: Ballot, value: Option<Value> } Notable "Thomas 1979",
-        /// Motion {motion} is still open: {me} asks everybody again.
+        /// Motion {motion} is still undecided, so {me} asks all nodes for their votes again.
         AskAgain { motion: Ballot } Step "Thomas 1979",
-        /// {me} votes yes on {motion} ({value}), with {weight} votes. Until it hears the outcome, it is in
-        /// doubt.
+        /// {me} casts {weight} votes for motion {motion} (“{value}”). It is in doubt until it learns the
+        /// outcome.
         VoteYes { motion: Ballot, value: Option<Value>, weight: Weight } Step "after Gifford 1979",
-        /// {me} votes no on {motion} ({value}), with {weight} votes. It, too, is in doubt until it hears the
+        /// {me} casts {weight} votes against motion {motion} (“{value}”). It is in doubt until it learns the
         /// outcome.
         VoteNo { motion: Ballot, value: Option<Value>, weight: Weight } Step "after Gifford 1979",
-        /// {me} is asked again about {motion} and gives the same vote (yes: {yes}): a vote never changes.
+        /// {me} is asked about motion {motion} again and repeats its earlier vote ({yes}). A node never
+        /// changes its vote.
         RepeatVote { motion: Ballot, yes: bool } Step "Thomas 1979",
-        /// {from} votes yes on {motion}: {yes} of the {needed} votes needed.
+        /// {from} votes yes on motion {motion}, which now has {yes} of the {needed} votes needed.
         CountYes { from: NodeId, motion: Ballot, yes: Weight, needed: Weight } Step "after Gifford 1979",
-        /// {from} votes no on {motion}: {no} votes against it. The rest may still carry it.
+        /// {from} votes no on motion {motion}. With {no} votes against it so far, the motion can still pass.
         CountNo { from: NodeId, motion: Ballot, no: Weight, needed: Weight } Step "after Gifford 1979",
-        /// {from}'s vote on {motion} is counted already, and is not counted twice.
+        /// {from}'s vote on motion {motion} has already been counted, so the duplicate is ignored.
         CountedAlready { from: NodeId, motion: Ballot } Routine "Thomas 1979",
-        /// Motion {motion} is carried: it has {yes} votes, and {needed} are needed. The mean vote is V =
-        /// {mean}.
+        /// Motion {motion} passes with {yes} votes ({needed} needed). Counting yes as +1 and no as −1, the
+        /// mean vote is {mean}.
         Carried { motion: Ballot, yes: Weight, needed: Weight, mean: Milli } Notable "after Gifford 1979",
-        /// Motion {motion} is rejected: with {no} votes against it, the rest are no quorum. The
-        /// mean vote is V = {mean}.
+        /// Motion {motion} is rejected because, with {no} votes against it, it cannot reach a quorum.
+        /// Counting yes as +1 and no as −1, the mean vote is {mean}.
         Rejected { motion: Ballot, no: Weight, needed: Weight, mean: Milli } Notable "after Gifford 1979",
-        /// {me} counts heads, finds {heads} for {motion}, and calls it carried. But it has only {yes} votes,
-        /// and {needed} are needed (the flaw).
+        /// Because the flaw is enabled, {me} ignores the weights and passes motion {motion} with {heads}
+        /// nodes in favour. It has only {yes} of the {needed} votes needed.
         CarriedByHeads { motion: Ballot, heads: u32, yes: Weight, needed: Weight } Notable "against Gifford 1979",
-        /// {me} counts heads, finds {heads} against {motion}, and calls it rejected. But only {no} votes are
-        /// against it, and {needed} are enough to carry it (the flaw).
+        /// Because the flaw is enabled, {me} ignores the weights and rejects motion {motion} with {heads}
+        /// nodes against. That is only {no} votes, and the motion needs {needed} to pass.
         RejectedByHeads { motion: Ballot, heads: u32, no: Weight, needed: Weight } Notable "against Gifford 1979",
-        /// {me} counts the repeated yes of {from} on {motion} once more, and gets {yes} of {needed} (the
-        /// flaw).
+        /// Because the flaw is enabled, {me} counts {from}'s yes vote on motion {motion} again, bringing the
+        /// total to {yes} of the {needed} votes needed.
         CountTwice { from: NodeId, motion: Ballot, yes: Weight, needed: Weight } Notable "against Gifford 1979",
-        /// {me} hears from {from} that motion {motion} is carried, and takes {value}.
+        /// {me} learns from {from} that motion {motion} has passed and adopts “{value}”.
         LearnCarried { from: NodeId, motion: Ballot, value: Option<Value> } Notable "Thomas 1979",
-        /// {me} hears from {from} that motion {motion} is rejected: {value} is not taken.
+        /// {me} learns from {from} that motion {motion} was rejected and discards “{value}”.
         LearnRejected { from: NodeId, motion: Ballot, value: Option<Value> } Notable "Thomas 1979",
-        /// {me} hears the outcome of {motion} from {from}, and knows it already.
+        /// {me} already knows the outcome of motion {motion}, so {from}'s message has no effect.
         KnownAlready { from: NodeId, motion: Ballot } Routine "Thomas 1979",
-        /// {me} has voted on {motion} and does not know the outcome, so it may neither take the value nor
-        /// drop it. It asks the others (in doubt: {open}).
+        /// {me} has voted on motion {motion} but cannot adopt or discard the value until it knows the
+        /// outcome. It asks the other nodes (motions in doubt: {open}).
         InDoubt { motion: Ballot, open: u32 } Notable "Gray 1978 §5.8.3",
-        /// {me} knows the outcome of {motion} and tells {to} (carried: {carried}).
+        /// {me} sends the outcome of motion {motion} to {to} (passed: {carried}).
         AnswerWithOutcome { to: NodeId, motion: Ballot, carried: bool } Step "Gray 1978 §5.8.3",
-        /// {me} does not know the outcome of {motion} either, and cannot help {to}.
+        /// {me} cannot help {to} because it does not know the outcome of motion {motion} either.
         CannotTell { to: NodeId, motion: Ballot } Step "Gray 1978 §5.8.3",
-        /// {me} knows what came of the client's {value} (carried: {carried}) and says so.
+        /// {me} already knows the outcome of the vote on “{value}” and replies to the client (passed:
+        /// {carried}).
         AnswerDecided { value: Option<Value>, carried: bool } Step "Thomas 1979",
-        /// {me} answers a read with the value last carried, as far as it knows: {value}.
+        /// {me} replies to the read with the latest value that it has adopted ({value}).
         AnswerRead { value: Option<Value> } Step "after Gifford 1979",
-        /// {me} starts and knows of no motion.
+        /// {me} starts with no motions on record.
         Start {} Routine "after Gifford 1979",
-        /// {me} is back. It is in doubt about {open} of the motions on its disk ({known} in all).
+        /// {me} restarts and loads its motions from disk ({known} in total, {open} in doubt).
         Restart { known: u32, open: u32 } Step "Thomas 1979",
-        /// {from}'s vote on {motion} comes late: it is decided.
+        /// {from}'s vote is ignored because motion {motion} has already been decided.
         IgnoredAnswer { from: NodeId, motion: Ballot } Routine "after Gifford 1979",
-        /// {me} has no motion open, so there is nothing to ask again.
+        /// {me} ignores the retry timeout because it has no open motion.
         IgnoredRetry {} Routine "Thomas 1979",
-        /// {me} is not in doubt about anything.
+        /// {me} ignores the timeout because it has no motions in doubt.
         IgnoredDoubt {} Routine "Gray 1978 §5.8.3",
-        /// {me} puts values to the vote: a client may propose one or read the last, nothing else.
+        /// {me} rejects the request. Clients can only propose a value or read the latest one.
         IgnoredRequest {} Step "after Gifford 1979",
     }
 }

@@ -24,17 +24,17 @@ pub struct Close {
 
 static CLOSE: PropertyWord = PropertyWord {
     id: "all-close",
-    name: text!("All come close"),
+    name: text!("Convergence"),
     statement: text!(
-        "once nothing breaks any more, all numbers come within a thousandth of each other, and of the mean \
-         if no message was gone without"
+        "once faults stop, all values converge to within a thousandth of each other, and to the mean if no \
+         message was missed"
     ),
 };
 
 static MISSED: PropertyWord = PropertyWord {
     id: "mean-at-risk",
     name: text!("A message is missed"),
-    statement: text!("a node goes without a message of a neighbour, which may have changed the mean"),
+    statement: text!("a node misses a message from a neighbour, which may change the mean"),
 };
 
 impl Close {
@@ -100,8 +100,8 @@ impl Eventually for Close {
             return None;
         }
         let text = text!(
-            "{low} holds {least} and {high} holds {most}: they do not come together in the time that the \
-             graph and its weights ask for."
+            "{low} has the value {least} and {high} has {most}. They have not converged within the time \
+             expected for this graph and its link weights."
         );
         Some(Witness {
             args: vec![
@@ -127,8 +127,8 @@ impl Close {
             return None;
         };
         let text = text!(
-            "{node} holds {level} and all others about the same, but the mean is {mean}, and nobody has \
-             gone without a message."
+            "{node} and all other nodes have converged to about {level}, but the mean is {mean} and no \
+             message was missed."
         );
         let args =
             vec![("node", Arg::from(node)), ("level", Arg::Nano(level)), ("mean", Arg::Nano(self.mean))];

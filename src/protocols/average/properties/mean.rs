@@ -50,7 +50,8 @@ static WORD: PropertyWord = PropertyWord {
     id: "mean-preserved",
     name: text!("Mean preserved"),
     statement: text!(
-        "from a round to the next in which everybody hears all neighbours, the mean of all numbers stays"
+        "the mean of all values does not change during a round in which every node hears from all its \
+         neighbours"
     ),
 };
 
@@ -88,8 +89,8 @@ impl Property for MeanPreserved {
             return None;
         }
         let witness = Witness::plain(text!(
-            "In round {first} the mean was {was}, in round {round} it is {sum}, and nobody has gone \
-             without a message."
+            "In round {first} the mean was {was}, but in round {round} it is {sum}, even though no message \
+             was missed."
         ));
         Some(Witness {
             args: vec![
@@ -117,7 +118,7 @@ pub struct MeanMoved {
 static MOVED: PropertyWord = PropertyWord {
     id: "mean-moved",
     name: text!("The mean has changed"),
-    statement: text!("all nodes are in one round, and the mean of their numbers is not what it was at first"),
+    statement: text!("all nodes are in the same round, and the mean of their values differs from the initial mean"),
 };
 
 impl MeanMoved {

@@ -22,11 +22,11 @@ pub(super) const SPEC: Spec = Spec {
 settings! {
     /// What can be set.
     struct Set {
-        /// Commits get timestamps, and shards keep every version. A read becomes a read-only transaction: it reads x
-        /// and y at one timestamp, without locks, and the client gets the register that it asked for.
+        /// Commits get timestamps, and shards keep every version. Each read becomes a lock-free, read-only
+        /// transaction that reads x and y at the same timestamp and returns the requested register.
         versions: bool = ("versions", "Snapshot reads (MVCC)", Switch, switch(false)),
-        /// With snapshot reads: how far any clock may be from true time. A commit is revealed about twice this long
-        /// after it got its timestamp.
+        /// The maximum difference between any clock and true time that snapshot reads allow for. A commit
+        /// becomes visible about twice this long after its timestamp is assigned.
         clock_error: u32 = ("clock-error", "Clock error bound (ms)", Timing, number(0..=500, 7)),
     }
 }
@@ -35,9 +35,9 @@ flaws! {
     /// Classic mistakes. Each switches versions on.
     pub struct Flaws {
         reads_latest = "reads-latest"
-            "reads each shard's latest value, not a snapshot" breaks "consistent-snapshot",
+            "Reads each shard's latest value instead of a snapshot" breaks "consistent-snapshot",
         no_commit_wait = "no-commit-wait"
-            "reveals a commit before its timestamp has passed" breaks "external-consistency",
+            "Reveals a commit before its timestamp has passed" breaks "external-consistency",
     }
 }
 
@@ -168,32 +168,38 @@ impl Earlier {
 reasons! {
     /// Why a node that keeps versions acts.
     pub enum Why after Earlier {
-        /// {me} gives the record the timestamp {at}: no less than the latest that the time can be by its clock, and
-        /// above all in its log. A commit is also not below its prepare timestamp.
+        /// {me} assigns timestamp {at} to the record. This exceeds all timestamps in its log and is no
+        /// earlier than its clock's upper bound or any prepare timestamp.
         Timestamp { at: u32 } Step "Corbett et al. §4.2.1",
-        /// {me} reveals nothing of the commit at {at} until its clock proves that this time has passed (commit wait).
+        /// {me} does not reveal the commit until its clock guarantees that timestamp {at} is in the past
+        /// (commit wait).
         CommitWait { at: u32 } Step "Corbett et al. §4.1.2",
-        /// {me} knows that the time {at} has passed, and sends what it has held back.
+        /// {me} is now certain that timestamp {at} has passed, so it sends the messages that it held back.
         WaitOver { at: u32 } Step "Corbett et al. §4.1.2",
-        /// {me} finds no commit wait that is over by its clock.
+        /// {me} checks its clock and finds that no commit wait has finished yet.
         WaitGoesOn {} Routine "Corbett et al. §4.1.2",
-        /// {me} reveals the commit at {at} although that time may still be to come (the flaw).
+        /// Because the flaw is enabled, {me} reveals the commit even though its timestamp, {at}, may still be
+        /// in the future.
         SkipWait { at: u32 } Notable "Corbett et al. §4.1.2",
-        /// {me} begins a read-only transaction at {at}, the latest that the time can be by its clock. It takes no locks.
+        /// {me} begins a read-only transaction at timestamp {at} (its clock time plus the error bound). It
+        /// takes no locks.
         BeginRead { at: u32 } Step "Corbett et al. §4.1.4",
-        /// {me} is asked again for the snapshot at {at}: it asks every node of the shards that have not answered.
+        /// {me} receives a retry of the snapshot read at timestamp {at}. It queries every node in the shards
+        /// that have not replied.
         ReadAgain { at: u32 } Step "Corbett et al. §4.2.2",
-        /// {me} cannot read {key} at {at} yet: its safe time is {safe}, and a commit may still get a timestamp between them.
+        /// {me} cannot read {key} at timestamp {at} yet. Its safe time is only {safe}, so a transaction could
+        /// still commit between those timestamps.
         AwaitSafeTime { key: Key, at: u32, safe: u32 } Step "Corbett et al. §4.1.3",
-        /// {me} reads {key} at {at} and finds {value}. No commit can change that any more.
+        /// {me} reads {key} at timestamp {at} (value: {value}). No later commit can change this result.
         ReadVersion { key: Key, at: u32, value: Option<Value> } Step "Corbett et al. §4.1.3",
-        /// {me} reads the latest value of {key}, {value}, whatever the timestamp (the flaw).
+        /// Because the flaw is enabled, {me} ignores the snapshot timestamp and reads the latest version of
+        /// {key} (value: {value}).
         ReadLatest { key: Key, value: Option<Value> } Step "Corbett et al. §4.1.3",
-        /// {me} has the answer of {from} on {key}, and waits for the other register.
+        /// {me} receives the value of {key} from {from} and waits for the value of the other register.
         HalfRead { from: NodeId, key: Key } Routine "Corbett et al. §4.2.2",
-        /// {me} ends the read-only transaction: {key} is {value}, and {other} is {second}.
+        /// {me} completes the read-only transaction with {key} = {value} and {other} = {second}.
         Snapshot { key: Key, value: Option<Value>, other: Key, second: Option<Value> } Notable "Corbett et al. §4.2.2",
-        /// {me} does not wait for this answer of {from}.
+        /// {me} ignores {from}'s reply because it is not waiting for that value.
         IgnoredVersion { from: NodeId } Routine "Corbett et al. §4.2.2",
     }
 }

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 static CONSISTENT: PropertyWord = PropertyWord {
     id: "consistent-snapshot",
     name: text!("Consistent snapshot"),
-    statement: text!("a read-only transaction sees all the writes of a transaction, or none"),
+    statement: text!("a read-only transaction sees either all of another transaction's writes or none of them"),
 };
 
 pub(in crate::replicated_commit) static EXTERNAL: PropertyWord = PropertyWord {
@@ -59,7 +59,7 @@ impl Property for ConsistentSnapshot {
     }
 
     fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
-        let text = text!("{node} reads half of the transaction that wrote {value}: it finds {key} = {old}.");
+        let text = text!("{node} sees only part of the transaction that wrote “{value}”. It still reads {key} = {old}.");
         nodes.inspect(step.node).mvcc.iter().find_map(|event| match event {
             Event::Written(key, version) => {
                 self.0.0.insert((version.by.request, *key), *version);
@@ -103,7 +103,8 @@ impl Property for ExternalConsistency {
 
     fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
         let text = text!(
-            "{node} reads {key} = {old}, although the later write of {value} was acknowledged before the read began."
+            "{node} reads {key} = {old}, although a later write of “{value}” was acknowledged before the \
+             read began."
         );
         nodes.inspect(step.node).mvcc.iter().find_map(|event| {
             match *event {

@@ -35,10 +35,10 @@ struct Votes {
 
 static WORD: PropertyWord = PropertyWord {
     id: "decision-backed",
-    name: text!("Decisions are backed"),
+    name: text!("Decisions have enough votes"),
     statement: text!(
-        "a motion is carried only once enough votes are for it, and rejected only once that has become \
-         impossible"
+        "a motion passes only when it has enough yes votes, and is rejected only when it can no longer get \
+         them"
     ),
 };
 
@@ -82,14 +82,14 @@ impl Property for Backed {
             let rest = NodeSet::full(nodes.count()).minus(no);
             let (text, behind) = if *command == Command::NOOP {
                 let text = text!(
-                    "{node} takes motion {motion} for rejected. But besides those against it ({no}), \
-                     {weight} votes are left, and {needed} are enough to carry it."
+                    "{node} treats motion {motion} as rejected, but it could still pass. Excluding the \
+                     nodes that voted no ({no}), {weight} votes are left and only {needed} are needed."
                 );
                 (all_quorum(rest).then_some(text), rest)
             } else {
                 let text = text!(
-                    "{node} takes motion {motion} for carried. But only {weight} votes are for it ({yes}), \
-                     and {needed} are needed."
+                    "{node} treats motion {motion} as passed, but only {weight} votes are in favour \
+                     ({yes}) and {needed} are needed."
                 );
                 ((!some_quorum(yes)).then_some(text), yes)
             };

@@ -20,8 +20,8 @@ pub struct Doubt {
 
 static WORD: PropertyWord = PropertyWord {
     id: "outcome-in-time",
-    name: text!("No doubt for long"),
-    statement: text!("once nothing breaks any more, whoever has voted knows the outcome before long"),
+    name: text!("Voters learn the outcome"),
+    statement: text!("once faults stop, every node that has voted soon learns the outcome"),
 };
 
 impl Doubt {
@@ -64,7 +64,7 @@ impl Eventually for Doubt {
             self.open.remove(0);
             return None;
         }
-        let what = text!("{voter} voted on motion {motion} at {at} ms and does not know the outcome:");
+        let what = text!("{voter} voted on motion {motion} at {at} ms and still does not know the outcome:");
         let args =
             vec![("voter", Arg::from(voter)), ("motion", Arg::from(motion)), ("at", Arg::Wide(at.0 / 1_000))];
         let mut witness = self.ground.stuck(nodes, what, args, Some(motion.node()), None);

@@ -7,8 +7,8 @@ use crate::model::PropertyWord;
 pub const CARRIED: Point = Point::new(
     &PropertyWord {
         id: "motion-carried",
-        name: text!("A motion is carried"),
-        statement: text!("a node knows that a motion is carried"),
+        name: text!("A motion passes"),
+        statement: text!("a node learns that a motion has passed"),
     },
     Point::decides_command,
 );
@@ -18,7 +18,7 @@ pub const REJECTED: Point = Point::new(
     &PropertyWord {
         id: "motion-rejected",
         name: text!("A motion is rejected"),
-        statement: text!("a node knows that a motion is rejected"),
+        statement: text!("a node learns that a motion has been rejected"),
     },
     Point::decides_noop,
 );
