@@ -12,33 +12,34 @@ impl Listed for CasPaxos {
         about: About {
             problem: text!(
                 "about.problem",
-                "registers that anybody changes, by compare-and-set too, without a log to keep"
+                "replicating registers without a log, so that any node can write them or perform a \
+                 compare-and-set"
             ),
             solves: &[Problem::Value, Problem::Register],
             guarantees: text!(
                 "about.guarantees",
-                "each register is linearizable: its states are one chain of changes"
+                "each register is linearizable, and its states form a single chain of changes"
             ),
             cost: text!(
                 "about.cost",
-                "two round trips a change, one where the same node changes the register again; 4(n − 1) \
-                 messages, or 2(n − 1)"
+                "two round trips and 4(n − 1) messages per change, or one round trip and 2(n − 1) messages \
+                 if the same node changes the register again"
             ),
             tolerates: text!(
                 "about.tolerates",
-                "crashes and restarts with the disk intact, any loss and delay; no leader, so no pause after \
-                 a crash"
+                "crashes and restarts with the disk intact, and any message loss or delay. There is no \
+                 leader, so a crash causes no failover delay"
             ),
             misreadings: &[
                 text!(
                     "misreading",
-                    "State machine replication does not need a log: here the state itself is replicated, one \
-                     key at a time."
+                    "State machine replication does not require a log. CASPaxos replicates the state \
+                     itself, separately for each key."
                 ),
                 text!(
                     "misreading-2",
-                    "Compare-and-set does not make a retry harmless: a change whose ballot was lost may have \
-                     taken effect."
+                    "Compare-and-set does not make retries safe, because a change may have taken effect \
+                     even though its ballot failed."
                 ),
             ],
         },

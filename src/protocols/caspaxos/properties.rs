@@ -34,8 +34,8 @@ struct State {
 
 static WORD: PropertyWord = PropertyWord {
     id: "change-chain",
-    name: text!("A chain of changes"),
-    statement: text!("once a quorum has accepted a state, every later one is made from it, change by change"),
+    name: text!("Chain of changes"),
+    statement: text!("once a quorum has accepted a state, every later state is derived from it by a sequence of changes"),
 };
 
 impl ChangeChain {
@@ -60,13 +60,14 @@ impl ChangeChain {
         let (missed, apart) = prepared.flatten().map_or((false, apart), |own| (true, own));
         let text = if missed {
             text!(
-                "{key} = {first} was chosen in ballot {chosen} by {one}. Yet the state {second} of ballot {late} is made from that of {from}: \
-                 its proposer needed no promise of {one}, as {apart} can prepare alone."
+                "{one} chose {key} = {first} in ballot {chosen}, but {key} = {second} in ballot {late} is \
+                 based on the older ballot {from}. The proposer needed no promise from {one} because \
+                 {apart} alone can form a prepare quorum."
             )
         } else {
             text!(
-                "{key} = {first} was chosen in ballot {chosen} by {one}. Yet the state {second} of ballot {late} is made from that of {from}, \
-                 as if the change had never been."
+                "{one} chose {key} = {first} in ballot {chosen}, but {key} = {second} in ballot {late} is \
+                 based on the older ballot {from}, so the chosen change was lost."
             )
         };
         let args = vec![
@@ -103,8 +104,8 @@ impl ChangeChain {
         };
         (!fits).then(|| Witness {
             text: text!(
-                "{node} holds {key} = {value} in ballot {late}, made from {old} of ballot {from}: no \
-                 client asked for that change."
+                "{node} accepted a change from {key} = {old} (ballot {from}) to {key} = {value} (ballot \
+                 {late}) that no client requested."
             ),
             args: vec![
                 ("node", Arg::from(step.node)),

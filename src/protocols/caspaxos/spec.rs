@@ -11,8 +11,8 @@ pub const SPEC: Spec = Spec {
     name: text!("name", "CASPaxos"),
     summary: text!(
         "summary",
-        "Registers that anybody changes, compare-and-set among the ways, without a leader and without a \
-         log: each change is applied to the state that Paxos' first phase brings back."
+        "Replicated compare-and-set registers with no leader and no log. Any node can make a change by \
+         applying it to the state returned by the first phase of Paxos."
     ),
     sources: &[
         Source { by: "D. Rystsov", title: "CASPaxos: Replicated State Machines without logs", year: 2018 },
@@ -25,8 +25,7 @@ pub const SPEC: Spec = Spec {
         b: ACCEPT,
         why: text!(
             "apart.prepare-accept",
-            "a proposer could prepare without hearing from anyone who accepted the last change, and \
-                 its own would be made from an older state: the last change is lost"
+            "a proposer can miss the latest change and overwrite it with a change based on an older state"
         ),
     }],
     roles: Role::WORDS,
@@ -59,27 +58,29 @@ timers! {
     /// Its timers.
     pub enum Timer {
         /// The proposer has waited long enough: for a quorum, or since it backed off.
-        Retry "try again" Shown,
+        Retry "retry" Shown,
     }
 }
 
 settings! {
     /// What can be set.
     pub struct Set {
-        /// How long a proposer waits for a quorum before it asks those who are silent again. After a
-        /// conflict, so long or a multiple of it before it tries a higher ballot.
+        /// How long a proposer waits for a quorum before it resends its request to the acceptors that have
+        /// not replied. After a conflict, it waits for one or more of these intervals before trying a higher
+        /// ballot.
         retry: SpanRange = ("retry", "Retry after", Timing, range(1..=10_000, 60..=120)),
-        /// An accept carries the next prepare: the same proposer's next change needs one round trip. Off:
-        /// always two.
+        /// Each Accept request also carries the next Prepare, so the same proposer's next change takes only
+        /// one round trip. If this is off, every change takes two.
         piggyback: bool = ("piggyback", "One round trip", Switch, switch(true)),
-        /// Acceptors say when they refuse. Without it, a proposer finds out by waiting.
-        nack: bool = ("nack", "Conflicts are told", Switch, switch(true)),
+        /// Acceptors notify the proposer when they reject a request. If this is off, the proposer has to wait
+        /// for a timeout.
+        nack: bool = ("nack", "Report conflicts", Switch, switch(true)),
     }
 }
 
 flaws! {
     /// Classic mistakes.
     pub struct Flaws {
-        takes_first = "takes-first" "Changes the first state it hears of" breaks "change-chain",
+        takes_first = "takes-first" "Applies changes to the first state it receives" breaks "change-chain",
     }
 }

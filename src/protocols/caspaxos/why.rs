@@ -6,95 +6,98 @@ use crate::model::{Ballot, Key, NodeId, Value};
 reasons! {
     /// Why a node acts.
     pub enum Why {
-        /// {me} starts: it has promised and accepted nothing.
+        /// {me} starts with no promises and no accepted values.
         Start {} Routine "CASPaxos §2.1",
-        /// {me} is back. On its disk: what it promised and accepted in {registers} registers, and its own
-        /// last round, {round}. It has forgotten whom it worked for.
+        /// {me} restarts and recovers the state of {registers} registers and its last round number ({round})
+        /// from disk. Any pending client requests are lost.
         Restart { registers: u32, round: u32 } Step "CASPaxos §2.1",
-        /// {me} has this request for {key} already.
+        /// {me} has already received this request for key {key}.
         WaitsAlready { key: Key } Routine "CASPaxos §2.2",
-        /// {me} is busy with {key}: the request waits, {ahead} ahead of it.
+        /// {me} is busy with key {key}, so it queues the new request behind {ahead} requests.
         Queue { key: Key, ahead: u32 } Step "CASPaxos §2.2",
-        /// {me} can skip the first round trip: a quorum promised {ballot} for {key} along with its last
-        /// change, so it knows the state.
+        /// {me} skips the prepare phase for key {key} because a quorum already promised ballot {ballot} when
+        /// it accepted {me}'s previous change.
         SkipPrepare { key: Key, ballot: Ballot } Step "CASPaxos §2.2.1",
-        /// {me} starts ballot {ballot} for {key}: it asks the acceptors for their promise and for the
-        /// state.
+        /// {me} starts ballot {ballot} for key {key} and asks each acceptor for a promise and its current
+        /// value.
         StartBallot { key: Key, ballot: Ballot } Step "CASPaxos §2.2",
-        /// {me} counts {from}'s promise for {ballot}; {from} holds {value}, of ballot {earlier}.
+        /// {me} receives {from}'s promise for ballot {ballot} (last accepted ballot: {earlier}, value:
+        /// {value}).
         CountPromise { from: NodeId, ballot: Ballot, earlier: Ballot, value: Option<Value> } Step "CASPaxos §2.2",
-        /// {me} proposes {value} in {ballot}: the newest state that a quorum reports is {old}, of ballot
-        /// {earlier}, and it applies the client's change to that.
+        /// {me} applies the client's change to the latest state reported by a quorum (ballot: {earlier},
+        /// value: {old}) and proposes “{value}” in ballot {ballot}.
         Change { ballot: Ballot, old: Option<Value>, earlier: Ballot, value: Option<Value> }
             Notable "CASPaxos §2.2",
-        /// {me} changes the first state of {key} that it heard of, that of ballot {earlier}, and proposes
-        /// {value} in {ballot}, whatever others reported (the flaw).
+        /// Because the flaw is enabled, {me} uses the first state it received (from ballot {earlier}),
+        /// ignores the other replies and proposes {key} = {value} in ballot {ballot}.
         ChangeFirst { key: Key, ballot: Ballot, earlier: Ballot, value: Option<Value> }
             Notable "against CASPaxos §2.2",
-        /// {me} has {key} = {value} of ballot {earlier} accepted again in {ballot}, unchanged: a read must
-        /// return what a quorum holds.
+        /// {me} re-proposes {key} = {value} from ballot {earlier} in ballot {ballot}, because a read must
+        /// return a value that a quorum has accepted.
         Identity { key: Key, ballot: Ballot, earlier: Ballot, value: Option<Value> } Step "CASPaxos §2.2",
-        /// {me} leaves {key} unchanged in {ballot}: it holds {value}, which is not what the compare-and-set
-        /// expects.
+        /// {me} leaves {key} = {value} unchanged in ballot {ballot} because the compare-and-set expected a
+        /// different value.
         ChangeDiffers { key: Key, ballot: Ballot, value: Option<Value> } Step "CASPaxos §2.2",
-        /// {me} lost ballot {sent} for {key}, yet the newest state that a quorum reports has its change to
-        /// {value} in it. It must not apply the change twice, and proposes the state as it is.
+        /// {me}'s ballot {sent} failed, but the latest state already includes its change ({key} = {value}).
+        /// It proposes that state unchanged to avoid applying the change twice.
         TookEffect { key: Key, sent: Ballot, value: Option<Value> } Notable "CASPaxos §2.2",
-        /// {me} lost a ballot with its change of {key}, and others have gone on to {value} in {earlier}.
-        /// Nobody can tell whether that includes the change, so {me} tells the client: unknown.
+        /// {me}'s ballot failed, and it cannot tell whether the latest state ({key} = {value}, ballot
+        /// {earlier}) includes its change. It replies that the outcome is unknown.
         CannotTell { key: Key, earlier: Ballot, value: Option<Value> } Notable "CASPaxos §2.2",
-        /// {me} counts that {from} accepted {key} of ballot {ballot}.
+        /// {me} records that {from} accepted the proposal for key {key} in ballot {ballot}.
         CountAccepted { key: Key, from: NodeId, ballot: Ballot } Step "CASPaxos §2.2",
-        /// {me} tells its client that {key} = {value}: a quorum has accepted it in {ballot}, and all later
-        /// states build on it.
+        /// {me} replies to the client because a quorum has accepted {key} = {value} in ballot {ballot}. All
+        /// later changes will build on this state.
         Chosen { key: Key, ballot: Ballot, value: Option<Value> } Notable "CASPaxos §2.2",
-        /// {me} answers a waiting read of {key} with {value}, too: it came before ballot {ballot} was sent,
-        /// so it needs none of its own.
+        /// {me} also returns {key} = {value} for a queued read. The read arrived before ballot {ballot} was
+        /// sent, so it does not need a separate ballot.
         ReadAlong { key: Key, ballot: Ballot, value: Option<Value> } Step "CASPaxos §2.2",
-        /// {from} refuses {me}'s ballot {ballot} for {key}: it has promised {promised}. Enough others may
-        /// still accept.
+        /// {me} learns that {from} rejected ballot {ballot} for key {key} after promising ballot {promised}.
+        /// The remaining acceptors can still form a quorum.
         CountNack { key: Key, from: NodeId, ballot: Ballot, promised: Ballot } Step "CASPaxos §2.1",
-        /// {me} gives up ballot {ballot} for {key} and waits: too many have promised {promised} (ballots
-        /// lost in a row: {lost}).
+        /// {me} abandons ballot {ballot} for key {key} and backs off because too many acceptors have promised
+        /// ballot {promised} (consecutive failures: {lost}).
         BackOff { key: Key, ballot: Ballot, promised: Ballot, lost: u32 } Notable "CASPaxos §2.1",
-        /// {me} has waited long enough and tries {key} again, above ballot {heard}.
+        /// {me} finishes backing off and retries the request for key {key} with a ballot higher than {heard}.
         TryAgain { key: Key, heard: Ballot } Step "CASPaxos §2.1",
-        /// {me} has not waited long for {key} yet and goes on.
+        /// {me} keeps waiting because the retry delay for key {key} has not elapsed yet.
         StillWaits { key: Key } Routine "CASPaxos §2.1",
-        /// {me} has heard of nothing above its ballot {ballot} for {key}, so messages may be lost: it asks
-        /// those who have not answered again, {silent} of them.
+        /// {me} has seen no ballot higher than {ballot} for key {key}, so messages may have been lost. It
+        /// resends its request to the {silent} nodes that did not reply.
         AskAgain { key: Key, ballot: Ballot, silent: u32 } Step "CASPaxos §2.1",
-        /// No quorum has promised {me}'s ballot {ballot} for {key} in time: it tries a higher one.
-        NoQuorumPromised { key: Key, ballot: Ballot } Step "CASPaxos §2.1",
-        /// {me} has not heard in time that a quorum accepted {key} in {ballot}: it prepares a higher ballot
-        /// to find out.
-        NoQuorumAccepted { key: Key, ballot: Ballot } Step "CASPaxos §2.1",
-        /// {me} promises to accept nothing below {ballot} for {key}, and reports {value}, accepted in
-        /// {earlier}.
-        Promise { key: Key, ballot: Ballot, earlier: Ballot, value: Option<Value> } Step "CASPaxos §2.2",
-        /// {me} has promised {ballot} for {key} already and says so again.
-        PromiseAgain { key: Key, ballot: Ballot } Step "CASPaxos §2.2",
-        /// {me} has promised {promised} for {key}, which is above {ballot}: a conflict.
-        RefusePrepare { key: Key, ballot: Ballot, promised: Ballot } Step "CASPaxos §2.2",
-        /// {me} has accepted {key} in {ballot} already: a late prepare changes nothing.
-        LatePrepare { key: Key, ballot: Ballot } Routine "CASPaxos §2.2",
-        /// {me} has promised nothing above {ballot} for {key}, so it accepts {value}. The next ballot it
-        /// promises along with it: {next}.
-        Accept { key: Key, ballot: Ballot, value: Option<Value>, next: Ballot } Step "CASPaxos §2.2",
-        /// {me} has accepted {key} = {value} in {ballot} already and says so again.
-        AcceptAgain { key: Key, ballot: Ballot, value: Option<Value> } Step "CASPaxos §2.2",
-        /// {me} refuses {key} = {value} of ballot {ballot}: it has promised {promised}.
-        RefuseAccept { key: Key, ballot: Ballot, promised: Ballot, value: Option<Value> } Step "CASPaxos §2.2",
-        /// {me} is not preparing {ballot} for {key} any more: {from}'s promise changes nothing.
-        IgnoredPromise { key: Key, from: NodeId, ballot: Ballot } Routine "CASPaxos §2.2",
-        /// {from} accepted {key} in {ballot}, too. {me} needs that no more, but for a promise of its next
+        /// {me} times out waiting for a quorum to promise ballot {ballot} for key {key}, so it tries a higher
         /// ballot.
+        NoQuorumPromised { key: Key, ballot: Ballot } Step "CASPaxos §2.1",
+        /// {me} times out waiting for a quorum to accept ballot {ballot} for key {key}, so it starts a higher
+        /// ballot to find out what happened.
+        NoQuorumAccepted { key: Key, ballot: Ballot } Step "CASPaxos §2.1",
+        /// {me} promises not to accept any ballot lower than {ballot} for key {key} and reports its state
+        /// (last accepted ballot: {earlier}, value: {value}).
+        Promise { key: Key, ballot: Ballot, earlier: Ballot, value: Option<Value> } Step "CASPaxos §2.2",
+        /// {me} has already promised ballot {ballot} for key {key}, so it resends its promise.
+        PromiseAgain { key: Key, ballot: Ballot } Step "CASPaxos §2.2",
+        /// {me} rejects ballot {ballot} for key {key} because it has already promised a higher ballot,
+        /// {promised}.
+        RefusePrepare { key: Key, ballot: Ballot, promised: Ballot } Step "CASPaxos §2.2",
+        /// {me} ignores a late Prepare request because it has already accepted ballot {ballot} for key {key}.
+        LatePrepare { key: Key, ballot: Ballot } Routine "CASPaxos §2.2",
+        /// {me} has not promised a ballot higher than {ballot}, so it accepts {key} = {value} (next ballot
+        /// promised: {next}).
+        Accept { key: Key, ballot: Ballot, value: Option<Value>, next: Ballot } Step "CASPaxos §2.2",
+        /// {me} has already accepted {key} = {value} in ballot {ballot}, so it resends its reply.
+        AcceptAgain { key: Key, ballot: Ballot, value: Option<Value> } Step "CASPaxos §2.2",
+        /// {me} rejects {key} = {value} in ballot {ballot} because it has already promised ballot {promised}.
+        RefuseAccept { key: Key, ballot: Ballot, promised: Ballot, value: Option<Value> } Step "CASPaxos §2.2",
+        /// {me} ignores {from}'s promise because it is no longer preparing ballot {ballot} for key {key}.
+        IgnoredPromise { key: Key, from: NodeId, ballot: Ballot } Routine "CASPaxos §2.2",
+        /// {me} receives {from}'s late acceptance of ballot {ballot} for key {key}. It is only useful if it
+        /// includes a promise for the next ballot.
         LateAccepted { key: Key, from: NodeId, ballot: Ballot } Routine "CASPaxos §2.2.1",
-        /// {me} is done with ballot {ballot} for {key}: {from}'s refusal changes nothing.
+        /// {me} ignores {from}'s rejection because ballot {ballot} for key {key} is already over.
         IgnoredNack { key: Key, from: NodeId, ballot: Ballot } Routine "CASPaxos §2.1",
-        /// {me} proposes nothing, so there is nothing to try again.
+        /// {me} has no proposal in progress, so there is nothing to retry.
         IgnoredRetry {} Routine "CASPaxos §2.1",
-        /// {me} holds registers: a client may read, write, or compare and set, nothing else.
+        /// {me} rejects the request because registers support only read, write and compare-and-set.
         IgnoredRequest {} Step "CASPaxos §2.2",
     }
 }

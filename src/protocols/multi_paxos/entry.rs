@@ -15,42 +15,42 @@ impl Listed for MultiPaxos {
         about: About {
             problem: text!(
                 "about.problem",
-                "several servers execute the same commands in the same order, one command after another for \
-                 as long as they run"
+                "executing the same stream of commands in the same order on several servers"
             ),
             solves: &[Problem::Log, Problem::Register],
             guarantees: text!(
                 "about.guarantees",
-                "one command a slot, for good, executed in order without a gap; linearizable reads and writes"
+                "each slot has at most one chosen command, which never changes. Commands are executed in \
+                 order with no gaps, and reads and writes are linearizable"
             ),
             cost: text!(
                 "about.cost",
-                "one round trip and 2(n − 1) messages a command under a stable leader; phase 1, once for all \
-                 slots, when the leader changes; no message for a read under a lease"
+                "one round trip and 2(n − 1) messages per command with a stable leader. A new leader runs \
+                 phase 1 once for all slots. Lease reads need no messages between servers"
             ),
             tolerates: text!(
                 "about.tolerates",
-                "crashes and restarts with the disk intact, lost, late, doubled and reordered messages, \
-                 partitions, any number of would-be leaders; to make progress it needs a prepare quorum for a \
-                 new leader and an accept quorum for each command, and leases where only some links are cut. \
-                 With leases, reads also rest on clocks: their rates must differ by less than an eighth"
+                "crashes and restarts with the disk intact, partitions, competing leaders, and lost, \
+                 delayed, duplicated or reordered messages. Progress requires a prepare quorum for each \
+                 new leader and an accept quorum for each command. During a partial partition, it also \
+                 requires leases. Lease reads require clock rates to differ by less than one eighth"
             ),
             misreadings: &[
                 text!(
                     "misreading",
-                    "Safety does not rest on there being one leader: two at once only slow each other down. \
-                     Election is a matter of progress."
+                    "Safety does not depend on having a single leader. Two concurrent leaders only slow \
+                     each other down, so leader election is needed only for progress."
                 ),
                 text!(
                     "misreading-2",
-                    "A new leader need not have every chosen command when it is elected, as Raft's must: it \
-                     learns them from the promises of phase 1."
+                    "Unlike in Raft, a new leader does not need to have every chosen command when it is \
+                     elected. It learns the missing commands from the promises in phase 1."
                 ),
                 text!(
                     "misreading-3",
-                    "Slots may be chosen out of order, and the order of one leader's commands is not kept \
-                     when it fails in the middle: a later one may be chosen without an earlier one (that is \
-                     what Zab adds)."
+                    "Commands can be chosen out of order. If a leader fails with several proposals in \
+                     flight, a later command may be chosen while an earlier one is lost. Zab prevents \
+                     this."
                 ),
             ],
         },
@@ -70,7 +70,7 @@ impl Listed for MultiPaxos {
                 let everybody = NodeSet::full(setup.rule.nodes());
                 let torn = text!(
                     "torn",
-                    "Where links are cut one way, or only some of them, Multi-Paxos does not promise progress."
+                    "Multi-Paxos does not guarantee progress during a one-way or partial partition."
                 );
                 let ground = Ground { torn: Some(torn), ..GROUND };
                 let answers = Answers::new(ground);

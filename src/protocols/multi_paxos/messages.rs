@@ -143,8 +143,8 @@ messages! {
             Accept "Accept!" Plain { ballot, slot, value: command.op.value(), chosen },
         Self::Accepted(Accepted { ballot, slot }) => Accepted "accepted" Yes { ballot, slot },
         Self::Nack(Nack { ballot, promised }) => Nack "no" No { ballot, promised },
-        Self::Heartbeat(Heartbeat { ballot, chosen, .. }) => Heartbeat "beat" Routine { ballot, chosen },
-        Self::Heard(Heard { ballot, at }) => Heard "heard" Routine { ballot, at },
+        Self::Heartbeat(Heartbeat { ballot, chosen, .. }) => Heartbeat "heartbeat" Routine { ballot, chosen },
+        Self::Heard(Heard { ballot, at }) => Heard "ack" Routine { ballot, at },
         Self::Learn(Learn { ballot, first }) => Learn "what was chosen?" Plain { ballot, first },
         Self::Chosen(Chosen { ballot, slots }) =>
             Chosen "chosen" Plain {

@@ -154,7 +154,7 @@ impl Protocol for MultiPaxos {
     fn fields(&self, _config: &Config, out: &mut Vec<Field>) {
         fields! { out;
             Disk "promised" = self.node.promised(),
-            Disk "last slot held" = self.node.last_held(),
+            Disk "last slot" = self.node.last_held(),
             Disk "chosen, on disk" = self.node.durable.chosen,
             Memory "chosen up to" = self.node.chosen,
         }
@@ -162,11 +162,11 @@ impl Protocol for MultiPaxos {
             Role::Follower { leader } => fields! { out; Memory "leader" = *leader },
             Role::Candidate(role) => fields! { out;
                 Memory "promises" = role.promises.yes(),
-                Memory "refusals" = role.promises.no(),
+                Memory "rejections" = role.promises.no(),
             },
             Role::Leader(role) => fields! { out;
                 Memory "next slot" = role.next,
-                Memory "proposals under way" = role.open.len() as u32,
+                Memory "pending proposals" = role.open.len() as u32,
                 Memory "commands waiting" = role.queue.len() as u32,
             },
         }

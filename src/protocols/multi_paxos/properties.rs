@@ -26,8 +26,8 @@ pub struct Overtaken {
 
 static WORD: PropertyWord = PropertyWord {
     id: "leader-order-lost",
-    name: text!("A leader's order is lost"),
-    statement: text!("a leader's command is executed without one that it proposed before"),
+    name: text!("Leader order is not preserved"),
+    statement: text!("a command is executed even though an earlier command from the same leader was not"),
 };
 
 impl Overtaken {

@@ -12,8 +12,8 @@ pub const SPEC: Spec = Spec {
     name: text!("name", "Multi-Paxos"),
     summary: text!(
         "summary",
-        "A replicated log: Paxos chooses the command of each slot. A stable leader prepares once for all \
-         slots; from then on a command takes one round trip."
+        "A replicated log in which Paxos chooses the command for each slot. A stable leader runs phase 1 \
+         once for all slots, so each command takes only one round trip."
     ),
     sources: &[
         papers::PARLIAMENT,
@@ -37,8 +37,8 @@ pub const SPEC: Spec = Spec {
         b: ACCEPT,
         why: text!(
             "apart.prepare-accept",
-            "a new leader could prepare without hearing from anyone who accepted a command that is \
-                 already chosen, and choose another in the same slot"
+            "a new leader can miss a command that is already chosen and get a different command chosen in \
+             the same slot"
         ),
     }],
     roles: Office::WORDS,
@@ -70,7 +70,7 @@ timers! {
     /// Its timers.
     pub enum Timer {
         /// A follower has waited long enough for a leader, or a candidate for promises.
-        Election "election time-out" Shown,
+        Election "election timeout" Shown,
         /// A leader sends heartbeats.
         Heartbeat "heartbeat" Hidden,
     }
@@ -79,18 +79,21 @@ timers! {
 settings! {
     /// What can be set.
     pub struct Set {
-        /// How long a node waits for its leader before it prepares a ballot of its own; each wait is drawn
-        /// anew.
-        election: SpanRange = ("election", "Election time-out", Timing, range(10..=60_000, 150..=300)),
-        /// How often a leader makes itself heard, says what is chosen, and sends again what was lost; well
-        /// below the election time-out.
+        /// How long a node waits to hear from the leader before it starts a new ballot. Each timeout is
+        /// chosen at random from this range.
+        election: SpanRange = ("election", "Election timeout", Timing, range(10..=60_000, 150..=300)),
+        /// How often the leader sends heartbeats, announces chosen commands and resends lost proposals. Keep
+        /// this well below the election timeout.
         heartbeat: Span = ("heartbeat", "Heartbeat", Timing, span(1..=10_000, 50)),
-        /// A node that hears the leader promises nothing to others for the shortest election time-out;
-        /// meanwhile the leader answers reads alone. Safe if clock speeds differ by less than an eighth.
+        /// After a heartbeat from the leader, a node makes no promises to other nodes for the minimum
+        /// election timeout. During that time, the leader serves reads locally. This is safe if clock rates
+        /// differ by less than one eighth.
         leases: bool = ("leases", "Leader leases", Switch, switch(false)),
-        /// How many slots a leader proposes beyond the last one that is chosen without a gap.
+        /// The maximum number of slots that the leader can have in progress, counting from the first slot
+        /// with no chosen command.
         window: u32 = ("window", "Window", Switch, number(1..=1_024, 64)),
-        /// After how many executed slots a node keeps the state instead of the slots; 0: never.
+        /// The number of executed slots after which a node compacts its log into a snapshot. Set this to 0 to
+        /// disable snapshots.
         snapshot: u32 = ("snapshot", "Snapshot after", Switch, number(0..=100_000, 0)),
         machine: Offered = (MACHINE),
     }
@@ -99,9 +102,9 @@ settings! {
 flaws! {
     /// Classic mistakes.
     pub struct Flaws {
-        long_lease = "long-lease" "a lease longer than the election time-out" breaks "linearizable",
-        skips_gaps = "skips-gaps" "executes what is chosen behind a gap" breaks "no-gap",
+        long_lease = "long-lease" "uses a lease longer than the election timeout" breaks "linearizable",
+        skips_gaps = "skips-gaps" "skips gaps when executing chosen commands" breaks "no-gap",
         fresh_first = "fresh-first"
-            "a new leader puts fresh commands before what phase 1 reported" breaks "state-machine-safety",
+            "proposes new commands before those reported in phase 1" breaks "state-machine-safety",
     }
 }

@@ -7,156 +7,166 @@ reasons! {
     /// The rules of Multi-Paxos.
     pub enum Why {
         // Starting.
-        /// {me} starts: it has promised and accepted nothing.
+        /// {me} starts with no promises and no accepted commands.
         Start {} Step "Paxos Made Simple §2.5",
-        /// {me} starts from its disk, which has the promise for {promised} and the slots up to {last}; those up to
-        /// {chosen} are known to be chosen.
+        /// {me} restarts and recovers its promise for ballot {promised} and its log up to slot {last}. The
+        /// commands up to slot {chosen} are known to be chosen.
         Restart { promised: Ballot, chosen: Index, last: Index } Step "Paxos Made Simple §2.5",
         // Phase 1.
-        /// {me} has waited too long for a leader: it prepares ballot {ballot}, in one message for slot
-        /// {first} and all that follow.
+        /// {me} times out waiting for a leader, so it starts ballot {ballot}. A single Prepare request covers
+        /// slot {first} and all later slots.
         Prepare { ballot: Ballot, first: Index } Notable "Paxos Made Simple §3",
-        /// {me} has no quorum for {ballot} yet, and has heard of no higher ballot. It asks again, from slot
-        /// {first} on, in the same ballot: so it cannot depose a leader that it does not hear.
+        /// {me} has no quorum yet, so it resends its Prepare request for slot {first} onwards. It reuses
+        /// ballot {ballot} to avoid deposing a leader that it cannot reach.
         PrepareAgain { ballot: Ballot, first: Index } Step "Paxos Made Simple §3",
-        /// {me} promises, for all slots, to accept nothing below {ballot}. From slot {first} on it has
-        /// accepted nothing.
+        /// {me} promises not to accept a ballot lower than {ballot} in any slot. It has no accepted commands
+        /// from slot {first} onwards.
         Promise { ballot: Ballot, first: Index } Step "Paxos Made Simple §2.2, phase 1(b)",
-        /// {me} promises, for all slots, to accept nothing below {ballot}, and reports what it holds from
-        /// slot {first} on: {reported} commands.
+        /// {me} promises not to accept a ballot lower than {ballot} in any slot. It reports {reported}
+        /// commands from slot {first} onwards.
         PromiseReporting { ballot: Ballot, first: Index, reported: u32 } Step "Paxos Made Simple §3",
-        /// {me} has promised {ballot} already and says so again.
+        /// {me} has already promised ballot {ballot}, so it resends its promise.
         PromiseAgain { ballot: Ballot } Step "Paxos Made Simple §2.2, phase 1(b)",
-        /// {me} refuses what {from} sends in {ballot}: it has promised {promised}.
+        /// {me} rejects {from}'s message for ballot {ballot} because it has already promised ballot
+        /// {promised}.
         Refuse { from: NodeId, ballot: Ballot, promised: Ballot } Step "Paxos Made Simple §2.2, P1a",
-        /// {me} counts {from}'s promise for {ballot}; {from} has nothing to report.
+        /// {me} receives {from}'s promise for ballot {ballot}, which reports no accepted commands.
         CountPromise { from: NodeId, ballot: Ballot } Step "Paxos Made Simple §2.2, phase 2(a)",
-        /// {me} counts {from}'s promise for {ballot} and hears what {from} holds in {reported} slots.
+        /// {me} receives {from}'s promise for ballot {ballot}, which reports the contents of {reported}
+        /// slots.
         CountReport { from: NodeId, ballot: Ballot, reported: u32 } Step "Paxos Made Simple §2.2, phase 2(a)",
-        /// {from} promises {ballot}, but reports from slot {first} on only: what came before is in its
-        /// snapshot, and {me} needs that first.
+        /// {from} promises ballot {ballot} but has compacted its log before slot {first}, so {me} needs its
+        /// snapshot first.
         AwaitSnapshot { from: NodeId, ballot: Ballot, first: Index } Step "Paxos Made Moderately Complex §4.2",
-        /// {me} hears of ballot {ballot} from {to} and gives up {mine}.
+        /// {me} learns about ballot {ballot} from {to} and abandons its own ballot, {mine}.
         GiveUp { to: NodeId, ballot: Ballot, mine: Ballot } Step "Paxos Made Moderately Complex §2.4",
-        /// {me} no longer leads {mine}: {to} has promised the higher ballot {ballot}.
+        /// {me} steps down as the leader of ballot {mine} because {to} has promised a higher ballot,
+        /// {ballot}.
         StepDown { to: NodeId, ballot: Ballot, mine: Ballot } Notable "Paxos Made Moderately Complex §2.5",
-        /// {from} has promised {ballot}, above {mine}. {me} promises it too, so that its next ballot is
-        /// higher.
+        /// {from} has promised ballot {ballot}, which is higher than {mine}. {me} makes the same promise so
+        /// that its next ballot will be higher than both.
         HearHigher { from: NodeId, ballot: Ballot, mine: Ballot } Step "Paxos Made Moderately Complex §2.5",
         // A new leader.
-        /// {me} leads in {ballot}: it has promises of {weight} votes, and {threshold} are needed. They are
-        /// good for slot {first} and all that follow.
+        /// {me} becomes the leader of ballot {ballot} with {weight} votes ({threshold} needed). The promises
+        /// cover slot {first} and all later slots.
         BecomeLeader { ballot: Ballot, first: Index, weight: Weight, threshold: Weight }
             Notable "Paxos Made Simple §3",
-        /// {me} proposes {value} again in slot {slot}, in {ballot}: it was accepted there in {earlier}, so
-        /// it may have been chosen.
+        /// {me} re-proposes the command in slot {slot} (value: {value}) in ballot {ballot} because it was
+        /// accepted in ballot {earlier} and may have been chosen.
         ProposeAgain { slot: Index, ballot: Ballot, earlier: Ballot, value: Option<Value> }
             Notable "Paxos Made Simple §3; §2.2, P2c",
-        /// {me} fills slot {slot} with a no-op in {ballot}: no promise reports anything for it, but later
-        /// slots are in use.
+        /// {me} fills slot {slot} with a no-op in ballot {ballot} because later slots are in use and no
+        /// promise reported a command for this one.
         FillGap { slot: Index, ballot: Ballot } Notable "Paxos Made Simple §3",
-        /// Slot {slot} ({value}) is known to be chosen: {me} need not propose it again.
+        /// {me} does not re-propose the command in slot {slot} (value: {value}) because it is already known
+        /// to be chosen.
         KnowChosen { slot: Index, value: Option<Value> } Step "Paxos Made Simple §3",
-        /// {me} leaves the {reported} commands reported to it for later, and starts with new ones in slot
-        /// {first} (the flaw).
+        /// Because the flaw is enabled, {me} postpones the {reported} commands reported in phase 1 and
+        /// proposes new commands starting at slot {first}.
         DeferReports { first: Index, reported: u32 } Notable "against Paxos Made Simple §3",
         // Phase 2.
-        /// {me} proposes request {seq} of client {client} in slot {slot}, in {ballot}. Phase 1 is done, so
-        /// phase 2 is enough.
+        /// {me} proposes request {seq} from client {client} for slot {slot} in ballot {ballot}. Phase 1 is
+        /// already complete, so only phase 2 is needed.
         Propose { client: u32, seq: u32, slot: Index, ballot: Ballot } Step "Paxos Made Simple §3",
-        /// {me} has promised nothing above {ballot}: it accepts the command of slot {slot} (value:
-        /// {value}).
+        /// {me} has not promised a ballot higher than {ballot}, so it accepts the command for slot {slot}
+        /// (value: {value}).
         Accept { slot: Index, ballot: Ballot, value: Option<Value> } Step "Paxos Made Simple §2.2, P1a",
-        /// {me} accepts another command in slot {slot} (value: {value}, before: {before}), as {ballot} is
-        /// not below its promise.
+        /// {me} has not promised a ballot higher than {ballot}, so it replaces the command in slot {slot}
+        /// (old value: {before}, new value: {value}).
         AcceptInstead { slot: Index, ballot: Ballot, value: Option<Value>, before: Option<Value> }
             Step "Paxos Made Simple §2.2, P1a",
-        /// {me} holds the command of slot {slot} already (value: {value}) and says so again to the leader
-        /// of {ballot}.
+        /// {me} already has the command for slot {slot} (value: {value}), so it resends its reply to the
+        /// leader of ballot {ballot}.
         AcceptAgain { slot: Index, ballot: Ballot, value: Option<Value> } Step "Paxos Made Simple §2.2, P1a",
-        /// {me} counts that {from} accepted slot {slot} in {ballot}.
+        /// {me} records that {from} accepted the command for slot {slot} in ballot {ballot}.
         CountAccepted { from: NodeId, slot: Index, ballot: Ballot } Routine "Paxos Made Moderately Complex §2.3",
-        /// The command in slot {slot} is chosen (value: {value}): a quorum has accepted it in {me}'s ballot
-        /// {ballot}.
+        /// The command in slot {slot} (value: {value}) is chosen because a quorum has accepted it in {me}'s
+        /// ballot {ballot}.
         Choose { slot: Index, ballot: Ballot, value: Option<Value> } Notable "Paxos Made Simple §2.2, P2",
-        /// The command in slot {slot} is chosen in {ballot} (value: {value}), but {me} has to wait for slot
-        /// {gap} before it can execute it.
+        /// The command in slot {slot} (value: {value}) is chosen in ballot {ballot}, but {me} must wait for
+        /// slot {gap} before executing it.
         ChooseBehindGap { slot: Index, ballot: Ballot, value: Option<Value>, gap: Index }
             Notable "Paxos Made Simple §3",
-        /// {from} has accepted slot {slot} in {ballot}, too; {me} has executed it already.
+        /// {me} is notified that {from} accepted the command for slot {slot} in ballot {ballot}, but it has
+        /// already executed that command.
         KnewAccepted { from: NodeId, slot: Index, ballot: Ballot } Routine "Paxos Made Moderately Complex §2.3",
-        /// {me} sends heartbeats as leader of {ballot}: all slots up to {chosen} are chosen.
+        /// {me} sends heartbeats as the leader of ballot {ballot}, announcing that all commands up to slot
+        /// {chosen} are chosen.
         SendHeartbeats { ballot: Ballot, chosen: Index } Routine "Paxos Made Moderately Complex §3",
-        /// {me} has not heard in time that a quorum accepted slot {slot}: it sends the proposal of {ballot}
-        /// again.
+        /// {me} times out waiting for a quorum to accept its proposal for slot {slot}, so it resends the
+        /// proposal in ballot {ballot}.
         SendAgain { slot: Index, ballot: Ballot } Step "Paxos Made Simple §2.4",
-        /// {me} no longer leads {ballot}: for an election time-out, it has not heard that a quorum accepted
-        /// slot {slot}. Others may be heard better.
+        /// {me} steps down as the leader of ballot {ballot} because no quorum acknowledged slot {slot} within
+        /// an election timeout. Another node may be better connected.
         MakeRoom { slot: Index, ballot: Ballot } Notable "Paxos Made Moderately Complex §3",
         // Following and learning.
-        /// {me} hears that {leader} leads in {ballot} and follows it.
+        /// {me} recognises {leader} as the leader of ballot {ballot}.
         Follow { leader: NodeId, ballot: Ballot } Step "Paxos Made Moderately Complex §3",
-        /// {me} hears that {leader} still leads in {ballot}.
+        /// {me} receives a heartbeat from {leader}, the leader of ballot {ballot}.
         HearHeartbeat { leader: NodeId, ballot: Ballot } Routine "Paxos Made Moderately Complex §3",
-        /// {me} hears from {leader} that slot {first} is chosen, and has accepted it in the same ballot,
-        /// {ballot}: it executes what it holds, up to the first gap.
+        /// {me} learns from {leader} that the command it accepted for slot {first} in ballot {ballot} is
+        /// chosen. It executes the chosen commands up to the first gap.
         HearChosen { leader: NodeId, first: Index, ballot: Ballot } Step "Paxos Made Simple §2.3; §3",
-        /// {me} does not know what was chosen in slot {first}, and asks {whom}.
+        /// {me} asks {whom} which command was chosen in slot {first}.
         AskChosen { whom: NodeId, first: Index } Step "Paxos Made Simple §2.3",
-        /// {me} tells {to} what was chosen from slot {first} on.
+        /// {me} sends {to} the chosen commands from slot {first} onwards.
         TellChosen { to: NodeId, first: Index, last: Index } Step "Paxos Made Simple §2.3",
-        /// {me} cannot tell {to} what was chosen in slot {first}: it does not know either.
+        /// {me} cannot tell {to} which command was chosen in slot {first} because it does not know either.
         NothingToTell { to: NodeId, first: Index } Step "Paxos Made Simple §2.3",
-        /// {me} learns from {from} what was chosen up to slot {last}, and executes it.
+        /// {me} receives the chosen commands up to slot {last} from {from} and executes them.
         LearnChosen { from: NodeId, first: Index, last: Index } Step "Paxos Made Simple §2.3; §3",
-        /// {me} has executed everything that {from} tells it of, or lacks what comes before.
+        /// {me} ignores the commands from {from} because it has already executed them or is missing earlier
+        /// ones.
         KnewChosen { from: NodeId } Routine "Paxos Made Simple §2.3",
-        /// {me} executes slot {slot} ({value}) although it does not know what is chosen in slot {gap} (the
-        /// flaw).
+        /// Because the flaw is enabled, {me} executes the command in slot {slot} (value: {value}) without
+        /// knowing what was chosen in slot {gap}.
         SkipGap { slot: Index, gap: Index, value: Option<Value> } Notable "against Paxos Made Simple §3",
         // Snapshots.
-        /// {me} keeps the state after slot {index} and drops {slots} slots.
+        /// {me} takes a snapshot up to slot {index} and discards {slots} slots.
         TakeSnapshot { index: Index, slots: u32 } Step "Paxos Made Moderately Complex §4.2",
-        /// {to} needs slots that {me} has dropped: it gets the state after slot {index}.
+        /// {me} sends {to} its snapshot up to slot {index} because it has already discarded slots that {to}
+        /// needs.
         SendSnapshot { to: NodeId, index: Index } Step "Paxos Made Moderately Complex §4.2",
-        /// {me} takes the state after slot {index} from {from}; what it holds beyond stays.
+        /// {me} installs {from}'s snapshot up to slot {index} and keeps any later slots.
         InstallSnapshot { from: NodeId, index: Index } Step "Paxos Made Moderately Complex §4.2",
         // Leases.
-        /// {me} does not promise {ballot} to {from} yet: a lease in {promised}, its own or one that it
-        /// granted, may still hold.
+        /// {me} cannot promise ballot {ballot} to {from} yet because a lease that it acquired or granted in
+        /// ballot {promised} may still be valid.
         RefuseBound { from: NodeId, ballot: Ballot, promised: Ballot } Step "Paxos Made Live §5.2",
-        /// {me} does not stand for election yet: the lease that it granted in {promised} may still hold.
+        /// {me} does not start an election yet because the lease that it granted in ballot {promised} may
+        /// still be valid.
         StayBound { promised: Ballot } Step "Paxos Made Live §5.2",
-        /// {from} may not promise {me}'s ballot {ballot} yet: it is bound by a lease.
+        /// {me} learns that {from} cannot promise ballot {ballot} until the current lease expires.
         CountBound { from: NodeId, ballot: Ballot } Step "Paxos Made Live §5.2",
-        /// {me} cannot get a quorum for {ballot}, as too many are bound by a lease: it waits for the next
-        /// time-out.
+        /// {me} cannot reach a quorum for ballot {ballot} because too many nodes are bound by a lease. It
+        /// waits for the next timeout.
         AwaitLease { ballot: Ballot } Step "Paxos Made Live §5.2",
-        /// {from} has heard {me}, leader of {ballot}, and grants it a lease.
+        /// {from} acknowledges a heartbeat from {me}, the leader of ballot {ballot}, and grants it a lease.
         CountHeard { from: NodeId, ballot: Ballot } Routine "Paxos Made Live §5.2",
-        /// {me} answers read {seq} of client {client} at once, from its state after slot {chosen}: by its
-        /// own clock its lease still holds, so nobody else should lead yet.
+        /// {me} immediately serves read {seq} for client {client} from its state at slot {chosen} because its
+        /// lease is still valid according to its own clock.
         ReadUnderLease { client: u32, seq: u32, chosen: Index } Step "Paxos Made Moderately Complex §4.5",
         // Clients.
-        /// {me} has executed request {seq} of client {client} already and answers again.
+        /// {me} has already executed request {seq} from client {client}, so it resends the reply.
         AnswerRetry { client: u32, seq: u32 } Step "Paxos Made Moderately Complex §2.1",
-        /// Request {seq} of client {client} is under way at {me} already: it is not proposed twice.
+        /// {me} is already processing request {seq} from client {client}, so it does not propose it again.
         AwaitRetry { client: u32, seq: u32 } Step "Paxos Made Moderately Complex §2.1",
-        /// {window} slots are under way: request {seq} of client {client} waits at {me} until the oldest open
-        /// slot is chosen.
+        /// {me}'s window of {window} slots is full, so request {seq} from client {client} waits until the
+        /// oldest pending command is chosen.
         AwaitWindow { client: u32, seq: u32, window: u32 } Step "Paxos Made Simple §3",
-        /// {me} does not lead and sends the client to {leader}.
+        /// {me} is not the leader, so it redirects the client to {leader}.
         Redirect { leader: NodeId } Step "Paxos Made Simple §3",
-        /// {me} does not lead and knows of no leader.
+        /// {me} is not the leader and does not know which node is.
         NoLeader {} Step "Paxos Made Simple §3",
         // What comes too late, or oddly.
-        /// {me} no longer needs what {from} says about {ballot}.
+        /// {me} ignores {from}'s late message for ballot {ballot}.
         IgnoreLate { from: NodeId, ballot: Ballot } Routine "Paxos Made Simple §2.2",
-        /// {me} ignores {from}: ballot {ballot} is not its own to propose in.
+        /// {me} ignores a message from {from} because ballot {ballot} does not belong to the sender.
         IgnoreStranger { from: NodeId, ballot: Ballot } Step "Paxos Made Simple §2.4",
-        /// {me} accepts nothing in slot {slot}: it is too far beyond {last}, the last slot that it holds.
+        /// {me} does not accept the command for slot {slot} because it is too far beyond the end of its log
+        /// (slot {last}).
         RefuseFar { slot: Index, last: Index } Step "Paxos Made Simple §3",
-        /// {me} was not waiting for this time-out: nothing changes.
+        /// {me} ignores a timer that does not apply to its current role.
         IgnoreTimer {} Routine "Paxos Made Simple §3",
     }
 }

@@ -12,27 +12,29 @@ use crate::model::{NodeSet, Protocol, Span};
 impl Listed for Paxos {
     const DETAILS: Details = Details {
         about: About {
-            problem: text!("about.problem", "several nodes choose one value, for good"),
+            problem: text!("about.problem", "getting several nodes to agree permanently on one value"),
             solves: &[Problem::Value],
             guarantees: text!(
                 "about.guarantees",
-                "one value is chosen, ever, and only one that was proposed"
+                "at most one value is ever chosen, and it is one of the proposed values"
             ),
-            cost: text!("about.cost", "two round trips from a proposer to its quorums where nobody competes"),
+            cost: text!("about.cost", "two round trips between the proposer and a quorum, if there are no competing proposers"),
             tolerates: text!(
                 "about.tolerates",
-                "crashes and restarts with the disk intact, any loss and delay; progress needs a prepare and \
-                 an accept quorum, and no endless duel"
+                "crashes and restarts with the disk intact, and any message loss or delay. Progress \
+                 requires a prepare quorum and an accept quorum, and proposers must not keep pre-empting \
+                 each other"
             ),
             misreadings: &[
                 text!(
                     "misreading",
-                    "A majority is not needed twice: only prepare quorums must meet accept quorums (Flexible \
-                     Paxos)."
+                    "Paxos does not need a majority in both phases. It only requires every prepare quorum \
+                     to overlap every accept quorum (Flexible Paxos)."
                 ),
                 text!(
                     "misreading-2",
-                    "One instance of Paxos decides once; a log of commands is Multi-Paxos."
+                    "One instance of Paxos chooses only one value. To replicate a log of commands, you \
+                     need Multi-Paxos."
                 ),
             ],
         },

@@ -255,7 +255,7 @@ impl Protocol for Paxos {
         let Some(command) = learned.or(accepted.map(|(_, command)| command)) else { return };
         out.push(Cell {
             group: text!("cell.value", "Value"),
-            name: Arg::Word(text!("cell.the-one", "the one value")),
+            name: Arg::Word(text!("cell.the-one", "single value")),
             value: Arg::Packed(ArgKind::Value, model::Packed::pack(command.op.value())),
             version: None,
             state: if learned.is_some() { CellState::Settled } else { CellState::Pending },

@@ -11,8 +11,8 @@ pub const SPEC: Spec = Spec {
     name: text!("name", "Paxos"),
     summary: text!(
         "summary",
-        "One value is chosen, for good, although proposers compete, messages get lost and nodes crash. A \
-         proposer first asks a quorum what it has accepted, and proposes that."
+        "Chooses a single value permanently, despite competing proposers, lost messages and crashes. A \
+         proposer first asks a quorum and adopts the latest accepted value, if any."
     ),
     sources: &[papers::PARLIAMENT, papers::PAXOS, papers::FLEXIBLE],
     epoch: Epoch { name: text!("epoch", "ballot"), kind: ArgKind::Ballot },
@@ -22,8 +22,7 @@ pub const SPEC: Spec = Spec {
         b: ACCEPT,
         why: text!(
             "apart.prepare-accept",
-            "a proposer could prepare without hearing from anyone who accepted the value that is \
-                 already chosen, and a second value would be chosen"
+            "a proposer can miss a value that is already chosen and get a second value chosen"
         ),
     }],
     roles: Role::WORDS,
@@ -57,28 +56,33 @@ timers! {
     /// Its timers.
     pub enum Timer {
         /// The proposer has waited long enough for a quorum, or has backed off for long enough.
-        Retry "try again" Shown,
+        Retry "retry" Shown,
         /// The learner asks for the accepted proposals.
-        Learn "ask around" Hidden,
+        Learn "query acceptors" Hidden,
     }
 }
 
 settings! {
     /// What can be set.
     pub struct Set {
-        /// How long a proposer waits for a quorum, or after a refusal, before it tries a higher ballot.
+        /// How long a proposer waits before it tries a higher ballot when it is rejected or does not reach a
+        /// quorum.
         retry: SpanRange = ("retry", "Retry after", Timing, range(1..=10_000, 60..=120)),
-        /// How often a learner that does not know the outcome asks the acceptors.
-        learn: SpanRange = ("learn", "Ask after", Timing, range(10..=60_000, 500..=1_000)),
-        /// The wait doubles with every round lost. Without it, proposers may duel for ever.
+        /// How often a learner queries the acceptors while it does not know the chosen value.
+        learn: SpanRange = ("learn", "Query interval", Timing, range(10..=60_000, 500..=1_000)),
+        /// The retry delay doubles after every failed ballot. If this is off, competing proposers may
+        /// pre-empt each other indefinitely.
         backoff: bool = ("backoff", "Back off", Switch, switch(true)),
-        /// Acceptors say when they refuse. Without it, a proposer finds out by waiting.
+        /// Acceptors notify the proposer when they reject a request. If this is off, the proposer has to wait
+        /// for a timeout.
         nack: bool = ("nack", "Nacks", Switch, switch(true)),
-        /// A learner that has missed the outcome asks for it. Without it, it may never know.
-        catch_up: bool = ("catch-up", "Learners ask", Switch, switch(true)),
-        /// How many nodes may propose, from the first on.
+        /// A learner that missed the chosen value queries the acceptors. If this is off, it may never learn
+        /// the value.
+        catch_up: bool = ("catch-up", "Learner catch-up", Switch, switch(true)),
+        /// The number of nodes that can propose values, counting from the first node.
         proposers: u32 = ("proposers", "Proposers", Switch, number(1..=101, 101)),
-        /// How many nodes learn what is chosen, from the last on. (A node of weight 0 is no acceptor.)
+        /// The number of nodes that learn the chosen value, counting back from the last node. A node with
+        /// weight 0 is not an acceptor.
         learners: u32 = ("learners", "Learners", Switch, number(1..=101, 101)),
     }
 }
@@ -86,14 +90,14 @@ settings! {
 flaws! {
     /// Classic mistakes.
     pub struct Flaws {
-        ignores_accepted = "ignores-accepted" "The proposer ignores what was accepted" breaks "p2c",
-        forgets_promise = "forgets-promise" "A crash makes an acceptor forget" breaks "agreement",
+        ignores_accepted = "ignores-accepted" "A proposer ignores accepted values" breaks "p2c",
+        forgets_promise = "forgets-promise" "An acceptor loses its state in a crash" breaks "agreement",
         accepts_below_promise = "accepts-below-promise"
-            "An acceptor accepts below its promise" breaks "chosen-stable",
+            "An acceptor breaks its promise" breaks "chosen-stable",
         counts_across_ballots = "counts-across-ballots"
-            "A learner adds up different ballots" breaks "chosen-stable",
+            "A learner counts acceptances across ballots" breaks "chosen-stable",
         reuses_ballot = "reuses-ballot" "A restarted proposer reuses a ballot" breaks "p2c",
         answers_latecomers = "answers-latecomers"
-            "“Nothing” is told to reads that came after the promises" breaks "linearizable",
+            "A proposer serves new reads using old promises" breaks "linearizable",
     }
 }

@@ -369,7 +369,7 @@ fn flaw_ignores_accepted() {
     assert_eq!(rig.broken(), ["p2c", "chosen-stable", "agreement"]);
     let witness = rig.violations()[0].witness.sentence(crate::model::Lang::En);
     assert!(
-        witness.starts_with("S3 proposes b in ballot 1.S3, but S1 and S2 accepted a in 1.S1."),
+        witness.starts_with("S3 proposed “b” in ballot 1.S3, but S1 and S2 accepted “a” in ballot 1.S1."),
         "{witness}"
     );
 }

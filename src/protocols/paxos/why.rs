@@ -6,118 +6,127 @@ use crate::model::{Ballot, NodeId, Value};
 reasons! {
     /// Why a node acts.
     pub enum Why {
-        /// A client asks {me} to propose {value}.
+        /// A client asks {me} to propose “{value}”.
         WantToPropose { value: Value } Step "Paxos Made Simple §2.2",
-        /// A client asks {me} what was chosen. {me} does not know, so it starts a ballot to find out.
+        /// A client asks {me} which value was chosen. {me} does not know, so it starts a ballot to find out.
         ReadByProposing {} Step "Paxos Made Simple §2.3",
-        /// {me} is proposing already: this client (value: {value}) waits for the same outcome.
+        /// {me} already has a proposal in progress, so the new request (value: {value}) waits for its
+        /// outcome.
         WaitForOutcome { value: Option<Value> } Step "Paxos Made Simple §2.3",
-        /// {me} cannot tell from the acceptors' answers whether a value is chosen, so it has their value
-        /// proposed again.
+        /// {me} cannot tell from the acceptors' replies whether a value has been chosen, so it starts a new
+        /// ballot to find out.
         ProposeToLearn {} Step "Paxos Made Simple §2.3",
-        /// {me} is no proposer and sends the client to {to}.
+        /// {me} is not a proposer, so it redirects the client to {to}.
         Redirect { to: Option<NodeId> } Step "Paxos Made Simple §2.4",
-        /// A client comes (with {value}) after the decision: {me} tells it what was chosen.
+        /// {me} receives a request (value: {value}) after a value has been chosen, so it replies with the
+        /// chosen value.
         AnswerDecided { value: Option<Value> } Step "Paxos Made Simple §2.1",
-        /// {me} starts ballot {ballot}, higher than any it has heard of, and asks the acceptors for
-        /// promises.
+        /// {me} starts ballot {ballot}, which is higher than any ballot it has seen, and asks the acceptors
+        /// for promises.
         StartBallot { ballot: Ballot } Step "Paxos Made Simple §2.2, phase 1(a)",
-        /// {me} counts {from}'s promise for {ballot}; {from} has accepted nothing that changes the
+        /// {me} receives {from}'s promise for ballot {ballot}. The promise reports nothing that changes the
         /// proposal.
         CountPromise { from: NodeId, ballot: Ballot } Step "Paxos Made Simple §2.2, phase 2(a)",
-        /// {me} counts {from}'s promise for {ballot} and hears that {from} accepted {value} in {earlier}.
+        /// {me} receives {from}'s promise for ballot {ballot}, which reports that {from} accepted “{value}”
+        /// in ballot {earlier}.
         CountReport { from: NodeId, ballot: Ballot, earlier: Ballot, value: Option<Value> }
             Step "Paxos Made Simple §2.2, phase 2(a)",
-        /// {me} may propose its own {value}: a quorum has promised {ballot}, and none of them has accepted
-        /// anything. So nothing can be chosen below {ballot}.
+        /// {me} proposes its own value, “{value}”, in ballot {ballot}. A quorum has promised without
+        /// reporting an accepted value, so no lower ballot can succeed.
         ProposeOwn { ballot: Ballot, value: Option<Value> } Step "Paxos Made Simple §2.2, P2c (a)",
-        /// {me} proposes its own {value} in {ballot}, without looking at what the promises report (the
-        /// flaw).
+        /// Because the flaw is enabled, {me} proposes its own value, “{value}”, in ballot {ballot} and
+        /// ignores the values reported in the promises.
         ProposeBlindly { ballot: Ballot, value: Option<Value> } Notable "against Paxos Made Simple §2.2, P2c",
-        /// {me} has to propose {value} in {ballot}: it is the latest that those who promised have accepted
-        /// (in {earlier}), and may have been chosen.
+        /// {me} must propose “{value}” in ballot {ballot} because it may already be chosen. It was accepted
+        /// in {earlier}, the highest ballot reported in the promises.
         AdoptEarlier { ballot: Ballot, earlier: Ballot, value: Option<Value> }
             Notable "Paxos Made Simple §2.2, P2c (b)",
-        /// {me} has nothing to propose in {ballot}: a quorum has promised it and accepted nothing, so
-        /// nothing is chosen yet, and {me} has no value of its own.
+        /// {me} has no value to propose in ballot {ballot}. A quorum has promised without reporting an
+        /// accepted value, so nothing has been chosen yet.
         NothingToPropose { ballot: Ballot } Step "Paxos Made Simple §2.2, P2c (a)",
-        /// {me} starts another ballot for {late} clients that asked after ballot {ballot} began: a value may
-        /// have been chosen in between.
+        /// {me} starts another ballot for {late} requests that arrived after ballot {ballot} began, because a
+        /// value may have been chosen since then.
         AskForLatecomers { ballot: Ballot, late: u32 } Step "Paxos Made Simple §2.3",
-        /// {me} tells “nothing” to {late} clients that asked after ballot {ballot} began, although a value
-        /// may have been chosen in between (the flaw).
+        /// Because the flaw is enabled, {me} reports that nothing is chosen to {late} clients that asked
+        /// after ballot {ballot} began. This may no longer be true.
         AnswerLatecomers { ballot: Ballot, late: u32 } Notable "against Paxos Made Simple §2.3",
-        /// {me} is back and has forgotten which ballots it used: it may use one again (the flaw).
+        /// Because the flaw is enabled, {me} restarts with no record of the ballots it has used, and may
+        /// reuse one.
         ForgetBallots {} Notable "against Paxos Made Simple §2.5",
-        /// {me} counts that {from} accepted its proposal of ballot {ballot}.
+        /// {me} records that {from} accepted the proposal in ballot {ballot}.
         CountOwn { from: NodeId, ballot: Ballot } Step "Paxos Made Simple §2.3",
-        /// {value} is chosen: a quorum has accepted it in {me}'s ballot {ballot}.
+        /// The value “{value}” is chosen because a quorum has accepted it in {me}'s ballot {ballot}.
         Chosen { ballot: Ballot, value: Option<Value> } Notable "Paxos Made Simple §2.2, P2",
-        /// {from} refuses {me}'s ballot {ballot}: it has promised {promised}. Enough others may still
-        /// accept.
+        /// {me} learns that {from} rejected ballot {ballot} after promising ballot {promised}. The remaining
+        /// acceptors can still form a quorum.
         CountNack { from: NodeId, ballot: Ballot, promised: Ballot } Step "Paxos Made Simple §2.2",
-        /// {me} gives up ballot {ballot} and waits: too many have promised {promised} (ballots lost in a
-        /// row: {lost}).
+        /// {me} abandons ballot {ballot} and backs off because too many acceptors have promised ballot
+        /// {promised} (consecutive failures: {lost}).
         BackOff { ballot: Ballot, promised: Ballot, lost: u32 } Notable "Paxos Made Simple §2.2",
-        /// {me} has waited long enough and tries again, above ballot {heard}.
+        /// {me} finishes backing off and retries with a ballot higher than {heard}.
         TryAgain { heard: Ballot } Step "Paxos Made Simple §2.4",
-        /// No quorum has promised {me}'s ballot {ballot} in time: it tries a higher one.
+        /// {me} times out waiting for a quorum of promises for ballot {ballot}, so it tries a higher ballot.
         NoQuorumPromised { ballot: Ballot } Step "Paxos Made Simple §2.4",
-        /// {me} has not heard in time that a quorum accepted ballot {ballot}: it tries a higher one.
+        /// {me} times out waiting for a quorum to accept ballot {ballot}, so it tries a higher ballot.
         NoQuorumAccepted { ballot: Ballot } Step "Paxos Made Simple §2.4",
-        /// {me} has learned that {value} is chosen, so it stops proposing.
+        /// {me} has learned that “{value}” is chosen, so it stops proposing.
         Stop { value: Option<Value> } Step "Paxos Made Simple §2.3",
-        /// {me} promises to accept nothing below ballot {ballot}. It has accepted nothing so far.
+        /// {me} promises not to accept any ballot lower than {ballot}. It has not accepted a value yet.
         Promise { ballot: Ballot } Step "Paxos Made Simple §2.2, phase 1(b)",
-        /// {me} promises to accept nothing below ballot {ballot}, and reports that it accepted {value} in
-        /// {earlier}.
+        /// {me} promises not to accept any ballot lower than {ballot} and reports that it accepted “{value}”
+        /// in ballot {earlier}.
         PromiseReporting { ballot: Ballot, earlier: Ballot, value: Option<Value> }
             Step "Paxos Made Simple §2.2, phase 1(b)",
-        /// {me} has promised ballot {ballot} already and says so again.
+        /// {me} has already promised ballot {ballot}, so it resends its promise.
         PromiseAgain { ballot: Ballot } Step "Paxos Made Simple §2.2, phase 1(b)",
-        /// {me} has promised {promised}, which is above {ballot}, and promises nothing.
+        /// {me} rejects the Prepare request for ballot {ballot} because it has already promised a higher
+        /// ballot, {promised}.
         RefusePrepare { ballot: Ballot, promised: Ballot } Step "Paxos Made Simple §2.2, phase 1(b)",
-        /// {me} has promised nothing above ballot {ballot}, so it accepts {value}, and tells the learners.
+        /// {me} has not promised a ballot higher than {ballot}, so it accepts “{value}” and notifies the
+        /// learners.
         Accept { ballot: Ballot, value: Option<Value> } Step "Paxos Made Simple §2.2, P1a",
-        /// {me} has accepted {value} in ballot {ballot} already and says so again.
+        /// {me} has already accepted “{value}” in ballot {ballot}, so it resends its reply.
         AcceptAgain { ballot: Ballot, value: Option<Value> } Step "Paxos Made Simple §2.2, P1a",
-        /// {me} refuses {value} of ballot {ballot}: it has promised {promised}.
+        /// {me} rejects “{value}” in ballot {ballot} because it has already promised ballot {promised}.
         RefuseAccept { ballot: Ballot, promised: Ballot, value: Option<Value> } Step "Paxos Made Simple §2.2, P1a",
-        /// {me} has promised {promised}, yet accepts {value} in the lower ballot {ballot} (the flaw).
+        /// Because the flaw is enabled, {me} accepts “{value}” in ballot {ballot} even though it has promised
+        /// a higher ballot, {promised}.
         AcceptBelowPromise { ballot: Ballot, promised: Ballot, value: Option<Value> }
             Notable "Paxos Made Simple §2.2, P1a (broken)",
-        /// {me} starts: it has promised and accepted nothing.
+        /// {me} starts with no promises and no accepted value.
         Start {} Routine "Paxos Made Simple §2.5",
-        /// {me} is back. On its disk: promised {promised}, accepted {value}.
+        /// {me} restarts and recovers its state from disk (promised ballot: {promised}, accepted value:
+        /// {value}).
         Restart { promised: Ballot, value: Option<Value> } Step "Paxos Made Simple §2.5",
-        /// {me} is back and does not remember whether it promised or accepted anything (the flaw).
+        /// Because the flaw is enabled, {me} restarts with no record of what it promised or accepted.
         ForgetPromise {} Notable "Paxos Made Simple §2.5 (broken)",
-        /// {me} counts that {from} accepted {value} in ballot {ballot}.
+        /// {me} records that {from} accepted “{value}” in ballot {ballot}.
         CountAccepted { from: NodeId, ballot: Ballot, value: Option<Value> } Routine "Paxos Made Simple §2.3",
-        /// {me} learns that {value} is chosen: a quorum has accepted it in ballot {ballot}.
+        /// {me} learns that a quorum has accepted “{value}” in ballot {ballot}, so that value is chosen.
         LearnChosen { ballot: Ballot, value: Option<Value> } Notable "Paxos Made Simple §2.3",
-        /// {me} adds {from}'s acceptance in ballot {ballot} to those in ballot {other}, because the value
-        /// is the same (the flaw).
+        /// Because the flaw is enabled, {me} counts {from}'s acceptance in ballot {ballot} towards ballot
+        /// {other}, which has the same value.
         CountAcross { from: NodeId, ballot: Ballot, other: Ballot } Notable "against Paxos Made Simple §2.3",
-        /// {from} accepted {value}, too; {me} knows the outcome already.
+        /// {me} is notified that {from} accepted “{value}”, but it already knows the chosen value.
         KnownAlready { from: NodeId, value: Option<Value> } Routine "Paxos Made Simple §2.3",
-        /// {me} does not know what is chosen and asks the acceptors what they have accepted.
+        /// {me} does not know the chosen value, so it asks the acceptors what they have accepted.
         AskAcceptors {} Routine "Paxos Made Simple §2.3",
-        /// {me} tells {to} that it accepted {value} in ballot {ballot}.
+        /// {me} tells {to} that it accepted “{value}” in ballot {ballot}.
         TellLearner { to: NodeId, ballot: Ballot, value: Option<Value> } Routine "Paxos Made Simple §2.3",
-        /// {me} has accepted nothing that it could tell {to}.
+        /// {me} has no accepted value to report to {to}.
         NothingAccepted { to: NodeId } Routine "Paxos Made Simple §2.3",
-        /// {me} is not preparing ballot {ballot} any more: {from}'s promise changes nothing.
+        /// {me} ignores {from}'s promise because it is no longer preparing ballot {ballot}.
         IgnoredPromise { from: NodeId, ballot: Ballot } Routine "Paxos Made Simple §2.2",
-        /// {me} is not waiting to hear that {from} accepted ballot {ballot}.
+        /// {me} ignores {from}'s acceptance because it is not waiting for replies to ballot {ballot}.
         IgnoredAccepted { from: NodeId, ballot: Ballot } Routine "Paxos Made Simple §2.3",
-        /// {me} has given up ballot {ballot} already: {from}'s refusal changes nothing.
+        /// {me} ignores {from}'s rejection because it has already abandoned ballot {ballot}.
         IgnoredNack { from: NodeId, ballot: Ballot } Routine "Paxos Made Simple §2.2",
-        /// {me} proposes nothing, so there is nothing to try again.
+        /// {me} has no proposal in progress, so there is nothing to retry.
         IgnoredRetry {} Routine "Paxos Made Simple §2.4",
-        /// {me} has nothing to ask: it knows the outcome, or is no learner.
+        /// {me} does not query the acceptors because it already knows the chosen value or is not a learner.
         IgnoredLearn {} Routine "Paxos Made Simple §2.3",
-        /// {me} decides a single value: a client may propose one or ask for it, nothing else.
+        /// {me} rejects the request. Paxos chooses a single value, so clients can only propose a value or
+        /// read the chosen one.
         IgnoredRequest {} Step "Paxos Made Simple §2.1",
     }
 }

@@ -13,15 +13,16 @@ use std::cmp::Reverse;
 reasons! {
     /// The rules about duties. Their codes follow those of [`Why`].
     pub(super) enum Duty after Why {
-        /// {me} is to lead first, so it stands for election in term {term} at once.
+        /// {me} is configured as the initial leader, so it immediately starts an election for term {term}.
         StandFirst { term: Term } Notable "left out of Raft",
-        /// {me} hears no leader, but does not stand for election: an arbiter has no data.
+        /// {me} times out waiting for a leader, but it does not start an election because it is an arbiter
+        /// and stores no data.
         StayArbiter {} Step "left out of Raft",
-        /// {me} hears no leader, but does not stand for election: its priority is 0.
+        /// {me} times out waiting for a leader, but it does not start an election because its priority is 0.
         StayPassive {} Step "left out of Raft",
-        /// {me} hands the lead of term {term} over to {to}, which has a higher priority and has caught up.
+        /// In term {term}, {me} transfers leadership to {to}, which has a higher priority and has caught up.
         YieldToPriority { to: NodeId, term: Term } Notable "Raft dissertation §3.10",
-        /// {me} is being stopped: it tells {to} to stand for election at once.
+        /// {me} is shutting down, so it tells {to} to start an election immediately.
         HandOverAndStop { to: NodeId } Notable "Raft dissertation §3.10",
     }
 }

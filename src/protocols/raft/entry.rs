@@ -16,51 +16,55 @@ impl Listed for Raft {
         about: About {
             problem: text!(
                 "about.problem",
-                "several servers keep the same log of commands, and a client may rely on what it was told"
+                "keeping the same log of commands on several servers, so that clients can rely on every \
+                 reply"
             ),
             solves: &[Problem::Log, Problem::Register],
             guarantees: text!(
                 "about.guarantees",
-                "one log, committed entries for good, linearizable reads and writes"
+                "all servers agree on one log, committed entries are never lost, and reads and writes are \
+                 linearizable"
             ),
             cost: text!(
                 "about.cost",
-                "one round trip from the leader to a commit quorum a command; a follower adds a hop"
+                "one round trip per command between the leader and a commit quorum, plus an extra hop if \
+                 the client contacts a follower"
             ),
             tolerates: text!(
                 "about.tolerates",
-                "crashes and restarts with the disk intact, lost, late and doubled messages, partitions, as \
-                 long as an elect and a commit quorum are left to make progress; where links are cut one way, \
-                 or only some of them, progress is promised only with CheckQuorum. With lease reads, clocks may \
-                 differ by no more than the setting says"
+                "crashes and restarts with the disk intact, partitions, and lost, delayed or duplicated \
+                 messages. Progress requires an election quorum and a commit quorum. During a one-way or \
+                 partial partition, it also requires CheckQuorum. Lease reads require clock drift to stay \
+                 within the configured limit"
             ),
             misreadings: &[
                 text!(
                     "misreading",
-                    "That it is “CP” does not mean that it stands still in a partition: the side with a \
-                     quorum goes on. Only requests on the other side wait."
+                    "Being “CP” does not mean that Raft stops during a partition. The side with a quorum \
+                     stays available, and only requests on the other side have to wait."
                 ),
                 text!(
                     "misreading-2",
-                    "Raft does elect a leader, and only a server with a complete enough log can win; it is \
-                     not true that any server may lead."
+                    "Not every server can become the leader. A candidate can win an election only if its \
+                     log is sufficiently up to date."
                 ),
                 text!(
                     "misreading-3",
-                    "A leader may not answer reads from its own state just because it leads: it may have been \
-                     replaced without hearing of it. It asks a quorum first (ReadIndex), or relies on clocks \
-                     (a lease)."
+                    "A leader cannot simply serve reads from its local state, because it may have been \
+                     replaced without knowing it. It must either check with a quorum first (ReadIndex) or \
+                     rely on clocks (a lease)."
                 ),
                 text!(
                     "misreading-4",
-                    "Editing the configuration files of all servers, even all at once, is no safe change of \
-                     members: the old and the new majority may share no server. The change itself goes \
-                     through the log."
+                    "Editing the configuration files is not a safe way to change membership, even on all \
+                     servers at the same time, because the old and new majorities may not overlap. The \
+                     change must go through the log."
                 ),
                 text!(
                     "misreading-5",
-                    "An entry on a majority is not yet committed: one of an earlier term is so only together \
-                     with one of the leader's own (Figure 8)."
+                    "An entry stored on a majority is not necessarily committed. An entry from an earlier \
+                     term is committed only when the leader commits an entry from its current term (Figure \
+                     8)."
                 ),
             ],
         },
@@ -83,7 +87,7 @@ impl Listed for Raft {
                 let everybody = NodeSet::full(setup.rule.nodes()).minus(setup.rule.topology().arbiters);
                 let torn = text!(
                     "torn",
-                    "Where links are cut one way, or only some of them, Raft does not promise progress."
+                    "Raft does not guarantee progress during a one-way or partial partition."
                 );
                 let ground = Ground { torn: Some(torn), ..GROUND };
                 let leads = (

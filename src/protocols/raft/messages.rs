@@ -151,7 +151,7 @@ messages! {
     impl Message {
         Self::PreVote(PreVote { term, last }) =>
             PreVote "pre-vote?" Plain { term, last_index: last.index, last_term: last.term },
-        Self::PreVoted(PreVoted { term, granted: true }) => PreVoteGranted "would" Yes { term },
+        Self::PreVoted(PreVoted { term, granted: true }) => PreVoteGranted "pre-vote" Yes { term },
         Self::PreVoted(PreVoted { term, granted: false }) => PreVoteRefused "no" No { term },
         Self::RequestVote(RequestVote { term, last, told: false }) =>
             RequestVote "Vote?" Plain { term, last_index: last.index, last_term: last.term },
@@ -162,7 +162,7 @@ messages! {
                 term, prev_index: prev.index, prev_term: prev.term, entries: entries.len(),
             },
         Self::AppendEntries(AppendEntries { term, prev, commit, .. }) =>
-            Heartbeat "beat" Routine { term, prev_index: prev.index, prev_term: prev.term, commit },
+            Heartbeat "heartbeat" Routine { term, prev_index: prev.index, prev_term: prev.term, commit },
         Self::Appended(Appended { term, matched, beat: false, .. }) => Appended "ok" Yes { term, matched },
         Self::Appended(Appended { term, matched, beat: true, .. }) =>
             HeartbeatHeard "ack" Routine { term, matched },
@@ -172,7 +172,7 @@ messages! {
             InstallSnapshot "snapshot" Plain {
                 term, last_index: snapshot.base.index, last_term: snapshot.base.term,
             },
-        Self::TimeoutNow(TimeoutNow { term }) => TimeoutNow "your turn" Plain { term },
+        Self::TimeoutNow(TimeoutNow { term }) => TimeoutNow "take over" Plain { term },
         Self::RequestVote(RequestVote { term, last, told: true }) =>
             RequestVoteNow "Vote now?" Plain { term, last_index: last.index, last_term: last.term },
     }

@@ -174,25 +174,25 @@ impl Protocol for Raft {
             Role::Follower(role) => {
                 fields! { out; Memory "leader" = role.leader }
                 if config.minds_contact() {
-                    fields! { out; Memory "hears the leader" = role.in_touch }
+                    fields! { out; Memory "leader reachable" = role.in_touch }
                 }
             }
             Role::PreCandidate(PreCandidate { votes }) | Role::Candidate(Candidate { votes }) => {
-                fields! { out; Memory "votes" = votes.yes(), Memory "refusals" = votes.no() }
+                fields! { out; Memory "votes" = votes.yes(), Memory "rejections" = votes.no() }
             }
             Role::Leader(role) => {
                 fields! { out;
-                    Memory "all hold up to" = role.held_by_all(config),
-                    Memory "probes" = role.probing(),
+                    Memory "lowest match index" = role.held_by_all(config),
+                    Memory "probing" = role.probing(),
                 }
                 if config.set.checkquorum {
                     fields! { out; Memory "heard from" = role.heard() }
                 }
                 if role.rounds.waiting() > 0 {
-                    fields! { out; Memory "reads that wait" = role.rounds.waiting() }
+                    fields! { out; Memory "pending reads" = role.rounds.waiting() }
                 }
                 if let Some(Transfer { to, .. }) = role.transfer {
-                    fields! { out; Memory "hands over to" = to }
+                    fields! { out; Memory "transferring to" = to }
                 }
             }
         }
@@ -203,7 +203,7 @@ impl Protocol for Raft {
             let InForce { now, next } = members.latest().in_force;
             fields! { out; Disk "configuration" = u32::from(now) }
             if let Some(next) = next {
-                fields! { out; Disk "and with it" = u32::from(next) }
+                fields! { out; Disk "next configuration" = u32::from(next) }
             }
         }
     }

@@ -61,10 +61,11 @@ fn cause(nodes: &dyn Nodes, checks_quorum: bool) -> Option<(Text, NodeSet)> {
         let text = match hubs.len() {
             0 => return None,
             1 => text!(
-                "Only {who} reaches a quorum, and it gets no votes from servers whose logs are ahead of its own."
+                "Only {who} can reach a quorum, but servers with more up-to-date logs will not vote for it."
             ),
             _ => text!(
-                "Only {who} reach a quorum, and they get no votes from servers whose logs are ahead of theirs."
+                "Only {who} can reach a quorum, but servers with more up-to-date logs will not vote for \
+                 them."
             ),
         };
         return Some((text, hubs));
@@ -77,12 +78,14 @@ fn cause(nodes: &dyn Nodes, checks_quorum: bool) -> Option<(Text, NodeSet)> {
     }
     // With arbiters, CheckQuorum keeps a leader that could still be elected.
     let text = if !nodes.rule().topology().arbiters.is_empty() && hubs.contains(leader) {
-        text!("{who} hears enough voters to go on leading, but too few with data to commit.")
+        text!("{who} can reach enough voters to remain the leader, but not enough data-bearing servers to \
+             commit.")
     } else if checks_quorum {
         return None;
     } else {
         text!(
-            "{who} hears no quorum and goes on leading; its heartbeats keep the others from an election. With CheckQuorum it would step down."
+            "{who} no longer receives replies from a quorum, but its heartbeats prevent the other servers \
+             from starting an election. With CheckQuorum enabled, it would step down."
         )
     };
     Some((text, NodeSet::only(leader)))

@@ -12,8 +12,8 @@ pub const SPEC: Spec = Spec {
     name: text!("name", "Raft"),
     summary: text!(
         "summary",
-        "A replicated log with one leader per term. A quorum elects it; it puts all commands in order, \
-         and commits what a quorum has."
+        "A replicated log with one leader per term. The leader is elected by a quorum, orders all commands \
+         and commits each entry once a quorum has stored it."
     ),
     sources: &[
         papers::RAFT,
@@ -36,7 +36,7 @@ pub const SPEC: Spec = Spec {
         MeetRule {
             a: ELECT,
             b: COMMIT,
-            why: text!("apart.elect-commit", "a leader can be elected without the committed entries"),
+            why: text!("apart.elect-commit", "a server that is missing committed entries can be elected leader"),
         },
     ],
     roles: Office::WORDS,
@@ -69,7 +69,7 @@ timers! {
     /// Its timers.
     pub enum Timer {
         /// A follower or candidate has waited long enough for a leader.
-        Election "election time-out" Shown,
+        Election "election timeout" Shown,
         /// A leader sends heartbeats.
         Heartbeat "heartbeat" Hidden,
         /// The shortest election time-out since the leader was last heard (PreVote, CheckQuorum).
@@ -78,7 +78,7 @@ timers! {
         Quorum "quorum check" Hidden,
         /// If a user lets it run out, the leader hands over. If it runs out by itself, the hand-over took too
         /// long.
-        Transfer "hand over" Hidden,
+        Transfer "leadership transfer" Hidden,
     }
 }
 
@@ -95,48 +95,52 @@ choices! {
     /// The way in which weights are changed.
     pub enum ChangesBy {
         Joint = "joint" "joint consensus",
-        Single = "single" "one step where safe",
+        Single = "single" "single step if safe",
     }
 }
 
 choices! {
     /// The distance by which a leader goes back after a refusal.
     pub enum BackUpBy {
-        Term = "by-term" "a term at a time",
-        Entry = "by-entry" "an entry at a time",
+        Term = "by-term" "one term at a time",
+        Entry = "by-entry" "one entry at a time",
     }
 }
 
 settings! {
     /// What can be set.
     pub struct Set {
-        /// How long a follower waits for its leader before it stands for election; each wait is drawn anew.
-        election: SpanRange = ("election", "Election time-out", Timing, range(10..=60_000, 150..=300)),
-        /// How often a leader makes itself heard; well below the election time-out.
+        /// How long a follower waits to hear from the leader before it starts an election. Each timeout is
+        /// chosen at random from this range.
+        election: SpanRange = ("election", "Election timeout", Timing, range(10..=60_000, 150..=300)),
+        /// How often the leader sends heartbeats. Keep this well below the election timeout.
         heartbeat: Span = ("heartbeat", "Heartbeat", Timing, span(1..=10_000, 50)),
-        /// Before it raises its term, a server asks whether it could win. So one that was cut off does not
-        /// disturb the leader when it is back.
+        /// A server checks that it could win an election before it increments its term. This prevents a
+        /// server that was cut off from disrupting the leader when it rejoins.
         prevote: bool = ("prevote", "PreVote", Switch, switch(false)),
-        /// A leader that hears no quorum for an election time-out steps down, and servers that hear a
-        /// leader ignore candidates. Without it, a leader that others hear, but that hears nobody, leads
-        /// for ever and answers nothing.
+        /// A leader steps down if it does not hear from a quorum within an election timeout, and servers in
+        /// contact with a leader ignore vote requests. If this is off, a leader that can send but not receive
+        /// messages remains leader indefinitely and cannot serve requests.
         checkquorum: bool = ("checkquorum", "CheckQuorum", Switch, switch(false)),
-        /// The most entries that one AppendEntries carries.
+        /// The maximum number of entries in one AppendEntries message.
         batch: u32 = ("batch", "Entries per append", Switch, number(1..=1_024, 64)),
-        /// Through the log, like writes; or after a round of heartbeats that shows that the leader still
-        /// leads (ReadIndex); or relying on such a round for a while (lease).
+        /// How the leader serves reads. It can append them to the log like writes, confirm its leadership
+        /// with a round of heartbeats first (ReadIndex), or rely on that confirmation for a limited time
+        /// (lease).
         reads: ReadsBy = ("reads", "Reads", Switch, ReadsBy::KIND),
-        /// How much slower than another a clock may run. A lease is shorter than the shortest election
-        /// time-out by as much; if clocks differ more, it is not safe.
-        drift: u32 = ("drift", "Clocks differ by (%)", Timing, number(0..=90, 20)),
-        /// After how many entries a snapshot takes their place; 0: never.
+        /// The maximum expected difference between clock rates. A lease is shorter than the minimum election
+        /// timeout by this percentage. Lease reads are unsafe if clocks drift more than this.
+        drift: u32 = ("drift", "Max clock drift (%)", Timing, number(0..=90, 20)),
+        /// The number of entries after which a server compacts its log into a snapshot. Set this to 0 to
+        /// disable snapshots.
         snapshot_every: u32 = ("snapshot-every", "Snapshot after", Switch, number(0..=10_000, 0)),
-        /// Through a joint configuration that needs quorums of both, or in one step where all quorums of
-        /// the old and the new one meet.
-        change: ChangesBy = ("change", "Changes of weights", Switch, ChangesBy::KIND),
-        /// If a follower refuses an append, the leader skips all entries that cannot match, or tries the entry
-        /// before, as in Figure 2 of the paper. That can take any time, so no deadline for answers is checked.
-        back_up: BackUpBy = ("back-up", "Go back after a refusal", Switch, BackUpBy::KIND),
+        /// How weights are changed. Joint consensus requires a quorum in both the old and the new
+        /// configuration. A single step is used only if the old and new quorums always overlap.
+        change: ChangesBy = ("change", "Weight changes", Switch, ChangesBy::KIND),
+        /// When a follower rejects an AppendEntries, the leader either skips all entries that cannot match or
+        /// goes back one entry, as in Figure 2 of the Raft paper. The second option can take arbitrarily
+        /// long, so reply deadlines are not checked when it is selected.
+        back_up: BackUpBy = ("back-up", "Log backtracking", Switch, BackUpBy::KIND),
         machine: Offered = (MACHINE),
     }
 }
@@ -145,17 +149,17 @@ flaws! {
     /// Classic mistakes.
     pub struct Flaws {
         counts_old_term = "counts-old-term"
-            "commits an earlier term's entry by counting" breaks "leader-completeness",
+            "commits old-term entries by counting replicas" breaks "leader-completeness",
         votes_without_log = "votes-without-log" "votes without comparing logs" breaks "leader-completeness",
-        forgets_vote = "forgets-vote" "forgets its vote at a crash" breaks "election-safety",
+        forgets_vote = "forgets-vote" "forgets its vote after a crash" breaks "election-safety",
         truncates_always = "truncates-always"
-            "truncates its log without a conflict" breaks "leader-completeness",
+            "truncates its log even when there is no conflict" breaks "leader-completeness",
         single_step = "single-step" "changes weights in a single step" breaks "leader-completeness",
         early_change = "early-change"
-            "changes weights before an entry of its own term is committed" breaks "leader-completeness",
-        local_reads = "local-reads" "answers reads without asking anybody" breaks "linearizable",
+            "changes weights before committing an entry in its term" breaks "leader-completeness",
+        local_reads = "local-reads" "serves reads without confirming leadership" breaks "linearizable",
         forgets_promise = "forgets-promise"
-            "forgets in a later term that a leader relies on it" breaks "linearizable",
-        lease_drifts = "lease-drifts" "relies on a lease although its clock runs slow" breaks "linearizable",
+            "forgets the leader's lease when the term changes" breaks "linearizable",
+        lease_drifts = "lease-drifts" "relies on a lease timed by a slow clock" breaks "linearizable",
     }
 }

@@ -132,5 +132,5 @@ fn counting_an_earlier_terms_entry_loses_it() {
     let witness = &rig.violations()[0].witness;
     assert_eq!(witness.cells, [(s(5), Index(2)), (s(1), Index(2))]);
     let sentence = witness.sentence(crate::model::Lang::En);
-    assert!(sentence.contains("S5 leads term 5 without index 2"), "{sentence}");
+    assert!(sentence.contains("S5 is the leader of term 5 but is missing entry 2"), "{sentence}");
 }
