@@ -11,10 +11,10 @@
     en: {
       run: "Run it",
       missing: "A file is missing: ",
-      lost: "Not reached, or a file is missing: ",
+      lost: "Network error or missing file: ",
       barred: "Not allowed by this page's policy (frame-src, connect-src, sandbox): ",
-      disk: "A page on disk cannot read this file: ",
-      wrong: "A scenario in JSON is expected: ",
+      disk: "A local page cannot read this file: ",
+      wrong: "Expected a JSON scenario: ",
     },
     zh: {
       run: "运行",
@@ -110,7 +110,7 @@
     disconnectedCallback() {
       runs.delete(this);
       if (this.#pressed) interrupted.add(this.#source());
-      this.#end(new Error("The run has left the page."));
+      this.#end(new Error("The element was removed."));
     }
 
     attributeChangedCallback(name, before, now) {

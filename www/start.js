@@ -15,7 +15,7 @@ function stopped(error) {
   card.className = "stopped";
   card.setAttribute("role", "alert");
   const sentence = document.createElement("p");
-  sentence.textContent = "Quorate has stopped because of an error. Reloading the page starts it again.";
+  sentence.textContent = "Quorate has stopped because of an error. Reload the page to restart it.";
   const reason = document.createElement("pre");
   reason.textContent = String(error);
   const reload = document.createElement("button");

@@ -20,7 +20,7 @@ export function loadInterpreter(read = fetch) {
     .then(async (response) => new Interpreter(await WebAssembly.compile(await response.arrayBuffer())))
     .catch((cause) => {
       loading = undefined;
-      throw new Error("The interpreter of JavaScript could not be fetched.", { cause });
+      throw new Error("The JavaScript interpreter could not be fetched.", { cause });
     });
   return loading;
 }

@@ -17,7 +17,7 @@ pub(super) fn list(host: &Host, changed: &WhatChanged, lang: Lang) -> Html {
     let may_change = host.read(Session::may_change);
     let item = |edit: &Deviation| {
         let (text, edit, host) = (describe(host, *edit, changed, lang), *edit, host.clone());
-        let name = said!(lang, "Take back: {text}", text);
+        let name = said!(lang, "Revert: {text}", text);
         let onclick = move |_| {
             // This button goes.
             dom::focus("#go-on, #inspector-panel");

@@ -48,30 +48,30 @@ pub(super) fn view(lang: Lang) -> Html {
 }
 
 crate::words::words! {
-    TITLE: "The node’s interface";
-    START: "Runs at the start, and after each restart.";
+    TITLE: "Node API";
+    START: "Runs at startup and after each restart.";
     MESSAGE: "Runs when a message arrives.";
     TIMER: "Runs when a timer fires.";
-    REQUEST: "Runs when a client asks. Answer with node.reply.";
+    REQUEST: "Runs when a client request arrives. Respond with node.reply.";
     NODE_ME: "The name of this node, such as \"S1\".";
-    NODE_NODES: "The names of all nodes, this one too.";
+    NODE_NODES: "The names of all nodes, including this one.";
     NODE_OTHERS: "The names of all other nodes.";
     NODE_WEIGHTS: "The weight of each node, by name.";
-    NODE_IS_QUORUM: "Whether the nodes in this array or Set are a quorum, by the scenario’s weights and rules.";
-    NODE_SEND: "Sends JSON to one node. body.type names the message.";
-    NODE_BROADCAST: "Sends JSON to all other nodes.";
-    NODE_SET_TIMER: "Starts or restarts a timer. It fires once, after least to most ms; most is optional.";
+    NODE_IS_QUORUM: "Returns whether the nodes in the given array or Set form a quorum under the scenario’s weights and rules.";
+    NODE_SEND: "Sends a JSON message to one node. body.type is the message name.";
+    NODE_BROADCAST: "Sends a JSON message to all other nodes.";
+    NODE_SET_TIMER: "Starts or restarts a timer. It fires once, after a random delay between “least” and “most” ms. The “most” argument is optional.";
     NODE_CANCEL_TIMER: "Stops a timer.";
     NODE_NOW: "The time on this node’s clock, in ms.";
-    NODE_STATE: "An object in memory. A crash loses it.";
-    NODE_DISK: "JSON that survives a crash. It is stored before the step’s messages and replies leave.";
-    NODE_REPLY: "Answers a client: with value for a read, an empty object for a write or cas, refused for a failed cas, or redirect.";
-    NODE_SHOW: "Tells the picture and the checks about role, term, leads, votes, log, commit and decided. Other fields appear on the node.";
-    NODE_SAY: "Has the narrator say a sentence.";
-    CONSOLE_LOG: "Writes a line into the trace.";
+    NODE_STATE: "An in-memory object that is lost when the node crashes.";
+    NODE_DISK: "JSON data that survives a crash. It is persisted before the handler’s messages and replies are sent.";
+    NODE_REPLY: "Replies to a client. Set “value” for a read, “refused” for a failed cas, or “redirect” to redirect the client. Pass an empty object for a successful write or cas.";
+    NODE_SHOW: "Reports state to the diagram and the checks, using the fields “role”, “term”, “leads”, “votes”, “log”, “commit” and “decided”. Any other fields are displayed on the node.";
+    NODE_SAY: "Adds a sentence to the narration.";
+    CONSOLE_LOG: "Writes a line to the trace.";
     OP_F: "The operation: \"read\", \"write\" or \"cas\".";
-    OP_KEY: "The key. One that was never written reads as null.";
-    OP_VALUE: "The value of a write.";
+    OP_KEY: "The key. Reading a key that was never written returns null.";
+    OP_VALUE: "The value to write.";
     OP_FROM: "The value that a cas expects.";
     OP_TO: "The value that a cas writes.";
 }

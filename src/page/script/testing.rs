@@ -64,8 +64,12 @@ impl Tested {
         self.stands == Stands::Done && self.failure().is_none() && is_clean
     }
 
+    /// Whether the code is the reference solution. Comments are ignored, because they vary by language and release.
     fn is_solution(&self, exercise: &Exercise) -> bool {
-        [Lang::En, Lang::Zh].into_iter().any(|lang| exercise.solution(lang).script() == Some(&self.code))
+        fn statements(code: &str) -> impl Iterator<Item = &str> {
+            code.lines().filter(|line| !line.trim_start().starts_with("//"))
+        }
+        exercise.solution(Lang::En).script().is_some_and(|code| statements(code).eq(statements(&self.code)))
     }
 
     /// The state in a sentence, and its class.

@@ -5,15 +5,15 @@ crate::words::words! {
     APPLY: "Apply";
     IF_LOST: "If you lose";
     THEN: "the cluster";
-    ROWS: "Losses, and what the cluster does. Each plays its run.";
+    ROWS: "Failures and their effect on the cluster. Select a row to play its run.";
     READY: "Ready-made clusters…";
     PASTE: "Paste your own";
-    PASTE_HELP: "zoo.cfg, corosync.conf, genesis.json, controller.quorum.voters, sentinel.conf with redis.conf, or the output of rs.conf(), etcdctl member list, pvecm status, consul operator raft list-peers, patronictl list with show-config, or kafka-topics --describe. Nothing leaves the browser, and addresses and keys get into no link.";
+    PASTE_HELP: "zoo.cfg, corosync.conf, genesis.json, controller.quorum.voters, sentinel.conf with redis.conf, or the output of rs.conf(), etcdctl member list, pvecm status, consul operator raft list-peers, patronictl list with show-config, or kafka-topics --describe. Nothing leaves the browser, and addresses and keys are never included in links.";
     PASTED: "Your configuration";
     READ: "Read it";
     FILE: "Open a file";
     EDIT: "Nodes and settings";
-    ASKS: "Where do these nodes stand? Give each a site: a data centre, a zone or a rack.";
+    ASKS: "Where are these nodes located? Assign each node to a site: a data centre, zone or rack.";
     SYSTEM: "System";
     NAME: "Name";
     SITE: "Site";

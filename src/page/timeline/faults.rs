@@ -132,7 +132,7 @@ fn boxes(panes: &[Pane], x: f64, width: f64) -> String {
 
 /// The label, as far as it fits. The first window also explains how to change it.
 fn text(mark: &WindowMark, pane: &Pane, first: bool, scale: f64, lang: Lang) -> Html {
-    let hint = text!("drag to move, edges to resize").get(lang);
+    let hint = text!("drag to move, or drag an edge to resize").get(lang);
     let long = (first && mark.solid).then(|| format!("{} · {hint}", mark.label));
     // Where not even the words fit, the first one stands with the times.
     let (first_word, times) = (mark.labels().last().unwrap_or_default(), mark.label.rsplit_once(" · "));

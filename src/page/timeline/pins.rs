@@ -52,8 +52,8 @@ fn label(host: &Host, hand: &Intervention, node: NodeId, lang: Lang) -> String {
         Intervention::Drop { .. } => text!("lost on its way to {node}"),
         Intervention::Deliver { .. } => text!("delivered to {node}"),
         Intervention::Hold { .. } | Intervention::Delay { .. } => text!("delayed on its way to {node}"),
-        Intervention::Duplicate { .. } => text!("twice to {node}"),
-        Intervention::Timeout { .. } | Intervention::PutOff { .. } => text!("timer of {node}"),
+        Intervention::Duplicate { .. } => text!("delivered twice to {node}"),
+        Intervention::Timeout { .. } | Intervention::PutOff { .. } => text!("{node}’s timer"),
         Intervention::Propose { op, .. } => return host.named(&format!("{node}: {op}")),
     };
     host.named(&say(text, lang, &[("node", &node.to_string())]))

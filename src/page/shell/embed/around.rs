@@ -66,14 +66,14 @@ enum Deed {
 
 /// The arguments of each request, for the answer to a wrong one.
 const DEEDS: [(&str, &str); 8] = [
-    ("play", "nothing else"),
-    ("pause", "nothing else"),
-    ("restart", "nothing else"),
+    ("play", "no arguments"),
+    ("pause", "no arguments"),
+    ("restart", "no arguments"),
     ("seek", "only `at`, a time in ms"),
-    ("until", "only `claim`, an object as in a scenario's claims"),
-    ("open", "only `scenario`, a name or a document, and `at`, a time in ms"),
-    ("look", "only `theme`, `lang`, `ground` and `accent`, which are texts"),
-    ("step", "only `by`, 1 or -1"),
+    ("until", "only `claim`, an object in the same format as a scenario's claims"),
+    ("open", "only `scenario`, a name or a JSON scenario, and `at`, a time in ms"),
+    ("look", "only `theme`, `lang`, `ground` and `accent`, which must be strings"),
+    ("step", "only `by`, which must be 1 or -1"),
 ];
 
 /// The state of the run, as it is reported.
@@ -211,7 +211,7 @@ fn read(message: &JsValue) -> Result<Deed, String> {
     let deed = Object::assign(&Object::new(), message.unchecked_ref());
     let version = Reflect::get(&deed, &"quorate".into()).ok().and_then(|version| version.as_f64());
     if version != Some(VERSION) {
-        return Err(format!("`quorate` should be {VERSION}, the version of these messages."));
+        return Err(format!("`quorate` must be {VERSION}, the version of the message format."));
     }
     for name in ["quorate", "id"] {
         let _ = Reflect::delete_property(&deed, &name.into());
@@ -430,7 +430,7 @@ async fn carry_out(props: &AroundProps, deed: Deed) -> Result<Option<Object>, St
         Deed::Seek { at } if at.is_finite() && at >= 0.0 => {
             seek(host, Time((at * 1e3).round() as u64)).await;
         }
-        Deed::Seek { at } => return Err(format!("`at` should be a time in ms, not {at}.")),
+        Deed::Seek { at } => return Err(format!("`at` must be a time in ms, not {at}.")),
         Deed::Until { claim } => {
             let at = next(host, &claim).await?;
             host.act(Action::Pause);
@@ -450,7 +450,7 @@ async fn carry_out(props: &AroundProps, deed: Deed) -> Result<Option<Object>, St
             put(&fields, "moved", &moved.into());
             return Ok(Some(fields));
         }
-        Deed::Step { by } => return Err(format!("`by` should be 1 or -1, not {by}.")),
+        Deed::Step { by } => return Err(format!("`by` must be 1 or -1, not {by}.")),
         Deed::Look { theme, lang, ground, accent } => {
             let (theme, lang) =
                 look(host.page(), theme.as_deref(), lang.as_deref(), ground.as_deref(), accent.as_deref())?;

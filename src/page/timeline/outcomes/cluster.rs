@@ -42,7 +42,7 @@ fn cause_labels(cause: OutageCause, lang: Lang) -> Vec<String> {
         OutageCause::Other => (text!("requests fail"), None),
     };
     let long =
-        numbers.map(|(have, needed)| said!(lang, "{short}: {have}, needs {needed}", short, have, needed));
+        numbers.map(|(have, needed)| said!(lang, "{short}: has {have}, needs {needed}", short, have, needed));
     long.into_iter().chain([short.get(lang).to_owned(), said!(lang, "outage")]).collect()
 }
 
@@ -209,7 +209,7 @@ impl Canvas<'_> {
             titled(&bar.class, describe(bar), [body].into_iter().chain(label).collect())
         }));
         let note = match self.question {
-            Some(at) => Some((self.x(at), text!("shown after the question"))),
+            Some(at) => Some((self.x(at), text!("shown after you answer"))),
             None => (bars.is_empty()
                 && run.outages.is_empty()
                 && run.requests.iter().any(|one| one.succeeded().is_some()))

@@ -35,7 +35,7 @@ impl Look {
         match self {
             Self::Lost => ("request solid tone-bad", text!("acknowledged, then lost")),
             Self::Stale => ("request tone-bad", text!("stale")),
-            Self::Refused => ("request tone-warn", text!("refused")),
+            Self::Refused => ("request tone-warn", text!("rejected")),
             Self::TimedOut => ("request waits unanswered tone-warn", text!("timed out")),
             Self::Retried => ("request waits tone-warn", text!("retried")),
             Self::Mismatched => ("request solid tone-plain", text!("condition failed")),
@@ -172,7 +172,7 @@ impl Canvas<'_> {
             .chain(counts)
             .chain(all.iter().map(|(look, request)| describe(request, *look, lang)));
         let (class, title) = if is_original {
-            ("original", text!("Requests of the original run"))
+            ("original", text!("Requests in the original run"))
         } else {
             ("", text!("Requests"))
         };

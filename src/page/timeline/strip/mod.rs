@@ -153,7 +153,7 @@ impl Band {
     fn outcome(&self, index: usize) -> [&str; 3] {
         let range = &self.ranges[index];
         if self.withheld.is_some_and(|withheld| self.ranges[withheld].label == range.label) {
-            return ["tone-unknown", text!("shown after the question").get(self.lang), ""];
+            return ["tone-unknown", text!("shown after you answer").get(self.lang), ""];
         }
         [range.tone, range.label.get(self.lang), range.description.get(self.lang)]
     }
@@ -332,7 +332,7 @@ fn Strip(Props { parameter, props }: &Props) -> Html {
             </svg>
             <div class="strip-legend">
                 { button(false, said!(lang, "Previous outcome"), "‹") }
-                { button(true, said!(lang, "Following outcome"), "›") }
+                { button(true, said!(lang, "Next outcome"), "›") }
                 <span>{ legend }</span>
             </div>
         </div>

@@ -68,14 +68,14 @@ pub(crate) fn nearest_change(host: &Host, lang: Lang) -> Option<String> {
         |range: &&OutcomeRange| value.abs_diff(value.clamp(*range.values.start(), *range.values.end()));
     let Some(nearest) = ranges.iter().filter(|range| range.differs_from(own)).min_by_key(distance) else {
         return (ranges.len() == 1)
-            .then(|| said!(lang, "The other values that were tried give the same kind of outcome."));
+            .then(|| said!(lang, "All other values tested give the same kind of outcome."));
     };
     let (what, values) =
         (name(host, parameter, &scenario, lang), values(host, parameter, &nearest.values, &scenario, lang));
     if nearest.outcome == Outcome::Fine && own.outcome <= Outcome::Unsafe {
         return Some(said!(
             lang,
-            "Try “{what} {values}”: no loss or violation was found there.",
+            "Try “{what} {values}”, where no lost write or violation was found.",
             what,
             values
         ));
