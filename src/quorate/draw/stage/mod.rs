@@ -42,6 +42,7 @@ type Levels = [(NodeId, Vec<f64>)];
 struct Painters {
     sequence: fn(&Wording, &Sight) -> Drawing,
     sites: fn(&mut Sheet) -> (Vec<Shape>, Vec<Thing>),
+    sides: fn(&mut Sheet) -> (Shape, Shape),
     stakes: fn(&mut Sheet, &Stakes, &Rect) -> Vec<Shape>,
     levels: fn(&mut Sheet, &Levels, usize, &Rect) -> Vec<Shape>,
     versions: fn(&mut Sheet) -> Vec<Shape>,
@@ -51,6 +52,7 @@ impl Functions for Painters {
     const TABLE: &'static Self = &Self {
         sequence: sequence::draw,
         sites: |sheet| sheet.sites(),
+        sides: |sheet| sheet.sides(),
         stakes: |sheet, stakes, area| sheet.stakes(stakes, area),
         levels: |sheet, lines, changes, area| sheet.levels(lines, changes, area),
         versions: |sheet| sheet.versions(),
@@ -283,7 +285,10 @@ impl Stage {
             places.wall.iter().for_each(|ends| sheet.room.add_line((*ends).into(), BORDER, None));
             self.arrows.add_lines(&mut sheet.room, now);
             let notes = sheet.notes(has_steppers);
-            let (sides, verdicts) = sheet.sides();
+            let (sides, verdicts) = match PAINTERS.get() {
+                Some(late) => (late.sides)(&mut sheet),
+                None => (Shape::group("", Vec::new()), Shape::group("", Vec::new())),
+            };
             let (quorums, captions) = sheet.quorums();
             let (links, delays) = sheet.links();
             sheet.drawing.things.extend(of_sites);

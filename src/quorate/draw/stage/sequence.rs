@@ -382,7 +382,9 @@ impl Diagram<'_> {
                 said!(lang, "Dark events happened before the selected one (ignoring heartbeats).")
             }
             Clocks::None => said!(lang, "Heartbeats are hidden. Time is not to scale."),
-            Clocks::Lamport if self.sequence.is_whole => said!(lang, "Lamport clocks (heartbeats not counted)."),
+            Clocks::Lamport if self.sequence.is_whole => {
+                said!(lang, "Lamport clocks (heartbeats not counted).")
+            }
             Clocks::Vector if self.has_vectors() => {
                 said!(lang, "Vector clocks, in lane order (heartbeats not counted).")
             }

@@ -50,7 +50,9 @@ use wording::Wording;
 /// The most nodes that are drawn with their state. More become plain circles.
 pub(crate) const DETAILED_MAX: usize = 15;
 
-/// The functions for sites, stakes and quorums alone, which the first picture of the page does without.
+type NodeSets = [NodeSet];
+
+/// The functions for sites, partitions, stakes and quorums alone, which the first picture of the page does without.
 struct Builders {
     sites: fn(&Wording, &Frame, &mut Vec<Link>) -> sites::Sites,
     arrange: fn(NodeSet, plots::Room<'_>) -> Option<plots::Arrangement>,
@@ -59,7 +61,7 @@ struct Builders {
     divergence: fn(&Wording, &Frame, &mut Scene),
     levels: fn(&Wording, &Frame) -> aside::Aside,
     locate_clients: fn(&Wording, &mut Scene),
-    seat_clients: fn(&mut places::Places, &[NodeSet], Option<walls::Line>),
+    partition: fn(&mut places::Places, &NodeSets, &NodeSets, &NodeSets, bool),
     snapshot: fn(&Wording, &Frame, &mut Scene),
     trial: fn(&Wording, &Frame, NodeSet) -> Scene,
     settle: fn(&plots::Plot, geometry::Point, f64, &mut places::Places),
@@ -74,7 +76,7 @@ impl Functions for Builders {
         divergence: divergence::add,
         levels: aside::levels,
         locate_clients: clients::locate,
-        seat_clients: walls::seat_clients,
+        partition: walls::part,
         snapshot: snapshots::add,
         trial: trial::of,
         settle: plots::settle,

@@ -8,7 +8,7 @@ use super::aside::Aside;
 use super::geometry::{LEGIBLE, Point, Rect, width};
 use super::pattern::{self, Spot};
 use super::plots::{Plot, Room};
-use super::{BUILDERS, Crew, DETAILED_MAX, Scene, walls};
+use super::{BUILDERS, Crew, DETAILED_MAX, Scene};
 use crate::model::NodeSet;
 use crate::model::picture::{Body, Frame, Places as Pattern};
 use std::ops::RangeInclusive;
@@ -287,12 +287,18 @@ impl Needs {
             .or_else(|| has_bars.then(|| fit(true, None))?)
             .or_else(|| fit(false, None))
             .unwrap_or_default();
-        if places.bodies.len() == self.nodes.len() {
+        if let Some(late) = BUILDERS.get().filter(|_| places.bodies.len() == self.nodes.len()) {
             let is_free = |need: &&Need| matches!(need.pattern, Pattern::Ring | Pattern::Line);
             let free = self.groups.iter().filter(is_free).filter(|_| self.sites.is_empty());
             let is_ring = matches!(&self.groups[..], [only] if only.pattern == Pattern::Ring);
             let free: Vec<NodeSet> = free.map(|need| need.nodes).collect();
-            walls::part(&mut places, &self.sides, &self.clients, &free, is_ring && self.sites.is_empty());
+            (late.partition)(
+                &mut places,
+                &self.sides,
+                &self.clients,
+                &free,
+                is_ring && self.sites.is_empty(),
+            );
         }
         places
     }

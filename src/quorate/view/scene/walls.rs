@@ -1,6 +1,5 @@
 //! Moves the sides of a partition apart, and finds the wall between them.
 
-use super::BUILDERS;
 use super::geometry::{Point, Rect, along, direction, distance, middle};
 use super::places::Places;
 use crate::model::picture::Body;
@@ -46,9 +45,7 @@ pub(super) fn part(
     let straight = if let [one, other] = sides { Some(straight(places, *one, *other)) } else { None };
     let straight = straight.filter(|(gap, _)| *gap > GAP).map(|(_, line)| line);
     places.is_wall_straight = straight.is_some();
-    if let Some(late) = BUILDERS.get() {
-        (late.seat_clients)(places, clients, straight);
-    }
+    seat_clients(places, clients, straight);
     let bodies = places.bodies.iter().map(|(body, _)| *body);
     let hull = bodies.reduce(Rect::with).unwrap_or_default();
     let seated = places.clients.iter().zip(clients).filter(|(_, side)| !side.is_empty());
@@ -81,7 +78,7 @@ pub(super) fn part(
 
 /// Moves each client to the nearest free place on its own side. Without a straight `wall`, a place belongs to the side of
 /// the nearest node.
-pub(super) fn seat_clients(places: &mut Places, sides: &[NodeSet], wall: Option<Line>) {
+fn seat_clients(places: &mut Places, sides: &[NodeSet], wall: Option<Line>) {
     const STEPS: u32 = 24;
     for (client, side) in sides.iter().enumerate().take(places.clients.len()) {
         let Some(member) = side.iter().next() else { continue };
@@ -206,7 +203,7 @@ fn huddle(places: &mut Places, sides: &[NodeSet]) {
 
 /// A part of a straight line: a point, a direction, and the distances from the point between which it runs.
 #[derive(Clone, Copy)]
-pub(super) struct Line {
+struct Line {
     through: Point,
     towards: Point,
     range: (f64, f64),
