@@ -1,6 +1,6 @@
 /** @import { Body, Node } from "./node.js" */
 // exercise: election
-// Messages can be lost, late or doubled. A crash keeps only node.disk.
+// Messages can be lost, delayed or duplicated. Only node.disk survives a crash.
 
 /** @param {Node} node */
 export function start(node) {
@@ -20,14 +20,14 @@ export function timer(node, name) {
 export function message(node, from, body) {
   const { disk, state } = node;
   if (body.term > disk.term) {
-    // TODO: Enter the newer term as a follower that has not voted.
+    // TODO: Move to the newer term, become a follower and clear the vote.
     disk.term = body.term;
     disk.votedFor = null;
     follow(node);
     // END
   }
   if (body.type === "ask") {
-    // TODO: Answer with node.send(from, { type: "vote", term, granted }).
+    // TODO: Reply with node.send(from, { type: "vote", term, granted }).
     const granted =
       body.term === disk.term && (disk.votedFor ?? from) === from;
     if (granted) {
@@ -37,7 +37,7 @@ export function message(node, from, body) {
     node.send(from, { type: "vote", term: disk.term, granted });
     // END
   } else if (body.type === "vote") {
-    // TODO: Count the vote, if it is one for this campaign.
+    // TODO: Count the vote if it was granted in the current election.
     const isCurrent = state.role === "candidate" && body.term === disk.term;
     if (isCurrent && body.granted) count(node, from);
     // END
@@ -71,7 +71,7 @@ function campaign(node) {
 /** @param {Node} node @param {string} voter */
 function count(node, voter) {
   const { votes } = node.state;
-  // TODO: Add the voter. Once node.isQuorum(votes), lead.
+  // TODO: Record the vote. Once node.isQuorum(votes) is true, become the leader.
   if (!votes.includes(voter)) votes.push(voter);
   if (node.isQuorum(votes)) lead(node);
   // END
@@ -90,7 +90,7 @@ function heartbeat(node) {
   node.setTimer("heartbeat", 50);
 }
 
-// The picture and the tests see only what is shown here.
+// The diagram and the tests see only the state that is reported here.
 /** @param {Node} node */
 function show(node) {
   const { role, votes } = node.state;

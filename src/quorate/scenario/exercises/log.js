@@ -1,6 +1,6 @@
 /** @import { Body, Node, Op } from "./node.js" */
 // exercise: log
-// Raft. An entry is { term, id, op }. Positions count entries: 0 is before the first.
+// Raft. An entry is { term, id, op }. Position n means after the first n entries, so 0 is the start of the log.
 
 /** @param {Node} node */
 export function start(node) {
@@ -77,7 +77,7 @@ function campaign(node) {
 function onAsk(node, from, body) {
   const { disk } = node;
   let granted = body.term === disk.term && (disk.votedFor ?? from) === from;
-  // TODO: Refuse a candidate whose log is less up to date than this one.
+  // TODO: Reject a candidate whose log is less up to date than this node's.
   const lastTerm = termAt(node, disk.log.length);
   granted &&=
     body.lastTerm === lastTerm
@@ -105,7 +105,7 @@ function lead(node) {
   // For each follower: the position to send from, and how many entries it is known to have.
   Object.assign(state, { role: "leader", next: {}, match: {} });
   for (const peer of node.others) state.next[peer] = disk.log.length;
-  // An entry without an operation lets the new leader commit those before it.
+  // A no-op entry lets the new leader commit the entries of earlier terms.
   disk.log.push({ term: disk.term });
   node.cancelTimer("election");
   replicate(node);
@@ -142,16 +142,16 @@ function onAppend(node, from, body) {
     return node.send(from, { ...answer, ok: false, position: body.prev });
   node.state.leader = from;
   follow(node);
-  // TODO: Refuse if the logs differ at body.prev, and name an earlier position to try.
+  // TODO: Reject the message if the logs differ at body.prev, and suggest an earlier position.
   if (termAt(node, body.prev) !== body.prevTerm) {
     const position = node.state.commit;
     return node.send(from, { ...answer, ok: false, position });
   }
   // END
-  // TODO: Store the entries, commit what the leader has committed, and answer with the position reached.
+  // TODO: Store the entries, commit those that the leader has committed, and reply with the last matching position.
   let position = body.prev;
   for (const entry of body.entries) {
-    // Only a conflict cuts the log: this message may be an old one.
+    // Truncate the log only on a conflict, because this message may be stale.
     if (log[position]?.term !== entry.term)
       log.splice(position, Infinity, entry);
     position += 1;
@@ -165,7 +165,7 @@ function onAppend(node, from, body) {
 function onAppended(node, from, body) {
   if (node.state.role !== "leader") return;
   const { next, match } = node.state;
-  // TODO: Note how far the follower is. After a refusal, send from further back.
+  // TODO: Record the follower's progress. After a rejection, retry from an earlier position.
   if (body.ok) {
     next[from] = match[from] = Math.max(match[from] ?? 0, body.position);
   } else if (body.position < next[from]) {
@@ -179,7 +179,7 @@ function onAppended(node, from, body) {
 /** @param {Node} node */
 function advance(node) {
   const { disk, state } = node;
-  // TODO: Commit up to the last entry of this term that a quorum has.
+  // TODO: Commit up to the last entry of this term that is stored on a quorum.
   for (let end = disk.log.length; end > state.commit; end--) {
     if (termAt(node, end) !== disk.term) return;
     const peers = node.others.filter((peer) => state.match[peer] >= end);
@@ -188,7 +188,7 @@ function advance(node) {
   // END
 }
 
-// Applies the entries up to a position, and answers the clients that wait for them.
+// Applies the entries up to a position and replies to the waiting clients.
 /** @param {Node} node @param {number} position */
 function commitTo(node, position) {
   const { disk, state } = node;
@@ -214,7 +214,7 @@ function termAt(node, position) {
   return node.disk.log[position - 1]?.term ?? 0;
 }
 
-// The picture and the tests see only what is shown here.
+// The diagram and the tests see only the state that is reported here.
 /** @param {Node} node */
 function show(node) {
   const { term, log } = node.disk;

@@ -1,11 +1,11 @@
 /** @import { Body, Node, Op } from "./node.js" */
 // exercise: reads
-// Raft. An entry is { term, id, op }. Positions count entries: 0 is before the first.
+// Raft. An entry is { term, id, op }. Position n means after the first n entries, so 0 is the start of the log.
 
 // The leader has received a read.
 /** @param {Node} node @param {string} id @param {Op} op */
 function read(node, id, op) {
-  // TODO: Another node may lead by now. Keep the read in node.state.reads, and start a new round.
+  // TODO: This leader may have been deposed. Queue the read in node.state.reads and start a new round.
   // STUB: node.reply(id, apply(node, op));
   node.state.round += 1;
   node.state.reads.push({ id, op, round: node.state.round });
@@ -13,14 +13,14 @@ function read(node, id, op) {
   // END
 }
 
-// Each "append" carries state.round, and state.heard[peer] is the latest round that the peer has answered.
+// Each "append" carries state.round, and state.heard[peer] is the latest round that the peer has acknowledged.
 /** @param {Node} node */
 function serveReads(node) {
   const { disk, state } = node;
-  // TODO: Wait until an entry of this term is committed: earlier writes may be missing until then.
+  // TODO: Wait until an entry of this term is committed. Until then, a read could miss earlier writes.
   if (termAt(node, state.commit) !== disk.term) return;
   // END
-  // TODO: Answer each read whose round a quorum has answered.
+  // TODO: Reply to each read whose round has been acknowledged by a quorum.
   while (state.reads.length > 0) {
     const { id, op, round } = state.reads[0];
     const peers = node.others.filter((peer) => state.heard[peer] >= round);
@@ -107,7 +107,7 @@ function campaign(node) {
 function onAsk(node, from, body) {
   const { disk } = node;
   let granted = body.term === disk.term && (disk.votedFor ?? from) === from;
-  // Refuse a candidate whose log is less up to date than this one.
+  // Reject a candidate whose log is less up to date than this node's.
   const lastTerm = termAt(node, disk.log.length);
   granted &&=
     body.lastTerm === lastTerm
@@ -135,7 +135,7 @@ function lead(node) {
   Object.assign(state, { role: "leader", next: {}, match: {} });
   Object.assign(state, { reads: [], round: 0, heard: {} });
   for (const peer of node.others) state.next[peer] = disk.log.length;
-  // An entry without an operation lets the new leader commit those before it.
+  // A no-op entry lets the new leader commit the entries of earlier terms.
   disk.log.push({ term: disk.term });
   node.cancelTimer("election");
   replicate(node);
@@ -169,7 +169,7 @@ function sendAppend(node, peer) {
 /** @param {Node} node @param {string} from @param {Body} body */
 function onAppend(node, from, body) {
   const { term, log } = node.disk;
-  // A round of an earlier term confirms nothing.
+  // A round from an earlier term does not confirm leadership.
   const answer = {
     type: "appended",
     term,
@@ -179,15 +179,15 @@ function onAppend(node, from, body) {
     return node.send(from, { ...answer, ok: false, position: body.prev });
   node.state.leader = from;
   follow(node);
-  // Refuse if the logs differ at body.prev, and name an earlier position to try.
+  // Reject the message if the logs differ at body.prev, and suggest an earlier position.
   if (termAt(node, body.prev) !== body.prevTerm) {
     const position = node.state.commit;
     return node.send(from, { ...answer, ok: false, position });
   }
-  // Store the entries, commit what the leader has committed, and answer with the position reached.
+  // Store the entries, commit those that the leader has committed, and reply with the last matching position.
   let position = body.prev;
   for (const entry of body.entries) {
-    // Only a conflict cuts the log: this message may be an old one.
+    // Truncate the log only on a conflict, because this message may be stale.
     if (log[position]?.term !== entry.term)
       log.splice(position, Infinity, entry);
     position += 1;
@@ -201,7 +201,7 @@ function onAppended(node, from, body) {
   if (node.state.role !== "leader") return;
   const { next, match, heard } = node.state;
   heard[from] = Math.max(heard[from] ?? 0, body.round);
-  // Note how far the follower is. After a refusal, send from further back.
+  // Record the follower's progress. After a rejection, retry from an earlier position.
   if (body.ok) {
     next[from] = match[from] = Math.max(match[from] ?? 0, body.position);
   } else if (body.position < next[from]) {
@@ -215,7 +215,7 @@ function onAppended(node, from, body) {
 /** @param {Node} node */
 function advance(node) {
   const { disk, state } = node;
-  // Commit up to the last entry of this term that a quorum has.
+  // Commit up to the last entry of this term that is stored on a quorum.
   for (let end = disk.log.length; end > state.commit; end--) {
     if (termAt(node, end) !== disk.term) return;
     const peers = node.others.filter((peer) => state.match[peer] >= end);
@@ -223,7 +223,7 @@ function advance(node) {
   }
 }
 
-// Applies the entries up to a position, and answers the clients that wait for them.
+// Applies the entries up to a position and replies to the waiting clients.
 /** @param {Node} node @param {number} position */
 function commitTo(node, position) {
   const { disk, state } = node;
@@ -249,7 +249,7 @@ function termAt(node, position) {
   return node.disk.log[position - 1]?.term ?? 0;
 }
 
-// The picture and the tests see only what is shown here.
+// The diagram and the tests see only the state that is reported here.
 /** @param {Node} node */
 function show(node) {
   const { term, log } = node.disk;

@@ -1,11 +1,11 @@
 /** @import { Node, Op } from "./node.js" */
 // exercise: register
-// A crash erases node.state and all variables. It keeps node.disk.
+// A crash erases node.state and all variables. Only node.disk survives.
 
-// Runs at the start, and after each crash.
+// Called at startup and after each restart.
 /** @param {Node} node */
 export function start(node) {
-  // TODO: Keep the values where they survive a crash.
+  // TODO: Store the values so that they survive a crash.
   // STUB: node.state.values = {};
   node.disk.values ??= {};
   node.show(node.disk.values);
@@ -14,7 +14,7 @@ export function start(node) {
 
 /** @param {Node} node @param {string} id @param {Op} op */
 export function request(node, id, op) {
-  // TODO: Find the values there.
+  // TODO: Load the stored values.
   // STUB: const values = node.state.values;
   const values = node.disk.values;
   // END

@@ -1,6 +1,6 @@
 /** @import { Body, Node, Op } from "./node.js" */
 // exercise: weighted-vote
-// Messages can be lost, late or doubled. A crash keeps only node.disk.
+// Messages can be lost, delayed or duplicated. Only node.disk survives a crash.
 
 // A client asks this node to propose op.value.
 /** @param {Node} node @param {string} id @param {Op} op */
@@ -19,7 +19,7 @@ function ask(node) {
 
 /** @param {Node} node */
 export function timer(node) {
-  // TODO: Ask again, unless a value is decided.
+  // TODO: Request votes again, unless a value has been decided.
   if (!node.state.decided) ask(node);
   // END
 }
@@ -33,7 +33,7 @@ export function message(node, from, body) {
       granted: vote(node, body.value),
     });
   } else if (body.type === "vote") {
-    // TODO: Count a vote that is granted for this node's proposal.
+    // TODO: Count the vote if it was granted for this node's proposal.
     if (body.granted && body.value === node.state.value) count(node, from);
     // END
   } else if (body.type === "decided") {
@@ -43,7 +43,7 @@ export function message(node, from, body) {
 
 /** @param {Node} node @param {string} value */
 function vote(node, value) {
-  // TODO: Return whether this node votes for the value. It only ever votes for one.
+  // TODO: Return whether this node votes for the value. It must never vote for two different values.
   // STUB: return false;
   node.disk.vote ??= value;
   return node.disk.vote === value;
@@ -53,7 +53,7 @@ function vote(node, value) {
 /** @param {Node} node @param {string} voter */
 function count(node, voter) {
   const { votes, value, decided } = node.state;
-  // TODO: Add the voter. Once node.isQuorum(votes), decide and tell the others.
+  // TODO: Record the vote. Once node.isQuorum(votes) is true, decide and notify the other nodes.
   if (decided || votes.includes(voter)) return;
   votes.push(voter);
   if (node.isQuorum(votes)) {
