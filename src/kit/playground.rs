@@ -12,7 +12,8 @@ use std::process::ExitCode;
 
 /// The work that is done at a time.
 const SLICE: u32 = 10_000;
-const STORM: &str = "reached the event limit before it finished. Check whether the nodes cause a message storm.";
+const STORM: &str =
+    "reached the event limit before it finished. Check whether the nodes cause a message storm.";
 
 /// Quorate with protocols of your own, which come before the built-in ones.
 ///
@@ -70,8 +71,12 @@ impl Playground {
                 );
             }
             let digest = || finished(&scenario).trace().digest();
-            assert!(digest() == digest(), "{}: two runs of this scenario gave different results. Check whether a node reads the \
-                 system clock.", scenario.id);
+            assert!(
+                digest() == digest(),
+                "{}: two runs of this scenario gave different results. Check whether a node reads the \
+                 system clock.",
+                scenario.id
+            );
         }
     }
 
@@ -93,7 +98,10 @@ impl Playground {
                 let mut flawed = around.clone();
                 flawed.settings.set_flaw(flaw.id, true);
                 let Some(found) = search(&flawed, Some(flaw.breaks), schedules) else {
-                    panic!("flaw `{}` did not cause a violation of `{}` in {schedules} schedules", flaw.id, flaw.breaks);
+                    panic!(
+                        "flaw `{}` did not cause a violation of `{}` in {schedules} schedules",
+                        flaw.id, flaw.breaks
+                    );
                 };
                 assert!(!is_defect(&found.violation.witness), "{}", simplified(&found));
             }
@@ -155,5 +163,8 @@ fn simplified(found: &Found) -> String {
         .as_ref()
         .map_or((&found.scenario, &found.violation), |small| (&small.scenario, &small.violation));
     let (why, link) = (broken.witness.sentence(Lang::En), scenario::to_link(scenario, None));
-    format!("{}: {why}\nTo watch this run, append the following to your playground's URL:\n{link}", broken.property.id)
+    format!(
+        "{}: {why}\nTo watch this run, append the following to your playground's URL:\n{link}",
+        broken.property.id
+    )
 }

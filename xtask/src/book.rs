@@ -62,7 +62,9 @@ fn build_with(project: &Project, quorate: &Path) -> Outcome {
         mdbook.env("MDBOOK_BOOK__SRC", folder).env("MDBOOK_BOOK__LANGUAGE", tag);
         run(mdbook.env("MDBOOK_BOOK__TITLE", title).env("QUORATE", quorate))?;
     }
-    println!("\nThe book is in dist/book/. Serve all of dist/, because the embedded runs need the playground.");
+    println!(
+        "\nThe book is in dist/book/. Serve all of dist/, because the embedded runs need the playground."
+    );
     announce(&index)
 }
 

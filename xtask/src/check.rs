@@ -245,7 +245,9 @@ fn conclusion(reports: &[Report], tier: Tier, on_github: bool, time: Duration) -
     let (skipped, time) = (names(&Report::skipped), spoken(time));
     if !failed.is_empty() {
         let full = if tier == Tier::Full { "--full " } else { "" };
-        Err(Failure::new(format!("FAILED after {time}. To rerun the failed steps: cargo xtask test {full}{failed}")))
+        Err(Failure::new(format!(
+            "FAILED after {time}. To rerun the failed steps: cargo xtask test {full}{failed}"
+        )))
     } else if skipped.is_empty() {
         Ok(format!("PASSED in {time}."))
     } else {

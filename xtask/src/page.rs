@@ -79,7 +79,9 @@ pub fn serve(project: &Project, port: u16, open: bool) -> Outcome {
 /// Finishes a build of the page before Trunk moves it to its folder. Called by Trunk.
 pub fn finish(project: &Project) -> Outcome {
     let staging = env::var_os("TRUNK_STAGING_DIR").map(PathBuf::from);
-    let staging = staging.ok_or_else(|| Failure::new("`cargo xtask finish` is an internal task that only Trunk should call."))?;
+    let staging = staging.ok_or_else(|| {
+        Failure::new("`cargo xtask finish` is an internal task that only Trunk should call.")
+    })?;
     preload_parts(&staging)?;
     if env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release") {
         optimise::all(project, &staging, "optimised")?;
@@ -148,7 +150,9 @@ fn fetch_crates(project: &Project) -> Outcome {
     let shown = line(&cargo);
     match cargo.arg("--quiet").status() {
         Ok(status) if status.success() => Ok(()),
-        Ok(_) | Err(_) => Err(Failure::new(format!("`{shown}` failed. The playground's dependencies could not be downloaded."))),
+        Ok(_) | Err(_) => Err(Failure::new(format!(
+            "`{shown}` failed. The playground's dependencies could not be downloaded."
+        ))),
     }
 }
 

@@ -66,8 +66,11 @@ impl Beside {
 
     /// Waits for the task to end and prints its output.
     pub fn end(mut self) -> Outcome {
-        println!("This task has been running in the background since the first step. Its output is in {} until \
-             it finishes.", self.log.display());
+        println!(
+            "This task has been running in the background since the first step. Its output is in {} until \
+             it finishes.",
+            self.log.display()
+        );
         let status = self.task.wait().map_err(Failure::io("Cannot wait for the background task"))?;
         print!("{}", fs::read_to_string(&self.log).unwrap_or_default());
         if status.success() { Ok(()) } else { Err(Failure::new("See above.")) }

@@ -73,8 +73,9 @@ fn build(scratch: &Path) -> Outcome {
 
     let suites = Suites::fetch(&scratch.join("apt"), SUITES)?;
     let versions = suites.versions("rust-src");
-    let version = of_compiler(&versions, compiler)
-        .ok_or_else(|| Failure::new(format!("Debian currently has no rust-src package for version {compiler}.")))?;
+    let version = of_compiler(&versions, compiler).ok_or_else(|| {
+        Failure::new(format!("Debian currently has no rust-src package for version {compiler}."))
+    })?;
     suites.unpack("rust-src", version, scratch)?;
 
     let source = scratch.join(format!("usr/src/rustc-{compiler}/library/sysroot"));

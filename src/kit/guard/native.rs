@@ -44,7 +44,10 @@ fn watched() -> Arc<Mutex<Running>> {
                 let why = place.defect(ENDLESS, "").sentence(Lang::En);
                 let page = "The playground can interrupt infinite loops. Open the run there, or search there for \
                      the schedule that causes the loop.";
-                let _ = writeln!(io::stderr(), "{why}\n{page}\nTo keep waiting, for example while debugging, set {PATIENT}=1.");
+                let _ = writeln!(
+                    io::stderr(),
+                    "{why}\n{page}\nTo keep waiting, for example while debugging, set {PATIENT}=1."
+                );
                 process::exit(1);
             }
         }

@@ -18,14 +18,17 @@ const SPINS_MAX: u32 = 900;
 /// The highest slot. Properties keep a list of all slots, and no run has more events than this.
 const SLOT_MAX: u32 = quorate::sim::EVENTS_MAX;
 
-const SPINS: Text = text!("{place} keeps triggering itself with messages or timers, so simulated time cannot advance.");
+const SPINS: Text =
+    text!("{place} keeps triggering itself with messages or timers, so simulated time cannot advance.");
 const DIFFERS: Text = text!(
     "{place} produced different results for the same input. Look for random numbers, clocks, global \
      variables, state behind shared pointers, or iteration over a HashMap."
 );
-const UNDECLARED: Text = text!("{place} uses an item that is not listed under `{detail}` in the protocol's Spec.");
+const UNDECLARED: Text =
+    text!("{place} uses an item that is not listed under `{detail}` in the protocol's Spec.");
 const STRANGER: Text = text!("{place} refers to a node that is not in the cluster.");
-const FAR_SLOT: Text = text!("{place} decides a slot whose number is too large. Number slots consecutively from 0 or 1.");
+const FAR_SLOT: Text =
+    text!("{place} decides a slot whose number is too large. Number slots consecutively from 0 or 1.");
 const EMPTY_RANGE: Text = text!("{place} sets a timer whose maximum delay is less than its minimum.");
 
 /// A node twice, and a copy of its disk on which each write is tried first.

@@ -23,7 +23,10 @@ pub(super) struct Builder {
 impl Builder {
     pub(super) fn new(profile: String) -> Result<Self> {
         let package = env::var_os("CARGO_MANIFEST_DIR").map_or_else(|| PathBuf::from("."), PathBuf::from);
-        let program = env::current_exe()?.file_stem().context("Cannot determine the name of this executable.")?.to_owned();
+        let program = env::current_exe()?
+            .file_stem()
+            .context("Cannot determine the name of this executable.")?
+            .to_owned();
         let builder = Self { package, program, profile };
         builder.get_target()?;
         Ok(builder)
@@ -53,7 +56,10 @@ impl Builder {
         let mut cargo = self.tool("cargo");
         cargo.args(["build", "--message-format=json-render-diagnostics", "--target", TARGET]);
         let built = cargo.args(["--profile", &self.profile, "--bin"]).arg(&self.program).output()?;
-        ensure!(built.status.success(), "The playground failed to compile. See Cargo's output in the terminal.");
+        ensure!(
+            built.status.success(),
+            "The playground failed to compile. See Cargo's output in the terminal."
+        );
         let messages = serde_json::Deserializer::from_slice(&built.stdout).into_iter::<Value>().flatten();
         let programs = messages.filter_map(|message| message["executable"].as_str().map(PathBuf::from));
         programs.last().context("Cargo did not produce an executable.")
@@ -64,7 +70,11 @@ impl Builder {
 pub(super) fn write(wasm: &Path, folder: &Path) -> Result<()> {
     let index = folder.join("index.html");
     let is_foreign = index.exists() && !folder.join("page_bg.wasm").exists();
-    ensure!(!is_foreign, "{} belongs to another site. Choose a different folder with --out.", index.display());
+    ensure!(
+        !is_foreign,
+        "{} belongs to another site. Choose a different folder with --out.",
+        index.display()
+    );
     let mut bound =
         Bindgen::new().input_path(wasm).out_name("page").web(true)?.typescript(false).generate_output()?;
     fuel::add(bound.wasm_mut())?;

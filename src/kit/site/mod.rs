@@ -53,7 +53,10 @@ fn execute(mistakes: Option<String>) -> Result<ExitCode> {
         Site::Serve { port, profile } => serve::serve(&Builder::new(profile)?, port)?,
         Site::Build { out, profile } => {
             build::write(&Builder::new(profile)?.compile()?, &out)?;
-            println!("Exported the playground to {}. Use its embed.js to embed runs in other pages.", out.display());
+            println!(
+                "Exported the playground to {}. Use its embed.js to embed runs in other pages.",
+                out.display()
+            );
         }
     }
     Ok(ExitCode::SUCCESS)

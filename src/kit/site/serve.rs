@@ -7,11 +7,15 @@ use std::path::{Component, Path, PathBuf};
 use tiny_http::{Header, Response, ResponseBox, Server};
 
 pub(super) fn serve(builder: &Builder, port: u16) -> Result<()> {
-    let server = Server::http(("127.0.0.1", port))
-        .map_err(|error| anyhow!("Cannot listen on port {port} ({error}). Choose another port with --port."))?;
+    let server = Server::http(("127.0.0.1", port)).map_err(|error| {
+        anyhow!("Cannot listen on port {port} ({error}). Choose another port with --port.")
+    })?;
     println!("Building the playground. The first build takes a few minutes.");
     let folder = refresh(builder)?;
-    println!("The playground is at http://{}, and reloading the page rebuilds it. Press Ctrl-C to stop.", server.server_addr());
+    println!(
+        "The playground is at http://{}, and reloading the page rebuilds it. Press Ctrl-C to stop.",
+        server.server_addr()
+    );
     for request in server.incoming_requests() {
         let answer = match request.url().split('?').next().unwrap_or_default().trim_start_matches('/') {
             "" | "index.html" => match refresh(builder) {

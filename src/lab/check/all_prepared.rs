@@ -35,9 +35,7 @@ impl Property for AllPrepared {
                 text: if missing.is_empty() {
                     text!("{node} committed transaction {tx}, although no participant had voted yes.")
                 } else {
-                    text!(
-                        "{node} committed transaction {tx}, although {missing} had not voted yes."
-                    )
+                    text!("{node} committed transaction {tx}, although {missing} had not voted yes.")
                 },
                 args: vec![
                     ("node", Arg::from(step.node)),

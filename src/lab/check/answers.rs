@@ -38,15 +38,15 @@ type Asked = (Command, Time, NodeId);
 static WORD: PropertyWord = PropertyWord {
     id: "answered-in-time",
     name: text!("Timely replies"),
-    statement: text!("once faults stop, every client that sends a request receives a reply within a time limit"),
+    statement: text!(
+        "once faults stop, every client that sends a request receives a reply within a time limit"
+    ),
 };
 
 static ONE_BY_ONE: PropertyWord = PropertyWord {
     id: "served-in-time",
     name: text!("Clients are served"),
-    statement: text!(
-        "once faults stop, the cluster keeps replying to waiting clients without long gaps"
-    ),
+    statement: text!("once faults stop, the cluster keeps replying to waiting clients without long gaps"),
 };
 
 impl Answers {
@@ -188,8 +188,10 @@ impl Eventually for Answers {
         if let Some(leader) = leader.filter(|_| !names_a_fault(&witness) && side != nodes.up()) {
             witness.args.push(("leader", Arg::from(leader)));
             witness.nodes.insert(leader);
-            witness.text = text!("{what} {leader} is still the leader on its side of the partition but cannot reach a \
-                 quorum.");
+            witness.text = text!(
+                "{what} {leader} is still the leader on its side of the partition but cannot reach a \
+                 quorum."
+            );
         }
         Some(witness.about_clients())
     }

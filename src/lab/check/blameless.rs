@@ -78,8 +78,10 @@ impl Property for Blameless {
         *last = now.signed.last().copied();
         let votes = pair?;
         Some(Box::new(Witness {
-            text: text!("{signed}. The node is honest, but these two votes would count as proof that it is \
-                 Byzantine."),
+            text: text!(
+                "{signed}. The node is honest, but these two votes would count as proof that it is \
+                 Byzantine."
+            ),
             args: contradiction(self.spec, step.node, &votes).to_vec(),
             nodes: NodeSet::only(step.node),
             cells: Vec::new(),

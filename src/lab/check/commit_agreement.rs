@@ -90,9 +90,10 @@ mod tests {
     #[test]
     fn one_commits_and_another_aborts() {
         let stage = Stage::new(&[1; 3], &[2, 1]);
-        for (mut property, because) in
-            [(CommitAgreement::default(), "."), (CommitAgreement::resting_on(0, 1), ". This is possible because the quorums (")]
-        {
+        for (mut property, because) in [
+            (CommitAgreement::default(), "."),
+            (CommitAgreement::resting_on(0, 1), ". This is possible because the quorums ("),
+        ] {
             for node in [0, 1, 0] {
                 assert_eq!(
                     property.observe(&stage, &stage.step(node, &[(Index(4), command(1).into())])),

@@ -11,8 +11,10 @@ use std::collections::BTreeMap;
 pub static LEASE_EXCLUSION: PropertyWord = PropertyWord {
     id: "lease-exclusion",
     name: text!("One lease at a time"),
-    statement: text!("no two running nodes hold a valid lease on the same lock at the same time, according to their own \
-         clocks"),
+    statement: text!(
+        "no two running nodes hold a valid lease on the same lock at the same time, according to their own \
+         clocks"
+    ),
 };
 
 /// The names of [`NoLateWrites`].

@@ -13,7 +13,9 @@ pub struct NoGap {
 static WORD: PropertyWord = PropertyWord {
     id: "no-gap",
     name: text!("No gap"),
-    statement: text!("a node executes the command in a slot only after executing the commands in all earlier slots"),
+    statement: text!(
+        "a node executes the command in a slot only after executing the commands in all earlier slots"
+    ),
 };
 
 impl NoGap {

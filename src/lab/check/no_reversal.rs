@@ -35,9 +35,7 @@ impl Property for NoReversal {
             let commit = *command != Command::NOOP;
             let before = *self.decided.entry((step.node, *slot)).or_insert(commit);
             (before != commit).then(|| Witness {
-                text: text!(
-                    "{node} has {second} transaction {tx}, reversing its earlier decision."
-                ),
+                text: text!("{node} has {second} transaction {tx}, reversing its earlier decision."),
                 args: vec![
                     ("node", Arg::from(step.node)),
                     ("tx", Arg::Packed(ArgKind::Ballot, Ballot::of_slot(*slot, nodes.count()).pack())),

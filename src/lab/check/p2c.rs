@@ -63,9 +63,7 @@ impl P2c {
     fn proposed_twice(&self, node: NodeId, number: Ballot, one: Command, two: Command) -> Witness {
         let set = |command| self.accepted.of((number, command));
         Witness {
-            text: text!(
-                "{node} used ballot {ballot} twice. It first proposed “{one}” and then “{two}”."
-            ),
+            text: text!("{node} used ballot {ballot} twice. It first proposed “{one}” and then “{two}”."),
             args: vec![
                 ("node", Arg::from(node)),
                 ("ballot", Arg::from(number)),

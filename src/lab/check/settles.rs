@@ -63,7 +63,8 @@ impl Eventually for Settles {
             self.open.remove(0);
             return None;
         }
-        let what = text!("{voter} voted yes on transaction {tx} at {at} ms and still does not know the outcome:");
+        let what =
+            text!("{voter} voted yes on transaction {tx} at {at} ms and still does not know the outcome:");
         let args = vec![("voter", Arg::from(voter)), ("tx", Arg::from(tx)), ("at", Arg::Wide(at.0 / 1_000))];
         let mut witness = self.ground.stuck(nodes, what, args, Some(voter), None);
         witness.nodes.insert(voter);

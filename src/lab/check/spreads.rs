@@ -27,9 +27,7 @@ pub struct Spreads {
 static WORD: PropertyWord = PropertyWord {
     id: "known-in-time",
     name: text!("Timely propagation"),
-    statement: text!(
-        "once faults stop, every running node learns each decision within a time limit"
-    ),
+    statement: text!("once faults stop, every running node learns each decision within a time limit"),
 };
 
 impl Spreads {
@@ -102,8 +100,12 @@ impl Eventually for Spreads {
         let slot = self.followed.0.before();
         let has_log = nodes.inspect(first).log.is_some();
         let what = match (has_log, missing.len()) {
-            (true, 1) => text!("{missing} has not learned the entry at index {slot}, which was committed by {at} ms:"),
-            (true, _) => text!("{missing} have not learned the entry at index {slot}, which was committed by {at} ms:"),
+            (true, 1) => {
+                text!("{missing} has not learned the entry at index {slot}, which was committed by {at} ms:")
+            }
+            (true, _) => {
+                text!("{missing} have not learned the entry at index {slot}, which was committed by {at} ms:")
+            }
             (false, 1) => text!("{missing} has not learned the value decided at {at} ms:"),
             (false, _) => text!("{missing} have not learned the value decided at {at} ms:"),
         };

@@ -14,7 +14,9 @@ impl Property for WellBehaved {
         &PropertyWord {
             id: "well-behaved",
             name: text!("Well-behaved code"),
-            statement: text!("no node fails with an error, loops forever or uses its own source of randomness"),
+            statement: text!(
+                "no node fails with an error, loops forever or uses its own source of randomness"
+            ),
         }
     }
 

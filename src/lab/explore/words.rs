@@ -49,8 +49,11 @@ impl Refusal {
                 said!(lang, "These constants belong to {theirs}, not to {own}.", theirs, own)
             }
             Self::NoQuorum => {
-                said!(lang, "No quorum exists, because the threshold is higher than the total weight of all \
-                     acceptors.")
+                said!(
+                    lang,
+                    "No quorum exists, because the threshold is higher than the total weight of all \
+                     acceptors."
+                )
             }
             Self::Renamings { many, most } => said!(
                 lang,
@@ -60,7 +63,10 @@ impl Refusal {
                 most
             ),
             Self::NoSymmetry => {
-                said!(lang, "This model has no interchangeable nodes or values. Turn symmetry off to explore it.")
+                said!(
+                    lang,
+                    "This model has no interchangeable nodes or values. Turn symmetry off to explore it."
+                )
             }
             Self::ManyQuorums { many } => said!(
                 lang,

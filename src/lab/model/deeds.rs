@@ -62,7 +62,12 @@ impl Deed {
                 said!(lang, "read “{told}” from {key}", told, key = literals.key(key))
             }
             (Op::Write { key, value }, Outcome::Done) => {
-                said!(lang, "wrote “{value}” to {key}", key = literals.key(key), value = literals.value(value))
+                said!(
+                    lang,
+                    "wrote “{value}” to {key}",
+                    key = literals.key(key),
+                    value = literals.value(value)
+                )
             }
             (_, Outcome::Done) => said!(lang, "asked to {task} and succeeded", task),
             (Op::Cas { .. }, Outcome::Differs) => {

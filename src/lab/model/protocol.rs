@@ -342,7 +342,10 @@ impl<P: Protocol> Effects<P> {
     /// After two million effects of one step, so that an endless loop does not fill the memory.
     #[inline]
     pub fn push(&mut self, effect: Effect<P>) {
-        assert!(self.list.len() < 1 << 21, "two million effects in one step, which suggests an infinite loop");
+        assert!(
+            self.list.len() < 1 << 21,
+            "two million effects in one step, which suggests an infinite loop"
+        );
         self.list.push(effect);
     }
 

@@ -312,7 +312,7 @@ pub fn shown(out: &mut String, arg: Arg, lang: Lang) {
 
 /// Plural phrases that follow a number, each with its singular. A phrase stands before all that it begins
 /// with.
-const COUNTED: [(&str, &str); 23] = [
+const COUNTED: [(&str, &str); 25] = [
     (" votes have", " vote has"),
     (" votes follow", " vote follows"),
     (" votes store", " vote stores"),
@@ -336,6 +336,8 @@ const COUNTED: [(&str, &str); 23] = [
     (" runs", " run"),
     (" files", " file"),
     (" claims", " claim"),
+    (" steps", " step"),
+    (" other sets", " other set"),
 ];
 
 /// The singular of the phrase that follows a value in an English sentence, and the text after it. `None`

@@ -160,7 +160,7 @@ super::words! {
     NO_FAULTS: "No faults yet. Add a fault, then drag it along the timeline.";
     OUTCOME_FINE: "fine";
     OUTCOME_STUCK: "stuck";
-    OUTCOME_UNDECIDED: "undecided";
+    OUTCOME_UNDECIDED: "inconclusive";
     OUTCOME_LOST: "lost";
     OUTCOME_UNSAFE: "unsafe";
     FAULTS_TITLE: "Fault schedule";

@@ -35,7 +35,10 @@ impl Listed for Abd {
                     "Reading from a majority is not enough. Without the write-back, a later read can \
                      return an older value."
                 ),
-                text!("misreading-2", "Linearizable reads and writes do not require consensus, but compare-and-set does."),
+                text!(
+                    "misreading-2",
+                    "Linearizable reads and writes do not require consensus, but compare-and-set does."
+                ),
             ],
         },
         // The phases: read, write.

@@ -10,7 +10,10 @@ use crate::sim::{Cluster, Detail, Kind, Sieve};
 impl Listed for Average {
     const DETAILS: Details = Details {
         about: About {
-            problem: text!("about.problem", "each node starts with a number, and every node must learn the mean of these numbers"),
+            problem: text!(
+                "about.problem",
+                "each node starts with a number, and every node must learn the mean of these numbers"
+            ),
             solves: &[Problem::Average],
             guarantees: text!(
                 "about.guarantees",

@@ -35,7 +35,9 @@ struct State {
 static WORD: PropertyWord = PropertyWord {
     id: "change-chain",
     name: text!("Chain of changes"),
-    statement: text!("once a quorum has accepted a state, every later state is derived from it by a sequence of changes"),
+    statement: text!(
+        "once a quorum has accepted a state, every later state is derived from it by a sequence of changes"
+    ),
 };
 
 impl ChangeChain {

@@ -31,7 +31,10 @@ pub(super) const TWO_PHASE: &Spec = &Spec {
         },
         Flaw {
             id: DECIDES_BEFORE_LOG,
-            name: text!("two-phase.decides-before-log", "The coordinator announces a commit before it is on disk"),
+            name: text!(
+                "two-phase.decides-before-log",
+                "The coordinator announces a commit before it is on disk"
+            ),
             breaks: "commit-agreement",
         },
     ],

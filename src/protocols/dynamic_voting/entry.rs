@@ -14,7 +14,10 @@ use crate::model::{Heeds, Span};
 impl Listed for DynamicVoting {
     const DETAILS: Details = Details {
         about: About {
-            problem: text!("about.problem", "a replicated log that stays available as nodes fail one after another"),
+            problem: text!(
+                "about.problem",
+                "a replicated log that stays available as nodes fail one after another"
+            ),
             solves: &[Problem::Log, Problem::Register],
             guarantees: text!(
                 "about.guarantees",

@@ -46,14 +46,17 @@ pub(super) fn forced(spec: &Spec, plan: &Plan) -> Option<Text> {
     } else if plan.faults.iter().any(|fault| matches!(fault.kind, FaultKind::Crash { amnesia: true, .. })) {
         Some(text!("a node loses its disk"))
     } else {
-        commands(spec, plan, FOLLOW).then_some(text!("an operator manually changes which primary a node follows"))
+        commands(spec, plan, FOLLOW)
+            .then_some(text!("an operator manually changes which primary a node follows"))
     }
 }
 
 /// Says that weights decide nothing, if they differ.
 pub(super) fn weights(setup: &Setup<'_>) -> Option<Witness> {
     let are_given = setup.rule.weights().iter().any(|weight| *weight != 1);
-    are_given.then(|| Witness::plain(text!("This system does not use weighted voting, so the weights have no effect.")))
+    are_given.then(|| {
+        Witness::plain(text!("This system does not use weighted voting, so the weights have no effect."))
+    })
 }
 
 /// Says that a setting asks for more nodes than there are, if it does.

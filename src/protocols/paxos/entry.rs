@@ -18,7 +18,10 @@ impl Listed for Paxos {
                 "about.guarantees",
                 "at most one value is ever chosen, and it is one of the proposed values"
             ),
-            cost: text!("about.cost", "two round trips between the proposer and a quorum, if there are no competing proposers"),
+            cost: text!(
+                "about.cost",
+                "two round trips between the proposer and a quorum, if there are no competing proposers"
+            ),
             tolerates: text!(
                 "about.tolerates",
                 "crashes and restarts with the disk intact, and any message loss or delay. Progress \

@@ -13,7 +13,10 @@ use crate::quorum::survival_by_votes;
 impl Listed for Pbft {
     const DETAILS: Details = Details {
         about: About {
-            problem: text!("about.problem", "a replicated log in which some replicas, including the primary, may be Byzantine"),
+            problem: text!(
+                "about.problem",
+                "a replicated log in which some replicas, including the primary, may be Byzantine"
+            ),
             solves: &[Problem::Log, Problem::Register],
             guarantees: text!(
                 "about.guarantees",

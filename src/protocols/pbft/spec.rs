@@ -25,7 +25,10 @@ pub(super) const SPEC: Spec = Spec {
         MeetRule {
             a: PREPARE,
             b: PREPARE,
-            why: text!("apart.prepare", "a Byzantine primary could get two requests prepared with the same sequence number"),
+            why: text!(
+                "apart.prepare",
+                "a Byzantine primary could get two requests prepared with the same sequence number"
+            ),
         },
         MeetRule {
             a: COMMIT,

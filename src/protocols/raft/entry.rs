@@ -85,10 +85,8 @@ impl Listed for Raft {
                 let election = set.election.most.0;
                 let (heartbeat, checks_quorum) = (set.heartbeat.0, set.checkquorum);
                 let everybody = NodeSet::full(setup.rule.nodes()).minus(setup.rule.topology().arbiters);
-                let torn = text!(
-                    "torn",
-                    "Raft does not guarantee progress during a one-way or partial partition."
-                );
+                let torn =
+                    text!("torn", "Raft does not guarantee progress during a one-way or partial partition.");
                 let ground = Ground { torn: Some(torn), ..GROUND };
                 let leads = (
                     Box::new(Explained { goal: Leads::new(ground, COMMIT), checks_quorum }) as _,

@@ -78,8 +78,10 @@ fn cause(nodes: &dyn Nodes, checks_quorum: bool) -> Option<(Text, NodeSet)> {
     }
     // With arbiters, CheckQuorum keeps a leader that could still be elected.
     let text = if !nodes.rule().topology().arbiters.is_empty() && hubs.contains(leader) {
-        text!("{who} can reach enough voters to remain the leader, but not enough data-bearing servers to \
-             commit.")
+        text!(
+            "{who} can reach enough voters to remain the leader, but not enough data-bearing servers to \
+             commit."
+        )
     } else if checks_quorum {
         return None;
     } else {

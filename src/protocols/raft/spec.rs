@@ -36,7 +36,10 @@ pub const SPEC: Spec = Spec {
         MeetRule {
             a: ELECT,
             b: COMMIT,
-            why: text!("apart.elect-commit", "a server that is missing committed entries can be elected leader"),
+            why: text!(
+                "apart.elect-commit",
+                "a server that is missing committed entries can be elected leader"
+            ),
         },
     ],
     roles: Office::WORDS,

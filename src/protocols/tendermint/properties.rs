@@ -14,8 +14,10 @@ pub struct Certified {
 static WORD: PropertyWord = PropertyWord {
     id: "certified",
     name: text!("Valid quorum certificates"),
-    statement: text!("a validator locks on or commits a block only after a quorum of distinct validators has voted for \
-         it"),
+    statement: text!(
+        "a validator locks on or commits a block only after a quorum of distinct validators has voted for \
+         it"
+    ),
 };
 
 impl Property for Certified {

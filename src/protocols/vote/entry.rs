@@ -10,7 +10,10 @@ use crate::model::{Protocol, Span};
 impl Listed for Vote {
     const DETAILS: Details = Details {
         about: About {
-            problem: text!("about.problem", "deciding a yes-or-no question by a weighted vote that one coordinator counts"),
+            problem: text!(
+                "about.problem",
+                "deciding a yes-or-no question by a weighted vote that one coordinator counts"
+            ),
             solves: &[Problem::Vote],
             guarantees: text!("about.guarantees", "every decision is backed by enough votes"),
             cost: text!("about.cost", "one round trip from the coordinator to the voters"),

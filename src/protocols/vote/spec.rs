@@ -28,10 +28,7 @@ pub const SPEC: Spec = Spec {
     must_meet: &[MeetRule {
         a: DECIDE,
         b: DECIDE,
-        why: text!(
-            "apart.decide-decide",
-            "two disjoint sets of voters could pass conflicting motions"
-        ),
+        why: text!("apart.decide-decide", "two disjoint sets of voters could pass conflicting motions"),
     }],
     roles: Role::WORDS,
     messages: Message::WORDS,

@@ -126,7 +126,8 @@ fn simulated(text: &str) -> Result<(Scenario, Option<Time>), Wrong> {
     opened(text).map_err(|wrong| match recording::is_recording(text) {
         true => Wrong {
             path: String::new(),
-            sentence: "A recording cannot be modified, searched for counterexamples or shared as a link.".into(),
+            sentence: "A recording cannot be modified, searched for counterexamples or shared as a link."
+                .into(),
         },
         false => wrong,
     })

@@ -158,9 +158,8 @@ fn varied<T>(options: &Fields<'_>, name: &str, read: fn(&str) -> Result<T, Words
     let Some(place) = options.get(name) else { return Ok(Vec::new()) };
     let Some(paths) = place.value().and_then(Value::as_object).filter(|paths| paths.len() <= PATHS_MAX)
     else {
-        let expected = format!(
-            "an object with up to {PATHS_MAX} field paths, such as {{\"network.loss\": [0, 0.1]}}"
-        );
+        let expected =
+            format!("an object with up to {PATHS_MAX} field paths, such as {{\"network.loss\": [0, 0.1]}}");
         return Err(place.refuse(Words::only(Lang::En, expected)).into());
     };
     let paths: Vec<&str> = paths.keys().map(String::as_str).collect();

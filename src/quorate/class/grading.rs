@@ -221,8 +221,10 @@ impl Grading {
         }
         let (entry, person) = (&self.entries[place], self.rows[place].person);
         if self.firsts[person] == place && self.outvoted.contains(&person) {
-            problems.push(words!("this submission reaches more goals in another version of the lesson. Put it in a separate \
-                 list and grade it against the gallery lesson."));
+            problems.push(words!(
+                "this submission reaches more goals in another version of the lesson. Put it in a separate \
+                 list and grade it against the gallery lesson."
+            ));
         }
         let mut earlier =
             self.rows.iter().zip(&self.entries).take(place).filter(|(row, _)| row.person == person);
@@ -280,8 +282,10 @@ impl Grading {
             }
         }
         if self.varies && !handed.handout().is_some_and(|handout| handout.varies) {
-            return Err(words!("unlike the other submissions, this one was not made from a personalised copy of the \
-                 lesson."));
+            return Err(words!(
+                "unlike the other submissions, this one was not made from a personalised copy of the \
+                 lesson."
+            ));
         }
         let code = exercise_set_by(lesson).map(|_| handed.code_for(lesson)).transpose()?;
         let copies = handed.copies(lesson)?;

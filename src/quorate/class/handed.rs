@@ -36,9 +36,9 @@ impl Handed {
                 let lesson = Scenario { handout: scenario.handout.clone(), ..exercise.skeleton(Lang::En) };
                 Ok(Self { lesson: Some(lesson), content: Content::Attempt(None, Box::new(scenario)) })
             }
-            None if scenario.handout.is_some() => {
-                Err(words!("this link contains the lesson but no answers. Use the link shown under “Submit”."))
-            }
+            None if scenario.handout.is_some() => Err(words!(
+                "this link contains the lesson but no answers. Use the link shown under “Submit”."
+            )),
             None => {
                 let beat = link_field(&fragment, "goal").and_then(|beat| beat.parse().ok());
                 Ok(Self { lesson: lesson_of(&fragment), content: Content::Attempt(beat, Box::new(scenario)) })
@@ -84,7 +84,9 @@ impl Handed {
     pub(super) fn check_tasks(&self, lesson: &Scenario) -> Result<(), Words> {
         match self.has_tasks_of(lesson) {
             true => Ok(()),
-            false => Err(words!("this submission is for a different lesson, or a different version of this lesson.")),
+            false => Err(words!(
+                "this submission is for a different lesson, or a different version of this lesson."
+            )),
         }
     }
 
@@ -111,10 +113,11 @@ impl Handed {
         let fixed: Option<Vec<&str>> = lesson.goals().map(|(_, goal)| lesson.fixed(goal, copy)).collect();
         match fixed.and_then(|fields| fields.first().copied()) {
             None => Ok(()),
-            Some(field) => {
-                Err(words!("this submission does not count for any goal in the lesson, because `{field}` was \
-                     changed.", field))
-            }
+            Some(field) => Err(words!(
+                "this submission does not count for any goal in the lesson, because `{field}` was \
+                     changed.",
+                field
+            )),
         }
     }
 

@@ -127,8 +127,9 @@ fn history(
     drop(text);
     let looks = args.budget.unwrap_or(history.budget().looks);
     let count = history.calls.len();
-    let checking =
-        |seconds| said!(lang, "{name}: checking {count} operations ({seconds} s elapsed)", name, count, seconds);
+    let checking = |seconds| {
+        said!(lang, "{name}: checking {count} operations ({seconds} s elapsed)", name, count, seconds)
+    };
     let findings =
         meanwhile(checking, || history.examine(Budget { looks, words: args.memory.saturating_mul(1 << 17) }));
     let checked = &findings.checked;

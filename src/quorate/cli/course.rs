@@ -58,8 +58,12 @@ pub(super) fn test(options: &TestOptions, lang: Lang, out: &mut impl Write) -> R
         if scenario.cluster.is_some() {
             return Err(Content::Cluster.refusal(name, lang));
         }
-        let why = said!(lang, "{name}: this scenario has no script. Use `verify` or `find` to test scenarios without a \
-             script.", name);
+        let why = said!(
+            lang,
+            "{name}: this scenario has no script. Use `verify` or `find` to test scenarios without a \
+             script.",
+            name
+        );
         return Err(Failure::Input(why));
     }
     spare_input(name, "--out", options.out.as_deref(), lang)?;
@@ -78,7 +82,8 @@ pub(super) fn test(options: &TestOptions, lang: Lang, out: &mut impl Write) -> R
         print(&report, lang, out)
     })?;
     if !options.json && scenario.script().and_then(exercise_of).is_none() {
-        let note = said!(lang, "The code does not specify an exercise, so no exercise requirements were tested.");
+        let note =
+            said!(lang, "The code does not specify an exercise, so no exercise requirements were tested.");
         unless_gone(writeln!(out, "{note}"))?;
     }
     let Some(failure) = report.failure else { return Ok(0) };

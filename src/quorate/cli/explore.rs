@@ -129,7 +129,10 @@ fn specification(
 ) -> Result<Explorer, Failure> {
     let refused = |refusal: Refusal| Failure::Input(refusal.sentence(lang));
     if arguments.bounds() != USUAL {
-        complain(&said!(lang, "warning: bounds apply only to protocols. Use --constants for a specification."));
+        complain(&said!(
+            lang,
+            "warning: bounds apply only to protocols. Use --constants for a specification."
+        ));
     }
     let quorums: Vec<&str> = arguments.quorums.iter().map(String::as_str).collect();
     let constants = Constants::read(model, &arguments.constants, &quorums).map_err(refused)?;
@@ -224,8 +227,7 @@ fn run(explorer: &mut Explorer, lang: Lang, told: &mut Map<String, Value>) {
     while explorer.advance(SLICE) == Progress::Running {
         let (counts, mib) = (explorer.counts(), explorer.bytes() >> 20);
         let (distinct, depth) = (counts.distinct, counts.depth);
-        ticker
-            .tick(|| said!(lang, "{distinct} states, depth {depth}, {mib} MiB used", distinct, depth, mib));
+        ticker.tick(|| said!(lang, "{distinct} states, depth {depth}, {mib} MiB used", distinct, depth, mib));
     }
     let seconds = start.elapsed().as_secs_f64();
     let rate = explorer.counts().distinct as f64 / seconds.max(1e-9);

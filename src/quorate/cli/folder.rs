@@ -131,8 +131,9 @@ pub(super) fn of_json(text: &str) -> Option<Kind> {
     if is_scenario || has_schema {
         return Some(Kind::Document);
     }
-    (names_protocol && (get("protocol").is_some() || is_telling))
-        .then_some(Kind::Doubtful(text!("the file specifies a protocol, but lacks the `version` field that scenarios require")))
+    (names_protocol && (get("protocol").is_some() || is_telling)).then_some(Kind::Doubtful(text!(
+        "the file specifies a protocol, but lacks the `version` field that scenarios require"
+    )))
 }
 
 fn words(text: &str) -> BTreeSet<&str> {

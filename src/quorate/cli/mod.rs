@@ -502,7 +502,8 @@ fn run(
         let (entry, id) = (scenario.entry, violation.property.id);
         let never = entry.unpromised(id).filter(|_| entry.failover.is_some()).map(|known| known.why);
         if let Some(why) = never.or_else(|| entry.unmet(id, run.cluster.plan(), &scenario.settings)) {
-            let unpromised = said!(lang, "This property is not guaranteed in this run: {why}.", why = why.get(lang));
+            let unpromised =
+                said!(lang, "This property is not guaranteed in this run: {why}.", why = why.get(lang));
             complain(&format_args!("{name}: {unpromised}"));
         }
     }

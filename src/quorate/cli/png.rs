@@ -22,7 +22,10 @@ pub(crate) fn png(picture: &str, lang: Lang) -> Result<Vec<u8>, Failure> {
         let face = fonts.faces().next()?;
         face.families.first().map(|(family, _)| family.clone())
     }) else {
-        return Err(Failure::Input(said!(lang, "Rendering a PNG image requires a font, but no fonts are installed.")));
+        return Err(Failure::Input(said!(
+            lang,
+            "Rendering a PNG image requires a font, but no fonts are installed."
+        )));
     };
     fonts.set_sans_serif_family(&font);
     options.font_family = font;

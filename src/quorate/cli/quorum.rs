@@ -87,8 +87,9 @@ fn questions(path: &Path, output: Output, lang: Lang, out: &mut impl Write) -> R
     while !rest.is_empty() {
         let (question, after) = rest.split_at(first_length(rest));
         if !question.trim().is_empty() {
-            let analysing =
-                |seconds| said!(lang, "{name}:{number}: analysing ({seconds} s elapsed)", name, number, seconds);
+            let analysing = |seconds| {
+                said!(lang, "{name}:{number}: analysing ({seconds} s elapsed)", name, number, seconds)
+            };
             match meanwhile(analysing, || report(question.trim())) {
                 Ok((answer, ignored)) => {
                     output.print(&answer, readable::quorums, lang, out)?;

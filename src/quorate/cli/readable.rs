@@ -164,7 +164,10 @@ pub(super) fn quorums(result: &Value, lang: Lang) -> Vec<String> {
             read = set(read),
             write = set(write)
         ),
-        (Some(false), _) => said!(lang, "Either reads or writes have no quorum, or some read and write quorums do not overlap."),
+        (Some(false), _) => said!(
+            lang,
+            "Either reads or writes have no quorum, or some read and write quorums do not overlap."
+        ),
         (None, _) => said!(lang, "Could not determine whether all quorums overlap."),
     };
     let mut facts = Vec::new();

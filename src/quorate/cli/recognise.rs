@@ -90,31 +90,49 @@ impl Content {
     pub fn refusal(self, name: &str, lang: Lang) -> Failure {
         let what = match self {
             Self::Scenario => {
-                text!("this file is a scenario. Use `quorate serve` to play it or `quorate verify` to check \
-                     its claims.")
+                text!(
+                    "this file is a scenario. Use `quorate serve` to play it or `quorate verify` to check \
+                     its claims."
+                )
             }
             Self::Lesson => text!(
                 "this file is a lesson. Use `quorate serve` to play it, `quorate verify` to check its \
                  claims, or `quorate grade` to grade submissions."
             ),
-            Self::Script => text!("this file is a node written in JavaScript. Use `quorate test` to test it."),
+            Self::Script => {
+                text!("this file is a node written in JavaScript. Use `quorate test` to test it.")
+            }
             Self::Program => {
-                text!("this file is a program. Use `quorate exec -- COMMAND` to run it as a Maelstrom lin-kv \
-                     node.")
+                text!(
+                    "this file is a program. Use `quorate exec -- COMMAND` to run it as a Maelstrom lin-kv \
+                     node."
+                )
             }
             Self::Link => {
-                text!("this file contains a link to a scenario. Pass the link as an argument, as in `quorate \
-                     run LINK`.")
+                text!(
+                    "this file contains a link to a scenario. Pass the link as an argument, as in `quorate \
+                     run LINK`."
+                )
             }
             Self::Recording => text!(
                 "this file is a recording. Use `quorate serve` to play it or `quorate check` to check it \
                  for linearizability."
             ),
-            Self::History => text!("this file is a history. Use `quorate check` to check it for linearizability."),
-            Self::Cluster => text!("this file describes a cluster. Use `quorate survive` to see which failures it can survive."),
-            Self::QuorumSystem => text!("this file describes a quorum system. Use `quorate quorum` to analyse it."),
-            Self::Page => text!("this file is a documentation page. Use `quorate verify` to check its embedded runs."),
-            Self::Links => text!("this file is a list of links. Use `quorate grade LESSON FILE` to grade them."),
+            Self::History => {
+                text!("this file is a history. Use `quorate check` to check it for linearizability.")
+            }
+            Self::Cluster => text!(
+                "this file describes a cluster. Use `quorate survive` to see which failures it can survive."
+            ),
+            Self::QuorumSystem => {
+                text!("this file describes a quorum system. Use `quorate quorum` to analyse it.")
+            }
+            Self::Page => {
+                text!("this file is a documentation page. Use `quorate verify` to check its embedded runs.")
+            }
+            Self::Links => {
+                text!("this file is a list of links. Use `quorate grade LESSON FILE` to grade them.")
+            }
         };
         Failure::Input(said!(lang, "{label}: {value}", label = name, value = what.get(lang)))
     }

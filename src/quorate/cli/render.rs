@@ -116,7 +116,10 @@ impl Render {
         let is_png =
             self.output.as_ref().is_some_and(|file| file.extension().is_some_and(|end| end == "png"));
         if is_png && film.is_some() {
-            return Err(Failure::Input(said!(lang, "Animations are always SVG, so the -o file name must not end in .png.")));
+            return Err(Failure::Input(said!(
+                lang,
+                "Animations are always SVG, so the -o file name must not end in .png."
+            )));
         }
         let text = shot.draw(&picture, &scenario).ok_or_else(|| {
             Failure::Input(said!(

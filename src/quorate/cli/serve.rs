@@ -70,7 +70,11 @@ pub(super) fn serve(
     let server = server.bind(address).spawn().map_err(taken)?;
     let query = if lang == Lang::En { String::new() } else { format!("?lang={}", lang.code()) };
     let link = format!("http://{address}/{query}{fragment}");
-    writeln!(out, "{link}\n{}", said!(lang, "Open this address in a browser. Press Ctrl-C to stop the server."))?;
+    writeln!(
+        out,
+        "{link}\n{}",
+        said!(lang, "Open this address in a browser. Press Ctrl-C to stop the server.")
+    )?;
     if let Some(file) = followed {
         writeln!(out, "{}", said!(lang, "The playground updates whenever {file} changes.", file))?;
     }

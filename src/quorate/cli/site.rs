@@ -33,6 +33,14 @@ pub(super) fn write(
             fs::create_dir_all(file.parent().unwrap_or(folder)).and_then(|()| fs::write(&file, bytes));
         written.map_err(|error| Failure::Input(format!("{}: {error}.", file.display())))?;
     }
-    writeln!(out, "{}", said!(lang, "Exported the playground to {path}. Use its embed.js to embed runs in other pages.", path))?;
+    writeln!(
+        out,
+        "{}",
+        said!(
+            lang,
+            "Exported the playground to {path}. Use its embed.js to embed runs in other pages.",
+            path
+        )
+    )?;
     Ok(())
 }

@@ -42,7 +42,8 @@ pub(super) fn read(word: &str, lang: Lang) -> Result<(Scenario, Option<Time>), F
     if let Some(fragment) = fragment(word).filter(|_| !path.is_file()) {
         let opened =
             survive::from_link(&fragment).map_err(|refusal| Failure::refused("link", &refusal, lang))?;
-        return opened.ok_or_else(|| Failure::Input(said!(lang, "link: the URL does not contain a scenario.")));
+        return opened
+            .ok_or_else(|| Failure::Input(said!(lang, "link: the URL does not contain a scenario.")));
     }
     if let Some(known) = scenario::find(word) {
         return Ok((known.clone(), None));

@@ -52,7 +52,12 @@ pub(super) fn print(
     })?;
     let unit = if parameter.fault().is_some() { 1_000 } else { 1 };
     let (range, tries) = range(values, unit).ok_or_else(|| {
-        refused(said!(lang, "`{path}` needs an increasing range, such as 0..5, not `{values}`.", path, values))
+        refused(said!(
+            lang,
+            "`{path}` needs an increasing range, such as 0..5, not `{values}`.",
+            path,
+            values
+        ))
     })?;
     let valid = valid(parameter, scenario);
     let is_valid = valid.contains(range.start()) && valid.contains(range.end());

@@ -81,11 +81,7 @@ impl<W: Write> Verifier<'_, W> {
         let Tally { has_folder, files, runs, broken, unchecked, ignored } = std::mem::take(&mut self.tally);
         let (lang, comma) = (self.lang, self.lang.marks().list);
         if !ignored.is_empty() {
-            self.say(&said!(
-                lang,
-                "skipped (hidden or ignored by git): {list}",
-                list = ignored.join(comma)
-            ))?;
+            self.say(&said!(lang, "skipped (hidden or ignored by git): {list}", list = ignored.join(comma)))?;
         }
         let checked =
             said!(lang, "checked {runs} runs in {files} files: {broken} broken", runs, files, broken);
@@ -203,9 +199,11 @@ impl<W: Write> Verifier<'_, W> {
             let (line, _) = position(&page, run.place);
             let name = format!("{}:{line}", path.display());
             if is_mkdocs && run.is_torn {
-                let why = text!("MkDocs moves the scenario out of this element. Wrap the element in a `<div>` to \
-                     prevent this.")
-                    .get(self.lang);
+                let why = text!(
+                    "MkDocs moves the scenario out of this element. Wrap the element in a `<div>` to \
+                     prevent this."
+                )
+                .get(self.lang);
                 self.wrong(path, &page, &Wrong { place: run.place, why: why.to_owned() });
                 self.tally.unchecked.push(name);
                 continue;

@@ -55,8 +55,10 @@ fn history(scenario: &Scenario, witness: &Witness, end: Time) -> Option<Words> {
     let is_later = steps.last().is_some_and(|(at, _)| *at <= last.called)
         && before.iter().all(|deed| deed.returned.is_some_and(|(at, _)| at <= last.called));
     let mut sentences: Vec<Words> = steps.into_iter().map(|(_, sentence)| sentence).collect();
-    sentences
-        .extend([request(&last, is_later), words!("No ordering of the operations is consistent with this last reply.")]);
+    sentences.extend([
+        request(&last, is_later),
+        words!("No ordering of the operations is consistent with this last reply."),
+    ]);
     if let Some(Arg::Wide(more @ 1..)) = witness.arg("more") {
         sentences.push(words!("Number of earlier operations also involved: {more}.", more));
     }
@@ -82,7 +84,14 @@ pub fn wrong_refusal(scenario: &Scenario, run: &dyn Cluster) -> Option<(Words, T
             matches!(outcome, Outcome::Refused | Outcome::Differs) && !matches!(op, Op::Cas { .. });
         is_wrong.then(|| {
             let task = Words::each(|lang| op.task(Literals::NONE, lang));
-            (words!("{node} rejected a request to {task}, but only a compare-and-set may be rejected.", node, task), at)
+            (
+                words!(
+                    "{node} rejected a request to {task}, but only a compare-and-set may be rejected.",
+                    node,
+                    task
+                ),
+                at,
+            )
         })
     })
 }

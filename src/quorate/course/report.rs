@@ -54,7 +54,10 @@ impl Failure {
         let Violation { property, at, witness, .. } = violation;
         let sentence = account::account(scenario, violation);
         // The first picture shows only the first sentence.
-        let lead = witness.arg("answer").map(|_| words!("A client receives an incorrect reply.")).unwrap_or_default();
+        let lead = witness
+            .arg("answer")
+            .map(|_| words!("A client receives an incorrect reply."))
+            .unwrap_or_default();
         let is_undecided = crate::script::is_undecided(witness);
         let title = if is_undecided { words!("Test inconclusive") } else { failed(&property.name.into()) };
         let mut told = told(scenario, &title, &account::joined(&[lead, sentence.clone()]), *at);

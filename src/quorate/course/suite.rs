@@ -117,8 +117,7 @@ impl Suite {
 
     /// The scenario itself, and a search around it.
     fn free(scenario: &Scenario) -> Self {
-        let mut own =
-            Scenario { title: words!("The current scenario passes"), ..scenario.alone().untold() };
+        let mut own = Scenario { title: words!("The current scenario passes"), ..scenario.alone().untold() };
         // An earlier failure claims its violation, which mended code does not have.
         own.claims.retain(|claim| !matches!(claim.what, What::Violated(_)));
         Self {

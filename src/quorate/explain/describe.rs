@@ -37,7 +37,9 @@ pub fn cause(cause: OutageCause, lang: Lang) -> String {
         OutageCause::NoQuorum(Some((votes, needed))) => {
             said!(lang, "there is no quorum (votes reachable: {votes}, needed: {needed})", votes, needed)
         }
-        OutageCause::NoQuorum(None) => said!(lang, "the nodes that can reach each other do not form a quorum"),
+        OutageCause::NoQuorum(None) => {
+            said!(lang, "the nodes that can reach each other do not form a quorum")
+        }
         OutageCause::NoLeader => said!(lang, "there is no working leader"),
         OutageCause::Electing => said!(lang, "a leader is being elected"),
         OutageCause::CompetingProposers => said!(lang, "proposers keep preempting each other"),
@@ -224,7 +226,9 @@ impl Fact {
                 said!(lang, "the nodes’ final values are {range}", range = mean(*least, *most))
             }
             Self::Point(point, true) => said!(lang, "the event “{point}” occurs", point = point.name),
-            Self::Point(point, false) => said!(lang, "the event “{point}” does not occur", point = point.name),
+            Self::Point(point, false) => {
+                said!(lang, "the event “{point}” does not occur", point = point.name)
+            }
             Self::Read(value) => said!(lang, "a read returns {value}", value = read_value(value, lang)),
             Self::Conditional(value, true) => {
                 said!(lang, "the conditional write “{value}” takes effect", value)
@@ -249,13 +253,17 @@ impl Fact {
             Self::Result(Some(RunResult::Chosen(value))) => said!(lang, "“{value}” is chosen", value),
             Self::Result(Some(RunResult::Committed)) => said!(lang, "transactions commit"),
             Self::Result(Some(RunResult::Aborted)) => said!(lang, "transactions abort"),
-            Self::Result(Some(RunResult::CommittedAndAborted)) => said!(lang, "some transactions commit and others abort"),
+            Self::Result(Some(RunResult::CommittedAndAborted)) => {
+                said!(lang, "some transactions commit and others abort")
+            }
             Self::Result(Some(RunResult::Unanswered)) => {
                 said!(lang, "a transaction is still waiting for a reply when the run ends")
             }
             Self::CrashesTolerated(0) => said!(lang, "a single crash can cause a loss of quorum"),
             Self::CrashesTolerated(1) => said!(lang, "the cluster keeps a quorum after any single crash"),
-            Self::CrashesTolerated(count) => said!(lang, "the cluster keeps a quorum after any {count} crashes", count),
+            Self::CrashesTolerated(count) => {
+                said!(lang, "the cluster keeps a quorum after any {count} crashes", count)
+            }
             Self::SmallestQuorum(count) => said!(lang, "the smallest quorum has {count} nodes", count),
             Self::ByzantineWeightTolerated(weight) => {
                 said!(lang, "a fork requires Byzantine nodes with a total weight above {weight}", weight)

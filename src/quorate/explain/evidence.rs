@@ -118,7 +118,11 @@ impl Reason {
             ),
             Evidence::Faults(faults) => joined(faults, &period).unwrap_or_default(),
             Evidence::IneffectiveFault(fault) => {
-                said!(lang, "{fault}, but every request has the same outcome as before", fault = period(fault))
+                said!(
+                    lang,
+                    "{fault}, but every request has the same outcome as before",
+                    fault = period(fault)
+                )
             }
             Evidence::Spared(node) => said!(
                 lang,

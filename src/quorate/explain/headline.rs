@@ -31,7 +31,9 @@ impl Comparison {
                 sentence(said!(lang, "{gain}, but {cost}", gain, cost), lang)
             }
             [Some(change), Some(cost)] => sentence(said!(lang, "{change}, and {cost}", change, cost), lang),
-            [Some(only), None] if is_slight => sentence(said!(lang, "the difference is small: {only}", only), lang),
+            [Some(only), None] if is_slight => {
+                sentence(said!(lang, "the difference is small: {only}", only), lang)
+            }
             [Some(only), None] | [None, Some(only)] => sentence(only, lang),
             [None, None] => SAME_OUTCOME.get(lang).to_owned(),
         };

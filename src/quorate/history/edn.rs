@@ -142,10 +142,7 @@ impl<'a> Reader<'a> {
         }
         self.blank(depth)?;
         let Some(c) = self.peek() else {
-            return Err(BadHistory::at(
-                self.line,
-                words!("the file is truncated (expected a value)"),
-            ));
+            return Err(BadHistory::at(self.line, words!("the file is truncated (expected a value)")));
         };
         match c {
             '[' => self.list(']', depth).map(Value::List),

@@ -27,7 +27,10 @@ impl BadHistory {
     /// The same refusal of a last line that has no line break.
     pub(super) fn unended(self) -> Self {
         Self {
-            why: words!("{why}. The file ends in the middle of this line, so it may be truncated", why = self.why),
+            why: words!(
+                "{why}. The file ends in the middle of this line, so it may be truncated",
+                why = self.why
+            ),
             ..self
         }
     }

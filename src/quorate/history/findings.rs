@@ -174,7 +174,8 @@ impl History {
     pub fn assumed(&self, findings: &Findings, lang: Lang) -> Option<String> {
         let mut sentences = Vec::new();
         sentences.extend(
-            self.initial().map(|initial| said!(lang, "The initial value is assumed to be {initial}.", initial)),
+            self.initial()
+                .map(|initial| said!(lang, "The initial value is assumed to be {initial}.", initial)),
         );
         if let Some(OtherStart { initial, stuck }) = findings.other_start {
             let when = stuck.map(|stuck| self.span(stuck, lang));

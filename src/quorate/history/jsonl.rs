@@ -52,9 +52,8 @@ impl<'a> Objects<'a> {
             self.blank();
         }
         let (line, rest) = (self.line, self.rest);
-        let cut_off = |close: char| {
-            BadHistory::at(line, words!("the file is truncated (expected `{close}`)", close))
-        };
+        let cut_off =
+            |close: char| BadHistory::at(line, words!("the file is truncated (expected `{close}`)", close));
         match Value::of_json(rest) {
             Some(Ok((object @ Value::Map(_), length))) => {
                 self.pass(length);

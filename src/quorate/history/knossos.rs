@@ -47,9 +47,8 @@ pub(super) fn parse<'a>(line: u32, event: &'a Value<'a>) -> Result<Option<Entry<
         .and_then(Type::named)
         .filter(|kind| *kind != Type::Differs)
         .ok_or_else(|| expected(line, text!(":invoke, :ok, :fail or :info"), &kind.shown()))?;
-    let name = function
-        .name()
-        .ok_or_else(|| expected(line, text!("an operation name"), &function.shown()))?;
+    let name =
+        function.name().ok_or_else(|| expected(line, text!("an operation name"), &function.shown()))?;
     let value = items.get(3).map_or_else(|| value_of(line, event, kind, name), Ok)?;
     Ok(Some(Entry {
         line,

@@ -274,8 +274,12 @@ impl History {
         let said = doubts.iter().take(SHOWN).map(stretch).collect::<Vec<_>>().join(between);
         let more = doubts.len().saturating_sub(SHOWN);
         match more {
-            _ if doubts.is_empty() => said!(lang, "There are too many concurrent operations to try every ordering."),
-            0 => said!(lang, "There are too many concurrent operations to try every ordering ({said}).", said),
+            _ if doubts.is_empty() => {
+                said!(lang, "There are too many concurrent operations to try every ordering.")
+            }
+            0 => {
+                said!(lang, "There are too many concurrent operations to try every ordering ({said}).", said)
+            }
             _ => said!(
                 lang,
                 "There are too many concurrent operations to try every ordering ({said}, and {more} more).",

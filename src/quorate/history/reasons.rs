@@ -83,7 +83,11 @@ impl History {
         let is_long = failure.is_exact && failure.unordered.len() > NAMED_MAX;
         let mut sentences = vec![if is_long {
             let what = told(failure.stuck);
-            let first = said!(lang, "{what}. This is the first reply that no ordering of the operations can explain.", what);
+            let first = said!(
+                lang,
+                "{what}. This is the first reply that no ordering of the operations can explain.",
+                what
+            );
             names
                 .key(failure.key)
                 .map_or(first.clone(), |key| said!(lang, "On key {key}, {first}", key, first))
@@ -130,8 +134,9 @@ impl History {
             let (least, most) = range(&self.object, &self.calls, stuck);
             let found: i128 = self.object.text(value).parse().unwrap_or_default();
             let allowed = if least == most { least.to_string() } else { format!("{least}…{most}") };
-            return (!(least..=most).contains(&found))
-                .then(|| said!(lang, "Given the add operations, the counter could only be {allowed}.", allowed));
+            return (!(least..=most).contains(&found)).then(|| {
+                said!(lang, "Given the add operations, the counter could only be {allowed}.", allowed)
+            });
         };
         let read = reads.get(&failure.stuck)?;
         let added = |call: &Call| if let Doing::Add(value) = call.doing { Some(value.0) } else { None };
@@ -144,6 +149,10 @@ impl History {
         let shown = others().filter_map(|place| reads.get(place)).flatten().copied();
         let mut due = others().filter_map(|place| added(&self.calls[*place as usize])).chain(shown);
         let value = due.find(|value| read.binary_search(value).is_err())?;
-        Some(said!(lang, "The set returned by the read is missing {value}.", value = names.value(Datum(value))))
+        Some(said!(
+            lang,
+            "The set returned by the read is missing {value}.",
+            value = names.value(Datum(value))
+        ))
     }
 }

@@ -45,9 +45,12 @@ impl Scenario {
                 && spec.byzantine.is_none_or(|own| !own.passed_on.contains(&kind))
         };
         let can = is_own(self.entry) || self.beside.as_ref().is_some_and(|beside| is_own(beside.entry));
-        (!can)
-            .then(|| words!("a message that the Byzantine node signs itself (it cannot forge messages that it only \
-                 forwards)"))
+        (!can).then(|| {
+            words!(
+                "a message that the Byzantine node signs itself (it cannot forge messages that it only \
+                 forwards)"
+            )
+        })
     }
 
     /// Drops the lies that can no longer be told.

@@ -255,7 +255,8 @@ fn paths(
 }
 
 fn row(place: &Place<'_>) -> Result<Vec<(Measure, f64)>, Refusal> {
-    let expected = || words!("an object that maps metrics to numbers, such as {\"mean\": 180.7, \"q99.9\": 603.3}");
+    let expected =
+        || words!("an object that maps metrics to numbers, such as {\"mean\": 180.7, \"q99.9\": 603.3}");
     let Some(Value::Object(numbers)) = place.value() else { return Err(place.refuse(expected())) };
     if numbers.len() > FIGURES_MAX {
         return Err(place.refuse(words!("an object with at most {FIGURES_MAX} numbers", FIGURES_MAX)));

@@ -106,8 +106,10 @@ impl Journal {
     ) -> Result<Realm, Defect> {
         if input.spins > SPINS_MAX {
             return Err(Defect::new(
-                text!("simulated time cannot advance, because the node keeps triggering itself with \
-                     messages, timers or redirects."),
+                text!(
+                    "simulated time cannot advance, because the node keeps triggering itself with \
+                     messages, timers or redirects."
+                ),
                 "",
             ));
         }

@@ -132,9 +132,10 @@ fn two_leaders(mut witness: Witness, nodes: &dyn Nodes, step: &Step<'_>) -> Opti
     match both {
         Some(NodeSet::EMPTY) if witness.quorums.is_some() => return Some(witness),
         _ if term == 0 => {
-            witness.text =
-                text!("{first} and {second} both became leader, but neither reports a `term` to distinguish \
-                     them.")
+            witness.text = text!(
+                "{first} and {second} both became leader, but neither reports a `term` to distinguish \
+                     them."
+            )
         }
         None | Some(NodeSet::EMPTY) => {
             witness.text = text!("{first} and {second} both became the leader of term {epoch}.")

@@ -79,7 +79,10 @@ pub(super) fn plain(value: &Json) -> String {
 /// entries that both begin with.
 pub(super) fn log(kept: Index, entries: Json, before: Option<&Log>) -> Result<(Log, Index), Defect> {
     let Json::Array(entries) = entries else {
-        return Err(Defect::new(text!("the `log` passed to `show` must be an array, not {detail}."), entries));
+        return Err(Defect::new(
+            text!("the `log` passed to `show` must be an array, not {detail}."),
+            entries,
+        ));
     };
     let (entries, mut log): (Vec<Entry>, _) =
         (entries.into_iter().map(entry).collect(), before.cloned().unwrap_or_default());

@@ -95,7 +95,8 @@ impl Outcome {
             let [name, line, first, second] = [(); 4].map(|()| parts.next().unwrap_or_default());
             let line = line.parse().unwrap_or(0);
             if count == CALLS_MAX {
-                let cause = text!("the script called `node` or `console` more than {detail} times in a single step.");
+                let cause =
+                    text!("the script called `node` or `console` more than {detail} times in a single step.");
                 return Err(Defect::new(cause, CALLS_MAX).at(line));
             }
             self.call(name, line, first, second).map_err(|defect| defect.at(line))?;
@@ -175,9 +176,10 @@ impl Outcome {
         let ends = parse(range)?;
         let ends =
             ends[0].as_f64().zip(ends[1].as_f64()).filter(|(least, most)| (0.0..=*most).contains(least));
-        let cause =
-            text!("`setTimer` expects a name, a delay in ms and an optional maximum delay. Invalid delays: \
-                 {detail}.");
+        let cause = text!(
+            "`setTimer` expects a name, a delay in ms and an optional maximum delay. Invalid delays: \
+                 {detail}."
+        );
         let (least, most) = ends.ok_or_else(|| Defect::new(cause, range))?;
         let [least, most] = [least, most].map(|ms| Span((ms.min(TIMER_MS_MAX) * 1e3).round() as u64));
         let timer = self.take_timer(name).map_or_else(|| self.free_timer(name), Ok)?;
@@ -282,11 +284,17 @@ fn unquoted(json: &str) -> String {
 /// A mistake that the driver has noticed.
 fn misuse(name: &str, detail: &str) -> Defect {
     let cause = match name {
-        "set-in-message" => text!("messages are sent as JSON and cannot contain a Set or Map. Use an array or an object."),
-        "set-on-disk" => text!("`node.disk` is stored as JSON and cannot contain a Set or Map. Use an array or an object."),
+        "set-in-message" => {
+            text!("messages are sent as JSON and cannot contain a Set or Map. Use an array or an object.")
+        }
+        "set-on-disk" => {
+            text!("`node.disk` is stored as JSON and cannot contain a Set or Map. Use an array or an object.")
+        }
         "no-names" => text!("`isQuorum` expects an array or a Set of node names, not {detail}."),
         "no-facts" => text!("`show` expects an object, not {detail}."),
-        "no-handler" => text!("the script must define start, message, timer or request with `export function`."),
+        "no-handler" => {
+            text!("the script must define start, message, timer or request with `export function`.")
+        }
         _ => text!("the script modified a built-in function that `node` relies on."),
     };
     Defect::new(cause, unquoted(detail))

@@ -62,8 +62,9 @@ pub(super) fn outcome(f: &str, answer: &Json, nodes: usize) -> Result<Outcome, D
         _ if answer["refused"] == true => Outcome::Refused,
         ("read", _, Json::Null) => Outcome::Value(None),
         ("read", _, read) => {
-            let cause =
-                text!("a read must return null or a value that a client wrote (such as \"a\"), not {detail}.");
+            let cause = text!(
+                "a read must return null or a value that a client wrote (such as \"a\"), not {detail}."
+            );
             Outcome::Value(Some(value(read).ok_or_else(|| Defect::new(cause, read))?))
         }
         _ => Outcome::Done,

@@ -245,8 +245,11 @@ pub(super) fn told(scenario: &Scenario, violation: &Violation, schedule: u64) ->
     let short = |words: Words, most: usize| Words::each(|lang| words.get(lang).chars().take(most).collect());
     let title = words!("Found by search: “{name}” is violated", name = word.name);
     let why = Words::each(|lang| violation.witness.sentence(lang));
-    let text =
-        words!("{why} The search found this counterexample in run {schedule} and then minimised it.", why, schedule);
+    let text = words!(
+        "{why} The search found this counterexample in run {schedule} and then minimised it.",
+        why,
+        schedule
+    );
     let (title, text) = (short(title, TITLE_MAX), short(text, TEXT_MAX));
     Scenario { title, text, claims: vec![Claim::once(What::Violated(Some(word)))], ..scenario.unsaid() }
 }

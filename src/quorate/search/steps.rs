@@ -38,7 +38,10 @@ impl Odd {
         match self {
             Self::Long => said!(lang, "The run exceeds the maximum number of steps in a scenario."),
             Self::Thrice => {
-                said!(lang, "A message is delivered more than twice, which cannot be expressed in a scenario.")
+                said!(
+                    lang,
+                    "A message is delivered more than twice, which cannot be expressed in a scenario."
+                )
             }
             Self::Holds { property } => said!(
                 lang,

@@ -28,13 +28,16 @@ impl Axis {
     /// A sentence that says what was expected.
     pub fn parse(text: &str) -> Result<Self, Words> {
         let (path, values) = text.split_once('=').unwrap_or((text, ""));
-        let steps = steps(path).ok_or_else(|| {
-            words!("`{path}` must be a field path, such as `faults[0].from`.", path)
-        })?;
+        let steps = steps(path)
+            .ok_or_else(|| words!("`{path}` must be a field path, such as `faults[0].from`.", path))?;
         check_count(path, values).map_err(|refusal| Words::each(|lang| refusal.sentence(lang)))?;
         let values = spaced(values).or_else(|| listed(values)).ok_or_else(|| {
-            words!("Invalid values `{values}` for `{path}`. Use a list such as 1,2,3 or a range such as \
-                 0..100/11.", path, values)
+            words!(
+                "Invalid values `{values}` for `{path}`. Use a list such as 1,2,3 or a range such as \
+                 0..100/11.",
+                path,
+                values
+            )
         })?;
         Ok(Self { path: path.to_owned(), steps, values })
     }

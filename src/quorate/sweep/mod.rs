@@ -155,7 +155,10 @@ impl Sweep {
         if rows as u64 > groups {
             return Err(Refusal {
                 path: "sweep.published".to_owned(),
-                expected: words!("a list of at most {groups} entries (one per combination of values)", groups),
+                expected: words!(
+                    "a list of at most {groups} entries (one per combination of values)",
+                    groups
+                ),
                 found: Found::Value(words!("a list of {rows} entries", rows)),
             });
         }

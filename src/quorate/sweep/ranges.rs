@@ -299,7 +299,9 @@ impl RangeSearch {
                 let kinds = common.iter().map(|kind| kind.label(lang));
                 let mut all: Vec<String> =
                     if common.is_empty() { vec![label(lang)] } else { kinds.collect() };
-                all.extend((outcome == Outcome::Fine).then(|| said!(lang, "no lost write or violation was found")));
+                all.extend(
+                    (outcome == Outcome::Fine).then(|| said!(lang, "no lost write or violation was found")),
+                );
                 said!(lang, "In these runs: {facts}.", facts = all.join(lang.marks().semicolon))
             };
             let tone = ["tone-good", "tone-plain", "tone-mild", "tone-warn", "tone-bad"][tone];

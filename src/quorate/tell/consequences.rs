@@ -236,8 +236,10 @@ pub(super) fn add_ending(caption: &mut Caption, run: &dyn Cluster, lang: Lang) {
     if !summary.detects_loss
         && faults.iter().any(|fault| matches!(fault.kind, FaultKind::Crash { amnesia: true, .. }))
     {
-        sentences
-            .push(said!(lang, "For this protocol, Quorate does not check whether losing a disk caused a write to be lost."));
+        sentences.push(said!(
+            lang,
+            "For this protocol, Quorate does not check whether losing a disk caused a write to be lost."
+        ));
     }
     // A slow cluster has no outage, and fails its clients all the same.
     let count = summary.requests.iter().filter(|request| request.timed_out.is_some()).count();
@@ -249,13 +251,18 @@ pub(super) fn add_ending(caption: &mut Caption, run: &dyn Cluster, lang: Lang) {
         Service::Stuck
             if !is_out && findings.contains(&Finding::NoService) && !summary.requests.is_empty() =>
         {
-            Some(said!(lang, "The cluster is stuck. Even if the run continued, some requests would not succeed."))
+            Some(said!(
+                lang,
+                "The cluster is stuck. Even if the run continued, some requests would not succeed."
+            ))
         }
         Service::Stuck => Some(said!(
             lang,
             "The cluster is stuck. Even if the run continued, it would not recover before the deadline."
         )),
-        _ if summary.is_stuck() => Some(said!(lang, "The cluster is considered stuck because it missed a liveness deadline.")),
+        _ if summary.is_stuck() => {
+            Some(said!(lang, "The cluster is considered stuck because it missed a liveness deadline."))
+        }
         _ if findings.iter().any(|finding| matches!(finding, Finding::CutShort(_))) => {
             Some(said!(lang, "The simulation stopped early because the run became too large."))
         }

@@ -171,7 +171,11 @@ pub fn not_checked(names: &[&str], lang: Lang) -> Option<String> {
     let quoted: Vec<String> = names.iter().map(|name| format!("“{name}”")).collect();
     let names = quoted.join(lang.marks().list);
     (!quoted.is_empty()).then(|| {
-        said!(lang, "Not checked: {names}. Checking requires the true state of every node, but this run has a \
-             Byzantine node.", names)
+        said!(
+            lang,
+            "Not checked: {names}. Checking requires the true state of every node, but this run has a \
+             Byzantine node.",
+            names
+        )
     })
 }

@@ -128,8 +128,12 @@ pub fn of_stuck(stuck: &Stuck, lang: Lang) -> Caption {
 pub(crate) fn of_missed(missed: &Stuck, run: &dyn Cluster, lang: Lang) -> Caption {
     let mut caption = of_stuck(missed, lang);
     if let Some((client, node)) = crate::check::stranded_client(run, missed) {
-        caption.text =
-            said!(lang, "Client c{client} gets no reply because its node, {node}, cannot reach a quorum.", client, node);
+        caption.text = said!(
+            lang,
+            "Client c{client} gets no reply because its node, {node}, cannot reach a quorum.",
+            client,
+            node
+        );
     }
     if crate::check::is_stuck(run, missed) {
         return caption;
@@ -137,7 +141,8 @@ pub(crate) fn of_missed(missed: &Stuck, run: &dyn Cluster, lang: Lang) -> Captio
     let goes_on =
         || RunSummary::finished(run).is_some_and(|summary| !summary.is_stuck() && !summary.ends_in_outage());
     let is_late = crate::check::left_behind(run, missed).is_none() && goes_on();
-    let small = if is_late { said!(lang, "However, the cluster can still make progress.") } else { String::new() };
+    let small =
+        if is_late { said!(lang, "However, the cluster can still make progress.") } else { String::new() };
     Caption { text: caption.text, small, ..Caption::default() }
 }
 
@@ -188,7 +193,11 @@ fn of_gathering(ring: &TallyRing, frame: &Frame, spec: &Spec, rule: &Rule, lang:
     if ring.total < *threshold {
         let total = ring.total;
         text.push_str(lang.marks().space);
-        text.push_str(&said!(lang, "This is impossible because the cluster has only {total} votes in total.", total));
+        text.push_str(&said!(
+            lang,
+            "This is impossible because the cluster has only {total} votes in total.",
+            total
+        ));
     } else if let voters @ [_, ..] = ring.tipping(rule) {
         let (from, is_one) = (names::few(voters, lang), voters.len() == 1);
         text.push_str(lang.marks().space);
@@ -208,7 +217,11 @@ fn of_gathering(ring: &TallyRing, frame: &Frame, spec: &Spec, rule: &Rule, lang:
     } else if !ring.coming.is_empty() {
         let coming = names::few(&ring.coming, lang);
         text.push_str(lang.marks().space);
-        text.push_str(&said!(lang, "Even with the votes in flight from {coming}, it will not have enough yet.", coming));
+        text.push_str(&said!(
+            lang,
+            "Even with the votes in flight from {coming}, it will not have enough yet.",
+            coming
+        ));
     }
     let list = |set: crate::model::NodeSet| {
         if set.len() <= 8 { names::nodes(set.iter(), lang) } else { set.len().to_string() }
@@ -228,7 +241,14 @@ fn short(ring: &TallyRing, spec: &Spec, lang: Lang) -> String {
     let TallyRing { gatherer, weight, threshold, .. } = ring;
     let phase =
         spec.phases.get(ring.phase).map(|phase| names::within(phase.name.get(lang))).unwrap_or_default();
-    said!(lang, "{gatherer} has {weight} of {threshold} votes needed to {phase}", phase, gatherer, weight, threshold)
+    said!(
+        lang,
+        "{gatherer} has {weight} of {threshold} votes needed to {phase}",
+        phase,
+        gatherer,
+        weight,
+        threshold
+    )
 }
 
 /// Whether a record can be told to people as a sentence.
@@ -388,11 +408,7 @@ pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
                     weights
                 )
             } else {
-                said!(
-                    lang,
-                    "An operator sets the weights to {weights} in every configuration file.",
-                    weights
-                )
+                said!(lang, "An operator sets the weights to {weights} in every configuration file.", weights)
             }
         }
         Detail::Send { .. }
@@ -464,10 +480,20 @@ fn jump(nodes: NodeSet, by_ms: i32, opens: bool, lang: Lang) -> String {
     let (who, by) = (names::nodes(nodes.iter(), lang), by_ms.unsigned_abs());
     match (opens, by_ms < 0) {
         (true, false) => {
-            said!(lang, "The clock on {who} jumps forward by {by} ms, so leases and timers expire early.", who, by)
+            said!(
+                lang,
+                "The clock on {who} jumps forward by {by} ms, so leases and timers expire early.",
+                who,
+                by
+            )
         }
         (true, true) => {
-            said!(lang, "The clock on {who} jumps back by {by} ms, so leases and timers last longer.", who, by)
+            said!(
+                lang,
+                "The clock on {who} jumps back by {by} ms, so leases and timers last longer.",
+                who,
+                by
+            )
         }
         (false, _) => said!(lang, "The clock jump on {who} is reverted.", who),
     }
@@ -547,7 +573,10 @@ mod tests {
         run.seek(crate::sim::Moment::Time(crate::model::Time::ms(150)));
         run.frame(&mut frame);
         let told = |lang| caption(&frame, &*run, Told::Watching, lang).text;
-        assert_eq!(told(Lang::En), "The clock on S3 jumps forward by 500 ms, so leases and timers expire early.");
+        assert_eq!(
+            told(Lang::En),
+            "The clock on S3 jumps forward by 500 ms, so leases and timers expire early."
+        );
         assert_eq!(told(Lang::Zh), "S3 的时钟向前跳了 500 ms：租约与定时器提前到期。");
         let one = NodeSet::only(NodeId(1));
         assert_eq!(
@@ -593,7 +622,11 @@ mod tests {
             frame.nodes[2].health = Health::Crashed;
         };
         let caption = said(&[1, 1, 1], 2, alone, Lang::En);
-        assert!(caption.text.ends_with("It can get at most 1 vote because the other nodes have refused or are unreachable."));
+        assert!(
+            caption.text.ends_with(
+                "It can get at most 1 vote because the other nodes have refused or are unreachable."
+            )
+        );
         let caption = said(&[1, 1, 1], 4, alone, Lang::En);
         assert!(caption.text.ends_with("This is impossible because the cluster has only 3 votes in total."));
     }

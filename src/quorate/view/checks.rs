@@ -118,10 +118,10 @@ impl Check {
             (Self::Waits(_), _) => (text!("not yet"), None),
             (Self::WillBeStuck(at), _) => (text!("pending; gets stuck at {at}"), Some(at)),
             (Self::Stuck(at), _) => (text!("stuck since {at}"), Some(at)),
-            (Self::NotJudged(due), _) => (text!("no verdict: run ends before the deadline ({at})"), Some(due)),
-            (Self::Never, PropertyKind::Eventually) => {
-                (text!("no verdict: no deadline was reached"), None)
+            (Self::NotJudged(due), _) => {
+                (text!("no verdict: run ends before the deadline ({at})"), Some(due))
             }
+            (Self::Never, PropertyKind::Eventually) => (text!("no verdict: no deadline was reached"), None),
             (Self::Never, _) => (text!("not reached in this run"), None),
         }
     }

@@ -239,7 +239,9 @@ impl Clients {
             (2, _) => text!("{a}. {b}."),
             (3, _) => text!("{a}. {b}. {c}."),
             (_, 0) => text!("{a}. {b}. {c}. {d}."),
-            (_, _) => text!("The violation also involves {more} operations not shown here. {a}. {b}. {c}. {d}."),
+            (_, _) => {
+                text!("The violation also involves {more} operations not shown here. {a}. {b}. {c}. {d}.")
+            }
         };
         args.push(("earlier", Arg::Word(earlier)));
         let text = if !failure.is_exact {

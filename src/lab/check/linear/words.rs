@@ -49,7 +49,12 @@ pub fn deed(call: &Call, model: Model, names: &dyn Names, lang: Lang) -> String 
                     said!(lang, "changed {expect} to {new}", expect, new)
                 }
                 Some(Answer::Differs | Answer::Late) => {
-                    said!(lang, "failed to change {expect} to {new} because the current value was different", expect, new)
+                    said!(
+                        lang,
+                        "failed to change {expect} to {new} because the current value was different",
+                        expect,
+                        new
+                    )
                 }
                 None => {
                     said!(lang, "tried to change {expect} to {new}", expect, new)
@@ -176,6 +181,11 @@ impl Failure {
         } else {
             said!(lang, "{some} and {last}", some = parts.join(lang.marks().comma), last)
         };
-        said!(lang, "{what}. No order of the operations explains this result, given that {reasons}.", what, reasons)
+        said!(
+            lang,
+            "{what}. No order of the operations explains this result, given that {reasons}.",
+            what,
+            reasons
+        )
     }
 }

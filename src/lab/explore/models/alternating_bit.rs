@@ -12,9 +12,7 @@ use crate::model::{Lang, PropertyWord};
 pub(super) const MODEL: Model = Model {
     id: "alternating-bit",
     name: text!("Alternating bit"),
-    summary: text!(
-        "A sender transmits a sequence of values to a receiver over lossy channels."
-    ),
+    summary: text!("A sender transmits a sequence of values to a receiver over lossy channels."),
     source: "L. Lamport, Specifying Systems: AlternatingBit.tla with MCAlternatingBit.tla",
     constants: &[
         Constant { id: "data", help: text!("values that may be sent"), ..VALUE },

@@ -12,7 +12,9 @@ use crate::model::Lang;
 pub(super) const MODEL: Model = Model {
     id: "consensus",
     name: text!("Consensus"),
-    summary: text!("At most one value is ever chosen. The search starts from every state that satisfies the invariant."),
+    summary: text!(
+        "At most one value is ever chosen. The search starts from every state that satisfies the invariant."
+    ),
     source: "L. Lamport: Consensus.tla with MCConsensus.tla",
     constants: &[VALUE],
     quorums: &[],

@@ -26,8 +26,10 @@ pub(super) const PAXOS: Model = Model {
 pub(super) const FPAXOS: Model = Model {
     id: "fpaxos",
     name: text!("Flexible Paxos"),
-    summary: text!("Paxos with a separate quorum system for each phase. Only quorums from different phases must \
-         overlap."),
+    summary: text!(
+        "Paxos with a separate quorum system for each phase. Only quorums from different phases must \
+         overlap."
+    ),
     source: "H. Howard, D. Malkhi, A. Spiegelman, Flexible Paxos: FPaxos.tla",
     constants: &[ACCEPTOR, VALUE, BALLOT],
     quorums: &["q1", "q2"],

@@ -14,7 +14,9 @@ use crate::model::{Lang, PropertyWord};
 pub(super) const MODEL: Model = Model {
     id: "single-copy-register",
     name: text!("Single-copy register"),
-    summary: text!("Each server has its own copy of the register. Clients write to one server and read from the next."),
+    summary: text!(
+        "Each server has its own copy of the register. Clients write to one server and read from the next."
+    ),
     source: "stateright, examples/single-copy-register.rs",
     constants: &[
         Constant { id: "servers", help: text!("servers, each with one copy"), least: 1, most: 4, default: 2 },

@@ -11,7 +11,9 @@ use crate::model::{Lang, PropertyWord};
 pub(super) const MODEL: Model = Model {
     id: "voting",
     name: text!("Voting"),
-    summary: text!("Acceptors vote in numbered ballots, and only for values that a quorum has shown to be safe."),
+    summary: text!(
+        "Acceptors vote in numbered ballots, and only for values that a quorum has shown to be safe."
+    ),
     source: "L. Lamport: Voting.tla",
     constants: &[ACCEPTOR, VALUE, BALLOT],
     quorums: &["quorums"],

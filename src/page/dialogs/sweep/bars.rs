@@ -1,11 +1,12 @@
 //! The results of a sweep as bars: the shares of the outcomes, or the mean of a figure. Each bar opens a run.
 
-use super::tables::{counted, outcome_name, rounded};
+use super::tables::{counted, rounded};
 use crate::controls::{Filled, Picker};
 use crate::words::{self, compare, say, sweep as texts};
 use quorate::model::{Lang, Text};
 use quorate::sweep::Figure;
 use quorate::task::SweepRow;
+use quorate::verdict::Outcome;
 use yew::prelude::*;
 
 /// The name of a figure, and its unit.
@@ -19,6 +20,17 @@ const fn name(figure: Figure) -> (Text, &'static str) {
         Figure::Messages => (compare::COL_MESSAGES, ""),
         Figure::Bytes => (compare::COL_BYTES, ""),
         Figure::Unavailable => (compare::COL_AWAY, " ms"),
+    }
+}
+
+/// The CSS class that colours an outcome.
+const fn outcome_class(outcome: Outcome) -> &'static str {
+    match outcome {
+        Outcome::Fine => "fine",
+        Outcome::Stuck => "stuck",
+        Outcome::Undecided => "undecided",
+        Outcome::Lost => "lost",
+        Outcome::Unsafe => "unsafe",
     }
 }
 
@@ -36,7 +48,7 @@ fn pieces(row: &SweepRow, figure: Option<Figure>, most: f64, lang: Lang) -> Vec<
     let Some(figure) = figure else {
         let pieces = row.outcomes.iter().rev().map(|(outcome, runs, run)| Piece {
             share: *runs as f64 / row.runs as f64,
-            class: outcome_name(*outcome).en,
+            class: outcome_class(*outcome),
             text: counted(*outcome, *runs, lang),
             run: *run,
         });

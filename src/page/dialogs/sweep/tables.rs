@@ -192,7 +192,7 @@ pub(super) fn grid(
 }
 
 /// An outcome in a word. In English, that is also its CSS class.
-pub(super) const fn outcome_name(outcome: Outcome) -> quorate::model::Text {
+const fn outcome_name(outcome: Outcome) -> quorate::model::Text {
     match outcome {
         Outcome::Fine => words::OUTCOME_FINE,
         Outcome::Stuck => words::OUTCOME_STUCK,

@@ -118,7 +118,9 @@ pub struct MeanMoved {
 static MOVED: PropertyWord = PropertyWord {
     id: "mean-moved",
     name: text!("The mean has changed"),
-    statement: text!("all nodes are in the same round, and the mean of their values differs from the initial mean"),
+    statement: text!(
+        "all nodes are in the same round, and the mean of their values differs from the initial mean"
+    ),
 };
 
 impl MeanMoved {

@@ -100,8 +100,10 @@ impl Eventually for PrimaryAnswers {
             text!("{what} all nodes are in the primary component, so the cause is not a lack of votes.")
         } else {
             witness.args.push(("down", Arg::Nodes(witness.nodes)));
-            text!("{what} only the primary component ({primary}) serves clients, and it does not include \
-                 {down}.")
+            text!(
+                "{what} only the primary component ({primary}) serves clients, and it does not include \
+                 {down}."
+            )
         };
         Some(witness)
     }

@@ -10,10 +10,7 @@ use crate::sim::{FaultKind, Intervention, Plan};
 impl Listed for Patroni {
     const DETAILS: Details = Details {
         about: About {
-            problem: text!(
-                "about.problem",
-                "automatic database failover without ever having two primaries"
-            ),
+            problem: text!("about.problem", "automatic database failover without ever having two primaries"),
             solves: &[Problem::Backup],
             guarantees: text!(
                 "about.guarantees",
@@ -65,7 +62,8 @@ fn conditions(property: &str, plan: &Plan, settings: &Settings) -> Option<Text> 
         Some(text!("with this `synchronous_commit` setting, commits do not wait for a standby"))
     } else {
         let is_cancelled = config.sets().any(|set| set.cancel_after > Span(0));
-        is_cancelled.then_some(text!("if a client cancels a waiting commit, it succeeds without being replicated"))
+        is_cancelled
+            .then_some(text!("if a client cancels a waiting commit, it succeeds without being replicated"))
     };
     // Where no standby holds the old primary back, only its lease does.
     let unfenced = unsynchronised.and_then(|_| unfenced(plan, &config.set));

@@ -18,7 +18,9 @@ pub(super) struct OneAcknowledges {
 static WORD: PropertyWord = PropertyWord {
     id: ONE_ACKNOWLEDGES,
     name: text!("One primary acknowledges"),
-    statement: text!("once a new primary has acknowledged a write, the old primary does not acknowledge any new writes"),
+    statement: text!(
+        "once a new primary has acknowledged a write, the old primary does not acknowledge any new writes"
+    ),
 };
 
 impl Property for OneAcknowledges {

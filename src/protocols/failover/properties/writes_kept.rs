@@ -45,8 +45,10 @@ impl WritesKept {
         let text = if holders.is_empty() {
             text!("The write “{value}” was acknowledged but is no longer in any log.")
         } else {
-            text!("{node} is the primary but is missing the acknowledged write “{value}”. Only {holders} may \
-                 still have it.")
+            text!(
+                "{node} is the primary but is missing the acknowledged write “{value}”. Only {holders} may \
+                 still have it."
+            )
         };
         let args = vec![
             ("node", node.into()),

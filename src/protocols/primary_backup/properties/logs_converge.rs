@@ -84,7 +84,9 @@ impl Eventually for LogsConverge {
                 Some(self.ground.stuck(nodes, what, args, None, None).about_lagging(missing))
             }
             (Some(_), None) => None,
-            (None, _) => Some(self.ground.stuck(nodes, text!("There is no primary:"), Vec::new(), None, None)),
+            (None, _) => {
+                Some(self.ground.stuck(nodes, text!("There is no primary:"), Vec::new(), None, None))
+            }
         }
     }
 }

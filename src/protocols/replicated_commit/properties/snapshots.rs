@@ -10,7 +10,9 @@ use std::collections::BTreeMap;
 static CONSISTENT: PropertyWord = PropertyWord {
     id: "consistent-snapshot",
     name: text!("Consistent snapshot"),
-    statement: text!("a read-only transaction sees either all of another transaction's writes or none of them"),
+    statement: text!(
+        "a read-only transaction sees either all of another transaction's writes or none of them"
+    ),
 };
 
 pub(in crate::replicated_commit) static EXTERNAL: PropertyWord = PropertyWord {
@@ -59,7 +61,9 @@ impl Property for ConsistentSnapshot {
     }
 
     fn observe(&mut self, nodes: &dyn Nodes, step: &Step<'_>) -> Option<Witness> {
-        let text = text!("{node} sees only part of the transaction that wrote “{value}”. It still reads {key} = {old}.");
+        let text = text!(
+            "{node} sees only part of the transaction that wrote “{value}”. It still reads {key} = {old}."
+        );
         nodes.inspect(step.node).mvcc.iter().find_map(|event| match event {
             Event::Written(key, version) => {
                 self.0.0.insert((version.by.request, *key), *version);

@@ -170,9 +170,7 @@ pub struct AgreeAgain {
 pub static AGREE_AGAIN: PropertyWord = PropertyWord {
     id: "copies-agree-again",
     name: text!("Replicas agree again"),
-    statement: text!(
-        "replicas that diverged while they could not reach each other become identical again"
-    ),
+    statement: text!("replicas that diverged while they could not reach each other become identical again"),
 };
 
 impl AgreeAgain {

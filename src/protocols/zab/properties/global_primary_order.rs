@@ -9,7 +9,9 @@ use crate::sim::{Nodes, Step};
 pub static GLOBAL_PRIMARY_ORDER: PropertyWord = PropertyWord {
     id: "global-primary-order",
     name: text!("Global Primary Order"),
-    statement: text!("a server delivers transactions from earlier epochs before transactions from later epochs"),
+    statement: text!(
+        "a server delivers transactions from earlier epochs before transactions from later epochs"
+    ),
 };
 
 /// Every node delivers transactions in the order of their epochs.

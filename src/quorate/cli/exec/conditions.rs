@@ -152,7 +152,11 @@ fn scenario(options: &Options, lang: Lang) -> Result<Scenario, Failure> {
         )));
     }
     let fields = unapplied(&scenario).join(", ");
-    complain(&said!(lang, "these scenario fields are ignored when running an external program: {fields}.", fields));
+    complain(&said!(
+        lang,
+        "these scenario fields are ignored when running an external program: {fields}.",
+        fields
+    ));
     Ok(scenario)
 }
 

@@ -39,11 +39,19 @@ impl Defect {
                 said!(lang, "{node} printed a line of more than {mib} MiB.", node, mib = LINE_MAX >> 20)
             }
             Self::Floods => {
-                said!(lang, "{node} is flooding standard output. Check whether it sends messages in an infinite \
-                     loop.", node)
+                said!(
+                    lang,
+                    "{node} is flooding standard output. Check whether it sends messages in an infinite \
+                     loop.",
+                    node
+                )
             }
             Self::FloodsLog => {
-                said!(lang, "{node} is flooding standard error. Check whether it logs in an infinite loop.", node)
+                said!(
+                    lang,
+                    "{node} is flooding standard error. Check whether it logs in an infinite loop.",
+                    node
+                )
             }
             Self::NoInit(time) => said!(
                 lang,

@@ -148,8 +148,9 @@ fn check(recording: &str, name: &str, lang: Lang) -> Result<(Value, u8), Failure
     let history = history::read_with(recording.as_bytes(), &history::Options::default())
         .map_err(|refusal| Failure::Input(format!("{name}: {}", refusal.sentence(lang))))?;
     let count = history.calls.len();
-    let checking =
-        |seconds| said!(lang, "{name}: checking {count} operations ({seconds} s elapsed)", name, count, seconds);
+    let checking = |seconds| {
+        said!(lang, "{name}: checking {count} operations ({seconds} s elapsed)", name, count, seconds)
+    };
     let findings = meanwhile(checking, || history.examine(history.budget()));
     let code = match findings.checked.verdict {
         Verdict::Linearizable { .. } => 0,

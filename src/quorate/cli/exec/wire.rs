@@ -83,9 +83,8 @@ impl Message {
         } else {
             text!("`dest` must be a node, a client or a service")
         })?;
-        let body = Some(object["body"].take())
-            .filter(Value::is_object)
-            .ok_or(text!("`body` must be an object"))?;
+        let body =
+            Some(object["body"].take()).filter(Value::is_object).ok_or(text!("`body` must be an object"))?;
         Ok(Self { src, dest, body })
     }
 }

@@ -105,7 +105,9 @@ fn watch(source: &Path, effort: Effort, log: &Path, lang: Lang) -> io::Result<Ex
             let spent = format!("{}:{:02}", spent.as_secs() / 60, spent.as_secs() % 60);
             let (minutes, step) = (effort.minutes(), step(&read(log)).to_owned());
             complain(&match is_late {
-                false => said!(lang, "{spent} of about {minutes}:00, current step: {step}", spent, minutes, step),
+                false => {
+                    said!(lang, "{spent} of about {minutes}:00, current step: {step}", spent, minutes, step)
+                }
                 true => said!(lang, "{spent} (longer than usual), current step: {step}", spent, step),
             });
         }

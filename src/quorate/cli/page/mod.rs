@@ -69,7 +69,11 @@ impl Page {
             (None, None) => page.add_folder(&built(Path::new(SOURCE), effort, lang)?, ""),
         };
         read.map_err(|error| {
-            Failure::Input(said!(lang, "cannot read the playground's files: {error}.", error = error.to_string()))
+            Failure::Input(said!(
+                lang,
+                "cannot read the playground's files: {error}.",
+                error = error.to_string()
+            ))
         })?;
         page.edit(" data-book", "");
         Ok(page)

@@ -29,10 +29,7 @@ impl Builder {
     ) -> Result<History, BadHistory> {
         if self.drafts.is_empty() {
             let what = format.expects();
-            return Err(BadHistory::whole(words!(
-                "The file contains no operations. Expected {what}",
-                what
-            )));
+            return Err(BadHistory::whole(words!("The file contains no operations. Expected {what}", what)));
         }
         let model = options.model.unwrap_or_else(|| self.model(format));
         let mut total = if self.drafts.iter().any(|draft| draft.version.is_some()) {
@@ -210,7 +207,11 @@ impl Builder {
             let function = draft.function.name();
             return Err(BadHistory::at(
                 draft.lines.0,
-                words!("expected an operation supported by the {name} model, found {function}", name, function),
+                words!(
+                    "expected an operation supported by the {name} model, found {function}",
+                    name,
+                    function
+                ),
             ));
         }
         let is_other = |draft: &&Draft| match (draft.call.doing, draft.call.returned) {

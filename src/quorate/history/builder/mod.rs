@@ -371,10 +371,7 @@ impl Builder {
         if self.drafts.len() == OPERATIONS_MAX {
             return Err(BadHistory::at(
                 event.line,
-                words!(
-                    "the history exceeds the limit of {OPERATIONS_MAX} operations",
-                    OPERATIONS_MAX
-                ),
+                words!("the history exceeds the limit of {OPERATIONS_MAX} operations", OPERATIONS_MAX),
             ));
         }
         let doing = match (event.function, &event.given) {

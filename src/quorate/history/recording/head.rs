@@ -87,7 +87,8 @@ fn layout(line: &Line<'_>, nodes: &[String]) -> Result<Layout, BadHistory> {
     let boxes = match line.fields.contains_key("boxes") {
         false => Vec::new(),
         true => {
-            let what = || words!("an object that maps short titles to lists of `nodes`, with no node repeated");
+            let what =
+                || words!("an object that maps short titles to lists of `nodes`, with no node repeated");
             line.read("boxes", what, |all| all.as_object()?.iter().map(&mut group).collect())?
         }
     };

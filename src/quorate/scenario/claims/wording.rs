@@ -42,7 +42,9 @@ impl Claim {
         match (self.from, self.by) {
             (Time(0), None) => words!("{subject}: {times}.", subject, times),
             (Time(0), Some(by)) => words!("{subject}: {times} by {by} ms.", subject, times, by = ms(by)),
-            (from, None) => words!("{subject}: {times} from {from} ms onwards.", subject, times, from = ms(from)),
+            (from, None) => {
+                words!("{subject}: {times} from {from} ms onwards.", subject, times, from = ms(from))
+            }
             (from, Some(by)) => {
                 words!(
                     "{subject}: {times} between {from} and {by} ms.",
@@ -153,9 +155,9 @@ fn deed(run: &dyn Cluster, event: u32, rule: u8) -> Option<Words> {
     let word = run.spec().rules.get(usize::from(rule))?;
     Some(Words::each(|lang| {
         let (sentence, marks) = (word.sentence(node, &fact, lang), lang.marks());
-        let ends = [marks.colon.to_owned(), format!("{}{}", marks.stop, marks.space)];
+        let ends = [marks.colon.to_owned(), format!("{}{}", marks.stop, marks.space), " because ".to_owned()];
         let end = ends.iter().filter_map(|end| sentence.find(end)).min().unwrap_or(sentence.len());
-        sentence[..end].trim_end_matches('.').to_owned()
+        sentence[..end].trim_end_matches(['.', ',']).to_owned()
     }))
 }
 
@@ -164,7 +166,12 @@ pub(super) fn not_decided(doubt: &Undecided) -> Words {
     let (from, name, why) = (ms(doubt.from.0), doubt.property.name, doubt.why);
     match doubt.until {
         None => {
-            words!("inconclusive: “{name}” could not be checked from {from} ms onwards, because {why}", name, from, why)
+            words!(
+                "inconclusive: “{name}” could not be checked from {from} ms onwards, because {why}",
+                name,
+                from,
+                why
+            )
         }
         Some((until, _)) => words!(
             "inconclusive: “{name}” could not be checked between {from} and {until} ms, because {why}",

@@ -193,7 +193,8 @@ pub(in crate::scenario) fn read(value: &Value) -> Result<Scenario, Refusal> {
     version(&fields.need("version"))?;
     let mut run = plain(&fields, NODES_USUAL)?;
     if fields.has("weights") {
-        fields.forbid("nodes", words!("omitted, because `weights` already determines the number of nodes"))?;
+        fields
+            .forbid("nodes", words!("omitted, because `weights` already determines the number of nodes"))?;
     }
     // `network` may name messages of the second protocol, which is read in full later.
     let second = fields.get("beside").and_then(|place| plain_second(&place, &run).ok());
@@ -470,12 +471,9 @@ fn name(place: &Place<'_>) -> Result<String, Refusal> {
     let fits = |id: &&str| {
         id.len() <= ID_MAX && id.bytes().all(|c| matches!(c, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'/'))
     };
-    place
-        .value()
-        .and_then(Value::as_str)
-        .filter(fits)
-        .map(str::to_owned)
-        .ok_or_else(|| place.refuse(words!("a name of at most {ID_MAX} characters (a–z, 0–9, - and /)", ID_MAX)))
+    place.value().and_then(Value::as_str).filter(fits).map(str::to_owned).ok_or_else(|| {
+        place.refuse(words!("a name of at most {ID_MAX} characters (a–z, 0–9, - and /)", ID_MAX))
+    })
 }
 
 pub(crate) fn seed(place: &Place<'_>) -> Result<u64, Refusal> {
@@ -490,6 +488,9 @@ pub(crate) fn seed(place: &Place<'_>) -> Result<u64, Refusal> {
         }
     };
     number.ok_or_else(|| {
-        place.refuse(words!("an integer from 0 to 2⁵³, or a string containing an integer up to {max}", max = u64::MAX))
+        place.refuse(words!(
+            "an integer from 0 to 2⁵³, or a string containing an integer up to {max}",
+            max = u64::MAX
+        ))
     })
 }

@@ -113,10 +113,7 @@ mod tests {
         let text = r#"{"a": [null, true, -1, 18446744073709551615, 1.5, "é\n"], "b": {"a": {}}}"#;
         assert_eq!(parse(text).ok(), serde_json::from_str(text).ok());
         for (text, said) in [
-            (
-                r#"{"a": {"b": 1, "c": 2, "b": 3}}"#,
-                "a duplicate field at line 1, column 30",
-            ),
+            (r#"{"a": {"b": 1, "c": 2, "b": 3}}"#, "a duplicate field at line 1, column 30"),
             (r#"{"a": "#, "an unexpected end of input at line 1, column 6"),
             ("{\n 'a'}", "single quotes at line 2, column 2"),
             ("{\n ?}", "a syntax error at line 2, column 2"),

@@ -93,7 +93,10 @@ pub(super) fn read(place: &Place<'_>, run: &Scenario) -> Result<Vec<NodeId>, Ref
         twins.push(twin);
     }
     if run.weights.len() + twins.len() > NODES_MAX {
-        return Err(place.refuse(words!("short enough that there are at most {NODES_MAX} nodes, including twins", NODES_MAX)));
+        return Err(place.refuse(words!(
+            "short enough that there are at most {NODES_MAX} nodes, including twins",
+            NODES_MAX
+        )));
     }
     Ok(twins)
 }
@@ -117,7 +120,8 @@ pub(super) fn twin_at(place: &Place<'_>, run: &Scenario) -> Option<Result<NodeId
 pub(super) fn originals(place: &Place<'_>, nodes: NodeSet, run: &Scenario) -> Result<NodeSet, Refusal> {
     let has_twin = !nodes.minus(NodeSet::full(run.weights.len())).is_empty();
     if has_twin {
-        Err(place.refuse(words!("a list without twins, because a twin cannot be assigned its own site or role")))
+        Err(place
+            .refuse(words!("a list without twins, because a twin cannot be assigned its own site or role")))
     } else {
         Ok(nodes)
     }

@@ -215,11 +215,7 @@ pub(crate) fn unpacked(packed: &str) -> Result<String, Refusal> {
             return damaged();
         }
         let most = DOCUMENT_MAX / 1024;
-        refuse(
-            "#s",
-            words!("a link that decompresses to at most {most} KB", most),
-            words!("a larger link"),
-        )
+        refuse("#s", words!("a link that decompresses to at most {most} KB", most), words!("a larger link"))
     })?;
     String::from_utf8(text).map_err(|_| damaged())
 }

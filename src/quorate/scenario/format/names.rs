@@ -34,7 +34,9 @@ impl Scenario {
     /// If the name is too long, is that of another node, or is more than plain words.
     pub fn with_name(&self, node: NodeId, name: &str) -> Result<Self, Refusal> {
         if self.sites.iter().any(|site| site.name.to_lowercase() == name.trim().to_lowercase()) {
-            return Err(Place::named("names", &name.into()).refuse(words!("a name that is not used by a site")));
+            return Err(
+                Place::named("names", &name.into()).refuse(words!("a name that is not used by a site"))
+            );
         }
         let mut names = self.names.clone();
         names.resize(self.weights.len(), String::new());

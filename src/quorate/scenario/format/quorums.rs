@@ -186,16 +186,22 @@ fn description(path: &[&str]) -> &'static str {
              replaced by paths from both of its children."
         }
         ["tree", "levels"] => "The number of levels.",
-        ["hierarchy"] => "A hierarchy of groups. A quorum needs a majority of the groups, and a majority within each of \
-             those groups.",
+        ["hierarchy"] => {
+            "A hierarchy of groups. A quorum needs a majority of the groups, and a majority within each of \
+             those groups."
+        }
         ["hierarchy", "branches"] => "The branching factor at each level, from the top down to the nodes.",
-        ["wall"] => "Nodes arranged in rows of any width. A quorum is one complete row plus one node from each row \
-             below it.",
+        ["wall"] => {
+            "Nodes arranged in rows of any width. A quorum is one complete row plus one node from each row \
+             below it."
+        }
         ["wall", "rows"] => "The number of nodes in each row.",
         ["wheel"] => "A quorum is either the hub (S1) plus one other node, or all nodes except the hub.",
         ["wheel", "n"] => "The number of nodes.",
-        ["plane"] => "A projective plane in which each line is a quorum. Any two lines intersect in exactly one \
-             point.",
+        ["plane"] => {
+            "A projective plane in which each line is a quorum. Any two lines intersect in exactly one \
+             point."
+        }
         ["plane", "order"] => "The number of points on a line, minus one.",
         ["sites"] => {
             "Two sites and a witness. A quorum needs two of the three, and a site counts if a majority of \
@@ -245,7 +251,9 @@ fn rules(fields: &Fields<'_>, run: &Scenario) -> Result<Option<Quorums>, Refusal
         let rule = match own.first() {
             Some((_, first)) if text.trim() == DUAL => first.dual(),
             None if text.trim() == DUAL => {
-                return Err(place.refuse(words!("an explicit rule, because `dual` refers to the rule of an earlier phase")));
+                return Err(place.refuse(words!(
+                    "an explicit rule, because `dual` refers to the rule of an earlier phase"
+                )));
             }
             Some(_) | None => {
                 Expr::parse(&super::names::with_ids(text, &run.names), nodes).map_err(|why| {
@@ -391,7 +399,11 @@ mod tests {
                 "`quorums.prepare` must be a rule such as S1*S2 + S3*S4, with one of the nodes S1",
             ),
             ("paxos", r#"{"square": 3}"#, "`quorums"),
-            ("paxos", r#"{"accept": "dual"}"#, "`quorums.accept` must be an explicit rule, because `dual` refers to"),
+            (
+                "paxos",
+                r#"{"accept": "dual"}"#,
+                "`quorums.accept` must be an explicit rule, because `dual` refers to",
+            ),
             ("paxos", r#"{"wheel": {"n": 6}, "prepare": "S1"}"#, "`quorums.prepare` is not a known field"),
             (
                 "two-phase-commit",

@@ -165,7 +165,10 @@ pub(super) fn read(place: &Place<'_>, run: &Scenario) -> Result<Vec<Site>, Refus
     for (name, members) in place.fields(&names)?.iter() {
         if let Some(expected) = unfit_site(name, &run.names, &sites) {
             let found = Found::Value(Words::each(|_| format!("\"{}\"", clipped(name))));
-            return Err(Refusal { found, ..place.refuse(words!("an object in which each site has {expected}", expected)) });
+            return Err(Refusal {
+                found,
+                ..place.refuse(words!("an object in which each site has {expected}", expected))
+            });
         }
         let mut nodes = NodeSet::EMPTY;
         for item in members.items(0, run.weights.len())? {

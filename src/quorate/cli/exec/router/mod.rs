@@ -236,12 +236,7 @@ impl<'a> Router<'a> {
         let (count, node) =
             (self.nodes.get(&id).filter(|node| !node.is_paused)?.unanswered, self.conditions.roster.name(id));
         let sentence = if count >= UNANSWERED_LEAST {
-            said!(
-                self.lang,
-                "warning: the last {count} requests to {node} timed out.",
-                count,
-                node
-            )
+            said!(self.lang, "warning: the last {count} requests to {node} timed out.", count, node)
         } else if self.tally.succeeded == 0 && id.index() == 0 {
             said!(self.lang, "warning: no request to {node} succeeded.", node)
         } else {
@@ -253,14 +248,33 @@ impl<'a> Router<'a> {
     fn warnings(&self) -> Vec<String> {
         let (lang, count) = (self.lang, self.recorder.left_out);
         let warnings = [
-            (self.clients.issued == OPERATIONS_MAX)
-                .then(|| said!(lang, "warning: the run ended early because it reached the limit of {OPERATIONS_MAX} \
-                     operations.", OPERATIONS_MAX)),
-            (count > 0).then(|| said!(lang, "warning: the recording is full, so {count} messages or faults were omitted. All client \
-                 operations were recorded.", count)),
-            self.services.weak_store().map(|service| said!(lang, "warning: the nodes use {service}, which may return stale values.", service)),
-            self.codeless.map(|id| said!(lang, "warning: {node} sent an error without an integer `code`, so the request's outcome is \
-                 treated as unknown.", node = self.conditions.roster.name(id))),
+            (self.clients.issued == OPERATIONS_MAX).then(|| {
+                said!(
+                    lang,
+                    "warning: the run ended early because it reached the limit of {OPERATIONS_MAX} \
+                     operations.",
+                    OPERATIONS_MAX
+                )
+            }),
+            (count > 0).then(|| {
+                said!(
+                    lang,
+                    "warning: the recording is full, so {count} messages or faults were omitted. All client \
+                 operations were recorded.",
+                    count
+                )
+            }),
+            self.services.weak_store().map(|service| {
+                said!(lang, "warning: the nodes use {service}, which may return stale values.", service)
+            }),
+            self.codeless.map(|id| {
+                said!(
+                    lang,
+                    "warning: {node} sent an error without an integer `code`, so the request's outcome is \
+                 treated as unknown.",
+                    node = self.conditions.roster.name(id)
+                )
+            }),
         ];
         let overdue = self.overdue.iter().map(|id| {
             let (node, seconds) = (self.conditions.roster.name(*id), GRACE.as_secs());
