@@ -1,5 +1,5 @@
-name: An idea · 建议
-description: A protocol, a lesson or a feature that you miss. · 希望增加的协议、课程或功能。
+name: Feature request · 建议
+description: Suggest a new protocol, lesson or feature. · 希望增加的协议、课程或功能。
 labels: [enhancement]
 body:
   - type: textarea
@@ -11,4 +11,4 @@ body:
   - type: textarea
     id: link
     attributes:
-      label: Link to the run that comes closest · 目前最接近的运行链接
+      label: Link to the most similar existing run · 目前最接近的运行链接
