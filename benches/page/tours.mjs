@@ -20,7 +20,7 @@ const dialog = (name, use = computed) => async (page) => {
 
 const download = (name) => (page) => Promise.all([page.waitForEvent("download"), click(page, name)]);
 
-const search = (kind) => dialog("Find a failure", async (page) => {
+const search = (kind) => dialog("Find a counterexample", async (page) => {
   await click(page, kind, "dialog button");
   await click(page, "Start");
   await rest(page);
@@ -46,7 +46,7 @@ const choose = (text) => async (page) => {
     option.closest("select").dispatchEvent(new Event("change", { bubbles: true }));
   }));
 };
-const fork = choose("itself, as a fork");
+const fork = choose("a fork of this run");
 
 /** Opens a file with these lines from the dialog for sharing, and waits for an element. */
 async function openFile(page, lines, selector) {
@@ -83,7 +83,7 @@ const weight = nudge(".votes-part, .votes-mark");
 const fault = nudge(".pic-windows [role=slider]");
 const end = (page) => key(page, "End");
 const watch = (page) => key(page, "1");
-const picture = dialog("Share", download("Save picture"));
+const picture = dialog("Share", download("Save image"));
 const undo = (page) => key(page, "ControlOrMeta+z");
 const node = (page) => find(page, ".node").then((node) => node.dispatchEvent("click"));
 
@@ -98,8 +98,8 @@ const type = (selector, text) => async (page) => {
 };
 const searchTrace = (text) => type(".trace .claim-form input", text);
 
-const manyValues = dialog("Find a failure", async (page) => {
-  await click(page, "Many runs", "dialog button");
+const manyValues = dialog("Find a counterexample", async (page) => {
+  await click(page, "Parameter sweep", "dialog button");
   await type(".sweep-row input[type=text]", "faults[0]=0..2000/400")(page);
   await type(".sweep-row input[type=number]", "5")(page);
   await click(page, "Start");
@@ -109,7 +109,7 @@ const manyValues = dialog("Find a failure", async (page) => {
 
 /** Steps after which everything is drawn anew. The last one returns to English. */
 const LOOKS = {
-  colours: (page) => click(page, "Colours: as the system").then(() => click(page, "Colours: light")),
+  colours: (page) => click(page, "Theme: system").then(() => click(page, "Theme: light")),
   "smaller window": (page) => page.setViewportSize({ width: 1100, height: 700 }),
   language: (page) => click(page, "", ".lang").then(() => computed(page)).then(() => click(page, "", ".lang")),
 };
@@ -136,7 +136,7 @@ export const ORDINARY = {
     undo,
     ...TABS,
     ...Object.fromEntries(["Multi-Paxos", "Zab", "Paxos Commit", "Raft"].map((name) => [name, choose(name)])),
-    "find a failure": search("Find a failure"),
+    "find a failure": search("Find a counterexample"),
     watch,
   },
 };

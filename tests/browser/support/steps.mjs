@@ -75,7 +75,7 @@ export async function addressWith(page, fits) {
 
 /** A node on the stage. */
 export function node(page, name) {
-  const nodes = page.getByRole("group", { name: /^(The picture;|画面；)/ });
+  const nodes = page.getByRole("group", { name: /^(Cluster diagram\.|示意图；)/ });
   return nodes.getByRole("button", { name: new RegExp(`^${name}[,，]`) });
 }
 
@@ -92,14 +92,14 @@ export function leaders(page) {
 
 /** The windows of the faults on the timeline, without the handles of their edges. */
 export function faults(page) {
-  return page.getByRole("group", { name: /^(Faults;|故障：)/ }).getByRole("slider").and(page.locator(".fault-whole"));
+  return page.getByRole("group", { name: /^(Faults\.|故障：)/ }).getByRole("slider").and(page.locator(".fault-whole"));
 }
 
 export const alert = (page) => page.getByRole("alert");
 export const inspector = (page) => page.getByRole("region", { name: /^(Inspector|检查器)$/ });
 export const setup = (page) => page.getByRole("region", { name: /^(Setup|设置)$/ });
-export const stage = (page) => page.getByRole("region", { name: /^(Stage|画面)$/ });
-export const transport = (page) => page.getByRole("group", { name: /^(Transport|播放控制)$/ });
+export const stage = (page) => page.getByRole("region", { name: /^(Diagram|示意图)$/ });
+export const transport = (page) => page.getByRole("group", { name: /^(Playback controls|播放控制)$/ });
 export const playhead = (page) => page.getByRole("slider", { name: /^(Playhead|播放头)$/ });
 export const press = (page, name) => transport(page).getByRole("button", { name, exact: true }).click();
 export const tab = (page, name) => inspector(page).getByRole("tab", { name, exact: true });
@@ -170,7 +170,7 @@ export async function unfoldWeights(page) {
 }
 
 /** A node's part of the bar of the votes. */
-export const votesOf = (page, name) => page.getByRole("slider", { name: `Votes of ${name}`, exact: true });
+export const votesOf = (page, name) => page.getByRole("slider", { name: `${name}’s votes`, exact: true });
 
 /** Types a weight into its box. */
 export async function weigh(page, name, weight) {

@@ -35,12 +35,12 @@ test("a dropped recording of etcd plays, cannot be changed, and keeps the work b
 
   await expect(setup(page).getByRole("spinbutton")).toHaveCount(0);
   await page.getByRole("button", { name: "Tools" }).click();
-  await expect(page.getByRole("button", { name: /^(Find a failure|Check a history|Lesson)/ })).toHaveText(["Check a history"]);
+  await expect(page.getByRole("button", { name: /^(Find a counterexample|Check a history|Lesson)/ })).toHaveText(["Check a history"]);
   await page.keyboard.press("Escape");
   await faults(page).press("Delete");
   await expect(alert(page)).toContainText("A recording cannot be changed.");
   await page.getByRole("button", { name: "Share", exact: true }).click();
-  await expect(page.getByRole("dialog")).toContainText("A recording has no link.");
+  await expect(page.getByRole("dialog")).toContainText("Recordings cannot be shared as links.");
   await page.keyboard.press("Escape");
 
   await page.getByRole("button", { name: "Close the recording" }).click();
@@ -54,7 +54,7 @@ test("a dropped recording of etcd plays, cannot be changed, and keeps the work b
 test("a chosen recording is refused at its broken line, and a stale read in one is flagged", { tag: "@full" }, async ({ quorate: page }) => {
   const before = await traceOf(page);
   await choose(page, etcd.replace('"to":"S3"', '"to":"S4"'));
-  await expect(alert(page)).toContainText("Not opened. Line 5: `to` should be one of the `nodes` of the first line");
+  await expect(alert(page)).toContainText("Failed to open. Line 5: `to` must be one of the `nodes` declared on the first line");
   expect(await traceOf(page)).toBe(before);
 
   // With the spaces, the file is larger than any scenario and is read in several pieces.
@@ -62,6 +62,6 @@ test("a chosen recording is refused at its broken line, and a stale read in one 
   await choose(page, stale.replaceAll("\n", `${" ".repeat(1000)}\n`));
   await traceAfter(page, before);
   await tab(page, "Clients").click();
-  await expect(inspector(page)).toContainText(/Client 2 read nothing from x \([^)]*\)\. No order of the operations explains/);
-  await expect(inspector(page)).toContainText("Writes and reads of a are left out here");
+  await expect(inspector(page)).toContainText(/Client 2 read x and found no value \([^)]*\)\. No order of the operations explains/);
+  await expect(inspector(page)).toContainText("Reads and writes of the value a are excluded");
 });

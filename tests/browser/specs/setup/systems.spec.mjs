@@ -11,7 +11,7 @@ test("a quorum system is chosen by what it costs, and the run uses it", async ({
   await expect(panel.getByRole("row", { name: /^Two sites, one witness 67 % [\d.]+ ms 1$/ })).toBeVisible();
   await panel.getByRole("button", { name: "Wheel", exact: true }).click();
   const wheel = await traceAfter(page, before);
-  await expect(panel).toContainText("A quorum is S1 with any other node");
+  await expect(panel).toContainText("A quorum is either S1 plus any other node");
   await expect(panel).toContainText("Smallest quorum: S1 + S2, or one of 3 other sets.");
   const strategy = panel.getByRole("region", { name: "Best strategy" });
   await expect(strategy).toContainText("S1 57 %");
@@ -37,7 +37,7 @@ test("rules of one's own are refused in a sentence, or judged", { tag: "@full" }
   await accept.fill("dual");
   await accept.press("Enter");
   await expect(accept).toHaveValue("(S1 + S2) * (S3 + S4)");
-  await expect(panel).toContainText("Every quorum to prepare meets every quorum to accept");
+  await expect(panel).toContainText("Every “prepare” quorum overlaps every “accept” quorum");
   await panel.getByRole("region", { name: "Quorums" }).getByRole("combobox").selectOption({ index: 0 });
   await expect(prepare).toHaveValue("");
 });

@@ -4,35 +4,35 @@ import { expectTrace, leaders, open, seek, setup, traceAfter, unfoldWeights, ver
 test("a threshold flips the verdict and the run, and back", async ({ page }) => {
   const unsafe = await open(page, "./#scenario=raft/two-leaders");
   await unfoldWeights(page);
-  const checks = page.getByRole("banner").getByRole("button", { name: /hold|break|broken/ });
-  await expect(verdict(page)).toContainText(/\{S1, S3\} and \{S2, S4, S5\} are both quorums to elect.* and share no node/);
-  await expect(checks).toHaveAccessibleName(/^Election Safety: breaks at /);
+  const checks = page.getByRole("banner").getByRole("button", { name: /hold|violated/ });
+  await expect(verdict(page)).toContainText(/\{S1, S3\} and \{S2, S4, S5\} are both “elect.*” quorums, but they do not overlap/);
+  await expect(checks).toHaveAccessibleName(/^Election Safety: violated at /);
   await seek(page, 600);
   await expect(leaders(page)).toHaveCount(2);
 
   const slider = setup(page).getByRole("slider", { name: "Quorum", exact: true });
   await slider.press("ArrowRight");
-  await expect(verdict(page)).toContainText(/Any two quorums to elect.* share a node/);
-  await expect(verdict(page)).not.toContainText("share no node");
+  await expect(verdict(page)).toContainText(/Any two “elect.*” quorums overlap/);
+  await expect(verdict(page)).not.toContainText("not overlap");
   await traceAfter(page, unsafe);
   await expect(checks).toHaveAccessibleName("7 properties hold");
   await expect(leaders(page)).toHaveCount(0);
 
   await slider.press("ArrowLeft");
   await expectTrace(page, unsafe);
-  await expect(verdict(page)).toContainText("share no node");
+  await expect(verdict(page)).toContainText("not overlap");
 });
 
 test("under a pinned threshold a weight flips the verdict, which names two quorums apart, and the run", async ({ quorate: page }) => {
   const usual = await page.locator("[data-trace]").getAttribute("data-trace");
   await unfoldWeights(page);
-  await setup(page).getByRole("spinbutton", { name: /^Elect.* needs$/ }).fill("6");
+  await setup(page).getByRole("spinbutton", { name: /^Elect.* quorum$/ }).fill("6");
   await page.keyboard.press("Enter");
   const before = await traceAfter(page, usual);
-  await expect(verdict(page)).not.toContainText("share no node");
+  await expect(verdict(page)).not.toContainText("not overlap");
   await weigh(page, "S5", 9);
   await expect(verdict(page)).toContainText(/\{S1, S2\}.*\{S5\}|\{S5\}.*\{S1, S2\}/);
-  await expect(verdict(page)).toContainText("share no node");
+  await expect(verdict(page)).toContainText("not overlap");
   await traceAfter(page, before);
   await weigh(page, "S5", 1);
   await expectTrace(page, before);

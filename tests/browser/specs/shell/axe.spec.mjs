@@ -20,7 +20,7 @@ for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "d
       await expect(page.getByRole("alert").getByRole("paragraph")).toBeVisible();
       await check(page, "a refusal", "[role=alert]");
       await page.getByRole("button", { name: either("Zoom in", "放大") }).click();
-      await page.getByRole("slider", { name: either("Part of the run that is shown", "显示的时段") }).press("End");
+      await page.getByRole("slider", { name: either("Visible time range", "显示的时段") }).press("End");
       await check(page, "a part of the timeline, without the playhead", "#timeline");
     });
 
@@ -107,7 +107,7 @@ for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "d
     /** The dialog of the searches, at one of its kinds; a way to its buttons. */
     const searches = async (page, ...kind) => {
       await open(page, "./#scenario=paxos/unsafe-thresholds");
-      await tool(page, either("Find a failure", "寻找故障"));
+      await tool(page, either("Find a counterexample", "寻找反例"));
       const inside = (en, zh) => page.getByRole("dialog").getByRole("button", { name: either(en, zh) });
       await inside(...kind).click();
       return inside;
@@ -115,10 +115,10 @@ for (const look of [{ colorScheme: "light", locale: "en-GB" }, { colorScheme: "d
 
     test("a failure that is found", { tag: ["@full", "@heavy"] }, async ({ visitor }) => {
       const page = await visitor(look);
-      const inside = await searches(page, "Find a failure", "寻找故障");
+      const inside = await searches(page, "Find a counterexample", "寻找反例");
       await check(page, "before a search", DIALOG);
       await inside("Start", "开始").click();
-      await expect(inside("Open it", "打开")).toBeVisible();
+      await expect(inside("Open run", "打开")).toBeVisible();
       await check(page, "a failure", DIALOG);
     });
 

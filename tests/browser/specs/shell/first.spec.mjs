@@ -61,7 +61,7 @@ test("what the first picture does without is fetched again until it is there, an
   await page.route("**/snippets/**/*.wasm", (route) => route.abort());
   await page.goto("./");
   await page.getByRole("button", { name: "Details" }).click();
-  await expect(page.getByRole("alert")).toContainText("Fetching the rest");
+  await expect(page.getByRole("alert")).toContainText("Loading the rest");
   await expect(page.getByRole("alert")).toContainText("could not be fetched");
   await page.unroute("**/snippets/**/*.wasm");
   await page.getByRole("button", { name: "Details" }).click();

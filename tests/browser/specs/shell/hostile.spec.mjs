@@ -49,11 +49,11 @@ async function expectAnswers(page) {
   await expect(chinese).toHaveCount(0);
 }
 
-test("heartbeats every 10 µs are refused in one sentence", { tag: "@full" }, async ({ page }) => {
+test("heartbeats every 10 µs are refused in one message", { tag: "@full" }, async ({ page }) => {
   await open(page, `./${linkTo(monster)}`);
   await expect(alert(page).getByRole("paragraph")).toHaveCount(1);
-  await expect(alert(page)).toContainText(/^Not opened\. `[\w.[\]]+` should be [^.]*(\.\d+[^.]*)*\.$/);
-  await expect(page).toHaveTitle(/^One server is in both/);
+  await expect(alert(page)).toContainText(/^Failed to open\. `[\w.[\]]+` must be [^.]*(\.\d+[^.]*)*\. Found [^.]*(\.\d+[^.]*)*\.$/);
+  await expect(page).toHaveTitle(/^Why a write survives a leader crash/);
 });
 
 /** Scrolls to the last of 101 weights, and back to the first. */
@@ -110,8 +110,8 @@ function bomb(bytes) {
 }
 
 for (const [what, bytes, sentence] of [
-  ["as long as a link may be", 380_000, "`#s` should be a link that unpacks to at most 256 KB"],
-  ["as long as an address may be", 1_400_000, "`#` should be at most 512 KB long, not "],
+  ["as long as a link may be", 380_000, "`#s` must be a link that decompresses to at most 256 KB"],
+  ["as long as an address may be", 1_400_000, "`#` must be at most 512 KB long. Found "],
 ]) {
   test(`a link that unpacks to gigabytes is refused, ${what}`, { tag: "@full" }, async ({ quorate: page, browserName }) => {
     const before = await traceOf(page);
@@ -119,20 +119,20 @@ for (const [what, bytes, sentence] of [
     const packed = bomb(browserName === "firefox" ? Math.min(bytes, 750_000) : bytes);
     const link = `s=1.${packed.toString("base64url")}`;
     await page.evaluate((link) => { location.hash = link; }, link);
-    await expect(alert(page)).toContainText(`Not opened. ${sentence}`);
+    await expect(alert(page)).toContainText(`Failed to open. ${sentence}`);
     expect(await traceOf(page)).toBe(before);
     await press(page, "Step forward");
   });
 }
 
-test("a file of 10 MB is refused in one sentence, packed or not", { tag: "@full" }, async ({ quorate: page }) => {
+test("a file of 10 MB is refused in one message, packed or not", { tag: "@full" }, async ({ quorate: page }) => {
   const before = await traceOf(page);
   for (const buffer of [bomb(10 << 20), Buffer.alloc(10 << 20, "[")]) {
     await page.getByRole("button", { name: "Share", exact: true }).click();
     const file = { name: "scenario.json", mimeType: "application/json", buffer };
     await page.getByRole("dialog").getByLabel("Open a file…").setInputFiles(file);
     await expect(alert(page).getByRole("paragraph")).toHaveCount(1);
-    await expect(alert(page)).toContainText("Not opened. The document should be at most 256 KB");
+    await expect(alert(page)).toContainText("Failed to open. The input must be at most 256 KB");
     expect(await traceOf(page)).toBe(before);
     await alert(page).getByRole("button", { name: "Close" }).click();
     await expect(alert(page).getByRole("paragraph")).toHaveCount(0);

@@ -80,7 +80,7 @@ test("a fault is moved, resized, switched and removed by keys", { tag: "@full" }
   await expect(fault).toBeFocused();
   const moved = await traceAfter(page, before);
   await page.keyboard.press("e");
-  await expect(fault).toHaveAttribute("aria-valuetext", /switched off$/);
+  await expect(fault).toHaveAttribute("aria-valuetext", /disabled$/);
   const healthy = await traceAfter(page, moved);
   await page.keyboard.press("Delete");
   await expect(faults(page)).toHaveCount(0);
@@ -170,7 +170,7 @@ test("the gallery finds what is typed, and unfolds a protocol, by keys", { tag: 
   await page.keyboard.press("Tab");
   await expect(dialog.getByRole("button", { name: "Play Zab" })).toBeFocused();
   await page.keyboard.press("Tab");
-  await expect(dialog.getByRole("button", { name: /^The leader dies, proposals/ }).last()).toBeFocused();
+  await expect(dialog.getByRole("button", { name: /^A leader crash with proposals/ }).last()).toBeFocused();
 });
 
 test("arrow keys go through the inspector's tabs", { tag: "@full" }, async ({ page }) => {

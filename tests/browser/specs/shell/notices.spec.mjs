@@ -7,10 +7,10 @@ const run = (scenario) => `./${linkTo({ version: 1, protocol: "raft", ...scenari
 
 test("a large run gets one notice, which does not come back with every change", { tag: "@full" }, async ({ page }) => {
   const before = await open(page, run({ duration: 15_000, clients: [{ every: 1 }] }));
-  await expect(alert(page)).toContainText("This is a large run");
+  await expect(alert(page)).toContainText("This run has over 200,000 trace records");
   await expect(alert(page).locator(".toast")).toHaveCount(1);
   await tab(page, "Clients").click();
-  await expect(inspector(page)).toContainText("Left out in a large run.");
+  await expect(inspector(page)).toContainText("Not available for large runs.");
   await alert(page).getByRole("button", { name: "Close" }).click();
   await weigh(page, "S1", 3);
   await traceAfter(page, before);
@@ -20,12 +20,12 @@ test("a large run gets one notice, which does not come back with every change", 
 test("a lesson with a bad solution opens, with a notice that names the place", async ({ page }) => {
   const lesson = (solution) => run({ duration: 500, story: [{ say: "Look." }, { say: "Break it.", goal: [{ violated: "anything" }], solution }] });
   await open(page, lesson({ seed: "x" }));
-  await expect(alert(page)).toContainText("This lesson has a mistake: `story[1].solution.seed` should be");
+  await expect(alert(page)).toContainText("This lesson contains an error: `story[1].solution.seed` must be");
   await open(page, lesson({ seed: 2 }));
   await expect(alert(page)).toContainText("`story[1].solution` does not reach the goal.");
 });
 
 test("a lesson whose story does not come true opens, with a notice that names the step", async ({ page }) => {
   await open(page, run({ duration: 50, story: [{ say: "Look." }, { when: { rule: "BecomeLeader" }, say: "It leads." }] }));
-  await expect(alert(page)).toContainText("This lesson has a mistake: `story[1].when`");
+  await expect(alert(page)).toContainText("This lesson contains an error: `story[1].when`");
 });

@@ -61,12 +61,12 @@ function changed(dist) {
 
 /** Has a worker visit every state of two-phase commit. */
 async function explore(page) {
-  await tool(page, "Find a failure");
+  await tool(page, "Find a counterexample");
   const dialog = page.getByRole("dialog");
   await dialog.getByRole("button", { name: "Explore every state" }).click();
-  await dialog.getByRole("combobox", { name: "What to explore" }).selectOption({ label: "Two-phase commit" });
+  await dialog.getByRole("combobox", { name: "Model to explore" }).selectOption({ label: "Two-phase commit" });
   await dialog.getByRole("button", { name: "Start", exact: true }).click();
-  await expect(dialog).toContainText("Every state that can be reached was visited.");
+  await expect(dialog).toContainText("All reachable states were visited.");
   await page.keyboard.press("Escape");
 }
 
@@ -74,7 +74,7 @@ async function explore(page) {
 async function save(page) {
   await page.getByRole("button", { name: "Share", exact: true }).click();
   const saved = page.waitForEvent("download");
-  await page.getByRole("button", { name: "Save picture" }).click();
+  await page.getByRole("button", { name: "Save image" }).click();
   await saved;
   await page.keyboard.press("Escape");
 }
@@ -86,7 +86,7 @@ test("the one file opens from a disk: the minute is told, the workbench works", 
   const file = pathToFileURL(join(DIST, "quorate.html")).href;
   await page.goto(file);
   await page.getByRole("button", { name: /^Play/ }).click();
-  await expect(page.getByRole("heading", { level: 2 })).not.toHaveText(/^A server can crash/);
+  await expect(page.getByRole("heading", { level: 2 })).not.toHaveText(/^Servers can crash/);
   await page.getByRole("button", { name: "Details" }).click();
   await explore(page);
   // No address leads here: a run is saved as a file.

@@ -3,21 +3,21 @@ import { alert, linkTo, open, overflows, settled, traceOf } from "../../support/
 
 const plain = { version: 1, protocol: "raft" };
 const links = {
-  "a damaged link": ["#s=1.XY1NC8IwDIb", "`#s` should be a whole link of Quorate"],
-  "a link of a later version": ["#s=7.abc", "`#s` should be a link of version 1"],
-  "the name of no scenario": ["#scenario=raft/none", "`#scenario` should be the name of a scenario"],
-  "a moment that is none": ["#scenario=raft/leader-crash&t=noon", "`#t` should be a time in ms, not \"noon\"."],
-  "no JSON": [linkTo("{\"version\": 1"), "The document should be"],
-  "a weight out of bounds": [linkTo({ ...plain, weights: [1, -1, 1] }), "`weights[1]` should be"],
+  "a damaged link": ["#s=1.XY1NC8IwDIb", "`#s` must be a complete Quorate link"],
+  "a link of a later version": ["#s=7.abc", "`#s` must be a version 1 link"],
+  "the name of no scenario": ["#scenario=raft/none", "`#scenario` must be the name of a gallery scenario"],
+  "a moment that is none": ["#scenario=raft/leader-crash&t=noon", "`#t` must be a time in ms. Found \"noon\"."],
+  "no JSON": [linkTo("{\"version\": 1"), "The input must be"],
+  "a weight out of bounds": [linkTo({ ...plain, weights: [1, -1, 1] }), "`weights[1]` must be"],
   "a window that ends before it begins": [
     linkTo({ ...plain, faults: [{ crash: "S1", from: 10 }, { crash: "S2", from: 50, until: 20 }] }),
-    "`faults[1].until` should be a time after `from`",
+    "`faults[1].until` must be a time after `from`",
   ],
   "a field that nobody knows": [linkTo({ ...plain, colour: "red" }), "`colour` is not a known field"],
-  "a node that is not there": [linkTo({ ...plain, nodes: 3, faults: [{ crash: "S9", from: 1 }] }), "`faults[0].crash` should be"],
+  "a node that is not there": [linkTo({ ...plain, nodes: 3, faults: [{ crash: "S9", from: 1 }] }), "`faults[0].crash` must be"],
 };
 
-/** One message, of one sentence, after words of its own. */
+/** Expects one short message: a fixed beginning, then the reason. */
 async function expectRefusal(page, beginning, sentence) {
   await expect(alert(page).getByRole("paragraph")).toHaveCount(1);
   const text = await alert(page).getByRole("paragraph").innerText();
@@ -27,10 +27,10 @@ async function expectRefusal(page, beginning, sentence) {
 }
 
 for (const [what, [link, sentence]] of Object.entries(links)) {
-  test(`${what} is refused in a sentence, and what was there stays`, { tag: "@full" }, async ({ page }) => {
+  test(`${what} is refused in one message, and what was there stays`, { tag: "@full" }, async ({ page }) => {
     const before = await open(page, "./#scenario=raft/two-leaders&t=300");
     await page.evaluate((link) => { location.hash = link; }, link);
-    await expectRefusal(page, "Not opened.", sentence);
+    await expectRefusal(page, "Failed to open.", sentence);
     await settled(page);
     expect(await traceOf(page)).toBe(before);
     await expect(page).toHaveTitle(/^Half is not a majority/);
@@ -40,8 +40,8 @@ for (const [what, [link, sentence]] of Object.entries(links)) {
 
 test("a page that is opened by a bad link says so and opens what it would have without", async ({ page }) => {
   await open(page, "./#scenario=raft/none");
-  await expectRefusal(page, "Not opened.", "`#scenario` should be");
-  await expect(page).toHaveTitle(/^One server is in both/);
+  await expectRefusal(page, "Failed to open.", "`#scenario` must be");
+  await expect(page).toHaveTitle(/^Why a write survives a leader crash/);
 });
 
 test("a stored session that cannot be read is said once and forgotten", async ({ page }) => {
@@ -52,7 +52,7 @@ test("a stored session that cannot be read is said once and forgotten", async ({
     await open(page, "./");
   };
   await comeBack();
-  await expectRefusal(page, "What was open last time could not be read; starting afresh.", "`#s` should be");
+  await expectRefusal(page, "Your last scenario could not be restored, so the default scenario was opened.", "`#s` must be");
   await comeBack();
   await expect(alert(page)).toBeEmpty();
 });

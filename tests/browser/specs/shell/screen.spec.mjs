@@ -37,8 +37,8 @@ for (const moment of ["raft/in-both", "raft/in-both&t=520", "raft/in-both&goal=9
 
 test("the same limits hold after edits", async ({ page }) => {
   await page.goto("./#scenario=raft/in-both");
-  for (const name of ["S1", "S2"]) await page.getByRole("slider", { name: `Votes of ${name}` }).press("ArrowRight");
-  await expect(page.getByRole("button", { name: /^Take back/ })).toHaveCount(2);
+  for (const name of ["S1", "S2"]) await page.getByRole("slider", { name: `${name}’s votes` }).press("ArrowRight");
+  await expect(page.getByRole("button", { name: /^Revert: / })).toHaveCount(2);
   await expectFewControls(page);
 });
 
@@ -71,7 +71,7 @@ test("where weights do not decide, the setting that does stands with the votes",
   await page.goto(`./${linkTo({ version: 1, protocol: "abd", nodes: 9, quorums: { grid: { rows: 3, columns: 3 } } })}&open=watch`);
   await traceAfter(page, waiting);
   await page.getByRole("region", { name: "Quorums" }).getByRole("combobox").selectOption({ index: 0 });
-  await expect(page.getByRole("slider", { name: /^Votes of/ })).toHaveCount(9);
+  await expect(page.getByRole("slider", { name: /’s votes$/ })).toHaveCount(9);
 });
 
 test("the first screen moves, unless motion is reduced", async ({ visitor }) => {
@@ -85,7 +85,7 @@ test("the first screen moves, unless motion is reduced", async ({ visitor }) => 
 
 test("the right answer of a gallery's question may be shown first, and its key gives it", async ({ page }) => {
   await page.goto("./#scenario=multi-paxos/new-leader&t=180");
-  await expect(page.locator("#picks button").first()).toHaveText("It gets a command that does nothing");
+  await expect(page.locator("#picks button").first()).toHaveText("It is filled with an empty command");
   await page.keyboard.press("1");
-  await expect(page.getByText("That is right.")).toBeVisible();
+  await expect(page.getByText(/Correct\./)).toBeVisible();
 });

@@ -18,7 +18,7 @@ test("sentences, the setup, logs and the trace can be selected, also across pane
   await open(page, "./#scenario=raft/leader-crash&t=1200");
   await unfoldWeights(page);
   expect(await dragged(page, ".verdict-heads li", ".verdict-notes")).toContain("quorums");
-  expect(await dragged(page, ".verdict-heads li", ".why")).toContain("S4 appends what S1 sent");
+  expect(await dragged(page, ".verdict-heads li", ".why")).toContain("S4 appends S1's entries");
   expect(await dragged(page, ".threshold-row .row-label", ".verdict-heads li")).toContain("Elect");
   expect(await dragged(page, "[data-node=S1]", ".why")).toBe("");
   await tab(page, "Logs").click();

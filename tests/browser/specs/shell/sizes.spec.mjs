@@ -2,8 +2,8 @@ import { expect, test } from "../../support/page.mjs";
 import { addFault, dialogOf, inspector, open, overflows, playhead, votesOf } from "../../support/steps.mjs";
 
 for (const [locale, views, places] of [
-  ["en-GB", "Views", ["Setup", "Faults", "Logs", "Why", "Stage"]],
-  ["zh-CN", "视图", ["设置", "故障", "日志", "原因", "画面"]],
+  ["en-GB", "Views", ["Setup", "Faults", "Logs", "Why", "Diagram"]],
+  ["zh-CN", "视图", ["设置", "故障", "日志", "原因", "示意图"]],
 ]) {
   for (const width of [320, 390]) {
     test(`nothing lies beyond the edge of a phone ${width} px wide (${locale})`, async ({ visitor }) => {
@@ -29,7 +29,7 @@ test("the menu fits the narrowest phone, also with the way back to the scenario"
   await addFault(page, "Crash");
   await page.setViewportSize({ width: 320, height: 568 });
   await page.getByRole("button", { name: "Tools" }).click();
-  await expect(page.getByRole("button", { name: "Go back to the scenario as it was opened" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Revert to the original scenario" })).toBeVisible();
   expect(await overflows(page)).toEqual([]);
 });
 
@@ -38,7 +38,7 @@ for (const width of [320, 800, 1024, 1440, 1920]) {
     const page = await visitor({ viewport: { width, height: 600 } });
     await open(page, "./#scenario=raft/leader-crash&t=1300");
     expect(await overflows(page), "as it opens").toEqual([]);
-    for (const name of ["Scenarios", "Share", "Embed", "Keyboard shortcuts", "Find a failure"]) {
+    for (const name of ["Scenarios", "Share", "Embed", "Keyboard shortcuts", "Find a counterexample"]) {
       await dialogOf(page, name);
       await expect(page.getByRole("dialog")).toBeVisible();
       expect(await overflows(page), name).toEqual([]);
@@ -82,7 +82,7 @@ for (const [width, height] of [[320, 568], [390, 844], [1024, 768]]) {
     }
     await lesson.getByRole("button", { name: "Record another solution" }).click();
     expect(await overflows(page), "a solution that is shown").toEqual([]);
-    await expect(page.getByRole("button", { name: "Keep as solution" })).toBeInViewport();
+    await expect(page.getByRole("button", { name: "Save as solution" })).toBeInViewport();
   });
 }
 

@@ -33,9 +33,9 @@ test("the colours follow the system, and the button overrules it for good", asyn
   await page.emulateMedia({ colorScheme: "light" });
   await expect.poll(() => lightness(page)).toBeGreaterThan(220);
 
-  await tool(page, "Colours: as the system");
-  await tool(page, "Colours: light");
-  await expect(page.getByRole("button", { name: "Colours: dark" })).toBeVisible();
+  await tool(page, "Theme: system");
+  await tool(page, "Theme: light");
+  await expect(page.getByRole("button", { name: "Theme: dark" })).toBeVisible();
   await expect.poll(() => lightness(page)).toBeLessThan(60);
   await page.reload();
   await traceOf(page);
@@ -43,8 +43,8 @@ test("the colours follow the system, and the button overrules it for good", asyn
 });
 
 test("the side panels follow each change of colours", { tag: "@full" }, async ({ quorate: page }) => {
-  for (const [theme, isLight] of [["as the system", true], ["light", false], ["dark", true]]) {
-    await tool(page, `Colours: ${theme}`);
+  for (const [theme, isLight] of [["system", true], ["light", false], ["dark", true]]) {
+    await tool(page, `Theme: ${theme}`);
     for (const panel of [".page-setup", ".page-inspect"]) await expect.poll(async () => (await lightness(page, panel)) > 128).toBe(isLight);
   }
 });
@@ -52,11 +52,11 @@ test("the side panels follow each change of colours", { tag: "@full" }, async ({
 test("what is painted takes the new colours too, paused as it is", { tag: ["@full", "@chromium"] }, async ({ quorate: page }) => {
   const light = await painted(page);
   expect(light).toBeGreaterThan(0);
-  await tool(page, "Colours: as the system");
-  await tool(page, "Colours: light");
+  await tool(page, "Theme: system");
+  await tool(page, "Theme: light");
   await expect.poll(() => painted(page)).not.toBe(light);
   const dark = await painted(page);
-  await tool(page, "Colours: dark");
+  await tool(page, "Theme: dark");
   await expect.poll(() => painted(page)).toBe(light);
   await page.emulateMedia({ colorScheme: "dark" });
   await expect.poll(() => painted(page)).toBe(dark);

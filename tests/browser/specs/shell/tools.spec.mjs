@@ -3,11 +3,11 @@
 import { expect, test } from "../../support/page.mjs";
 import { caption, dialogOf, expectTrace, inspector, linkTo, open, setup, timeOf, tool, traceAfter, transport } from "../../support/steps.mjs";
 
-const TOOLS = ["Find a failure", "Explore every state", "Check a history", "Compare protocols", "Many runs"];
+const TOOLS = ["Find a counterexample", "Explore every state", "Check a history", "Compare protocols", "Parameter sweep"];
 const header = (page, name) => page.getByRole("banner").getByRole("button", { name, exact: true });
 const dialog = (page) => page.getByRole("dialog");
 const inDialog = (page, name) => dialog(page).getByRole("button", { name, exact: true });
-const showMe = (page) => setup(page).getByRole("button", { name: "Show it break" });
+const showMe = (page) => setup(page).getByRole("button", { name: "Find a counterexample" });
 const UNSAFE = `./${linkTo({ version: 1, protocol: "raft", nodes: 5, thresholds: { elect: 2 } })}`;
 
 for (const width of [1024, 1440]) {
@@ -29,8 +29,8 @@ for (const width of [390, 1440]) {
   test(`the tabs of the tools stay in place at ${width} px`, { tag: "@full" }, async ({ visitor }) => {
     const page = await visitor({ viewport: { width, height: 900 } });
     await open(page, "./#scenario=raft/leader-crash");
-    await tool(page, "Many runs");
-    const tabs = dialog(page).getByRole("group", { name: "What to look for" });
+    await tool(page, "Parameter sweep");
+    const tabs = dialog(page).getByRole("group", { name: "Search type" });
     const place = await tabs.boundingBox();
     for (const name of TOOLS) {
       await tabs.getByRole("button", { name }).click();
@@ -40,20 +40,20 @@ for (const width of [390, 1440]) {
   });
 }
 
-test("Show it break opens a failure of unsafe quorums, paused at the violation", { tag: ["@full", "@heavy"] }, async ({ page }) => {
+test("Find a counterexample opens a failure of unsafe quorums, paused at the violation", { tag: ["@full", "@heavy"] }, async ({ page }) => {
   const before = await open(page, UNSAFE);
   await showMe(page).click();
-  await expect(page.getByRole("alert")).toContainText("This is the failure", { timeout: 90_000 });
+  await expect(page.getByRole("alert")).toContainText("This is the counterexample", { timeout: 90_000 });
   await expect(dialog(page)).toHaveCount(0);
   await traceAfter(page, before);
-  await expect(page.getByRole("banner")).toContainText(": broken");
+  await expect(page.getByRole("banner")).toContainText(/: violated(?! at)/);
   await expect(transport(page).getByRole("button", { name: "Pause", exact: true })).toHaveCount(0);
   expect(await timeOf(page)).toBeGreaterThan(0);
   await header(page, "Undo").click();
   await expectTrace(page, before);
 });
 
-test("Show it break is only offered for unsafe quorums, and can be cancelled", { tag: "@full" }, async ({ page, context }) => {
+test("Find a counterexample is only offered for unsafe quorums, and can be cancelled", { tag: "@full" }, async ({ page, context }) => {
   await open(page, "./#scenario=raft/leader-crash");
   await expect(showMe(page)).toHaveCount(0);
   await page.goto("about:blank");
@@ -61,7 +61,7 @@ test("Show it break is only offered for unsafe quorums, and can be cancelled", {
   // The worker's script never arrives, so the search cannot end before it is cancelled.
   await context.route("**/worker*.js*", () => {});
   await showMe(page).click();
-  await expect(dialog(page).getByText("The failure opens as soon as")).toBeVisible();
+  await expect(dialog(page).getByText("Once a counterexample is found")).toBeVisible();
   await inDialog(page, "Cancel").click();
   await expect(dialog(page)).toContainText("Cancelled.");
   await expectTrace(page, before);
@@ -75,7 +75,7 @@ test("a comparison starts with the protocols for the same problem", { tag: "@ful
   await expect(dialog(page).getByRole("switch", { name: "Paxos Commit" })).toBeChecked();
   await inDialog(page, "None").click();
   await expect(chosen).toHaveCount(0);
-  await inDialog(page, "Same problem").click();
+  await inDialog(page, "Same category").click();
   await expect(chosen).toHaveCount(4);
 });
 
@@ -101,9 +101,9 @@ for (const [disk, start] of [[0, 1261], [2, 1198]]) {
   test(`a new leader is explained back to the crash, with disk writes of ${disk} ms`, { tag: "@full" }, async ({ page }) => {
     const faults = [{ crash: "S1", from: 1010 }];
     await open(page, `./${linkTo({ version: 1, protocol: "raft", weights: [3, 2, 1, 1, 1], seed: 269, disk, faults, start })}`);
-    const chain = inspector(page).getByRole("region", { name: "Why this just happened" }).getByRole("listitem");
-    await expect(caption(page)).toContainText(/S3\sleads\sterm\s2/);
-    await expect(chain).toHaveText([/^The step described below the picture.*on VoteGranted/, /^because S\d votes for S3.*on RequestVote from S3/, /^because S3 .*timer: /, /^because S1 crashes/]);
+    const chain = inspector(page).getByRole("region", { name: "Why this happened" }).getByRole("listitem");
+    await expect(caption(page)).toContainText(/S3\sbecomes\sthe\sleader\sof\sterm\s2/);
+    await expect(chain).toHaveText([/^The step described below the diagram.*on VoteGranted/, /^because S\d votes for S3.*on RequestVote from S3/, /^because S3 .*timer: /, /^because S1 crashes/]);
     await chain.last().getByRole("button").click();
     await expect.poll(() => timeOf(page)).toBe(1010);
   });

@@ -36,10 +36,10 @@ test("a phone has every place in its bar, and undo among the tools", async ({ vi
   await box.press("Enter");
   await traceAfter(page, before);
   await bar.getByRole("button", { name: "Faults" }).tap();
-  await expect(page.getByRole("heading", { name: "What breaks when" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Fault schedule" })).toBeVisible();
   await bar.getByRole("button", { name: "Why" }).tap();
-  await expect(page.getByRole("heading", { name: "Why this just happened" })).toBeVisible();
-  await bar.getByRole("button", { name: "Stage" }).tap();
+  await expect(page.getByRole("heading", { name: "Why this happened" })).toBeVisible();
+  await bar.getByRole("button", { name: "Diagram" }).tap();
   await expect(stage(page)).toBeVisible();
 
   await page.getByRole("button", { name: "Tools" }).tap();

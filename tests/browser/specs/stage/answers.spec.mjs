@@ -6,10 +6,10 @@ import { expectTrace, inspector, node, open, stage, tab, traceAfter, traceOf } f
 const asked = (page, name) => page.getByRole("dialog", { name, exact: true });
 
 for (const [what, address, name, role, why] of [
-  ["holds the lock", "majority-lock/two-clients&t=60", "Client A", "holder · grant 1", "L2, L3 and L5 said yes: 3 of 5 votes, and 3 are enough."],
-  ["knows what is chosen", "paxos/two-proposers&t=71", "S5", "has learned · ballot 2.S5", "S2, S3 and S5 said yes: 3 of 5 votes, and 3 are enough."],
-  ["has committed", "two-phase-commit/both-or-neither&t=55", "Coordinator", "committed · transaction 1.S2", "Coordinator commits 1.S2 and tells all: everybody is prepared."],
-  ["leads", "raft/leader-crash&t=190", "S1", "leader · term 1", "it has 5 votes, and 5 are needed. S1 (3) and S2 (2) said yes."],
+  ["holds the lock", "majority-lock/two-clients&t=60", "Client A", "holder · grant 1", "L2, L3 and L5 voted yes (3 of 5 votes, 3 needed)."],
+  ["knows what is chosen", "paxos/two-proposers&t=71", "S5", "has learned · ballot 2.S5", "S2, S3 and S5 voted yes (3 of 5 votes, 3 needed)."],
+  ["has committed", "two-phase-commit/both-or-neither&t=55", "Coordinator", "committed · transaction 1.S2", "Coordinator commits transaction 1.S2 and announces the decision, because all participants have voted yes."],
+  ["leads", "raft/leader-crash&t=190", "S1", "leader · term 1", "with 5 votes (5 needed). S1 (3) and S2 (2) voted yes."],
 ]) {
   test(`one click on a node says why it ${what}, and whose yes it took`, { tag: "@full" }, async ({ page }) => {
     await open(page, `./#scenario=${address}`);
@@ -22,13 +22,13 @@ for (const [what, address, name, role, why] of [
 test("a refusal says why, where it is seen", async ({ page }) => {
   await open(page, "./#scenario=raft/split-vote&t=214");
   await page.getByRole("button", { name: /^Message from S1 to S2: no/ }).click();
-  await expect(asked(page, "VoteRefused")).toContainText(/S1 refuses S2: its vote in term 1 went to (S\d|itself)\./);
+  await expect(asked(page, "VoteRefused")).toContainText(/S1 rejects S2's vote request because it has already voted for (S\d|itself) in term 1\./);
 });
 
 test("a committed entry says who made it so, by mouse and by keyboard", async ({ page }) => {
   await open(page, "./#scenario=raft/leader-crash&t=900");
   await tab(page, "Logs").click();
-  const why = inspector(page).getByRole("status").filter({ hasText: "said yes" });
+  const why = inspector(page).getByRole("status").filter({ hasText: "voted yes" });
   await inspector(page).getByRole("button", { name: /^.*S1.* 3.*committed/ }).first().click();
   await expect(why).toContainText(/^At \d+ ms: S1 commits up to index \d+/);
   await page.keyboard.press("ArrowDown");
@@ -39,13 +39,13 @@ test("a committed entry says who made it so, by mouse and by keyboard", async ({
 test("votes are changed on the node, and the answer is that of the new run", { tag: "@full" }, async ({ page }) => {
   const before = await open(page, "./#scenario=raft/leader-crash&t=190");
   await node(page, "S1").click();
-  const votes = asked(page, "S1").getByRole("group", { name: "Votes of S1" });
+  const votes = asked(page, "S1").getByRole("group", { name: "S1’s votes" });
   await expect(votes).toContainText("3");
-  await votes.getByRole("button", { name: "S1: one vote more" }).click();
+  await votes.getByRole("button", { name: "Add a vote to S1" }).click();
   await traceAfter(page, before);
   await expect(votes).toContainText("4");
   await expect(asked(page, "S1")).toContainText("S1 (4)");
-  await votes.getByRole("button", { name: "S1: one vote fewer" }).click();
+  await votes.getByRole("button", { name: "Remove a vote from S1" }).click();
   await expectTrace(page, before);
 });
 
@@ -53,7 +53,7 @@ test("where nobody votes, nobody's votes are changed", { tag: "@full" }, async (
   await open(page, "./#scenario=average/five-numbers&t=100");
   await node(page, "S1").click();
   await expect(asked(page, "S1").getByRole("button", { name: "Crash", exact: true })).toBeVisible();
-  await expect(asked(page, "S1").getByRole("group", { name: /^Votes/ })).toHaveCount(0);
+  await expect(asked(page, "S1").getByRole("group", { name: /’s votes$/ })).toHaveCount(0);
 });
 
 test("a change is answered in the protocol's own words", { tag: "@full" }, async ({ page }) => {
@@ -70,7 +70,7 @@ test("on a first visit, the picture answers as soon as it can, within its box", 
   await page.goto("./#scenario=raft/leader-crash&t=160");
   await traceOf(page);
   await node(page, "S1").click();
-  await expect(asked(page, "S1")).toContainText("S1 has waited too long for a leader");
+  await expect(asked(page, "S1")).toContainText("S1 times out waiting for a leader");
   const box = await asked(page, "S1").boundingBox();
   for (const button of await asked(page, "S1").getByRole("button").all()) {
     const { x, width } = await button.boundingBox();

@@ -57,7 +57,7 @@ test("a client writes, and a node gets a name that stays text", { tag: "@full" }
   const field = page.getByRole("dialog").getByRole("textbox", { name: "Name" });
   await field.fill("<b>x</b>");
   await field.press("Enter");
-  await expect(page.getByRole("alert")).toHaveText(/^Please choose a name of letters/);
+  await expect(page.getByRole("alert")).toHaveText(/^Please choose a name made of letters/);
   await field.fill("fra-1");
   await field.press("Enter");
   await expect(node(page, "fra-1")).toBeVisible();
@@ -94,7 +94,7 @@ test("a request is a pin on the timeline, which is dragged, moved by keys and re
     await page.locator(".sc-client").first().click();
     await page.getByRole("dialog").getByRole("button", { name: "Write" }).click();
     const written = await traceAfter(page, before);
-    const pin = page.getByRole("slider", { name: /is asked for/ });
+    const pin = page.getByRole("slider", { name: /receives the request/ });
     await expect(pin).toHaveAttribute("aria-valuenow", "600");
     const [x, y] = await middleOf(pin.locator("path"));
     await page.mouse.move(x, y);

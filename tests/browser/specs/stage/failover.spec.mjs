@@ -7,11 +7,11 @@ const settings = (page) => page.getByRole("region", { name: "Settings" });
 test("the deciding settings stand where the votes do, and say whether a write can be lost", async ({ page }) => {
   await page.goto("./#scenario=postgresql-patroni/fence");
   const first = await traceOf(page);
-  await expect(settings(page).getByRole("status")).toHaveText("An acknowledged write can be lost: a commit waits for no standby.");
-  await expect(page.getByRole("slider", { name: /^Votes of/ })).toHaveCount(0);
+  await expect(settings(page).getByRole("status")).toHaveText("An acknowledged write can be lost: commits do not wait for a standby.");
+  await expect(page.getByRole("slider", { name: /’s votes$/ })).toHaveCount(0);
   await settings(page).getByRole("combobox", { name: "synchronous_mode" }).selectOption({ label: "on" });
   await traceAfter(page, first);
-  await expect(settings(page).getByRole("status")).toHaveText(/^No crash or partition loses an acknowledged write\. A promotion by hand voids/);
+  await expect(settings(page).getByRole("status")).toHaveText(/^Acknowledged writes survive any crash or partition, unless you promote a node manually/);
   await check(page, "the settings of a failover");
 });
 
@@ -19,14 +19,14 @@ test("a node's menu promotes it, pauses its agent and cuts its power", async ({ 
   const document = { version: 1, protocol: "postgresql-patroni", nodes: 3, start: 500, settings: { ttl: 300, loop_wait: 100, retry_timeout: 100 } };
   await page.goto(`./${linkTo(document)}`);
   let trace = await traceOf(page);
-  for (const [name, action, isRare] of [["S2", "Promote", false], ["S1", "Pause its agent", true], ["S1", "Cut the power", true]]) {
+  for (const [name, action, isRare] of [["S2", "Promote", false], ["S1", "Pause agent", true], ["S1", "Power failure", true]]) {
     await node(page, name).click();
     const menu = page.getByRole("dialog", { name });
     if (isRare) await menu.getByText("More", { exact: true }).click();
     await menu.getByRole("button", { name: action, exact: true }).click();
     trace = await traceAfter(page, trace);
   }
-  for (const manner of ["power cut", "agent paused"]) {
+  for (const manner of ["power failure", "agent paused"]) {
     await expect(page.locator(`[role="slider"][aria-valuetext*="(${manner})"]`).first()).toBeAttached();
   }
 });

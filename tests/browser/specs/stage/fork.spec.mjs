@@ -5,18 +5,18 @@ import { addressWith, faults, open, setup, stage, timeOf, traceOf } from "../../
 
 test("a fork is changed alone, says when it parts, goes into the link, and is thrown away", async ({ page, visitor }) => {
   await open(page, "./#scenario=raft/leader-crash&t=900");
-  await setup(page).getByRole("combobox", { name: "Side by side" }).selectOption("itself, as a fork");
-  await expect(stage(page)).toContainText("Both runs are the same.");
+  await setup(page).getByRole("combobox", { name: "Side by side" }).selectOption("a fork of this run");
+  await expect(stage(page)).toContainText("The two runs are identical.");
   const crash = faults(page).first();
   for (let step = 0; step < 12; step += 1) await crash.press("ArrowRight");
   const parting = stage(page).getByRole("button", { name: /010\.0 ms/ });
   await expect(parting).toBeVisible();
-  await expect(stage(page)).toContainText("Raft: 2 writes arrive but time out. Fork: “a” arrives but times out.");
+  await expect(stage(page)).toContainText("Raft: 2 writes reach a node but time out. Fork: “a” reaches a node but times out.");
   await parting.click();
   await expect.poll(() => timeOf(page)).toBe(1_010);
-  await stage(page).getByRole("textbox", { name: "Name of the fork" }).fill("later");
+  await stage(page).getByRole("textbox", { name: "Fork name" }).fill("later");
   await page.keyboard.press("Tab");
-  await expect(stage(page).getByRole("region", { name: "Stage of later" })).toBeVisible();
+  await expect(stage(page).getByRole("region", { name: "later diagram" })).toBeVisible();
 
   // The first run still crashes when it did.
   await stage(page).getByRole("button", { name: "Raft", exact: true }).click();
@@ -25,9 +25,9 @@ test("a fork is changed alone, says when it parts, goes into the link, and is th
   const address = await addressWith(page, (document) => JSON.stringify(document).includes('"later"'));
   const other = await visitor();
   await other.goto(address);
-  await expect(other.getByRole("region", { name: "Stage of later" })).toBeVisible();
+  await expect(other.getByRole("region", { name: "later diagram" })).toBeVisible();
   expect(await traceOf(other)).toBe(trace);
 
-  await stage(page).getByRole("button", { name: "Close the run of later" }).click();
+  await stage(page).getByRole("button", { name: "Close the later run" }).click();
   await expect(stage(page).getByRole("textbox")).toHaveCount(0);
 });

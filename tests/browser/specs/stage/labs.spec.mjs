@@ -3,8 +3,8 @@ import { expect, test } from "../../support/page.mjs";
 import { kept, open, overflows, press, seek, setup, stage, timeOf, tool, traceOf } from "../../support/steps.mjs";
 
 const beside = (page) => setup(page).getByRole("combobox", { name: /^(Side by side|并排)$/ });
-const labs = (page) => stage(page).getByRole("region", { name: /^(Stage of|.+的画面$)/ });
-const strips = (page) => page.getByRole("region", { name: /^(Requests, on one clock|同一时钟下的请求)$/ });
+const labs = (page) => stage(page).getByRole("region", { name: /^.+( diagram|的示意图)$/ });
+const strips = (page) => page.getByRole("region", { name: /^(Requests over time|请求随时间的变化)$/ });
 const dialog = (page) => page.getByRole("dialog");
 
 test("a second protocol stands beside the first, by one clock, and goes again", async ({ page }) => {
@@ -14,9 +14,9 @@ test("a second protocol stands beside the first, by one clock, and goes again", 
   await expect(labs(page)).toHaveCount(2);
   await traceOf(page);
   await seek(page, 700);
-  const strip = strips(page).getByRole("img", { name: /^Raft, up to now: \d+ answered, \d+ refused/ });
+  const strip = strips(page).getByRole("img", { name: /^Raft requests so far: \d+ answered, \d+ rejected/ });
   await expect(strip).toBeVisible();
-  await expect(strips(page).getByRole("img", { name: /^Paxos, up to now:/ })).toBeVisible();
+  await expect(strips(page).getByRole("img", { name: /^Paxos requests so far:/ })).toBeVisible();
   await press(page, "Step forward");
   await expect.poll(() => timeOf(page)).toBeGreaterThanOrEqual(700);
 
@@ -33,7 +33,7 @@ test("a second protocol stands beside the first, by one clock, and goes again", 
   await expect(labs(page)).toHaveCount(2);
   await labs(page).nth(1).getByRole("button", { name: "Paxos", exact: true }).click();
   await expect(page.locator("[data-trace]")).toHaveAttribute("data-trace", before);
-  await page.getByRole("button", { name: "Close the run of Paxos" }).click();
+  await page.getByRole("button", { name: "Close the Paxos run" }).click();
   await expect(labs(page)).toHaveCount(0);
   await page.keyboard.press("Control+z");
   await expect(labs(page)).toHaveCount(2);
@@ -57,9 +57,9 @@ test("protocols are compared, and one of them opens beside what is open", { tag:
   await expect(dialog(page)).toContainText("2 protocols compared");
   const rows = dialog(page).getByRole("row");
   await expect(rows).toHaveCount(3);
-  await expect(rows.nth(1)).toContainText("nothing");
+  await expect(rows.nth(1)).toContainText("none");
   await check(page, "the comparison", "dialog");
-  await rows.nth(2).getByRole("button", { name: /^Paxos side by side/ }).click();
+  await rows.nth(2).getByRole("button", { name: /^Show Paxos side by side/ }).click();
   await expect(dialog(page)).toHaveCount(0);
   await expect(labs(page)).toHaveCount(2);
 });

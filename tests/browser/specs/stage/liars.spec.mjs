@@ -13,7 +13,7 @@ async function choose(page, name, choice) {
 
 test("a node gets a twin, which crashes alone and is kept in the address", async ({ page }) => {
   const honest = await open(page, `./${linkTo({ version: 1, protocol: "raft", nodes: 3 })}`);
-  await choose(page, "S2", "Make it lie: add a twin");
+  await choose(page, "S2", "Make Byzantine (add a twin)");
   const lying = await traceAfter(page, honest);
   await expect(page.locator(".pic-field .node.lies")).toHaveCount(2);
   await choose(page, "S2′", "Crash");
@@ -37,8 +37,8 @@ test("a stake is dragged until it can fork, and a search opens the fork with its
   await page.mouse.move(x + 60, y, { steps: 5 });
   await expect(thirds).toContainText("Mallory can fork the log");
   await page.mouse.up();
-  await thirds.getByRole("button", { name: "Show that fork" }).click();
-  await expect(page.getByRole("alert")).toContainText("This is a failure");
+  await thirds.getByRole("button", { name: "Show the fork" }).click();
+  await expect(page.getByRole("alert")).toContainText("This is a counterexample");
   await expect(stage(page).locator("svg").getByText("Evidence: Mallory signed both")).toBeVisible();
   await check(page, "a fork with its evidence");
 });
@@ -47,8 +47,8 @@ test("a liar's message is changed on the stage, and taken back on the timeline",
   const scenario = { version: 1, protocol: "pbft", nodes: 4, liars: [{ twin: "S1" }], network: { delay: 10 }, clients: [{ target: "S1" }] };
   const before = await open(page, `./${linkTo(scenario)}&t=6&open=workbench`);
   await page.getByRole("button", { name: /^Message from S1 to S3/ }).first().click();
-  await page.getByRole("dialog").getByRole("button", { name: "Lie: another value" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "Forge the value" }).click();
   await traceAfter(page, before);
-  await page.getByRole("img", { name: "S1 → S3 PrePrepare #1 gets the value X" }).first().press("Delete");
+  await page.getByRole("img", { name: "S1 → S3 PrePrepare #1 is altered to carry the value “X”" }).first().press("Delete");
   await expectTrace(page, before);
 });

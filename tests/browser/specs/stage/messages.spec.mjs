@@ -15,15 +15,15 @@ async function firstMessage(page, name) {
 const changes = {
   "Drop": /^S\d → S\d \w+ #\d+ is dropped at 230/,
   "Deliver now": /^S\d → S\d \w+ #\d+ is delivered at 230/,
-  "Hold": /^S\d → S\d \w+ #\d+ is held from 230/,
-  "Delay 50 ms": /^S\d → S\d \w+ #\d+ takes 50 ms longer/,
+  "Hold": /^S\d → S\d \w+ #\d+ is held starting at 230/,
+  "Delay 50 ms": /^S\d → S\d \w+ #\d+ is delayed by 50 ms/,
   "Duplicate": /^S\d → S\d \w+ #\d+ arrives again 50 ms later/,
 };
 
 for (const [name, told] of Object.entries(changes)) {
   test(`${name}: a message that is touched changes the run, and that is noted and taken back`, { tag: "@full" }, async ({ page }) => {
     const before = await open(page, ASKING);
-    await firstMessage(page, /^\w+ S\d to S\d, term \d, \d+ % of the way$/);
+    await firstMessage(page, /^\w+ from S\d to S\d, term \d, in flight \(\d+ %\)$/);
     await inspector(page).getByRole("button", { name, exact: true }).click();
     await traceAfter(page, before);
     await tab(page, "Faults").click();
@@ -45,12 +45,12 @@ test("a message is touched on the stage, with either button", async ({ page }) =
 
 test("a message that is held stays until it is let go", { tag: "@full" }, async ({ page }) => {
   await open(page, ASKING);
-  await firstMessage(page, /^\w+ S\d to S\d, term \d, \d+ % of the way$/);
+  await firstMessage(page, /^\w+ from S\d to S\d, term \d, in flight \(\d+ %\)$/);
   await inspector(page).getByRole("button", { name: "Hold", exact: true }).click();
   await tab(page, "Faults").click();
-  await expect(inspector(page).getByRole("listitem").filter({ hasText: "is held from 230" })).toContainText("sent at");
+  await expect(inspector(page).getByRole("listitem").filter({ hasText: "is held starting at 230" })).toContainText("sent at");
   await tab(page, "Messages").click();
-  await inspector(page).getByRole("button", { name: /^\w+ S\d to S\d/ }).first().click();
+  await inspector(page).getByRole("button", { name: /^\w+ from S\d to S\d/ }).first().click();
   await inspector(page).getByRole("button", { name: "Release", exact: true }).click();
   await tab(page, "Faults").click();
   await expect(inspector(page).getByRole("listitem").filter({ hasText: /is held from 230.* until 230/ })).toHaveCount(1);
@@ -60,15 +60,15 @@ test("an empty cluster is asked by hand, and every timer is fired by hand", { ta
   await open(page, "./");
   await page.getByRole("button", { name: /Scenarios|Gallery/ }).first().click();
   await page.getByRole("dialog").getByRole("button", { name: /^Raft .*scenarios$/ }).click();
-  await page.getByRole("dialog").getByRole("button", { name: /^Raft, empty/ }).click();
-  await page.getByRole("switch", { name: "I fire every timer" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: /^Raft, no clients/ }).click();
+  await page.getByRole("switch", { name: "Fire timers manually" }).click();
   await node(page, "S1").click();
   await tab(page, "S1").click();
   await inspector(page).getByRole("button", { name: /^Trigger election/ }).click();
   await inspector(page).getByRole("combobox", { name: "Key" }).selectOption("y");
   await inspector(page).getByRole("button", { name: "Read", exact: true }).click();
   await tab(page, "Faults").click();
-  await expect(inspector(page).getByRole("listitem").filter({ hasText: "S1 is asked for" })).toContainText("y");
+  await expect(inspector(page).getByRole("listitem").filter({ hasText: "S1 receives the request" })).toContainText("y");
 });
 
 test("a message that an old link touches by its number is shown by its name", { tag: "@full" }, async ({ page }) => {
@@ -82,7 +82,7 @@ test("in a run that is told, a message is touched where it is seen", { tag: "@fu
   await page.goto("./#scenario=raft/leader-crash");
   await traceOf(page);
   await page.keyboard.press("ArrowRight");
-  await expect(page.locator(".say h2")).toContainText("asks for votes");
+  await expect(page.locator(".say h2")).toContainText("requests votes");
   // The widest stroke of one colour on the canvas is the middle of a label.
   const label = () =>
     page.evaluate(() => {

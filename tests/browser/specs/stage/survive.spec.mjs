@@ -47,7 +47,7 @@ test("a pasted file is asked for its sites, and its addresses get into no link",
   await button(page, "Paste your own").click();
   await page.getByLabel("Your configuration").fill([1, 2, 3].map((id) => `server.${id}=10.20.30.${id}:2888:3888`).join("\n"));
   await button(page, "Read it").click();
-  await expect(table(page)).toContainText("Where do these nodes stand?");
+  await expect(table(page)).toContainText("Where are these nodes located?");
   await check(page, "the form of a cluster");
   for (const [place, name] of ["east", "east", "west"].entries()) {
     const field = table(page).getByLabel(/: Site$/).nth(place);

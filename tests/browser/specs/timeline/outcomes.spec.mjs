@@ -13,7 +13,7 @@ const phone = (height) => ({ hasTouch: true, isMobile: true, viewport: { width: 
 test("a setting is answered with its gain and its cost, and a link opens on all of that", async ({ page, visitor }) => {
   await page.goto("./#scenario=kafka/last-replica");
   await expect(row(page, "Requests"), "a question is still ahead").not.toHaveAccessibleName(/lost/);
-  await page.getByRole("button", { name: "min.insync.replicas: one more" }).click();
+  await page.getByRole("button", { name: "Increase min.insync.replicas" }).click();
   await expect(table(page)).toBeVisible();
   await check(page, "what changed");
   await page.getByRole("button", { name: "Share" }).click();
@@ -21,16 +21,16 @@ test("a setting is answered with its gain and its cost, and a link opens on all 
   await other.goto(await page.getByRole("textbox", { name: "Link" }).inputValue());
   await page.keyboard.press("Escape");
   for (const reader of [page, other]) {
-    await expect(headline(reader)).toHaveText("No write is lost in this run, but every write is refused.");
+    await expect(headline(reader)).toHaveText("No write is lost in this run, but every write is rejected.");
     await expect(table(reader).getByRole("row", { name: /^Acknowledged/ }).getByRole("cell")).toHaveText(["1", "0", "better"]);
-    await expect(row(reader, "Requests")).toHaveAccessibleName(/2 refused/);
-    await expect(row(reader, "Requests of the original run")).toHaveAccessibleName(/“a” at 650 ms: acknowledged, then lost/);
+    await expect(row(reader, "Requests")).toHaveAccessibleName(/2 rejected/);
+    await expect(row(reader, "Requests in the original run")).toHaveAccessibleName(/“a” at 650 ms: acknowledged, then lost/);
     await expect(row(reader, "Cluster")).toHaveAccessibleName(/S1 leads.*too few/);
-    await expect(strip(reader)).toHaveAttribute("aria-valuetext", "min.insync.replicas = 3: a request is refused");
+    await expect(strip(reader)).toHaveAttribute("aria-valuetext", "min.insync.replicas = 3: a request is rejected");
     await expect(reader).toHaveTitle(/^Kafka in a minute \(edited\)/);
     expect(await timeOf(reader)).toBe(652);
   }
-  await other.getByRole("button", { name: "Take back: min.insync.replicas = 3" }).click();
+  await other.getByRole("button", { name: "Revert: min.insync.replicas = 3" }).click();
   await expect(table(other)).toHaveCount(0);
 });
 
@@ -39,7 +39,7 @@ test("somebody else's edits do not replace stored ones", { tag: "@full" }, async
   await votesOf(page, "S2").press("ArrowRight");
   await addressWith(page, ({ weights }) => weights?.[1] === 2);
   await page.goto(`./${linkTo({ version: 1, protocol: "raft", seed: 5 })}&original=raft/in-both&open=watch`);
-  await expect(page.getByRole("button", { name: /^Take back: Removed/ }).first()).toBeAttached();
+  await expect(page.getByRole("button", { name: /^Revert: Removed/ }).first()).toBeAttached();
   await page.getByRole("slider", { name: "Playhead" }).press("End");
   await expect(page).toHaveURL(/&t=3000/);
   expect((await kept(page)).weights).toEqual([1, 2, 1, 1, 1]);
@@ -47,8 +47,8 @@ test("somebody else's edits do not replace stored ones", { tag: "@full" }, async
 
 test("a weight stops at one where zero would recast the node", async ({ page }) => {
   await page.goto("./#scenario=majority-lock/two-clients");
-  await page.getByRole("button", { name: "L2: one vote fewer" }).click();
-  await expect(page.getByRole("alert")).toContainText("L2 keeps one vote");
+  await page.getByRole("button", { name: "Remove a vote from L2" }).click();
+  await expect(page.getByRole("alert")).toContainText("L2 must keep at least one vote");
   await expect(votesOf(page, "L2")).toHaveAttribute("aria-valuenow", "1");
 });
 
@@ -57,7 +57,7 @@ for (const height of [760, 844]) {
     const page = await visitor(phone(height));
     await page.goto("./#scenario=raft/in-both");
     await page.getByRole("button", { name: "Votes", exact: true }).tap();
-    for (let votes = 1; votes < 4; votes += 1) await page.getByRole("button", { name: "S1: one vote more" }).tap();
+    for (let votes = 1; votes < 4; votes += 1) await page.getByRole("button", { name: "Add a vote to S1" }).tap();
     await expect(headline(page)).toHaveText("Writes now stop while S1 is down.");
     for (const part of [page.locator(".pic-field"), headline(page), table(page), votesOf(page, "S1"), strip(page)]) {
       await expect(part).toBeInViewport({ ratio: 0.99 });

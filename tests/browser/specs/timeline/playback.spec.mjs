@@ -42,7 +42,7 @@ test("a jump leads from one notable thing to the next, and back to the start", {
   }
   await press(page, "Previous notable event");
   await expect(playhead(page)).toHaveAttribute("aria-valuenow", String(times[1]));
-  await press(page, "To the start");
+  await press(page, "Go to the start");
   await expect(playhead(page)).toHaveAttribute("aria-valuenow", "0");
 });
 

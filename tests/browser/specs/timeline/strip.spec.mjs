@@ -14,12 +14,12 @@ test("the crash of the first story is dragged to where a write arrives but times
   const [x, y] = await middleOf(start(page).locator(".fault-edge"));
   await page.mouse.move(x, y);
   await page.mouse.down();
-  await expectRange(page, /^Crash of S1 at 321–.*: shown after the question$/);
+  await expectRange(page, /^Crash of S1 at 321–.*: shown after you answer$/);
   await page.mouse.move(x - 12, y, { steps: 4 });
   await page.mouse.up();
-  await expectRange(page, "Crash of S1 at 301–321 ms: a write arrives but times out");
+  await expectRange(page, "Crash of S1 at 301–321 ms: a delivered write times out");
   await expect(sentence(page)).toHaveText("Write “c” times out and needs a retry.");
-  await page.getByRole("button", { name: /^Take back: Crash of S1/ }).click();
+  await page.getByRole("button", { name: /^Revert: Crash of S1/ }).click();
   await expectTrace(page, before);
 });
 
@@ -37,7 +37,7 @@ test("keys move a fault's edge and choose a range; an edge stops before the othe
   await page.mouse.down();
   await page.mouse.move(0, y, { steps: 4 });
   await page.mouse.up();
-  await expect(page.getByRole("alert")).toContainText("and end after it begins");
+  await expect(page.getByRole("alert")).toContainText("its end time must be after its start time");
 });
 
 test("a finger moves the crash on a phone", { tag: "@full" }, async ({ visitor }) => {
@@ -55,7 +55,7 @@ test("a finger moves the crash on a phone", { tag: "@full" }, async ({ visitor }
 test("in the workbench, a press on the strip moves a fault to where it does no harm", async ({ page }) => {
   const before = await open(page, "./#scenario=paxos/unsafe-thresholds");
   await faults(page).first().focus();
-  await expectRange(page, /“Chosen is stable” is violated$/);
+  await expectRange(page, /“Chosen value is stable” is violated$/);
   await strip(page).click({ position: { x: (await strip(page).boundingBox()).width - 40, y: 8 } });
   await traceAfter(page, before);
   await expect(page.getByRole("button", { name: /properties hold/ })).toBeVisible();
@@ -67,7 +67,7 @@ test("the other values of a threshold are foretold while its slider is in use", 
   const before = await open(page, "./#scenario=paxos/unsafe-thresholds");
   const prepare = setup(page).getByRole("slider", { name: /prepare/i });
   await prepare.focus();
-  await expectRange(page, /= 2–3: “Chosen is stable” is violated$/);
+  await expectRange(page, /= 2–3: “Chosen value is stable” is violated$/);
   await prepare.press("ArrowRight");
   await traceAfter(page, before);
   await expect(page.getByRole("button", { name: /properties hold/ })).toBeVisible();

@@ -2,7 +2,7 @@ import { expect, test } from "../../support/page.mjs";
 import { linkTo, open, playhead, press, settled, timeOf, transport } from "../../support/steps.mjs";
 
 const minute = linkTo({ version: 1, protocol: "raft", duration: 60_000 });
-const shown = (page) => page.getByRole("slider", { name: "Part of the run that is shown" });
+const shown = (page) => page.getByRole("slider", { name: "Visible time range" });
 const from = async (page) => Number(await shown(page).getAttribute("aria-valuenow"));
 const back = (page) => page.getByRole("button", { name: /^Back to the playhead/ });
 
