@@ -96,34 +96,44 @@ fn published_figures_are_reached() {
 
 /// The table of each document, as the command prints it.
 const INTRODUCTION: &str = "\
-# Published results, run again
+# Reproducing published results
 
-Each document in this folder repeats an experiment that others have published. `quorate sweep FILE` runs it and prints our
-figures beside theirs. The text of a document names the source, and what was assumed where the source says nothing.
+Each scenario in this folder reproduces a published experiment. `quorate sweep FILE` runs the experiment and prints our
+results next to the published ones. Each scenario's description cites its source and lists any assumptions that we had
+to make.
 
-`min`, `mean` and `max` are times in ms, `q90` is the time that 90 % of the runs do not exceed, and `read90` and `write90` are
-the same for the latency of reads and writes. `fresh` is the share of runs in which no read returned an outdated value,
-`messages` the number of messages between nodes, and `disk` that of writes to disk.
+| Metric | Meaning |
+|---|---|
+| `min`, `mean`, `max` | The minimum, mean and maximum of the measured time, in ms |
+| `q90` | The 90th percentile of the measured time |
+| `read90`, `write90` | The 90th percentile of read and write latency |
+| `fresh` | The fraction of runs with no stale reads |
+| `messages` | The number of messages between nodes |
+| `disk` | The number of disk writes |
 
-Figures from random runs scatter, and far quantiles most: of 50,000 runs, only 50 lie beyond `q99.9`. With 30 runs or more, the
-command and the page therefore give a 95 % confidence interval of our figure. The largest differences are these:
+Results from random runs are noisy, especially at high percentiles. For example, only 50 out of 50,000 runs exceed
+`q99.9`. For experiments with at least 30 runs, the CLI and the playground therefore report a 95 % confidence interval.
+The main differences from the published results have the following causes:
 
-- **Raft in a wide area, `q99.9`: sampling noise.** Our interval is 1,354 to 1,631 ms and contains the published 1,385 ms. Of
-  10,000 elections, 13 of ours and 10 of theirs take longer than that.
-- **Staleness, latencies that differ by more than 4 %: our sampling noise.** Integrating the laws of delay numerically gives the
-  exact quantile, and the range in which 95 % of all experiments with 50,000 runs fall. All in ms:
+- **Raft in a wide-area network.** The difference at `q99.9` is sampling noise. Our confidence interval of 1,354 to
+  1,631 ms contains the published value of 1,385 ms. Out of 10,000 elections, 13 exceed that value in our experiment and
+  10 in the original.
+- **Staleness.** The latency differences above 4 % are sampling noise in our runs. We integrated the delay distributions
+  numerically to obtain the exact percentile and the range in which 95 % of experiments with 50,000 runs fall. All
+  values are in ms:
 
-  | 99.9 % of | published | exact | range | ours |
+  | 99.9th percentile latency | Published | Exact | Range | Ours |
   |---|--:|--:|--:|--:|
   | LinkedIn's reads, R = 1 | 0.65, 0.66 | 0.655 | 0.637 to 0.687 | 0.664 to 0.688 |
-  | writes in three data centres, W = 1 | 55.1 to 56.4 | 55.0 | 48.3 to 67.0 | 54.0 |
+  | Writes in three data centres, W = 1 | 55.1 to 56.4 | 55.0 | 48.3 to 67.0 | 54.0 |
   | Yammer's writes, W = 2 | 427, 428 | 432 | 388 to 490 | 453 |
   | Yammer's reads, R = 2 | 32.6, 33.2 | 32.9 | 27.3 to 40.5 | 31.6, 32.6 |
 
-- **Raft with equal time-outs: a fit.** These elections end only through the drift of clocks and the lateness of timers, which the
-  paper does not give. Other plausible values give medians from 20 to 200 s.
+- **Raft with identical timeouts.** These elections finish only because clocks drift and timers fire late. The paper
+  does not quantify either effect, so we fitted both to its results. Other plausible values give medians from 20 to 200
+  s.
 
-This page is written by:
+To regenerate this page, run:
 
 ```sh
 CARGO_PROFILE_TEST_OPT_LEVEL=3 cargo test --test all published::the_page -- --ignored
