@@ -14,9 +14,9 @@ for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 844 
     await dialogOf(page, "Scenarios");
     await expect(shelf(page, "Start here").getByRole("button")).toHaveCount(3);
     await expect(dialog(page).getByRole("button", { name: /^Play / })).toHaveCount(23);
-    await expect(shelf(page, "What if a node lies?").getByRole("button", { name: /^Play / })).toHaveCount(2);
+    await expect(shelf(page, "Byzantine fault tolerance").getByRole("button", { name: /^Play / })).toHaveCount(2);
     await dialog(page).getByRole("button", { name: /^Paxos (?!Commit).*scenarios$/ }).click();
-    await expect(shelf(page, "Paxos")).toContainText("Often misread");
+    await expect(shelf(page, "Paxos")).toContainText("Misconceptions");
     expect(await overflows(page)).toEqual([]);
     await check(page, "the catalogue", "dialog");
     await dialog(page).getByRole("button", { name: "Play Paxos", exact: true }).click();
@@ -28,15 +28,15 @@ for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 844 
 test("the search knows people's words, and offers the table of a system that it knows", async ({ page }) => {
   await page.goto("./#scenario=raft/leader-crash");
   await dialogOf(page, "Scenarios");
-  const found = shelf(page, "Found");
+  const found = shelf(page, "Search results");
   for (const [words, protocol] of [["Byzantine", "Tendermint"], ["Redlock", "Majority lock"], ["etcd", "Raft"]]) {
     await dialog(page).getByRole("searchbox").fill(words);
     await expect(found.getByRole("listitem").first()).toContainText(protocol);
   }
   await dialog(page).getByRole("searchbox").fill("HDFS");
-  await expect(found).toContainText("The story nearest to HDFS is “The last replica standing”.");
+  await expect(found).toContainText("The closest match for HDFS is “Losing the last in-sync replica”.");
   await dialog(page).getByRole("searchbox").fill("Spanner");
-  await expect(found.getByRole("listitem").first()).toContainText("Two shards at one timestamp");
+  await expect(found.getByRole("listitem").first()).toContainText("Reading two shards at one timestamp");
   await dialog(page).getByRole("searchbox").fill("exercise");
   await expect(shelf(page, "Write your own node")).toBeVisible();
   for (const system of ["sentinel", "postgres", "patroni", "kafka"]) {

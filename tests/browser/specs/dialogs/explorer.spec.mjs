@@ -3,7 +3,7 @@ import { open, tool, traceAfter, traceOf } from "../../support/steps.mjs";
 
 const dialog = (page) => page.getByRole("dialog");
 const inDialog = (page, name) => dialog(page).getByRole("button", { name, exact: true });
-const what = (page) => dialog(page).getByRole("combobox", { name: "What to explore" });
+const what = (page) => dialog(page).getByRole("combobox", { name: "Model to explore" });
 const figure = (page, name) => dialog(page).locator(".figure").filter({ hasText: name }).locator("dd");
 
 async function explore(page, model) {
@@ -14,7 +14,7 @@ async function explore(page, model) {
 test("a specification is explored to its end", { tag: "@heavy" }, async ({ quorate: page }) => {
   await explore(page, "Two-phase commit");
   await inDialog(page, "Start").click();
-  await expect(dialog(page)).toContainText("Every state that can be reached was visited.");
+  await expect(dialog(page)).toContainText("All reachable states were visited.");
   await expect(figure(page, "Distinct states")).toHaveText("288");
   await expect(figure(page, "Generated")).toHaveText("1 146");
   await expect(figure(page, "Depth")).toHaveText("11");
@@ -32,9 +32,9 @@ test("quorums that do not meet give a path, to be gone through with the keys", {
   await box(/^Q1:/).fill("{{a1},{a2}}");
   await box(/^Q2:/).fill("{{a1},{a2}}");
   await inDialog(page, "Start").click();
-  await expect(dialog(page)).toContainText("A property is broken; no shorter run breaks any.");
-  const steps = dialog(page).getByRole("listbox", { name: "The shortest violation" });
-  const state = dialog(page).getByRole("group", { name: "The state after this step" });
+  await expect(dialog(page)).toContainText("A property is violated. This is a shortest counterexample.");
+  const steps = dialog(page).getByRole("listbox", { name: "Shortest counterexample" });
+  const state = dialog(page).getByRole("group", { name: "State after this step" });
   const first = await state.textContent();
   await steps.press("ArrowDown");
   await expect(steps.getByRole("option", { selected: true })).toHaveText(/^1\. /);
@@ -47,12 +47,12 @@ test("a violation of the open set-up opens in the player", { tag: ["@full", "@he
   const before = await open(page, "./#scenario=vote/counts-twice");
   await explore(page);
   await inDialog(page, "Start").click();
-  await expect(inDialog(page, "Open it")).toBeVisible();
-  await inDialog(page, "Open it").click();
+  await expect(inDialog(page, "Open run")).toBeVisible();
+  await inDialog(page, "Open run").click();
   await expect(dialog(page)).toHaveCount(0);
   await traceAfter(page, before);
   await page.keyboard.press("End");
-  await expect(page.getByRole("banner").getByRole("button", { name: /broken/ })).toBeVisible();
+  await expect(page.getByRole("banner").getByRole("button", { name: /: violated(?! at)/ })).toBeVisible();
 });
 
 test("constants that are none are refused in a sentence", { tag: "@full" }, async ({ quorate: page }) => {
@@ -60,7 +60,7 @@ test("constants that are none are refused in a sentence", { tag: "@full" }, asyn
   await explore(page, "Flexible Paxos");
   await dialog(page).getByRole("textbox", { name: /^Q1:/ }).fill("{{a1},{a9}}");
   await inDialog(page, "Start").click();
-  await expect(dialog(page).getByRole("alert")).toContainText("A quorum system is written as");
+  await expect(dialog(page).getByRole("alert")).toContainText("A quorum system must have the form");
   expect(await traceOf(page)).toBe(before);
 });
 
@@ -70,6 +70,6 @@ test("cancelling keeps what was counted and frees the worker", { tag: ["@full", 
   await inDialog(page, "Start").click();
   await expect.poll(async () => (await figure(page, "Distinct states").textContent())?.length).toBeGreaterThan(3);
   await inDialog(page, "Cancel").click();
-  await expect(dialog(page)).toContainText("Cancelled: the results cover only the states visited so far.");
+  await expect(dialog(page)).toContainText("Cancelled. The results cover only the states visited so far.");
   await expect.poll(() => page.workers().length).toBe(0);
 });

@@ -57,12 +57,12 @@ test("a file that is dropped on the page is opened", { tag: "@full" }, async ({ 
 test("a file that is none is refused in a sentence that names the place", { tag: "@full" }, async ({ quorate: page }) => {
   const before = await traceOf(page);
   await load(page, JSON.stringify({ version: 1, protocol: "raft", network: { delay: -4 } }));
-  await expect(alert(page)).toContainText("Not opened. `network.delay` should be");
+  await expect(alert(page)).toContainText("Failed to open. `network.delay` must be");
   await expect(alert(page).getByRole("paragraph")).toHaveCount(1);
   expect(await traceOf(page)).toBe(before);
 
   await load(page, "\u0000\u0001 no text at all");
-  await expect(alert(page)).toContainText("Not opened. The document should be");
+  await expect(alert(page)).toContainText("Failed to open. The input must be");
   expect(await traceOf(page)).toBe(before);
 });
 
@@ -78,5 +78,5 @@ test("a file is opened however it was saved", { tag: "@full" }, async ({ quorate
     await expect(page).toHaveTitle(`${title} · Quorate`);
   }
   await load(page, `{"version": 1, "protocol": "raft",}`);
-  await expect(alert(page)).toContainText("not text with a trailing comma");
+  await expect(alert(page)).toContainText("Found a trailing comma");
 });

@@ -4,10 +4,10 @@ import { expectTrace, inspector, linkTo, open, playhead, press, tab, timeOf, too
 
 const dialog = (page) => page.getByRole("dialog");
 const inDialog = (page, name) => dialog(page).getByRole("button", { name, exact: true });
-const chip = (page) => page.getByRole("banner").getByRole("button", { name: /tried$|^Searching|^Failure found$/ });
+const chip = (page) => page.getByRole("banner").getByRole("button", { name: /tried$|^Searching|^Violation found$/ });
 
 async function ask(page) {
-  await tool(page, "Find a failure");
+  await tool(page, "Find a counterexample");
   await expect(dialog(page)).toBeVisible();
 }
 
@@ -22,17 +22,17 @@ async function startLong(page) {
   await ask(page);
   await inDialog(page, "100 000").click();
   await inDialog(page, "Start").click();
-  await expect.poll(() => figure(page, "Tried")).toBeGreaterThan(0);
+  await expect.poll(() => figure(page, "runs tried")).toBeGreaterThan(0);
 }
 
 test("a failure is found, made small, opened, and undone", { tag: "@heavy" }, async ({ page }) => {
   const before = await open(page, "./#scenario=paxos/unsafe-thresholds");
   await ask(page);
   await inDialog(page, "Start").click();
-  const found = dialog(page).getByRole("region", { name: "The failure" });
-  await expect(found).toContainText(/Two quorums that do not meet: \{S\d.*\} · \{S\d.*\}/);
-  await expect(inDialog(page, "Open it")).toBeVisible();
-  const [, events] = await found.getByRole("row", { name: /^events to read/ }).getByRole("cell").allTextContents();
+  const found = dialog(page).getByRole("region", { name: "Counterexample" });
+  await expect(found).toContainText(/Two quorums that do not overlap: \{S\d.*\} · \{S\d.*\}/);
+  await expect(inDialog(page, "Open run")).toBeVisible();
+  const [, events] = await found.getByRole("row", { name: /^events/ }).getByRole("cell").allTextContents();
   expect(Number(events)).toBeLessThanOrEqual(25);
 
   const coming = page.waitForEvent("download");
@@ -40,13 +40,13 @@ test("a failure is found, made small, opened, and undone", { tag: "@heavy" }, as
   const document = JSON.parse(await readFile(await (await coming).path(), "utf8"));
   expect(document.claims).toHaveLength(1);
 
-  await inDialog(page, "Open it").click();
+  await inDialog(page, "Open run").click();
   await expect(dialog(page)).toHaveCount(0);
   await traceAfter(page, before);
   await expect(page).toHaveTitle(/^Found by search/);
   await tab(page, "Checks").click();
   await playhead(page).press("End");
-  await expect(inspector(page)).toContainText("Two quorums that do not meet");
+  await expect(inspector(page)).toContainText("Two quorums that do not overlap");
   await page.getByRole("button", { name: "Undo" }).click();
   await expectTrace(page, before);
 });
@@ -56,9 +56,9 @@ test("what was found is taken away as a link and as a test", { tag: ["@full", "@
   const flawed = { version: 1, protocol: "paxos", nodes: 3, flaws: ["ignores-accepted"], duration: 600 };
   await open(page, `./${linkTo(flawed)}`);
   await ask(page);
-  await expect(dialog(page)).toContainText("Flaws switched on");
+  await expect(dialog(page)).toContainText("Enabled flaws");
   await inDialog(page, "Start").click();
-  await expect(inDialog(page, "Open it")).toBeVisible();
+  await expect(inDialog(page, "Open run")).toBeVisible();
   const copied = () => page.evaluate(() => navigator.clipboard.readText());
   await inDialog(page, "Copy Rust test").click();
   await expect(inDialog(page, "Copied")).toHaveCount(1);
@@ -76,12 +76,12 @@ test("cancelling stops it at once and keeps what it came to", { tag: ["@full", "
   await open(page, "./#scenario=raft/leader-crash");
   await startLong(page);
   await inDialog(page, "Cancel").click();
-  await expect(dialog(page)).toContainText(/Cancelled. Runs tried: [\d\s]+/);
+  await expect(dialog(page)).toContainText(/Cancelled after [\d\s]+ runs?\./);
   await expect.poll(() => page.workers().length).toBe(0);
-  const tried = await figure(page, "Tried");
+  const tried = await figure(page, "runs tried");
   expect(tried).toBeGreaterThan(0);
   await expect(inDialog(page, "Cancel")).toHaveCount(0);
-  await inDialog(page, "Search on").click();
+  await inDialog(page, "Keep searching").click();
   await expect(inDialog(page, "Cancel")).toBeVisible();
 });
 
@@ -114,7 +114,7 @@ test("where nothing is broken, the checks lead to the search", { tag: "@full" },
   await open(page, "./#scenario=raft/first-election");
   await tab(page, "Checks").click();
   await inspector(page).getByRole("button", { name: "Try to break it" }).click();
-  await expect(page.getByRole("dialog", { name: "Find a failure" })).toBeVisible();
+  await expect(page.getByRole("dialog", { name: "Find a counterexample" })).toBeVisible();
 });
 
 test("it runs below a path, under a strict policy", { tag: ["@full", "@heavy"] }, async ({ page }) => {
@@ -127,7 +127,7 @@ test("it runs below a path, under a strict policy", { tag: ["@full", "@heavy"] }
   await open(page, "./#scenario=paxos/unsafe-thresholds");
   await ask(page);
   await inDialog(page, "Start").click();
-  await expect(inDialog(page, "Open it")).toBeVisible();
+  await expect(inDialog(page, "Open run")).toBeVisible();
 });
 
 const script = (body) => (route) => route.fulfill({ contentType: "text/javascript", body });
@@ -139,7 +139,7 @@ for (const [what, respond, said] of [
   [
     "breaks down at its work",
     script(`onmessage = () => { postMessage(${JSON.stringify(REPORT)}); setTimeout(() => { throw new Error("broken"); }, 50); };`),
-    "The search has stopped because of an error",
+    "The search stopped with an error",
   ],
 ]) {
   test(`a worker that ${what} is said in a sentence`, { tag: "@full" }, async ({ page, complaints }) => {

@@ -33,7 +33,7 @@ test("a history that is dropped on the page is judged", async ({ quorate: page }
   await expect(dialog(page)).toContainText("Not linearizable");
   const list = dialog(page).getByRole("region", { name: "Operations that cannot be ordered" });
   await expect(list.getByRole("listitem").filter({ hasText: "P1" })).toContainText("read");
-  await expect(dialog(page).getByRole("img", { name: "3 operations by process" })).toBeVisible();
+  await expect(dialog(page).getByRole("img", { name: "3 operations, grouped by process" })).toBeVisible();
   await page.keyboard.press("Escape");
   expect(await traceOf(page)).toBe(before);
 });
@@ -61,7 +61,7 @@ test("a register starts at nil, unless another start is chosen", { tag: "@full" 
   await expect(dialog(page).locator(".card")).toContainText("the history would be linearizable");
   await dialog(page).getByLabel("Initial value").selectOption({ label: "0" });
   await dialog(page).getByLabel("Open a history…").setInputFiles({ name: "h", mimeType: "text/plain", buffer: Buffer.from(zero) });
-  await expect(dialog(page).locator(".card")).toContainText("The initial value is taken to be 0.");
+  await expect(dialog(page).locator(".card")).toContainText("The initial value is assumed to be 0.");
 });
 
 test("a bad history is refused in one sentence, and the session stays", { tag: "@full" }, async ({ page }) => {
@@ -77,6 +77,6 @@ test("a bad history is refused in one sentence, and the session stays", { tag: "
   await expect(dialog(page).getByRole("alert")).toContainText(/^Line 1: /);
   await page.keyboard.press("Escape");
   await drop(page, "numbers.json", "[1, 2, 3]");
-  await expect(alert(page).getByRole("paragraph")).toContainText("Not opened. The document should be");
+  await expect(alert(page).getByRole("paragraph")).toContainText("Failed to open. The input must be");
   expect(await traceOf(page)).toBe(before);
 });

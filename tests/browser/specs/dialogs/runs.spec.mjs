@@ -6,15 +6,15 @@ import { open, tool, traceAfter } from "../../support/steps.mjs";
 const dialog = (page) => page.getByRole("dialog");
 
 async function manyRuns(page) {
-  await tool(page, "Many runs");
+  await tool(page, "Parameter sweep");
 }
 
 test("a field is varied, the time is measured, and a result opens its run", async ({ page }) => {
   const before = await open(page, "./#scenario=raft/leader-crash");
   await manyRuns(page);
-  await dialog(page).getByRole("combobox", { name: "Vary" }).selectOption("Election time-out");
+  await dialog(page).getByRole("combobox", { name: "Vary" }).selectOption("Election timeout");
   await dialog(page).getByRole("combobox", { name: "Measure" }).selectOption("time until there is a new leader");
-  await dialog(page).getByRole("spinbutton", { name: "Runs each" }).fill("20");
+  await dialog(page).getByRole("spinbutton", { name: "Runs per value" }).fill("20");
   await page.keyboard.press("Tab");
   await dialog(page).getByRole("button", { name: "Start" }).click();
   await expect(dialog(page)).toContainText("Runs: 80");
@@ -46,12 +46,12 @@ test("bars show outcomes or a mean, and each opens its run", { tag: "@full" }, a
   const before = await open(page, "./#scenario=primary-backup/split-brain");
   await manyRuns(page);
   await dialog(page).getByRole("textbox", { name: "Field and values" }).fill("faults[0]=0,90000");
-  await dialog(page).getByRole("spinbutton", { name: "Runs each" }).fill("1");
+  await dialog(page).getByRole("spinbutton", { name: "Runs per value" }).fill("1");
   await page.keyboard.press("Tab");
   await dialog(page).getByRole("button", { name: "Start" }).click();
-  const bars = dialog(page).getByRole("list", { name: "Bars" });
+  const bars = dialog(page).getByRole("list", { name: "Bar chart" });
   await expect(bars.getByRole("listitem")).toHaveText([/1 lost/, /1 fine/]);
-  await dialog(page).getByRole("combobox", { name: "Bars" }).selectOption("Lost, mean per run");
+  await dialog(page).getByRole("combobox", { name: "Bar chart" }).selectOption("Lost, mean per run");
   await bars.getByRole("button", { name: /^Open a run: [1-9]\d*$/ }).click();
   await traceAfter(page, before);
 });

@@ -83,11 +83,11 @@ test("the moment is saved as a picture, and what draws it is fetched only then",
   await seek(page, 1245);
   await page.getByRole("button", { name: "Share", exact: true }).click();
   const dialog = page.getByRole("dialog", { name: "Share" });
-  await dialog.getByRole("button", { name: "Stage", exact: true }).click();
+  await dialog.getByRole("button", { name: "Diagram", exact: true }).click();
   expect(fetched).toEqual([]);
   const [download] = await Promise.all([
     page.waitForEvent("download"),
-    dialog.getByRole("button", { name: "Save picture" }).click(),
+    dialog.getByRole("button", { name: "Save image" }).click(),
   ]);
   expect(fetched).toHaveLength(1);
   expect(download.suggestedFilename()).toBe("quorate-raft-1245.svg");

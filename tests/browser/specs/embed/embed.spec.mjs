@@ -73,11 +73,11 @@ test("the lines for other pages are this run", async ({ page, baseURL }) => {
   const trace = await open(page, "./#scenario=paxos/two-proposers");
   await dialogOf(page, "Embed");
   const dialog = page.getByRole("dialog", { name: "Embed" });
-  await dialog.getByRole("group", { name: "View" }).getByRole("button", { name: "Stage" }).click();
+  await dialog.getByRole("group", { name: "View" }).getByRole("button", { name: "Diagram" }).click();
   await dialog.getByRole("group", { name: "Controls" }).getByRole("button", { name: "None" }).click();
-  const element = dialog.getByRole("textbox", { name: "For your page" });
+  const element = dialog.getByRole("textbox", { name: "Embed code" });
   await expect(element).toHaveValue(/embed\.js" async><\/script>\n<quorate-run scenario="paxos\/two-proposers" open="stage" controls="none">/);
-  const line = dialog.getByRole("textbox", { name: "Where no scripts are allowed" });
+  const line = dialog.getByRole("textbox", { name: "For sites that block scripts" });
   await expect(line).toHaveValue(/controls=none.*open=stage/);
   const address = (await line.inputValue()).match(/src="([^"]*)"/)[1];
   const frame = await article(page, baseURL, address);
@@ -88,7 +88,7 @@ test("a view that is to be watched tells the run, with one thing to do", { tag: 
   await page.setViewportSize({ width: 800, height: 520 });
   await page.goto("./?embed#scenario=raft/leader-crash&open=watch");
   await traceOf(page);
-  await expect(page.getByRole("heading", { level: 2 })).toContainText("Five servers keep one log");
+  await expect(page.getByRole("heading", { level: 2 })).toContainText("Five servers replicate one log");
   await expect(page.getByRole("main").getByRole("button", { name: /^Play · \d+ s$/ })).toBeVisible();
   await expect(page.getByRole("button", { name: "Details" })).toHaveCount(0);
   await page.keyboard.press("2");
@@ -100,15 +100,15 @@ test("a view that is to be watched tells the run, with one thing to do", { tag: 
 
 test("a view that does not know what it is asked for says so", { tag: "@full" }, async ({ page }) => {
   for (const [query, sentence] of [
-    ["view=lane", "`view` should be one of split, stage, lanes, sequence, quorums, not “lane”."],
-    ["controls=all", "`controls` should be one of full, play, none, not “all”."],
+    ["view=lane", "`view` must be one of split, stage, lanes, sequence, quorums, not “lane”."],
+    ["controls=all", "`controls` must be one of full, play, none, not “all”."],
   ]) {
     await page.goto(`./?embed&${query}#scenario=raft/leader-crash`);
     await expect(alert(page)).toContainText(sentence);
     await expect(page.locator("[data-trace]")).toHaveCount(0);
   }
   await page.goto("./?embed&scenario=raft/two-leaders");
-  await expect(alert(page)).toContainText("The scenario belongs behind the `#` of the address");
+  await expect(alert(page)).toContainText("The scenario must come after the `#` in the URL");
   await expect(page.locator("[data-trace]")).toHaveCount(0);
 });
 
@@ -119,19 +119,19 @@ test("a view ignores parameters that other sites add to its address", async ({ p
 });
 
 for (const [what, link, sentence] of [
-  ["name", "#scenario=raft/leeder-crash", "`#scenario` should be the name of a scenario of the gallery, such as raft/leader-crash,"],
-  ["field", "#scenrio=raft/leader-crash", "`#` should be `scenario=` and a name"],
+  ["name", "#scenario=raft/leeder-crash", "`#scenario` must be the name of a gallery scenario, such as raft/leader-crash,"],
+  ["field", "#scenrio=raft/leader-crash", "`#` must be `scenario=` followed by a name"],
 ]) {
   test(`a view with a mistyped ${what} shows why, and no other run; a right one is there at once`, { tag: "@full" }, async ({ page }) => {
     await page.goto(`./?embed${link}`);
-    await expect(alert(page)).toContainText(`Not opened. ${sentence}`);
+    await expect(alert(page)).toContainText(`Failed to open. ${sentence}`);
     await expect(page.locator("[data-trace]")).toHaveCount(0);
     await expect(stage(page)).toHaveCount(0);
     await page.evaluate(() => { location.hash = "scenario=raft/two-leaders&t=500"; });
     await traceOf(page);
     await expect(leaders(page)).toHaveCount(2);
     await page.evaluate(() => { location.hash = "scenario=raft/none"; });
-    await expect(alert(page)).toContainText("not \"raft/none\"");
+    await expect(alert(page)).toContainText("Found \"raft/none\"");
     await expect(stage(page)).toHaveCount(0);
   });
 }

@@ -79,7 +79,7 @@ test("a run is steered as media are, and says what happens", async ({ page, arti
   await expect(leaders(frameOf(page))).toHaveCount(1);
 
   const late = await run(page).evaluate((run) => run.until({ role: "leader", by: 1 }).catch((error) => error.message));
-  expect(late).toContain("does not happen");
+  expect(late).toContain("is never satisfied");
   expect(await run(page).evaluate((run) => run.until({ roll: "leader" }).catch((error) => error.message))).toContain("`claim.roll`");
 
   await run(page).evaluate((run) => (run.currentTime = 0.4));
@@ -120,7 +120,7 @@ test("a question to the reader holds back no script", { tag: "@full" }, async ({
     return [...times, (await run.pause()).at];
   });
   expect(times).toEqual([178.6, 1250.482, 1300].map((at) => expect.closeTo(at, 1)));
-  await expect(frameOf(page).getByRole("heading", { level: 2 })).toContainText("S3 leads");
+  await expect(frameOf(page).getByRole("heading", { level: 2 })).toContainText("S3 becomes the leader");
 });
 
 test("what was asked for last is what runs", { tag: "@full" }, async ({ page, article, complaints }) => {
@@ -162,7 +162,7 @@ test("what is asked of a run is answered, also when it opens anew or leaves the 
     parentElement.append(run);
     return [await paused, run.currentTime];
   });
-  expect(left).toEqual(["The run has left the page.", 0]);
+  expect(left).toEqual(["The element was removed.", 0]);
   await expect(run(page).getByRole("button", { name: "Run it" })).toBeVisible();
 });
 
@@ -242,8 +242,8 @@ test("only the page around is listened to, and only in the words that are known"
     return answers;
   });
   expect(answers.map(({ id, error }) => [id, error ?? "done"])).toEqual([
-    [1, expect.stringContaining("`quorate` should be 1")],
-    [2, "`do` should be one of play, pause, restart, seek, until, open, look, step, not “format”."],
+    [1, expect.stringContaining("`quorate` must be 1")],
+    [2, "`do` must be one of play, pause, restart, seek, until, open, look, step, not “format”."],
     [3, "`seek` takes only `at`, a time in ms."],
     [4, "`seek` takes only `at`, a time in ms."],
     [5, "`seek` takes only `at`, a time in ms."],
@@ -266,12 +266,12 @@ test("what is wrong is said in place of the picture, and the rest of the page is
     <quorate-run load="now" src="article.html"></quorate-run>`);
   await expect(frameOf(page, 0).getByRole("alert")).toContainText("such as raft/leader-crash");
   await expect(run(page, 1).getByRole("alert")).toContainText("missing.json: 404");
-  await expect(run(page, 2).getByRole("alert")).toContainText("A scenario in JSON is expected: ");
-  await expect(frameOf(page, 3).getByRole("alert")).toContainText("`weights` should be");
-  await expect(frameOf(page, 4).getByRole("alert")).toContainText("`open` should be one of watch, workbench, present, split, stage, lanes, sequence, quorums, not “lane”");
+  await expect(run(page, 2).getByRole("alert")).toContainText("Expected a JSON scenario: ");
+  await expect(frameOf(page, 3).getByRole("alert")).toContainText("`weights` must be");
+  await expect(frameOf(page, 4).getByRole("alert")).toContainText("`open` must be one of watch, workbench, present, split, stage, lanes, sequence, quorums, not “lane”");
   // An element to which nothing is given does not play something else, nor does one whose file is another page.
-  await expect(run(page, 5).getByRole("alert")).toHaveText("A scenario in JSON is expected: <quorate-run>");
-  await expect(run(page, 6).getByRole("alert")).toHaveText("A scenario in JSON is expected: src=article.html");
+  await expect(run(page, 5).getByRole("alert")).toHaveText("Expected a JSON scenario: <quorate-run>");
+  await expect(run(page, 6).getByRole("alert")).toHaveText("Expected a JSON scenario: src=article.html");
   expect(await run(page, 5).evaluate((run) => run.play().catch((error) => error.message))).toContain("<quorate-run>");
   await expect(page.locator("#words")).toHaveText("Words.");
   // A right one is there at once.
@@ -306,7 +306,7 @@ test("who had no network tries again", { tag: "@full" }, async ({ page, article,
   const isPage = (address) => address.href.startsWith(`${baseURL}?embed`);
   await page.route(isPage, (route) => route.abort("internetdisconnected"));
   await start(page);
-  await expect(run(page).getByRole("alert")).toContainText("Not reached");
+  await expect(run(page).getByRole("alert")).toContainText("Network error");
   await page.unroute(isPage);
   await start(page);
   await traceOf(frameOf(page));
@@ -351,7 +351,7 @@ test("a reader changes what the writer lets them", { tag: "@full" }, async ({ pa
   const frame = frameOf(page);
   const trace = await traceOf(frame);
   await addFault(frame, "Crash");
-  await expect(frame.getByRole("alert")).toContainText("Here this cannot be changed");
+  await expect(frame.getByRole("alert")).toContainText("This cannot be changed in the embedded view");
   expect(await traceOf(frame)).toBe(trace);
   await unfoldWeights(frame);
   const box = frame.getByRole("spinbutton", { name: "Weight of S1" });

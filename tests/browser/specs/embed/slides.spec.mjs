@@ -41,8 +41,8 @@ const isPaused = (page, place) => expect.poll(() => run(page, place).evaluate((r
 
 /** How the sentences of `raft/in-both` begin: a question and its answer are among them, and the last three are goals. */
 const STORY = [
-  "A server can crash", "They need a leader", "S1 has 3 of 5", "A client writes", "Later,", "S1 crashes", "Never:", "Three stored",
-  "S3 has copied", "Your turn", "Give S1", "Now break it",
+  "Servers can crash", "The servers need a leader", "S1 gets 3 of 5", "A client writes", "Later,", "S1 crashes", "Only two servers",
+  "Three servers stored", "S3 has copied", "Your turn", "Give S1", "Now break Raft",
 ];
 
 /** Checks that `inner` lies within `outer` on the screen. */
@@ -107,7 +107,7 @@ test("steps lead through a story, past its question and its goals, and end on bo
     if (next !== "Give S1") continue;
     // An attempt that falls short does not hold the story back.
     const trace = await traceOf(frameOf(page));
-    await frameOf(page).getByRole("button", { name: "S1: one vote more" }).click();
+    await frameOf(page).getByRole("button", { name: "Add a vote to S1" }).click();
     await expect(frameOf(page).locator("[data-trace]")).not.toHaveAttribute("data-trace", trace);
   }
   expect(await step(1)).toBe(false);
@@ -125,7 +125,7 @@ test("steps lead through a story, past its question and its goals, and end on bo
   await expect(frameOf(page).locator("[data-trace]")).not.toHaveAttribute("data-trace", trace);
   await step(1);
   await expect(frameOf(page).locator("[data-trace]")).toHaveAttribute("data-trace", trace);
-  expect(await step(2)).toBe("`by` should be 1 or -1, not 2.");
+  expect(await step(2)).toBe("`by` must be 1 or -1, not 2.");
 
   await run(page).evaluate((run) => (run.scenario = { version: 1, protocol: "raft", duration: 60_000 }));
   expect([await step(-1), await step(1), await step(1)], "a run without a story has one step").toEqual([false, true, false]);
@@ -154,11 +154,11 @@ test("a missing file is reported as missing, on a server and on disk", { tag: "@
   copyQuorate(folder, ["embed.js"]);
   await show(runs, { script: "quorate/embed.js" });
   await expect(run(page, 0).getByRole("alert")).toHaveText("A file is missing: gone.json: 404");
-  await expect(run(page, 1).getByRole("alert")).toHaveText(/^Not reached, or a file is missing: http:.*\/quorate\/$/);
+  await expect(run(page, 1).getByRole("alert")).toHaveText(/^Network error or missing file: http:.*\/quorate\/$/);
 
   writeFileSync(join(folder, "talk.html"), html(runs, "quorate/embed.js"));
   await page.goto(pathToFileURL(join(folder, "talk.html")).href);
-  await expect(run(page, 0).getByRole("alert")).toContainText("A page on disk cannot read this file: gone.json");
+  await expect(run(page, 0).getByRole("alert")).toContainText("A local page cannot read this file: gone.json");
   await expect(run(page, 1).getByRole("alert")).toHaveText(/^A file is missing: file:.*\/quorate\/quorate\.html$/);
 
   rmSync(join(folder, "quorate/embed.js"));

@@ -1,7 +1,7 @@
 import { expect, test } from "../../support/page.mjs";
 import { inspector, open, seek, tab } from "../../support/steps.mjs";
 
-const lanes = (page) => inspector(page).getByRole("group", { name: /operations from .* a lane for each client/ });
+const lanes = (page) => inspector(page).getByRole("group", { name: /operations from .* one row per client/ });
 
 test("each client has a lane, and each operation a bar and a moment at which it takes effect", async ({ page }) => {
   await open(page, "./#scenario=raft/partitioned-leader");
@@ -22,7 +22,7 @@ test("a longer time shows more of them, and the window follows the playhead", { 
   await tab(page, "Clients").click();
   await seek(page, 1000);
   const before = await lanes(page).locator(".op").count();
-  await inspector(page).getByRole("button", { name: "Show a longer time" }).click();
+  await inspector(page).getByRole("button", { name: "Widen the time range" }).click();
   await expect.poll(() => lanes(page).locator(".op").count()).toBeGreaterThan(before);
   const name = await lanes(page).getAttribute("aria-label");
   await seek(page, 2300);
@@ -32,10 +32,10 @@ test("a longer time shows more of them, and the window follows the playhead", { 
 test("what no order explains is framed and marked, and can be gone to", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=paxos/unsafe-thresholds");
   await tab(page, "Clients").click();
-  await expect(inspector(page)).toContainText(/Linearizable: holds here; breaks at 102/);
-  await inspector(page).getByRole("button", { name: "Go to where it breaks" }).click();
-  await expect(inspector(page)).toContainText(/Linearizable: broken since 102/);
-  await expect(inspector(page)).toContainText(/Client 2 wrote b to x \([^)]*\)\. No order of the operations explains this last answer/);
+  await expect(inspector(page)).toContainText(/Linearizable: holds now; violated at 102/);
+  await inspector(page).getByRole("button", { name: "Go to the violation" }).click();
+  await expect(inspector(page)).toContainText(/Linearizable: violated since 102/);
+  await expect(inspector(page)).toContainText(/Client 2 wrote “b” to x \([^)]*\)\. No order of the operations explains this last result/);
   await expect(lanes(page).locator(".op.unordered")).toHaveCount(2);
   await expect(lanes(page).locator(".op.unordered").first()).toContainText("✕ x=a");
 });

@@ -60,7 +60,7 @@ test("a long log is scrolled, searched and copied as a whole", { tag: "@chromium
   }
   await box.fill("<nothing>");
   await box.press("Enter");
-  await expect(inspector(page).locator(".log-tools").getByRole("status")).toHaveText("No entry has “<nothing>”.");
+  await expect(inspector(page).locator(".log-tools").getByRole("status")).toHaveText("No entry contains “<nothing>”.");
 });
 
 test("a table of many items and nodes scrolls both ways", { tag: "@full" }, async ({ page }) => {
@@ -97,7 +97,7 @@ test("the trace scrolls to both ends, and comes back to the moment on show", asy
     return document.elementFromPoint(left + 30, top + height / 2).closest(".trace-line") !== null;
   };
   await expect.poll(() => list.evaluate(hasLineInSight)).toBe(true);
-  await inspector(page).getByRole("button", { name: "Back to now" }).click();
+  await inspector(page).getByRole("button", { name: "Go to current time" }).click();
   await expect(now).toBeInViewport();
 });
 
@@ -126,7 +126,7 @@ test("all interventions, changes, clients and fields are listed", { tag: "@full"
   await expect(hands).toHaveCount(40);
   await hands.last().getByRole("button").click();
   await expect(hands.last()).toContainText("39 ms later");
-  await setup(page).getByRole("button", { name: "Through the log, now" }).click();
+  await setup(page).getByRole("button", { name: "Change through the log" }).click();
   await expect(setup(page).locator(".change legend")).toHaveText(["Change 1", "Change 2", "Change 3", "Change 4"]);
   await setup(page).getByRole("heading", { name: "Clients" }).click();
   await setup(page).getByRole("button", { name: "Add a client" }).click();

@@ -18,7 +18,7 @@ test("the next event with some words is gone to, and the one before", async ({ p
   await expect(line(page)).toContainText("S3 : BecomeLeader term=2");
   expect(await timeOf(page)).toBeGreaterThan(1_200);
   await box.press("Enter");
-  await expect(inspector(page).getByRole("status")).toHaveText("No later event has “S3 becomeleader”.");
+  await expect(inspector(page).getByRole("status")).toHaveText("No later event contains “S3 becomeleader”.");
   await box.fill("becomeleader");
   await inspector(page).getByRole("button", { name: "Previous" }).click();
   await expect(line(page)).toContainText("S1 : BecomeLeader term=1");
@@ -30,7 +30,7 @@ test("the run goes on until a claim comes true, or says that it does not", async
   await box.press("Enter");
   await expect.poll(() => timeOf(page)).toBe(1_010);
   await box.press("Enter");
-  await expect(inspector(page).getByRole("status")).toHaveText("It does not come true after this moment.");
+  await expect(inspector(page).getByRole("status")).toHaveText("The claim is never satisfied after the current time.");
   await box.fill('{"role": "king"}');
   await box.press("Enter");
   await expect(inspector(page).getByRole("status")).toContainText("role");

@@ -26,9 +26,9 @@ const documentOf = (link) => JSON.parse(inflateRawSync(Buffer.from(link.match(/#
 async function handOut(page, { varies = false } = {}) {
   await open(page, `${linkTo(LESSON)}&open=workbench`);
   await button(page.locator("header"), "Share").click();
-  await button(dialog(page), "Give it to a class").click();
+  await button(dialog(page), "Assign to a class").click();
   const link = dialog(page).getByRole("textbox", { name: "Link for students" });
-  if (varies) await dialog(page).getByRole("switch", { name: /^Vary it by student/ }).click();
+  if (varies) await dialog(page).getByRole("switch", { name: /^Personalise for each student/ }).click();
   await expect.poll(async () => documentOf(await link.inputValue()).handout.varies ?? false).toBe(varies);
   return link.inputValue();
 }
@@ -47,11 +47,11 @@ async function work(page, answer, nodes) {
   await button(page, answer).click();
   await expect(page.getByRole("heading", { name: "Let nobody lead." })).toBeVisible();
   await expect(button(page, "Show a solution")).toHaveCount(0);
-  for (let node = 0; node < nodes; node += 1) await page.getByRole("button", { name: /one vote fewer$/ }).nth(node).click();
+  for (let node = 0; node < nodes; node += 1) await page.getByRole("button", { name: /^Remove a vote from / }).nth(node).click();
 }
 
 async function handIn(page, goal) {
-  await button(page.locator("header"), "Hand in").click();
+  await button(page.locator("header"), "Submit").click();
   await expect(dialog(page).getByRole("listitem").last().locator("small")).toHaveText(goal);
   return dialog(page).getByRole("textbox", { name: "Your answers" }).inputValue();
 }
@@ -79,13 +79,13 @@ test("a class's links become a table of grades", { tag: "@full" }, async ({ page
   await sign(student, link, "Ann Lee");
   await expect(student.getByRole("banner")).toContainText("Ann Lee · ");
   await work(student, "No", 3);
-  await expect(student.getByRole("heading", { name: "Reached!" })).toBeVisible();
+  await expect(student.getByRole("heading", { name: "Goal reached!" })).toBeVisible();
   const ann = await handIn(student, "reached");
   await check(student, "handing in", "dialog");
   await student.reload();
   expect(await handIn(student, "reached"), "the work outlives a reload").toBe(ann);
 
-  await button(dialog(student), "That is not me").click();
+  await button(dialog(student), "Not you?").click();
   await dialog(student).getByRole("textbox", { name: "Your name" }).fill("<b>Bob");
   await button(dialog(student), "Begin").click();
   await work(student, "Yes", 1);
@@ -97,16 +97,16 @@ test("a class's links become a table of grades", { tag: "@full" }, async ({ page
   await open(page, "./#scenario=raft/in-both");
   await drop(page, "form.csv", `Timestamp,Name,Link\n1/2/2026 9:00,"Lee, Ann",${ann}\n1/2/2026 9:01,<b>Bob,${bob}\n1/2/2026 9:02,Cy,${ann}\n`);
   const grades = page.getByRole("dialog", { name: "Grades" });
-  await expect(grades.getByRole("status")).toContainText("“Votes & <leaders>”: 2 of 3 students are graded.");
-  await expect(grades.locator("tbody tr")).toHaveText(["Lee, Ann2✓B ✓", "<b>Bob0✗A ✗", "Cysigned “Ann Lee”???"]);
-  await expect(grades).toContainText("Line 4, Cy: this answer is signed “Ann Lee”");
+  await expect(grades.getByRole("status")).toContainText("“Votes & <leaders>”: graded 2 of 3 students.");
+  await expect(grades.locator("tbody tr")).toHaveText(["Lee, Ann2✓B ✓", "<b>Bob0✗A ✗", "Cysubmitted as “Ann Lee”???"]);
+  await expect(grades).toContainText("Line 4, Cy: this submission is signed “Ann Lee”");
   await expect(grades.locator(".class-bars").last().getByRole("listitem")).toHaveText(["A. Yes1", "B. No ✓1", "no answer0"]);
   await check(page, "the grades", "dialog");
   const csv = String(await saved(page, "Save as CSV")).split("\r\n");
   expect(csv.slice(1, 3)).toEqual(['"Lee, Ann",,,1,1,No,2,,', "<b>Bob,,,0,0,Yes,0,,"]);
 
-  const [run] = await Promise.all([page.context().waitForEvent("page"), grades.getByRole("link", { name: /^Lee, Ann has reached goal 1/ }).click()]);
-  await expect(run.getByRole("heading", { name: "Reached!" })).toBeVisible();
+  const [run] = await Promise.all([page.context().waitForEvent("page"), grades.getByRole("link", { name: /^Lee, Ann reached goal 1/ }).click()]);
+  await expect(run.getByRole("heading", { name: "Goal reached!" })).toBeVisible();
   await expect(dialog(run)).toHaveCount(0);
 
   await button(grades, "Close").click();
@@ -148,22 +148,22 @@ test("a SCORM package reports its score to a public runtime, and goes on where i
   const lesson = await launch({});
   await work(lesson, "Yes", 0);
   await expect.poll(result).toEqual(["0", "incomplete"]);
-  for (const name of ["S1", "S2", "S3"]) await button(lesson, `${name}: one vote fewer`).click();
+  for (const name of ["S1", "S2", "S3"]) await button(lesson, `Remove a vote from ${name}`).click();
   await expect.poll(result).toEqual(["50", "completed"]);
   await lms.evaluate(() => (document.querySelector("iframe").src = "about:blank"));
   await expect.poll(() => lms.evaluate(() => window.calls)).toEqual(expect.arrayContaining(["LMSCommit", "LMSFinish"]));
 
   const done = await lms.evaluate(() => window.API.cmi.suspend_data);
   const again = await launch({ suspend_data: done, core: { entry: "resume" } });
-  await button(again.locator("header"), "Hand in").click();
-  await expect(dialog(again)).toContainText(/The work of Lee, Ann\..*Your score is 50 %/s);
+  await button(again.locator("header"), "Submit").click();
+  await expect(dialog(again)).toContainText(/Submitting as Lee, Ann\..*Your score is 50 %/s);
 
   // The browser keeps the work that the platform refuses, for this attempt only.
   const refused = await launch({ core: { entry: "resume", lesson_location: "first" } });
-  await button(refused.locator("header"), "Hand in").waitFor();
+  await button(refused.locator("header"), "Submit").waitFor();
   await lms.evaluate(() => (window.API.LMSSetValue = () => "false"));
   await work(refused, "No", 0);
-  await expect(alert(refused)).toContainText("The learning platform does not answer");
+  await expect(alert(refused)).toContainText("the learning platform is not responding");
   await launch({ core: { entry: "resume", lesson_location: "first" } });
   await expect.poll(result).toEqual(["50", "incomplete"]);
   await work(await launch({ suspend_data: done, core: { entry: "ab-initio", lesson_location: "first" } }), "Yes", 0);
@@ -171,12 +171,12 @@ test("a SCORM package reports its score to a public runtime, and goes on where i
 
   const review = await launch({ core: { lesson_mode: "review", lesson_status: "completed", score: { raw: "100" } } });
   await work(review, "Yes", 0);
-  await button(review.locator("header"), "Hand in").click();
-  await expect(dialog(review)).toContainText("nothing you do now changes your score");
+  await button(review.locator("header"), "Submit").click();
+  await expect(dialog(review)).toContainText("your score will not change");
   expect(await result()).toEqual(["100", "completed"]);
 
   await lms.goto(home + manifest.start);
   await dialog(lms).getByRole("textbox", { name: "Your name" }).fill("Ann");
   await button(dialog(lms), "Begin").click();
-  await expect(alert(lms)).toContainText("The learning platform does not answer");
+  await expect(alert(lms)).toContainText("the learning platform is not responding");
 });

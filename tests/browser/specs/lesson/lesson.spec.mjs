@@ -23,7 +23,7 @@ test("a changed copy does not bear its original's words until it is the original
   await expect(page).toHaveTitle(/^Edited copy of “The leader crashes/);
   await expect(stage(page)).not.toContainText(told);
   await tab(page, "Checks").click();
-  await expect(inspector(page).getByRole("region", { name: "Claims" })).toContainText("Nothing is claimed of this run.");
+  await expect(inspector(page).getByRole("region", { name: "Claims" })).toContainText("This scenario has no claims.");
   await page.keyboard.press("Control+z");
   await expectTrace(page, before);
   await expect(page).toHaveTitle(/^The leader crashes mid-replication ·/);
@@ -36,14 +36,14 @@ test("title, text and claims are written in the page, and a link carries them", 
   const changed = await traceAfter(page, trace);
   await write(page);
   await field(page, "Title").fill("Nine votes for S5");
-  await lesson(page).getByText("What to look at").first().click();
-  await field(page, "What to look at").fill("S5 decides alone.");
+  await lesson(page).getByText("Description").first().click();
+  await field(page, "Description").fill("S5 decides alone.");
   await lesson(page).getByRole("heading", { name: "Claims" }).click();
-  const claim = field(page, "A claim");
+  const claim = field(page, "Claim");
   const claims = lesson(page).locator(".claims").getByRole("listitem");
   for (const [typed, said] of [
-    ["clean", "Nothing is ever violated.came true"],
-    ['{"role": "leader", "at_most": 0}', /never.*not so: it happened/],
+    ["clean", "No property is ever violated.holds"],
+    ['{"role": "leader", "at_most": 0}', /never.*fails: it happened/],
   ]) {
     await claim.fill(typed);
     await claim.press("Enter");
@@ -51,7 +51,7 @@ test("title, text and claims are written in the page, and a link carries them", 
   }
   await claim.fill('{"role": "queen"}');
   await claim.press("Enter");
-  await expect(lesson(page).getByText("`claim.role` should be one of")).toBeVisible();
+  await expect(lesson(page).getByText("`claim.role` must be one of")).toBeVisible();
   await expect(claims).toHaveCount(2);
   await lesson(page).getByRole("button", { name: "Close" }).click();
   await expect(page).toHaveTitle(/^Nine votes for S5/);
@@ -72,7 +72,7 @@ test("who wants the original's words for a copy can have them", { tag: "@full" }
   await weigh(page, "S5", 2);
   await traceAfter(page, before);
   await write(page);
-  await lesson(page).getByRole("button", { name: "Keep its words" }).click();
+  await lesson(page).getByRole("button", { name: "Keep the text" }).click();
   await expect(field(page, "Title")).toHaveValue(/^The leader crashes/);
   await lesson(page).getByRole("button", { name: "Close" }).click();
   await page.keyboard.press("Control+z");
@@ -85,58 +85,58 @@ test("a teacher writes a lesson beside the run, tries it and shares it", { tag: 
   await field(page, "Title").fill("Who leads?");
 
   // The timeline is in reach: a sentence is added where it stands.
-  await add(page, "Sentence");
-  await expect(field(page, "What is said")).toBeFocused();
+  await add(page, "Caption");
+  await expect(field(page, "Caption text")).toBeFocused();
   await page.keyboard.type("Five servers, and nobody leads.");
   await seek(page, 210);
-  await add(page, "Sentence");
-  await expect(field(page, "What is said")).toHaveValue(/^S4/);
+  await add(page, "Caption");
+  await expect(field(page, "Caption text")).toHaveValue(/^S4/);
   await page.keyboard.type("S4 has won.");
   await expect(steps(page).nth(1)).toContainText(/S4 has won\..*At \d+\.\d ms, when .*S4/);
-  await expect(lesson(page).getByRole("status").filter({ hasText: "Nothing new happens at 210.0 ms, so this is told at" })).toBeVisible();
+  await expect(lesson(page).getByRole("status").filter({ hasText: "Nothing new happens at 210.0 ms, so this step is shown at" })).toBeVisible();
 
   await add(page, "Question");
   await page.keyboard.type("Can S1 lead, too?");
   await field(page, "Answer 1").fill("Yes");
   await field(page, "Answer 2").fill("Not in this term");
-  await lesson(page).getByRole("radio", { name: "Answer 2 is right" }).check();
-  await field(page, "What is said after the answer").fill("One vote each, and S4 has most of them.");
+  await lesson(page).getByRole("radio", { name: "Answer 2 is correct" }).check();
+  await field(page, "Explanation shown after answering").fill("One vote each, and S4 has most of them.");
 
   await add(page, "Goal");
   await page.keyboard.type("Let nobody lead.");
   const goal = steps(page).last();
-  await goal.getByRole("combobox", { name: "Condition 1", exact: true }).selectOption({ label: "Some node becomes “leader”: never." });
+  await goal.getByRole("combobox", { name: "Condition 1", exact: true }).selectOption({ label: "A node becomes “leader”: never." });
   await expect(goal.getByRole("combobox", { name: "Condition 1", exact: true })).toHaveValue("0");
-  await expect(goal).toContainText("No solution reaches this goal yet.");
+  await expect(goal).toContainText("This goal has no working solution yet.");
 
   // The solution is what the teacher does to the cluster.
   await goal.getByRole("button", { name: "Record the solution" }).click();
-  const recorder = page.getByRole("region", { name: "Show how it is reached" });
-  await expect(recorder.getByRole("button", { name: "Keep as solution" })).toBeDisabled();
+  const recorder = page.getByRole("region", { name: "Recording a solution" });
+  await expect(recorder.getByRole("button", { name: "Save as solution" })).toBeDisabled();
   await unfoldWeights(page);
   await setup(page).getByRole("spinbutton", { name: "Weight of S1" }).fill("0");
   await page.keyboard.press("Enter");
   for (const name of ["S2", "S3"]) await weigh(page, name, 0);
-  await expect(recorder).toContainText("Reached. Keep it?");
-  await recorder.getByRole("button", { name: "Keep as solution" }).click();
+  await expect(recorder).toContainText("Goal reached. Save this solution?");
+  await recorder.getByRole("button", { name: "Save as solution" }).click();
   await expectTrace(page, trace);
-  await expect(goal).not.toContainText("No solution");
-  await expect(goal.getByRole("checkbox", { name: "who has how many votes" })).toBeChecked();
-  await expect(goal.getByRole("checkbox", { name: "who has how many votes" })).toBeDisabled();
-  await goal.getByRole("checkbox", { name: "what breaks, and when" }).check();
+  await expect(goal).not.toContainText("no working solution");
+  await expect(goal.getByRole("checkbox", { name: "each node’s votes" })).toBeChecked();
+  await expect(goal.getByRole("checkbox", { name: "each node’s votes" })).toBeDisabled();
+  await goal.getByRole("checkbox", { name: "the faults" }).check();
 
   // All of it can be taken back, and made again.
   const undo = page.locator("header").getByRole("button", { name: "Undo" });
   await undo.click();
   await undo.click();
-  await expect(goal).toContainText("No solution");
+  await expect(goal).toContainText("no working solution");
   const redo = page.locator("header").getByRole("button", { name: "Redo" });
   await redo.click();
   await redo.click();
-  await expect(goal).not.toContainText("No solution");
+  await expect(goal).not.toContainText("no working solution");
 
-  await lesson(page).getByRole("combobox", { name: "Goes on with" }).selectOption({ label: "Raft: The leader crashes mid-replication" });
-  await lesson(page).getByRole("button", { name: "Try it" }).click();
+  await lesson(page).getByRole("combobox", { name: "Next lesson" }).selectOption({ label: "Raft: The leader crashes mid-replication" });
+  await lesson(page).getByRole("button", { name: "Preview" }).click();
   await expect(page.getByRole("heading", { name: "Five servers, and nobody leads." })).toBeVisible();
 
   // Whoever gets the link is told the same, and asked.
@@ -151,10 +151,10 @@ test("a teacher writes a lesson beside the run, tries it and shares it", { tag: 
     await expect(pupil.getByRole("heading", { name: said })).toBeVisible();
   }
   await pupil.getByRole("button", { name: "Not in this term" }).click();
-  await expect(pupil.getByText("That is right.")).toBeVisible();
+  await expect(pupil.getByText("Correct.", { exact: true })).toBeVisible();
   await pupil.keyboard.press("PageDown");
   await expect(pupil.getByRole("heading", { name: "Let nobody lead." })).toBeVisible();
-  for (const name of ["S1", "S2", "S3"]) await pupil.getByRole("button", { name: `${name}: one vote fewer` }).click();
+  for (const name of ["S1", "S2", "S3"]) await pupil.getByRole("button", { name: `Remove a vote from ${name}` }).click();
   await pupil.getByRole("button", { name: /^Next: The leader crashes/ }).click();
   await expect(pupil).toHaveTitle(/^The leader crashes/);
 });
@@ -162,26 +162,26 @@ test("a teacher writes a lesson beside the run, tries it and shares it", { tag: 
 test("what a goal asks for is its author's choice; until then it is kept, and viewers are not told of it", { tag: "@full" }, async ({ page, visitor }) => {
   await open(page, PLAIN);
   await write(page);
-  await add(page, "Sentence");
+  await add(page, "Caption");
   await page.keyboard.type("Nobody leads yet.");
   await add(page, "Goal");
   await page.keyboard.type("Have S1 lead.");
   const goal = steps(page).last();
   const condition = goal.getByRole("combobox", { name: "Condition 1", exact: true });
-  await expect(condition).toHaveText(/^Choose what has to happen/);
+  await expect(condition).toHaveText(/^Choose a condition/);
   await expect(goal.getByRole("button", { name: "Record the solution" })).toBeDisabled();
 
   // It is said before the lesson is tried or shared, and leads to the field.
   const said = /Step 2: This goal has no condition yet/;
-  await lesson(page).getByRole("button", { name: "Try it" }).click();
+  await lesson(page).getByRole("button", { name: "Preview" }).click();
   await expect(lesson(page).getByRole("status").filter({ hasText: said })).toBeVisible();
-  await lesson(page).getByRole("button", { name: "Go there" }).click();
+  await lesson(page).getByRole("button", { name: "Go to step" }).click();
   await expect(condition).toBeFocused();
   await lesson(page).getByRole("button", { name: "Share", exact: true }).click();
   const share = page.getByRole("dialog", { name: "Share" });
   await expect(share).toContainText(said);
   const link = await share.getByRole("textbox", { name: "Link" }).inputValue();
-  await share.getByRole("button", { name: "Go there" }).click();
+  await share.getByRole("button", { name: "Go to step" }).click();
   await expect(condition).toBeFocused();
 
   const pupil = await visitor();
@@ -192,7 +192,7 @@ test("what a goal asks for is its author's choice; until then it is kept, and vi
   await page.reload();
   await tool(page, "Lesson");
   await steps(page).last().getByRole("button", { name: /Have S1 lead/ }).click();
-  await expect(condition).toHaveText(/^Choose what has to happen/);
+  await expect(condition).toHaveText(/^Choose a condition/);
 
   // Chosen as a whole sentence, then changed number by number.
   await condition.selectOption({ label: "S1 becomes “leader”: at least once." });
@@ -203,35 +203,35 @@ test("what a goal asks for is its author's choice; until then it is kept, and vi
   await number("at least", 2);
   await number("from", 100);
   await number("to", 900);
-  await expect(condition).toContainText("S1 becomes “leader”: at least 2 times from 100 to 900 ms.");
+  await expect(condition).toContainText("S1 becomes “leader”: at least 2 times between 100 and 900 ms.");
   await number("at most", 1);
-  await expect(condition).toContainText("S1 becomes “leader”: at most once from 100 to 900 ms.");
-  await expect(goal).toContainText("This goal is reached before anybody does anything.");
+  await expect(condition).toContainText("S1 becomes “leader”: at most once between 100 and 900 ms.");
+  await expect(goal).toContainText("This goal is already reached without any changes.");
   await goal.getByRole("combobox", { name: "Condition 1: where" }).selectOption("S4");
   await expect(condition).toContainText("S4 becomes");
   await goal.getByRole("button", { name: "Remove condition 1" }).click();
-  await expect(condition).toHaveText(/^Choose what has to happen/);
+  await expect(condition).toHaveText(/^Choose a condition/);
 });
 
 test("a step points at nodes, and can be told at another moment", { tag: "@full" }, async ({ page }) => {
   await open(page, PLAIN);
   await write(page);
-  await add(page, "Sentence");
+  await add(page, "Caption");
   await page.keyboard.type("Nobody leads yet.");
   await seek(page, 170);
-  await add(page, "Sentence");
+  await add(page, "Caption");
   await page.keyboard.type("Look at these two.");
   const step = steps(page).last();
-  await expect(step).toContainText(/At \d+\.\d ms, when S4 has waited too long for a leader/);
+  await expect(step).toContainText(/At \d+\.\d ms, when S4 times out waiting for a leader/);
   const told = await step.locator("small").first().innerText();
-  const pointed = step.getByRole("group", { name: "Points at" });
+  const pointed = step.getByRole("group", { name: "Highlight" });
   for (const name of ["S2", "S4"]) await pointed.getByRole("button", { name }).click();
   await page.keyboard.press("Escape");
   await seek(page, 450);
-  await step.getByRole("button", { name: "Tell it at 450.0 ms" }).click();
+  await step.getByRole("button", { name: "Move to 450.0 ms" }).click();
   await expect(step).not.toContainText(told);
   await expect(step.getByRole("button", { name: /Look at these two/ })).toBeFocused();
-  await lesson(page).getByRole("button", { name: "Try it" }).click();
+  await lesson(page).getByRole("button", { name: "Preview" }).click();
   await page.keyboard.press("PageDown");
   await expect(page.getByRole("heading", { name: "Look at these two." })).toBeVisible();
   await expect(page.locator(".node.shown")).toHaveCount(2);
@@ -242,15 +242,15 @@ test("who opens another scenario while recording finds their attempt again", { t
   await write(page);
   await add(page, "Goal");
   const goal = steps(page).last();
-  await goal.getByRole("combobox", { name: "Condition 1", exact: true }).selectOption({ label: "Some node becomes “leader”: never." });
+  await goal.getByRole("combobox", { name: "Condition 1", exact: true }).selectOption({ label: "A node becomes “leader”: never." });
   await goal.getByRole("button", { name: "Record the solution" }).click();
-  const recorder = page.getByRole("region", { name: "Show how it is reached" });
+  const recorder = page.getByRole("region", { name: "Recording a solution" });
   const before = await traceOf(page);
   await weigh(page, "S4", 0);
   const tried = await traceAfter(page, before);
   await gallery(page, "Raft in a minute");
   await expect(recorder).toHaveCount(0);
-  await expect(page.getByText("The solution that you were recording is kept.")).toBeVisible();
+  await expect(page.getByText("The solution you were recording has been kept.")).toBeVisible();
   await page.locator("header").getByRole("button", { name: "Undo" }).click();
   await expectTrace(page, tried);
   await expect(recorder).toBeVisible();
@@ -265,7 +265,7 @@ test("who opened a lesson can begin one of their own", { tag: "@full" }, async (
   await expect(steps(page)).not.toHaveCount(0);
   const before = await steps(page).count();
   expect(before).toBeGreaterThan(4);
-  await lesson(page).getByRole("button", { name: "Begin with none" }).click();
+  await lesson(page).getByRole("button", { name: "Start from scratch" }).click();
   await expect(steps(page)).toHaveCount(0);
   await expect(field(page, "Title")).toHaveValue("");
   await page.locator("header").getByRole("button", { name: "Undo" }).click();
@@ -278,13 +278,13 @@ test("on a phone, too, whoever keeps a solution is back at its goal", { tag: "@f
   await write(page);
   await add(page, "Goal");
   const goal = steps(page).last();
-  await goal.getByRole("combobox", { name: "Condition 1", exact: true }).selectOption({ label: "Some node becomes “leader”: never." });
+  await goal.getByRole("combobox", { name: "Condition 1", exact: true }).selectOption({ label: "A node becomes “leader”: never." });
   await goal.getByRole("button", { name: "Record the solution" }).click();
   await page.getByRole("navigation").getByRole("button", { name: "Setup" }).click();
   for (const name of ["S1", "S2", "S3"]) await weigh(page, name, 0);
-  await page.getByRole("button", { name: "Keep as solution" }).click();
+  await page.getByRole("button", { name: "Save as solution" }).click();
   await expect(goal.getByRole("button", { name: "Record another solution" })).toBeFocused();
-  await expect(goal).not.toContainText("No solution");
+  await expect(goal).not.toContainText("no working solution");
 });
 
 test("a lesson is written with the keyboard alone", { tag: "@full" }, async ({ page }) => {
@@ -301,9 +301,9 @@ test("a lesson is written with the keyboard alone", { tag: "@full" }, async ({ p
   const button = (name) => lesson(page).getByRole("group", { name: /^Add at/ }).getByRole("button", { name });
   for (const said of ["One.", "Two."]) {
     await page.keyboard.press("Escape");
-    await tabTo(button("Sentence"));
+    await tabTo(button("Caption"));
     await page.keyboard.press("Enter");
-    await expect(field(page, "What is said")).toBeFocused();
+    await expect(field(page, "Caption text")).toBeFocused();
     await page.keyboard.type(said);
     await expect(steps(page).last()).toContainText(said);
   }
@@ -314,10 +314,10 @@ test("a lesson is written with the keyboard alone", { tag: "@full" }, async ({ p
   await expect(steps(page).first()).toContainText("One.");
 
   // A step that was emptied says what it said.
-  await tabTo(field(page, "What is said"));
+  await tabTo(field(page, "Caption text"));
   await page.keyboard.press("ControlOrMeta+a");
   await page.keyboard.press("Delete");
-  await expect(lesson(page).getByText("Nothing is written yet, so the old text stays.")).toBeVisible();
+  await expect(lesson(page).getByText("This field is empty, so the previous text is kept.")).toBeVisible();
   await tabTo(lesson(page).getByRole("button", { name: "Remove this step" }));
   await expect(steps(page).last()).toContainText("Two.");
   await page.keyboard.press("Enter");
@@ -339,9 +339,9 @@ test("each step leads to its moment, and says what is wrong with it", async ({ p
 
   // Without its crash the run has no such moment. The lesson stays, and says so.
   await faults(page).first().press("Delete");
-  await expect(crash).toContainText("This never happens after the step before, so the lesson ends here.");
-  await expect(steps(page).last()).toContainText("Not told, as a step before it never happens");
+  await expect(crash).toContainText("This event never occurs after the previous step, so the lesson ends here.");
+  await expect(steps(page).last()).toContainText("Not shown, because an earlier step is never reached");
   await page.keyboard.press("Control+z");
   await expect(crash).toContainText("before");
-  await expect(lesson(page)).not.toContainText("never happens");
+  await expect(lesson(page)).not.toContainText(/never (happens|occurs|reached)/);
 });

@@ -6,23 +6,23 @@ import { addressWith, expectTrace, middleOf, traceOf } from "../../support/steps
 const votes = (page) => page.getByRole("region", { name: "Votes" });
 const outlook = (page) => votes(page).getByRole("status");
 const mark = (page) => votes(page).getByRole("slider", { name: "Quorum", exact: true });
-const part = (page, name) => votes(page).getByRole("slider", { name: `Votes of ${name}` });
+const part = (page, name) => votes(page).getByRole("slider", { name: `${name}’s votes` });
 const sentence = (page) => page.getByRole("heading", { level: 2 });
 
 test("a majority follows the weights, and a lowered mark leads to a run that breaks", async ({ page }) => {
   await page.goto("./");
   await traceOf(page);
-  await expect(outlook(page)).toHaveText("Any two quorums meet. A quorum outlives any 2 crashes.");
+  await expect(outlook(page)).toHaveText("Any two quorums overlap. A quorum remains after any 2 crashes.");
   for (const quorum of ["4 of 6", "4 of 7"]) {
     await part(page, "S1").press("ArrowRight");
     await expect(mark(page)).toHaveAttribute("aria-valuetext", quorum);
   }
-  await expect(outlook(page)).toHaveText("Any two quorums meet. A quorum outlives any one crash.");
+  await expect(outlook(page)).toHaveText("Any two quorums overlap. A quorum remains after any one crash.");
 
   await mark(page).press("ArrowLeft");
-  await expect(outlook(page)).toHaveText("Two quorums can miss each other.");
+  await expect(outlook(page)).toHaveText("Some quorums do not overlap.");
   await expect(sentence(page)).toHaveText(/^Quorums no longer overlap/);
-  await page.getByRole("button", { name: "Show it break" }).click();
+  await page.getByRole("button", { name: "Find a counterexample" }).click();
   await expect(page.getByRole("banner")).toContainText(/Found by search: “.+” is violated/);
 });
 
@@ -34,7 +34,7 @@ test("a moved mark stays pinned over a reload, until a majority is asked for", {
   await page.reload();
   await traceOf(page);
   for (const total of [6, 7, 8]) {
-    await page.getByRole("button", { name: "S2: one vote more" }).click();
+    await page.getByRole("button", { name: "Add a vote to S2" }).click();
     await expect(mark(page)).toHaveAttribute("aria-valuetext", `4 of ${total}`);
   }
   await page.getByRole("button", { name: "Use a majority" }).click();
@@ -62,17 +62,17 @@ test("a cluster without votes is told so, and gets them back", { tag: "@full" },
   for (const name of ["S1", "S2", "S3", "S4", "S5"]) await part(page, name).press("ArrowLeft");
   await expect(outlook(page)).toHaveText("No node has a vote, so there is no quorum.");
   await part(page, "S3").press("ArrowRight");
-  await expect(outlook(page)).toHaveText(/No quorum is left if S3 crashes/);
+  await expect(outlook(page)).toHaveText(/Quorum is lost if S3 crashes/);
 });
 
 test("quorums of one phase that need not meet are not said to", { tag: "@full" }, async ({ page }) => {
   await page.goto("./");
   await traceOf(page);
   await votes(page).getByRole("slider", { name: "Quorum", exact: true }).focus();
-  await page.getByRole("button", { name: "A mark for each phase" }).click();
+  await page.getByRole("button", { name: "Set thresholds per phase" }).click();
   await votes(page).getByRole("slider", { name: /^Quorum: elect/i }).press("ArrowRight");
   await votes(page).getByRole("slider", { name: /^Quorum: commit/i }).press("ArrowLeft");
-  await expect(outlook(page)).toHaveText(/^The quorums that must meet, do\./);
+  await expect(outlook(page)).toHaveText(/^Quorums overlap where required\./);
 });
 
 test("a finger drags the mark", async ({ visitor }) => {

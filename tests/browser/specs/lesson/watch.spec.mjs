@@ -7,9 +7,9 @@ const said = async (page) => (await sentence(page).innerText()).trim();
 test("a first visit sees five servers, one sentence and one thing to do", async ({ page }) => {
   await page.goto("./");
   await traceOf(page);
-  await expect(sentence(page)).toHaveText(/^A server can crash, so five keep copies of one log/);
+  await expect(sentence(page)).toHaveText(/^Servers can crash, so these five each keep a copy of the same log/);
   await expect(page.locator(".pic-field").getByRole("button"), "five servers and a client").toHaveCount(6);
-  await expect(page.getByRole("slider", { name: /^Votes of/ })).toHaveCount(5);
+  await expect(page.getByRole("slider", { name: /’s votes$/ })).toHaveCount(5);
   // The picture, the votes and the timeline are three things, whatever is in them.
   await page.addStyleTag({ content: ".pic-field, .votes, .glance svg, .strip { display: none !important; }" });
   const press = page.locator("button, a[href], [role=button], [role=slider], summary, input, select");
@@ -51,7 +51,7 @@ test("a story is told whole, every sentence can be read, and then the reader has
   }
   await answer.click();
   await page.clock.resume();
-  await expect(page.getByText("That is right.")).toBeVisible();
+  await expect(page.getByText("Correct.", { exact: true })).toBeVisible();
   await expect(page.getByText("Your turn: 1 of 2")).toBeVisible();
   // The first one stood there before, and the last one stands until it is answered.
   const whole = [...told].slice(1, -1);
@@ -63,8 +63,8 @@ test("a story is told whole, every sentence can be read, and then the reader has
   }
 
   // Somebody takes a vote from S2, and nobody can be elected.
-  await page.getByRole("button", { name: "S2: one vote fewer" }).click();
-  await expect(page.getByText("Reached!")).toBeVisible();
+  await page.getByRole("button", { name: "Remove a vote from S2" }).click();
+  await expect(page.getByText("Goal reached!")).toBeVisible();
 });
 
 test("a goal outlives a reload, and what it does not allow stays", async ({ page }) => {
@@ -80,30 +80,30 @@ test("a goal outlives a reload, and what it does not allow stays", async ({ page
     await expect(sentence(page)).not.toHaveText(before);
   }
   await expect(page).toHaveURL(/&goal=\d+/);
-  await page.getByRole("button", { name: "S5: one vote more" }).click();
+  await page.getByRole("button", { name: "Add a vote to S5" }).click();
   await addressWith(page, ({ weights }) => weights?.[4] === 2);
   await page.reload();
   await traceOf(page);
   await expect(goal).toBeVisible();
-  await expect(page.getByRole("slider", { name: "Votes of S5" })).toHaveAttribute("aria-valuenow", "2");
+  await expect(page.getByRole("slider", { name: "S5’s votes" })).toHaveAttribute("aria-valuenow", "2");
   await page.keyboard.press("2");
   await expect(goal, "in the workbench too").toBeVisible();
-  await page.getByRole("button", { name: /^Another seed/ }).click();
-  await expect(page.getByRole("alert")).toContainText("who has how many votes");
+  await page.getByRole("button", { name: /^New seed/ }).click();
+  await expect(page.getByRole("alert")).toContainText("each node’s votes");
 });
 
 test("a change is answered, and the lesson is one click away", async ({ page }) => {
   await page.goto("./#scenario=raft/leader-crash");
   await traceOf(page);
   await page.keyboard.press("PageDown");
-  await expect(sentence(page)).toHaveText(/asks for votes/);
+  await expect(sentence(page)).toHaveText(/requests votes/);
   const told = await said(page);
   await node(page, "S2").click();
   const box = page.getByRole("dialog", { name: "S2" });
-  await box.getByRole("button", { name: "S2: one vote more" }).click();
+  await box.getByRole("button", { name: "Add a vote to S2" }).click();
   await box.getByRole("button", { name: "Close" }).click();
   await expect(sentence(page)).toHaveText(/^Quorums no longer overlap, which is unsafe/);
-  await expect(page.getByText(/so a leader can be elected without the committed entries\.$/)).toBeVisible();
+  await expect(page.getByText(/so a server that is missing committed entries can be elected leader\.$/)).toBeVisible();
   await page.getByRole("button", { name: "Back to the lesson" }).click();
   await expect(sentence(page)).toHaveText(told);
   await expect(page.getByRole("button", { name: "Back to the lesson" })).toHaveCount(0);
@@ -132,7 +132,7 @@ test("a clicker's keys tell the next sentence, and darken the room", { tag: "@fu
   await page.keyboard.press(".");
   await expect(page.locator(".veil.black")).toBeVisible();
   await page.keyboard.press("q");
-  await expect(page.getByText(/This run/)).toBeVisible();
+  await expect(page.getByText(/Open this run on your device/)).toBeVisible();
   await page.keyboard.press("Escape");
   await expect(page.locator(".veil.on")).toHaveCount(0);
 });

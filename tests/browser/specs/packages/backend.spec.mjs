@@ -71,7 +71,7 @@ test("a checkout builds the page anew for each package, with Cargo's variables",
 test("a page that QUORATE_PAGE names is packed in place of a built one, if it is one", () => {
   const variables = { QUORATE_PAGE: join(home, "named"), BROKEN: "1" };
   write("named/index.html", "named");
-  expect(hook("build_wheel", variables)).toEqual(refusal("There is no built page in .*named: .*", "Quorate's page was not packed: .*"));
+  expect(hook("build_wheel", variables)).toEqual(refusal("There is no built page in .*named: .*", "Cannot package the playground: .*"));
   for (const file of ["embed.js", "licences.txt"]) write(`named/${file}`, "");
   expect(hook("build_wheel", variables)).toEqual({ status: 0, stdout: "named, licences", stderr: "" });
 });
@@ -93,9 +93,9 @@ test("a source distribution needs no Node, but its page", () => {
   for (const path of ["xtask", ".github", "dist", "bin/node"]) rmSync(join(home, path), { recursive: true });
   expect(hook("get_requires_for_build_wheel").status).toBe(0);
   expect(hook("build_wheel")).toEqual({ status: 0, stdout, stderr: "" });
-  expect(hook("build_wheel", { QUORATE_PAGE: "named" })).toEqual({ status: 0, stdout, stderr: expect.stringContaining("is not packed") });
+  expect(hook("build_wheel", { QUORATE_PAGE: "named" })).toEqual({ status: 0, stdout, stderr: expect.stringContaining("is ignored") });
   rmSync(join(home, "page.tar.gz"));
-  expect(hook("build_wheel")).toEqual(refusal("This source distribution lacks page.tar.gz: .*"));
+  expect(hook("build_wheel")).toEqual(refusal("This source distribution lacks page.tar.gz\\. Build it with .*"));
 });
 
 test("a release refuses a program that needs the Visual C++ runtime", () => {

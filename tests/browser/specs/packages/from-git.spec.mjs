@@ -69,11 +69,11 @@ test("installed by Cargo, the command builds the quick page once, in the cache, 
   const before = checkout();
 
   const refused = spawnSync(program, ["site", "public"], { cwd, env: environment({ PATH: "" }), encoding: "utf8" });
-  expect(refused).toMatchObject({ status: 2, stderr: expect.stringContaining("missing or too old: cargo, node.") });
+  expect(refused).toMatchObject({ status: 2, stderr: expect.stringContaining("missing or too old: cargo, node).") });
 
   const said = await playServed(page, program, { cwd, env: environment() });
-  expect(said).toContain(`building the page once, in ${join(home, "cache/quorate")}`);
-  expect(said).toMatch(/\d:\d\d of about \d+:00, at \S/);
+  expect(said).toContain(`building the playground in ${join(home, "cache/quorate")}`);
+  expect(said).toMatch(/\d:\d\d of about \d+:00, current step: \S/);
   expect(checkout()).toEqual(before);
 
   expect(await playServed(page, program, { cwd, env: environment({ PATH: "" }) })).toBe("");

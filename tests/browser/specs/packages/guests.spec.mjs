@@ -43,10 +43,10 @@ test("TiKV's crate gives the same run as natively, and can be rewound", { tag: "
 test("a defect is named, and the page goes on", { tag: "@full" }, async ({ page }) => {
   for (const [vice, sentence] of Object.entries({
     panics: /S2 \(Act\) panicked: unruly.rs:\d+: <b>S2 is upset<\/b>/,
-    loops: "S2 (Act) does not return",
+    loops: "S2 (Act) did not return",
     // A full stack is an InternalError in Firefox.
     recurses: /S2 \(Act\) panicked: (Range|Runtime|Internal)Error/,
-    draws: "S2 (Act) gave two results",
+    draws: "S2 (Act) produced different results",
   })) {
     await open(page, `./${linkTo({ version: 1, protocol: "unruly", nodes: 3, settings: { vice }, clients: [], title: vice })}`);
     await expect(page).toHaveTitle(`${vice} · Quorate`);
@@ -60,7 +60,7 @@ test("a defect is named, and the page goes on", { tag: "@full" }, async ({ page 
 
 test("the worker searches an outside protocol", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=ring-election/crash");
-  await tool(page, "Find a failure");
+  await tool(page, "Find a counterexample");
   await page.getByRole("dialog").getByRole("button", { name: "Start", exact: true }).click();
-  await expect(page.getByRole("region", { name: "The failure" })).toContainText("lead at the same time");
+  await expect(page.getByRole("region", { name: "Counterexample" })).toContainText("lead at the same time");
 });

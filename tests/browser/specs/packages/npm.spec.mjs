@@ -69,7 +69,7 @@ plain("every scenario of the gallery gives the trace that the command and the pa
 
 plain("a script gives the command's trace, and its claims are verified", { tag: "@full" }, async () => {
   const endless = { version: 1, protocol: "script", script: "export function start() { for (;;); }", claims: ["clean"] };
-  expect(await verify(endless)).toMatchObject([{ ok: false, reason: { en: expect.stringContaining("endless loop") } }]);
+  expect(await verify(endless)).toMatchObject([{ ok: false, reason: { en: expect.stringContaining("infinite loop") } }]);
   for (const scenario of [endless, "script/reads-solved"]) {
     expect((await run(scenario)).digest).toBe(command("run", scenario, "--digest").trim());
   }
@@ -99,7 +99,7 @@ plain("a claim that is not kept is told, with what happened", { tag: "@full" }, 
   expect(clean.ok).toBe(true);
   expect(broken).toEqual({
     ok: false,
-    claim: { en: "some node becomes “leader”: at least once by 0 ms.", zh: expect.stringContaining("领导者") },
+    claim: { en: "a node becomes “leader”: at least once by 0 ms.", zh: expect.stringContaining("领导者") },
     reason: { en: "it did not happen", zh: expect.any(String) },
   });
 });
@@ -259,30 +259,30 @@ plain("long work reports its progress, lets timers run, and can be cancelled", {
 
 plain("a wrong option of link, render, sweep or find is named", { tag: "@full" }, async () => {
   const refused = [
-    [link, { at: -1 }, "options.at", "should be a time from 0 to 600000 ms, not -1."],
-    [link, { base: 7 }, "options.base", "should be a text"],
-    [render, { width: 10 }, "options.width", "should be a whole number from 240 to 4000, not 10."],
-    [render, { theme: "blue" }, "options.theme", "should be one of \"light\", \"dark\", \"auto\", not \"blue\"."],
+    [link, { at: -1 }, "options.at", "must be a time from 0 to 600000 ms. Found -1."],
+    [link, { base: 7 }, "options.base", "must be a string"],
+    [render, { width: 10 }, "options.width", "must be a whole number from 240 to 4000. Found 10."],
+    [render, { theme: "blue" }, "options.theme", "must be one of \"light\", \"dark\", \"auto\". Found \"blue\"."],
     [render, { from: 100 }, "options.to", "is missing"],
-    [render, { from: 200, to: 100 }, "options.from", "should be a time before `to`"],
-    [render, { from: 100, to: 200, at: 300 }, "options.at", "should be a time between `from` and `to`, not 300."],
-    [render, { from: 100, to: 200, view: "scene" }, "options.view", "should be left out of an animation"],
-    [sweep, null, "options", "should be an object"],
-    [sweep, { vary: ["seed=1,2"] }, "options.vary", "should be an object"],
-    [sweep, { vary: { seed: [] } }, "options.vary.seed", "should be a list of 1 to"],
-    [sweep, { draw: { seed: "" } }, "options.draw.seed", "needs values"],
-    [sweep, { vary: { "weights[0]": [1, -1] } }, "weights[0]", "not -1."],
-    [sweep, { seeds: 0 }, "options.seeds", "not 0."],
+    [render, { from: 200, to: 100 }, "options.from", "must be a time before `to`"],
+    [render, { from: 100, to: 200, at: 300 }, "options.at", "must be a time between `from` and `to`. Found 300."],
+    [render, { from: 100, to: 200, view: "scene" }, "options.view", "must be omitted for an animation"],
+    [sweep, null, "options", "must be an object"],
+    [sweep, { vary: ["seed=1,2"] }, "options.vary", "must be an object"],
+    [sweep, { vary: { seed: [] } }, "options.vary.seed", "must be a list of 1 to"],
+    [sweep, { draw: { seed: "" } }, "options.draw.seed", "Invalid values"],
+    [sweep, { vary: { "weights[0]": [1, -1] } }, "weights[0]", "Found -1."],
+    [sweep, { seeds: 0 }, "options.seeds", "Found 0."],
     [sweep, { from: { role: "leader" } }, "options.to", "is missing"],
     [sweep, { claims: ["clean", { role: "king" }] }, "options.claims[1].role", "\"leader\""],
-    [sweep, { seeds: 100_001, lines: true }, "options.lines", "at most 100000 rows or lines"],
+    [sweep, { seeds: 100_001, lines: true }, "options.lines", "rows or lines, but the limit is 100000."],
     [sweep, { onprogress() {} }, "options.onprogress", "`onProgress`"],
-    [sweep, { onProgress: true }, "options.onProgress", "should be a function."],
-    [find, { signal: new AbortController() }, "options.signal", "should be an AbortSignal."],
+    [sweep, { onProgress: true }, "options.onProgress", "must be a function."],
+    [find, { signal: new AbortController() }, "options.signal", "must be an AbortSignal."],
     [find, { flaws: ["votes"] }, "options.flaws[0]", "\"votes-without-log\""],
-    [find, { property: "nice" }, "options.property", "should be one of"],
-    [find, { shard: "4/4" }, "options.shard", "should be I/N"],
-    [find, { seconds: -1 }, "options.seconds", "not -1."],
+    [find, { property: "nice" }, "options.property", "must be one of"],
+    [find, { shard: "4/4" }, "options.shard", "must be I/N"],
+    [find, { seconds: -1 }, "options.seconds", "Found -1."],
   ];
   for (const [ask, options, path, sentence] of refused) {
     expect(await why(ask(SCENARIO, options))).toEqual([true, path, expect.stringContaining(sentence)]);
@@ -292,14 +292,14 @@ plain("a wrong option of link, render, sweep or find is named", { tag: "@full" }
   const early = { ...SCENARIO, faults: [{ crash: "S1", from: 100 }] };
   expect(await why(sweep(early, { vary: together }))).toEqual([true, "faults[0].until", expect.stringContaining("after `from` (300 ms)")]);
   for (const ask of [link, sweep, find]) {
-    expect(await why(ask(RECORDING))).toEqual([true, "", "A recording cannot be changed, searched or linked."]);
+    expect(await why(ask(RECORDING))).toEqual([true, "", "A recording cannot be modified, searched for counterexamples or shared as a link."]);
   }
 });
 
 plain("what is wrong is an error that names the place", { tag: "@full" }, async () => {
   const late = { ...SCENARIO, faults: [{ crash: "S1", from: 9, until: 9 }] };
-  expect(await why(run(late))).toEqual([true, "faults[0].until", "`faults[0].until` should be a time after `from` (9 ms), not 9."]);
-  expect(await why(run(SCENARIO, { until: -1 }))).toEqual([true, "options.until", "`options.until` should be a time from 10 to 600000 ms, not -1."]);
+  expect(await why(run(late))).toEqual([true, "faults[0].until", "`faults[0].until` must be a time after `from` (9 ms). Found 9."]);
+  expect(await why(run(SCENARIO, { until: -1 }))).toEqual([true, "options.until", "`options.until` must be a time from 10 to 600000 ms. Found -1."]);
   expect(await why(run(SCENARIO, { sed: 1 }))).toEqual([true, "options.sed", expect.stringContaining("Known fields: `seed`, `until`, `lang`")]);
   expect(await why(verify("raft/leeder-crash"))).toEqual([true, "scenario", expect.stringContaining("such as raft/leader-crash")]);
   expect(await why(quorum({ threshold: { n: 0, r: 1, w: 1 } }))).toEqual([true, "threshold.n", "threshold.n: expected a whole number from 1 to 1000, found 0."]);

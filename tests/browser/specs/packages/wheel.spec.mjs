@@ -140,7 +140,7 @@ test("MkDocs fails on a `src` that is missing, or that the site leaves out", TAG
   const site = mkdocs();
   site.append("mkdocs.yml", "exclude_docs: three.json\n");
   site.append("docs/index.md", '\n<quorate-run src="nowhere.json"></quorate-run>\n');
-  expectFailure(site.build(), /runs\.md:11: the built site will not have three\.json/, /index\.md:3:.*nowhere\.json/);
+  expectFailure(site.build(), /runs\.md:11: three\.json will not be published/, /index\.md:3:.*nowhere\.json/);
 });
 
 for (const [builder, path] of [["html", "guide/rest.html"], ["dirhtml", "guide/myst/"]]) {

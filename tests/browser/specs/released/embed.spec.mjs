@@ -116,7 +116,7 @@ test("the element has its methods, properties and events", async ({ page, site }
   await run.evaluate((run, goal) => (run.scenario = goal), goal);
   await expect.poll(state).toMatchObject({ scenario: goal });
   await run.evaluate((run) => run.play());
-  await page.frameLocator("iframe").getByRole("button", { name: "S1: one vote more" }).click();
+  await page.frameLocator("iframe").getByRole("button", { name: "Add a vote to S1" }).click();
   const edit = await heard(page, { event: "edit" });
   expect(edit.scenario.weights).toEqual([2, 1, 1]);
   for (const message of [edit, await heard(page, { event: "goal" })]) expect(typesOf(message)).toMatchObject(MESSAGES.state);

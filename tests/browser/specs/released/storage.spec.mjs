@@ -68,7 +68,7 @@ test("an address keeps its mode, and the goal that is tried or recorded", async 
     const { open = "watch", goal, record } = fieldsOf(link);
     await expect(page.locator("html")).toHaveAttribute("data-open", open);
     if (goal) await expect(leaveGoal(page)).toBeVisible();
-    if (record) await expect(page.getByRole("region", { name: "Show how it is reached" })).toBeVisible();
+    if (record) await expect(page.getByRole("region", { name: "Recording a solution" })).toBeVisible();
   }
 });
 
@@ -78,7 +78,7 @@ test("a student's name and work on a handout come back", async ({ page }) => {
   const dialog = page.getByRole("dialog");
   await expect(dialog.getByRole("textbox", { name: "Your name" })).toHaveValue(items["quorate.student"]);
   await dialog.getByRole("button", { name: "Begin", exact: true }).click();
-  await page.locator("header").getByRole("button", { name: "Hand in", exact: true }).click();
+  await page.locator("header").getByRole("button", { name: "Submit", exact: true }).click();
   await expect(dialog.getByRole("listitem").last().locator("small")).toHaveText("reached");
 });
 

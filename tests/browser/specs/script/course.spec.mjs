@@ -6,7 +6,10 @@ import { addressWith, alert, gallery, open, settled } from "../../support/steps.
 const exercises = (page) => panel(page).getByRole("combobox", { name: "Exercise" });
 const earlier = (page) => panel(page).getByRole("combobox", { name: "Your earlier code" });
 const marked = (page) => exercises(page).getByRole("option", { name: /✓/ });
-const result = (page) => panel(page).getByRole("group", { name: "Result of the test" });
+const result = (page) => panel(page).getByRole("group", { name: "Test result" });
+
+/** Adds a statement to the solution, so that it counts as the student's code. A comment would not be enough. */
+const own = (solution) => `${solution}\nconst mine = true;\n`;
 
 /** Tests wrong code. Its failure takes the focus a moment after it opens, which must not come between two keys. */
 async function failTest(page) {
@@ -18,7 +21,7 @@ async function failTest(page) {
 test("a student's election has two leaders, is watched, mended, and passes", { tag: "@heavy" }, async ({ quorate: page }) => {
   await gallery(page, /^3\. /);
   await button(page, "Show the solution").click();
-  const right = `// mine\n${await saved(page)}`;
+  const right = own(await saved(page));
   await button(page, "Back to my code").click();
   await expect(editor(page)).toContainText("TODO");
   const forgetful = right.replaceAll("disk.votedFor", "state.votedFor");
@@ -39,10 +42,10 @@ test("a student's election has two leaders, is watched, mended, and passes", { t
   await write(page, `${forgetful}// no help\n`);
   await expect(result(page)).toContainText("The same run still fails.");
   await write(page, right);
-  await expect(result(page)).toContainText(/In the same run, “.+” now holds/);
-  await expect(result(page)).toContainText("The code has changed since.");
+  await expect(result(page)).toContainText(/“.+” now holds in the run that previously failed/);
+  await expect(result(page)).toContainText("The code has changed since the last test.");
   await button(page, "Test").click();
-  await expect(result(page)).toContainText("All checks passed.");
+  await expect(result(page)).toContainText("All checks passed in");
   await expect(page).toHaveTitle(/^A leader election/);
   await result(page).getByRole("button", { name: /^Next: 4\. / }).click();
   await expect(editor(page)).toContainText("exercise: log");
@@ -56,10 +59,10 @@ test("a missed requirement is said to hold once the same run meets it", { tag: "
   await write(page, "// exercise: register\nexport function request() {}\n");
   await failTest(page);
   await sign(page, "register", "// no help");
-  await expect(result(page)).toContainText("The code has changed since.");
+  await expect(result(page)).toContainText("The code has changed since the last test.");
   await expect(result(page)).not.toContainText("now holds");
   await write(page, right);
-  await expect(result(page)).toContainText("In the same run, “Each kind of request is answered” now holds.");
+  await expect(result(page)).toContainText("“Every type of request receives a reply” now holds in the run that previously failed.");
 });
 
 test("a refused write mends no missing answer, and is said to be mended itself", { tag: "@heavy" }, async ({ page }) => {
@@ -69,11 +72,11 @@ test("a refused write mends no missing answer, and is said to be mended itself",
   await write(page, answering(""));
   await failTest(page);
   await write(page, answering('node.reply(id, op.f === "read" ? { value: null } : { refused: true });'));
-  await expect(result(page)).toContainText("The same run still fails. S1 refuses to write");
+  await expect(result(page)).toContainText("The same run still fails. S1 rejected a request to write");
   await failTest(page);
-  await expect(result(page).getByRole("status")).toHaveText(/^S1 refuses to write/);
+  await expect(result(page).getByRole("status")).toHaveText(/^S1 rejected a request to write/);
   await write(page, right);
-  await expect(result(page)).toContainText("In the same run, no read or write is refused now.");
+  await expect(result(page)).toContainText("Reads and writes are no longer rejected in the run that previously failed.");
 });
 
 test("an exercise opens on a quiet screen, with the interface at hand and the details one press away", async ({ page }) => {
@@ -81,7 +84,7 @@ test("an exercise opens on a quiet screen, with the interface at hand and the de
   await expect(page.locator("html")).toHaveAttribute("data-open", "watch");
   await expect(editor(page)).toBeVisible();
   expect(await page.locator("button, select, input, summary, [role=slider], [role=button]").filter({ visible: true }).count()).toBeLessThan(25);
-  await panel(page).getByText("The node’s interface").click();
+  await panel(page).getByText("Node API").click();
   await expect(panel(page).getByText("node.isQuorum(names)")).toBeVisible();
   await check(page, "the interface");
   await page.getByRole("button", { name: "Details", exact: true }).click();
@@ -110,7 +113,7 @@ test("a draft outlasts other exercises, the solution, a link and a reset", { tag
     await sign(page, "register", "/* tried */");
     await earlier(page).selectOption({ index: 1 });
     await expect(editor(page)).toContainText("// mine");
-    await button(page, "Go on with this one").click();
+    await button(page, "Use this version").click();
   }
   await button(page, "Reset the code").click();
   await expect(editor(page)).not.toContainText("// mine");
@@ -120,7 +123,7 @@ test("a draft outlasts other exercises, the solution, a link and a reset", { tag
 
 test("a solution that was begun from the skeleton's link is kept, and only it is marked", { tag: ["@full", "@heavy"] }, async ({ page }) => {
   await open(page, "./#scenario=script/register-solved");
-  const right = `// solved\n${await saved(page)}`;
+  const right = own(`// solved\n${await saved(page)}`);
   await page.goto("./#scenario=script/register");
   await expect(editor(page)).toContainText("TODO");
   await sign(page, "register", "// old");
@@ -142,9 +145,23 @@ test("a solution that was begun from the skeleton's link is kept, and only it is
   await expect(marked(page)).toHaveCount(1);
   await sign(page, "register", "// untested");
   await expect(marked(page)).toHaveCount(0);
-  await earlier(page).selectOption({ label: "The code that passed ✓" });
+  await earlier(page).selectOption({ label: "Passing version ✓" });
   await expect(marked(page)).toHaveCount(1);
   expect(await saved(page)).toBe(right);
+});
+
+test("the solution gets no tick if only its comments differ", { tag: ["@full", "@heavy"] }, async ({ page }) => {
+  await open(page, "./#scenario=script/register-solved");
+  const copied = `// mine\n${(await saved(page)).replace(/^ *\/\/(?! exercise:).*/gm, "// reworded")}`;
+  await write(page, copied);
+  await button(page, "Test").click();
+  await expect(result(page)).toContainText("All checks passed in");
+  expect(await saved(page)).toBe(copied);
+  await expect(marked(page)).toHaveCount(0);
+
+  await write(page, own(copied));
+  await button(page, "Test").click();
+  await expect(marked(page)).toHaveText([/^1\. /]);
 });
 
 test("two tabs keep the code of both", { tag: "@full" }, async ({ page, context }) => {
@@ -165,7 +182,7 @@ test("a browser that stores nothing says so", async ({ page }) => {
   await page.addInitScript(() => (Storage.prototype.setItem = () => { throw new DOMException("full", "QuotaExceededError"); }));
   await open(page, "./#scenario=script/register");
   await write(page, "// mine");
-  await expect(alert(page)).toContainText("does not keep your code");
+  await expect(alert(page)).toContainText("Your code could not be saved");
 });
 
 test("a test shows its progress, and can be cancelled", async ({ page }) => {
@@ -183,15 +200,15 @@ test("a test shows its progress, and can be cancelled", async ({ page }) => {
 test("an exercise is given to a class, handed in, and graded by its test", { tag: ["@full", "@heavy"] }, async ({ page, visitor }) => {
   const dialog = (page) => page.getByRole("dialog");
   await open(page, "./#scenario=script/register-solved");
-  const right = `// mine\n${await saved(page)}`;
+  const right = own(await saved(page));
   await button(page, "Share").click();
-  await dialog(page).getByRole("button", { name: "Give it to a class" }).click();
+  await dialog(page).getByRole("button", { name: "Assign to a class" }).click();
   const handout = await dialog(page).getByRole("textbox", { name: "Link for students" }).inputValue();
 
   const ann = await visitor();
   const handIn = async (state) => {
-    await ann.locator("header").getByRole("button", { name: "Hand in", exact: true }).click();
-    await expect(dialog(ann)).toContainText("The work of Ann.");
+    await ann.locator("header").getByRole("button", { name: "Submit", exact: true }).click();
+    await expect(dialog(ann)).toContainText("Submitting as Ann.");
     await expect(dialog(ann).getByRole("listitem").locator("small")).toHaveText(state);
     const link = await dialog(ann).getByRole("textbox", { name: "Your code" }).inputValue();
     await ann.keyboard.press("Escape");
@@ -208,10 +225,10 @@ test("an exercise is given to a class, handed in, and graded by its test", { tag
   const wrong = await handIn("not passed yet");
   await write(ann, right.replace("// exercise: register", ""));
   await button(ann, "Test").click();
-  await expect(ann.getByText("Put the line “// exercise: register” back")).toBeVisible();
+  await expect(ann.getByText("Restore the line “// exercise: register”")).toBeVisible();
   await write(ann, right);
   await button(ann, "Test").click();
-  await expect(button(ann, "Hand in this code")).toBeVisible();
+  await expect(button(ann, "Submit this code")).toBeVisible();
   await ann.reload();
   const passing = await handIn("passed");
 
@@ -226,7 +243,7 @@ test("an exercise is given to a class, handed in, and graded by its test", { tag
   const teacher = await visitor();
   await open(teacher);
   await drop(teacher, "form.csv", `Name,Link\nAnn,${passing}\nBob,${wrong}\n`);
-  await expect(teacher.getByRole("link", { name: /^Ann has passed the test/ })).toBeVisible();
-  await expect(teacher.getByRole("link", { name: /^Bob has failed the test/ })).toBeVisible();
+  await expect(teacher.getByRole("link", { name: /^Ann passed the test/ })).toBeVisible();
+  await expect(teacher.getByRole("link", { name: /^Bob failed the test/ })).toBeVisible();
   await check(teacher, "the grades of an exercise");
 });

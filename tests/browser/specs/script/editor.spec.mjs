@@ -54,7 +54,7 @@ test("messages and steps show their line, and what a script says stays text", as
   await expect(inspector(page).locator(".variable").filter({ hasText: "mood" })).toContainText("calm");
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: /^Message from S1 to S2/ }).click();
-  await expect(page.getByRole("dialog").getByRole("group", { name: "Body of the message" })).toContainText("<i>hello</i>");
+  await expect(page.getByRole("dialog").getByRole("group", { name: "Message body" })).toContainText("<i>hello</i>");
   await expect(page.locator(".cm-cause")).toContainText("node.send");
   await tab(page, "Trace").click();
   await inspector(page).getByRole("button", { name: "<b>off</b> we go" }).first().click();
@@ -65,7 +65,7 @@ test("the keyboard completes, fires no shortcut, and leaves the editor", async (
   await open(page, `./${LINK}`);
   await editor(page).press("ControlOrMeta+End");
   await page.keyboard.type("// 1 3 ? l n\nnode.isQ");
-  await expect(panel(page).locator(".cm-completionInfo").getByText(/are a quorum/)).toBeVisible();
+  await expect(panel(page).locator(".cm-completionInfo").getByText(/form a quorum/)).toBeVisible();
   await panel(page).getByRole("option", { name: /^isQuorum/ }).click();
   await expect(editor(page)).toContainText("// 1 3 ? l nnode.isQuorum()");
   await expect(page.locator("html")).toHaveAttribute("data-open", "workbench");
@@ -123,14 +123,14 @@ test("a lesson's goal is reached in the editor, and graded by a page that has ru
   const story = [{ say: "Lead.", goal: [{ role: "leader" }, "clean"], solution: { script } }];
   await page.goto(`./${linkTo({ ...DOCUMENT, story })}&goal=0`);
   await write(page, `${script} // mine`);
-  await expect(page.getByRole("heading", { name: "Reached!" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Goal reached!" })).toBeVisible();
   await button(page, "Share").click();
   const link = await page.getByRole("dialog").getByRole("textbox").first().inputValue();
 
   const teacher = await visitor();
   await open(teacher);
   await drop(teacher, "form.csv", `Name,Link\nAnn,${link}\n`);
-  await expect(teacher.getByRole("link", { name: /^Ann has reached goal 1/ })).toBeVisible();
+  await expect(teacher.getByRole("link", { name: /^Ann reached goal 1/ })).toBeVisible();
 });
 
 test("the worker compares a script with other protocols", async ({ page }) => {
@@ -139,7 +139,7 @@ test("the worker compares a script with other protocols", async ({ page }) => {
   const dialog = page.getByRole("dialog");
   await dialog.getByRole("button", { name: /^none$/i }).click();
   await dialog.locator(".search-line").getByRole("button").click();
-  await expect(dialog.getByRole("row").nth(1).getByRole("cell").last()).toHaveText("nothing");
+  await expect(dialog.getByRole("row").nth(1).getByRole("cell").last()).toHaveText("none");
 });
 
 for (const [width, colorScheme, locale] of [[390, "light", "zh-CN"], [1024, "dark", "en-GB"]]) {

@@ -24,12 +24,12 @@ const digestOf = (link) => spawnSync(PROGRAM, ["run", link, "--digest"], { encod
 async function expectStop(page, code, cause) {
   await page.goto(`./${linkWith(code)}`);
   await expect(editor(page)).toContainText(code);
-  await expect(panel(page), code).toContainText(new RegExp(`S1 is stopped in line 3: .*${cause}`));
+  await expect(panel(page), code).toContainText(new RegExp(`S1 stopped at line 3: .*${cause}`));
 }
 
 async function passTest(page) {
   await button(page, "Test").click();
-  await expect(panel(page)).toContainText("All checks passed.");
+  await expect(panel(page)).toContainText("All checks passed in");
 }
 
 test("a limit or an error stops the node in its line, and the page goes on", { tag: "@heavy" }, async ({ page }) => {
@@ -38,7 +38,7 @@ test("a limit or an error stops the node in its line, and the page goes on", { t
     for (const code of codes) await expectStop(page, code, cause);
   }
   // A single step, which only the fuel ends.
-  await expectStop(page, "[Array(4e9)].flat();", "takes too long");
+  await expectStop(page, "[Array(4e9)].flat();", "took too long");
   await page.goto(`./${SOLVED}`);
   await expectTrace(page, trace);
 });
