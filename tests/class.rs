@@ -200,9 +200,9 @@ fn nothing_that_a_link_says_of_itself_is_believed() {
     }
     let whole = link(false, "Eve", 1, None);
     for (link, why) in [
-        (format!("{SITE}{}", boast.link(&easy)), "another lesson"),
-        (format!("{SITE}{}", to_link(&copy, None)), "without answers"),
-        (whole[..whole.len() - 9].to_owned(), "cut short"),
+        (format!("{SITE}{}", boast.link(&easy)), "a different lesson"),
+        (format!("{SITE}{}", to_link(&copy, None)), "but no answers"),
+        (whole[..whole.len() - 9].to_owned(), "truncated"),
     ] {
         let graded = grades(&format!("Eve,{link}"));
         assert_eq!(reached(&graded), [None]);
@@ -329,7 +329,7 @@ fn an_answer_to_other_goals_for_the_same_run_is_named() {
     let row = |name, of| format!("{name},{SITE}{run}{}\n", of_goal(&to_link(of, None), beat));
     let grades = grades(&(row("Ann", lesson()) + &row("Bob", &other)));
     assert_eq!(reached(&grades), [Some(0), None]);
-    assert!(grades.problems[0].why.en.contains("another lesson"), "{:?}", grades.problems);
+    assert!(grades.problems[0].why.en.contains("a different lesson"), "{:?}", grades.problems);
 }
 
 /// The link that a student hands in for an exercise.
@@ -359,7 +359,7 @@ fn an_exercise_is_graded_by_its_test() {
     assert_eq!(reached(&grades), [Some(1), Some(0), Some(1), None, None, None, None]);
     let groups: Vec<_> = grades.people.iter().take(3).map(|person| person.group).collect();
     assert_eq!(groups, [Some(1), None, Some(1)]);
-    let causes = ["another exercise", "another exercise", "names no exercise", "without answers"];
+    let causes = ["a different exercise", "a different exercise", "does not specify an exercise", "but no answers"];
     assert_eq!(grades.problems.len(), causes.len(), "{:?}", grades.problems);
     for (problem, cause) in grades.problems.iter().zip(causes) {
         assert!(problem.why.en.contains(cause), "{problem:?}");
@@ -383,7 +383,7 @@ fn code_that_has_failed_before_the_clock_stops_it_gets_its_mark() {
     assert_eq!(reached(&grades), [Some(0)], "{:?}", grades.problems);
     let link = &grades.people[0].attempts[0].as_ref().expect("an attempt").link;
     let (failure, _) = from_link(link).expect("a link").expect("a scenario");
-    assert!(failure.title.en.contains("Each kind of request is answered"), "{:?}", failure.title);
+    assert!(failure.title.en.contains("Every type of request receives a reply"), "{:?}", failure.title);
 }
 
 #[test]
@@ -398,5 +398,5 @@ fn code_whose_test_does_not_finish_gets_no_mark_and_the_others_do() {
     grading.take_report(&grading.untested().expect("Ann's code"), None);
     let grades = grading.finish();
     assert_eq!(reached(&grades), [None, Some(0)]);
-    assert_eq!(grades.problems[0].why.en, "the test of this code could not finish.");
+    assert_eq!(grades.problems[0].why.en, "the tests for this code did not finish.");
 }

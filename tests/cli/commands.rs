@@ -87,17 +87,17 @@ fn run_takes_another_seed_and_another_end() {
     assert_eq!(out(&output), trace(&changed));
     let output = ran(&["run", id, "--until", "-1"]);
     assert_eq!(code(&output), 2);
-    assert_eq!(err(&output), "quorate: --until should be a time from 10 to 600000 ms, not -1.\n");
+    assert_eq!(err(&output), "quorate: --until must be between 10 and 600000 ms, not -1.\n");
     let output = ran(&["run", id, "--until", "1e300"]);
-    assert_eq!(err(&output), "quorate: --until should be a time from 10 to 600000 ms, not 1e300.\n");
+    assert_eq!(err(&output), "quorate: --until must be between 10 and 600000 ms, not 1e300.\n");
 }
 
 #[test]
 fn run_says_which_setting_gave_up_a_violated_promise() {
     let said = err(&ran(&["run", "postgresql-patroni/fence", "--digest"]));
-    assert!(said.contains("That is not promised in this run: a commit waits for no standby."), "{said}");
+    assert!(said.contains("This property is not guaranteed in this run: commits do not wait for a standby."), "{said}");
     let said = err(&ran(&["run", "redis-sentinel/wait", "--digest"]));
-    assert!(said.contains("not promised in this run: a promoted replica may lack it"), "{said}");
+    assert!(said.contains("not guaranteed in this run: a promoted replica or a restarted primary may be missing"), "{said}");
 }
 
 #[test]
@@ -151,9 +151,9 @@ fn verify_tells_each_broken_claim_in_a_line() {
     assert_eq!((code(&output), lines.len()), (1, 3), "{text}");
     assert_eq!(
         lines[0],
-        format!("broken {path}:1: some property is violated: at least once. — it did not happen")
+        format!("broken {path}:1: a property is violated: at least once. — it did not happen")
     );
-    assert!(lines[1].contains("some node becomes “leader”: at least once by 0 ms."), "{text}");
+    assert!(lines[1].contains("a node becomes “leader”: at least once by 0 ms."), "{text}");
     assert!(lines[2].starts_with(&format!("ok {id}: ")), "{text}");
     let output = ran(&["verify", &path, "--lang", "zh"]);
     assert!(out(&output).starts_with("未兑现 "), "{}", out(&output));
@@ -178,7 +178,7 @@ fn a_class_is_graded_in_a_line_a_person() {
     assert_eq!((out(&graded).as_str(), code(&graded)), ("✓✓· Doe, \"Jo\"\n??? Anna\n··· 6\n??? Bo\n", 2));
     let said = err(&graded);
     assert!(said.contains("class.csv:4: Anna: “hello” is not a link to a scenario.\n"), "{said}");
-    let another = "class.csv:7: Bo: this does not answer any goal of the lesson: its `seed` was changed.\n";
+    let another = "class.csv:7: Bo: this submission does not count for any goal in the lesson, because `seed` was changed.\n";
     assert!(said.ends_with(another), "{said}");
     let table = ran(&["verify", id, "--links", &class, "--csv"]);
     assert_eq!(ran(&["grade", id, &class, "--csv"]), table);
@@ -186,7 +186,7 @@ fn a_class_is_graded_in_a_line_a_person() {
     std::fs::write(&class, [0xff, 0xfe, 0, 0]).expect("a file");
     let refused = ran(&["verify", id, "--links", &class]);
     let told =
-        format!("quorate: {class}: this is UTF-32; save it as plain text in UTF-8, or a table as CSV.\n");
+        format!("quorate: {class}: this file is UTF-32. Save it as UTF-8 plain text, or as CSV if it is a table.\n");
     assert_eq!((code(&refused), err(&refused)), (2, told));
 }
 
@@ -202,7 +202,7 @@ fn a_bad_document_is_told_in_one_line_and_the_others_are_still_verified() {
     assert!(out(&output).ends_with(&format!("; could not check {path}\n")), "{}", out(&output));
     assert_eq!(
         err(&output),
-        format!("quorate: {path}:1:83: `faults[0].until` should be a time after `from` (9 ms), not 9.\n")
+        format!("quorate: {path}:1:83: `faults[0].until` must be a time after `from` (9 ms). Found 9.\n")
     );
     assert!(out(&output).starts_with(&format!("ok {id}: ")));
     let output = ran(&["verify", &path, "--lang", "zh"]);
@@ -217,15 +217,15 @@ fn a_source_that_is_not_there_is_told() {
     for (source, told) in [
         (
             "nowhere.json",
-            "quorate: nowhere.json: no such file, and no such scenario in the gallery; `quorate list`",
+            "quorate: nowhere.json: no such file or gallery scenario; run `quorate list`",
         ),
         (
             "raft/leader-crsh",
-            "quorate: raft/leader-crsh: no such file, and no such scenario in the gallery; the nearest are raft/leader-crash, ",
+            "quorate: raft/leader-crsh: no such file or gallery scenario; similar names: raft/leader-crash, ",
         ),
         ("https://example.org/", "quorate: https://example.org/: no such file"),
-        ("https://example.org/#top", "quorate: link: it contains no scenario."),
-        ("#s=1.zzz", "quorate: link: `#s` should be a whole link"),
+        ("https://example.org/#top", "quorate: link: the URL does not contain a scenario."),
+        ("#s=1.zzz", "quorate: link: `#s` must be a complete Quorate link"),
         (env!("CARGO_MANIFEST_DIR"), concat!("quorate: ", env!("CARGO_MANIFEST_DIR"))),
     ] {
         let output = ran(&["run", source]);
@@ -237,11 +237,11 @@ fn a_source_that_is_not_there_is_told() {
         (code(&output), err(&output).as_str()),
         (
             2,
-            "quorate: standard input: this is a gzip archive; save it as plain text in UTF-8, or a table as CSV.\n"
+            "quorate: standard input: this file is a gzip archive. Save it as UTF-8 plain text, or as CSV if it is a table.\n"
         )
     );
     let output = fed(&["run", "-"], " ".repeat(300 << 10).as_bytes());
-    assert!(err(&output).contains("should be at most 256 KB of JSON"), "{}", err(&output));
+    assert!(err(&output).contains("must be at most 256 KB of JSON"), "{}", err(&output));
 }
 
 #[test]
@@ -384,7 +384,7 @@ fn check_tells_linearizable_histories_from_others() {
     assert_eq!(answers[0]["unordered"].as_array().map(Vec::len), Some(2));
     assert_eq!(
         answers[0]["sentence"],
-        "P1 read nil (lines 3–4), which no order of the operations explains, given that P0 wrote 4 (lines 1–2)."
+        "P1 read nil (lines 3–4). No order of the operations explains this result, given that P0 wrote 4 (lines 1–2)."
     );
     // The exhausted limit is named. This needs a history whose operations overlap in too many ways.
     let events = ["invoke", "ok"].into_iter().flat_map(|kind| (0..50).map(move |n| (kind, n)));
@@ -397,7 +397,7 @@ fn check_tells_linearizable_histories_from_others() {
     for flag in ["--budget", "--memory"] {
         let output = ran(&["check", &swaps, flag, "0"]);
         assert_eq!(code(&output), 2);
-        assert!(err(&output).contains(&format!("{flag} raises them")), "{}", err(&output));
+        assert!(err(&output).contains(&format!("Use {flag} to raise the limit")), "{}", err(&output));
     }
     let output = ran(&["--lang", "zh", "check", &stale]);
     assert_eq!(code(&output), 1);
@@ -409,7 +409,7 @@ fn check_tells_linearizable_histories_from_others() {
     assert_eq!(code(&output), 0, "{}", err(&output));
     let output = fed(&args[..6], edn.as_bytes());
     assert_eq!(code(&output), 1, "{}", err(&output));
-    assert!(out(&output).contains("From 0 (--initial 0), the history would be linearizable."));
+    assert!(out(&output).contains("With an initial value of 0 (--initial 0), the history would be linearizable."));
     assert_eq!(code(&fed(&["check", "-", "--format", "jsonl"], edn.as_bytes())), 2);
     let output = ran(&["check", &fine, "--model", "tree"]);
     assert!(
@@ -461,7 +461,7 @@ fn explore_says_what_bounds_leave_out() {
     assert_eq!((&told["distinct"], told["outside"].as_u64().is_some_and(|n| n > 0)), (&1.into(), true));
     let properties = told["properties"].as_array().expect("properties");
     assert!(!properties.is_empty() && properties.iter().all(|one| one["holds"].is_null()), "{told}");
-    assert!(told["message"].as_str().is_some_and(|text| text.contains("left out")), "{told}");
+    assert!(told["message"].as_str().is_some_and(|text| text.contains("skipped as out of bounds")), "{told}");
     let roomy = ["--timeouts", "1", "--requests", "0", "--in-flight", "64"];
     let (_, told) = explored(&[&["raft/first-election"][..], &roomy].concat());
     assert_eq!((&told["result"], &told["outside"]), (&"complete".into(), &0.into()));
@@ -484,26 +484,26 @@ fn explore_refuses_in_a_sentence() {
     for (args, sentence) in [
         (
             vec!["paxos", "--constants", "acceptors=0"],
-            "acceptors should be a whole number from 1 to 7, not `0`.",
+            "acceptors must be a whole number from 1 to 7, not `0`.",
         ),
         (
             vec!["paxos", "--constants", "clowns=2"],
-            "There is no constant `clowns`; there are acceptors, values, ballots, quorums, weights.",
+            "Unknown constant `clowns`. Available constants: acceptors, values, ballots, quorums, weights.",
         ),
         (
             vec!["paxos", "--quorums", "a1,a2"],
-            "A quorum system is written as {{a1,a2},{a1,a3}} with acceptors from a1 to a3, not `a1,a2`.",
+            "A quorum system must have the form {{a1,a2},{a1,a3}}, with acceptors from a1 to a3, not `a1,a2`.",
         ),
         (
             vec!["paxos", "--constants", "quorums=9"],
-            "All acceptors together do not reach the threshold: there is no quorum.",
+            "No quorum exists, because the threshold is higher than the total weight of all acceptors.",
         ),
         (
             vec!["paxos", "--symmetry", "--constants", "acceptors=7,values=2"],
-            "Symmetry has 10080 renamings here, and at most 5040 are tried for a state: take smaller constants, or explore without symmetry.",
+            "Symmetry reduction would need 10080 permutations per state, but the limit is 5040. Use smaller constants or turn symmetry off.",
         ),
-        (vec!["synod", "--symmetry"], "Nothing is interchangeable here: explore without symmetry."),
-        (vec!["two-phase", "--quorums", "{{a1}}"], "There is no constant `quorums`; there are rms."),
+        (vec!["synod", "--symmetry"], "This model has no interchangeable nodes or values. Turn symmetry off to explore it."),
+        (vec!["two-phase", "--quorums", "{{a1}}"], "Unknown constant `quorums`. Available constants: rms."),
     ] {
         let output = ran(&[&["explore"], &args[..]].concat());
         assert_eq!((code(&output), out(&output).as_str()), (2, ""), "{args:?}");
@@ -512,7 +512,7 @@ fn explore_refuses_in_a_sentence() {
     let output = ran(&["explore", "no-such-thing"]);
     assert_eq!(code(&output), 2);
     assert!(
-        err(&output).contains("no such file") && err(&output).contains("there are two-phase"),
+        err(&output).contains("no such file") && err(&output).contains("Available models: two-phase"),
         "{}",
         err(&output)
     );
@@ -530,9 +530,9 @@ fn a_recording_is_read_as_it_is_and_refused_otherwise() {
         (&["run", "-"], 0, "1381.816 S3 → S2 MsgVote term=3 index=12 #1"),
         (&["tell", "-"], 0, "S3 is now leader (term 3)."),
         (&["render", "-", "--at", "1387", "--show", "both"], 0, ">MsgVote<"),
-        (&["run", "-", "--seed", "2"], 2, "--seed: a recording cannot be changed"),
-        (&["find", "-"], 2, "a recording cannot be changed"),
-        (&["link", "-"], 2, "a recording cannot be changed"),
+        (&["run", "-", "--seed", "2"], 2, "--seed: a recording cannot be modified"),
+        (&["find", "-"], 2, "a recording cannot be modified"),
+        (&["link", "-"], 2, "a recording cannot be modified"),
     ] {
         let output = fed(args, etcd);
         assert_eq!(code(&output), status, "{args:?}");

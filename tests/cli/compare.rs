@@ -40,5 +40,5 @@ fn a_line_a_protocol_and_each_can_be_chosen() {
 fn an_unknown_protocol_is_refused_by_name() {
     let output = ran(&["raft/leader-crash", "--protocols", "raft,quorums"]);
     assert_eq!(output.status.code(), Some(2));
-    assert!(text(&output.stderr).contains("not quorums"), "{}", text(&output.stderr));
+    assert!(text(&output.stderr).contains("unknown protocol quorums"), "{}", text(&output.stderr));
 }

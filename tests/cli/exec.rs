@@ -118,7 +118,7 @@ fn right_nodes_pass_and_check_agrees() {
         clients[0]["cas"] = 50.into();
         let folder = Folder::new(file, json!({"clients": clients, "network": {"duplicates": 0.3}}));
         let ended = folder.example(file);
-        ended.is(0, "cannot be repeated exactly");
+        ended.is(0, "not exactly reproducible");
         assert_eq!(ended.answer["verdict"], "linearizable");
         assert_eq!(folder.types().matches("invoke").count(), 16);
         folder.run(&["check", "quorate-exec.jsonl"]).is(0, "");
@@ -160,7 +160,7 @@ fn a_message_within_a_site_is_not_delayed_like_one_between_cities() {
     });
     let folder = Folder::new("sites", scenario);
     let script = r#"read -r line; for n in n2 n3 n4; do say $n ''; done; answer '"type":"write_ok"'; cat"#;
-    folder.shell(script).is(0, "not applied to a program: protocol.");
+    folder.shell(script).is(0, "ignored when running an external program: protocol.");
     let delay_us =
         |event: &Value| Some((event["arrives"].as_f64()? - event["at"].as_f64()? - 60_000.0) * 1e3);
     let delays: Vec<f64> = folder.events().iter().filter_map(delay_us).map(f64::round).collect();
@@ -181,7 +181,7 @@ fn stopped(name: &str, mut faults: Value, on_term: &str, warm_up: &str) -> (Fold
     );
     let options = ["exec", "s.json", "--timeout", "120000", "--warm-up", warm_up, "--", "sh", "-c", &script];
     let errors = folder.run(&options).is(2, "No operation succeeded").errors.clone();
-    assert!(errors.contains("not applied to a program: protocol."), "{errors}");
+    assert!(errors.contains("ignored when running an external program: protocol."), "{errors}");
     (folder, errors)
 }
 
@@ -204,7 +204,7 @@ fn a_node_that_ignores_a_clean_stop_gets_one_signal_and_is_killed() {
         json!([{"from": 0, "clean": true}, {"from": 200, "clean": true}, {"pause": "S1", "from": 1}]);
     let (folder, errors) = stopped("stubborn", faults, ":", "0");
     assert_eq!((folder.read("lives"), folder.types()), ("start\nterm\n".into(), "crash".into()));
-    assert!(errors.contains("n1 was killed, as it had not stopped 5 s after SIGTERM"), "{errors}");
+    assert!(errors.contains("n1 was killed because it did not exit within 5 s of SIGTERM"), "{errors}");
 }
 
 #[test]
@@ -236,7 +236,7 @@ fn every_written_field_is_applied_or_named() {
         "clients": [{"limit": 0, "asks": "lock"}],
     });
     let names = "asks, flaws, jump, liars, lies, network.delays, protocol, start, title";
-    Folder::new("unapplied", scenario).shell("cat").is(2, &format!("not applied to a program: {names}."));
+    Folder::new("unapplied", scenario).shell("cat").is(2, &format!("ignored when running an external program: {names}."));
 }
 
 #[test]
@@ -244,7 +244,7 @@ fn a_paused_node_answers_when_it_resumes() {
     let faults = json!([{"pause": "S1", "from": 0, "until": 400}]);
     let folder = Folder::new("pause", json!({"faults": faults, "clients": [client("S1", 0, 1)], "disk": 5}));
     let ended = folder.shell(r#"read -r line; answer '"type":"write_ok"'; cat"#);
-    ended.is(0, "not applied to a program: disk, protocol.").is(0, "did not both read and write");
+    ended.is(0, "ignored when running an external program: disk, protocol.").is(0, "did not send both reads and writes");
     assert_eq!(folder.types().replace(" invoke", ""), "pause resume ok");
 }
 
@@ -263,7 +263,7 @@ fn an_error_without_a_code_leaves_the_outcome_unknown() {
     let folder = Folder::new("codeless", json!({"clients": [client("S1", 0, 2)]}));
     let ended =
         folder.shell(r#"for type in error write_ok; do read -r line; answer '"type":"'$type'"'; done; cat"#);
-    ended.is(0, "n1 sent an error without a whole number");
+    ended.is(0, "n1 sent an error without an integer");
     assert_eq!(folder.types(), "invoke info invoke ok");
 }
 
@@ -315,11 +315,11 @@ fn a_node_of_another_workload_is_told_so_and_not_convicted() {
     let other = |read: &str, write: &str| format!(r#"answer = {read} if kind == "read" else {write}"#);
     let [unsupported, crashed] = [10, 13].map(|code| format!(r#"dict(type="error", code={code})"#));
     for (change, reason) in [
-        (other(r#"dict(type="read_ok", value=[])"#, &unsupported), "it answers `read` with a list"),
-        (other(r#"dict(type="read_ok", messages=[])"#, &crashed), "it answers `read` with a list"),
-        (other(r#"dict(type="read_ok", value=0)"#, &unsupported), "it answers `write` with error 10"),
-        (other(r#"dict(type="read_ok", value=0)"#, &crashed), "If the program is written for another"),
-        ("sys.exit(1)".to_owned(), "If the program is written for another"),
+        (other(r#"dict(type="read_ok", value=[])"#, &unsupported), "it replies to `read` with a list"),
+        (other(r#"dict(type="read_ok", messages=[])"#, &crashed), "it replies to `read` with a list"),
+        (other(r#"dict(type="read_ok", value=0)"#, &unsupported), "it replies to `write` with error 10"),
+        (other(r#"dict(type="read_ok", value=0)"#, &crashed), "Programs written for other workloads"),
+        ("sys.exit(1)".to_owned(), "Programs written for other workloads"),
     ] {
         let ended = folder.exec(&["python3", "-c", &python(&change)]);
         ended.is(2, reason).is(2, "lin-kv");
@@ -329,7 +329,7 @@ fn a_node_of_another_workload_is_told_so_and_not_convicted() {
     // A counter that confirms whatever it is asked cannot be told from a wrong store.
     let counter = python(r#"answer["value"] = 0"#);
     let folder = Folder::new("counter", json!({"clients": [client("S1", 0, 3), write_then_read(2)[1]]}));
-    folder.exec(&["python3", "-c", &counter]).is(1, "If the program is written for another");
+    folder.exec(&["python3", "-c", &counter]).is(1, "Programs written for other workloads");
     // A write that is refused and then read is a mistake in lin-kv.
     let folder = Folder::new("refuses", json!({"clients": [client("S1", 0, 2), client("S1", 100, 2)]}));
     folder.exec(&["python3", "-c", &python(&other("answer", &unsupported))]).is(1, "");
@@ -391,7 +391,7 @@ fn the_nemesis_partitions_and_the_rate_spaces_requests() {
     let node = python("pass");
     let ended = folder.run(&Vec::from_iter(options.split(' ').chain(["python3", "-c", &node])));
     let types = folder.types();
-    assert!(!ended.is(0, "running for 2 s").errors.contains("no faults"));
+    assert!(!ended.is(0, "running 2 nodes for 2 s").errors.contains("no faults"));
     assert_eq!(ended.answer["faults"], types.matches("partition").count());
     assert!(types.matches("heal").count() >= 3 && types.matches("invoke").count() <= 30, "{types}");
 }
@@ -400,7 +400,7 @@ fn the_nemesis_partitions_and_the_rate_spaces_requests() {
 fn clients_read_even_if_the_scenario_has_no_reads() {
     let folder = Folder::new("writers", json!({"clients": [{"target": "S1", "think": 0, "retry": 60_000}]}));
     let ended = folder.shell(r#"while read -r line; do answer '"type":"write_ok"'; done"#);
-    ended.is(2, "half of their requests are reads").is(2, "`type` should be");
+    ended.is(2, "half of their requests are changed to reads").is(2, "`type` must be");
     assert_eq!(folder.events().last().unwrap()["f"], "read");
 }
 
@@ -408,7 +408,7 @@ fn clients_read_even_if_the_scenario_has_no_reads() {
 fn without_a_scenario_each_of_three_nodes_has_clients() {
     let folder = Folder::new("usual", json!({}));
     let script = format!("{HANDSHAKE} read -r line");
-    folder.run(&["exec", "--timeout", "120000", "--", "sh", "-c", &script]).is(2, "running for 10 s");
+    folder.run(&["exec", "--timeout", "120000", "--", "sh", "-c", &script]).is(2, "running 3 nodes for 10 s");
     let asked = Value::from_iter(folder.events()[..6].iter().map(|event| event["node"].clone()));
     assert_eq!(asked, json!(["n1", "n2", "n3", "n1", "n2", "n3"]));
 }
@@ -427,7 +427,7 @@ fn any_messages_fit_into_the_recording() {
     let folder = Folder::new("kinds", json!({"clients": [client("S1", 0, 1)], "network": {"delay": 60_000}}));
     let script = r#"read -r line; for n in $(seq 2100); do say n2 '"term":-1,"":1,"type":"{'$n'"'; done
         answer '"type":"write_ok"'; cat"#;
-    folder.shell(script).is(0, "1100 messages or faults did not fit");
+    folder.shell(script).is(0, "1100 messages or faults were omitted");
     assert_eq!(folder.types().matches("send").count(), 1_000);
 }
 
@@ -437,13 +437,13 @@ fn a_node_that_misbehaves_is_named_with_its_last_lines() {
     for (script, sentence, shown) in [
         (r"printf 'hi\033[2J\n'", "n1 printed an invalid line (expected one JSON", r"| hi\u001b[2J"),
         ("say n3 ''", "n1 printed an invalid line (`dest`", "| last words"),
-        ("say n0 ''", "there is no n0; use --node-count", "| last words"),
+        ("say n0 ''", "there is no node n0; use --node-count", "| last words"),
         ("say c1 ''", "n1 printed an invalid line (`in_reply_to`", "| last words"),
         (r#"answer '"type":"cas_ok"'"#, "n1 printed an invalid line (`type`", "| last words"),
         (r"yes | tr -d '\n'", "n1 printed a line of more than 4 MiB", "yyy…"),
-        ("yes ''", "n1 floods standard output", "| last words"),
-        ("yes again >&2", "n1 floods standard error", "| again"),
-        ("exit 7", "n1 died (exit status: 7)", "| last words"),
+        ("yes ''", "n1 is flooding standard output", "| last words"),
+        ("yes again >&2", "n1 is flooding standard error", "| again"),
+        ("exit 7", "n1 exited unexpectedly (exit status: 7)", "| last words"),
     ] {
         let ended = folder.shell(&format!("read -r line; echo last words >&2; {script}; cat"));
         assert!(ended.is(2, sentence).is(2, shown).errors.len() < 4_000);
@@ -455,28 +455,28 @@ fn a_node_that_misbehaves_is_named_with_its_last_lines() {
 fn a_node_that_hangs_is_named() {
     let folder = Folder::new("hangs", json!({}));
     let run = |ms, script: &str| folder.run(&["exec", "s.json", "--timeout", ms, "--", "sh", "-c", script]);
-    run("50", "sleep 300").is(2, "n1 hangs: no `init_ok` within 0.05 s");
+    run("50", "sleep 300").is(2, "n1 did not send `init_ok` within 0.05 s");
     // The limit holds for `init` as well, for which a busy machine needs more.
     let mut runs = ["500", "5000", "50000"].into_iter().map(|ms| run(ms, &format!("{HANDSHAKE} sleep 300")));
-    runs.find(|ended| !ended.errors.contains("no `init_ok`")).unwrap().is(2, "n1 hangs: it has sent nothing");
+    runs.find(|ended| !ended.errors.contains("did not send `init_ok`")).unwrap().is(2, "n1 is not responding. It sent nothing");
 }
 
 #[test]
 fn bad_arguments_are_refused_and_other_files_are_kept() {
     let folder = Folder::new("arguments", json!({"nodes": 1, "clients": []}));
     let before = folder.read("s.json");
-    folder.run(&["exec", "-o", "s.json", "--", "true"]).is(2, "s.json exists");
+    folder.run(&["exec", "-o", "s.json", "--", "true"]).is(2, "s.json already exists");
     folder.run(&["exec", "-o", "no/such.jsonl", "--", "true"]).is(3, "no/such.jsonl");
-    folder.run(&["exec", "--", "./missing"]).is(2, "./missing cannot be started");
-    folder.run(&["exec", "--warm-up", "-1", "--", "true"]).is(2, "--warm-up should be");
+    folder.run(&["exec", "--", "./missing"]).is(2, "cannot start ./missing");
+    folder.run(&["exec", "--warm-up", "-1", "--", "true"]).is(2, "--warm-up must be");
     folder
         .run(&["exec", "-w", "broadcast", "--", "true"])
-        .is(2, "only Maelstrom's workload lin-kv, not broadcast");
-    folder.run(&["exec", "-w", "lin-kv", "--", "./missing"]).is(2, "./missing cannot be started");
-    folder.run(&["exec", "s.json", "--node-count", "2", "--", "true"]).is(2, "--node-count should be 1,");
+        .is(2, "only Maelstrom's lin-kv workload, not broadcast");
+    folder.run(&["exec", "-w", "lin-kv", "--", "./missing"]).is(2, "cannot start ./missing");
+    folder.run(&["exec", "s.json", "--node-count", "2", "--", "true"]).is(2, "--node-count is 2, but must be 1 to match");
     for option in ["--rate", "--time-limit", "--nemesis-interval"] {
         for bad in ["0", "-1", "NaN", "1e300"] {
-            folder.run(&["exec", option, bad, "--", "true"]).is(2, &format!("{option} should be from"));
+            folder.run(&["exec", option, bad, "--", "true"]).is(2, &format!("{option} must be between"));
         }
     }
     assert_eq!((folder.read("s.json"), fs::read_dir(&folder.0).unwrap().count()), (before, 1));

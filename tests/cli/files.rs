@@ -111,7 +111,7 @@ fn a_refusal_names_its_cause() {
         assert!(wrong.sentence.contains(cause), "{wrong:?}");
     }
     let (code, _, errors) = with_file(&["verify", LESSON, "--links"], "class.xlsx", b"PK\x03\x04\x14\0");
-    assert!(code == 2 && errors.contains("this is a workbook") && errors.contains("as CSV"), "{errors}");
+    assert!(code == 2 && errors.contains("this file is a workbook") && errors.contains("as CSV"), "{errors}");
     assert!(quorate::ask::scenario(&format!("\u{feff}{RUN}")).is_ok());
 }
 
@@ -124,8 +124,8 @@ fn quorum_reads_indented_objects_and_names_unknown_fields() {
     assert_eq!((code, valid), (2, vec![false, true]), "{out}");
     assert_eq!(
         errors,
-        "quorate: indented.json:5: line: expected a JSON object, found text with a trailing comma at line 4 column 1\n\
-         quorate: indented.json:9: warning: unknown and ignored: `zones`\n"
+        "quorate: indented.json:5: line: expected a JSON object, found a trailing comma at line 4 column 1\n\
+         quorate: indented.json:9: warning: ignoring unknown fields: `zones`\n"
     );
     let answer = quorate::ask::quorum("\u{feff}{\"majority\": {\"n\": 3}, \"zones\": 2}").expect("an answer");
     assert_eq!(answer["ignored"], serde_json::json!(["zones"]));
@@ -174,7 +174,7 @@ fn verify_finds_bare_links_and_blocks_in_lists_of_components() {
 fn a_history_whose_values_are_ambiguous_is_refused() {
     let unquoted = "0\t:invoke\t:write\thello world\n0\t:ok\t:write\thello world\n";
     let keyless = "{:process 0 :type :invoke :f :cas :value [1 [5 6]]}\n{:process 1 :type :invoke :f :read :value nil}\n";
-    for (history, cause) in [(unquoted, "no quotes"), (keyless, "a key and a value")] {
+    for (history, cause) in [(unquoted, "an unquoted string"), (keyless, "a key and a value")] {
         let (code, _, said) = with_file(&["check"], "ambiguous.txt", history);
         assert!(code == 2 && said.contains(cause), "{said}");
     }
@@ -223,9 +223,9 @@ fn people_are_neither_merged_nor_lost() {
         assert_eq!(graded("people.csv", list).1, marks, "{list}");
     }
     for (list, told) in [
-        ("Ann,<1>\n\n\"Bo,<1>\nCy,<2>\n", "people.csv:3: a quotation mark is not closed."),
-        ("Ann,\"<1>\nBo,\"<2>\n", "people.csv:1: a quotation mark is not closed."),
-        ("name,link\n", "people.csv: there is nobody in this list."),
+        ("Ann,<1>\n\n\"Bo,<1>\nCy,<2>\n", "people.csv:3: missing closing quotation mark."),
+        ("Ann,\"<1>\nBo,\"<2>\n", "people.csv:1: missing closing quotation mark."),
+        ("name,link\n", "people.csv: the list contains no students."),
     ] {
         assert_eq!(graded("people.csv", list), (2, String::new(), format!("quorate: {told}\n")));
     }
@@ -250,7 +250,7 @@ fn a_wrapped_link_is_joined_at_any_width() {
             one.as_bytes().chunks(width).map(|piece| str::from_utf8(piece).expect("ASCII")).collect();
         let list = format!("Ann,{}\nCy\n", pieces.join(gap));
         let line = list.lines().count();
-        let told = format!("quorate: wrapped.csv:{line}: Cy: there is no link.\n");
+        let told = format!("quorate: wrapped.csv:{line}: Cy: the link is missing.\n");
         assert_eq!(graded("wrapped.csv", &list), (2, "✓·· Ann\n??? Cy\n".to_owned(), told), "{list}");
     }
 }
@@ -331,10 +331,10 @@ fn a_refusal_has_a_reason_and_names_its_limit() {
             with_file(&["sweep"], "range.json", sweep("vary")),
             with_file(&["sweep"], "range.json", sweep("draw")),
         ] {
-            assert!(code == 2 && errors.contains(&format!("1 to 100000 values, not {count}")), "{errors}");
+            assert!(code == 2 && errors.contains(&format!("between 1 and 100000 values. Found {count}")), "{errors}");
         }
     }
-    assert!(with_file(&["run"], "deep.json", "[".repeat(200)).2.contains("more than 127 deep"));
+    assert!(with_file(&["run"], "deep.json", "[".repeat(200)).2.contains("more than 127 levels of nesting"));
 }
 
 #[test]
@@ -403,15 +403,20 @@ fn a_cluster_may_stand_in_a_fence_amid_prose() {
     }
 }
 
+/// Whether a line has this label and gives a Byzantine node as the reason.
+fn is_skipped(text: &str, label: &str) -> bool {
+    text.lines().any(|line| line.contains(label) && line.contains("this run has a Byzantine node"))
+}
+
 #[test]
 fn a_check_that_is_skipped_for_a_liar_is_named() {
     let run = r#"{"version": 1, "protocol": "multi-paxos", "nodes": 3, "duration": 500, "liars": [{"twin": "S3"}]}"#;
     for command in ["verify", "run"] {
         let (code, _, errors) = with_file(&[command], "skipped.json", run);
-        assert!(code == 0 && errors.contains("Not checked, as a node lies"), "{command}: {errors}");
+        assert!(code == 0 && is_skipped(&errors, "Not checked: "), "{command}: {errors}");
     }
     let (_, output, _) = with_file(&["compare", "--protocols", "abd"], "skipped.json", run);
-    assert!(output.contains("abd: Not checked, as a node lies"), "{output}");
+    assert!(is_skipped(&output, "abd: Not checked: "), "{output}");
 }
 
 #[test]
@@ -419,7 +424,7 @@ fn verify_names_what_is_skipped_in_the_run_beside() {
     let run = r#"{"version": 1, "protocol": "pbft", "nodes": 4, "duration": 500, "liars": [{"twin": "S3"}],
         "beside": {"protocol": "multi-paxos"}}"#;
     let (code, _, errors) = with_file(&["verify"], "skipped-beside.json", run);
-    assert!(code == 0 && errors.contains("`beside`: Not checked, as a node lies"), "{errors}");
+    assert!(code == 0 && is_skipped(&errors, "`beside`: Not checked: "), "{errors}");
 }
 
 #[test]
@@ -440,13 +445,13 @@ fn the_run_of_a_row_tells_all_that_is_lost_at_once() {
     let runs = cluster.survey().rows.into_iter().filter_map(|row| cluster.run(&row.steps, row.leader).ok());
     let told: String =
         runs.map(|run| with_file(&["tell"], "row.json", quorate::scenario::to_json(&run)).1).collect();
-    assert!(told.contains("2 nodes go down at once.") && told.contains("a crashes."), "{told}");
+    assert!(told.contains("2 nodes go down at the same time.") && told.contains("a crashes."), "{told}");
 }
 
 #[test]
 fn a_refusal_shows_the_invisible_character_that_it_is_about() {
     for (command, text, shown) in [
-        ("run", RUN.replace("raft", "ra\u{202e}ft"), r#"not "ra\u202eft""#),
+        ("run", RUN.replace("raft", "ra\u{202e}ft"), r#"Found "ra\u202eft""#),
         (
             "check",
             "{\"process\": 0, \"type\": \"invoke\u{200f}\", \"f\": \"read\"}".into(),

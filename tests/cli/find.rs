@@ -112,7 +112,7 @@ fn shards_of_an_array_job_find_it_once() {
     assert_eq!((code(&output), &told["found"], &told["shard"]), (1, &whole["found"], &json!("0/1")));
     let output = ran(&["--merge", &file, &file]);
     let text = err(&output);
-    assert!(code(&output) == 2 && text.ends_with("line 1: shard 0/4 is there twice.\n"), "{text}");
+    assert!(code(&output) == 2 && text.ends_with("line 1: shard 0/4 appears twice.\n"), "{text}");
 }
 
 #[test]
@@ -131,11 +131,11 @@ fn what_is_not_there_is_refused_in_a_sentence() {
     for (args, sentence) in [
         (
             &["raft/leader-crash", "--flaw", "x"][..],
-            "quorate: --flaw should be one of counts-old-term, votes-without-log, forgets-vote, truncates-always, single-step, early-change, local-reads, forgets-promise, lease-drifts, not x.\n",
+            "quorate: --flaw must be one of counts-old-term, votes-without-log, forgets-vote, truncates-always, single-step, early-change, local-reads, forgets-promise, lease-drifts, not x.\n",
         ),
         (
             &["vote/in-doubt", "--property", "x"],
-            "quorate: --property should be one of decision-backed, agreement, validity, not x.\n",
+            "quorate: --property must be one of decision-backed, agreement, validity, not x.\n",
         ),
     ] {
         let output = ran(args);

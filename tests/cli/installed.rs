@@ -108,7 +108,7 @@ fn serve_gives_the_page_and_the_named_file_and_nothing_else() {
 
     let (code, said) =
         ran(&folder, &["serve", "--port", server.address().split(':').nth(1).expect("a port")]);
-    assert!(code == 2 && said.contains("choose another with --port"), "{said}");
+    assert!(code == 2 && said.contains("Choose another port with --port"), "{said}");
 }
 
 #[test]
@@ -124,7 +124,7 @@ fn serve_answers_head_and_explains_a_refused_host_name() {
     assert!(post.starts_with("HTTP/1.1 405") && post.contains("allow: GET, HEAD"), "{post}");
     let refused = server.ask("/", "my-laptop", "");
     assert!(refused.starts_with("HTTP/1.1 403") && refused.contains("text/plain"), "{refused}");
-    assert!(refused.contains("my-laptop is refused") && refused.contains(server.address()), "{refused}");
+    assert!(refused.contains("my-laptop is rejected") && refused.contains(server.address()), "{refused}");
     let head = server.send("HEAD", "/", "my-laptop", "");
     assert!(head.starts_with("HTTP/1.1 403") && head.ends_with("\r\n\r\n"), "{head}");
 }
@@ -185,7 +185,7 @@ fn every_name_that_is_listed_opens() {
     }
     let (code, none) = ran(&folder, &["list", "leader-crsh"]);
     assert!(
-        code == 2 && none.contains("the nearest are raft/leader-crash, ") && none.matches('/').count() == 3,
+        code == 2 && none.contains("similar names: raft/leader-crash, ") && none.matches('/').count() == 3,
         "{none}"
     );
 }
@@ -220,7 +220,7 @@ fn a_terminal_gets_sentences_and_a_pipe_json() {
         ),
         (
             r#"echo '{"threshold": {"n": 4, "r": 2, "w": 2}}' | "$Q" quorum"#,
-            ["MISSES the write quorum", "failures that writes survive: 2"],
+            ["does NOT overlap the write quorum", "failures tolerated for writes: 2"],
         ),
         (
             r#""$Q" find raft/leader-crash --flaw votes-without-log --no-shrink"#,

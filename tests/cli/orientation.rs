@@ -147,7 +147,7 @@ fn quorum_analyses_a_scenario_with_its_weights_rule_and_names() {
     assert!(mixed["valid"] == false && mixed["rule_holds"].is_null(), "{mixed}");
 
     assert!(answers("cluster/two-sites")[0]["valid"].is_boolean());
-    assert!(ran(&here, "quorum raft/leader-crsh").2.contains("the nearest are raft/leader-crash"));
+    assert!(ran(&here, "quorum raft/leader-crsh").2.contains("similar names: raft/leader-crash"));
     let named = answers("raft/leader-crash");
     let raft = quorate::scenario::find("raft/leader-crash").expect("a scenario");
     assert_eq!(named.len(), raft.spec().must_meet.len());
@@ -155,8 +155,8 @@ fn quorum_analyses_a_scenario_with_its_weights_rule_and_names() {
     assert_eq!(linked[0]["min_write_quorums"], named[0]["min_write_quorums"]);
     for (name, exit, remark) in [
         ("version-store/siblings", 2, "each key has its own replicas"),
-        ("vote/counts-heads", 0, "a flaw is on"),
-        ("primary-backup/split-brain", 0, "does not promise that these quorums meet"),
+        ("vote/counts-heads", 0, "a flaw is enabled"),
+        ("primary-backup/split-brain", 0, "does not guarantee that these quorums overlap"),
     ] {
         let (code, _, errors) = ran(&here, &format!("quorum {name}"));
         assert!(code == exit && errors.contains(remark), "{name}: {errors}");

@@ -87,7 +87,7 @@ fn a_block_is_found_however_its_host_writes_it() {
         "<Tabs>\n````md\n```quorate\n@\n```\n````\n</Tabs>",
         "<Note>Short</Note>\n\n    ```quorate\n    @",
     ] {
-        assert_eq!(fine("other.md", &other.replace('@', "{")), ["warning: other.md: no runs"], "{other}");
+        assert_eq!(fine("other.md", &other.replace('@', "{")), ["warning: other.md: no runs found"], "{other}");
     }
 }
 
@@ -164,7 +164,7 @@ None of these is one::
     assert_eq!(places, ["4", "11", "15", "19"], "{lines:?}");
     let error =
         refused("wrong.rst", ".. code:: quorate\n\n   {\"version\": 1,\n    \"protocol\": \"rft\"}\n");
-    assert!(error.starts_with("quorate: wrong.rst:4:17: `protocol` should be one of "), "{error}");
+    assert!(error.starts_with("quorate: wrong.rst:4:17: `protocol` must be one of "), "{error}");
 }
 
 #[test]
@@ -210,7 +210,7 @@ fn runs_are_found_in_notebooks() {
     let (code, lines, errors) = verified(&site("notebook", &[("a.ipynb", &page)]), "a.ipynb");
     assert_eq!((code, errors), (1, Vec::new()), "{lines:?}");
     assert_eq!(lines[0], "ok a.ipynb:3: 1 claim");
-    assert!(lines[1].starts_with("broken a.ipynb:12: some property is violated"), "{lines:?}");
+    assert!(lines[1].starts_with("broken a.ipynb:12: a property is violated"), "{lines:?}");
     assert!(lines[2].starts_with("ok a.ipynb:13: "), "{lines:?}");
 }
 
@@ -228,7 +228,7 @@ fn a_document_that_mkdocs_moves_out_of_its_element_is_refused() {
     );
     let (code, lines, errors) = verified(&folder, "docs");
     assert_eq!((code, lines.len(), errors.len()), (2, 3, 1), "{lines:?} {errors:?}");
-    assert!(errors[0].starts_with("quorate: docs/moved.md:3:1: MkDocs moves the document out"), "{errors:?}");
+    assert!(errors[0].starts_with("quorate: docs/moved.md:3:1: MkDocs moves the scenario out"), "{errors:?}");
 }
 
 #[test]
@@ -236,7 +236,7 @@ fn what_is_wrong_is_told_with_its_line_and_column() {
     for (page, told) in [
         (
             "# A\n\n```quorate\n{\"version\": 1,,\n```",
-            "4:15: This should be a scenario in JSON: key must be a string.",
+            "4:15: The scenario is not valid JSON: key must be a string.",
         ),
         (
             "> ```quorate\n> {\"version\": 1, \"protocol\": \"raft\",\n>  \"faults\": [{\"crash\": \"S1\", \"untill\": 5}]}\n> ```",
@@ -244,30 +244,30 @@ fn what_is_wrong_is_told_with_its_line_and_column() {
         ),
         (
             "```quorate\nraft/first-electoin\n```",
-            "1:1: `scenario` should be the name of a scenario of the gallery, such as raft/first-election, ",
+            "1:1: `scenario` must be the name of a gallery scenario, such as raft/first-election, ",
         ),
         (
             "<quorate-run\n  scenario=\"raft/first-election\"\n  at=\"99999\">",
-            "3:3: `at` should be a time from 0 to ",
+            "3:3: `at` must be a time from 0 to ",
         ),
         (
             "<quorate-run scenario=\"raft/first-election\" edits=\"weights,colours\">",
-            "1:45: `edits` should be one of all, none, weights, ",
+            "1:45: `edits` must be one of all, none, weights, ",
         ),
         (
             "<quorate-run scenario=\"raft/first-election\" open=\"wach\">",
-            "1:45: `open` should be one of watch, ",
+            "1:45: `open` must be one of watch, ",
         ),
-        ("<quorate-run></quorate-run>", "1:1: `scenario` should be the name "),
+        ("<quorate-run></quorate-run>", "1:1: `scenario` must be the name "),
         (
             "<quorate-run src=\"none.json\">",
-            "1:1: `src` should be the address of a document, from this page, not “none.json”.",
+            "1:1: `src` must be the path of a scenario file, relative to this page. Found “none.json”.",
         ),
         (
             "<iframe src=\"https://example.org/?embed#scenari=raft/cap\">",
-            "1:1: `#` should be `scenario=` and a name",
+            "1:1: `#` must be `scenario=` followed by a name",
         ),
-        ("A [link](https://example.org/#s=1.zzz)", "1:3: `#s` should be a whole link of Quorate"),
+        ("A [link](https://example.org/#s=1.zzz)", "1:3: `#s` must be a complete Quorate link"),
     ] {
         let error = refused("wrong.md", page);
         assert!(error.starts_with(&format!("quorate: wrong.md:{told}")), "{page}: {error}");
@@ -275,7 +275,7 @@ fn what_is_wrong_is_told_with_its_line_and_column() {
     let entities =
         "<pre class=\"quorate\">{&quot;version&quot;: 1, &quot;protocol&quot;: &quot;rft&quot;}</pre>";
     let error = refused("wrong.html", entities);
-    assert!(error.starts_with("quorate: wrong.html:1:69: `protocol` should be one of "), "{error}");
+    assert!(error.starts_with("quorate: wrong.html:1:69: `protocol` must be one of "), "{error}");
 }
 
 #[test]
@@ -285,7 +285,7 @@ fn a_broken_claim_is_told_with_its_own_line() {
         format!("```quorate\n{document}\n```\n\n<quorate-run src=\"runs/a%20b.json\"></quorate-run>\n");
     let folder = site("broken", &[("docs/guide.md", &page), ("docs/runs/a b.json", document)]);
     let (code, lines, errors) = verified(&folder, "docs/guide.md");
-    let told = "some property is violated: at least once. — it did not happen";
+    let told = "a property is violated: at least once. — it did not happen";
     assert_eq!((code, errors), (1, Vec::new()));
     assert_eq!(lines[0], format!("broken docs/guide.md:4: {told}"));
     assert!(lines[1].starts_with("broken docs/guide.md:5: `next`: "), "{lines:?}");
@@ -324,13 +324,13 @@ fn a_folder_is_read_as_a_whole() {
             "ok docs/index.md:1: 1 claim",
             "ok docs/runs/one.json: 1 claim",
             "ok docs/zebra.md:1: /runs/one.json: 1 claim",
-            "docs/zebra.md:2: not checked: the document is on another server",
-            "left out as hidden or ignored by git: docs/.hidden",
+            "docs/zebra.md:2: not checked: the scenario file is on another server",
+            "skipped (hidden or ignored by git): docs/.hidden",
             "checked 4 runs in 6 files: 0 broken; could not check docs/zebra.md:2",
         ]
     );
     let (code, lines, _) = verified(&site("empty", &[("src/main.c", "int main;")]), "src");
-    assert_eq!((code, lines), (0, vec!["warning: src: no runs".to_owned()]));
+    assert_eq!((code, lines), (0, vec!["warning: src: no runs found".to_owned()]));
 }
 
 #[test]

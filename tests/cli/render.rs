@@ -60,7 +60,7 @@ fn what_the_page_says_is_its_description() {
     let picture = Document::parse(&text).expect("well-formed XML");
     assert_eq!(texts(&picture, "title"), ["The leader crashes mid-replication · 1250.5 ms"]);
     let words = texts(&picture, "desc").concat();
-    assert!(words.starts_with("S3 needed all four that are left, 5 of 8 votes. Now S3 leads."), "{words}");
+    assert!(words.starts_with("S3 becomes the leader. It needed all four remaining servers to reach 5 of 8 votes."), "{words}");
     assert!(words.contains("S3, leader, term 2, 1 vote"), "{words}");
     let text = rendered(&["raft/leader-crash", "--at", "1240"]);
     let picture = Document::parse(&text).expect("well-formed XML");
@@ -129,7 +129,7 @@ fn a_stretch_of_time_moves_for_those_who_want_it() {
         ["vote? term 2", "vote"].map(|word| written.iter().filter(|text| *text == word).count()),
         [1, 1]
     );
-    assert!(texts(&picture, "desc").concat().contains("Now S3 leads."));
+    assert!(texts(&picture, "desc").concat().contains("S3 becomes the leader."));
 }
 
 #[test]
@@ -140,7 +140,7 @@ fn a_moment_that_is_none_is_refused() {
             command.args(["render", "raft/leader-crash", "--at", at]).output().expect("the command runs");
         let errors = String::from_utf8_lossy(&output.stderr);
         assert_eq!(output.status.code(), Some(2));
-        assert!(errors.contains("--at should be a time from 0 to "), "{errors}");
+        assert!(errors.contains("--at must be between 0 and "), "{errors}");
     }
 }
 

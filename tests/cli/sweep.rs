@@ -102,16 +102,16 @@ fn a_document_says_what_is_varied_and_what_was_published() {
 #[test]
 fn what_a_document_cannot_vary_is_said_before_anything_is_run() {
     for (sweep, said) in [
-        (r#"{"vary": {"disk": 5}}"#, "`sweep.vary.disk` should be a list of 1 to 100000, not 5"),
+        (r#"{"vary": {"disk": 5}}"#, "`sweep.vary.disk` must be a list of 1 to 100000 items. Found 5"),
         (r#"{"vary": {"dsk": [5]}}"#, "`dsk` is not a known field"),
-        (r#"{"vary": {"a..b": [5]}}"#, "`sweep.vary` should be paths of fields with their values"),
+        (r#"{"vary": {"a..b": [5]}}"#, "`sweep.vary` must be a map from field paths"),
         (r#"{"cases": [{"weights[9]": 5}]}"#, "`weights[9]` is missing"),
-        (r#"{"draw": {"network.loss": "0..2"}}"#, "`network.loss` should be a number from 0 to 1"),
-        (r#"{"seeds": 0}"#, "`sweep.seeds` should be a whole number from 1 to 100000000"),
-        (r#"{"seeds": 9999999, "vary": {"seed": "1..99/99"}}"#, "`sweep` should be at most 100000000 runs"),
-        (r#"{"published": [{"q50": 1}, {"q50": 2}]}"#, "`sweep.published` should be a list of at most 1,"),
-        (r#"{"published": [{"median": 1}]}"#, "`sweep.published[0]` should be numbers by measure"),
-        (r#"{"uncounted": ["Votes"]}"#, "`sweep.uncounted[0]` should be one of"),
+        (r#"{"draw": {"network.loss": "0..2"}}"#, "`network.loss` must be a number from 0 to 1"),
+        (r#"{"seeds": 0}"#, "`sweep.seeds` must be an integer from 1 to 100000000"),
+        (r#"{"seeds": 9999999, "vary": {"seed": "1..99/99"}}"#, "`sweep` must be at most 100000000 runs"),
+        (r#"{"published": [{"q50": 1}, {"q50": 2}]}"#, "`sweep.published` must be a list of at most 1 entry "),
+        (r#"{"published": [{"median": 1}]}"#, "`sweep.published[0]` must be an object that maps metrics to numbers"),
+        (r#"{"uncounted": ["Votes"]}"#, "`sweep.uncounted[0]` must be one of"),
     ] {
         let (code, told, trouble) = ran(&[&document("sweep-wrong.json", sweep)]);
         assert!(code == Some(2) && told.is_empty() && trouble.contains(said), "{sweep}: {trouble}");
@@ -171,11 +171,11 @@ fn what_cannot_be_varied_is_said_before_anything_is_run() {
     for (vary, said) in [
         ("network.dely=1", "`network.dely` is not a known field"),
         ("weights[9]=1", "`weights[9]` is missing"),
-        ("network.loss=0..2/3", "`network.loss` should be a number from 0 to 1"),
-        ("weights[0]=1,x", "`weights[0]` should be a whole number"),
-        ("seed", "`seed` needs values, such as 1,2,3 or 0..100/11"),
-        ("=1", "`` should be the path of a field"),
-        ("seed=[1", "`seed` needs values"),
+        ("network.loss=0..2/3", "`network.loss` must be a number from 0 to 1"),
+        ("weights[0]=1,x", "`weights[0]` must be an integer"),
+        ("seed", "for `seed`. Use a list such as 1,2,3 or a range such as 0..100/11"),
+        ("=1", "`` must be a field path"),
+        ("seed=[1", "Invalid values `[1` for `seed`"),
     ] {
         let (code, told, trouble) = ran(&["raft/leader-crash", "--vary", vary, "--seeds", "1000"]);
         assert!(code == Some(2) && told.is_empty() && trouble.contains(said), "{vary}: {trouble}");
@@ -195,7 +195,7 @@ fn stretches_are_printed_with_exact_borders() {
     assert_eq!(ends, [["280", "301"], ["301.001", "321"], ["321.001", "340"]]);
     assert_eq!(
         (&lines[1]["outcome"], &lines[1]["say"]),
-        (&"fine".into(), &"a write arrives but times out".into())
+        (&"fine".into(), &"a delivered write times out".into())
     );
     assert!(lines.iter().all(|line| line["examined"] == true), "{told}");
 }
@@ -203,14 +203,14 @@ fn stretches_are_printed_with_exact_borders() {
 #[test]
 fn stretches_need_one_range_of_a_fault_a_weight_or_a_threshold() {
     for (vary, why) in [
-        ("seed=1..9", "`seed` is no fault, weight or threshold"),
-        ("faults[2]=0..9", "`faults[2]` is no fault, weight or threshold"),
-        ("faults[1]=1,2", "needs a rising range"),
-        ("faults[1]=9..1", "needs a rising range"),
-        ("weights[0]=0.5..2", "needs a rising range"),
-        ("faults[1].from=0..900", "can go from 0 to 699.999 here"),
-        ("faults[1].until=0..900", "can go from 330.001 to 2200 here"),
-        ("thresholds.elect=0..5", "can go from 1 to"),
+        ("seed=1..9", "`seed` is not a fault, weight or threshold"),
+        ("faults[2]=0..9", "`faults[2]` is not a fault, weight or threshold"),
+        ("faults[1]=1,2", "needs an increasing range"),
+        ("faults[1]=9..1", "needs an increasing range"),
+        ("weights[0]=0.5..2", "needs an increasing range"),
+        ("faults[1].from=0..900", "must be between 0 and 699.999 in this scenario"),
+        ("faults[1].until=0..900", "must be between 330.001 and 2200 in this scenario"),
+        ("thresholds.elect=0..5", "must be between 1 and"),
     ] {
         let (code, told, trouble) = ran(&["raft/in-both", "--vary", vary, "--stretches"]);
         assert!(code == Some(2) && told.is_empty() && trouble.contains(why), "{vary}: {trouble}");

@@ -32,12 +32,12 @@ fn a_defect_is_named_and_the_other_nodes_go_on() {
     assert_eq!(guests("verify -", &unruly("none", &json!(["clean"]))).0, Some(0));
     for (vice, sentence) in [
         ("panics", "S2 (Act) panicked: unruly.rs:"),
-        ("draws", "S2 (Act) gave two results"),
-        ("spins", "S2 (Ask) keeps waking itself"),
-        ("strays", "S2 (Act) names a node that is not in the cluster"),
+        ("draws", "S2 (Act) produced different results"),
+        ("spins", "S2 (Ask) keeps triggering itself"),
+        ("strays", "S2 (Act) refers to a node that is not in the cluster"),
         ("babbles", "two million effects"),
-        ("leaps", "a huge number"),
-        ("poses", "missing from `roles`"),
+        ("leaps", "number is too large"),
+        ("poses", "not listed under `roles`"),
     ] {
         let (code, said) = guests("verify -", &unruly(vice, &json!(["clean"])));
         assert!(code == Some(1) && said.contains(sentence), "{vice}: {said}");
@@ -51,9 +51,9 @@ fn searches_find_defects() {
     for (command, vice, sentence) in [
         ("find -", "panics", "S2 is upset"),
         ("explore -", "panics", "S2 is upset"),
-        ("explore -", "spins", "keeps waking itself"),
+        ("explore -", "spins", "keeps triggering itself"),
         ("find -", "misconfigures", "Protocol::configure panicked"),
-        ("find -", "loops", "does not return"),
+        ("find -", "loops", "did not return"),
     ] {
         let (code, said) = guests(command, &unruly(vice, &json!([])));
         assert!(code == Some(1) && said.contains(sentence), "{command} {vice}: {said}");
@@ -97,7 +97,7 @@ fn the_commands_of_the_guide_do_what_it_says() {
 #[test]
 fn every_command_knows_an_outside_protocol() {
     for (command, part) in [
-        ("tell my-protocol/first", "Now all three know."),
+        ("tell my-protocol/first", "All three servers have now learned the chosen value."),
         ("render tikv-raft/leader-crash --at 400", "leader"),
         ("compare tikv-raft/leader-crash --protocols tikv-raft,raft", "raft"),
         ("sweep ring-election/first --vary nodes=4,5", "nodes"),

@@ -87,12 +87,12 @@ fn the_sentence_has_the_operations() {
     assert_eq!((lapse.read, lapse.others.as_slice()), (3, [0, 2].as_slice()));
     assert_eq!(
         lapse.witness.sentence(Lang::En),
-        "Client 1 wrote a to x (0–1 ms). Client 2 read b from y (4–5 ms), which the first client wrote later. Yet \
-         Client 2 read nothing from x (6–7 ms)."
+        "Client 1 wrote “a” to x (0–1 ms). Client 2 read “b” from y (4–5 ms), a value that the first client \
+         wrote later. However, Client 2 read x and found no value (6–7 ms)."
     );
     let again = sessions(&["c1 x=a 0-1", "c1 x=b 2-3", "c2 x? b 4-5", "c2 x? a 6-7"]);
     let lapse = again.lapses.iter().find(|lapse| lapse.guarantee.id == MONOTONIC_WRITES.id).expect("a lapse");
-    let end = "Yet Client 2 read a from x (6–7 ms), which the first client had written earlier.";
+    let end = "However, Client 2 read “a” from x (6–7 ms), a value that the first client had written earlier.";
     assert!(lapse.witness.sentence(Lang::En).ends_with(end));
     for word in GUARANTEES {
         assert!(!word.name.zh.is_empty() && !word.statement.zh.is_empty());

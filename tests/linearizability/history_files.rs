@@ -112,7 +112,7 @@ fn what_failed_names_the_lines_and_the_values() {
     assert_eq!(
         history.sentence(&checked, Lang::En).as_deref(),
         Some(
-            "P3 read 1 (lines 5–7), which no order of the operations explains, given that P0 wrote 1 \
+            "P3 read 1 (lines 5–7). No order of the operations explains this result, given that P0 wrote 1 \
              (lines 1–2) and P0 wrote 2 (lines 3–4)."
         )
     );
@@ -219,13 +219,13 @@ fn stacks_and_sets() {
     assert_eq!(
         wrong.sentence(&checked, Lang::En).as_deref(),
         Some(
-            "P0 found 3 in the set (lines 7–8), which no order of the operations explains, given that P0 added 3 \
+            "P0 found 3 in the set (lines 7–8). No order of the operations explains this result, given that P0 added 3 \
              (lines 1–2) and P0 removed 3 (lines 5–6)."
         )
     );
     assert_eq!(
         read(asks("3").as_bytes(), None, None).expect_err("no answer").to_string(),
-        "Line 8: expected true or false for contains, found something else."
+        "Line 8: the result of contains must be true or false."
     );
 }
 
@@ -267,12 +267,12 @@ fn what_nobody_can_order_leaves_only_its_own_stretch_undecided() {
     assert_eq!(checked.verdict, Verdict::Undecided);
     assert_eq!(
         fine.sentence(&checked, Lang::En).as_deref(),
-        Some("Too many operations overlap to try every order: on x in lines 65–129.")
+        Some("There are too many concurrent operations to try every ordering (on x in lines 65–129).")
     );
     // Later operations are checked all the same, and so are other keys.
-    let known = ", which no order of the operations explains, given that P999 wrote 77 (lines 128–129). \
-        The last write of 3: P44 changed 2 to 3 (lines 46–109).";
-    let never = ", and nothing that had been called by then can lead to that answer.";
+    let known = ". No order of the operations explains this result, given that P999 wrote 77 (lines 128–129). \
+        The value 3 was last written when P44 changed 2 to 3 (lines 46–109).";
+    let never = ", but no operation invoked by then could have produced that result.";
     for (key, why) in [("x", known), ("y", never)] {
         let wrong = history(&(first.to_owned() + &knot("x") + &written_and_read(key, 77, 3)));
         let said = wrong.sentence(&wrong.check(budget), Lang::En);
@@ -355,31 +355,31 @@ fn what_is_none_is_refused_in_a_sentence() {
     let refused = |text: &str| read(text.as_bytes(), None, None).expect_err(text).to_string();
     assert_eq!(
         refused("\n\nDear diary,\n"),
-        "Line 1: expected a history (a log of Jepsen's, EDN or JSON), found `Dear diary,`."
+        "Line 1: expected a history (a Jepsen log, EDN or JSON), found `Dear diary,`."
     );
-    assert_eq!([refused(""), refused(" \n\n")], ["There is nothing in the file."; 2]);
-    assert!(refused("INFO starting\nINFO done\n").starts_with("There is no operation in the file"));
-    assert_eq!(refused(&etcd(&["0 ok read 1"])), "Line 1: expected a call of process `0` before its return.");
+    assert_eq!([refused(""), refused(" \n\n")], ["The file is empty."; 2]);
+    assert!(refused("INFO starting\nINFO done\n").starts_with("The file contains no operations"));
+    assert_eq!(refused(&etcd(&["0 ok read 1"])), "Line 1: process `0` has a response without a matching call.");
     assert_eq!(
         refused(&etcd(&["0 invoke read nil", "0 invoke read nil"])),
-        "Line 2: expected the return of process `0`'s call of line 1 before its next call."
+        "Line 2: process `0` makes a new call before its call on line 1 has returned."
     );
     assert_eq!(
         refused(&etcd(&["0 invoke read nil", "0 ok write 1"])),
-        "Line 2: expected the return of read (called on line 1), found that of write."
+        "Line 2: expected a response to read (called on line 1), found a response to write."
     );
     assert_eq!(
         refused("INFO  jepsen.util - 0\t:invoke\t:read\tnil\nINFO  jepsen.util - 0\t:o"),
-        "Line 2: expected `INFO  jepsen.util - PROCESS :TYPE :OPERATION VALUE`, found `INFO  jepsen.util - 0 :o`; the file ends within this line, so it may be cut off."
+        "Line 2: expected `INFO  jepsen.util - PROCESS :TYPE :OPERATION VALUE`, found `INFO  jepsen.util - 0 :o`. The file ends in the middle of this line, so it may be truncated."
     );
     let cut = edn(&["0 invoke read nil", "0 ok read 0"]);
-    assert_eq!(refused(&format!("[{}", cut)), "Line 3: the file ends where `]` was expected: it is cut off.");
+    assert_eq!(refused(&format!("[{}", cut)), "Line 3: the file is truncated (expected `]`).");
     assert_eq!(
         refused(&cut[..cut.len() - 9]),
-        "Line 2: the file ends where a value was expected: it is cut off."
+        "Line 2: the file is truncated (expected a value)."
     );
     assert!(
-        refused("{:process 0, :type :invoke, :f :txn, :value []}").contains("expected a transaction of one")
+        refused("{:process 0, :type :invoke, :f :txn, :value []}").contains("expected a transaction with a single")
     );
     let bad =
         read(etcd(&["0 invoke cas [0 1]"]).as_bytes(), None, Some(Model::Register)).expect_err("no cas");
@@ -389,7 +389,7 @@ fn what_is_none_is_refused_in_a_sentence() {
 
 #[test]
 fn values_stand_in_one_another_so_deep_and_no_deeper() {
-    let deep = "Line 1: values stand in one another more than 32 deep.";
+    let deep = "Line 1: values are nested more than 32 levels deep.";
     for begin in ["", "[", "{:process ", "[0 :invoke "] {
         for again in ["#_", "[", "{:a ", "#tag ", "^", "#_[", "(#_"] {
             let text = format!("{begin}{}", again.repeat(200_000));
@@ -413,7 +413,7 @@ fn more_than_a_million_operations_are_too_many() {
     let refused = read((most + one).as_bytes(), None, None).expect_err("too many");
     assert_eq!(
         refused.to_string(),
-        "Line 2000001: a history has at most 1000000 operations, and this one goes on."
+        "Line 2000001: the history exceeds the limit of 1000000 operations."
     );
 }
 
@@ -432,10 +432,10 @@ fn a_return_that_does_not_go_with_its_call_is_refused() {
     );
     assert_eq!(
         refused(&json("\"f\": \"read\"", "\"type\": \"differs\", \"f\": \"read\""), None),
-        "Line 2: expected ok, fail or info for read, found differs."
+        "Line 2: expected `ok`, `fail` or `info` for read, found `differs`."
     );
     let other = |name| {
-        format!("Line 2: expected for {name} what it was called with on line 1, found something else.")
+        format!("Line 2: the value in this {name} response differs from the value in its call on line 1.")
     };
     let write =
         json("\"f\": \"write\", \"value\": 3", "\"type\": \"ok\", \"f\": \"write\", \"value\": \"OK\"");
@@ -459,7 +459,7 @@ fn a_return_that_does_not_go_with_its_call_is_refused() {
     let whole = etcd(&["0 invoke read nil", "0 ok read nil"]);
     assert_eq!(
         refused(&format!("{whole}INFO  jeps"), None),
-        "Line 3: expected `INFO  jepsen.util - PROCESS :TYPE :OPERATION VALUE`, found `INFO  jeps`; the file ends within this line, so it may be cut off."
+        "Line 3: expected `INFO  jepsen.util - PROCESS :TYPE :OPERATION VALUE`, found `INFO  jeps`. The file ends in the middle of this line, so it may be truncated."
     );
     assert!(is_linearizable(&format!("{whole}INFO  jepsen.core - done\n")));
 }

@@ -67,12 +67,12 @@ fn registers_start_at_nil_and_the_verdict_says_where_that_matters() {
         let answer = checked_with(&edn(&serial(operations)), &options);
         let assumed = answer["assumed"].as_str().expect("a sentence");
         let start =
-            format!("The initial value is taken to be {}.", answer["initial"].as_str().expect("a text"));
+            format!("The initial value is assumed to be {}.", answer["initial"].as_str().expect("a text"));
         (wrong_line(&answer), assumed.strip_prefix(&start).expect(assumed).trim().to_owned())
     };
     let (create, zero, write) = (("cas", "[nil 7]", "[nil 7]"), ("read", "nil", "0"), ("write", "4", "4"));
-    let would = |start: &str, what: &str| format!("From {start} (--initial {start}), the {what}.");
-    let (fine, wrong) = ("history would be linearizable", "first wrong answer would be in lines");
+    let would = |start: &str, what: &str| format!("With an initial value of {start} (--initial {start}), the {what}.");
+    let (fine, wrong) = ("history would be linearizable", "first non-linearizable reply would be at lines");
     assert_eq!(assumed(&[create], json!({})), (None, would("0", &format!("{wrong} 1–2"))));
     assert_eq!(assumed(&[create], json!({"initial": 0})), (Some(2), would("nil", fine)));
     assert_eq!(assumed(&[zero, write], json!({})), (Some(2), would("0", fine)));
@@ -80,7 +80,7 @@ fn registers_start_at_nil_and_the_verdict_says_where_that_matters() {
     assert_eq!(assumed(&[zero, write, zero], json!({"initial": 0})).0, Some(6));
     assert_eq!(assumed(&[zero], json!({"initial": "0"})).0, Some(2));
     assert_eq!(assumed(&[write, zero], json!({})), (Some(4), String::new()));
-    let blind = "A read answered nil matches any value, as in Knossos.";
+    let blind = "A read that returns nil matches any value, as in Knossos.";
     assert_eq!(assumed(&[write, ("read", "nil", "nil")], json!({})), (None, blind.to_owned()));
 }
 
@@ -207,7 +207,7 @@ fn an_array_on_one_line_is_told_by_its_events() {
     );
     assert_eq!(
         refused(&text[..text.len() - 1]),
-        "Line 1: the file ends where `]` was expected: it is cut off."
+        "Line 1: the file is truncated (expected `]`)."
     );
 }
 
@@ -245,9 +245,9 @@ fn sets_and_counters_are_read_as_a_whole() {
         format!("{} {last}", answer["model"].as_str().expect("a name"))
     };
     assert_eq!([told("#{20 10}"), told("[10 20]"), told("30")], ["set ", "set ", "counter "]);
-    assert_eq!(told("#{10}"), "set The read lacks 20.");
-    assert_eq!(told("#{10 20 30}"), "set Nobody had added 30.");
-    assert_eq!(told("20"), "counter The additions allow only 30.");
+    assert_eq!(told("#{10}"), "set The set returned by the read is missing 20.");
+    assert_eq!(told("#{10 20 30}"), "set No client had added 30.");
+    assert_eq!(told("20"), "counter Given the add operations, the counter could only be 30.");
     let keyed =
         serial(&[("add", "[1 5]", "[1 5]"), ("add", "[2 6]", "[2 6]"), ("read", "[1 nil]", "[1 #{5}]")]);
     assert_eq!(wrong_line(&checked(&edn(&keyed))), None);
@@ -273,8 +273,8 @@ fn every_failing_key_is_named_with_the_write_that_was_read() {
     assert_eq!(failures, json!([["5", [5, 6], [1, 2]], ["3", [17, 18], [13, 14]], ["4", [23, 24], null]]));
     assert_eq!(
         answer["sentence"],
-        "On key 5, P0 read 1 (lines 5–6), which no order of the operations explains, given that P0 wrote 1 (lines 1–2) \
-         and P0 wrote 2 (lines 3–4). Other keys that fail: 3, 4."
+        "On key 5, P0 read 1 (lines 5–6). No order of the operations explains this result, given that P0 \
+         wrote 1 (lines 1–2) and P0 wrote 2 (lines 3–4). Other non-linearizable keys: 3, 4."
     );
 }
 
@@ -291,7 +291,7 @@ fn the_sentence_names_where_a_value_came_from() {
         "1 invoke read nil",
         "1 ok read 2",
     ]);
-    assert!(swapped.ends_with("The last write of 2: P1 changed 1 to 2 (lines 3–6)."), "{swapped}");
+    assert!(swapped.ends_with("The value 2 was last written when P1 changed 1 to 2 (lines 3–6)."), "{swapped}");
     let failed = said(&["0 invoke write 1", "0 fail write 1", "1 invoke read nil", "1 ok read 1"]);
     assert!(failed.ends_with("The write of 1 on line 1 was reported to have failed."), "{failed}");
 }
@@ -303,8 +303,9 @@ fn a_stale_read_after_thousands_of_repeated_values_has_its_exact_place() {
     let answer = checked(&edn(&serial(&writes.chain([("read", "nil", "2")]).collect::<Vec<_>>())));
     assert_eq!(
         answer["sentence"],
-        "P0 read 2 (lines 12001–12002): this is the first answer that no order explains. The last write of 2: P0 \
-         wrote 2 (lines 11993–11994). After it, P0 wrote 3 (lines 11997–11998)."
+        "P0 read 2 (lines 12001–12002). This is the first reply that no ordering of the operations can \
+         explain. The value 2 was last written when P0 wrote 2 (lines 11993–11994). After that, P0 wrote 3 \
+         (lines 11997–11998)."
     );
 }
 
@@ -379,18 +380,18 @@ fn a_last_line_that_may_be_cut_off_is_named() {
     let lines = ["0 invoke write 407", "0 ok write 407", "1 invoke read nil", "1 ok read 407"];
     for prefix in ["", "INFO  jepsen.util - ", "INFO [2024-01-01] jepsen worker 1 - jepsen.print "] {
         let text = log(prefix, &lines);
-        let assumed = |text: &str| checked(text)["assumed"].as_str().expect("a sentence").contains("cut off");
+        let assumed = |text: &str| checked(text)["assumed"].as_str().expect("a sentence").contains("truncated");
         assert!(assumed(&text[..text.len() - 2]));
         let said = |text: &str| checked(text)["sentence"].as_str().expect("a sentence").to_owned();
-        assert!(said(&text[..text.len() - 2]).starts_with("Unless line 4 is cut off: "));
-        assert!(!said(&text.replace("read\t407", "read\t40")).contains("cut off"));
+        assert!(said(&text[..text.len() - 2]).starts_with("Assuming that line 4 is not truncated: "));
+        assert!(!said(&text.replace("read\t407", "read\t40")).contains("truncated"));
         assert!(!assumed(text.trim_end()) && !assumed(&text.replace("read\t407", "read\t40")));
-        assert!(refused(&text[..text.len() - 7]).ends_with("so it may be cut off."));
+        assert!(refused(&text[..text.len() - 7]).ends_with("so it may be truncated."));
     }
     let text = objects(&lines).join("\n");
     assert_eq!(
         refused(&text[..text.len() - 2]),
-        "Line 4: the file ends where `}` was expected: it is cut off."
+        "Line 4: the file is truncated (expected `}`)."
     );
 }
 
@@ -410,7 +411,7 @@ fn a_set_or_a_queue_begins_empty() {
     for text in [set, queue] {
         assert_eq!(wrong_line(&checked_with(&text, &json!({"initial": []}))), None);
         let refusal = ask::check(&text, r#"{"initial": [5]}"#).expect_err("a refusal").sentence;
-        assert!(refusal.starts_with("A set, queue or stack begins empty"), "{refusal}");
+        assert!(refusal.starts_with("A set, queue or stack always starts empty"), "{refusal}");
     }
 }
 
@@ -454,7 +455,7 @@ fn a_transaction_of_one_step_is_a_read_or_a_write() {
     for steps in ["[[:r 1 nil] [:w 1 2]]", "[[:append 1 2]]"] {
         assert!(
             refused(&edn(&serial(&[("txn", steps, steps)])))
-                .starts_with("Line 1: expected a transaction of one")
+                .starts_with("Line 1: expected a transaction with a single")
         );
     }
 }

@@ -87,7 +87,7 @@ fn a_lock_is_granted_to_one_and_its_tokens_grow() {
     assert_eq!(
         witness.as_deref(),
         Some(
-            "Client 2 asked to do “lock x”, and was told “#2” (20–25 ms). Nothing that had been asked for by then can lead to this answer."
+            "Client 2 asked to run “lock x” and received “#2” (20–25 ms). No request sent by then could have produced this result."
         )
     );
 }

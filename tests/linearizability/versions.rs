@@ -23,7 +23,7 @@ fn a_stale_version_is_found_even_if_its_value_is_current() {
     }
     assert_eq!(
         history("[1 8]")["sentence"],
-        "On key 4, P0 wrote 8 (lines 3–4) at version 2, and P1 read 8 (lines 5–6) at version 1: no order explains both."
+        "On key 4, P0 wrote 8 (lines 3–4) at version 2, and P1 read 8 (lines 5–6) at version 1. No ordering of the operations explains both results."
     );
     let twice = ["0 invoke write [nil 1]", "1 invoke write [nil 2]", "0 ok write [1 1]", "1 ok write [1 2]"];
     assert_eq!(wrong_line(&checked(&edn(&twice))), Some(4));

@@ -117,18 +117,18 @@ fn what_is_promised_under_assumptions_holds_where_they_do() {
 /// violate an assumption, which is named.
 #[test]
 fn what_breaks_an_assumption_without_a_fault_is_named() {
-    let late = "messages and disks may take longer than nodes wait for them";
+    let late = "network and disk latency may exceed the timeout";
     for (conditions, named) in [
-        (r#""settings": {"heartbeat": 400}"#, "heartbeats are further apart than nodes wait for them"),
+        (r#""settings": {"heartbeat": 400}"#, "the heartbeat interval is longer than the timeout"),
         (r#""network": {"delay": 400}"#, late),
         (r#""disk": 200"#, late),
         (
             r#""settings": {"failover": [60, 100]}, "network": {"delay": 5}, "clocks": {"S2": {"drift_ppm": 500000}}"#,
-            "clocks run at rates that are too different",
+            "clock rates differ too much",
         ),
         (
             r#""by_hand": [{"put_off": "S1", "timer": "Heartbeat", "by": 500, "at": 60}]"#,
-            "timers are put off by hand",
+            "timers are postponed manually",
         ),
     ] {
         let text = format!(

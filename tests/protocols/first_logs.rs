@@ -128,11 +128,11 @@ fn impossible_logs_are_refused() {
         from_json(&format!(r#"{{"version": 1, "protocol": "{protocol}", "logs": {logs}}}"#))
     };
     for (protocol, logs, said) in [
-        ("abd", r#"{"S1": [1]}"#, "keeps no log"),
-        ("raft", r#"{"S1": [2, 1]}"#, "terms that never fall, not 1 after 2"),
+        ("abd", r#"{"S1": [1]}"#, "has no log"),
+        ("raft", r#"{"S1": [2, 1]}"#, "non-decreasing terms. Found 1 after 2"),
         ("raft", r#"{"S1": [0]}"#, "logs.S1[0]"),
         ("raft", r#"{"S9": [1]}"#, "S9"),
-        ("raft", r#"{"S1": [1, 3], "S4": [2, 3]}"#, "S1 and S4, which differ before term 3"),
+        ("raft", r#"{"S1": [1, 3], "S4": [2, 3]}"#, "S1 and S4 that differ before term 3"),
         ("zab", r#"{"S1": [1, 2], "S2": [1, 1, 2]}"#, "differ before term 2"),
     ] {
         let refusal = read(protocol, logs).expect_err(logs).to_string();

@@ -4,7 +4,7 @@ use quorate::catalogue::PROTOCOLS;
 use quorate::model::{Fact, Lang, NodeId};
 
 /// Words that end like a plural noun, but are none.
-const NOT_PLURAL: [&str; 9] = ["as", "is", "has", "was", "its", "ms", "comes", "waits", "arrives"];
+const NOT_PLURAL: [&str; 11] = ["as", "is", "has", "was", "its", "ms", "comes", "waits", "arrives", "onwards", "versus"];
 /// Rules whose count is always above 1.
 const NEVER_ONE: [&str; 1] = ["ReadSiblings"];
 
@@ -15,7 +15,7 @@ fn is_faulty(sentence: &str) -> bool {
     (1..words.len()).filter(|place| words[*place] == "1").any(|place| match word(place + 1) {
         "to" => word(place + 2) == "1",
         // In "entries up to index 1 are committed", the number is no count.
-        "are" | "have" | "were" => !["to", "index"].contains(&words[place - 1]),
+        "are" | "have" | "were" => !["to", "index", "slot"].contains(&words[place - 1]),
         next => next.ends_with('s') && !NOT_PLURAL.contains(&next),
     })
 }

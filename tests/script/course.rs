@@ -274,7 +274,7 @@ fn a_whole_test_has_a_limit_of_steps() {
          export function start(node) { node.setTimer('t', 1);",
     ]];
     let why = sampled(&changed(&exercise("register").solution(Lang::En), &busy), 0, u32::MAX);
-    assert!(why.as_ref().is_some_and(|why| why.contains("compute too much")), "{why:?}");
+    assert!(why.as_ref().is_some_and(|why| why.contains("does too much work")), "{why:?}");
 }
 
 #[test]
@@ -287,18 +287,18 @@ fn failures_say_what_happened() {
     };
     assert_has(
         said("register", "??= {}", "= {}"),
-        &["Client 1 wrote a to x", "S1 restarted", "Client 2 then read nothing from x"],
+        &["Client 1 wrote “a” to x", "S1 restarted", "Client 2 then read x and found no value"],
     );
     assert_has(
         said("register", "op.to;\n    node.reply(id, {});", "op.to;"),
-        &["asked to compare-and-set x from", "had no answer"],
+        &["asked to compare-and-set x from", "was still waiting for a reply"],
     );
     assert_has(
         said("weighted-vote", "decide(node, body.value);", ""),
-        &["S2 shows no decision, S3 has decided a"],
+        &["S2 reports no decision, S3 has decided “a”"],
     );
     let deaf = said("election", "if (body.term > ", "if (state.role === 'leader') return; if (body.term > ");
-    assert_has(deaf, &["S1 leads term 1"]);
+    assert_has(deaf, &["S1 is the leader of term 1"]);
 }
 
 #[test]
@@ -376,5 +376,5 @@ fn the_command_prints_a_skeleton_tests_it_and_writes_the_failure() {
     ran("verify node.js", 0);
     write("// Exercise: elction\nexport function start() {}");
     assert!(ran("test node.js", 2).contains("not “elction”"));
-    assert!(ran("test raft/leader-crash", 2).contains("it has no script"));
+    assert!(ran("test raft/leader-crash", 2).contains("this scenario has no script"));
 }

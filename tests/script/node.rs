@@ -125,18 +125,18 @@ fn a_mistake_stops_its_node_with_one_sentence_and_only_prints_are_left() {
     for (mistake, words) in [
         ("null.x", "TypeError"),
         ("throw new Error('{node} \\x1b[2J')", "Error: {node}  [2J"),
-        ("node.send('S4', {})", "\"S4\" is not one of"),
-        ("node.broadcast('hi')", "a message is an object"),
-        ("node.broadcast({votes: new Set()})", "no Set or Map"),
+        ("node.send('S4', {})", "\"S4\" is not in `node.nodes`"),
+        ("node.broadcast('hi')", "a message must be an object"),
+        ("node.broadcast({votes: new Set()})", "cannot contain a Set or Map"),
         ("node.broadcast({text: 'x'.repeat(70000)})", "larger than 64 KB"),
-        ("node.setTimer('t')", "`setTimer` takes"),
+        ("node.setTimer('t')", "`setTimer` expects"),
         ("node.setTimer('t', 9, 1)", "[9,1]"),
         ("for (let n = 0; n < 101; n++) node.setTimer(n, 5)", "more than 100 timers"),
         ("for (let n = 0; n < 2001; n++) node.say(n)", "more than 2000 times"),
-        ("node.isQuorum(2)", "`isQuorum` takes"),
-        ("node.reply(7, {})", "the id of a request"),
-        ("node.reply('c1.1:read', {value: 3})", "a read returns"),
-        ("node.reply('c1.1:read', {vaule: 'a'})", "an answer is"),
+        ("node.isQuorum(2)", "`isQuorum` expects"),
+        ("node.reply(7, {})", "expects a request ID"),
+        ("node.reply('c1.1:read', {value: 3})", "a read must return"),
+        ("node.reply('c1.1:read', {vaule: 'a'})", "a reply must be"),
     ] {
         let source = format!(
             "export function start(node) {{ console.log('before'); node.broadcast({{}});\n{mistake}; }}"
@@ -145,7 +145,7 @@ fn a_mistake_stops_its_node_with_one_sentence_and_only_prints_are_left() {
         let (line, violation) = defect(&*run).expect(mistake);
         let sentence = violation.witness.sentence(Lang::En);
         assert!(
-            line == 2 && sentence.starts_with("S1 is stopped in line 2: ") && sentence.contains(words),
+            line == 2 && sentence.starts_with("S1 stopped at line 2: ") && sentence.contains(words),
             "{sentence}"
         );
         assert_eq!(printed(&*run), ["before"], "{mistake}");
@@ -156,13 +156,13 @@ fn a_mistake_stops_its_node_with_one_sentence_and_only_prints_are_left() {
 #[test]
 fn a_mistake_that_is_no_single_call_stops_its_node_too() {
     for (source, words) in [
-        ("function start() {}", "needs `export function`"),
-        ("export function start() {}\nfunction timer() {}", "line 2: `function timer` needs `export`"),
+        ("function start() {}", "with `export function`"),
+        ("export function start() {}\nfunction timer() {}", "line 2: `function timer` is missing the `export`"),
         ("export const start = (node) => node.show({term: node.disk.term + 1})", "NaN"),
-        ("export const start = (node) => { node.disk.votes = new Set() }", "`node.disk` is JSON"),
+        ("export const start = (node) => { node.disk.votes = new Set() }", "`node.disk` is stored as JSON"),
         ("export const start = (node) => { node.disk.x = 'x'.repeat(300000) }", "larger than 256 KB"),
-        ("export const start = (node) => node.setTimer('t', 0), timer = start", "no time passes"),
-        ("export const request = (node, id) => node.reply(id, {redirect: node.others[0]})", "no time passes"),
+        ("export const start = (node) => node.setTimer('t', 0), timer = start", "time cannot advance"),
+        ("export const request = (node, id) => node.reply(id, {redirect: node.others[0]})", "time cannot advance"),
     ] {
         let run = run(source, json!({"clients": [{}], "network": {"clients": 0}}));
         let sentence = defect(&*run).expect(source).1.witness.sentence(Lang::En);

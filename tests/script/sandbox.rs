@@ -42,7 +42,7 @@ fn a_limit_or_an_error_stops_its_node_in_its_line_and_no_other() {
             );
             let sentence = defect(2, &source);
             assert!(
-                sentence.starts_with("S1 is stopped in line 3") && sentence.contains(&cause),
+                sentence.starts_with("S1 stopped at line 3") && sentence.contains(&cause),
                 "{code}: {sentence}"
             );
             assert!(trace(2, &source).contains("alive"), "{code}");
@@ -53,12 +53,12 @@ fn a_limit_or_an_error_stops_its_node_in_its_line_and_no_other() {
 #[test]
 fn code_outside_of_handlers_has_the_same_limits() {
     for (code, expected) in [
-        ("for (;;) {}", "line 2: a single step takes too long"),
-        ("(async () => { for (;;) await 1; })();", "takes too long"),
+        ("for (;;) {}", "line 2: a single step took too long"),
+        ("(async () => { for (;;) await 1; })();", "took too long"),
         ("let = = 1;", "line 2: SyntaxError"),
         ("import 'os';", "could not load module"),
         ("await import('std');", "could not load module"),
-        ("await new Promise(() => {});", "never ends"),
+        ("await new Promise(() => {});", "never resolves"),
     ] {
         let sentence = defect(1, &format!("export function start() {{}}\n{code}"));
         assert!(sentence.contains(expected), "{code}: {sentence}");
@@ -98,7 +98,7 @@ fn nodes_share_nothing() {
 #[test]
 fn all_nodes_together_have_a_limit_of_memory() {
     let source = "const kept = 'x'.repeat(1000).repeat(14000); export const start = () => kept;";
-    assert!(defect(45, source).contains("more memory"));
+    assert!(defect(45, source).contains("exceeded the memory limit"));
     assert!(run(3, source).cluster.violations().is_empty(), "the memory is given back");
 }
 
@@ -177,7 +177,7 @@ fn a_stuck_built_in_leaves_one_attempt_undecided_and_the_class_is_graded() {
     let files = [("lesson.json", &*to_json(&lesson)), ("class.csv", &list)];
     let output = command(&["verify", "lesson.json", "--links", "class.csv", "--csv"], &files);
     assert_eq!(String::from_utf8_lossy(&output.stdout), "\"Ann\",1\n\"Bob\",\n\"Zed\",1\n", "{output:?}");
-    assert!(String::from_utf8_lossy(&output.stderr).contains("Bob: an attempt is not decided"), "{output:?}");
+    assert!(String::from_utf8_lossy(&output.stderr).contains("Bob: an attempt could not be graded"), "{output:?}");
 }
 
 /// An interpreter on a machine so slow that the clock stops every script.
@@ -209,8 +209,8 @@ fn a_stop_by_the_clock_neither_passes_nor_fails() {
         let report = test.report();
         assert!(report.checks.iter().all(|check| check.passed.is_none()), "{report:?}");
         let stop = report.failure.expect("the run that was stopped");
-        assert!(stop.is_undecided && stop.sentence.get(Lang::En).contains("not decided"));
-        assert!(stop.document.contains("Test not decided"), "{}", stop.document);
+        assert!(stop.is_undecided && stop.sentence.get(Lang::En).contains("inconclusive"));
+        assert!(stop.document.contains("Test inconclusive"), "{}", stop.document);
         let grades = quorate::class::Grading::new(lesson, "class", &list).expect("a list").finish();
         assert_eq!(grades.problems.len(), 3);
         assert!(grades.people.iter().all(|person| grades.points(person).is_none()));

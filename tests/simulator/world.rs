@@ -451,7 +451,7 @@ fn while_two_configurations_count_a_leader_says_which_votes_it_lacks() {
             "changes": [{"at": 600, "weights": [0, 0, 1, 1, 1]}],
             "faults": [{"crash": "S4", "from": 605}, {"crash": "S5", "from": 605}]}"#,
     );
-    let lacks = "S1 gives up leading term 1: it hears only 1 of the 2 votes that it needs to commit.";
+    let lacks = "S1 steps down as the leader of term 1 because the servers it can reach have only 1 vote (2 needed).";
     assert!(told.iter().any(|sentence| sentence == lacks), "{told:#?}");
 }
 
@@ -463,13 +463,13 @@ fn who_goes_by_its_log_is_not_said_to_go_by_its_file() {
                         {"at": 1500, "weights": [1, 1, 2], "by": "hand"}]}"#,
     );
     let edited: Vec<&String> =
-        told.iter().filter(|sentence| sentence.starts_with("Somebody edits")).collect();
+        told.iter().filter(|sentence| sentence.starts_with("An operator sets")).collect();
     assert_eq!(
         edited,
         [
-            "Somebody edits every configuration file: the weights are now 2 1 1.",
-            "Somebody edits every configuration file: the weights in it are now 1 1 2. Whoever has a configuration \
-             in its log goes on by that.",
+            "An operator sets the weights to 2 1 1 in every configuration file.",
+            "An operator sets the weights to 1 1 2 in every configuration file. Nodes with a configuration \
+             in their log ignore the file.",
         ]
     );
 }
@@ -492,7 +492,7 @@ fn weights_in_a_file_that_nobody_goes_by_explain_nothing() {
     .run();
     while run.advance(10_000) == Progress::Running {}
     let found: Vec<String> = run.violations().iter().map(|found| found.witness.sentence(Lang::En)).collect();
-    let forgot = "although their quorums share a node";
+    let forgot = "Their quorums overlap";
     assert!(found.iter().any(|sentence| sentence.contains(forgot)), "{found:#?}");
 }
 
@@ -510,7 +510,7 @@ fn behind_a_message_that_is_never_let_go_a_link_that_keeps_the_order_is_cut() {
                        {"hold": {"from": "S3", "to": "S2", "kind": "PING", "nth": 5}, "at": 0}]"#,
     );
     assert_eq!(held, document(r#""faults": [{"cut": {"from": ["S3"], "to": ["S1", "S2"]}, "from": 275}]"#));
-    assert!(held.iter().any(|text| text.starts_with("S3 is cut off from S1 and S2,")), "{held:?}");
+    assert!(held.iter().any(|text| text.starts_with("S3 is cut off from S1 and S2 and")), "{held:?}");
 }
 
 #[test]

@@ -19,15 +19,15 @@ fn a_set_up_that_cannot_work_gets_one_sentence() {
     let semisync = |on: bool| json!({"rpl_semi_sync_source_enabled": on, "rpl_semi_sync_source_wait_for_replica_count": 3});
     for (system, fields, said) in [
         ("redis-sentinel", set(3, json!({})), "`sentinels` is 3, but this cluster allows at most 2"),
-        ("redis-sentinel", set(6, json!({"quorum": 4})), "at most 3: there is never a failover"),
-        ("redis-sentinel", set(6, json!({"min-replicas-to-write": 3})), "at most 2: every write is refused"),
+        ("redis-sentinel", set(6, json!({"quorum": 4})), "at most 3, so a failover can never start"),
+        ("redis-sentinel", set(6, json!({"min-replicas-to-write": 3})), "at most 2, so every write is rejected"),
         ("redis-sentinel", json!({"nodes": 6, "write_settings": {"b": {"wait": 3}}}), "WAIT never succeeds"),
-        ("mysql-semisync", set(3, semisync(true)), "at most 2: every wait times out"),
+        ("mysql-semisync", set(3, semisync(true)), "at most 2, so waiting for replicas always times out"),
         ("mysql-semisync", json!({"weights": [2, 1, 1]}), "the weights have no effect"),
         ("postgresql-patroni", set(1, json!({})), "needs at least two nodes"),
-        ("postgresql-patroni", set(4, json!({"ttl": 20_000})), "shortens them to 1000 and 9500 ms"),
+        ("postgresql-patroni", set(4, json!({"ttl": 20_000})), "reduces them to 1000 and 9500 ms"),
         ("kafka", set(1, json!({})), "needs at least two nodes"),
-        ("kafka", set(3, json!({"min.insync.replicas": 3})), "at most 2: Kafka uses that number"),
+        ("kafka", set(3, json!({"min.insync.replicas": 3})), "at most 2, so Kafka uses that number"),
     ] {
         let objection = read(system, fields).objection().unwrap_or_else(|| panic!("nothing says: {said}"));
         let [en, zh] = [Lang::En, Lang::Zh].map(|lang| objection.sentence(lang));
@@ -47,27 +47,27 @@ fn manners_and_settings_of_a_write_are_refused_where_they_mean_nothing() {
         (
             "kafka",
             fault(json!({"pause": "S1", "from": 1, "power_cut": true})),
-            ["power_cut", "only a `crash`"],
+            ["power_cut", "only applies to a `crash`"],
         ),
-        ("kafka", fault(json!({"crash": "S1", "from": 1, "agent": true})), ["agent", "only a `pause`"]),
+        ("kafka", fault(json!({"crash": "S1", "from": 1, "agent": true})), ["agent", "only applies to a `pause`"]),
         (
             "kafka",
             fault(json!({"crash": "S1", "from": 1, "power_cut": true, "clean": true})),
-            ["power_cut", "the stop is `clean`"],
+            ["power_cut", "this is a `clean` shutdown"],
         ),
         (
             "kafka",
             json!({"thresholds": {"commit": 2}}),
-            ["thresholds.commit", "this protocol has none there"],
+            ["thresholds.commit", "This protocol accepts no fields here"],
         ),
         (
             "kafka",
             json!({"quorums": {"grid": {"rows": 2, "columns": 2}}, "nodes": 4}),
-            ["quorums", "left out"],
+            ["quorums", "omitted"],
         ),
-        ("raft", own(json!({"a": {}})), ["write_settings", "no write of this protocol"]),
-        ("kafka", own(json!([])), ["write_settings", "for each value"]),
-        ("kafka", own(json!({"A1": {"acks": "1"}})), ["write_settings", "for each value"]),
+        ("raft", own(json!({"a": {}})), ["write_settings", "no per-write settings"]),
+        ("kafka", own(json!([])), ["write_settings", "maps written values"]),
+        ("kafka", own(json!({"A1": {"acks": "1"}})), ["write_settings", "maps written values"]),
         ("kafka", own(json!({"a": {"writeback": 50}})), ["write_settings.a", "writeback"]),
         ("redis-sentinel", own(json!({"a": {"wait": 101}})), ["write_settings.a.wait", "100"]),
     ] {
