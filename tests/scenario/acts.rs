@@ -132,11 +132,12 @@ fn a_split_late_in_a_story_is_told_with_what_follows() {
     let said: Vec<String> = later.map(|stop| stop.caption(&scenario, &*run, Lang::En).text).collect();
     assert_eq!(
         said[0],
-        "The network splits: S2 and S3 | S1, S4 and S5. Writes are unavailable, because there is no working leader."
+        "The network is partitioned: S2 and S3 | S1, S4 and S5. Writes are unavailable because there is no \
+         working leader."
     );
-    assert!(said.iter().any(|said| said.contains("leads term")), "{said:?}");
+    assert!(said.iter().any(|said| said.contains("becomes the leader of term")), "{said:?}");
     assert!(
-        said.contains(&"S2 and S3 are cut off from S1, S4 and S5, and fall behind.".to_owned()),
+        said.contains(&"S2 and S3 are cut off from S1, S4 and S5 and fall behind.".to_owned()),
         "{said:?}"
     );
 }
@@ -149,7 +150,7 @@ fn a_cut_within_a_partition_is_not_told() {
         let tale = Tale::of(scenario, &[], true, &*run);
         tale.stops()
             .iter()
-            .any(|stop| stop.caption(scenario, &*run, Lang::En).text.contains("The cut from S1"))
+            .any(|stop| stop.caption(scenario, &*run, Lang::En).text.contains("The link from S1"))
     };
     assert!(tells_cut(&scenario));
     let kind = FaultKind::Partition { groups: vec![NodeSet::from_bits(0b11)] };

@@ -57,7 +57,7 @@ fn a_cluster_that_becomes_stuck_is_reported_with_the_cause() {
     assert_eq!(headline(&session), "The cluster now gets stuck.");
     assert_eq!(
         more(&session),
-        "From 170 ms on, S1 is down, and there is no quorum (votes reachable: 2, needed: 3)."
+        "From 170 ms onwards, S1 is down, and there is no quorum (votes reachable: 2, needed: 3)."
     );
 }
 
@@ -90,10 +90,10 @@ fn another_chosen_value_is_told_first() {
 fn a_point_that_a_fault_brings_about_is_told_at_its_moment_and_so_is_its_end() {
     let mut session = story("lock-service/fencing");
     set(&mut session, Parameter::Fault(0), 700_000);
-    assert!(headline(&session).starts_with("It no longer happens that a holder’s token goes stale"));
+    assert!(headline(&session).starts_with("The event “a holder’s token goes stale” no longer occurs"));
     let mut session = told(session.scenario());
     set(&mut session, Parameter::Fault(0), 510_000);
-    assert!(headline(&session).starts_with("In this run a holder’s token goes stale"));
+    assert!(headline(&session).starts_with("The event “a holder’s token goes stale” now occurs"));
     assert!((Time::ms(800)..Time::ms(970)).contains(&session.frame().at));
 }
 
@@ -101,7 +101,7 @@ fn a_point_that_a_fault_brings_about_is_told_at_its_moment_and_so_is_its_end() {
 fn an_abort_that_a_crash_causes_is_not_stuck() {
     let mut session = story("three-phase-commit/nobody-waits");
     set(&mut session, Parameter::Start(0), 25_000);
-    assert_eq!(headline(&session), "A transaction now aborts, and write “a” is refused.");
+    assert_eq!(headline(&session), "A transaction now aborts, and write “a” is rejected.");
     assert_eq!(Outcome::of(session.run()), Outcome::Fine);
     set(&mut session, Parameter::Start(0), 10_000);
     assert_eq!(Outcome::of(session.run()), Outcome::Fine, "nor is a crash before the request");
@@ -111,7 +111,7 @@ fn an_abort_that_a_crash_causes_is_not_stuck() {
 fn an_average_is_shown_at_its_end() {
     let mut session = story("average/five-numbers");
     set(&mut session, S1, 11);
-    assert_eq!(headline(&session), "The nodes end at 4.80 instead of 4.40.");
+    assert_eq!(headline(&session), "The nodes’ final values are 4.80 instead of 4.40.");
     assert_eq!(session.frame().at, session.run().end());
     let (from, to) = (NodeSet::only(NodeId(0)), NodeSet::only(NodeId(1)));
     add(&mut session, FaultKind::Cut { from, to }, 0, 1);
@@ -124,7 +124,7 @@ fn an_average_is_shown_at_its_end() {
 fn a_mean_that_is_restored_is_compared_with_the_original() {
     let mut session = story("average/lost-message");
     set(&mut session, Parameter::Fault(0), 600_000);
-    assert_eq!(headline(&session), "The nodes end at 4.40 instead of 3.73.");
+    assert_eq!(headline(&session), "The nodes’ final values are 4.40 instead of 3.73.");
 }
 
 #[test]
@@ -138,7 +138,7 @@ fn a_rule_that_a_run_does_not_use_is_not_told() {
 fn a_second_edit_is_compared_with_the_original_too() {
     let mut session = story("paxos-commit/any-acceptor-ends-it");
     set(&mut session, S1, 3);
-    assert_eq!(headline(&session), "The cluster ends up stuck, although the requests of this run succeed.");
+    assert_eq!(headline(&session), "The cluster ends up stuck, although all requests in this run succeed.");
     set(&mut session, Parameter::Weight(NodeId(1)), 2);
     assert_eq!(headline(&session), "The cluster now gets stuck.");
     set(&mut session, Parameter::Weight(NodeId(1)), 3);
@@ -174,7 +174,7 @@ fn a_write_that_times_out_is_not_said_to_have_no_effect() {
         assert_eq!(session.run().history().operations().iter().any(|one| got(&one)), is_read, "{at}");
         let summary = RunSummary::of(session.run());
         let is_unconfirmed =
-            |(fact, _): &(Fact, _)| fact.clause(Lang::En).starts_with("“b” arrives but times out");
+            |(fact, _): &(Fact, _)| fact.clause(Lang::En).starts_with("“b” reaches a node but times out");
         assert!(facts(&summary, Time(0)).iter().any(is_unconfirmed), "{at}");
     }
 }

@@ -75,7 +75,7 @@ fn what_is_not_promised_where_links_are_cut_one_way_is_said() {
         });
         let kept = replay(&from_json(&document.to_string()).expect("a document")).remove(0);
         assert_eq!(kept.ok, checks, "{kept:?}");
-        let said = kept.reason.en.contains("S1 hears no quorum and goes on leading");
+        let said = kept.reason.en.contains("S1 no longer receives replies from a quorum, but its heartbeats");
         assert_eq!(said, !checks, "{kept:?}");
     }
 }
@@ -105,8 +105,8 @@ fn what_is_stuck_says_what_lacks_and_when_its_time_was_up() {
     let sentence = stuck.witness.sentence(Lang::En);
     assert_eq!(
         sentence,
-        "Nobody leads with a quorum in touch: the nodes that are up and hear each other (S3) have 1 of the 2 \
-         votes needed for “Elect”."
+        "There is no leader that can reach a quorum: the nodes that are up and connected (S3) have 1 of the \
+         2 votes needed for “Elect”."
     );
     assert!(!stuck.witness.sentence(Lang::Zh).contains(['{', '}']));
     // A shorter run ends before the property could get stuck.
@@ -123,7 +123,7 @@ fn a_claim_is_told_in_a_line_of_each_language() {
     assert_eq!(
         told,
         (
-            "S2 becomes “leader”: never from 100.5 to 200 ms.",
+            "S2 becomes “leader”: never between 100.5 and 200 ms.",
             "S2 成为“领导者”：从不，在 100.5 到 200 ms 之间。"
         )
     );

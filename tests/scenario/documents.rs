@@ -145,31 +145,22 @@ fn hostile_links_are_refused_in_a_sentence() {
     let fields: Vec<String> = (0..20_000).map(|number| format!(r#""a{number}":[]"#)).collect();
     let wide = format!("{{{}}}", fields.join(","));
     for (link, sentence) in [
-        (
-            "#s=1.!!!".to_owned(),
-            "`#s` should be a whole link of Quorate, copied to its last letter, not a damaged one.",
-        ),
-        (
-            "#s=1.".to_owned(),
-            "`#s` should be a whole link of Quorate, copied to its last letter, not a damaged one.",
-        ),
-        ("#s=7.abc".to_owned(), "`#s` should be a link of version 1 (\"1.…\"), not \"7\"."),
+        ("#s=1.!!!".to_owned(), "`#s` must be a complete Quorate link. Found a truncated or corrupted link."),
+        ("#s=1.".to_owned(), "`#s` must be a complete Quorate link. Found a truncated or corrupted link."),
+        ("#s=7.abc".to_owned(), "`#s` must be a version 1 link (\"1.…\"). Found \"7\"."),
         (
             format!("#s=1.{}", Base64UrlUnpadded::encode_string(&bomb)),
-            "`#s` should be a link that unpacks to at most 256 KB, not one that unpacks to more.",
+            "`#s` must be a link that decompresses to at most 256 KB. Found a larger link.",
         ),
-        (format!("#s=1.{}", "A".repeat(10 << 20)), "`#` should be at most 512 KB long, not 10240 KB."),
-        (format!("{}&t=soon", packed(&with(json!({})))), "`#t` should be a time in ms, not \"soon\"."),
-        (format!("{}&t=NaN", packed(&with(json!({})))), "`#t` should be a time in ms, not \"NaN\"."),
+        (format!("#s=1.{}", "A".repeat(10 << 20)), "`#` must be at most 512 KB long. Found 10240 KB."),
+        (format!("{}&t=soon", packed(&with(json!({})))), "`#t` must be a time in ms. Found \"soon\"."),
+        (format!("{}&t=NaN", packed(&with(json!({})))), "`#t` must be a time in ms. Found \"NaN\"."),
         (packed(&wide), "`a0` is not a known field. Known fields:"),
         (
             packed(&deep),
-            "The document should be JSON, not text nested more than 127 deep at line 1, column 128.",
+            "The input must be valid JSON. Found more than 127 levels of nesting at line 1, column 128.",
         ),
-        (
-            "#scenario=raft/`nope".to_owned(),
-            "`#scenario` should be the name of a scenario of the gallery, such as ",
-        ),
+        ("#scenario=raft/`nope".to_owned(), "`#scenario` must be the name of a gallery scenario, such as "),
     ] {
         let refusal = from_link(&link).expect_err("a hostile link").to_string();
         assert!(refusal.starts_with(sentence), "{refusal}");
@@ -182,7 +173,7 @@ fn documents_that_would_take_long_to_read_or_show_are_refused() {
     let keys = |count: usize, name: &str| -> Map<String, Value> {
         (1..=count).map(|number| (format!("{name}{number}"), json!(1))).collect()
     };
-    let paths = "should be an object with at most 128 paths of at most 128 characters";
+    let paths = "must be an object with at most 128 paths of at most 128 characters";
     for (fields, place, expected) in [
         (json!({ "sweep": { "vary": { "x".repeat(100_000): vec![0; 70_000] } } }), "sweep.vary", paths),
         (json!({ "sweep": { "cases": [keys(20_000, "k")] } }), "sweep.cases[0]", paths),
@@ -213,7 +204,7 @@ fn a_lesson_with_an_invalid_solution_opens_at_any_size_and_names_the_mistake() {
         assert!(untrue.en.contains("story[1].solution"), "{}", untrue.en);
         let checked = review.checked(&lesson, &*run);
         let reason = &checked.iter().rfind(|line| !line.kept.ok).expect("a failed check").kept.reason;
-        assert!(reason.en.starts_with("`story[1].solution.seed` should be"), "{}", reason.en);
+        assert!(reason.en.starts_with("`story[1].solution.seed` must be"), "{}", reason.en);
     }
 }
 
@@ -232,7 +223,7 @@ fn each_refusal_names_the_place_and_what_belongs_there() {
     for (document, sentence) in [
         (
             crash(json!({ "until": 900 })),
-            "`faults[1].until` should be a time after `from` (1010 ms), not 900.",
+            "`faults[1].until` must be a time after `from` (1010 ms). Found 900.",
         ),
         (
             crash(json!({ "untill": 900 })),
@@ -240,93 +231,98 @@ fn each_refusal_names_the_place_and_what_belongs_there() {
         ),
         (
             crash(json!({ "crash": "S6" })),
-            "`faults[1].crash` should be a node, \"S1\" to \"S5\", not \"S6\".",
+            "`faults[1].crash` must be a node from \"S1\" to \"S5\". Found \"S6\".",
         ),
         (
             crash(json!({ "crash": "S01" })),
-            "`faults[1].crash` should be a node, \"S1\" to \"S5\", not \"S01\".",
+            "`faults[1].crash` must be a node from \"S1\" to \"S5\". Found \"S01\".",
         ),
         (
             crash(json!({ "from": "soon" })),
-            "`faults[1].from` should be a time from 0 to 600000 ms, not \"soon\".",
+            "`faults[1].from` must be a time from 0 to 600000 ms. Found \"soon\".",
         ),
         (
             crash(json!({ "loss": 0.5 })),
-            "`faults[1].loss` should be left out, as there can be only one of `crash`, `pause`, `partition`, `cut`, `slow`, `loss`, `jump`, not 0.5.",
+            "`faults[1].loss` must be omitted, because only one of `crash`, `pause`, `partition`, `cut`, \
+             `slow`, `loss`, `jump` is allowed. Found 0.5.",
         ),
         (
             with(json!({ "faults": [{ "from": 5 }] })),
-            "`faults[0]` should be an object with one of `crash`, `pause`, `partition`, `cut`, `slow`, `loss`, `jump`, not one without.",
+            "`faults[0]` must be an object with one of `crash`, `pause`, `partition`, `cut`, `slow`, \
+             `loss`, `jump`. Found none of these fields.",
         ),
         (
             with(json!({ "faults": [{ "crash": "S1" }] })),
-            "`faults[0].from` is missing: it should be a time from 0 to 600000 ms.",
+            "`faults[0].from` is missing. It must be a time from 0 to 600000 ms.",
         ),
         (
             with(json!({ "faults": [{ "partition": [["S1", "S2"], ["S2"]], "from": 0 }] })),
-            "`faults[0].partition[1]` should be nodes that are in no other group, not a list.",
+            "`faults[0].partition[1]` must be nodes that are not in any other group. Found a list.",
         ),
         (
             with(json!({ "faults": [{ "loss": 1.5, "from": 0 }] })),
-            "`faults[0].loss` should be a number from 0 to 1, not 1.5.",
+            "`faults[0].loss` must be a number from 0 to 1. Found 1.5.",
         ),
         (
             with(json!({ "faults": [{ "jump": { "nodes": ["S2"], "by": 600_001 }, "from": 0 }] })),
-            "`faults[0].jump.by` should be a whole number from -600000 to 600000, not 600001.",
+            "`faults[0].jump.by` must be an integer from -600000 to 600000. Found 600001.",
         ),
         (
             with(json!({ "faults": [{ "jump": { "nodes": ["S2"] }, "from": 0 }] })),
-            "`faults[0].jump.by` is missing: it should be a whole number from -600000 to 600000.",
+            "`faults[0].jump.by` is missing. It must be an integer from -600000 to 600000.",
         ),
         (
             with(json!({ "faults": [{ "jump": { "nodes": ["S9"], "by": -5 }, "from": 0 }] })),
-            "`faults[0].jump.nodes[0]` should be a node, \"S1\" to \"S5\", not \"S9\".",
+            "`faults[0].jump.nodes[0]` must be a node from \"S1\" to \"S5\". Found \"S9\".",
         ),
         (
             with(json!({ "by_hand": [{ "drop": { "from": "S1", "to": "S2", "kind": "Accept" }, "at": 5 }] })),
-            "`by_hand[0].drop.kind` should be one of \"PreVote\", ",
+            "`by_hand[0].drop.kind` must be one of \"PreVote\", ",
         ),
         (
             with(
                 json!({ "by_hand": [{ "drop": { "from": "S1", "to": "S1", "kind": "RequestVote" }, "at": 5 }] }),
             ),
-            "`by_hand[0].drop.to` should be another node than `from`, not \"S1\".",
+            "`by_hand[0].drop.to` must be a node other than `from`. Found \"S1\".",
         ),
         (
             with(json!({ "by_hand": [{ "delay": { "from": "S1", "to": "S2" }, "by": 5 }] })),
-            "`by_hand[0].delay.kind` is missing: it should be one of \"PreVote\", ",
+            "`by_hand[0].delay.kind` is missing. It must be one of \"PreVote\", ",
         ),
         (
             with(json!({ "faults": { "crash": "S1" } })),
-            "`faults` should be a list of at most 200, not an object.",
+            "`faults` must be a list of at most 200 items. Found an object.",
         ),
         (
             with(json!({ "faults": vec![1; 201] })),
-            "`faults` should be a list of at most 200, not one of 201.",
+            "`faults` must be a list of at most 200 items. Found a list of length 201.",
         ),
-        (with(json!({ "version": 2 })), "`version` should be 1, the version that is read here, not 2."),
-        ("{}".into(), "`version` is missing: it should be 1, the version that is read here."),
-        ("[]".into(), "The document should be an object with `$schema`, `version`, `id`, "),
+        (with(json!({ "version": 2 })), "`version` must be 1, the only supported format version. Found 2."),
+        ("{}".into(), "`version` is missing. It must be 1, the only supported format version."),
+        ("[]".into(), "The input must be an object with `$schema`, `version`, `id`, "),
         (
             "{\"version\": 1,".into(),
-            "The document should be JSON, not text that ends too early, at line 1, column 14.",
+            "The input must be valid JSON. Found an unexpected end of input at line 1, column 14.",
         ),
         (
             "{\"version\": 1,\n bad}".into(),
-            "The document should be JSON, not text with a field name without quotes at line 2, column 2.",
+            "The input must be valid JSON. Found a field name without quotes at line 2, column 2.",
         ),
-        (" ".repeat(300 << 10), "The document should be at most 256 KB of JSON, not 300 KB."),
-        (with(json!({ "protocol": "rafft" })), "`protocol` should be one of \"raft\", "),
-        (with(json!({ "nodes": 0 })), "`nodes` should be a whole number from 1 to 101, not 0."),
-        (with(json!({ "nodes": 5.5 })), "`nodes` should be a whole number from 1 to 101, not 5.5."),
+        (" ".repeat(300 << 10), "The input must be at most 256 KB of JSON. Found 300 KB."),
+        (with(json!({ "protocol": "rafft" })), "`protocol` must be one of \"raft\", "),
+        (with(json!({ "nodes": 0 })), "`nodes` must be an integer from 1 to 101. Found 0."),
+        (with(json!({ "nodes": 5.5 })), "`nodes` must be an integer from 1 to 101. Found 5.5."),
         (
             with(json!({ "nodes": 3, "weights": [1, 1, 1] })),
-            "`nodes` should be left out, as `weights` has one for each node, not 3.",
+            "`nodes` must be omitted, because `weights` already determines the number of nodes. Found 3.",
         ),
-        (with(json!({ "weights": [] })), "`weights` should be a list of 1 to 101, not one of 0."),
+        (
+            with(json!({ "weights": [] })),
+            "`weights` must be a list of 1 to 101 items. Found a list of length 0.",
+        ),
         (
             with(json!({ "weights": [1, 256, 1] })),
-            "`weights[1]` should be a whole number from 0 to 255, not 256.",
+            "`weights[1]` must be an integer from 0 to 255. Found 256.",
         ),
         (
             with(json!({ "thresholds": { "vote": 1 } })),
@@ -334,60 +330,62 @@ fn each_refusal_names_the_place_and_what_belongs_there() {
         ),
         (
             with(json!({ "thresholds": { "elect": 0 } })),
-            "`thresholds.elect` should be a whole number from 1 to 25755, not 0.",
+            "`thresholds.elect` must be an integer from 1 to 25755. Found 0.",
         ),
         (
             with(json!({ "settings": { "election": [300, 150] } })),
-            "`settings.election[1]` should be a time from 300 to ",
+            "`settings.election[1]` must be a time from 300 to ",
         ),
         (
             with(json!({ "settings": { "prevote": "yes" } })),
-            "`settings.prevote` should be true or false, not \"yes\".",
+            "`settings.prevote` must be true or false. Found \"yes\".",
         ),
         (
             with(json!({ "flaws": ["counts-old-term", "counts-old-term"] })),
-            "`flaws[1]` should be a flaw that is not yet in the list, not \"counts-old-term\".",
+            "`flaws[1]` must be a flaw that is not already in the list. Found \"counts-old-term\".",
         ),
         (
             with(json!({ "seed": -1 })),
-            "`seed` should be a whole number from 0 to 2⁵³, or one up to 18446744073709551615 as a text, not -1.",
+            "`seed` must be an integer from 0 to 2⁵³, or a string containing an integer up to \
+             18446744073709551615. Found -1.",
         ),
-        (with(json!({ "seed": "18446744073709551616" })), "`seed` should be a whole number from 0 to 2⁵³, "),
+        (with(json!({ "seed": "18446744073709551616" })), "`seed` must be an integer from 0 to 2⁵³, "),
         (
             with(json!({ "duration": 600_001 })),
-            "`duration` should be a time from 10 to 600000 ms, not 600001.",
+            "`duration` must be a time from 10 to 600000 ms. Found 600001.",
         ),
         (
             with(json!({ "title": "x".repeat(121) })),
-            "`title` should be a text of at most 120 characters, not \"xxxxxxx",
+            "`title` must be a string of at most 120 characters. Found \"xxxxxxx",
         ),
         (
             with(json!({ "text": { "en": 3 } })),
-            "`text.en` should be a text of at most 4000 characters, not 3.",
+            "`text.en` must be a string of at most 4000 characters. Found 3.",
         ),
         (
             with(json!({ "id": "Raft" })),
-            "`id` should be a name of at most 64 of a–z, 0–9, - and /, not \"Raft\".",
+            "`id` must be a name of at most 64 characters (a–z, 0–9, - and /). Found \"Raft\".",
         ),
         (
             with(json!({ "network": { "delay": "fast" } })),
-            "`network.delay` should be a time in ms, or an object that names a law, such as {\"uniform\": [8, 14]}, not \"fast\".",
+            "`network.delay` must be a time in ms or a distribution, such as {\"uniform\": [8, 14]}. Found \
+             \"fast\".",
         ),
         (
             with(json!({ "network": { "delay": { "uniform": [9, 3] } } })),
-            "`network.delay.uniform[1]` should be a time from 9 to 60000 ms, not 3.",
+            "`network.delay.uniform[1]` must be a time from 9 to 60000 ms. Found 3.",
         ),
         (
             with(json!({ "network": { "delay": 60_001 } })),
-            "`network.delay` should be a time from 0 to 60000 ms, not 60001.",
+            "`network.delay` must be a time from 0 to 60000 ms. Found 60001.",
         ),
         (
             with(json!({ "disk": { "pareto": { "least": 1 } } })),
-            "`disk.pareto.alpha` is missing: it should be a number from 0.01 to 100.",
+            "`disk.pareto.alpha` is missing. It must be a number from 0.01 to 100.",
         ),
         (
             with(json!({ "disk": { "empirical": [] } })),
-            "`disk.empirical` should be a list of 1 to 1000, not one of 0.",
+            "`disk.empirical` must be a list of 1 to 1000 items. Found a list of length 0.",
         ),
         (
             with(json!({ "clocks": { "S7": {} } })),
@@ -395,28 +393,29 @@ fn each_refusal_names_the_place_and_what_belongs_there() {
         ),
         (
             with(json!({ "timers": "never" })),
-            "`timers` should be one of \"run\", \"by-hand\", not \"never\".",
+            "`timers` must be one of \"run\", \"by-hand\". Found \"never\".",
         ),
         (
             with(json!({ "clocks": { "S2": { "drift_ppm": 1e6 } } })),
-            "`clocks.S2.drift_ppm` should be a whole number from -500000 to 500000, not 1000000.0.",
+            "`clocks.S2.drift_ppm` must be an integer from -500000 to 500000. Found 1000000.0.",
         ),
-        (client(json!({ "every": 0 })), "`clients[0].every` should be a time from 0.1 to 600000 ms, not 0."),
+        (client(json!({ "every": 0 })), "`clients[0].every` must be a time from 0.1 to 600000 ms. Found 0."),
         (
             client(json!({ "every": 5, "window": 2 })),
-            "`clients[0].window` should be left out, as `every` asks regardless of answers, not 2.",
+            "`clients[0].window` must be omitted, because `every` sends requests without waiting for \
+             replies. Found 2.",
         ),
         (
             client(json!({ "reads": 60, "cas": 60 })),
-            "`clients[0].cas` should be at most 40, as 60 of 100 requests are reads, not 60.",
+            "`clients[0].cas` must be at most 40, because 60% of the requests are reads. Found 60.",
         ),
         (
             client(json!({ "reads": 100, "cas": 1 })),
-            "`clients[0].cas` should be at most 0, as 100 of 100 requests are reads, not 1.",
+            "`clients[0].cas` must be at most 0, because 100% of the requests are reads. Found 1.",
         ),
         (
             hand(json!({ "drop": 0, "at": 1 })),
-            "`by_hand[0].drop` should be a whole number from 1 to 4294967295, not 0.",
+            "`by_hand[0].drop` must be an integer from 1 to 4294967295. Found 0.",
         ),
         (
             hand(json!({ "drop": 1, "by": 1 })),
@@ -424,41 +423,43 @@ fn each_refusal_names_the_place_and_what_belongs_there() {
         ),
         (
             hand(json!({ "timeout": "S1", "timer": "Lunch", "at": 1 })),
-            "`by_hand[0].timer` should be one of \"Election\", ",
+            "`by_hand[0].timer` must be one of \"Election\", ",
         ),
         (
             hand(json!({ "propose": "S1", "write": { "value": "A" }, "at": 1 })),
-            "`by_hand[0].write.value` should be a value in small letters: a, b… z, aa, ab…, not \"A\".",
+            "`by_hand[0].write.value` must be a value in lowercase letters (a, b… z, aa, ab…). Found \"A\".",
         ),
         (
             hand(json!({ "propose": "S1", "read": { "key": "q" }, "at": 1 })),
-            "`by_hand[0].read.key` should be a key: x, y, z, k3, k4… k255, not \"q\".",
+            "`by_hand[0].read.key` must be a key (x, y, z, k3, k4… k255). Found \"q\".",
         ),
         (
             claim(json!("dirty")),
-            "`claims[0]` should be \"clean\" or an object such as {\"role\": \"leader\", \"by\": 900}, not \"dirty\".",
+            "`claims[0]` must be \"clean\" or an object such as {\"role\": \"leader\", \"by\": 900}. Found \
+             \"dirty\".",
         ),
-        (claim(json!({ "violated": "p2c" })), "`claims[0].violated` should be one of \"election-safety\", "),
-        (claim(json!({ "role": "king" })), "`claims[0].role` should be one of \"follower\", "),
+        (claim(json!({ "violated": "p2c" })), "`claims[0].violated` must be one of \"election-safety\", "),
+        (claim(json!({ "role": "king" })), "`claims[0].role` must be one of \"follower\", "),
         (
             claim(json!({ "role": "leader", "from": 9, "by": 3 })),
-            "`claims[0].by` should be a time from 9 to 600000 ms, not 3.",
+            "`claims[0].by` must be a time from 9 to 600000 ms. Found 3.",
         ),
         (
             claim(json!({ "role": "leader", "at_least": 3, "at_most": 2 })),
-            "`claims[0].at_most` should be a whole number from 3 to 1000000, not 2.",
+            "`claims[0].at_most` must be an integer from 3 to 1000000. Found 2.",
         ),
         (
             claim(json!({ "decided": "S9" })),
-            "`claims[0].decided` should be a node, \"S1\" to \"S5\", not \"S9\".",
+            "`claims[0].decided` must be a node from \"S1\" to \"S5\". Found \"S9\".",
         ),
         (
             claim(json!({ "decided": "here" })),
-            "`claims[0].decided` should be \"anywhere\", \"everywhere\" or a node, \"S1\" to \"S5\", not \"here\".",
+            "`claims[0].decided` must be \"anywhere\", \"everywhere\" or a node from \"S1\" to \"S5\". \
+             Found \"here\".",
         ),
         (
             claim(json!({ "answered": "c3" })),
-            "`claims[0].answered` should be one of \"c1\", \"c2\", \"anyone\", not \"c3\".",
+            "`claims[0].answered` must be one of \"c1\", \"c2\", \"anyone\". Found \"c3\".",
         ),
     ] {
         let refusal = from_json(&document).expect_err(sentence);

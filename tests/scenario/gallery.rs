@@ -450,7 +450,7 @@ fn what_clients_see_fits_no_order_where_two_values_were_told() {
     let broken = run.violations().iter().find(|broken| broken.property.id == "linearizable").expect("stale");
     let sentence = broken.witness.sentence(Lang::En);
     assert!(
-        sentence.starts_with("Client ") && sentence.ends_with("explains this last answer."),
+        sentence.starts_with("Client ") && sentence.ends_with("explains this last result."),
         "{sentence}"
     );
     assert!(!breaks(&*changed("raft/two-leaders", |_| {})));

@@ -363,10 +363,10 @@ fn key_moments_say_what_has_happened() {
     let stories: [(&str, &[&str]); 6] = [
         ("zab/primary-order", &["log has diverged", "truncate to 1:1"]),
         ("caspaxos/without-a-log", &["a, finds b", "in both"]),
-        ("redis-sentinel/wait", &["hold “b”", "leads without “b”"]),
-        ("mysql-semisync/timeout", &["holds “c”", "leads without “c”"]),
-        ("postgresql-patroni/alone", &["holds “b”", "leads without “b”"]),
-        ("kafka/last-replica", &["holds “a”", "leads without “a”"]),
+        ("redis-sentinel/wait", &["hold “b”", "leader without “b”"]),
+        ("mysql-semisync/timeout", &["holds “c”", "leader without “c”"]),
+        ("postgresql-patroni/alone", &["holds “b”", "leader without “b”"]),
+        ("kafka/last-replica", &["holds “a”", "leader without “a”"]),
     ];
     for (id, wanted) in stories {
         let scenario = find(id).expect("a story");

@@ -158,7 +158,7 @@ fn both_primary_components_of_a_split_brain_are_drawn() {
     let mut run = Run::of(scenario).cluster;
     let moment = Moment::Event(run.violations()[0].event);
     let (shapes, _) = shapes(scenario, &mut *run, moment, |_| ());
-    assert_eq!([count(&shapes, "last primary component"), count(&shapes, "no node in both")], [2, 1]);
+    assert_eq!([count(&shapes, "last primary component"), count(&shapes, "no overlap")], [2, 1]);
 }
 
 #[test]
@@ -169,7 +169,7 @@ fn a_paused_leader_of_an_earlier_component_is_no_split_brain() {
     let scenario = quorate::scenario::from_json(document).expect("a document");
     let mut run = Run::of(&scenario).cluster;
     let (shapes, _) = shapes(&scenario, &mut *run, Moment::Time(Time::ms(4_800)), |_| ());
-    assert_eq!([count(&shapes, "last primary component"), count(&shapes, "no node in both")], [1, 0]);
+    assert_eq!([count(&shapes, "last primary component"), count(&shapes, "no overlap")], [1, 0]);
 }
 
 #[test]
@@ -178,7 +178,7 @@ fn a_double_vote_is_named() {
     let mut run = Run::of(scenario).cluster;
     let moment = Moment::Event(run.violations()[0].event);
     let (shapes, _) = shapes(scenario, &mut *run, moment, |_| ());
-    assert_eq!([count(&shapes, "voted twice"), count(&shapes, "no node in both")], [1, 0]);
+    assert_eq!([count(&shapes, "voted twice"), count(&shapes, "no overlap")], [1, 0]);
 }
 
 #[test]

@@ -22,11 +22,11 @@ fn named(names: Value, node: &str) -> Result<Scenario, Refusal> {
 fn an_unfit_name_gets_one_sentence() {
     for (name, expected) in [
         ("n".repeat(25).as_str(), "24"),
-        ("FRA", "a name that no other node has"),
-        ("<b>ams</b>", "a name of letters"),
-        ("S3", "a name that cannot be taken for another node"),
-        ("s3", "a name that cannot be taken for another node"),
-        ("majority", "a name that cannot be taken for another node"),
+        ("FRA", "a name that is not used by another node"),
+        ("<b>ams</b>", "a name made of letters"),
+        ("S3", "a name that cannot be confused with another node"),
+        ("s3", "a name that cannot be confused with another node"),
+        ("majority", "a name that cannot be confused with another node"),
     ] {
         let refusal = named(json!(["fra", name]), "S1").expect_err(name).to_string();
         assert!(refusal.starts_with("`names[1]` ") && refusal.contains(expected), "{refusal}");

@@ -286,7 +286,7 @@ fn a_moved_fault_is_shown_while_the_request_that_it_meets_is_the_latest() {
     let mut session = in_both();
     set(&mut session, Parameter::Start(1), 211_000);
     assert!(
-        more(&session).starts_with("S1 is down from 211 ms, after it has received write “b”"),
+        more(&session).starts_with("S1 is down from 211 ms, after the node has received write “b”"),
         "{}",
         more(&session)
     );
@@ -294,7 +294,7 @@ fn a_moved_fault_is_shown_while_the_request_that_it_meets_is_the_latest() {
     let mut session = told(find("two-phase-commit/both-or-neither").expect("a scenario"));
     set(&mut session, Parameter::Start(0), 335_000);
     let answer = session.run().history().operations().last().and_then(|last| last.returned);
-    assert_eq!(headline(&session), "No transaction aborts any more.");
+    assert_eq!(headline(&session), "Transactions no longer abort.");
     assert_eq!(answer.map(|(at, ..)| at), Some(session.frame().at));
 }
 

@@ -126,7 +126,7 @@ fn a_violation_names_the_quorums_of_its_run() {
     }
     let moment = Moment::Event(run.violations()[0].event);
     let (stage, texts) = drawn(&scenario, &mut *run, moment, |sight| sight.violation = Some(0));
-    assert!(texts.iter().any(|text| text == "no node in both"), "{texts:?}");
+    assert!(texts.iter().any(|text| text == "no overlap"), "{texts:?}");
     let spoken = &stage.drawing().spoken;
     assert!(spoken.iter().any(|said| said.contains("S4") && said.contains("voted for")), "{spoken:?}");
 }
@@ -154,10 +154,10 @@ fn a_side_is_promised_only_nodes_that_are_up_and_would_make_it_a_quorum() {
         let scenario = from_json(&document).expect("a scenario");
         let (_, texts) =
             drawn(&scenario, &mut *Run::of(&scenario).cluster, Moment::Time(Time::ms(50)), |_| ());
-        texts.into_iter().filter(|text| text.contains("would make one")).collect::<Vec<_>>()
+        texts.into_iter().filter(|text| text.contains("to form one")).collect::<Vec<_>>()
     };
     let split = r#"{"partition": [["S1", "S2"]], "from": 0}"#;
-    assert_eq!(hints("abd", split), ["no quorum; S3, S4 and S7 would make one"]);
+    assert_eq!(hints("abd", split), ["no quorum; add S3, S4 and S7 to form one"]);
     assert_eq!(hints("abd", &format!(r#"{split}, {{"crash": "S3", "from": 0}}"#)), [] as [&str; 0]);
 }
 
@@ -167,7 +167,7 @@ fn two_leaders_of_a_term_are_shown_with_their_voters() {
     let mut run = Run::of(scenario).cluster;
     let moment = Moment::Event(run.violations()[0].event);
     let (_, texts) = drawn(scenario, &mut *run, moment, |sight| sight.violation = Some(0));
-    for caption in ["voted for S1", "voted for S2", "no node in both"] {
+    for caption in ["voted for S1", "voted for S2", "no overlap"] {
         assert!(texts.iter().any(|text| text == caption), "{caption}: {texts:?}");
     }
 }
@@ -193,7 +193,7 @@ fn a_recording_has_its_own_names_and_boxes() {
     }
     for wrong in [r#"{"Europe": ["lon"]}"#, r#"{"a": ["fra"], "b": ["fra"]}"#] {
         let refusal = format!("{:?}", recording(wrong).expect_err("a refusal"));
-        assert!(refusal.contains("and no node twice"), "{refusal}");
+        assert!(refusal.contains("with no node repeated"), "{refusal}");
     }
 }
 
@@ -275,34 +275,29 @@ fn the_holders_of_a_write_and_those_that_may_be_promoted_meet_or_leave_a_gap() {
         [stage.drawing().spoken.clone(), texts].concat()
     };
     let moments: [(&str, u64, &[&str], &str); 7] = [
-        (
-            "redis-sentinel/wait",
-            390,
-            &["hold “a”", "may be promoted", "S2 and S3: in both"],
-            "no node in both",
-        ),
+        ("redis-sentinel/wait", 390, &["hold “a”", "may be promoted", "S2 and S3: in both"], "no overlap"),
         (
             "redis-sentinel/wait",
             650,
-            &["S1 and S2: hold “b” (2 of 3 nodes)", "S3: may be promoted (1 of 3 nodes)", "no node in both"],
+            &["S1 and S2: hold “b” (2 of 3 nodes)", "S3: may be promoted (1 of 3 nodes)", "no overlap"],
             "will be lost",
         ),
         (
             "redis-sentinel/wait",
             1_350,
             &[
-                "S3: leads without “c” (took over after S1)",
+                "S3: leader without “c” (took over after S1)",
                 "S1 and S2: hold “c” (acknowledged write)",
                 "will be lost",
             ],
             "may be promoted",
         ),
         ("redis-sentinel/quick-restart", 900, &["lost: a, b"], "hold “b”"),
-        ("kafka/last-replica", 1_450, &["hold “a”", "no node may replace S1"], "in both"),
+        ("kafka/last-replica", 1_450, &["hold “a”", "no node can replace S1"], "in both"),
         (
             "kafka/last-replica",
             1_550,
-            &["S2: holds “a” (1 of 3 nodes)", "no power", "no node may be promoted"],
+            &["S2: holds “a” (1 of 3 nodes)", "no power", "no node can be promoted"],
             "Log of S1 up to index 1: a",
         ),
         ("postgresql-patroni/fence", 1_450, &["agent paused"], "will be lost"),
@@ -324,10 +319,10 @@ fn a_loss_is_drawn_among_many_writes_and_too_few_sentinels_promote_nobody() {
         drawn(&scenario, &mut *Run::of(&scenario).cluster, Moment::Time(Time::ms(5_000)), |_| {}).1
     };
     let split = texts(2, serde_json::json!({"partition": [["S1", "S2", "S4"]], "from": 400, "until": 6000}));
-    assert!(split.iter().any(|text| text.starts_with("leads without")), "{split:?}");
+    assert!(split.iter().any(|text| text.starts_with("leader without")), "{split:?}");
     assert!(split.iter().any(|text| text == "will be lost"), "{split:?}");
     let short = texts(3, serde_json::json!({"crash": "S4", "from": 400}));
-    assert!(short.iter().any(|text| text == "no node may replace S1"), "{short:?}");
+    assert!(short.iter().any(|text| text == "no node can replace S1"), "{short:?}");
 }
 
 #[test]
@@ -369,7 +364,7 @@ fn only_a_wrong_snapshot_read_is_said_to_miss_a_write() {
         let (_, texts) =
             drawn(scenario, &mut *Run::of(scenario).cluster, Moment::Time(Time::ms(500)), |_| {});
         assert_eq!(
-            texts.iter().any(|text| text == "the read must see “b”, and misses it"),
+            texts.iter().any(|text| text == "the read should see “b” but misses it"),
             is_wrong,
             "{texts:?}"
         );

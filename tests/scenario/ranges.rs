@@ -44,7 +44,7 @@ fn a_crash_of_the_leader_leaves_the_client_in_doubt_between_request_and_answer()
         told(&found),
         [
             (280_000, 301_000, "a request times out"),
-            (301_001, 321_000, "a write arrives but times out"),
+            (301_001, 321_000, "a delivered write times out"),
             (321_001, 340_000, "there is an outage"),
         ]
     );
@@ -87,7 +87,7 @@ fn the_ranges_of_every_first_story_hold_at_every_millisecond_near_its_faults() {
                 // The description of a single value lists all that is true of its run.
                 let alone = ranges(scenario, parameter, value..=value, 1).remove(0);
                 let is_true = match own.label.en.as_str() {
-                    "no later request fails" => ["times out", "is refused"]
+                    "no later request fails" => ["times out", "is rejected"]
                         .iter()
                         .all(|failure| !alone.description.en.contains(failure)),
                     label => alone.description.en.contains(label),
@@ -178,10 +178,10 @@ fn where_runs_have_the_same_outcome_a_weight_is_labelled_with_the_crashes_tolera
     assert_eq!(
         told(&found),
         [
-            (0, 0, "a quorum survives any one crash"),
-            (1, 1, "a quorum survives any 2 crashes"),
-            (2, 3, "a quorum survives any one crash"),
-            (4, 5, "one crash can leave no quorum"),
+            (0, 0, "the cluster keeps a quorum after any single crash"),
+            (1, 1, "the cluster keeps a quorum after any 2 crashes"),
+            (2, 3, "the cluster keeps a quorum after any single crash"),
+            (4, 5, "a single crash can cause a loss of quorum"),
         ]
     );
 }

@@ -126,21 +126,25 @@ fn a_broken_line_is_refused_with_its_number() {
     let send = r#"{"at": 5, "type": "send", "from": "a", "to": "b", "message": "M", "arrives": 6}"#;
     for (good, bad, why) in [
         ("6}", "", "expected a complete JSON object, found `{\"at\": 5"),
-        ("5", "4", "`at` should be a time from 5 to 600000 ms, not `4`."),
-        ("6", "4.5", "`arrives` should be a time from 5 to 600000 ms, not `4.5`."),
-        ("\"b\"", "2", "`to` should be one of the `nodes` of the first line, not `2`."),
+        ("5", "4", "`at` must be a time from 5 to 600000 ms, not `4`."),
+        ("6", "4.5", "`arrives` must be a time from 5 to 600000 ms, not `4.5`."),
+        ("\"b\"", "2", "`to` must be one of the `nodes` declared on the first line, not `2`."),
         ("arrives", "arrived", "expected a time in either `arrives` or `lost`."),
-        ("message", "name", "`message` is missing, and should be a name"),
-        ("send", "sent", "`type` should be send, role,"),
-        ("send\", \"from", "restart\", \"node", "`node` should be a node that is down"),
-        ("send\"", r#"ok", "process": 1, "f": "read""#, "expected a call of process `1` before its return."),
+        ("message", "name", "`message` is missing. It must be a name"),
+        ("send", "sent", "`type` must be send, role,"),
+        ("send\", \"from", "restart\", \"node", "`node` must be a node that is down"),
+        (
+            "send\"",
+            r#"ok", "process": 1, "f": "read""#,
+            "process `1` has a response without a matching call.",
+        ),
     ] {
         let sentence = refusal(&format!("{send}\n\n{}", send.replace(good, bad))).to_string();
         assert!(sentence.starts_with(&format!("Line 4: {why}")), "{sentence}");
     }
     let many =
         |line: &str| refusal(&(0..300).map(|n| line.replace('M', &n.to_string()) + "\n").collect::<String>());
-    assert_eq!(many(send).to_string(), "Line 202: a recording has at most 200 kinds of messages.");
+    assert_eq!(many(send).to_string(), "Line 202: a recording can contain at most 200 message types.");
     assert_eq!(many(r#"{"at": 1, "type": "role", "node": "a", "role": "M"}"#).line, Some(202));
     let call = r#"{"at": 1, "type": "invoke", "process": M, "node": "a", "f": "read"}"#;
     assert_eq!(many(call).sentence(Lang::Zh), "第 34 行：客户端数超过了运行记录的上限 32。");

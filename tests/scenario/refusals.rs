@@ -17,24 +17,24 @@ fn raft(fields: &str) -> String {
 #[test]
 fn a_bad_address_is_refused_in_one_short_sentence() {
     for (address, english, chinese) in [
-        ("#s=1.XY1NC8IwDIb".to_owned(), "`#s` should be a whole link of Quorate", "`#s` 应为"),
-        ("#s=7.abc".to_owned(), "`#s` should be a link of version 1", "`#s` 应为"),
+        ("#s=1.XY1NC8IwDIb".to_owned(), "`#s` must be a complete Quorate link", "`#s` 应为"),
+        ("#s=7.abc".to_owned(), "`#s` must be a version 1 link", "`#s` 应为"),
         (
             "#scenario=raft/none".to_owned(),
-            "`#scenario` should be the name of a scenario",
+            "`#scenario` must be the name of a gallery scenario",
             "`#scenario` 应为",
         ),
-        ("#scenrio=raft/leader-crash".to_owned(), "`#` should be `scenario=` and a name", "`#` 应为"),
+        ("#scenrio=raft/leader-crash".to_owned(), "`#` must be `scenario=` followed by a name", "`#` 应为"),
         (
             "#scenario=raft/leader-crash&t=noon".to_owned(),
-            "`#t` should be a time in ms, not \"noon\".",
+            "`#t` must be a time in ms. Found \"noon\".",
             "`#t` 应为",
         ),
-        (link(r#"{"version": 1"#), "The document should be JSON", "文档"),
-        (raft(r#""weights": [1, -1, 1]"#), "`weights[1]` should be", "`weights[1]` 应为"),
+        (link(r#"{"version": 1"#), "The input must be valid JSON", "文档"),
+        (raft(r#""weights": [1, -1, 1]"#), "`weights[1]` must be", "`weights[1]` 应为"),
         (
             raft(r#""faults": [{"crash": "S1", "from": 10}, {"crash": "S2", "from": 50, "until": 20}]"#),
-            "`faults[1].until` should be a time after `from`",
+            "`faults[1].until` must be a time after `from`",
             "`faults[1].until` 应为",
         ),
         (raft(r#""nodes\u202e": 3"#), r"`nodes\u202e` is not a known field", r"`nodes\u202e`"),
@@ -42,15 +42,15 @@ fn a_bad_address_is_refused_in_one_short_sentence() {
         (raft(r#""colour": "red""#), "`colour` is not a known field", "`colour`"),
         (
             raft(r#""nodes": 3, "faults": [{"crash": "S9", "from": 1}]"#),
-            "`faults[0].crash` should be",
+            "`faults[0].crash` must be",
             "`faults[0].crash` 应为",
         ),
         (
             raft(r#""settings": {"heartbeat": 0.01}"#),
-            "`settings.heartbeat` should be",
+            "`settings.heartbeat` must be",
             "`settings.heartbeat` 应为",
         ),
-        (raft(r#""network": {"delay": -4}"#), "`network.delay` should be", "`network.delay` 应为"),
+        (raft(r#""network": {"delay": -4}"#), "`network.delay` must be", "`network.delay` 应为"),
     ] {
         let refusal = from_address(&address).expect_err(english);
         for (lang, start, end) in [(Lang::En, english, '.'), (Lang::Zh, chinese, '。')] {

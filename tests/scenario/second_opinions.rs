@@ -149,16 +149,17 @@ fn cures_work(inputs: u64) {
         let said: Vec<String> = run.stuck().iter().map(|missed| missed.witness.sentence(Lang::En)).collect();
         let mut seen = counts.get();
         if let Some(blame) =
-            said.iter().find(|sentence| sentence.contains("With CheckQuorum it would step down"))
+            said.iter().find(|sentence| sentence.contains("With CheckQuorum enabled, it would step down"))
         {
             seen[0] += 1;
             assert_eq!(document["settings"]["checkquorum"], false);
-            let is_blamed = |node: &NodeId| blame.contains(&format!("{node} hears no quorum"));
+            let is_blamed =
+                |node: &NodeId| blame.contains(&format!("{node} no longer receives replies from a quorum"));
             let leader = NodeId::all(run.rule().nodes()).find(is_blamed).expect("a node");
             assert!(with("checkquorum", json!(true)).inspect_last(leader).is_some_and(|seen| !seen.leads));
         }
         let is_failure = Outcome::of(&*run) == Outcome::Stuck;
-        if is_failure && said.iter().any(|sentence| sentence.contains("may run out")) {
+        if is_failure && said.iter().any(|sentence| sentence.contains("can be as short as")) {
             seen[1] += 1;
             assert!(
                 Figures::of(&*with("election", json!([1000, 2000]))).answered > Figures::of(&*run).answered

@@ -182,23 +182,25 @@ fn a_mistake_gets_one_sentence_with_its_place() {
     for (more, sentence) in [
         (
             json!({"sites": {"a": ["fra-1"], "b": ["fra-1"]}}),
-            "`sites.b[0]` should be a node that is not already at a, not \"fra-1\".",
+            "`sites.b[0]` must be a node that is not already in a. Found \"fra-1\".",
         ),
         (
             json!({"sites": {"fra-2": ["fra-1"]}}),
-            "`sites` should be sites, each with a name that no node and no other site has, not \"fra-2\".",
+            "`sites` must be an object in which each site has a name that is not used by a node or another \
+             site. Found \"fra-2\".",
         ),
         (
             json!({"faults": [{"crash": "Berlin", "from": 1}]}),
-            "`faults[0].crash` should be one of the nodes or `sites`, not \"Berlin\".",
+            "`faults[0].crash` must be a node or one of the `sites`. Found \"Berlin\".",
         ),
         (
             json!({"protocol": "paxos", "arbiters": ["par-1"]}),
-            "`arbiters` should be left out, as this protocol has no arbiters, not a list.",
+            "`arbiters` must be omitted, because this protocol has no arbiters. Found a list.",
         ),
         (
             json!({"arbiters": ["par-1"], "leader": "Paris"}),
-            "`leader` should be a voter that is no arbiter, and whose priority is above 0, not \"Paris\".",
+            "`leader` must be a voting node that is not an arbiter and has a priority above 0. Found \
+             \"Paris\".",
         ),
     ] {
         assert_eq!(read(more).expect_err(sentence).to_string(), sentence);

@@ -53,7 +53,7 @@ fn what_a_story_says_untruly_is_named_with_its_place() {
     let (beat, _) = minute().goals().next().expect("a goal");
     let unsolved = with(|document| document["story"][beat]["solution"] = json!({"seed": 1}));
     for (scenario, place, end) in [
-        (never, "`story[2].when`: ".to_owned(), ", but this never happens after the beat before"),
+        (never, "`story[2].when`: ".to_owned(), ", but this never happens after the previous story step"),
         (unsolved, format!("`story[{beat}].solution` "), "does not reach the goal."),
     ] {
         let Some(told) = untrue(&scenario) else { panic!("{place}") };
@@ -130,23 +130,26 @@ fn a_story_that_is_wrong_is_told_with_the_place() {
     let only = |change: &dyn Fn(&mut Value), expected: &str| assert_eq!(broken(change), [expected]);
     only(
         &|document| document["story"][1]["when"]["node"] = "S4".into(),
-        "`story[1].when`: rule Campaign fires at S4: at least once. — this never happens after the beat before",
+        "`story[1].when`: rule Campaign fires on S4: at least once. — this never happens after the previous \
+         story step",
     );
     only(
         &|document| document["story"][1]["show"] = json!(["S2"]),
-        "`story[1].when`: It names a `node` that the beat shows. — it may happen elsewhere",
+        "`story[1].when`: The claim specifies a `node` that the story step shows. — the event may happen on \
+         another node",
     );
     only(
         &|document| document["story"][9]["goal"] = json!([{ "role": "leader", "node": "S1" }]),
-        "`story[9].goal`: The goal is open at first. — it is reached before anything is changed",
+        "`story[9].goal`: The goal is not reached initially. — it is already reached without any changes",
     );
     only(
         &|document| document["story"][9]["solution"] = json!({ "weights": [3, 2, 1, 1, 2] }),
-        "`story[9].solution`: The goal is reached. — it is not",
+        "`story[9].solution`: The goal is reached. — it is not reached",
     );
     only(
         &|document| document["next"] = "raft/nowhere".into(),
-        "`next`: There is such a scenario. — it is no name in the gallery, and no link to a scenario",
+        "`next`: The scenario exists. — it is neither the name of a gallery scenario nor a link to a \
+         scenario",
     );
 }
 
@@ -159,11 +162,11 @@ fn a_question_has_one_right_answer_and_every_beat_a_sentence() {
     };
     assert_eq!(
         refused(&|answers| answers[0]["right"] = true.into()),
-        "`story[5].answers` should be a list with one answer that is `right`, not one with 2."
+        "`story[5].answers` must be a list with exactly one answer marked `right`. Found 2 such answers."
     );
     assert_eq!(
         refused(&|answers| answers[0]["say"] = "".into()),
-        "`story[5].answers[0].say` should be a sentence, not \"\"."
+        "`story[5].answers[0].say` must be a sentence. Found \"\"."
     );
 }
 
@@ -198,10 +201,10 @@ fn a_beat_that_is_written_at_a_moment_comes_there() {
     let kinds: Vec<&str> = kinds.iter().map(|kind| kind.as_deref().unwrap_or("at once")).collect();
     let expected = [
         "S1 becomes “leader”: at least once.",
-        "rule CountAppended fires at S1: at least once.",
+        "rule CountAppended fires on S1: at least once.",
         "at once",
-        "client c1 is answered by S1: at least once.",
-        "a crash hits S1: at least once.",
+        "client c1 receives a reply from S1: at least once.",
+        "a crash affects S1: at least once.",
         "S3 becomes “leader”: at least once.",
     ];
     assert_eq!(kinds, expected);

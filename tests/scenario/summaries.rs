@@ -129,7 +129,7 @@ fn packet_loss_cuts_no_link_that_behaves_like_tcp() {
     let mut document = kafka(json!([{"loss": 1, "from": 500}]), 1);
     document["clients"] = json!([]);
     assert!(outages(&summary(document.clone())).iter().all(|outage| outage.2 != "controller-unreachable"));
-    assert!(narration(document).contains("TCP sends them again"));
+    assert!(narration(document).contains("TCP retransmits them"));
 }
 
 #[test]
@@ -146,7 +146,7 @@ fn an_ending_says_that_a_loss_cannot_be_noticed() {
     let told =
         narration(json!({"protocol": "vote", "nodes": 3, "clients": [{"limit": 8}], "faults": faults}));
     assert!(
-        told.contains("with an empty disk") && told.contains("is not checked for this protocol"),
+        told.contains("with an empty disk") && told.contains("For this protocol, Quorate does not check"),
         "{told}"
     );
 }
@@ -298,7 +298,7 @@ fn a_label_says_only_what_happens_in_its_runs() {
     let found = ranges(document, Parameter::End(0), 520_000..=1_000_000, 400);
     assert_eq!(
         Vec::from_iter(found.iter().map(|range| range.label.en.as_str())),
-        ["a write arrives but times out"]
+        ["a delivered write times out"]
     );
 }
 
@@ -318,8 +318,8 @@ fn an_outage_is_narrated_with_its_cause_and_its_end() {
     let told = narration(
         json!({"protocol": "raft", "weights": [3, 1, 1], "faults": [{"crash": "S1", "from": 800, "until": 2200}]}),
     );
-    let start = "S1 crashes. Writes are unavailable, because there is no quorum (votes reachable: 2, needed: 3). The outage lasts 1400 ms.";
-    assert!(told.contains(start) && told.contains("Writes are available again, after 1400 ms."), "{told}");
+    let start = "S1 crashes. Writes are unavailable because there is no quorum (votes reachable: 2, needed: 3). The outage lasts 1400 ms.";
+    assert!(told.contains(start) && told.contains("Writes are available again after 1400 ms."), "{told}");
 }
 
 #[test]
@@ -328,7 +328,7 @@ fn a_stuck_ending_is_narrated_with_the_faults_that_cause_it() {
         json!({"protocol": "pbft", "nodes": 4, "faults": [{"crash": "S3", "from": 600}, {"crash": "S4", "from": 900}]}),
     );
     assert!(
-        told.contains("S4 crashes. Writes are unavailable, because there is no quorum")
+        told.contains("S4 crashes. Writes are unavailable because there is no quorum")
             && told.contains("The cluster is stuck"),
         "{told}"
     );
@@ -337,7 +337,7 @@ fn a_stuck_ending_is_narrated_with_the_faults_that_cause_it() {
         1,
     ));
     assert!(
-        told.contains("is not answered: the network is split, and S2 cannot exchange messages"),
+        told.contains("has received no reply: the network is partitioned, and S2 cannot exchange messages"),
         "{told}"
     );
 }
@@ -345,10 +345,10 @@ fn a_stuck_ending_is_narrated_with_the_faults_that_cause_it() {
 #[test]
 fn the_fallback_to_asynchronous_replication_is_narrated_and_no_belief_is_a_fact() {
     let told = narration(mysql(json!({"partition": [["S2"]], "from": 500})));
-    assert!(told.contains("has waited too long for its replicas"), "{told}");
+    assert!(told.contains("times out waiting for its replicas"), "{told}");
     let told = narration(mysql(json!({"cut": {"from": ["S2"]}, "from": 500})));
     assert!(
-        told.contains("No replica has confirmed it.") && !told.contains("No other node has it"),
+        told.contains("no replica has confirmed the write.") && !told.contains("No other node has it"),
         "{told}"
     );
 }
@@ -361,7 +361,7 @@ fn a_lock_is_released_before_the_next_client_is_said_to_hold_it() {
             let told = narration(
                 json!({"protocol": protocol, "weights": weights, "clients": [client("S4", 400), client("S5", 420)]}),
             );
-            let holds: Vec<&str> = told.split("holds the lock").collect();
+            let holds: Vec<&str> = told.split("acquires the lock with token").collect();
             assert!(holds.len() == 3 && holds[1].contains("releases the lock"), "{told}");
         }
     }
@@ -401,7 +401,7 @@ fn the_search_for_ranges_keeps_its_released_names() {
         .expect("a range");
     while search.advance() {}
     let stretches: Vec<quorate::sweep::Stretch> = search.stretches();
-    assert!(stretches.iter().any(|one| one.say.en == "a write arrives but times out" && !one.is_mixed));
+    assert!(stretches.iter().any(|one| one.say.en == "a delivered write times out" && !one.is_mixed));
 }
 
 #[test]
@@ -481,11 +481,11 @@ fn a_crash_during_start_up_is_an_outage_if_it_delays_the_first_leader() {
 fn no_recovery_is_narrated_while_a_fault_lasts() {
     let faults = ["S1", "S2", "S3"].map(|node| json!({"crash": node, "from": 0, "until": 600_000}));
     let told = narration(json!({"protocol": "raft", "nodes": 5, "duration": 6000, "faults": faults}));
-    assert!(told.contains("2 of the 3 votes") && !told.contains("goes on"), "{told}");
+    assert!(told.contains("2 of the 3 votes") && !told.contains("can still make progress"), "{told}");
     let faults =
         json!([{"partition": [["S1"]], "from": 500, "until": 900}, {"partition": [["S1"]], "from": 700}]);
     let told = narration(json!({"protocol": "raft", "faults": faults}));
-    assert!(told.contains("still split") && !told.contains("The split is over"), "{told}");
+    assert!(told.contains("another is still in place") && !told.contains(") heals."), "{told}");
 }
 
 #[test]
@@ -498,7 +498,7 @@ fn an_attempt_at_a_goal_is_narrated_with_its_outages() {
     let told: String =
         tale.stops().iter().map(|stop| stop.caption(&scenario, &*run, Lang::En).text).collect();
     assert!(told.contains("S1 is down. Writes are unavailable (votes reachable: 2, needed: 3)."), "{told}");
-    assert!(told.contains("S1 is back. Writes are available again, after 1400 ms."), "{told}");
+    assert!(told.contains("S1 is back up. Writes are available again after 1400 ms."), "{told}");
 }
 
 #[test]
@@ -510,7 +510,10 @@ fn the_ranges_of_a_weight_show_where_one_crash_is_too_many() {
     let label = |weight| {
         search.ranges().into_iter().find(|range| range.values.contains(&weight)).expect("a range").label.en
     };
-    assert_eq!([1, 5].map(label), ["a quorum survives any 2 crashes", "one crash can leave no quorum"]);
+    assert_eq!(
+        [1, 5].map(label),
+        ["the cluster keeps a quorum after any 2 crashes", "a single crash can cause a loss of quorum"]
+    );
 }
 
 #[test]

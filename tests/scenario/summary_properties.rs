@@ -177,10 +177,11 @@ fn the_narrator_tells_consequences(inputs: u64) {
         let tells_losses = lost.iter().take(20).all(|value| ending.contains(&format!("“{value}”")))
             && (lost.len() <= 20 || says(&format!("{} acknowledged writes are lost", lost.len())));
         let tells_outage = summary.longest_outages(1).iter().all(|outage| {
-            says_at(outage.from(), "unavailable, because")
+            says_at(outage.from(), "unavailable because")
                 && (outage.end_event.is_none() || says_at(outage.until, "available again"))
         });
-        let tells_stuck = ending.contains("The cluster is stuck") == summary.is_stuck();
+        let stuck = ["The cluster is stuck", "The cluster is considered stuck"];
+        let tells_stuck = stuck.iter().any(|part| ending.contains(part)) == summary.is_stuck();
         (!(tells_losses && tells_outage && tells_stuck))
             .then(|| format!("{tells_losses} {tells_outage} {tells_stuck}"))
     });

@@ -99,9 +99,9 @@ fn the_place_of_a_client_and_a_leader_without_a_quorum_are_named() {
             "by_hand": [{"timeout": "S1", "timer": "Election", "at": 30}], "clients": [client]}))
     };
     let said = split(json!(["S5"]), json!({"target": "S5", "local": true}));
-    assert!(said.contains("c1 is not answered: it is at S5"), "{said}");
+    assert!(said.contains("c1 gets no reply because its node, S5,"), "{said}");
     let said = split(json!(["S1", "S2"]), json!({}));
-    assert!(said.contains("S1 still leads on its side"), "{said}");
+    assert!(said.contains("S1 is still the leader on its side"), "{said}");
 }
 
 #[test]
@@ -123,7 +123,7 @@ fn a_hub_whose_log_is_behind_is_named_with_or_without_check_quorum() {
             json!({"protocol": "raft", "duration": 4000, "faults": faults, "settings": {"checkquorum": checks},
             "by_hand": [{"timeout": "S2", "timer": "Election", "at": 30}]}),
         );
-        assert!(said.contains("Only S5 reaches a quorum") && !said.contains("CheckQuorum"), "{said}");
+        assert!(said.contains("Only S5 can reach a quorum") && !said.contains("CheckQuorum"), "{said}");
     }
 }
 
@@ -169,7 +169,8 @@ fn wherever_a_short_time_out_is_blamed_more_is_answered_with_a_long_one() {
             .cluster
         };
         let short = run([100, 110]);
-        if short.stuck().iter().any(|missed| missed.witness.sentence(Lang::En).contains("may run out")) {
+        if short.stuck().iter().any(|missed| missed.witness.sentence(Lang::En).contains("can be as short as"))
+        {
             blamed += 1;
             assert!(Figures::of(&*run([1000, 2000])).answered > Figures::of(&*short).answered, "{faults:?}");
         }
@@ -183,8 +184,8 @@ fn a_veto_is_told_without_weights() {
         json!({"protocol": "vote", "weights": [1, 1, 1, 5, 0], "quorums": {"decide": "S5*(S1+S2+S3+S4)"},
         "settings": {"no_voters": 1}, "duration": 300, "clients": [{"limit": 1, "target": "S1"}]}),
     );
-    assert!(said.contains("S5 votes no") && said.contains("the rest are no quorum"), "{said}");
-    assert!(!said.contains("with 0 votes") && !said.contains("with 5 votes"), "{said}");
+    assert!(said.contains("S5 casts 1 vote against") && said.contains("it cannot reach a quorum"), "{said}");
+    assert!(!said.contains(" 0 votes") && !said.contains(" 5 votes"), "{said}");
 }
 
 #[test]
@@ -192,7 +193,10 @@ fn a_written_rule_is_not_told_as_votes() {
     let faults = ["S1", "S2", "S4", "S5"].map(|node| json!({"crash": node, "from": 700}));
     let said = told(json!({"protocol": "raft", "nodes": 9, "duration": 3500, "faults": faults,
         "quorums": {"hierarchy": {"branches": [3, 3]}}}));
-    assert!(said.contains("(S3, S6, S7, S8, S9) are no quorum") && !said.contains("votes needed"), "{said}");
+    assert!(
+        said.contains("(S3, S6, S7, S8, S9) do not form a quorum") && !said.contains("votes needed"),
+        "{said}"
+    );
 }
 
 #[test]
@@ -343,7 +347,8 @@ fn a_check_that_does_not_apply_is_named_and_leaves_the_outcome_to_the_others() {
     let verdict = &quorate::verdict::RunSummary::of(&*run).verdict;
     assert_eq!(verdict.outcome(), Outcome::Fine);
     assert!(
-        !verdict.unchecked.is_empty() && verdict.unchecked.iter().all(|check| check.why.en.contains("lies"))
+        !verdict.unchecked.is_empty()
+            && verdict.unchecked.iter().all(|check| check.why.en.contains("Byzantine"))
     );
 }
 
@@ -357,11 +362,11 @@ fn pbft_answers_a_request_that_its_primary_never_heard_of_while_it_serves_others
 #[test]
 fn sentences_fit_a_total_loss_a_fault_at_zero_an_arbiter_and_a_single_node() {
     let said = told(json!({"protocol": "zab", "duration": 8000, "faults": [{"loss": 1, "from": 600}]}));
-    assert!(said.contains("every message is lost") && !said.contains("a quorum is in touch"), "{said}");
+    assert!(said.contains("every message is lost") && !said.contains("a quorum is reachable"), "{said}");
     let faults = json!([{"crash": "S4", "from": 0}, {"partition": [["S1"]], "from": 0, "until": 700}]);
     let said = told(json!({"protocol": "raft", "faults": faults}));
     assert!(
-        ["S4 crashes", "The network splits", "The split is over"].iter().all(|part| said.contains(part)),
+        ["S4 crashes", "The network is partitioned", ") heals."].iter().all(|part| said.contains(part)),
         "{said}"
     );
     let mut faults = severed("S1", "S2", 800).to_vec();
@@ -369,11 +374,11 @@ fn sentences_fit_a_total_loss_a_fault_at_zero_an_arbiter_and_a_single_node() {
     let said =
         told(json!({"protocol": "raft", "nodes": 4, "arbiters": ["S4"], "leader": "S1", "faults": faults,
         "settings": {"prevote": true, "checkquorum": true}}));
-    assert!(said.contains("too few with data") && !said.contains("CheckQuorum"), "{said}");
+    assert!(said.contains("not enough data-bearing servers") && !said.contains("CheckQuorum"), "{said}");
     let said = told(
         json!({"protocol": "raft", "nodes": 1, "faults": [{"slow": {"from": ["S1"], "by": 5}, "from": 100}]}),
     );
-    assert!(said.contains("with at least 1 vote have") && !said.contains("slow"), "{said}");
+    assert!(said.contains("(at least 1 vote) has") && !said.contains("delayed"), "{said}");
 }
 
 #[test]

@@ -36,7 +36,7 @@ fn a_setting_that_saves_a_write_by_refusing_all_is_reported_with_both_and_has_a_
     let mut session = story("kafka/last-replica");
     let min_isr = setting(&session, "min.insync.replicas");
     set(&mut session, min_isr, 3);
-    assert_eq!(headline(&session), "No write is lost in this run, but every write is refused.");
+    assert_eq!(headline(&session), "No write is lost in this run, but every write is rejected.");
     assert!(more(&session).contains("S3 is down, and too few replicas are in sync (2 of the 3 required)"));
     assert_eq!(row(&session, "Succeeded on first try").expect("requests"), ["1 of 2", "0 of 2"]);
     assert_eq!(session.frame().at, Time::ms(652));
@@ -213,5 +213,9 @@ fn the_reason_names_the_fault_that_was_edited() {
         "{}",
         headline(&session)
     );
-    assert!(more(&session).ends_with("which now overlaps a read (sent at 600 ms)."), "{}", more(&session));
+    assert!(
+        more(&session).ends_with("which now overlaps with a read (sent at 600 ms)."),
+        "{}",
+        more(&session)
+    );
 }

@@ -150,7 +150,7 @@ fn who_made_a_node_what_it_is_is_told_whole() {
             "raft/leader-crash",
             1,
             "leader",
-            "S1 leads term 1: it has 5 votes, and 5 are needed. S1 (3) and S2 (2) voted yes.",
+            "S1 becomes the leader of term 1 with 5 votes (5 needed). S1 (3) and S2 (2) voted yes.",
             "S2（2）赞成。",
         ),
         (
@@ -164,9 +164,15 @@ fn who_made_a_node_what_it_is_is_told_whole() {
         ("lock-service/fencing", 4, "holder", "grants the lock to S4 with token 33. S", "赞成"),
         ("paxos/two-proposers", 5, "decided", "S2, S3 and S5 voted yes (3 of 5 votes", "S2、S3 和 S5 赞成"),
         ("paxos/two-proposers", 3, "decided", "S3, S4 and S5 voted yes (3 of 5 votes", "S3、S4 和 S5 赞成"),
-        ("two-phase-commit/both-or-neither", 1, "committed", "everybody is prepared.", "赞成"),
+        ("two-phase-commit/both-or-neither", 1, "committed", "all participants have voted yes.", "赞成"),
         // S3 is told by S1, which counted the votes.
-        ("two-phase-commit/both-or-neither", 3, "committed", "S1 commits 1.S2 and tells all", "赞成"),
+        (
+            "two-phase-commit/both-or-neither",
+            3,
+            "committed",
+            "S1 commits transaction 1.S2 and announces the decision",
+            "赞成",
+        ),
     ] {
         let mut run = whole(find(id).expect("a scenario"));
         let event = becomes(&*run, node, role);
@@ -183,10 +189,15 @@ fn what_a_node_did_last_is_explained_with_what_it_is() {
             "raft/leader-crash",
             1,
             400,
-            "5 are needed. S1 (3) and S2 (2) voted yes. At 320 ms: S1 commits up to index 3",
+            "(5 needed). S1 (3) and S2 (2) voted yes. At 320 ms: S1 commits up to index 3",
         ),
-        ("majority-lock/two-clients", 7, 46, "At 45 ms: S7 cannot get enough grants any more (attempt 1)"),
-        ("paxos/two-proposers", 1, 60, "S1 gives up ballot 1.S1 and waits: too many have promised 2.S5"),
+        ("majority-lock/two-clients", 7, 46, "At 45 ms: S7 can no longer reach a quorum on attempt 1,"),
+        (
+            "paxos/two-proposers",
+            1,
+            60,
+            "S1 abandons ballot 1.S1 and backs off because too many acceptors have promised ballot 2.S5",
+        ),
     ] {
         let mut run = whole(find(id).expect("a scenario"));
         run.seek(Moment::Time(Time::ms(at)));
@@ -228,7 +239,8 @@ fn a_refusal_says_why() {
     let event = trace.event_of(place);
     let told = why(&mut *run, event, Topic::Message(name));
     let (from, to) = (name.from, name.to);
-    assert!(told[0].contains(&format!(" ms: {from} refuses {to}: its vote in term 1 went to ")), "{told:?}");
+    let reason = format!(" ms: {from} rejects {to}'s vote request because it has already voted for ");
+    assert!(told[0].split_once(&reason).is_some_and(|(_, rest)| rest.contains(" in term 1.")), "{told:?}");
 }
 
 #[test]

@@ -549,7 +549,7 @@ mod tests {
         assert_eq!((before.mood, before.alert), (Mood::Telling, None));
         let then = told(at);
         assert!(then.text.ends_with("does not know the outcome: S1 is down."), "{}", then.text);
-        assert_eq!(then.alert.as_deref(), Some("“No doubt for long”: stuck since 955 ms"));
+        assert_eq!(then.alert.as_deref(), Some("“Voters learn the outcome”: stuck since 955 ms"));
     }
 
     #[test]
@@ -562,7 +562,7 @@ mod tests {
         let mut frame = Frame::default();
         run.frame(&mut frame);
         let text = caption(&frame, &*run, Told::Stepping, Lang::En).text;
-        assert_eq!(text, "S4 leads term 1: it has 3 votes, and 3 are needed.");
+        assert_eq!(text, "S4 becomes the leader of term 1 with 3 votes (3 needed).");
     }
 
     #[test]

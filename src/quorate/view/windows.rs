@@ -150,6 +150,6 @@ mod tests {
         assert!(mark.endless && !mark.solid);
         assert!(mark.panes[1].height > mark.panes[0].height);
         let loss = &marks(FaultKind::Loss { ppm: 200_000 }, None)[0];
-        assert_eq!((loss.panes.len(), loss.label.as_str()), (1, "loss 20 %"));
+        assert_eq!((loss.panes.len(), loss.label.as_str()), (1, "20% loss"));
     }
 }

@@ -37,5 +37,5 @@ fn the_run_of_a_row_says_that_its_property_broke() {
     session.apply(Action::Tell(1));
     session.settle();
     let small = session.telling(Lang::En).expect("a stop").caption.small;
-    assert!(small.starts_with("“Acknowledged writes are kept” was violated at"), "{small}");
+    assert!(small.starts_with("“Acknowledged writes survive” was violated at"), "{small}");
 }
