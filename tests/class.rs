@@ -359,7 +359,8 @@ fn an_exercise_is_graded_by_its_test() {
     assert_eq!(reached(&grades), [Some(1), Some(0), Some(1), None, None, None, None]);
     let groups: Vec<_> = grades.people.iter().take(3).map(|person| person.group).collect();
     assert_eq!(groups, [Some(1), None, Some(1)]);
-    let causes = ["a different exercise", "a different exercise", "does not specify an exercise", "but no answers"];
+    let causes =
+        ["a different exercise", "a different exercise", "does not specify an exercise", "but no answers"];
     assert_eq!(grades.problems.len(), causes.len(), "{:?}", grades.problems);
     for (problem, cause) in grades.problems.iter().zip(causes) {
         assert!(problem.why.en.contains(cause), "{problem:?}");

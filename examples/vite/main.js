@@ -8,7 +8,7 @@ async function show() {
   try {
     const { trace } = await run(scenario);
     const leader = trace.findLast((event) => event.kind === "role" && event.leads);
-    answer.textContent = leader ? `${leader.node}, from ${Math.round(leader.at)} ms on.` : "Nobody.";
+    answer.textContent = leader ? `${leader.node}, from ${Math.round(leader.at)} ms onwards.` : "Nobody.";
     const rows = await compare(scenario, { protocols: ["raft", "multi-paxos", "zab"] });
     figures.replaceChildren(...rows.map(({ protocol, answered, asked }) => {
       const row = document.createElement("tr");

@@ -95,9 +95,15 @@ fn run_takes_another_seed_and_another_end() {
 #[test]
 fn run_says_which_setting_gave_up_a_violated_promise() {
     let said = err(&ran(&["run", "postgresql-patroni/fence", "--digest"]));
-    assert!(said.contains("This property is not guaranteed in this run: commits do not wait for a standby."), "{said}");
+    assert!(
+        said.contains("This property is not guaranteed in this run: commits do not wait for a standby."),
+        "{said}"
+    );
     let said = err(&ran(&["run", "redis-sentinel/wait", "--digest"]));
-    assert!(said.contains("not guaranteed in this run: a promoted replica or a restarted primary may be missing"), "{said}");
+    assert!(
+        said.contains("not guaranteed in this run: a promoted replica or a restarted primary may be missing"),
+        "{said}"
+    );
 }
 
 #[test]
@@ -185,8 +191,9 @@ fn a_class_is_graded_in_a_line_a_person() {
     assert_eq!(out(&table), "\"Doe, \"\"Jo\"\"\",1,1,0\n\"Anna\",,,\n\"6\",0,0,0\n\"Bo\",,,\n");
     std::fs::write(&class, [0xff, 0xfe, 0, 0]).expect("a file");
     let refused = ran(&["verify", id, "--links", &class]);
-    let told =
-        format!("quorate: {class}: this file is UTF-32. Save it as UTF-8 plain text, or as CSV if it is a table.\n");
+    let told = format!(
+        "quorate: {class}: this file is UTF-32. Save it as UTF-8 plain text, or as CSV if it is a table.\n"
+    );
     assert_eq!((code(&refused), err(&refused)), (2, told));
 }
 
@@ -202,7 +209,7 @@ fn a_bad_document_is_told_in_one_line_and_the_others_are_still_verified() {
     assert!(out(&output).ends_with(&format!("; could not check {path}\n")), "{}", out(&output));
     assert_eq!(
         err(&output),
-        format!("quorate: {path}:1:83: `faults[0].until` must be a time after `from` (9 ms). Found 9.\n")
+        format!("quorate: {path}:1:83: `faults[0].until` must be a time after `from` (9 ms), but got 9.\n")
     );
     assert!(out(&output).starts_with(&format!("ok {id}: ")));
     let output = ran(&["verify", &path, "--lang", "zh"]);
@@ -215,10 +222,7 @@ fn a_bad_document_is_told_in_one_line_and_the_others_are_still_verified() {
 #[test]
 fn a_source_that_is_not_there_is_told() {
     for (source, told) in [
-        (
-            "nowhere.json",
-            "quorate: nowhere.json: no such file or gallery scenario; run `quorate list`",
-        ),
+        ("nowhere.json", "quorate: nowhere.json: no such file or gallery scenario; run `quorate list`"),
         (
             "raft/leader-crsh",
             "quorate: raft/leader-crsh: no such file or gallery scenario; similar names: raft/leader-crash, ",
@@ -409,7 +413,9 @@ fn check_tells_linearizable_histories_from_others() {
     assert_eq!(code(&output), 0, "{}", err(&output));
     let output = fed(&args[..6], edn.as_bytes());
     assert_eq!(code(&output), 1, "{}", err(&output));
-    assert!(out(&output).contains("With an initial value of 0 (--initial 0), the history would be linearizable."));
+    assert!(
+        out(&output).contains("With an initial value of 0 (--initial 0), the history would be linearizable.")
+    );
     assert_eq!(code(&fed(&["check", "-", "--format", "jsonl"], edn.as_bytes())), 2);
     let output = ran(&["check", &fine, "--model", "tree"]);
     assert!(
@@ -502,7 +508,10 @@ fn explore_refuses_in_a_sentence() {
             vec!["paxos", "--symmetry", "--constants", "acceptors=7,values=2"],
             "Symmetry reduction would need 10080 permutations per state, but the limit is 5040. Use smaller constants or turn symmetry off.",
         ),
-        (vec!["synod", "--symmetry"], "This model has no interchangeable nodes or values. Turn symmetry off to explore it."),
+        (
+            vec!["synod", "--symmetry"],
+            "This model has no interchangeable nodes or values. Turn symmetry off to explore it.",
+        ),
         (vec!["two-phase", "--quorums", "{{a1}}"], "Unknown constant `quorums`. Available constants: rms."),
     ] {
         let output = ran(&[&["explore"], &args[..]].concat());

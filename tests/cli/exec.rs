@@ -236,7 +236,9 @@ fn every_written_field_is_applied_or_named() {
         "clients": [{"limit": 0, "asks": "lock"}],
     });
     let names = "asks, flaws, jump, liars, lies, network.delays, protocol, start, title";
-    Folder::new("unapplied", scenario).shell("cat").is(2, &format!("ignored when running an external program: {names}."));
+    Folder::new("unapplied", scenario)
+        .shell("cat")
+        .is(2, &format!("ignored when running an external program: {names}."));
 }
 
 #[test]
@@ -244,7 +246,9 @@ fn a_paused_node_answers_when_it_resumes() {
     let faults = json!([{"pause": "S1", "from": 0, "until": 400}]);
     let folder = Folder::new("pause", json!({"faults": faults, "clients": [client("S1", 0, 1)], "disk": 5}));
     let ended = folder.shell(r#"read -r line; answer '"type":"write_ok"'; cat"#);
-    ended.is(0, "ignored when running an external program: disk, protocol.").is(0, "did not send both reads and writes");
+    ended
+        .is(0, "ignored when running an external program: disk, protocol.")
+        .is(0, "did not send both reads and writes");
     assert_eq!(folder.types().replace(" invoke", ""), "pause resume ok");
 }
 
@@ -458,7 +462,9 @@ fn a_node_that_hangs_is_named() {
     run("50", "sleep 300").is(2, "n1 did not send `init_ok` within 0.05 s");
     // The limit holds for `init` as well, for which a busy machine needs more.
     let mut runs = ["500", "5000", "50000"].into_iter().map(|ms| run(ms, &format!("{HANDSHAKE} sleep 300")));
-    runs.find(|ended| !ended.errors.contains("did not send `init_ok`")).unwrap().is(2, "n1 is not responding. It sent nothing");
+    runs.find(|ended| !ended.errors.contains("did not send `init_ok`"))
+        .unwrap()
+        .is(2, "n1 is not responding. It sent nothing");
 }
 
 #[test]
@@ -473,7 +479,9 @@ fn bad_arguments_are_refused_and_other_files_are_kept() {
         .run(&["exec", "-w", "broadcast", "--", "true"])
         .is(2, "only Maelstrom's lin-kv workload, not broadcast");
     folder.run(&["exec", "-w", "lin-kv", "--", "./missing"]).is(2, "cannot start ./missing");
-    folder.run(&["exec", "s.json", "--node-count", "2", "--", "true"]).is(2, "--node-count is 2, but must be 1 to match");
+    folder
+        .run(&["exec", "s.json", "--node-count", "2", "--", "true"])
+        .is(2, "--node-count is 2, but must be 1 to match");
     for option in ["--rate", "--time-limit", "--nemesis-interval"] {
         for bad in ["0", "-1", "NaN", "1e300"] {
             folder.run(&["exec", option, bad, "--", "true"]).is(2, &format!("{option} must be between"));

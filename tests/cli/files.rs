@@ -331,7 +331,10 @@ fn a_refusal_has_a_reason_and_names_its_limit() {
             with_file(&["sweep"], "range.json", sweep("vary")),
             with_file(&["sweep"], "range.json", sweep("draw")),
         ] {
-            assert!(code == 2 && errors.contains(&format!("between 1 and 100000 values. Found {count}")), "{errors}");
+            assert!(
+                code == 2 && errors.contains(&format!("between 1 and 100000 values, but got {count}")),
+                "{errors}"
+            );
         }
     }
     assert!(with_file(&["run"], "deep.json", "[".repeat(200)).2.contains("more than 127 levels of nesting"));
@@ -451,7 +454,7 @@ fn the_run_of_a_row_tells_all_that_is_lost_at_once() {
 #[test]
 fn a_refusal_shows_the_invisible_character_that_it_is_about() {
     for (command, text, shown) in [
-        ("run", RUN.replace("raft", "ra\u{202e}ft"), r#"Found "ra\u202eft""#),
+        ("run", RUN.replace("raft", "ra\u{202e}ft"), r#"but got "ra\u202eft""#),
         (
             "check",
             "{\"process\": 0, \"type\": \"invoke\u{200f}\", \"f\": \"read\"}".into(),

@@ -87,7 +87,11 @@ fn a_block_is_found_however_its_host_writes_it() {
         "<Tabs>\n````md\n```quorate\n@\n```\n````\n</Tabs>",
         "<Note>Short</Note>\n\n    ```quorate\n    @",
     ] {
-        assert_eq!(fine("other.md", &other.replace('@', "{")), ["warning: other.md: no runs found"], "{other}");
+        assert_eq!(
+            fine("other.md", &other.replace('@', "{")),
+            ["warning: other.md: no runs found"],
+            "{other}"
+        );
     }
 }
 
@@ -240,7 +244,7 @@ fn what_is_wrong_is_told_with_its_line_and_column() {
         ),
         (
             "> ```quorate\n> {\"version\": 1, \"protocol\": \"raft\",\n>  \"faults\": [{\"crash\": \"S1\", \"untill\": 5}]}\n> ```",
-            "3:41: `faults[0].untill` is not a known field. Known fields: `crash`, ",
+            "3:41: `faults[0].untill` is not one of the known fields: `crash`, ",
         ),
         (
             "```quorate\nraft/first-electoin\n```",
@@ -261,7 +265,7 @@ fn what_is_wrong_is_told_with_its_line_and_column() {
         ("<quorate-run></quorate-run>", "1:1: `scenario` must be the name "),
         (
             "<quorate-run src=\"none.json\">",
-            "1:1: `src` must be the path of a scenario file, relative to this page. Found “none.json”.",
+            "1:1: `src` must be the path of a scenario file, relative to this page, but got “none.json”.",
         ),
         (
             "<iframe src=\"https://example.org/?embed#scenari=raft/cap\">",

@@ -60,7 +60,12 @@ fn what_the_page_says_is_its_description() {
     let picture = Document::parse(&text).expect("well-formed XML");
     assert_eq!(texts(&picture, "title"), ["The leader crashes mid-replication · 1250.5 ms"]);
     let words = texts(&picture, "desc").concat();
-    assert!(words.starts_with("S3 becomes the leader. It needed all four remaining servers to reach 5 of 8 votes."), "{words}");
+    assert!(
+        words.starts_with(
+            "S3 becomes the leader. It needed all four remaining servers to reach 5 of 8 votes."
+        ),
+        "{words}"
+    );
     assert!(words.contains("S3, leader, term 2, 1 vote"), "{words}");
     let text = rendered(&["raft/leader-crash", "--at", "1240"]);
     let picture = Document::parse(&text).expect("well-formed XML");

@@ -102,15 +102,21 @@ fn a_document_says_what_is_varied_and_what_was_published() {
 #[test]
 fn what_a_document_cannot_vary_is_said_before_anything_is_run() {
     for (sweep, said) in [
-        (r#"{"vary": {"disk": 5}}"#, "`sweep.vary.disk` must be a list of 1 to 100000 items. Found 5"),
-        (r#"{"vary": {"dsk": [5]}}"#, "`dsk` is not a known field"),
+        (r#"{"vary": {"disk": 5}}"#, "`sweep.vary.disk` must be a list of 1 to 100000 items, but got 5"),
+        (r#"{"vary": {"dsk": [5]}}"#, "`dsk` is not one of the known fields"),
         (r#"{"vary": {"a..b": [5]}}"#, "`sweep.vary` must be a map from field paths"),
         (r#"{"cases": [{"weights[9]": 5}]}"#, "`weights[9]` is missing"),
         (r#"{"draw": {"network.loss": "0..2"}}"#, "`network.loss` must be a number from 0 to 1"),
         (r#"{"seeds": 0}"#, "`sweep.seeds` must be an integer from 1 to 100000000"),
         (r#"{"seeds": 9999999, "vary": {"seed": "1..99/99"}}"#, "`sweep` must be at most 100000000 runs"),
-        (r#"{"published": [{"q50": 1}, {"q50": 2}]}"#, "`sweep.published` must be a list of at most 1 entry "),
-        (r#"{"published": [{"median": 1}]}"#, "`sweep.published[0]` must be an object that maps metrics to numbers"),
+        (
+            r#"{"published": [{"q50": 1}, {"q50": 2}]}"#,
+            "`sweep.published` must be a list of at most 1 entry ",
+        ),
+        (
+            r#"{"published": [{"median": 1}]}"#,
+            "`sweep.published[0]` must be an object that maps metrics to numbers",
+        ),
         (r#"{"uncounted": ["Votes"]}"#, "`sweep.uncounted[0]` must be one of"),
     ] {
         let (code, told, trouble) = ran(&[&document("sweep-wrong.json", sweep)]);
@@ -169,7 +175,7 @@ fn shards_together_are_the_whole() {
 #[test]
 fn what_cannot_be_varied_is_said_before_anything_is_run() {
     for (vary, said) in [
-        ("network.dely=1", "`network.dely` is not a known field"),
+        ("network.dely=1", "`network.dely` is not one of the known fields"),
         ("weights[9]=1", "`weights[9]` is missing"),
         ("network.loss=0..2/3", "`network.loss` must be a number from 0 to 1"),
         ("weights[0]=1,x", "`weights[0]` must be an integer"),

@@ -92,7 +92,8 @@ fn the_sentence_has_the_operations() {
     );
     let again = sessions(&["c1 x=a 0-1", "c1 x=b 2-3", "c2 x? b 4-5", "c2 x? a 6-7"]);
     let lapse = again.lapses.iter().find(|lapse| lapse.guarantee.id == MONOTONIC_WRITES.id).expect("a lapse");
-    let end = "However, Client 2 read “a” from x (6–7 ms), a value that the first client had written earlier.";
+    let end =
+        "However, Client 2 read “a” from x (6–7 ms), a value that the first client had written earlier.";
     assert!(lapse.witness.sentence(Lang::En).ends_with(end));
     for word in GUARANTEES {
         assert!(!word.name.zh.is_empty() && !word.statement.zh.is_empty());

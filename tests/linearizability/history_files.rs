@@ -359,7 +359,10 @@ fn what_is_none_is_refused_in_a_sentence() {
     );
     assert_eq!([refused(""), refused(" \n\n")], ["The file is empty."; 2]);
     assert!(refused("INFO starting\nINFO done\n").starts_with("The file contains no operations"));
-    assert_eq!(refused(&etcd(&["0 ok read 1"])), "Line 1: process `0` has a response without a matching call.");
+    assert_eq!(
+        refused(&etcd(&["0 ok read 1"])),
+        "Line 1: process `0` has a response without a matching call."
+    );
     assert_eq!(
         refused(&etcd(&["0 invoke read nil", "0 invoke read nil"])),
         "Line 2: process `0` makes a new call before its call on line 1 has returned."
@@ -374,12 +377,10 @@ fn what_is_none_is_refused_in_a_sentence() {
     );
     let cut = edn(&["0 invoke read nil", "0 ok read 0"]);
     assert_eq!(refused(&format!("[{}", cut)), "Line 3: the file is truncated (expected `]`).");
-    assert_eq!(
-        refused(&cut[..cut.len() - 9]),
-        "Line 2: the file is truncated (expected a value)."
-    );
+    assert_eq!(refused(&cut[..cut.len() - 9]), "Line 2: the file is truncated (expected a value).");
     assert!(
-        refused("{:process 0, :type :invoke, :f :txn, :value []}").contains("expected a transaction with a single")
+        refused("{:process 0, :type :invoke, :f :txn, :value []}")
+            .contains("expected a transaction with a single")
     );
     let bad =
         read(etcd(&["0 invoke cas [0 1]"]).as_bytes(), None, Some(Model::Register)).expect_err("no cas");
@@ -411,10 +412,7 @@ fn more_than_a_million_operations_are_too_many() {
     assert_eq!(history.calls.len(), OPERATIONS_MAX);
     assert!(matches!(history.check(Budget::default()).verdict, Verdict::Linearizable { .. }));
     let refused = read((most + one).as_bytes(), None, None).expect_err("too many");
-    assert_eq!(
-        refused.to_string(),
-        "Line 2000001: the history exceeds the limit of 1000000 operations."
-    );
+    assert_eq!(refused.to_string(), "Line 2000001: the history exceeds the limit of 1000000 operations.");
 }
 
 #[test]

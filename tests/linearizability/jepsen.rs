@@ -71,7 +71,9 @@ fn registers_start_at_nil_and_the_verdict_says_where_that_matters() {
         (wrong_line(&answer), assumed.strip_prefix(&start).expect(assumed).trim().to_owned())
     };
     let (create, zero, write) = (("cas", "[nil 7]", "[nil 7]"), ("read", "nil", "0"), ("write", "4", "4"));
-    let would = |start: &str, what: &str| format!("With an initial value of {start} (--initial {start}), the {what}.");
+    let would = |start: &str, what: &str| {
+        format!("With an initial value of {start} (--initial {start}), the {what}.")
+    };
     let (fine, wrong) = ("history would be linearizable", "first non-linearizable reply would be at lines");
     assert_eq!(assumed(&[create], json!({})), (None, would("0", &format!("{wrong} 1–2"))));
     assert_eq!(assumed(&[create], json!({"initial": 0})), (Some(2), would("nil", fine)));
@@ -205,10 +207,7 @@ fn an_array_on_one_line_is_told_by_its_events() {
             .as_str()
             .is_some_and(|said| said.starts_with("On key 7, P2 read 1 (events 10–11)"))
     );
-    assert_eq!(
-        refused(&text[..text.len() - 1]),
-        "Line 1: the file is truncated (expected `]`)."
-    );
+    assert_eq!(refused(&text[..text.len() - 1]), "Line 1: the file is truncated (expected `]`).");
 }
 
 #[test]
@@ -291,7 +290,10 @@ fn the_sentence_names_where_a_value_came_from() {
         "1 invoke read nil",
         "1 ok read 2",
     ]);
-    assert!(swapped.ends_with("The value 2 was last written when P1 changed 1 to 2 (lines 3–6)."), "{swapped}");
+    assert!(
+        swapped.ends_with("The value 2 was last written when P1 changed 1 to 2 (lines 3–6)."),
+        "{swapped}"
+    );
     let failed = said(&["0 invoke write 1", "0 fail write 1", "1 invoke read nil", "1 ok read 1"]);
     assert!(failed.ends_with("The write of 1 on line 1 was reported to have failed."), "{failed}");
 }
@@ -380,7 +382,8 @@ fn a_last_line_that_may_be_cut_off_is_named() {
     let lines = ["0 invoke write 407", "0 ok write 407", "1 invoke read nil", "1 ok read 407"];
     for prefix in ["", "INFO  jepsen.util - ", "INFO [2024-01-01] jepsen worker 1 - jepsen.print "] {
         let text = log(prefix, &lines);
-        let assumed = |text: &str| checked(text)["assumed"].as_str().expect("a sentence").contains("truncated");
+        let assumed =
+            |text: &str| checked(text)["assumed"].as_str().expect("a sentence").contains("truncated");
         assert!(assumed(&text[..text.len() - 2]));
         let said = |text: &str| checked(text)["sentence"].as_str().expect("a sentence").to_owned();
         assert!(said(&text[..text.len() - 2]).starts_with("Assuming that line 4 is not truncated: "));
@@ -389,10 +392,7 @@ fn a_last_line_that_may_be_cut_off_is_named() {
         assert!(refused(&text[..text.len() - 7]).ends_with("so it may be truncated."));
     }
     let text = objects(&lines).join("\n");
-    assert_eq!(
-        refused(&text[..text.len() - 2]),
-        "Line 4: the file is truncated (expected `}`)."
-    );
+    assert_eq!(refused(&text[..text.len() - 2]), "Line 4: the file is truncated (expected `}`).");
 }
 
 #[test]

@@ -100,7 +100,7 @@ fn what_is_not_decided_is_neither_true_nor_broken() {
     );
     let kept: Vec<Kept> = scenario.claims.iter().map(|claim| claim.check(&*run)).collect();
     assert_eq!(kept.iter().map(|kept| kept.ok).collect::<Vec<_>>(), [false, false, true]);
-    assert!(kept[0].reason.en.starts_with("inconclusive") && kept[0].reason.zh.starts_with("未能判定"));
+    assert!(kept[0].reason.en.starts_with("inconclusive") && kept[0].reason.zh.starts_with("无法判定"));
 }
 
 /// The more has to be tried to judge an answer, the less is computed between two looks at the clock.

@@ -129,7 +129,7 @@ fn impossible_logs_are_refused() {
     };
     for (protocol, logs, said) in [
         ("abd", r#"{"S1": [1]}"#, "has no log"),
-        ("raft", r#"{"S1": [2, 1]}"#, "non-decreasing terms. Found 1 after 2"),
+        ("raft", r#"{"S1": [2, 1]}"#, "non-decreasing terms, but got 1 after 2"),
         ("raft", r#"{"S1": [0]}"#, "logs.S1[0]"),
         ("raft", r#"{"S9": [1]}"#, "S9"),
         ("raft", r#"{"S1": [1, 3], "S4": [2, 3]}"#, "S1 and S4 that differ before term 3"),

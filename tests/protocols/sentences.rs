@@ -4,7 +4,8 @@ use quorate::catalogue::PROTOCOLS;
 use quorate::model::{Fact, Lang, NodeId};
 
 /// Words that end like a plural noun, but are none.
-const NOT_PLURAL: [&str; 11] = ["as", "is", "has", "was", "its", "ms", "comes", "waits", "arrives", "onwards", "versus"];
+const NOT_PLURAL: [&str; 11] =
+    ["as", "is", "has", "was", "its", "ms", "comes", "waits", "arrives", "onwards", "versus"];
 /// Rules whose count is always above 1.
 const NEVER_ONE: [&str; 1] = ["ReadSiblings"];
 

@@ -105,7 +105,7 @@ fn what_is_stuck_says_what_lacks_and_when_its_time_was_up() {
     let sentence = stuck.witness.sentence(Lang::En);
     assert_eq!(
         sentence,
-        "There is no leader that can reach a quorum: the nodes that are up and connected (S3) have 1 of the \
+        "The cluster has no working leader: the nodes that are up and connected (S3) have 1 of the \
          2 votes needed for “Elect”."
     );
     assert!(!stuck.witness.sentence(Lang::Zh).contains(['{', '}']));

@@ -145,20 +145,23 @@ fn hostile_links_are_refused_in_a_sentence() {
     let fields: Vec<String> = (0..20_000).map(|number| format!(r#""a{number}":[]"#)).collect();
     let wide = format!("{{{}}}", fields.join(","));
     for (link, sentence) in [
-        ("#s=1.!!!".to_owned(), "`#s` must be a complete Quorate link. Found a truncated or corrupted link."),
-        ("#s=1.".to_owned(), "`#s` must be a complete Quorate link. Found a truncated or corrupted link."),
-        ("#s=7.abc".to_owned(), "`#s` must be a version 1 link (\"1.…\"). Found \"7\"."),
+        (
+            "#s=1.!!!".to_owned(),
+            "`#s` must be a complete Quorate link, but got a truncated or corrupted link.",
+        ),
+        ("#s=1.".to_owned(), "`#s` must be a complete Quorate link, but got a truncated or corrupted link."),
+        ("#s=7.abc".to_owned(), "`#s` must be a version 1 link (\"1.…\"), but got \"7\"."),
         (
             format!("#s=1.{}", Base64UrlUnpadded::encode_string(&bomb)),
-            "`#s` must be a link that decompresses to at most 256 KB. Found a larger link.",
+            "`#s` must be a link that decompresses to at most 256 KB, but got a larger link.",
         ),
-        (format!("#s=1.{}", "A".repeat(10 << 20)), "`#` must be at most 512 KB long. Found 10240 KB."),
-        (format!("{}&t=soon", packed(&with(json!({})))), "`#t` must be a time in ms. Found \"soon\"."),
-        (format!("{}&t=NaN", packed(&with(json!({})))), "`#t` must be a time in ms. Found \"NaN\"."),
-        (packed(&wide), "`a0` is not a known field. Known fields:"),
+        (format!("#s=1.{}", "A".repeat(10 << 20)), "`#` must be at most 512 KB long, but got 10240 KB."),
+        (format!("{}&t=soon", packed(&with(json!({})))), "`#t` must be a time in ms, but got \"soon\"."),
+        (format!("{}&t=NaN", packed(&with(json!({})))), "`#t` must be a time in ms, but got \"NaN\"."),
+        (packed(&wide), "`a0` is not one of the known fields:"),
         (
             packed(&deep),
-            "The input must be valid JSON. Found more than 127 levels of nesting at line 1, column 128.",
+            "The input must be valid JSON, but got more than 127 levels of nesting at line 1, column 128.",
         ),
         ("#scenario=raft/`nope".to_owned(), "`#scenario` must be the name of a gallery scenario, such as "),
     ] {
@@ -223,57 +226,57 @@ fn each_refusal_names_the_place_and_what_belongs_there() {
     for (document, sentence) in [
         (
             crash(json!({ "until": 900 })),
-            "`faults[1].until` must be a time after `from` (1010 ms). Found 900.",
+            "`faults[1].until` must be a time after `from` (1010 ms), but got 900.",
         ),
         (
             crash(json!({ "untill": 900 })),
-            "`faults[1].untill` is not a known field. Known fields: `crash`, `pause`, `partition`, `cut`, `slow`, `loss`, `jump`, `from`, `until`, `amnesia`, `clean`, `power_cut`, `agent`, `enabled`.",
+            "`faults[1].untill` is not one of the known fields: `crash`, `pause`, `partition`, `cut`, `slow`, `loss`, `jump`, `from`, `until`, `amnesia`, `clean`, `power_cut`, `agent`, `enabled`.",
         ),
         (
             crash(json!({ "crash": "S6" })),
-            "`faults[1].crash` must be a node from \"S1\" to \"S5\". Found \"S6\".",
+            "`faults[1].crash` must be a node from \"S1\" to \"S5\", but got \"S6\".",
         ),
         (
             crash(json!({ "crash": "S01" })),
-            "`faults[1].crash` must be a node from \"S1\" to \"S5\". Found \"S01\".",
+            "`faults[1].crash` must be a node from \"S1\" to \"S5\", but got \"S01\".",
         ),
         (
             crash(json!({ "from": "soon" })),
-            "`faults[1].from` must be a time from 0 to 600000 ms. Found \"soon\".",
+            "`faults[1].from` must be a time from 0 to 600000 ms, but got \"soon\".",
         ),
         (
             crash(json!({ "loss": 0.5 })),
             "`faults[1].loss` must be omitted, because only one of `crash`, `pause`, `partition`, `cut`, \
-             `slow`, `loss`, `jump` is allowed. Found 0.5.",
+             `slow`, `loss`, `jump` is allowed, but got 0.5.",
         ),
         (
             with(json!({ "faults": [{ "from": 5 }] })),
             "`faults[0]` must be an object with one of `crash`, `pause`, `partition`, `cut`, `slow`, \
-             `loss`, `jump`. Found none of these fields.",
+             `loss`, `jump`, but got none of these fields.",
         ),
         (
             with(json!({ "faults": [{ "crash": "S1" }] })),
-            "`faults[0].from` is missing. It must be a time from 0 to 600000 ms.",
+            "`faults[0].from` is missing and must be a time from 0 to 600000 ms.",
         ),
         (
             with(json!({ "faults": [{ "partition": [["S1", "S2"], ["S2"]], "from": 0 }] })),
-            "`faults[0].partition[1]` must be nodes that are not in any other group. Found a list.",
+            "`faults[0].partition[1]` must be nodes that are not in any other group, but got a list.",
         ),
         (
             with(json!({ "faults": [{ "loss": 1.5, "from": 0 }] })),
-            "`faults[0].loss` must be a number from 0 to 1. Found 1.5.",
+            "`faults[0].loss` must be a number from 0 to 1, but got 1.5.",
         ),
         (
             with(json!({ "faults": [{ "jump": { "nodes": ["S2"], "by": 600_001 }, "from": 0 }] })),
-            "`faults[0].jump.by` must be an integer from -600000 to 600000. Found 600001.",
+            "`faults[0].jump.by` must be an integer from -600000 to 600000, but got 600001.",
         ),
         (
             with(json!({ "faults": [{ "jump": { "nodes": ["S2"] }, "from": 0 }] })),
-            "`faults[0].jump.by` is missing. It must be an integer from -600000 to 600000.",
+            "`faults[0].jump.by` is missing and must be an integer from -600000 to 600000.",
         ),
         (
             with(json!({ "faults": [{ "jump": { "nodes": ["S9"], "by": -5 }, "from": 0 }] })),
-            "`faults[0].jump.nodes[0]` must be a node from \"S1\" to \"S5\". Found \"S9\".",
+            "`faults[0].jump.nodes[0]` must be a node from \"S1\" to \"S5\", but got \"S9\".",
         ),
         (
             with(json!({ "by_hand": [{ "drop": { "from": "S1", "to": "S2", "kind": "Accept" }, "at": 5 }] })),
@@ -283,54 +286,54 @@ fn each_refusal_names_the_place_and_what_belongs_there() {
             with(
                 json!({ "by_hand": [{ "drop": { "from": "S1", "to": "S1", "kind": "RequestVote" }, "at": 5 }] }),
             ),
-            "`by_hand[0].drop.to` must be a node other than `from`. Found \"S1\".",
+            "`by_hand[0].drop.to` must be a node other than `from`, but got \"S1\".",
         ),
         (
             with(json!({ "by_hand": [{ "delay": { "from": "S1", "to": "S2" }, "by": 5 }] })),
-            "`by_hand[0].delay.kind` is missing. It must be one of \"PreVote\", ",
+            "`by_hand[0].delay.kind` is missing and must be one of \"PreVote\", ",
         ),
         (
             with(json!({ "faults": { "crash": "S1" } })),
-            "`faults` must be a list of at most 200 items. Found an object.",
+            "`faults` must be a list of at most 200 items, but got an object.",
         ),
         (
             with(json!({ "faults": vec![1; 201] })),
-            "`faults` must be a list of at most 200 items. Found a list of length 201.",
+            "`faults` must be a list of at most 200 items, but got a list of length 201.",
         ),
-        (with(json!({ "version": 2 })), "`version` must be 1, the only supported format version. Found 2."),
-        ("{}".into(), "`version` is missing. It must be 1, the only supported format version."),
+        (with(json!({ "version": 2 })), "`version` must be 1, the only supported format version, but got 2."),
+        ("{}".into(), "`version` is missing and must be 1, the only supported format version."),
         ("[]".into(), "The input must be an object with `$schema`, `version`, `id`, "),
         (
             "{\"version\": 1,".into(),
-            "The input must be valid JSON. Found an unexpected end of input at line 1, column 14.",
+            "The input must be valid JSON, but got an unexpected end of input at line 1, column 14.",
         ),
         (
             "{\"version\": 1,\n bad}".into(),
-            "The input must be valid JSON. Found a field name without quotes at line 2, column 2.",
+            "The input must be valid JSON, but got a field name without quotes at line 2, column 2.",
         ),
-        (" ".repeat(300 << 10), "The input must be at most 256 KB of JSON. Found 300 KB."),
+        (" ".repeat(300 << 10), "The input must be at most 256 KB of JSON, but got 300 KB."),
         (with(json!({ "protocol": "rafft" })), "`protocol` must be one of \"raft\", "),
-        (with(json!({ "nodes": 0 })), "`nodes` must be an integer from 1 to 101. Found 0."),
-        (with(json!({ "nodes": 5.5 })), "`nodes` must be an integer from 1 to 101. Found 5.5."),
+        (with(json!({ "nodes": 0 })), "`nodes` must be an integer from 1 to 101, but got 0."),
+        (with(json!({ "nodes": 5.5 })), "`nodes` must be an integer from 1 to 101, but got 5.5."),
         (
             with(json!({ "nodes": 3, "weights": [1, 1, 1] })),
-            "`nodes` must be omitted, because `weights` already determines the number of nodes. Found 3.",
+            "`nodes` must be omitted, because `weights` already determines the number of nodes, but got 3.",
         ),
         (
             with(json!({ "weights": [] })),
-            "`weights` must be a list of 1 to 101 items. Found a list of length 0.",
+            "`weights` must be a list of 1 to 101 items, but got a list of length 0.",
         ),
         (
             with(json!({ "weights": [1, 256, 1] })),
-            "`weights[1]` must be an integer from 0 to 255. Found 256.",
+            "`weights[1]` must be an integer from 0 to 255, but got 256.",
         ),
         (
             with(json!({ "thresholds": { "vote": 1 } })),
-            "`thresholds.vote` is not a known field. Known fields: `elect`, `commit`.",
+            "`thresholds.vote` is not one of the known fields: `elect`, `commit`.",
         ),
         (
             with(json!({ "thresholds": { "elect": 0 } })),
-            "`thresholds.elect` must be an integer from 1 to 25755. Found 0.",
+            "`thresholds.elect` must be an integer from 1 to 25755, but got 0.",
         ),
         (
             with(json!({ "settings": { "election": [300, 150] } })),
@@ -338,88 +341,91 @@ fn each_refusal_names_the_place_and_what_belongs_there() {
         ),
         (
             with(json!({ "settings": { "prevote": "yes" } })),
-            "`settings.prevote` must be true or false. Found \"yes\".",
+            "`settings.prevote` must be true or false, but got \"yes\".",
         ),
         (
             with(json!({ "flaws": ["counts-old-term", "counts-old-term"] })),
-            "`flaws[1]` must be a flaw that is not already in the list. Found \"counts-old-term\".",
+            "`flaws[1]` must be a flaw that is not already in the list, but got \"counts-old-term\".",
         ),
         (
             with(json!({ "seed": -1 })),
             "`seed` must be an integer from 0 to 2⁵³, or a string containing an integer up to \
-             18446744073709551615. Found -1.",
+             18446744073709551615, but got -1.",
         ),
         (with(json!({ "seed": "18446744073709551616" })), "`seed` must be an integer from 0 to 2⁵³, "),
         (
             with(json!({ "duration": 600_001 })),
-            "`duration` must be a time from 10 to 600000 ms. Found 600001.",
+            "`duration` must be a time from 10 to 600000 ms, but got 600001.",
         ),
         (
             with(json!({ "title": "x".repeat(121) })),
-            "`title` must be a string of at most 120 characters. Found \"xxxxxxx",
+            "`title` must be a string of at most 120 characters, but got \"xxxxxxx",
         ),
         (
             with(json!({ "text": { "en": 3 } })),
-            "`text.en` must be a string of at most 4000 characters. Found 3.",
+            "`text.en` must be a string of at most 4000 characters, but got 3.",
         ),
         (
             with(json!({ "id": "Raft" })),
-            "`id` must be a name of at most 64 characters (a–z, 0–9, - and /). Found \"Raft\".",
+            "`id` must be a name of at most 64 characters (a–z, 0–9, - and /), but got \"Raft\".",
         ),
         (
             with(json!({ "network": { "delay": "fast" } })),
-            "`network.delay` must be a time in ms or a distribution, such as {\"uniform\": [8, 14]}. Found \
+            "`network.delay` must be a time in ms or a distribution, such as {\"uniform\": [8, 14]}, but got \
              \"fast\".",
         ),
         (
             with(json!({ "network": { "delay": { "uniform": [9, 3] } } })),
-            "`network.delay.uniform[1]` must be a time from 9 to 60000 ms. Found 3.",
+            "`network.delay.uniform[1]` must be a time from 9 to 60000 ms, but got 3.",
         ),
         (
             with(json!({ "network": { "delay": 60_001 } })),
-            "`network.delay` must be a time from 0 to 60000 ms. Found 60001.",
+            "`network.delay` must be a time from 0 to 60000 ms, but got 60001.",
         ),
         (
             with(json!({ "disk": { "pareto": { "least": 1 } } })),
-            "`disk.pareto.alpha` is missing. It must be a number from 0.01 to 100.",
+            "`disk.pareto.alpha` is missing and must be a number from 0.01 to 100.",
         ),
         (
             with(json!({ "disk": { "empirical": [] } })),
-            "`disk.empirical` must be a list of 1 to 1000 items. Found a list of length 0.",
+            "`disk.empirical` must be a list of 1 to 1000 items, but got a list of length 0.",
         ),
         (
             with(json!({ "clocks": { "S7": {} } })),
-            "`clocks.S7` is not a known field. Known fields: `S1`, `S2`, `S3`, `S4`, `S5`.",
+            "`clocks.S7` is not one of the known fields: `S1`, `S2`, `S3`, `S4`, `S5`.",
         ),
         (
             with(json!({ "timers": "never" })),
-            "`timers` must be one of \"run\", \"by-hand\". Found \"never\".",
+            "`timers` must be one of \"run\", \"by-hand\", but got \"never\".",
         ),
         (
             with(json!({ "clocks": { "S2": { "drift_ppm": 1e6 } } })),
-            "`clocks.S2.drift_ppm` must be an integer from -500000 to 500000. Found 1000000.0.",
+            "`clocks.S2.drift_ppm` must be an integer from -500000 to 500000, but got 1000000.0.",
         ),
-        (client(json!({ "every": 0 })), "`clients[0].every` must be a time from 0.1 to 600000 ms. Found 0."),
+        (
+            client(json!({ "every": 0 })),
+            "`clients[0].every` must be a time from 0.1 to 600000 ms, but got 0.",
+        ),
         (
             client(json!({ "every": 5, "window": 2 })),
             "`clients[0].window` must be omitted, because `every` sends requests without waiting for \
-             replies. Found 2.",
+             replies, but got 2.",
         ),
         (
             client(json!({ "reads": 60, "cas": 60 })),
-            "`clients[0].cas` must be at most 40, because 60% of the requests are reads. Found 60.",
+            "`clients[0].cas` must be at most 40, because 60% of the requests are reads, but got 60.",
         ),
         (
             client(json!({ "reads": 100, "cas": 1 })),
-            "`clients[0].cas` must be at most 0, because 100% of the requests are reads. Found 1.",
+            "`clients[0].cas` must be at most 0, because 100% of the requests are reads, but got 1.",
         ),
         (
             hand(json!({ "drop": 0, "at": 1 })),
-            "`by_hand[0].drop` must be an integer from 1 to 4294967295. Found 0.",
+            "`by_hand[0].drop` must be an integer from 1 to 4294967295, but got 0.",
         ),
         (
             hand(json!({ "drop": 1, "by": 1 })),
-            "`by_hand[0].by` is not a known field. Known fields: `drop`, `at`.",
+            "`by_hand[0].by` is not one of the known fields: `drop`, `at`.",
         ),
         (
             hand(json!({ "timeout": "S1", "timer": "Lunch", "at": 1 })),
@@ -427,39 +433,39 @@ fn each_refusal_names_the_place_and_what_belongs_there() {
         ),
         (
             hand(json!({ "propose": "S1", "write": { "value": "A" }, "at": 1 })),
-            "`by_hand[0].write.value` must be a value in lowercase letters (a, b… z, aa, ab…). Found \"A\".",
+            "`by_hand[0].write.value` must be a value in lowercase letters (a, b… z, aa, ab…), but got \"A\".",
         ),
         (
             hand(json!({ "propose": "S1", "read": { "key": "q" }, "at": 1 })),
-            "`by_hand[0].read.key` must be a key (x, y, z, k3, k4… k255). Found \"q\".",
+            "`by_hand[0].read.key` must be a key (x, y, z, k3, k4… k255), but got \"q\".",
         ),
         (
             claim(json!("dirty")),
-            "`claims[0]` must be \"clean\" or an object such as {\"role\": \"leader\", \"by\": 900}. Found \
+            "`claims[0]` must be \"clean\" or an object such as {\"role\": \"leader\", \"by\": 900}, but got \
              \"dirty\".",
         ),
         (claim(json!({ "violated": "p2c" })), "`claims[0].violated` must be one of \"election-safety\", "),
         (claim(json!({ "role": "king" })), "`claims[0].role` must be one of \"follower\", "),
         (
             claim(json!({ "role": "leader", "from": 9, "by": 3 })),
-            "`claims[0].by` must be a time from 9 to 600000 ms. Found 3.",
+            "`claims[0].by` must be a time from 9 to 600000 ms, but got 3.",
         ),
         (
             claim(json!({ "role": "leader", "at_least": 3, "at_most": 2 })),
-            "`claims[0].at_most` must be an integer from 3 to 1000000. Found 2.",
+            "`claims[0].at_most` must be an integer from 3 to 1000000, but got 2.",
         ),
         (
             claim(json!({ "decided": "S9" })),
-            "`claims[0].decided` must be a node from \"S1\" to \"S5\". Found \"S9\".",
+            "`claims[0].decided` must be a node from \"S1\" to \"S5\", but got \"S9\".",
         ),
         (
             claim(json!({ "decided": "here" })),
-            "`claims[0].decided` must be \"anywhere\", \"everywhere\" or a node from \"S1\" to \"S5\". \
-             Found \"here\".",
+            "`claims[0].decided` must be \"anywhere\", \"everywhere\" or a node from \"S1\" to \"S5\", \
+             but got \"here\".",
         ),
         (
             claim(json!({ "answered": "c3" })),
-            "`claims[0].answered` must be one of \"c1\", \"c2\", \"anyone\". Found \"c3\".",
+            "`claims[0].answered` must be one of \"c1\", \"c2\", \"anyone\", but got \"c3\".",
         ),
     ] {
         let refusal = from_json(&document).expect_err(sentence);

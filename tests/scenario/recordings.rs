@@ -130,7 +130,7 @@ fn a_broken_line_is_refused_with_its_number() {
         ("6", "4.5", "`arrives` must be a time from 5 to 600000 ms, not `4.5`."),
         ("\"b\"", "2", "`to` must be one of the `nodes` declared on the first line, not `2`."),
         ("arrives", "arrived", "expected a time in either `arrives` or `lost`."),
-        ("message", "name", "`message` is missing. It must be a name"),
+        ("message", "name", "`message` is missing and must be a name"),
         ("send", "sent", "`type` must be send, role,"),
         ("send\", \"from", "restart\", \"node", "`node` must be a node that is down"),
         (

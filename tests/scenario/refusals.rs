@@ -27,7 +27,7 @@ fn a_bad_address_is_refused_in_one_short_sentence() {
         ("#scenrio=raft/leader-crash".to_owned(), "`#` must be `scenario=` followed by a name", "`#` 应为"),
         (
             "#scenario=raft/leader-crash&t=noon".to_owned(),
-            "`#t` must be a time in ms. Found \"noon\".",
+            "`#t` must be a time in ms, but got \"noon\".",
             "`#t` 应为",
         ),
         (link(r#"{"version": 1"#), "The input must be valid JSON", "文档"),
@@ -37,9 +37,13 @@ fn a_bad_address_is_refused_in_one_short_sentence() {
             "`faults[1].until` must be a time after `from`",
             "`faults[1].until` 应为",
         ),
-        (raft(r#""nodes\u202e": 3"#), r"`nodes\u202e` is not a known field", r"`nodes\u202e`"),
-        (raft(r#""nodes\u200b\n": 3"#), r"`nodes\u200b\u000a` is not a known field", r"`nodes\u200b"),
-        (raft(r#""colour": "red""#), "`colour` is not a known field", "`colour`"),
+        (raft(r#""nodes\u202e": 3"#), r"`nodes\u202e` is not one of the known fields", r"`nodes\u202e`"),
+        (
+            raft(r#""nodes\u200b\n": 3"#),
+            r"`nodes\u200b\u000a` is not one of the known fields",
+            r"`nodes\u200b",
+        ),
+        (raft(r#""colour": "red""#), "`colour` is not one of the known fields", "`colour`"),
         (
             raft(r#""nodes": 3, "faults": [{"crash": "S9", "from": 1}]"#),
             "`faults[0].crash` must be",

@@ -182,24 +182,24 @@ fn a_mistake_gets_one_sentence_with_its_place() {
     for (more, sentence) in [
         (
             json!({"sites": {"a": ["fra-1"], "b": ["fra-1"]}}),
-            "`sites.b[0]` must be a node that is not already in a. Found \"fra-1\".",
+            "`sites.b[0]` must be a node that is not already in a, but got \"fra-1\".",
         ),
         (
             json!({"sites": {"fra-2": ["fra-1"]}}),
             "`sites` must be an object in which each site has a name that is not used by a node or another \
-             site. Found \"fra-2\".",
+             site, but got \"fra-2\".",
         ),
         (
             json!({"faults": [{"crash": "Berlin", "from": 1}]}),
-            "`faults[0].crash` must be a node or one of the `sites`. Found \"Berlin\".",
+            "`faults[0].crash` must be a node or one of the `sites`, but got \"Berlin\".",
         ),
         (
             json!({"protocol": "paxos", "arbiters": ["par-1"]}),
-            "`arbiters` must be omitted, because this protocol has no arbiters. Found a list.",
+            "`arbiters` must be omitted, because this protocol has no arbiters, but got a list.",
         ),
         (
             json!({"arbiters": ["par-1"], "leader": "Paris"}),
-            "`leader` must be a voting node that is not an arbiter and has a priority above 0. Found \
+            "`leader` must be a voting node that is not an arbiter and has a priority above 0, but got \
              \"Paris\".",
         ),
     ] {

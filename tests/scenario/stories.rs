@@ -162,11 +162,11 @@ fn a_question_has_one_right_answer_and_every_beat_a_sentence() {
     };
     assert_eq!(
         refused(&|answers| answers[0]["right"] = true.into()),
-        "`story[5].answers` must be a list with exactly one answer marked `right`. Found 2 such answers."
+        "`story[5].answers` must be a list with exactly one answer marked `right`, but got 2 such answers."
     );
     assert_eq!(
         refused(&|answers| answers[0]["say"] = "".into()),
-        "`story[5].answers[0].say` must be a sentence. Found \"\"."
+        "`story[5].answers[0].say` must be a sentence, but got \"\"."
     );
 }
 

@@ -485,7 +485,7 @@ fn no_recovery_is_narrated_while_a_fault_lasts() {
     let faults =
         json!([{"partition": [["S1"]], "from": 500, "until": 900}, {"partition": [["S1"]], "from": 700}]);
     let told = narration(json!({"protocol": "raft", "faults": faults}));
-    assert!(told.contains("another is still in place") && !told.contains(") heals."), "{told}");
+    assert!(told.contains("is still partitioned") && !told.contains("The network heals"), "{told}");
 }
 
 #[test]

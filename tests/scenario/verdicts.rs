@@ -366,7 +366,9 @@ fn sentences_fit_a_total_loss_a_fault_at_zero_an_arbiter_and_a_single_node() {
     let faults = json!([{"crash": "S4", "from": 0}, {"partition": [["S1"]], "from": 0, "until": 700}]);
     let said = told(json!({"protocol": "raft", "faults": faults}));
     assert!(
-        ["S4 crashes", "The network is partitioned", ") heals."].iter().all(|part| said.contains(part)),
+        ["S4 crashes", "The network is partitioned", "The network heals"]
+            .iter()
+            .all(|part| said.contains(part)),
         "{said}"
     );
     let mut faults = severed("S1", "S2", 800).to_vec();

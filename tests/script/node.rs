@@ -157,12 +157,18 @@ fn a_mistake_stops_its_node_with_one_sentence_and_only_prints_are_left() {
 fn a_mistake_that_is_no_single_call_stops_its_node_too() {
     for (source, words) in [
         ("function start() {}", "with `export function`"),
-        ("export function start() {}\nfunction timer() {}", "line 2: `function timer` is missing the `export`"),
+        (
+            "export function start() {}\nfunction timer() {}",
+            "line 2: `function timer` is missing the `export`",
+        ),
         ("export const start = (node) => node.show({term: node.disk.term + 1})", "NaN"),
         ("export const start = (node) => { node.disk.votes = new Set() }", "`node.disk` is stored as JSON"),
         ("export const start = (node) => { node.disk.x = 'x'.repeat(300000) }", "larger than 256 KB"),
         ("export const start = (node) => node.setTimer('t', 0), timer = start", "time cannot advance"),
-        ("export const request = (node, id) => node.reply(id, {redirect: node.others[0]})", "time cannot advance"),
+        (
+            "export const request = (node, id) => node.reply(id, {redirect: node.others[0]})",
+            "time cannot advance",
+        ),
     ] {
         let run = run(source, json!({"clients": [{}], "network": {"clients": 0}}));
         let sentence = defect(&*run).expect(source).1.witness.sentence(Lang::En);

@@ -177,7 +177,10 @@ fn a_stuck_built_in_leaves_one_attempt_undecided_and_the_class_is_graded() {
     let files = [("lesson.json", &*to_json(&lesson)), ("class.csv", &list)];
     let output = command(&["verify", "lesson.json", "--links", "class.csv", "--csv"], &files);
     assert_eq!(String::from_utf8_lossy(&output.stdout), "\"Ann\",1\n\"Bob\",\n\"Zed\",1\n", "{output:?}");
-    assert!(String::from_utf8_lossy(&output.stderr).contains("Bob: an attempt could not be graded"), "{output:?}");
+    assert!(
+        String::from_utf8_lossy(&output.stderr).contains("Bob: an attempt could not be graded"),
+        "{output:?}"
+    );
 }
 
 /// An interpreter on a machine so slow that the clock stops every script.

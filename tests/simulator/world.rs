@@ -451,7 +451,8 @@ fn while_two_configurations_count_a_leader_says_which_votes_it_lacks() {
             "changes": [{"at": 600, "weights": [0, 0, 1, 1, 1]}],
             "faults": [{"crash": "S4", "from": 605}, {"crash": "S5", "from": 605}]}"#,
     );
-    let lacks = "S1 steps down as the leader of term 1 because the servers it can reach have only 1 vote (2 needed).";
+    let lacks =
+        "S1 steps down as the leader of term 1 because the servers it can reach have only 1 vote (2 needed).";
     assert!(told.iter().any(|sentence| sentence == lacks), "{told:#?}");
 }
 

@@ -6,12 +6,12 @@ use quorate_kit::{prelude::*, text};
 variants! {
     /// The messages between neighbours.
     pub enum Message {
-        /// A node wants to lead.
+        /// Announces a candidate for leader.
         Candidate {
-            /// Its number: 3 for S3.
+            /// The candidate's number, such as 3 for S3.
             number: u32,
         },
-        /// The sender has received a candidate.
+        /// Acknowledges a Candidate message.
         Received {
             /// The candidate's number.
             number: u32,
@@ -42,9 +42,9 @@ impl model::Message for Message {
 timers! {
     /// The timers of a node.
     pub enum Timer {
-        /// The node begins an election.
+        /// The node starts an election.
         Wake "wake" Shown,
-        /// The neighbour has not answered.
+        /// The neighbour has not replied in time.
         Patience "patience" Shown,
     }
 }
@@ -63,11 +63,11 @@ roles! {
 settings! {
     /// The settings of a run.
     pub struct Set {
-        /// The time until a node begins an election.
+        /// How long a node waits before it starts an election.
         wake: SpanRange = ("wake", "Wake after", Timing, range(1..=10_000, 50..=400)),
-        /// The time that a node waits for its neighbour's answer.
+        /// How long a node waits for its neighbour's reply.
         patience: Span = ("patience", "Patience", Timing, span(1..=10_000, 100)),
-        /// A node takes a silent neighbour for dead, and sends to the one after it.
+        /// If its neighbour does not reply, a node assumes that it has crashed and tries the next node.
         skips: bool = ("skips", "Skip silent nodes", Switch, switch(false)),
     }
 }
@@ -75,15 +75,15 @@ settings! {
 reasons! {
     /// The rules of the election.
     pub enum Why {
-        /// {me} knows of no higher number, and stands for election.
+        /// {me} has not seen a higher number, so it starts an election.
         Stand {} Step "Chang, Roberts 1979",
-        /// {me} passes {number} on: it is the highest number so far.
+        /// {me} forwards {number} because it is the highest number so far.
         Pass { number: u32 } Step "Chang, Roberts 1979",
-        /// {me} drops {number}, because it has sent {best} already.
+        /// {me} drops {number} because it has already sent {best}.
         Drop { number: u32, best: u32 } Step "Chang, Roberts 1979",
-        /// {me} gets its own number back. No node on the way was higher, so it leads.
+        /// {me} becomes the leader because its own number has travelled all the way around the ring.
         Lead {} Notable "Chang, Roberts 1979",
-        /// {me} hears nothing from {silent}, and sends to {next}.
+        /// {me} receives no reply from {silent}, so it tries {next} instead.
         Retry { silent: NodeId, next: NodeId } Step "",
     }
 }
@@ -165,7 +165,7 @@ impl Protocol for Node {
     type Config = Config;
 
     const SPEC: &'static Spec = &Spec {
-        summary: text!("The highest number travels around the ring, and its node leads."),
+        summary: text!("Nodes in a ring elect the node with the highest number."),
         epoch: model::Epoch { name: text!("number"), kind: model::ArgKind::Number },
         roles: Role::WORDS,
         messages: Message::WORDS,
@@ -218,7 +218,7 @@ impl check::Property for OneLeader {
         const WORD: PropertyWord = PropertyWord {
             id: "one-leader",
             name: text!("One leader"),
-            statement: text!("at most one running node leads"),
+            statement: text!("at most one running node is the leader"),
         };
         &WORD
     }
@@ -228,7 +228,7 @@ impl check::Property for OneLeader {
         (leaders.len() > 1).then(|| Witness {
             args: vec![("leaders", leaders.into())],
             nodes: leaders,
-            ..Witness::plain(text!("{leaders} lead at the same time."))
+            ..Witness::plain(text!("{leaders} are leaders at the same time."))
         })
     }
 }

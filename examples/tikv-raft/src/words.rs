@@ -42,9 +42,9 @@ roles! {
 timers! {
     /// The timers of a node.
     pub enum Timer {
-        /// The node campaigns.
+        /// The node starts an election.
         Election "election" Shown,
-        /// The crate's clock advances; a leader sends heartbeats.
+        /// The crate's clock advances by one tick, and the leader sends heartbeats.
         Tick "tick" Hidden,
     }
 }
@@ -61,15 +61,15 @@ choices! {
 settings! {
     /// The settings of a run.
     pub(crate) struct Set {
-        /// The time without a leader after which a node campaigns.
+        /// How long a node waits for a leader before it starts an election.
         election: SpanRange = ("election", "Election time-out", Timing, range(2..=60_000, 150..=300)),
-        /// The length of a tick. A leader sends heartbeats at each.
+        /// The length of a tick. The leader sends heartbeats on every tick.
         heartbeat: Span = ("heartbeat", "Heartbeat", Timing, span(1..=10_000, 50)),
-        /// The crate's option pre_vote.
+        /// The crate's pre_vote option.
         pre_vote: bool = ("prevote", "PreVote", Switch, switch(false)),
-        /// The crate's option check_quorum. Lease reads always use it.
+        /// The crate's check_quorum option. Lease reads always use it.
         check_quorum: bool = ("checkquorum", "CheckQuorum", Switch, switch(false)),
-        /// The crate's ReadOnlyOption::Safe or LeaseBased, or an entry in the log for each read.
+        /// Whether reads use ReadOnlyOption::Safe, ReadOnlyOption::LeaseBased or a log entry.
         reads: Reads = ("reads", "Reads", Switch, Reads::KIND),
     }
 }
@@ -90,15 +90,15 @@ reasons! {
         Campaign { term: u32 } Step "Raft::campaign",
         /// {me} votes for {candidate} in term {term}.
         Vote { candidate: Option<NodeId>, term: u32 } Step "Raft::step",
-        /// {me} has a majority, and leads term {term}.
+        /// {me} wins a majority and becomes the leader of term {term}.
         Lead { term: u32 } Notable "Raft::become_leader",
         /// {me} follows {leader} in term {term}.
         Follow { leader: Option<NodeId>, term: u32 } Step "Raft::become_follower",
         /// {me} stores its log up to entry {index}.
         Store { index: u32 } Step "Ready::entries",
-        /// {me} knows that entry {index} is committed.
+        /// {me} learns that entry {index} is committed.
         Commit { index: u32 } Step "HardState::commit",
-        /// {me} answers a read, because it has applied entry {index}.
+        /// {me} serves a read because it has applied entry {index}.
         Read { index: u32 } Step "Ready::read_states",
     }
 }

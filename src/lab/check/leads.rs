@@ -58,7 +58,7 @@ impl Eventually for Leads {
     }
 
     fn lacks(&mut self, nodes: &dyn Nodes) -> Option<Witness> {
-        let what = text!("There is no leader that can reach a quorum:");
+        let what = text!("The cluster has no working leader:");
         Some(self.ground.stuck(nodes, what, Vec::new(), None, self.since.map(|(_, epoch)| epoch)))
     }
 }

@@ -23,8 +23,8 @@ static WORD: PropertyWord = PropertyWord {
     id: "p2c",
     name: text!("P2c"),
     statement: text!(
-        "for every proposal, there is a quorum of acceptors that either accepted nothing in earlier \
-         ballots, or whose highest earlier accepted ballot has the proposed value"
+        "for every proposal, there is a quorum in which either no acceptor has accepted an earlier ballot, \
+         or the highest such ballot has the proposed value"
     ),
 };
 

@@ -389,6 +389,10 @@ pub(super) fn put(out: &mut String, name: &str, value: Option<Arg>, lang: Lang) 
             let (rest, last) = (names[..names.len() - 1].join(lang.marks().list), &names[names.len() - 1]);
             out.push_str(&said!(lang, "{rest} and {last}", rest, last));
         }
+        // In quotation marks, a command without a value is written as it appears in a log.
+        Some(Arg::Op(op @ (Op::Noop | Op::Read { .. }))) if out.ends_with('“') => {
+            let _ = write!(out, "{op}");
+        }
         Some(arg) => shown(out, arg, lang),
         None => {
             let _ = write!(out, "{{{name}}}");
@@ -404,7 +408,8 @@ const fn is_wide(c: char) -> bool {
 /// Replaces the name of a node in a sentence that has already named it.
 const ITSELF: Text = text!("itself");
 /// Corrections of "itself" in English, by the words around it.
-const FORMS: [(&str, &str); 5] = [
+const FORMS: [(&str, &str); 6] = [
+    ("because itself ", "because it "),
     ("itself's", "its own"),
     ("that itself", "that it"),
     ("what itself", "what it"),
@@ -458,6 +463,13 @@ mod tests {
             filled("it has {n} votes, and {n} are needed.", 11),
             "it has 11 votes, and 11 are needed."
         );
+    }
+
+    #[test]
+    fn a_quoted_no_op_uses_the_notation_of_the_log() {
+        let (mut out, noop) = (String::new(), Some(Arg::Op(Op::Noop)));
+        fill(&mut out, "“{op}” is {op}.", Lang::En, &|out, name| put(out, name, noop, Lang::En));
+        assert_eq!(out, "“∅” is a no-op.");
     }
 
     #[test]

@@ -484,7 +484,7 @@ mod tests {
             ),
             (
                 r#"{"threshold": {"n": 2, "r": 1, "w": 2}, "nodes": ["a", "a"]}"#,
-                "nodes[1]: expected a name no other node has, found \"a\"",
+                "nodes[1]: expected a unique node name, found \"a\"",
             ),
             (r#"{"spec": {"expr": "a*(b"}}"#, "spec.expr: expected `+`, `*` or `)`, found the end"),
             (

@@ -31,7 +31,7 @@ words! {
     HELP_ANSWERED: "requests that received a reply other than a rejection, out of all requests sent";
     HELP_REFUSED: "requests that were rejected or timed out, including writes for which a different value was decided. Each timeout is counted separately";
     HELP_STALE: "reads that missed a previously acknowledged write";
-    HELP_LOST: "acknowledged writes for which no node stores the written value, or a newer one, at the end of the run";
+    HELP_LOST: "acknowledged writes that are not on any disk at the end of the run, or that the cluster discarded";
     HELP_LATENCY: "median and 95th percentile latency of writes that took effect";
     HELP_ROUNDS: "median number of round trips between nodes per write, calculated as half the length of the message chain from request to reply";
     HELP_MESSAGES: "messages between nodes, and messages to or from clients";
@@ -66,7 +66,7 @@ words! {
     ABOUT_PAPERS: "Papers";
     ABOUT_MISREAD: "Misconceptions";
     ABOUT_UNPROMISED: "Not guaranteed";
-    ABOUT_MEET: "{a} and {b} quorums must overlap, or else {why}";
-    ABOUT_MEET_ITSELF: "any two {a} quorums must overlap, or else {why}";
+    ABOUT_MEET: "“{a}” and “{b}” quorums must overlap. Otherwise, {why}";
+    ABOUT_MEET_ITSELF: "any two “{a}” quorums must overlap. Otherwise, {why}";
     ABOUT_NO_QUORUM: "no fixed quorums";
 }

@@ -9,7 +9,7 @@ super::words! {
     WEIGHTS_ONLY: "Weights";
     WEIGHT_OF: "Weight of {node}";
     POWER_OF: "{node}’s share of voting power: {list}";
-    POWER_PART: "{percent} in the {phase} phase";
+    POWER_PART: "{percent} for “{phase}”";
     NEEDS: "{phase} quorum";
     OF_TOTAL: "≥ {n} of {total}";
     IN_EACH_GROUP: "{needs} each";
@@ -95,8 +95,8 @@ super::words! {
     RULE_NOTE: "Although {r} + {w} does not exceed the total of {total} votes, the quorums still overlap, because these weights cannot be split into two sets that both reach their thresholds.";
     VOTES_CHANGE: "These are the initial votes. They change at {at}.";
     SURVIVES_NONE: "Every node’s vote is needed.";
-    SURVIVES_SOME: "A single crash can cause loss of quorum, but a quorum remains if only {nodes} crashes.";
-    SURVIVES_SOME_TOGETHER: "A single crash can cause loss of quorum, but a quorum remains if only {nodes} crash.";
+    SURVIVES_SOME: "A single crash can cause a loss of quorum. However, a quorum remains if {nodes} crashes.";
+    SURVIVES_SOME_TOGETHER: "A single crash can cause a loss of quorum. However, a quorum remains if {nodes} crash together.";
     SURVIVES_ANY: "A quorum remains if any {n} nodes crash.";
     SURVIVES_ANY_ONE: "A quorum remains if any one node crashes.";
     SURVIVES_ANY_AND: "A quorum remains if any {n} nodes crash, or even if {nodes} crash together.";

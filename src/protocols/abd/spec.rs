@@ -73,7 +73,7 @@ settings! {
     /// What can be set.
     pub struct Set {
         /// How often a node resends a request to replicas that have not replied.
-        resend: SpanRange = ("resend", "Resend interval", Timing, range(1..=10_000, 60..=80)),
+        resend: SpanRange = ("resend", "Retry interval", Timing, range(1..=10_000, 60..=80)),
         /// Only the first replica writes, so it can skip the tag query and write in one round trip. After a
         /// manual weight change it must query first, because another node may have written.
         single_writer: bool = ("single-writer", "Single writer", Switch, switch(false)),

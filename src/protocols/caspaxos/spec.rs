@@ -68,7 +68,7 @@ settings! {
         /// How long a proposer waits for a quorum before it resends its request to the acceptors that have
         /// not replied. After a conflict, it waits for one or more of these intervals before trying a higher
         /// ballot.
-        retry: SpanRange = ("retry", "Retry after", Timing, range(1..=10_000, 60..=120)),
+        retry: SpanRange = ("retry", "Retry interval", Timing, range(1..=10_000, 60..=120)),
         /// Each Accept request also carries the next Prepare, so the same proposer's next change takes only
         /// one round trip. If this is off, every change takes two.
         piggyback: bool = ("piggyback", "One round trip", Switch, switch(true)),

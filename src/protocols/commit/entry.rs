@@ -29,7 +29,7 @@ impl Listed for TwoPhase {
             ),
             tolerates: text!(
                 "two-phase.about.tolerates",
-                "stays safe under any number of crashes. However, while the coordinator is down, \
+                "any number of crashes without violating safety. However, while the coordinator is down, \
                  participants that voted yes must wait and keep their locks"
             ),
             misreadings: &[
@@ -89,8 +89,8 @@ impl Listed for ThreePhase {
             ),
             misreadings: &[text!(
                 "three-phase.misreading",
-                "Three-phase commit does not solve blocking safely on a real network. If messages can be \
-                 delayed, the two sides of a partition can reach opposite decisions."
+                "Three-phase commit is not a safe way to avoid blocking on a real network. If messages can \
+                 be delayed, the two sides of a partition can reach opposite decisions."
             )],
         },
         properties: || properties(CommitAgreement::default()),

@@ -194,7 +194,7 @@ messages! {
         Self::Lead(Lead { tx, ballot, .. }) => Phase1a "votes?" Plain { tx, ballot },
         Self::Promise(Promise { tx, ballot, accepted }) =>
             Phase1b "promise" Yes { tx, ballot, votes: accepted.len() as u32 },
-        Self::Nack(Nack { tx, ballot, promised }) => Nack "refused" No { tx, ballot, promised },
+        Self::Nack(Nack { tx, ballot, promised }) => Nack "rejected" No { tx, ballot, promised },
         Self::Back(Back { era }) => Back "restarted" Routine { starts: era },
         Self::Seek(Seek { request }) => Seek "received?" Routine { client: u32::from(request.client.0) + 1, seq: request.seq },
         Self::Found(Found { request }) => Found "received" Routine { client: u32::from(request.client.0) + 1, seq: request.seq },

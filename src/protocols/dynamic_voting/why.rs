@@ -9,7 +9,8 @@ reasons! {
         /// {me} starts outside any component. Its quorum is based on its last primary component, which had
         /// {count} members.
         Start { count: u32 } Routine "Jajodia and Mutchler 1990",
-        /// {me} has forgotten its last primary component, so it bases its quorum on the whole cluster again.
+        /// Because the flaw is enabled, {me} has forgotten its last primary component and bases its quorum on
+        /// the whole cluster again.
         StartBlank {} Notable "Jajodia and Mutchler 1990",
         /// {me} broadcasts a heartbeat that lists the nodes it has heard from and the leader it supports.
         Heartbeat {} Routine "Yeger Lotem et al. 1997 (membership)",
@@ -48,7 +49,7 @@ reasons! {
         /// members.
         Form { count: u32 } Notable "Yeger Lotem et al. 1997 (form step)",
         /// {me} joins the new primary component, which has {count} members. The next quorum will be based on
-        /// its {total} votes.
+        /// this component's {total} votes.
         Install { count: u32, total: Weight } Step "Yeger Lotem et al. 1997 (form step)",
         /// {me} has already completed this step, so it resends its confirmation to {to}.
         ConfirmAgain { to: NodeId } Routine "Yeger Lotem et al. 1997",

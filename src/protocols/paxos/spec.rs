@@ -67,7 +67,7 @@ settings! {
     pub struct Set {
         /// How long a proposer waits before it tries a higher ballot when it is rejected or does not reach a
         /// quorum.
-        retry: SpanRange = ("retry", "Retry after", Timing, range(1..=10_000, 60..=120)),
+        retry: SpanRange = ("retry", "Retry interval", Timing, range(1..=10_000, 60..=120)),
         /// How often a learner queries the acceptors while it does not know the chosen value.
         learn: SpanRange = ("learn", "Query interval", Timing, range(10..=60_000, 500..=1_000)),
         /// The retry delay doubles after every failed ballot. If this is off, competing proposers may

@@ -37,8 +37,8 @@ reasons! {
         Execute { n: Index, weight: Weight, total: Weight } Step "PBFT §4.2",
         /// The primary {me} has executed the request at sequence number {n}.
         Succeed { n: Index } Notable "PBFT §4.2",
-        /// {me} executes the request at sequence number {n} as soon as it is prepared, without waiting for
-        /// other replicas to prepare it.
+        /// Because the flaw is enabled, {me} executes the prepared request at sequence number {n} without
+        /// waiting for other replicas to prepare it.
         ExecuteEarly { n: Index } Step "PBFT §4.2",
         /// {me} signs a checkpoint of its state at sequence number {n}.
         Checkpoint { n: Index } Step "PBFT §4.3",
@@ -47,7 +47,7 @@ reasons! {
         /// {me} learns that a quorum has signed the checkpoint at sequence number {n}, so it discards the
         /// votes up to that point.
         Stable { n: Index } Step "PBFT §4.3",
-        /// {me} suspects that the primary ({primary}) is faulty and leaves view {view}.
+        /// The primary, {primary}, has not made progress in time, so {me} leaves view {view}.
         Suspect { view: u32, primary: NodeId } Notable "PBFT §4.4",
         /// {me} times out waiting for {primary} to start view {view} and requests the next view.
         GiveUpView { view: u32, primary: NodeId } Notable "PBFT §4.5.2",
@@ -59,7 +59,8 @@ reasons! {
         /// {me} starts view {view} after a quorum has requested it. Prepared requests keep their sequence
         /// numbers ({carried} carried over).
         NewView { view: u32, carried: u32 } Notable "PBFT §4.4",
-        /// {me} starts view {view} and ignores the requests prepared in earlier views.
+        /// Because the flaw is enabled, {me} starts view {view} and ignores the requests prepared in earlier
+        /// views.
         NewViewBlank { view: u32 } Notable "PBFT §4.4",
         /// {me} enters view {view} with {primary} as the primary.
         EnterView { view: u32, primary: NodeId } Step "PBFT §4.4",

@@ -26,8 +26,8 @@ impl Listed for PrimaryBackup {
             ),
             tolerates: text!(
                 "about.tolerates",
-                "the system stays available through failures, but any crash or partition can lose \
-                 acknowledged writes"
+                "crashes and partitions without losing availability. However, a primary crash or a \
+                 partition can lose acknowledged writes"
             ),
             misreadings: &[
                 text!(

@@ -231,17 +231,17 @@ reasons! {
         /// Because the flaw is enabled, {me} serves read {seq} for client {client} from its local state at
         /// index {index} without confirming that it is still the leader.
         ReadLocally { client: u32, seq: u32, index: Index } Notable "against Raft §8",
-        /// {me} does not start an election yet because a leader that it recently acknowledged may still hold
-        /// a lease.
+        /// {me} does not start an election yet, in case it recently acknowledged a leader whose lease is
+        /// still valid.
         KeepPromise {} Step "Raft dissertation §6.4.1",
-        /// {me} does not vote for {candidate} in term {term} yet because a leader that it recently
-        /// acknowledged may still hold a lease.
+        /// {me} does not vote for {candidate} in term {term} yet, in case it recently acknowledged a leader
+        /// whose lease is still valid.
         StayBound { candidate: NodeId, term: Term } Notable "Raft dissertation §6.4.1",
         /// Because the flaw is enabled, {me} moves to term {term} and forgets that the previous leader may
         /// still hold a lease.
         ForgetPromise { term: Term } Notable "against Raft dissertation §6.4.1",
-        /// {me} will not vote until the minimum election timeout has passed, because a leader that it
-        /// acknowledged before crashing in term {term} may still hold a lease.
+        /// {me} will not vote until the minimum election timeout has passed. Before crashing in term {term},
+        /// it may have acknowledged a leader that still holds a lease.
         HoldStill { term: Term } Step "Raft dissertation §6.4.1",
         // Snapshots.
         /// {me} takes a snapshot up to index {index} (term {term}) and discards {entries} entries.

@@ -97,7 +97,7 @@ settings! {
         shards: u32 = ("shards", "Shards", Switch, number(1..=SHARDS_MAX as u32, 2)),
         /// How long a coordinator waits for a vote before resending the request to every node in the other
         /// shard. It aborts the transaction after several attempts.
-        retry: SpanRange = ("retry", "Retry after", Timing, range(1..=60_000, 60..=80)),
+        retry: SpanRange = ("retry", "Retry interval", Timing, range(1..=60_000, 60..=80)),
         /// How long a shard that has voted yes waits before it asks for the outcome.
         doubt: SpanRange = ("doubt", "In-doubt timeout", Timing, range(1..=60_000, 160..=200)),
         /// How long a server waits to hear from its shard's leader before it starts an election.

@@ -19,8 +19,9 @@ impl Listed for Tendermint {
             solves: &[Problem::Log, Problem::Register],
             guarantees: text!(
                 "about.guarantees",
-                "no forks and linearizable operations, regardless of timing. If there is enough Byzantine \
-                 stake to cause a fork, signed evidence implicates more than a third of the stake"
+                "the chain does not fork and operations are linearizable, regardless of timing. If there \
+                 is enough Byzantine stake to cause a fork, signed evidence implicates more than a third \
+                 of the stake"
             ),
             cost: text!(
                 "about.cost",

@@ -10,7 +10,8 @@ reasons! {
         Start { height: Index } Routine "Tendermint, Algorithm 1, lines 1–10",
         /// {me} recovers its votes for height {height} from disk and resumes in round {round}.
         Resume { height: Index, round: u32 } Step "CometBFT, write-ahead log",
-        /// {me} has forgotten its votes for height {height} and starts that height from scratch.
+        /// Because the flaw is enabled, {me} has forgotten its votes for height {height} and starts that
+        /// height from scratch.
         StartBlank { height: Index } Notable "CometBFT, write-ahead log",
         /// {me} queues the request for a future block and forwards it to all validators.
         PassRequest {} Step "CometBFT, mempool",

@@ -61,7 +61,7 @@ timers! {
     /// Its timers.
     pub enum Timer {
         /// The coordinator asks again.
-        Retry "ask again" Shown,
+        Retry "retry" Shown,
         /// A voter in doubt asks the other nodes.
         Doubt "ask peers" Shown,
     }
@@ -72,7 +72,7 @@ settings! {
     /// What can be set.
     pub struct Set {
         /// How long the coordinator waits for votes before it asks all nodes again.
-        retry: SpanRange = ("retry", "Retry after", Timing, range(1..=60_000, 100..=200)),
+        retry: SpanRange = ("retry", "Retry interval", Timing, range(1..=60_000, 100..=200)),
         /// How long a voter waits for the outcome before it asks the other nodes.
         doubt: SpanRange = ("doubt", "In-doubt timeout", Timing, range(1..=60_000, 300..=600)),
         /// The number of nodes that vote no, counting back from the last node.

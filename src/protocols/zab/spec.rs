@@ -12,7 +12,7 @@ pub const SPEC: Spec = Spec {
     summary: text!(
         "summary",
         "ZooKeeper's atomic broadcast protocol. Each epoch has one primary, which broadcasts its changes \
-         in order. A new primary first synchronises its history to a quorum."
+         in order. A new primary first copies its history to a quorum."
     ),
     sources: &[
         Source {

@@ -38,7 +38,8 @@ reasons! {
         CountVote { from: NodeId, leader: NodeId, round: u32 } Step "ZooKeeper, FastLeaderElection",
         /// {me} tells {to}, which is still in round {round}, that the current round is {mine}.
         TellRound { to: NodeId, round: u32, mine: u32 } Step "ZooKeeper, FastLeaderElection",
-        /// {me} replies to {to}, which is looking for a leader, that it elected {leader} in round {round}.
+        /// {me} tells {to}, which is looking for a leader, that it recognises {leader} as the winner of round
+        /// {round}.
         TellVote { to: NodeId, leader: NodeId, round: u32 } Step "ZooKeeper, FastLeaderElection",
         /// {me} does not count {from}'s notification, because observers do not take part in elections. They
         /// join afterwards.
@@ -60,7 +61,7 @@ reasons! {
         /// or a prospective leader with {threshold} votes ({weight} so far).
         HearSettled { from: NodeId, leader: NodeId, weight: Weight, threshold: Weight }
             Step "ZooKeeper, FastLeaderElection",
-        /// {me} ignores {from}'s vote because it has already elected {leader}.
+        /// {me} ignores {from}'s vote because it already recognises {leader} as the leader.
         HaveLeader { from: NodeId, leader: NodeId } Routine "ZooKeeper, FastLeaderElection",
         // Discovery.
         /// {me} tries again to connect to {leader}.
@@ -109,7 +110,7 @@ reasons! {
         BeginSync { epoch: Epoch, of: Epoch, counter: u32 } Step "Zab §IV, Phase 2",
         /// {me} sends {count} transactions to {to}, whose history ends at zxid ({of}, {counter}).
         SendDifference { to: NodeId, of: Epoch, counter: u32, count: u32 } Step "ZooKeeper, DIFF",
-        /// {me} tells {to} to truncate its history to counter {keep}, because its last zxid, ({of},
+        /// {me} tells {to} to truncate its history to counter {keep}, because {to}'s last zxid, ({of},
         /// {counter}), is not in the leader's history.
         SendTruncate { to: NodeId, of: Epoch, counter: u32, keep: u32 } Notable "ZooKeeper, TRUNC",
         /// {me} sends {to} a snapshot because the transactions after zxid ({of}, {counter}) have been
@@ -239,7 +240,7 @@ reasons! {
         LoseVote {} Notable "ZooKeeper, observers",
         /// {me} is now a voter, so it looks for a leader to follow.
         GainVote {} Notable "ZooKeeper, observers",
-        /// {me} starts a new round because its candidate, {leader}, is no longer a voter.
+        /// Candidate {leader} is no longer a voter, so {me} withdraws its vote and starts a new round.
         VoteInVain { leader: NodeId } Step "ZooKeeper, observers",
     }
 }

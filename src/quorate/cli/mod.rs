@@ -334,7 +334,7 @@ fn carry_out(
     #[cfg(not(target_arch = "wasm32"))]
     crate::script::sandbox::on_stall(|| {
         complain(
-            &"not decided: a script is stuck in a built-in function that cannot be interrupted. Open \
+            &"inconclusive: a script is stuck in a built-in function that cannot be interrupted. Open \
                  the script in the playground to see which line is stuck.",
         );
         std::process::exit(BAD_INPUT.into());

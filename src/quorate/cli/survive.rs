@@ -184,7 +184,7 @@ fn run(cluster: &Cluster, row: Option<usize>, steps: &[Step], lang: Lang) -> Res
         (None, []) | (Some(_), [_, ..]) => {
             return Err(Failure::Input(said!(
                 lang,
-                "Use --run either with a row number or with --lose or --stop."
+                "--run requires either a row number or failures from --lose or --stop, but not both."
             )));
         }
     };

@@ -141,7 +141,10 @@ impl Arguments {
             Err(failure @ Failure::Input(_)) => return Err(failure),
             Ok(_) => unless_gone(out.flush())?,
         }
-        complain(&said!(lang, "interrupted. The result includes only the runs completed so far."));
+        complain(&said!(
+            lang,
+            "interrupted. The result is incomplete and includes only the runs that had finished."
+        ));
         Ok(interrupt.pass_on())
     }
 

@@ -52,7 +52,7 @@ enum Stage {
 }
 
 fn search_name() -> Words {
-    words!("Search with other faults and timings")
+    words!("Search with random faults and timings")
 }
 
 impl Test {

@@ -73,7 +73,7 @@ pub fn impairment(kind: ImpairmentKind, lang: Lang) -> String {
         ImpairmentKind::CutOff(nodes) => (text!("{nodes} are cut off"), nodes, none),
         ImpairmentKind::Unreachable(from, to) => (text!("{nodes} cannot reach {others}"), from, to),
         ImpairmentKind::Slow(nodes) => (text!("links from {nodes} are slow"), nodes, none),
-        ImpairmentKind::WrongClock(nodes) => (text!("the time on {nodes} is wrong"), nodes, none),
+        ImpairmentKind::WrongClock(nodes) => (text!("the clock on {nodes} is wrong"), nodes, none),
         ImpairmentKind::Split(count) => return said!(lang, "the network is split into {count} parts", count),
         ImpairmentKind::Lossy(ppm) => {
             return said!(lang, "{percent}% of messages are lost", percent = f64::from(ppm) / 1e4);

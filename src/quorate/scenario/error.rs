@@ -38,20 +38,20 @@ impl Refusal {
             Found::Nothing => {
                 said!(
                     lang,
-                    "{path} is missing. It must be {expected}.",
+                    "{path} is missing and must be {expected}.",
                     path,
                     expected = spaced(expected, lang)
                 )
             }
             Found::UnknownField if expected.is_empty() => {
-                said!(lang, "{path} is not a known field. This protocol accepts no fields here.", path)
+                said!(lang, "{path} is not allowed, because this protocol has no fields here.", path)
             }
             Found::UnknownField => {
-                said!(lang, "{path} is not a known field. Known fields: {expected}.", path, expected)
+                said!(lang, "{path} is not one of the known fields: {expected}.", path, expected)
             }
             Found::Value(found) => said!(
                 lang,
-                "{path} must be {expected}. Found {found}.",
+                "{path} must be {expected}, but got {found}.",
                 path,
                 expected = spaced(expected, lang),
                 found = spaced(found.get(lang), lang)
@@ -87,7 +87,10 @@ mod tests {
             found,
         };
         let value = refusal("faults[2].until", Found::Value(Words::new("900", "900")));
-        assert_eq!(value.to_string(), "`faults[2].until` must be a time after `from` (1010 ms). Found 900.");
+        assert_eq!(
+            value.to_string(),
+            "`faults[2].until` must be a time after `from` (1010 ms), but got 900."
+        );
         assert_eq!(
             value.sentence(Lang::Zh),
             "`faults[2].until` 应为晚于 `from`（1010 ms）的时间，而不是 900。"
@@ -99,14 +102,14 @@ mod tests {
             expected: Words::new("`from`, `until`", "`from`、`until`"),
             found: Found::UnknownField,
         };
-        assert_eq!(unknown.to_string(), "`untill` is not a known field. Known fields: `from`, `until`.");
+        assert_eq!(unknown.to_string(), "`untill` is not one of the known fields: `from`, `until`.");
         let list = Words::new("a list", "列表");
         let whole = Refusal {
             path: String::new(),
             expected: Words::new("an object", "对象"),
             found: Found::Value(list),
         };
-        assert_eq!(whole.to_string(), "The input must be an object. Found a list.");
+        assert_eq!(whole.to_string(), "The input must be an object, but got a list.");
         assert_eq!(whole.sentence(Lang::Zh), "文档应为对象，而不是列表。");
     }
 }

@@ -121,7 +121,7 @@ mod tests {
     fn a_search_finds_words_protocols_and_properties() {
         let found = |search: &str| gallery().iter().filter(|(_, scenario)| scenario.is_about(search)).count();
         assert!(found("election safety") >= 2 && found("PAUSE lock") >= 1 && found("选举") >= 1);
-        assert!(found("five each keep a copy of the same log") >= 1, "what stands on a card");
+        assert!(found("five of them keep copies of the same log") >= 1, "what stands on a card");
         for (search, protocol) in [
             ("Byzantine", "pbft"),
             ("BFT", "tendermint"),

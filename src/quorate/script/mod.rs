@@ -5,7 +5,7 @@
 //! interpreter, so a rewind runs no JavaScript, and closures and promises stay alive between steps.
 //!
 //! `driver.js` gives the script its `node`, and lists the calls of a step. That list comes out of the [`sandbox`], so
-//! nothing in it is trusted. `docs/book/en/scripts.md` describes the interface.
+//! nothing in it is trusted. `docs/book/en/reference/scripts.md` describes the interface.
 
 crate::model::translations!(crate::script);
 

@@ -22,7 +22,7 @@ const ARGS: &[(&str, ArgKind)] = &[("term", ArgKind::Number), ("line", ArgKind::
 /// The roles that every script has. The first is that of a node that shows none, or a computed one.
 const ROLES: [RoleWord; 5] = [
     RoleWord { id: "node", name: text!("node"), rank: 0 },
-    RoleWord { id: "defective", name: text!("stopped by a defect"), rank: 1 },
+    RoleWord { id: "defective", name: text!("stopped by an error"), rank: 1 },
     RoleWord { id: "follower", name: text!("follower"), rank: 0 },
     RoleWord { id: "candidate", name: text!("candidate"), rank: 1 },
     RoleWord { id: "leader", name: text!("leader"), rank: 2 },

@@ -169,7 +169,9 @@ pub(super) fn add_to(caption: &mut Caption, index: usize, run: &dyn Cluster, lan
             let (writes, cause) = (writes(outage, run, lang), explain::cause(phase.cause, lang));
             text.push(match phase.from.0 == outage.from() {
                 true => said!(lang, "{writes} are unavailable because {cause}.", writes, cause),
-                false => said!(lang, "{writes} are still unavailable, now because {cause}.", writes, cause),
+                false => {
+                    said!(lang, "{writes} are still unavailable, this time because {cause}.", writes, cause)
+                }
             });
             small.push(match outage.end_event {
                 Some(_) => said!(lang, "The outage lasts {ms} ms.", ms = length_ms(outage)),

@@ -219,7 +219,7 @@ fn of_gathering(ring: &TallyRing, frame: &Frame, spec: &Spec, rule: &Rule, lang:
         text.push_str(lang.marks().space);
         text.push_str(&said!(
             lang,
-            "Even with the votes in flight from {coming}, it will not have enough yet.",
+            "Even with the votes in flight from {coming}, it will still be short of a quorum.",
             coming
         ));
     }
@@ -392,7 +392,7 @@ pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
                 }
                 (FaultKind::Pause { node }, true, false) => said!(lang, "The agent on {node} resumes.", node),
                 (FaultKind::Partition { .. }, _, false) if run.plan().faults.iter().any(is_partitioning) => {
-                    said!(lang, "One network partition heals, but another is still in place.")
+                    said!(lang, "Some links are restored, but the network is still partitioned.")
                 }
                 (kind, ..) => weather(kind, opens, run.rule().nodes(), lang),
             }
@@ -444,7 +444,7 @@ fn weather(kind: &FaultKind, opens: bool, nodes: usize, lang: Lang) -> String {
             if opens {
                 said!(lang, "The network is partitioned: {sides}.", sides)
             } else {
-                said!(lang, "The partition ({sides}) heals.", sides)
+                said!(lang, "The network heals after being split into {sides}.", sides)
             }
         }
         FaultKind::Cut { from, to } => {

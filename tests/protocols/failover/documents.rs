@@ -20,7 +20,11 @@ fn a_set_up_that_cannot_work_gets_one_sentence() {
     for (system, fields, said) in [
         ("redis-sentinel", set(3, json!({})), "`sentinels` is 3, but this cluster allows at most 2"),
         ("redis-sentinel", set(6, json!({"quorum": 4})), "at most 3, so a failover can never start"),
-        ("redis-sentinel", set(6, json!({"min-replicas-to-write": 3})), "at most 2, so every write is rejected"),
+        (
+            "redis-sentinel",
+            set(6, json!({"min-replicas-to-write": 3})),
+            "at most 2, so every write is rejected",
+        ),
         ("redis-sentinel", json!({"nodes": 6, "write_settings": {"b": {"wait": 3}}}), "WAIT never succeeds"),
         ("mysql-semisync", set(3, semisync(true)), "at most 2, so waiting for replicas always times out"),
         ("mysql-semisync", json!({"weights": [2, 1, 1]}), "the weights have no effect"),
@@ -49,7 +53,11 @@ fn manners_and_settings_of_a_write_are_refused_where_they_mean_nothing() {
             fault(json!({"pause": "S1", "from": 1, "power_cut": true})),
             ["power_cut", "only applies to a `crash`"],
         ),
-        ("kafka", fault(json!({"crash": "S1", "from": 1, "agent": true})), ["agent", "only applies to a `pause`"]),
+        (
+            "kafka",
+            fault(json!({"crash": "S1", "from": 1, "agent": true})),
+            ["agent", "only applies to a `pause`"],
+        ),
         (
             "kafka",
             fault(json!({"crash": "S1", "from": 1, "power_cut": true, "clean": true})),

@@ -1,6 +1,6 @@
 //! Communication with the surrounding page, and the bar that an embedded run shows above itself.
 //!
-//! Both sides send objects with `quorate: 1`; `docs/book/en/embedding.md` lists them. Messages from any
+//! Both sides send objects with `quorate: 1`; `docs/book/en/reference/embedding.md` lists them. Messages from any
 //! other window are ignored.
 
 use super::step::step;

@@ -24,7 +24,7 @@ pub struct PrimaryAnswers {
 static WORD: PropertyWord = PropertyWord {
     id: "primary-in-time",
     name: text!("A primary component forms"),
-    statement: text!("once faults stop, a primary component eventually forms"),
+    statement: text!("once faults stop, a primary component forms within a time limit"),
 };
 
 impl PrimaryForms {

@@ -221,7 +221,7 @@ reasons! {
     pub enum Why after Shared {
         /// {me}'s agent polls etcd.
         Cycle {} Routine "Patroni, ha.py",
-        /// {me}'s agent reads the cluster state from etcd (leader: {leader}).
+        /// etcd returns the cluster state (leader: {leader}) to {me}'s agent.
         ReadKeys { leader: Option<NodeId> } Routine "Patroni, ha.py",
         /// {me}'s agent could not renew its lease, so it demotes the database.
         GiveUpLease {} Notable "Patroni, ha.py",
@@ -233,7 +233,7 @@ reasons! {
         CountMember { from: NodeId } Routine "Patroni, ha.py",
         /// {me} updates the list of standbys that its commits wait for ({count} listed).
         WaitFor { count: u32 } Notable "Patroni, ha.py",
-        /// {me} cannot be promoted because etcd does not list it as a synchronous standby.
+        /// {me} cannot be promoted because etcd does not list it as an eligible standby.
         NotInKey {} Step "Patroni, ha.py",
         /// {me} cannot be promoted because it is too far behind the primary's last published position.
         TooFarBehind {} Step "Patroni, ha.py",

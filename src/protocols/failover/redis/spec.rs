@@ -159,7 +159,7 @@ reasons! {
         /// {me} rejects the write because it has recently heard from {good} replicas and the minimum is
         /// {needed}.
         TooFewReplicas { good: u32, needed: u32 } Notable "Redis, replication.c",
-        /// {me} skips the snapshot because there have been too few changes.
+        /// {me} does not write to disk yet because there have been too few changes.
         NothingToSave {} Routine "Redis, server.c",
         /// The operator promotes {me} without notifying the sentinels.
         PromotedByHand {} Notable "Redis, replication.c",

@@ -18,7 +18,8 @@ static WORD: PropertyWord = PropertyWord {
     id: "logs-converge",
     name: text!("Logs converge"),
     statement: text!(
-        "once faults stop, there is eventually one primary and every log is a prefix of its log"
+        "once faults stop, a single primary emerges and every log becomes a prefix of its log within a \
+         time limit"
     ),
 };
 

@@ -168,8 +168,8 @@ impl Earlier {
 reasons! {
     /// Why a node that keeps versions acts.
     pub enum Why after Earlier {
-        /// {me} assigns timestamp {at} to the record. This exceeds all timestamps in its log and is no
-        /// earlier than its clock's upper bound or any prepare timestamp.
+        /// {me} assigns timestamp {at}, which exceeds all timestamps in its log and is no earlier than its
+        /// clock's upper bound or, for a commit, the prepare timestamp.
         Timestamp { at: u32 } Step "Corbett et al. §4.2.1",
         /// {me} does not reveal the commit until its clock guarantees that timestamp {at} is in the past
         /// (commit wait).

@@ -21,7 +21,7 @@ pub struct Doubt {
 static WORD: PropertyWord = PropertyWord {
     id: "outcome-in-time",
     name: text!("Voters learn the outcome"),
-    statement: text!("once faults stop, every node that has voted soon learns the outcome"),
+    statement: text!("once faults stop, every node that has voted learns the outcome within a time limit"),
 };
 
 impl Doubt {

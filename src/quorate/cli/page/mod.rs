@@ -144,6 +144,6 @@ mod tests {
     fn without_a_page_or_a_source_it_says_what_to_do() {
         let failure =
             built(&Path::new(SOURCE).join("nowhere"), Effort::Quick, Lang::En).expect_err("no page");
-        assert!(failure.to_string().contains("Set QUORATE_PAGE"), "{failure}");
+        assert!(failure.to_string().contains("set QUORATE_PAGE"), "{failure}");
     }
 }

@@ -41,7 +41,7 @@ impl<'a> Line<'a> {
     pub(super) fn wrong(&self, field: &str, what: Words) -> BadHistory {
         let why = match self.fields.get(field).map(|found| quoted(&found.to_string())) {
             Some(found) => words!("`{field}` must be {what}, not {found}", field, what, found),
-            None => words!("`{field}` is missing. It must be {what}", field, what),
+            None => words!("`{field}` is missing and must be {what}", field, what),
         };
         BadHistory::at(self.number, why)
     }

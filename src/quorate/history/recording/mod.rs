@@ -7,7 +7,7 @@
 //!
 //! What is left out: logs, timers and quorums, and objects other than registers.
 //!
-//! `docs/book/en/recordings.md` describes the format.
+//! `docs/book/en/reference/formats.md` describes the format.
 
 mod clients;
 mod head;

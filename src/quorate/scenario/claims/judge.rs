@@ -99,14 +99,15 @@ impl Claim {
         // Without the quotation marks that tell names of roles from other words.
         let plain = |what: What| {
             let text = what.text(run.spec(), sites(run));
-            // The name of a goal is a sentence of its own.
-            let marks: &[char] = if matches!(what, What::Stuck(_)) { &[] } else { &['“', '”'] };
+            // Goal names and values are unreadable without their quotation marks.
+            let is_quoted = matches!(what, What::Stuck(_) | What::Decided { .. });
+            let marks: &[char] = if is_quoted { &[] } else { &['“', '”'] };
             Words::each(|lang| text.get(lang).replace(marks, ""))
         };
         let hits = census.counted(self, run);
         if let Some((at, _, node)) = self.at_most.and_then(|most| hits.get(most as usize)) {
             let (what, at) = (plain(self.what.at(*node)), format!("{:.0}", at.as_ms()));
-            return Some(words!("Not yet: {what} at {at} ms.", what, at));
+            return Some(words!("The goal is not reached because {what} at {at} ms.", what, at));
         }
         let what = plain(self.what);
         let is_rare = hits.len() < self.at_least as usize;

@@ -73,7 +73,7 @@ impl What {
             Self::Violated(Some(property)) => words!("“{name}” is violated", name = property.name),
             Self::Violated(None) => words!("a property is violated"),
             Self::Stuck(Some(property)) => words!("“{name}” is stuck", name = property.name),
-            Self::Stuck(None) => words!("a liveness check is stuck"),
+            Self::Stuck(None) => words!("a liveness check fails"),
             Self::Reached(property) => words!("the milestone “{name}” is reached", name = property.name),
             Self::Role { role, node } => {
                 // The role may be missing if the claim was written for another protocol.

@@ -119,7 +119,7 @@ mod tests {
             ("{\n ?}", "a syntax error at line 2, column 2"),
         ] {
             let refusal = parse(text).expect_err("a mistake").sentence(Lang::En);
-            assert_eq!(refusal, format!("The input must be valid JSON. Found {said}."));
+            assert_eq!(refusal, format!("The input must be valid JSON, but got {said}."));
         }
     }
 }

@@ -350,7 +350,7 @@ mod tests {
         assert!(from_link(&format!("{}.", &link[..link.len() - 8])).is_err());
         assert!(from_link(&format!("{link}&t=1,200")).is_err());
         let yaml = from_link("#scenario=version%3A%201%0Aprotocol%3A%20raft").expect_err("no name");
-        assert!(yaml.to_string().starts_with("The input must be valid JSON. Found YAML"), "{yaml}");
+        assert!(yaml.to_string().starts_with("The input must be valid JSON, but got YAML"), "{yaml}");
     }
 
     #[test]

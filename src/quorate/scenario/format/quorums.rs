@@ -385,7 +385,7 @@ mod tests {
             (
                 "paxos",
                 r#"{"grid": {"rows": 3, "columns": 3}}"#,
-                "`quorums.grid` must be a quorum system with at most 6 nodes. Found one with 9 nodes.",
+                "`quorums.grid` must be a quorum system with at most 6 nodes, but got one with 9 nodes.",
             ),
             ("paxos", r#"{"grid": {"rows": 2}}"#, "`quorums.grid.columns` "),
             (
@@ -404,7 +404,11 @@ mod tests {
                 r#"{"accept": "dual"}"#,
                 "`quorums.accept` must be an explicit rule, because `dual` refers to",
             ),
-            ("paxos", r#"{"wheel": {"n": 6}, "prepare": "S1"}"#, "`quorums.prepare` is not a known field"),
+            (
+                "paxos",
+                r#"{"wheel": {"n": 6}, "prepare": "S1"}"#,
+                "`quorums.prepare` is not one of the known fields",
+            ),
             (
                 "two-phase-commit",
                 r#"{"grid": {"rows": 2, "columns": 3}}"#,
@@ -440,7 +444,7 @@ mod tests {
         let refusal = from_json(&document(6)).expect_err("clients").to_string();
         assert_eq!(
             refusal,
-            "`quorums` must be limited to the voting nodes, {S1, S2, S3, S4}. Found unsupported quorum rules."
+            "`quorums` must be limited to the voting nodes, {S1, S2, S3, S4}, but got unsupported quorum rules."
         );
     }
 }

@@ -78,5 +78,5 @@ test("a file is opened however it was saved", { tag: "@full" }, async ({ quorate
     await expect(page).toHaveTitle(`${title} · Quorate`);
   }
   await load(page, `{"version": 1, "protocol": "raft",}`);
-  await expect(alert(page)).toContainText("Found a trailing comma");
+  await expect(alert(page)).toContainText("but got a trailing comma");
 });

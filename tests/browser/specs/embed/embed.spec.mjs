@@ -131,7 +131,7 @@ for (const [what, link, sentence] of [
     await traceOf(page);
     await expect(leaders(page)).toHaveCount(2);
     await page.evaluate(() => { location.hash = "scenario=raft/none"; });
-    await expect(alert(page)).toContainText("Found \"raft/none\"");
+    await expect(alert(page)).toContainText("but got \"raft/none\"");
     await expect(stage(page)).toHaveCount(0);
   });
 }

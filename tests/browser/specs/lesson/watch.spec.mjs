@@ -7,7 +7,7 @@ const said = async (page) => (await sentence(page).innerText()).trim();
 test("a first visit sees five servers, one sentence and one thing to do", async ({ page }) => {
   await page.goto("./");
   await traceOf(page);
-  await expect(sentence(page)).toHaveText(/^Servers can crash, so these five each keep a copy of the same log/);
+  await expect(sentence(page)).toHaveText(/^Servers can crash, so five of them keep copies of the same log/);
   await expect(page.locator(".pic-field").getByRole("button"), "five servers and a client").toHaveCount(6);
   await expect(page.getByRole("slider", { name: /’s votes$/ })).toHaveCount(5);
   // The picture, the votes and the timeline are three things, whatever is in them.

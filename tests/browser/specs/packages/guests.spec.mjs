@@ -28,7 +28,7 @@ test("the page opens with the story of the outside protocol, and another page em
   await page.route("**/docs.html", (route) => route.fulfill({ contentType: "text/html", body }));
   await page.goto("./docs.html");
   await page.locator("quorate-run").evaluate((run) => (run.currentTime = 0));
-  await expect(page.frameLocator("iframe").getByText(/^Four nodes stand in a ring/).first()).toBeVisible();
+  await expect(page.frameLocator("iframe").getByText(/^Four nodes form a ring/).first()).toBeVisible();
 });
 
 test("TiKV's crate gives the same run as natively, and can be rewound", { tag: "@full" }, async ({ page }) => {
@@ -62,5 +62,5 @@ test("the worker searches an outside protocol", { tag: "@full" }, async ({ page 
   await open(page, "./#scenario=ring-election/crash");
   await tool(page, "Find a counterexample");
   await page.getByRole("dialog").getByRole("button", { name: "Start", exact: true }).click();
-  await expect(page.getByRole("region", { name: "Counterexample" })).toContainText("lead at the same time");
+  await expect(page.getByRole("region", { name: "Counterexample" })).toContainText("are leaders at the same time");
 });

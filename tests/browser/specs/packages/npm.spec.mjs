@@ -259,20 +259,20 @@ plain("long work reports its progress, lets timers run, and can be cancelled", {
 
 plain("a wrong option of link, render, sweep or find is named", { tag: "@full" }, async () => {
   const refused = [
-    [link, { at: -1 }, "options.at", "must be a time from 0 to 600000 ms. Found -1."],
+    [link, { at: -1 }, "options.at", "must be a time from 0 to 600000 ms, but got -1."],
     [link, { base: 7 }, "options.base", "must be a string"],
-    [render, { width: 10 }, "options.width", "must be a whole number from 240 to 4000. Found 10."],
-    [render, { theme: "blue" }, "options.theme", "must be one of \"light\", \"dark\", \"auto\". Found \"blue\"."],
+    [render, { width: 10 }, "options.width", "must be a whole number from 240 to 4000, but got 10."],
+    [render, { theme: "blue" }, "options.theme", "must be one of \"light\", \"dark\", \"auto\", but got \"blue\"."],
     [render, { from: 100 }, "options.to", "is missing"],
     [render, { from: 200, to: 100 }, "options.from", "must be a time before `to`"],
-    [render, { from: 100, to: 200, at: 300 }, "options.at", "must be a time between `from` and `to`. Found 300."],
+    [render, { from: 100, to: 200, at: 300 }, "options.at", "must be a time between `from` and `to`, but got 300."],
     [render, { from: 100, to: 200, view: "scene" }, "options.view", "must be omitted for an animation"],
     [sweep, null, "options", "must be an object"],
     [sweep, { vary: ["seed=1,2"] }, "options.vary", "must be an object"],
     [sweep, { vary: { seed: [] } }, "options.vary.seed", "must be a list of 1 to"],
     [sweep, { draw: { seed: "" } }, "options.draw.seed", "Invalid values"],
-    [sweep, { vary: { "weights[0]": [1, -1] } }, "weights[0]", "Found -1."],
-    [sweep, { seeds: 0 }, "options.seeds", "Found 0."],
+    [sweep, { vary: { "weights[0]": [1, -1] } }, "weights[0]", "but got -1."],
+    [sweep, { seeds: 0 }, "options.seeds", "but got 0."],
     [sweep, { from: { role: "leader" } }, "options.to", "is missing"],
     [sweep, { claims: ["clean", { role: "king" }] }, "options.claims[1].role", "\"leader\""],
     [sweep, { seeds: 100_001, lines: true }, "options.lines", "rows or lines, but the limit is 100000."],
@@ -282,7 +282,7 @@ plain("a wrong option of link, render, sweep or find is named", { tag: "@full" }
     [find, { flaws: ["votes"] }, "options.flaws[0]", "\"votes-without-log\""],
     [find, { property: "nice" }, "options.property", "must be one of"],
     [find, { shard: "4/4" }, "options.shard", "must be I/N"],
-    [find, { seconds: -1 }, "options.seconds", "Found -1."],
+    [find, { seconds: -1 }, "options.seconds", "but got -1."],
   ];
   for (const [ask, options, path, sentence] of refused) {
     expect(await why(ask(SCENARIO, options))).toEqual([true, path, expect.stringContaining(sentence)]);
@@ -298,8 +298,8 @@ plain("a wrong option of link, render, sweep or find is named", { tag: "@full" }
 
 plain("what is wrong is an error that names the place", { tag: "@full" }, async () => {
   const late = { ...SCENARIO, faults: [{ crash: "S1", from: 9, until: 9 }] };
-  expect(await why(run(late))).toEqual([true, "faults[0].until", "`faults[0].until` must be a time after `from` (9 ms). Found 9."]);
-  expect(await why(run(SCENARIO, { until: -1 }))).toEqual([true, "options.until", "`options.until` must be a time from 10 to 600000 ms. Found -1."]);
+  expect(await why(run(late))).toEqual([true, "faults[0].until", "`faults[0].until` must be a time after `from` (9 ms), but got 9."]);
+  expect(await why(run(SCENARIO, { until: -1 }))).toEqual([true, "options.until", "`options.until` must be a time from 10 to 600000 ms, but got -1."]);
   expect(await why(run(SCENARIO, { sed: 1 }))).toEqual([true, "options.sed", expect.stringContaining("Known fields: `seed`, `until`, `lang`")]);
   expect(await why(verify("raft/leeder-crash"))).toEqual([true, "scenario", expect.stringContaining("such as raft/leader-crash")]);
   expect(await why(quorum({ threshold: { n: 0, r: 1, w: 1 } }))).toEqual([true, "threshold.n", "threshold.n: expected a whole number from 1 to 1000, found 0."]);

@@ -49,11 +49,11 @@ async function expectAnswers(page) {
   await expect(chinese).toHaveCount(0);
 }
 
-test("heartbeats every 10 µs are refused in one message", { tag: "@full" }, async ({ page }) => {
+test("heartbeats every 10 µs are refused in one sentence", { tag: "@full" }, async ({ page }) => {
   await open(page, `./${linkTo(monster)}`);
   await expect(alert(page).getByRole("paragraph")).toHaveCount(1);
-  await expect(alert(page)).toContainText(/^Failed to open\. `[\w.[\]]+` must be [^.]*(\.\d+[^.]*)*\. Found [^.]*(\.\d+[^.]*)*\.$/);
-  await expect(page).toHaveTitle(/^Why a write survives a leader crash/);
+  await expect(alert(page)).toContainText(/^Failed to open\. `[\w.[\]]+` must be [^.]*(\.\d+[^.]*)*\.$/);
+  await expect(page).toHaveTitle(/^Why writes survive crashes/);
 });
 
 /** Scrolls to the last of 101 weights, and back to the first. */
@@ -111,7 +111,7 @@ function bomb(bytes) {
 
 for (const [what, bytes, sentence] of [
   ["as long as a link may be", 380_000, "`#s` must be a link that decompresses to at most 256 KB"],
-  ["as long as an address may be", 1_400_000, "`#` must be at most 512 KB long. Found "],
+  ["as long as an address may be", 1_400_000, "`#` must be at most 512 KB long, but got "],
 ]) {
   test(`a link that unpacks to gigabytes is refused, ${what}`, { tag: "@full" }, async ({ quorate: page, browserName }) => {
     const before = await traceOf(page);
@@ -125,7 +125,7 @@ for (const [what, bytes, sentence] of [
   });
 }
 
-test("a file of 10 MB is refused in one message, packed or not", { tag: "@full" }, async ({ quorate: page }) => {
+test("a file of 10 MB is refused in one sentence, packed or not", { tag: "@full" }, async ({ quorate: page }) => {
   const before = await traceOf(page);
   for (const buffer of [bomb(10 << 20), Buffer.alloc(10 << 20, "[")]) {
     await page.getByRole("button", { name: "Share", exact: true }).click();

@@ -6,14 +6,14 @@ const links = {
   "a damaged link": ["#s=1.XY1NC8IwDIb", "`#s` must be a complete Quorate link"],
   "a link of a later version": ["#s=7.abc", "`#s` must be a version 1 link"],
   "the name of no scenario": ["#scenario=raft/none", "`#scenario` must be the name of a gallery scenario"],
-  "a moment that is none": ["#scenario=raft/leader-crash&t=noon", "`#t` must be a time in ms. Found \"noon\"."],
+  "a moment that is none": ["#scenario=raft/leader-crash&t=noon", "`#t` must be a time in ms, but got \"noon\"."],
   "no JSON": [linkTo("{\"version\": 1"), "The input must be"],
   "a weight out of bounds": [linkTo({ ...plain, weights: [1, -1, 1] }), "`weights[1]` must be"],
   "a window that ends before it begins": [
     linkTo({ ...plain, faults: [{ crash: "S1", from: 10 }, { crash: "S2", from: 50, until: 20 }] }),
     "`faults[1].until` must be a time after `from`",
   ],
-  "a field that nobody knows": [linkTo({ ...plain, colour: "red" }), "`colour` is not a known field"],
+  "a field that nobody knows": [linkTo({ ...plain, colour: "red" }), "`colour` is not one of the known fields"],
   "a node that is not there": [linkTo({ ...plain, nodes: 3, faults: [{ crash: "S9", from: 1 }] }), "`faults[0].crash` must be"],
 };
 
@@ -27,7 +27,7 @@ async function expectRefusal(page, beginning, sentence) {
 }
 
 for (const [what, [link, sentence]] of Object.entries(links)) {
-  test(`${what} is refused in one message, and what was there stays`, { tag: "@full" }, async ({ page }) => {
+  test(`${what} is refused in one sentence, and what was there stays`, { tag: "@full" }, async ({ page }) => {
     const before = await open(page, "./#scenario=raft/two-leaders&t=300");
     await page.evaluate((link) => { location.hash = link; }, link);
     await expectRefusal(page, "Failed to open.", sentence);
@@ -41,7 +41,7 @@ for (const [what, [link, sentence]] of Object.entries(links)) {
 test("a page that is opened by a bad link says so and opens what it would have without", async ({ page }) => {
   await open(page, "./#scenario=raft/none");
   await expectRefusal(page, "Failed to open.", "`#scenario` must be");
-  await expect(page).toHaveTitle(/^Why a write survives a leader crash/);
+  await expect(page).toHaveTitle(/^Why writes survive crashes/);
 });
 
 test("a stored session that cannot be read is said once and forgotten", async ({ page }) => {
