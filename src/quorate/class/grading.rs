@@ -222,8 +222,8 @@ impl Grading {
         let (entry, person) = (&self.entries[place], self.rows[place].person);
         if self.firsts[person] == place && self.outvoted.contains(&person) {
             problems.push(words!(
-                "this submission reaches more goals in another version of the lesson. Put it in a separate \
-                 list and grade it against the gallery lesson."
+                "this submission would score higher against another version of the lesson. Move it to a \
+                 separate list and grade that list against the lesson in the gallery."
             ));
         }
         let mut earlier =
@@ -267,7 +267,7 @@ impl Grading {
             };
             if handout.varies && !entry.may_sign(student) {
                 return Err(words!(
-                    "this submission is signed “{student}” and only counts for that student.",
+                    "this submission was made under the name “{student}” and only counts for that student.",
                     student
                 ));
             }
@@ -275,8 +275,8 @@ impl Grading {
                 self.rows.iter().zip(&self.entries).filter(|(other, _)| other.person != row.person);
             if handout.varies && others.any(|(other, entry)| has_it(other) && entry.may_sign(student)) {
                 return Err(words!(
-                    "several students submitted work signed “{student}”, so it only counts for the student \
-                     with exactly that name.",
+                    "several students submitted work under the name “{student}”. It only counts for the \
+                     student whose name matches exactly.",
                     student
                 ));
             }
@@ -294,8 +294,8 @@ impl Grading {
             && !is_same_name(&handout.student, own)
         {
             return Err(words!(
-                "this submission is signed “{student}”, but another one for the same student is signed \
-                 “{own}”. Give each student a separate row and ID.",
+                "this submission was made under the name “{student}”, but the same student also submitted \
+                 work as “{own}”. Give each student a separate row and ID.",
                 student = handout.student.as_str(),
                 own
             ));

@@ -66,8 +66,8 @@ pub(crate) struct Histories {
     /// starts at nil.
     #[arg(long, value_name = "VALUE", allow_hyphen_values = true)]
     initial: Option<String>,
-    /// Give up after trying this many operations, counting every attempt. The default is 8000000, or 100 per
-    /// operation in the history if that is larger.
+    /// Give up after this many search steps, where each step tries to linearize one operation. The default is
+    /// 8000000, or 100 per operation in the history if that is larger.
     #[arg(long, value_name = "N")]
     budget: Option<u64>,
     /// Give up if the search for one key needs more memory than this.

@@ -177,7 +177,7 @@ fn progress(finder: &Finder, spent: Duration, lang: Lang) -> String {
     let (fired, rules) = (coverage.fired(), coverage.rules());
     said!(
         lang,
-        "{tried} schedules tried, {rate} per second; {fired} of {rules} rules have fired",
+        "{tried} schedules tried, {rate} per second; {fired} of {rules} protocol rules covered",
         tried,
         rate = format_args!("{rate:.0}"),
         fired,

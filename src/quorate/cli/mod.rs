@@ -199,7 +199,7 @@ enum Command {
     /// Search for a fault schedule that violates a property, and minimise it.
     ///
     /// Runs the scenario repeatedly with different faults and timings. When output is piped, prints a JSON
-    /// object with the number of schedules tried, the speed, the protocol rules that never fired, and the
+    /// object with the number of schedules tried, the speed, the protocol rules not covered, and the
     /// counterexample (or null). The exit code is 1 if a counterexample was found.
     Find(find::Find),
     /// Run a scenario under several protocols and compare the results.
@@ -408,8 +408,9 @@ impl Command {
                 if scenario.has_numbers() {
                     complain(&said!(
                         lang,
-                        "warning: message numbers were converted to names. Check that they refer to the \
-                         right messages, because the run may have changed since the scenario was written."
+                        "warning: references to messages by number were converted to names. Check that \
+                         they refer to the right messages, because the run may have changed since the \
+                         scenario was written."
                     ));
                 }
                 let scenario = scenario.named();

@@ -101,7 +101,7 @@ pub(super) fn search(result: &Value, lang: Lang) -> Vec<String> {
     }
     lines.push(said!(
         lang,
-        "Schedules tried: {tried} in {seconds} s. Protocol rules fired: {fired} of {rules}.",
+        "Schedules tried: {tried} in {seconds} s. Protocol rules covered: {fired} of {rules}.",
         tried,
         seconds,
         fired,
@@ -113,7 +113,7 @@ pub(super) fn search(result: &Value, lang: Lang) -> Vec<String> {
     let unchecked = items(&result["unchecked"]).iter().filter_map(|check| check["property"].as_str());
     lines.extend(crate::verdict::not_checked(&unchecked.collect::<Vec<_>>(), lang));
     if found.is_null() && !items(&coverage["never"]).is_empty() {
-        lines.push(said!(lang, "Rules that never fired: {names}", names = listed(&coverage["never"], plain)));
+        lines.push(said!(lang, "Protocol rules not covered: {names}", names = listed(&coverage["never"], plain)));
     }
     lines.extend(to_watch(&found["link"], lang));
     lines
@@ -166,7 +166,8 @@ pub(super) fn quorums(result: &Value, lang: Lang) -> Vec<String> {
         ),
         (Some(false), _) => said!(
             lang,
-            "Either reads or writes have no quorum, or some read and write quorums do not overlap."
+            "There is no read quorum, there is no write quorum, or some read and write quorums do not \
+             overlap."
         ),
         (None, _) => said!(lang, "Could not determine whether all quorums overlap."),
     };
@@ -196,7 +197,7 @@ pub(super) fn quorums(result: &Value, lang: Lang) -> Vec<String> {
         known("/availability/0.1/both").and_then(Value::as_f64).map(down),
     );
     add(text!("load on the busiest node with 50 % reads"), known("/load/0.5").and_then(rounded));
-    add(text!("load under the strategy"), known("/strategy/load").and_then(rounded));
+    add(text!("load with the given access strategy"), known("/strategy/load").and_then(rounded));
     let left_out = result["left_out"].as_object().map(|fields| Value::from_iter(fields.keys().cloned()));
     add(text!("too expensive to compute"), left_out.map(|names| listed(&names, plain)));
     facts.push(said!(lang, "Use --json to see all metrics."));

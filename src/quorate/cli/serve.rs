@@ -94,8 +94,8 @@ fn refusal(request: &Request<Body>, address: SocketAddr, lang: Lang) -> Option<R
     if !matches!(host, "127.0.0.1" | "localhost") {
         let why = said!(
             lang,
-            "The host name {host} is rejected to prevent other sites from reading your file. Open \
-             http://{address}/ or use localhost instead. To make the playground available to other \
+            "Requests for the host name {host} are rejected to prevent other sites from reading your file. \
+             Open http://{address}/ or use localhost instead. To make the playground available to other \
              machines, export it with `quorate site`.",
             host,
             address

@@ -60,7 +60,7 @@ fn history(scenario: &Scenario, witness: &Witness, end: Time) -> Option<Words> {
         words!("No ordering of the operations is consistent with this last reply."),
     ]);
     if let Some(Arg::Wide(more @ 1..)) = witness.arg("more") {
-        sentences.push(words!("Number of earlier operations also involved: {more}.", more));
+        sentences.push(words!("The violation also involves earlier operations ({more} not shown).", more));
     }
     Some(joined(&sentences))
 }
@@ -128,7 +128,8 @@ fn answers(claim: &Claim, client: Option<ClientId>, run: &dyn Cluster) -> Words 
         open.map(|it| request(&Deed { command: it.command, called: it.called, returned: None }, false));
     let whom = client.map_or_else(|| words!("clients"), |it| words!("client {number}", number = it.0 + 1));
     let count = words!(
-        "Replies to {whom} between {from} and {by} ms: expected {expected}, got {count}.",
+        "Between {from} and {by} ms, the number of replies to {whom} should be at least {expected}, but \
+         was {count}.",
         whom,
         from = ms(claim.from),
         by = ms(by),

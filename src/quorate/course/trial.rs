@@ -132,7 +132,7 @@ impl Trial {
         let failure = |why| Failure::of_check(&self.scenario, why, at);
         if !self.is_exercise {
             return Some(Verdict::Unmet(failure(words!(
-                "Expected: {text} In this run, {reason}.",
+                "This claim failed: {text} In this run, {reason}.",
                 text,
                 reason
             ))));

@@ -47,8 +47,7 @@ impl Scenario {
         let can = is_own(self.entry) || self.beside.as_ref().is_some_and(|beside| is_own(beside.entry));
         (!can).then(|| {
             words!(
-                "a message that the Byzantine node signs itself (it cannot forge messages that it only \
-                 forwards)"
+                "a message that the Byzantine node itself signs (it cannot tamper with forwarded messages)"
             )
         })
     }

@@ -114,7 +114,8 @@ fn two_logs(mut witness: Witness, nodes: &dyn Nodes, step: &Step<'_>) -> Option<
         && entry(one) == entry(other)
     {
         witness.text = text!(
-            "The entries of {both} at index {place} have the same term, but differ in their `id` or another field."
+            "{both} have entries with the same term at index {place}, but the entries differ in `id` or \
+             another field."
         );
         witness.args.extend([("both", witness.nodes.into()), ("place", one.1.into())]);
     }
@@ -133,8 +134,8 @@ fn two_leaders(mut witness: Witness, nodes: &dyn Nodes, step: &Step<'_>) -> Opti
         Some(NodeSet::EMPTY) if witness.quorums.is_some() => return Some(witness),
         _ if term == 0 => {
             witness.text = text!(
-                "{first} and {second} both became leader, but neither reports a `term` to distinguish \
-                     them."
+                "{first} and {second} both became leader. Neither reports a `term`, so they count as \
+                 leaders of the same term."
             )
         }
         None | Some(NodeSet::EMPTY) => {

@@ -92,8 +92,8 @@ pub(super) struct Options {
     /// Let the nodes run for this many ms before the scenario begins, so that they can elect a leader.
     #[arg(long, value_name = "MS", default_value_t = 0.0, allow_negative_numbers = true)]
     warm_up: f64,
-    /// Treat a node as unresponsive if it takes this many ms to reply to `init`, or to send any message after
-    /// a request.
+    /// How long to wait, in ms, before treating a node as unresponsive. Within this time, a node must reply
+    /// to `init`, and must send at least one message after receiving a request.
     #[arg(long, value_name = "MS", default_value_t = 10_000.0, allow_negative_numbers = true)]
     timeout: f64,
     /// Append each node's standard error to n1.log, n2.log, … in this folder.

@@ -170,8 +170,8 @@ fn checked(scenario: &Scenario, run: &dyn Cluster, census: &Census, solved: &[us
                     words!("this never happens after the previous story step")
                 }
                 None => words!(
-                    "this never happens after the previous story step with replies from the nodes in \
-                     `heard` and the stated number of votes"
+                    "no such event after the previous story step matches both the nodes in `heard` and the \
+                     stated vote count"
                 ),
             };
             let trouble = unless(told.is_some(), Trouble::Never);
@@ -181,7 +181,7 @@ fn checked(scenario: &Scenario, run: &dyn Cluster, census: &Census, solved: &[us
                     place,
                     field,
                     Some(Trouble::Elsewhere),
-                    words!("The claim specifies a `node` that the story step shows."),
+                    words!("The claim's `node` is one of the nodes shown in this story step."),
                     words!("the event may happen on another node"),
                 ));
             }

@@ -72,7 +72,7 @@ impl What {
         match self {
             Self::Violated(Some(property)) => words!("“{name}” is violated", name = property.name),
             Self::Violated(None) => words!("a property is violated"),
-            Self::Stuck(Some(property)) => words!("“{name}” is stuck", name = property.name),
+            Self::Stuck(Some(property)) => words!("the liveness check “{name}” fails", name = property.name),
             Self::Stuck(None) => words!("a liveness check fails"),
             Self::Reached(property) => words!("the milestone “{name}” is reached", name = property.name),
             Self::Role { role, node } => {

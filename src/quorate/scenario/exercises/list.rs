@@ -19,9 +19,9 @@ pub static EXERCISES: &[Exercise] = &[
         id: "weighted-vote",
         title: text!("A weighted vote"),
         task: text!(
-            "A client’s write proposes a value. If a quorum (over half of the total weight) can vote for \
+            "Each client write proposes a value. If a quorum (over half of the total weight) can vote for \
              it, decide it within 500 ms and notify all nodes. A split vote may end without a decision, \
-             but never decide two different values."
+             but nodes must never decide different values."
         ),
         template: include_str!("weighted-vote.js"),
         conditions: r#"{"weights": [3, 2, 1, 1, 1], "duration": 500, "clients": [{"limit": 1, "target": "S3", "start": 10}],

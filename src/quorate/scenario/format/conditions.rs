@@ -73,7 +73,8 @@ forms! {
                     let (earlier, other) = *before.entry(term).or_insert((&log[..start], node));
                     if *earlier != log[..start] {
                         let found = words!("logs for {other} and {node} that differ before term {term}", other, node, term);
-                        return Err(refuse(place, words!("logs that are identical up to the start of each term they share"), found));
+                        return Err(refuse(place, words!("consistent (if two logs contain the same term, all entries before that term \
+                             must match)"), found));
                     }
                 }
             }

@@ -143,7 +143,7 @@ forms! {
                 }
             }
             if faults.len() > FAULTS_MAX {
-                return Err(place.refuse(words!("a list of at most {FAULTS_MAX} faults (each node of a site counts separately)", FAULTS_MAX)));
+                return Err(place.refuse(words!("a list of at most {FAULTS_MAX} faults (a site-wide fault counts once per node)", FAULTS_MAX)));
             }
             preempt_stops(&mut faults);
             Ok(faults)

@@ -94,7 +94,7 @@ pub(super) fn read(place: &Place<'_>, run: &Scenario) -> Result<Vec<NodeId>, Ref
     }
     if run.weights.len() + twins.len() > NODES_MAX {
         return Err(place.refuse(words!(
-            "short enough that there are at most {NODES_MAX} nodes, including twins",
+            "a shorter list (each Byzantine node adds a twin, and the limit is {NODES_MAX} nodes in total)",
             NODES_MAX
         )));
     }
@@ -107,7 +107,7 @@ pub(super) fn twin_at(place: &Place<'_>, run: &Scenario) -> Option<Result<NodeId
     let mut twins =
         run.twins.iter().filter(|node| run.twin(**node).is_some_and(|twin| twin.to_string() == place.word()));
     if let Some(node) = twins.next().filter(|_| !run.names.iter().any(|name| name == place.word())) {
-        return Some(Err(place.refuse(words!("the name of this twin, \"{node}'\"", node))));
+        return Some(Err(place.refuse(words!("written as \"{node}'\" because it refers to the twin of a Byzantine node", node))));
     }
     let name = place.word().strip_suffix(PRIMES)?;
     let is_named =
@@ -121,7 +121,8 @@ pub(super) fn originals(place: &Place<'_>, nodes: NodeSet, run: &Scenario) -> Re
     let has_twin = !nodes.minus(NodeSet::full(run.weights.len())).is_empty();
     if has_twin {
         Err(place
-            .refuse(words!("a list without twins, because a twin cannot be assigned its own site or role")))
+            .refuse(words!("a list of original nodes (the twin that simulates a Byzantine node cannot have its own \
+                 site or role)")))
     } else {
         Ok(nodes)
     }

@@ -129,7 +129,7 @@ impl Scenario {
         if named.is_empty() || deciding.is_empty() {
             Some(words!("omitted, because this protocol does not use cluster-wide quorums"))
         } else if self.spec().byzantine.is_some() {
-            Some(words!("omitted, because this protocol defines its quorums in thirds of the total weight"))
+            Some(words!("omitted, because this protocol's quorums are fixed fractions of the total weight"))
         } else if !named.minus(deciding).is_empty() {
             Some(words!("limited to the voting nodes, {nodes}", nodes = deciding))
         } else if copies < nodes {
@@ -138,7 +138,7 @@ impl Scenario {
             // The diagrams of well-known systems are small.
             None
         } else if rule.others().contains(&None) && self.weights.iter().any(|own| *own != self.weights[0]) {
-            Some(words!("simpler, or used with fewer distinct weights"))
+            Some(words!("simpler (or the nodes must have fewer distinct weights)"))
         } else {
             Some(words!("simpler"))
         }

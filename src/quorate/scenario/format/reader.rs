@@ -214,7 +214,7 @@ impl<'a> Place<'a> {
         let name = self.value.and_then(Value::as_str);
         name.and_then(|name| names.iter().position(|known| *known == name)).ok_or_else(|| {
             if names.is_empty() {
-                return self.refuse(words!("omitted, because there are no valid values here"));
+                return self.refuse(words!("omitted, because there are no values to choose from"));
             }
             let quoted =
                 |names: &[&str]| -> Vec<String> { names.iter().map(|name| format!("\"{name}\"")).collect() };

@@ -441,7 +441,7 @@ fn has_no_event(claim: Claim) -> bool {
 }
 
 fn an_event() -> Words {
-    words!("a claim that is satisfied by an event and has no `at_most`")
+    words!("a claim that an event occurs, with no `at_most` limit")
 }
 
 fn is_blank(sentence: &Words) -> bool {
