@@ -5,7 +5,7 @@ crate::words::words! {
     HOW: "Swipe to partition the network. Tap a node, link, message or client for actions.";
     HOW_SHORT: "Swipe to partition";
     HOW_QUORUMS: "These are example quorums, not from this run. Tap a node to take it down.";
-    HOW_QUORUMS_SHORT: "Examples only. Tap a node to fail it.";
+    HOW_QUORUMS_SHORT: "Examples only. Tap a node to crash it.";
     HOW_SEQUENCE: "Tap an event to see what happened before it.";
     HOW_SITES: "Drag a node to another site, or to an empty area to create a site.";
     HOW_SITES_SHORT: "Drag the nodes";
@@ -72,7 +72,7 @@ crate::words::words! {
     NOTABLE_ON: "Next notable event";
     SPEED: "Speed";
     AUTO: "Auto";
-    AUTO_HELP: "Slows down while important messages are in flight and speeds up otherwise";
+    AUTO_HELP: "Playback slows down while important messages are in flight and speeds up otherwise";
     CRASH: "Crash";
     CRASH_UNSENT: "Crash and drop just-sent messages";
     ZOOM_IN: "Zoom in";

@@ -47,7 +47,7 @@ fn describe(
         Deviation::Nodes => said!(lang, "{count} nodes", count = edited.weights.len()),
         Deviation::Weight(node) => {
             let text = if host.has_numbers() {
-                text!("{node} starts with {weight}")
+                text!("{node} starts with the value {weight}")
             } else {
                 text!("{node} has {weight} votes")
             };

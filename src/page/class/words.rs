@@ -5,7 +5,7 @@ crate::words::words! {
     HAND_OUT_LEAD: "Students get a copy without the solutions. They enter their name and submit one link that contains all their answers. Keep your own link, because the solutions cannot be recovered from the student link.";
     EXERCISE_LEAD: "Students get the starter code, without your code or the solution button. They enter their name and submit a link that contains their code, which is graded by running the test. Note that the solutions are public.";
     VARIES: "Personalise for each student";
-    VARIES_HELP: "Each student gets different node names, and a submission counts only for the student named in it.";
+    VARIES_HELP: "Each student gets different node names, and a submission is valid only for the student whose name it contains.";
     THEIR_LINK: "Link for students";
     SAVE_SCORM: "Save as a SCORM package";
     SCORM_HELP: "The package works with learning platforms that support SCORM 1.2, such as Moodle. It reports each student’s score to the platform.";
@@ -40,7 +40,7 @@ crate::words::words! {
     GRADING: "Grading";
     NO_LESSON: "None of the links in this list contains a lesson. Open the lesson first, then open the list.";
     GRADED: "“{title}”: graded {n} of {all} students.";
-    BY_LINKS: "Grades are based on the lesson that most students submitted, which is not the lesson currently open.";
+    BY_LINKS: "Most submissions are for a different lesson than the one that is open, so that lesson is used for grading.";
     BY_EDITION: "The submissions are for an earlier version of this lesson, so they are graded against that version’s goals.";
     SAVE_CSV: "Save as CSV";
     STUDENT: "Student";
@@ -55,6 +55,6 @@ crate::words::words! {
     CODE_PASSED: "{name} passed the test. Open the code";
     CODE_FAILED: "{name} failed the test. Open the failing run";
     TESTS_HELP: "Click a result to open the student’s code and the failing run, if there is one. A student who submitted several links passes if any of them passes. Students with the same group number submitted identical code.";
-    TABLE_HELP: "Click a goal result to open the student’s run. Students in the same group submitted identical runs and answers, which may be a coincidence if a goal has few solutions.";
+    TABLE_HELP: "Click a goal result to open the student’s run. Students with the same group number submitted identical runs and answers. This may be a coincidence if a goal has few solutions.";
     PROBLEM: "Line {line}, {name}: {why}";
 }

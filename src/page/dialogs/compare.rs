@@ -56,11 +56,10 @@ pub(crate) fn Compare(props: &SearchProps) -> Html {
         let click = Callback::from(move |_: MouseEvent| chosen.set(list.clone()));
         html! { <button class="text-button" type="button" onclick={click}>{ name.get(lang) }</button> }
     };
-    let title = props.panel.host.read(|session| words::title(session, lang));
     let name = if search.is_none() { texts::COMPARE_START } else { texts::COMPARE_AGAIN };
     html! {
         <div class="search-body">
-            <p class="lead">{ say(texts::COMPARE_LEAD, lang, &[("title", &title)]) }{ " " }{ texts::COMPARE_HANDS.get(lang) }</p>
+            <p class="lead">{ texts::COMPARE_LEAD.get(lang) }{ " " }{ texts::COMPARE_HANDS.get(lang) }</p>
             <div class="part-head">
                 <h3>{ texts::COMPARE_WHICH.get(lang) }</h3>
                 <span>

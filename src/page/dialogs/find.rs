@@ -44,10 +44,9 @@ pub(crate) fn Find(props: &SearchProps) -> Html {
     };
     let name = if search.is_none() { texts::FIND_START } else { texts::FIND_AGAIN };
     let primary = search.as_ref().is_none_or(|one| found(one).is_none());
-    let around = props.panel.host.read(|session| words::title(session, lang));
     html! {
         <div class="search-body">
-            <p class="lead">{ say(texts::FIND_LEAD, lang, &[("title", &around)]) }</p>
+            <p class="lead">{ texts::FIND_LEAD.get(lang) }</p>
             <div>{ search.is_none().then(|| varied(props)) }</div>
             <p class="hint" hidden={!(going && props.searches.opens_failure())}>{ texts::FIND_OPENS.get(lang) }</p>
             <div class="search-form">

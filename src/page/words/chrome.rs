@@ -5,7 +5,7 @@ super::words! {
     UNTITLED: "{n}-node cluster";
     VARIANT: "Edited copy of “{title}”";
     EDITED_STORY: "{title} (edited)";
-    ORIGINAL_NOT_OPENED: "The run is shown without a comparison, because its original could not be opened. {why}";
+    ORIGINAL_NOT_OPENED: "The run is shown without a comparison, because the original scenario could not be opened. {why}";
     EDITED: "edited";
     EDITED_HELP: "Revert to the original scenario";
     CLAIMS: "Claims";
@@ -81,14 +81,14 @@ super::words! {
     GALLERY_SEARCH: "Search: Byzantine, split brain, etcd…";
     GALLERY_FOUND: "Search results";
     BACK_TO_LESSON: "Back to the lesson";
-    LEFT_OUT: "Removed manual actions that no longer apply ({n}). Use Undo to restore them.";
+    LEFT_OUT: "Manual actions that no longer apply were removed ({n} in total). Use Undo to restore them.";
     GALLERY_NONE: "No results. Try “crash”, “lock” or “lost”.";
     GALLERY_FOUND_N: "{n} found";
     GALLERY_NEAREST: "Quorate simulates models of protocols. The closest match for {system} is “{title}”.";
     GALLERY_DIFFERS: "See the differences";
     PATH_START: "Start here";
     PATH_BREAK: "Break it";
-    PATH_BREAK_TEXT: "Even with correct code, node weights, clock errors or partitions can cause a violation.";
+    PATH_BREAK_TEXT: "Node weights, clock errors or partitions can cause a violation even when the code is correct.";
     PATH_FAMOUS: "Famous bugs";
     PATH_FAMOUS_TEXT: "Bugs from published papers and widely used systems.";
     PATH_BEGUN: "Your progress";
@@ -143,7 +143,7 @@ super::words! {
     IMPORT: "Open a file…";
     SAVE_PAGE: "Save as a web page";
     SAVE_PAGE_HELP: "The saved web page works offline, so you can open it from disk or include it in course materials.";
-    NO_PAGE: "The web page was not saved because it could not be fetched. Try again.";
+    NO_PAGE: "Could not download the web page to save it. Try again.";
     IMPORT_HELP: "You can also drop a file anywhere on the page: a scenario, a recording of a real cluster, an operation history, or student submissions.";
     PICTURE: "Image at the current time";
     SAVE_PICTURE: "Save image";
@@ -160,7 +160,7 @@ super::words! {
     KEY_SPEED: "faster, slower";
     KEY_UNDO: "undo, redo";
     KEY_CRASH: "crash the selected node";
-    KEY_RECOVER: "recover the selected node";
+    KEY_RECOVER: "restart or resume the selected node";
     KEY_CLEAR: "clear the selection";
     KEY_HELP: "show this list";
     LICENCES: "Licences for Quorate and its libraries";

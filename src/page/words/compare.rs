@@ -4,7 +4,7 @@ use super::words;
 
 words! {
     COMPARE: "Compare protocols";
-    COMPARE_LEAD: "Runs other protocols with the same nodes, links, faults and clients as “{title}”. Protocols configured in that scenario keep their settings. The others use their defaults.";
+    COMPARE_LEAD: "Runs other protocols with the same nodes, links, faults and clients as this scenario. Protocols that are configured in the scenario keep their settings. The others use their defaults.";
     COMPARE_HANDS: "Manual actions on individual messages and timers are ignored, because they are specific to one protocol.";
     COMPARE_START: "Compare";
     COMPARE_AGAIN: "Compare again";
@@ -29,7 +29,7 @@ words! {
     COL_AWAY: "Unavailable";
     COL_BROKEN: "Violations";
     HELP_ANSWERED: "requests that received a reply other than a rejection, out of all requests sent";
-    HELP_REFUSED: "requests that were rejected or timed out, including writes for which a different value was decided. Each timeout is counted separately";
+    HELP_REFUSED: "requests that were rejected or timed out, counting each timeout separately. A write counts as rejected if a different value was decided";
     HELP_STALE: "reads that missed a previously acknowledged write";
     HELP_LOST: "acknowledged writes that are not on any disk at the end of the run, or that the cluster discarded";
     HELP_LATENCY: "median and 95th percentile latency of writes that took effect";

@@ -17,8 +17,8 @@ super::words! {
     ALL_MEET: "Any two quorums overlap.";
     NEEDED_MEET: "Quorums overlap where required.";
     MEET_IN_GROUPS: "Within each group, any two quorums overlap.";
-    OUTLIVES_ONE: "A quorum remains after any one crash.";
-    OUTLIVES: "A quorum remains after any {n} crashes.";
+    OUTLIVES_ONE: "Quorum survives any one crash.";
+    OUTLIVES: "Quorum survives any {n} crashes.";
     NEEDS_NODE: "Quorum is lost if {node} crashes.";
     NEEDS_NODES: "Quorum is lost if any one of {node} crashes.";
     KEEPS_A_VOTE: "{node} must keep at least one vote. In this protocol, removing its last vote would change its role or shard.";
@@ -26,7 +26,7 @@ super::words! {
     SWITCH_ON: "on";
     SWITCH_OFF: "off";
     CAN_MISS: "Some quorums do not overlap.";
-    FORKS_ALONE: "{node} could fork the log alone if it were Byzantine.";
+    FORKS_ALONE: "{node} alone has enough votes to fork the log.";
     NO_VOTES: "No node has a vote, so there is no quorum.";
     TOO_FEW_VOTES: "A quorum needs {n} votes, but the cluster has only {total}.";
     ALL_NEEDED: "Every voting node must agree, regardless of its weight.";
@@ -47,5 +47,5 @@ super::words! {
     STRIP_NO_FAULT: "Tap a node to crash it, then drag the fault bar.";
     STRIP_TRIES: "Trying other values… {n} %";
     STRIP_LARGE: "This run is too large to try other values. Shorten it, or use “quorate sweep --stretches”.";
-    VOTES_HINT: "Press + to increase {node}’s share.";
+    VOTES_HINT: "Press + to give {node} another vote.";
 }

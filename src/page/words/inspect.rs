@@ -44,15 +44,15 @@ super::words! {
 
     WHY_TITLE: "Why this happened";
     WHY_BECAUSE: "because";
-    WHY_MORE: "Earlier causes: {n}";
-    WHY_ON_STAGE: "The step described below the diagram";
+    WHY_MORE: "Earlier causes not shown: {n}";
+    WHY_ON_STAGE: "The current step happened";
     WHY_NONE: "Nothing has happened yet. Press Play, or press → to step forward.";
     WHY_WAITS: "The explanation will appear when the simulation finishes.";
     GO_THERE: "Go to {at}";
     MEMORY_TITLE: "Shared memory view";
-    MEMORY_HINT: "Shows a single register that would have returned the same results as these replicas. Each request takes effect (◆) at the earliest possible time.";
+    MEMORY_HINT: "Shows the replicas as if they were a single shared register. Each request takes effect (◆) at the earliest possible time.";
     MEMORY_SINCE: "written by {who} at {at} or later";
-    MEMORY_BROKEN: "A single register could not have returned the results seen so far.";
+    MEMORY_BROKEN: "The results so far are not consistent with a single shared register.";
     MEMORY_NONE: "no value yet";
     NOT_WITH_LIARS: "Not guaranteed with Byzantine nodes, because this protocol only tolerates crashes.";
     TOO_MANY_LIARS: "Not guaranteed in this run, because the Byzantine nodes have more weight than this protocol tolerates.";
@@ -82,7 +82,7 @@ super::words! {
     NEW_VALUE: "a new value";
     READ: "Read";
     WRITE: "Write";
-    TIME_OUT: "Trigger {timer}";
+    TIME_OUT: "Fire {timer}";
     DURABLE: "on disk";
     DURABLE_HELP: "Survives a crash";
     WEIGHT: "weight {n}";
@@ -111,7 +111,7 @@ super::words! {
     SOMETIMES: "Reachability (may happen)";
     SEEN_BY_CLIENTS: "Client-visible behaviour";
     CLIENTS_HINT: "These checks use only client requests and replies, not the internal state of the nodes.";
-    CALM_FROM: "Deadlines are measured from {at}, the last time a fault starts or ends.";
+    CALM_FROM: "Deadlines are measured from the last start or end of a fault, at {at}.";
     CALM_ALWAYS: "No fault starts or ends mid-run, so deadlines are measured from when each request is sent.";
     SOMETIMES_HINT: "These situations can occur in a run, but are not required to.";
     GO: "Go";
@@ -161,7 +161,7 @@ super::words! {
     OUTCOME_FINE: "fine";
     OUTCOME_STUCK: "stuck";
     OUTCOME_UNDECIDED: "inconclusive";
-    OUTCOME_LOST: "lost";
+    OUTCOME_LOST: "lost a write";
     OUTCOME_UNSAFE: "unsafe";
     FAULTS_TITLE: "Fault schedule";
     HANDS_TITLE: "Manual actions";
@@ -218,7 +218,7 @@ super::words! {
     TRACE_SEARCHING: "Searching…";
     TRACE_NONE: "No matching event.";
     TRACE_FIND: "Find an event";
-    TRACE_FIND_HELP: "Search by text or by claim";
+    TRACE_FIND_HELP: "Search for text, or enter a claim to find when it next holds";
     TRACE_NEXT: "Next";
     TRACE_LAST: "Previous";
     TRACE_NONE_LATER: "No later event contains “{words}”.";

@@ -23,7 +23,7 @@ super::words! {
     STEP_FIRST: "At {at}, where the lesson begins";
     STEP_AFTER: "Immediately after the previous step";
     STEP_UNTOLD: "Not shown, because an earlier step is never reached";
-    STEP_NEAREST: "Nothing new happens at {now}, so this step is shown at {at}.";
+    STEP_NEAREST: "There is no new event at {now}, so this step is shown at {at} instead.";
     STEP_MOVE: "Move to {at}";
     STEP_UP: "Move up (Alt ↑)";
     STEP_DOWN: "Move down (Alt ↓)";
@@ -79,7 +79,7 @@ super::words! {
     TROUBLE_NOWHERE: "The link to the next lesson is not valid.";
     MEND: "This lesson contains an error: {why}";
     TROUBLE_NEVER: "This event never occurs after the previous step, so the lesson ends here.";
-    TROUBLE_ELSEWHERE: "This event occurs on a node that the step does not highlight.";
+    TROUBLE_ELSEWHERE: "This step does not highlight the node on which its event occurs.";
     TROUBLE_OPEN: "This goal has no condition yet, so viewers do not see it.";
     TROUBLE_REACHED: "This goal is already reached without any changes.";
     TROUBLE_UNSOLVED: "This goal has no working solution yet. Record one.";

@@ -4,7 +4,7 @@ super::words! {
     THE_RECORDING: "Recording";
     RECORDING_LEAD: "This is a recording of {system}, so it cannot be changed. Only the replies that clients received are checked.";
     CLOSE_RECORDING: "Close the recording";
-    FILE_NAMES: "Names are shortened in events and long texts. Each short name is listed with the original name from the file.";
+    FILE_NAMES: "Events and long descriptions use short names. The lists below map them to the original names in the file.";
     FILE_NODES: "Nodes";
     FILE_KEYS: "Keys";
     FILE_VALUES: "Values";

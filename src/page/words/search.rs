@@ -26,7 +26,7 @@ super::words! {
 
     NOTHING_BROKEN: "No property is violated in this run.";
     TRY_TO_BREAK: "Try to break it";
-    FIND_LEAD: "Runs “{title}” repeatedly with random faults and timings until a property is violated, then minimises the counterexample. You can keep working during the search.";
+    FIND_LEAD: "Runs this scenario repeatedly with random faults and timings until a property is violated, then minimises the counterexample. You can keep working during the search.";
     FIND_VARIES: "The search varies the seed, the fault schedule, network and disk delays, the client request rate, and when timeouts fire.";
     FIND_KEEPS: "The protocol, weights, thresholds and settings stay fixed. Nodes that are not needed to reproduce the violation are removed at the end.";
     FIND_NO_FLAW: "No flaw is enabled, so the protocol’s guarantees should hold as long as the weights are safe. To see a violation, enable a flaw in Setup or change the weights.";
@@ -60,7 +60,7 @@ super::words! {
     OPEN_FOUND: "Open run";
     COPY_LINK: "Copy link";
     COPY_TEST: "Copy Rust test";
-    SAVE_FOUND: "Download file";
+    SAVE_FOUND: "Save as a file";
     COPY_REFUSED: "Could not copy";
 
     CHECKUP_LEAD: "Checks whether an operation history recorded from a real system is linearizable. Open a history file, or drop it anywhere on the page.";
@@ -82,7 +82,7 @@ super::words! {
     LANES_KEY: "Each bar spans an operation from call to return, in file order. A vertical line marks where it takes effect. An open-ended bar means no reply was received, and ✕ marks an operation that cannot be ordered.";
     BARS_HIDDEN: "{n} more not shown.";
 
-    EXPLORE_LEAD: "Explores every reachable state breadth-first. A property that holds in all of these states always holds. If a property is violated, you get the shortest counterexample.";
+    EXPLORE_LEAD: "Explores every state that is reachable within the bounds you set, breadth-first. The results apply only within those bounds. If a property is violated, you get the shortest counterexample.";
     EXPLORE_WHAT: "Model to explore";
     EXPLORE_OWN: "Current setup: {protocol}, {n} nodes";
     EXPLORE_HONEST: "The explorer does not model Byzantine nodes, so its results apply only if every node is honest.";

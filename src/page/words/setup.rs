@@ -47,12 +47,12 @@ super::words! {
     STRATEGY_LEAD: "The simulation sends each request to all nodes. If each request went to only one quorum, this distribution would minimise the load on the busiest node.";
     STRATEGY_SHARE: "“{phase}” requests (%)";
     STRATEGY_FAILURES: "Crashes to tolerate";
-    STRATEGY_WORTH: "Load: {load}. Capacity: {capacity} times that of one node. Nodes contacted per request: {asked}.";
+    STRATEGY_WORTH: "The busiest node handles {load} of the requests, so capacity is {capacity} times that of one node. Nodes contacted per request: {asked}.";
     STRATEGY_NODES: "Nodes contacted";
     STRATEGY_PHASE: "Phase";
     STRATEGY_OFTEN: "Share";
     TRADE_OFF: "Load and latency of each quorum system. The table shows the same data.";
-    OWN_RULES: "You can also write your own quorum rule for each phase. S1*S2 requires both nodes, S1+S2 requires either node, and choose(2, S1, S2, S3) requires any two of the three. “dual” means all sets that overlap every quorum of the first rule.";
+    OWN_RULES: "You can also write your own quorum rule for each phase. S1*S2 requires both nodes, S1+S2 requires either node, and choose(2, S1, S2, S3) requires any two of the three. With “dual”, a quorum is any set that overlaps every quorum of the first rule.";
 
     CHANGES: "Change weights during the run";
     CHANGES_HELP: "A manual change acts as if an operator edited every node’s configuration file at the same time. A change through the log is a request that the protocol processes.";
@@ -77,11 +77,11 @@ super::words! {
     TWO_THIRDS: "Two thirds";
     TWO_THIRDS_HELP: "Set every threshold to just over two thirds of all votes";
     LIARS_FORK: "With {weight} of {total} votes, {nodes} can fork the log.";
-    COULD_FORK: "With {weight} of {total} votes, {nodes} could fork the log alone if it were Byzantine.";
+    COULD_FORK: "With {weight} of {total} votes, {nodes} alone has enough weight to fork the log.";
     SHARE_NO_HONEST: "The quorums {one} and {other} share no honest node.";
     NONE_FORKS_ALONE: "No node can fork the log alone.";
     LIARS_TOO_LIGHT: "With {weight} of {total} votes, {nodes} cannot fork the log.";
-    BEYOND_BOUND: "However, this exceeds the Byzantine weight that the protocol tolerates, so its guarantees do not apply.";
+    BEYOND_BOUND: "However, the Byzantine nodes have more weight than the protocol tolerates, so its guarantees do not apply.";
     LIGHTEST_FORK: "Lowest-weight set of nodes that can fork the log: {nodes} ({weight} of {total} votes).";
     NO_FORK: "No set of Byzantine nodes can make two honest nodes disagree.";
     FORK_BOUND: "Forking the log requires at least {weight} votes. This is a lower bound, so more may be needed.";
@@ -92,7 +92,7 @@ super::words! {
     SHOW_FORK_HELP: "Make these nodes Byzantine, then find and play a run in which the log forks";
     RULE_ALONE: "This analysis only covers the quorums. {run}";
     IMPOSSIBLE: "No “{phase}” quorum is possible, because the cluster has only {total} votes";
-    RULE_NOTE: "Although {r} + {w} does not exceed the total of {total} votes, the quorums still overlap, because these weights cannot be split into two sets that both reach their thresholds.";
+    RULE_NOTE: "The quorums overlap even though {r} + {w} does not exceed the total of {total} votes. With these weights, no two disjoint sets of nodes can both reach their thresholds.";
     VOTES_CHANGE: "These are the initial votes. They change at {at}.";
     SURVIVES_NONE: "Every node’s vote is needed.";
     SURVIVES_SOME: "A single crash can cause a loss of quorum. However, a quorum remains if {nodes} crashes.";
@@ -105,7 +105,7 @@ super::words! {
     SMALLEST_TO: "Smallest “{phase}” quorum: {set}.";
     OR_OTHERS: "{set}, or one of {n} other sets";
     OR_MANY: "{set}, or one of many other sets";
-    IDLE_ONE: "No quorum depends on the votes of {nodes}.";
+    IDLE_ONE: "The votes of {nodes} are never needed to reach a quorum.";
     AVAILABILITY: "Node uptime";
     ALIVE: "If nodes fail independently, a quorum is available {percent} of the time";
     DOWN_YEAR: "about {time} of downtime per year";
@@ -147,7 +147,7 @@ super::words! {
     SWITCHES: "Options";
     FLAWS: "Flaws";
     FLAWS_HELP: "Classic protocol bugs that you can enable. They do not cause a violation in every run.";
-    FLAW_BREAKS: "can violate: {name}";
+    FLAW_BREAKS: "Can violate the “{name}” property";
     N_ON: "{n} enabled";
 
     CLIENTS: "Clients";

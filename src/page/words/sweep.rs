@@ -9,7 +9,7 @@ super::words! {
     AND: "and";
     VALUES: "Field and values";
     ONLY_SEEDS: "only the seed";
-    WHEN: "Timing: {what}";
+    WHEN: "Fault start time ({what})";
     SEEDS: "Runs per value";
     MEASURE: "Measure";
     FROM: "Start condition";
@@ -41,5 +41,5 @@ super::words! {
     ELSEWHERE: "The “quorate sweep” command can run this sweep on all CPU cores or across several machines.";
     PUBLISHED: "Published experiments";
     PUBLISHED_LEAD: "Each of these scenarios reproduces an experiment from a paper. Run one to compare its results with the published results.";
-    SAVE: "Save the file";
+    SAVE: "Save as a file";
 }

@@ -191,7 +191,7 @@ pub(super) fn grid(
     }
 }
 
-/// An outcome in a word. In English, that is also its CSS class.
+/// An outcome, as it stands after a number of runs.
 const fn outcome_name(outcome: Outcome) -> quorate::model::Text {
     match outcome {
         Outcome::Fine => words::OUTCOME_FINE,

@@ -147,7 +147,7 @@ impl Canvas<'_> {
             bars.extend(self.tenures(
                 leaders,
                 (end, band(index)),
-                (text!("{node} is leader"), epochs),
+                (text!("{node} leads"), epochs),
                 &outages,
             ));
             bars.extend(outages);

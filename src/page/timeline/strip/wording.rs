@@ -75,7 +75,7 @@ pub(crate) fn nearest_change(host: &Host, lang: Lang) -> Option<String> {
     if nearest.outcome == Outcome::Fine && own.outcome <= Outcome::Unsafe {
         return Some(said!(
             lang,
-            "Try “{what} {values}”, where no lost write or violation was found.",
+            "Try “{what} {values}”. No lost writes or violations were found there.",
             what,
             values
         ));
