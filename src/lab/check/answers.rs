@@ -163,8 +163,8 @@ impl Eventually for Answers {
         let open = self.waiting.iter().filter(|(_, over)| !over).count() as u32;
         let what = if open > 1 && self.answered > called {
             text!(
-                "Request c{client}.{seq}, sent to {node} at {at} ms, has received no reply ({open} \
-                 requests pending), although others have:"
+                "Other requests have been answered, but {open} are still pending. Request c{client}.{seq}, \
+                 sent to {node} at {at} ms, has received no reply:"
             )
         } else {
             text!("Request c{client}.{seq}, sent to {node} at {at} ms, has received no reply:")

@@ -71,8 +71,8 @@ impl ChosenStable {
         } else if missed {
             text!(
                 "“{first}” was chosen in ballot {early} by {one}, and then “{second}” was chosen in ballot \
-                 {late} by {two}. The second proposer needed no promise from {one}, because there is a \
-                 prepare quorum ({apart}) in which no node had accepted “{first}”."
+                 {late} by {two}. The second proposer could bypass {one} by using a prepare quorum \
+                 ({apart}) in which no node had accepted “{first}”."
             )
         } else if may_miss {
             text!(
@@ -121,8 +121,9 @@ impl ChosenStable {
         let (number, most) = accepters.max_by_key(|(_, set)| behind(*set).0).unwrap_or_default();
         let (weight, needed) = behind(most);
         let text = text!(
-            "{node} learned “{second}”, which has not been chosen. It came closest in ballot {number}, \
-             where the nodes that accepted it ({most}) have {weight} of the {needed} votes needed."
+            "{node} learned “{second}”, which has not been chosen. That value got the most votes in ballot \
+             {number}, but the nodes that accepted it ({most}) have only {weight} of the {needed} votes \
+             needed."
         );
         let args = vec![
             ("node", Arg::from(step.node)),

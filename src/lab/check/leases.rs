@@ -84,12 +84,12 @@ impl Property for LeaseExclusion {
         let text = if let Some((a, b)) = quorums {
             args.extend([("one", Arg::Nodes(a)), ("two", Arg::Nodes(b))]);
             text!(
-                "{node} (grant {token}) and {other} (grant {theirs}) both hold lock {lock}. The quorums \
+                "{node} (lease {token}) and {other} (lease {theirs}) both hold lock {lock}. The quorums \
                  ({one}) and ({two}) do not overlap, so no server had to grant the lock twice."
             )
         } else {
             text!(
-                "{node} (grant {token}) and {other} (grant {theirs}) both hold lock {lock}. Neither node \
+                "{node} (lease {token}) and {other} (lease {theirs}) both hold lock {lock}. Neither node \
                  is paused, and each lease is still valid according to its holder's clock."
             )
         };
@@ -130,8 +130,8 @@ impl Property for NoLateWrites {
         let is_late = (known.key, known.token) == (lease.key, lease.token) && known.writes < lease.writes;
         is_late.then(|| Witness {
             text: text!(
-                "{node} sent a write under lock {lock} (grant {token}), although it knew that its lease \
-                 had expired. Another client may hold the lock by now."
+                "{node} sent a write although it knew that lease {token} on lock {lock} had expired. \
+                 Another client may hold the lock by now."
             ),
             args: vec![
                 ("node", Arg::from(step.node)),
@@ -174,7 +174,7 @@ mod tests {
         stage.lease(0, lease(4));
         let witness = property.observe(&stage, &stage.step(0, &[])).expect("two at once");
         let said = witness.sentence(Lang::En);
-        assert!(said.starts_with("S1 (grant 4) and S3 (grant 3) both hold lock x"), "{said}");
+        assert!(said.starts_with("S1 (lease 4) and S3 (lease 3) both hold lock x"), "{said}");
         assert!(!witness.sentence(Lang::Zh).contains('{'));
     }
 

@@ -91,9 +91,9 @@ impl MutualExclusion {
         }
         Some(Witness {
             text: text!(
-                "{storage} accepted a write from {by} (lock {lock}, grant {token}) after an access by \
-                 {other} (grant {later}). Both clients were in the critical section at the same time, so \
-                 an update can be lost."
+                "{storage} accepted a write from {by} (lease {token} on lock {lock}) after a later holder, \
+                 {other} (lease {later}), had accessed the data. Both clients were in the critical section \
+                 at the same time, so an update can be lost."
             ),
             args: vec![
                 ("storage", Arg::from(storage)),
@@ -173,7 +173,7 @@ mod tests {
     fn a_write_under_an_earlier_grant_is_found_and_explained() {
         let said = played(&[(0, 33, false), (1, 34, false), (1, 34, true), (0, 33, true)]).expect("broken");
         assert!(
-            said.starts_with("S4 accepted a write from S1 (lock x, grant 33) after an access by S2"),
+            said.starts_with("S4 accepted a write from S1 (lease 33 on lock x) after a later holder, S2"),
             "{said}"
         );
         assert!(

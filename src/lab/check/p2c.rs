@@ -23,8 +23,8 @@ static WORD: PropertyWord = PropertyWord {
     id: "p2c",
     name: text!("P2c"),
     statement: text!(
-        "for every proposal, there is a quorum in which either no acceptor has accepted an earlier ballot, \
-         or the highest such ballot has the proposed value"
+        "a value is proposed only if some quorum has accepted no earlier proposal, or the highest-numbered \
+         earlier proposal accepted in that quorum has the same value"
     ),
 };
 
@@ -115,8 +115,9 @@ impl Property for P2c {
         Some(Witness {
             text: text!(
                 "{node} proposed “{value}” in ballot {ballot}, but {by} accepted “{other}” in ballot \
-                 {earlier}. The nodes that allow “{value}” ({backers}) have only {weight} of the {needed} \
-                 votes needed for a prepare quorum, so “{other}” may already have been chosen."
+                 {earlier}. The acceptors whose state permits proposing “{value}” ({backers}) have only \
+                 {weight} of the {needed} votes needed for a prepare quorum, so “{other}” may already have \
+                 been chosen."
             ),
             args: vec![
                 ("node", Arg::from(step.node)),

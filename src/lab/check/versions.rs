@@ -77,8 +77,8 @@ impl Property for Versions {
         let (text, nodes) = if version < before {
             args.push(("before", Arg::from(before)));
             let text = text!(
-                "{node} went back from version {before} of {key} to the older version {version} (value: \
-                 {value})."
+                "{node} went back from version {before} of {key} to the older version {version}, whose \
+                 value is {value}."
             );
             (text, NodeSet::only(step.node))
         } else if (first, other) != (by, value) {

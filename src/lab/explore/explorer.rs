@@ -49,8 +49,8 @@ impl Progress {
                 text!("All reachable states were visited.")
             }
             Self::Bounded => text!(
-                "All reachable states within the bounds were visited. Successor states skipped as out of \
-                 bounds: {n}. Other behaviour may be possible in those states, so widen the bounds to \
+                "All reachable states within the bounds were visited. The search skipped successor states \
+                 outside the bounds ({n} in total). They may behave differently, so widen the bounds to \
                  explore them."
             ),
             Self::Violated => text!("A property is violated. This is a shortest counterexample."),

@@ -61,7 +61,7 @@ pub enum Write {
     Era(u32),
     /// The coordinator of two phases has started again.
     Life(u32),
-    /// A manager is prepared.
+    /// A resource manager has prepared the transaction.
     Prepared(Transaction),
     /// A manager knows that all have voted yes.
     PreCommitted(Ballot),
@@ -74,7 +74,7 @@ pub enum Write {
         /// The client's request, if the node knows it.
         request: Option<RequestId>,
     },
-    /// A request is refused, also for any transaction that it may become later.
+    /// A request is rejected permanently, so no later transaction can commit it.
     Refused(RequestId),
     /// The coordinator commits.
     Committed(Ballot, Deal),

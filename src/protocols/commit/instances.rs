@@ -20,7 +20,7 @@ pub(super) enum Count {
     Ignored,
     /// The acceptance is counted, and no outcome is chosen yet.
     Pending,
-    /// An outcome is chosen: whether it is a commit.
+    /// The outcome has been chosen (true for commit, false for abort).
     Chosen(bool),
 }
 

@@ -8,7 +8,7 @@ variants! {
     /// The messages between nodes. `tx` names a transaction: by the round of the resource manager that began
     /// it, and by that manager.
     pub enum Message {
-        /// The manager that begins has prepared, and asks for the commit.
+        /// The resource manager that began the transaction has prepared and requests a commit.
         Begin {
             /// The transaction.
             tx: Ballot,
@@ -17,7 +17,7 @@ variants! {
             /// The number of the coordinator's starts, as far as the sender knows.
             era: u32,
         },
-        /// The coordinator asks a manager to prepare.
+        /// The coordinator asks a resource manager to prepare.
         Prepare {
             /// The transaction.
             tx: Ballot,
@@ -31,12 +31,12 @@ variants! {
             /// Whether the manager is prepared.
             yes: bool,
         },
-        /// Three phases: all have voted yes.
+        /// Three-phase commit: all participants have voted yes.
         PreCommit {
             /// The transaction.
             tx: Ballot,
         },
-        /// Three phases: the sender knows that all have voted yes.
+        /// Three-phase commit: the sender knows that all have voted yes.
         PreAck {
             /// The transaction.
             tx: Ballot,
@@ -53,25 +53,25 @@ variants! {
             /// that waits.
             aside: bool,
         },
-        /// A manager has the commit on its disk.
+        /// A resource manager acknowledges that it has written the commit to disk.
         Ack {
             /// The transaction.
             tx: Ballot,
         },
-        /// A manager in doubt asks for the outcome.
+        /// A resource manager that is in doubt asks for the outcome.
         Inquire {
             /// The transaction.
             tx: Ballot,
             /// Its command, and the nodes that take part.
             deal: Deal,
         },
-        /// Three phases: a manager that ends the transaction in place of the coordinator asks the others for
-        /// their states.
+        /// Three-phase commit: a resource manager that takes over as coordinator asks the others for their
+        /// states.
         Poll {
             /// The transaction.
             tx: Ballot,
         },
-        /// Three phases: the sender's state.
+        /// Three-phase commit: the sender's state.
         State {
             /// The transaction.
             tx: Ballot,
@@ -122,7 +122,7 @@ variants! {
             /// By instance: the ballot of the value accepted last, and whether that value was *prepared*.
             accepted: Vec<(NodeId, Ballot, bool)>,
         },
-        /// Paxos: refused, because a higher ballot is promised.
+        /// Paxos: the acceptor rejects the ballot because it has promised a higher one.
         Nack {
             /// The transaction.
             tx: Ballot,
@@ -131,17 +131,17 @@ variants! {
             /// The ballot that the sender has promised.
             promised: Ballot,
         },
-        /// Two phases: the coordinator has restarted.
+        /// Two-phase commit: the coordinator has restarted.
         Back {
             /// The number of its starts.
             era: u32,
         },
-        /// Paxos: has this request of a client reached the manager of its register?
+        /// Paxos: asks whether a client request has reached the resource manager that stores its register.
         Seek {
             /// The request.
             request: RequestId,
         },
-        /// Paxos: the request has arrived, and will be answered by the sender.
+        /// Paxos: the sender has received the request and will reply to the client.
         Found {
             /// The request.
             request: RequestId,

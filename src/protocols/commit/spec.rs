@@ -153,7 +153,7 @@ roles! {
 timers! {
     /// Its timers.
     pub enum Timer {
-        /// The coordinator has waited long enough; an acceptor considers leading itself.
+        /// The coordinator times out, or an acceptor checks whether to take over as leader.
         Retry "stop waiting" Shown,
         /// A participant in doubt asks for the outcome.
         Doubt "still in doubt" Shown,

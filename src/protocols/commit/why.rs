@@ -12,15 +12,15 @@ reasons! {
         /// decision for {log} transactions.
         Restart { open: u32, log: u32 } Step "Gray 1978 §5.8.3",
         /// {me} prepares transaction {tx} (“{value}”) by taking its locks and logging the changes, then
-        /// requests a commit (participants: {parties}).
+        /// requests a commit on {parties} nodes.
         Begin { tx: Ballot, value: Option<Value>, parties: u32 } Step "Gray and Lamport §3.1",
         /// {me} waits for a lock held by transaction {tx}. The request holds no locks while it waits.
         BeginWaits { tx: Ballot } Step "Gray 1978 §5.7",
         /// {me} cannot serve the read yet because transaction {tx} is in doubt and holds the lock.
         ReadWaits { tx: Ballot } Step "Gray 1978 §5.7",
-        /// {me} serves the read (value: {value}) because no transaction holds the lock.
+        /// {me} replies to the read with the current value ({value}) because no transaction holds the lock.
         AnswerRead { value: Option<Value> } Step "Gray 1978 §5.7",
-        /// {me} already knows the outcome of this request and replies to the client (committed: {commit}).
+        /// {me} already knows the outcome of this request and sends it to the client.
         AnswerDecided { commit: bool } Step "Gray and Lamport §2",
         /// {me} has already started a transaction for this request and will reply when it finishes.
         UnderWay {} Routine "Gray and Lamport §2",
@@ -87,7 +87,7 @@ reasons! {
         /// the locks.
         LearnAbort { from: NodeId, tx: Ballot } Step "Gray and Lamport §3.1",
         /// {me} voted yes on transaction {tx} and cannot decide alone, so it keeps its locks and asks for the
-        /// outcome ({open} transactions in doubt).
+        /// outcome. It has {open} transactions in doubt.
         InDoubt { tx: Ballot, open: u32 } Step "Gray and Lamport §3.3",
         /// {me} times out after voting yes on transaction {tx}. Because the flaw is enabled, it aborts
         /// unilaterally.
@@ -95,10 +95,10 @@ reasons! {
         /// {me} aborted transaction {tx} unilaterally because the flaw is enabled. It now receives a commit
         /// from {from} and reverses its decision.
         ChangeMind { from: NodeId, tx: Ballot } Notable "against Gray and Lamport §2",
-        /// {me} sends the outcome of transaction {tx} to {to} (committed: {commit}).
+        /// {me} knows the outcome of transaction {tx} and sends it to {to}.
         AnswerOutcome { to: NodeId, tx: Ballot, commit: bool } Step "Gray 1978 §5.8.3",
-        /// {me} has no reply from {coordinator} about transaction {tx}. Because the flaw is enabled, it asks
-        /// {leader} to act as a second, independent coordinator.
+        /// {me} has received no reply from {coordinator} about transaction {tx}. Because the flaw is enabled,
+        /// it asks {leader} to act as a second, independent coordinator.
         AskAnother { tx: Ballot, leader: NodeId, coordinator: NodeId } Notable "against Skeen 1981 §6",
         /// {me} cannot help {to} because it does not know the outcome of transaction {tx} either.
         CannotTell { to: NodeId, tx: Ballot } Routine "Gray and Lamport §3.3",
@@ -113,13 +113,13 @@ reasons! {
         /// {from} acknowledges the pre-commit for transaction {tx}. {me} waits for the remaining
         /// acknowledgements.
         CountAck { from: NodeId, tx: Ballot } Step "Skeen 1981 §5",
-        /// {me} commits transaction {tx} because all participants voted yes. It assumes that any that did not
-        /// acknowledge the pre-commit in time have crashed.
+        /// {me} commits transaction {tx} because all participants voted yes. It treats any participant that
+        /// has not acknowledged the pre-commit as crashed.
         CommitWithout { tx: Ballot } Notable "Skeen 1981 §5",
         /// {me} is already resolving transaction {tx} and keeps waiting for the other nodes to reply.
         NotYet { tx: Ballot } Routine "Skeen 1981 §6",
-        /// {me} cannot resolve transaction {tx} until all nodes reply (replies so far: {heard}), because they
-        /// may have decided while it was down.
+        /// {me} cannot resolve transaction {tx} until all nodes reply, because they may have decided while it
+        /// was down. It has heard from {heard} nodes so far.
         WasAway { tx: Ballot, heard: u32 } Notable "Skeen 1981 §6",
         /// {me} has received nothing about transaction {tx} for {silence} ms and assumes that the coordinator
         /// has crashed. It takes over and polls the other nodes.
@@ -128,19 +128,18 @@ reasons! {
         TellState { to: NodeId, tx: Ballot } Step "Skeen 1981 §6",
         /// {me} records {from}'s state for transaction {tx}.
         CountState { from: NodeId, tx: Ballot } Routine "Skeen 1981 §6",
-        /// {me} learns the outcome of transaction {tx} from one of the replies and announces it (committed:
-        /// {commit}).
+        /// {me} learns the outcome of transaction {tx} from one of the replies and announces it.
         EndAsOne { tx: Ballot, commit: bool } Notable "Skeen 1981 §6",
-        /// {me} proceeds to commit transaction {tx}. At least one node is pre-committed, so another may
-        /// already have committed (replies: {heard}).
+        /// {me} proceeds to commit transaction {tx} after hearing from {heard} nodes. At least one node is
+        /// pre-committed, so another may already have committed.
         EndByCommit { tx: Ballot, heard: u32 } Notable "Skeen 1981 §6",
         /// {me} aborts transaction {tx} because neither it nor any node that replied has pre-committed or
-        /// committed (replies: {heard}).
+        /// committed. It heard from {heard} nodes.
         EndByAbort { tx: Ballot, heard: u32 } Notable "Skeen 1981 §6",
         /// {me} receives {from}'s vote on transaction {tx} and waits for {missing} more so that it can accept
         /// all the votes in one batch.
         HoldVote { from: NodeId, tx: Ballot, missing: u32 } Step "Gray and Lamport §4.3",
-        /// {me} accepts the votes on transaction {tx} in ballot {ballot} ({yes} prepared, {no} aborted).
+        /// {me} accepts the votes on transaction {tx} in ballot {ballot} ({yes} to commit, {no} to abort).
         Accept { tx: Ballot, ballot: Ballot, yes: u32, no: u32 } Step "Gray and Lamport §4.2",
         /// {me} has already accepted these votes on transaction {tx} in ballot {ballot} and resends its
         /// reply.
@@ -163,19 +162,18 @@ reasons! {
         /// {me} counts {from}'s promise for ballot {ballot} of transaction {tx}.
         CountPromise { from: NodeId, tx: Ballot, ballot: Ballot } Step "Gray and Lamport §4.1",
         /// {me} has a quorum of promises for ballot {ballot} of transaction {tx}. It proposes the accepted
-        /// votes ({yes} prepared) and “aborted” for any missing votes ({free}).
+        /// votes ({yes} to commit) and fills in {free} votes as “aborted”.
         ProposeRest { tx: Ballot, ballot: Ballot, yes: u32, free: u32 } Notable "Gray and Lamport §4.2",
         /// {me} records that {from} has accepted the votes on transaction {tx} in ballot {ballot}.
         CountAccepted { from: NodeId, tx: Ballot, ballot: Ballot } Step "Gray and Lamport §4.2",
-        /// {me} announces that transaction {tx} has aborted, because a quorum accepted “aborted” as one
-        /// participant's vote in ballot {ballot}.
+        /// {me} announces that transaction {tx} has aborted, because a quorum accepted an abort vote for one
+        /// of the participants in ballot {ballot}.
         Chosen { tx: Ballot, ballot: Ballot } Notable "Gray and Lamport §4.2",
         /// {from} rejects {me}'s ballot because it has promised ballot {promised} for transaction {tx}.
         CountNack { from: NodeId, tx: Ballot, promised: Ballot } Step "Gray and Lamport §4.1",
         /// {me} already knows the outcome of transaction {tx}, so {from}'s message has no effect.
         KnownAlready { from: NodeId, tx: Ballot } Routine "Gray and Lamport §2",
-        /// {me} ignores {from}'s message because it contradicts the final decision on transaction {tx}
-        /// (committed: {known}).
+        /// {me} ignores {from}'s message because it contradicts the final decision on transaction {tx}.
         IgnoredContrary { from: NodeId, tx: Ballot, known: bool } Notable "Gray and Lamport §2",
         /// {me} ignores {from}'s request to begin transaction {tx} because the transaction has already
         /// started.
@@ -210,7 +208,7 @@ reasons! {
         LackRequest { from: NodeId } Routine "Gray and Lamport §2",
         /// {me} lets {from} reply to the client because that node already has the request.
         LeaveTo { from: NodeId } Routine "Gray and Lamport §2",
-        /// {me} records the request as rejected because {from} will always vote no on it.
+        /// {me} records the request as rejected because {from} has promised never to vote yes on it.
         DropRequest { from: NodeId } Step "Gray and Lamport §2",
     }
 }

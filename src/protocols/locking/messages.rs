@@ -6,7 +6,7 @@ use crate::model::{self, Command, Fact, Forge, Forgery, Key, NodeId, Outcome, Re
 variants! {
     /// The messages between clients, servers and the storage.
     pub enum Message {
-        /// Client to server: asks for the lock; the holder of a lock asks to prolong its lease.
+        /// Client to server: requests the lock, or renews the lease if the client already holds it.
         Acquire {
             /// The lock.
             key: Key,
@@ -15,7 +15,7 @@ variants! {
             /// The token of the grant to prolong; 0 for a new grant.
             token: u32,
         },
-        /// Client to server: the lock is given back.
+        /// Client to server: releases the lock.
         Release {
             /// The lock.
             key: Key,
@@ -36,14 +36,14 @@ variants! {
             /// The client's request number.
             seq: u32,
         },
-        /// Server to client: the lock was taken back, or the client did not hold it.
+        /// Server to client: the lock was released, or the client did not hold it.
         Released {
             /// The client's request number.
             seq: u32,
             /// Whether it was taken back.
             done: bool,
         },
-        /// Server to client: ask another server.
+        /// Server to client: redirects the request to another server.
         Redirect {
             /// The client's request number.
             seq: u32,
@@ -70,14 +70,14 @@ variants! {
             /// The outcome of the request, if it has been carried out before.
             before: Option<Outcome>,
         },
-        /// Client to storage: writes.
+        /// Client to storage: writes a value.
         Write {
             /// The token of the grant.
             token: u32,
             /// The command, with the request to which it belongs.
             command: Command,
         },
-        /// Storage to client: the write was carried out.
+        /// Storage to client: the write was applied.
         Stored {
             /// The token.
             token: u32,
@@ -86,7 +86,7 @@ variants! {
             /// Its outcome.
             outcome: Outcome,
         },
-        /// Storage to client: refused, because the storage has seen a higher token.
+        /// Storage to client: the request was rejected because the storage has seen a higher token.
         Refused {
             /// The token.
             token: u32,

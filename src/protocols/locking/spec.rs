@@ -18,13 +18,13 @@ pub const SERVER: u8 = Role::WORDS.len() as u8;
 timers! {
     /// A client's timers.
     pub enum Timer {
-        /// A question was not answered, or the lock was refused: ask again.
+        /// The client retries because a request timed out or the lock was already held.
         Retry "retry" Hidden,
-        /// The work under the lock is done.
+        /// The client has finished its work in the critical section.
         Work "work" Shown,
-        /// The lease is over, by the client's own clock.
+        /// The lease has expired according to the client's own clock.
         Lease "lease" Shown,
-        /// The lease is to be prolonged.
+        /// The lease is due for renewal.
         KeepAlive "keep-alive" Hidden,
     }
 }

@@ -22,7 +22,7 @@ reasons! {
         Ask { seq: u32 } Step "Burrows 2006 §2.4",
         /// {me} learns that the lock is already held and will retry later.
         FindHeld { seq: u32 } Routine "Burrows 2006 §2.4",
-        /// {me} receives a redirect from {from} (known leader: {to}).
+        /// {me} receives a redirect from {from} and follows its leader hint ({to}), if there is one.
         FollowRedirect { from: NodeId, to: Option<NodeId> } Step "Raft §8",
         /// {me} acquires the lock with token {token}. According to its own clock, the lease expires in {left}
         /// ms.
@@ -96,8 +96,8 @@ reasons! {
         LetOthers {} Step "Redlock, Retry on failure",
         /// {me} is granted the lock with token {token} but no longer needs it, so it releases it.
         Unneeded { token: u32 } Step "Burrows 2006 §2.4",
-        /// Because the flaw is enabled, {me} resends its unacknowledged write (grant {token}), although it
-        /// knows that its lease has expired.
+        /// Because the flaw is enabled, {me} resends its unacknowledged write, although it knows that lease
+        /// {token} has expired.
         WriteAgainLate { token: u32 } Notable "against Gray and Cheriton 1989 §2",
         /// A timer fires on {me}, but there is nothing to do.
         IgnoreTimer {} Routine "Gray and Cheriton 1989 §2",

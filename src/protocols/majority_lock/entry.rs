@@ -30,7 +30,7 @@ impl Listed for MajorityLock {
             ),
             tolerates: text!(
                 "about.tolerates",
-                "server failures that leave a quorum, but not long pauses or clock jumps"
+                "server failures as long as a quorum remains, but not long pauses or clock jumps"
             ),
             misreadings: &[text!(
                 "misreading",

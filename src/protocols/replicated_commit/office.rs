@@ -42,7 +42,7 @@ pub(super) struct Open {
 pub(super) enum Want {
     /// A client's request.
     Ask(Command),
-    /// A transaction of another shard that is to be prepared.
+    /// A transaction that another shard has asked this shard to prepare.
     Prepare(Ballot, Command),
 }
 

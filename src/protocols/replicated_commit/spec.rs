@@ -79,9 +79,9 @@ impl Leading {
 timers! {
     /// A node's timers.
     pub enum Timer {
-        /// A coordinator has waited for votes.
+        /// The coordinator times out waiting for votes.
         Retry "no vote yet" Shown,
-        /// A shard is in doubt.
+        /// A prepared shard times out waiting for the outcome.
         Doubt "still in doubt" Shown,
     }
     else

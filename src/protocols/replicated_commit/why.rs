@@ -48,7 +48,7 @@ reasons! {
         /// A quorum has stored the abort record for transaction {tx}, so {me} notifies the client and any
         /// nodes that asked for the outcome.
         TellAbort { tx: Ballot } Notable "Corbett et al. §4.2.1",
-        /// {me} finds the outcome of transaction {tx} in its log and sends it to {to} (committed: {commit}).
+        /// {me} finds the outcome of transaction {tx} in its log and sends it to {to}.
         AnswerOutcome { to: NodeId, tx: Ballot, commit: bool } Step "Bernstein, Hadzilacos, Goodman §7.4",
         /// {me} has logged the outcome of transaction {tx} but will not reply to {from} until a quorum has
         /// stored it.

@@ -92,7 +92,7 @@ type Turn<'a> = model::Turn<'a, Vote>;
 variants! {
     /// The messages between nodes.
     pub enum Message {
-        /// Puts a motion to a voter.
+        /// Asks a node to vote on a motion.
         Ask {
             /// The motion.
             motion: Ballot,

@@ -60,9 +60,9 @@ roles! {
 timers! {
     /// Its timers.
     pub enum Timer {
-        /// The coordinator asks again.
+        /// The coordinator resends its vote requests.
         Retry "retry" Shown,
-        /// A voter in doubt asks the other nodes.
+        /// A voter in doubt asks the other nodes for the outcome.
         Doubt "ask peers" Shown,
     }
 }

@@ -23,8 +23,8 @@ reasons! {
         /// {me} casts {weight} votes against motion {motion} (“{value}”). It is in doubt until it learns the
         /// outcome.
         VoteNo { motion: Ballot, value: Option<Value>, weight: Weight } Step "after Gifford 1979",
-        /// {me} is asked about motion {motion} again and repeats its earlier vote ({yes}). A node never
-        /// changes its vote.
+        /// {me} is asked about motion {motion} again and repeats its earlier {yes} vote. A node never changes
+        /// its vote.
         RepeatVote { motion: Ballot, yes: bool } Step "Thomas 1979",
         /// {from} votes yes on motion {motion}, which now has {yes} of the {needed} votes needed.
         CountYes { from: NodeId, motion: Ballot, yes: Weight, needed: Weight } Step "after Gifford 1979",
@@ -42,7 +42,7 @@ reasons! {
         /// nodes in favour. It has only {yes} of the {needed} votes needed.
         CarriedByHeads { motion: Ballot, heads: u32, yes: Weight, needed: Weight } Notable "against Gifford 1979",
         /// Because the flaw is enabled, {me} ignores the weights and rejects motion {motion} with {heads}
-        /// nodes against. That is only {no} votes, and the motion needs {needed} to pass.
+        /// nodes against. The weight against it is only {no}, and it needs {needed} votes to pass.
         RejectedByHeads { motion: Ballot, heads: u32, no: Weight, needed: Weight } Notable "against Gifford 1979",
         /// Because the flaw is enabled, {me} counts {from}'s yes vote on motion {motion} again, bringing the
         /// total to {yes} of the {needed} votes needed.
@@ -53,15 +53,14 @@ reasons! {
         LearnRejected { from: NodeId, motion: Ballot, value: Option<Value> } Notable "Thomas 1979",
         /// {me} already knows the outcome of motion {motion}, so {from}'s message has no effect.
         KnownAlready { from: NodeId, motion: Ballot } Routine "Thomas 1979",
-        /// {me} has voted on motion {motion} but cannot adopt or discard the value until it knows the
-        /// outcome. It asks the other nodes (motions in doubt: {open}).
+        /// {me} asks the other nodes for the outcome of motion {motion}. It has voted, but cannot adopt or
+        /// discard the value until it knows the result.
         InDoubt { motion: Ballot, open: u32 } Notable "Gray 1978 §5.8.3",
-        /// {me} sends the outcome of motion {motion} to {to} (passed: {carried}).
+        /// {me} knows the outcome of motion {motion} and sends it to {to}.
         AnswerWithOutcome { to: NodeId, motion: Ballot, carried: bool } Step "Gray 1978 §5.8.3",
         /// {me} cannot help {to} because it does not know the outcome of motion {motion} either.
         CannotTell { to: NodeId, motion: Ballot } Step "Gray 1978 §5.8.3",
-        /// {me} already knows the outcome of the vote on “{value}” and replies to the client (passed:
-        /// {carried}).
+        /// {me} already knows the outcome of the vote on “{value}” and sends it to the client.
         AnswerDecided { value: Option<Value>, carried: bool } Step "Thomas 1979",
         /// {me} replies to the read with the latest value that it has adopted ({value}).
         AnswerRead { value: Option<Value> } Step "after Gifford 1979",

@@ -71,7 +71,8 @@ impl Options {
 /// The messages between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Envelope {
-    /// A message of two-phase commit or of Raft, with the prepare or commit timestamp of its transaction, or 0.
+    /// A two-phase commit or Raft message, with its transaction's prepare or commit timestamp (0 if there is
+    /// none).
     Commit(base::Message, u32),
     /// A message of a read-only transaction.
     Read(Read),
@@ -80,7 +81,7 @@ pub enum Envelope {
 variants! {
     /// The messages of a read-only transaction.
     pub enum Read {
-        /// Asks a shard for a register at a timestamp.
+        /// Asks a shard for a register's value at a given timestamp.
         ReadAt {
             /// The sender's term in its group.
             term: Term,
@@ -138,9 +139,9 @@ impl model::Message for Envelope {
 /// A node's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Timer {
-    /// A timer of two-phase commit or of Raft.
+    /// A two-phase commit or Raft timer.
     Commit(base::Timer),
-    /// The earliest timestamp that the node waits for has passed.
+    /// The earliest timestamp that the node is waiting for has passed.
     CommitWait,
 }
 
@@ -168,8 +169,8 @@ impl Earlier {
 reasons! {
     /// Why a node that keeps versions acts.
     pub enum Why after Earlier {
-        /// {me} assigns timestamp {at}, which exceeds all timestamps in its log and is no earlier than its
-        /// clock's upper bound or, for a commit, the prepare timestamp.
+        /// {me} assigns timestamp {at}, later than any in its log. It must be at least the clock's upper
+        /// bound and, for a commit, the prepare timestamp.
         Timestamp { at: u32 } Step "Corbett et al. §4.2.1",
         /// {me} does not reveal the commit until its clock guarantees that timestamp {at} is in the past
         /// (commit wait).
@@ -190,10 +191,10 @@ reasons! {
         /// {me} cannot read {key} at timestamp {at} yet. Its safe time is only {safe}, so a transaction could
         /// still commit between those timestamps.
         AwaitSafeTime { key: Key, at: u32, safe: u32 } Step "Corbett et al. §4.1.3",
-        /// {me} reads {key} at timestamp {at} (value: {value}). No later commit can change this result.
+        /// {me} reads {key} = {value} at timestamp {at}. No later commit can change this result.
         ReadVersion { key: Key, at: u32, value: Option<Value> } Step "Corbett et al. §4.1.3",
-        /// Because the flaw is enabled, {me} ignores the snapshot timestamp and reads the latest version of
-        /// {key} (value: {value}).
+        /// Because the flaw is enabled, {me} ignores the snapshot timestamp and reads the latest value of
+        /// {key} ({value}).
         ReadLatest { key: Key, value: Option<Value> } Step "Corbett et al. §4.1.3",
         /// {me} receives the value of {key} from {from} and waits for the value of the other register.
         HalfRead { from: NodeId, key: Key } Routine "Corbett et al. §4.2.2",
