@@ -47,10 +47,10 @@ pub fn cause(cause: OutageCause, lang: Lang) -> String {
             said!(lang, "there is no working coordinator ({node} is unreachable)", node)
         }
         OutageCause::WaitingForReplica(nodes) if nodes.is_empty() => {
-            said!(lang, "a write must be acknowledged by more replicas than the cluster has")
+            said!(lang, "writes require more acknowledgements than there are replicas")
         }
         OutageCause::WaitingForReplica(nodes) => {
-            said!(lang, "writes are waiting for an acknowledgement from {nodes}", nodes = listed(nodes, lang))
+            said!(lang, "writes are waiting for an acknowledgement from {nodes}", nodes = listed_with_and(nodes, lang))
         }
         OutageCause::TooFewInSync { in_sync, needed } => {
             said!(lang, "too few replicas are in sync ({in_sync} of the {needed} required)", in_sync, needed)
@@ -79,7 +79,7 @@ pub fn impairment(kind: ImpairmentKind, lang: Lang) -> String {
             return said!(lang, "{percent}% of messages are lost", percent = f64::from(ppm) / 1e4);
         }
     };
-    text.with(lang, &[("nodes", &listed(nodes, lang)), ("others", &listed(others, lang))])
+    text.with(lang, &[("nodes", &listed_with_and(nodes, lang)), ("others", &listed_with_and(others, lang))])
 }
 
 /// Names a request within a sentence.
@@ -114,6 +114,14 @@ fn list(mut items: impl Iterator<Item = String>, separator: &str, most: usize) -
 
 pub(super) fn listed(nodes: NodeSet, lang: Lang) -> String {
     list(nodes.iter().map(|node| node.to_string()), lang.marks().list, LISTED_MAX)
+}
+
+/// Lists nodes within a sentence: `S1, S2 and S3`. A list that is truncated has no “and”.
+pub(super) fn listed_with_and(nodes: NodeSet, lang: Lang) -> String {
+    let Some(last) = nodes.iter().last().filter(|_| (2..=LISTED_MAX).contains(&nodes.len())) else {
+        return listed(nodes, lang);
+    };
+    said!(lang, "{rest} and {last}", rest = listed(nodes.minus(NodeSet::only(last)), lang), last)
 }
 
 /// The least and the greatest of some numbers, which are given in hundredths.
@@ -266,7 +274,7 @@ impl Fact {
             }
             Self::SmallestQuorum(count) => said!(lang, "the smallest quorum has {count} nodes", count),
             Self::ByzantineWeightTolerated(weight) => {
-                said!(lang, "a fork requires Byzantine nodes with a total weight above {weight}", weight)
+                said!(lang, "Byzantine nodes need more than {weight} votes to fork the log", weight)
             }
             Self::Leaders(nodes) => match nodes[..] {
                 [] => said!(lang, "no node becomes leader"),
@@ -289,7 +297,7 @@ impl Fact {
             Self::Lost(_) => said!(lang, "a write is lost"),
             Self::DisjointQuorums(_) => said!(lang, "quorums can be disjoint"),
             Self::Stale(_) => said!(lang, "a read is stale"),
-            Self::Unconfirmed(_) => said!(lang, "a delivered write times out"),
+            Self::Unconfirmed(_) => said!(lang, "a write arrives but times out"),
             Self::Refused(_) => said!(lang, "a request is rejected"),
             Self::TimedOut(_) => said!(lang, "a request times out"),
             Self::Outage(_) => said!(lang, "there is an outage"),

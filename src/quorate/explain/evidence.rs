@@ -1,10 +1,10 @@
 //! Puts the reason for a difference into words.
 
-use super::describe::{cause, impairment, leadership, listed, ms, request, sentence};
+use super::describe::{cause, impairment, leadership, listed, listed_with_and, ms, request, sentence};
 use super::reason::{Evidence, Reason};
 use crate::model::{Lang, NodeSet, OutageCause, Span, Time, said};
 use crate::verdict::Impairment;
-use crate::verdict::ImpairmentKind::Down;
+use crate::verdict::ImpairmentKind::{Down, Paused, Unpowered};
 
 /// The most faults that a sentence names.
 const FAULTS_MAX: usize = 3;
@@ -52,10 +52,10 @@ impl Reason {
             Evidence::Outage { from, until, cause: why, faults } => {
                 let is_in_cause = matches!((why, &faults[..]), (OutageCause::BlockedOnCoordinator(node), [fault]) if fault.stops(*node));
                 let text = match (faults.is_empty() || is_in_cause, until.is_some()) {
-                    (true, true) => text!("from {from} to {until} ms, {cause}"),
-                    (true, false) => text!("from {from} ms onwards, {cause}"),
-                    (false, true) => text!("from {from} to {until} ms, {faults}, and {cause}"),
-                    (false, false) => text!("from {from} ms onwards, {faults}, and {cause}"),
+                    (true, true) => text!("from {from} to {until} ms, service is interrupted because {cause}"),
+                    (true, false) => text!("from {from} ms onwards, service is interrupted because {cause}"),
+                    (false, true) => text!("from {from} to {until} ms, service is interrupted because {cause}. Meanwhile, {faults}"),
+                    (false, false) => text!("from {from} ms onwards, service is interrupted because {cause}. Meanwhile, {faults}"),
                 };
                 let (faults, until) = (all(faults).unwrap_or_default(), until.map_or(0, at));
                 text.with(
@@ -70,39 +70,38 @@ impl Reason {
             }
             Evidence::Endless(from, why) => said!(
                 lang,
-                "the outage that begins at {from} ms lasts until the end of the run, when {cause}",
+                "an outage lasts from {from} ms until the run ends. At that point, {cause}",
                 from = at(*from),
                 cause = cause(*why, lang)
             ),
             Evidence::JustAfter(one, fault) => said!(
                 lang,
-                "{fault}, and {request} is sent to {node} just afterwards, at {at} ms",
+                "{fault}. Shortly afterwards, at {at} ms, {request} is sent to {node}",
                 fault = period(fault),
                 request = request(one, lang),
                 node = one.operation.node,
                 at = at(one.operation.called)
             ),
             Evidence::Interrupted(one, fault) => {
-                let text = if one.is_write() {
-                    text!(
-                        "{fault} from {at} ms, after the node has received {request}. The client cannot \
-                         tell whether that attempt took effect"
-                    )
+                let node = one.operation.node;
+                let text = if fault.kind == Paused(node) {
+                    text!("{node} receives {request} and then pauses at {at} ms")
+                } else if fault.kind == Unpowered(node) {
+                    text!("{node} receives {request} and then loses power at {at} ms")
                 } else {
-                    text!("{fault} from {at} ms, after the node has received {request}")
+                    text!("{node} receives {request} and then goes down at {at} ms")
                 };
-                text.with(
-                    lang,
-                    &[
-                        ("fault", &impairment(fault.kind, lang)),
-                        ("at", &at(fault.from)),
-                        ("request", &request(one, lang)),
-                    ],
-                )
+                let stop = text
+                    .with(lang, &[("node", &node), ("request", &request(one, lang)), ("at", &at(fault.from))]);
+                if one.is_write() {
+                    said!(lang, "{stop}. The client cannot tell whether that attempt took effect", stop)
+                } else {
+                    stop
+                }
             }
             Evidence::Outvoted(one, faults, needed, total) => said!(
                 lang,
-                "a quorum now needs {needed} of {total} votes, and {faults} while {request} is pending",
+                "a quorum now needs {needed} of {total} votes. While {request} is pending, {faults}",
                 needed,
                 total,
                 faults = all(faults).unwrap_or_default(),
@@ -110,7 +109,7 @@ impl Reason {
             ),
             Evidence::Request(one, faults) => said!(
                 lang,
-                "{request} is sent to {node} at {at} ms, and {faults} while the client waits",
+                "{request} is sent to {node} at {at} ms. While the client waits, {faults}",
                 request = request(one, lang),
                 node = one.operation.node,
                 at = at(one.operation.called),
@@ -206,14 +205,14 @@ impl Reason {
             }
             Evidence::OnlyCommonNode(node) => said!(
                 lang,
-                "two quorums may overlap only in {node}, which could vote differently in each",
+                "two quorums may have only {node} in common, and it could cast conflicting votes",
                 node
             ),
             Evidence::FatalCrashes(nodes, left, needed) => {
                 said!(
                     lang,
                     "a quorum needs {needed} votes, but losing {nodes} would leave {left} votes",
-                    nodes = listed(*nodes, lang),
+                    nodes = listed_with_and(*nodes, lang),
                     left,
                     needed
                 )

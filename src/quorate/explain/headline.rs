@@ -104,9 +104,9 @@ impl Comparison {
                 let mut event = point.name.get(lang).to_owned();
                 event.get_mut(..1).into_iter().for_each(str::make_ascii_lowercase);
                 let text = if *occurs {
-                    text!("the event “{event}” now occurs")
+                    text!("{event} only in this run")
                 } else {
-                    text!("the event “{event}” no longer occurs")
+                    text!("{event} only in the original run")
                 };
                 text.with(lang, &[("event", &event)])
             }
@@ -129,7 +129,7 @@ impl Comparison {
                 ms(*now),
             ),
             (Fact::Downtime(before), Fact::Downtime(now)) => {
-                instead(text!("total downtime is {now} ms instead of {before} ms"), ms(*before), ms(*now))
+                instead(text!("the total outage time is {now} ms instead of {before} ms"), ms(*before), ms(*now))
             }
             (Fact::Latency(before), Fact::Latency(now)) => instead(
                 text!("the slowest request takes {now} ms instead of {before} ms"),
@@ -151,7 +151,8 @@ impl Comparison {
                 (*now).into(),
             ),
             (Fact::ByzantineWeightTolerated(before), Fact::ByzantineWeightTolerated(now)) => instead(
-                text!("a fork requires Byzantine nodes with a total weight above {now} instead of {before}"),
+                text!("Byzantine nodes now need more than {now} votes to fork the log (previously more than \
+                     {before})"),
                 (*before).into(),
                 (*now).into(),
             ),
@@ -213,8 +214,7 @@ impl Comparison {
             }
             None => said!(
                 lang,
-                "the number of requests that succeed on the first try goes from {before}/{sent_before} to \
-                 {now}/{sent}",
+                "the first try succeeds for {now} of {sent} requests (previously {before} of {sent_before})",
                 before = first_tries(original),
                 sent_before = original.requests.len(),
                 now = first_tries(edited),

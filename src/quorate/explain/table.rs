@@ -86,7 +86,7 @@ impl Comparison {
                 (text!("Longest outage"), either(|run| !run.requests.is_empty() || !run.outages.is_empty()))
             }
             Fact::Downtime(_) => (
-                text!("Total downtime"),
+                text!("Total outage time"),
                 aspect.effect != Effect::Neither
                     && either(|run| run.outages.len() > 1)
                     && !either(|run| run.outages.is_empty()),
@@ -112,7 +112,7 @@ fn cell(fact: &Fact, run: &RunSummary, lang: Lang) -> String {
     match fact {
         Fact::Violation(_) if run.verdict.outcome() <= Outcome::Unsafe => said!(lang, "violated"),
         Fact::Violation(_) if run.verdict.findings.iter().any(is_open) => said!(lang, "unknown"),
-        Fact::Violation(_) if !run.verdict.unchecked.is_empty() => said!(lang, "holds where checked"),
+        Fact::Violation(_) if !run.verdict.unchecked.is_empty() => said!(lang, "holds (partly checked)"),
         Fact::Violation(_) => said!(lang, "holds"),
         Fact::Lost(values) => values.len().to_string(),
         Fact::Stuck(None) => said!(lang, "unknown"),

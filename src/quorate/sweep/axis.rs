@@ -69,8 +69,8 @@ impl Axis {
         };
         Err(Refusal {
             path: if self.path.is_empty() { "sweep.cases".to_owned() } else { self.path.clone() },
-            expected: words!("given distinct values"),
-            found: Found::Value(words!("{value} twice", value = clipped(&value))),
+            expected: words!("a list of distinct values"),
+            found: Found::Value(words!("a duplicate ({value})", value = clipped(&value))),
         })
     }
 
@@ -210,7 +210,7 @@ pub(super) fn check_count(path: &str, values: &str) -> Result<(), Refusal> {
     }
     Err(Refusal {
         path: path.to_owned(),
-        expected: words!("given between 1 and {VALUES_MAX} values", VALUES_MAX),
+        expected: words!("a list or range of 1 to {VALUES_MAX} values", VALUES_MAX),
         found: Found::Value(Words::each(|_| clipped(&count))),
     })
 }

@@ -192,7 +192,7 @@ impl Sweep {
             return Err(Refusal {
                 path: twice[0].path.clone(),
                 expected: words!("varied only once"),
-                found: Found::Value(words!("twice")),
+                found: Found::Value(words!("two lists of values")),
             });
         }
         if sweep.clock.is_some() {
@@ -253,8 +253,8 @@ impl Sweep {
         }
         Err(Refusal {
             path: "protocol".to_owned(),
-            expected: words!("constant in a sweep that uses claims to measure or check runs"),
-            found: Found::Value(words!("varied")),
+            expected: words!("fixed when a sweep uses claims"),
+            found: Found::Value(words!("a list of values")),
         })
     }
 

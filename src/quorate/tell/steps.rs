@@ -74,7 +74,7 @@ pub(super) fn caption(record: &Record, run: &dyn Cluster, lang: Lang) -> Option<
     let (trace, me, peer) = (run.trace(), record.node, record.peer);
     if let Some((_, command)) = record.decides() {
         return Some(Caption {
-            text: said!(lang, "{me} considers “{op}” decided.", me, op = command.op),
+            text: said!(lang, "{me} marks “{op}” as decided.", me, op = command.op),
             ..Caption::default()
         });
     }

@@ -195,7 +195,7 @@ fn of_gathering(ring: &TallyRing, frame: &Frame, spec: &Spec, rule: &Rule, lang:
         text.push_str(lang.marks().space);
         text.push_str(&said!(
             lang,
-            "This is impossible because the cluster has only {total} votes in total.",
+            "It can never reach a quorum because the cluster has only {total} votes in total.",
             total
         ));
     } else if let voters @ [_, ..] = ring.tipping(rule) {
@@ -343,7 +343,8 @@ pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
             let small = match counts && !run.plan().rule.others().is_empty() {
                 true => said!(
                     lang,
-                    "{cite}. The custom quorum rule requires specific nodes, and each counts as one vote.",
+                    "{cite}. With a custom quorum rule, specific nodes are required, and each node counts \
+                     as one vote.",
                     cite = word.cite
                 ),
                 false => word.cite.to_owned(),
@@ -628,7 +629,7 @@ mod tests {
             )
         );
         let caption = said(&[1, 1, 1], 4, alone, Lang::En);
-        assert!(caption.text.ends_with("This is impossible because the cluster has only 3 votes in total."));
+        assert!(caption.text.ends_with("It can never reach a quorum because the cluster has only 3 votes in total."));
     }
 
     #[test]

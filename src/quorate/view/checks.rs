@@ -103,7 +103,7 @@ impl Check {
     pub const fn text(self, kind: PropertyKind) -> (Text, Option<Time>) {
         match (self, kind) {
             (Self::Holds, _) => (text!("holds"), None),
-            (Self::Breaks(at), _) => (text!("holds now; violated at {at}"), Some(at)),
+            (Self::Breaks(at), _) => (text!("holds now; will be violated at {at}"), Some(at)),
             (Self::Broken(at), _) => (text!("violated since {at}"), Some(at)),
             (Self::Undecided(at), _) => (text!("inconclusive since {at}"), Some(at)),
             (Self::Partly(at), _) => (text!("holds now; temporarily inconclusive from {at}"), Some(at)),

@@ -215,6 +215,9 @@ pub fn fault_title(kind: &FaultKind, nodes: usize, lang: Lang) -> String {
     match kind {
         FaultKind::Crash { node, .. } => said!(lang, "Crash of {node}", node),
         FaultKind::Pause { node } => said!(lang, "Pause of {node}", node),
+        FaultKind::Partition { groups } if groups.len() == 1 && groups[0].len() < nodes => {
+            said!(lang, "Partition isolating {side}", side = ends(groups[0], NodeSet::EMPTY, lang).0)
+        }
         FaultKind::Partition { .. }
         | FaultKind::Cut { .. }
         | FaultKind::Slow { .. }
@@ -272,7 +275,7 @@ mod tests {
         assert_eq!(window(&what, 5, false, Lang::Zh), "S1 崩溃，1010 至 1600 ms，已停用");
         let groups = vec![[NodeId(3), NodeId(4)].into_iter().collect()];
         let what = Fault { kind: FaultKind::Partition { groups }, from: Time(0), until: None };
-        assert_eq!(window(&what, 5, true, Lang::En), "Partition {S4, S5} | rest from 0 ms onwards");
+        assert_eq!(window(&what, 5, true, Lang::En), "Partition isolating S4 and S5 from 0 ms onwards");
         let back = FaultKind::Jump { nodes: NodeSet::only(NodeId(2)), by_ms: -250 };
         let what = Fault { kind: back, from: Time::ms(40), until: Some(Time::ms(90)) };
         assert_eq!(window(&what, 5, true, Lang::En), "Clock {S3} −250 ms from 40 to 90 ms");

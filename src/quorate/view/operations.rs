@@ -277,7 +277,7 @@ fn name(
         (OperationState::Done | OperationState::Not, Some((at, node, outcome))) => {
             let at = format!("{:.1}", at.as_ms());
             let outcome = literals.found(*outcome).unwrap_or_else(|| outcome.to_string());
-            parts.push(said!(lang, "{outcome} at {at} ms from {node}", outcome, at, node));
+            parts.push(said!(lang, "{node} replied “{outcome}” at {at} ms", outcome, at, node));
             if let Some(point) = point {
                 let at = format!("{:.1}", Time(point).as_ms());
                 parts.push(said!(lang, "takes effect at {at} ms or later", at));

@@ -160,7 +160,7 @@ impl Sheet<'_> {
             false => (number, None),
         };
         let usual =
-            vec![(said!(lang, "committed"), Some("solid")), (said!(lang, "pending"), Some("dashed")), last];
+            vec![(said!(lang, "committed"), Some("solid")), (said!(lang, "uncommitted"), Some("dashed")), last];
         let keys = if table.keys.is_empty() { usual } else { table.keys.clone() };
         let all: String = keys.iter().map(|(words, _)| words.as_str()).collect();
         let font = fitted(&all, self.places.sizes.font - 2.0, (area.w - 76.0) / 0.92);

@@ -379,7 +379,7 @@ impl Diagram<'_> {
         let lang = self.words.lang;
         match clocks {
             _ if !self.past.is_empty() => {
-                said!(lang, "Dark events happened before the selected one (ignoring heartbeats).")
+                said!(lang, "Highlighted events happened before this one (ignoring heartbeats).")
             }
             Clocks::None => said!(lang, "Heartbeats are hidden. Time is not to scale."),
             Clocks::Lamport if self.sequence.is_whole => {
