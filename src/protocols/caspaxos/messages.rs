@@ -32,14 +32,14 @@ impl State {
 variants! {
     /// The messages between nodes, each about one register.
     pub enum Message {
-        /// Phase 1: asks for a promise and for the state.
+        /// Phase 1: asks an acceptor for a promise and its current state.
         Prepare {
             /// The register's key.
             key: Key,
             /// The ballot to promise.
             ballot: Ballot,
         },
-        /// The sender has promised, and says what it has accepted.
+        /// Promises a ballot and reports the state that the sender last accepted.
         Promise {
             /// The register's key.
             key: Key,
@@ -48,7 +48,7 @@ variants! {
             /// The state accepted last, of a lower ballot.
             accepted: State,
         },
-        /// Phase 2: asks to accept a state.
+        /// Phase 2: asks an acceptor to accept a new state.
         Accept {
             /// The register's key.
             key: Key,
@@ -57,7 +57,7 @@ variants! {
             /// The ballot that the same proposer will use next: a `Prepare` that rides along. Zero: none.
             next: Ballot,
         },
-        /// The sender has accepted the state of a ballot.
+        /// The sender has accepted the state proposed in a ballot.
         Accepted {
             /// The register's key.
             key: Key,

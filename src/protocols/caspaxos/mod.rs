@@ -131,7 +131,7 @@ pub struct Register {
 pub enum Write {
     /// A ballot is promised.
     Promised(Key, Ballot),
-    /// A state is accepted, and this ballot promised with it.
+    /// Records an accepted state and the ballot that was promised along with it.
     Accepted(Key, State, Ballot),
     /// The proposer will use no round up to this one again.
     Round(u32),

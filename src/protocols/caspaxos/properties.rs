@@ -62,14 +62,14 @@ impl ChangeChain {
         let (missed, apart) = prepared.flatten().map_or((false, apart), |own| (true, own));
         let text = if missed {
             text!(
-                "{one} chose {key} = {first} in ballot {chosen}, but {key} = {second} in ballot {late} is \
-                 based on the older ballot {from}. The proposer needed no promise from {one} because \
-                 {apart} alone can form a prepare quorum."
+                "The chosen state {key} = {first} was lost. {one} accepted it in ballot {chosen}, but the \
+                 proposer of ballot {late} derived {key} = {second} from an older state. This was possible \
+                 because {apart} can form a prepare quorum without {one}."
             )
         } else {
             text!(
-                "{one} chose {key} = {first} in ballot {chosen}, but {key} = {second} in ballot {late} is \
-                 based on the older ballot {from}, so the chosen change was lost."
+                "The chosen state {key} = {first} was lost. {one} accepted it in ballot {chosen}, but the \
+                 proposer of ballot {late} derived {key} = {second} from an older state."
             )
         };
         let args = vec![
@@ -79,7 +79,6 @@ impl ChangeChain {
             ("one", Arg::Nodes(one)),
             ("second", value(second.value)),
             ("late", ballot(late)),
-            ("from", ballot(second.from)),
             ("apart", Arg::Nodes(apart)),
         ];
         let quorums = missed.then_some((one, apart));
@@ -106,8 +105,8 @@ impl ChangeChain {
         };
         (!fits).then(|| Witness {
             text: text!(
-                "{node} accepted a change from {key} = {old} (ballot {from}) to {key} = {value} (ballot \
-                 {late}) that no client requested."
+                "{node} accepted a change that no client requested, from {key} = {old} in ballot {from} to \
+                 {key} = {value} in ballot {late}."
             ),
             args: vec![
                 ("node", Arg::from(step.node)),

@@ -57,7 +57,7 @@ roles! {
 timers! {
     /// Its timers.
     pub enum Timer {
-        /// The proposer has waited long enough: for a quorum, or since it backed off.
+        /// The proposer times out waiting for a quorum, or its backoff delay ends.
         Retry "retry" Shown,
     }
 }

@@ -21,11 +21,11 @@ reasons! {
         /// {me} starts ballot {ballot} for key {key} and asks each acceptor for a promise and its current
         /// value.
         StartBallot { key: Key, ballot: Ballot } Step "CASPaxos §2.2",
-        /// {me} receives {from}'s promise for ballot {ballot} (last accepted ballot: {earlier}, value:
-        /// {value}).
+        /// {me} receives {from}'s promise for ballot {ballot}, which reports that acceptor's value ({value})
+        /// as of ballot {earlier}.
         CountPromise { from: NodeId, ballot: Ballot, earlier: Ballot, value: Option<Value> } Step "CASPaxos §2.2",
-        /// {me} applies the client's change to the latest state reported by a quorum (ballot: {earlier},
-        /// value: {old}) and proposes “{value}” in ballot {ballot}.
+        /// {me} applies the client's change to the quorum's latest value ({old}, from ballot {earlier}) and
+        /// proposes “{value}” in ballot {ballot}.
         Change { ballot: Ballot, old: Option<Value>, earlier: Ballot, value: Option<Value> }
             Notable "CASPaxos §2.2",
         /// Because the flaw is enabled, {me} uses the first state it received (from ballot {earlier}),
@@ -41,8 +41,8 @@ reasons! {
         /// {me}'s ballot {sent} failed, but the latest state already includes its change ({key} = {value}).
         /// It proposes that state unchanged to avoid applying the change twice.
         TookEffect { key: Key, sent: Ballot, value: Option<Value> } Notable "CASPaxos §2.2",
-        /// {me}'s ballot failed, and it cannot tell whether the latest state ({key} = {value}, ballot
-        /// {earlier}) includes its change. It replies that the outcome is unknown.
+        /// {me} tells the client that the outcome is unknown. Its own ballot failed, and it cannot tell
+        /// whether {key} = {value} from ballot {earlier} includes the client's change.
         CannotTell { key: Key, earlier: Ballot, value: Option<Value> } Notable "CASPaxos §2.2",
         /// {me} records that {from} accepted the proposal for key {key} in ballot {ballot}.
         CountAccepted { key: Key, from: NodeId, ballot: Ballot } Step "CASPaxos §2.2",
@@ -56,23 +56,23 @@ reasons! {
         /// The remaining acceptors can still form a quorum.
         CountNack { key: Key, from: NodeId, ballot: Ballot, promised: Ballot } Step "CASPaxos §2.1",
         /// {me} abandons ballot {ballot} for key {key} and backs off because too many acceptors have promised
-        /// ballot {promised} (consecutive failures: {lost}).
+        /// ballot {promised}. This is failure number {lost} in a row.
         BackOff { key: Key, ballot: Ballot, promised: Ballot, lost: u32 } Notable "CASPaxos §2.1",
         /// {me} finishes backing off and retries the request for key {key} with a ballot higher than {heard}.
         TryAgain { key: Key, heard: Ballot } Step "CASPaxos §2.1",
         /// {me} keeps waiting because the retry delay for key {key} has not elapsed yet.
         StillWaits { key: Key } Routine "CASPaxos §2.1",
-        /// {me} has seen no ballot higher than {ballot} for key {key}, so messages may have been lost. It
-        /// resends its request to the {silent} nodes that did not reply.
+        /// {me} resends its request for key {key} to the {silent} nodes that did not reply. It has seen no
+        /// ballot higher than {ballot}, so it assumes that messages were lost.
         AskAgain { key: Key, ballot: Ballot, silent: u32 } Step "CASPaxos §2.1",
         /// {me} times out waiting for a quorum to promise ballot {ballot} for key {key}, so it tries a higher
         /// ballot.
         NoQuorumPromised { key: Key, ballot: Ballot } Step "CASPaxos §2.1",
         /// {me} times out waiting for a quorum to accept ballot {ballot} for key {key}, so it starts a higher
-        /// ballot to find out what happened.
+        /// ballot to find out whether its proposal was accepted.
         NoQuorumAccepted { key: Key, ballot: Ballot } Step "CASPaxos §2.1",
-        /// {me} promises not to accept any ballot lower than {ballot} for key {key} and reports its state
-        /// (last accepted ballot: {earlier}, value: {value}).
+        /// {me} promises not to accept any ballot lower than {ballot} for key {key}. It reports that {key} =
+        /// {value} as of ballot {earlier}.
         Promise { key: Key, ballot: Ballot, earlier: Ballot, value: Option<Value> } Step "CASPaxos §2.2",
         /// {me} has already promised ballot {ballot} for key {key}, so it resends its promise.
         PromiseAgain { key: Key, ballot: Ballot } Step "CASPaxos §2.2",
@@ -81,8 +81,8 @@ reasons! {
         RefusePrepare { key: Key, ballot: Ballot, promised: Ballot } Step "CASPaxos §2.2",
         /// {me} ignores a late Prepare request because it has already accepted ballot {ballot} for key {key}.
         LatePrepare { key: Key, ballot: Ballot } Routine "CASPaxos §2.2",
-        /// {me} has not promised a ballot higher than {ballot}, so it accepts {key} = {value} (next ballot
-        /// promised: {next}).
+        /// {me} has not promised a ballot higher than {ballot}, so it accepts {key} = {value}. It also makes
+        /// an advance promise for ballot {next} (0 means no promise).
         Accept { key: Key, ballot: Ballot, value: Option<Value>, next: Ballot } Step "CASPaxos §2.2",
         /// {me} has already accepted {key} = {value} in ballot {ballot}, so it resends its reply.
         AcceptAgain { key: Key, ballot: Ballot, value: Option<Value> } Step "CASPaxos §2.2",
@@ -90,8 +90,8 @@ reasons! {
         RefuseAccept { key: Key, ballot: Ballot, promised: Ballot, value: Option<Value> } Step "CASPaxos §2.2",
         /// {me} ignores {from}'s promise because it is no longer preparing ballot {ballot} for key {key}.
         IgnoredPromise { key: Key, from: NodeId, ballot: Ballot } Routine "CASPaxos §2.2",
-        /// {me} receives {from}'s late acceptance of ballot {ballot} for key {key}. It is only useful if it
-        /// includes a promise for the next ballot.
+        /// {me} no longer needs {from}'s acceptance of ballot {ballot} for key {key}, but it can still use an
+        /// attached promise for the next ballot.
         LateAccepted { key: Key, from: NodeId, ballot: Ballot } Routine "CASPaxos §2.2.1",
         /// {me} ignores {from}'s rejection because ballot {ballot} for key {key} is already over.
         IgnoredNack { key: Key, from: NodeId, ballot: Ballot } Routine "CASPaxos §2.1",

@@ -72,7 +72,7 @@ pub(super) struct Ready {
 
 /// The fate of a change that was sent earlier in a ballot that was lost.
 pub(super) enum Fate {
-    /// The state is made of it.
+    /// The latest state includes the change.
     TookEffect,
     /// It is no ancestor of the state, and never will be of another made from that.
     HadNoEffect,

@@ -46,7 +46,7 @@ variants! {
             /// The first slot that the sender does not know to be chosen.
             first: Index,
         },
-        /// Phase 1(b): promises to accept nothing below the ballot, in any slot.
+        /// Phase 1(b): promises not to accept a lower ballot in any slot.
         Promise {
             /// The ballot promised.
             ballot: Ballot,
@@ -57,7 +57,7 @@ variants! {
             /// The slots, from `first` on, in which the sender has accepted a command.
             slots: Slots,
         },
-        /// Phase 2(a): asks to accept a command in a slot.
+        /// Phase 2(a): asks an acceptor to accept a command for a slot.
         Accept {
             /// The leader's ballot.
             ballot: Ballot,
@@ -75,7 +75,7 @@ variants! {
             /// The slot.
             slot: Index,
         },
-        /// The sender refuses.
+        /// The sender rejects a request.
         Nack {
             /// The ballot refused.
             ballot: Ballot,
@@ -95,7 +95,8 @@ variants! {
             /// without leases.
             at: u32,
         },
-        /// With leases: the sender has heard the leader, and promises nothing to others for a while.
+        /// Acknowledges a heartbeat and grants the leader a lease. The sender makes no promises to other
+        /// nodes until the lease expires.
         Heard {
             /// The leader's ballot.
             ballot: Ballot,
@@ -109,14 +110,14 @@ variants! {
             /// The first slot that the sender does not know to be chosen.
             first: Index,
         },
-        /// Chosen slots, without a gap.
+        /// The chosen commands for a contiguous range of slots.
         Chosen {
             /// The ballot that the sender has promised.
             ballot: Ballot,
             /// The slots.
             slots: Slots,
         },
-        /// The state after a slot, for a node that needs compacted slots.
+        /// A snapshot for a node that needs slots that have already been compacted.
         Snapshot {
             /// The ballot that the sender has promised.
             ballot: Ballot,

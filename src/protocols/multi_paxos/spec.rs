@@ -69,7 +69,7 @@ roles! {
 timers! {
     /// Its timers.
     pub enum Timer {
-        /// A follower has waited long enough for a leader, or a candidate for promises.
+        /// A follower times out waiting for a leader, or a candidate times out waiting for promises.
         Election "election timeout" Shown,
         /// A leader sends heartbeats.
         Heartbeat "heartbeat" Hidden,

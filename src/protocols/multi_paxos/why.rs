@@ -71,8 +71,8 @@ reasons! {
         /// {me} has not promised a ballot higher than {ballot}, so it accepts the command for slot {slot}
         /// (value: {value}).
         Accept { slot: Index, ballot: Ballot, value: Option<Value> } Step "Paxos Made Simple §2.2, P1a",
-        /// {me} has not promised a ballot higher than {ballot}, so it replaces the command in slot {slot}
-        /// (old value: {before}, new value: {value}).
+        /// {me} has not promised a ballot higher than {ballot}, so it replaces the old value in slot {slot}
+        /// ({before}) with the proposed value ({value}).
         AcceptInstead { slot: Index, ballot: Ballot, value: Option<Value>, before: Option<Value> }
             Step "Paxos Made Simple §2.2, P1a",
         /// {me} already has the command for slot {slot} (value: {value}), so it resends its reply to the
@@ -138,13 +138,13 @@ reasons! {
         StayBound { promised: Ballot } Step "Paxos Made Live §5.2",
         /// {me} learns that {from} cannot promise ballot {ballot} until the current lease expires.
         CountBound { from: NodeId, ballot: Ballot } Step "Paxos Made Live §5.2",
-        /// {me} cannot reach a quorum for ballot {ballot} because too many nodes are bound by a lease. It
-        /// waits for the next timeout.
+        /// {me} cannot reach a quorum for ballot {ballot} because too many nodes must wait for a lease to
+        /// expire. It waits for the next timeout.
         AwaitLease { ballot: Ballot } Step "Paxos Made Live §5.2",
         /// {from} acknowledges a heartbeat from {me}, the leader of ballot {ballot}, and grants it a lease.
         CountHeard { from: NodeId, ballot: Ballot } Routine "Paxos Made Live §5.2",
-        /// {me} immediately serves read {seq} for client {client} from its state at slot {chosen} because its
-        /// lease is still valid according to its own clock.
+        /// {me} immediately serves read {seq} for client {client} from its local state as of slot {chosen}.
+        /// Its lease is still valid according to its own clock.
         ReadUnderLease { client: u32, seq: u32, chosen: Index } Step "Paxos Made Moderately Complex §4.5",
         // Clients.
         /// {me} has already executed request {seq} from client {client}, so it resends the reply.
@@ -163,8 +163,8 @@ reasons! {
         IgnoreLate { from: NodeId, ballot: Ballot } Routine "Paxos Made Simple §2.2",
         /// {me} ignores a message from {from} because ballot {ballot} does not belong to the sender.
         IgnoreStranger { from: NodeId, ballot: Ballot } Step "Paxos Made Simple §2.4",
-        /// {me} does not accept the command for slot {slot} because it is too far beyond the end of its log
-        /// (slot {last}).
+        /// {me} does not accept the command for slot {slot} because that slot is too far ahead. Its log ends
+        /// at slot {last}.
         RefuseFar { slot: Index, last: Index } Step "Paxos Made Simple §3",
         /// {me} ignores a timer that does not apply to its current role.
         IgnoreTimer {} Routine "Paxos Made Simple §3",

@@ -11,14 +11,14 @@ variants! {
             /// The ballot to promise.
             ballot: Ballot,
         },
-        /// Phase 1(b): promises to accept nothing below the ballot.
+        /// Phase 1(b): promises not to accept any lower ballot.
         Promise {
             /// The ballot promised.
             ballot: Ballot,
             /// The proposal of the highest ballot that the sender has accepted.
             accepted: Option<(Ballot, Command)>,
         },
-        /// Phase 2(a): asks to accept a proposal.
+        /// Phase 2(a): asks an acceptor to accept a proposal.
         Accept {
             /// The proposal's ballot.
             ballot: Ballot,
@@ -32,7 +32,7 @@ variants! {
             /// The proposal's value.
             command: Command,
         },
-        /// The sender refuses: it has promised a higher ballot.
+        /// The sender rejects the request because it has promised a higher ballot.
         Nack {
             /// The ballot refused.
             ballot: Ballot,

@@ -12,7 +12,7 @@ pub const SPEC: Spec = Spec {
     summary: text!(
         "summary",
         "Chooses a single value permanently, despite competing proposers, lost messages and crashes. A \
-         proposer first asks a quorum and adopts the latest accepted value, if any."
+         proposer first queries a quorum and adopts the latest accepted value, if any."
     ),
     sources: &[papers::PARLIAMENT, papers::PAXOS, papers::FLEXIBLE],
     epoch: Epoch { name: text!("epoch", "ballot"), kind: ArgKind::Ballot },
@@ -55,7 +55,7 @@ roles! {
 timers! {
     /// Its timers.
     pub enum Timer {
-        /// The proposer has waited long enough for a quorum, or has backed off for long enough.
+        /// The proposer times out waiting for a quorum, or its backoff delay ends.
         Retry "retry" Shown,
         /// The learner asks for the accepted proposals.
         Learn "query acceptors" Hidden,

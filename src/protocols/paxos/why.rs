@@ -24,8 +24,8 @@ reasons! {
         /// {me} starts ballot {ballot}, which is higher than any ballot it has seen, and asks the acceptors
         /// for promises.
         StartBallot { ballot: Ballot } Step "Paxos Made Simple §2.2, phase 1(a)",
-        /// {me} receives {from}'s promise for ballot {ballot}. The promise reports nothing that changes the
-        /// proposal.
+        /// {me} receives {from}'s promise for ballot {ballot}. This does not affect which value it will
+        /// propose.
         CountPromise { from: NodeId, ballot: Ballot } Step "Paxos Made Simple §2.2, phase 2(a)",
         /// {me} receives {from}'s promise for ballot {ballot}, which reports that {from} accepted “{value}”
         /// in ballot {earlier}.
@@ -38,7 +38,7 @@ reasons! {
         /// ignores the values reported in the promises.
         ProposeBlindly { ballot: Ballot, value: Option<Value> } Notable "against Paxos Made Simple §2.2, P2c",
         /// {me} must propose “{value}” in ballot {ballot} because it may already be chosen. It was accepted
-        /// in {earlier}, the highest ballot reported in the promises.
+        /// in ballot {earlier}, the highest one reported in the promises.
         AdoptEarlier { ballot: Ballot, earlier: Ballot, value: Option<Value> }
             Notable "Paxos Made Simple §2.2, P2c (b)",
         /// {me} has no value to propose in ballot {ballot}. A quorum has promised without reporting an
@@ -47,8 +47,8 @@ reasons! {
         /// {me} starts another ballot for {late} requests that arrived after ballot {ballot} began, because a
         /// value may have been chosen since then.
         AskForLatecomers { ballot: Ballot, late: u32 } Step "Paxos Made Simple §2.3",
-        /// Because the flaw is enabled, {me} reports that nothing is chosen to {late} clients that asked
-        /// after ballot {ballot} began. This may no longer be true.
+        /// Because the flaw is enabled, {me} replies “nothing is chosen” to {late} clients that asked after
+        /// ballot {ballot} began. A value may have been chosen since then.
         AnswerLatecomers { ballot: Ballot, late: u32 } Notable "against Paxos Made Simple §2.3",
         /// Because the flaw is enabled, {me} restarts with no record of the ballots it has used, and may
         /// reuse one.
@@ -61,7 +61,7 @@ reasons! {
         /// acceptors can still form a quorum.
         CountNack { from: NodeId, ballot: Ballot, promised: Ballot } Step "Paxos Made Simple §2.2",
         /// {me} abandons ballot {ballot} and backs off because too many acceptors have promised ballot
-        /// {promised} (consecutive failures: {lost}).
+        /// {promised}. This is failure number {lost} in a row.
         BackOff { ballot: Ballot, promised: Ballot, lost: u32 } Notable "Paxos Made Simple §2.2",
         /// {me} finishes backing off and retries with a ballot higher than {heard}.
         TryAgain { heard: Ballot } Step "Paxos Made Simple §2.4",
@@ -95,8 +95,8 @@ reasons! {
             Notable "Paxos Made Simple §2.2, P1a (broken)",
         /// {me} starts with no promises and no accepted value.
         Start {} Routine "Paxos Made Simple §2.5",
-        /// {me} restarts and recovers its state from disk (promised ballot: {promised}, accepted value:
-        /// {value}).
+        /// {me} restarts and recovers its promised ballot ({promised}) and its accepted value ({value}) from
+        /// disk.
         Restart { promised: Ballot, value: Option<Value> } Step "Paxos Made Simple §2.5",
         /// Because the flaw is enabled, {me} restarts with no record of what it promised or accepted.
         ForgetPromise {} Notable "Paxos Made Simple §2.5 (broken)",

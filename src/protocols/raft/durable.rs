@@ -28,7 +28,7 @@ pub enum Write {
         /// The candidate that got the vote, if it was given.
         voted_for: Option<NodeId>,
     },
-    /// Entries at the end of the log.
+    /// Appends entries to the log.
     Append(Entries),
     /// Removes the entries after this index.
     Truncate(Index),

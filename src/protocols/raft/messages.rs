@@ -90,7 +90,7 @@ variants! {
             /// this entry.
             last: EntryId,
         },
-        /// Entries to append; without any it is a heartbeat.
+        /// Carries entries to append. A message with no entries is a heartbeat.
         AppendEntries {
             /// The leader's term.
             term: Term,
@@ -105,7 +105,7 @@ variants! {
             /// The leader's last round of heartbeats, for reads that wait for one; 0 before the first.
             round: u32,
         },
-        /// The follower's log is equal to the leader's up to an index.
+        /// The follower's log matches the leader's up to a given index.
         Appended {
             /// The follower's term.
             term: Term,
@@ -116,11 +116,11 @@ variants! {
             /// The round of the message that it answers.
             round: u32,
         },
-        /// The append did not fit.
+        /// The follower rejects an append because the logs do not match or the term is stale.
         Rejected {
             /// The follower's term. If it is higher than the leader's, this is the reason for the refusal.
             term: Term,
-            /// The index of the entry that did not fit.
+            /// The index of the entry that did not match.
             prev_index: Index,
             /// Whether that entry had been acknowledged before, as the append said.
             acknowledged: bool,
@@ -130,14 +130,14 @@ variants! {
             /// The round of the message that it answers.
             round: u32,
         },
-        /// The state up to an index, for a follower that lacks entries which the leader has compacted.
+        /// A snapshot for a follower that needs entries that the leader has already compacted.
         InstallSnapshot {
             /// The leader's term.
             term: Term,
             /// The snapshot, in one piece.
             snapshot: Arc<Snapshot>,
         },
-        /// Tells a follower to stand for election at once.
+        /// Tells a follower to start an election immediately.
         TimeoutNow {
             /// The leader's term.
             term: Term,

@@ -71,16 +71,17 @@ roles! {
 timers! {
     /// Its timers.
     pub enum Timer {
-        /// A follower or candidate has waited long enough for a leader.
+        /// A follower or candidate times out waiting for a leader.
         Election "election timeout" Shown,
         /// A leader sends heartbeats.
         Heartbeat "heartbeat" Hidden,
-        /// The shortest election time-out since the leader was last heard (PreVote, CheckQuorum).
+        /// The minimum election timeout has passed since the last message from the leader (PreVote,
+        /// CheckQuorum).
         Contact "leader contact" Hidden,
         /// A leader checks whether it still hears from a quorum (CheckQuorum).
         Quorum "quorum check" Hidden,
-        /// If a user lets it run out, the leader hands over. If it runs out by itself, the hand-over took too
-        /// long.
+        /// Starts a leadership transfer when fired manually. If it expires during a transfer, the transfer is
+        /// aborted.
         Transfer "leadership transfer" Hidden,
     }
 }

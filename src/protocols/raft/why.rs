@@ -51,7 +51,8 @@ reasons! {
         IgnoreDisruptive { candidate: NodeId, term: Term, leader: NodeId } Notable "Raft dissertation §4.2.3",
         /// {me} receives {voter}'s vote for term {term} and now has {weight} votes ({threshold} needed).
         CountVote { voter: NodeId, term: Term, weight: Weight, threshold: Weight } Step "Raft §5.2",
-        /// {me} is denied {voter}'s vote for term {term} and still has {weight} votes ({threshold} needed).
+        /// {me} does not get {voter}'s vote for term {term}, so it still has {weight} votes ({threshold}
+        /// needed).
         CountRefusal { voter: NodeId, term: Term, weight: Weight, threshold: Weight } Step "Raft §5.2",
         /// {me} can no longer win the election for term {term}. It waits for a leader or for its next
         /// election timeout.
@@ -109,7 +110,8 @@ reasons! {
         /// {me} ignores {follower}'s rejection at index {prev_index} because it has already handled that
         /// mismatch.
         IgnoreRefusal { follower: NodeId, prev_index: Index } Step "Raft §5.3",
-        /// {me} detects that {follower} has lost the entry at index {matched} after acknowledging it.
+        /// {me} detects that {follower} has lost the entry at index {matched}, which {follower} had already
+        /// acknowledged.
         FollowerLost { follower: NodeId, matched: Index } Notable "left out of Raft",
         /// {me} commits up to index {index} in term {term} because a quorum (at least {threshold} votes) has
         /// stored that entry.
@@ -184,8 +186,8 @@ reasons! {
         /// {me} appends configuration {to} at index {index} in term {term} and switches to it immediately,
         /// because the old and new quorums always overlap.
         BeginAtOnce { to: u32, index: Index, term: Term } Notable "Raft dissertation §4.1",
-        /// Because the flaw is enabled, {me} switches directly to configuration {to} (index {index}, term
-        /// {term}) without checking that the old and new quorums overlap.
+        /// Because the flaw is enabled, {me} appends configuration {to} at index {index} in term {term} and
+        /// uses it without checking that the old and new quorums overlap.
         BeginBlindly { to: u32, index: Index, term: Term } Notable "against Raft §6",
         /// Because the flaw is enabled, {me} appends configuration {to} at index {index} before it has
         /// committed any entry in term {term}.
@@ -204,8 +206,8 @@ reasons! {
         /// {me} deletes its entries from index {index} onwards to match {leader}'s log. They include a
         /// configuration change, so it reverts to configuration {now}.
         RollBackChange { index: Index, leader: NodeId, now: u32 } Notable "Raft §6",
-        /// {me} steps down as the leader of term {term} because it has no vote in configuration {to}, which
-        /// is now committed.
+        /// {me} steps down as the leader of term {term} because it is not a voter in configuration {to},
+        /// which is now committed.
         LeaveOffice { term: Term, to: u32 } Notable "Raft §6",
         /// {me} times out waiting for a leader in term {term}, but it does not start an election because it
         /// is a non-voting learner.
@@ -217,7 +219,8 @@ reasons! {
         /// {me} delays read {seq} from client {client} until it commits an entry in term {term}, because its
         /// commit index may be out of date until then.
         HoldReadForTerm { client: u32, seq: u32, term: Term } Step "Raft dissertation §6.4",
-        /// {me} has already queued read {seq} from client {client}. The latest heartbeat round is {round}.
+        /// {me} has already queued read {seq} from client {client}, so it does not queue it again. It has
+        /// sent heartbeats up to round {round}.
         AwaitRound { client: u32, seq: u32, round: u32 } Step "Raft dissertation §6.4",
         /// {me} serves read {seq} for client {client} from its state at index {index} because a quorum
         /// confirmed its leadership in heartbeat round {round}.
@@ -231,11 +234,11 @@ reasons! {
         /// Because the flaw is enabled, {me} serves read {seq} for client {client} from its local state at
         /// index {index} without confirming that it is still the leader.
         ReadLocally { client: u32, seq: u32, index: Index } Notable "against Raft §8",
-        /// {me} does not start an election yet, in case it recently acknowledged a leader whose lease is
-        /// still valid.
+        /// {me} does not start an election yet because a leader that it recently acknowledged may still hold
+        /// a lease.
         KeepPromise {} Step "Raft dissertation §6.4.1",
-        /// {me} does not vote for {candidate} in term {term} yet, in case it recently acknowledged a leader
-        /// whose lease is still valid.
+        /// {me} does not vote for {candidate} in term {term} yet because a leader that it recently
+        /// acknowledged may still hold a lease.
         StayBound { candidate: NodeId, term: Term } Notable "Raft dissertation §6.4.1",
         /// Because the flaw is enabled, {me} moves to term {term} and forgets that the previous leader may
         /// still hold a lease.
@@ -264,11 +267,11 @@ reasons! {
         /// {me} immediately starts an election for term {term} at {leader}'s request.
         StandAtOnce { leader: NodeId, term: Term } Notable "Raft dissertation §3.10",
         /// {me} ignores {from}'s request to start an election, either because it is not {from}'s follower in
-        /// term {term} or because it has no vote.
+        /// term {term} or because it is not a voter.
         IgnoreTimeoutNow { from: NodeId, term: Term } Step "Raft dissertation §3.10",
         /// {me} aborts the leadership transfer to {to} after one election timeout and continues as leader.
         GiveUpTransfer { to: NodeId } Notable "Raft dissertation §3.10",
-        /// {me} cannot transfer leadership because no other server has a vote.
+        /// {me} cannot transfer leadership because there is no other voter.
         NobodyToHandTo {} Step "Raft dissertation §3.10",
         /// {me} does not accept requests while it is transferring leadership to {to}. The client must retry.
         RefuseWhileHanding { to: NodeId } Step "Raft dissertation §3.10",

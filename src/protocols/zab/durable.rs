@@ -62,7 +62,7 @@ pub enum Write {
     Truncate(Index),
     /// The whole history is replaced by a snapshot.
     Restore(Snapshot),
-    /// The front of the history is replaced by a snapshot.
+    /// Replaces the oldest part of the history with a snapshot.
     Compact(Snapshot),
 }
 

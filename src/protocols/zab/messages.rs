@@ -23,7 +23,7 @@ pub enum Stance {
 variants! {
     /// A message.
     pub enum Message {
-        /// A server's present vote.
+        /// A server's current vote.
         Notification {
             /// The round of the election (ZooKeeper: the logical clock).
             round: u32,
@@ -66,7 +66,7 @@ pub enum Body {
         /// The last committed transaction.
         commit: Zxid,
     },
-    /// A transaction of the epoch.
+    /// Proposes a transaction in the current epoch.
     Propose {
         /// Its count.
         counter: u32,
@@ -96,7 +96,7 @@ pub enum Body {
         /// Whether this is the promise: false if the epoch had been promised before.
         counts: bool,
     },
-    /// The epoch is entered, and the history is on disk.
+    /// The follower has saved the history to disk and entered the new epoch.
     AckNewLeader,
     /// The transactions of the epoch up to this one are on disk.
     Ack {

@@ -80,13 +80,13 @@ roles! {
 timers! {
     /// Its timers.
     pub enum Timer {
-        /// A server that looks for a leader repeats its vote.
+        /// A server that is looking for a leader resends its vote.
         Notify "vote resend timer" Hidden,
-        /// An election with a quorum has waited long enough for a better vote.
+        /// A server that has seen a quorum of votes stops waiting for a better candidate.
         Settle "election wait timer" Hidden,
         /// A follower has not heard from its leader, or a leader checks whether it hears from a quorum.
         Contact "contact timeout" Shown,
-        /// A leader shows that it is alive; a follower asks again for a connection.
+        /// A leader pings its followers, or a follower retries its connection request.
         Tick "tick" Hidden,
     }
 }

@@ -41,8 +41,8 @@ reasons! {
         /// {me} tells {to}, which is looking for a leader, that it recognises {leader} as the winner of round
         /// {round}.
         TellVote { to: NodeId, leader: NodeId, round: u32 } Step "ZooKeeper, FastLeaderElection",
-        /// {me} does not count {from}'s notification, because observers do not take part in elections. They
-        /// join afterwards.
+        /// {me} does not count {from}'s election message because observers neither vote nor run for leader.
+        /// They join once a leader is elected.
         AwaitOutcome { from: NodeId } Step "ZooKeeper, observers",
         /// {me} counts {weight} votes for {leader} ({threshold} needed) and waits briefly in case a better
         /// candidate appears.
@@ -57,8 +57,8 @@ reasons! {
         JoinLeader { leader: NodeId, weight: Weight, threshold: Weight } Step "ZooKeeper, FastLeaderElection",
         /// {me} joins {leader}, which is already the established leader.
         JoinEstablished { leader: NodeId } Step "ZooKeeper, FastLeaderElection",
-        /// {me} learns that {from} has elected {leader}. It joins once that server is the established leader,
-        /// or a prospective leader with {threshold} votes ({weight} so far).
+        /// {me} learns that {from} supports {leader}, which has {weight} of the {threshold} votes needed.
+        /// {me} waits for confirmation that this server has won.
         HearSettled { from: NodeId, leader: NodeId, weight: Weight, threshold: Weight }
             Step "ZooKeeper, FastLeaderElection",
         /// {me} ignores {from}'s vote because it already recognises {leader} as the leader.
@@ -79,7 +79,7 @@ reasons! {
         ChooseStale { epoch: Epoch } Notable "against Zab §IV, Phase 1",
         /// {me} opens a connection to {from} and asks it to promise epoch {epoch}.
         Connect { from: NodeId, epoch: Epoch } Step "Zab §IV, Phase 1",
-        /// {me} resends its proposal for epoch {epoch} to {from} on the same connection.
+        /// {me} asks {from} again to promise epoch {epoch}, using the same connection.
         AskAgain { from: NodeId, epoch: Epoch } Step "Zab §IV, Phase 1",
         /// {me} abandons epoch {epoch} because {from} has already promised epoch {accepted} and cannot join.
         /// A higher epoch is needed.
@@ -99,8 +99,8 @@ reasons! {
         /// {me} does not count {from}'s reply, because that server had already promised epoch {epoch},
         /// possibly to another leader.
         NotAPromise { from: NodeId, epoch: Epoch } Notable "ZooKeeper, Leader",
-        /// {me} closes the connection to {from}, because {from} has a more recent history: epoch {current},
-        /// last zxid ({epoch}, {counter}).
+        /// {me} closes the connection to {from}, because {from} has a more recent history. That server is in
+        /// epoch {current}, and its last zxid is ({epoch}, {counter}).
         Ahead { from: NodeId, current: Epoch, epoch: Epoch, counter: u32 } Notable "ZooKeeper, Leader",
         /// {me} admits {from} to epoch {epoch}, which has already started.
         LateLearner { from: NodeId, epoch: Epoch } Step "Zab §IV, Phase 3",
@@ -110,8 +110,8 @@ reasons! {
         BeginSync { epoch: Epoch, of: Epoch, counter: u32 } Step "Zab §IV, Phase 2",
         /// {me} sends {count} transactions to {to}, whose history ends at zxid ({of}, {counter}).
         SendDifference { to: NodeId, of: Epoch, counter: u32, count: u32 } Step "ZooKeeper, DIFF",
-        /// {me} tells {to} to truncate its history to counter {keep}, because {to}'s last zxid, ({of},
-        /// {counter}), is not in the leader's history.
+        /// {me} does not have {to}'s last zxid, ({of}, {counter}), so it tells {to} to truncate its history
+        /// back to an earlier zxid with counter {keep}.
         SendTruncate { to: NodeId, of: Epoch, counter: u32, keep: u32 } Notable "ZooKeeper, TRUNC",
         /// {me} sends {to} a snapshot because the transactions after zxid ({of}, {counter}) have been
         /// compacted.
@@ -127,8 +127,8 @@ reasons! {
         /// {me} discards {gone} transactions after zxid ({epoch}, {counter}) to match the history of its
         /// leader, {leader}.
         Truncate { leader: NodeId, epoch: Epoch, counter: u32, gone: u32 } Notable "ZooKeeper, TRUNC",
-        /// {me} disconnects from {leader} because it lacks the truncation point, zxid ({epoch}, {counter}).
-        /// It discards transactions from later epochs unless it has delivered any.
+        /// {me} disconnects because {leader} told it to truncate to zxid ({epoch}, {counter}), which is not
+        /// in its history. It drops transactions from later epochs if none was delivered.
         CannotTruncate { leader: NodeId, epoch: Epoch, counter: u32 } Notable "ZooKeeper, TRUNC",
         /// {me} discards its history from index {index} onwards at {leader}'s request, although it has
         /// already delivered up to index {commit}.
@@ -151,7 +151,7 @@ reasons! {
         /// {me} becomes the leader of epoch {epoch} because a quorum has its history ({weight} votes,
         /// {threshold} needed). It delivers that history before making proposals.
         Establish { epoch: Epoch, weight: Weight, threshold: Weight } Notable "Zab §IV, Phase 2",
-        /// {me} tells {to} that it is up to date in epoch {epoch}.
+        /// {me} tells {to} that synchronisation for epoch {epoch} is complete.
         Activate { to: NodeId, epoch: Epoch } Step "Zab §IV, Phase 3",
         /// {me} starts serving clients in epoch {epoch}, led by {leader}. All transactions up to zxid ({of},
         /// {counter}) are committed.
@@ -201,7 +201,8 @@ reasons! {
         GiveUpEarly {} Notable "Zab §IV, Phase 1",
         /// {me} times out waiting for {leader} in epoch {epoch} and starts looking for a new leader.
         LoseLeader { leader: NodeId, epoch: Epoch } Step "Zab §IV, Phase 3",
-        /// {me} compacts {long} transactions, delivered up to zxid ({epoch}, {counter}), into a snapshot.
+        /// {me} takes a snapshot up to zxid ({epoch}, {counter}) and removes {long} transactions from its
+        /// log.
         Compact { epoch: Epoch, counter: u32, long: u32 } Step "ZooKeeper, snapshots",
         // Clients.
         /// {me} is not currently serving clients, so client {client} must retry request {seq}.
@@ -220,8 +221,8 @@ reasons! {
         /// {me} is not the leader yet, so it drops request {seq} from client {client}.
         NotEstablished { client: u32, seq: u32 } Step "Zab §IV, Phase 3",
         // What does not fit.
-        /// {me} buffers message {number} from {from} because an earlier message is missing ({waiting}
-        /// buffered).
+        /// {me} buffers message {number} from {from} because an earlier message is missing. The number of
+        /// buffered messages is now {waiting}.
         HoldEarly { from: NodeId, number: u32, waiting: u32 } Step "Zab §III, channels",
         /// {me} ignores a duplicate of message {number} from {from}.
         DropDouble { from: NodeId, number: u32 } Step "Zab §III, channels",

@@ -43,8 +43,8 @@ impl Property for GlobalPrimaryOrder {
             if epoch < *last {
                 return Some(Witness {
                     text: text!(
-                        "{node} delivers a transaction from epoch {epoch} (index {slot}, value: {value}) \
-                         after a transaction from epoch {last}."
+                        "{node} delivers “{value}” out of order at index {slot}. It is from epoch {epoch}, \
+                         but follows a transaction from epoch {last}."
                     ),
                     args: vec![
                         ("node", Arg::from(step.node)),

@@ -49,8 +49,8 @@ impl Property for Integrity {
         })?;
         Some(Witness {
             text: text!(
-                "{node} delivers a transaction from epoch {epoch} (index {slot}, value: {value}) that no \
-                 primary of that epoch has broadcast."
+                "{node} delivers “{value}” from epoch {epoch} at index {slot}, but no primary of that \
+                 epoch has broadcast it."
             ),
             args: vec![
                 ("node", Arg::from(step.node)),

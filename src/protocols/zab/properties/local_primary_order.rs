@@ -76,8 +76,8 @@ impl Property for LocalPrimaryOrder {
         let (slot, epoch, command, by, place, count) = broken?;
         Some(Witness {
             text: text!(
-                "{node} delivers {by}'s transaction number {place} from epoch {epoch} (index {slot}, \
-                 value: {value}) without first delivering number {lacks}."
+                "{node} skips transaction {lacks} of epoch {epoch}. At index {slot}, it delivers \
+                 “{value}”, which {by} broadcast as transaction {place}."
             ),
             args: vec![
                 ("node", Arg::from(step.node)),
@@ -123,8 +123,8 @@ mod tests {
         assert_eq!(deliver(&[1]), None);
         let witness = deliver(&[1, 3]).expect("a hole");
         let sentence = witness.sentence(crate::model::Lang::En);
-        assert!(sentence.contains("number 3"), "{sentence}");
-        assert!(sentence.ends_with("without first delivering number 2."), "{sentence}");
+        assert!(sentence.ends_with("as transaction 3."), "{sentence}");
+        assert!(sentence.starts_with("S2 skips transaction 2 of epoch 4."), "{sentence}");
         assert!(deliver(&[2, 1]).is_some());
     }
 }

@@ -63,14 +63,14 @@ impl PrimaryIntegrity {
         let text = if let Some((one, other)) = quorums {
             args.extend([("one", Arg::Nodes(one)), ("other", Arg::Nodes(other))]);
             text!(
-                "{primary} broadcasts in epoch {epoch} without first delivering a transaction from epoch \
-                 {of} that {by} delivers (index {slot}, value: {value}). A discovery quorum ({one}) and a \
-                 commit quorum ({other}) can be disjoint."
+                "{primary} broadcasts in epoch {epoch} without first delivering “{value}” from epoch {of}, \
+                 which {by} delivers at index {slot}. A discovery quorum ({one}) and a commit quorum \
+                 ({other}) can be disjoint."
             )
         } else {
             text!(
-                "{primary} broadcasts in epoch {epoch} without first delivering a transaction from epoch \
-                 {of} that {by} delivers (index {slot}, value: {value})."
+                "{primary} broadcasts in epoch {epoch} without first delivering “{value}” from epoch {of}, \
+                 which {by} delivers at index {slot}."
             )
         };
         let involved = [primary, by].into_iter().collect::<NodeSet>();

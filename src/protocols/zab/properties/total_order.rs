@@ -90,8 +90,8 @@ impl Property for TotalOrder {
         let (slot, epoch, command, by) = broken?;
         Some(Witness {
             text: text!(
-                "{one} and {other} deliver the same transaction from epoch {epoch} (index {slot} on {one}, \
-                 value: {value}), but the transactions they delivered before it differ."
+                "{one} and {other} both deliver “{value}” from epoch {epoch}, but they delivered different \
+                 transactions before it. {one} has it at index {slot}."
             ),
             args: vec![
                 ("one", Arg::from(step.node)),
