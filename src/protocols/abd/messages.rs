@@ -31,7 +31,7 @@ variants! {
             /// The register.
             key: Key,
         },
-        /// The answer of a replica.
+        /// A replica's reply.
         Answer {
             /// The operation.
             request: RequestId,

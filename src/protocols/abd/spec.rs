@@ -64,7 +64,7 @@ roles! {
 timers! {
     /// Its timers.
     pub enum Timer {
-        /// Asks replicas again that have not answered.
+        /// Resends requests to the replicas that have not replied.
         Resend "resend" Shown,
     }
 }

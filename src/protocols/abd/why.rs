@@ -23,7 +23,7 @@ reasons! {
         /// Because the flaw is enabled, {me} writes “{value}” to {key} with its own next tag, {tag}, although
         /// another node may have used a higher tag.
         WriteUnasked { key: Key, tag: Ballot, value: Value } Notable "against Attiya et al. 1995 §3",
-        /// {me} does not write {key} because it is not the single writer (current writer: {writer}).
+        /// Only the designated writer ({writer}) may write {key}, so {me} redirects the client.
         NotTheWriter { key: Key, writer: Option<NodeId> } Step "Attiya et al. 1995",
         /// {me} learns that {from} has {key} = {value} with tag {tag}.
         CountAnswer { key: Key, from: NodeId, tag: Ballot, value: Option<Value> } Step "Attiya et al. 1995",

@@ -93,7 +93,7 @@ type Turn<'a> = model::Turn<'a, Average>;
 variants! {
     /// The messages between nodes.
     pub enum Message {
-        /// The sender's number.
+        /// The sender's value.
         Value {
             /// The round in which the sender holds it.
             round: u32,

@@ -16,21 +16,21 @@ reasons! {
         /// At the end of round {round}, {me} averages its value with its neighbours' values and gets {level}
         /// (a change of {by}).
         Move { round: u32, level: Milli, by: Milli } Step "Xiao, Boyd 2004 (1)",
-        /// {me} ends round {round} at {level} with no message from {missing} of its neighbours. If the loss
-        /// was in one direction only, the mean has changed permanently.
+        /// {me} did not hear from {missing} of its neighbours in round {round}, and its value is now {level}.
+        /// Any one-way loss shifts the mean permanently.
         MoveWithout { round: u32, missing: u32, level: Milli } Notable "Xiao, Boyd 2004 §1",
-        /// {me} ends round {round} at {level} with no message from {missing} of its neighbours. Messages
-        /// carry running totals, so later ones will make up for the loss.
+        /// {me} did not hear from {missing} of its neighbours in round {round}, and its value is now {level}.
+        /// Later messages will make up for the loss.
         MoveLater { round: u32, missing: u32, level: Milli } Step "Hadjicostis et al. 2016 §III",
-        /// {me} stops giving out shares for now and keeps the value {level}, because it has sent nearly all
-        /// its weight to unresponsive neighbours.
+        /// {me} has sent nearly all its push-sum weight to unresponsive neighbours. It keeps the rest for
+        /// now, and its value stays at {level}.
         KeepAll { level: Milli } Step "Kempe, Dobra, Gehrke 2003 §2",
         /// {me} advances to round {round} because {from} has already reached it.
         GoOn { from: NodeId, round: u32 } Routine "Xiao, Boyd 2004 §1",
         /// {from}'s message for round {round} is late or a duplicate, so {me} ignores it. The current round
         /// is {now}.
         IgnoredLate { from: NodeId, round: u32, now: u32 } Routine "Xiao, Boyd 2004 §1",
-        /// {me} missed {from}'s message because it was running ahead. It restarts the timer for round {round}
+        /// {me} ended the round before {from}'s message arrived, so it restarts its timer for round {round}
         /// to get back in sync.
         LastLonger { from: NodeId, round: u32 } Step "Xiao, Boyd 2004 §1",
         /// {me} ignores {from}'s message for round {round} because they are not neighbours.

@@ -83,7 +83,7 @@ variants! {
             /// The epoch of the component.
             epoch: Ballot,
         },
-        /// The leader sends entries, or only says what is committed.
+        /// The leader sends entries, or just the commit index.
         Replicate {
             /// The epoch of the component.
             epoch: Ballot,
@@ -101,7 +101,7 @@ variants! {
             /// The index up to which it has applied the log.
             commit: Index,
         },
-        /// The sender stops, and gives up its votes in a component.
+        /// The sender is shutting down and gives up its votes in a component.
         Leave {
             /// The epoch of the component.
             epoch: Ballot,

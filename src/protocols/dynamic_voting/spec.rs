@@ -54,7 +54,7 @@ roles! {
 timers! {
     /// Its timers.
     pub enum Timer {
-        /// A node sends heartbeats, counts the silence of the others, and repeats what was not answered.
+        /// A node sends heartbeats, checks for unresponsive peers and resends unanswered messages.
         Heartbeat "heartbeat" Hidden,
     }
 }

@@ -22,7 +22,7 @@ pub struct Durable {
 pub enum Write {
     /// The node joins an epoch.
     Join(Ballot),
-    /// It attempts the component of that epoch, and replaces the end of its log.
+    /// Records an attempt to form that epoch's component and replaces the end of the log.
     Attempt { members: NodeSet, log: Suffix },
     /// Its last attempt has become the primary component.
     Form,

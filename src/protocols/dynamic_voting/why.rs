@@ -6,8 +6,8 @@ use crate::model::{Ballot, Index, NodeId, Weight};
 reasons! {
     /// Why a node acts.
     pub enum Why {
-        /// {me} starts outside any component. Its quorum is based on its last primary component, which had
-        /// {count} members.
+        /// {me} starts and has not joined a component yet. Its quorum is based on its last primary component,
+        /// which had {count} members.
         Start { count: u32 } Routine "Jajodia and Mutchler 1990",
         /// Because the flaw is enabled, {me} has forgotten its last primary component and bases its quorum on
         /// the whole cluster again.
@@ -23,10 +23,10 @@ reasons! {
         /// {me} proposes a new component with {count} members in epoch {epoch} and asks each member for its
         /// state.
         Propose { count: u32, epoch: Ballot } Step "Yeger Lotem et al. 1997 (membership)",
-        /// {me} reports its last primary component to {to} ({count} members, unfinished attempts:
-        /// {attempts}).
+        /// {me} tells {to} about its last primary component ({count} members) and any unfinished attempts to
+        /// form a new one ({attempts} in total).
         Report { to: NodeId, count: u32, attempts: u32 } Step "Yeger Lotem et al. 1997",
-        /// {me} receives {from}'s reply. It needs a reply from every member ({missing} outstanding).
+        /// {me} receives {from}'s reply. Every member must reply, so it waits for {missing} more.
         CountAnswer { from: NodeId, missing: u32 } Step "Yeger Lotem et al. 1997",
         /// {me} counts {votes} of the {total} votes in the last primary component. That is enough, so it
         /// attempts to form a new one.
@@ -34,11 +34,11 @@ reasons! {
         /// {me} counts only {votes} of the {total} votes in the last primary component, so its component
         /// cannot serve clients.
         NoMajority { votes: Weight, total: Weight } Notable "Jajodia and Mutchler 1990",
-        /// {me} counts only {votes} of the {total} votes in a previously attempted component. That attempt
-        /// may have succeeded, so {me} cannot serve clients.
+        /// {me} cannot serve clients. An earlier attempt may have formed a primary component, and only
+        /// {votes} of its {total} votes can be reached.
         InDoubt { votes: Weight, total: Weight } Notable "Yeger Lotem et al. 1997 (ambiguous sessions)",
-        /// {me} counts enough votes but cannot serve clients, because no member has the data from the last
-        /// primary component.
+        /// {me} has a quorum but cannot serve clients, because no member has the data from the last primary
+        /// component.
         NoData {} Notable "Jajodia and Mutchler 1990",
         /// {me} learns that its component is not primary.
         StayOut {} Step "Jajodia and Mutchler 1990",

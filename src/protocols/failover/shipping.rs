@@ -6,7 +6,7 @@ use crate::model::{self, Ballot, Entry, EntryId, Fact, Forge, Forgery, Index, No
 variants! {
     /// A message between a primary and a replica.
     pub enum Message {
-        /// A replica says what it holds, and asks for more.
+        /// A replica reports its log position and requests more entries.
         Fetch {
             /// The latest epoch that the replica has heard of.
             epoch: Ballot,
@@ -19,7 +19,7 @@ variants! {
             /// Whether it has waited in vain, so that what was shipped after `last` is lost.
             is_idle: bool,
         },
-        /// The primary ships entries; without any it is a ping.
+        /// The primary sends entries. An empty message serves as a ping.
         Ship {
             /// The primary's epoch.
             epoch: Ballot,
@@ -88,7 +88,7 @@ timers! {
     pub enum Timer {
         /// A replica has not heard from its primary for a while.
         Fetch "fetch" Hidden,
-        /// A write has waited for its copies for as long as it may.
+        /// A write has timed out waiting for replication.
         Expire "wait timer" Shown,
     }
 }
@@ -113,9 +113,9 @@ reasons! {
         /// {me} stops waiting for “{value}” to be replicated. The client does not know whether the write
         /// succeeded.
         GiveUp { index: Index, value: Option<Value> } Notable "log shipping",
-        /// {me} serves the read from its local data (value: {value}).
+        /// {me} replies to the read with its locally stored value ({value}).
         Read { value: Option<Value> } Step "log shipping",
-        /// {me} does not accept writes, so it redirects the client (known primary: {to}).
+        /// {me} does not accept writes, so it redirects the client to the last known primary ({to}).
         Redirect { to: Option<NodeId> } Step "log shipping",
         /// {me} rejects the request because it is not accepting writes.
         ReadOnly {} Step "log shipping",
@@ -127,7 +127,7 @@ reasons! {
         TellDiverged { from: NodeId } Step "log shipping",
         /// {me} copies {count} entries from {primary}, starting at index {first}.
         Copy { first: Index, count: u32, primary: NodeId } Step "log shipping",
-        /// {me} receives a message from {primary} with no new entries that it can append.
+        /// {me} receives a message from {primary} but has nothing to append.
         NothingNew { primary: NodeId } Routine "log shipping",
         /// {me} discards its log entries from index {from} onwards.
         Discard { from: Index } Notable "log shipping",

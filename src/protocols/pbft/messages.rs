@@ -10,7 +10,7 @@ use std::sync::Arc;
 variants! {
     /// A message.
     pub enum Message {
-        /// The primary gives a request a number.
+        /// The primary assigns a sequence number to a request.
         PrePrepare {
             /// Its prepare.
             vote: SignedVote,
@@ -34,7 +34,7 @@ variants! {
             /// The checkpoint.
             mark: Mark,
         },
-        /// The sender has left the views before this one.
+        /// The sender requests a change to this view.
         ViewChange {
             /// The view that it wants.
             view: u32,
@@ -50,7 +50,7 @@ variants! {
             /// The view changes of a quorum, with their signers.
             changes: Arc<[(NodeId, ViewChange)]>,
         },
-        /// Where the sender is, and all that it would otherwise have to send again.
+        /// The sender's progress, along with everything that it would otherwise have to retransmit.
         Status {
             /// Its view.
             view: u32,
@@ -67,7 +67,7 @@ variants! {
             /// The request that has waited longest.
             request: Option<Command>,
         },
-        /// Committed requests, each of which stands for itself and its quorum of commits.
+        /// Committed requests. Their commit certificates are implied.
         Transfer {
             /// The sender's view.
             view: u32,

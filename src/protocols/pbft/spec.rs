@@ -66,9 +66,9 @@ roles! {
 timers! {
     /// Its timers.
     pub enum Timer {
-        /// A request is not executed, or a view does not begin.
+        /// A request or a view change has timed out.
         View "view" Shown,
-        /// Nothing is executed, so the replica says where it is.
+        /// Execution has stalled, so the replica broadcasts its status.
         Status "status" Hidden,
     }
 }

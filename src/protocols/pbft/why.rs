@@ -53,11 +53,11 @@ reasons! {
         GiveUpView { view: u32, primary: NodeId } Notable "PBFT §4.5.2",
         /// {me} receives {from}'s request to change to view {view}.
         CountViewChange { from: NodeId, view: u32 } Step "PBFT §4.4",
-        /// {me} joins the change to view {view}, because replicas with {weight} votes in total have left its
-        /// view and the rest cannot form a quorum.
+        /// {me} joins the view change to view {view}. Replicas with {weight} votes have already left the
+        /// current view, so it can no longer reach a quorum.
         JoinViewChange { view: u32, weight: Weight } Step "PBFT §4.5.2",
-        /// {me} starts view {view} after a quorum has requested it. Prepared requests keep their sequence
-        /// numbers ({carried} carried over).
+        /// {me} starts view {view} because a quorum asked for it. It carries over {carried} requests from
+        /// earlier views, keeping the same sequence numbers.
         NewView { view: u32, carried: u32 } Notable "PBFT §4.4",
         /// Because the flaw is enabled, {me} starts view {view} and ignores the requests prepared in earlier
         /// views.

@@ -6,7 +6,7 @@ use crate::model::{self, Ballot, Entry, EntryId, Fact, Forge, Forgery, Index};
 variants! {
     /// A message.
     pub enum Message {
-        /// The primary ships entries; without any it is a heartbeat.
+        /// The primary sends entries. An empty message serves as a heartbeat.
         Ship {
             /// The primary's epoch.
             epoch: Ballot,

@@ -59,9 +59,9 @@ roles! {
 timers! {
     /// Its timers.
     pub enum Timer {
-        /// A backup has not heard from a primary for this time.
+        /// A backup has timed out waiting for the primary.
         Failover "failover timeout" Shown,
-        /// The primary ships entries again that have not been acknowledged.
+        /// The primary resends unacknowledged entries.
         Heartbeat "heartbeat" Hidden,
     }
 }

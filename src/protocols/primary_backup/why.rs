@@ -31,18 +31,19 @@ reasons! {
         WaitsAlready {} Routine "Alsberg and Day 1976",
         /// {me} has already executed this request, so it resends the reply.
         AnswerAgain {} Step "Alsberg and Day 1976",
-        /// {me} believes it is the primary and serves the read from its local data (value: {value}).
+        /// {me} believes it is the primary, so it replies to the read with its locally stored value
+        /// ({value}).
         Read { value: Option<Value> } Step "Gray et al. 1996 §1",
-        /// {me} is a backup, so it redirects the client (known primary: {to}).
+        /// {me} is a backup, so it redirects the client to the last known primary ({to}).
         Redirect { to: Option<NodeId> } Step "Alsberg and Day 1976",
         /// {me} appends {count} entries from {leader}, starting at index {first}.
         Append { first: Index, count: u32, leader: NodeId } Step "Alsberg and Day 1976",
-        /// {me} hears from the primary {from} and already has its log up to index {upto}.
+        /// {me} receives a message from the primary, {from}. Their logs already match up to index {upto}.
         HasAll { from: NodeId, upto: Index } Routine "Alsberg and Day 1976",
         /// {me} discards its entries from index {from} onwards because they conflict with {leader}'s log.
         Discard { from: Index, until: Index, leader: NodeId } Notable "Gray et al. 1996 §1",
-        /// {me} has no matching entry at index {prev} (its log ends at {own}), so it requests the entries
-        /// from index {next} onwards.
+        /// {me} has no matching entry at index {prev}, so it requests the entries from index {next} onwards.
+        /// Its own log ends at index {own}.
         LacksBefore { prev: Index, own: Index, next: Index } Step "Alsberg and Day 1976",
         /// {me} learns that {from} has replicated the log up to index {upto}.
         CountShipped { from: NodeId, upto: Index } Routine "Alsberg and Day 1976",

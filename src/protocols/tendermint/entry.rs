@@ -35,9 +35,9 @@ impl Listed for Tendermint {
             misreadings: &[
                 text!(
                     "misreading",
-                    "A fork requires at least a third of the stake, but that is not always enough. The \
-                     honest validators must also split into two groups that each form a quorum with the \
-                     Byzantine validators."
+                    "A fork requires at least a third of the stake to be Byzantine, but that is not always \
+                     enough. The honest validators must also split into two groups that each form a quorum \
+                     with the Byzantine validators."
                 ),
                 text!(
                     "misreading-2",

@@ -22,7 +22,7 @@ variants! {
             /// The request.
             command: Command,
         },
-        /// What the sender holds for its height.
+        /// The proposals and votes that the sender has collected at its current height.
         Gossip {
             /// That height.
             height: Index,
@@ -31,7 +31,7 @@ variants! {
             /// The request that has waited longest.
             request: Option<Command>,
         },
-        /// Committed blocks, each of which stands for itself and its quorum of precommits.
+        /// Committed blocks. Their precommit certificates are implied.
         Blocks {
             /// The height of the first.
             first: Index,

@@ -123,13 +123,13 @@ pub struct Tendermint {
 /// What a validator waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Step {
-    /// A reason to begin the height.
+    /// Waiting for a reason to start the height.
     Idle,
-    /// The proposal.
+    /// Waiting for the proposal.
     Propose,
-    /// Prevotes: it has sent its own.
+    /// Has prevoted and is waiting for the other prevotes.
     Prevote,
-    /// Precommits: it has sent its own.
+    /// Has precommitted and is waiting for the other precommits.
     Precommit,
 }
 

@@ -11,8 +11,8 @@ pub(super) const SPEC: Spec = Spec {
     name: text!("name", "Tendermint"),
     summary: text!(
         "summary",
-        "Validators vote twice on each block, and a quorum is over two thirds of the stake. Byzantine \
-         validators with under a third cannot fork the chain, and any fork leaves signed evidence."
+        "Each block is voted on twice, and a quorum is over two thirds of the stake. Attackers with under \
+         a third of the stake cannot fork the chain, and any fork leaves signed evidence."
     ),
     sources: &[Source {
         by: "E. Buchman, J. Kwon, Z. Milosevic",
@@ -64,15 +64,15 @@ roles! {
 timers! {
     /// Its timers.
     pub enum Timer {
-        /// No proposal has come.
+        /// No proposal arrived in time.
         Propose "proposal" Shown,
-        /// A quorum has prevoted, but not for one block.
+        /// A quorum has prevoted, but not for the same block.
         Prevote "prevotes" Shown,
-        /// A quorum has precommitted, but not one block.
+        /// A quorum has precommitted, but not for the same block.
         Precommit "precommits" Shown,
-        /// No request has come.
+        /// No request arrived in time.
         Idle "empty block" Hidden,
-        /// The height lasts, so the validator passes on what it holds.
+        /// The height is still undecided, so the validator gossips the votes that it has collected.
         Gossip "gossip" Hidden,
     }
 }

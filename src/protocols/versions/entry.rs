@@ -35,8 +35,8 @@ impl Listed for VersionStore {
             ),
             tolerates: text!(
                 "about.tolerates",
-                "any nodes crashing or being isolated, as long as enough fallback nodes remain. Clock skew \
-                 matters only with “last writer wins”"
+                "the crash or isolation of any number of nodes, as long as enough fallback nodes remain. \
+                 Clock skew matters only with “last writer wins”"
             ),
             misreadings: &[
                 text!(

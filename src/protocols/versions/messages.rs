@@ -10,9 +10,9 @@ pub enum Purpose {
     Write,
     /// The sender held the version for the receiver.
     HandOff,
-    /// A read found the receiver behind.
+    /// A read found that the receiver is out of date.
     Repair,
-    /// A comparison found the receiver behind.
+    /// Anti-entropy found that the receiver is out of date.
     Sync,
 }
 
@@ -66,14 +66,14 @@ variants! {
             /// Whether this is an answer to another digest. An answer contains only the keys that differ.
             answer: bool,
         },
-        /// Asks for the names of the versions of a key.
+        /// Asks for a key's version numbers.
         Inquire {
             /// The key.
             key: Key,
             /// The request to which the question belongs.
             request: RequestId,
         },
-        /// The names of the versions of a key.
+        /// A key's version numbers.
         Named {
             /// The key.
             key: Key,

@@ -145,7 +145,7 @@ pub struct Durable {
 pub enum Write {
     /// The node accepts its n-th write of a key.
     Issued(Key, u32),
-    /// The node keeps a version, beside the present ones or in their place.
+    /// The node stores a version, either as a sibling of the existing versions or as their replacement.
     Keep {
         /// The version.
         version: Version,
@@ -158,7 +158,7 @@ pub enum Write {
     Replace(Version),
     /// The node holds a version for another node.
     Hold(NodeId, Version),
-    /// The node for which a version was held has it now.
+    /// A hinted version has been handed off to its owner.
     HandedOver(NodeId, Key, Ballot),
 }
 

@@ -18,7 +18,7 @@ pub(super) enum Standing {
     Known,
     /// The version is present or replaced, and with last-writer-wins it adds to the vector.
     Grown,
-    /// The writer of a present version had seen this one.
+    /// A stored version supersedes this one.
     Old(Ballot),
     /// The version is new, and covers this number of present ones.
     New(u32),

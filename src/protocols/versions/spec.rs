@@ -63,11 +63,11 @@ roles! {
 timers! {
     /// Its timers.
     pub enum Timer {
-        /// Asks the replicas that have not answered again, or stand-ins for them.
+        /// Resends requests to unresponsive replicas or to their fallbacks.
         Retry "retry" Hidden,
         /// Compares versions with another replica.
         Compare "anti-entropy" Shown,
-        /// Tries to hand over the versions that are held for others.
+        /// Attempts a hinted handoff.
         HandOff "handoff" Shown,
     }
 }

@@ -17,7 +17,7 @@ reasons! {
         /// seen. It waits for a quorum (at least {needed} votes).
         CoordinateWrite { version: Ballot, key: Key, value: Value, needed: Weight } Step "Dynamo §4.4, §4.5",
         /// {me} writes “{value}” to {key} as version {version} and waits for a quorum (at least {needed}
-        /// votes). The client had read no version, so none is replaced.
+        /// votes). This is a blind write, so it replaces nothing.
         WriteBlind { version: Ballot, key: Key, value: Value, needed: Weight } Step "Dynamo §4.4",
         /// {me} recognises a retry of the write of “{value}” to {key}. It reuses version {version} and waits
         /// for a quorum (at least {needed} votes) to store it.
@@ -84,7 +84,7 @@ reasons! {
         /// {me} stores version {version} of {key} with a hint, so that it can hand it off when {owner} is
         /// reachable again.
         HoldFor { version: Ballot, key: Key, owner: NodeId } Notable "Dynamo §4.6",
-        /// {me} tries to hand off {count} versions stored on behalf of other nodes, starting with {owner}.
+        /// {me} tries to hand off {count} versions that it stored for other nodes. It contacts {owner} first.
         HandOff { count: u32, owner: NodeId } Step "Dynamo §4.6",
         /// {owner} now has version {version} of {key}, so {me} deletes its hinted copy.
         HandedOver { version: Ballot, key: Key, owner: NodeId } Notable "Dynamo §4.6",
@@ -93,7 +93,8 @@ reasons! {
         Compare { to: NodeId, keys: u32 } Routine "Dynamo §4.7",
         /// {me} and {from} have the same versions of all the keys that they share.
         Same { from: NodeId } Routine "Dynamo §4.7",
-        /// {me} and {from} disagree about {key}, so they exchange their versions (differing keys: {keys}).
+        /// {me} and {from} exchange their versions of {key} because the checksums differ. In total, they
+        /// disagree on {keys} of their keys.
         Differ { from: NodeId, keys: u32, key: Key } Step "Dynamo §4.7",
         /// {me} ignores a late reply from {from} about {key} because it is no longer needed.
         IgnoredAnswer { from: NodeId, key: Key } Routine "Dynamo §4.5",
@@ -112,13 +113,14 @@ reasons! {
         /// No replica of {key} has any votes, so no quorum is possible. {me} reports this to the client
         /// immediately.
         NobodyCounts { key: Key } Notable "Dynamo §4.5",
-        /// {me} replies to {to} with its version numbers for {key} ({count} in total), but not the values.
+        /// {me} tells {to} that it has {count} versions of {key}. It sends only the version numbers, not the
+        /// values.
         TellNames { key: Key, to: NodeId, count: u32 } Routine "Gifford 1979",
         /// {from} has reported its version numbers for {key}. The read has {weight} of the {needed} votes
-        /// needed, and also needs the values from an up-to-date copy.
+        /// needed. It must also get the latest value.
         CountNames { from: NodeId, key: Key, weight: Weight, needed: Weight } Step "Gifford 1979",
-        /// {me} already has the newest versions of {key} reported by a quorum ({weight} votes), so it does
-        /// not wait for those replicas to send the values.
+        /// A quorum ({weight} votes) has reported its version numbers for {key}. {me} already has the newest
+        /// values, so it does not need to fetch them.
         FoundCurrent { key: Key, weight: Weight } Step "Gifford 1979",
     }
 }

@@ -97,7 +97,7 @@ impl Eventually for PrimaryAnswers {
         witness.args.push(("primary", Arg::Nodes(primary)));
         witness.nodes = NodeSet::full(nodes.count()).minus(primary);
         witness.text = if witness.nodes.is_empty() {
-            text!("{what} all nodes are in the primary component, so the cause is not a lack of votes.")
+            text!("{what} all nodes are in the primary component, so the problem is not a missing quorum.")
         } else {
             witness.args.push(("down", Arg::Nodes(witness.nodes)));
             text!(
@@ -148,8 +148,8 @@ fn explained(mut witness: Witness, electorate: &Electorate, nodes: &dyn Nodes) -
     let has_role = |role: Office| circle.iter().any(|node| nodes.inspect(node).role == role as u8);
     let text = if has_role(Office::InDoubt) {
         text!(
-            "{what} the running nodes that can reach each other ({circle}) lack a majority of an attempted \
-             component, which other nodes may have formed."
+            "{what} an earlier attempt to form a primary component may have succeeded, and the connected \
+             nodes ({circle}) lack a majority of its votes."
         )
     } else if last.staying().is_empty() && !electorate.is_quorum(&last, circle) {
         text!(
@@ -158,11 +158,11 @@ fn explained(mut witness: Witness, electorate: &Electorate, nodes: &dyn Nodes) -
         )
     } else if !electorate.is_quorum(&last, circle) {
         text!(
-            "{what} the running nodes that can reach each other ({circle}) have {votes} of the {total} \
-             votes in their last known primary component ({last}), which is not a majority."
+            "{what} the connected nodes ({circle}) lack a majority. They have only {votes} of the {total} \
+             votes in their last known primary component ({last})."
         )
     } else if has_role(Office::Stale) || circle.and(with_data).is_empty() {
-        text!("{what} none of the running nodes that can reach each other ({circle}) has the current data.")
+        text!("{what} none of the connected nodes ({circle}) has the latest data.")
     } else {
         let text = text!(
             "{what} the connected nodes have enough votes from the last primary component, but no \

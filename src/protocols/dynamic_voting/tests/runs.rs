@@ -102,8 +102,8 @@ fn a_standstill_is_explained_by_the_last_primary_component() {
     );
     assert_eq!(
         reason(&*run),
-        "There is no primary component: the running nodes that can reach each other (S1, S2) have 2 of the \
-         4 votes in their last known primary component (S1, S2, S3, S4), which is not a majority."
+        "There is no primary component: the connected nodes (S1, S2) lack a majority. They have only 2 of \
+         the 4 votes in their last known primary component (S1, S2, S3, S4)."
     );
 }
 
@@ -114,7 +114,7 @@ fn an_arbiter_and_a_node_that_has_missed_writes_do_not_serve() {
         "faults": [{"crash": "S2", "from": 500, "until": 2_000}, {"crash": "S1", "from": 1_500}],
     }));
     assert!(writes(&*run, 1_000, 1_500) && !writes(&*run, 1_550, 5_000));
-    assert!(reason(&*run).ends_with("(S2, S3) has the current data."), "{}", reason(&*run));
+    assert!(reason(&*run).ends_with("(S2, S3) has the latest data."), "{}", reason(&*run));
 }
 
 #[test]

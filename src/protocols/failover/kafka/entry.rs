@@ -40,7 +40,7 @@ impl Listed for Kafka {
         objection: Some(|setup| {
             let (asked, brokers) = (Set::of(setup.settings).min_isr, setup.rule.nodes() - 1);
             too_few(setup)
-                .or_else(|| too_many("min.insync.replicas", asked, brokers, text!("Kafka uses that number")))
+                .or_else(|| too_many("min.insync.replicas", asked, brokers, text!("Kafka uses that limit")))
                 .or_else(|| weights(setup))
         }),
         per_write: &["acks", "delivery.timeout.ms"],

@@ -87,7 +87,7 @@ flaws! {
 variants! {
     /// A message.
     pub enum Message {
-        /// A broker keeps its session.
+        /// A broker renews its session.
         Heartbeat {
             /// The leader epoch that it knows.
             epoch: Ballot,
@@ -96,7 +96,7 @@ variants! {
             /// Whether it had stopped cleanly.
             is_clean: bool,
         },
-        /// The controller's record.
+        /// The controller's partition metadata.
         Metadata {
             /// The record.
             partition: Partition,
@@ -171,13 +171,13 @@ reasons! {
         Expand { follower: NodeId } Step "Kafka design, replication",
         /// {me} proposes removing {follower} from the ISR because it has been lagging for too long.
         Shrink { follower: NodeId } Notable "Kafka design, replication",
-        /// The operator asks the controller to elect {me}, even if it is missing writes.
+        /// The operator asks the controller to elect {me}, even if that broker is missing writes.
         AskForElection {} Notable "Kafka, KIP-460",
         /// {me} checks the broker sessions and finds that none has expired.
         SessionsHold {} Routine "Kafka, KIP-631",
         /// {me} renews {broker}'s session.
         RenewSession { broker: NodeId } Routine "Kafka, KIP-631",
-        /// {me} registers {broker}, which is back online.
+        /// {me} registers {broker} as a live broker.
         Register { broker: NodeId } Step "Kafka, KIP-631",
         /// {me} fences {broker} because the broker's session has ended.
         Fence { broker: NodeId } Notable "Kafka, KIP-631",

@@ -69,7 +69,7 @@ variants! {
             /// The sender's epoch.
             epoch: Ballot,
         },
-        /// The sender takes writes.
+        /// The sender accepts writes.
         Leads {
             /// Its epoch.
             epoch: Ballot,

@@ -132,12 +132,13 @@ variants! {
             /// Its last position.
             position: u64,
         },
-        /// An operator wants the sender promoted. From the leader: it cannot reach the candidate, and stays.
+        /// Requests a manual failover to the sender. If the leader sends it, the failover is cancelled
+        /// because the candidate is unreachable.
         Failover {
             /// The timeline that it knows.
             epoch: Ballot,
         },
-        /// The store's keys.
+        /// The cluster state stored in etcd.
         View {
             /// The keys.
             keys: Keys,
@@ -162,14 +163,14 @@ variants! {
             /// Whether its database takes writes.
             is_primary: bool,
         },
-        /// A primary that cannot reach the store asks a member to stay with it.
+        /// A primary that cannot reach etcd asks a member to keep following it.
         Failsafe {
             /// Its timeline.
             epoch: Ballot,
             /// The time on its clock.
             sent: LocalTime,
         },
-        /// The member stays.
+        /// The member confirms that it still follows the primary.
         FailsafeSeen {
             /// The timeline of the question.
             epoch: Ballot,
@@ -206,7 +207,7 @@ timers! {
         Promote "promote" Shown,
         /// The next round of an agent's loop.
         Loop "loop" Hidden,
-        /// In the store, the lease ends. At the primary, it has not been renewed in time.
+        /// In etcd, the lease expires. On the primary, the deadline for renewing it passes.
         Lease "lease timer" Shown,
         /// A standby stops waiting for the others' positions.
         Race "race timer" Shown,
@@ -221,7 +222,7 @@ reasons! {
     pub enum Why after Shared {
         /// {me}'s agent polls etcd.
         Cycle {} Routine "Patroni, ha.py",
-        /// etcd returns the cluster state (leader: {leader}) to {me}'s agent.
+        /// {me}'s agent reads the cluster state from etcd, including the current leader ({leader}).
         ReadKeys { leader: Option<NodeId> } Routine "Patroni, ha.py",
         /// {me}'s agent could not renew its lease, so it demotes the database.
         GiveUpLease {} Notable "Patroni, ha.py",
@@ -231,7 +232,7 @@ reasons! {
         StayWith { primary: NodeId } Step "Patroni, ha.py",
         /// {me} records {from}'s reply.
         CountMember { from: NodeId } Routine "Patroni, ha.py",
-        /// {me} updates the list of standbys that its commits wait for ({count} listed).
+        /// {me} updates its list of synchronous standbys, which now has {count} members.
         WaitFor { count: u32 } Notable "Patroni, ha.py",
         /// {me} cannot be promoted because etcd does not list it as an eligible standby.
         NotInKey {} Step "Patroni, ha.py",
@@ -259,7 +260,7 @@ reasons! {
         GrantLease { leader: NodeId, epoch: Ballot } Notable "Patroni, dcs/etcd3.py",
         /// {me} records that {leader}'s lease has ended.
         EndLease { leader: NodeId } Notable "Patroni, dcs/etcd3.py",
-        /// {me} updates the list of standbys that can be promoted ({count} listed).
+        /// {me} updates the list of standbys that can be promoted. The list now has {count} members.
         RecordStandbys { count: u32 } Notable "Patroni, dcs/etcd3.py",
         /// {me} records {candidate} as the failover candidate.
         NameCandidate { candidate: NodeId } Step "Patroni, dcs/etcd3.py",

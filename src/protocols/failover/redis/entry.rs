@@ -61,7 +61,7 @@ fn objection(setup: &Setup<'_>) -> Option<Witness> {
     let config = Redis::configure(setup);
     let (set, sentinels, replicas) = (&config.set, config.controllers.len(), config.servers.len() - 1);
     let wait = config.sets().map(|set| set.wait).max().unwrap_or(0);
-    too_many("sentinels", set.sentinels, sentinels, text!("the first node remains a data server"))
+    too_many("sentinels", set.sentinels, sentinels, text!("the first node remains a Redis server"))
         .or_else(|| too_many("quorum", set.quorum, sentinels, text!("a failover can never start")))
         .or_else(|| {
             too_many("min-replicas-to-write", set.min_replicas, replicas, text!("every write is rejected"))

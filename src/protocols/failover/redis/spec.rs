@@ -72,7 +72,7 @@ settings! {
 variants! {
     /// A message.
     pub enum Message {
-        /// A sentinel asks a server how it is.
+        /// A sentinel requests a server's status.
         Ping {
             /// The primary, as the sentinel knows it.
             config: Ballot,
@@ -90,7 +90,7 @@ variants! {
             /// How long it has known its link to be down.
             down_for: Span,
         },
-        /// A sentinel tells the others whom it takes for the primary.
+        /// A sentinel tells the others which server it considers the primary.
         Hello {
             /// The primary, with the epoch of its promotion.
             config: Ballot,
@@ -156,8 +156,8 @@ timers! {
 reasons! {
     /// Why a node acts.
     pub enum Why after Shared {
-        /// {me} rejects the write because it has recently heard from {good} replicas and the minimum is
-        /// {needed}.
+        /// {me} rejects the write because too few replicas have responded recently ({good} of the {needed}
+        /// required).
         TooFewReplicas { good: u32, needed: u32 } Notable "Redis, replication.c",
         /// {me} does not write to disk yet because there have been too few changes.
         NothingToSave {} Routine "Redis, server.c",

@@ -20,7 +20,7 @@ pub struct VectorsGrow {
 pub static VECTORS_GROW: PropertyWord = PropertyWord {
     id: "vectors-grow",
     name: text!("Version vectors only grow"),
-    statement: text!("a node's version vector for a key always includes its earlier vectors for that key"),
+    statement: text!("a node's version vector for a key never goes backwards"),
 };
 
 impl VectorsGrow {
