@@ -293,7 +293,7 @@ fn two_students_never_become_one_in_silence() {
     for list in [format!("Ida {ida} Max {max}"), format!("Ida,{max}\nIda,{ida}")] {
         let grades = grades(&list);
         assert_eq!((reached(&grades), grades.problems.len()), (vec![Some(0)], 1));
-        assert!(grades.problems[0].why.en.contains("signed “Max”"));
+        assert!(grades.problems[0].why.en.contains("under the name “Max”"));
     }
     let merged = grades(&format!("name,email,link\nIda,a@b.org,{ida}\nIda Berg,a@b.org,{ida}"));
     assert_eq!(merged.problems.iter().map(|problem| problem.line).collect::<Vec<_>>(), [3]);

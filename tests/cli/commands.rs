@@ -467,7 +467,7 @@ fn explore_says_what_bounds_leave_out() {
     assert_eq!((&told["distinct"], told["outside"].as_u64().is_some_and(|n| n > 0)), (&1.into(), true));
     let properties = told["properties"].as_array().expect("properties");
     assert!(!properties.is_empty() && properties.iter().all(|one| one["holds"].is_null()), "{told}");
-    assert!(told["message"].as_str().is_some_and(|text| text.contains("skipped as out of bounds")), "{told}");
+    assert!(told["message"].as_str().is_some_and(|text| text.contains("skipped successor states")), "{told}");
     let roomy = ["--timeouts", "1", "--requests", "0", "--in-flight", "64"];
     let (_, told) = explored(&[&["raft/first-election"][..], &roomy].concat());
     assert_eq!((&told["result"], &told["outside"]), (&"complete".into(), &0.into()));

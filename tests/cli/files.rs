@@ -332,7 +332,7 @@ fn a_refusal_has_a_reason_and_names_its_limit() {
             with_file(&["sweep"], "range.json", sweep("draw")),
         ] {
             assert!(
-                code == 2 && errors.contains(&format!("between 1 and 100000 values, but got {count}")),
+                code == 2 && errors.contains(&format!("1 to 100000 values, but got {count}")),
                 "{errors}"
             );
         }

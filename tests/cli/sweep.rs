@@ -201,7 +201,7 @@ fn stretches_are_printed_with_exact_borders() {
     assert_eq!(ends, [["280", "301"], ["301.001", "321"], ["321.001", "340"]]);
     assert_eq!(
         (&lines[1]["outcome"], &lines[1]["say"]),
-        (&"fine".into(), &"a delivered write times out".into())
+        (&"fine".into(), &"a write arrives but times out".into())
     );
     assert!(lines.iter().all(|line| line["examined"] == true), "{told}");
 }

@@ -170,7 +170,7 @@ fn what_is_left_out_is_counted() {
     // Each node may time out, and then sends requests to two others.
     assert_eq!((one.progress(), one.counts().distinct, one.counts().outside), (Progress::Bounded, 1, 3));
     let sentences = [Lang::En, Lang::Zh].map(|lang| one.sentence(lang));
-    assert!(sentences[0].contains("skipped as out of bounds: 3."), "{}", sentences[0]);
+    assert!(sentences[0].contains("outside the bounds (3 in total)."), "{}", sentences[0]);
     assert!(sentences[1].contains("3 个"), "{}", sentences[1]);
     // The first node that times out has two messages in flight, either of which may be duplicated; there are
     // three such nodes.

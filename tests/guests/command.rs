@@ -36,7 +36,7 @@ fn a_defect_is_named_and_the_other_nodes_go_on() {
         ("spins", "S2 (Ask) keeps triggering itself"),
         ("strays", "S2 (Act) refers to a node that is not in the cluster"),
         ("babbles", "two million effects"),
-        ("leaps", "number is too large"),
+        ("leaps", "number that is too large"),
         ("poses", "not listed under `roles`"),
     ] {
         let (code, said) = guests("verify -", &unruly(vice, &json!(["clean"])));

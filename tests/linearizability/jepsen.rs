@@ -246,7 +246,7 @@ fn sets_and_counters_are_read_as_a_whole() {
     assert_eq!([told("#{20 10}"), told("[10 20]"), told("30")], ["set ", "set ", "counter "]);
     assert_eq!(told("#{10}"), "set The set returned by the read is missing 20.");
     assert_eq!(told("#{10 20 30}"), "set No client had added 30.");
-    assert_eq!(told("20"), "counter Given the add operations, the counter could only be 30.");
+    assert_eq!(told("20"), "counter Based on the `add` operations, the counter's value could only be 30.");
     let keyed =
         serial(&[("add", "[1 5]", "[1 5]"), ("add", "[2 6]", "[2 6]"), ("read", "[1 nil]", "[1 #{5}]")]);
     assert_eq!(wrong_line(&checked(&edn(&keyed))), None);

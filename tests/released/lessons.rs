@@ -134,7 +134,7 @@ fn a_student_whose_edition_is_outvoted_is_named() {
     let (own, earlier) = (solutions(lesson), solutions(&released(&lesson.id)));
     let grades = grades(lesson, &[rows("Ann", &own), rows("Bo", &own), rows("Cy", &earlier)].concat());
     let named =
-        grades.problems.iter().filter(|problem| problem.why.en.contains("more goals in another version"));
+        grades.problems.iter().filter(|problem| problem.why.en.contains("higher against another version"));
     assert_eq!(named.map(|problem| &problem.name).collect::<Vec<_>>(), ["Cy"]);
 }
 

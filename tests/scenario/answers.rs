@@ -57,7 +57,8 @@ fn a_cluster_that_becomes_stuck_is_reported_with_the_cause() {
     assert_eq!(headline(&session), "The cluster now gets stuck.");
     assert_eq!(
         more(&session),
-        "From 170 ms onwards, S1 is down, and there is no quorum (votes reachable: 2, needed: 3)."
+        "From 170 ms onwards, service is interrupted because there is no quorum (votes reachable: 2, needed: 3). \
+         Meanwhile, S1 is down."
     );
 }
 
@@ -90,10 +91,10 @@ fn another_chosen_value_is_told_first() {
 fn a_point_that_a_fault_brings_about_is_told_at_its_moment_and_so_is_its_end() {
     let mut session = story("lock-service/fencing");
     set(&mut session, Parameter::Fault(0), 700_000);
-    assert!(headline(&session).starts_with("The event “a holder’s token goes stale” no longer occurs"));
+    assert!(headline(&session).starts_with("A holder’s token goes stale only in the original run"));
     let mut session = told(session.scenario());
     set(&mut session, Parameter::Fault(0), 510_000);
-    assert!(headline(&session).starts_with("The event “a holder’s token goes stale” now occurs"));
+    assert!(headline(&session).starts_with("A holder’s token goes stale only in this run"));
     assert!((Time::ms(800)..Time::ms(970)).contains(&session.frame().at));
 }
 
@@ -151,7 +152,8 @@ fn a_much_longer_outage_is_told_with_its_cause() {
     set(&mut session, S1, 2);
     assert_eq!(row(&session, "Longest outage").expect("an outage"), ["242 ms", "670 ms"]);
     assert!(
-        more(&session).starts_with("From 180 to 700 ms, S1 is down, and there is no quorum"),
+        more(&session).starts_with("From 180 to 700 ms, service is interrupted because there is no quorum")
+            && more(&session).ends_with("Meanwhile, S1 is down."),
         "{}",
         more(&session)
     );

@@ -166,7 +166,7 @@ fn a_message_that_a_liar_could_not_have_signed_is_refused() {
     for (more, path, said) in [
         (lie("S2", "Prevote"), "lies[0].from", "liar"),
         (lie("S2'", "Prevote"), "lies[0].from", "S2'"),
-        (lie("S1", "Gossip"), "lies[0].kind", "signs itself"),
+        (lie("S1", "Gossip"), "lies[0].kind", "itself signs"),
         (json!({"lies": [{"answers": "S2"}]}), "lies[0].answers", "liar"),
     ] {
         let refusal = read(more).expect_err(path);

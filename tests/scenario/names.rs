@@ -23,7 +23,7 @@ fn an_unfit_name_gets_one_sentence() {
     for (name, expected) in [
         ("n".repeat(25).as_str(), "24"),
         ("FRA", "a name that is not used by another node"),
-        ("<b>ams</b>", "using only letters, digits"),
+        ("<b>ams</b>", "made of letters, digits"),
         ("S3", "a name that cannot be confused with another node"),
         ("s3", "a name that cannot be confused with another node"),
         ("majority", "a name that cannot be confused with another node"),

@@ -286,7 +286,7 @@ fn a_moved_fault_is_shown_while_the_request_that_it_meets_is_the_latest() {
     let mut session = in_both();
     set(&mut session, Parameter::Start(1), 211_000);
     assert!(
-        more(&session).starts_with("S1 is down from 211 ms, after the node has received write “b”"),
+        more(&session).starts_with("S1 receives write “b” and then goes down at 211 ms"),
         "{}",
         more(&session)
     );

@@ -44,7 +44,7 @@ fn a_crash_of_the_leader_leaves_the_client_in_doubt_between_request_and_answer()
         told(&found),
         [
             (280_000, 301_000, "a request times out"),
-            (301_001, 321_000, "a delivered write times out"),
+            (301_001, 321_000, "a write arrives but times out"),
             (321_001, 340_000, "there is an outage"),
         ]
     );

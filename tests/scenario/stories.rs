@@ -135,8 +135,8 @@ fn a_story_that_is_wrong_is_told_with_the_place() {
     );
     only(
         &|document| document["story"][1]["show"] = json!(["S2"]),
-        "`story[1].when`: The claim specifies a `node` that the story step shows. — the event may happen on \
-         another node",
+        "`story[1].when`: The claim's `node` is one of the nodes shown in this story step. — the event may \
+         happen on another node",
     );
     only(
         &|document| document["story"][9]["goal"] = json!([{ "role": "leader", "node": "S1" }]),

@@ -298,7 +298,7 @@ fn a_label_says_only_what_happens_in_its_runs() {
     let found = ranges(document, Parameter::End(0), 520_000..=1_000_000, 400);
     assert_eq!(
         Vec::from_iter(found.iter().map(|range| range.label.en.as_str())),
-        ["a delivered write times out"]
+        ["a write arrives but times out"]
     );
 }
 
@@ -401,7 +401,7 @@ fn the_search_for_ranges_keeps_its_released_names() {
         .expect("a range");
     while search.advance() {}
     let stretches: Vec<quorate::sweep::Stretch> = search.stretches();
-    assert!(stretches.iter().any(|one| one.say.en == "a delivered write times out" && !one.is_mixed));
+    assert!(stretches.iter().any(|one| one.say.en == "a write arrives but times out" && !one.is_mixed));
 }
 
 #[test]

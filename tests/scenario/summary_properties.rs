@@ -180,7 +180,7 @@ fn the_narrator_tells_consequences(inputs: u64) {
             says_at(outage.from(), "unavailable because")
                 && (outage.end_event.is_none() || says_at(outage.until, "available again"))
         });
-        let stuck = ["The cluster is stuck", "The cluster is considered stuck"];
+        let stuck = ["The cluster is stuck", "the run is reported as stuck"];
         let tells_stuck = stuck.iter().any(|part| ending.contains(part)) == summary.is_stuck();
         (!(tells_losses && tells_outage && tells_stuck))
             .then(|| format!("{tells_losses} {tells_outage} {tells_stuck}"))

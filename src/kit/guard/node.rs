@@ -27,9 +27,10 @@ const DIFFERS: Text = text!(
 const UNDECLARED: Text =
     text!("{place} uses an item that is not listed under `{detail}` in the protocol's Spec.");
 const STRANGER: Text = text!("{place} refers to a node that is not in the cluster.");
-const FAR_SLOT: Text =
-    text!("{place} decides a value for a slot number that is too large. Number slots consecutively from 0 or \
-         1.");
+const FAR_SLOT: Text = text!(
+    "{place} decides a value for a slot number that is too large. Number slots consecutively from 0 or \
+         1."
+);
 const EMPTY_RANGE: Text = text!("{place} sets a timer whose maximum delay is less than its minimum.");
 
 /// A node twice, and a copy of its disk on which each write is tried first.

@@ -51,7 +51,9 @@ pub static MONOTONIC_WRITES: PropertyWord = PropertyWord {
 pub static WRITES_FOLLOW_READS: PropertyWord = PropertyWord {
     id: "writes-follow-reads",
     name: text!("Writes follow reads"),
-    statement: text!("after seeing a write, a reader never sees an older value that its writer had previously read"),
+    statement: text!(
+        "after seeing a write, a reader never sees an older value that its writer had previously read"
+    ),
 };
 
 /// All four guarantees, in the order of the paper.

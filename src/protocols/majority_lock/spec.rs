@@ -26,7 +26,7 @@ pub const SPEC: Spec = Spec {
         papers::LOCKING,
         papers::LEASES,
     ],
-    epoch: Epoch { name: text!("epoch", "grant"), kind: ArgKind::Number },
+    epoch: Epoch { name: text!("epoch", "lease"), kind: ArgKind::Number },
     phases: PHASES,
     must_meet: &[MeetRule {
         a: ACQUIRE,

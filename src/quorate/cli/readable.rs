@@ -113,7 +113,11 @@ pub(super) fn search(result: &Value, lang: Lang) -> Vec<String> {
     let unchecked = items(&result["unchecked"]).iter().filter_map(|check| check["property"].as_str());
     lines.extend(crate::verdict::not_checked(&unchecked.collect::<Vec<_>>(), lang));
     if found.is_null() && !items(&coverage["never"]).is_empty() {
-        lines.push(said!(lang, "Protocol rules not covered: {names}", names = listed(&coverage["never"], plain)));
+        lines.push(said!(
+            lang,
+            "Protocol rules not covered: {names}",
+            names = listed(&coverage["never"], plain)
+        ));
     }
     lines.extend(to_watch(&found["link"], lang));
     lines

@@ -52,10 +52,16 @@ impl Reason {
             Evidence::Outage { from, until, cause: why, faults } => {
                 let is_in_cause = matches!((why, &faults[..]), (OutageCause::BlockedOnCoordinator(node), [fault]) if fault.stops(*node));
                 let text = match (faults.is_empty() || is_in_cause, until.is_some()) {
-                    (true, true) => text!("from {from} to {until} ms, service is interrupted because {cause}"),
+                    (true, true) => {
+                        text!("from {from} to {until} ms, service is interrupted because {cause}")
+                    }
                     (true, false) => text!("from {from} ms onwards, service is interrupted because {cause}"),
-                    (false, true) => text!("from {from} to {until} ms, service is interrupted because {cause}. Meanwhile, {faults}"),
-                    (false, false) => text!("from {from} ms onwards, service is interrupted because {cause}. Meanwhile, {faults}"),
+                    (false, true) => text!(
+                        "from {from} to {until} ms, service is interrupted because {cause}. Meanwhile, {faults}"
+                    ),
+                    (false, false) => text!(
+                        "from {from} ms onwards, service is interrupted because {cause}. Meanwhile, {faults}"
+                    ),
                 };
                 let (faults, until) = (all(faults).unwrap_or_default(), until.map_or(0, at));
                 text.with(
@@ -91,8 +97,10 @@ impl Reason {
                 } else {
                     text!("{node} receives {request} and then goes down at {at} ms")
                 };
-                let stop = text
-                    .with(lang, &[("node", &node), ("request", &request(one, lang)), ("at", &at(fault.from))]);
+                let stop = text.with(
+                    lang,
+                    &[("node", &node), ("request", &request(one, lang)), ("at", &at(fault.from))],
+                );
                 if one.is_write() {
                     said!(lang, "{stop}. The client cannot tell whether that attempt took effect", stop)
                 } else {

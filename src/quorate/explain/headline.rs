@@ -128,9 +128,11 @@ impl Comparison {
                 ms(*before),
                 ms(*now),
             ),
-            (Fact::Downtime(before), Fact::Downtime(now)) => {
-                instead(text!("the total outage time is {now} ms instead of {before} ms"), ms(*before), ms(*now))
-            }
+            (Fact::Downtime(before), Fact::Downtime(now)) => instead(
+                text!("the total outage time is {now} ms instead of {before} ms"),
+                ms(*before),
+                ms(*now),
+            ),
             (Fact::Latency(before), Fact::Latency(now)) => instead(
                 text!("the slowest request takes {now} ms instead of {before} ms"),
                 ms(*before),
@@ -151,8 +153,10 @@ impl Comparison {
                 (*now).into(),
             ),
             (Fact::ByzantineWeightTolerated(before), Fact::ByzantineWeightTolerated(now)) => instead(
-                text!("Byzantine nodes now need more than {now} votes to fork the log (previously more than \
-                     {before})"),
+                text!(
+                    "Byzantine nodes now need more than {now} votes to fork the log (previously more than \
+                     {before})"
+                ),
                 (*before).into(),
                 (*now).into(),
             ),

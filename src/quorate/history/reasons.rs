@@ -135,7 +135,11 @@ impl History {
             let found: i128 = self.object.text(value).parse().unwrap_or_default();
             let allowed = if least == most { least.to_string() } else { format!("{least}…{most}") };
             return (!(least..=most).contains(&found)).then(|| {
-                said!(lang, "Based on the `add` operations, the counter's value could only be {allowed}.", allowed)
+                said!(
+                    lang,
+                    "Based on the `add` operations, the counter's value could only be {allowed}.",
+                    allowed
+                )
             });
         };
         let read = reads.get(&failure.stuck)?;

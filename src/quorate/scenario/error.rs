@@ -44,8 +44,12 @@ impl Refusal {
                 )
             }
             Found::UnknownField if expected.is_empty() => {
-                said!(lang, "{path} is not allowed, because this protocol does not support any fields in this \
-                     object.", path)
+                said!(
+                    lang,
+                    "{path} is not allowed, because this protocol does not support any fields in this \
+                     object.",
+                    path
+                )
             }
             Found::UnknownField => {
                 said!(lang, "{path} is not one of the known fields: {expected}.", path, expected)

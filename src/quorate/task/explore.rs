@@ -327,7 +327,7 @@ mod tests {
         let what = What::Scenario { document: to_json(&plain), bounds: [0, 0, 1, 0, 0, 0, 1] };
         let Report::Explore(report) = run(what, 64) else { panic!("a result") };
         assert_eq!((report.reached, report.distinct, report.outside), (Reached::Bounded, 1, 3));
-        assert!(report.sentence.en.contains("skipped as out of bounds: 3"), "{}", report.sentence.en);
+        assert!(report.sentence.en.contains("the bounds (3 in total)"), "{}", report.sentence.en);
         assert!(report.sentence.zh.contains("3 个"), "{}", report.sentence.zh);
     }
 

@@ -272,7 +272,10 @@ mod tests {
         refused(r#"{"seeds": 50000}"#, "quorate sweep");
         refused(r#"{"vary": {"seed": "1..900/900"}}"#, "combinations of values: 900");
         refused(r#"{"vary": {"protocol": ["raft", "zab"]}, "to": {"role": "leader"}}"#, "protocol");
-        refused(r#"{"vary": {"disk": [1, 2, 1]}}"#, "`disk` must be a list of distinct values, but got a duplicate (1)");
+        refused(
+            r#"{"vary": {"disk": [1, 2, 1]}}"#,
+            "`disk` must be a list of distinct values, but got a duplicate (1)",
+        );
         refused(&format!(r#"{{"vary": {{"next": ["{}"]}}}}"#, "x".repeat(VARIED_MAX)), "too large");
         refused(&format!(r#"{{"draw": {{"seed": {:?}}}}}"#, Vec::from_iter(0..10_000)), "too large");
         // Each value fits alone.

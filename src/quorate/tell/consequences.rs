@@ -262,9 +262,10 @@ pub(super) fn add_ending(caption: &mut Caption, run: &dyn Cluster, lang: Lang) {
             lang,
             "The cluster is stuck. Even if the run continued, it would not recover before the deadline."
         )),
-        _ if summary.is_stuck() => {
-            Some(said!(lang, "The cluster did not make the required progress in time, so the run is reported as stuck."))
-        }
+        _ if summary.is_stuck() => Some(said!(
+            lang,
+            "The cluster did not make the required progress in time, so the run is reported as stuck."
+        )),
         _ if findings.iter().any(|finding| matches!(finding, Finding::CutShort(_))) => {
             Some(said!(lang, "The simulation stopped early because the run became too large."))
         }

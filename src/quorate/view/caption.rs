@@ -629,7 +629,11 @@ mod tests {
             )
         );
         let caption = said(&[1, 1, 1], 4, alone, Lang::En);
-        assert!(caption.text.ends_with("It can never reach a quorum because the cluster has only 3 votes in total."));
+        assert!(
+            caption
+                .text
+                .ends_with("It can never reach a quorum because the cluster has only 3 votes in total.")
+        );
     }
 
     #[test]

@@ -27,7 +27,6 @@ const TERMS: &[Term] = terms! {
     "epoch, epochs" "A numbered period of leadership. A later epoch supersedes earlier ones.";
     "flaw, flaws" "A well-known protocol bug that you can enable deliberately.";
     "follower, followers" "A node that replicates the leader’s updates.";
-    "grant" "Permission to hold a lock for a limited time. Grants are numbered.";
     "heartbeat, heartbeats" "A periodic message that shows that the sender is still alive.";
     "height, heights" "A block’s position in the chain.";
     "high watermark" "The log offset up to which all in-sync replicas have the data.";

@@ -31,7 +31,7 @@ fn a_set_up_that_cannot_work_gets_one_sentence() {
         ("postgresql-patroni", set(1, json!({})), "needs at least two nodes"),
         ("postgresql-patroni", set(4, json!({"ttl": 20_000})), "reduces them to 1000 and 9500 ms"),
         ("kafka", set(1, json!({})), "needs at least two nodes"),
-        ("kafka", set(3, json!({"min.insync.replicas": 3})), "at most 2, so Kafka uses that number"),
+        ("kafka", set(3, json!({"min.insync.replicas": 3})), "at most 2, so Kafka uses that limit"),
     ] {
         let objection = read(system, fields).objection().unwrap_or_else(|| panic!("nothing says: {said}"));
         let [en, zh] = [Lang::En, Lang::Zh].map(|lang| objection.sentence(lang));

@@ -144,12 +144,7 @@ impl Canvas<'_> {
                 joins
             });
             let leaders = run.leaders.iter().filter(|tenure| shard.contains(tenure.node));
-            bars.extend(self.tenures(
-                leaders,
-                (end, band(index)),
-                (text!("{node} leads"), epochs),
-                &outages,
-            ));
+            bars.extend(self.tenures(leaders, (end, band(index)), (text!("{node} leads"), epochs), &outages));
             bars.extend(outages);
         }
         let holds = (text!("{node} has the lock"), epochs);

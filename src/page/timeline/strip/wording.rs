@@ -4,6 +4,7 @@ use crate::host::Host;
 use crate::words::{self, number, say};
 use quorate::model::{Lang, SettingValue, said};
 use quorate::scenario::{Parameter, Scenario};
+use quorate::sim::FaultKind;
 use quorate::sweep::OutcomeRange;
 use quorate::verdict::Outcome;
 use quorate::view::names;
@@ -16,9 +17,11 @@ pub(super) fn name(host: &Host, parameter: Parameter, scenario: &Scenario, lang:
     let what =
         fault.map(|planned| host.named(&names::fault_title(&planned.fault.kind, scenario.instances(), lang)));
     let phase = |phase: usize| scenario.spec().phases.get(phase).map_or("", |word| word.name.get(lang));
+    let is_crash = fault.is_some_and(|planned| matches!(planned.fault.kind, FaultKind::Crash { .. }));
     match (parameter, what) {
         (Parameter::End(_), Some(what)) => said!(lang, "{what}, ending at", what),
-        (_, Some(what)) => said!(lang, "{what} at", what),
+        (_, Some(what)) if is_crash => said!(lang, "{what} at", what),
+        (_, Some(what)) => said!(lang, "{what}, starting at", what),
         (Parameter::Weight(node), _) => format!("{} =", host.weight_names(node, lang)[0]),
         (Parameter::Setting(index), _) => {
             format!("{} =", host.setting_name(&scenario.spec().settings[index], lang))

@@ -152,15 +152,18 @@ impl Sheet<'_> {
         };
         let number = match table.is_given {
             true => said!(lang, "number: {epoch}", epoch),
-            false => said!(lang, "small number: {epoch}", epoch),
+            false => said!(lang, "subscript: {epoch}", epoch),
         };
         let is_pale = |slot: &Slot| matches!(slot, Slot::Entry(tag, _) if tag.fill == Fill::Pale);
         let last = match table.rows.iter().flat_map(|row| &row.slots).any(is_pale) {
             true => (said!(lang, "committed elsewhere"), Some("pale")),
             false => (number, None),
         };
-        let usual =
-            vec![(said!(lang, "committed"), Some("solid")), (said!(lang, "uncommitted"), Some("dashed")), last];
+        let usual = vec![
+            (said!(lang, "committed"), Some("solid")),
+            (said!(lang, "uncommitted"), Some("dashed")),
+            last,
+        ];
         let keys = if table.keys.is_empty() { usual } else { table.keys.clone() };
         let all: String = keys.iter().map(|(words, _)| words.as_str()).collect();
         let font = fitted(&all, self.places.sizes.font - 2.0, (area.w - 76.0) / 0.92);

@@ -107,7 +107,10 @@ pub(super) fn twin_at(place: &Place<'_>, run: &Scenario) -> Option<Result<NodeId
     let mut twins =
         run.twins.iter().filter(|node| run.twin(**node).is_some_and(|twin| twin.to_string() == place.word()));
     if let Some(node) = twins.next().filter(|_| !run.names.iter().any(|name| name == place.word())) {
-        return Some(Err(place.refuse(words!("written as \"{node}'\" because it refers to the twin of a Byzantine node", node))));
+        return Some(Err(place.refuse(words!(
+            "written as \"{node}'\" because it refers to the twin of a Byzantine node",
+            node
+        ))));
     }
     let name = place.word().strip_suffix(PRIMES)?;
     let is_named =
@@ -120,9 +123,10 @@ pub(super) fn twin_at(place: &Place<'_>, run: &Scenario) -> Option<Result<NodeId
 pub(super) fn originals(place: &Place<'_>, nodes: NodeSet, run: &Scenario) -> Result<NodeSet, Refusal> {
     let has_twin = !nodes.minus(NodeSet::full(run.weights.len())).is_empty();
     if has_twin {
-        Err(place
-            .refuse(words!("a list of original nodes (the twin that simulates a Byzantine node cannot have its own \
-                 site or role)")))
+        Err(place.refuse(words!(
+            "a list of original nodes (the twin that simulates a Byzantine node cannot have its own \
+                 site or role)"
+        )))
     } else {
         Ok(nodes)
     }

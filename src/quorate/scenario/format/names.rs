@@ -61,8 +61,10 @@ pub(super) fn unfit(name: &str, node: NodeId, earlier: &[String]) -> Option<Word
     if name.is_empty() {
         None
     } else if !name.chars().all(is_plain) || name.trim() != name || !name.contains(char::is_alphabetic) {
-        Some(words!("a name made of letters, digits, spaces and “-_.:”, with at least one letter and no leading or \
-             trailing spaces"))
+        Some(words!(
+            "a name made of letters, digits, spaces and “-_.:”, with at least one letter and no leading or \
+             trailing spaces"
+        ))
     } else if hides_an_id(&name.to_ascii_uppercase(), node) || RESERVED.contains(&name) {
         Some(words!("a name that cannot be confused with another node"))
     } else {

@@ -206,8 +206,8 @@ impl Scenario {
 
     /// Checks a name for a new site.
     pub(crate) fn check_site(&self, name: &str) -> Result<(), Refusal> {
-        let too_many =
-            (self.sites.len() >= SITES_MAX).then(|| words!("within the limit of {SITES_MAX} sites", SITES_MAX));
+        let too_many = (self.sites.len() >= SITES_MAX)
+            .then(|| words!("within the limit of {SITES_MAX} sites", SITES_MAX));
         let expected = too_many.or_else(|| unfit_site(name, &self.names, &self.sites));
         expected.map_or(Ok(()), |expected| Err(Place::named("sites", &name.into()).refuse(expected)))
     }

@@ -36,7 +36,7 @@ test("a failure is found, made small, opened, and undone", { tag: "@heavy" }, as
   expect(Number(events)).toBeLessThanOrEqual(25);
 
   const coming = page.waitForEvent("download");
-  await inDialog(page, "Download file").click();
+  await inDialog(page, "Save as a file").click();
   const document = JSON.parse(await readFile(await (await coming).path(), "utf8"));
   expect(document.claims).toHaveLength(1);
 

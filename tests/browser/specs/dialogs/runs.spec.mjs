@@ -50,7 +50,7 @@ test("bars show outcomes or a mean, and each opens its run", { tag: "@full" }, a
   await page.keyboard.press("Tab");
   await dialog(page).getByRole("button", { name: "Start" }).click();
   const bars = dialog(page).getByRole("list", { name: "Bar chart" });
-  await expect(bars.getByRole("listitem")).toHaveText([/1 lost/, /1 fine/]);
+  await expect(bars.getByRole("listitem")).toHaveText([/1 lost a write/, /1 fine/]);
   await dialog(page).getByRole("combobox", { name: "Bar chart" }).selectOption("Lost, mean per run");
   await bars.getByRole("button", { name: /^Open a run: [1-9]\d*$/ }).click();
   await traceAfter(page, before);

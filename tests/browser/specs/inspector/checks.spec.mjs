@@ -11,7 +11,7 @@ test("a broken property says when, why and whom it concerns, and can be gone to"
   await open(page, "./#scenario=raft/two-leaders");
   await tab(page, "Checks").click();
   const safety = property(page, "Election Safety");
-  await expect(safety).toContainText(/holds now; violated at [\d.\s]+ ms/);
+  await expect(safety).toContainText(/holds now; will be violated at [\d.\s]+ ms/);
   await safety.getByRole("button", { name: "Go to the violation" }).click();
   await expect(safety).toContainText(/violated since [\d.\s]+ ms/);
   await expect(safety).toContainText(/S[12] and S[12] were both elected in term 1/);

@@ -32,7 +32,7 @@ test("a longer time shows more of them, and the window follows the playhead", { 
 test("what no order explains is framed and marked, and can be gone to", { tag: "@full" }, async ({ page }) => {
   await open(page, "./#scenario=paxos/unsafe-thresholds");
   await tab(page, "Clients").click();
-  await expect(inspector(page)).toContainText(/Linearizable: holds now; violated at 102/);
+  await expect(inspector(page)).toContainText(/Linearizable: holds now; will be violated at 102/);
   await inspector(page).getByRole("button", { name: "Go to the violation" }).click();
   await expect(inspector(page)).toContainText(/Linearizable: violated since 102/);
   await expect(inspector(page)).toContainText(/Client 2 wrote “b” to x \([^)]*\)\. No order of the operations explains this last result/);

@@ -99,7 +99,7 @@ test("a class's links become a table of grades", { tag: "@full" }, async ({ page
   const grades = page.getByRole("dialog", { name: "Grades" });
   await expect(grades.getByRole("status")).toContainText("“Votes & <leaders>”: graded 2 of 3 students.");
   await expect(grades.locator("tbody tr")).toHaveText(["Lee, Ann2✓B ✓", "<b>Bob0✗A ✗", "Cysubmitted as “Ann Lee”???"]);
-  await expect(grades).toContainText("Line 4, Cy: this submission is signed “Ann Lee”");
+  await expect(grades).toContainText("Line 4, Cy: this submission was made under the name “Ann Lee”");
   await expect(grades.locator(".class-bars").last().getByRole("listitem")).toHaveText(["A. Yes1", "B. No ✓1", "no answer0"]);
   await check(page, "the grades", "dialog");
   const csv = String(await saved(page, "Save as CSV")).split("\r\n");

@@ -93,7 +93,7 @@ test("a teacher writes a lesson beside the run, tries it and shares it", { tag: 
   await expect(field(page, "Caption text")).toHaveValue(/^S4/);
   await page.keyboard.type("S4 has won.");
   await expect(steps(page).nth(1)).toContainText(/S4 has won\..*At \d+\.\d ms, when .*S4/);
-  await expect(lesson(page).getByRole("status").filter({ hasText: "Nothing new happens at 210.0 ms, so this step is shown at" })).toBeVisible();
+  await expect(lesson(page).getByRole("status").filter({ hasText: "There is no new event at 210.0 ms, so this step is shown at" })).toBeVisible();
 
   await add(page, "Question");
   await page.keyboard.type("Can S1 lead, too?");

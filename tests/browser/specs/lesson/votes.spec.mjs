@@ -12,12 +12,12 @@ const sentence = (page) => page.getByRole("heading", { level: 2 });
 test("a majority follows the weights, and a lowered mark leads to a run that breaks", async ({ page }) => {
   await page.goto("./");
   await traceOf(page);
-  await expect(outlook(page)).toHaveText("Any two quorums overlap. A quorum remains after any 2 crashes.");
+  await expect(outlook(page)).toHaveText("Any two quorums overlap. Quorum survives any 2 crashes.");
   for (const quorum of ["4 of 6", "4 of 7"]) {
     await part(page, "S1").press("ArrowRight");
     await expect(mark(page)).toHaveAttribute("aria-valuetext", quorum);
   }
-  await expect(outlook(page)).toHaveText("Any two quorums overlap. A quorum remains after any one crash.");
+  await expect(outlook(page)).toHaveText("Any two quorums overlap. Quorum survives any one crash.");
 
   await mark(page).press("ArrowLeft");
   await expect(outlook(page)).toHaveText("Some quorums do not overlap.");

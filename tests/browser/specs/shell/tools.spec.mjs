@@ -103,7 +103,7 @@ for (const [disk, start] of [[0, 1261], [2, 1198]]) {
     await open(page, `./${linkTo({ version: 1, protocol: "raft", weights: [3, 2, 1, 1, 1], seed: 269, disk, faults, start })}`);
     const chain = inspector(page).getByRole("region", { name: "Why this happened" }).getByRole("listitem");
     await expect(caption(page)).toContainText(/S3\sbecomes\sthe\sleader\sof\sterm\s2/);
-    await expect(chain).toHaveText([/^The step described below the diagram.*on VoteGranted/, /^because S\d votes for S3.*on RequestVote from S3/, /^because S3 .*timer: /, /^because S1 crashes/]);
+    await expect(chain).toHaveText([/^The current step happened.*on VoteGranted/, /^because S\d votes for S3.*on RequestVote from S3/, /^because S3 .*timer: /, /^because S1 crashes/]);
     await chain.last().getByRole("button").click();
     await expect.poll(() => timeOf(page)).toBe(1010);
   });

@@ -25,7 +25,7 @@ test("a setting is answered with its gain and its cost, and a link opens on all 
     await expect(table(reader).getByRole("row", { name: /^Acknowledged/ }).getByRole("cell")).toHaveText(["1", "0", "better"]);
     await expect(row(reader, "Requests")).toHaveAccessibleName(/2 rejected/);
     await expect(row(reader, "Requests in the original run")).toHaveAccessibleName(/“a” at 650 ms: acknowledged, then lost/);
-    await expect(row(reader, "Cluster")).toHaveAccessibleName(/S1 is leader.*too few/);
+    await expect(row(reader, "Cluster")).toHaveAccessibleName(/S1 leads.*too few/);
     await expect(strip(reader)).toHaveAttribute("aria-valuetext", "min.insync.replicas = 3: a request is rejected");
     await expect(reader).toHaveTitle(/^Kafka in a minute \(edited\)/);
     expect(await timeOf(reader)).toBe(652);

@@ -17,7 +17,7 @@ test("the crash of the first story is dragged to where a write arrives but times
   await expectRange(page, /^Crash of S1 at 321–.*: shown after you answer$/);
   await page.mouse.move(x - 12, y, { steps: 4 });
   await page.mouse.up();
-  await expectRange(page, "Crash of S1 at 301–321 ms: a delivered write times out");
+  await expectRange(page, "Crash of S1 at 301–321 ms: a write arrives but times out");
   await expect(sentence(page)).toHaveText("Write “c” times out and needs a retry.");
   await page.getByRole("button", { name: /^Revert: Crash of S1/ }).click();
   await expectTrace(page, before);
