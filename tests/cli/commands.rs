@@ -162,7 +162,7 @@ fn verify_tells_each_broken_claim_in_a_line() {
     assert!(lines[1].contains("a node becomes “leader”: at least once by 0 ms."), "{text}");
     assert!(lines[2].starts_with(&format!("ok {id}: ")), "{text}");
     let output = ran(&["verify", &path, "--lang", "zh"]);
-    assert!(out(&output).starts_with("未兑现 "), "{}", out(&output));
+    assert!(out(&output).starts_with("不成立 "), "{}", out(&output));
 }
 
 #[test]

@@ -10,7 +10,7 @@ pub static MUTUAL_EXCLUSION: PropertyWord = PropertyWord {
     id: "mutual-exclusion",
     name: text!("Mutual exclusion in storage"),
     statement: text!(
-        "once a lock holder has accessed the storage, no earlier holder of that lock writes to it"
+        "once a lock holder has accessed the storage server, no earlier holder of that lock writes to it"
     ),
 };
 

@@ -23,7 +23,7 @@ impl Listed for LockService {
             solves: &[Problem::Lock, Problem::Log],
             guarantees: text!(
                 "about.guarantees",
-                "once a new lock holder has accessed the storage, writes from earlier holders are \
+                "once a new lock holder has accessed the storage server, writes from earlier holders are \
                  rejected, regardless of clock errors. If a holder fails, the lock becomes available again"
             ),
             cost: text!(
@@ -34,14 +34,14 @@ impl Listed for LockService {
             tolerates: text!(
                 "about.tolerates",
                 "client crashes and pauses, the same server failures as Raft, and inaccurate clocks. Clock \
-                 errors can make two clients believe that they hold the lock, so the storage must check \
-                 tokens"
+                 errors can make two clients believe that they hold the lock, so the storage server must \
+                 check tokens"
             ),
             misreadings: &[text!(
                 "misreading",
                 "A lease alone does not prevent late writes, because a client cannot know whether its \
-                 lease will still be valid when its write arrives. Only the storage can reject such a \
-                 write."
+                 lease will still be valid when its write arrives. Only the storage server can reject such \
+                 a write."
             )],
         },
         // The phases: elect, commit.

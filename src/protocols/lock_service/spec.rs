@@ -16,7 +16,7 @@ pub const SPEC: Spec = Spec {
     summary: text!(
         "summary",
         "A lock service built on a replicated log. Each lock is granted with a lease and an increasing \
-         fencing token, and the storage rejects requests with a stale token."
+         fencing token, and the storage server rejects requests with a stale token."
     ),
     sources: &[
         papers::LEASES,
@@ -76,7 +76,7 @@ settings! {
 flaws! {
     /// Classic mistakes.
     pub struct Flaws {
-        no_fencing = "no-fencing" "the storage does not check fencing tokens" breaks "mutual-exclusion",
+        no_fencing = "no-fencing" "the storage server does not check fencing tokens" breaks "mutual-exclusion",
         careless_release = "careless-release"
             "releases a lock without checking its owner" breaks "lease-exclusion",
         same_token = "same-token" "reuses the token when the holder requests the lock again" breaks "tokens-rise",

@@ -54,15 +54,15 @@ reasons! {
         FindOther { token: u32, value: Option<Value> } Step "Kleppmann 2016, Protecting a resource with a lock",
         /// {me} has read the current value ({value}). Reads do not need the lock.
         ReadBack { value: Option<Value> } Routine "Kleppmann 2016, Protecting a resource with a lock",
-        /// The storage rejected token {token} because it has already seen token {highest}. {me} has lost the
-        /// lock and starts over.
+        /// The storage server rejected token {token} because it has already seen token {highest}. {me} has
+        /// lost the lock and starts over.
         Fenced { token: u32, highest: u32 } Notable "Kleppmann 2016, Making the lock safe with fencing",
         /// {me} notices that its lease (token {token}) has expired, so it abandons its work and starts over.
         LoseLease { token: u32 } Notable "Gray and Cheriton 1989 §2",
         /// {me} notices that its lease (token {token}) has expired, but its write is already in flight and
         /// cannot be cancelled.
         LeaseOver { token: u32 } Step "Gray and Cheriton 1989 §2",
-        /// {me} has received no reply from the storage, so it retries.
+        /// {me} has received no reply from the storage server, so it retries.
         AskStorage {} Routine "Kleppmann 2016, Protecting a resource with a lock",
         /// {me} accepts {from}'s request with token {token}.
         Let { from: NodeId, token: u32 } Step "Kleppmann 2016, Making the lock safe with fencing",

@@ -63,8 +63,8 @@ impl Listed for MajorityLock {
             property: MUTUAL_EXCLUSION.id,
             why: text!(
                 "unpromised.mutual-exclusion",
-                "a paused client or a delayed write can reach the storage after the lease has expired, and \
-                 there is no fencing token to detect this"
+                "a paused client or a delayed write can reach the storage server after the lease has \
+                 expired, and there is no fencing token to detect this"
             ),
             assumes: &[
                 // The servers keep a grant for a lease, and its holder writes until the margin before its end.

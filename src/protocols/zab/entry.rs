@@ -36,7 +36,7 @@ impl Listed for Zab {
             ),
             tolerates: text!(
                 "about.tolerates",
-                "crashes and restarts without disk loss, link failures and partitions. Progress requires a \
+                "link failures, partitions, and crashes that leave the disk intact. Progress requires a \
                  quorum for discovery, synchronisation and commit, and is not guaranteed during a partial \
                  partition"
             ),

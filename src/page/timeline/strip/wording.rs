@@ -78,7 +78,7 @@ pub(crate) fn nearest_change(host: &Host, lang: Lang) -> Option<String> {
     if nearest.outcome == Outcome::Fine && own.outcome <= Outcome::Unsafe {
         return Some(said!(
             lang,
-            "Try “{what} {values}”. No lost writes or violations were found there.",
+            "Try “{what} {values}”. No lost writes or violations were found in that range.",
             what,
             values
         ));

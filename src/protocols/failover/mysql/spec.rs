@@ -26,7 +26,7 @@ pub(super) const SPEC: Spec = Spec {
     rules: RULES,
     timers: TIMERS,
     settings: Set::SETTINGS,
-    ..Spec::named("mysql-semisync", text!("name", "MySQL, semi-synchronous"))
+    ..Spec::named("mysql-semisync", text!("name", "Semi-synchronous MySQL"))
 };
 
 roles! {

@@ -7,7 +7,7 @@ use crate::sim::{Nodes, Step};
 static OVERTAKEN: PropertyWord = PropertyWord {
     id: "holder-overtaken",
     name: text!("A holder’s token goes stale"),
-    statement: text!("the storage accepts a token while another client still holds a lower one"),
+    statement: text!("the storage server accepts a token while another client still holds a lower one"),
 };
 
 /// The storage accepts a token while a client still believes that it holds the lock with a lower one.
