@@ -29,7 +29,8 @@ impl Bar<'_> {
     /// Buttons that do not fit below their parts are named. Where there is no room for all, those of one node are shown.
     pub(super) fn steppers(&self, mut parts: Vec<Part>) -> Html {
         parts.sort_by_cached_key(|(_, start, _)| (start * 100.0) as u64);
-        let [plain, named] = WIDTHS.map(|width| 100.0 * width / self.width.max(1.0));
+        // The bar's width is 0 until it has been measured. The buttons must stay inside it even then.
+        let [plain, named] = WIDTHS.map(|width| 100.0 * width / self.width.max(width));
         let is_below =
             |(centre, (_, start, width)): (f64, &Part)| (centre - start - width / 2.0).abs() <= width / 4.0;
         let has_names = !spread(&parts, plain).into_iter().zip(&parts).all(is_below);
