@@ -124,7 +124,7 @@ fn serve_answers_head_and_explains_a_refused_host_name() {
     assert!(post.starts_with("HTTP/1.1 405") && post.contains("allow: GET, HEAD"), "{post}");
     let refused = server.ask("/", "my-laptop", "");
     assert!(refused.starts_with("HTTP/1.1 403") && refused.contains("text/plain"), "{refused}");
-    assert!(refused.contains("my-laptop is rejected") && refused.contains(server.address()), "{refused}");
+    assert!(refused.contains("my-laptop are rejected") && refused.contains(server.address()), "{refused}");
     let head = server.send("HEAD", "/", "my-laptop", "");
     assert!(head.starts_with("HTTP/1.1 403") && head.ends_with("\r\n\r\n"), "{head}");
 }

@@ -53,7 +53,7 @@ fn what_a_story_says_untruly_is_named_with_its_place() {
     let (beat, _) = minute().goals().next().expect("a goal");
     let unsolved = with(|document| document["story"][beat]["solution"] = json!({"seed": 1}));
     for (scenario, place, end) in [
-        (never, "`story[2].when`: ".to_owned(), ", but this never happens after the previous story step"),
+        (never, "`story[2].when`: ".to_owned(), ", but no such event after the previous story step"),
         (unsolved, format!("`story[{beat}].solution` "), "does not reach the goal."),
     ] {
         let Some(told) = untrue(&scenario) else { panic!("{place}") };

@@ -56,7 +56,7 @@ impl<P: Protocol> Guarded<P> {
     /// The protocol's roles, followed by that of a stopped node.
     const ROLES: &'static [RoleWord] = &{
         assert!(!P::SPEC.roles.is_empty(), "`roles` in the Spec must contain at least one role");
-        let mut roles = [RoleWord { id: "defective", name: text!("stopped by a defect"), rank: 0 }; 256];
+        let mut roles = [RoleWord { id: "defective", name: text!("stopped by an error"), rank: 0 }; 256];
         roles.split_at_mut(P::SPEC.roles.len()).0.copy_from_slice(P::SPEC.roles);
         roles
     };

@@ -47,7 +47,7 @@ crate::words::words! {
     ISOLATE: "Isolate";
     REJOIN: "Reconnect";
     CROSS: "Move to the other side";
-    FIRE: "Fire the {timer}";
+    FIRE: "Fire timer: {timer}";
     WRITE: "Write";
     READ: "Read";
     THROUGH: "via {node}";

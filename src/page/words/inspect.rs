@@ -82,7 +82,7 @@ super::words! {
     NEW_VALUE: "a new value";
     READ: "Read";
     WRITE: "Write";
-    TIME_OUT: "Fire {timer}";
+    TIME_OUT: "Fire timer: {timer}";
     DURABLE: "on disk";
     DURABLE_HELP: "Survives a crash";
     WEIGHT: "weight {n}";

@@ -45,7 +45,7 @@ reasons! {
         IgnoreLock { locked: u32, proposer: NodeId } Notable "Tendermint, Algorithm 1, line 23",
         /// {me} has not received a usable proposal from {proposer} for round {round}, so it prevotes nil.
         PrevoteNil { proposer: NodeId, round: u32 } Step "Tendermint, Algorithm 1, lines 57–60",
-        /// {me} counts {from}'s prevote in round {round}, which is worth {stake} votes.
+        /// {me} counts {from}'s prevote, worth {stake} votes, in round {round}.
         CountPrevote { from: NodeId, round: u32, stake: Weight } Routine "Tendermint, Algorithm 1, lines 34–44",
         /// {me} has prevotes worth {stake} of {total} votes for the block in round {round}, so it locks on
         /// the block and precommits it.
@@ -54,7 +54,7 @@ reasons! {
         PrecommitNil { round: u32 } Step "Tendermint, Algorithm 1, lines 44–46",
         /// {me} times out waiting for a quorum of matching prevotes in round {round} and precommits nil.
         PrecommitNilLate { round: u32 } Step "Tendermint, Algorithm 1, lines 61–64",
-        /// {me} counts {from}'s precommit in round {round}, which is worth {stake} votes.
+        /// {me} counts {from}'s precommit, worth {stake} votes, in round {round}.
         CountPrecommit { from: NodeId, round: u32, stake: Weight } Routine "Tendermint, Algorithm 1, lines 47–49",
         /// Because the flaw is enabled, {me} counts {from}'s vote again, adding another {stake} to the total.
         CountTwice { from: NodeId, stake: Weight } Notable "Tendermint §II (voting power)",

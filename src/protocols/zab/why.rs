@@ -57,8 +57,8 @@ reasons! {
         JoinLeader { leader: NodeId, weight: Weight, threshold: Weight } Step "ZooKeeper, FastLeaderElection",
         /// {me} joins {leader}, which is already the established leader.
         JoinEstablished { leader: NodeId } Step "ZooKeeper, FastLeaderElection",
-        /// {me} learns that {from} supports {leader}, which has {weight} of the {threshold} votes needed.
-        /// {me} waits for confirmation that this server has won.
+        /// {from} supports {leader}, which has {weight} of the {threshold} votes needed. {me} waits for
+        /// confirmation that this candidate has won.
         HearSettled { from: NodeId, leader: NodeId, weight: Weight, threshold: Weight }
             Step "ZooKeeper, FastLeaderElection",
         /// {me} ignores {from}'s vote because it already recognises {leader} as the leader.

@@ -393,7 +393,7 @@ pub fn of_record(record: &Record, run: &dyn Cluster, lang: Lang) -> Caption {
                 }
                 (FaultKind::Pause { node }, true, false) => said!(lang, "The agent on {node} resumes.", node),
                 (FaultKind::Partition { .. }, _, false) if run.plan().faults.iter().any(is_partitioning) => {
-                    said!(lang, "Some links are restored, but the network is still partitioned.")
+                    said!(lang, "One network fault ends, but the network is still partitioned.")
                 }
                 (kind, ..) => weather(kind, opens, run.rule().nodes(), lang),
             }

@@ -63,11 +63,7 @@ fn manners_and_settings_of_a_write_are_refused_where_they_mean_nothing() {
             fault(json!({"crash": "S1", "from": 1, "power_cut": true, "clean": true})),
             ["power_cut", "this is a `clean` shutdown"],
         ),
-        (
-            "kafka",
-            json!({"thresholds": {"commit": 2}}),
-            ["thresholds.commit", "This protocol accepts no fields here"],
-        ),
+        ("kafka", json!({"thresholds": {"commit": 2}}), ["thresholds.commit", "does not support any fields"]),
         (
             "kafka",
             json!({"quorums": {"grid": {"rows": 2, "columns": 2}}, "nodes": 4}),

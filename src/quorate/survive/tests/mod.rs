@@ -142,7 +142,7 @@ fn an_unknown_name_is_refused_with_the_names_that_there_are() {
     let text = "controller.quorum.voters=1@a.example:9093,2@10.0.0.2:9093";
     let mut cluster = crate::survive::import(text).expect("a cluster").cluster;
     let plain = cluster.loss("b").expect_err("no node").to_string();
-    assert!(plain.contains("a node (a, controller-2). Found"), "{plain}");
+    assert!(plain.contains("a node (a, controller-2), but got"), "{plain}");
     for refusal in [cluster.loss("a.example").map(drop), cluster.assign("east=10.0.0.2")] {
         let said = refusal.expect_err("an address").to_string();
         assert!(said.contains("(a, controller-2; a pasted host loses its domain"), "{said}");

@@ -34,9 +34,9 @@ pub(super) fn add(words: &Wording, frame: &Frame, scene: &mut Scene) {
             hue,
             title: said!(lang, "log has diverged"),
             detail: if own == other {
-                said!(lang, "has “{own}” from another epoch", own)
+                said!(lang, "has {own} from another epoch", own)
             } else {
-                said!(lang, "has “{own}”, not “{other}”", own, other)
+                said!(lang, "has {own}, not {other}", own, other)
             },
             is_complete: true,
             slot: None,

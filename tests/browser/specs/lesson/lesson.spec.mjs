@@ -290,7 +290,7 @@ test("on a phone, too, whoever keeps a solution is back at its goal", { tag: "@f
 test("a lesson is written with the keyboard alone", { tag: "@full" }, async ({ page }) => {
   await open(page, PLAIN);
   await page.keyboard.press("l");
-  await expect(lesson(page).getByRole("heading", { name: "Lesson" })).toBeFocused();
+  await expect(lesson(page).getByRole("heading", { name: "Lesson", exact: true })).toBeFocused();
   const tabTo = async (element) => {
     for (let presses = 0; presses < 40; presses += 1) {
       if (await element.evaluate((element) => element === document.activeElement)) return;

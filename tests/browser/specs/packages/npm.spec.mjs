@@ -261,7 +261,7 @@ plain("a wrong option of link, render, sweep or find is named", { tag: "@full" }
   const refused = [
     [link, { at: -1 }, "options.at", "must be a time from 0 to 600000 ms, but got -1."],
     [link, { base: 7 }, "options.base", "must be a string"],
-    [render, { width: 10 }, "options.width", "must be a whole number from 240 to 4000, but got 10."],
+    [render, { width: 10 }, "options.width", "must be an integer from 240 to 4000, but got 10."],
     [render, { theme: "blue" }, "options.theme", "must be one of \"light\", \"dark\", \"auto\", but got \"blue\"."],
     [render, { from: 100 }, "options.to", "is missing"],
     [render, { from: 200, to: 100 }, "options.from", "must be a time before `to`"],
@@ -300,7 +300,7 @@ plain("what is wrong is an error that names the place", { tag: "@full" }, async 
   const late = { ...SCENARIO, faults: [{ crash: "S1", from: 9, until: 9 }] };
   expect(await why(run(late))).toEqual([true, "faults[0].until", "`faults[0].until` must be a time after `from` (9 ms), but got 9."]);
   expect(await why(run(SCENARIO, { until: -1 }))).toEqual([true, "options.until", "`options.until` must be a time from 10 to 600000 ms, but got -1."]);
-  expect(await why(run(SCENARIO, { sed: 1 }))).toEqual([true, "options.sed", expect.stringContaining("Known fields: `seed`, `until`, `lang`")]);
+  expect(await why(run(SCENARIO, { sed: 1 }))).toEqual([true, "options.sed", expect.stringContaining("known fields: `seed`, `until`, `lang`")]);
   expect(await why(verify("raft/leeder-crash"))).toEqual([true, "scenario", expect.stringContaining("such as raft/leader-crash")]);
   expect(await why(quorum({ threshold: { n: 0, r: 1, w: 1 } }))).toEqual([true, "threshold.n", "threshold.n: expected a whole number from 1 to 1000, found 0."]);
   expect(await why(check("hello"))).toEqual([true, "line 1", expect.stringContaining("expected a history")]);

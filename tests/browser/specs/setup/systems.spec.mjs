@@ -29,7 +29,7 @@ test("rules of one's own are refused in a sentence, or judged", { tag: "@full" }
   const prepare = panel.getByRole("textbox", { name: "Prepare" });
   await prepare.fill("S1*S9");
   await prepare.press("Enter");
-  await expect(panel.getByRole("alert")).toContainText("not `S9` at character 4");
+  await expect(panel.getByRole("alert")).toContainText("but got `S9` at character 4");
   await prepare.fill("S1*S2 + S3*S4");
   await prepare.press("Enter");
   await expect(panel.getByRole("alert")).toHaveCount(0);

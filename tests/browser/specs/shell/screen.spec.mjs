@@ -85,7 +85,7 @@ test("the first screen moves, unless motion is reduced", async ({ visitor }) => 
 
 test("the right answer of a gallery's question may be shown first, and its key gives it", async ({ page }) => {
   await page.goto("./#scenario=multi-paxos/new-leader&t=180");
-  await expect(page.locator("#picks button").first()).toHaveText("It is filled with an empty command");
+  await expect(page.locator("#picks button").first()).toHaveText("It gets an empty command");
   await page.keyboard.press("1");
   await expect(page.getByText(/Correct\./)).toBeVisible();
 });

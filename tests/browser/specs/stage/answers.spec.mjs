@@ -6,7 +6,7 @@ import { expectTrace, inspector, node, open, stage, tab, traceAfter, traceOf } f
 const asked = (page, name) => page.getByRole("dialog", { name, exact: true });
 
 for (const [what, address, name, role, why] of [
-  ["holds the lock", "majority-lock/two-clients&t=60", "Client A", "holder · grant 1", "L2, L3 and L5 voted yes (3 of 5 votes, 3 needed)."],
+  ["holds the lock", "majority-lock/two-clients&t=60", "Client A", "holder · lease 1", "L2, L3 and L5 voted yes (3 of 5 votes, 3 needed)."],
   ["knows what is chosen", "paxos/two-proposers&t=71", "S5", "has learned · ballot 2.S5", "S2, S3 and S5 voted yes (3 of 5 votes, 3 needed)."],
   ["has committed", "two-phase-commit/both-or-neither&t=55", "Coordinator", "committed · transaction 1.S2", "Coordinator commits transaction 1.S2 and announces the decision, because all participants have voted yes."],
   ["leads", "raft/leader-crash&t=190", "S1", "leader · term 1", "with 5 votes (5 needed). S1 (3) and S2 (2) voted yes."],

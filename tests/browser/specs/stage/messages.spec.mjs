@@ -64,7 +64,7 @@ test("an empty cluster is asked by hand, and every timer is fired by hand", { ta
   await page.getByRole("switch", { name: "Fire timers manually" }).click();
   await node(page, "S1").click();
   await tab(page, "S1").click();
-  await inspector(page).getByRole("button", { name: /^Fire election/ }).click();
+  await inspector(page).getByRole("button", { name: /^Fire timer: election/ }).click();
   await inspector(page).getByRole("combobox", { name: "Key" }).selectOption("y");
   await inspector(page).getByRole("button", { name: "Read", exact: true }).click();
   await tab(page, "Faults").click();
