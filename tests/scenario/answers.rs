@@ -58,7 +58,7 @@ fn a_cluster_that_becomes_stuck_is_reported_with_the_cause() {
     assert_eq!(
         more(&session),
         "From 170 ms onwards, service is interrupted because there is no quorum (votes reachable: 2, needed: 3). \
-         Meanwhile, S1 is down."
+         During that time, S1 is down."
     );
 }
 
@@ -153,7 +153,7 @@ fn a_much_longer_outage_is_told_with_its_cause() {
     assert_eq!(row(&session, "Longest outage").expect("an outage"), ["242 ms", "670 ms"]);
     assert!(
         more(&session).starts_with("From 180 to 700 ms, service is interrupted because there is no quorum")
-            && more(&session).ends_with("Meanwhile, S1 is down."),
+            && more(&session).ends_with("During that time, S1 is down."),
         "{}",
         more(&session)
     );

@@ -38,7 +38,8 @@ fn a_setting_that_saves_a_write_by_refusing_all_is_reported_with_both_and_has_a_
     set(&mut session, min_isr, 3);
     assert_eq!(headline(&session), "No write is lost in this run, but every write is rejected.");
     assert!(
-        more(&session).contains("too few replicas are in sync (2 of the 3 required). Meanwhile, S3 is down")
+        more(&session)
+            .contains("too few replicas are in sync (2 of the 3 required). During that time, S3 is down")
     );
     assert_eq!(row(&session, "Succeeded on first try").expect("requests"), ["1 of 2", "0 of 2"]);
     assert_eq!(session.frame().at, Time::ms(652));

@@ -57,10 +57,10 @@ impl Reason {
                     }
                     (true, false) => text!("from {from} ms onwards, service is interrupted because {cause}"),
                     (false, true) => text!(
-                        "from {from} to {until} ms, service is interrupted because {cause}. Meanwhile, {faults}"
+                        "from {from} to {until} ms, service is interrupted because {cause}. During that time, {faults}"
                     ),
                     (false, false) => text!(
-                        "from {from} ms onwards, service is interrupted because {cause}. Meanwhile, {faults}"
+                        "from {from} ms onwards, service is interrupted because {cause}. During that time, {faults}"
                     ),
                 };
                 let (faults, until) = (all(faults).unwrap_or_default(), until.map_or(0, at));

@@ -155,22 +155,20 @@ impl Sheet<'_> {
             false => said!(lang, "subscript: {epoch}", epoch),
         };
         let is_pale = |slot: &Slot| matches!(slot, Slot::Entry(tag, _) if tag.fill == Fill::Pale);
-        let last = match table.rows.iter().flat_map(|row| &row.slots).any(is_pale) {
-            true => (said!(lang, "committed elsewhere"), Some("pale")),
-            false => (number, None),
+        let solid = (said!(lang, "committed"), Some("solid"));
+        let dashed = (said!(lang, "uncommitted"), Some("dashed"));
+        // Keys that do not fit are omitted. Pale entries are harder to guess than dashed ones, so they come first.
+        let usual = match table.rows.iter().flat_map(|row| &row.slots).any(is_pale) {
+            true => vec![solid, (said!(lang, "committed elsewhere"), Some("pale")), dashed],
+            false => vec![solid, dashed, (number, None)],
         };
-        let usual = vec![
-            (said!(lang, "committed"), Some("solid")),
-            (said!(lang, "uncommitted"), Some("dashed")),
-            last,
-        ];
         let keys = if table.keys.is_empty() { usual } else { table.keys.clone() };
         let all: String = keys.iter().map(|(words, _)| words.as_str()).collect();
         let font = fitted(&all, self.places.sizes.font - 2.0, (area.w - 76.0) / 0.92);
         let (mut shapes, mut x) = (Vec::new(), area.left());
         for (words, class) in keys {
             if !has_room(&words, self.places.size.0 - x - if class.is_some() { 20.0 } else { 0.0 }) {
-                break;
+                continue;
             }
             if let Some(class) = class {
                 shapes.push(Shape::group(
@@ -181,7 +179,7 @@ impl Sheet<'_> {
             }
             let wide = width(&words, font) * 0.92;
             shapes.push(text("dim start", (x, area.y), font, words));
-            x += wide + 11.0;
+            x += wide + 7.0;
         }
         shapes
     }
