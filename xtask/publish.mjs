@@ -134,7 +134,7 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   nameByContent(dist);
   addLicences(dist);
   intoOneFile(dist);
-  copyFileSync(new URL("../docs/page.png", import.meta.url), join(dist, "preview.png"));
+  copyFileSync(new URL("../www/preview.png", import.meta.url), join(dist, "preview.png"));
   // A page that is served from where offline.js lies can be kept.
   const index = join(dist, "index.html");
   writeFileSync(index, readFileSync(index, "utf8").replace("<script ", '<script data-offline="offline.js" '));

@@ -28,7 +28,7 @@ export async function playServed(page, program, options) {
   try {
     const { value: address } = await createInterface(server.stdout)[Symbol.asyncIterator]().next();
     if (!address) await closed;
-    expect(address, said).toMatch(/^http:/);
+    expect(address ?? "", said).toMatch(/^http:/);
     const leave = wayOut(page);
     await page.goto(address);
     await expect(page.locator("[data-trace]")).toBeVisible();
