@@ -103,6 +103,9 @@ pub struct Sight<'a> {
     pub has_votes_beside: bool,
     /// Whether a table beside the picture shows the logs, so that the picture leaves them out.
     pub has_logs_beside: bool,
+    /// Whether the picture is a small figure in another page, which must explain itself and cannot be tapped.
+    #[doc(hidden)]
+    pub is_figure: bool,
     /// The clocks in [`View::Sequence`].
     pub clocks: Clocks,
     /// The step of that view whose past is pointed out.
@@ -153,6 +156,7 @@ impl<'a> Sight<'a> {
             has_steppers,
             has_votes_beside: false,
             has_logs_beside: false,
+            is_figure: false,
             clocks,
             step,
         }
