@@ -11,7 +11,8 @@
 //! `verdict` (the summary of a run), `explain` (differences between summaries), [`scenario`] (documents and links),
 //! [`survive`] (what real clusters survive), [`history`] (histories of other systems), [`search`] (finding and simplifying failures), [`compare`]
 //! (several protocols under one scenario), [`sweep`] (one scenario with many values of its
-//! fields), [`task`] (long computations in slices), [`view`] (pictures), [`tell`] (the narrator), [`draw`] (drawing
+//! fields), [`task`] (long computations in slices), [`view`] (pictures), `figure` (a run with one control),
+//! [`tell`] (the narrator), [`draw`] (drawing
 //! for the page and for files), [`ask`] (questions of programs, answered as JSON), [`class`] (students' work and its
 //! grades), [`session`] (the actions of a person). Two more packages use the library: `src/page`, the
 //! page, and `src/js`, the core for JavaScript.
@@ -25,6 +26,8 @@ pub mod course;
 pub mod draw;
 #[doc(hidden)]
 pub mod explain;
+#[doc(hidden)]
+pub mod figure;
 pub mod history;
 pub mod scenario;
 pub mod script;

@@ -3,7 +3,7 @@
 use super::Failure;
 use super::interrupt::Interrupt;
 use super::progress::Ticker;
-use crate::model::{Lang, NodeId, said};
+use crate::model::{Lang, said};
 use crate::scenario::{Parameter, Scenario};
 use crate::sweep::{Outcome, RangeSearch};
 use serde::Serialize;
@@ -41,7 +41,8 @@ pub(super) fn print(
         return Err(refused(said!(lang, "--stretches needs exactly one field, such as `faults[0]=0..500`.")));
     };
     let (path, values) = vary.split_once('=').unwrap_or((vary, ""));
-    let parameter = parameter(path, scenario).ok_or_else(|| {
+    let parameter = Parameter::at_path(path, scenario).filter(|found| !matches!(found, Parameter::Setting(_)));
+    let parameter = parameter.ok_or_else(|| {
         refused(said!(
             lang,
             "`{path}` is not a fault, weight or threshold in this scenario. --stretches accepts fields \
@@ -84,29 +85,6 @@ pub(super) fn print(
         writeln!(out, "{}", serde_json::to_string(&line).unwrap_or_default())?;
     }
     Ok(())
-}
-
-/// The parameter at a path of the scenario's document.
-fn parameter(path: &str, scenario: &Scenario) -> Option<Parameter> {
-    if let Some(id) = path.strip_prefix("thresholds.") {
-        let phase = scenario.spec().phases.iter().position(|phase| phase.id == id)?;
-        return Some(Parameter::Threshold(Some(phase)));
-    }
-    let (list, rest) = path.split_once('[')?;
-    let (item, field) = rest.split_once(']')?;
-    let item: usize = item.parse().ok()?;
-    if (list, field) == ("weights", "") {
-        return (item < scenario.weights.len()).then(|| Parameter::Weight(NodeId::at(item)));
-    }
-    // A document has one fault for all nodes of a site.
-    let mut places = (0..scenario.faults.len()).filter(|place| scenario.together(*place).start == *place);
-    let place = places.nth(item).filter(|_| list == "faults")?;
-    match field {
-        "" => Some(Parameter::Fault(place)),
-        ".from" => Some(Parameter::Start(place)),
-        ".until" => Some(Parameter::End(place)),
-        _ => None,
-    }
 }
 
 /// Reads `FROM..TO`, or `FROM..TO/COUNT` with the number of values to try. Only times may have decimals.

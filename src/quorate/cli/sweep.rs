@@ -25,7 +25,8 @@ use std::time::{Duration, Instant};
 #[derive(Args)]
 #[command(after_help = "\
 Specify a field by its path in the scenario, as printed by `quorate unlink`. Values are JSON, or \
-FROM..TO/COUNT for evenly spaced numbers. Assigning a number to a fault or a client moves it to that \
+FROM..TO/COUNT for evenly spaced numbers. FROM..TO alone gives every whole number, as in nodes=1..7. \
+Assigning a number to a fault or a client moves it to that \
 time. If you vary several fields, every combination of their values is run.
 
 A scenario can define its own `sweep`, which these options override. If it includes published results, \

@@ -44,7 +44,7 @@ impl Difference {
             Fact::CrashesTolerated(_) => Topic::Tolerance,
             Fact::Latency(_) | Fact::Convergence(_) => Topic::Latency,
             Fact::SmallestQuorum(_) | Fact::ByzantineWeightTolerated(_) => Topic::QuorumSize,
-            Fact::Leaders(_) => Topic::Leaders,
+            Fact::Leaders(_) | Fact::AvailableSites(_) => Topic::Leaders,
         }
     }
 }

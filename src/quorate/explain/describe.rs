@@ -99,7 +99,7 @@ pub fn request(request: &Request, lang: Lang) -> String {
 }
 
 /// Turns a clause into a sentence.
-pub(super) fn sentence(mut clause: String, lang: Lang) -> String {
+pub(crate) fn sentence(mut clause: String, lang: Lang) -> String {
     clause.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
     clause + lang.marks().stop
 }
@@ -122,10 +122,10 @@ pub(super) fn listed(nodes: NodeSet, lang: Lang) -> String {
 
 /// Lists nodes within a sentence: `S1, S2 and S3`. A list that is truncated has no “and”.
 pub(super) fn listed_with_and(nodes: NodeSet, lang: Lang) -> String {
-    let Some(last) = nodes.iter().last().filter(|_| (2..=LISTED_MAX).contains(&nodes.len())) else {
+    if nodes.len() > LISTED_MAX {
         return listed(nodes, lang);
-    };
-    said!(lang, "{rest} and {last}", rest = listed(nodes.minus(NodeSet::only(last)), lang), last)
+    }
+    crate::model::listed_with_and(&nodes.iter().map(|node| node.to_string()).collect::<Vec<_>>(), lang)
 }
 
 /// The least and the greatest of some numbers, which are given in hundredths.
@@ -162,7 +162,7 @@ pub(super) fn leadership(before: &[NodeId], now: &[NodeId], lang: Lang) -> Strin
     }
 }
 
-pub(super) fn ms(span: Span) -> u64 {
+pub(crate) fn ms(span: Span) -> u64 {
     (span.0 + 500) / 1_000
 }
 
@@ -250,6 +250,12 @@ impl Fact {
             }
             Self::EndsInOutage(true) => said!(lang, "an outage lasts until the run ends"),
             Self::EndsInOutage(false) => said!(lang, "writes are available at the end"),
+            Self::AvailableSites(sites) => match sites.split_last() {
+                Some((last, rest @ [_, ..])) => {
+                    said!(lang, "{rest} and {last} stay available", rest = rest.join(lang.marks().list), last)
+                }
+                _ => said!(lang, "{site} stays available", site = sites.concat()),
+            },
             Self::Outage(None) => said!(lang, "there is no outage"),
             Self::Outage(Some((length, why))) => {
                 said!(

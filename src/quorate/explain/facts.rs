@@ -67,6 +67,8 @@ pub enum Fact {
     Latency(Span),
     /// The time until nodes that average their numbers agree.
     Convergence(Span),
+    /// The sites at which writes are accepted while the most faults are in effect. There is at least one.
+    AvailableSites(Vec<String>),
 }
 
 /// Returns the facts about a run, each with the moment that shows it. Requests and outages that have ended before `since`
@@ -158,6 +160,7 @@ impl Fact {
             Self::Result(Some(RunResult::Holders(_))) | Self::Leaders(_) => (17, None),
             Self::Result(_) => (7, None),
             Self::Point(..) => (8, None),
+            Self::AvailableSites(_) => (9, None),
             Self::Read(_) | Self::Conditional(..) => (13, None),
             Self::EndsInOutage(is_out) => (9, Some((*is_out).into())),
             Self::Unconfirmed(writes) => (10, count(writes)),
@@ -222,6 +225,7 @@ impl Fact {
             | Self::LoneForker(_)
             | Self::Result(_)
             | Self::Point(..)
+            | Self::AvailableSites(_)
             | Self::CrashesTolerated(_)
             | Self::SmallestQuorum(_) => self.clone(),
         })

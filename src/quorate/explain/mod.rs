@@ -17,6 +17,7 @@ mod table;
 
 pub use comparison::Comparison;
 pub use describe::{BEFORE_AND_NOW, cause, describe, describe_as, impairment, request, values};
+pub(crate) use describe::{ms, sentence};
 pub use diff::{Difference, Effect, diff};
 pub use facts::{Fact, Requests, configuration_facts, facts};
 pub(crate) use headline::SAME_OUTCOME;

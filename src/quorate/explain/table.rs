@@ -100,7 +100,7 @@ impl Comparison {
                 (text!("Byzantine weight tolerated"), aspect.original != aspect.edited)
             }
             Fact::Leaders(_) => (text!("Leaders"), false),
-            Fact::Undecided(_) | Fact::Unconfirmed(_) | Fact::Refused(_) | Fact::TimedOut(_) => return None,
+            Fact::Undecided(_) | Fact::Unconfirmed(_) | Fact::Refused(_) | Fact::TimedOut(_) | Fact::AvailableSites(_) => return None,
         };
         (applies || self.is_in_headline(aspect)).then_some(label)
     }
@@ -153,5 +153,6 @@ fn cell(fact: &Fact, run: &RunSummary, lang: Lang) -> String {
         Fact::CrashesTolerated(number)
         | Fact::SmallestQuorum(number)
         | Fact::ByzantineWeightTolerated(number) => number.to_string(),
+        Fact::AvailableSites(sites) => sites.join(lang.marks().list),
     }
 }

@@ -53,6 +53,36 @@ impl Parameter {
         }
     }
 
+    /// All parameters of a scenario, each with its path in the document.
+    pub(crate) fn all(scenario: &Scenario) -> Vec<(String, Self)> {
+        let (spec, mut all) = (scenario.spec(), Vec::new());
+        for node in scenario.nodes() {
+            all.push((format!("weights[{}]", node.index()), Self::Weight(node)));
+        }
+        if !spec.phases.is_empty() {
+            all.push(("thresholds".to_owned(), Self::Threshold(None)));
+        }
+        for (index, phase) in spec.phases.iter().enumerate() {
+            all.push((format!("thresholds.{}", phase.id), Self::Threshold(Some(index))));
+        }
+        // A document has one fault for all nodes of a site.
+        let faults = (0..scenario.faults.len()).filter(|index| scenario.together(*index).start == *index);
+        for (item, index) in faults.enumerate() {
+            for (field, time) in [("", Self::Fault(index)), (".from", Self::Start(index)), (".until", Self::End(index))] {
+                all.push((format!("faults[{item}]{field}"), time));
+            }
+        }
+        for (index, setting) in spec.settings.iter().enumerate() {
+            all.push((format!("settings.{}", setting.id), Self::Setting(index)));
+        }
+        all
+    }
+
+    /// The parameter at a path of the scenario's document.
+    pub(crate) fn at_path(path: &str, scenario: &Scenario) -> Option<Self> {
+        Self::all(scenario).into_iter().find(|(own, _)| own == path).map(|(_, parameter)| parameter)
+    }
+
     /// Its setting, and what a value means for that; `None` if it is no setting, or the value is not valid.
     #[doc(hidden)]
     #[must_use]

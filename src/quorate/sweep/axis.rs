@@ -1,6 +1,7 @@
 //! The fields that a sweep varies or draws: their paths, their values, and how a document gets them.
 
-use crate::scenario::{Found, NODES_USUAL, Refusal, VALUES_MAX, Words, clipped, words};
+use crate::model::NODES_MAX;
+use crate::scenario::{Found, NODES_USUAL, Refusal, VALUES_MAX, Words, clipped, from_json, words};
 use crate::sim::{Force, Stream};
 use serde_json::{Map, Value, json};
 use std::collections::BTreeSet;
@@ -8,9 +9,9 @@ use std::collections::BTreeSet;
 /// A field of a scenario's document, and the values that it takes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Axis {
-    pub(super) path: String,
+    pub(crate) path: String,
     pub(super) steps: Vec<Step>,
-    pub(super) values: Vec<Value>,
+    pub(crate) values: Vec<Value>,
 }
 
 /// A step on the way to a field.
@@ -21,15 +22,18 @@ pub(super) enum Step {
 }
 
 impl Axis {
-    /// Reads an axis: a path, and its values as JSON, `seed=1,2,3`, or as evenly spaced numbers,
-    /// `network.delay=5..50/10`.
+    /// Reads an axis: a path, and its values as JSON, `seed=1,2,3`, as all whole numbers of a range, `nodes=1..7`, or as
+    /// evenly spaced numbers, `network.delay=5..50/10`.
     ///
     /// # Errors
     /// A sentence that says what was expected.
     pub fn parse(text: &str) -> Result<Self, Words> {
         let (path, values) = text.split_once('=').unwrap_or((text, ""));
+        let path = path.trim();
         let steps = steps(path)
             .ok_or_else(|| words!("`{path}` must be a field path, such as `faults[0].from`.", path))?;
+        let values = counted(path, values)?;
+        let values = values.as_str();
         check_count(path, values).map_err(|refusal| Words::each(|lang| refusal.sentence(lang)))?;
         let values = spaced(values).or_else(|| listed(values)).ok_or_else(|| {
             words!(
@@ -61,7 +65,7 @@ impl Axis {
     }
 
     /// Refuses a value that is listed twice: its runs would be the same, and count double.
-    pub(super) fn check_distinct(&self) -> Result<(), Refusal> {
+    pub(crate) fn check_distinct(&self) -> Result<(), Refusal> {
         let mut seen = BTreeSet::new();
         let Some(value) = self.values.iter().map(Value::to_string).find(|value| !seen.insert(value.clone()))
         else {
@@ -75,7 +79,7 @@ impl Axis {
     }
 
     /// Sets the field in a document. A number for something that lasts from one time to another moves it there.
-    pub(super) fn set(&self, document: &mut Value, value: &Value) -> Result<(), Refusal> {
+    pub(crate) fn set(&self, document: &mut Value, value: &Value) -> Result<(), Refusal> {
         if let (true, Value::Object(fields)) = (self.steps.is_empty(), value) {
             return fields.iter().try_for_each(|(path, value)| {
                 let steps = steps(path).ok_or_else(|| unwritten("cases", path))?;
@@ -91,6 +95,17 @@ impl Axis {
         }
         if let Some(fields) = document.as_object_mut().filter(|_| self.path == "weights") {
             fields.remove("nodes");
+        }
+        if let (Some(nodes), "nodes") = (value.as_u64(), self.path.as_str()) {
+            resize(document, nodes);
+            return Ok(());
+        }
+        if self.path == "thresholds" && value.is_number() {
+            let phases = from_json(&document.to_string())?.spec().phases;
+            phases.iter().for_each(|phase| document["thresholds"][phase.id] = value.clone());
+            if !phases.is_empty() {
+                return Ok(());
+            }
         }
         let names = document["names"].clone();
         let mut at = document;
@@ -127,6 +142,20 @@ impl Axis {
     }
 }
 
+/// Sets the number of nodes in a document. New nodes have one vote, and removed nodes take their names with them.
+fn resize(document: &mut Value, nodes: u64) {
+    let size = usize::try_from(nodes).ok().filter(|size| (1..=NODES_MAX).contains(size));
+    if let Some((Value::Array(names), size)) = document.get_mut("names").zip(size) {
+        names.truncate(size);
+    }
+    if let Some((Value::Array(weights), size)) = document.get_mut("weights").zip(size) {
+        weights.resize(size, json!(1));
+    } else if let Some(fields) = document.as_object_mut() {
+        fields.remove("weights");
+        fields.insert("nodes".to_owned(), json!(nodes));
+    }
+}
+
 /// The refusal of something in a document's sweep that is not written like a field with its values.
 pub(super) fn unwritten(name: &str, path: &str) -> Refusal {
     Refusal {
@@ -152,11 +181,10 @@ impl Drawn {
     /// # Errors
     /// A sentence that says what was expected.
     pub fn parse(text: &str) -> Result<Self, Words> {
-        let axis = Axis::parse(text)?;
-        let ends = text.split_once('=').and_then(|(_, range)| spaced(&format!("{range}/2")));
-        Ok(match ends {
-            Some(values) => Self { axis: Axis { values, ..axis }, unit: Some(1e-3) },
-            None => Self { axis, unit: None },
+        let is_range = text.split_once('=').is_some_and(|(_, values)| ends(values).is_some());
+        Ok(match is_range {
+            true => Self { axis: Axis::parse(&format!("{text}/2"))?, unit: Some(1e-3) },
+            false => Self { axis: Axis::parse(text)?, unit: None },
         })
     }
 
@@ -186,7 +214,8 @@ fn number(value: f64) -> Value {
 
 fn steps(path: &str) -> Option<Vec<Step>> {
     let mut steps = Vec::new();
-    for part in path.split('.') {
+    // Settings have no fields, and the name of one may have dots: `settings.min.insync.replicas`.
+    for part in path.splitn(if path.starts_with("settings.") { 2 } else { usize::MAX }, '.') {
         let (name, items) = part.split_at(part.find('[').unwrap_or(part.len()));
         if name.is_empty() {
             return None;
@@ -215,12 +244,33 @@ pub(super) fn check_count(path: &str, values: &str) -> Result<(), Refusal> {
     })
 }
 
+/// Gives a range without a count, `1..7`, the count of its whole numbers.
+fn counted(path: &str, values: &str) -> Result<String, Words> {
+    match ends(values) {
+        None => Ok(values.to_owned()),
+        Some((from, to)) if from <= to && from.fract() == 0.0 && to.fract() == 0.0 => {
+            Ok(format!("{values}/{}", to - from + 1.0))
+        }
+        Some(_) => Err(words!(
+            "The range of `{path}` must go up in whole numbers (1..7) or have a count (0..0.5/6), but got `{values}`.",
+            path,
+            values
+        )),
+    }
+}
+
+/// The ends of a range without a count: `0..100`.
+fn ends(text: &str) -> Option<(f64, f64)> {
+    let (from, to) = text.split_once("..")?;
+    let [from, to] = [from, to].map(|end| end.trim().parse::<f64>().ok().filter(|end| end.is_finite()));
+    from.zip(to)
+}
+
 /// The ends of a range, and its number of values as it is written: `0..100/11`.
 fn range(text: &str) -> Option<(f64, f64, &str)> {
     let (range, count) = text.split_once('/')?;
-    let (from, to) = range.split_once("..")?;
-    let [from, to] = [from, to].map(|end| end.trim().parse::<f64>().ok().filter(|end| end.is_finite()));
-    Some((from?, to?, count.trim())).filter(|_| !count.trim().is_empty())
+    let (from, to) = ends(range)?;
+    Some((from, to, count.trim())).filter(|_| !count.trim().is_empty())
 }
 
 /// The evenly spaced numbers of a range, with both ends.

@@ -10,7 +10,7 @@ use crate::explain::{Fact, configuration_facts, facts};
 use crate::model::{Lang, NodeSet, Time, Tone, said};
 use crate::scenario::{Parameter, Scenario, Words};
 use crate::sim::{Cluster, FaultKind, Kind, Progress, Record};
-use crate::verdict::{Outcome, RunSummary};
+use crate::verdict::{Outcome, Peak, RunSummary};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
@@ -123,7 +123,7 @@ impl RangeSearch {
         } else if std::mem::take(&mut self.is_planning) {
             self.plan(&*run);
         } else {
-            self.samples.insert(value, self.sample(value, &RunSummary::of(&*run)));
+            self.samples.insert(value, self.sample(value, &*run));
         }
         true
     }
@@ -136,7 +136,8 @@ impl RangeSearch {
         (self.samples.len() as f64 / planned.min(self.tries).max(1) as f64).min(0.99)
     }
 
-    fn sample(&self, value: u64, summary: &RunSummary) -> Sample {
+    fn sample(&self, value: u64, run: &dyn Cluster) -> Sample {
+        let summary = &*RunSummary::of(run);
         let since = match self.parameter {
             Parameter::Fault(_) | Parameter::Start(_) => Time(value),
             Parameter::End(_) => self.parameter.fault_in(&self.scenario).map_or(Time(0), |fault| fault.from),
@@ -144,6 +145,10 @@ impl RangeSearch {
         };
         let mut all: Vec<Fact> = facts(summary, since).into_iter().map(|(fact, _)| fact).collect();
         if self.parameter.fault().is_none() {
+            let Scenario { sites, arbiters, .. } = &self.scenario;
+            let peak = sites.first().and_then(|_| Peak::of(run, summary));
+            let available = peak.map(|peak| peak.sites(sites, *arbiters));
+            all.extend(available.filter(|some| (1..sites.len()).contains(&some.len())).map(Fact::AvailableSites));
             all.extend(configuration_facts(&summary.configuration));
         }
         let mut kinds: Vec<Fact> = all.iter().filter_map(Fact::kind).collect();

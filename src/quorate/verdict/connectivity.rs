@@ -96,11 +96,7 @@ impl<'a> Connectivity<'a> {
             let lack = least(servers.map(|node| self.lack(node, node.reach, u8::MAX)));
             return lack.or(is_duel.then_some(OutageCause::CompetingProposers));
         }
-        let leaders = servers.clone().filter(|node| node.leads).map(|leader| {
-            // A leader only needs the last phase, in which nodes of later epochs take no part.
-            let followers = leader.reach.iter().filter(|id| self.nodes[id.index()].epoch <= leader.epoch);
-            self.lack(leader, followers.collect(), 1 << leader.rule.phases().saturating_sub(1).min(7))
-        });
+        let leaders = servers.clone().filter(|node| node.leads).map(|leader| self.leader_lack(leader));
         if let cause @ (None | Some(OutageCause::WaitingForReplica(_) | OutageCause::TooFewInSync { .. })) =
             least(leaders.chain([Some(OutageCause::NoLeader)]))
         {
@@ -117,6 +113,25 @@ impl<'a> Connectivity<'a> {
         } else {
             OutageCause::NoLeader
         }))
+    }
+
+    /// The nodes that could acknowledge a write, each with the servers that it reaches.
+    pub(super) fn writers(&mut self) -> Vec<(NodeId, NodeSet)> {
+        self.update_reach();
+        let can_write = |node: &Node<'_>| match self.needs_leader {
+            true => node.leads && self.leader_lack(node).is_none(),
+            false => self.lack(node, node.reach, u8::MAX).is_none(),
+        };
+        let nodes = NodeId::all(self.nodes.len()).zip(&self.nodes);
+        let up = nodes.filter(|(_, node)| node.path.is_server && !node.reach.is_empty());
+        let servers: NodeSet = up.clone().map(|(id, _)| id).collect();
+        up.filter(|(_, node)| can_write(node)).map(|(id, node)| (id, node.reach.and(servers))).collect()
+    }
+
+    /// What a leader lacks. It only needs the last phase, in which nodes of later epochs take no part.
+    fn leader_lack(&self, leader: &Node<'_>) -> Option<OutageCause> {
+        let followers = leader.reach.iter().filter(|id| self.nodes[id.index()].epoch <= leader.epoch);
+        self.lack(leader, followers.collect(), 1 << leader.rule.phases().saturating_sub(1).min(7))
     }
 
     /// What a node lacks on its write path, if it needs some `phases` and counts only some `voters`.

@@ -50,6 +50,11 @@ impl Outage {
         self.until - self.from()
     }
 
+    /// Whether it is in effect at a time.
+    pub(crate) fn covers(&self, at: Time) -> bool {
+        self.from() <= at && (at < self.until || self.end_event.is_none())
+    }
+
     /// The start, the end and the cause of each phase.
     fn periods(&self) -> impl Iterator<Item = (Time, Time, OutageCause)> {
         let ends = self.phases.iter().skip(1).map(|phase| phase.from.0).chain([self.until]);

@@ -1,0 +1,102 @@
+//! Computes the outcome bar of a figure, in slices.
+//!
+//! Every value of a short list is run. In a long range, [`RangeSearch`] finds the values at which the outcome changes, and the
+//! borders between different statements are then bisected.
+
+use super::Figure;
+use super::control::LISTED_MAX;
+use crate::scenario::{Scenario, Words, words};
+use crate::sim::{Cluster, Progress};
+use crate::sweep::RangeSearch;
+use std::ops::Range;
+
+/// The work between two returns of [`BarSearch::advance`], in the unit of [`Cluster::advance`].
+const SLICE: u32 = 32;
+/// The values of a long range that are tried before borders are sought.
+const TRIES: usize = 400;
+
+/// Neighbouring values whose statements have the same label.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct BarRange {
+    /// The indices of the values.
+    pub indices: Range<usize>,
+    /// The outcome in a few words.
+    pub label: Words,
+    /// The CSS class for its colour.
+    pub tone: &'static str,
+}
+
+/// The computation of an outcome bar.
+pub struct BarSearch<'a> {
+    figure: &'a Figure,
+    coarse: Option<RangeSearch>,
+    /// The indices that are still to be run.
+    planned: Vec<usize>,
+    running: Option<(usize, Scenario, Box<dyn Cluster>)>,
+    /// The ranges that are known, in order.
+    found: Vec<BarRange>,
+}
+
+impl<'a> BarSearch<'a> {
+    /// Begins the computation.
+    #[must_use]
+    pub fn new(figure: &'a Figure) -> Self {
+        let coarse = figure.control().filter(|control| control.count() > LISTED_MAX).and_then(|control| {
+            let value = |index| Some(control.number(index)? as u64 * control.unit);
+            RangeSearch::new(&figure.written, control.parameter?, value(0)?..=value(control.count() - 1)?, TRIES)
+        });
+        let count = figure.control().filter(|_| coarse.is_none()).map_or(0, |control| control.count());
+        Self { figure, coarse, planned: (0..count).collect(), running: None, found: Vec::new() }
+    }
+
+    /// Computes a little, and returns the ranges when they cover all values.
+    pub fn advance(&mut self) -> Option<Vec<BarRange>> {
+        if let Some(mut coarse) = self.coarse.take() {
+            if coarse.advance() { self.coarse = Some(coarse) } else { self.plan(&coarse) }
+        } else if let Some((index, scenario, mut run)) = self.running.take() {
+            if run.advance(SLICE) == Progress::Running {
+                self.running = Some((index, scenario, run));
+            } else {
+                let statement = self.figure.statement(&scenario, &*run);
+                let position = self.found.partition_point(|range| range.indices.start < index);
+                self.found.insert(position, BarRange { indices: index..index + 1, label: statement.label, tone: statement.tone });
+            }
+        } else if let Some(index) = self.planned.pop().or_else(|| self.border()) {
+            let scenario = self.figure.scenario(index);
+            let run = scenario.run();
+            self.running = Some((index, scenario, run));
+        } else {
+            return Some(std::mem::take(&mut self.found));
+        }
+        None
+    }
+
+    /// Plans a run at both ends of each range of the coarse search.
+    fn plan(&mut self, coarse: &RangeSearch) {
+        let Some(control) = self.figure.control() else { return };
+        let first = control.number(0).unwrap_or(0.0) as u64;
+        for range in coarse.ranges() {
+            let index = |value: u64| (value.div_ceil(control.unit) - first) as usize;
+            let indices = index(*range.values.start())..index(range.values.end() + 1);
+            if range.is_examined {
+                self.planned.extend(indices.clone().next().into_iter().chain(indices.skip(1).next_back()));
+            } else if !indices.is_empty() {
+                self.found.push(BarRange { indices, label: words!("not tested"), tone: "tone-unknown" });
+            }
+        }
+    }
+
+    /// Joins equal neighbours, and returns an index between two that differ.
+    fn border(&mut self) -> Option<usize> {
+        self.found.dedup_by(|next, last| {
+            let is_same = (&next.label, next.tone) == (&last.label, last.tone);
+            if is_same {
+                last.indices.end = next.indices.end;
+            }
+            is_same
+        });
+        let mut gaps = self.found.windows(2).map(|pair| pair[0].indices.end..pair[1].indices.start);
+        gaps.find(|gap| !gap.is_empty()).map(|gap| gap.start.midpoint(gap.end - 1))
+    }
+}

@@ -1,0 +1,168 @@
+//! The field of a figure that the reader can change, and its values.
+
+use crate::model::{Lang, SettingKind, said};
+use crate::scenario::{Parameter, Refusal, Scenario, Words, clipped, from_json, to_json, words};
+use crate::sweep::Axis;
+use serde_json::Value;
+
+/// The most values that are all checked and run. Only a range of consecutive whole numbers may have more.
+pub(super) const LISTED_MAX: usize = 250;
+/// The most steps of a range that [`vary_of`] suggests.
+const SUGGESTED_STEPS: u64 = 10_000;
+
+/// A field with its values.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Control {
+    /// The field; `None` for the number of nodes.
+    pub parameter: Option<Parameter>,
+    /// The parameter's units in one unit of the document: 1,000 for times, and otherwise 1.
+    pub(super) unit: u64,
+    pub(super) initial: usize,
+    axis: Axis,
+    document: Value,
+}
+
+impl Control {
+    pub(super) fn new(scenario: &Scenario, vary: &str) -> Result<Self, Words> {
+        let Some((path, _)) = vary.split_once('=') else {
+            return Err(words!(
+                "`vary` must be `none` or a field with its values, such as `nodes=1..7`, but got `{vary}`.",
+                vary = clipped(vary)
+            ));
+        };
+        let (parameter, axis) = (field(path.trim(), scenario)?, Axis::parse(vary)?);
+        axis.check_distinct().map_err(|refusal| sentence(&refusal))?;
+        let document = serde_json::from_str(&to_json(&scenario.unsaid())).unwrap_or_default();
+        let unit = parameter.map_or(1, |parameter| unit(parameter, scenario));
+        let mut control = Self { parameter, unit, initial: 0, axis, document };
+        control.check(scenario)?;
+        control.initial = control.nearest(scenario);
+        Ok(control)
+    }
+
+    /// Checks the number of values, and that each gives a valid scenario.
+    fn check(&self, scenario: &Scenario) -> Result<(), Words> {
+        let (path, count) = (&self.axis.path, self.count());
+        let is_consecutive = || (0..count).all(|index| self.number(index).is_some_and(|number| Some(number - index as f64) == self.number(0)));
+        if count < 2 || count > LISTED_MAX && !is_consecutive() {
+            return Err(words!(
+                "`vary` must have 2 to {LISTED_MAX} values or a range of whole numbers, but the number of values is {count}.",
+                LISTED_MAX,
+                count
+            ));
+        }
+        // The valid numbers of a field have no gaps, so the ends of a long range decide.
+        for index in (0..count).filter(|index| count <= LISTED_MAX || [0, count - 1].contains(index)) {
+            let end = scenario.duration.as_ms();
+            let is_start = matches!(self.parameter, Some(Parameter::Fault(_) | Parameter::Start(_)));
+            let why = match self.scenario(index) {
+                Err(refusal) => sentence(&refusal),
+                Ok(_) if is_start && self.number(index) > Some(end) => words!("The run ends at {end} ms.", end),
+                Ok(_) => continue,
+            };
+            let value = clipped(&self.value(index));
+            return Err(words!("`vary` cannot set `{path}` to {value}. {why}", path, value, why));
+        }
+        Ok(())
+    }
+
+    /// The index of the value that is nearest to that of a scenario.
+    fn nearest(&self, scenario: &Scenario) -> usize {
+        let own = self.parameter.map_or(Some(scenario.weights.len() as u64), |parameter| parameter.value(scenario));
+        let is_choice = matches!(self.parameter.and_then(|parameter| kind(parameter, scenario)), Some(SettingKind::Choice { .. }));
+        let distance = |index: &usize| match self.number(*index).zip(own).filter(|_| !is_choice) {
+            Some((number, own)) => own.abs_diff((number * self.unit as f64) as u64),
+            None => u64::from(!self.scenario(*index).is_ok_and(|other| other.settings.has_values_of(&scenario.settings))),
+        };
+        (0..self.count()).min_by_key(distance).unwrap_or(0)
+    }
+
+    /// The number of values.
+    #[must_use]
+    pub const fn count(&self) -> usize {
+        self.axis.values.len()
+    }
+
+    /// A value as the writer has given it.
+    #[must_use]
+    pub fn value(&self, index: usize) -> String {
+        let value = &self.axis.values[index];
+        value.as_str().map_or_else(|| value.to_string(), str::to_owned)
+    }
+
+    /// A value for the reader, with its unit.
+    #[must_use]
+    pub fn text(&self, index: usize, lang: Lang) -> String {
+        let text = match &self.axis.values[index] {
+            Value::Bool(true) => said!(lang, "on"),
+            Value::Bool(false) => said!(lang, "off"),
+            Value::Array(ends) => ends.iter().map(Value::to_string).collect::<Vec<_>>().join("–"),
+            Value::Null | Value::Number(_) | Value::String(_) | Value::Object(_) => self.value(index),
+        };
+        if self.unit > 1 { text + " ms" } else { text }
+    }
+
+    pub(super) fn number(&self, index: usize) -> Option<f64> {
+        self.axis.values[index].as_f64()
+    }
+
+    pub(super) fn scenario(&self, index: usize) -> Result<Scenario, Refusal> {
+        let mut document = self.document.clone();
+        self.axis.set(&mut document, &self.axis.values[index])?;
+        from_json(&document.to_string())
+    }
+}
+
+fn sentence(refusal: &Refusal) -> Words {
+    Words::each(|lang| refusal.sentence(lang))
+}
+
+/// Looks up a path. An unknown one is refused with the paths of its kind.
+fn field(path: &str, scenario: &Scenario) -> Result<Option<Parameter>, Words> {
+    let parameter = Parameter::at_path(path, scenario);
+    if parameter.is_some() || path == "nodes" {
+        return Ok(parameter);
+    }
+    let similar = Parameter::all(scenario).into_iter().filter(|(_, other)| path.starts_with(other.field()));
+    let (known, path) = (similar.map(|(own, _)| own).collect::<Vec<_>>().join(", "), clipped(path));
+    Err(match known.is_empty() {
+        true => words!("`vary` must name `nodes`, or a weight, threshold, fault time or setting that this scenario has, but got `{path}`.", path),
+        false => words!("`vary` must name a field of this scenario ({known}), but got `{path}`.", known, path),
+    })
+}
+
+fn kind(parameter: Parameter, scenario: &Scenario) -> Option<&'static SettingKind> {
+    let Parameter::Setting(index) = parameter else { return None };
+    Some(&scenario.spec().settings.get(index)?.kind)
+}
+
+fn unit(parameter: Parameter, scenario: &Scenario) -> u64 {
+    let is_span = matches!(kind(parameter, scenario), Some(SettingKind::Span { .. } | SettingKind::Range { .. }));
+    if is_span || parameter.fault().is_some() { 1_000 } else { 1 }
+}
+
+/// Suggests the attribute `vary` for a parameter; `None` if it cannot be the control of a figure.
+#[must_use]
+pub fn vary_of(scenario: &Scenario, parameter: Parameter) -> Option<String> {
+    let first = |index: usize| scenario.together(index).start;
+    let (range, unit) = (parameter.range(scenario)?, unit(parameter, scenario));
+    let parameter = match parameter {
+        Parameter::Fault(index) => Parameter::Fault(first(index)),
+        Parameter::Start(index) => Parameter::Start(first(index)),
+        Parameter::End(index) => Parameter::End(first(index)),
+        Parameter::Weight(_) | Parameter::Threshold(_) | Parameter::Setting(_) => parameter,
+    };
+    let (path, _) = Parameter::all(scenario).into_iter().find(|(_, other)| *other == parameter)?;
+    let own = parameter.value(scenario)? / unit;
+    let least = range.start().div_ceil(unit).max(own.saturating_sub(SUGGESTED_STEPS / 2));
+    let most = (range.end() / unit).min(least + SUGGESTED_STEPS);
+    let candidates = match kind(parameter, scenario) {
+        Some(SettingKind::Switch { .. }) => vec!["false,true".to_owned()],
+        Some(SettingKind::Choice { options, .. }) => vec![options.iter().map(|option| option.id).collect::<Vec<_>>().join(",")],
+        // Some nodes must keep a vote.
+        _ => vec![format!("{least}..{most}"), format!("{}..{most}", least + 1)],
+    };
+    let mut candidates = candidates.into_iter().map(|values| format!("{path}={values}"));
+    candidates.find(|vary| scenario.beside.is_none() && Control::new(scenario, vary).is_ok())
+}

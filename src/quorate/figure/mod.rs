@@ -1,0 +1,72 @@
+//! Figures for documentation: a scenario with one field that the reader can change.
+//!
+//! The field and its values are written as for a sweep. Each value gives a scenario, whose run is summed up in a
+//! [`Statement`]. [`BarSearch`] joins the values with the same kind of statement into the ranges of the outcome bar.
+
+crate::model::translations!(crate::figure);
+
+mod bar;
+mod control;
+mod statement;
+
+pub use bar::{BarRange, BarSearch};
+pub use control::{Control, vary_of};
+pub use statement::Statement;
+
+use crate::scenario::{Parameter, Scenario, View, Words, words};
+use crate::sim::Cluster;
+
+/// A scenario, and the control that changes it.
+#[derive(Clone, Debug)]
+pub struct Figure {
+    written: Scenario,
+    control: Option<Control>,
+    view: View,
+}
+
+impl Figure {
+    /// Makes a figure from the attribute `vary`, which is `none` or a field with its values.
+    ///
+    /// # Errors
+    /// A sentence that says why the field cannot be varied, or which value does not give a valid scenario.
+    pub fn new(scenario: &Scenario, vary: &str, view: View) -> Result<Self, Words> {
+        if scenario.beside.is_some() {
+            return Err(words!("A figure shows one run, so its scenario must not have `beside`."));
+        }
+        let written = Scenario { cluster: None, ..scenario.clone() };
+        let control = (vary.trim() != "none").then(|| Control::new(&written, vary)).transpose()?;
+        Ok(Self { written, control, view })
+    }
+
+    /// Its control, unless `vary` is `none`.
+    #[must_use]
+    pub const fn control(&self) -> Option<&Control> {
+        self.control.as_ref()
+    }
+
+    /// The index of the value that is nearest to the scenario's own.
+    #[must_use]
+    pub fn initial(&self) -> usize {
+        self.control().map_or(0, |control| control.initial)
+    }
+
+    /// The scenario for the value with an index. Only the scenario as it was written keeps its story and its claims.
+    #[must_use]
+    pub fn scenario(&self, index: usize) -> Scenario {
+        let changed = self.control().and_then(|control| control.scenario(index).ok());
+        changed.filter(|changed| *changed != self.written.unsaid()).unwrap_or_else(|| self.written.clone())
+    }
+
+    /// Sums up the finished run of one of its scenarios.
+    #[must_use]
+    pub fn statement(&self, scenario: &Scenario, run: &dyn Cluster) -> Statement {
+        let varies_votes = self.control().is_some_and(|control| {
+            matches!(control.parameter, None | Some(Parameter::Weight(_) | Parameter::Threshold(_)))
+        });
+        let is_about_quorums = match run.plan().faults.is_empty() {
+            true => self.view == View::Quorums || varies_votes && scenario.interventions.is_empty(),
+            false => self.view == View::Quorums && scenario.sites.is_empty(),
+        };
+        Statement::of(scenario, run, is_about_quorums)
+    }
+}

@@ -1,0 +1,238 @@
+//! Sums up one run in one sentence, from its [`RunSummary`]. The worst fact comes first.
+
+use crate::explain::{self, Fact, configuration_facts, facts, ms};
+use crate::model::{Lang, Span, Time};
+use crate::scenario::{Scenario, Words, words};
+use crate::sim::Cluster;
+use crate::verdict::{Outcome, Peak, RequestOutcome, RunResult, RunSummary};
+use crate::view::names;
+
+/// The longest evidence of a violation that fits below a diagram on a phone, in characters.
+const WITNESS_MAX: usize = 130;
+
+const GOOD: &str = "tone-good";
+const PLAIN: &str = "tone-plain";
+const MILD: &str = "tone-mild";
+const BAD: &str = "tone-bad";
+
+/// What a figure says about a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Statement {
+    /// The outcome in one sentence, with the writer's names.
+    pub sentence: Words,
+    /// The kind of outcome in a few words, for the outcome bar.
+    pub label: Words,
+    /// The moment that the sentence is about.
+    pub at: Time,
+    /// The CSS class for its colour.
+    pub tone: &'static str,
+}
+
+impl Statement {
+    /// Sums up a finished run. If it `is_about_quorums`, a run without a failure is described by what its quorums tolerate.
+    pub(super) fn of(scenario: &Scenario, run: &dyn Cluster, is_about_quorums: bool) -> Self {
+        let summary = &*RunSummary::of(run);
+        let run = Run { scenario, summary, facts: facts(summary, Time(0)), peak: Peak::of(run, summary) };
+        let is_fine = summary.verdict.outcome() == Outcome::Fine;
+        let of_quorums = is_about_quorums.then(|| run.hazard().or_else(|| run.tolerance().filter(|_| is_fine)));
+        let found = of_quorums.flatten().or_else(|| run.failure()).or_else(|| run.stoppage());
+        let found = found.unwrap_or_else(|| run.with_hazard(run.result().or_else(|| run.sites()).or_else(|| run.only_write()).unwrap_or_else(|| run.service())));
+        let layout = scenario.layout();
+        let sentence = |lang: Lang| {
+            let clause = found.sentence.get(lang).trim_end_matches(['.', '。']).to_owned();
+            let has_site = scenario.sites.iter().any(|site| clause.starts_with(&format!("{} ", site.name)));
+            if has_site { clause + lang.marks().stop } else { explain::sentence(clause, lang) }
+        };
+        Self {
+            sentence: Words::each(|lang| layout.names(lang).apply(&sentence(lang))),
+            label: Words::each(|lang| layout.names(lang).apply(found.label.get(lang))),
+            ..found
+        }
+    }
+}
+
+/// The facts about a run. Each method describes one kind of outcome as a clause, or returns `None` if the run has another.
+struct Run<'a> {
+    scenario: &'a Scenario,
+    summary: &'a RunSummary,
+    facts: Vec<(Fact, Option<Time>)>,
+    peak: Option<Peak>,
+}
+
+fn clause(fact: &Fact) -> Words {
+    Words::each(|lang| fact.clause(lang))
+}
+
+impl Run<'_> {
+    /// A statement about the peak of the faults, or about the end of a run without faults.
+    fn say(&self, tone: &'static str, label: Words, sentence: Words) -> Statement {
+        Statement { sentence, label, at: self.peak.as_ref().map_or(self.summary.end, |peak| peak.at), tone }
+    }
+
+    /// The first fact of a kind that has occurred, and its moment.
+    fn occurred(&self, is_wanted: fn(&Fact) -> bool) -> Option<(Words, Time)> {
+        let (fact, at) = self.facts.iter().find(|(fact, _)| is_wanted(fact) && fact.kind().is_some())?;
+        Some((clause(fact), at.unwrap_or(self.summary.end)))
+    }
+
+    /// Quorum rules that allow a violation.
+    fn hazard(&self) -> Option<Statement> {
+        let fact = configuration_facts(&self.summary.configuration).into_iter().find(Fact::is_alarming)?;
+        let label = if matches!(fact, Fact::DisjointQuorums(_)) { words!("no overlap") } else { words!("can fork") };
+        Some(self.say(BAD, label, clause(&fact)))
+    }
+
+    /// Keeps a run that was lucky from looking safe.
+    fn with_hazard(&self, statement: Statement) -> Statement {
+        let Some(hazard) = self.hazard() else { return statement };
+        let sentence = words!("this run has no violation, but {hazard}", hazard = hazard.sentence);
+        Statement { sentence, at: statement.at, ..hazard }
+    }
+
+    /// The size of a quorum, and the failures that it leaves room for.
+    fn tolerance(&self) -> Option<Statement> {
+        let configuration = &self.summary.configuration;
+        let (crashes, _) = configuration.crashes_and_smallest_quorum()?;
+        let is_equal = self.scenario.weights.iter().all(|weight| *weight == 1);
+        let byzantine = configuration.byzantine_weight_tolerated().filter(|_| is_equal);
+        let count = byzantine.map_or(crashes, |nodes| nodes.min(crashes));
+        let heavy = configuration.fatal_crashes().and_then(|(nodes, ..)| nodes.iter().next()).filter(|_| !is_equal);
+        let effect = match (count, byzantine, heavy) {
+            (0, _, Some(node)) => words!("the cluster stops if {node} crashes", node),
+            _ if crashes == 0 => words!("a single crash can stop the cluster"),
+            (1, Some(_), _) => words!("the cluster tolerates 1 Byzantine node"),
+            (_, Some(_), _) => words!("the cluster tolerates {count} Byzantine nodes", count),
+            (1, None, _) => words!("the cluster tolerates 1 crash"),
+            (_, None, _) => words!("the cluster tolerates {count} crashes", count),
+        };
+        let sentence = match configuration.threshold() {
+            Some((1, 1)) => effect,
+            Some((needed, total)) if is_equal => words!("a quorum is {needed} of {total} nodes, so {effect}", needed, total, effect),
+            Some((needed, total)) => words!("a quorum is {needed} of {total} votes, so {effect}", needed, total, effect),
+            None => words!("the quorums overlap, and {effect}", effect),
+        };
+        Some(self.say(if count == 0 { MILD } else { GOOD }, words!("tolerates {count}", count), sentence))
+    }
+
+    /// A lost write, a violation, a stale read, or several leaders that accept writes.
+    fn failure(&self) -> Option<Statement> {
+        let rivals = self.peak.as_ref().filter(|peak| !peak.rivals.is_empty()).map(|peak| {
+            words!("{nodes} can accept writes at the same time", nodes = Words::each(|lang| names::nodes(peak.rivals.iter(), lang)))
+        });
+        let stale = self.occurred(|fact| matches!(fact, Fact::Stale(_)));
+        let (label, (sentence, at)) = if let Some(lost) = self.occurred(|fact| matches!(fact, Fact::Lost(_))) {
+            (words!("write lost"), lost)
+        } else if let Some((violated, at)) = self.occurred(|fact| matches!(fact, Fact::Violation(_))) {
+            let witness = self.summary.witness.as_ref().map(|witness| Words::each(|lang| witness.sentence(lang)));
+            let witness = witness.filter(|text| rivals.is_none() && text.get(Lang::En).chars().count() <= WITNESS_MAX);
+            (words!("violation"), (witness.unwrap_or(violated), at))
+        } else if let Some((sentence, at)) = stale.filter(|_| !self.summary.is_stuck()) {
+            return Some(Statement { sentence, label: words!("stale read"), at, tone: "tone-warn" });
+        } else {
+            return rivals.map(|rivals| self.say("tone-warn", words!("split brain"), rivals));
+        };
+        Some(match rivals {
+            Some(first) => self.say(BAD, label, words!("{first}, and {second}", first, second = sentence)),
+            None => Statement { sentence, label, at, tone: BAD },
+        })
+    }
+
+    /// An outage that the cluster does not get over while its faults last, or a run without a verdict.
+    fn stoppage(&self) -> Option<Statement> {
+        let summary = self.summary;
+        if summary.verdict.outcome() == Outcome::Undecided {
+            let sentence = words!("this run is inconclusive, because a check did not finish");
+            return Some(self.say("tone-unknown", words!("inconclusive"), sentence));
+        }
+        let mut moments = [summary.end].into_iter().chain(self.peak.as_ref().map(|peak| peak.at));
+        let Some((outage, at)) = moments.find_map(|at| Some((summary.outages.iter().find(|outage| outage.covers(at))?, at))) else {
+            let (sentence, at) = self.occurred(|fact| matches!(fact, Fact::Stuck(_)))?;
+            return Some(Statement { sentence, label: words!("stuck"), at, tone: "tone-warn" });
+        };
+        let (.., cause) = outage.joined_periods().into_iter().rfind(|(from, ..)| *from <= at)?;
+        let cause = Words::each(|lang| explain::cause(cause, lang));
+        let what = match (summary.shards.len(), self.scenario.sites.len()) {
+            (2.., _) => words!("writes to one shard stop"),
+            (_, 2..) => words!("writes stop at every site"),
+            _ => words!("writes stop"),
+        };
+        let (label, sentence) = match outage.end_event {
+            None => (words!("writes stop"), words!("{what} because {cause}", what, cause)),
+            Some(_) if summary.is_stuck() => (words!("stuck"), clause(&Fact::Stuck(Some(true)))),
+            Some(_) => (words!("outage"), words!("{what} for {ms} ms because {cause}", what, ms = ms(outage.length()), cause)),
+        };
+        Some(Statement { sentence, label, at, tone: if summary.is_stuck() { "tone-warn" } else { MILD } })
+    }
+
+    /// What a protocol without a log has decided.
+    fn result(&self) -> Option<Statement> {
+        let (result, at) = self.summary.result.as_ref()?;
+        let sentence = clause(&Fact::Result(Some(result.clone())));
+        let (tone, at) = match result {
+            RunResult::Chosen(_) | RunResult::Committed | RunResult::Holders(_) => (GOOD, *at),
+            RunResult::Aborted | RunResult::CommittedAndAborted => (PLAIN, *at),
+            RunResult::Mean(..) => (PLAIN, self.summary.end),
+            RunResult::Unanswered => (MILD, *at),
+        };
+        Some(Statement { label: sentence.clone(), sentence, at, tone })
+    }
+
+    /// The sites that accept writes despite the faults.
+    fn sites(&self) -> Option<Statement> {
+        let sites = self.peak.as_ref()?.sites(&self.scenario.sites, self.scenario.arbiters);
+        let (label, available) = match sites.len() {
+            0 => return None,
+            count @ 2.. if count == self.scenario.sites.len() => (words!("all sites"), words!("all sites stay available")),
+            _ => (Words::each(|lang| sites.join(lang.marks().list)), clause(&Fact::AvailableSites(sites))),
+        };
+        Some(self.say(GOOD, label, self.apart_from_outages(available)))
+    }
+
+    fn apart_from_outages(&self, what: Words) -> Words {
+        match self.summary.downtime() {
+            Span(0) => what,
+            total => words!("{what}, apart from {ms} ms of downtime", what, ms = ms(total).max(1)),
+        }
+    }
+
+    /// The outcome of the write, if the run has only one.
+    fn only_write(&self) -> Option<Statement> {
+        let mut writes = self.summary.requests.iter().filter(|request| request.is_write());
+        let only = writes.next().filter(|_| writes.next().is_none())?;
+        let write = Words::each(|lang| explain::request(only, lang));
+        let (tone, label, sentence) = match only.outcome {
+            RequestOutcome::Succeeded if self.summary.detects_loss => (GOOD, words!("write kept"), words!("{write} is acknowledged, and it is not lost", write)),
+            RequestOutcome::Succeeded => (GOOD, words!("acknowledged"), words!("{write} is acknowledged", write)),
+            RequestOutcome::SucceededAfterRetry => (PLAIN, words!("retried"), words!("{write} times out, and succeeds when the client retries it", write)),
+            RequestOutcome::Refused => (MILD, words!("rejected"), words!("{write} is rejected", write)),
+            RequestOutcome::TimedOut | RequestOutcome::Open => (MILD, words!("no reply"), words!("{write} is not acknowledged, so the client cannot tell whether it took effect", write)),
+        };
+        Some(Statement { sentence, label, at: self.summary.end, tone })
+    }
+
+    /// How well the cluster has served its clients.
+    fn service(&self) -> Statement {
+        let summary = self.summary;
+        if let [.., before, last] = &summary.leaders[..]
+            && before.node != last.node
+            && summary.shards.len() == 1
+            && summary.downtime() > Span(0)
+        {
+            let sentence = words!("{node} takes over as leader, and writes are unavailable for {ms} ms in total", node = last.node, ms = ms(summary.downtime()).max(1));
+            let statement = self.say(PLAIN, words!("new leader"), sentence);
+            return Statement { at: statement.at.max(last.from.0), ..statement };
+        }
+        if let Some((sentence, at)) = self.occurred(|fact| matches!(fact, Fact::Outage(_))) {
+            return Statement { sentence, label: words!("outage"), at, tone: MILD };
+        }
+        let failed = self.occurred(|fact| matches!(fact, Fact::Refused(_) | Fact::TimedOut(_)));
+        let has_served = summary.requests.iter().any(|request| request.succeeded().is_some());
+        match (has_served, failed) {
+            (true, None) => self.say(GOOD, words!("available"), words!("the cluster stays available, and no request fails")),
+            (true, Some((failed, _))) => self.say(PLAIN, words!("available"), words!("the cluster stays available, but {failed}", failed)),
+            (false, Some((failed, _))) => self.say(MILD, words!("requests fail"), failed),
+            (false, None) => self.say(PLAIN, words!("no violation"), words!("no request completes in this run, and no violation is found")),
+        }
+    }
+}

@@ -1,0 +1,48 @@
+//! Finds the moment at which a run is most disturbed, and where writes are still accepted then.
+
+use super::RunSummary;
+use super::connectivity::Connectivity;
+use crate::model::{NodeSet, Site, Time};
+use crate::sim::{Cluster, Kind};
+
+/// The last moment at which the most faults are in effect, by when the cluster has had the most time to react to them.
+pub(crate) struct Peak {
+    pub at: Time,
+    /// The servers that reach a node of each shard that could acknowledge a write.
+    pub served: NodeSet,
+    /// The leaders of one shard that could all acknowledge a write; empty unless there are several.
+    pub rivals: NodeSet,
+}
+
+impl Peak {
+    /// Returns `None` if the run has no faults.
+    pub fn of(run: &dyn Cluster, summary: &RunSummary) -> Option<Self> {
+        let faults = &summary.impairments;
+        let ends = faults.iter().map(|fault| fault.until.map_or(summary.end, |until| Time(until.0.saturating_sub(1)).min(summary.end)));
+        let at = ends.max_by_key(|at| (faults.iter().filter(|fault| fault.overlaps(*at, *at)).count(), *at))?;
+        let (trace, has_leader) = (run.trace(), !summary.leaders.is_empty());
+        let mut state = Connectivity::new(run, has_leader);
+        for index in trace.select(0..trace.after(at), &[Kind::Fault, Kind::Crash, Kind::Boot, Kind::Role], &[]) {
+            state.apply(&trace.records()[index]);
+        }
+        run.write_paths().iter().take_while(|change| change.at <= at).for_each(|change| state.set_path(change));
+        let writers = state.writers();
+        let is_out = summary.outages.iter().any(|outage| outage.covers(at));
+        let served = if is_out { NodeSet::EMPTY } else { NodeSet::full(run.rule().nodes()) };
+        let mut peak = Self { at, served, rivals: NodeSet::EMPTY };
+        for shard in &summary.shards {
+            let own = writers.iter().filter(|(node, _)| shard.contains(*node));
+            peak.served = peak.served.and(own.clone().fold(NodeSet::EMPTY, |all, (_, reach)| all.or(*reach)));
+            if has_leader && own.clone().count() > 1 {
+                peak.rivals = own.map(|(node, _)| *node).collect();
+            }
+        }
+        Some(peak)
+    }
+
+    /// The names of the sites that have a node that is served. An arbiter does not count, because it stores no data.
+    pub fn sites(&self, sites: &[Site], arbiters: NodeSet) -> Vec<String> {
+        let served = sites.iter().filter(|site| !site.nodes.and(self.served).minus(arbiters).is_empty());
+        served.map(|site| site.name.clone()).collect()
+    }
+}
