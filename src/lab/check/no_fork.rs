@@ -61,7 +61,7 @@ impl NoFork {
             }
         }
         let mut convicted: Vec<_> = convicted.into_iter().collect();
-        convicted.sort_by_key(|(node, _)| Reverse(rule.weight_of(*node)));
+        convicted.sort_by_cached_key(|(node, _)| !u64::from(rule.weight_of(*node).0));
         Evidence { event: 0, certificates: commands.into_iter().filter_map(certificate).collect(), convicted }
     }
 

@@ -5,7 +5,6 @@
 
 use super::{Phase, Rule, subset_sum};
 use crate::model::{NodeId, NodeSet, Weight};
-use std::cmp::Reverse;
 
 /// The most nodes for which all sets are tried.
 const EXACT_MAX: usize = 20;
@@ -47,7 +46,7 @@ pub fn thirds(rule: &Rule, must_meet: &[(Phase, Phase)]) -> Thirds {
     let halts = |set: NodeSet| least.is_none_or(|spare| rule.weight(set).0 > spare);
     if nodes > EXACT_MAX {
         let mut heaviest: Vec<NodeId> = NodeId::all(nodes).collect();
-        heaviest.sort_by_key(|node| Reverse(rule.weight_of(*node)));
+        heaviest.sort_by_cached_key(|node| !u64::from(rule.weight_of(*node).0));
         let halt = heaviest
             .into_iter()
             .fold(NodeSet::EMPTY, |set, node| if halts(set) { set } else { set.or(NodeSet::only(node)) });

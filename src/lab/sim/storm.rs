@@ -28,7 +28,7 @@ pub fn storm(seed: u64, nodes: usize, count: usize, from: Time, until: Time) -> 
         })
         .filter(|fault| fault.until > Some(fault.from))
         .collect();
-    faults.sort_by_key(|fault| fault.from);
+    faults.sort_by_cached_key(|fault| fault.from.0);
     faults
 }
 

@@ -46,3 +46,13 @@ pub(crate) async fn fetch<T>(open: impl AsyncFn() -> Result<T, Missing>) -> Resu
     }
     open().await
 }
+
+/// Fetches a part and the late style sheets. When both are there, calls the function that the part returns.
+pub(crate) async fn fill_with_styles(open: impl AsyncFn() -> Result<fn(), Missing>) -> Result<(), Missing> {
+    let styles = dom::late_styles();
+    let fill = fetch(open).await?;
+    // Continues even if a style sheet failed: a page that looks odd is better than none.
+    _ = styles.await;
+    fill();
+    Ok(())
+}

@@ -1,6 +1,8 @@
 //! The root component. It owns the session, and knows which mode, dialog and tab are open.
 
 mod listeners;
+pub(super) mod loading;
+mod player;
 mod rest;
 mod toasts;
 
@@ -18,6 +20,7 @@ use crate::platform::dom::{self, Listener, Timeout};
 use crate::watch::{Veil, Watch};
 use crate::words::{self, title};
 use listeners::listeners;
+use player::player;
 use quorate::model::{Lang, Text};
 use quorate::scenario::Scenario;
 use quorate::session::{Action, Selection, Session, Side, Speed};
@@ -36,8 +39,13 @@ const AGAIN_MS: i32 = 30_000;
 pub fn run() {
     let Some(root) = dom::document().and_then(|document| document.get_element_by_id("app")) else { return };
     spawn_local(async move {
-        let is_light = opening::is_first_visit() && !is_embedded();
-        if !is_light && rest::fetch().await.is_err() {
+        if is_embedded() {
+            return match player::fetch().await.ok().and_then(|()| player()) {
+                Some(player) => (player.begin)(root),
+                None => stop(&root, words::NOT_FETCHED),
+            };
+        }
+        if !opening::is_first_visit() && rest::fetch().await.is_err() {
             return stop(&root, words::NOT_FETCHED);
         }
         match rest::rest() {
@@ -99,7 +107,7 @@ pub(crate) enum Msg {
     Drag(bool),
     Keep,
     ToastOver(u32),
-    /// Fetches the rest of the page before it is needed.
+    /// Fetches the rest of the page before it is needed, unless the page is embedded.
     Ahead,
     /// The rest of the page was fetched, or could not be.
     Fetched,
@@ -171,6 +179,9 @@ impl App {
         if let Some(rest) = rest::rest() {
             (rest.follow)(self, ctx, has_acted);
         }
+        if let Some(player) = player() {
+            (player.follow)(self);
+        }
         self.version = self.version.wrapping_add(1);
         true
     }
@@ -222,6 +233,9 @@ impl App {
 
     /// Handles a message that needs the rest of the page, after fetching that if necessary.
     fn with_rest(&mut self, ctx: &Context<Self>, msg: Msg) {
+        if player().is_some_and(|player| (player.update)(self, &msg)) {
+            return;
+        }
         if let Some(rest) = rest::rest() {
             return (rest.update)(self, msg);
         }
@@ -292,8 +306,8 @@ impl Component for App {
             _listeners: listeners(ctx, &host),
             host,
         };
-        if let Some(rest) = rest::rest() {
-            app.host.take_rest(&rest.host);
+        if let Some(player) = player() {
+            app.host.take_rest(&player.host);
         }
         app.see(mode);
         if app.host.read(|session| session.recorded().is_some()) {
@@ -336,23 +350,23 @@ impl Component for App {
                 }
             },
             // A veil's content is loaded with the rest of the page.
-            Msg::Veil(_) if rest::rest().is_none() => return false,
+            Msg::Veil(_) if rest::rest().is_none() => self.with_rest(ctx, msg),
             Msg::Veil(veil) => self.veil = if self.veil == veil { Veil::None } else { veil },
             Msg::Drag(over) => self.dropping = over,
             Msg::Ahead => {
-                if rest::rest().is_none() {
+                if rest::rest().is_none() && !self.asked.embed {
                     Self::fetch(ctx);
                 }
                 return false;
             }
             Msg::Fetched => {
                 let waiting = self.waiting.take();
-                if let Some(rest) = rest::rest() {
+                if let Some(player) = rest::rest().and(player()) {
                     // The first picture was computed without the checks.
                     if !self.host.has_rest() {
                         self.host.act(Action::Check);
                     }
-                    self.host.take_rest(&rest.host);
+                    self.host.take_rest(&player.host);
                     // From now on the address is updated.
                     self.host.refresh();
                     waiting.into_iter().for_each(|msg| ctx.link().send_message(msg));
@@ -375,7 +389,8 @@ impl Component for App {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        rest::rest().map_or_else(|| self.view_told(ctx, None, None), |rest| (rest.view)(self, ctx))
+        let view = rest::rest().map(|rest| rest.view).or(player().map(|player| player.view));
+        view.map_or_else(|| self.view_told(ctx, None, None), |view| view(self, ctx))
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
@@ -422,6 +437,7 @@ impl App {
         html! {
             <>
                 { for rest::rest().map(|rest| (rest.over)(self, ctx)) }
+                { for player().map(|player| (player.over)(self)) }
                 <div class="toasts" role="alert">
                     if self.waiting.is_some() || self.host.is_fetching() { <p class="toast"><span>{ words::FETCHING.get(lang) }</span></p> }
                     { self.toasts.view(lang) }

@@ -9,11 +9,11 @@ use crate::words::{self, say};
 use quorate::catalogue::PROTOCOLS;
 use quorate::class::original_of;
 use quorate::model::{Lang, Text, Time};
-use quorate::scenario::{Refusal, Scenario, from_link, original_in, read};
+use quorate::scenario::{Refusal, Scenario, from_link, names_original, original_in, read};
 use quorate::session::{Action, Session, Starting};
 
 /// A scenario, and the moment at which it is opened.
-type Found = (Scenario, Option<Time>);
+pub(crate) type Found = (Scenario, Option<Time>);
 
 /// The session at the start, and a sentence if something else could not be opened.
 pub(crate) struct Opened {
@@ -41,6 +41,18 @@ pub(crate) fn first() -> Opened {
     let known = entry.scenarios.first().and_then(|(id, _)| read(id));
     let scenario = known.unwrap_or_else(|| Scenario::plain(entry, 5));
     Opened { session: start((scenario, None)), asked: false, complaint: None }
+}
+
+/// Opens the scenario in an address that [has no original](has_original).
+pub(crate) fn without_original(found: Found) -> Opened {
+    let mut session = start(found);
+    task(&dom::fragment()).into_iter().for_each(|action| session.apply(action));
+    Opened { session, asked: true, complaint: None }
+}
+
+/// Whether the address names an original, or the lesson of a goal.
+pub(crate) fn has_original() -> bool {
+    names_original(&dom::fragment())
 }
 
 /// The original of the scenario in the address, if that is a changed copy.

@@ -1,6 +1,7 @@
 //! Checks the story of a scenario that has been opened, by whichever way and at any size. A mistake gets a notice; the
 //! scenario stays open, so that its author can mend it.
 
+use super::app::loading::fetch_next;
 use crate::host::Host;
 use crate::host::sliced::in_slices;
 use crate::words::{self, say};
@@ -11,11 +12,24 @@ use std::rc::Rc;
 /// The amount of work on the run between two looks at the clock.
 const SLICE: u32 = 512;
 
-/// Names the first mistake in the story of `opened`, unless its author is at work or something else is open by then.
+/// Shows the warnings about `opened` and the first mistake in its story, unless its author is at work
+/// or something else is open by then.
 pub(super) async fn notify_of_mistake(host: Host, opened: Rc<Scenario>) {
     let is_wanted = || host.read(|session| !session.is_written() && Rc::ptr_eq(session.opened(), &opened));
+    if !is_wanted() {
+        return;
+    }
+    let (warnings, lang) = (opened.warnings(), host.lang());
+    if !warnings.is_empty() {
+        let texts: Vec<&str> = warnings.iter().map(|why| why.get(lang)).collect();
+        host.complain(texts.join(lang.marks().space));
+    }
     // Tests check the stories of the gallery.
-    if opened.story.is_empty() || !is_wanted() || read(&opened.id).as_ref() == Some(&*opened) {
+    if opened.story.is_empty() || read(&opened.id).as_ref() == Some(&*opened) {
+        return;
+    }
+    // Without the protocol of the next lesson, `next` would seem to name nothing.
+    if fetch_next(&opened).await.is_err() {
         return;
     }
     if let Some(why) = mistake(&opened, is_wanted).await {
@@ -24,19 +38,16 @@ pub(super) async fn notify_of_mistake(host: Host, opened: Rc<Scenario>) {
     }
 }
 
-/// Of a large run, which no story tells, only the solutions are read.
+/// A large run is computed only until it is known to be too long for a story.
 async fn mistake(scenario: &Scenario, is_wanted: impl Fn() -> bool) -> Option<Words> {
     if let Some(refusal) = scenario.invalid_solution() {
         return Some(Words::each(|lang| refusal.sentence(lang)));
     }
     let mut run = scenario.run();
-    in_slices(|| match run.advance(SLICE) {
-        _ if !is_short(&*run) || !is_wanted() => Some(None),
-        Progress::Running => None,
-        Progress::Done => Some(Some(())),
-        Progress::TooLong => Some(None),
-    })
-    .await?;
+    in_slices(|| (run.advance(SLICE) != Progress::Running || !is_short(&*run) || !is_wanted()).then_some(())).await;
+    if !is_short(&*run) {
+        return scenario.story_warning(&*run).filter(|_| is_wanted());
+    }
     let mut review = Review::new(scenario, &*run);
     in_slices(|| (!is_wanted() || review.advance(scenario, &*run)).then_some(())).await;
     is_wanted().then(|| review.untrue(scenario, &*run))?

@@ -2,8 +2,9 @@
 //!
 //! Problem: the details of all protocols are most of what the page would load, and a first visit needs
 //! those of one. Idea: the list holds names. Built with the feature `parts`, only the first protocol has its
-//! details from the start, with the first of its scenarios; everything else lies in a part of the page that is
-//! fetched later, and there [`fill`] hands it in. Everywhere else all is there, and `fill` changes nothing.
+//! details from the start, with the first of its scenarios; everything else lies in parts of the page that are
+//! fetched later. There [`Separate::fill`] hands in one protocol, and [`fill`] all of them. Everywhere else all is there, and
+//! these functions change nothing.
 
 use super::{Details, ENTRIES, Explore, Listed};
 use crate::check::Monitor;
@@ -117,6 +118,12 @@ impl Entry {
         (self.runnable().layout)(setup)
     }
 
+    /// Whether its code and all its scenarios are there.
+    #[doc(hidden)]
+    pub fn is_complete(&self) -> bool {
+        !cfg!(feature = "parts") || self.guest.is_some() || self.fetched.get().is_some()
+    }
+
     fn loaded(&self) -> Option<&Runnable> {
         self.fetched.get().or(self.there.as_ref())
     }
@@ -190,11 +197,31 @@ pub(super) static CHECKS: Late<Checks> = Late::empty();
 
 /// Hands in the details of every protocol, and the late checks.
 pub fn fill() {
+    fill_checks();
+    crate::check::linear::fill();
+    for (entry, protocol) in ENTRIES.iter().zip(super::ALL) {
+        entry.fetched.get_or_init(|| *protocol);
+    }
+}
+
+/// Hands in the late checks and state machines that runs of the built-in protocols need.
+#[doc(hidden)]
+pub fn fill_checks() {
     CHECKS.fill();
     crate::check::Service::fill();
     crate::machines::Machine::fill();
-    for (entry, protocol) in ENTRIES.iter().zip(super::ALL) {
-        entry.fetched.get_or_init(|| *protocol);
+}
+
+/// The details and the code of one built-in protocol.
+#[derive(Debug)]
+pub struct Separate(pub(super) Runnable);
+
+impl Separate {
+    /// Hands the protocol in. Its runs also need [`fill_checks`].
+    pub fn fill(&self) {
+        if let Some(entry) = ENTRIES.iter().find(|entry| entry.id == self.0.details.spec.id) {
+            entry.fetched.get_or_init(|| self.0);
+        }
     }
 }
 
@@ -221,6 +248,25 @@ macro_rules! entries {
             Entry::new(if cfg!(feature = "parts") { FIRST } else { ALL[0] }, true),
             $(Entry::new(Runnable::of::<$crate::$folder::$type>(), !cfg!(feature = "parts"))),*
         ];
+
+        /// Each built-in protocol on its own, so that a part of the page can name one without the others.
+        #[doc(hidden)]
+        #[expect(non_upper_case_globals, reason = "they are named after the types of the nodes")]
+        pub mod separate {
+            use super::entry::{Runnable, Separate};
+
+            pub static $first_type: Separate = Separate(Runnable::of::<$crate::$first::$first_type>());
+            $(pub static $type: Separate = Separate(Runnable::of::<$crate::$folder::$type>());)*
+        }
+
+        /// Passes the names in [`separate`] to another macro, in the order of the list.
+        #[doc(hidden)]
+        #[macro_export]
+        macro_rules! with_protocol_names {
+            ($then:ident) => { $then! { $first_type $($type)* } };
+        }
+        #[doc(hidden)]
+        pub use with_protocol_names;
 
         #[cfg(test)]
         $crate::disk_tests::storms!($first::$first_type, $($folder::$type),*);

@@ -9,6 +9,8 @@ mod problems;
 mod systems;
 
 pub use assumptions::{Assumption, Wait};
+#[doc(hidden)]
+pub use entry::fill_checks;
 pub use entry::{Entry, PROTOCOLS, Protocols, fill, register};
 pub use problems::{PROBLEMS, Problem};
 pub use systems::NEAREST;

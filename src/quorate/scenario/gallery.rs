@@ -1,6 +1,6 @@
 //! The gallery: the scenarios that come with each protocol. Exercises are not in it, but are found by name too.
 
-use super::format::document::READERS;
+use super::format::document::SCRIPT_READERS;
 use super::{Scenario, exercises, from_json};
 use crate::catalogue::{Entry, PROTOCOLS};
 use std::sync::OnceLock;
@@ -15,6 +15,10 @@ static GALLERY: OnceLock<Vec<Known>> = OnceLock::new();
 /// A document that cannot be read is left out; a test makes sure that all can.
 #[must_use]
 pub fn gallery() -> &'static [(&'static str, Scenario)] {
+    // In a page with parts, the list is empty until it can be complete.
+    if !PROTOCOLS.iter().all(Entry::is_complete) {
+        return &[];
+    }
     GALLERY.get_or_init(|| documents().filter_map(|(id, text)| Some((id, from_json(text).ok()?))).collect())
 }
 
@@ -27,7 +31,7 @@ pub(super) fn documents() -> impl Iterator<Item = (&'static str, &'static str)> 
 #[must_use]
 pub fn read(id: &str) -> Option<Scenario> {
     let Some((_, text)) = documents().find(|(known, _)| *known == id) else {
-        return (READERS.get()?.exercise)(id);
+        return (SCRIPT_READERS.get()?.exercise)(id);
     };
     from_json(text).ok()
 }

@@ -33,6 +33,7 @@ mod series;
 mod sites;
 mod story;
 mod votes;
+mod warnings;
 mod words;
 mod written;
 
@@ -54,6 +55,8 @@ pub(crate) use faults::FaultEntry;
 pub(crate) use format::conditions::keep_nodes;
 #[cfg(feature = "cli")]
 pub(crate) use format::document::beyond_exec;
+#[doc(hidden)]
+pub use format::document::fill_built_in;
 pub(crate) use format::document::seed;
 pub use format::document::{EDITABLE, NODES_USUAL, fill, from_json, to_json, to_json_pretty};
 pub(crate) use format::document::{beyond_explorer, version};
@@ -63,7 +66,7 @@ pub use format::json::too_large;
 pub use format::link::{LINK_MAX, from_address, from_link, lesson_of, of_goal, of_moment, to_link};
 pub(crate) use format::link::{field as link_field, fragment_of, moment as link_moment, packed, unpacked};
 #[doc(hidden)]
-pub use format::link::{of_original, original_in};
+pub use format::link::{names_original, of_original, original_in, protocols_in};
 pub(crate) use format::names::fitted_names;
 pub use format::quorums::Quorums;
 pub(crate) use format::reader::{Fields, Place, clipped, excerpt};

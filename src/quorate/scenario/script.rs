@@ -1,6 +1,6 @@
 //! Scenarios whose nodes run a script.
 
-use super::format::document::{READERS, read};
+use super::format::document::{SCRIPT_READERS, read};
 use super::{Goal, Refusal, Scenario, What, to_json};
 use crate::catalogue::{Entry, PROTOCOLS};
 use crate::script::ID;
@@ -73,7 +73,7 @@ impl Scenario {
     /// only be compared under the same script.
     pub(super) fn with_script_of(&self, other: &Self) -> Option<Self> {
         let source = other.script().filter(|source| self.script().is_some_and(|own| own != *source))?;
-        (READERS.get()?.rewritten)(&self.unsaid(), source).ok()
+        (SCRIPT_READERS.get()?.rewritten)(&self.unsaid(), source).ok()
     }
 }
 

@@ -39,6 +39,15 @@ pub enum Arrange {
 }
 
 impl Session {
+    /// Changes the sites of the real cluster, if the run is the model of one, and otherwise the scenario.
+    pub(super) fn rearrange_with_cluster(&mut self, change: &Arrange) -> Result<(), Refusal> {
+        let Some(cluster) = self.cluster().filter(|_| change.is_of_sites() && self.may_rename()) else {
+            return self.rearrange(change);
+        };
+        let after = change.made(&self.scenario)?;
+        if after == *self.scenario { Ok(()) } else { self.open_cluster(&cluster?.with_sites_of(&after)) }
+    }
+
     pub(super) fn rearrange(&mut self, change: &Arrange) -> Result<(), Refusal> {
         if !self.may_rename() {
             self.fixed = Some("sites");
@@ -47,9 +56,6 @@ impl Session {
         let mut after = change.made(&self.scenario)?;
         if after == *self.scenario {
             return Ok(());
-        }
-        if let Some(cluster) = self.cluster().filter(|_| change.is_of_sites()) {
-            return self.open_cluster(&cluster?.with_sites_of(&after));
         }
         after.cluster = after.cluster.take().filter(|_| after.models_as(&self.scenario));
         self.edit_by(Scope::Run, None, |before, _| {

@@ -63,14 +63,31 @@ impl Session {
     /// # Errors
     /// If a name, a cluster or a source is not one that a document could have.
     pub fn perform(&mut self, intent: Intent) -> Result<(), Refusal> {
+        if let Intent::SetCluster(cluster) = &intent {
+            self.open_cluster(cluster)
+        } else if let Intent::SetScript(source) = &intent {
+            self.replace_script(source)
+        } else if let Intent::Arrange(change) = &intent {
+            self.rearrange_with_cluster(change)
+        } else {
+            self.perform_built_in(intent)
+        }
+    }
+
+    /// Like [`Self::perform`], but without the code for scripts and real clusters, for a page that has loaded neither.
+    ///
+    /// # Errors
+    /// If a name is not one that a document could have.
+    #[doc(hidden)]
+    pub fn perform_built_in(&mut self, intent: Intent) -> Result<(), Refusal> {
         match intent {
             Intent::Act(action) => self.act(action),
             Intent::Rename(node, name) => self.name_node(node, &name)?,
             Intent::Arrange(change) => self.rearrange(&change)?,
             Intent::StopCleanly(node) => self.add_fault(node, Manner::Clean),
             Intent::Fail(node, manner) => self.add_fault(node, manner),
-            Intent::SetCluster(cluster) => self.open_cluster(&cluster)?,
-            Intent::SetScript(source) => self.replace_script(&source)?,
+            Intent::SetCluster(_) => self.fixed = Some("cluster"),
+            Intent::SetScript(_) => self.fixed = Some("script"),
             Intent::MoveIntervention { place, hand, by, is_step, gesture } => {
                 self.shift_intervention(place, &hand, by, is_step, gesture);
             }
@@ -83,7 +100,7 @@ impl Session {
 
     /// Performs [`Intent::Act`], which cannot fail.
     pub fn apply(&mut self, action: Action) {
-        _ = self.perform(Intent::Act(action));
+        self.act(action);
     }
 
     /// Performs [`Intent::Rename`].

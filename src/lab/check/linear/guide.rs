@@ -8,6 +8,7 @@ use super::part::{Found, Part, Spent};
 use super::why::{NoOrder, Why};
 use super::zones::Zones;
 use super::{Call, Datum, Doing, Model, Object, elements, lines, nested};
+use crate::model::late::{Functions, Late};
 use std::collections::BTreeMap;
 
 /// The knowledge about the operations on one key.
@@ -33,7 +34,7 @@ impl Search {
     pub(super) fn search(&mut self, spent: &mut Spent) -> Found {
         match self {
             Self::Part(part) => part.search(spent),
-            Self::Pairs(pairs) => pairs.search(spent),
+            Self::Pairs(pairs) => (COLLECTIONS.get().expect("the table that made the pairs").search)(pairs, spent),
         }
     }
 
@@ -67,25 +68,45 @@ impl Guide {
     /// Examines the operations at some indices of `calls`. No two of their events may be at the same time.
     pub(super) fn new(object: &Object, calls: &[Call], places: &[u32]) -> Self {
         let model = object.model();
-        if matches!(model, Model::Queue | Model::Stack) {
-            return match Items::new(calls, places) {
-                Ok(items) if model == Model::Stack => {
-                    nested::order(items).map_or_else(Self::from, Self::Order)
-                }
-                Ok(items) => lines::order(items).map_or(Self::Never(Why::default()), Self::Order),
-                Err(NoOrder::Unknown) if model == Model::Queue => {
-                    Pairs::new(calls, places).map_or(Self::Ranks(None), |pairs| Self::Pairs(Box::new(pairs)))
-                }
-                Err(reason) => reason.into(),
-            };
+        if !matches!(model, Model::Queue | Model::Stack | Model::Set) {
+            return register(object, calls, places);
         }
-        if model != Model::Set {
-            register(object, calls, places)
-        } else if is_one_element(calls, places) {
-            elements::order(calls, places).map_or_else(Self::Never, Self::Order)
-        } else {
-            Self::Ranks(None)
+        COLLECTIONS.get().map_or(Self::Ranks(None), |late| (late.guide)(model, calls, places))
+    }
+}
+
+/// The guides for queues, stacks and sets, which no built-in protocol offers.
+struct Collections {
+    guide: fn(Model, &[Call], &[u32]) -> Guide,
+    search: fn(&mut Pairs, &mut Spent) -> Found,
+}
+
+impl Functions for Collections {
+    const TABLE: &'static Self = &Self { guide: collection, search: Pairs::search };
+}
+
+static COLLECTIONS: Late<Collections> = Late::empty();
+
+/// Makes the fast checks of queues, stacks and sets available in a page that is split into parts.
+#[doc(hidden)]
+pub fn fill() {
+    COLLECTIONS.fill();
+}
+
+fn collection(model: Model, calls: &[Call], places: &[u32]) -> Guide {
+    if model == Model::Set {
+        return match is_one_element(calls, places) {
+            true => elements::order(calls, places).map_or_else(Guide::Never, Guide::Order),
+            false => Guide::Ranks(None),
+        };
+    }
+    match Items::new(calls, places) {
+        Ok(items) if model == Model::Stack => nested::order(items).map_or_else(Guide::from, Guide::Order),
+        Ok(items) => lines::order(items).map_or(Guide::Never(Why::default()), Guide::Order),
+        Err(NoOrder::Unknown) if model == Model::Queue => {
+            Pairs::new(calls, places).map_or(Guide::Ranks(None), |pairs| Guide::Pairs(Box::new(pairs)))
         }
+        Err(reason) => reason.into(),
     }
 }
 
@@ -114,7 +135,7 @@ fn register(object: &Object, calls: &[Call], places: &[u32]) -> Guide {
     if places.iter().any(|place| calls[*place as usize].key != calls[places[0] as usize].key) {
         return Guide::Ranks(None);
     }
-    events.sort_unstable_by_key(|(at, ..)| *at);
+    events.sort_by_cached_key(|(at, ..)| *at);
     for (at, place, told) in events {
         let call = &calls[place as usize];
         let fits = match told {

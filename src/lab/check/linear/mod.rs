@@ -50,6 +50,8 @@ mod words;
 mod zones;
 
 pub use clients::{Clients, Fits, Following, events, of_history};
+#[doc(hidden)]
+pub use guide::fill;
 pub use object::{Model, Object, State};
 pub use running::{EFFORT_MAX, Lineariser, SoFar};
 pub use stretches::Doubt;

@@ -190,7 +190,7 @@ impl Lineariser {
             events.push((call.called, *place, None));
             events.extend(call.returned.map(|(at, told)| (at, *place, Some(told))));
         }
-        events.sort_unstable_by_key(|(at, ..)| *at);
+        events.sort_by_cached_key(|(at, ..)| *at);
         for (_, place, told) in events {
             let Call { process, key, doing, .. } = self.calls[place as usize];
             let (run, object) = (&mut track.run, &mut self.object);

@@ -55,7 +55,7 @@ impl Stretches {
             events.push((call.called, *place, None));
             events.extend(call.returned.map(|(at, told)| (at, *place, Some(told))));
         }
-        events.sort_unstable_by_key(|(at, ..)| std::cmp::Reverse(*at));
+        events.sort_by_cached_key(|(at, ..)| !*at);
         Self {
             run: Lineariser::with(object.clone(), EFFORT),
             events,

@@ -537,7 +537,7 @@ impl Zones {
     /// All clusters that were written, in the order in which the zones begin.
     fn line(&self) -> impl Iterator<Item = u32> + '_ {
         let mut chains: Vec<&Chain> = self.chains.iter().filter(|chain| chain.first != NEVER).collect();
-        chains.sort_by_key(|chain| chain.first.min(chain.last));
+        chains.sort_by_cached_key(|chain| chain.first.min(chain.last));
         let next = |cluster: &u32| Some(self.clusters[*cluster as usize].after).filter(|next| *next != NONE);
         chains.into_iter().flat_map(move |chain| std::iter::successors(Some(chain.head), next))
     }

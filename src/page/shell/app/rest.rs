@@ -1,46 +1,42 @@
-//! The part of the page that the first picture does not need: the workbench, the dialogs, views for other
-//! pages, and every protocol except the first. It is fetched when it is needed, or earlier while the page is
-//! idle.
+//! The part of the page that neither the first picture nor an embedded story needs: the workbench, the dialogs, clusters,
+//! scripts and all protocols. It includes the [player](super::player). It is fetched when it is needed; the full page
+//! fetches it earlier, while it is idle.
 
-use super::{App, Msg};
-use crate::canvas::words::NAME_UNFIT;
+use super::{App, Msg, player};
 use crate::class::{self, BodyProps};
-use crate::controls::terms::Meaning;
 use crate::dialogs::find;
 use crate::dialogs::gallery::Gallery;
 use crate::dialogs::search::SearchDialog;
 use crate::dialogs::share::Share;
-use crate::host::asked::{Controls, View, is_embedded};
+use crate::host::asked::{Controls, View};
 use crate::host::mode::{Mode, has_table};
 use crate::host::searches::Kind;
-use crate::host::{Host, Page, Rest as Hosted, Shown, Step, Tab, Wish, links};
+use crate::host::{Host, Page, Shown, Step, Tab, Wish};
 use crate::inspector::{Inspector, keeps_logs};
 use crate::lesson::{Lesson, Recorder};
 use crate::platform::dom::{self, Timeout};
 use crate::platform::parts::{self, Missing, later};
 use crate::script;
-use crate::setup::{Setup, deciding};
+use crate::setup::Setup;
 use crate::shell::address::Address;
-use crate::shell::embed::{self, Around};
 use crate::shell::files::open_file;
 use crate::shell::header::TOOLS;
 use crate::shell::keys::KeysHelp;
 use crate::shell::nav::{Nav, Sheet, code_switch};
-use crate::shell::opening;
-use crate::shell::review;
+use crate::shell::opening::{self, Opened};
 use crate::shell::status::status;
 use crate::shell::tools::{Tools, simulates};
 use crate::stage::labs::Labs;
-use crate::stage::popover::answer;
 use crate::survive::{self, Survive};
 use crate::timeline::Timeline;
-use crate::watch::{Code, Votes, fields_words, goal, tools};
+use crate::watch::{Code, Votes};
 use crate::words::{self, say};
+use quorate::model::Lang;
 use quorate::model::late::{Functions, Late};
-use quorate::scenario::Parameter;
+use quorate::scenario::Refusal;
 use quorate::session::{Action, Intent, Session};
 use quorate::survive::from_address;
-use std::rc::Rc;
+use std::pin::Pin;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
@@ -50,10 +46,13 @@ const KEEP_MS: f64 = 400.0;
 /// The same while the run is only playing, in ms.
 const KEEP_PLAYING_MS: f64 = 2_000.0;
 
+/// A session that is being opened, or the sentence that says why it cannot be.
+type Opening = Pin<Box<dyn Future<Output = Result<Opened, String>>>>;
+
 /// The functions through which the rest of the page is called.
 pub(super) struct Rest {
-    /// The functions for panels, which need a session.
-    pub(super) host: Hosted,
+    /// Carries out any intent.
+    pub(super) perform: fn(&Host, &mut Session, Intent) -> Result<(), Refusal>,
     /// Handles a message that needs the rest of the page.
     pub(super) update: fn(&mut App, Msg),
     /// Draws the workbench, or a view for another page.
@@ -64,34 +63,22 @@ pub(super) struct Rest {
     pub(super) over: fn(&App, &Context<App>) -> Html,
     /// Follows the session, given whether somebody has just acted.
     pub(super) follow: fn(&mut App, &Context<App>, bool),
-    /// Starts the page, or a view for another page, in an element.
+    /// Starts the full page in an element.
     pub(super) begin: fn(Element),
+    /// Opens whatever the address of an embed names.
+    pub(super) named: fn(Lang) -> Opening,
 }
 
 impl Functions for Rest {
     const TABLE: &'static Self = &Self {
-        host: Hosted {
-            change,
-            part: crate::stage::choices::part,
-            answer,
-            pins: crate::timeline::pins::pins,
-            outcomes: crate::timeline::outcomes::outcomes,
-            changes: crate::changes::table,
-            reason: crate::changes::reason,
-            strip: crate::timeline::strip::strip,
-            lone_forker: quorate::scenario::Scenario::lone_forker,
-            caption: quorate::view::caption,
-            deciding,
-            goal,
-            tools,
-            fields: fields_words,
-        },
+        perform: script::perform,
         update,
         view,
         header,
         over,
         follow,
         begin: |root| spawn_local(begin(root)),
+        named: |lang| Box::pin(named(lang)),
     };
 }
 
@@ -104,59 +91,33 @@ pub(super) fn rest() -> Option<&'static Rest> {
 
 /// Fetches the rest of the page, unless it is there.
 pub(super) async fn fetch() -> Result<(), Missing> {
-    let styles = dom::late_styles();
-    let fill = parts::fetch(open).await?;
-    // Continues even if a style sheet failed: a page that looks odd is better than none.
-    _ = styles.await;
-    fill();
-    Ok(())
+    parts::fill_with_styles(open).await
 }
 
 later! {
     rest: fn open() -> fn() {
-        quorate::catalogue::fill();
-        quorate::scenario::fill();
-        quorate::draw::fill();
-        // `fetch` is in the first file, so it must not name the table itself.
-        || REST.fill()
-    }
-}
-
-/// Carries out an intent, or says why it is refused.
-fn change(host: &Host, session: &mut Session, mut intent: Intent) {
-    if let Intent::Set { parameter: Parameter::Weight(node), value, .. } = &mut intent {
-        let asked = std::mem::replace(value, session.keeping_roles(Parameter::Weight(*node), *value));
-        if asked != *value {
-            let text = if asked == 0 { words::KEEPS_A_VOTE } else { words::GETS_NO_VOTE };
-            host.notify(say(text, host.lang(), &[("node", &host.name(*node))]));
+        // `fetch` is in the first file, so it must not name the tables itself.
+        || {
+            player::fill();
+            quorate::catalogue::fill();
+            quorate::scenario::fill();
+            REST.fill();
         }
     }
-    let is_naming = matches!(intent, Intent::Rename(..) | Intent::Arrange(_));
-    // The strip would be computed anew after every other change.
-    if !matches!(
-        intent,
-        Intent::Set { .. } | Intent::Unpin | Intent::Act(Action::Undo | Action::Redo | Action::Ask(_))
-    ) {
-        host.handled().parameter.take();
-    }
-    let Err(refusal) = script::perform(host, session, intent) else { return };
-    let lang = host.lang();
-    host.complain(match is_naming {
-        true => say(NAME_UNFIT, lang, &[("what", refusal.expected.get(lang))]),
-        false => refusal.sentence(lang),
-    });
 }
 
 /// Opens the scenario that the address or an earlier visit names.
 async fn begin(root: Element) {
     let page = Page::default();
-    if is_embedded() {
-        return embed::begin(root, page).await;
-    }
     match opening::opening(from_address(&dom::fragment()), super::first_lang(page.asked())).await {
         Ok(opened) => super::render(root, page, opened),
         Err(why) => super::stop(&root, why),
     }
+}
+
+async fn named(lang: Lang) -> Result<Opened, String> {
+    let found = from_address(&dom::fragment()).map_err(|refusal| refusal.sentence(lang))?;
+    Ok(opening::opening(Ok(found), lang).await.map_err(|why| why.get(lang))?)
 }
 
 fn update(app: &mut App, msg: Msg) {
@@ -167,7 +128,6 @@ fn update(app: &mut App, msg: Msg) {
     }
     match msg {
         Msg::Wish(wish) => on_wish(app, wish),
-        Msg::Mode(mode) if app.asked.embed => embed::open_whole(&app.host, mode),
         Msg::Mode(mode) => {
             app.see(mode);
             if app.writes {
@@ -205,14 +165,6 @@ fn needs_simulation(msg: &Msg) -> bool {
 fn follow(app: &mut App, ctx: &Context<App>, has_acted: bool) {
     class::follow(&app.host, app.mode == Mode::Present);
     keep(app, ctx, has_acted);
-    let opened = app.host.read(|session| Rc::clone(session.opened()));
-    if !app.reviewed.ptr_eq(&Rc::downgrade(&opened)) {
-        app.reviewed = Rc::downgrade(&opened);
-        if let Some(parameter) = links::strip_in(&dom::fragment()) {
-            app.host.handle(parameter, false);
-        }
-        spawn_local(review::notify_of_mistake(app.host.clone(), opened));
-    }
 }
 
 /// Keeps the address in step: soon after an action, less often while the run plays.
@@ -275,7 +227,6 @@ fn on_address(app: &mut App) {
 #[expect(clippy::wildcard_enum_match_arm, reason = "a new dialog needs nothing here")]
 fn show(app: &mut App, shown: Shown) {
     match shown {
-        Shown::Gallery if app.asked.embed => embed::open_whole(&app.host, app.mode),
         Shown::Survive => {
             survive::begin(&app.host);
             on_wish(app, Wish::Watch);
@@ -379,7 +330,7 @@ fn view(app: &App, ctx: &Context<App>) -> Html {
     } else if !app.asked.embed {
         return app.view_told(ctx, None, side);
     }
-    let top = html! { <Around panel={app.panel()} asked={app.asked} on_theme={&app.calls.theme} on_lang={&app.calls.lang} /> };
+    let top = player::around(app);
     match (app.asked.view, app.mode) {
         (Some(view), _) => view_part(app, ctx, view, top),
         (None, Mode::Workbench) => view_bench(app, ctx, top),
@@ -492,7 +443,6 @@ fn over(app: &App, ctx: &Context<App>) -> Html {
         <>
             <Code panel={app.panel()} veil={app.veil} on_veil={&app.calls.veil} />
             <div class="dialogs">{ dialog(app, ctx) }</div>
-            <Meaning key={app.host.read(Session::stop)} />
         </>
     }
 }

@@ -17,7 +17,7 @@ use quorate::model::{Lang, PropertyKind, Time};
 use quorate::scenario::{Claim, LINK_MAX, Scenario, to_json, too_large};
 use quorate::session::{Action, Session};
 use quorate::view::{Check, Face};
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 use serde_json::Value;
 use serde_wasm_bindgen::Serializer;
 use std::cell::{Cell, RefCell};
@@ -43,8 +43,7 @@ struct Inbox {
 }
 
 /// A request of the surrounding page.
-#[derive(Debug, Deserialize)]
-#[serde(tag = "do", rename_all = "lowercase", deny_unknown_fields)]
+#[derive(Debug)]
 enum Deed {
     /// Start playing.
     Play {},
@@ -62,6 +61,31 @@ enum Deed {
     Look { theme: Option<String>, lang: Option<String>, ground: Option<String>, accent: Option<String> },
     /// Go to the next sentence of the story, or to the previous one.
     Step { by: i32 },
+}
+
+impl Deed {
+    /// Reads a request; `None` if a field is missing, unknown or of another type. A derived reader is ten times as large.
+    fn of(message: &Value) -> Option<Self> {
+        let optional = |name: &str| message.get(name).filter(|value| !value.is_null());
+        let text = |name| optional(name).map_or(Some(None), |value| Some(Some(value.as_str()?.to_owned())));
+        let at = optional("at").map_or(Some(None), |value| value.as_f64().map(Some))?;
+        let (deed, fields): (_, &[&str]) = match message["do"].as_str()? {
+            "play" => (Self::Play {}, &[]),
+            "pause" => (Self::Pause {}, &[]),
+            "restart" => (Self::Restart {}, &[]),
+            "seek" => (Self::Seek { at: at? }, &["at"]),
+            "until" => (Self::Until { claim: message.get("claim")?.clone() }, &["claim"]),
+            "open" => (Self::Open { scenario: message.get("scenario")?.clone(), at }, &["scenario", "at"]),
+            "look" => {
+                const FIELDS: [&str; 4] = ["theme", "lang", "ground", "accent"];
+                let [theme, lang, ground, accent] = FIELDS.map(text);
+                (Self::Look { theme: theme?, lang: lang?, ground: ground?, accent: accent? }, &FIELDS)
+            }
+            "step" => (Self::Step { by: message["by"].as_i64()?.try_into().ok()? }, &["by"]),
+            _ => return None,
+        };
+        message.as_object()?.keys().all(|key| key == "do" || fields.contains(&key.as_str())).then_some(deed)
+    }
 }
 
 /// The arguments of each request, for the answer to a wrong one.
@@ -222,7 +246,7 @@ fn read(message: &JsValue) -> Result<Deed, String> {
     if text.length() as usize > LINK_MAX {
         return Err(too_large(text.length() as usize).sentence(Lang::En));
     }
-    serde_json::from_str(&String::from(text)).map_err(|_| {
+    serde_json::from_str(&String::from(text)).ok().and_then(|message| Deed::of(&message)).ok_or_else(|| {
         match DEEDS.iter().find(|(name, _)| *name == asked) {
             Some((name, takes)) => format!("`{name}` takes {takes}."),
             None => odd("do", &DEEDS.map(|(name, _)| name).join(", "), &asked),

@@ -7,14 +7,13 @@ use crate::host::Page;
 use crate::host::asked::{Controls, View, query};
 use crate::host::mode::{Mode, field};
 use crate::platform::dom::{self, Listener};
-use crate::shell::app::{App, Begun, first_lang};
-use crate::shell::opening::{self, Opened};
+use crate::shell::app::{App, Begun, first_lang, loading};
+use crate::shell::opening::Opened;
 use crate::words::{self, say};
 use around::Refused;
 pub(crate) use around::{Around, open_whole};
 use quorate::model::Lang;
 use quorate::scenario::EDITABLE;
-use quorate::survive::from_address;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -121,8 +120,7 @@ pub(crate) async fn begin(root: Element, page: Page) {
 async fn named(page: &Page) -> Result<Begun, String> {
     let lang = first_lang(page.asked());
     mistyped(lang).map_or(Ok(()), Err)?;
-    let found = from_address(&dom::fragment()).map_err(|refusal| refusal.sentence(lang))?;
-    Ok(restricted(page, opening::opening(Ok(found), lang).await.map_err(|why| why.get(lang))?))
+    Ok(restricted(page, loading::open(page.asked(), lang).await?))
 }
 
 /// Restricts a session to the fields that may be edited.
@@ -153,7 +151,7 @@ fn Embedded(props: &EmbeddedProps) -> Html {
                 let (key, latest, set, page) = (latest.get(), Rc::clone(&latest), set.clone(), page.clone());
                 spawn_local(async move {
                     let begun = named(&page).await;
-                    // The address may have changed again while a script waited for its interpreter.
+                    // The address may have changed again while a part of the page was fetched.
                     if latest.get() == key {
                         set.set((key, begun));
                     }

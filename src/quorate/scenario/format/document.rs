@@ -27,6 +27,8 @@ use crate::model::{NodeSet, Rule};
 use crate::scenario::beside::{Second, plain_second};
 use crate::scenario::claims::claim::CLAIMS;
 use crate::scenario::series::Sweep;
+use crate::scenario::story::anchor::{self, Anchor};
+use crate::scenario::story::told::Told;
 use crate::scenario::story::handout::HandoutForm;
 use crate::scenario::story::{Story, stagings};
 use crate::scenario::{
@@ -207,7 +209,7 @@ pub(in crate::scenario) fn read(value: &Value) -> Result<Scenario, Refusal> {
 pub(in crate::scenario) fn plain(fields: &Fields<'_>, nodes: usize) -> Result<Scenario, Refusal> {
     let name = fields.need(PROTOCOL);
     if name.word().eq_ignore_ascii_case(script::ID) {
-        (needed(&name)?.script)(fields, nodes)
+        (SCRIPT_READERS.get().ok_or_else(|| not_loaded(&name))?.script)(fields, nodes)
     } else {
         Ok(Scenario::plain(entry(&name)?, nodes))
     }
@@ -343,16 +345,14 @@ pub(in crate::scenario) struct Readers {
     rare: fn(&Fields<'_>, &mut Scenario) -> Result<(), Refusal>,
     /// Reads the story into a scenario.
     story: fn(&Fields<'_>, &mut Scenario) -> Result<(), Refusal>,
+    /// Reads the anchor of a story step.
+    pub anchor: fn(&Place<'_>, &Scenario, Refusal) -> Result<crate::scenario::Claim, Refusal>,
+    /// Finds an anchor in a run.
+    pub find_anchor: fn(Anchor, bool, bool, Told, &dyn crate::sim::Cluster) -> Option<Told>,
     /// Reads the scenario that a link leads to.
     pub linked: fn(&str) -> Option<Scenario>,
-    /// Reads the exercise of a name.
-    pub exercise: fn(&str) -> Option<Scenario>,
     /// Checks a node's name. This needs the tables of Unicode.
     pub unfit: fn(&str, crate::model::NodeId, &[String]) -> Option<Words>,
-    /// Reads a script.
-    script: fn(&Fields<'_>, usize) -> Result<Scenario, Refusal>,
-    /// Gives a scenario another script.
-    pub rewritten: fn(&Scenario, &str) -> Result<Scenario, Refusal>,
     /// Reads the liars.
     pub liars: Reader<Vec<crate::model::NodeId>>,
     /// Reads the sites.
@@ -377,11 +377,10 @@ impl Functions for Readers {
     const TABLE: &'static Self = &Self {
         rare: read_stage::<RARE>,
         story: read_story,
+        anchor: anchor::read,
+        find_anchor: Anchor::find,
         linked: |fragment| Some(super::link::from_link(fragment).ok()??.0),
-        exercise: crate::scenario::exercises::read,
         unfit: super::names::unfit,
-        script: super::script::read,
-        rewritten: Scenario::with_script,
         liars: super::liars::read,
         sites: super::sites::read,
         client: |place, run| ClientForm.read(place, run),
@@ -399,12 +398,43 @@ impl Functions for Readers {
 pub(in crate::scenario) static READERS: Late<Readers> = Late::empty();
 
 /// The late readers, or the refusal of a field that needs them.
-pub(super) fn needed(place: &Place<'_>) -> Result<&'static Readers, Refusal> {
-    READERS.get().ok_or_else(|| place.refuse(words!("omitted until the page has loaded")))
+pub(in crate::scenario) fn needed(place: &Place<'_>) -> Result<&'static Readers, Refusal> {
+    READERS.get().ok_or_else(|| not_loaded(place))
 }
+
+fn not_loaded(place: &Place<'_>) -> Refusal {
+    place.refuse(words!("omitted until the page has loaded"))
+}
+
+/// The readers of scripts, which an embed of a built-in protocol does without.
+pub(in crate::scenario) struct ScriptReaders {
+    /// Reads the exercise of a name.
+    pub exercise: fn(&str) -> Option<Scenario>,
+    /// Reads a script.
+    script: fn(&Fields<'_>, usize) -> Result<Scenario, Refusal>,
+    /// Gives a scenario another script.
+    pub rewritten: fn(&Scenario, &str) -> Result<Scenario, Refusal>,
+}
+
+impl Functions for ScriptReaders {
+    const TABLE: &'static Self = &Self {
+        exercise: crate::scenario::exercises::read,
+        script: super::script::read,
+        rewritten: Scenario::with_script,
+    };
+}
+
+pub(in crate::scenario) static SCRIPT_READERS: Late<ScriptReaders> = Late::empty();
 
 /// Makes all documents readable in a page that is split into parts.
 pub fn fill() {
+    fill_built_in();
+    SCRIPT_READERS.fill();
+}
+
+/// The same for all documents without a script.
+#[doc(hidden)]
+pub fn fill_built_in() {
     READERS.fill();
     crate::quorum::fill();
 }

@@ -86,6 +86,12 @@ pub fn of_original(original: &Scenario) -> String {
     }
 }
 
+/// Whether a fragment names an original or the lesson of a goal, readable or not.
+#[must_use]
+pub fn names_original(fragment: &str) -> bool {
+    ["original", "of"].iter().any(|name| field(fragment, name).is_some())
+}
+
 /// The original that a fragment names; `None` if it names none.
 #[must_use]
 pub fn original_in(fragment: &str) -> Option<Result<Scenario, Refusal>> {
@@ -165,6 +171,24 @@ pub fn from_link(fragment: &str) -> Result<Option<(Scenario, Option<Time>)>, Ref
     };
     let at = field("t").map(|text| moment(&text, &scenario)).transpose()?;
     Ok(Some((scenario, at)))
+}
+
+/// The ids of the protocols that the scenario of a fragment runs, as far as they can be told without reading it. The second
+/// protocol of a scenario in the gallery is only known once the first one is loaded.
+#[must_use]
+pub fn protocols_in(fragment: &str) -> Vec<String> {
+    let text = match field(fragment, "s") {
+        Some(packed) => unpacked(&packed).ok(),
+        None => field(fragment, "json").or_else(|| field(fragment, "scenario")),
+    };
+    let text = text.unwrap_or_default();
+    let known = gallery::documents().find(|(name, _)| *name == text);
+    let Ok(document) = parse(known.map_or(&text, |(_, document)| document)) else {
+        return text.split_once('/').map(|(id, _)| id.to_owned()).into_iter().collect();
+    };
+    let beside = &document["beside"];
+    let ids = [&document["protocol"], beside, &beside["protocol"]];
+    ids.into_iter().filter_map(|id| Some(id.as_str()?.to_ascii_lowercase())).collect()
 }
 
 impl Scenario {

@@ -1,0 +1,75 @@
+//! Fetches the parts that an embed needs besides the player: its own protocols, or else the whole rest of the page.
+
+use super::rest::{self, rest};
+use crate::host::asked::Asked;
+use crate::host::mode::Mode;
+use crate::platform::dom;
+use crate::platform::parts::{self, Missing, later};
+use crate::shell::opening::{self, Found, Opened};
+use crate::words::NOT_FETCHED;
+use quorate::catalogue::{PROTOCOLS, separate, with_protocol_names};
+use quorate::model::Lang;
+use quorate::scenario::{Scenario, from_link, protocols_in};
+use std::pin::Pin;
+
+/// A part that is being fetched.
+type Fetching = Pin<Box<dyn Future<Output = Result<(), Missing>>>>;
+
+/// Makes each built-in protocol a part of its own.
+macro_rules! protocol_parts {
+    ($($name:ident)*) => {
+        /// The functions that fetch the protocols, in the order of the catalogue.
+        const PARTS: &[fn() -> Fetching] = &[$(|| {
+            later! { $name: fn open() -> () { separate::$name.fill() } }
+            Box::pin(open())
+        }),*];
+    };
+}
+with_protocol_names!(protocol_parts);
+
+/// Opens the run that the address names, or says why it cannot be shown.
+pub(crate) async fn open(asked: Asked, lang: Lang) -> Result<Opened, String> {
+    let not_fetched = || NOT_FETCHED.get(lang).to_owned();
+    if rest().is_none() {
+        if is_for_player(asked)
+            && let Some(found) = read(&dom::fragment()).await.map_err(|_| not_fetched())?
+        {
+            return Ok(opening::without_original(found));
+        }
+        rest::fetch().await.map_err(|_| not_fetched())?;
+    }
+    (rest().ok_or_else(not_fetched)?.named)(lang).await
+}
+
+/// Whether the player has the view that the address asks for, and the address names no original.
+fn is_for_player(asked: Asked) -> bool {
+    asked.mode != Mode::Workbench && !opening::has_original()
+}
+
+/// Fetches what the scenario needs in which a lesson continues.
+pub(crate) async fn fetch_next(lesson: &Scenario) -> Result<(), Missing> {
+    if rest().is_some() || lesson.next.is_empty() {
+        return Ok(());
+    }
+    let named = format!("scenario={}", lesson.next);
+    let fragment = lesson.next.split_once('#').map_or(named.as_str(), |(_, fragment)| fragment);
+    if read(fragment).await?.is_none() {
+        rest::fetch().await?;
+    }
+    Ok(())
+}
+
+/// Fetches the protocols of a fragment's scenario, and reads it. `None` if it needs the rest of the page: a cluster or a
+/// script does, and so does a mistake, whose message may suggest any name in the gallery.
+async fn read(fragment: &str) -> Result<Option<Found>, Missing> {
+    while let Some(part) = missing_part(fragment) {
+        parts::fetch(part).await?;
+    }
+    Ok(from_link(fragment).ok().flatten().filter(|(scenario, _)| scenario.cluster.is_none()))
+}
+
+fn missing_part(fragment: &str) -> Option<fn() -> Fetching> {
+    let ids = protocols_in(fragment);
+    let mut parts = PROTOCOLS.iter().zip(PARTS);
+    parts.find(|(entry, _)| !entry.is_complete() && ids.iter().any(|id| id == entry.id)).map(|(_, part)| *part)
+}

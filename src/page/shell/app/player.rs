@@ -1,0 +1,180 @@
+//! The part of the page that plays and edits a story of any built-in protocol, and talks to a surrounding page. An embed
+//! fetches it with [its own protocol](super::loading). The full page gets it with the [rest](super::rest).
+
+use super::rest::rest;
+use super::{App, Msg, loading};
+use crate::canvas::words::NAME_UNFIT;
+use crate::controls::terms::Meaning;
+use crate::host::mode::Mode;
+use crate::host::{Host, Page, Rest as Hosted, Shown, Wish, links};
+use crate::platform::dom;
+use crate::platform::parts::{self, Missing, later};
+use crate::setup::deciding;
+use crate::shell::embed::{self, Around};
+use crate::shell::review;
+use crate::stage::popover::answer;
+use crate::watch::{fields_words, goal, tools};
+use crate::words::{self, say};
+use quorate::model::late::{Functions, Late};
+use quorate::scenario::{Parameter, Scenario};
+use quorate::session::{Action, Intent, Session};
+use std::cell::RefCell;
+use std::rc::{Rc, Weak};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// The functions through which the player is called.
+pub(super) struct Player {
+    /// The functions for panels, which need a session.
+    pub(super) host: Hosted,
+    /// Handles a message, and returns whether it could do so without the rest of the page.
+    pub(super) update: fn(&App, &Msg) -> bool,
+    /// Draws an embed that does without the rest of the page.
+    pub(super) view: fn(&App, &Context<App>) -> Html,
+    /// Draws the explanation of a term, which lies over the page.
+    pub(super) over: fn(&App) -> Html,
+    /// Follows the session.
+    pub(super) follow: fn(&mut App),
+    /// Starts an embed in an element.
+    pub(super) begin: fn(Element),
+}
+
+impl Functions for Player {
+    const TABLE: &'static Self = &Self {
+        host: Hosted {
+            change,
+            part: crate::stage::choices::part,
+            answer,
+            pins: crate::timeline::pins::pins,
+            outcomes: crate::timeline::outcomes::outcomes,
+            changes: crate::changes::table,
+            reason: crate::changes::reason,
+            strip: crate::timeline::strip::strip,
+            lone_forker: Scenario::lone_forker,
+            caption: quorate::view::caption,
+            deciding,
+            goal,
+            tools,
+            fields: fields_words,
+        },
+        update,
+        view,
+        over: |app| html! { <Meaning key={app.host.read(Session::stop)} /> },
+        follow,
+        begin: |root| spawn_local(embed::begin(root, Page::default())),
+    };
+}
+
+static PLAYER: Late<Player> = Late::empty();
+
+/// The player, if it is there with its style sheets.
+pub(super) fn player() -> Option<&'static Player> {
+    PLAYER.filled()
+}
+
+/// Fetches the player, unless it is there.
+pub(super) async fn fetch() -> Result<(), Missing> {
+    parts::fill_with_styles(open).await
+}
+
+later! {
+    player: fn open() -> fn() {
+        fill
+    }
+}
+
+/// Fills the tables that the player needs. Only a later part may call this.
+pub(super) fn fill() {
+    quorate::catalogue::fill_checks();
+    quorate::scenario::fill_built_in();
+    quorate::draw::fill();
+    PLAYER.fill();
+}
+
+/// Carries out an intent, or says why it is refused.
+fn change(host: &Host, session: &mut Session, mut intent: Intent) {
+    if let Intent::Set { parameter: Parameter::Weight(node), value, .. } = &mut intent {
+        let asked = std::mem::replace(value, session.keeping_roles(Parameter::Weight(*node), *value));
+        if asked != *value {
+            let text = if asked == 0 { words::KEEPS_A_VOTE } else { words::GETS_NO_VOTE };
+            host.notify(say(text, host.lang(), &[("node", &host.name(*node))]));
+        }
+    }
+    let is_naming = matches!(intent, Intent::Rename(..) | Intent::Arrange(_));
+    // The strip would be computed anew after every other change.
+    if !matches!(
+        intent,
+        Intent::Set { .. } | Intent::Unpin | Intent::Act(Action::Undo | Action::Redo | Action::Ask(_))
+    ) {
+        host.handled().parameter.take();
+    }
+    let performed = match rest() {
+        Some(rest) => (rest.perform)(host, session, intent),
+        None => session.perform_built_in(intent),
+    };
+    let Err(refusal) = performed else { return };
+    let lang = host.lang();
+    host.complain(match is_naming {
+        true => say(NAME_UNFIT, lang, &[("what", refusal.expected.get(lang))]),
+        false => refusal.sentence(lang),
+    });
+}
+
+fn update(app: &App, msg: &Msg) -> bool {
+    match (msg, app.asked.embed) {
+        (Msg::Wish(Wish::Change), _) => {}
+        (Msg::Mode(mode), true) => embed::open_whole(&app.host, *mode),
+        (Msg::Wish(Wish::Show(Shown::Gallery)), true) => embed::open_whole(&app.host, app.mode),
+        _ => return false,
+    }
+    true
+}
+
+fn view(app: &App, ctx: &Context<App>) -> Html {
+    app.view_told(ctx, Some(around(app)), None)
+}
+
+/// The bar above an embedded run.
+pub(super) fn around(app: &App) -> Html {
+    html! { <Around panel={app.panel()} asked={app.asked} on_theme={&app.calls.theme} on_lang={&app.calls.lang} /> }
+}
+
+fn follow(app: &mut App) {
+    let opened = app.host.read(|session| Rc::clone(session.opened()));
+    if !app.reviewed.ptr_eq(&Rc::downgrade(&opened)) {
+        app.reviewed = Rc::downgrade(&opened);
+        if let Some(parameter) = links::strip_in(&dom::fragment()) {
+            app.host.handle(parameter, false);
+        }
+        spawn_local(review::notify_of_mistake(app.host.clone(), opened));
+    }
+    if rest().is_none() {
+        prepare_next(app);
+    }
+}
+
+/// The lesson whose successor was fetched last.
+#[derive(Default)]
+struct Prepared(RefCell<Weak<Scenario>>);
+
+/// Fetches what the next lesson needs, once the reader can go on to it. A presenter may skip the last goal.
+fn prepare_next(app: &App) {
+    let lesson = app.host.read(|session| {
+        let (_, trial) = session.trial()?;
+        let is_over = trial.is_last && (trial.is_reached() || app.mode == Mode::Present);
+        is_over.then(|| Rc::clone(session.origin()))
+    });
+    let Some(lesson) = lesson else { return };
+    if app.host.state::<Prepared>().0.replace(Rc::downgrade(&lesson)).ptr_eq(&Rc::downgrade(&lesson)) {
+        return;
+    }
+    let host = app.host.clone();
+    spawn_local(async move {
+        host.set_fetching(true);
+        if loading::fetch_next(&lesson).await.is_err() {
+            host.complain(words::NOT_FETCHED.get(host.lang()));
+        }
+        host.set_fetching(false);
+    });
+}
