@@ -79,6 +79,8 @@ export function verify(scenario: Source): Promise<Verified[]>;
 
 export interface Verified {
   ok: boolean;
+  /** Marks a warning, such as fewer `names` than nodes. `ok` is then true, and both texts contain the warning. */
+  warning?: true;
   claim: Record<Lang, string>;
   /** What happened. */
   reason: Record<Lang, string>;
@@ -317,6 +319,12 @@ export interface RenderOptions {
   from?: number;
   /** The end of the animation, in ms. */
   to?: number;
+  /** Draws the story with its sentences, as a looping animation. */
+  story?: boolean;
+  /** Draws the story as numbered still images with captions. */
+  panels?: boolean;
+  /** Draws the poster for a figure with this `vary` attribute, such as `nodes=1..7` or `none`. */
+  vary?: string;
   /** The stage as in Watch (the default), the stage with all details, the timeline, or the last two together. */
   show?: "watch" | "stage" | "lanes" | "both";
   /** By default the scene, or the view that the story chooses. An animation takes none. */
@@ -519,6 +527,8 @@ export interface Cluster {
     rack?: string;
     id?: number;
   }[];
+  /** The heading of the table. */
+  title?: string;
   sites?: string[];
   /** In ms. */
   latencies?: { between: string[]; delay: number }[];

@@ -13,6 +13,8 @@
 //! # Ok::<(), ask::Wrong>(())
 //! ```
 
+crate::model::translations!(crate::ask);
+
 pub(crate) mod csv;
 mod event;
 mod export;
@@ -205,11 +207,13 @@ pub fn run(scenario: &Scenario, options: &str) -> Result<(Run, Lang), Wrong> {
     Ok((Run::of(&scenario), lang))
 }
 
-/// Checks the claims and the story of a scenario. Texts are in both languages.
+/// Checks the claims and the story of a scenario, and then lists its warnings. Texts are in both languages.
 #[must_use]
 pub fn verify(scenario: &Scenario) -> Value {
     let kept = replay(scenario);
-    kept.iter().map(|kept| json!({ "ok": kept.ok, "claim": kept.text, "reason": kept.reason })).collect()
+    let claims = kept.iter().map(|kept| json!({ "ok": kept.ok, "claim": kept.text, "reason": kept.reason }));
+    let warning = |why| json!({ "ok": true, "warning": true, "claim": why, "reason": why });
+    claims.chain(scenario.warnings().into_iter().map(warning)).collect()
 }
 
 /// Analyses a quorum system: see [`crate::quorum::spec`]. Unknown fields are listed under `ignored`.

@@ -1,18 +1,20 @@
-//! A moment of a run, or a part of it, as an SVG picture.
+//! A moment of a run, a part of it, its story or a figure as an SVG picture.
 
 use super::{Place, Run, Wrong, lang, opened, parse, time};
-use crate::draw::{Picture, Seen, Show, Theme};
+use crate::draw::{Picture, Show, Theme};
+use crate::figure::Figure;
 use crate::history::recording;
 use crate::model::{Lang, Time};
-use crate::scenario::{Fields, Refusal, Scenario, View, Words};
-use crate::sim::{Cluster, Frame, Moment};
+use crate::scenario::{Fields, Refusal, Scenario, View, Words, words};
+use crate::sim::Moment;
 use crate::survive::lacks_run;
-use crate::tell::{Tale, poster};
 
 /// The width of a picture in pixels: the least, the default and the most.
 pub(crate) const WIDTH_MIN: u16 = 240;
 pub(crate) const WIDTH_USUAL: u16 = 800;
 pub(crate) const WIDTH_MAX: u16 = 4_000;
+/// The most characters in the option `vary`.
+const VARY_MAX: usize = 4_000;
 
 const SHOWS: [(&str, Show); 4] =
     [("watch", Show::Watch), ("stage", Show::Stage), ("lanes", Show::Lanes), ("both", Show::Both)];
@@ -35,7 +37,7 @@ impl Shot {
     /// Runs the scenario and draws it. `None` if the animation is empty, or `at` is outside it.
     pub(crate) fn draw(&self, picture: &Picture, scenario: &Scenario) -> Option<String> {
         let mut run = Run::of(scenario).cluster;
-        let Some((from, until)) = self.film else { return Some(self.still(picture, scenario, &mut *run)) };
+        let Some((from, until)) = self.film else { return Some(picture.poster(scenario, &mut *run, self.at.or(self.linked), self.view)) };
         let (at, end) = (self.at.unwrap_or(from), until.min(run.end()));
         (from <= at && at <= until && from < end).then(|| {
             run.seek(Moment::Time(at));
@@ -43,37 +45,37 @@ impl Shot {
         })
     }
 
-    fn still(&self, picture: &Picture, scenario: &Scenario, run: &mut dyn Cluster) -> String {
-        let at = self.at.or(self.linked);
-        // While a story is told, the picture stops at the event of the stop, not at the last event of that
-        // time.
-        let stop = match at {
-            None => poster(scenario, run),
-            Some(at) => {
-                let tale = Tale::of(scenario, &scenario.story, true, run);
-                tale.stops().iter().find(|stop| stop.at == at && picture.show == Show::Watch).copied()
-            }
-        };
-        run.seek(stop.map_or(Moment::Time(at.unwrap_or(scenario.start)), |stop| stop.moment(run)));
-        let mut frame = Frame::default();
-        run.frame(&mut frame);
-        let seen = Seen { scenario, run, frame: &frame, stop, won: None };
-        match self.view {
-            None => picture.draw(&seen),
-            Some(view) => picture.draw_as(&seen, Default::default(), view),
-        }
+    /// Draws the poster of the figure with this attribute `vary`.
+    pub(crate) fn figure(&self, picture: &Picture, scenario: &Scenario, vary: &str) -> Result<String, Words> {
+        let view = self.view.unwrap_or(View::Scene);
+        let figure = Figure::new(scenario, vary, view)?;
+        let scenario = figure.scenario(figure.initial());
+        let mut run = Run::of(&scenario).cluster;
+        let statement = figure.statement(&scenario, &*run);
+        let at = self.at.or(self.linked).unwrap_or(statement.at);
+        Ok(picture.figure(&scenario, &mut *run, at, view, statement.sentence.get(picture.lang)))
     }
 }
 
+/// Runs the scenario and draws its story, as a loop or as panels.
+pub(crate) fn story(picture: &Picture, scenario: &Scenario, has_panels: bool) -> Result<String, Words> {
+    if scenario.story.is_empty() {
+        return Err(words!("This scenario has no story to draw. Add a `story` with at least one step."));
+    }
+    let run = &mut *Run::of(scenario).cluster;
+    let drawn = if has_panels { picture.panels(scenario, run) } else { picture.story(scenario, run) };
+    drawn.ok_or_else(|| words!("The run does not reach any sentence or question of the story, so there is nothing to draw."))
+}
+
 /// Draws a recording, or a text that [`scenario`](super::scenario()) reads, as SVG. The options are those of
-/// `quorate render`: `at`, `from` and `to` in ms, `show`, `view`, `theme`, `ground`, `width` and `lang`.
+/// `quorate render`: `at`, `from` and `to` in ms, `story`, `panels`, `vary`, `show`, `view`, `theme`, `ground`, `width` and `lang`.
 ///
 /// # Errors
 /// If the text has no run, or an option is unknown or has a wrong value.
 pub fn render(text: &str, options: &str) -> Result<String, Wrong> {
     let (scenario, linked) = played(text)?;
     let options = parse(options)?;
-    let known = ["at", "from", "to", "show", "view", "theme", "ground", "width", "lang"];
+    let known = ["at", "from", "to", "story", "panels", "vary", "show", "view", "theme", "ground", "width", "lang"];
     let options = Place::named("options", &options).fields(&known)?;
     let width = options.get("width").map(|place| place.count(WIDTH_MIN.into(), WIDTH_MAX.into()));
     let picture = Picture {
@@ -86,6 +88,22 @@ pub fn render(text: &str, options: &str) -> Result<String, Wrong> {
     let at = time(&options, "at", scenario.duration)?;
     let (film, view) = (film(&options, &scenario)?, named(&options, "view", &View::NAMED)?);
     let shot = Shot { at, linked, film, view };
+    let is_set = |name| options.get(name).map_or(Ok(false), |place| place.flag());
+    let (is_story, has_panels) = (is_set("story")?, is_set("panels")?);
+    let refused = |path: &str, why: Words| Wrong { path: path.to_owned(), sentence: why.get(Lang::En).to_owned() };
+    let forbid = |names: &[&str], expected: &str| {
+        // Stories and figures have no timeline.
+        named(&options, "show", &SHOWS[..2])?;
+        names.iter().try_for_each(|name| options.forbid(name, Words::only(Lang::En, expected)))
+    };
+    if is_story || has_panels {
+        forbid(&["at", "from", "view", "vary"], "omitted for a story")?;
+        return story(&picture, &scenario, has_panels).map_err(|why| refused("story", why));
+    }
+    if let Some(vary) = options.get("vary") {
+        forbid(&["from"], "omitted for a figure")?;
+        return shot.figure(&picture, &scenario, vary.text(VARY_MAX)?).map_err(|why| refused("options.vary", why));
+    }
     shot.draw(&picture, &scenario).ok_or_else(|| {
         let is_outside =
             film.zip(at).is_some_and(|((from, until), at)| from < until && !(from..=until).contains(&at));

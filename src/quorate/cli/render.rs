@@ -1,15 +1,19 @@
-//! `quorate render`: a moment as a picture.
+//! `quorate render`: a run as an image.
 
 use super::find::spare_input;
 use super::{Failure, source, span};
-use crate::ask::render::{Shot, WIDTH_MAX, WIDTH_MIN, WIDTH_USUAL};
+use crate::ask::render::{Shot, WIDTH_MAX, WIDTH_MIN, WIDTH_USUAL, story};
 use crate::draw::{Picture, Show, Theme};
 use crate::model::{Lang, Span, Time, said};
-use crate::scenario::View;
+use crate::scenario::{View, Words};
 use clap::{Args, ValueEnum};
 use std::fs;
 use std::io::{self, Write};
 use std::path::PathBuf;
+
+/// File extensions that promise a format other than SVG or PNG.
+const OTHER_FORMATS: &str = "ai apng avi avif bmp csv doc docx drawio emf eps gif gz heic heif ico jfif jp2 jpeg jpg json \
+    jsonl jxl m4v mkv mov mp4 mpeg mpg odg odp ogv pdf ppm ppt pptx ps psd svgz tex tga tif tiff webm webp wmf wmv zip";
 
 #[derive(Args)]
 pub(crate) struct Render {
@@ -26,8 +30,20 @@ pub(crate) struct Render {
     /// End the animation at this time, in ms.
     #[arg(long, value_name = "MS", requires = "from")]
     to: Option<f64>,
+    /// Draw the scenario's story as a looping animation that shows each sentence long enough to read it.
+    /// Viewers who prefer reduced motion see a single step instead.
+    #[arg(long, conflicts_with_all = ["at", "from", "to", "view", "vary"])]
+    story: bool,
+    /// Draw the story as numbered still images with captions, which also include each step's `more` text.
+    /// The panels wrap to fit --width.
+    #[arg(long, conflicts_with_all = ["at", "from", "to", "view", "vary"])]
+    panels: bool,
+    /// Draw the poster for a figure with this `vary` attribute, such as `nodes=1..7` or `none`. It shows the
+    /// diagram and the outcome for the figure's initial value.
+    #[arg(long, value_name = "FIELD=VALUES", conflicts_with_all = ["from", "to"])]
+    vary: Option<String>,
     /// Write to this file instead of standard output. If the name ends in .png, a PNG image is written at
-    /// twice the --width. PNG output requires a build with `--features png`.
+    /// twice the --width. PNG output requires a build with `--features png`. Other formats are not supported.
     #[arg(long, short, value_name = "FILE")]
     output: Option<PathBuf>,
     /// The part of the playground to draw.
@@ -88,8 +104,13 @@ enum Ground {
 
 impl Render {
     pub(crate) fn execute(&self, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
-        let (scenario, linked) = source::played(&self.scenario, lang)?;
         spare_input(&self.scenario, "--out", self.output.as_deref(), lang)?;
+        let is_png = self.is_png(lang)?;
+        let is_story = self.story || self.panels;
+        if (is_story || self.vary.is_some()) && matches!(self.show, Part::Lanes | Part::Both) {
+            return Err(Failure::Input(said!(lang, "Stories and figures have no timeline, so --show must be `watch` or `stage`.")));
+        }
+        let (scenario, linked) = source::played(&self.scenario, lang)?;
         let time = |option: &str, ms: Option<f64>| {
             let asked = ms.map(|ms| span(option, ms, Span(0)..=scenario.duration, lang)).transpose()?;
             Ok::<_, Failure>(asked.map(|at| Time(at.0)))
@@ -113,15 +134,13 @@ impl Render {
             width: f64::from(self.width),
             has_ground: self.ground == Ground::Own,
         };
-        let is_png =
-            self.output.as_ref().is_some_and(|file| file.extension().is_some_and(|end| end == "png"));
-        if is_png && film.is_some() {
-            return Err(Failure::Input(said!(
-                lang,
-                "Animations are always SVG, so the -o file name must not end in .png."
-            )));
-        }
-        let text = shot.draw(&picture, &scenario).ok_or_else(|| {
+        let refused = |why: Words| Failure::Input(why.get(lang).to_owned());
+        let text = match &self.vary {
+            Some(vary) => Some(shot.figure(&picture, &scenario, vary).map_err(refused)?),
+            None if is_story => Some(story(&picture, &scenario, self.panels).map_err(refused)?),
+            None => shot.draw(&picture, &scenario),
+        };
+        let text = text.ok_or_else(|| {
             Failure::Input(said!(
                 lang,
                 "--from must be earlier than both --to and the end of the run, and --at must be between \
@@ -138,6 +157,24 @@ impl Render {
         }
         Ok(0)
     }
+
+    /// Whether the output file is a PNG image. Fails if its name promises a format that cannot be written.
+    fn is_png(&self, lang: Lang) -> Result<bool, Failure> {
+        let Some(file) = &self.output else { return Ok(false) };
+        let extension = file.extension().unwrap_or_default().to_string_lossy().to_lowercase();
+        let is_animation = self.from.is_some() || self.story && !self.panels;
+        match extension.as_str() {
+            "png" if is_animation => Err(Failure::Input(said!(lang, "Animations are always SVG, so the -o file name must not end in .png."))),
+            "png" if !cfg!(feature = "png") => Err(no_png(lang)),
+            own if OTHER_FORMATS.split(' ').any(|other| other == own) => Err(Failure::Input(said!(
+                lang,
+                "{file}: .{extension} files are not supported. Use .svg, or .png for a still image.",
+                file = file.display().to_string(),
+                extension
+            ))),
+            own => Ok(own == "png"),
+        }
+    }
 }
 
 /// Converts a picture to PNG.
@@ -148,8 +185,12 @@ fn pixels(picture: &str, lang: Lang) -> Result<Vec<u8>, Failure> {
 
 #[cfg(not(feature = "png"))]
 fn pixels(_picture: &str, lang: Lang) -> Result<Vec<u8>, Failure> {
-    Err(Failure::Input(said!(
+    Err(no_png(lang))
+}
+
+fn no_png(lang: Lang) -> Failure {
+    Failure::Input(said!(
         lang,
         "This build does not support PNG. Rebuild with `--features png`, or use SVG instead."
-    )))
+    ))
 }

@@ -37,6 +37,11 @@ impl Film {
         Self { from, until, still, seconds: SECONDS.0, rules: String::new(), count: 0 }
     }
 
+    /// A film whose times are playing times instead of times of the run.
+    pub(super) fn in_real_time(until: Time, still: Time) -> Self {
+        Self { seconds: until.as_ms() / 1_000.0, ..Self::new(Time(0), until, still) }
+    }
+
     /// Sets the length of the film so that an average message takes [`FLIGHT_S`].
     pub(super) fn pace(&mut self, flights: &[Flight]) {
         let ways = flights.iter().map(|flight| (flight.arrives - flight.sent).0).sum::<u64>();
@@ -106,26 +111,46 @@ impl Film {
         shapes.into_iter().map(one).collect()
     }
 
-    /// A message that is seen for its time: its arrow, and the dot that travels along it.
-    pub(super) fn message(&mut self, arrow: &Arrow) -> Vec<Shape> {
-        let (begin, end) = (arrow.seen.0.max(self.from), arrow.seen.1.min(self.until));
-        let (mut line, mut dot, mut label) = (Strokes::default(), Strokes::default(), Strokes::default());
-        arrow.line(&mut line);
+    /// The dot of a message. It covers its way of the period `flown` of the run in the period `played` of the film.
+    fn dot(&mut self, arrow: &Arrow, flown: (Time, Time), played: (Time, Time)) -> Shape {
+        let mut dot = Strokes::default();
         arrow.dot(&mut dot, (0.0, 0.0));
-        arrow.label(&mut label, false);
         let place = |at: Time| {
             let (x, y) = arrow.curve.at(arrow.share(at, false).unwrap_or(1.0));
             (round(x), round(y))
         };
         let mut frames = String::new();
         for part in 0..=PARTS {
-            let at = Time(begin.0 + end.0.saturating_sub(begin.0) * u64::from(part) / u64::from(PARTS));
-            let ((x, y), last) = (place(at), if part == PARTS { ",100%" } else { "" });
-            let _ = write!(frames, "{:.2}%{last}{{transform:translate({x}px,{y}px)}}", self.percent(at));
+            let [flown, played] = [flown, played].map(|(begin, end)| {
+                Time(begin.0 + end.0.saturating_sub(begin.0) * u64::from(part) / u64::from(PARTS))
+            });
+            let ((x, y), last) = (place(flown), if part == PARTS { ",100%" } else { "" });
+            let _ = write!(frames, "{:.2}%{last}{{transform:translate({x}px,{y}px)}}", self.percent(played));
         }
         let (x, y) = place(self.still);
         let dot = Shape::group("", dot.shapes).with("transform", format!("translate({x} {y})"));
-        let shapes = line.shapes.into_iter().chain([self.moved(dot, &frames, false)]).chain(label.shapes);
+        self.moved(dot, &frames, false)
+    }
+
+    /// The messages that are in flight when the period `flown` begins, with moving [dots](Self::dot).
+    pub(super) fn hop(&mut self, arrows: &[Arrow], flown: (Time, Time), played: (Time, Time)) -> Vec<Shape> {
+        let (mut lines, mut labels) = (Strokes::default(), Strokes::default());
+        for arrow in arrows.iter().filter(|arrow| arrow.is_seen(flown.0)) {
+            arrow.line(&mut lines);
+            lines.shapes.extend(arrow.share(flown.0, false).map(|_| self.dot(arrow, flown, played)));
+            arrow.label(&mut labels, false);
+        }
+        [lines.shapes, labels.shapes].concat()
+    }
+
+    /// A message that is seen for its time: its arrow, and the dot that travels along it.
+    pub(super) fn message(&mut self, arrow: &Arrow) -> Vec<Shape> {
+        let (begin, end) = (arrow.seen.0.max(self.from), arrow.seen.1.min(self.until));
+        let (mut line, mut label) = (Strokes::default(), Strokes::default());
+        arrow.line(&mut line);
+        arrow.label(&mut label, false);
+        let dot = self.dot(arrow, (begin, end), (begin, end));
+        let shapes = line.shapes.into_iter().chain([dot]).chain(label.shapes);
         let nothing = || Shape::group("", Vec::new());
         let before = (begin > self.from).then(|| (self.from, nothing()));
         // A message in flight at the end of the film stays until the film starts again.

@@ -13,19 +13,25 @@
 //! | styles from the page's stylesheet | `sheet` |
 //! | a moment as a file | `picture` |
 //! | a part of a run as an animation | `film` |
+//! | the still that stands in for an embed or a figure | `poster` |
+//! | a story as a loop or as panels | `story` |
+//! | text below a diagram | `caption` |
 
 crate::model::translations!(crate::draw);
 
 mod around;
+mod caption;
 #[cfg_attr(not(test), deprecated = "use `Stage`")]
 mod compat;
 mod film;
 mod lanes;
 mod pen;
 mod picture;
+mod poster;
 mod shape;
 mod sheet;
 mod stage;
+mod story;
 mod svg;
 
 pub use around::{

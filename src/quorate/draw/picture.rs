@@ -89,7 +89,7 @@ impl Picture {
         sight.view = view;
         sight.shown = self.stop(seen).map(|stop| stop.show(seen.scenario)).unwrap_or_default();
         stage.set(&sight);
-        let words = layout.names(self.lang).apply(&self.described(seen, &stage.drawing().spoken));
+        let words = self.described(seen, &stage.drawing().spoken);
         self.file(seen, history, None, stage.still(&sight), &self.title(seen), &words)
     }
 
@@ -108,21 +108,29 @@ impl Picture {
         let told = stops.stops().iter().filter(|stop| (from..=until).contains(&stop.at));
         let told: Vec<String> = told.map(|stop| stop.caption(scenario, run, self.lang).text).collect();
         let seen = Seen { scenario, run, frame: &frame, stop: None, won: None };
-        let title = format!("{} · {}–{} ms", self.name(&seen), round(from.as_ms()), round(until.as_ms()));
-        let words = if told.is_empty() { self.described(&seen, &[]) } else { told.join("\n") };
+        let title = format!("{} · {}–{} ms", self.name(scenario), round(from.as_ms()), round(until.as_ms()));
+        let words = if told.is_empty() { self.described(&seen, &[]) } else { layout.names(self.lang).apply(&told.join("\n")) };
         self.file(
             &seen,
             History::default(),
             Some(film),
             stage,
             &title,
-            &layout.names(self.lang).apply(&words),
+            &words,
         )
     }
 
     /// The height of the stage in pixels.
-    fn height(&self) -> f64 {
-        (self.width * if self.width < UPRIGHT.0 { UPRIGHT.1 } else { FLAT }).round()
+    pub(super) fn height(&self) -> f64 {
+        (self.width * if self.is_upright() { UPRIGHT.1 } else { FLAT }).round()
+    }
+
+    pub(super) fn is_upright(&self) -> bool {
+        self.width < UPRIGHT.0
+    }
+
+    pub(super) fn zoom(&self) -> f64 {
+        (self.width / USUAL).max(1.0)
     }
 
     fn file(
@@ -147,6 +155,19 @@ impl Picture {
             writer.put(&lanes, DESK);
             height += high;
         }
+        self.document(writer, height, film, title, words)
+    }
+
+    /// The file for diagrams with captions.
+    pub(super) fn captioned(&self, shapes: Vec<Shape>, height: f64, film: Option<Film>, title: &str, words: &str) -> String {
+        let mut writer = Writer::new(self.theme);
+        self.put_ground(&mut writer, (0.0, height.ceil()), "var(--paper)");
+        writer.put(&Shape::group("", shapes), DESK);
+        self.document(writer, height.ceil(), film, title, words)
+    }
+
+    /// Wraps the written shapes in the root element, with their styles, a title and a description.
+    fn document(&self, writer: Writer, height: f64, film: Option<Film>, title: &str, words: &str) -> String {
         // CSS rules in an SVG inside a page apply to the whole page, so the rules and classes get a name
         // unique to this picture.
         let (rules, shapes) = writer.finish(&format!(".{NAME}"));
@@ -176,14 +197,14 @@ impl Picture {
     }
 
     /// The title of the scenario, or else the name of the protocol.
-    fn name<'a>(&self, seen: &Seen<'a>) -> &'a str {
-        let title = seen.scenario.title.get(self.lang);
-        if title.is_empty() { seen.run.spec().name.get(self.lang) } else { title }
+    pub(super) fn name<'a>(&self, scenario: &'a Scenario) -> &'a str {
+        let title = scenario.title.get(self.lang);
+        if title.is_empty() { scenario.spec().name.get(self.lang) } else { title }
     }
 
     /// The title of the picture: `The leader crashes · 1010 ms`.
     fn title(&self, seen: &Seen) -> String {
-        format!("{} · {} ms", self.name(seen), round(seen.frame.at.as_ms()))
+        format!("{} · {} ms", self.name(seen.scenario), round(seen.frame.at.as_ms()))
     }
 
     /// The stop of the tale at this moment, if a story is shown.
@@ -198,15 +219,17 @@ impl Picture {
         let caption = self.stop(seen).map(|stop| stop.caption(scenario, *run, self.lang));
         let Caption { text, small, alert, .. } =
             caption.unwrap_or_else(|| view::caption(frame, *run, Told::Stepping, self.lang));
-        let text = if text.is_empty() { scenario.text.get(self.lang).to_owned() } else { text };
+        let names = scenario.names(self.lang);
+        let text = if text.is_empty() { names.quoted(scenario.text.get(self.lang)) } else { text };
         let nodes: Vec<String> =
             frame.nodes.iter().map(|node| view::names::node(run.spec(), node, self.lang)).collect();
-        let parts = [text, small, alert.unwrap_or_default(), nodes.join("; "), drawn.join("; ")];
+        let parts = [text, small, alert.unwrap_or_default(), nodes.join("; ")].map(|part| names.apply(&part));
+        let parts = parts.into_iter().chain([names.authored(&drawn.join("; "))]);
         let stop = self.lang.marks().stop;
         let ended = |part: String| {
             if part.ends_with(['.', '?', '!', ':', '。', '？', '！', '：']) { part } else { part + stop }
         };
-        parts.into_iter().filter(|part| !part.is_empty()).map(ended).collect::<Vec<_>>().join("\n")
+        parts.filter(|part| !part.is_empty()).map(ended).collect::<Vec<_>>().join("\n")
     }
 
     /// Whether the picture shows only what a story mentions.
@@ -214,9 +237,9 @@ impl Picture {
         self.show == Show::Watch
     }
 
-    fn sight<'a>(&self, layout: &'a Layout, run: &'a dyn Cluster, frame: &'a Frame) -> Sight<'a> {
+    pub(super) fn sight<'a>(&self, layout: &'a Layout, run: &'a dyn Cluster, frame: &'a Frame) -> Sight<'a> {
         let sight = Sight::new(layout, run, frame, self.lang, (self.width, self.height()));
-        Sight { zoom: (self.width / USUAL).max(1.0), is_told: self.is_told(), ..sight }
+        Sight { zoom: self.zoom(), is_told: self.is_told(), ..sight }
     }
 
     /// The stage, animated over a part of the run.
@@ -280,7 +303,7 @@ impl Picture {
             spec: run.spec(),
             lang: self.lang,
         };
-        bars.draw(&mut strokes, &mut Vec::new());
+        bars.draw_named(&mut strokes, &mut Vec::new(), &scenario.names(self.lang));
         let (high, now) = (lanes.height(), lanes.x(frame.at));
         // The veil over the future, and the line at the present moment.
         let future = Shape::new("rect", "").at([("width", lanes.width), ("height", high)]);

@@ -1,0 +1,84 @@
+//! Text below a diagram. SVG does not wrap text, so the lines are broken here.
+
+use super::Shape;
+use crate::view::scene::geometry;
+
+/// The height of a line, relative to the font size.
+const LINE_HEIGHT: f64 = 1.4;
+/// The width of regular text, relative to bold text.
+const REGULAR: f64 = 0.88;
+/// Punctuation that must not start a line, and punctuation that must not end one.
+const CLOSING: &str = "，。、；：？！）》」”’…,.;:?!)%";
+const OPENING: &str = "（《「“‘(";
+
+/// Centred paragraphs, one below the other.
+pub(super) struct Caption {
+    centre: f64,
+    width: f64,
+    /// The lower edge of the last line.
+    pub(super) bottom: f64,
+}
+
+impl Caption {
+    /// An empty caption that starts at `top`, in an image of this width.
+    pub(super) fn new(width: f64, top: f64) -> Self {
+        Self { centre: width / 2.0, width: width - 20.0, bottom: top }
+    }
+
+    /// Adds a paragraph and returns its lines.
+    pub(super) fn add(&mut self, text: &str, size: f64, colour: &str) -> Shape {
+        let line = |text: String| {
+            self.bottom += size * LINE_HEIGHT;
+            Shape::words("", (self.centre, self.bottom - size * 0.35), text)
+        };
+        let lines = balanced(text, self.width / size / REGULAR).into_iter().map(line).collect();
+        Shape::group("", lines).at([("font-size", size)]).with("text-anchor", "middle").with("fill", colour)
+    }
+}
+
+/// Like [`wrapped`], but with lines of similar length.
+fn balanced(text: &str, width: f64) -> Vec<String> {
+    let widest = wrapped(text, width);
+    let mut narrower = (12..20).map(|twentieths| wrapped(text, width * f64::from(twentieths) / 20.0));
+    let even = narrower.find(|lines| lines.len() == widest.len());
+    even.unwrap_or(widest)
+}
+
+/// Breaks a text into lines of at most `width` em, at spaces or between Chinese characters where possible.
+fn wrapped(text: &str, width: f64) -> Vec<String> {
+    let is_wide = |letter: char| letter >= '\u{2e80}';
+    let (mut lines, mut line, mut last_break) = (Vec::new(), String::new(), 0);
+    for letter in text.trim().chars() {
+        let can_break = |before: char| {
+            (before.is_ascii_whitespace() || is_wide(before) || is_wide(letter))
+                && !OPENING.contains(before)
+                && !CLOSING.contains(letter)
+        };
+        if line.ends_with(can_break) {
+            last_break = line.len();
+        }
+        let end = if last_break == 0 { line.len() } else { last_break };
+        line.push(letter);
+        // Chinese characters are equally wide in every weight.
+        let wide = line.chars().filter(|letter| is_wide(*letter)).count() as f64;
+        if letter != ' ' && geometry::width(&line, 1.0) + wide * (1.0 / REGULAR - 1.0) > width {
+            lines.push(line[..end].trim().to_owned());
+            (line, last_break) = (line[end..].to_owned(), 0);
+        }
+    }
+    lines.extend((!line.is_empty()).then_some(line));
+    lines
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn lines_break_between_words_and_never_before_punctuation() {
+        assert_eq!(wrapped("one node goes down", 6.0), ["one node", "goes", "down"]);
+        assert_eq!(wrapped("节点崩溃，写入停止。", 5.0), ["节点崩", "溃，写入", "停止。"]);
+        assert_eq!(wrapped("mmmmm", 2.0), ["mm", "mm", "m"]);
+        assert_eq!(wrapped(" ", 2.0), [""; 0]);
+    }
+}

@@ -1,0 +1,209 @@
+//! Draws a story with its sentences, as a looping animation or as a grid of panels.
+//!
+//! The loop shows each step for as long as it takes to read. It skips the time between two steps, except for the last
+//! messages that lead to the next one. Its size therefore depends on the story, and not on the length of the run.
+
+use super::caption::Caption;
+use super::film::Film;
+use super::poster::frame_at;
+use super::stage::moved;
+use super::{Picture, Shape, Sight, Stage};
+use crate::model::{Lang, Span, Time, said};
+use crate::scenario::{Scenario, Task, View};
+use crate::sim::{Cluster, Moment};
+use crate::tell::{Stop, Tale, approach, poster, reading_ms};
+
+/// The number of message delays that are played before a step: a request and its reply.
+const HOPS: usize = 2;
+/// The playing time of one message delay. All hops end before the shortest sentence is read.
+const HOP: Span = Span::ms(600);
+/// The shortest time for which a step is shown, in ms.
+const STEP_MS_MIN: f64 = 2_200.0;
+/// The smallest width of a panel, the height of its diagram, and the gap between panels, in pixels.
+const PANEL_WIDTH_MIN: f64 = 340.0;
+const PANEL_HEIGHT: f64 = 350.0;
+const PANEL_GAP: f64 = 10.0;
+
+/// A story step, with its texts in one language.
+struct Step {
+    stop: Stop,
+    view: View,
+    sentence: String,
+    more: String,
+    /// The right answer to a question and its explanation; empty for other steps.
+    answer: String,
+    explanation: String,
+}
+
+/// The steps that a finished run reaches, except goals, which an image cannot offer. `None` if there are none.
+fn steps(scenario: &Scenario, run: &dyn Cluster, lang: Lang) -> Option<Vec<Step>> {
+    let names = scenario.names(lang);
+    let step = |stop: &Stop| {
+        let index = stop.said.beat()?;
+        let (answer, explanation) = match &scenario.story.get(index)?.task {
+            Task::Listen => (String::new(), ""),
+            Task::Answer(question) => {
+                (said!(lang, "Answer: {answer}", answer = question.right().get(lang)), question.then.get(lang))
+            }
+            Task::Reach(_) => return None,
+        };
+        let caption = stop.caption(scenario, run, lang);
+        Some(Step {
+            stop: *stop,
+            view: scenario.staging(index).map_or(View::Scene, |staging| staging.view),
+            sentence: names.apply(&caption.text),
+            more: names.apply(&caption.small),
+            answer: names.authored(&answer),
+            explanation: names.authored(explanation),
+        })
+    };
+    let steps: Vec<Step> = Tale::of(scenario, &scenario.story, true, run).stops().iter().filter_map(step).collect();
+    (!steps.is_empty()).then_some(steps)
+}
+
+/// The story as text, for screen readers.
+fn transcript(steps: &[Step]) -> String {
+    let texts = steps.iter().flat_map(|step| [&step.sentence, &step.more, &step.answer, &step.explanation]);
+    texts.map(String::as_str).filter(|text| !text.is_empty()).collect::<Vec<_>>().join("\n")
+}
+
+/// The periods after `since` in which the last messages before a stop are in flight, earliest first.
+fn hops(run: &dyn Cluster, since: Time, mut stop: Stop) -> Vec<(Time, Time)> {
+    let mut hops = Vec::new();
+    while hops.len() < HOPS {
+        let at = approach(run, &stop).max(since);
+        if at + Span(1) >= stop.at {
+            break;
+        }
+        // The diagram holds back messages at the very moment at which they are sent.
+        hops.insert(0, (at + Span(1), stop.at));
+        stop = Stop { at, event: run.trace().events_until(at), ..stop };
+    }
+    hops
+}
+
+/// What the loop shows from a time on: the layers below the messages, the messages, the nodes, and the layers above.
+type Cut = (Time, [Vec<Shape>; 4]);
+
+fn cut(start: Time, stage: &Stage, messages: Vec<Shape>) -> Cut {
+    let drawing = stage.drawing();
+    let layers = [drawing.under.clone(), vec![Shape::group("", messages)], drawing.bodies(), drawing.over.clone()];
+    (start, layers.map(|shapes| shapes.into_iter().map(|shape| drawing.scaled(vec![shape])).collect()))
+}
+
+/// Joins the cuts. Each shape is written once, however many cuts contain it.
+fn spliced(cuts: &[Cut], film: &mut Film) -> Shape {
+    let mut shapes = Vec::new();
+    for layer in 0..4 {
+        for index in 0..cuts.iter().map(|(_, layers)| layers[layer].len()).max().unwrap_or(0) {
+            let state = |(start, layers): &Cut| {
+                (*start, layers[layer].get(index).cloned().unwrap_or_else(|| Shape::group("", Vec::new())))
+            };
+            shapes.extend(film.sequence(cuts.iter().map(state).collect()));
+        }
+    }
+    Shape::group("pic-stage", shapes)
+}
+
+fn reading_time(text: &str) -> Span {
+    Span(if text.is_empty() { 0 } else { (reading_ms(text).max(STEP_MS_MIN) * 1_000.0) as u64 })
+}
+
+impl Picture {
+    /// Draws the story of a finished run as a loop. Viewers without motion see the step that posters show. `None` if the
+    /// run reaches no step.
+    pub(crate) fn story(&self, scenario: &Scenario, run: &mut dyn Cluster) -> Option<String> {
+        let steps = steps(scenario, run, self.lang)?;
+        let mut starts = vec![Time(0)];
+        for (index, step) in steps.iter().enumerate() {
+            starts.push(starts[index] + reading_time(&step.sentence) + reading_time(&step.answer));
+        }
+        let still = poster(scenario, run).and_then(|stop| steps.iter().position(|step| step.stop == stop));
+        let still = starts[still.map_or(steps.len(), |index| index + 1)];
+        let mut film = Film::in_real_time(starts[steps.len()], Time(still.0.saturating_sub(1)));
+
+        let (layout, mut stage, mut cuts) = (scenario.layout(), Stage::default(), Vec::new());
+        for (index, Step { stop, view, .. }) in steps.iter().enumerate() {
+            let (mut start, shown) = (starts[index], stop.show(scenario));
+            let since = steps[..index].last().map_or(scenario.start, |before| before.stop.at);
+            for hop in hops(run, since, *stop).into_iter().filter(|_| *view == View::Scene) {
+                let frame = frame_at(Moment::Time(hop.0), run);
+                stage.set(&Sight { shown, ..self.sight(&layout, run, &frame) });
+                let end = start + HOP;
+                let messages = film.hop(stage.arrows(), hop, (start, end));
+                if !messages.is_empty() {
+                    cuts.push(cut(start, &stage, messages));
+                    start = end;
+                }
+            }
+            let frame = frame_at(stop.moment(run), run);
+            let sight = Sight { shown, view: *view, ..self.sight(&layout, run, &frame) };
+            let mut messages = super::svg::Strokes::default();
+            stage.set(&sight);
+            stage.paint(&mut messages, &sight, false);
+            cuts.push(cut(start, &stage, messages.shapes));
+        }
+        let diagram = spliced(&cuts, &mut film);
+        let (captions, height) = self.captions(&steps, &starts, &mut film);
+        Some(self.captioned(vec![diagram, captions], height, Some(film), self.name(scenario), &transcript(&steps)))
+    }
+
+    /// The progress bar and the sentences of a loop, and the height of the whole image.
+    fn captions(&self, steps: &[Step], starts: &[Time], film: &mut Film) -> (Shape, f64) {
+        let (top, size) = (self.height() + 10.0, self.zoom() * if self.is_upright() { 16.0 } else { 19.0 });
+        let pitch = (self.width * 0.8 / steps.len() as f64).min(28.0);
+        let mark = |index: usize, colour: &str| {
+            let x = self.width / 2.0 + pitch * (index as f64 + 0.1 - steps.len() as f64 / 2.0);
+            let area = [("x", x), ("y", top), ("width", pitch * 0.8), ("height", 4.0), ("rx", 2.0)];
+            Shape::new("rect", "").at(area).with("fill", colour)
+        };
+        let (mut sentences, mut answers, mut bottom) = (Vec::new(), Vec::new(), top);
+        for (index, (step, start)) in steps.iter().zip(starts).enumerate() {
+            let mut caption = Caption::new(self.width, top + 16.0);
+            let shapes = vec![mark(index, "var(--accent)"), caption.add(&step.sentence, size, "var(--ink)")];
+            sentences.push((*start, Shape::group("", shapes)));
+            answers.push((*start, Shape::group("", Vec::new())));
+            if !step.answer.is_empty() {
+                answers.push((*start + reading_time(&step.sentence), caption.add(&step.answer, size, "var(--good)")));
+            }
+            bottom = bottom.max(caption.bottom);
+        }
+        let marks = (0..steps.len()).map(|index| mark(index, "var(--down)")).collect();
+        (Shape::group("", [marks, film.sequence(sentences), film.sequence(answers)].concat()), bottom + 14.0)
+    }
+
+    /// Draws the story of a finished run as numbered panels, in as many rows as the width requires. `None` if the run
+    /// reaches no step.
+    pub(crate) fn panels(&self, scenario: &Scenario, run: &mut dyn Cluster) -> Option<String> {
+        let (steps, layout) = (steps(scenario, run, self.lang)?, scenario.layout());
+        let columns_max = (((self.width - PANEL_GAP) / (PANEL_WIDTH_MIN + PANEL_GAP)) as usize).max(1);
+        let columns = steps.len().div_ceil(steps.len().div_ceil(columns_max));
+        let width = (self.width - PANEL_GAP) / columns as f64 - PANEL_GAP;
+        let (mut shapes, mut top) = (Vec::new(), PANEL_GAP);
+        for (row, steps) in steps.chunks(columns).enumerate() {
+            let (mut panels, mut height) = (Vec::new(), 0.0);
+            for (step, number) in steps.iter().zip(row * columns + 1..) {
+                let (frame, shown) = (frame_at(step.stop.moment(run), run), step.stop.show(scenario));
+                let size = (width, PANEL_HEIGHT);
+                let sight = Sight { size, shown, view: step.view, zoom: 1.0, ..self.sight(&layout, run, &frame) };
+                let (mut stage, mut caption) = (Stage::default(), Caption::new(width, PANEL_HEIGHT + 6.0));
+                stage.set(&sight);
+                panels.push(vec![
+                    stage.still(&sight),
+                    caption.add(&format!("{number}. {}", step.sentence), 15.0, "var(--ink)"),
+                    caption.add(&step.more, 13.0, "var(--ink-2)"),
+                    caption.add(&step.answer, 15.0, "var(--good)"),
+                    caption.add(&step.explanation, 13.0, "var(--ink-2)"),
+                ]);
+                height = f64::max(height, caption.bottom + PANEL_GAP);
+            }
+            for (column, mut panel) in panels.into_iter().enumerate() {
+                let border = Shape::new("rect", "").at([("width", width), ("height", height), ("rx", 8.0)]);
+                panel.push(border.with("fill", "none").with("stroke", "var(--down)"));
+                shapes.push(moved(Shape::group("", panel), (PANEL_GAP + column as f64 * (width + PANEL_GAP), top)));
+            }
+            top += height + PANEL_GAP;
+        }
+        Some(self.captioned(shapes, top, None, self.name(scenario), &transcript(&steps)))
+    }
+}
