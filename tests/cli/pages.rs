@@ -379,3 +379,42 @@ fn links_in_a_folder_are_followed() {
         (0, "ok docs/runs/one.json: 1 claim\nchecked 1 run in 2 files: 0 broken")
     );
 }
+
+#[test]
+fn a_figure_is_checked_in_every_format() {
+    for (name, line, page) in [
+        (
+            "figure.md",
+            1,
+            "```quorate label=\"Size, {n} [at=x]\" vary=\"@\" open=quorums\nraft/first-election\n```\n",
+        ),
+        ("figure-bare.md", 1, "```quorate,vary=@,open=quorums\nraft/first-election\n```\n"),
+        ("figure-braces.md", 1, "``` { .quorate data-vary='@' }\nraft/first-election\n```\n"),
+        ("figure-myst.md", 2, "```{quorate} raft/first-election\n:vary: \"@\"\n```\n"),
+        ("figure.mdx", 2, "<quorate-run scenario=\"raft/first-election\"\n  vary=\"@\"></quorate-run>\n"),
+        ("figure.rst", 3, ".. quorate:: raft/first-election\n   :label: Votes: S1\n   :vary: @\n"),
+        (
+            "figure-block.html",
+            1,
+            "<pre data-vary=\"@\"><code class=\"language-quorate\">raft/first-election</code></pre>",
+        ),
+        (
+            "figure-frame.html",
+            1,
+            "<iframe src=\"q/?embed=&amp;vary=@&amp;label=A+b#scenario=raft/first-election\"></iframe>",
+        ),
+        (
+            "figure.ipynb",
+            1,
+            r#"{"cells": [{"cell_type": "markdown", "source": "```quorate vary=@\nraft/first-election\n```"}]}"#,
+        ),
+    ] {
+        for vary in ["none", "weights[0]=1,2,3"] {
+            assert_eq!(fine(name, &page.replace('@', vary)).len(), 1, "{name}");
+        }
+        for (vary, cause) in [("wieghts[0]=1..3", "wieghts"), ("weights[0]=1,many", "many")] {
+            let error = refused(name, &page.replace('@', vary));
+            assert!(error.contains(&format!("{name}:{line}:")) && error.contains(cause), "{error}");
+        }
+    }
+}

@@ -1,7 +1,7 @@
 //! `quorate verify`: checks the claims and stories of scenarios, and of the runs that pages show.
 
 use super::folder::{self, Kind};
-use super::pages::opened::{Wrong, explained, place_in, refused, scenario};
+use super::pages::opened::{Wrong, explained, invalid_figure, place_in, refused, scenario};
 use super::pages::{Format, Run, Source, Text};
 use super::recognise::{Content, misplaced};
 use super::{BAD_INPUT, BROKEN, Failure, complain, input, skipped, source, unless_gone, violated};
@@ -113,7 +113,7 @@ impl<W: Write> Verifier<'_, W> {
         if is_file && !source::is_script(path) {
             return self.document(path);
         }
-        match source::scenario(word, self.lang) {
+        match source::without_warnings(word, self.lang) {
             Ok((scenario, _)) => {
                 if is_file {
                     // Its one run says little about the code.
@@ -217,6 +217,9 @@ impl<W: Write> Verifier<'_, W> {
                             &Wrong { place: attribute.place, why: refusal.sentence(self.lang) },
                         );
                     }
+                    if let Some(wrong) = invalid_figure(&run.attributes, &scenario, self.lang) {
+                        self.wrong(path, &page, &wrong);
+                    }
                     self.hold(&scenario, |field| match (&run.source, field) {
                         (Source::Written(text), Some(field)) if !field.is_empty() => {
                             let place = text.place(place_in(&text.text, field));
@@ -245,7 +248,7 @@ impl<W: Write> Verifier<'_, W> {
 
     /// Checks a scenario. `name` gives its name for a message about a field of its document, or about all of it.
     fn hold(&mut self, scenario: &Scenario, name: impl Fn(Option<&str>) -> String) -> Result<(), Failure> {
-        let names = crate::model::Names::default().renamed(&scenario.names);
+        let names = scenario.given_names(self.lang);
         let (lang, mut warnings, mut is_beside) = (self.lang, Vec::new(), false);
         warnings.extend(scenario.objection().map(|objection| objection.sentence(lang)));
         let kept = replay_with(scenario, &mut |run, unclaimed| {
@@ -262,9 +265,16 @@ impl<W: Write> Verifier<'_, W> {
                 [&broken.text, &broken.reason].map(|words| names.apply(words.get(self.lang)));
             self.say(&said!(self.lang, "broken {name}: {text} — {reason}", name, text, reason))?;
         }
+        let differences = scenario.warnings();
         if kept.iter().all(|(_, kept)| kept.ok) {
             let (name, count) = (name(None), kept.len());
-            self.say(&said!(self.lang, "ok {name}: {count} claims", name, count))?;
+            let ok = said!(self.lang, "ok {name}: {count} claims", name, count);
+            self.say(&if differences.is_empty() { ok } else { said!(lang, "{ok}, with warnings", ok) })?;
+        }
+        for why in &differences {
+            unless_gone(self.out.flush())?;
+            // A warning names its field first.
+            source::print_warning(&name(why.en.split('`').nth(1)), why, lang);
         }
         for warning in warnings.into_iter().filter(|_| !self.is_gallery) {
             unless_gone(self.out.flush())?;

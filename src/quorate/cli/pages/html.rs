@@ -15,7 +15,8 @@ pub(super) fn runs(page: &str, markup: &str) -> Vec<Run> {
     emitter.naively_switch_states(true);
     // The tokenizer counts a Windows line break as one character, so `\r` is replaced.
     let markup = markup.replace('\r', " ");
-    let mut reader = Reader { page, runs: Vec::new(), element: None, block: None, whole: 0 };
+    let mut reader =
+        Reader { page, runs: Vec::new(), element: None, block: None, outer: Vec::new(), whole: 0 };
     for Ok(token) in Tokenizer::new_with_emitter(&markup, emitter) {
         match token {
             Token::StartTag(tag) => reader.start(&tag),
@@ -35,6 +36,8 @@ struct Reader<'a> {
     element: Option<Element>,
     /// The block of code being read.
     block: Option<Block>,
+    /// The attributes of a `<pre>` that has just begun, which apply to a block in it.
+    outer: Vec<Attribute>,
     /// The number of open elements of [`WHOLE`].
     whole: usize,
 }
@@ -63,11 +66,12 @@ struct Block {
     /// The inner `<pre>` or `<code>` that contains the text, and whether it has ended.
     inner: Option<(Vec<u8>, bool)>,
     text: Text,
+    attributes: Vec<Attribute>,
 }
 
 impl Block {
     fn run(self) -> Run {
-        Run::new(self.place, Source::Written(self.text))
+        Run { attributes: self.attributes, ..Run::new(self.place, Source::Written(self.text)) }
     }
 }
 
@@ -106,6 +110,10 @@ impl Reader<'_> {
     /// Begins a block of code. Like `embed.js`, it accepts the class of the language on any element.
     fn start_block(&mut self, tag: &StartTag<usize>, classes: &str) {
         let name = tag.name.as_slice();
+        let options = || {
+            attributes(tag)
+                .map(|own| Attribute { name: own.name.trim_start_matches("data-").to_owned(), ..own })
+        };
         if let Some(block) = &mut self.block {
             block.depth += usize::from(name == block.name);
             if block.inner.is_none() && matches!(name, b"pre" | b"code") {
@@ -120,13 +128,19 @@ impl Reader<'_> {
             "highlight-quorate" => true,
             _ => false,
         });
+        let mut attributes = std::mem::take(&mut self.outer);
         if is_block {
+            attributes.extend(options());
             let (place, name) = (tag.span.start, name.to_owned());
-            self.block = Some(Block { place, name, depth: 1, inner: None, text: Text::default() });
+            self.block =
+                Some(Block { place, name, depth: 1, inner: None, text: Text::default(), attributes });
+        } else if name == b"pre" {
+            self.outer = options().collect();
         }
     }
 
     fn end(&mut self, name: &[u8]) {
+        self.outer.clear();
         if name == ELEMENT {
             self.element = None;
         }
@@ -158,14 +172,17 @@ impl Reader<'_> {
     }
 }
 
-/// The run of a `<quorate-run>`, from its attributes.
-fn run(tag: &StartTag<usize>, file: Option<String>) -> Run {
-    let attributes = tag.attributes.iter().map(|(name, value)| Attribute {
+fn attributes(tag: &StartTag<usize>) -> impl Iterator<Item = Attribute> {
+    tag.attributes.iter().map(|(name, value)| Attribute {
         name: String::from_utf8_lossy(name).into_owned(),
         value: String::from_utf8_lossy(value).into_owned(),
         place: value.span.start,
-    });
-    let attributes: Vec<Attribute> = attributes.collect();
+    })
+}
+
+/// The run of a `<quorate-run>`, from its attributes.
+fn run(tag: &StartTag<usize>, file: Option<String>) -> Run {
+    let attributes: Vec<Attribute> = attributes(tag).collect();
     let mut written = Text::default();
     if let Some(Attribute { value, place, name }) = attributes.iter().find(|known| known.name == "scenario") {
         written.push(value, place + name.len() + "=\"".len());

@@ -6,6 +6,7 @@ use std::ops::Range;
 
 /// The language of blocks that contain a run.
 const LANGUAGE: &str = "quorate";
+const QUOTES: [char; 2] = ['"', '\''];
 
 /// The MyST directives whose contents are shown as they are, by the beginnings of their names.
 const LITERAL: [&str; 6] = ["code", "sourcecode", "literalinclude", "math", "mermaid", "raw"];
@@ -112,6 +113,35 @@ impl Contents {
     }
 }
 
+/// The words after a fence. A quoted value may contain anything but its quote, and a bare list may contain commas.
+fn words(info: &str) -> Vec<&str> {
+    let is_gap = |c: char| c.is_whitespace() || "{}".contains(c);
+    let is_separator = |c: char| is_gap(c) || c == ',';
+    let (mut words, mut rest) = (Vec::new(), info.trim_start_matches(is_separator));
+    while !rest.is_empty() {
+        let mut end = rest.find(|c| is_separator(c) || c == '=').unwrap_or(rest.len());
+        if let Some(value) = rest[end..].strip_prefix('=') {
+            let quote = value.chars().next().filter(|first| QUOTES.contains(first));
+            let quoted = quote.and_then(|quote| value[1..].find(quote)).map(|length| length + 2);
+            let is_list = ["vary", "edits"].contains(&rest[..end].trim_start_matches("data-"));
+            let bare = value.split(is_gap).next().unwrap_or_default();
+            // mdBook separates attributes with commas, so a list ends before the next name.
+            let items = bare.split(',').enumerate();
+            let items = items.take_while(|(index, item)| {
+                *index == 0 || is_list && !item.is_empty() && !item.contains('=')
+            });
+            end += quoted.map_or_else(|| items.map(|(_, item)| item.len() + 1).sum(), |length| length + 1);
+        }
+        words.push(&rest[..end]);
+        rest = rest[end..].trim_start_matches(is_separator);
+    }
+    words
+}
+
+fn unquoted(value: &str) -> &str {
+    QUOTES.into_iter().find_map(|quote| value.strip_prefix(quote)?.strip_suffix(quote)).unwrap_or(value)
+}
+
 /// A block of code with a run, being read.
 struct Block {
     run: Run,
@@ -124,8 +154,7 @@ impl Block {
     /// Begins a block by the text after its fence: `quorate`, `quorate at=1200`, `{ .quorate at=1200 }`,
     /// `{quorate}` or `{code-block} quorate`. `None` if it is in another language.
     fn begin(info: &str, place: usize) -> Option<Self> {
-        let mut words =
-            info.split(|c: char| c.is_whitespace() || "{},".contains(c)).filter(|word| !word.is_empty());
+        let mut words = words(info).into_iter();
         let is_directive = info.strip_prefix('{').is_some_and(|name| name.starts_with(char::is_alphabetic));
         let is_found = if is_directive {
             words.next().is_some_and(|name| {
@@ -138,11 +167,8 @@ impl Block {
         };
         let attribute = |word: &str| {
             let (name, value) = word.split_once('=')?;
-            Some(Attribute {
-                name: name.to_owned(),
-                value: value.trim_matches(['"', '\'']).to_owned(),
-                place,
-            })
+            let name = name.strip_prefix("data-").unwrap_or(name);
+            Some(Attribute { name: name.to_owned(), value: unquoted(value).to_owned(), place })
         };
         is_found.then(|| Self {
             directive: is_directive.then(|| words.clone().next().unwrap_or_default().to_owned()),
@@ -159,7 +185,7 @@ impl Block {
             let option = line.strip_prefix(':').and_then(|line| line.split_once(':'));
             match option {
                 Some((name, value)) if self.directive.is_some() && self.text.text.is_empty() => {
-                    let (name, value) = (name.to_owned(), value.trim().to_owned());
+                    let (name, value) = (name.to_owned(), unquoted(value.trim()).to_owned());
                     self.run.attributes.push(Attribute { name, value, place });
                 }
                 _ => self.text.push(line, place),

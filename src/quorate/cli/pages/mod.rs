@@ -136,6 +136,8 @@ impl Format {
 fn linked(address: &str, place: usize) -> Option<Run> {
     let (before, fragment) = address.split_once('#')?;
     let query = before.split_once('?').map_or("", |(_, query)| query);
+    // In a query, browsers read `+` as a space.
+    let query = &query.replace('+', " ");
     let is_embed = fields(query).any(|field| field == ("embed", "")) && !fragment.starts_with("open=");
     let is_link = ["scenario=", "s=1.", "json="]
         .iter()

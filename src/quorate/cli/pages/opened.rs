@@ -2,8 +2,9 @@
 
 use super::{Attribute, Run, Source, Text};
 use crate::cli::source;
+use crate::figure::Figure;
 use crate::model::{Lang, said};
-use crate::scenario::{DOCUMENT_MAX, EDITABLE, Found, Refusal, Scenario, Words, slip};
+use crate::scenario::{DOCUMENT_MAX, EDITABLE, Found, Refusal, Scenario, View, Words, slip};
 use crate::survive::{from_address, from_json, from_link};
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use serde_json::Value;
@@ -47,7 +48,7 @@ pub(crate) fn scenario(run: &Run, page: &Path, lang: Lang) -> Result<Option<Scen
                     found: Found::Value(Words::each(|_| format!("“{address}”"))),
                 })
             })?;
-            let (scenario, _) = source::scenario(&file.display().to_string(), lang)
+            let (scenario, _) = source::without_warnings(&file.display().to_string(), lang)
                 .map_err(|failure| Wrong { place: run.place, why: failure.to_string() })?;
             Ok(Some(scenario))
         }
@@ -125,6 +126,15 @@ pub(crate) fn place_in(json: &str, field: &str) -> usize {
         value = inner.get();
     }
     value.as_ptr().addr() - json.as_ptr().addr()
+}
+
+/// Why a run with the attribute `vary` cannot be shown as a figure.
+pub(crate) fn invalid_figure(attributes: &[Attribute], scenario: &Scenario, lang: Lang) -> Option<Wrong> {
+    let get = |name: &str| attributes.iter().find(|attribute| attribute.name == name);
+    let (vary, open) = (get("vary")?, get("open").or_else(|| get("view")));
+    let view = View::NAMED.into_iter().find(|(name, _)| open.is_some_and(|open| open.value == *name));
+    let why = Figure::new(scenario, &vary.value, view.map_or(View::Scene, |(_, view)| view)).err()?;
+    Some(Wrong { place: vary.place, why: why.get(lang).to_owned() })
 }
 
 /// The attributes with invalid values, each with its refusal.
