@@ -26,38 +26,39 @@
     },
   };
 
+  // Heights are reserved with padding, whose percentages refer to the width. `--quorate-room` estimates the height
+  // that src/page/shell/embed/around.rs will ask for.
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(`
     :host { display: block; flex: auto; margin: 1em 0; column-rule-color: Canvas; background: none !important; box-shadow: none !important; }
     iframe { display: block; width: 100%; height: 480px; }
     div, iframe { box-sizing: border-box; border: 1px solid color-mix(in srgb, currentColor 22%, transparent); border-radius: 10px; }
     div { display: grid; justify-items: center; gap: 10px; padding: 16px; overflow: hidden; cursor: pointer; }
-    ::slotted(*) { max-width: 100%; max-height: 100%; }
-    svg { width: 150px; fill: none; stroke: currentColor; opacity: .7; }
+    ::slotted(*) { max-width: 100%; max-height: 100%; object-fit: contain; }
     p { margin: 0; text-align: center; overflow-wrap: anywhere; }
     button { padding: .6em 1.4em; border: 0; border-radius: 9px; background: #2457d6; color: #fff; font: 600 1em system-ui, sans-serif; cursor: pointer; }
     button:focus-visible { outline: 3px solid; outline-offset: 2px; }
+    :host { --quorate-bars: 355px; --quorate-room: calc(clamp(clamp(360px, 50%, 450px), (560px - 100%) * 999, 470px) + var(--quorate-bars)); }
+    :host(:is([open=stage], [open=sequence], [open=quorums])) { --quorate-bars: 164px; }
+    :host([open=lanes]) { --quorate-room: 300px; }
+    :host(:is([vary], [load=visible])) { contain: layout; }
+    :host(:is([vary], [load=visible]))::before { content: ""; float: left; padding-top: var(--quorate-room); }
+    :host([vary])::before { padding-top: clamp(400px, (480px - 100%) * 999, 440px); }
+    :host([vary]) :is(div, iframe) { position: absolute; width: 100%; height: 100% !important; padding: 0; border: 0; border-radius: 0; }
+    :host([vary]) div:not([hidden]) + iframe { opacity: 0; }
     :host([fit]) { height: 480px; contain: strict; }
     :host([fit]) iframe { --size: calc(100% / var(--quorate-scale, 1)); width: var(--size); height: var(--size) !important; scale: var(--quorate-scale); transform-origin: 0 0; }
-    :host([fit]) div { height: 100%; grid-template-rows: minmax(0, 1fr); align-items: center; }
+    :host(:is([vary], [fit])) div { height: 100%; grid-template-rows: minmax(0, 1fr); align-items: center; }
     :host([hidden]), [hidden] { display: none; }
-    @media print { iframe, button { display: none; } [hidden] { display: grid; } }`);
+    @media screen { :host(:not([vary], [fit])) div:not(:has(slot, [role])) { padding: calc(var(--quorate-room) / 2 - 40px) 16px; } }
+    @media print { :host(:not([vary]))::before { padding: 0; } button, :has(slot) + iframe, :host([fit]) iframe { display: none; } :has(slot), :host([fit]) div { display: grid !important; } }`);
 
   /** An element: strict policies refuse markup as text. */
   function make(name, attributes = {}, ...children) {
-    const element = /^(svg|circle)$/.test(name) ? document.createElementNS("http://www.w3.org/2000/svg", name) : document.createElement(name);
+    const element = document.createElement(name);
     for (const [key, value] of Object.entries(attributes)) element.setAttribute(key, value);
     element.append(...children);
     return element;
-  }
-
-  /** Nodes, as large as their votes. */
-  function ring(weights) {
-    const circles = weights.map((weight, place) => {
-      const turn = (2 * Math.PI * place) / weights.length;
-      return make("circle", { cx: 50 * Math.sin(turn), cy: -34 * Math.cos(turn), r: 5 + 5 * (Math.sqrt(weight) || 0) });
-    });
-    return make("svg", { viewBox: "-68 -50 136 100", "aria-hidden": true }, ...circles);
   }
 
   /** The ground that an element stands on, and whether it is dark. Where nothing is painted, the browser's own shows. */
@@ -92,7 +93,7 @@
   let asked = 0;
 
   class QuorateRun extends HTMLElement {
-    static observedAttributes = "scenario src at open controls edits keys theme lang load".split(" ");
+    static observedAttributes = "scenario src lang at open controls edits keys theme load vary label".split(" ");
     #root = this.attachShadow({ mode: "open" });
     #given = null;
     #frame = null;
@@ -100,6 +101,12 @@
     #asks = new Map();
     #name = "Quorate";
     #pressed = false;
+    #isNear = false;
+    #nearness = new IntersectionObserver((entries) => {
+      this.#isNear = entries.pop().isIntersecting;
+      if (this.#isNear && !this.#frame) this.#load() === "visible" ? this.#open() : this.#fetchTitle().catch(() => {});
+      this.look();
+    }, { rootMargin: "50%" });
 
     connectedCallback() {
       this.#root.adoptedStyleSheets = [sheet];
@@ -109,6 +116,7 @@
 
     disconnectedCallback() {
       runs.delete(this);
+      this.#nearness.disconnect();
       if (this.#pressed) interrupted.add(this.#source());
       this.#end(new Error("The element was removed."));
     }
@@ -134,37 +142,52 @@
       return typeof given === "string" ? given.trim() : JSON.stringify(given);
     }
 
+    #isFigure() {
+      return this.getAttribute("vary") !== null;
+    }
+
+    #load() {
+      return this.getAttribute("load") ?? (this.#isFigure() && "visible");
+    }
+
+    /** Shows the writer's poster, or else the title of a scenario or its name in the gallery. */
+    #show(source) {
+      const title = /^{/.test(source) ? JSON.parse(source).title : source;
+      const name = this.title || (title?.[this.#asked().lang] ?? title?.en ?? title?.zh ?? title) || this.getAttribute("label");
+      const own = this.innerHTML.replace(/<(script|!--)[^]*?(script|--)>/g, "").trim();
+      this.#name = name || "Quorate";
+      this.#root.replaceChildren(this.#poster(own ? make("slot") : make("p", {}, this.#name)));
+    }
+
+    async #fetchTitle() {
+      const file = this.#given ? "" : this.getAttribute("src");
+      const shown = this.#root.querySelector("p:not([role])");
+      if (!file || shown?.textContent !== "Quorate") return;
+      const source = (await (await fetch(file)).text()).trim();
+      if (/^{/.test(source) && shown.isConnected && !this.#frame) this.#show(source);
+    }
+
     /** Shows the poster, or goes on to the run if there was one. */
     #begin() {
       if (!runs.has(this)) return;
       const source = this.#source();
-      let scenario = {};
       try {
-        if (/^{/.test(source)) scenario = JSON.parse(source);
+        this.#show(source);
       } catch (error) {
         return this.#fail("wrong", error.message);
       }
-      const { lang } = this.#asked();
-      const { title = source.replace(/^{[^]*/, "") } = scenario;
-      const name = title?.[lang] ?? title?.en ?? title?.zh ?? title;
-      const own = this.innerHTML.replace(/<(script|!--)[^]*?(script|--)>/g, "").trim();
-      const weights = Array.from(scenario.weights ?? Array(15).fill(1).slice(0, scenario.nodes ?? 5));
-      const picture = own ? [make("slot")] : [ring(weights), make("p", {}, name)];
-      this.#name = name || this.#name;
-      this.#root.replaceChildren(this.#poster(...picture));
-      const load = this.getAttribute("load");
-      if (load === "now" || this.#frame || !(source || this.getAttribute("src"))) this.#open();
-      if (load === "visible") {
-        new IntersectionObserver(([{ isIntersecting }]) => {
-          if (isIntersecting && !this.#frame) this.#open();
-        }).observe(this);
-      }
+      if (this.#load() === "now" || this.#frame || !(source || this.getAttribute("src"))) this.#open();
+      // Observing again brings a new report.
+      this.#nearness.disconnect();
+      this.#nearness.observe(this);
     }
 
-    #poster(...picture) {
+    #poster(picture) {
+      // A figure starts without a button. The focus scrolls it into view.
+      if (this.#isFigure() && this.#load() !== "click" && !picture.role) return make("div", { tabindex: 0 }, picture);
       const { lang, accent } = this.#asked();
       const { run } = TEXTS[lang];
-      const poster = make("div", {}, ...picture, make("button", { "aria-label": `${run}: ${this.#name}` }, "\u25b6 ", run));
+      const poster = make("div", {}, picture, make("button", { "aria-label": `${run}: ${this.#name}` }, "\u25b6 ", run));
       poster.lastChild.style.background = `lch(from ${accent} min(l, 44) c h / 1)`;
       poster.addEventListener("click", () => {
         this.#pressed = true;
@@ -190,7 +213,7 @@
     }
 
     async #open() {
-      const frame = make("iframe", { title: this.#name, allow: "fullscreen" });
+      const frame = make("iframe", { allow: "fullscreen" });
       this.#frame = frame;
       const file = this.#given ? "" : this.getAttribute("src");
       let source = this.#source();
@@ -207,13 +230,20 @@
       }
       if (this.#frame !== frame) return;
       if (!source || (file && !/^{/.test(source))) return this.#fail("wrong", file ? `src=${file}` : "<quorate-run>");
+      try {
+        this.#show(source);
+      } catch {
+        // The frame explains what is wrong with the file.
+      }
+      frame.title = this.#name;
       const look = this.#asked();
       frame.look = JSON.stringify(look);
       const query = new URLSearchParams({ embed: "", ...look });
       const hash = new URLSearchParams({ [/^{/.test(source) ? "json" : "scenario"]: source, open: "watch" });
       const put = (part, name, short = name) => this.getAttribute(name) && part.set(short, this.getAttribute(name));
       // slides.js sets `slide`.
-      for (const name of "controls edits keys slide".split(" ")) put(query, name);
+      for (const name of "controls edits keys slide label".split(" ")) put(query, name);
+      if (this.#isFigure()) query.set("vary", this.getAttribute("vary"));
       put(hash, "open");
       put(hash, "at", "t");
       frame.src = `${PAGE}?${query}#${`${hash}`.replaceAll("+", "%20")}`;
@@ -221,7 +251,7 @@
       frame.onload = frame.onerror = () => wait(3000);
       // Offline, Firefox fires no event.
       wait(30000);
-      this.#root.querySelector("div")?.setAttribute("hidden", "");
+      if (!this.#isFigure()) this.#root.querySelector("div")?.setAttribute("hidden", "");
       this.#root.append(frame);
     }
 
@@ -235,6 +265,7 @@
       const answer = new Promise((resolve, reject) => this.#asks.set(message.id, { message, resolve, reject }));
       if (!this.#frame) this.#open();
       if (this.#frame?.ready) this.#post(message);
+      this.look();
       return answer;
     }
 
@@ -243,26 +274,39 @@
       const frame = this.#frame;
       if (!frame || source !== frame.contentWindow || data?.quorate !== 1) return;
       frame.heard = true;
-      const { event, id, error, height } = data;
+      const { event, id, error, height, asleep } = data;
+      const { at } = this.#state;
+      // To the page, a run that sleeps (see sleep.js) has been ready all the time.
+      const isWaking = frame.wasReady && !frame.ready;
+      if (asleep) frame.ready = frame.look = false;
       if (height) frame.style.height = `${height + 2}px`;
       Object.assign(this.#state, data);
       const ask = this.#asks.get(id);
       this.#asks.delete(id);
       error ? ask?.reject(new Error(error)) : ask?.resolve(data);
       if (!frame.ready && (event === "ready" || event === "error")) {
-        frame.ready = true;
+        frame.ready = frame.wasReady = true;
+        this.#root.querySelector("div")?.setAttribute("hidden", "");
+        if (isWaking && at !== data.at) this.#post({ do: "seek", at });
         this.#asks.forEach(({ message }) => this.#post(message));
-        this.look();
       }
-      if (event) this.dispatchEvent(new CustomEvent(event, { detail: data }));
+      this.look();
+      if (event && (error || !isWaking)) this.dispatchEvent(new CustomEvent(event, { detail: data }));
     }
 
+    /** Tells the frame how the page looks, and whether the run is needed. */
     look() {
-      if (!this.#frame?.ready) return;
+      const frame = this.#frame;
+      if (!frame?.heard) return;
       const look = this.#asked();
       const now = JSON.stringify(look);
-      if (this.#frame.look !== now) this.#post({ do: "look", ...look });
-      this.#frame.look = now;
+      const isIdle = this.#load() === "visible" && !this.#isNear && !this.#asks.size && !this.#state.playing;
+      frame.contentWindow?.postMessage({ quorateHost: { isIdle, isReady: frame.ready, look } }, "*");
+      // A frame is transparent only if it has the colour scheme of its document.
+      if (this.#isFigure()) frame.style.colorScheme = look.theme.replace("auto", "light dark");
+      if (!frame.ready) return;
+      if (frame.look !== now) this.#post({ do: "look", ...look });
+      frame.look = now;
     }
 
     play = () => this.#ask("play");
@@ -297,7 +341,12 @@
       if (upgraded.has(block)) continue;
       upgraded.add(block);
       const run = make("quorate-run");
-      for (const name of QuorateRun.observedAttributes) if (asks[name]) run.setAttribute(name, asks[name]);
+      QuorateRun.observedAttributes.forEach((name, index) => {
+        // The first three are not taken from a block: it contains its scenario, and its `lang` may be "quorate".
+        const own = (element) => element.dataset[name] || element.getAttribute(name);
+        const value = (index > 2 && (own(found) || own(block))) || asks[name];
+        if (value) run.setAttribute(name, value);
+      });
       run.scenario = (block.querySelector("code, pre") ?? block).textContent;
       if (block.localName === "div") {
         const root = block.attachShadow({ mode: "open" });

@@ -63,9 +63,28 @@ function handOverKeys() {
 }
 
 if (parent !== window && new URLSearchParams(location.search).get("keys") === "host") handOverKeys();
-tell({ event: "start" });
-showFirst();
+
+// embed.js reports whether a frame that loads on sight is idle. Once it is, sleep.js takes over.
+const frame = { host: {}, isUsed: false };
+const sleep = () => import("./sleep.js");
+if (parent !== window) {
+  for (const name of ["click", "keydown", "pointerup"]) addEventListener(name, () => (frame.isUsed = true), true);
+  let watching;
+  addEventListener("message", ({ source, data }) => {
+    if (source !== parent) return;
+    if (data?.quorate && data.do !== "look") frame.isUsed = true;
+    frame.host = data?.quorateHost ?? frame.host;
+    if (frame.host.isIdle) watching ??= sleep().then(({ watch }) => watch(frame), () => {});
+  });
+}
+
 try {
+  // The name is trusted only in a frame without an origin, because the parent can set it.
+  const isNamed = parent !== window && origin === "null" && window.name.startsWith('{"snapshot"');
+  const saved = isNamed ? JSON.parse(window.name) : history.state;
+  if (saved?.snapshot) await (await sleep()).untilWoken(frame, saved.snapshot);
+  else tell({ event: "start" });
+  showFirst();
   const { default: start } = await import(new URL(module, document.baseURI));
   await start({ module_or_path: new URL(wasm, document.baseURI) });
   // Kept for when there is no network, once nothing is waited for; not from other people's pages, where it would be kept for each.

@@ -11,7 +11,7 @@ import { gzipSync } from "node:zlib";
 import { writeLicences } from "./licences.mjs";
 
 /** Scripts that Trunk copies under their own names, each before those that name it. */
-const SCRIPTS = ["first.js", "worker.js", "start.js"];
+const SCRIPTS = ["first.js", "sleep.js", "worker.js", "start.js"];
 /** What lies beside the page, and is no part of it. */
 const BESIDE = ["book", "index.html", "embed.js", "slides.js", "offline.js", "quorate.html", "preview.png"];
 const TYPES = { ".css": "text/css", ".js": "text/javascript", ".svg": "image/svg+xml", ".txt": "text/plain", ".wasm": "application/wasm" };
@@ -33,7 +33,9 @@ function minify(dist) {
     const how = name.endsWith(".css") ? { loader: "css", minifyWhitespace: true } : { minify: true };
     // embed.js is read in the encoding of its host page.
     const charset = name === "embed.js" ? "ascii" : "utf8";
-    writeFileSync(join(dist, name), transformSync(readFileSync(join(dist, name), "utf8"), { ...how, charset }).code);
+    const shorter = (css) => transformSync(css, { loader: "css", minify: true }).code.trim();
+    const text = readFileSync(join(dist, name), "utf8").replace(/(?<=replaceSync\(`)[^`]*/, shorter);
+    writeFileSync(join(dist, name), transformSync(text, { ...how, charset }).code);
   }
 }
 
@@ -81,7 +83,7 @@ function unpacker(files, types) {
 
   /** A text from a folder, with addresses in place of the names that it imports, fetches, or has in attributes. */
   async function addressed(text, folder = "") {
-    for (const [whole, before, name] of text.matchAll(/(from ?|URL\(|=)"\.\/([^"]+)"/g)) {
+    for (const [whole, before, name] of text.matchAll(/(from ?|import\(|URL\(|=)"\.\/([^"]+)"/g)) {
       if (folder + name in files) text = text.replaceAll(whole, `${before}"${await address(folder + name)}"`);
     }
     return text;

@@ -8,6 +8,7 @@
 // micro-tasks, timers, input), work is all that it does, style, layout and paint included.
 
 import { parseArgs } from "node:util";
+import { article } from "./article.mjs";
 import { clusters } from "./clusters.mjs";
 import { dragging, playing } from "./frames.mjs";
 import { opening, sizes } from "./loading.mjs";
@@ -40,7 +41,7 @@ const PARTS = {
   scripts: atEachSpeed(scripts),
   actions: atEachSpeed(actions),
   large: atEachSpeed(large),
-  ...(process.platform === "linux" ? { memory, hour } : {}),
+  ...(process.platform === "linux" ? { memory, article, hour } : {}),
 };
 // An hour of play takes minutes even on a quickened clock, so it runs only if it is named.
 const GROUPS = { page: Object.keys(PARTS).filter((name) => name !== "hour"), tasks: ["actions", "large"] };

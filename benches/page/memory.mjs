@@ -29,14 +29,14 @@ async function resident(devtools) {
 }
 
 /** The memory of a page at an address, a while after `prepare` is done with it. */
-async function weigh(address, prepare) {
+export async function weigh(address, prepare) {
   const page = await bare(address);
   await prepare?.(page);
   await sleep(3_000);
   return resident(page).finally(page.close);
 }
 
-const BLANK = `${HOME}nothing`;
+export const BLANK = `${HOME}nothing`;
 
 /** The memory of a page with a number of embeds, each as wide as the window. */
 const embedded = (count) => weigh(BLANK, async (page) => {

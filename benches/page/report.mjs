@@ -7,7 +7,8 @@ export const lines = [];
 
 /** Prints a figure. Its budget is the most that it may be, or with `isLeast` the least. */
 export function say(figure, value, unit, budget, isLeast = false) {
-  const shown = (number) => (["ms", "MB"].includes(unit) ? number.toFixed(1) : Math.round(number).toLocaleString("en"));
+  const digits = { ms: 1, MB: 1, CLS: 3 }[unit];
+  const shown = (number) => (digits ? number.toFixed(digits) : Math.round(number).toLocaleString("en"));
   const limit = budget === undefined ? "" : `budget ${shown(budget)} ${unit}`;
   const over = isLeast ? budget - value : value - budget;
   const missed = over > 0 ? `, missed by ${shown(over)} ${unit}` : "";

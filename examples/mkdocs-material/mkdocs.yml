@@ -11,6 +11,8 @@ theme:
 extra_javascript:
   - https://example.org/quorate/embed.js
 markdown_extensions:
+  # Keeps the attributes of a code block.
+  - attr_list
   - pymdownx.superfences:
       custom_fences:
         # The same setup as for Mermaid diagrams.

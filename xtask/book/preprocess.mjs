@@ -23,7 +23,7 @@ const PIECE = new RegExp(
   [
     /(?<fence>`{3,})(?<info>.*)\n(?<inside>[^]*?)\k<fence>/,
     /`[^`\n]+`/,
-    /<quorate-run(?<given>[^>]*)>(?<content>[^]*?)<\/quorate-run>/,
+    /<quorate-run(?<given>(?:"[^"]*"|[^>"])*)>(?<content>[^]*?)<\/quorate-run>/,
     /(?<!!)\[(?<label>[^[\]]*)\]\((?<target>[^)\s]+)\)/,
     // Browsers show a line break between Chinese characters as a space.
     /(?<=[\u3000-\u9fff\uff00-\uffef”])(?<!^#.*)(?<wrap>\n *)(?=[\u3000-\u9fff\uff00-\uffef“])/,
@@ -31,7 +31,7 @@ const PIECE = new RegExp(
   "gm",
 );
 
-const attributes = (text) => Object.fromEntries([...text.matchAll(/(\w+)=(?:"([^"]*)"|(\S+))/g)].map(([, name, quoted, bare]) => [name, quoted ?? bare]));
+const attributes = (text) => Object.fromEntries([...text.matchAll(/(\w+)=(?:"([^"]*)"|'([^']*)'|(\S+))/g)].map(([, name, ...values]) => [name, values.join("")]));
 const read = (file) => readFileSync(file, "utf8").trim();
 
 /** A link to a file of the repository. Only a build on GitHub knows where that is published. */

@@ -16,15 +16,19 @@ function titleOf(source) {
   return title?.[LANG] ?? title?.en ?? title ?? protocols.find(({ id }) => id === protocol).name;
 }
 
-/** A run as a figure. `attributes` are those of `<quorate-run>`, and `home` is the address of the playground. */
+/** A run with its poster. `attributes` are those of `<quorate-run>`, and `home` is the address of the playground. */
 export function figure(source, attributes, home) {
   const link = fragment(source) + (attributes.at ? `&t=${attributes.at}` : "");
   const view = ["sequence", "quorums"].includes(attributes.open) ? ["--view", attributes.open] : [];
-  const poster = quorate(["render", link, ...view, "--ground", "none", "--width", "440", "--lang", LANG]);
+  const varied = attributes.vary ? ["--vary", attributes.vary, ...(attributes.at ? ["--at", attributes.at] : [])] : [];
+  const poster = quorate(["render", link, ...view, ...varied, "--ground", "none", "--width", "440", "--lang", LANG]);
   const opens = (view, label) => `<a href="${escaped(`${home}${link}&open=${view}`)}" target="_blank">${say(label)}</a>`;
   const written = Object.entries({ ...attributes, scenario: source }).map(([name, value]) => `${name}="${escaped(value)}"`);
+  const element = (alt) => `<quorate-run ${written.join(" ")}><img alt="${alt}" src="${dataAddress("image/svg+xml", poster)}"></quorate-run>`;
+  // With `vary`, the run has its own sentence and link. The poster's description is already escaped, except for quotes.
+  if (attributes.vary) return `<figure>${element(poster.match(/<desc[^>]*>([^<]*)/)?.[1].replaceAll('"', "&quot;") ?? escaped(titleOf(source)))}</figure>\n`;
   return [
     `<figure class="run"><figcaption><b>${escaped(titleOf(source))}</b> <span>${opens("present", "Present")} · ${opens("workbench", "Details")}</span></figcaption>`,
-    `<quorate-run ${written.join(" ")}><img alt="" src="${dataAddress("image/svg+xml", poster)}"></quorate-run></figure>\n`,
+    `${element("")}</figure>\n`,
   ].join("");
 }

@@ -5,12 +5,11 @@ import re
 from markdown import Extension, Markdown
 from markdown.preprocessors import Preprocessor
 
-from .run import OPTIONS, Run
+from .run import Run, fence_options
 
 #: The margin is the indentation of a list, an admonition or a tab, or the marks of a quotation.
 OPENING = re.compile(r"(?P<margin>[ >]*)(?P<fence>`{3,}(?=[^`]*$)|~{3,}) *(?P<info>.*)")
 LANGUAGE = re.compile(r"quorate($|[ {,])|\{(.* )?\.quorate[ }]")
-OPTION = re.compile(r"""([\w-]+)=["']?([^\s"'}]*)""")
 #: After snippets are included (32) and whitespace is normalised (30); before other code blocks are read (25).
 PRIORITY = 27
 
@@ -32,7 +31,7 @@ class _Preprocessor(Preprocessor):
             if opening and end and LANGUAGE.match(opening["info"]):
                 margin = opening["margin"]
                 scenario = "\n".join(line.removeprefix(margin.rstrip()) for line in lines[start + 1 : end])
-                options = {name: value for name, value in OPTION.findall(opening["info"]) if name in OPTIONS}
+                options = fence_options(opening["info"])
                 result += [margin.rstrip(), margin + self.md.htmlStash.store(Run.of(scenario, options).html())]
                 if end + 1 < len(lines) and lines[end + 1].strip(" >"):
                     result.append(margin.rstrip())

@@ -15,6 +15,8 @@ from urllib.parse import quote, urlencode
 from .command import QuorateError, pass_on, start
 from .run import OPTIONS, Run
 
+RUN_HEIGHT_PX = 560
+FIGURE_HEIGHT_PX = 400
 #: Gives the frame the height that its run asks for.
 FOLLOW_HEIGHT = (
     "window.addEventListener('message', ({ source, data }) => {"
@@ -69,14 +71,16 @@ class Display:
     address: str
     #: The poster, as SVG.
     poster: str
+    #: The initial height of the frame, in px. A figure keeps it.
+    height: int = RUN_HEIGHT_PX
 
     def __repr__(self) -> str:
         return "<Quorate run>"
 
     def _repr_html_(self) -> str:
         return (
-            f'<iframe src="{escape(self.address)}" title="Quorate" width="100%" height="560" style="border: 0"'
-            f' allow="fullscreen" onload="{escape(FOLLOW_HEIGHT)}"></iframe>'
+            f'<iframe src="{escape(self.address)}" title="Quorate" width="100%" height="{self.height}"'
+            f' style="border: 0; background: Canvas" allow="fullscreen" onload="{escape(FOLLOW_HEIGHT)}"></iframe>'
         )
 
     def _repr_svg_(self) -> str:
@@ -87,7 +91,7 @@ def show(scenario: str | Mapping[str, object] | os.PathLike[str], **options: str
     """Shows a live run, as the last expression of a cell or through `IPython.display.display`.
 
     `scenario` is a gallery name, a scenario (a mapping or a JSON string), or the path of a `.json` file.
-    `options` are attributes of `<quorate-run>`: `at`, `open`, `controls`, `edits`, `theme` and `lang`.
+    `options` are attributes of `<quorate-run>`: `vary`, `label`, `at`, `open`, `controls`, `edits`, `theme` and `lang`.
 
         show({"version": 1, "protocol": "raft", "weights": [3, 2, 1, 1, 1]}, open="split")
 
@@ -105,11 +109,12 @@ def show(scenario: str | Mapping[str, object] | os.PathLike[str], **options: str
     else:
         run = Run.of(scenario, attributes)
     run.verify("show()")
-    return Display(f"{_server.address()}/{_query_and_fragment(run)}", run.poster("en"))
+    height = FIGURE_HEIGHT_PX if "vary" in options else RUN_HEIGHT_PX
+    return Display(f"{_server.address()}/{_query_and_fragment(run)}", run.poster("en"), height)
 
 
 def _query_and_fragment(run: Run) -> str:
-    query = {name: value for name, value in run.attributes.items() if name in ("controls", "edits", "lang", "theme")}
+    query = {name: value for name, value in run.attributes.items() if name not in ("at", "open", "scenario")}
     # A frame cannot see the colours of its host.
     if query.get("theme") == "host":
         del query["theme"]

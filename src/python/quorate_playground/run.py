@@ -11,7 +11,9 @@ from xml.etree import ElementTree
 from .command import QuorateError, quorate
 
 #: The attributes of `<quorate-run>` that say how a run is shown.
-OPTIONS = ("at", "controls", "edits", "lang", "load", "open", "theme")
+OPTIONS = ("at", "controls", "edits", "label", "lang", "load", "open", "theme", "vary")
+#: An attribute after a fence. A bare value may be a list, which ends before the next name.
+OPTION = re.compile(r"""(?:data-)?([\w-]+)=(?:"([^"]*)"|'([^']*)'|([^\s,{}]*(?:,[^\s,{}=]+(?![^\s,{}]))*))""")
 POSTER_WIDTH_PX = 480
 #: The arguments of `quorate render` for the values of `open` that do not show the story's scene.
 POSTER_ARGUMENTS = {
@@ -20,6 +22,11 @@ POSTER_ARGUMENTS = {
     "sequence": ["--view", "sequence"],
     "stage": ["--show", "stage"],
 }
+
+
+def fence_options(info: str) -> dict[str, str]:
+    """The attributes in the text after a fence, such as `quorate vary="nodes=1..7" open=quorums`."""
+    return {name: "".join(values) for name, *values in OPTION.findall(info) if name in OPTIONS}
 
 
 @dataclass(frozen=True)
@@ -103,7 +110,11 @@ class Run:
         """Draws the written scenario as SVG. `lang` is the language of the page, such as `zh_CN`."""
         is_chinese = self.attributes.get("lang", lang).lower().startswith("zh")
         arguments = ["--width", str(POSTER_WIDTH_PX), "--lang", "zh" if is_chinese else "en"]
-        arguments += POSTER_ARGUMENTS.get(self.attributes.get("open", ""), [])
+        view = self.attributes.get("open", "")
+        if vary := self.attributes.get("vary"):
+            arguments += ["--vary", vary, "--ground", "none"]
+        if not vary or view in ("quorums", "sequence"):
+            arguments += POSTER_ARGUMENTS.get(view, [])
         if at := self.attributes.get("at"):
             arguments += ["--at", at]
         if (theme := self.attributes.get("theme")) in ("light", "dark"):

@@ -5,6 +5,7 @@ the environment. Every build checks all of them, so a stale run also fails a bui
 Posters and documents are written with the page that shows them.
 """
 
+import re
 from dataclasses import dataclass
 from importlib import metadata
 from pathlib import Path
@@ -23,7 +24,7 @@ from sphinx.util.typing import ExtensionMetadata
 
 from .command import QuorateError, write_page
 from .page import Element, place, rewrite, store
-from .run import OPTIONS, Run, image
+from .run import OPTIONS, Run, fence_options, image
 
 #: The folders of the built site for Quorate's page, and for posters and documents.
 PAGE = "_static/quorate"
@@ -86,13 +87,24 @@ def _add_page(app: Sphinx) -> None:
             write_page(app.outdir / PAGE, logger.info)
         except QuorateError as error:
             _fail(app, error)
-        app.add_js_file(f"{PAGE.removeprefix('_static/')}/embed.js", loading_method="defer")
+        # Not deferred, so that runs have their height when the page is first drawn.
+        app.add_js_file(f"{PAGE.removeprefix('_static/')}/embed.js")
+
+
+def _block_options(block: nodes.literal_block) -> dict[str, str]:
+    """The attributes after a Markdown fence. MyST keeps only the language, so they are read from the source."""
+    source, line = get_source_line(block)
+    if not (source and line and Path(source).is_file()):
+        return {}
+    lines = Path(source).read_text(encoding="utf-8", errors="replace").split("\n")
+    fence = re.search(r"(?:```|~~~) *quorate (.*)", "".join(lines[line - 1 : line]))
+    return fence_options(fence[1]) if fence else {}
 
 
 def _note_runs(app: Sphinx, doctree: nodes.document) -> None:
     for block in list(doctree.findall(nodes.literal_block)):
         if block.get("language") == "quorate":
-            element = _element(Run.of(block.astext(), {}))
+            element = _element(Run.of(block.astext(), _block_options(block)))
             element.source, element.line = get_source_line(block)
             block.replace_self(element)
     for raw in list(doctree.findall(nodes.raw)):

@@ -11,7 +11,7 @@ macro_rules! files {
 pub const FILES: &[(&str, &str)] = files! {
     "base.css" "setup.css" "inspector.css" "dialogs.css" "survive.css" "script.css" "narrow.css" "picture.css"
     "timeline.css" "scene.css" "watch.css" "outcomes.css"
-    "icon.svg" "manifest.json" "first.js" "start.js" "worker.js" "embed.js" "slides.js"
+    "icon.svg" "manifest.json" "first.js" "sleep.js" "start.js" "worker.js" "embed.js" "slides.js"
 };
 
 #[cfg(test)]

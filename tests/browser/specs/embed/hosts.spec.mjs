@@ -6,28 +6,11 @@ import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { brotliCompressSync } from "node:zlib";
-import { EXAMPLES, serveHost } from "../../support/hosts.mjs";
-import { expect, test as base } from "../../support/page.mjs";
+import { frameOf, run, test } from "../../support/article.mjs";
+import { EXAMPLES } from "../../support/hosts.mjs";
+import { expect } from "../../support/page.mjs";
 import { addFault, leaders, node, playhead, settled, timeOf, traceOf, transport, unfoldWeights } from "../../support/steps.mjs";
 
-const test = base.extend({
-  /** Opens somebody's page with this in its body; `host.address` is where it lies. */
-  article: async ({ page, baseURL }, use) => {
-    const hosts = [];
-    await use(async (body, { head = "", folder = EXAMPLES, path = "article.html" } = {}) => {
-      const html = `<!DOCTYPE html><html lang="en"><meta charset="utf-8"><title>An article</title><link rel="icon" href="data:,">
-        ${head}<script src="https://example.org/quorate/embed.js" async></script><body>${body}</body></html>`;
-      const host = await serveHost(folder, baseURL, body === undefined ? {} : { "/article.html": html });
-      hosts.push(host);
-      await page.goto(host.address + path);
-      return host;
-    });
-    hosts.forEach((host) => host.close());
-  },
-});
-
-const run = (page, place = 0) => page.locator("quorate-run").nth(place);
-const frameOf = (page, place = 0) => run(page, place).locator("iframe").contentFrame();
 const start = (page, place = 0) => run(page, place).getByRole("button", { name: /^(▶ )?(Run it|运行)/ }).click();
 
 test("six runs on a page take a small script until one is wanted", async ({ page, article, baseURL }) => {
@@ -435,16 +418,16 @@ test("the example in a sandbox runs", { tag: "@full" }, async ({ page, article }
   await expect(frameOf(inner).getByRole("button", { name: "Pause" })).toBeVisible();
 });
 
-/** How each host builds its example, the page that comes of it, and how many runs are in that. */
+/** How each host builds its example, the page that comes of it, how many runs are in that, and the label of a figure after them. */
 const BUILT = {
-  "mkdocs-material": { build: "mkdocs build -q -d out", path: "", runs: 2 },
+  "mkdocs-material": { build: "mkdocs build -q -d out", path: "", runs: 2, figure: "Cluster size" },
   sphinx: { build: "sphinx-build -q -W . out", path: "", runs: 2 },
   mdbook: { build: "mdbook build -d out", path: "votes.html", runs: 2 },
   docusaurus: { build: "npm install --no-audit --no-fund && npx docusaurus build --out-dir out", path: "", runs: 2 },
   notebook: { build: "jupyter nbconvert --execute --to html --output-dir out votes.ipynb", path: "votes.html", runs: 1 },
 };
 
-for (const [name, { build, path, runs }] of Object.entries(BUILT)) {
+for (const [name, { build, path, runs, figure }] of Object.entries(BUILT)) {
   test(`the example for ${name} is built by its own tool, and runs`, { tag: ["@full", "@hosts"] }, async ({ page, article, complaints }) => {
     test.skip(!process.env.QUORATE_HOSTS, "`cargo xtask test hosts` installs its tool");
     const folder = mkdtempSync(join(tmpdir(), `quorate-${name}-`));
@@ -454,7 +437,11 @@ for (const [name, { build, path, runs }] of Object.entries(BUILT)) {
       await article(undefined, { folder: join(folder, "out"), path });
       // Docusaurus replaces its blocks when it has hydrated, and no page gets a click whose target goes while the button is down.
       await expect(page.locator("html[data-has-hydrated=false]")).toHaveCount(0);
-      await expect(page.locator("quorate-run")).toHaveCount(runs);
+      await expect(page.locator("quorate-run")).toHaveCount(runs + (figure ? 1 : 0));
+      if (figure) {
+        await run(page, runs).scrollIntoViewIfNeeded();
+        await expect(frameOf(page, runs).getByRole("slider", { name: figure })).toBeVisible();
+      }
       for (let place = 0; place < runs; place += 1) {
         await start(page, place);
         await traceOf(frameOf(page, place));

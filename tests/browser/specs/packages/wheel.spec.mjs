@@ -127,6 +127,16 @@ for (const [theme, { settings, path }] of Object.entries(THEMES)) {
   });
 }
 
+for (const [tool, make, file] of [["MkDocs", mkdocs, "docs/index.md"], ["Sphinx", sphinx, "guide/myst.md"]]) {
+  test(`${tool} reads a figure's attributes from its fence, and fails on a wrong field`, TAGS, () => {
+    const site = make();
+    site.append(file, '\n```quorate label="Votes, at=S1" vary="weights[0]=1,2"\nraft/first-election\n```\n');
+    expect(site.build()).toMatchObject({ status: 0 });
+    site.edit(file, "weights[0]", "wieghts[0]");
+    expectFailure(site.build(), /\.md:\d+.*wieghts/);
+  });
+}
+
 test("MkDocs fails on a stale story, also in an included file", TAGS, () => {
   const site = mkdocs();
   site.edit("docs/guide/runs.md", '"by": 2000', '"by": 1');

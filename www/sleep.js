@@ -1,0 +1,164 @@
+// Releases the memory of an embedded run that is far out of view. A wasm instance lives as long as its document, so the
+// frame saves a snapshot, reloads, and shows the snapshot until the run is needed again.
+
+/**
+ * What start.js keeps up to date.
+ * @typedef {object} Frame
+ * @property {{ isIdle?: boolean, isReady?: boolean, look?: Record<string, string> }} host the last report of embed.js
+ * @property {boolean} isUsed whether the reader or a script has used the run
+ */
+
+/**
+ * @typedef {object} Snapshot
+ * @property {string} html
+ * @property {string[][]} root the attributes of `<html>`
+ * @property {boolean[]} sheets whether each style sheet is enabled
+ */
+
+/** How long a frame must be idle before it sleeps, in ms. */
+const IDLE_MS = 1_000;
+const CONTROLS = "a[href], button, input, select, [tabindex]";
+
+const root = document.documentElement;
+const app = /** @type {HTMLElement} */ (document.getElementById("app"));
+/** @param {string} rel */
+const links = (rel) => [...document.querySelectorAll("link")].filter((link) => link.rel === rel);
+/** Has embed.js hold back requests until the run is ready again. It answers with a report. */
+const tellAsleep = () => parent.postMessage({ quorate: 1, asleep: true }, "*");
+
+/**
+ * The snapshot on show, until the run replaces it.
+ * @type {Snapshot | undefined}
+ */
+let shown;
+let isAsleep = false;
+/** A browser that has lost a snapshot in a reload would lose the next one too. */
+let losesSnapshots = performance.getEntriesByType("navigation").some((entry) => "type" in entry && entry.type === "reload");
+
+/**
+ * Stores what start.js finds after a reload. A sandboxed frame loses its history state, but keeps its name.
+ * @param {{ snapshot: Snapshot } | null} saved
+ */
+function save(saved) {
+  if (origin === "null") window.name = saved ? JSON.stringify(saved) : "";
+  else history.replaceState(saved, "");
+}
+
+/** @returns {Snapshot} */
+function takeSnapshot() {
+  const copy = /** @type {HTMLElement} */ (app.cloneNode(true));
+  const [canvases, inputs] = [copy.querySelectorAll("canvas"), copy.querySelectorAll("input")];
+  app.querySelectorAll("input").forEach(({ value }, index) => inputs[index].setAttribute("value", value));
+  app.querySelectorAll("canvas").forEach((canvas, index) => {
+    const image = new Image(canvas.clientWidth, canvas.clientHeight);
+    canvases[index].replaceWith(Object.assign(image, { alt: "", className: canvas.className, src: canvas.toDataURL() }));
+  });
+  return {
+    html: copy.innerHTML,
+    root: [...root.attributes].map(({ name, value }) => [name, value]),
+    sheets: links("stylesheet").map((link) => !link.disabled),
+  };
+}
+
+/** Whether a reload would keep the picture. Without a network, the browser's error page would replace it. */
+async function canReload() {
+  if (losesSnapshots) return false;
+  if (location.protocol === "file:") return true;
+  return navigator.onLine && fetch(location.href, { method: "HEAD", cache: "no-store" }).then(({ ok }) => ok, () => false);
+}
+
+/**
+ * Puts the frame to sleep when it is idle. A figure keeps its state in its address; any other run must be unused.
+ * @param {Frame} frame
+ */
+export function watch(frame) {
+  const isFigure = new URLSearchParams(location.search).has("vary");
+  const maySleep = () =>
+    frame.host.isIdle && !isAsleep && (isFigure || !frame.isUsed) && !document.hasFocus() && !document.querySelector(".stopped, .embed-refusal");
+  const sleep = async () => {
+    if (!(maySleep() && (await canReload()) && maySleep())) return;
+    save({ snapshot: shown ?? takeSnapshot() });
+    isAsleep = true;
+    tellAsleep();
+    location.reload();
+  };
+  let timer = 0;
+  const check = () => {
+    if (maySleep()) timer ||= window.setTimeout(() => sleep().finally(() => (timer = 0)), IDLE_MS);
+  };
+  for (const name of ["message", "blur", "online"]) addEventListener(name, check);
+  check();
+}
+
+/**
+ * Waits for a condition that depends on the reports of embed.js, or on the focus.
+ * @param {() => unknown} condition
+ */
+function until(condition) {
+  return new Promise((done) => {
+    const listening = new AbortController();
+    const check = () => condition() && done(listening.abort());
+    for (const name of ["message", "focus"]) addEventListener(name, check, { signal: listening.signal });
+  });
+}
+
+/**
+ * Covers the place of the run with a snapshot. Returns a function that uncovers it, and moves the focus to the live control.
+ * @param {Snapshot} snapshot
+ */
+function show(snapshot) {
+  for (const [name, value] of snapshot.root) root.setAttribute(name, value);
+  links("stylesheet").forEach((link, index) => snapshot.sheets[index] && link.removeAttribute("disabled"));
+  const cover = Object.assign(document.createElement("div"), { className: "snapshot", innerHTML: snapshot.html });
+  cover.style.cssText = "position: absolute; inset: 0";
+  app.after(cover);
+  app.style.opacity = "0";
+  app.inert = true;
+  shown = snapshot;
+  return () => {
+    const focused = [...cover.querySelectorAll(CONTROLS)].findIndex((control) => control === document.activeElement);
+    const control = app.querySelectorAll(CONTROLS)[focused];
+    app.style.opacity = "";
+    app.inert = false;
+    if (document.hasFocus() && (control instanceof HTMLElement || control instanceof SVGElement)) control.focus({ preventScroll: true });
+    cover.remove();
+    shown = undefined;
+  };
+}
+
+/**
+ * Gives the snapshot the host's theme, and writes the host's colours and language into the address that the run starts from.
+ * @param {Record<string, string>} look
+ */
+function follow(look) {
+  if (root.dataset.theme !== look.theme) for (const name of ["--paper", "--panel"]) root.style.removeProperty(name);
+  root.dataset.theme = look.theme;
+  const address = new URL(location.href);
+  for (const [name, value] of Object.entries(look)) address.searchParams.set(name, value);
+  try {
+    if (address.href !== location.href) history.replaceState(null, "", address);
+  } catch {
+    // A sandbox may forbid this. embed.js sends the look again when the run is ready.
+  }
+}
+
+/**
+ * Shows the saved snapshot, and returns when the run is needed. The snapshot stays until the run is ready.
+ * @param {Frame} frame
+ * @param {Snapshot} snapshot
+ */
+export async function untilWoken(frame, snapshot) {
+  const uncover = show(snapshot);
+  save(null);
+  losesSnapshots = false;
+  isAsleep = true;
+  // The browser holds a preloaded file in memory until it is asked for.
+  for (const link of links("preload")) fetch(link.href).then(({ body }) => body?.cancel()).catch(() => {}).finally(() => link.remove());
+  tellAsleep();
+  await until(() => {
+    if (frame.host.look) follow(frame.host.look);
+    return !frame.host.isIdle || document.hasFocus();
+  });
+  isAsleep = false;
+  until(() => frame.host.isReady).then(uncover);
+}
