@@ -19,6 +19,7 @@ mod changes;
 mod class;
 mod controls;
 mod dialogs;
+mod figure;
 mod host;
 mod inspector;
 mod lesson;

@@ -46,6 +46,7 @@ const LAYERS: &[(&str, &[&str])] = &[
         ],
     ),
     ("view", &["model", "quorum", "sim", "check", "script", "verdict", "explain"]),
+    ("figure", &["model", "sim", "verdict", "explain", "scenario", "sweep", "view"]),
     ("tell", &["model", "sim", "check", "verdict", "explain", "scenario", "view"]),
     ("draw", &["model", "sim", "scenario", "view", "tell"]),
     (
@@ -63,7 +64,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "search",
             "compare",
             "sweep",
-            "tell",
+            "figure",
             "draw",
         ],
     ),
@@ -88,6 +89,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     (
         "page",
         &[
+            "figure",
             "model",
             "quorum",
             "sim",
@@ -161,6 +163,7 @@ const FLOORS: &[&str] = &[
     "class",
     "watch",
     "dialogs",
+    "figure",
     "shell",
 ];
 

@@ -47,6 +47,8 @@ pub(crate) struct Asked {
     pub(crate) controls: Controls,
     /// Whether it is on a slide, and shows only its picture and its sentence.
     pub(crate) is_slide: bool,
+    /// Whether it is a figure, which has a view but no mode, and only its own control.
+    pub(crate) is_figure: bool,
     /// The colours, if the address names them.
     pub(crate) theme: Option<Theme>,
     /// The language, if the address names one.
@@ -59,17 +61,20 @@ impl Asked {
         let query = query();
         let get = |name: &str| query.as_ref().and_then(|query| query.get(name)).unwrap_or_default();
         let fragment = dom::fragment();
-        let mode = Mode::asked(&fragment);
+        let is_figure = is_embedded() && query.as_ref().is_some_and(|query| query.has("vary"));
+        let mode = Mode::asked(&fragment).filter(|_| !is_figure);
+        let usual = if is_figure { View::Stage } else { View::Split };
         let view = field(&fragment, "open").and_then(View::find).or_else(|| View::find(&get("view")));
         Self {
             embed: is_embedded(),
-            view: if mode.is_some() { None } else { view.or(Some(View::Split)) },
+            view: if mode.is_some() { None } else { view.or(Some(usual)) },
             mode: mode.unwrap_or(Mode::Workbench),
             controls: Controls::ALL
                 .into_iter()
                 .find(|kind| kind.name() == get("controls"))
                 .unwrap_or_default(),
             is_slide: !get("slide").is_empty() && get("controls") != Controls::Full.name(),
+            is_figure,
             theme: storage::theme_of(&get("theme")),
             lang: Lang::of(&get("lang")),
         }

@@ -17,11 +17,11 @@ pub(crate) struct PanelProps {
     pub(crate) lang: Lang,
 }
 
-/// A scenario that is compared by address, which is fast.
+/// A shared value that is compared by address, which is fast.
 #[derive(Clone)]
-pub(crate) struct ByAddress(pub(crate) Rc<Scenario>);
+pub(crate) struct ByAddress<T = Scenario>(pub(crate) Rc<T>);
 
-impl PartialEq for ByAddress {
+impl<T> PartialEq for ByAddress<T> {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }

@@ -338,6 +338,7 @@ impl Component for App {
                 dom::set_root("data-theme", storage::theme_name(theme));
                 storage::keep_theme(theme);
             }
+            Msg::Key(_) if self.asked.is_figure => return false,
             Msg::Key(event) => match keys::pressed(&self.host, self.mode, self.veil, &event) {
                 keys::Asked::Nothing => return false,
                 keys::Asked::Help => self.host.show(Shown::Keys),
@@ -389,7 +390,7 @@ impl Component for App {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let view = rest::rest().map(|rest| rest.view).or(player().map(|player| player.view));
+        let view = rest::rest().filter(|_| !self.asked.is_figure).map(|rest| rest.view).or(player().map(|player| player.view));
         view.map_or_else(|| self.view_told(ctx, None, None), |view| view(self, ctx))
     }
 

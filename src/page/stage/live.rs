@@ -22,6 +22,7 @@ struct Told {
     /// The event at which the nodes are pointed out.
     event: u32,
     shown: NodeSet,
+    message: Option<quorate::sim::MessageName>,
     violation: Option<usize>,
     view: View,
 }
@@ -36,6 +37,7 @@ pub(super) struct Live {
     /// Whether the votes stand beside the picture.
     pub(super) has_votes: bool,
     pub(super) has_logs_beside: bool,
+    is_figure: bool,
     pub(super) canvas: NodeRef,
     pub(super) probe: NodeRef,
     pub(super) stage: Stage,
@@ -69,8 +71,8 @@ pub(super) fn lab(session: &Session, side: Side) -> &Lab {
 }
 
 impl Live {
-    pub(super) fn new(side: Side, told: bool) -> Self {
-        Self { side, told, ..Self::default() }
+    pub(super) fn new(side: Side, told: bool, is_figure: bool) -> Self {
+        Self { side, told, is_figure, ..Self::default() }
     }
 
     /// The selection as far as it concerns this stage. Messages and violations belong to the lab with the
@@ -112,6 +114,7 @@ impl Live {
                 Told {
                     event: telling.stop.event,
                     shown: telling.show,
+                    message: telling.stop.message(session.focused().scenario(), session.frame()),
                     violation: if let Said::Broken(place) = telling.stop.said { Some(place) } else { None },
                     view: staging.map(|staging| staging.view).unwrap_or_default(),
                 }
@@ -120,6 +123,10 @@ impl Live {
         let is_asked = matches!(session.selection(), Selection::Node(_));
         if let Some(changed) = session.headlined().filter(|_| self.told && !is_asked) {
             story.view = changed.view;
+        }
+        if self.is_figure {
+            // It keeps its view, and points out no nodes for a caption that it does not show.
+            story = Told { violation: story.violation, event: story.event, ..Told::default() };
         }
         if story.view != self.story.view {
             host.set_view(None);
@@ -139,10 +146,12 @@ impl Live {
         let mut sight = Sight::new(lab.layout(), lab.run(), lab.frame(), self.lang, self.size);
         (sight.zoom, sight.view, sight.is_told) = (self.letters, self.view, self.told);
         (sight.down, sight.clocks, sight.step) = (self.down, self.clocks, self.step);
-        sight.has_steppers = !self.has_votes && session.may_edit("weights");
+        sight.is_figure = self.is_figure;
+        sight.has_steppers = !self.is_figure && !self.has_votes && session.may_edit("weights");
         (sight.has_votes_beside, sight.has_logs_beside) = (self.has_votes, self.has_logs_beside);
         if self.story.event == lab.frame().event {
             (sight.shown, sight.violation) = (self.story.shown, self.story.violation);
+            sight.message = self.story.message;
         }
         match self.selection(session) {
             Selection::Message(message) => sight.message = Some(message),

@@ -46,6 +46,9 @@ pub(crate) struct StageProps {
     /// Whether the inspector beside it shows the logs.
     #[prop_or_default]
     pub(crate) has_logs_beside: bool,
+    /// Whether it is the diagram of a figure, which has no controls of its own.
+    #[prop_or_default]
+    pub(crate) is_figure: bool,
 }
 
 /// An open menu.
@@ -135,7 +138,7 @@ impl Hands {
 pub(crate) fn Stage(props: &StageProps) -> Html {
     let StageProps { host, lang, side, told, .. } = props;
     let (lang, side, told) = (*lang, *side, *told);
-    let live = use_mut_ref(|| Live::new(side, told));
+    let live = use_mut_ref(|| Live::new(side, told, props.is_figure));
     let field = use_node_ref();
     let Size { width, height, letters } = use_size(&field);
     let open = use_state_eq(|| None::<Open>);
@@ -239,6 +242,8 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
     // Messages cannot be aimed at while they come and go.
     let things =
         drawing.things.iter().filter(|thing| !is_playing || !matches!(thing.target, Target::Message(_)));
+    // A screen reader does not reach the things of a figure, so it gets their names as text.
+    let spoken = things.clone().filter(|_| props.is_figure).map(|thing| &thing.name).chain(&drawing.spoken);
     let zoom = drawing.zoom.max(0.01);
     let view_box = format!("0 0 {:.2} {:.2}", width / zoom, height / zoom);
     let is_scene = live.view == View::Scene;
@@ -249,6 +254,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                 <div
                     {class}
                     ref={field}
+                    inert={props.is_figure}
                     onpointerdown={pointer.down.clone()}
                     onpointermove={pointer.moved.clone()}
                     onpointerup={pointer.up.clone()}
@@ -265,8 +271,8 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                     </svg>
                     <svg class="pic-guides" aria-hidden="true"><path ref={pointer.guide.clone()} /></svg>
                     <span class="pic-probe" ref={live.probe.clone()} aria-hidden="true"></span>
-                    <ul class="unseen">{ for drawing.spoken.iter().map(|line| html! { <li>{ line }</li> }) }</ul>
                 </div>
+                <ul class="unseen">{ for spoken.map(|line| html! { <li>{ line }</li> }) }</ul>
                 if is_fresh && side == Side::First && !told && is_scene {
                     <button class="pic-play" onclick={play}>
                         <svg viewBox="0 0 14 14" aria-hidden="true"><path d="M3 1l9 6-9 6z" /></svg>
@@ -275,7 +281,7 @@ pub(crate) fn Stage(props: &StageProps) -> Html {
                 }
                 <div class="pic-over">{ for menu }</div>
             </div>
-            <div class="pic-bar">
+            <div class="pic-bar" hidden={props.is_figure}>
                 if !told { <p class="pic-reply" role="status">{ host.named(&reply) }</p> }
                 { bar }
             </div>

@@ -93,7 +93,8 @@ impl LanePainter {
             canvas.begin_path();
             canvas.rect(lanes.left - 1.0, 0.0, lanes.width - lanes.left + 1.0, lanes.height());
             canvas.clip();
-            bars.draw(&mut Brush { canvas, palette: &self.palette }, &mut self.arrows);
+            let names = session.focused().layout().names(self.lang);
+            bars.draw_named(&mut Brush { canvas, palette: &self.palette }, &mut self.arrows, &names);
             canvas.restore();
             self.drawn = Some(drawn);
         }
@@ -173,9 +174,9 @@ impl LanePainter {
                 match doing {
                     Doing::Role { role, epoch, .. } => {
                         let word = spec.roles.get(usize::from(role)).map_or("", |word| word.name.get(lang));
-                        out.push_str(&format!(" · {word}"));
+                        out.push_str(&format!(" · {}", host.named(word)));
                         if epoch > 0 {
-                            out.push_str(&format!(" · {}", names::epoch(spec, epoch, lang)));
+                            out.push_str(&format!(" · {}", host.named(&names::epoch(spec, epoch, lang))));
                         }
                     }
                     Doing::Paused => out.push_str(&format!(" · {}", names::PAUSED.get(lang))),

@@ -39,12 +39,12 @@ impl Difference {
             Fact::Unconfirmed(_) | Fact::Refused(_) | Fact::TimedOut(_) | Fact::FirstTry(_) => {
                 Topic::Requests
             }
-            Fact::EndsInOutage(_) | Fact::Outage(_) | Fact::Downtime(_) | Fact::StartUp(_) => Topic::Outages,
+            Fact::EndsInOutage(_) | Fact::Outage(_) | Fact::Downtime(_) | Fact::StartUp(_) | Fact::AvailableSites(_) => Topic::Outages,
             Fact::Read(_) | Fact::Conditional(..) => Topic::Replies,
             Fact::CrashesTolerated(_) => Topic::Tolerance,
             Fact::Latency(_) | Fact::Convergence(_) => Topic::Latency,
             Fact::SmallestQuorum(_) | Fact::ByzantineWeightTolerated(_) => Topic::QuorumSize,
-            Fact::Leaders(_) | Fact::AvailableSites(_) => Topic::Leaders,
+            Fact::Leaders(_) => Topic::Leaders,
         }
     }
 }

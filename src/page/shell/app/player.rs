@@ -5,6 +5,7 @@ use super::rest::rest;
 use super::{App, Msg, loading};
 use crate::canvas::words::NAME_UNFIT;
 use crate::controls::terms::Meaning;
+use crate::figure::Figure;
 use crate::host::mode::Mode;
 use crate::host::{Host, Page, Rest as Hosted, Shown, Wish, links};
 use crate::platform::dom;
@@ -132,6 +133,9 @@ fn update(app: &App, msg: &Msg) -> bool {
 }
 
 fn view(app: &App, ctx: &Context<App>) -> Html {
+    if app.asked.is_figure {
+        return html! { <Figure panel={app.panel()} trace={app.trace()}>{ around(app) }{ app.view_over(ctx) }</Figure> };
+    }
     app.view_told(ctx, Some(around(app)), None)
 }
 
@@ -142,7 +146,9 @@ pub(super) fn around(app: &App) -> Html {
 
 fn follow(app: &mut App) {
     let opened = app.host.read(|session| Rc::clone(session.opened()));
-    if !app.reviewed.ptr_eq(&Rc::downgrade(&opened)) {
+    // A figure opens a scenario for each of its values, and must not repeat its warnings.
+    let is_repeated = app.asked.is_figure && !app.reviewed.ptr_eq(&Weak::new());
+    if !is_repeated && !app.reviewed.ptr_eq(&Rc::downgrade(&opened)) {
         app.reviewed = Rc::downgrade(&opened);
         if let Some(parameter) = links::strip_in(&dom::fragment()) {
             app.host.handle(parameter, false);

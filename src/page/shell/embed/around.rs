@@ -395,14 +395,14 @@ pub(crate) fn Around(props: &AroundProps) -> Html {
             let mut told = told.borrow_mut();
             host.read(|session| {
                 told.tell(&host, session, lang, &update);
-                told.want(asked, session.scenario().instances());
+                if !asked.is_figure { told.want(asked, session.scenario().instances()); }
             });
         });
     }
     let (name, at, scenario) = host
         .read(|session| (title(session, lang), session.frame().at, ByAddress(Rc::clone(session.scenario()))));
     let link = use_memo(scenario, |_| host.read(|session| links::link_to_open(host, session)));
-    if asked.controls == Controls::None {
+    if asked.is_figure || asked.controls == Controls::None {
         return html! { <header class="ways"><h1 class="unseen">{ name }</h1></header> };
     }
     let restart = Callback::from(|_: MouseEvent| {
@@ -449,6 +449,7 @@ async fn seek(host: &Host, at: Time) {
 async fn carry_out(props: &AroundProps, deed: Deed) -> Result<Option<Object>, String> {
     let host = &props.panel.host;
     match deed {
+        Deed::Play {} if props.asked.is_figure => crate::figure::play(host),
         Deed::Play {} => host.act(Action::Play),
         Deed::Pause {} => host.act(Action::Pause),
         Deed::Seek { at } if at.is_finite() && at >= 0.0 => {
@@ -465,7 +466,7 @@ async fn carry_out(props: &AroundProps, deed: Deed) -> Result<Option<Object>, St
             return Ok(None);
         }
         Deed::Restart {} => {
-            begin(&dom::fragment());
+            begin(&crate::figure::without_value());
             return Ok(None);
         }
         Deed::Step { by: by @ (1 | -1) } => {

@@ -8,7 +8,7 @@ use crate::host::asked::{Controls, View, query};
 use crate::host::mode::{Mode, field};
 use crate::platform::dom::{self, Listener};
 use crate::shell::app::{App, Begun, first_lang, loading};
-use crate::shell::opening::Opened;
+use crate::shell::opening::{self, Opened};
 use crate::words::{self, say};
 use around::Refused;
 pub(crate) use around::{Around, open_whole};
@@ -94,7 +94,7 @@ fn mistyped(lang: Lang) -> Option<String> {
             &[&Mode::ALL.map(Mode::name), views.as_slice()].concat(),
         ),
         ("view", query.get("view"), &views),
-        ("controls", query.get("controls"), &Controls::ALL.map(Controls::name)),
+        ("controls", query.get("controls").filter(|_| !query.has("vary")), &Controls::ALL.map(Controls::name)),
         ("theme", query.get("theme"), &["auto", "light", "dark"]),
         ("keys", query.get("keys"), &["run", "host"]),
         ("lang", query.get("lang"), Lang::CODES),
@@ -120,7 +120,15 @@ pub(crate) async fn begin(root: Element, page: Page) {
 async fn named(page: &Page) -> Result<Begun, String> {
     let lang = first_lang(page.asked());
     mistyped(lang).map_or(Ok(()), Err)?;
-    Ok(restricted(page, loading::open(page.asked(), lang).await?))
+    let opened = loading::open(page.asked(), lang).await?;
+    if !page.asked().is_figure {
+        return Ok(restricted(page, opened));
+    }
+    let at = field(&dom::fragment(), "t").map(|_| opened.session.wanted());
+    let first = crate::figure::open(page, opened.session.scenario(), at).map_err(|why| why.get(lang).to_owned())?;
+    let mut opened = opening::without_original((first, at));
+    opened.session.allow(Vec::new());
+    Ok(Begun::new(page.clone(), opened))
 }
 
 /// Restricts a session to the fields that may be edited.

@@ -158,11 +158,11 @@ impl Canvas<'_> {
                 .command
                 .op
                 .value()
-                .map(|value| value.to_string())
+                .map(|value| self.host.value_name(value))
                 .filter(|value| value.len() < 3);
             let letter = value.unwrap_or_else(|| if request.is_write() { "" } else { "R" }.to_owned());
             let shapes = [look.outline((x, y), radius), Shape::words("request-value", (x, y - 0.5), letter)];
-            titled(class, describe(request, look, lang), shapes.into_iter().chain(note).collect())
+            titled(class, self.host.named(&describe(request, look, lang)), shapes.into_iter().chain(note).collect())
         }));
         let none = all.is_empty().then(|| said!(lang, "no requests"));
         shapes.extend(none.clone().map(|none| Shape::words("row-note", (self.lanes.left + 5.0, y), none)));
@@ -170,7 +170,7 @@ impl Canvas<'_> {
         let items = none
             .into_iter()
             .chain(counts)
-            .chain(all.iter().map(|(look, request)| describe(request, *look, lang)));
+            .chain(all.iter().map(|(look, request)| self.host.named(&describe(request, *look, lang))));
         let (class, title) = if is_original {
             ("original", text!("Requests in the original run"))
         } else {

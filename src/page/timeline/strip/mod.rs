@@ -3,9 +3,10 @@
 //! The times of a fault lie on the axis of the timeline. The ranges of any other parameter are equally wide.
 
 mod search;
+pub(crate) mod shapes;
 mod wording;
 
-pub(crate) use wording::nearest_change;
+pub(crate) use wording::{name, nearest_change};
 
 use super::glance::row_label;
 use crate::canvas::shapes::{element, elements};
@@ -13,26 +14,21 @@ use crate::controls::arrow;
 use crate::controls::handle::capture;
 use crate::host::{Host, StripProps};
 use crate::words::{self, number, say};
-use quorate::draw::{Shape, label_room, round};
+use quorate::draw::{Shape, round};
 use quorate::model::{Lang, Time, said};
 use quorate::scenario::{Parameter, Planned, Scenario};
 use quorate::session::Session;
 use quorate::sim::FaultKind;
 use quorate::sweep::OutcomeRange;
 use quorate::view::Lanes;
+use shapes::{BAND, frame_shape, paint_order, range_shape};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The height of the band, in px at the usual size of letters.
-const BAND: f64 = 18.0;
 /// The size of a run beyond which its strip is only computed for a parameter in use.
 const UNASKED_RECORDS_MAX: usize = 20_000;
-/// The least width of a range, in px.
-const WIDTH_LEAST: f64 = 3.0;
 /// The distance from which a mouse and a finger snap into a narrow range, in px.
 const SNAP: (f64, f64) = (4.0, 10.0);
-/// The CSS classes of ranges, in the order in which they are painted: a narrow, bad range must not be covered.
-const TONES: [&str; 6] = ["tone-good", "tone-plain", "tone-unknown", "tone-mild", "tone-warn", "tone-bad"];
 
 /// The parameter in use, or else the last edited one. A story begins with its last crash, or its last fault.
 pub(crate) fn parameter(host: &Host, session: &Session) -> Option<Parameter> {
@@ -165,9 +161,7 @@ impl Band {
     fn shapes(&self) -> Vec<Shape> {
         let (scale, mut order) =
             (self.lanes.scale, Vec::from_iter((0..self.ranges.len()).filter(|index| self.is_shown(*index))));
-        order.sort_by_cached_key(|index| {
-            TONES.iter().position(|tone| *tone == self.outcome(*index)[0]).unwrap_or(0) as u64
-        });
+        order.sort_by_cached_key(|index| paint_order(self.outcome(*index)[0]));
         let shape = |index: usize| {
             let ((left, right), [tone, label, description]) = (self.extent(index), self.outcome(index));
             let texts = if self.parameter.fault().is_some() {
@@ -175,38 +169,14 @@ impl Band {
             } else {
                 vec![self.text(index), self.values(index)]
             };
-            let text = texts
-                .into_iter()
-                .find(|text| label_room(text, scale) - 10.0 <= right - left)
-                .unwrap_or_default();
-            let width = (right - left - 1.0).max(WIDTH_LEAST);
-            let body = Shape::new("rect", "").at([
-                ("x", left),
-                ("y", 1.0),
-                ("width", width),
-                ("height", BAND * scale - 2.0),
-                ("rx", 2.0),
-            ]);
-            let title = Shape { text: description.to_owned(), ..Shape::new("title", "") };
-            Shape::group(
-                format!("range {tone}"),
-                vec![title, body, Shape::words("", (left.midpoint(right), BAND * scale / 2.0), text)],
-            )
+            range_shape((left, right), tone, texts, description, scale)
         };
         order.into_iter().map(shape).collect()
     }
 
     /// The frame around the range of the present value.
     fn frame(&self, index: usize) -> Shape {
-        let (left, right) = self.extent(index);
-        let width = if self.is_shown(index) { (right - left - 1.0).max(WIDTH_LEAST) } else { 0.0 };
-        Shape::new("rect", "strip-here").at([
-            ("x", left),
-            ("y", 1.0),
-            ("width", width),
-            ("height", BAND * self.lanes.scale - 2.0),
-            ("rx", 2.0),
-        ])
+        frame_shape(self.is_shown(index).then(|| self.extent(index)), self.lanes.scale)
     }
 }
 

@@ -12,7 +12,7 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 /// The name of a parameter, as it stands before a value.
-pub(super) fn name(host: &Host, parameter: Parameter, scenario: &Scenario, lang: Lang) -> String {
+pub(crate) fn name(host: &Host, parameter: Parameter, scenario: &Scenario, lang: Lang) -> String {
     let fault = parameter.fault().and_then(|place| scenario.faults.get(place));
     let what =
         fault.map(|planned| host.named(&names::fault_title(&planned.fault.kind, scenario.instances(), lang)));
