@@ -9,7 +9,8 @@ pub const DEFAULT_PORT: u16 = 8080;
 
 /// The help text, also shown after a wrong argument.
 pub const HELP: &str = "\
-cargo xtask serve [--port PORT] [--open]  serve the playground at http://127.0.0.1:8080 and rebuild on change
+cargo xtask serve [--port PORT] [--open]  serve the playground at http://127.0.0.1:8080 and rebuild on change.
+                                          The book follows at /book/ once the playground is up
 cargo xtask test [STEP…]                  run the quick checks, natively and in Chromium. Steps:
                                           fmt js clippy native page browser
 cargo xtask test --full [STEP…]           also run the slow tests and these additional steps:
@@ -19,7 +20,7 @@ cargo xtask build [--quick]               build the playground as static files i
 cargo xtask book                          build the book in dist/book/, next to the playground
 cargo xtask npm                           build the npm package in target/npm/
 cargo xtask bench [PART…]                 run the native and browser benchmarks. For the browser only, pass
-                                          page, or any of: sizes opening playing dragging strips clusters scripts
+                                          page, or any of: sizes downloads opening playing dragging strips clusters scripts
                                           actions large
 cargo xtask doctor                        list the installed and missing tools, and how to install them";
 
@@ -32,6 +33,13 @@ pub enum Task {
         port: u16,
         /// Whether to open the browser once the page is served.
         open: bool,
+    },
+    /// Add the book to the served page; only called by `serve`.
+    ServeBook {
+        /// The port of the page.
+        port: u16,
+        /// The ID of the process that serves it.
+        server: u32,
     },
     /// Build the page into `dist/`.
     Build {
@@ -70,6 +78,11 @@ pub fn parse(arguments: impl IntoIterator<Item = String>) -> Outcome<Task> {
     };
     match name.as_str() {
         "serve" => serve(arguments),
+        "serve-book" => {
+            let port = read_port(&arguments.next().unwrap_or_default())?;
+            let server = arguments.next().unwrap_or_default();
+            alone(Task::ServeBook { port, server: server.parse().map_err(|_| unknown(&server))? }, arguments)
+        }
         "test" => Ok(test(arguments)),
         "build" => build(arguments),
         "book" => alone(Task::Book, arguments),

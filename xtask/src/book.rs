@@ -26,13 +26,14 @@ struct Edition {
     folder: &'static str,
     tag: &'static str,
     title: &'static str,
+    /// Its folder in the built book.
     built: &'static str,
 }
 
 /// English comes first: mdBook empties its folder, which contains the others.
 const EDITIONS: [Edition; 2] = [
-    Edition { folder: "en", tag: "en", title: "The Quorate book", built: "dist/book" },
-    Edition { folder: "zh", tag: "zh-Hans", title: "Quorate 手册", built: "dist/book/zh" },
+    Edition { folder: "en", tag: "en", title: "The Quorate book", built: "" },
+    Edition { folder: "zh", tag: "zh-Hans", title: "Quorate 手册", built: "zh" },
 ];
 
 /// Builds the book into `dist/book/`, and before it the page, if there is none.
@@ -45,7 +46,9 @@ pub fn test(project: &Project, tier: Tier) -> Outcome {
     let quorate = command(project, tier)?;
     run(Command::new(&quorate).args(["verify", SOURCES]).current_dir(project.path("")))?;
     build_with(project, &quorate)?;
-    let books = EDITIONS.map(|Edition { folder, built, .. }| format!("{SOURCES}/{folder}={built}"));
+    let books = EDITIONS.map(|Edition { folder, built, .. }| {
+        format!("{SOURCES}/{folder}=dist/book/{built}").trim_end_matches('/').to_owned()
+    });
     run(Command::new("node").arg("xtask/book/links.mjs").args(books).current_dir(project.path("")))
 }
 
@@ -55,17 +58,36 @@ fn build_with(project: &Project, quorate: &Path) -> Outcome {
     if !index.exists() {
         page::build(project, Effort::Full)?;
     }
-    let program = tools::mdbook(project).ok_or_else(|| Failure::new("Cannot find mdBook."))?;
-    for Edition { folder, tag, title, built } in EDITIONS {
-        let mut mdbook = Command::new(&program);
-        mdbook.args(["build", "--dest-dir"]).arg(project.path(built)).current_dir(project.path(SOURCES));
-        mdbook.env("MDBOOK_BOOK__SRC", folder).env("MDBOOK_BOOK__LANGUAGE", tag);
-        run(mdbook.env("MDBOOK_BOOK__TITLE", title).env("QUORATE", quorate))?;
-    }
+    editions(project, quorate, &project.path("dist/book"))?;
     println!(
         "\nThe book is in dist/book/. Serve all of dist/, because the embedded runs need the playground."
     );
     announce(&index)
+}
+
+/// Builds only the book, into `out`. The CLI gets its own target folder, because Cargo's lock on the usual one would hold
+/// up every build of the page.
+pub fn build_apart(project: &Project, out: &Path) -> Outcome {
+    needs::ensure(project, &BOOK)?;
+    let quorate = named_command().unwrap_or_else(|| {
+        let (mut build, target) = (cargo::command(project, "build"), project.path("target/book"));
+        build.args(["--quiet", "--locked", "--bin", "quorate", "--target-dir"]).arg(&target);
+        run(build.env("CARGO_PROFILE_DEV_DEBUG", "false"))?;
+        Ok(target.join(format!("debug/quorate{}", env::consts::EXE_SUFFIX)))
+    })?;
+    editions(project, &quorate, out)
+}
+
+/// Runs mdBook for each language.
+fn editions(project: &Project, quorate: &Path, out: &Path) -> Outcome {
+    let program = tools::mdbook(project).ok_or_else(|| Failure::new("Cannot find mdBook."))?;
+    for Edition { folder, tag, title, built } in EDITIONS {
+        let mut mdbook = Command::new(&program);
+        mdbook.args(["build", "--dest-dir"]).arg(out.join(built)).current_dir(project.path(SOURCES));
+        mdbook.env("MDBOOK_BOOK__SRC", folder).env("MDBOOK_BOOK__LANGUAGE", tag);
+        run(mdbook.env("MDBOOK_BOOK__TITLE", title).env("QUORATE", quorate))?;
+    }
+    Ok(())
 }
 
 /// Tells the page that the book lies beside it. The offline copy and the single file of the page were made
@@ -77,8 +99,9 @@ fn announce(index: &Path) -> Outcome {
 
 /// The command `quorate`: the file that the variable `QUORATE` names, or that of the native tests.
 fn command(project: &Project, tier: Tier) -> Outcome<PathBuf> {
-    if let Some(named) = env::var_os("QUORATE") {
-        return path::absolute(named).map_err(Failure::io("QUORATE must be the path of a file"));
-    }
-    cargo::program(project, tier, "quorate", "determinism")
+    named_command().unwrap_or_else(|| cargo::program(project, tier, "quorate", "determinism"))
+}
+
+fn named_command() -> Option<Outcome<PathBuf>> {
+    Some(path::absolute(env::var_os("QUORATE")?).map_err(Failure::io("QUORATE must be the path of a file")))
 }

@@ -20,6 +20,7 @@ mod optimise;
 mod page;
 mod process;
 mod project;
+mod serve;
 mod tools;
 mod wasm_target;
 
@@ -49,7 +50,8 @@ fn main() -> ExitCode {
 fn perform(task: Task) -> Outcome {
     let project = Project::find()?;
     match task {
-        Task::Serve { port, open } => page::serve(&project, port, open),
+        Task::Serve { port, open } => serve::serve(&project, port, open),
+        Task::ServeBook { port, server } => serve::add_book(&project, port, server),
         Task::Build { effort } => page::build(&project, effort),
         Task::Test { tier, steps } => check::test(&project, tier, &steps),
         Task::Book => book::build(&project),

@@ -36,6 +36,10 @@ const ALL: [&Need; 12] = [
 
 /// Installs those of `needs` that are missing.
 pub fn ensure(project: &Project, needs: &[&Need]) -> Outcome {
+    // Another task may be using the build folder, so it is left alone unless there is something to install.
+    if needs.iter().all(|need| (need.found)(project).is_some()) {
+        return Ok(());
+    }
     let outcome = needs.iter().try_for_each(|need| get_if_missing(project, need));
     tools::remove_build_folder(project);
     outcome

@@ -1,20 +1,18 @@
-//! Building and serving the page with Trunk.
+//! Building the page with Trunk.
 
 use std::collections::BTreeSet;
 use std::env;
 use std::fs;
-use std::io::ErrorKind;
-use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::arguments::DEFAULT_PORT;
 use crate::browser::NODE;
 use crate::bundle;
 use crate::needs::{self, Need};
 use crate::optimise;
 use crate::process::{Failure, Outcome, line, run};
 use crate::project::Project;
+use crate::serve;
 use crate::tools::{self, TRUNK, WASM_BINDGEN, WASM_OPT};
 use crate::wasm_target::WASM_TARGET;
 
@@ -56,26 +54,6 @@ pub fn build(project: &Project, effort: Effort) -> Outcome {
     Ok(())
 }
 
-/// Builds the page, serves it, and goes on until interrupted.
-pub fn serve(project: &Project, port: u16, open: bool) -> Outcome {
-    check_port_is_free(port)?;
-    let mut trunk = trunk(project, "serve", Effort::Quick)?;
-    // Not `dist/`: the served page reloads itself, which a published one must not.
-    let folder = project.tools("serve");
-    fs::create_dir_all(&folder).map_err(Failure::io("Cannot create .tools/serve"))?;
-    trunk.args(["--address", "127.0.0.1", "--port", &port.to_string()]);
-    trunk.arg("--dist").arg(folder);
-    if open {
-        trunk.arg("--open");
-    }
-    println!(
-        "Building the playground. It will be served at http://127.0.0.1:{port}, and rebuilt on every \
-         change. Press Ctrl-C to stop.\nThe first build takes about 5 minutes on two cores, and later \
-         builds take about 1 minute."
-    );
-    go_on_as(trunk)
-}
-
 /// Finishes a build of the page before Trunk moves it to its folder. Called by Trunk.
 pub fn finish(project: &Project) -> Outcome {
     let staging = env::var_os("TRUNK_STAGING_DIR").map(PathBuf::from);
@@ -86,7 +64,8 @@ pub fn finish(project: &Project) -> Outcome {
     if env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release") {
         optimise::all(project, &staging, "optimised")?;
     }
-    bundle::for_page(project, &staging)
+    bundle::for_page(project, &staging)?;
+    serve::finish(&staging)
 }
 
 /// Lets the browser preload the parts that Trunk.toml names as `<!-- parts: NAME… -->`, together with the
@@ -130,19 +109,6 @@ pub fn read(path: &Path) -> Outcome<String> {
     fs::read_to_string(path).map_err(Failure::io(format!("Cannot read {}", path.display())))
 }
 
-/// Replaces this process by `command`, so that stopping one stops both.
-#[cfg(unix)]
-fn go_on_as(mut command: Command) -> Outcome {
-    use std::os::unix::process::CommandExt;
-    let error = command.exec();
-    Err(Failure::new(format!("`{}` did not start: {error}.", line(&command))))
-}
-
-#[cfg(not(unix))]
-fn go_on_as(mut command: Command) -> Outcome {
-    run(&mut command)
-}
-
 /// Fetches all crates, as Trunk runs cargo offline.
 fn fetch_crates(project: &Project) -> Outcome {
     let mut cargo = Command::new("cargo");
@@ -157,7 +123,7 @@ fn fetch_crates(project: &Project) -> Outcome {
 }
 
 /// The Trunk command for a task, with all its tools installed.
-fn trunk(project: &Project, task: &str, effort: Effort) -> Outcome<Command> {
+pub fn trunk(project: &Project, task: &str, effort: Effort) -> Outcome<Command> {
     needs::ensure(project, if effort == Effort::Full { &OPTIMISED } else { &QUICK })?;
     fetch_crates(project)?;
     let program = tools::trunk(project).ok_or_else(|| Failure::new("Cannot find Trunk."))?;
@@ -189,37 +155,10 @@ pub fn files(folder: &Path) -> Vec<PathBuf> {
     entries.flat_map(|path| if path.is_dir() { files(&path) } else { vec![path] }).collect()
 }
 
-fn check_port_is_free(port: u16) -> Outcome {
-    match TcpListener::bind(("127.0.0.1", port)) {
-        Ok(_) => Ok(()),
-        Err(error) if error.kind() == ErrorKind::AddrInUse => Err(Failure::new(busy(port))),
-        Err(error) => Err(Failure::new(format!(
-            "Cannot listen on port {port} ({error}). Choose another port with `--port`."
-        ))),
-    }
-}
-
-fn busy(port: u16) -> String {
-    let other = if port == DEFAULT_PORT { DEFAULT_PORT + 1 } else { DEFAULT_PORT };
-    format!(
-        "Port {port} is busy because another program is listening on it. Choose another port, for example \
-         with `cargo xtask serve --port {other}`."
-    )
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    #[test]
-    fn a_busy_port_is_named_with_another_one() {
-        let socket = TcpListener::bind(("127.0.0.1", 0)).expect("a free port");
-        let port = socket.local_addr().expect("an address").port();
-        let message = check_port_is_free(port).expect_err("it is taken").to_string();
-        assert!(message.starts_with(&format!("Port {port} is busy")), "{message}");
-        assert!(message.contains("--port 8080"), "{message}");
-        assert!(busy(DEFAULT_PORT).contains("--port 8081"));
-    }
     #[test]
     fn the_files_of_the_first_parts_are_fetched_once_each() {
         let needed = "rest: chunk_3 split_rest\nwork: chunk_3 split_work\n";

@@ -1,0 +1,189 @@
+//! Serves the page with Trunk, and builds the book in a second process once the page is up.
+//!
+//! Trunk empties the served folder in every build, so the book is kept in `.tools/book` and copied in again each time.
+
+use std::env;
+use std::fs;
+use std::io::{self, ErrorKind};
+use std::net::{TcpListener, TcpStream};
+use std::path::Path;
+use std::process::{Command, Stdio};
+use std::thread;
+use std::time::Duration;
+
+use crate::arguments::DEFAULT_PORT;
+use crate::book;
+use crate::page::{self, Effort};
+use crate::process::{self, Failure, Outcome};
+use crate::project::Project;
+
+/// The variable that tells Trunk's hook where the book will be. Only `serve` sets it.
+const BOOK_VARIABLE: &str = "QUORATE_SERVED_BOOK";
+const POLL_INTERVAL: Duration = Duration::from_millis(200);
+
+/// Shows the page's links to the book as soon as `book.txt` says that it is ready, without a reload.
+const BOOK_SCRIPT: &str = r#"<script type="module">
+while (top === self) {
+  const state = await fetch("book.txt", { cache: "no-store" }).then((reply) => reply.text(), () => "");
+  document.body.toggleAttribute("data-book", state === "ready");
+  if (state !== "missing") break;
+  await new Promise((resolve) => setTimeout(resolve, 3000));
+}
+</script>"#;
+
+/// Builds the page, serves it, and goes on until interrupted.
+pub fn serve(project: &Project, port: u16, open: bool) -> Outcome {
+    check_port_is_free(port)?;
+    let mut trunk = page::trunk(project, "serve", Effort::Quick)?;
+    // Not `dist/`: the served page reloads itself, which a published one must not.
+    let folder = project.tools("serve");
+    fs::create_dir_all(&folder).map_err(Failure::io("Cannot create .tools/serve"))?;
+    trunk.args(["--address", "127.0.0.1", "--port", &port.to_string()]);
+    trunk.arg("--dist").arg(folder);
+    if open {
+        trunk.arg("--open");
+    }
+    println!(
+        "Building the playground. It will be served at http://127.0.0.1:{port}, and rebuilt on every \
+         change. Press Ctrl-C to stop.\nThe first build takes about 5 minutes on two cores, and later \
+         builds take about 1 minute. The book is built once the playground is up."
+    );
+    if let Err(error) = start_book(project, port) {
+        eprintln!("Cannot start building the book: {error}.");
+    }
+    trunk.env(BOOK_VARIABLE, project.tools("book"));
+    go_on_as(trunk)
+}
+
+/// Removes the book of an earlier call, and starts the process that runs [`add_book`].
+fn start_book(project: &Project, port: u16) -> io::Result<()> {
+    if project.tools("book").exists() {
+        fs::remove_dir_all(project.tools("book"))?;
+    }
+    let mut task = Command::new(env::current_exe()?);
+    task.args(["serve-book", &port.to_string(), &std::process::id().to_string()]).stdin(Stdio::null());
+    #[cfg(unix)]
+    std::os::unix::process::CommandExt::process_group(&mut task, 0);
+    task.spawn().map(drop)
+}
+
+/// Waits until the process `server` serves the page, and then builds the book and puts it beside the page.
+pub fn add_book(project: &Project, port: u16, server: u32) -> Outcome {
+    stop_with(server);
+    // Trunk starts to listen after its first build.
+    while TcpStream::connect(("127.0.0.1", port)).is_err() {
+        thread::sleep(POLL_INTERVAL);
+    }
+    println!("The playground is at http://127.0.0.1:{port}. Building the book in the background.");
+    let (draft, built) = (project.tools("book-draft"), project.tools("book"));
+    let added = book::build_apart(project, &draft).and_then(|()| {
+        fs::rename(&draft, &built).map_err(Failure::io("Cannot create .tools/book"))?;
+        copy_book(&built, &project.tools("serve"))
+    });
+    added.map_err(|why| {
+        Failure::new(format!("The book could not be built, so the playground is served without it. {why}"))
+    })?;
+    println!("The book is at http://127.0.0.1:{port}/book/");
+    Ok(())
+}
+
+/// Stops the process group that this process leads when its parent ends, however that happens.
+#[cfg(unix)]
+fn stop_with(parent: u32) {
+    thread::spawn(move || {
+        while std::os::unix::process::parent_id() == parent {
+            thread::sleep(POLL_INTERVAL);
+        }
+        let _ = Command::new("sh").args(["-c", &format!("kill -s TERM -- -{}", std::process::id())]).status();
+        std::process::exit(1);
+    });
+}
+
+/// On Windows, Ctrl-C already reaches every process of the console.
+#[cfg(not(unix))]
+fn stop_with(_parent: u32) {}
+
+/// Adds the book to a build of the served page. Does nothing in other builds.
+pub fn finish(staging: &Path) -> Outcome {
+    let Some(built) = env::var_os(BOOK_VARIABLE) else { return Ok(()) };
+    let index = staging.join("index.html");
+    let page = page::read(&index)?.replacen("</body>", &format!("{BOOK_SCRIPT}</body>"), 1);
+    fs::write(index, page).map_err(Failure::io("Cannot write index.html"))?;
+    copy_book(built.as_ref(), staging)
+}
+
+/// Copies the book into the page's folder if it is built, and writes its state to `book.txt`.
+fn copy_book(built: &Path, page: &Path) -> Outcome {
+    let copy = || {
+        let files = page::files(built);
+        for file in &files {
+            let target = page.join("book").join(file.strip_prefix(built).map_err(io::Error::other)?);
+            fs::create_dir_all(target.parent().unwrap_or(page))?;
+            fs::copy(file, target)?;
+        }
+        fs::write(page.join("book.txt"), if files.is_empty() { "missing" } else { "ready" })
+    };
+    copy().map_err(Failure::io("Cannot copy the book"))
+}
+
+/// Replaces this process by `command`, so that stopping one stops both.
+#[cfg(unix)]
+fn go_on_as(mut command: Command) -> Outcome {
+    use std::os::unix::process::CommandExt;
+    let error = command.exec();
+    Err(Failure::new(format!("`{}` did not start: {error}.", process::line(&command))))
+}
+
+#[cfg(not(unix))]
+fn go_on_as(mut command: Command) -> Outcome {
+    process::run(&mut command)
+}
+
+fn check_port_is_free(port: u16) -> Outcome {
+    match TcpListener::bind(("127.0.0.1", port)) {
+        Ok(_) => Ok(()),
+        Err(error) if error.kind() == ErrorKind::AddrInUse => Err(Failure::new(busy(port))),
+        Err(error) => Err(Failure::new(format!(
+            "Cannot listen on port {port} ({error}). Choose another port with `--port`."
+        ))),
+    }
+}
+
+fn busy(port: u16) -> String {
+    let other = if port == DEFAULT_PORT { DEFAULT_PORT + 1 } else { DEFAULT_PORT };
+    format!(
+        "Port {port} is busy because another program is listening on it. Choose another port, for example \
+         with `cargo xtask serve --port {other}`."
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_busy_port_is_named_with_another_one() {
+        let socket = TcpListener::bind(("127.0.0.1", 0)).expect("a free port");
+        let port = socket.local_addr().expect("an address").port();
+        let message = check_port_is_free(port).expect_err("it is taken").to_string();
+        assert!(message.starts_with(&format!("Port {port} is busy")), "{message}");
+        assert!(message.contains("--port 8080"), "{message}");
+        assert!(busy(DEFAULT_PORT).contains("--port 8081"));
+    }
+
+    #[test]
+    fn the_book_is_announced_only_once_it_is_there() {
+        let root = env::temp_dir().join(format!("quorate-served-book-{}", std::process::id()));
+        let (built, served) = (root.join("built"), root.join("served"));
+        let state = || {
+            copy_book(&built, &served).and_then(|()| page::read(&served.join("book.txt"))).expect("a state")
+        };
+        fs::create_dir_all(&served).expect("a folder");
+        assert_eq!(state(), "missing");
+        fs::create_dir_all(built.join("zh")).expect("a folder");
+        fs::write(built.join("zh/quorums.html"), "essay").expect("a page");
+        assert_eq!(state(), "ready");
+        assert_eq!(page::read(&served.join("book/zh/quorums.html")).expect("a copy"), "essay");
+        fs::remove_dir_all(root).expect("it is removed");
+    }
+}
