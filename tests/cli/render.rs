@@ -1,6 +1,6 @@
 //! `quorate render`, run as from a shell. Its pictures are parsed as XML.
 //!
-//! `QUORATE_BLESS=1 cargo test --test all cli::render::` updates the pictures of the examples.
+//! `QUORATE_BLESS=1 cargo test --test all cli::render::` updates the pictures of the examples and the READMEs.
 #![cfg(feature = "cli")]
 
 use roxmltree::{Document, Node};
@@ -166,8 +166,13 @@ fn a_picture_without_a_ground_covers_nothing() {
     }
 }
 
-/// The pictures in `examples/`, with the arguments that draw them.
-const POSTERS: [(&str, &[&str]); 3] = [
+/// The pictures in `examples/` and the READMEs, with the arguments that draw them.
+const POSTERS: [(&str, &[&str]); 5] = [
+    ("docs/images/overlap.svg", &["docs/images/overlap.json", "--story", "--width", "720"]),
+    (
+        "docs/images/overlap.zh.svg",
+        &["docs/images/overlap.json", "--story", "--width", "720", "--lang", "zh"],
+    ),
     ("examples/plain/leader-crash.svg", &["raft/leader-crash", "--at", "1250.482", "--width", "480"]),
     ("examples/marp/in-both.svg", &["raft/in-both", "--width", "1100", "--ground", "none"]),
     ("examples/reveal/in-both.svg", &["raft/in-both", "--width", "1100", "--ground", "none"]),
@@ -178,6 +183,7 @@ fn posters_are_those_that_are_checked_in() {
     for (file, args) in POSTERS {
         let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(file);
         let now = rendered(args);
+        assert!(now.len() < 300_000, "{file} is too large");
         if std::env::var_os("QUORATE_BLESS").is_some() {
             fs::write(&path, now).expect("a writable poster");
             continue;
@@ -202,5 +208,90 @@ fn pixels_are_written_or_refused_in_a_sentence() {
         std::fs::remove_file(file).expect("it is removed");
     } else {
         assert!(written.is_err() && said.contains("--features png"), "{said}");
+    }
+}
+
+/// The message with which the command refuses these arguments.
+fn refusal(args: &[&str]) -> String {
+    let output = Command::new(env!("CARGO_BIN_EXE_quorate"))
+        .arg("render")
+        .args(args)
+        .output()
+        .expect("the command runs");
+    assert_eq!((output.status.code(), output.stdout.len()), (Some(2), 0), "{args:?}");
+    String::from_utf8_lossy(&output.stderr).into_owned()
+}
+
+/// The text of a picture, with its lines joined. If it `is_still`, only what a viewer without motion shows.
+fn prose(picture: &str, is_still: bool) -> String {
+    let picture = Document::parse(picture).expect("well-formed XML");
+    let is_hidden = |node: Node| is_still && node.attribute("visibility") == Some("hidden");
+    let lines = picture
+        .descendants()
+        .filter(|node| node.tag_name().name() == "text" && !node.ancestors().any(is_hidden));
+    lines.filter_map(|node| node.text()).collect::<Vec<_>>().join(" ")
+}
+
+#[test]
+fn a_loop_has_every_sentence_and_rests_on_the_poster_step() {
+    let text = rendered(&["docs/images/overlap.json", "--story"]);
+    let sentences =
+        ["store the write “c”.", "Then the leader crashes.", "S3 is in both groups.", "so “c” survives."];
+    let shown = |is_still| sentences.map(|sentence| prose(&text, is_still).contains(sentence));
+    assert_eq!((shown(false), shown(true)), ([true; 4], [false, false, true, false]));
+    assert!(moving(&Document::parse(&text).expect("well-formed XML")) > 4);
+    assert!(!text.contains("<script") && !text.contains("foreignObject"));
+}
+
+#[test]
+fn a_loop_lasts_as_long_as_its_sentences_take_to_read() {
+    for (words, seconds) in [(8, "4.7s"), (16, "6.7s")] {
+        let say = vec!["<b>&"; words].join(" ");
+        let scenario = format!(r#"{{"version": 1, "protocol": "raft", "story": [{{"say": "{say}"}}]}}"#);
+        let text = rendered(&[&file("render-pace.json", &scenario), "--story"]);
+        assert!(text.contains(&format!("animation:{seconds}")), "{words} words");
+        assert!(prose(&text, true).contains(&say));
+    }
+}
+
+#[test]
+fn panels_are_numbered_and_wrap_and_answer_questions() {
+    for (width, columns) in [("360", 1), ("800", 2), ("1600", 4)] {
+        let text = rendered(&["raft/in-both", "--story", "--panels", "--width", width]);
+        let (picture, words) = (Document::parse(&text).expect("well-formed XML"), prose(&text, true));
+        assert_eq!(moving(&picture), 0);
+        let places: Vec<&str> =
+            picture.root_element().children().filter_map(|node| node.attribute("transform")).collect();
+        assert_eq!(
+            (places.len(), places.iter().filter(|place| place.ends_with(" 10)")).count()),
+            (8, columns)
+        );
+        for part in ["1. Servers can crash", "The logs must agree.", "Answer: No, never", "8. S3 has copied"]
+        {
+            assert!(words.contains(part), "{part}: {words}");
+        }
+    }
+}
+
+#[test]
+fn the_poster_of_a_figure_states_the_outcome_of_its_initial_value() {
+    let plain = file("render-figure.json", r#"{"version": 1, "protocol": "raft", "nodes": 5}"#);
+    let text = rendered(&[&plain, "--vary", "nodes=1..4", "--view", "quorums"]);
+    assert!(prose(&text, true).contains("A quorum is 3 of 4 nodes"));
+    assert!(refusal(&[&plain, "--vary", "colour=1..4"]).contains("`colour`"));
+    assert!(refusal(&[&plain, "--vary", "none", "--show", "lanes"]).contains("no timeline"));
+    assert!(refusal(&[&plain, "--story"]).contains("has no story"));
+}
+
+#[test]
+fn a_name_that_promises_another_format_is_refused_before_the_scenario_is_read() {
+    for name in ["x.gif", "x.PDF", "x.svg.Jpeg", "x.svgz"] {
+        assert!(refusal(&["missing.json", "-o", name]).contains("Use .svg, or .png"), "{name}");
+    }
+    assert!(refusal(&["missing.json", "--story", "-o", "x.PNG"]).contains("always SVG"));
+    for name in ["render-bare", "render-upper.SVG", "render-v1.2"] {
+        let path = file(name, "");
+        rendered(&["raft/first-election", "-o", &path]);
+        assert!(fs::read_to_string(path).expect("a picture").starts_with("<svg"), "{name}");
     }
 }

@@ -37,7 +37,9 @@ impl Shot {
     /// Runs the scenario and draws it. `None` if the animation is empty, or `at` is outside it.
     pub(crate) fn draw(&self, picture: &Picture, scenario: &Scenario) -> Option<String> {
         let mut run = Run::of(scenario).cluster;
-        let Some((from, until)) = self.film else { return Some(picture.poster(scenario, &mut *run, self.at.or(self.linked), self.view)) };
+        let Some((from, until)) = self.film else {
+            return Some(picture.poster(scenario, &mut *run, self.at.or(self.linked), self.view));
+        };
         let (at, end) = (self.at.unwrap_or(from), until.min(run.end()));
         (from <= at && at <= until && from < end).then(|| {
             run.seek(Moment::Time(at));
@@ -64,7 +66,9 @@ pub(crate) fn story(picture: &Picture, scenario: &Scenario, has_panels: bool) ->
     }
     let run = &mut *Run::of(scenario).cluster;
     let drawn = if has_panels { picture.panels(scenario, run) } else { picture.story(scenario, run) };
-    drawn.ok_or_else(|| words!("The run does not reach any sentence or question of the story, so there is nothing to draw."))
+    drawn.ok_or_else(|| {
+        words!("The run does not reach any sentence or question of the story, so there is nothing to draw.")
+    })
 }
 
 /// Draws a recording, or a text that [`scenario`](super::scenario()) reads, as SVG. The options are those of
@@ -75,7 +79,8 @@ pub(crate) fn story(picture: &Picture, scenario: &Scenario, has_panels: bool) ->
 pub fn render(text: &str, options: &str) -> Result<String, Wrong> {
     let (scenario, linked) = played(text)?;
     let options = parse(options)?;
-    let known = ["at", "from", "to", "story", "panels", "vary", "show", "view", "theme", "ground", "width", "lang"];
+    let known =
+        ["at", "from", "to", "story", "panels", "vary", "show", "view", "theme", "ground", "width", "lang"];
     let options = Place::named("options", &options).fields(&known)?;
     let width = options.get("width").map(|place| place.count(WIDTH_MIN.into(), WIDTH_MAX.into()));
     let picture = Picture {
@@ -90,7 +95,8 @@ pub fn render(text: &str, options: &str) -> Result<String, Wrong> {
     let shot = Shot { at, linked, film, view };
     let is_set = |name| options.get(name).map_or(Ok(false), |place| place.flag());
     let (is_story, has_panels) = (is_set("story")?, is_set("panels")?);
-    let refused = |path: &str, why: Words| Wrong { path: path.to_owned(), sentence: why.get(Lang::En).to_owned() };
+    let refused =
+        |path: &str, why: Words| Wrong { path: path.to_owned(), sentence: why.get(Lang::En).to_owned() };
     let forbid = |names: &[&str], expected: &str| {
         // Stories and figures have no timeline.
         named(&options, "show", &SHOWS[..2])?;
@@ -102,7 +108,9 @@ pub fn render(text: &str, options: &str) -> Result<String, Wrong> {
     }
     if let Some(vary) = options.get("vary") {
         forbid(&["from"], "omitted for a figure")?;
-        return shot.figure(&picture, &scenario, vary.text(VARY_MAX)?).map_err(|why| refused("options.vary", why));
+        return shot
+            .figure(&picture, &scenario, vary.text(VARY_MAX)?)
+            .map_err(|why| refused("options.vary", why));
     }
     shot.draw(&picture, &scenario).ok_or_else(|| {
         let is_outside =

@@ -108,7 +108,10 @@ impl Render {
         let is_png = self.is_png(lang)?;
         let is_story = self.story || self.panels;
         if (is_story || self.vary.is_some()) && matches!(self.show, Part::Lanes | Part::Both) {
-            return Err(Failure::Input(said!(lang, "Stories and figures have no timeline, so --show must be `watch` or `stage`.")));
+            return Err(Failure::Input(said!(
+                lang,
+                "Stories and figures have no timeline, so --show must be `watch` or `stage`."
+            )));
         }
         let (scenario, linked) = source::played(&self.scenario, lang)?;
         let time = |option: &str, ms: Option<f64>| {
@@ -164,7 +167,10 @@ impl Render {
         let extension = file.extension().unwrap_or_default().to_string_lossy().to_lowercase();
         let is_animation = self.from.is_some() || self.story && !self.panels;
         match extension.as_str() {
-            "png" if is_animation => Err(Failure::Input(said!(lang, "Animations are always SVG, so the -o file name must not end in .png."))),
+            "png" if is_animation => Err(Failure::Input(said!(
+                lang,
+                "Animations are always SVG, so the -o file name must not end in .png."
+            ))),
             "png" if !cfg!(feature = "png") => Err(no_png(lang)),
             own if OTHER_FORMATS.split(' ').any(|other| other == own) => Err(Failure::Input(said!(
                 lang,

@@ -88,6 +88,7 @@ impl Picture {
         let mut sight = self.sight(&layout, seen.run, seen.frame);
         sight.view = view;
         sight.shown = self.stop(seen).map(|stop| stop.show(seen.scenario)).unwrap_or_default();
+        sight.message = seen.stop.and_then(|stop| stop.message(seen.scenario, seen.frame));
         stage.set(&sight);
         let words = self.described(seen, &stage.drawing().spoken);
         self.file(seen, history, None, stage.still(&sight), &self.title(seen), &words)
@@ -109,15 +110,12 @@ impl Picture {
         let told: Vec<String> = told.map(|stop| stop.caption(scenario, run, self.lang).text).collect();
         let seen = Seen { scenario, run, frame: &frame, stop: None, won: None };
         let title = format!("{} · {}–{} ms", self.name(scenario), round(from.as_ms()), round(until.as_ms()));
-        let words = if told.is_empty() { self.described(&seen, &[]) } else { layout.names(self.lang).apply(&told.join("\n")) };
-        self.file(
-            &seen,
-            History::default(),
-            Some(film),
-            stage,
-            &title,
-            &words,
-        )
+        let words = if told.is_empty() {
+            self.described(&seen, &[])
+        } else {
+            layout.names(self.lang).apply(&told.join("\n"))
+        };
+        self.file(&seen, History::default(), Some(film), stage, &title, &words)
     }
 
     /// The height of the stage in pixels.
@@ -159,7 +157,14 @@ impl Picture {
     }
 
     /// The file for diagrams with captions.
-    pub(super) fn captioned(&self, shapes: Vec<Shape>, height: f64, film: Option<Film>, title: &str, words: &str) -> String {
+    pub(super) fn captioned(
+        &self,
+        shapes: Vec<Shape>,
+        height: f64,
+        film: Option<Film>,
+        title: &str,
+        words: &str,
+    ) -> String {
         let mut writer = Writer::new(self.theme);
         self.put_ground(&mut writer, (0.0, height.ceil()), "var(--paper)");
         writer.put(&Shape::group("", shapes), DESK);

@@ -13,7 +13,13 @@ const FIGURE_HEIGHT: (f64, f64) = (280.0, 290.0);
 impl Picture {
     /// Draws a finished run at a time, or else at its most telling moment. The view defaults to that of the story.
     #[doc(hidden)]
-    pub fn poster(&self, scenario: &Scenario, run: &mut dyn Cluster, at: Option<Time>, view: Option<View>) -> String {
+    pub fn poster(
+        &self,
+        scenario: &Scenario,
+        run: &mut dyn Cluster,
+        at: Option<Time>,
+        view: Option<View>,
+    ) -> String {
         // While a story is told, the picture stops at the event of the stop, not at the last event of that
         // time.
         let stop = match at {
@@ -23,7 +29,8 @@ impl Picture {
                 tale.stops().iter().find(|stop| stop.at == at && self.show == Show::Watch).copied()
             }
         };
-        let frame = frame_at(stop.map_or(Moment::Time(at.unwrap_or(scenario.start)), |stop| stop.moment(run)), run);
+        let frame =
+            frame_at(stop.map_or(Moment::Time(at.unwrap_or(scenario.start)), |stop| stop.moment(run)), run);
         let seen = Seen { scenario, run, frame: &frame, stop, won: None };
         match view {
             None => self.draw(&seen),
@@ -33,7 +40,14 @@ impl Picture {
 
     /// Draws the diagram of a figure at a time, with a sentence below it.
     #[doc(hidden)]
-    pub fn figure(&self, scenario: &Scenario, run: &mut dyn Cluster, at: Time, view: View, sentence: &str) -> String {
+    pub fn figure(
+        &self,
+        scenario: &Scenario,
+        run: &mut dyn Cluster,
+        at: Time,
+        view: View,
+        sentence: &str,
+    ) -> String {
         let (layout, frame) = (scenario.layout(), frame_at(Moment::Time(at), run));
         let height = self.zoom() * if self.is_upright() { FIGURE_HEIGHT.1 } else { FIGURE_HEIGHT.0 };
         let size = (self.width, height);

@@ -21,7 +21,7 @@ const HOP: Span = Span::ms(600);
 const STEP_MS_MIN: f64 = 2_200.0;
 /// The smallest width of a panel, the height of its diagram, and the gap between panels, in pixels.
 const PANEL_WIDTH_MIN: f64 = 340.0;
-const PANEL_HEIGHT: f64 = 350.0;
+const PANEL_HEIGHT: f64 = 380.0;
 const PANEL_GAP: f64 = 10.0;
 
 /// A story step, with its texts in one language.
@@ -42,9 +42,10 @@ fn steps(scenario: &Scenario, run: &dyn Cluster, lang: Lang) -> Option<Vec<Step>
         let index = stop.said.beat()?;
         let (answer, explanation) = match &scenario.story.get(index)?.task {
             Task::Listen => (String::new(), ""),
-            Task::Answer(question) => {
-                (said!(lang, "Answer: {answer}", answer = question.right().get(lang)), question.then.get(lang))
-            }
+            Task::Answer(question) => (
+                said!(lang, "Answer: {answer}", answer = question.right().get(lang)),
+                question.then.get(lang),
+            ),
             Task::Reach(_) => return None,
         };
         let caption = stop.caption(scenario, run, lang);
@@ -57,7 +58,8 @@ fn steps(scenario: &Scenario, run: &dyn Cluster, lang: Lang) -> Option<Vec<Step>
             explanation: names.authored(explanation),
         })
     };
-    let steps: Vec<Step> = Tale::of(scenario, &scenario.story, true, run).stops().iter().filter_map(step).collect();
+    let steps: Vec<Step> =
+        Tale::of(scenario, &scenario.story, true, run).stops().iter().filter_map(step).collect();
     (!steps.is_empty()).then_some(steps)
 }
 
@@ -71,10 +73,10 @@ fn transcript(steps: &[Step]) -> String {
 fn hops(run: &dyn Cluster, since: Time, mut stop: Stop) -> Vec<(Time, Time)> {
     let mut hops = Vec::new();
     while hops.len() < HOPS {
-        let at = approach(run, &stop).max(since);
-        if at + Span(1) >= stop.at {
-            break;
-        }
+        // A client's reply is an event of its own, after the arrival of the message that caused it.
+        let before = Stop { event: stop.event.saturating_sub(1), ..stop };
+        let starts = [approach(run, &stop).max(since), approach(run, &before)];
+        let Some(at) = starts.into_iter().find(|at| since <= *at && *at + Span(1) < stop.at) else { break };
         // The diagram holds back messages at the very moment at which they are sent.
         hops.insert(0, (at + Span(1), stop.at));
         stop = Stop { at, event: run.trace().events_until(at), ..stop };
@@ -87,7 +89,8 @@ type Cut = (Time, [Vec<Shape>; 4]);
 
 fn cut(start: Time, stage: &Stage, messages: Vec<Shape>) -> Cut {
     let drawing = stage.drawing();
-    let layers = [drawing.under.clone(), vec![Shape::group("", messages)], drawing.bodies(), drawing.over.clone()];
+    let layers =
+        [drawing.under.clone(), vec![Shape::group("", messages)], drawing.bodies(), drawing.over.clone()];
     (start, layers.map(|shapes| shapes.into_iter().map(|shape| drawing.scaled(vec![shape])).collect()))
 }
 
@@ -137,7 +140,8 @@ impl Picture {
                 }
             }
             let frame = frame_at(stop.moment(run), run);
-            let sight = Sight { shown, view: *view, ..self.sight(&layout, run, &frame) };
+            let message = stop.message(scenario, &frame);
+            let sight = Sight { shown, message, view: *view, ..self.sight(&layout, run, &frame) };
             let mut messages = super::svg::Strokes::default();
             stage.set(&sight);
             stage.paint(&mut messages, &sight, false);
@@ -145,7 +149,13 @@ impl Picture {
         }
         let diagram = spliced(&cuts, &mut film);
         let (captions, height) = self.captions(&steps, &starts, &mut film);
-        Some(self.captioned(vec![diagram, captions], height, Some(film), self.name(scenario), &transcript(&steps)))
+        Some(self.captioned(
+            vec![diagram, captions],
+            height,
+            Some(film),
+            self.name(scenario),
+            &transcript(&steps),
+        ))
     }
 
     /// The progress bar and the sentences of a loop, and the height of the whole image.
@@ -164,7 +174,10 @@ impl Picture {
             sentences.push((*start, Shape::group("", shapes)));
             answers.push((*start, Shape::group("", Vec::new())));
             if !step.answer.is_empty() {
-                answers.push((*start + reading_time(&step.sentence), caption.add(&step.answer, size, "var(--good)")));
+                answers.push((
+                    *start + reading_time(&step.sentence),
+                    caption.add(&step.answer, size, "var(--good)"),
+                ));
             }
             bottom = bottom.max(caption.bottom);
         }
@@ -185,7 +198,15 @@ impl Picture {
             for (step, number) in steps.iter().zip(row * columns + 1..) {
                 let (frame, shown) = (frame_at(step.stop.moment(run), run), step.stop.show(scenario));
                 let size = (width, PANEL_HEIGHT);
-                let sight = Sight { size, shown, view: step.view, zoom: 1.0, ..self.sight(&layout, run, &frame) };
+                let message = step.stop.message(scenario, &frame);
+                let sight = Sight {
+                    size,
+                    shown,
+                    message,
+                    view: step.view,
+                    zoom: 1.0,
+                    ..self.sight(&layout, run, &frame)
+                };
                 let (mut stage, mut caption) = (Stage::default(), Caption::new(width, PANEL_HEIGHT + 6.0));
                 stage.set(&sight);
                 panels.push(vec![
@@ -200,7 +221,10 @@ impl Picture {
             for (column, mut panel) in panels.into_iter().enumerate() {
                 let border = Shape::new("rect", "").at([("width", width), ("height", height), ("rx", 8.0)]);
                 panel.push(border.with("fill", "none").with("stroke", "var(--down)"));
-                shapes.push(moved(Shape::group("", panel), (PANEL_GAP + column as f64 * (width + PANEL_GAP), top)));
+                shapes.push(moved(
+                    Shape::group("", panel),
+                    (PANEL_GAP + column as f64 * (width + PANEL_GAP), top),
+                ));
             }
             top += height + PANEL_GAP;
         }
