@@ -2,6 +2,7 @@
 
 pub(crate) mod checkup;
 pub(crate) mod compare;
+pub(crate) mod embed;
 pub(crate) mod explore;
 pub(crate) mod find;
 pub(crate) mod gallery;

@@ -1,12 +1,10 @@
-//! The dialog for sharing: links, code for embedding, and files.
+//! The dialog for sharing: links, files and images.
 
 use crate::class;
 use crate::controls::icons::{Icon, icon};
 use crate::controls::{CopyBox, Dialog, Segments, Toggle};
-use crate::host::asked::{Controls, View};
-use crate::host::mode::Mode;
 use crate::host::sliced::in_slices;
-use crate::host::{ByAddress, PanelProps, Shown, Step, links, storage};
+use crate::host::{PanelProps, Shown, Step, links};
 use crate::lesson::{Doubt, use_findings};
 use crate::platform::dom;
 use crate::platform::parts::{self, later};
@@ -14,10 +12,9 @@ use crate::words::{self, say};
 use quorate::class::is_assignable;
 use quorate::draw::{Picture, Seen, Show, Theme};
 use quorate::model::Text;
-use quorate::scenario::{to_json, to_json_pretty};
+use quorate::scenario::to_json_pretty;
 use quorate::session::Session;
 use quorate::view::History;
-use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -26,23 +23,14 @@ use yew::prelude::*;
 pub(crate) struct ShareProps {
     pub(crate) panel: PanelProps,
     pub(crate) on_close: Callback<()>,
-    /// Whether the code for embedding is wanted instead of a link.
-    pub(crate) embed: bool,
 }
 
 #[component]
 pub(crate) fn Share(props: &ShareProps) -> Html {
     let lang = props.panel.lang;
-    let title = if props.embed { words::EMBED_TITLE } else { words::SHARE_TITLE };
     html! {
-        <Dialog title={title.get(lang)} {lang} wide={props.embed} on_close={props.on_close.clone()}>
-            <div>
-                if props.embed {
-                    <EmbedBody ..props.clone() />
-                } else {
-                    <ShareBody ..props.clone() />
-                }
-            </div>
+        <Dialog title={words::SHARE_TITLE.get(lang)} {lang} wide=false on_close={props.on_close.clone()}>
+            <div><ShareBody ..props.clone() /></div>
         </Dialog>
     }
 }
@@ -196,75 +184,5 @@ fn SavePicture(props: &PanelProps) -> Html {
                 <button class="btn" type="button" onclick={save}>{ icon(Icon::Download) }{ words::SAVE_PICTURE.get(lang) }</button>
             </div>
         </>
-    }
-}
-
-/// The views for embedding: the name in addresses, the text, and a height in px for frames that cannot adapt.
-const VIEWS: [(&str, Text, u32); 6] = [
-    (Mode::Watch.name(), words::VIEW_STORY, 680),
-    (View::Split.name(), words::VIEW_SPLIT, 680),
-    (View::Stage.name(), words::VIEW_STAGE, 520),
-    (View::Lanes.name(), words::VIEW_LANES, 320),
-    (View::Sequence.name(), crate::canvas::words::VIEW_SEQUENCE, 520),
-    (View::Quorums.name(), crate::canvas::words::VIEW_QUORUMS, 520),
-];
-
-#[component]
-fn EmbedBody(props: &ShareProps) -> Html {
-    let (host, lang) = (&props.panel.host, props.panel.lang);
-    let view = use_state(|| 0usize);
-    let controls = use_state(|| 1usize);
-    let scenario = host.read(|session| Rc::clone(session.scenario()));
-    let link = links::link_to(host, &scenario, &scenario);
-    // `<` is escaped, as a document must not end the script in which it stands.
-    let document =
-        use_memo(ByAddress(scenario), |ByAddress(scenario)| to_json(scenario).replace('<', "\\u003c"));
-    let (open, _, height) = VIEWS[*view];
-    let controlled = Controls::ALL[*controls].name();
-    let base = dom::base_address();
-    let home = base.rsplit_once('/').map_or(base.as_str(), |(home, _)| home);
-    // For a gallery scenario its name is enough.
-    let (given, inside) = match link.strip_prefix("#scenario=") {
-        Some(name) => (format!(" scenario=\"{name}\""), String::new()),
-        None => (String::new(), format!("<script type=\"application/json\">{document}</script>")),
-    };
-    let element = format!(
-        "<script src=\"{home}/embed.js\" async></script>\n\
-         <quorate-run{given} open=\"{open}\" controls=\"{controlled}\">{inside}</quorate-run>"
-    );
-    let address = |more: &str| {
-        format!("{base}?embed&controls={controlled}&lang={}{more}{link}&open={open}", lang.code())
-    };
-    let preview = address(&format!("&theme={}", storage::theme_name(host.theme())));
-    let address = address("").replace('&', "&amp;");
-    let frame = format!(
-        "<iframe src=\"{address}\" title=\"Quorate\" width=\"100%\" height=\"{height}\" loading=\"lazy\"></iframe>"
-    );
-    let set = |state: &UseStateHandle<usize>| {
-        let state = state.clone();
-        Callback::from(move |place| state.set(place))
-    };
-    let options =
-        |texts: &[Text]| texts.iter().map(|text| AttrValue::from(text.get(lang))).collect::<Vec<_>>();
-    html! {
-        <div class="share embedding">
-            <div>
-                <p class="lead">{ words::EMBED_LEAD.get(lang) }</p>
-                <div class="row wrap">
-                    <span class="row-label">{ words::VIEW.get(lang) }</span>
-                    <Segments label={words::VIEW.get(lang)} options={options(&VIEWS.map(|(_, text, _)| text))} chosen={Some(*view)} on_pick={set(&view)} />
-                </div>
-                <div class="row wrap">
-                    <span class="row-label">{ words::CONTROLS.get(lang) }</span>
-                    <Segments label={words::CONTROLS.get(lang)} options={options(&[words::CONTROLS_FULL, words::CONTROLS_PLAY, words::CONTROLS_NONE])} chosen={Some(*controls)} on_pick={set(&controls)} />
-                </div>
-                <CopyBox label={words::ELEMENT} text={element} {lang} lines=4 />
-                <CopyBox label={words::IFRAME} text={frame} {lang} lines=4 />
-            </div>
-            <div class="preview">
-                // A new frame for each address, as navigating a frame would add to the history of the page.
-                <iframe key={preview.clone()} src={preview.clone()} title={words::PREVIEW.get(lang)} height={height.to_string()} />
-            </div>
-        </div>
     }
 }

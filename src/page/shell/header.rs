@@ -38,7 +38,10 @@ pub(super) fn Header(props: &HeaderProps) -> Html {
         .unwrap_or_else(|| (Html::default(), html! { <p>{ words::FETCHING.get(lang) }</p> }));
     let on_open = {
         let host = host.clone();
-        move |()| host.fetch_rest()
+        move |()| {
+            host.fetch_rest();
+            host.refresh();
+        }
     };
     let is_open = mode == Mode::Workbench;
     let (name, other) = match mode {

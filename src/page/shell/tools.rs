@@ -14,6 +14,8 @@ pub(super) struct ToolsProps {
     pub(super) host: Host,
     pub(super) lang: Lang,
     pub(super) theme: Theme,
+    /// Whether the book is beside the page. It can appear while the page is open.
+    pub(super) has_book: bool,
     /// Whether the run is simulated, and no recording.
     pub(super) is_simulated: bool,
     /// Whether there is something to undo, to redo and to revert. Only a wide header with the details open has these.
@@ -57,7 +59,10 @@ pub(super) fn Tools(props: &ToolsProps) -> Html {
                 { dialog(words::lesson::LESSON, Shown::Lesson) }
             </div>
             <div>
-                { book::link("btn", lang) }
+                if props.has_book {
+                    { book::essay("btn", lang) }
+                    { book::link("btn", lang) }
+                }
                 <button class="btn" type="button" onclick={recolour}>{ colours.get(lang) }</button>
                 { dialog(words::KEYS_HELP, Shown::Keys) }
                 <LangButton {lang} on_lang={&props.on_lang} />

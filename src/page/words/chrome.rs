@@ -48,6 +48,8 @@ super::words! {
     AND_OTHERS: "{text} (+{n})";
     SCENARIOS: "Scenarios";
     BOOK: "Book";
+    ESSAY: "Why quorums work";
+    ESSAY_LEAD: "New to quorums? Read the interactive introduction:";
     BOOK_HELP: "Protocol explanations, lesson plans and reference documentation";
     FETCHING: "Loading the rest of the page…";
     NO_INTERPRETER: "The JavaScript interpreter could not be fetched. Check your connection and try again.";
@@ -121,7 +123,18 @@ super::words! {
     ELEMENT: "Embed code";
     IFRAME: "For sites that block scripts";
     EMBED_TITLE: "Embed";
-    EMBED_LEAD: "Embed this run in your own web page. It matches the page’s colours and loads on demand.";
+    EMBED_LEAD: "Embed this run in your own page, as a player or as a small figure with one slider.";
+    EMBED_KIND: "Type";
+    EMBED_PLAYER: "Player";
+    EMBED_FIGURE: "Figure";
+    EMBED_VARY: "Slider";
+    EMBED_FORMAT: "Format";
+    EMBED_HTML: "HTML";
+    EMBED_MARKDOWN: "Markdown";
+    EMBED_POSTER: "Includes a poster image for print and for readers without JavaScript.";
+    EMBED_POSTER_PENDING: "Drawing the poster image…";
+    EMBED_NO_POSTER: "The poster image could not be drawn here. You can create one with the CLI.";
+    EMBED_MARKDOWN_HELP: "Quorate’s MkDocs plugin adds the poster image. Without the plugin, paste the HTML code into your Markdown instead.";
     PREVIEW: "Preview";
     EMBED_ODD: "`{name}` must be one of {values}, not “{asked}”.";
     EMBED_AFTER_HASH: "The scenario must come after the `#` in the URL, not after the `?`.";

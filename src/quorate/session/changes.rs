@@ -207,6 +207,14 @@ impl Session {
         self.show(scenario);
     }
 
+    /// The edits to the opened scenario that can be undone, latest first. Each is the scenario before and after it.
+    #[doc(hidden)]
+    pub fn recent_edits(&self) -> impl Iterator<Item = (&Scenario, &Scenario)> {
+        let states = self.undo.iter().rev().take_while(|state| Rc::ptr_eq(&state.opened, &self.opened));
+        let before = states.map(|state| &*state.scenario);
+        before.clone().zip(std::iter::once(&*self.scenario).chain(before))
+    }
+
     /// Puts the present scenario on the undo list and clears the redo list.
     fn remember(&mut self) {
         self.redo.clear();

@@ -4,6 +4,7 @@
 
 use super::{App, Msg, player};
 use crate::class::{self, BodyProps};
+use crate::dialogs::embed::EmbedDialog;
 use crate::dialogs::find;
 use crate::dialogs::gallery::Gallery;
 use crate::dialogs::search::SearchDialog;
@@ -309,6 +310,7 @@ fn header(app: &App) -> (Html, Html) {
     let ((undo, redo), is_edited) = host.read(|session| (session.can_undo_redo(), session.is_edited()));
     let tools = html! {
         <Tools
+            has_book={crate::controls::book::address(host.lang()).is_some()}
             host={host.clone()}
             lang={host.lang()}
             theme={host.theme()}
@@ -458,8 +460,8 @@ fn dialog(app: &App, ctx: &Context<App>) -> Html {
         Some(Shown::Share) if app.host.read(class::is_signed) => {
             class::dialog(Step::HandIn, BodyProps { panel, on_close })
         }
-        Some(Shown::Share) => html! { <Share key="share" {panel} {on_close} embed=false /> },
-        Some(Shown::Embed) => html! { <Share key="embed" {panel} {on_close} embed=true /> },
+        Some(Shown::Share) => html! { <Share key="share" {panel} {on_close} /> },
+        Some(Shown::Embed) => html! { <EmbedDialog key="embed" {panel} {on_close} /> },
         Some(Shown::Keys) => html! { <KeysHelp key="keys" lang={panel.lang} mode={app.mode} {on_close} /> },
         Some(Shown::Search(kind)) => {
             let on_kind = ctx.link().callback(|kind| Msg::Wish(Wish::Show(Shown::Search(kind))));

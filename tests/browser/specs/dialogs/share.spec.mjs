@@ -62,7 +62,7 @@ test("a very long text is shown and copied whole", { tag: "@full" }, async ({ vi
   await open(page, `./${linkTo({ version: 1, protocol: "raft", next })}`);
   await dialogOf(page, "Embed");
   const box = page.getByRole("dialog").locator(".copy-box").first();
-  await expect(box.getByRole("textbox")).toHaveValue(/xEND"}<\/script><\/quorate-run>$/);
+  await expect(box.getByRole("textbox")).toHaveValue(/xEND"}<\/script>\n {2}<img [^>]+>\n<\/quorate-run>$/);
   const byKeys = async () => {
     await box.getByRole("textbox").press("ControlOrMeta+a");
     await page.keyboard.press("ControlOrMeta+c");
@@ -70,7 +70,7 @@ test("a very long text is shown and copied whole", { tag: "@full" }, async ({ vi
   for (const copy of [() => box.getByRole("button", { name: "Copy" }).click(), byKeys]) {
     await page.evaluate(() => navigator.clipboard.writeText(""));
     await copy();
-    await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/xEND"}<\/script><\/quorate-run>$/);
+    await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/xEND"}<\/script>\n {2}<img [^>]+>\n<\/quorate-run>$/);
   }
 });
 

@@ -1,0 +1,109 @@
+//! The code that embeds a scenario, as HTML, as Markdown and as a plain iframe.
+
+use super::poster::{Poster, WIDTH};
+use super::{Opening, STORY};
+use crate::platform::dom;
+use js_sys::encode_uri_component;
+use quorate::model::Lang;
+
+/// The height of a figure in px, as in `embed.js`.
+const FIGURE_HEIGHT: u32 = 400;
+/// Reserves the room for the border and the button that `embed.js` adds to the poster of a player.
+const PLAYER_STYLE: &str = "<style>quorate-run:not(:defined, [vary]) { display: grid; margin: 1em 0; padding: 17px 17px 65px }</style>\n";
+
+/// A scenario, and the options for embedding it.
+pub(super) struct Snippet<'a> {
+    /// The fragment of the scenario's link.
+    pub(super) link: &'a str,
+    /// The scenario as JSON.
+    pub(super) document: &'a str,
+    pub(super) opening: Opening,
+    /// The attribute `controls` of a player.
+    pub(super) controls: &'a str,
+    /// The attribute `vary` of a figure; `None` for a player.
+    pub(super) vary: Option<&'a str>,
+    pub(super) lang: Lang,
+}
+
+/// Escapes the value of an HTML attribute, and keeps it on one line.
+fn escaped(text: &str) -> String {
+    text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;").replace('\n', " ")
+}
+
+impl Snippet<'_> {
+    fn gallery_name(&self) -> Option<&str> {
+        self.link.strip_prefix("#scenario=")
+    }
+
+    fn attributes(&self) -> String {
+        let open = self.opening.name;
+        // The names of a setting's options mean the same without quotes, which a code block could not escape.
+        match self.vary.map(|vary| escaped(&vary.replace('"', ""))) {
+            Some(vary) if open == STORY.name => format!("vary=\"{vary}\""),
+            Some(vary) => format!("vary=\"{vary}\" open=\"{open}\""),
+            None => format!("open=\"{open}\" controls=\"{}\"", self.controls),
+        }
+    }
+
+    /// The element with its script. The poster is a data URL, so that there is no second file to upload. The opening tag has
+    /// its own line and no line is blank, so Markdown passes the code through unchanged.
+    pub(super) fn html(&self, poster: Option<&Poster>) -> String {
+        let base = dom::base_address();
+        let home = escaped(base.rsplit_once('/').map_or(base.as_str(), |(home, _)| home));
+        let (name, document) = match self.gallery_name() {
+            Some(name) => (format!(" scenario=\"{name}\""), String::new()),
+            // `<` is escaped, as a document must not end the script in which it stands.
+            None => (
+                String::new(),
+                format!(
+                    "  <script type=\"application/json\">{}</script>\n",
+                    self.document.replace('<', "\\u003c")
+                ),
+            ),
+        };
+        let (sheet, style) = match self.vary {
+            Some(_) => {
+                ("", format!(" style=\"display: block; margin: 1em 0; min-height: {FIGURE_HEIGHT}px\""))
+            }
+            None => (PLAYER_STYLE, String::new()),
+        };
+        let image = poster.map_or_else(String::new, |Poster { alt, url }| {
+            format!(
+                "  <img alt=\"{}\" width=\"{WIDTH}\" style=\"max-width: 100%\" src=\"{url}\">\n",
+                escaped(alt)
+            )
+        });
+        format!(
+            "{sheet}<script src=\"{home}/embed.js\" async></script>\n\
+             <quorate-run{name} {}{style}>\n{document}{image}</quorate-run>",
+            self.attributes()
+        )
+    }
+
+    pub(super) fn markdown(&self) -> String {
+        format!("```quorate {}\n{}\n```", self.attributes(), self.gallery_name().unwrap_or(self.document))
+    }
+
+    pub(super) fn iframe(&self) -> String {
+        let (address, height) = (escaped(&self.address("")), self.height());
+        let style = if self.vary.is_some() { " style=\"border: 0\"" } else { "" };
+        format!(
+            "<iframe src=\"{address}\" title=\"Quorate\" width=\"100%\" height=\"{height}\" loading=\"lazy\"{style}></iframe>"
+        )
+    }
+
+    /// The address of the frame, with `more` fields in its query.
+    pub(super) fn address(&self, more: &str) -> String {
+        let kind = match self.vary {
+            Some(vary) => format!("vary={}", encode_uri_component(vary)),
+            None => format!("controls={}", self.controls),
+        };
+        let (base, lang, open) = (dom::base_address(), self.lang.code(), self.opening.name);
+        format!("{base}?embed&{kind}&lang={lang}{more}{}&open={open}", self.link)
+    }
+
+    /// The height of the frame in px.
+    pub(super) const fn height(&self) -> u32 {
+        if self.vary.is_some() { FIGURE_HEIGHT } else { self.opening.height }
+    }
+}
