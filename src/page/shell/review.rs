@@ -44,7 +44,8 @@ async fn mistake(scenario: &Scenario, is_wanted: impl Fn() -> bool) -> Option<Wo
         return Some(Words::each(|lang| refusal.sentence(lang)));
     }
     let mut run = scenario.run();
-    in_slices(|| (run.advance(SLICE) != Progress::Running || !is_short(&*run) || !is_wanted()).then_some(())).await;
+    in_slices(|| (run.advance(SLICE) != Progress::Running || !is_short(&*run) || !is_wanted()).then_some(()))
+        .await;
     if !is_short(&*run) {
         return scenario.story_warning(&*run).filter(|_| is_wanted());
     }

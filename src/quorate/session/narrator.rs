@@ -88,7 +88,7 @@ impl Narrator {
         // The end of a quiet run shares its event with the last stop.
         let end =
             stops.iter().position(|stop| stop.said == Said::End && stop.at <= now && stop.event <= event);
-        self.place = end.or(self.tale.at(event)).unwrap_or(0);
+        self.place = end.or(self.tale.at_moment((now, event))).unwrap_or(0);
         self.left_ms = 0.0;
         self.won = self.stop().filter(|stop| stop.event == event).and_then(|_| lab.won(event));
     }
@@ -207,7 +207,7 @@ impl Narrator {
     /// The moment of the first unanswered question between the present stop and the moment on show: the
     /// reader must not see beyond it.
     pub(super) fn barrier(&self, scenario: &Scenario, run: &dyn Cluster) -> Option<Moment> {
-        self.next_question(scenario).filter(|stop| stop.event < run.moment().1).map(|stop| stop.moment(run))
+        self.next_question(scenario).filter(|stop| self.tale.is_past(stop, run.moment())).map(|stop| stop.moment(run))
     }
 
     /// The first unanswered question from the present stop on.
@@ -242,7 +242,7 @@ impl Narrator {
             answer = self.answers.get(&beat).copied();
             ask = Some(question.clone());
             if answer.is_some() && !question.then.get(lang).is_empty() {
-                caption.text = question.then.get(lang).to_owned();
+                caption.text = scenario.quoted(question.then.get(lang));
                 caption.small.clear();
             }
         }

@@ -26,7 +26,7 @@ pub use won::{here, replayed_max, won};
 use crate::model::late::{Functions, Late};
 use crate::model::{Lang, NodeId, NodeSet, Notice, Spec, Stuck, Text, Time};
 use crate::scenario::{Beat, Scenario, TOLD_MAX, Task, is_short, told};
-use crate::sim::{Cluster, Detail, Fault, FaultKind, Intervention, Kind, Moment, Record, Sieve, Trace};
+use crate::sim::{Cluster, Detail, Fault, FaultKind, Frame, Intervention, Kind, MessageName, Moment, Record, Sieve, Trace};
 use crate::view::{self, Caption};
 use std::collections::BTreeMap;
 
@@ -58,7 +58,7 @@ impl Functions for Later {
         },
         plain: |place, scenario, run, lang| {
             let record = run.trace().records().get(place)?;
-            let text = plain::sentence(record, run, lang);
+            let text = plain::of_named_client(record, scenario, run, lang).unwrap_or_else(|| plain::sentence(record, run, lang));
             let plain = |text| Caption { text, ..Caption::default() };
             Some(match scenario.script() {
                 Some(_) => steps::caption(record, run, lang).unwrap_or_else(|| plain(text)),
@@ -129,6 +129,8 @@ impl Said {
 pub struct Tale {
     stops: Vec<Stop>,
     until: Time,
+    /// Whether the story places steps between events, so that the event alone does not determine the stop.
+    is_timed: bool,
 }
 
 impl Tale {
@@ -172,7 +174,7 @@ impl Tale {
         own.retain(|stop| is_wanted(story, &stops, stop));
         // Beats come first, also of several stops at the same event.
         stops.extend(own);
-        Self::in_order(stops, run)
+        Self { is_timed: story.iter().any(Beat::is_anchored), ..Self::in_order(stops, run) }
     }
 
     /// The tale of a run that was changed to reach a goal. The story does not describe such a run, so it is
@@ -210,7 +212,7 @@ impl Tale {
     /// Sorts the stops of a run by event. Stops at the same event stay in their order.
     fn in_order(mut stops: Vec<Stop>, run: &dyn Cluster) -> Self {
         stops.sort_by_cached_key(|stop| u64::from(stop.event));
-        Self { stops, until: run.computed() }
+        Self { stops, until: run.computed(), is_timed: false }
     }
 
     /// All stops, in order.
@@ -229,9 +231,23 @@ impl Tale {
     /// the first of them.
     #[must_use]
     pub fn at(&self, event: u32) -> Option<usize> {
-        let after = self.stops.partition_point(|stop| stop.event <= event);
-        let last = self.stops.get(after.checked_sub(1)?)?.event;
-        Some(self.stops.partition_point(|stop| stop.event < last))
+        self.at_moment((Time(u64::MAX), event))
+    }
+
+    /// Like [`Self::at`], but skips steps that are placed at a later time.
+    pub(crate) fn at_moment(&self, now: (Time, u32)) -> Option<usize> {
+        let order = |stop: &Stop| self.order((stop.at, stop.event));
+        let last = self.stops.iter().map(order).rfind(|stop| *stop <= self.order(now))?;
+        self.stops.iter().position(|stop| order(stop) == last)
+    }
+
+    /// Whether the run has moved beyond a stop.
+    pub(crate) fn is_past(&self, stop: &Stop, now: (Time, u32)) -> bool {
+        self.order((stop.at, stop.event)) < self.order(now)
+    }
+
+    const fn order(&self, (at, event): (Time, u32)) -> (u32, Time) {
+        (event, if self.is_timed { at } else { Time(0) })
     }
 }
 
@@ -251,6 +267,14 @@ impl Stop {
         beat.map(|beat| beat.show).unwrap_or_default()
     }
 
+    /// The message at which the author has placed this step, which the diagram must show even if it is a heartbeat.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn message(&self, scenario: &Scenario, frame: &Frame) -> Option<MessageName> {
+        let beats = scenario.story.get(..=self.said.beat()?).filter(|_| frame.at == self.at)?;
+        beats.iter().rfind(|beat| beat.cue.is_some())?.message(frame)
+    }
+
     /// The sentence, and the smaller text below it.
     #[must_use]
     pub fn caption(&self, scenario: &Scenario, run: &dyn Cluster, lang: Lang) -> Caption {
@@ -259,16 +283,17 @@ impl Stop {
             small: small.to_owned(),
             ..Caption::default()
         };
+        let authored = |text, small| plain(&scenario.quoted(text), &scenario.quoted(small));
         match self.said {
             Said::Title => {
                 let title = scenario.title.get(lang);
                 let name = if title.is_empty() { run.spec().name.get(lang) } else { title };
-                plain(name, first_sentence(scenario.text.get(lang)))
+                authored(name, first_sentence(scenario.text.get(lang)))
             }
             Said::Beat(place) => scenario
                 .story
                 .get(place)
-                .map(|beat| plain(beat.say.get(lang), beat.more.get(lang)))
+                .map(|beat| authored(beat.say.get(lang), beat.more.get(lang)))
                 .unwrap_or_default(),
             Said::Record(place) => {
                 let Some(record) = run.trace().records().get(place) else { return Caption::default() };

@@ -52,7 +52,10 @@ pub fn reading_ms(text: &str) -> f64 {
 #[must_use]
 pub fn approach(run: &dyn Cluster, stop: &Stop) -> Time {
     let (trace, spec) = (run.trace(), run.spec());
-    if let Some((_, sent)) = arrival(trace, stop.event) {
+    // A step that is placed at a time may come long after the last arrival.
+    if let Some((arrived, sent)) = arrival(trace, stop.event)
+        && stop.at <= arrived.at() + (arrived.at() - sent.at())
+    {
         return sent.at();
     }
     let until = trace.after(stop.at);

@@ -70,7 +70,7 @@ fn in_sight(element: &Element, seen: impl FnOnce() + 'static) -> Option<Sight> {
 async fn drawn(scenario: &Scenario, lang: Lang) -> Shape {
     let (mut run, mut slices) = (scenario.run(), 0..SLICES);
     in_slices(|| (slices.next().is_none() || run.advance(512) != Progress::Running).then_some(())).await;
-    run.seek(poster(scenario, &*run).map_or(Moment::Time(scenario.start), |stop| Moment::Event(stop.event)));
+    run.seek(poster(scenario, &*run).map_or(Moment::Time(scenario.start), |stop| stop.moment(&*run)));
     let (layout, mut frame, mut stage) = (scenario.layout(), Frame::default(), Stage::default());
     run.frame(&mut frame);
     let mut sight = draw::Sight::new(&layout, &*run, &frame, lang, SIZE);

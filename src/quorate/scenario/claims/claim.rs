@@ -341,7 +341,7 @@ fn implied(at_most: Option<u32>) -> u32 {
 
 variants! {
     /// The events that a claim counts.
-    struct Counted: What, |run|
+    pub(in crate::scenario) struct Counted: What, |run|
     [What::Violated(violated)] => {
         /// Counts violations of this property. Use `anything` to match any property.
         violated: Property(PropertyKind::Always);
@@ -474,12 +474,19 @@ forms! {
     /// A client; `None`: any. The client after the last one is the person who uses the page.
     struct Asker: Option<ClientId> {
         read(place, run) => {
+            let mut clients = (0..=run.clients.len() as u16).map(ClientId);
+            if let Some(client) = clients.find(|id| place.word() != ANYONE && run.client_name(*id) == Some(place.word())) {
+                return Ok(Some(client));
+            }
             let names: Vec<String> = (1..=run.clients.len() + 1).map(|client| format!("c{client}")).collect();
             let found = place.choice(&names.iter().map(String::as_str).chain([ANYONE]).collect::<Vec<_>>())?;
             Ok((found < names.len()).then_some(ClientId(found as u16)))
         };
         write(client, _) => client.map_or_else(|| ANYONE.to_owned(), |client| format!("c{}", client.0 + 1)).into();
-        schema(_) => schema::pattern(&format!("^({ANYONE}|c[1-9][0-9]?)$"));
+        schema(_) => json!({ "anyOf": [
+            schema::pattern(&format!("^({ANYONE}|c[1-9][0-9]?)$")),
+            { "type": "string", "minLength": 1, "maxLength": crate::scenario::NAME_MAX, "not": { "pattern": "^c[0-9]+$" } },
+        ] });
     }
 }
 

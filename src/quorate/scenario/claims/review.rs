@@ -125,6 +125,36 @@ impl Review {
     }
 }
 
+impl Scenario {
+    /// Explains why the story is not told to its end in `run`, which must be finished or no longer [short](is_short).
+    /// Unlike a [`Review`], this does not run the solutions of goals.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn story_warning(&self, run: &dyn Cluster) -> Option<Words> {
+        self.story.first()?;
+        if !is_short(run) {
+            return Some(words!(
+                "`story` is not shown, because the run has more than {TOLD_MAX} trace records.",
+                TOLD_MAX
+            ));
+        }
+        let mut review = Review { tried: self.goals().count(), ..Review::new(self, run) };
+        while !review.advance(self, run) {}
+        let mut checked = review.checked(self, run).into_iter();
+        let why = checked.find(|line| line.trouble == Some(Trouble::Never))?.untrue()?;
+        Some(Words::each(|lang| self.names(lang).apply(why.get(lang))))
+    }
+
+    /// Computes the run until it ends or is no longer [short](is_short), so that the cost is bounded.
+    pub(crate) fn short_run(&self) -> (Box<dyn Cluster>, Progress) {
+        let (mut run, mut progress) = (self.run(), Progress::Running);
+        while progress == Progress::Running && is_short(&*run) {
+            progress = run.advance(SLICE);
+        }
+        (run, progress)
+    }
+}
+
 /// Everything that a story says about its run. `solved` has the beats whose goals are reached by their solutions.
 fn checked(scenario: &Scenario, run: &dyn Cluster, census: &Census, solved: &[usize]) -> Vec<Checked> {
     let line =
@@ -155,6 +185,7 @@ fn checked(scenario: &Scenario, run: &dyn Cluster, census: &Census, solved: &[us
     }
     let places = told_by(census, &scenario.story, scenario.start, run);
     let first_missing = places.iter().position(Option::is_none).unwrap_or(places.len());
+    let last = places.iter().flatten().next_back().map_or(scenario.start, |told| told.at);
     for ((beat, told), number) in scenario.story.iter().zip(places).zip(0..) {
         let place = Some(number);
         if let Some(Cue { when, before }) = beat.cue
@@ -167,7 +198,8 @@ fn checked(scenario: &Scenario, run: &dyn Cluster, census: &Census, solved: &[us
                     words!("it happens at {at} ms", at)
                 }
                 None if beat.heard.is_empty() => {
-                    words!("this never happens after the previous story step")
+                    let why = when.anchor().and_then(|anchor| anchor.why_missing(last, run));
+                    why.unwrap_or_else(|| words!("this never happens after the previous story step"))
                 }
                 None => words!(
                     "no such event after the previous story step matches both the nodes in `heard` and the \
@@ -176,7 +208,7 @@ fn checked(scenario: &Scenario, run: &dyn Cluster, census: &Census, solved: &[us
             };
             let trouble = unless(told.is_some(), Trouble::Never);
             checked.push(line(place, field, trouble, when.text_at(run.spec(), sites(run)), reason));
-            if told.is_some() && !when.names_one_of(beat.show) {
+            if told.is_some() && !beat.is_anchored() && !when.names_one_of(beat.show) {
                 checked.push(line(
                     place,
                     field,
@@ -233,10 +265,7 @@ pub fn is_short(run: &dyn Cluster) -> bool {
 
 /// The run of a scenario, to be checked against goals; `None` if it does not end or is large.
 fn judged(scenario: &Scenario) -> Option<Box<dyn Cluster>> {
-    let (mut run, mut progress) = (scenario.run(), Progress::Running);
-    while progress == Progress::Running && is_short(&*run) {
-        progress = run.advance(SLICE);
-    }
+    let (run, progress) = scenario.short_run();
     (progress == Progress::Done && is_short(&*run)).then_some(run)
 }
 
@@ -263,7 +292,7 @@ impl Checked {
             Trouble::Reached => words!("`story[{beat}].goal` is already reached without any changes.", beat),
             Trouble::Never => {
                 let text = Words::each(|lang| text.get(lang).trim_end_matches(lang.marks().stop).to_owned());
-                words!("{text}, but {reason}.", text, reason)
+                words!("{text}, but {reason}. The story stops before this step.", text, reason)
             }
             Trouble::TooLong | Trouble::Nowhere | Trouble::Elsewhere | Trouble::Open => return None,
         })

@@ -23,6 +23,9 @@ impl Claim {
         if *self == Self::CLEAN {
             return words!("No property is ever violated.");
         }
+        if let Some(anchor) = self.anchor() {
+            return words!("the step waits until {what}.", what = anchor.text(spec));
+        }
         let subject = self.what.text(spec, sites);
         let times = match (self.at_least, self.at_most) {
             (_, Some(0)) => words!("never"),
@@ -135,7 +138,7 @@ impl Cue {
         let what = if let What::Rule { rule, .. } = self.when.what {
             deed(run, told.event + u32::from(self.before), rule)
         } else {
-            None
+            self.when.anchor().map(|anchor| anchor.text(run.spec()))
         };
         let what = what.unwrap_or_else(|| self.when.what.text(run.spec(), sites(run)));
         // Chinese has a space after Latin letters.

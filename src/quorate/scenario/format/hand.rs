@@ -108,7 +108,7 @@ forms! {
     }
 
     /// A kind of message of the protocol.
-    struct MessageKind: u8 {
+    pub(in crate::scenario) struct MessageKind: u8 {
         read(place, run) => {
             let (kinds, names): (Vec<u8>, Vec<&str>) = run.spec().message_kinds().unzip();
             Ok(kinds[place.choice(&names)?])

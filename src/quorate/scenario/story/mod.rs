@@ -13,27 +13,29 @@
 //!  "hint": "The other four have exactly 5 votes.", "solution": {"weights": [4, 1, 1, 1, 1]}}
 //! ```
 //!
-//! A beat is tied to an event, not to a time: `when` and `before` are claims, counted from the beat before,
+//! A beat is usually tied to an event: `when` and `before` are claims, counted from the beat before,
 //! and the beat is told at the event that makes its claim true. So a story still works with another seed, or
-//! if a crash is moved.
+//! if a crash is moved. They may also be anchors: `{"at": 900}`, `{"message": "Prepare"}` or `{"change": 1}`.
 //!
 //! A story never says what is not true of the run. It stops before a beat whose event does not happen, or is
 //! brought about by other answers than those of `heard`, or whose voters have other weights than the sentence
 //! counts (`3 + 2 = 5`, `3 of 5`). The later beats depend on it, so from there on the narrator continues
 //! alone.
 
+pub(super) mod anchor;
 pub(super) mod handout;
 pub(super) mod said;
 pub(super) mod solution;
 pub(super) mod told;
 
-use super::claims::claim::{CLAIMS, ClaimForm};
+use super::claims::claim::CLAIMS;
 use super::format::document::{self, EDITABLE, OF_TOPOLOGY, to_json};
 use super::format::form::*;
 use super::format::marks::{ALIAS, FITTED, RUN, SAID, SHOWN};
 use super::{ANSWERS_MAX, BEATS_MAX, Claim, Found, GOALS_MAX, GRADE_MAX, SAY_MAX, Staging, View};
 use crate::model::{Lang, NodeSet};
 use crate::script;
+use anchor::CueForm;
 use serde_json::{Map, Value, json};
 
 /// A story step.
@@ -65,7 +67,8 @@ impl Beat {
 /// The event at which a beat is told.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cue {
-    /// The claim that the event makes true.
+    /// The claim that the event makes true. A time, a message or a change of weights is stored as a claim about a fault
+    /// with a reserved number, which is valid only in a cue.
     pub when: Claim,
     /// Whether the run stops just before the event instead of after it.
     pub before: bool,
@@ -198,6 +201,7 @@ impl Scenario {
             let claims = if let Task::Reach(goal) = &beat.task { &goal.claims[..] } else { &[] };
             claims.iter().all(|claim| claim.fits(nodes, clients))
                 && beat.cue.is_none_or(|cue| cue.when.fits(nodes, clients))
+                && beat.cue.and_then(|cue| cue.when.anchor()).is_none_or(|anchor| anchor.fits(nodes))
                 && beat.show.or(beat.heard).minus(NodeSet::full(nodes)).is_empty()
         };
         story.iter().filter(fits).cloned().collect()
@@ -305,11 +309,11 @@ object! {
     /// A story step.
     struct BeatForm: (Beat, View, bool, Words) as "beat", |fields, run|
     [(Beat { cue, say, more, show, heard, task }, view, poster, why)] => {
-        /// A claim describing the event that triggers this step. Events are counted from the previous step.
-        when: ClaimForm.optional(), in cue: [Some(Cue { when, before: false })],
+        /// The event or time that triggers this step. Events are counted from the previous step.
+        when: CueForm.optional(), in cue: [Some(Cue { when, before: false })],
             wrong if when.is_some_and(has_no_event) => an_event();
         /// Like `when`, but the run stops before that event.
-        before: ClaimForm.optional(), in cue: [Some(Cue { when: before, before: true })],
+        before: CueForm.optional(), in cue: [Some(Cue { when: before, before: true })],
             absent if when.is_some() => words!("omitted, because `when` is set"),
             wrong if before.is_some_and(has_no_event) => an_event();
         /// The caption.
@@ -325,7 +329,9 @@ object! {
         /// The nodes whose replies trigger the event. The story ends before this step if other nodes trigger
         /// it, or if these nodes' votes do not match the numbers in the caption (such as 3 + 2 = 5, or 3 of
         /// 5).
-        heard: Nodes.or(NodeSet::EMPTY);
+        heard: Nodes.or(NodeSet::EMPTY),
+            absent if when.or(before).is_some_and(|cue| cue.anchor().is_some()) =>
+                words!("omitted unless the step waits for a claim");
         /// The possible answers to a question, exactly one of which is correct. Playback waits for the reader
         /// to answer.
         answers: Answers.optional(), in task: [Task::Answer(Question { answers, .. })];

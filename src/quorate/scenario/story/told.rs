@@ -2,6 +2,7 @@
 
 use super::{Beat, Cue, Task};
 use crate::model::{NodeId, NodeSet, Notice, Time};
+use crate::scenario::format::document::READERS;
 use crate::scenario::format::fault;
 use crate::scenario::{Census, Claim, Faults, Scenario, What};
 use crate::sim::{Cluster, Detail, FaultKind, Kind, Record};
@@ -35,8 +36,10 @@ pub(in crate::scenario) fn told_by(
     run: &dyn Cluster,
 ) -> Vec<Option<Told>> {
     let mut last = Some(Told { at: start, event: run.trace().events_until(start) });
+    let mut last_cue = None;
     let place = |beat: &Beat| {
-        last = last.and_then(|last| beat.after(last, census, run));
+        last = last.and_then(|last| beat.after(last, last_cue, census, run));
+        last_cue = beat.cue.or(last_cue);
         last
     };
     story.iter().map(place).collect()
@@ -59,7 +62,7 @@ fn comes_with(voters: NodeSet, run: &dyn Cluster, node: NodeId, after: u32, even
 
 impl Told {
     /// The moment just before the event.
-    fn before(self, run: &dyn Cluster) -> Self {
+    pub(super) fn before(self, run: &dyn Cluster) -> Self {
         let event = self.event.saturating_sub(1);
         let at = run.trace().event(event).first().map_or(Time(0), |record| record.at());
         Self { at: Time(self.at.0.saturating_sub(1)).max(at), event }
@@ -69,8 +72,11 @@ impl Told {
 impl Beat {
     /// The moment at which the beat is told in a run, if the beat before it was told at `last`; `None` if its event
     /// does not happen or what it says is not true.
-    fn after(&self, last: Told, census: &Census, run: &dyn Cluster) -> Option<Told> {
+    fn after(&self, last: Told, last_cue: Option<Cue>, census: &Census, run: &dyn Cluster) -> Option<Told> {
         let Some(Cue { when, before }) = self.cue else { return Some(last) };
+        if let Some(anchor) = when.anchor() {
+            return (READERS.get()?.find_anchor)(anchor, before, last_cue == self.cue, last, run);
+        }
         let (at, event, node) = when.comes_true(census, run, last.event + 1)?;
         let hit = Told { at, event };
         let is_so = node.is_none_or(|node| self.is_so(run, node, last.event, event));
@@ -107,7 +113,8 @@ impl Beat {
         let (now, until) = run.moment();
         let trace = run.trace();
         let until = until.min(trace.events_until(now));
-        let told = told(&scenario.story, scenario.start, run).into_iter().flatten();
+        let told =
+            told(&scenario.story, scenario.start, run).into_iter().flatten().filter(|told| told.at <= now);
         let first = trace.events_until(scenario.start);
         let last = told.map(|told| told.event).filter(|event| *event <= until).fold(first, u32::max);
         let cue = |event: u32, least: Notice| {

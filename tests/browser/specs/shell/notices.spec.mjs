@@ -25,6 +25,12 @@ test("a lesson with a bad solution opens, with a notice that names the place", a
   await expect(alert(page)).toContainText("`story[1].solution` does not reach the goal.");
 });
 
+test("an embed warns about unnamed nodes and a story that stops early", async ({ page }) => {
+  const scenario = { version: 1, protocol: "raft", nodes: 3, names: ["a"], duration: 50, story: [{ when: { at: 90 }, say: "Look." }] };
+  await page.goto(`./?embed#json=${encodeURIComponent(JSON.stringify(scenario))}`);
+  await expect(page.locator(".toast")).toContainText(["`names` covers 1 of the 3 nodes", "the run ends at 50 ms"]);
+});
+
 test("a lesson whose story does not come true opens, with a notice that names the step", async ({ page }) => {
   await open(page, run({ duration: 50, story: [{ say: "Look." }, { when: { rule: "BecomeLeader" }, say: "It leads." }] }));
   await expect(alert(page)).toContainText("This lesson contains an error: `story[1].when`");
