@@ -164,3 +164,49 @@ fn quorum_analyses_a_scenario_with_its_weights_rule_and_names() {
     let (code, _, errors) = ran(&here, "quorum broken");
     assert!(code == 2 && errors.contains("weights") && !errors.contains("expected one of"), "{errors}");
 }
+
+#[test]
+fn new_starts_a_valid_scenario_and_never_overwrites() {
+    let here = folder("new", &[("mine.json", "mine")]);
+    for from in quorate::catalogue::PROTOCOLS.iter().map(|entry| entry.id).chain(["raft/leader-crash"]) {
+        let file = from.replace('/', "-") + ".json";
+        assert_eq!(ran(&here, &format!("new {file} --from {from}")).0, 0);
+        let (code, out, errors) = ran(&here, &format!("verify {file}"));
+        assert!(code == 0 && !errors.contains("warning"), "{out}{errors}");
+    }
+    assert_eq!([ran(&here, "new mine.json").0, ran(&here, "new other --from raft").0], [2, 2]);
+    assert_eq!(fs::read_to_string(here.join("mine.json")).expect("a file"), "mine");
+}
+
+#[test]
+fn commands_warn_once_about_unnamed_nodes_and_a_broken_story() {
+    let document = r#"{"version": 1, "protocol": "raft", "duration": 100, "nodes": 3,
+        "names": ["a", "b"], "story": [{"when": {"at": 200}, "say": "Look."}]}"#;
+    let here = folder("warnings", &[("my.json", document), ("told.json", &document.replace("200", "50"))]);
+    for command in ["run", "tell", "render", "link", "unlink", "quorum", "compare --protocols raft"] {
+        let (code, _, errors) = ran(&here, &format!("{command} my.json"));
+        let count = |field| errors.matches(&format!("quorate: warning: my.json: `{field}`")).count();
+        assert_eq!((code, count("names"), count("story[0].when")), (0, 1, 1), "{command}: {errors}");
+    }
+    let (code, out, errors) = ran(&here, "verify told.json");
+    assert!(code == 0 && out.ends_with(", with warnings\n"), "{out}");
+    assert!(errors.starts_with("quorate: warning: told.json:2: `names`"), "{errors}");
+}
+
+#[test]
+fn settings_are_listed_with_their_values() {
+    let all: Value =
+        serde_json::from_str(&ran(&folder("settings", &[]), "protocols --json").1).expect("JSON");
+    let election = all[0]["settings"].as_array().into_iter().flatten().find(|one| one["id"] == "election");
+    let values = &election.expect("a setting of Raft")["values"];
+    assert_eq!([&values["type"], &values["default"]], [&json!("range"), &json!([150, 300])]);
+}
+
+#[test]
+fn a_cluster_keeps_its_title() {
+    let here =
+        folder("title", &[("c.json", r#"{"title": "Orders", "system": "etcd", "nodes": [{"name": "a"}]}"#)]);
+    for line in ["survive c.json", "survive c.json --cluster", "unlink c.json"] {
+        assert!(ran(&here, line).1.contains("Orders"), "{line}");
+    }
+}

@@ -9,7 +9,7 @@ const forms = (shape) => shape.oneOf ?? shape.anyOf ?? [shape];
 const definition = (shape) => shape.$ref?.split("/").pop();
 const described = ({ description = "" }) => say(description).replaceAll("*", "\\*");
 /** Definitions that the page about stories has; all others are on the page about scenarios. */
-const OF_STORY = ["beat", "claim"];
+const OF_STORY = ["beat", "anchor", "claim"];
 
 /** The values that a shape allows, in a few words. */
 function values(shape) {
@@ -75,9 +75,3 @@ const PARTS = {
 };
 
 export const schemaPart = (name) => PARTS[name]();
-
-/** The values that a setting of a protocol allows. */
-export function settingValues(protocol, setting) {
-  const { then } = schema().$defs.own.allOf.find((one) => one.if.properties.protocol.const === protocol);
-  return `<small>${withDefault(then.properties.settings.properties[setting])}</small>`;
-}

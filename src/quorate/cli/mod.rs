@@ -75,6 +75,7 @@ Exit codes:
   130  interrupted by Ctrl-C (143 for SIGTERM); find and sweep print partial results first
 
 Examples:
+  quorate new my.json --from paxos     start a scenario file
   quorate serve my.json --open         open the playground and watch the file for changes
   quorate run raft/first-election | head
   quorate run my.json --seed 7 --until 900 --json
@@ -242,10 +243,17 @@ enum Command {
     },
     /// Print the JSON Schema for scenario files.
     Schema,
-    /// Create a Rust package for your own protocol, with tests, a CLI and a playground.
+    /// Create a scenario file, or a Rust package for your own protocol.
+    ///
+    /// A package includes tests, a CLI and a playground. Existing files are never overwritten.
     New {
-        /// The folder to create. Its name becomes the name of the protocol, such as my-protocol.
+        /// A scenario file, such as my.json, or a package folder named after its protocol, such as
+        /// my-protocol.
+        #[arg(value_name = "PATH")]
         folder: PathBuf,
+        /// Start the scenario file from this protocol (by default, raft), or copy this gallery scenario.
+        #[arg(long, value_name = "NAME")]
+        from: Option<String>,
     },
 }
 
@@ -418,7 +426,7 @@ impl Command {
                 Ok(0)
             }
             Self::Protocols { json } => protocols::list(json, lang, out),
-            Self::New { folder } => new::package(&folder, lang, out),
+            Self::New { folder, from } => new::create(&folder, from.as_deref(), lang, out),
             Self::Schema => {
                 out.write_all(scenario::schema().as_bytes())?;
                 Ok(0)

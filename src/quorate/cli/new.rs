@@ -1,11 +1,12 @@
-//! `quorate new`: writes a package for a protocol of one's own.
+//! `quorate new`: writes a scenario file, or a package for a protocol of one's own.
 
-use super::Failure;
 use super::page::SOURCE;
+use super::{Failure, source};
 use crate::catalogue;
 use crate::model::{Lang, Spec, said};
+use crate::scenario::{Scenario, to_json_pretty};
 use std::fs;
-use std::io::Write;
+use std::io::{ErrorKind, Write};
 use std::path::Path;
 
 /// The files of the package. Its protocol is called `my-protocol` in them.
@@ -24,7 +25,61 @@ const RESERVED: &str = "abstract alloc as async await become box break build con
     pub ref return self static std struct super test trait true try type typeof unsafe unsized use virtual where while \
     yield quorate quorate-kit quorate-lab quorate-page quorate-protocols";
 
-pub(crate) fn package(folder: &Path, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
+pub(crate) fn create(
+    path: &Path,
+    from: Option<&str>,
+    lang: Lang,
+    out: &mut impl Write,
+) -> Result<u8, Failure> {
+    if path.extension().is_some_and(|ending| ending.eq_ignore_ascii_case("json")) {
+        scenario(path, from.unwrap_or("raft"), lang, out)
+    } else if from.is_some() {
+        Err(Failure::Input(said!(lang, "--from requires a file name that ends in .json.")))
+    } else {
+        package(path, lang, out)
+    }
+}
+
+fn scenario(file: &Path, from: &str, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
+    let text = match catalogue::find(from) {
+        Some(entry) => starter(entry.id, lang),
+        None => to_json_pretty(&Scenario { id: String::new(), ..source::scenario(from, lang)?.0 }),
+    };
+    let path = file.display();
+    fs::File::create_new(file).and_then(|mut file| file.write_all(text.as_bytes())).map_err(|error| {
+        Failure::Input(match error.kind() == ErrorKind::AlreadyExists {
+            true => said!(lang, "{path}: the file already exists.", path),
+            false => format!("{path}: {error}."),
+        })
+    })?;
+    let said = said!(lang, "Created {path}. To watch it while you edit:", path);
+    writeln!(out, "{said}\n\n  quorate serve {path} --open")?;
+    Ok(0)
+}
+
+/// A short scenario with a fault and a story, which is valid for every protocol.
+fn starter(protocol: &str, lang: Lang) -> String {
+    let title = said!(lang, "A node crashes");
+    let up = said!(lang, "All nodes are running.");
+    let down = said!(lang, "One node crashes.");
+    format!(
+        r#"{{
+  "version": 1,
+  "title": "{title}",
+  "protocol": "{protocol}",
+  "nodes": 5,
+  "duration": 2000,
+  "faults": [{{"crash": "S1", "from": 1000}}],
+  "story": [
+    {{"when": {{"at": 500}}, "say": "{up}"}},
+    {{"when": {{"fault": "crash"}}, "say": "{down}"}}
+  ]
+}}
+"#
+    )
+}
+
+fn package(folder: &Path, lang: Lang, out: &mut impl Write) -> Result<u8, Failure> {
     let (id, path) =
         (folder.file_name().and_then(|name| name.to_str()).unwrap_or_default(), folder.display());
     let refusal = if !Spec::is_id(id) {

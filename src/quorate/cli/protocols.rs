@@ -3,7 +3,7 @@
 use super::Failure;
 use crate::catalogue::{Entry, PROTOCOLS};
 use crate::model::PropertyKind;
-use crate::model::{Lang, MessageWord, Text};
+use crate::model::{Lang, MessageWord, SettingKind, Span, Text};
 use crate::scenario::gallery;
 use serde_json::{Value, json};
 use std::io::Write;
@@ -22,6 +22,30 @@ fn all<T>(items: impl IntoIterator<Item = T>, one: impl Fn(T) -> Value) -> Value
     items.into_iter().map(one).collect()
 }
 
+/// The type, range and default of a setting. Times are in ms.
+fn values(kind: &SettingKind) -> Value {
+    let ms =
+        |span: Span| if span.0.is_multiple_of(1_000) { json!(span.0 / 1_000) } else { json!(span.as_ms()) };
+    match *kind {
+        SettingKind::Span { least, most, default } => {
+            json!({ "type": "time", "min": ms(least), "max": ms(most), "default": ms(default) })
+        }
+        SettingKind::Range { least, most, default } => {
+            let default = [default.least, default.most].map(ms);
+            json!({ "type": "range", "min": ms(least), "max": ms(most), "default": default })
+        }
+        SettingKind::Number { least, most, default } => {
+            json!({ "type": "integer", "min": least, "max": most, "default": default })
+        }
+        SettingKind::Switch { default } => json!({ "type": "boolean", "default": default }),
+        SettingKind::Choice { options, default } => {
+            let choices = all(options, |option| option.id.into());
+            json!({ "type": "choice", "default": choices[usize::from(default)], "choices": choices })
+        }
+        SettingKind::Links => json!({ "type": "links", "default": [] }),
+    }
+}
+
 fn described(entry: &Entry, lang: Lang) -> Value {
     let item = |id: &str, name: &str, about: &str| json!({ "id": id, "name": name, "about": about });
     let word = |id: &str, name: Text, about: &str| item(id, name.get(lang), about);
@@ -38,7 +62,11 @@ fn described(entry: &Entry, lang: Lang) -> Value {
         "about": spec.summary.get(lang),
         "scenarios": all(scenarios, |(id, one)| item(id, one.title.get(lang), "")),
         "phases": all(spec.phases, |one| word(one.id, one.name, "")),
-        "settings": all(spec.settings, |one| word(one.id, one.name, one.help.get(lang))),
+        "settings": all(spec.settings, |one| {
+            let mut setting = word(one.id, one.name, one.help.get(lang));
+            setting["values"] = values(&one.kind);
+            setting
+        }),
         "flaws": all(spec.flaws, |one| word(one.id, one.name, one.breaks)),
         "roles": all(spec.roles, |one| word(one.id, one.name, "")),
         "messages": all(spec.messages, |one| word(one.name, one.label, &facts(one))),

@@ -136,6 +136,7 @@ fn of_scenario(
     lang: Lang,
     out: &mut impl Write,
 ) -> Result<u8, Failure> {
+    source::warn(name, scenario, lang);
     if let Some(why) = crate::survive::lacks_run(scenario) {
         return Err(Failure::Input(format!("{name}: {}", why.get(lang))));
     } else if scenario.has_copies() {

@@ -80,7 +80,12 @@ pub(super) fn serve(
     }
     out.flush()?;
     // The file may still be mended.
-    followed.and_then(|file| source::read(file, lang).err()).inspect(|failure| complain(failure));
+    if let Some(file) = followed {
+        match source::read(file, lang) {
+            Ok((scenario, _)) => source::warn(file, &scenario, lang),
+            Err(failure) => complain(&failure),
+        }
+    }
     if options.open && open::that_detached(&link).is_err() {
         complain(&said!(lang, "warning: could not open a browser."));
     }

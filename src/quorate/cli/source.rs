@@ -1,15 +1,42 @@
 //! Reads scenarios from a file, standard input, the gallery or a link.
 
 use super::recognise::{Content, misplaced};
-use super::{Failure, input};
+use super::{Failure, complain, input};
 use crate::history::{BYTES_MAX, recording};
 use crate::model::{Lang, Time, said};
-use crate::scenario::{self, DOCUMENT_MAX, Scenario};
+use crate::scenario::{self, DOCUMENT_MAX, Scenario, Words};
 use crate::survive;
 use std::path::Path;
 
-/// The scenario for an argument, and the moment if it is a link that names one.
+/// The scenario for an argument, and the moment if it is a link that names one. Prints its warnings.
 pub(crate) fn scenario(word: &str, lang: Lang) -> Result<(Scenario, Option<Time>), Failure> {
+    without_warnings(word, lang).inspect(|(scenario, _)| warn(word, scenario, lang))
+}
+
+/// Prints the ways in which a scenario differs from what its author wrote. It never runs a script, which may hang.
+pub(super) fn warn(word: &str, scenario: &Scenario, lang: Lang) {
+    scenario.warnings().iter().for_each(|why| print_warning(label(word), why, lang));
+    if !scenario.has_script() {
+        warn_of_story(word, scenario, lang);
+    }
+}
+
+fn warn_of_story(word: &str, scenario: &Scenario, lang: Lang) {
+    // Tests check the stories of the gallery.
+    if !scenario.story.is_empty()
+        && scenario::find(word).is_none()
+        && let Some(why) = scenario.story_warning(&*scenario.short_run().0)
+    {
+        print_warning(label(word), &why, lang);
+    }
+}
+
+pub(super) fn print_warning(name: &str, why: &Words, lang: Lang) {
+    complain(&said!(lang, "warning: {name}: {why}", name, why = why.get(lang)));
+}
+
+/// Like [`scenario`], for `verify`, which reports warnings with their lines.
+pub(crate) fn without_warnings(word: &str, lang: Lang) -> Result<(Scenario, Option<Time>), Failure> {
     let (scenario, at) = read(word, lang)?;
     simulated(word, &scenario, lang)?;
     Ok((scenario, at))
@@ -31,10 +58,15 @@ pub(crate) fn simulated(name: &str, scenario: &Scenario, lang: Lang) -> Result<(
 /// Like [`scenario`], for a run that is played: the argument may also be a recording, but no cluster without a run.
 pub(crate) fn played(word: &str, lang: Lang) -> Result<(Scenario, Option<Time>), Failure> {
     let (scenario, at) = read(word, lang)?;
-    match survive::lacks_run(&scenario) {
-        Some(why) => Err(Failure::Input(format!("{word}: {}", why.get(lang)))),
-        None => Ok((scenario, at)),
+    if let Some(why) = survive::lacks_run(&scenario) {
+        return Err(Failure::Input(format!("{word}: {}", why.get(lang))));
     }
+    warn(word, &scenario, lang);
+    // The command is about to run the script anyway.
+    if scenario.has_script() {
+        warn_of_story(word, &scenario, lang);
+    }
+    Ok((scenario, at))
 }
 
 pub(super) fn read(word: &str, lang: Lang) -> Result<(Scenario, Option<Time>), Failure> {
