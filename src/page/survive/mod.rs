@@ -110,6 +110,12 @@ pub(crate) fn Survive(props: &PanelProps) -> Html {
     }
 }
 
+/// Hides content until the reader asks for it. An embed then requests more height.
+fn folded(host: &Host, summary: &str, content: Html) -> Html {
+    let host = host.clone();
+    html! { <details ontoggle={move |_| host.refresh()}><summary>{ summary.to_owned() }</summary>{ content }</details> }
+}
+
 fn answer(host: &Host, known: &Known, figures: Option<&Words>, may: bool, lang: Lang) -> Html {
     let Answered { cluster, survey, model, compared } = &*known.0;
     let shown = host.read(|session| cluster.shown(session.scenario(), &survey.rows));
@@ -158,14 +164,24 @@ fn answer(host: &Host, known: &Known, figures: Option<&Words>, may: bool, lang: 
     // An open editor would push the worst finding out of sight.
     let findings = html! { <div key="findings">{ weakness }{ of_import }</div> };
     let (above, below) = if asks { (Some(findings), None) } else { (None, Some(findings)) };
+    let notes = html! {
+        <>
+            <p class="hint survive-model">{ about }</p>
+            <ul class="survive-notes hint">{ for notes.map(note) }</ul>
+        </>
+    };
     let summary = html! {
         <div key="answer" class="survive-answer">
-            <h2>{ title }</h2>
+            if cluster.title.is_empty() {
+                <h2>{ title }</h2>
+            } else {
+                <h2>{ cluster.title.clone() }</h2>
+                <p class="hint">{ title }</p>
+            }
             <p class="hint">{ survey.rule.get(lang) }</p>
             <div>{ below }</div>
             <Table host={host.clone()} known={known.clone()} {shown} {lang} />
-            <p class="hint survive-model">{ about }</p>
-            <ul class="survive-notes hint">{ for notes.map(note) }</ul>
+            { if host.is_embedded() { folded(host, words::NOTES.get(lang), notes) } else { notes } }
         </div>
     };
     html! { <div>{ for above.into_iter().chain(editor).chain([summary]) }</div> }

@@ -1,14 +1,18 @@
 //! The table of losses. A row plays its run.
 
-use super::{Known, words};
+use super::{Known, folded, words};
 use crate::controls::with_code;
 use crate::host::Host;
 use crate::platform::dom;
+use crate::words::say;
 use quorate::model::Lang;
 use quorate::scenario::Words;
 use quorate::session::Action;
 use quorate::survive::{Answer, Row};
 use yew::prelude::*;
+
+/// The number of rows that an embed shows before the fold.
+const EMBEDDED_ROWS: usize = 4;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct TableProps {
@@ -33,7 +37,16 @@ pub(super) fn Table(props: &TableProps) -> Html {
     };
     let own = picked.as_ref().filter(|(of, _)| of == known).map(|(_, place)| *place);
     let shown = own.filter(is_open).or(props.shown);
-    let line = |(place, row): (usize, &Row)| {
+    // The rows keep their order when the reader picks another one.
+    let opening = *use_memo(known.clone(), |_| props.shown);
+    let mut order: Vec<usize> = (0..rows.len()).collect();
+    let is_folded = host.is_embedded() && rows.len() > EMBEDDED_ROWS + 1;
+    if is_folded {
+        order.sort_by_cached_key(|place| if opening == Some(*place) { 0 } else { rank(&rows[*place]) });
+    }
+    let (first, rest) = order.split_at(if is_folded { EMBEDDED_ROWS } else { rows.len() });
+    let line = |&place: &usize| {
+        let row = &rows[place];
         let lacks = refused.as_ref().filter(|(of, own, _)| of == known && *own == place);
         let (host, known, picked, refused) = (host.clone(), known.clone(), picked.clone(), refused.clone());
         let onclick = Callback::from(move |_| {
@@ -48,7 +61,7 @@ pub(super) fn Table(props: &TableProps) -> Html {
             Answer::No => ("bad", "✕"),
             Answer::Depends | _ => ("open", "?"),
         };
-        let begins = place > 0 && rows[place - 1].group != row.group;
+        let begins = !is_folded && place > 0 && rows[place - 1].group != row.group;
         html! {
             <li key={place} class={classes!(begins.then_some("begins"))}>
                 <button type="button" aria-pressed={(shown == Some(place)).to_string()} {onclick}>
@@ -65,11 +78,26 @@ pub(super) fn Table(props: &TableProps) -> Html {
             </li>
         }
     };
+    let more = say(words::MORE_ROWS, lang, &[("n", &rest.len().to_string())]);
     html! {
         <div class="survive-table">
             <p aria-hidden="true"><span>{ words::IF_LOST.get(lang) }</span><span>{ words::THEN.get(lang) }</span></p>
-            <ul aria-label={words::ROWS.get(lang)}>{ for rows.iter().enumerate().map(line) }</ul>
+            <ul aria-label={words::ROWS.get(lang)}>{ for first.iter().map(line) }</ul>
+            if is_folded {
+                { folded(host, &more, html! { <ul>{ for rest.iter().map(line) }</ul> }) }
+            }
         </div>
+    }
+}
+
+/// Ranks failures that endanger data first, then those that may stop writes, then harmless ones.
+fn rank(row: &Row) -> u64 {
+    if row.is_split_brain || row.loses_writes == Answer::Yes {
+        1
+    } else if row.outcome.writes == Answer::Yes {
+        3
+    } else {
+        2
     }
 }
 

@@ -6,6 +6,8 @@ crate::words::words! {
     IF_LOST: "If you lose";
     THEN: "the cluster";
     ROWS: "Failures and their effect on the cluster. Select a row to play its run.";
+    MORE_ROWS: "Other failures ({n})";
+    NOTES: "Assumptions and notes";
     READY: "Ready-made clusters…";
     PASTE: "Paste your own";
     PASTE_HELP: "zoo.cfg, corosync.conf, genesis.json, controller.quorum.voters, sentinel.conf with redis.conf, or the output of rs.conf(), etcdctl member list, pvecm status, consul operator raft list-peers, patronictl list with show-config, or kafka-topics --describe. Nothing leaves the browser, and addresses and keys are never included in links.";

@@ -120,7 +120,8 @@ pub(crate) fn answer(options: Options, lang: Lang, out: &mut impl Write) -> Resu
         None if options.cluster => cluster.to_text(),
         None if options.advised => advised(&cluster, lang),
         None if steps.is_empty() && options.json => format!("{}\n", cluster.survey().to_json(&cluster, lang)),
-        None if steps.is_empty() => cluster.survey().to_text(lang),
+        None if steps.is_empty() && cluster.title.is_empty() => cluster.survey().to_text(lang),
+        None if steps.is_empty() => format!("{}\n\n{}", cluster.title, cluster.survey().to_text(lang)),
         None if options.json => format!("{}\n", cluster.after_json(&steps, lang).map_err(refused)?),
         None => cluster.after_text(&steps, lang).map_err(refused)?,
     };

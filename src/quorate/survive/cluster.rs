@@ -78,6 +78,8 @@ pub struct Latency {
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Cluster {
+    /// The heading of its table; empty if it has none.
+    pub title: String,
     /// The system that it runs.
     pub system: System,
     /// Its nodes.
@@ -113,6 +115,13 @@ impl Cluster {
     /// A cluster without sites and options.
     #[must_use]
     pub fn new(system: System, nodes: Vec<Member>) -> Self {
-        Self { system, nodes, sites: Vec::new(), latencies: Vec::new(), options: Map::new() }
+        Self {
+            title: String::new(),
+            system,
+            nodes,
+            sites: Vec::new(),
+            latencies: Vec::new(),
+            options: Map::new(),
+        }
     }
 }

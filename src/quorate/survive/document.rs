@@ -4,10 +4,10 @@ use super::system::ALIASES;
 use super::{Cluster, Latency, Member, NAME_MAX, OptionKind, SITES_MAX, System};
 use crate::model::Span;
 use crate::quorum::Stake;
-use crate::scenario::{Fields, Place, Refusal, parse, version, words};
+use crate::scenario::{Fields, Place, Refusal, TITLE_MAX, parse, version, words};
 use serde_json::{Map, Value, json};
 
-const FIELDS: &[&str] = &["system", "nodes", "sites", "latencies", "options", "version", "$schema"];
+const FIELDS: &[&str] = &["title", "system", "nodes", "sites", "latencies", "options", "version", "$schema"];
 const NODE_FIELDS: &[&str] = &[
     "name", "site", "votes", "arbiter", "learner", "observer", "started", "priority", "group", "rack", "id",
 ];
@@ -39,6 +39,7 @@ impl Cluster {
         let fields = Place::root(value).fields(FIELDS)?;
         fields.get("version").as_ref().map(version).transpose()?;
         let mut cluster = Self::new(system(&fields.need("system"))?, Vec::new());
+        cluster.title = fields.get("title").map_or(Ok(""), |place| place.text(TITLE_MAX))?.to_owned();
         for site in fields.get("sites").map_or(Ok(Vec::new()), |sites| sites.items(0, SITES_MAX))? {
             cluster.sites.push(site.text(NAME_MAX)?.to_owned());
         }
@@ -61,6 +62,9 @@ impl Cluster {
     pub fn to_value(&self) -> Value {
         let nodes: Vec<Value> = self.nodes.iter().map(|node| self.node_value(node)).collect();
         let mut document = json!({"system": self.system.id(), "nodes": nodes});
+        if !self.title.is_empty() {
+            document["title"] = json!(self.title);
+        }
         let mut named = Vec::new();
         for site in self.nodes.iter().filter_map(|node| node.site) {
             if !named.contains(&site) {

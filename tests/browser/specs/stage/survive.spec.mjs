@@ -113,3 +113,15 @@ test("a pasted topic opens on its table, and its form speaks of a controller", a
   await button(page, "Nodes and settings").click();
   await expect(table(page).getByLabel("controller: Role").locator("option")).toHaveText(["broker", "controller"]);
 });
+
+test("an embedded cluster shows its title, and folds all but its weakest rows", async ({ page }) => {
+  const nodes = ["a", "a", "b", "b", "c"].map((zone, index) => ({ name: `consul-${index}`, site: `zone-${zone}` }));
+  await page.setViewportSize({ width: 358, height: 700 });
+  await page.goto(`./?embed#json=${encodeURIComponent(JSON.stringify({ title: "Three zones", system: "consul", nodes }))}&open=watch`);
+  await expect(table(page).getByRole("heading", { name: "Three zones" })).toBeVisible();
+  const rows = page.locator(".survive-table button:visible");
+  await expect(rows).toHaveCount(4);
+  await expect(rows.nth(1).locator(".good")).toHaveCount(0);
+  await table(page).getByText("Other failures").click();
+  await expect(rows.nth(5)).toBeVisible();
+});
