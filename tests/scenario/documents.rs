@@ -432,8 +432,9 @@ fn each_refusal_names_the_place_and_what_belongs_there() {
             "`by_hand[0].timer` must be one of \"Election\", ",
         ),
         (
-            hand(json!({ "propose": "S1", "write": { "value": "A" }, "at": 1 })),
-            "`by_hand[0].write.value` must be a value in lowercase letters (a, b… z, aa, ab…), but got \"A\".",
+            hand(json!({ "propose": "S1", "write": { "value": "<A>" }, "at": 1 })),
+            "`by_hand[0].write.value` must be a value of 1 to 24 letters, digits, spaces and “-_.:”, without a \
+             node ID, that a client or a manual request writes, but got \"<A>\".",
         ),
         (
             hand(json!({ "propose": "S1", "read": { "key": "q" }, "at": 1 })),

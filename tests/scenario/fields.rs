@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 const SAID: [&str; 10] =
     ["id", "title", "text", "start", "claims", "story", "stagings", "sweep", "next", "handout"];
 /// The members that change only what is shown.
-const SHOWN: [&str; 3] = ["names", "cluster", "as_written"];
+const SHOWN: [&str; 4] = ["names", "vocabulary", "cluster", "as_written"];
 
 /// Each member of a scenario by its name, as text.
 fn members(scenario: &Scenario) -> Vec<(&'static str, String)> {
@@ -21,7 +21,7 @@ fn members(scenario: &Scenario) -> Vec<(&'static str, String)> {
         }};
     }
     all!(
-        id title text weights names twins lies sites latencies arbiters priorities leader stops fork_stops other_manners cluster
+        id title text weights names vocabulary twins lies sites latencies arbiters priorities leader stops fork_stops other_manners cluster
         thresholds quorums as_written settings seed duration start network disk clocks logs timers_by_hand clients
         faults changes interventions claims beside story stagings sweep next handout recording
     )
@@ -56,6 +56,7 @@ fn samples() -> Vec<Sample> {
         ("nodes", json!(4)),
         ("weights", json!([2, 1, 1, 1, 1])),
         ("names", json!(["a", "b", "c", "d", "e"])),
+        ("words", json!({"leader": "primary"})),
         ("liars", liars.clone()),
         ("sites", sites.clone()),
         ("learners", json!(["S5"])),

@@ -1,9 +1,11 @@
-//! The names of nodes: they stand wherever ids may, unfit ones are refused, and they stay text in a picture.
+//! The names of nodes, clients, values and roles: they stand wherever ids may, unfit ones are refused,
+//! and they stay text in a picture.
 
 use quorate::ask::Run;
 use quorate::draw::{Picture, Seen, Show, Theme};
 use quorate::model::{Lang, NodeId};
-use quorate::scenario::{Refusal, Scenario, from_json, replay, to_json};
+use quorate::scenario::{Refusal, Scenario, find, from_json, gallery, replay, to_json};
+use quorate::session::{Action, Edit, Session};
 use quorate::sim::Frame;
 use quorate::sweep::{Axis, Sweep};
 use serde_json::{Value, json};
@@ -75,4 +77,115 @@ fn solutions_and_sweeps_go_on_working_when_nodes_are_named() {
         let sweep = Sweep::new(&lesson, vec![Axis::parse(path).expect("an axis")], 1, None).expect(path);
         assert_eq!(sweep.scenario(0).expect("a run").1.clocks[0].offset, 7_000);
     }
+}
+
+fn raft(mut document: Value) -> Result<Scenario, Refusal> {
+    (document["version"], document["protocol"]) = (1.into(), "raft".into());
+    from_json(&document.to_string())
+}
+
+fn sentinel_names() -> Scenario {
+    raft(json!({
+        "names": ["M1", "R2", "R3", "S1", "S2", "S3"],
+        "words": {"leader": {"en": "owner", "zh": "主节点"}, "follower": "secondary", "manual_client": "Bob", "keep": ["Audi S4"]},
+        "clocks": {"M1": {"offset": 1}, "S1": {"offset": 2}},
+        "quorums": {"elect": "majority(M1, R2, S1)", "commit": "dual"},
+        "clients": [{"name": "C1", "values": ["pizza", "42"], "limit": 2}],
+        "by_hand": [{"propose": "S1", "write": {"value": "Pad Thai"}, "at": 500}],
+        "story": [{"say": "S2 and S3 agree on a leader, “a”, c1 and an Audi S4."}],
+    }))
+    .expect("a scenario")
+}
+
+#[test]
+fn a_name_takes_precedence_over_an_id_and_survives_saving() {
+    let scenario = sentinel_names();
+    assert_eq!(
+        (scenario.weights.len(), scenario.clocks[0].offset, scenario.clocks[3].offset),
+        (6, 1_000, 2_000)
+    );
+    assert_eq!(from_json(&to_json(&scenario)).expect("a scenario"), scenario);
+    assert!(raft(json!({"names": ["", "S1"]})).is_err(), "the first node is still called S1");
+    assert!(scenario.with_name(NodeId(4), "other").is_err(), "the story's S2 would become the second node");
+}
+
+#[test]
+fn generated_text_gets_the_names_and_an_authors_text_does_not() {
+    let scenario = sentinel_names();
+    for (lang, text, shown) in [
+        (Lang::En, "S1 and S4 need a leader and followers.", "M1 and S1 need an owner and secondaries."),
+        (
+            Lang::En,
+            "Client 1 wrote “a” to a log; c2 read x = c.",
+            "C1 wrote “pizza” to a log; Bob read x = 42.",
+        ),
+        (
+            Lang::En,
+            "Leader Completeness, unclean.leader.election",
+            "Leader Completeness, unclean.leader.election",
+        ),
+        (Lang::Zh, "领导者写入 a：领导者完整性", "主节点写入 pizza：领导者完整性"),
+    ] {
+        assert_eq!(scenario.names(lang).apply(text), shown);
+    }
+    let sentence = scenario.story[0].say.get(Lang::En);
+    assert_eq!(scenario.names(Lang::En).apply(&scenario.quoted(sentence)), sentence);
+    assert_eq!(scenario.warnings(), []);
+}
+
+#[test]
+fn names_change_no_run_and_stay_with_their_client() {
+    let clients = json!([{"name": "Ann", "values": ["tea"], "limit": 1}, {"name": "Bo", "values": ["rice", "soup"], "limit": 2}]);
+    let scenario = raft(json!({"clients": clients})).expect("a scenario");
+    assert_eq!(
+        scenario.plan(),
+        raft(json!({"clients": [{"limit": 1}, {"limit": 2}]})).expect("a scenario").plan()
+    );
+    let (run, names) = (Run::of(&scenario).cluster, scenario.names(Lang::En));
+    let written =
+        run.history().requested().iter().filter(|command| names.client(command.request.client) == Some("Bo"));
+    assert_eq!(
+        written.filter_map(|command| Some(names.value(command.op.value()?))).collect::<Vec<_>>(),
+        ["rice", "soup"]
+    );
+    let mut session = Session::new(scenario.clone(), None);
+    session.apply(Action::Edit(Edit::Clients(scenario.clients[1..].to_vec()), None));
+    let saved: Value = serde_json::from_str(&to_json(session.scenario())).expect("JSON");
+    assert_eq!(saved["clients"], json!([clients[1]]));
+}
+
+#[test]
+fn ambiguous_names_of_clients_and_values_are_refused() {
+    for (clients, path) in [
+        (json!([{"name": "Ann"}, {"name": "Ann"}]), "clients[1].name"),
+        (json!([{"name": "c2"}]), "clients[0].name"),
+        (json!([{"values": ["tea", "tea"]}]), "clients[0].values[1]"),
+        (json!([{"values": ["b"]}]), "clients[0].values[0]"),
+    ] {
+        assert_eq!(raft(json!({"clients": clients})).expect_err(path).path, path);
+    }
+}
+
+#[test]
+fn a_run_that_differs_from_its_document_gets_a_warning() {
+    for (document, expected) in [
+        (json!({"names": ["a", "b", "c"]}), "also includes S4 and S5"),
+        (json!({"sites": {"east": ["S1", "S2", "S3"]}}), "leaves out S4 and S5"),
+        (json!({"nodes": 3, "names": ["a", "b", "c"], "title": "Amazon S3"}), "`words.keep`"),
+        (json!({"clients": [{"values": ["tea"]}]}), "`limit` to 1"),
+        (json!({"by_hand": [{"propose": "S1", "write": {"value": "tea"}, "at": 1}]}), "default client"),
+    ] {
+        let warnings = raft(document).expect(expected).warnings();
+        assert!(warnings.len() == 1 && warnings[0].en.contains(expected), "{warnings:?}");
+    }
+}
+
+#[test]
+fn the_gallery_has_no_warnings_even_after_a_node_is_renamed() {
+    for (id, scenario) in gallery() {
+        assert_eq!(scenario.warnings(), [], "{id}");
+    }
+    let renamed =
+        find("raft/leader-crash").expect("a story").with_name(NodeId(0), "fra").expect("a free name");
+    assert_eq!(from_json(&to_json(&renamed)).expect("a scenario").warnings(), []);
 }

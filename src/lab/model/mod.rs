@@ -55,6 +55,8 @@ pub use lie::{Forge, Forgery, Lie};
 pub use literals::Literals;
 pub use log::{Base, Entry, EntryId, Log, Term};
 pub use names::Names;
+#[doc(hidden)]
+pub use names::{Alias, AliasScope};
 pub use operation::{ClientId, Command, Deed, Key, Op, Outcome, RequestId, Value};
 #[doc(hidden)]
 pub use protocol::Agent;
@@ -81,6 +83,8 @@ pub use tree::{DEPTH_MAX, NAMES, Path, TreeOp};
 pub use version_vector::{Context, Version, VersionVector};
 pub use violation::{PropertyWord, Violation, Witness};
 pub use weight::Weight;
+#[doc(hidden)]
+pub use words::listed_with_and;
 pub use words::{Arg, ArgKind, Fact, Milli, Notice, Packed, RuleWord, VECTOR_SHOWN, fill, shown};
 #[doc(hidden)]
 pub use write_path::{OutageCause, WritePath};

@@ -1,18 +1,111 @@
-//! The names by which people know the nodes. Sentences are made with `S1`, `S2`…, and get these names when they are
-//! shown.
+//! Display names of nodes, clients, values and roles. Sentences are generated with `S1`, `c1`, `a` and the protocol's
+//! own words, and get these names once, when they are shown.
 
-use super::NodeId;
+use super::{ClientId, NodeId, Value};
 use std::ops::Range;
+
+/// The invisible marks around an author's text within a generated one: Unicode's directional isolates.
+const QUOTES: [char; 2] = ['\u{2068}', '\u{2069}'];
+const SPACES: [char; 2] = [' ', '\u{a0}'];
 
 /// The names of a cluster's nodes. A node without one is called by its id.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Names(Vec<String>);
+pub struct Names {
+    nodes: Vec<String>,
+    /// The first one that matches is used.
+    pub(super) aliases: Vec<Alias>,
+}
+
+/// A phrase, and the text that is shown in its place. An alias for itself protects a phrase from later aliases.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Alias {
+    pub phrase: String,
+    pub shown: String,
+    pub scope: AliasScope,
+}
+
+/// The places where an alias applies.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum AliasScope {
+    /// Generated text, except within identifiers such as `min-replicas-to-write`.
+    Prose,
+    /// Generated text, where the punctuation shows that the phrase is a value: `“a”`, `x = a`, `(a)`.
+    Value,
+    /// An author's text.
+    Authored,
+}
+
+impl Alias {
+    fn matches(&self, text: &str, start: usize, is_authored: bool) -> bool {
+        let (before, rest) = text.split_at(start);
+        let Some(after) = rest.strip_prefix(self.phrase.as_str()).filter(|_| !self.phrase.is_empty()) else {
+            return false;
+        };
+        let is_part = is_latin(last(before)) && is_latin(first(rest))
+            || is_latin(last(&self.phrase)) && is_latin(first(after));
+        if is_part || is_authored != (self.scope == AliasScope::Authored) {
+            return false;
+        }
+        match self.scope {
+            AliasScope::Authored => true,
+            AliasScope::Prose => !"-_.`".contains(last(before)) && !"-_`".contains(first(after)),
+            AliasScope::Value => {
+                let (left, right) =
+                    (last(before.trim_end_matches(SPACES)), first(after.trim_start_matches(SPACES)));
+                // Elsewhere, “a” may be an article, “s” a unit and “x” a key.
+                let stands_alone = !is_latin(right) && !left.is_ascii_digit() && !"'’/".contains(left);
+                let is_key = matches!(self.phrase.as_str(), "x" | "y" | "z");
+                "=→".contains(left)
+                    || "”→".contains(first(after))
+                    || stands_alone && !is_key && self.is_delimited(left, right)
+            }
+        }
+    }
+
+    fn is_delimited(&self, left: char, right: char) -> bool {
+        let is_word = self.phrase.len() > 1 && is_latin(left);
+        !is_word && (is_wide(right) || "\n).,;|）。，；：、（".contains(right))
+    }
+}
+
+fn first(text: &str) -> char {
+    text.chars().next().unwrap_or('\n')
+}
+
+fn last(text: &str) -> char {
+    text.chars().next_back().unwrap_or('\n')
+}
+
+const fn is_latin(letter: char) -> bool {
+    letter.is_ascii_alphanumeric()
+}
+
+/// Whether a character is a Chinese or Japanese letter.
+const fn is_wide(letter: char) -> bool {
+    matches!(letter, '\u{3040}'..='\u{9fff}')
+}
+
+/// Appends a text, with a space between Chinese and Latin letters, and none between Chinese characters.
+fn join(out: &mut String, text: &str, is_spaced: bool) {
+    let (head, tail) = (out.trim_end_matches(SPACES), text.trim_start_matches(SPACES));
+    if [last(head), first(tail)].iter().all(|letter| ('\u{2e80}'..='\u{9fff}').contains(letter)) {
+        out.truncate(head.len());
+        return out.push_str(tail);
+    }
+    let (left, right) = (last(out), first(text));
+    if is_spaced && (is_wide(left) && is_latin(right) || is_latin(left) && is_wide(right)) {
+        out.push(' ');
+    }
+    out.push_str(text);
+}
 
 impl Names {
     /// Names a node.
     pub(super) fn set(&mut self, node: NodeId, name: String) {
-        self.0.resize(self.0.len().max(node.index() + 1), String::new());
-        self.0[node.index()] = name;
+        self.nodes.resize(self.nodes.len().max(node.index() + 1), String::new());
+        self.nodes[node.index()] = name;
     }
 
     /// Replaces the names of the first nodes. An empty name replaces nothing.
@@ -27,47 +120,123 @@ impl Names {
     /// The name of a node.
     #[must_use]
     pub fn of(&self, node: NodeId) -> String {
-        self.0
+        self.nodes
             .get(node.index())
             .filter(|name| !name.is_empty())
             .map_or_else(|| node.to_string(), String::clone)
     }
 
-    /// A text with the name of each node in place of its id. No space stays between Chinese characters.
+    /// The name of a value, or else its letters.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn value(&self, value: Value) -> String {
+        let letters = value.to_string();
+        self.alias(&letters, AliasScope::Value).map_or(letters, str::to_owned)
+    }
+
+    /// The letters of the value that is shown as `name`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn letters<'a>(&'a self, name: &'a str) -> &'a str {
+        let is_it = |alias: &&Alias| alias.scope == AliasScope::Value && alias.shown == name;
+        self.aliases.iter().find(is_it).map_or(name, |alias| &alias.phrase)
+    }
+
+    /// The name of a client, if it has one.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn client(&self, client: ClientId) -> Option<&str> {
+        self.alias(&format!("c{}", client.0 + 1), AliasScope::Prose)
+    }
+
+    fn alias(&self, phrase: &str, scope: AliasScope) -> Option<&str> {
+        Some(&self.aliases.iter().find(|alias| alias.scope == scope && alias.phrase == phrase)?.shown)
+    }
+
+    /// A generated text with the name of each node in place of its id, and with the scenario's words for clients, values
+    /// and roles. No space stays between Chinese characters. Apply it only once, because a name can be another node's id.
     #[must_use]
     pub fn apply(&self, text: &str) -> String {
-        let (mut out, mut done) = (String::with_capacity(text.len()), 0);
-        let is_wide = |letter: char| ('\u{2e80}'..='\u{9fff}').contains(&letter);
-        let spaces = [' ', '\u{a0}'];
-        if !self.0.is_empty() {
-            for (range, node) in Self::ids(text) {
-                let (name, rest) = (self.of(node), text[range.end..].trim_start_matches(spaces));
-                out.push_str(&text[done..range.start]);
-                if name.starts_with(is_wide) && out.trim_end_matches(spaces).ends_with(is_wide) {
-                    out.truncate(out.trim_end_matches(spaces).len());
-                }
-                out.push_str(&name);
-                let is_joined = name.ends_with(is_wide) && rest.starts_with(is_wide);
-                done = if is_joined { text.len() - rest.len() } else { range.end };
-            }
+        if self.aliases.is_empty() {
+            return self.replaced(text, false);
         }
-        out + &text[done..]
+        let mut out = String::new();
+        for (index, part) in text.split(QUOTES).enumerate() {
+            out.push_str(&self.replaced(part, index % 2 == 1));
+        }
+        out
+    }
+
+    /// An author's text as it is shown. Only node ids are replaced, unless they are names or the author keeps them.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn authored(&self, text: &str) -> String {
+        self.replaced(text, true)
+    }
+
+    /// Marks an author's text, so that [`Self::apply`] treats it as [`Self::authored`] does.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn quoted(&self, text: &str) -> String {
+        if self.aliases.is_empty() || text.is_empty() {
+            return text.to_owned();
+        }
+        let mut out = String::from(QUOTES[0]);
+        text.split(QUOTES).for_each(|part| out.push_str(part));
+        out.push(QUOTES[1]);
+        out
+    }
+
+    fn replaced(&self, text: &str, is_authored: bool) -> String {
+        let (mut out, mut done, mut is_spaced) = (String::with_capacity(text.len()), 0, false);
+        while let Some((range, name)) = self.next_replacement(text, done, is_authored) {
+            join(&mut out, &text[done..range.start], is_spaced);
+            is_spaced = is_wide(first(&text[range.start..]));
+            join(&mut out, &name, is_spaced);
+            done = range.end;
+        }
+        join(&mut out, &text[done..], is_spaced);
+        out
+    }
+
+    /// The first part of a text, from the byte `start` on, that is shown differently, and its replacement.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn next_replacement(
+        &self,
+        text: &str,
+        mut start: usize,
+        is_authored: bool,
+    ) -> Option<(Range<usize>, String)> {
+        while start < text.len() && !(self.nodes.is_empty() && self.aliases.is_empty()) {
+            let found = match self.aliases.iter().find(|alias| alias.matches(text, start, is_authored)) {
+                Some(alias) => Some((start..start + alias.phrase.len(), alias.shown.clone())),
+                None => Self::id_at(text, start).map(|(range, node)| (range, self.of(node))),
+            };
+            start = match &found {
+                Some((range, name)) if text[range.clone()] == **name => range.end,
+                Some(_) => return found,
+                None => start + first(&text[start..]).len_utf8(),
+            };
+        }
+        None
     }
 
     /// The ids that are words of a text, with their places.
     pub fn ids(text: &str) -> impl Iterator<Item = (Range<usize>, NodeId)> {
-        text.match_indices('S').filter_map(|(start, _)| {
-            let end = start + 1 + text[start + 1..].bytes().take_while(u8::is_ascii_digit).count();
-            let node = NodeId::parse(&text[start..end])?;
-            Self::is_word(text, start..end).then_some((start..end, node))
-        })
+        text.match_indices('S').filter_map(|(start, _)| Self::id_at(text, start))
+    }
+
+    fn id_at(text: &str, start: usize) -> Option<(Range<usize>, NodeId)> {
+        let end = start + 1 + text[start..].strip_prefix('S')?.bytes().take_while(u8::is_ascii_digit).count();
+        let node = NodeId::parse(&text[start..end])?;
+        Self::is_word(text, start..end).then_some((start..end, node))
     }
 
     /// Whether a part of a text is not within a longer Latin word or number.
     #[must_use]
     pub fn is_word(text: &str, range: Range<usize>) -> bool {
-        let is_letter = |letter: char| letter.is_ascii_alphanumeric();
-        !text[..range.start].ends_with(is_letter) && !text[range.end..].starts_with(is_letter)
+        !is_latin(last(&text[..range.start])) && !is_latin(first(&text[range.end..]))
     }
 }
 

@@ -49,6 +49,9 @@ pub struct Layout {
     pub copies: Option<super::Weight>,
     /// The names that a scenario or recording gives to the first nodes. They replace those of the groups.
     pub names: Vec<String>,
+    /// The scenario's words for clients, values and roles in each language.
+    #[doc(hidden)]
+    pub aliases: Vec<(Lang, Vec<super::Alias>)>,
     /// Each node that has a twin, with that twin.
     twins: Vec<(NodeId, NodeId)>,
 }
@@ -316,6 +319,9 @@ impl Layout {
         let mut names = names.renamed(&self.names);
         for (node, twin) in &self.twins {
             names.set(*twin, format!("{}′", names.of(*node)));
+        }
+        if let Some((_, aliases)) = self.aliases.iter().find(|(own, _)| *own == lang) {
+            names.aliases.extend_from_slice(aliases);
         }
         names
     }

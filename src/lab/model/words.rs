@@ -380,14 +380,23 @@ pub fn fill(out: &mut String, template: &str, lang: Lang, put: &dyn Fn(&mut Stri
     out.push_str(rest);
 }
 
+/// Lists items within a sentence: `S1, S2 and S3`.
+#[must_use]
+pub fn listed_with_and(items: &[String], lang: Lang) -> String {
+    match items.split_last() {
+        None => String::new(),
+        Some((only, [])) => only.clone(),
+        Some((last, rest)) => said!(lang, "{rest} and {last}", rest = rest.join(lang.marks().list), last),
+    }
+}
+
 /// Writes a value, or `{name}` if there is none.
 pub(super) fn put(out: &mut String, name: &str, value: Option<Arg>, lang: Lang) {
     match value {
         // In brackets, the nodes are a set.
         Some(Arg::Nodes(set)) if set.len() > 1 && !out.ends_with(['(', '（']) => {
             let names: Vec<String> = set.iter().map(|node| node.to_string()).collect();
-            let (rest, last) = (names[..names.len() - 1].join(lang.marks().list), &names[names.len() - 1]);
-            out.push_str(&said!(lang, "{rest} and {last}", rest, last));
+            out.push_str(&listed_with_and(&names, lang));
         }
         // In quotation marks, a command without a value is written as it appears in a log.
         Some(Arg::Op(op @ (Op::Noop | Op::Read { .. }))) if out.ends_with('“') => {

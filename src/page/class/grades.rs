@@ -153,7 +153,7 @@ fn report(grades: &Rc<Grades>, lang: Lang) -> Html {
     let source = [(Source::Links, words::BY_LINKS), (Source::Edition, words::BY_EDITION)];
     let source = source.into_iter().find(|(source, _)| *source == grades.source);
     let names = lesson.names(lang);
-    let said = |words: &Words| names.apply(words.get(lang));
+    let said = |words: &Words| names.authored(words.get(lang));
     let goals = lesson.goals().enumerate().map(|(goal, (beat, _))| {
         let reached = people.iter().filter(|person| person.reached().nth(goal) == Some(true)).count();
         html! {

@@ -49,7 +49,7 @@ pub(super) fn HandIn(props: &BodyProps) -> Html {
         html! {
             <li key={beat} class={is_done.then_some("good")}>
                 { icon(if is_done { Icon::Check } else { Icon::Dash }) }
-                <span>{ host.named(handout.story[beat].say.get(lang)) }</span>
+                <span>{ host.authored(handout.story[beat].say.get(lang)) }</span>
                 <small>{ states[usize::from(is_done)].get(lang) }</small>
             </li>
         }

@@ -1,6 +1,5 @@
 //! Explains technical terms on hover, focus or tap.
 
-use crate::host::Host;
 use crate::platform::dom::{self, Listener};
 use quorate::model::Lang;
 use quorate::view;
@@ -8,10 +7,9 @@ use wasm_bindgen::JsCast as _;
 use web_sys::{Element, Event, HtmlElement};
 use yew::prelude::*;
 
-/// A text in which technical terms can be explained.
-pub(crate) fn explained(host: &Host, text: &str, lang: Lang) -> Html {
-    let text = host.named(text);
-    let pieces = view::explained(&text, lang).into_iter().map(|(piece, means)| match means {
+/// A text that already has its names, in which technical terms can be explained.
+pub(crate) fn explained(text: &str, lang: Lang) -> Html {
+    let pieces = view::explained(text, lang).into_iter().map(|(piece, means)| match means {
         Some(means) => html! { <dfn tabindex="0" aria-description={means}>{ piece }</dfn> },
         None => html! { piece },
     });

@@ -79,7 +79,22 @@ impl Host {
         }
     }
 
-    /// A text about the run on show, with the name of each node in place of its id.
+    /// The name of a value.
+    pub(crate) fn value_name(&self, value: quorate::model::Value) -> String {
+        self.inner.naming.borrow().names.value(value)
+    }
+
+    /// An author's text as it is shown. A text that already has its names stays the same.
+    pub(crate) fn authored(&self, text: &str) -> String {
+        self.inner.naming.borrow().names.authored(text)
+    }
+
+    /// Marks an author's text on its way to [`Self::named`].
+    pub(crate) fn quoted(&self, text: &str) -> String {
+        self.inner.naming.borrow().names.quoted(text)
+    }
+
+    /// A generated text about the run on show, with the scenario's names. A text must pass through this only once.
     pub(crate) fn named(&self, text: &str) -> String {
         self.inner.naming.borrow().names.apply(text)
     }

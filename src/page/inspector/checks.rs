@@ -330,7 +330,7 @@ fn card(props: &PanelProps, seen: &Seen, selected: Selection) -> Html {
                 <span class="state">{ state(&props.host, seen, lang) }</span>
                 <span class="check-jump">{ came(props, seen) }</span>
             </div>
-            <p>{ explained(&props.host, &words::capital(stands.word.statement.get(lang)), lang) }</p>
+            <p>{ explained(&props.host.named(&words::capital(stands.word.statement.get(lang))), lang) }</p>
             <p class="unpromised">{ unpromised(props, stands) }</p>
             <div>{ witness(props, seen) }</div>
         </li>

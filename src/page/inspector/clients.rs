@@ -85,7 +85,7 @@ pub(crate) fn Clients(props: &PanelProps) -> Html {
     let zoom = use_state_eq(|| 0_i32);
     let known = use_known(&props.host);
     let seen = props.host.read(|session| seen(&props.host, session, &known, 2f64.powi(*zoom), lang));
-    let row = |operation: &Operation| props.host.read(|session| row(session.run(), operation, seen.at, lang));
+    let row = |operation: &Operation| props.host.read(|session| row(&props.host, session.run(), operation, seen.at, lang));
     let mut head = say(
         words::OPERATIONS_HEAD,
         lang,
@@ -238,9 +238,9 @@ fn bar(props: &PanelProps, lanes: &OperationLanes, key: usize, bar: &OperationBa
     });
     html! {
         <svg {key} {class} x={percent(from)} y={px(top(lanes, bar.row))} width={percent(room)} height={px(BAR)} {onclick}>
-            <title>{ &bar.name }</title>
+            <title>{ props.host.named(&bar.name) }</title>
             <rect x="0.75" y="0.75" width={percent(width / room)} height={px(BAR - 1.5)} rx="3" />
-            <svg x={inset} overflow="visible"><text x="4" y="12">{ label }</text></svg>
+            <svg x={inset} overflow="visible"><text x="4" y="12">{ props.host.named(&label) }</text></svg>
         </svg>
     }
 }
@@ -287,7 +287,7 @@ fn legend(lanes: &OperationLanes, known: &Rc<Known>, lang: Lang) -> Html {
     }
 }
 
-fn row(run: &dyn Cluster, operation: &Operation, at: Time, lang: Lang) -> Html {
+fn row(host: &Host, run: &dyn Cluster, operation: &Operation, at: Time, lang: Lang) -> Html {
     let request = operation.command.request.to_string();
     let (text, took, class) = match answer(operation, at) {
         None => (words::WAITING.get(lang).to_owned(), String::new(), "faint"),
@@ -295,7 +295,7 @@ fn row(run: &dyn Cluster, operation: &Operation, at: Time, lang: Lang) -> Html {
             let is_wrong = run.violations().iter().any(|violation| is_wrong_answer(operation, violation));
             let class = if outcome.is_yes() && !is_wrong { "yes" } else { "no" };
             (
-                run.literals().found(outcome).unwrap_or_else(|| outcome.to_string()),
+                host.named(&run.literals().found(outcome).unwrap_or_else(|| outcome.to_string())),
                 words::latency(took),
                 class,
             )
@@ -305,8 +305,8 @@ fn row(run: &dyn Cluster, operation: &Operation, at: Time, lang: Lang) -> Html {
         (operation.tries > 1).then(|| say(words::TRIES, lang, &[("n", &operation.tries.to_string())]));
     html! {
         <tr key={request.clone()} title={tries.clone()}>
-            <th scope="row">{ request }</th>
-            <td>{ run.literals().op(operation.command.op) }</td>
+            <th scope="row">{ host.named(&request) }</th>
+            <td>{ host.named(&run.literals().op(operation.command.op)) }</td>
             <td>{ words::number(operation.called.as_ms(), 1) }</td>
             <td class={class}>{ text }</td>
             <td>{ took }</td>

@@ -253,7 +253,7 @@ fn Slot(props: &SlotProps) -> Html {
         cell.broken.then_some("broken"),
     );
     // The name is an attribute, because hidden text in each cell takes longer to lay out than all the rest.
-    let (text, name) = (cell_text(cell.entry.command.op), title.clone());
+    let (text, name) = (host.named(&cell_text(cell.entry.command.op)), title.clone());
     let stop = if is_stop { "0" } else { "-1" };
     html! {
         <td {class} {title}>
@@ -338,7 +338,7 @@ fn cell_title(
         &[
             ("node", &host.name(node)),
             ("index", &index.to_string()),
-            ("op", &cell.entry.command.op.to_string()),
+            ("op", &host.named(&cell.entry.command.op.to_string())),
             ("epoch", &names::epoch(spec, cell.entry.term.0, lang)),
             ("state", state.get(lang)),
         ],

@@ -38,7 +38,7 @@ pub(crate) fn Memory(props: &PanelProps) -> Html {
     let cell = |cell: &MemoryCell| {
         let value = match cell.value {
             _ if cell.broken => "?".to_owned(),
-            Some(value) => host.read(|session| session.run().literals().value(value)),
+            Some(value) => host.named(&host.read(|session| session.run().literals().value(value))),
             None => words::MEMORY_NONE.get(lang).to_owned(),
         };
         let told = if cell.broken {

@@ -125,7 +125,7 @@ fn details(props: &PanelProps, seen: &Seen) -> Html {
                 if node.epoch > 0 {
                     <span class={classes!("tag", hue_class(spec.epoch.kind, node.epoch))}>{ props.host.named(&names::epoch(spec, node.epoch, lang)) }</span>
                 }
-                <span>{ names::role(spec, node, lang) }</span>
+                <span>{ props.host.named(names::role(spec, node, lang)) }</span>
             </p>
             <ul class="node-notes">{ for notes.iter().map(|note| html! { <li key={note.clone()}>{ note }</li> }) }</ul>
             if !props.host.read(Session::plays_recording) {

@@ -51,14 +51,14 @@ pub(crate) fn States(props: &PanelProps) -> Html {
     // If only roles are left, a list is enough.
     if !(promises || accepts || decides) {
         let role =
-            |row: &Row| html! { <li key={row.node.0}><b>{ name(row.node) }</b>{ " " }{ row.role }</li> };
+            |row: &Row| html! { <li key={row.node.0}><b>{ name(row.node) }</b>{ " " }{ host.named(row.role) }</li> };
         return html! { <ul class="role-list" aria-label={words::STATE.get(lang)}>{ for rows.iter().map(role) }</ul> };
     }
     let row = |row: &Row| {
         html! {
             <tr key={row.node.0}>
                 <th scope="row">{ name(row.node) }</th>
-                <td class="role">{ row.role }</td>
+                <td class="role">{ host.named(row.role) }</td>
                 if promises {
                     <td>{ ballot(host, spec, row.promised, lang) }</td>
                 }
@@ -66,7 +66,7 @@ pub(crate) fn States(props: &PanelProps) -> Html {
                     <td>{ accepted(host, spec, row.accepted, lang) }</td>
                 }
                 if decides {
-                    <td>{ decision(row.decided, agree, lang) }</td>
+                    <td>{ decision(host, row.decided, agree, lang) }</td>
                 }
             </tr>
         }
@@ -126,18 +126,18 @@ fn ballot(host: &Host, spec: &Spec, bits: Option<u32>, lang: Lang) -> Html {
 fn accepted(host: &Host, spec: &Spec, accepted: Option<(u32, Command)>, lang: Lang) -> Html {
     let Some((bits, command)) = accepted else { return html! { <span class="faint">{ "–" }</span> } };
     html! {
-        <span class="accepted">{ ballot(host, spec, Some(bits), lang) }<b>{ if command == Command::NOOP { String::new() } else { value(command) } }</b></span>
+        <span class="accepted">{ ballot(host, spec, Some(bits), lang) }<b>{ if command == Command::NOOP { String::new() } else { value(host, command) } }</b></span>
     }
 }
 
-fn decision(decided: Option<Command>, agree: bool, lang: Lang) -> Html {
+fn decision(host: &Host, decided: Option<Command>, agree: bool, lang: Lang) -> Html {
     let Some(command) = decided else { return html! { <span class="faint">{ "–" }</span> } };
     let title = (!agree).then(|| words::VIOLATES.get(lang));
     html! {
-        <b class={classes!("decided", (!agree).then_some("bad"))} {title}>{ if agree { "" } else { "≠ " } }{ value(command) }</b>
+        <b class={classes!("decided", (!agree).then_some("bad"))} {title}>{ if agree { "" } else { "≠ " } }{ value(host, command) }</b>
     }
 }
 
-fn value(command: Command) -> String {
-    command.op.value().map_or_else(|| command.op.to_string(), |value| value.to_string())
+fn value(host: &Host, command: Command) -> String {
+    command.op.value().map_or_else(|| command.op.to_string(), |value| host.value_name(value))
 }

@@ -52,7 +52,7 @@ fn Client(props: &ClientProps) -> Html {
     let ClientProps { part: props, place } = props;
     let (place, scenario, lang) = (*place, &props.scenario.0, props.lang);
     let Some(plan) = scenario.clients.get(place) else { return html! { <div /> } };
-    let name = say(words::CLIENT_N, lang, &[("n", &(place + 1).to_string())]);
+    let name = props.host.named(&say(words::CLIENT_N, lang, &[("n", &(place + 1).to_string())]));
     let sender = Sender { props: props.clone(), place };
     let label = |what: quorate::model::Text| format!("{name}: {}", what.get(lang));
     let line =

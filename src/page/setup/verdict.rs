@@ -125,7 +125,7 @@ fn RuleVerdict(props: &RuleProps) -> Html {
     };
     notes.extend(aside);
     let heads = heads.iter().map(|head| html! {
-        <li key={head.0.clone()} class={fine(head).then_some("fine")}>{ explained(host, &head.0, lang) }<small>{ head.1.clone() }</small></li>
+        <li key={head.0.clone()} class={fine(head).then_some("fine")}>{ explained(&host.authored(&head.0), lang) }<small>{ head.1.clone() }</small></li>
     });
     let notes = notes.iter().map(|note| html! { <li key={note.clone()}>{ note }</li> });
     html! {

@@ -38,7 +38,7 @@ pub(crate) fn answer(host: &Host, place: &Place) -> Html {
         own.map(|choice| button(host, place, choice)).collect()
     };
     let folded = |text: Text, inside: Html| html! { <details key={text.en}><summary>{ text.get(lang) }</summary>{ inside }</details> };
-    let why = (!why.is_empty()).then(|| html! { <p class="pic-why">{ explained(host, &why, lang) }</p> });
+    let why = (!why.is_empty()).then(|| html! { <p class="pic-why">{ explained(&host.named(&why), lang) }</p> });
     let rare = buttons(true);
     let own = node.map(|node| {
         [
@@ -124,7 +124,7 @@ fn about(host: &Host, session: &Session, place: &Place, lang: Lang) -> Option<Ab
         Target::Site(site) => {
             let site = lab.scenario().sites.get(site)?;
             choices.site(site.nodes, &place.sides);
-            (site.name.clone(), host.listed(site.nodes, lang), String::new(), None)
+            (site.name.clone(), host.quoted(&host.listed(site.nodes, lang)), String::new(), None)
         }
         Target::Trunk(one, other) => {
             let (one, other) = (lab.scenario().sites.get(one)?, lab.scenario().sites.get(other)?);
@@ -138,8 +138,8 @@ fn about(host: &Host, session: &Session, place: &Place, lang: Lang) -> Option<Ab
             let likely = || frame.nodes.iter().rev().max_by_key(fitness).map(|node| node.id);
             let node = plan.and_then(|plan| plan.target).or_else(likely)?;
             choices.client(node, plan.map(|plan| plan.key).unwrap_or_default());
-            let through = say(words::THROUGH, lang, &[("node", &host.name(node))]);
-            (words::CLIENT_NAME.get(lang).to_owned(), through, String::new(), None)
+            let through = say(words::THROUGH, lang, &[("node", &node.to_string())]);
+            (lab.layout().names(lang).client(client).unwrap_or(words::CLIENT_NAME.get(lang)).to_owned(), through, String::new(), None)
         }
         Target::Wall | Target::Votes(..) | Target::Step(_) | _ => return None,
     };

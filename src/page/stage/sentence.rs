@@ -66,7 +66,7 @@ impl Sentence {
             kept
         } else if fresh && !text.is_empty() {
             let small = if beside { "" } else { scenario.title.get(lang) };
-            Caption { text: text.to_owned(), small: small.to_owned(), ..Caption::default() }
+            Caption { text: scenario.quoted(text), small: scenario.quoted(small), ..Caption::default() }
         } else if let Some(telling) = telling.filter(|_| !is_past) {
             telling.caption
         } else {
@@ -105,7 +105,7 @@ impl Sentence {
         };
         html! {
             <div class={classes!(class, is_fresh.then_some("intro"))} role="status" aria-live="polite" aria-atomic="true">
-                <p>{ tied(host, text, lab(session, side), lang) }</p>
+                <p>{ tied(text, lab(session, side), lang) }</p>
                 <small>{ host.named(small) }</small>
                 <strong class="pic-alert">{ alert.as_deref().map(|text| host.named(text)) }</strong>
             </div>

@@ -1,7 +1,6 @@
 //! Ties sentence and picture: names, values and epochs have their colour, and pointing at one lights the other.
 
 use crate::controls::terms::explained;
-use crate::host::Host;
 use crate::platform::dom::{self, Listener};
 use quorate::draw::{self, Sight};
 use quorate::model::Lang;
@@ -11,18 +10,18 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// A sentence about the moment that a lab shows.
-pub(crate) fn tied(host: &Host, sentence: &str, lab: &Lab, lang: Lang) -> Html {
+pub(crate) fn tied(sentence: &str, lab: &Lab, lang: Lang) -> Html {
     let sentence = lab.layout().names(lang).apply(sentence);
     let sight = Sight::new(lab.layout(), lab.run(), lab.frame(), lang, (0.0, 0.0));
     let (mut pieces, mut done) = (Vec::new(), 0);
     for tie in draw::tied(&sentence, &sight) {
-        pieces.push(explained(host, &sentence[done..tie.range.start], lang));
+        pieces.push(explained(&sentence[done..tie.range.start], lang));
         done = tie.range.end;
-        let words = explained(host, &sentence[tie.range], lang);
+        let words = explained(&sentence[tie.range], lang);
         pieces
             .push(html! { <span class={format!("tie hue-{}", tie.hue)} data-tie={tie.key}>{ words }</span> });
     }
-    html! { <span>{ for pieces }{ explained(host, &sentence[done..], lang) }</span> }
+    html! { <span>{ for pieces }{ explained(&sentence[done..], lang) }</span> }
 }
 
 /// Lights what belongs to the thing under the pointer, until the listener is dropped.

@@ -74,7 +74,7 @@ fn GoalCard(props: &GoalCardProps) -> Html {
     };
     // While the attempt is played, its events are told where the goal stood.
     let is_told = host.read(|session| session.playback().playing) && !is_proving;
-    let sentence = (props.bench || is_told).then(|| html! { <p>{ host.named(trial.say.0.get(lang)) }</p> });
+    let sentence = (props.bench || is_told).then(|| html! { <p>{ host.authored(trial.say.0.get(lang)) }</p> });
     let next = (props.bench && reached && !trial.is_last).then(|| {
         html! { <button class="btn primary" type="button" onclick={act(Action::Tell(1))}>{ words::WATCH_NEXT.get(lang) }</button> }
     });
@@ -82,7 +82,7 @@ fn GoalCard(props: &GoalCardProps) -> Html {
         let onclick = host.shows(Shown::Share);
         html! { <button class="text-button" type="button" {onclick}>{ words::GOAL_SHARE.get(lang) }</button> }
     });
-    let hint = host.named(goal.hint.get(lang));
+    let hint = host.authored(goal.hint.get(lang));
     let is_valid = || host.read(|session| session.origin().solved(&goal).is_some());
     let solve = (goal.solution.is_recorded() && !goal.secret && is_valid()).then(|| {
         // This button goes when the goal is reached.

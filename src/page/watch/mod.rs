@@ -285,17 +285,17 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
         } else {
             (say, more)
         };
-        caption = Caption { text: text.to_owned(), small: small.to_owned(), ..Caption::default() };
+        caption = Caption { text: host.quoted(text), small: host.quoted(small), ..Caption::default() };
     }
     if let Some(telling) = &seen.telling
         && let (Some(question), Some(answer)) = (&telling.ask, telling.answer)
     {
-        caption.small = verdict(question, answer, lang);
+        caption.small = host.quoted(&verdict(question, answer, lang));
     }
     if let Some(answer) = &seen.answer {
         caption = Caption {
-            text: answer.clone(),
-            small: host.read(|session| title(session, lang)),
+            text: host.quoted(answer),
+            small: host.quoted(&host.read(|session| title(session, lang))),
             ..Caption::default()
         };
     }
@@ -317,11 +317,11 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
     let question = question.and_then(|telling| telling.ask.as_ref());
     let answers = question.map(|question| {
         let answers = host.read(order).into_iter().enumerate().map(|(place, answer_at)| {
-            let (text, host, mode) = (host.named(question.answers[answer_at].0.get(lang)), host.clone(), props.mode);
+            let (text, host, mode) = (host.authored(question.answers[answer_at].0.get(lang)), host.clone(), props.mode);
             let onclick = Callback::from(move |_: MouseEvent| answer(&host, mode, place));
             html! { <button key={place} class="btn" type="button" {onclick}>{ text }</button> }
         });
-        html! { <div id="picks" class="picks" role="group" tabindex="-1" aria-label={caption.text.clone()}>{ for answers }</div> }
+        html! { <div id="picks" class="picks" role="group" tabindex="-1" aria-label={host.named(&caption.text)}>{ for answers }</div> }
     });
     let button = match (seen.goal.as_ref(), question) {
         (_, Some(_)) => None,
@@ -412,7 +412,7 @@ fn sentence(props: &WatchProps, seen: &Seen, next: Option<&Scenario>) -> Html {
         let name = words::WATCH_PAUSE.get(lang);
         html! { <button key="pause" class="btn icon-only" type="button" aria-label={name} title={name} onclick={act(Action::Pause)}>{ icon(Icon::Pause) }</button> }
     });
-    let tied = |text: &str| host.read(|session| ties::tied(host, text, session.focused(), lang));
+    let tied = |text: &str| host.read(|session| ties::tied(text, session.focused(), lang));
     let broken = (caption.mood == view::Mood::Broken).then_some("broken");
     let past_words = (seen.playing && seen.is_past && !seen.is_proving).then_some("past");
     let long = (caption.text.len() > LONG_BYTES).then_some("long");

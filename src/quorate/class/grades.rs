@@ -128,7 +128,7 @@ impl Grades {
         for ((_, question), answer) in self.lesson.questions().zip(&person.answers) {
             let (text, is_right) =
                 answer.and_then(|own| question.answers.get(own)).cloned().unwrap_or_default();
-            row.extend([mark(is_right), names.apply(text.get(lang))]);
+            row.extend([mark(is_right), names.authored(text.get(lang))]);
         }
         let problems = self.problems.iter().filter(|problem| problem.person == place);
         let problems: Vec<&str> = problems.map(|problem| problem.why.get(lang)).collect();

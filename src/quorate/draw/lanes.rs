@@ -1,7 +1,7 @@
 //! Draws the parts of the lanes that do not move: grid, bars, arrows and marks.
 
 use super::pen::{Colour, Letters, Line, Pen};
-use crate::model::{Lang, NodeId, Spec};
+use crate::model::{Lang, Names, NodeId, Spec};
 use crate::sim::Trace;
 use crate::view::{
     Arrow, Doing, History, Ink, Lanes, Mark, PART, Stretch, Traffic, arrows, hue, names, traffic,
@@ -42,6 +42,12 @@ pub struct Bars<'a> {
 impl Bars<'_> {
     /// Draws the lanes, and leaves the drawn messages in `found`.
     pub fn draw(&self, pen: &mut impl Pen, found: &mut Vec<Arrow>) {
+        self.draw_named(pen, found, &Names::default());
+    }
+
+    /// The same, with a scenario's names.
+    #[doc(hidden)]
+    pub fn draw_named(&self, pen: &mut impl Pen, found: &mut Vec<Arrow>, names: &Names) {
         self.grid(pen);
         for node in self.nodes() {
             self.lane(pen, node);
@@ -53,7 +59,7 @@ impl Bars<'_> {
         self.arrows(pen, found);
         for node in self.nodes() {
             for stretch in self.stretches(node) {
-                self.label(pen, node, &stretch);
+                self.label(pen, node, &stretch, names);
             }
         }
         self.marks(pen);
@@ -141,7 +147,7 @@ impl Bars<'_> {
         }
     }
 
-    fn label(&self, pen: &mut impl Pen, node: NodeId, stretch: &Stretch) {
+    fn label(&self, pen: &mut impl Pen, node: NodeId, stretch: &Stretch, names: &Names) {
         let Doing::Role { role, epoch, .. } = stretch.doing else { return };
         let rank = stretch.doing.rank(self.spec);
         if rank == 0 || self.lanes.bar < 11.0 {
@@ -163,7 +169,7 @@ impl Bars<'_> {
         };
         let size = 11.0 * self.lanes.scale;
         let colour = if rank > 1 { Colour::PANEL } else { Colour::INK_2 };
-        for text in [long.as_str(), word] {
+        for text in &[names.apply(&long), names.apply(word)] {
             if pen.width(text, size) + 14.0 <= right - left {
                 let letters = Letters { size, colour, centred: false, rimmed: false };
                 return pen.write(text, (left + 8.0, self.lanes.y(node) + 0.5), letters);

@@ -284,6 +284,7 @@ forms! {
                 let fields = own_fields(place)?;
                 fork = ForkForm.optional().take(&fields, FORK, run)?;
                 second.names.clone_from(&run.names);
+                second.vocabulary.clone_from(&run.vocabulary);
                 second.twins.clone_from(&run.twins);
                 second.sites.clone_from(&run.sites);
                 second.weights.clone_from(fork.as_ref().map_or(&run.weights, |fork| &fork.weights));

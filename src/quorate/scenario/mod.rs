@@ -32,6 +32,7 @@ mod script;
 mod series;
 mod sites;
 mod story;
+mod vocabulary;
 mod votes;
 mod warnings;
 mod words;
@@ -90,6 +91,8 @@ pub use story::handout::Handout;
 pub(crate) use story::handout::fingerprint;
 pub use story::told::{Told, told};
 pub use story::{Beat, Cue, Goal, Question, Solution, Task};
+#[doc(hidden)]
+pub use vocabulary::Vocabulary;
 pub use words::Words;
 pub(crate) use words::words;
 pub use written::AsWritten;
@@ -128,6 +131,9 @@ pub struct Scenario {
     pub weights: Vec<u8>,
     /// The names of the first nodes. A node without one, or with an empty one, is called by its job or its id.
     pub names: Vec<String>,
+    /// The names of clients, values and roles.
+    #[doc(hidden)]
+    pub vocabulary: Vocabulary,
     /// The nodes that lie by running twice. Their twins have the ids after the last node's, in this order.
     pub twins: Vec<NodeId>,
     /// The lies that they and their twins tell besides, in both protocols.
@@ -215,6 +221,7 @@ impl Scenario {
             thresholds: entry.spec.usual(&weights),
             weights,
             names: Vec::new(),
+            vocabulary: Vocabulary::default(),
             twins: Vec::new(),
             lies: Vec::new(),
             sites: Vec::new(),

@@ -51,6 +51,11 @@ impl Scenario {
         if self.recording.is_none() {
             layout.names = self.names.iter().take(self.weights.len()).cloned().collect();
         }
+        if let Some(late) = super::format::document::READERS.get().filter(|_| self.has_aliases()) {
+            for &lang in Lang::ALL {
+                layout.aliases.push((lang, (late.aliases)(self, lang)));
+            }
+        }
         let mut layout = layout.completed(self.weights.len());
         if let Some(quorums) = &self.quorums {
             let voters =
@@ -79,6 +84,14 @@ impl Scenario {
     #[must_use]
     pub fn names(&self, lang: Lang) -> Names {
         self.layout().names(lang)
+    }
+
+    /// The names that the document gives, without those of the nodes' jobs.
+    #[cfg(feature = "cli")]
+    pub(crate) fn given_names(&self, lang: Lang) -> Names {
+        let mut layout = Layout::default();
+        (layout.names, layout.aliases) = (self.names.clone(), self.layout().aliases);
+        layout.names(lang)
     }
 
     /// How the step with this index is shown; `None`: as a scene.

@@ -239,7 +239,7 @@ fn fewer_requests(best: &Scenario, place: usize) -> Option<Scenario> {
     let limit = client.limit.unwrap_or(u32::MAX);
     match how {
         0 => {
-            scenario.clients.remove(which);
+            scenario.remove_client(which);
         }
         1 => client.limit = Some(limit / 2),
         2 => client.limit = Some(limit.saturating_sub(1)),

@@ -54,7 +54,7 @@ impl Session {
                 let mut before = story[..place].to_vec();
                 before.push(beat.clone());
                 let own = beat.cue.and_then(|_| told(&before, scenario.start, run).pop().flatten());
-                let said = own.and_then(|own| sentence(run, own.event, lang));
+                let said = own.and_then(|own| sentence(scenario, run, own.event, lang));
                 (place, Beat { say: words(&said.unwrap_or_else(|| LOOK.get(lang).to_owned())), ..beat })
             }
             Step::Ask => {
@@ -65,7 +65,7 @@ impl Session {
                 };
                 let end = if is_short(run) { run.trace().events_until(run.end()) } else { 0 };
                 let mut news = (run.moment().1 + 1..=end).filter(|event| is_news(*event));
-                let right = news.find_map(|event| sentence(run, event, lang));
+                let right = news.find_map(|event| sentence(scenario, run, event, lang));
                 let right = right.unwrap_or_else(|| ON.get(lang).to_owned());
                 let answers = vec![(words(&right), true), (words(NOTHING.get(lang)), false)];
                 let task = Task::Answer(Question { answers, then: Words::default() });
@@ -215,8 +215,8 @@ impl Session {
 }
 
 /// A sentence about the most notable record of an event; `None` if there is nothing to say.
-fn sentence(run: &dyn Cluster, event: u32, lang: Lang) -> Option<String> {
+fn sentence(scenario: &Scenario, run: &dyn Cluster, event: u32, lang: Lang) -> Option<String> {
     let spoken = run.trace().event(event).iter().filter(|record| speaks(record));
     let said = spoken.max_by_key(|record| run.trace().notice(record, run.spec()))?;
-    Some(of_record(said, run, lang).text).filter(|text| !text.is_empty())
+    Some(scenario.names(lang).apply(&of_record(said, run, lang).text)).filter(|text| !text.is_empty())
 }

@@ -230,8 +230,9 @@ impl Edit {
             Self::Clients(clients) => {
                 let nodes = scenario.instances();
                 let clients = clients.iter().take(CLIENTS_MAX).map(|plan| bounds::client(plan, nodes));
-                let clients = clients.collect();
-                replace(&mut scenario.clients, clients) && {
+                let clients: Vec<_> = clients.collect();
+                scenario.clients != clients && {
+                    scenario.set_clients(clients);
                     drop_claims(scenario);
                     true
                 }

@@ -28,7 +28,7 @@ pub(super) fn set_nodes(scenario: &mut Scenario, count: usize) -> bool {
     scenario.thresholds = scenario.spec().usual(&scenario.weights);
     keep_changes(scenario);
     keep_nodes(&mut scenario.clocks, count);
-    keep_nodes(&mut scenario.names, count);
+    scenario.fit_names();
     keep_nodes(&mut scenario.logs, count);
     if let Some(beside) = &mut scenario.beside {
         if let Some(fork) = &mut beside.fork {

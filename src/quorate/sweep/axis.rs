@@ -118,7 +118,8 @@ impl Axis {
                     // The document has a node's name where the path may have its id.
                     let named =
                         crate::model::NodeId::parse(name).and_then(|node| names[node.index()].as_str());
-                    let name = named.filter(|name| !name.is_empty()).unwrap_or(name);
+                    let is_name = names.as_array().is_some_and(|names| names.iter().any(|own| own == name));
+                    let name = named.filter(|name| !name.is_empty() && !is_name).unwrap_or(name);
                     at.as_object_mut().map(|map| map.entry(name).or_insert(Value::Null))
                 }
                 Step::Item(item) => at.as_array_mut().and_then(|list| list.get_mut(*item)),

@@ -100,6 +100,19 @@ pub(super) fn is_plain(outcome: Outcome) -> bool {
     outcome.is_yes() || outcome == Outcome::Refused
 }
 
+/// The sentence for a request or a reply, if its client has a name.
+pub(super) fn of_named_client(record: &Record, scenario: &crate::scenario::Scenario, run: &dyn Cluster, lang: Lang) -> Option<String> {
+    let (me, detail) = (record.node, record.detail());
+    let id = |client| scenario.client_name(client).map(|_| format!("c{}", client.0 + 1));
+    if let Detail::Call { command, .. } = detail {
+        let (client, task) = (id(command.request.client)?, command.op.task(run.literals(), lang));
+        return Some(said!(lang, "{client} asks {me} to {task}.", client, me, task));
+    }
+    let Detail::Return { request, outcome, .. } = detail else { return None };
+    let (client, told) = (id(request.client)?, view::answer(outcome, lang));
+    Some(said!(lang, "{me} replies “{told}” to {client}.", me, told, client))
+}
+
 /// The sentence for such a record.
 pub(super) fn sentence(record: &Record, run: &dyn Cluster, lang: Lang) -> String {
     let me = record.node;

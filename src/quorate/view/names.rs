@@ -1,7 +1,7 @@
 //! The names of things in both languages, for labels, tooltips and screen readers.
 
 use super::tally::{Answer, Share, TallyRing};
-use crate::model::{Arg, Fact, Lang, NodeId, NodeSet, Spec, Text, said, shown};
+use crate::model::{Arg, Fact, Lang, NodeId, NodeSet, Spec, Text, listed_with_and, said, shown};
 use crate::quorum::Rule;
 use crate::sim::{Fault, FaultKind, Flight, Health, MessageName, NodeFrame, Which};
 
@@ -77,7 +77,7 @@ pub fn message(spec: &Spec, flight: &Flight, lang: Lang) -> String {
 /// A list of nodes: `S1, S4 and S5`.
 #[must_use]
 pub fn nodes(set: impl IntoIterator<Item = NodeId>, lang: Lang) -> String {
-    listed(&set.into_iter().map(|node| node.to_string()).collect::<Vec<_>>(), lang)
+    listed_with_and(&set.into_iter().map(|node| node.to_string()).collect::<Vec<_>>(), lang)
 }
 
 /// A list of nodes, or only their number if they are too many to read.
@@ -85,14 +85,6 @@ pub(crate) fn few(list: &[NodeId], lang: Lang) -> String {
     match list.len() {
         0..=LISTED_MAX => nodes(list.iter().copied(), lang),
         count => said!(lang, "{count} nodes", count),
-    }
-}
-
-fn listed(names: &[String], lang: Lang) -> String {
-    match names.split_last() {
-        None => String::new(),
-        Some((only, [])) => only.clone(),
-        Some((last, rest)) => said!(lang, "{rest} and {last}", rest = rest.join(lang.marks().list), last),
     }
 }
 
@@ -107,7 +99,7 @@ pub fn quorum(ring: &TallyRing, is_told: bool, lang: Lang) -> String {
         false => said!(lang, "{node} ({share})", node = share.node, share = ring.weight_of(share)),
     };
     let who = match yes.len() {
-        0..=LISTED_MAX => listed(&yes.iter().map(name).collect::<Vec<_>>(), lang),
+        0..=LISTED_MAX => listed_with_and(&yes.iter().map(name).collect::<Vec<_>>(), lang),
         count => said!(lang, "{count} nodes", count),
     };
     let TallyRing { weight, total, threshold, .. } = ring;

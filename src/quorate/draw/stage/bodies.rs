@@ -16,6 +16,11 @@ impl Sheet<'_> {
         let versioned =
             PAINTERS.get().filter(|_| self.words.layout.snapshot_rule.is_some() && !self.places.is_plain);
         for (crew, area) in self.scene.groups.iter().zip(&self.places.groups) {
+            // Among sites, only the foot of a group has an area.
+            if area.w == 0.0 {
+                shapes.extend(self.structure(&crew.group.places, crew.group.nodes));
+                continue;
+            }
             let is_boxed = crew.group.frame != Frame::None;
             if is_boxed {
                 shapes.push(rect("sc-box", area, 16.0));
@@ -218,13 +223,18 @@ impl Sheet<'_> {
         } else {
             shapes.push(rect("node-body", own, 14.0 * sizes.scale));
         }
-        let (mut x, line) = (inner.left(), y + sizes.head * if is_tight { 0.35 } else { 0.55 });
+        // The role stands beside the steps if there are any, and else in the head: beside the name, or below it.
+        let role = actor.role.as_ref().filter(|_| actor.step.is_none() || is_tight);
+        let (font, figure) = (sizes.font + 2.0 * sizes.scale * sizes.scale, sizes.font * 1.5);
+        let taken = width(&actor.name, font) + 8.0 + if body == Body::Client { figure } else { 0.0 };
+        let is_stacked = is_tight || role.is_some_and(|role| !has_room(role, inner.w - taken));
+        let (mut x, line) = (inner.left(), y + sizes.head * if is_stacked { 0.35 } else { 0.55 });
         if body == Body::Client {
             shapes.push(person((x + sizes.font * 0.55, line), sizes.font * 0.03));
-            x += sizes.font * 1.5;
+            x += figure;
         }
         let name = shortened(&actor.name, LEGIBLE, inner.right() - x + 4.0);
-        let size = fitted(&name, sizes.font + 2.0 * sizes.scale * sizes.scale, inner.right() - x);
+        let size = fitted(&name, font, inner.right() - x);
         let used = x + width(&name, size) + 8.0;
         shapes.push(text("node-name bold start", (x, line), size, name));
         let class = match actor.health {
@@ -232,16 +242,14 @@ impl Sheet<'_> {
             Health::Up => "dim",
             Health::Paused | Health::Crashed => "bad bold",
         };
-        // The role stands beside the steps if there are any, and else in the head.
-        let role = actor.role.as_ref().filter(|_| actor.step.is_none() || is_tight);
-        let (at, room, end) = match is_tight {
+        let (at, room, end) = match is_stacked {
             true => ((inner.left(), y + sizes.head * 0.77), inner.w, "start"),
             false => ((inner.right(), line), inner.right() - used, "end"),
         };
         let whole = actor.votes.iter().chain(role).map(String::as_str).collect::<Vec<_>>().join(" · ");
         // Pips show the votes too.
         let note = role.filter(|_| !has_room(&whole, room)).unwrap_or(&whole);
-        if !note.is_empty() {
+        if !note.is_empty() && has_room(note, room) {
             shapes.push(squeezed(&format!("{class} {end}"), at, sizes.font - 1.5, room, note));
         }
         y += sizes.head;
@@ -259,7 +267,7 @@ impl Sheet<'_> {
                 )
             }));
             let room = inner.right() - dot(count - 1).0 - 12.0;
-            let role = actor.role.as_ref().filter(|_| !is_tight);
+            let role = actor.role.as_ref().filter(|role| !is_tight && has_room(role, room));
             shapes.extend(role.map(|role| {
                 squeezed(&format!("{class} end"), (inner.right(), y), sizes.font - 1.0, room, role)
             }));
@@ -294,7 +302,7 @@ impl Sheet<'_> {
         let cut =
             first.char_indices().filter(|(end, _)| *end >= 3).map(|(end, _)| format!("{}.", &first[..end]));
         let mut labels =
-            cut.chain([first, line.label].map(str::to_owned)).filter(|label| has_room(label, room));
+            cut.chain([first, line.label.as_str()].map(str::to_owned)).filter(|label| has_room(label, room));
         let Some(label) = &labels.next_back().filter(|label| !label.is_empty()) else {
             return chips(&line.tags, row, f64::from(u8::from(!line.label.is_empty())), font);
         };
@@ -319,11 +327,24 @@ impl Sheet<'_> {
             let wider = Rect::at((area.x, area.y + lines), (own.w + 22.0, font));
             let is_roomy = self.room.is_free(&wider) && wider.within(&self.places.whole()) == wider;
             let room = if is_roomy { wider.w } else { own.w };
+            // A longer text may reach further still, and moves away from the edge of the picture.
+            let line = |class: &str, words: &str, y: f64, size: f64| {
+                let whole = Rect::at((area.x, area.y + y), (width(words, LEGIBLE), font * 1.15));
+                let moved = whole.within(&self.places.whole());
+                if !has_room(words, room) && self.room.is_clear(&moved) {
+                    return (text(class, (moved.x - area.x, y), LEGIBLE, words), moved);
+                }
+                let outcome = words.rsplit([':', '：', ',', '，']).next().unwrap_or(words).trim();
+                let words = if has_room(words, room) { words } else { outcome };
+                (squeezed(class, (0.0, y), size, room, words), Rect { w: width(words, font).min(room), ..whole })
+            };
+            let (name, of_name) = line("dim rimmed", &client.name, lines - font * 1.15, font - 1.5);
+            let (state, of_state) = line("hued bold rimmed", &client.state, lines, font);
             let shapes = vec![
                 rect("node-focus", &own, 12.0),
                 person((0.0, own.top() + 24.0 * figure), figure),
-                text("dim rimmed", (0.0, lines - font * 1.15), font - 1.5, &client.name),
-                squeezed("hued bold rimmed", (0.0, lines), font, room, &client.state),
+                name,
+                state,
             ];
             let mood = match client.is_done {
                 Some(true) => "served",
@@ -338,9 +359,8 @@ impl Sheet<'_> {
                 .cloned()
                 .collect::<Vec<_>>();
             self.room.take(Rect { w: 42.0 * figure, ..*area });
-            for (words, y) in [(&client.name, wider.y - font * 1.15), (&client.state, wider.y)] {
-                self.room.take_label(Rect::at((area.x, y), (width(words, font).min(room), font * 1.15)));
-            }
+            self.room.take_label(of_name);
+            self.room.take_label(of_state);
             self.drawing.things.push(Thing {
                 target: Target::Client(client.id),
                 name: name.join(self.words.lang.marks().comma),

@@ -1,7 +1,7 @@
 //! Draws a sequence diagram: the last steps up to the moment on show, each in a column of its own; where all vote
 //! to all, a round of messages takes one column. Time runs to the right, or downwards in a narrow picture.
 
-use super::parts::{chip, chip_size, cross, fitted, head, rect, squeezed, text, tie, way};
+use super::parts::{chip, chip_size, cross, fitted, has_room, head, rect, squeezed, text, tie, way};
 use super::room::Room;
 use super::{Clocks, Drawing, Sight, Target, Thing};
 use crate::draw::Shape;
@@ -76,10 +76,14 @@ struct Diagram<'a> {
 }
 
 pub(super) fn draw(words: &Wording, sight: &Sight) -> Drawing {
-    let clients =
-        Scene::of(words, sight.frame, true, None).clients.into_iter().map(|client| (client.id, client.name));
-    let sequence =
-        Sequence::of(words, sight.frame, &clients.collect::<Vec<_>>(), sight.clocks != Clocks::None);
+    let mut scene = Scene::of(words, sight.frame, true, None);
+    if sight.is_figure {
+        scene.simplify(words, sight.frame);
+    }
+    let clients: Vec<_> = scene.clients.into_iter().map(|client| (client.id, client.name)).collect();
+    let mut sequence = Sequence::of(words, sight.frame, &clients, sight.clocks != Clocks::None);
+    // The messages of a proposer tell its phases.
+    sequence.bands.retain(|band| !(sight.is_figure && words.layout.chosen.is_some() && band.hue.is_some()));
     let lanes = sequence.lanes.len() as f64;
     let is_upright = sight.size.0 < 560.0 && sight.size.1 > 0.7 * sight.size.0 && lanes <= 8.0;
     let across = if is_upright {
@@ -90,26 +94,32 @@ pub(super) fn draw(words: &Wording, sight: &Sight) -> Drawing {
     let zoom = sight.zoom.min(across).max(1.0);
     let size = (sight.size.0 / zoom, sight.size.1 / zoom);
     let names = sequence.lanes.iter().map(|name| width(name, FONT + 2.0)).fold(0.0, f64::max).min(130.0);
-    let (start, end, room) = if is_upright {
+    let (start, end, room) = if sight.is_figure {
+        if is_upright { (26.0, size.1 - 4.0, size.0) } else { (names + 20.0, size.0 - 8.0, size.1 - 8.0) }
+    } else if is_upright {
         (34.0, size.1 - KEY - 20.0, size.0)
     } else {
         (names + 28.0, size.0 - 30.0, size.1 - 2.0 * KEY)
     };
     let is_in_rounds = words.spec.byzantine.is_some() && sight.clocks == Clocks::None;
-    let columns = if is_in_rounds { sequence.rounds() } else { (0..sequence.steps.len()).collect() };
+    let columns = if is_in_rounds { sequence.rounds() } else if sight.is_figure { sequence.packed() } else { (0..sequence.steps.len()).collect() };
     let count = columns.iter().max().map_or(0, |last| last + 1);
     let least = match (is_upright, sight.clocks) {
         (true, _) if is_in_rounds => 44.0,
         (false, _) if is_in_rounds => 90.0,
+        (true, _) if sight.is_figure => 23.0,
         (true, _) => 27.0,
         (false, Clocks::Vector) => 62.0,
         (false, Clocks::None | Clocks::Lamport) => 48.0,
     };
     // The last columns are for the messages in flight.
-    let spare = if is_in_rounds { 1 } else { 2 };
-    let shown = (((end - start) / least) as usize).saturating_sub(spare).clamp(1, count.max(1));
+    let spare = if is_in_rounds || sight.is_figure { 1 } else { 2 };
+    // A figure begins with the first request.
+    let request = sequence.steps.iter().position(|step| step.lane < clients.len()).filter(|_| sight.is_figure);
+    let wanted = count - request.map_or(0, |step| columns[step]);
+    let shown = (((end - start) / least) as usize).saturating_sub(spare).clamp(1, wanted.max(1));
     let (first, pitch) =
-        (count.saturating_sub(shown), ((end - start) / (shown + spare) as f64).min(least * 2.0));
+        (count.saturating_sub(shown), ((end - start) / (shown + spare) as f64).min(least * if sight.is_figure { 3.0 } else { 2.0 }));
     let gap = (room / lanes).min(130.0);
     let lane = (if is_upright { size.0 } else { size.1 } - gap * (lanes - 1.0)) / 2.0;
     let grid = Grid {
@@ -131,7 +141,7 @@ pub(super) fn draw(words: &Wording, sight: &Sight) -> Drawing {
         words,
         sequence,
         grid,
-        is_in_rounds,
+        is_in_rounds: is_in_rounds || sight.is_figure,
         past,
         room,
         drawing: Drawing { zoom, ..Drawing::default() },
@@ -140,7 +150,7 @@ pub(super) fn draw(words: &Wording, sight: &Sight) -> Drawing {
     let clocks = diagram.steps(sight.clocks);
     let (bands, roles) = diagram.bands();
     let (arrows, labels) = diagram.arrows();
-    let key = diagram.key(sight.clocks);
+    let key = if sight.is_figure { String::new() } else { diagram.key(sight.clocks) };
     let key = squeezed("dim", (size.0 / 2.0, size.1 - KEY / 2.0), FONT - 1.5, size.0 * 1.1, &key);
     Drawing { under: vec![lanes, bands, arrows], over: vec![roles, labels, clocks, key], ..diagram.drawing }
 }
@@ -160,11 +170,24 @@ impl Diagram<'_> {
             if !grid.is_upright && !lane.is_multiple_of((LEGIBLE / grid.gap).ceil() as usize) {
                 continue;
             }
+            // Names that are wider than their lanes alternate between two lines.
+            let is_staggered = grid.is_upright && sequence.lanes.iter().any(|name| !has_room(name, room));
+            let (at, font, room) = match is_staggered {
+                true => {
+                    let (room, whole) = (1.5 * grid.gap, 2.0 * grid.lane + grid.gap * (sequence.lanes.len() - 1) as f64);
+                    let area = Rect::at(grid.point([7.0, 20.0][lane % 2], lane), (width(name, LEGIBLE).min(room), 0.0));
+                    (area.within(&Rect::between((0.0, 0.0), (whole, end))).centre(), LEGIBLE, room)
+                }
+                false => (grid.point(time, lane), grid.gap.min(FONT + 2.0), room),
+            };
             let key = lane.checked_sub(clients).map(|node| NodeId::at(node).to_string()).unwrap_or_default();
             shapes.push(tie(
-                squeezed(class, grid.point(time, lane), grid.gap.min(FONT + 2.0), room, name),
+                squeezed(class, at, font, room, name),
                 &key,
             ));
+        }
+        if sight.is_figure {
+            return Shape::group("", shapes);
         }
         let ([one, other], now) = (
             [0, sequence.lanes.len() - 1].map(|lane| grid.point(grid.now, lane)),
@@ -201,8 +224,8 @@ impl Diagram<'_> {
             };
             let class =
                 band.hue.map_or_else(|| "sc-band failed".to_owned(), |hue| format!("sc-band hue-{hue}"));
-            let font = if grid.is_upright { fitted(band.text, FONT - 2.0, grid.gap) } else { FONT - 1.0 };
-            let size = (width(band.text, font), font + 2.0);
+            let font = if grid.is_upright { fitted(&band.text, FONT - 2.0, grid.gap) } else { FONT - 1.0 };
+            let size = (width(&band.text, font), font + 2.0);
             // As late in the band as the steps leave room.
             let half = if grid.is_upright { size.1 } else { size.0 + 8.0 } / 2.0;
             let times = (1..40).map(|back| until - half - 4.0 * f64::from(back));
@@ -210,7 +233,7 @@ impl Diagram<'_> {
             let label = self
                 .room
                 .first(size, spots)
-                .map(|area| text("hued bold rimmed", area.centre(), font, band.text));
+                .map(|area| text("hued bold rimmed", area.centre(), font, &band.text));
             labels.push(Shape::group(class.clone(), label.into_iter().collect()));
             shapes.push(Shape::group(class, vec![rect("", &area, 6.0)]));
         }

@@ -21,7 +21,7 @@ impl Sheet<'_> {
         // Where the line has left the shard before, and the right edge of that shard.
         let mut last: Option<(&Tag, Point, f64)> = None;
         let mut leftmost = f64::MAX;
-        for (crew, area) in self.scene.groups.iter().zip(&self.places.groups) {
+        for (crew, area) in self.scene.groups.iter().zip(&self.places.groups).filter(|(_, area)| area.w > 0.0) {
             let row = |place: usize| {
                 let y = area.bottom() - sizes.inset / 2.0 - high * (place as f64 + 0.5);
                 Rect::at((area.x, y), (area.w - 2.0 * sizes.inset, high))
@@ -56,7 +56,7 @@ impl Sheet<'_> {
             self.room.take_label(label);
             shapes.push(chip(flag, label.centre(), font));
         }
-        if let Some(area) = self.places.groups.first() {
+        if let Some(area) = self.places.groups.iter().find(|area| area.w > 0.0) {
             let legend = said!(self.words.lang, "value @ commit timestamp");
             // Letters that are not bold take less than their estimate.
             let wide = width(&legend, LEGIBLE) * 0.92;
@@ -72,14 +72,14 @@ impl Sheet<'_> {
         let Some(cut) = cut else { return self.line(line, row) };
         let (mut before, flag, after) = (line.tags[..cut].to_vec(), &line.tags[cut], &line.tags[cut + 1..]);
         if flag.fill == Fill::Refused {
-            return self.line(&Line { tags: [&before, after].concat(), ..*line }, row);
+            return self.line(&Line { tags: [&before, after].concat(), ..line.clone() }, row);
         }
         let left = Rect::between((row.left(), row.top()), (end.0 - GAP, row.bottom()));
         let right = Rect::between((end.0 + GAP, row.top()), (row.right(), row.bottom()));
         while before.len() > 1 && chips_width(&before, LEGIBLE) > left.w {
             before.remove(0);
         }
-        let mut shapes = self.line(&Line { tags: before, ..*line }, &left);
+        let mut shapes = self.line(&Line { tags: before, ..line.clone() }, &left);
         shapes.extend(chips(after, &right, 0.0, self.places.sizes.font - 0.5));
         shapes.push(stroke(flag, [(end.0, row.top() - 1.0), end]));
         shapes

@@ -2,7 +2,9 @@
 
 use super::form::*;
 use super::operation::KeyName;
+use super::vocabulary::{ClientName, ClientValue, LISTED_MAX};
 use crate::model::{Span, SpanRange};
+use crate::scenario::vocabulary::ClientNames;
 use crate::scenario::{DURATION_MAX, EVERY_LEAST, KEYS_MAX, LIMIT_MAX, RETRY_LEAST, WINDOW_MAX, site_member};
 use crate::sim::{Asks, ClientPlan, Pace};
 
@@ -16,8 +18,15 @@ const ASKS: Choice<Asks, 5> = Choice([
 
 object! {
     /// A client.
-    pub(in crate::scenario) struct ClientForm: ClientPlan as "client", |fields, run|
-    [ClientPlan { start, limit, pace, in_turn, target, local, asks, reads, cas, key, keys, retry }] => {
+    pub(in crate::scenario) struct ClientForm: (ClientPlan, ClientNames) as "client", |fields, run|
+    [(
+        ClientPlan { start, limit, pace, in_turn, target, local, asks, reads, cas, key, keys, retry },
+        ClientNames { name, values },
+    )] => {
+        /// The client's display name.
+        name: ClientName.or_usual(String::new());
+        /// Display names for the values that the client writes, one for each request in order.
+        values: List(ClientValue, 0, LISTED_MAX).or_usual(Vec::new());
         /// The time of the client's first request.
         start: MOMENT.or(usual().start);
         /// The total number of requests to send. Unlimited by default.

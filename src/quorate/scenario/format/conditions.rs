@@ -2,7 +2,7 @@
 
 use super::form::*;
 use super::law::Law;
-use super::names::written;
+use super::names::{reference, written};
 use crate::model::Term;
 use crate::scenario::{DRIFT_MAX, Found, LOG_MAX, OFFSET_MAX, TERM_MAX};
 use crate::sim::{Clock, Delay, Network};
@@ -117,7 +117,7 @@ impl<F: Form<Value: Default + PartialEq>> Form for ByNode<F> {
 
     fn read(&self, place: &Place<'_>, run: &Scenario) -> Result<Self::Value, Refusal> {
         let names: Vec<[String; 2]> =
-            run.nodes().map(|node| [written(node, run), node.to_string()]).collect();
+            run.nodes().map(|node| [written(node, run), reference(node, run)]).collect();
         let mut known: Vec<&str> = names.iter().flatten().map(String::as_str).collect();
         known.dedup();
         known.extend(run.sites.iter().map(|site| site.name.as_str()));

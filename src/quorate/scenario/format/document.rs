@@ -20,6 +20,7 @@ use super::schema::{Shapes, with, with_default};
 use super::script::Source;
 use super::settings::{Flaws, OfWrites, SettingsForm};
 use super::sites::{Arbiters, FirstLeader, Latencies, Learners, Modelled, Priorities, Sites};
+use super::vocabulary::TermsForm;
 use super::votes::{ChangeForm, EqualWeights, Thresholds, WEIGHTS, has_one_copy};
 use crate::catalogue::{self, Entry, PROTOCOLS};
 use crate::model::late::{Functions, Late};
@@ -42,7 +43,7 @@ use serde_json::Value;
 const VERSION: u32 = 1;
 /// The greatest seed that every JSON reader keeps exact as a number; greater ones are written as strings.
 const SEED_NUMBER_MAX: u64 = 1 << 53;
-/// The number of nodes if a document gives neither `nodes` nor `weights`.
+/// The number of nodes if a document gives neither `nodes` nor `weights`, and no more `names` than this.
 pub const NODES_USUAL: usize = 5;
 /// The field that is read before all others, as their defaults depend on it.
 const PROTOCOL: &str = "protocol";
@@ -69,6 +70,8 @@ document! {
     /// The node names, in order. They are displayed instead of `S1`, `S2`… and can be used wherever a node is
     /// expected.
     "names" [SHOWN]: NodeNames => names;
+    /// Your own words for roles and for the client of manual requests. They do not change the run.
+    "words" [SHOWN]: Fetched(TermsForm, |late| late.terms), by terms and set_terms;
     /// The Byzantine nodes. A twin can be used in place of a node in faults, manual actions, claims and
     /// stories, and as a client's `target`. The explorer ignores this field.
     "liars" [FITTED MODEL]: Liars => twins;
@@ -124,7 +127,7 @@ document! {
     /// Whether timers and client retries fire automatically or must be triggered manually.
     "timers" [RUN OWN EXPLORED]: Choice([("run", false), ("by-hand", true)]) => timers_by_hand;
     /// The clients. Defaults to one client with default settings.
-    "clients" [RUN EXEC]: List(Fetched(ClientForm, |late| late.client), 0, CLIENTS_MAX) => clients;
+    "clients" [RUN EXEC]: List(Fetched(ClientForm, |late| late.client), 0, CLIENTS_MAX), by named_clients and set_named_clients;
     /// The faults.
     "faults" [RUN EXEC]: FAULTS, by fault_entries and set_faults;
     /// Changes of weights and thresholds during the run.
@@ -193,7 +196,11 @@ pub fn from_json(text: &str) -> Result<Scenario, Refusal> {
 pub(in crate::scenario) fn read(value: &Value) -> Result<Scenario, Refusal> {
     let fields = Place::root(value).fields(FIELDS)?;
     version(&fields.need("version"))?;
-    let mut run = plain(&fields, NODES_USUAL)?;
+    let names = value["names"].as_array().map_or(0, Vec::len);
+    let mut run = plain(&fields, names.clamp(NODES_USUAL, crate::model::NODES_MAX))?;
+    if let Some(late) = READERS.get() {
+        run.vocabulary.manual_values = (late.manual_values)(value);
+    }
     if fields.has("weights") {
         fields
             .forbid("nodes", words!("omitted, because `weights` already determines the number of nodes"))?;
@@ -202,6 +209,7 @@ pub(in crate::scenario) fn read(value: &Value) -> Result<Scenario, Refusal> {
     let second = fields.get("beside").and_then(|place| plain_second(&place, &run).ok());
     run.beside = second.map(|second| Box::new(Beside::of(second)));
     read_fields(&fields, &mut run)?;
+    READERS.get().map_or(Ok(()), |late| (late.check_names)(&run))?;
     Ok(run)
 }
 
@@ -353,12 +361,17 @@ pub(in crate::scenario) struct Readers {
     pub linked: fn(&str) -> Option<Scenario>,
     /// Checks a node's name. This needs the tables of Unicode.
     pub unfit: fn(&str, crate::model::NodeId, &[String]) -> Option<Words>,
+    /// Read, check and apply the names of clients, values and roles.
+    terms: Reader<crate::scenario::vocabulary::Terms>,
+    manual_values: fn(&Value) -> Vec<String>,
+    check_names: fn(&Scenario) -> Result<(), Refusal>,
+    pub aliases: fn(&Scenario, crate::model::Lang) -> Vec<crate::model::Alias>,
     /// Reads the liars.
     pub liars: Reader<Vec<crate::model::NodeId>>,
     /// Reads the sites.
     pub sites: Reader<Vec<crate::model::Site>>,
     /// Reads a client, the settings and the flaws.
-    client: Reader<crate::sim::ClientPlan>,
+    client: Reader<(crate::sim::ClientPlan, crate::scenario::vocabulary::ClientNames)>,
     settings: Reader<crate::model::Settings>,
     flaws: Reader<crate::model::Settings>,
     /// Reads a distribution.
@@ -381,6 +394,10 @@ impl Functions for Readers {
         find_anchor: Anchor::find,
         linked: |fragment| Some(super::link::from_link(fragment).ok()??.0),
         unfit: super::names::unfit,
+        terms: |place, run| TermsForm.read(place, run),
+        manual_values: super::vocabulary::manual_values,
+        check_names: super::vocabulary::check,
+        aliases: crate::scenario::vocabulary::aliases,
         liars: super::liars::read,
         sites: super::sites::read,
         client: |place, run| ClientForm.read(place, run),

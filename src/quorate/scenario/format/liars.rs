@@ -109,12 +109,12 @@ pub(super) fn twin_at(place: &Place<'_>, run: &Scenario) -> Option<Result<NodeId
     if let Some(node) = twins.next().filter(|_| !run.names.iter().any(|name| name == place.word())) {
         return Some(Err(place.refuse(words!(
             "written as \"{node}'\" because it refers to the twin of a Byzantine node",
-            node
+            node = super::names::reference(*node, run)
         ))));
     }
     let name = place.word().strip_suffix(PRIMES)?;
     let is_named =
-        |node: &&NodeId| [super::names::written(**node, run), node.to_string()].iter().any(|own| own == name);
+        |node: &&NodeId| [super::names::written(**node, run), super::names::reference(**node, run)].iter().any(|own| own == name);
     let twin = run.twins.iter().find(is_named).and_then(|node| run.twin(*node));
     Some(twin.ok_or_else(|| place.refuse(words!("a node, or the twin of a node in `liars`"))))
 }

@@ -25,5 +25,6 @@ mod script;
 pub(super) mod settings;
 pub(super) mod sites;
 pub(crate) mod slip;
+mod vocabulary;
 pub(super) mod votes;
 pub(super) mod writer;

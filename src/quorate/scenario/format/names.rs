@@ -1,7 +1,7 @@
-//! The names of nodes in documents. A name stands wherever the node's id may.
+//! The names of nodes in documents. A name stands wherever the node's id may, and takes precedence over an id.
 
 use super::form::*;
-use crate::model::{Names, NodeId};
+use crate::model::{Lang, Names, NodeId};
 use crate::scenario::picture::hides_an_id;
 use crate::scenario::{NAME_MAX, Task};
 
@@ -13,7 +13,11 @@ forms! {
     pub(in crate::scenario) struct NodeNames: Vec<String> {
         read(place, run) => {
             let mut names: Vec<String> = Vec::new();
-            for (node, item) in run.nodes().zip(place.items(0, run.weights.len())?) {
+            // Empty names may outnumber the nodes, so that a solution or a sweep can shrink the cluster.
+            let given = place.value().and_then(serde_json::Value::as_array);
+            let is_padded = given.is_some_and(|given| given.iter().skip(run.weights.len()).all(|name| name == ""));
+            let most = if is_padded { crate::model::NODES_MAX } else { run.weights.len() };
+            for (node, item) in run.nodes().zip(place.items(0, most)?) {
                 let name = item.text(NAME_MAX)?;
                 if let Some(expected) = (super::document::needed(&item)?.unfit)(name, node, &names) {
                     return Err(item.refuse(expected));
@@ -43,29 +47,62 @@ impl Scenario {
         if let Some(own) = names.get_mut(node.index()) {
             name.trim().clone_into(own);
         }
-        crate::scenario::keep_nodes(&mut names, self.weights.len());
         let names = NodeNames.read(&Place::named("names", &names.into()), self)?;
         let mut named = Self { names, ..self.clone() };
+        named.fit_names();
+        super::vocabulary::check(&named)?;
+        // An id in a sentence must go on meaning the same node.
+        let changes = |(_, node): (_, NodeId)| named.is_id_taken(node) != self.is_id_taken(node);
+        let is_affected =
+            |text: &&Words| Lang::ALL.iter().any(|lang| Names::ids(text.own(*lang)).any(changes));
+        if self.authored_texts().iter().any(|(_, texts)| texts.iter().any(is_affected)) {
+            let expected = words!("a name that does not change which node the story refers to");
+            return Err(Place::named("names", &name.into()).refuse(expected));
+        }
+        let has_taken_id = named.nodes().any(|node| named.is_id_taken(node));
+        let needed_names = if has_taken_id { named.names.clone() } else { Vec::new() };
         for beat in &mut named.story {
             if let Task::Reach(goal) = &mut beat.task {
-                goal.solution = goal.solution.with_ids(self);
+                goal.solution = goal.solution.with_names(self, &needed_names);
             }
         }
         Ok(named)
     }
+
+    /// Gives `names` an entry for each node, or none if no node has a name.
+    pub(crate) fn fit_names(&mut self) {
+        self.names.resize(self.weights.len(), String::new());
+        if self.names.iter().all(String::is_empty) {
+            self.names.clear();
+        }
+    }
+}
+
+/// Whether a name has only letters, digits, a few signs and inner spaces.
+pub(super) fn is_plain(name: &str) -> bool {
+    name.chars().all(|letter| letter.is_alphanumeric() || " -_.:".contains(letter)) && name.trim() == name
 }
 
 /// What a name should be instead; `None` if it can stand for a node beside the `earlier` names.
 pub(super) fn unfit(name: &str, node: NodeId, earlier: &[String]) -> Option<Words> {
-    let is_plain = |letter: char| letter.is_alphanumeric() || " -_.:".contains(letter);
+    // An id is free once its node has another name. Only later nodes can take it, so removing the last nodes is safe.
+    let owner =
+        NodeId::parse(name).filter(|owner| owner.to_string() == name && earlier.len() == node.index());
+    let is_free = owner
+        .is_some_and(|owner| owner == node || earlier.get(owner.index()).is_some_and(|own| !own.is_empty()));
     if name.is_empty() {
         None
-    } else if !name.chars().all(is_plain) || name.trim() != name || !name.contains(char::is_alphabetic) {
+    } else if !is_plain(name) || !name.contains(char::is_alphabetic) {
         Some(words!(
             "a name made of letters, digits, spaces and “-_.:”, with at least one letter and no leading or \
              trailing spaces"
         ))
-    } else if hides_an_id(&name.to_ascii_uppercase(), node) || RESERVED.contains(&name) {
+    } else if owner.is_some() && !is_free {
+        Some(words!(
+            "a name that cannot be confused with another node (an ID can be reused only after its own \
+             node has been named earlier in the list)"
+        ))
+    } else if !is_free && hides_an_id(&name.to_ascii_uppercase(), node) || RESERVED.contains(&name) {
         Some(words!("a name that cannot be confused with another node"))
     } else {
         let is_taken = earlier.iter().any(|other| other.to_lowercase() == name.to_lowercase());
@@ -113,6 +150,16 @@ pub(in crate::scenario) fn written(node: NodeId, run: &Scenario) -> String {
         .get(node.index())
         .filter(|name| !name.is_empty())
         .map_or_else(|| node.to_string(), String::clone)
+}
+
+/// The id of a node, or its name if the id is the name of another node.
+pub(super) fn reference(node: NodeId, run: &Scenario) -> String {
+    if run.is_id_taken(node) { written(node, run) } else { node.to_string() }
+}
+
+/// A quorum rule with a [`reference()`] in place of each id.
+pub(super) fn with_references(rule: &str, run: &Scenario) -> String {
+    Names::default().renamed(&run.nodes().map(|node| reference(node, run)).collect::<Vec<_>>()).apply(rule)
 }
 
 /// A quorum rule with the id of each node in place of its name.

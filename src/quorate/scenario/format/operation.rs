@@ -2,6 +2,7 @@
 
 use super::form::*;
 use crate::model::{Key, Op, Path, TreeOp, Value};
+use crate::sim::Intervention;
 
 variants! {
     /// An operation.
@@ -123,6 +124,29 @@ variants! {
     else Op::Reweigh { .. } | Op::Prolong { .. } | Op::Clock { .. } | Op::End { .. } => Self.write(&Op::Noop, run);
 }
 
+/// The value that a document refers to. A name takes precedence over a value's own letters.
+pub(super) fn value_of(word: &str, run: &Scenario) -> Option<Value> {
+    run.named_values()
+        .iter()
+        .find(|(_, name)| *name == word)
+        .map(|(value, _)| *value)
+        .or_else(|| Value::parse(word))
+}
+
+/// A value as documents write it. The name of a manual value exists only while a request introduces it.
+pub(super) fn written_value(value: Value, run: &Scenario) -> String {
+    let introduces = |action: &Intervention| {
+        matches!(action, Intervention::Propose { op, .. }
+            if op.value() == Some(value) || matches!(op, Op::Cas { expect, .. } if *expect == value))
+    };
+    let exists = |name: &str| {
+        !run.vocabulary.manual_values.iter().any(|own| own == name)
+            || run.interventions.iter().any(introduces)
+    };
+    let named = run.named_values().into_iter().find(|(own, name)| *own == value && exists(name));
+    named.map_or_else(|| format!("{value:#}"), |(_, name)| name.to_owned())
+}
+
 forms! {
     /// A key: `x`, `y`, `z`, `k3`…
     pub(in crate::scenario) struct KeyName: Key {
@@ -132,12 +156,13 @@ forms! {
         schema(_) => schema::pattern("^([xyz]|k[1-9][0-9]{0,2})$");
     }
 
-    /// A value: `a` to `z`, `aa`…
+    /// A value: its name, or `a` to `z`, `aa`…
     pub(in crate::scenario) struct ValueName: Value {
-        read(place, _) => Value::parse(place.word())
-            .ok_or_else(|| place.refuse(words!("a value in lowercase letters (a, b… z, aa, ab…)")));
-        write(value, _) => format!("{value:#}").into();
-        schema(_) => schema::pattern("^[a-z]{1,7}$");
+        read(place, run) => value_of(place.word(), run).ok_or_else(|| place.refuse(words!(
+            "{name}, that a client or a manual request writes", name = super::vocabulary::value_name()
+        )));
+        write(value, run) => written_value(*value, run).into();
+        schema(run) => super::vocabulary::ClientValue.schema(run);
     }
 
     /// A path: `/`, `/a`, `/a/b`…

@@ -1,7 +1,7 @@
 //! A protocol's settings and flaws in documents. Their names, ranges and defaults come from the protocol.
 
 use super::form::*;
-use crate::model::{LINKED_NODES, NodeId, SettingKind, SettingValue, Settings, Value, link_bit};
+use crate::model::{LINKED_NODES, NodeId, SettingKind, SettingValue, Settings, link_bit};
 
 /// The number of pairs of nodes.
 const LINKS_MAX: usize = LINKED_NODES * (LINKED_NODES - 1) / 2;
@@ -44,7 +44,7 @@ forms! {
             let names = place.value().and_then(|all| all.as_object()).ok_or_else(refusal)?.keys();
             let names: Vec<&str> = names.map(String::as_str).collect();
             for (name, own) in place.fields(&names)?.iter() {
-                let (write, fields) = (Value::parse(name).ok_or_else(refusal)?, own.fields(ids)?);
+                let (write, fields) = (super::operation::value_of(name, run).ok_or_else(refusal)?, own.fields(ids)?);
                 for setting in run.spec().settings.iter().filter(|setting| fields.has(setting.id)) {
                     settings.set_for(write, setting.id, Setting(&setting.kind).take(&fields, setting.id, run)?);
                 }
@@ -59,7 +59,7 @@ forms! {
                     let value = own.iter().find(|(_, id, _)| *id == setting.id);
                     value.into_iter().for_each(|(.., value)| Setting(&setting.kind).put(&mut fields, setting.id, value, run));
                 }
-                out.put(format!("{:#}", own[0].0), fields);
+                out.put(super::operation::written_value(own[0].0, run), fields);
             }
             out.into()
         };
@@ -112,10 +112,10 @@ forms! {
                 _ => Err(link.refuse(words!("two nodes"))),
             }
         });
-        write(bits, _) => {
+        write(bits, run) => {
             let pairs = (1..LINKED_NODES).flat_map(|b| (0..b).map(move |a| (a, b)));
             let drawn = pairs.filter(|(a, b)| bits & link_bit(*a, *b) != 0);
-            Json::list(drawn.map(|(a, b)| Json::list([NodeId::at(a), NodeId::at(b)])))
+            Json::list(drawn.map(|(a, b)| Json::list([a, b].map(|end| super::names::reference(NodeId::at(end), run)))))
         };
         schema(run) => List(List(Node, 2, 2), 0, LINKS_MAX).schema(run);
     }

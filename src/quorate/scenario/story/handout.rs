@@ -51,6 +51,7 @@ impl Scenario {
         copy.stagings.iter_mut().for_each(|staging| staging.why = Words::default());
         copy.stagings
             .retain(|staging| *staging != Staging { step: staging.step.clone(), ..Staging::default() });
+        crate::scenario::keep_nodes(&mut copy.names, self.weights.len());
         let names = copy.names(Lang::En);
         let is_bare = |node: &NodeId| varies && names.apply(&node.to_string()) == node.to_string();
         let renames = copy.nodes().filter(is_bare).collect();

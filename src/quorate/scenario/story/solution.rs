@@ -25,11 +25,11 @@ impl Solution {
         (can && solution.fields().next().is_some()).then_some(solution)
     }
 
-    /// The same solution without the names of the lesson's nodes, so that it survives a change of these.
-    pub(in crate::scenario) fn with_ids(&self, lesson: &Scenario) -> Self {
+    /// The same solution with `names` in place of those of the lesson's nodes. With none, it survives any renaming.
+    pub(in crate::scenario) fn with_names(&self, lesson: &Scenario, names: &[String]) -> Self {
         let mut out = self.clone();
         if let Some(solved) = self.applied(lesson).ok().filter(|_| !lesson.names.is_empty()) {
-            let solved = Scenario { names: Vec::new(), ..solved };
+            let solved = Scenario { names: names.to_vec(), ..solved };
             for &field in EDITABLE {
                 if let Some(value) = out.0.get_mut(field).filter(|value| !value.is_null()) {
                     *value = write_field(field, &solved).value();

@@ -48,7 +48,7 @@ pub(crate) struct Actor {
 /// A row of a card in words.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Line {
-    pub label: &'static str,
+    pub label: String,
     pub tags: Vec<Tag>,
     pub bar: Option<f64>,
     /// The index of the tag that stands for the line of a snapshot.
@@ -67,6 +67,8 @@ impl Line {
 pub(super) fn of(words: &Wording, frame: &Frame, is_told: bool) -> Vec<Actor> {
     let Wording { spec, lang, .. } = *words;
     let rule = &words.run.plan().rule;
+    // Sites mix the groups, so only its role tells the job of a node.
+    let is_mixed = words.layout.groups.len() > 1 && !rule.topology().sites.is_empty();
     let actor = |node: &NodeFrame| {
         let role = spec.roles.get(usize::from(node.role));
         let rank = role.map_or(0, |word| word.rank);
@@ -107,8 +109,8 @@ pub(super) fn of(words: &Wording, frame: &Frame, is_told: bool) -> Vec<Actor> {
                 (is_unequal && !spec.phases.is_empty())
                     .then(|| said!(lang, "{votes} votes", votes = node.weight))
             }),
-            role: (stands_out || !is_told || step.is_some())
-                .then(|| names::role(spec, node, lang).to_owned()),
+            role: (stands_out || !is_told || is_mixed || step.is_some())
+                .then(|| words.names.apply(names::role(spec, node, lang))),
             epoch: words.epoch(node.epoch).filter(|_| node.health == Health::Up && (stands_out || !is_told)),
             step: (!steps.is_empty()).then_some((step.unwrap_or(1), steps.len())),
             lines,
@@ -160,7 +162,7 @@ fn lines(words: &Wording, node: NodeId) -> Vec<Line> {
         card = usual(words, node);
     }
     let line = |row: &crate::model::picture::Row| Line {
-        label: row.label.get(words.lang),
+        label: words.names.apply(row.label.get(words.lang)),
         tags: row.chips.iter().take(ROWS_MAX).map(|chip| words.tag(chip)).collect(),
         // In steps, so that a picture stays the same while a bar hardly moves.
         bar: row.bar.map(|share| (share.clamp(0.0, 1.0) * 100.0).round() / 100.0),

@@ -27,6 +27,8 @@ pub(crate) struct Client {
     pub next: Option<Errand>,
     /// The nodes on its side of a partition; empty if it has no side.
     pub side: NodeSet,
+    /// The node in whose site's box it stands.
+    pub home: Option<NodeId>,
 }
 
 /// A message between a client and a node.
@@ -93,19 +95,25 @@ pub(super) fn of(words: &Wording, frame: &Frame) -> Vec<Client> {
             last,
             next,
             side: NodeSet::EMPTY,
+            home: None,
         }
     };
     ids.iter().map(client).collect()
 }
 
 /// Gives each client its side of a partition: that of the node at which it is located, or else of the node that it talks
-/// to. A client that picks any node has no side.
+/// to. A client that picks any node has no side. Among sites, only a client that stands at one has a side.
 pub(super) fn locate(words: &Wording, scene: &mut Scene) {
     for client in &mut scene.clients {
-        let node = match words.run.plan().clients.get(usize::from(client.id.0)) {
+        let plan = words.run.plan().clients.get(usize::from(client.id.0));
+        let mut node = match plan {
             Some(plan) if plan.local || plan.target.is_none() => plan.target,
             Some(_) | None => client.last.as_ref().or(client.next.as_ref()).map(|errand| errand.node),
         };
+        if !scene.sites.is_empty() {
+            node = node.filter(|_| plan.map_or(!scene.sides.is_empty(), |plan| plan.local));
+            client.home = node;
+        }
         let side = node.and_then(|node| scene.sides.iter().find(|side| side.nodes.contains(node)));
         client.side = side.map(|side| side.nodes).unwrap_or_default();
     }
@@ -113,7 +121,7 @@ pub(super) fn locate(words: &Wording, scene: &mut Scene) {
 
 fn state(words: &Wording, op: Op, outcome: Option<Outcome>) -> String {
     let (lang, request) = (words.lang, words.request(op));
-    match (outcome, op.value().map(|value| words.run.literals().value(value))) {
+    match (outcome, op.value().map(|value| words.value(value))) {
         (None, _) => format!("{request} …"),
         (Some(Outcome::Done), Some(value)) => said!(lang, "wrote {value} ✓", value),
         (Some(outcome), Some(value)) if outcome.found().is_some() => {

@@ -6,7 +6,7 @@ use super::network::{Side, counted, share, votes_of};
 use super::wording::{NOTHING, Wording};
 use super::{rule_of, rules};
 use crate::model::picture::{Body, Logs};
-use crate::model::{Index, NodeId, NodeSet, Op, Span, Value, Violation, Weight, Witness, said};
+use crate::model::{Index, NodeId, NodeSet, Op, Rule, Span, Value, Violation, Weight, Witness, said};
 use crate::sim::{Frame, Gathered, Health, NodeFrame};
 use crate::view::{HUES, hue};
 
@@ -29,6 +29,8 @@ pub(crate) struct Quorums {
     pub is_fresh: bool,
     /// Remarks, such as on a phase without a quorum, each with the node that it is about if there is one.
     pub notes: Vec<(String, Option<NodeId>)>,
+    /// A caption that explains the quorums, and is no failure.
+    pub remark: Option<String>,
 }
 
 /// The nodes that have said yes.
@@ -213,6 +215,15 @@ fn components(words: &Wording, frame: &Frame) -> Option<Quorums> {
     Some(out)
 }
 
+/// The rule by which a node counts, in a protocol that needs a weighted majority of the last primary component.
+pub(super) fn component_rule(words: &Wording, frame: &Frame, node: NodeId) -> Option<Rule> {
+    let members = words.run.inspect(node).component;
+    let weight = |node: &NodeFrame| if members.contains(node.id) { node.weight } else { 0 };
+    let weights: Vec<u8> = frame.nodes.iter().map(weight).collect();
+    let total: u32 = weights.iter().copied().map(u32::from).sum();
+    (total > 0).then(|| Rule::new(&weights, &[total / 2 + 1]))
+}
+
 fn is_client(words: &Wording, node: NodeId) -> bool {
     words.layout.groups.iter().any(|group| group.body == Body::Client && group.nodes.contains(node))
 }
@@ -283,7 +294,7 @@ fn worded(words: &Wording, frame: &Frame, votes: &Votes) -> Quorum {
         Some((slot, command)) if value.is_none() || matches!(command.op, Op::Pair { .. }) => {
             Some(words.entry(by, slot, command))
         }
-        _ => value.map(|value| value.to_string()).or(slot.map(|slot| format!("#{slot}"))),
+        _ => value.map(|value| words.names.value(value)).or(slot.map(|slot| format!("#{slot}"))),
     };
     let body = words.layout.groups.iter().find(|group| group.nodes.contains(by)).map(|group| group.body);
     let named = |name: &str| match name {

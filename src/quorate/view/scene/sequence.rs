@@ -52,7 +52,7 @@ pub(crate) struct Band {
     /// The number of steps before its start, and before its end.
     pub from: usize,
     pub until: Option<usize>,
-    pub text: &'static str,
+    pub text: String,
     /// The colour of its epoch; `None` if the node is down or paused.
     pub hue: Option<u8>,
 }
@@ -128,6 +128,19 @@ impl Sequence {
             false
         });
         out
+    }
+
+    /// A column for each step, in the order of time, with as few columns as keep every message moving forwards.
+    pub(crate) fn packed(&self) -> Vec<usize> {
+        let (mut columns, mut column) = (Vec::new(), 0);
+        for (place, Step { at, after: [before, cause], .. }) in self.steps.iter().enumerate() {
+            let before = before.filter(|before| self.steps[*before].at != *at);
+            let is_edge = |band: &Band| band.hue.is_none() && (band.from == place || band.until == Some(place));
+            let is_later = before.iter().chain(cause).any(|earlier| columns[*earlier] == column);
+            column += usize::from(is_later || place > 0 && self.bands.iter().any(is_edge));
+            columns.push(column);
+        }
+        columns
     }
 
     /// The step of a lane at a time, which may receive the message of another step. What a lane does at one moment
@@ -211,7 +224,7 @@ impl Sequence {
             lane,
             from,
             until: None,
-            text: text.get(words.lang),
+            text: words.names.apply(text.get(words.lang)),
             hue,
         }));
     }

@@ -98,7 +98,7 @@ fn sets(words: &Wording, frame: &Frame, ledger: &Ledger) -> Quorums {
     };
     let (next, title) = match missed {
         Some((write, primary)) => {
-            (NodeSet::only(primary.id), said!(lang, "leader without “{value}”", value = name(write)))
+            (NodeSet::only(primary.id), words.names.apply(&said!(lang, "leader without “{value}”", value = words.names.quoted(&name(write)))))
         }
         None => (promotable(words, frame, servers, primary), said!(lang, "may be promoted")),
     };

@@ -4,7 +4,7 @@ use super::super::{hue, names};
 use crate::model::picture::{Chip, Frame, Layout};
 use crate::model::{
     Arg, ArgKind, Ballot, CellState, Command, Fact, Index, Lang, Names, NodeId, Op, Outcome, Spec, Term,
-    Text, fill, said, shown,
+    Text, Value, fill, said, shown,
 };
 use crate::sim::{Cluster, Detail, Kind, Sieve};
 use std::collections::BTreeMap;
@@ -86,6 +86,9 @@ impl<'a> Wording<'a> {
         if arg == Arg::Packed(ArgKind::Value, u32::MAX) {
             return NOTHING.to_owned();
         }
+        if let Arg::Packed(ArgKind::Value, value) = arg {
+            return self.names.value(Value(value));
+        }
         shown(&mut out, arg, self.lang);
         if matches!(arg, Arg::Packed(ArgKind::Milli, _)) {
             out.truncate(out.trim_end_matches('0').trim_end_matches('.').len());
@@ -114,7 +117,7 @@ impl<'a> Wording<'a> {
         match kind {
             _ if word == u32::MAX => None,
             ArgKind::Node => Some(NodeId(word as u8).to_string()),
-            ArgKind::Value => Some(crate::model::Value(word).to_string()),
+            ArgKind::Value => Some(Value(word).to_string()),
             ArgKind::Ballot => Some(Ballot::from_bits(word).round().to_string()),
             ArgKind::Number => Some(word.to_string()),
             ArgKind::Key | ArgKind::Flag | ArgKind::Milli => None,
@@ -157,8 +160,8 @@ impl<'a> Wording<'a> {
         else {
             let mut values = word.args.iter().zip(fact.args).filter(|((_, kind), _)| *kind == ArgKind::Value);
             let value = values.next().filter(|(_, value)| *value != u32::MAX);
-            let value = value.map(|(_, value)| format!(" {}", crate::model::Value(value)));
-            return format!("{}{}", word.label.get(self.lang), value.unwrap_or_default());
+            let value = value.map(|(_, value)| format!(" {}", self.names.value(Value(value))));
+            return format!("{}{}", self.names.apply(word.label.get(self.lang)), value.unwrap_or_default());
         };
         self.filled(label.text, &|name| match label.log.filter(|_| name == "log") {
             Some((index, offset, count)) => {
@@ -207,9 +210,9 @@ impl<'a> Wording<'a> {
         if let Some(record) = self.transaction(node, index, &command) {
             record
         } else if let Op::Cas { expect, value, .. } = op {
-            format!("{expect}{CHANGES}{value}")
+            format!("{}{CHANGES}{}", self.names.value(expect), self.names.value(value))
         } else if let Some(value) = op.value() {
-            value.to_string()
+            self.names.value(value)
         } else if let Op::End { tx, commit, .. } = op {
             let tx = tx.round();
             if commit { said!(lang, "commit T{tx}", tx) } else { said!(lang, "abort T{tx}", tx) }
@@ -224,17 +227,22 @@ impl<'a> Wording<'a> {
         }
     }
 
+    /// A client's value, as a recording wrote it or as the scenario names it.
+    pub(crate) fn value(&self, value: Value) -> String {
+        self.run.literals().values.get(value.0 as usize).map_or_else(|| self.names.value(value), String::clone)
+    }
+
     /// A client's request: `write a`.
     pub(crate) fn request(&self, op: Op) -> String {
         let (lang, literals) = (self.lang, self.run.literals());
         if let Op::Write { value, .. } = op {
-            said!(lang, "write {value}", value = literals.value(value))
+            said!(lang, "write {value}", value = self.value(value))
         } else if let Op::Read { key } = op {
             said!(lang, "read {key}", key = literals.key(key))
         } else if let Op::Cas { expect, value, .. } = op {
-            format!("CAS {} → {}", literals.value(expect), literals.value(value))
+            format!("CAS {} → {}", self.value(expect), self.value(value))
         } else if let Op::Pair { a, b, value } = op {
-            format!("{a}, {b} = {value}")
+            format!("{a}, {b} = {}", self.value(value))
         } else {
             self.names.apply(&op.to_string())
         }
@@ -242,12 +250,17 @@ impl<'a> Wording<'a> {
 
     /// The answer to a client: `done`.
     pub(crate) fn answer(&self, outcome: Outcome) -> String {
-        let found = self.run.literals().found(outcome);
-        found.unwrap_or_else(|| self.names.apply(&super::super::answer(outcome, self.lang)))
+        if let Outcome::Value(Some(value)) = outcome {
+            return self.value(value);
+        }
+        self.names.apply(&super::super::answer(outcome, self.lang))
     }
 
     /// The name of one of `clients`.
     pub(crate) fn client(&self, client: u16, clients: usize) -> String {
+        if let Some(name) = self.names.client(crate::model::ClientId(client)) {
+            return name.to_owned();
+        }
         if clients > 1 { said!(self.lang, "client {n}", n = client + 1) } else { said!(self.lang, "client") }
     }
 

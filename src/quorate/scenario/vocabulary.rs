@@ -1,0 +1,192 @@
+//! An author's words for clients, values and roles. They change only what is shown.
+
+use super::{Scenario, Words};
+use crate::model::{Alias, AliasScope, ClientId, Lang, NodeId, RoleWord, Text, Value, said};
+use crate::sim::ClientPlan;
+
+/// The first value of those that manual requests write by name. Traces show them as `manuala`, `manualb`…
+const FIRST_MANUAL: &str = "manuala";
+/// The ids of the roles that follow a leader.
+const FOLLOWERS: [&str; 4] = ["follower", "backup", "replica", "standby"];
+
+/// The names in a scenario, other than those of nodes and sites.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Vocabulary {
+    pub(super) terms: Terms,
+    /// The names of the first clients.
+    pub(super) clients: Vec<ClientNames>,
+    /// The values of manual requests that are not written in a value's own letters.
+    pub(super) manual_values: Vec<String>,
+}
+
+/// The field `words` of a document. An empty text replaces nothing.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Terms {
+    pub leader: Words,
+    pub follower: Words,
+    pub manual_client: String,
+    pub keep: Vec<String>,
+}
+
+/// The name of a client, and those of the values of its first requests.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct ClientNames {
+    pub name: String,
+    pub values: Vec<String>,
+}
+
+impl Scenario {
+    /// Marks an author's text, so that [`Names::apply`](crate::model::Names::apply) does not take it for a generated one.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn quoted(&self, text: &str) -> String {
+        if self.has_aliases() { self.names(Lang::En).quoted(text) } else { text.to_owned() }
+    }
+
+    pub(super) fn has_aliases(&self) -> bool {
+        self.vocabulary != Vocabulary::default() || self.nodes().any(|node| self.is_id_taken(node))
+    }
+
+    /// Whether the id of a node is the name of another, so that documents must refer to the node by name.
+    pub(super) fn is_id_taken(&self, node: NodeId) -> bool {
+        self.names.iter().skip(node.index() + 1).any(|name| NodeId::parse(name) == Some(node))
+    }
+
+    pub(super) fn terms(&self) -> Terms {
+        self.vocabulary.terms.clone()
+    }
+
+    pub(super) fn set_terms(&mut self, terms: Terms) {
+        self.vocabulary.terms = terms;
+    }
+
+    pub(super) fn named_clients(&self) -> Vec<(ClientPlan, ClientNames)> {
+        let mut named = Vec::new();
+        for (index, plan) in self.clients.iter().enumerate() {
+            named.push((plan.clone(), self.vocabulary.clients.get(index).cloned().unwrap_or_default()));
+        }
+        named
+    }
+
+    pub(super) fn set_named_clients(&mut self, clients: Vec<(ClientPlan, ClientNames)>) {
+        (self.clients, self.vocabulary.clients) = clients.into_iter().unzip();
+        super::keep_nodes(&mut self.vocabulary.clients, self.clients.len());
+    }
+
+    /// Removes a client with its names.
+    pub(crate) fn remove_client(&mut self, index: usize) {
+        let mut clients = self.named_clients();
+        clients.remove(index);
+        self.set_named_clients(clients);
+    }
+
+    /// Replaces the clients. If there are fewer, the first ones that differ count as removed, with their names.
+    pub(crate) fn set_clients(&mut self, clients: Vec<ClientPlan>) {
+        while self.clients.len() > clients.len() {
+            self.remove_client(self.clients.iter().zip(&clients).take_while(|(old, new)| old == new).count());
+        }
+        self.clients = clients;
+    }
+
+    /// The name of a client, if it has one. The client after the last one sends the manual requests.
+    pub(crate) fn client_name(&self, client: ClientId) -> Option<&str> {
+        let name = match usize::from(client.0) {
+            index if index == self.clients.len() => &self.vocabulary.terms.manual_client,
+            index => &self.vocabulary.clients.get(index)?.name,
+        };
+        Some(name.as_str()).filter(|name| !name.is_empty())
+    }
+
+    /// Each value that has a name. Clients take turns in the sequence of values, as in `sim::Client::issue`.
+    pub(super) fn named_values(&self) -> Vec<(Value, &str)> {
+        let (writers, mut named) = (self.clients.len() as u32 + 1, Vec::new());
+        for (client, names) in (0..writers - 1).zip(&self.vocabulary.clients) {
+            for (request, name) in (0..).zip(&names.values) {
+                named.push((Value(request * writers + client), name.as_str()));
+            }
+        }
+        for (value, name) in
+            (Value::parse(FIRST_MANUAL).unwrap_or_default().0..).zip(&self.vocabulary.manual_values)
+        {
+            named.push((Value(value), name.as_str()));
+        }
+        named
+    }
+
+    /// The roles for which `words.leader` and `words.follower` stand.
+    pub(super) fn renamable_roles(&self) -> [Option<&'static RoleWord>; 2] {
+        let roles = || self.spec().roles.iter();
+        [
+            roles().find(|role| role.is_office() || role.id == "leader"),
+            roles().find(|role| FOLLOWERS.contains(&role.id)),
+        ]
+    }
+}
+
+/// The aliases of a scenario in one language, in the order in which they are tried.
+pub(super) fn aliases(run: &Scenario, lang: Lang) -> Vec<Alias> {
+    let (terms, mut all) = (&run.vocabulary.terms, Vec::new());
+    let mut add = |scope, phrase: &str, shown: &str| {
+        all.push(Alias { phrase: phrase.to_owned(), shown: shown.to_owned(), scope });
+    };
+    for phrase in terms.keep.iter().chain(run.names.iter().filter(|name| NodeId::parse(name).is_some())) {
+        add(AliasScope::Authored, phrase, phrase);
+    }
+    let mut protect = |name: &str| add(AliasScope::Prose, name, name);
+    protect(run.spec().name.get(lang));
+    for site in &run.sites {
+        protect(&site.name);
+    }
+    for property in (run.entry.properties)() {
+        protect(property.word().name.get(lang));
+    }
+    for (value, name) in run.named_values() {
+        // The letters of a manual value are not a word, so they can be replaced anywhere.
+        let letters = value.to_string();
+        add(AliasScope::Value, &letters, name);
+        if letters.len() == FIRST_MANUAL.len() {
+            add(AliasScope::Prose, &letters, name);
+        }
+    }
+    for client in 0..=run.clients.len() as u16 {
+        let Some(name) = run.client_name(ClientId(client)) else { continue };
+        let (word, number) = (said!(lang, "client"), client + 1);
+        for phrase in [format!("{word} c{number}"), format!("{word} {number}")] {
+            add(AliasScope::Prose, &capitalised(&phrase), name);
+            add(AliasScope::Prose, &phrase, name);
+        }
+        add(AliasScope::Prose, &format!("c{number}"), name);
+    }
+    // Sentences that all protocols share say “leader”, whatever the role is called.
+    let [leader, follower] = run.renamable_roles().map(|role| role.map(|role| role.name));
+    let shared: Option<Text> = leader.and(Some(text!("leader")));
+    for (own, word) in [(leader, &terms.leader), (shared, &terms.leader), (follower, &terms.follower)] {
+        let Some(own) = own.filter(|_| !word.get(lang).is_empty()) else { continue };
+        for (phrase, shown) in inflected(own.get(lang)).iter().zip(&inflected(word.get(lang))) {
+            add(AliasScope::Prose, phrase, shown);
+            add(AliasScope::Prose, &capitalised(phrase), &capitalised(shown));
+        }
+    }
+    all
+}
+
+/// An English noun alone, with its article, and in the plural.
+fn inflected(noun: &str) -> [String; 3] {
+    const VOWELS: [char; 10] = ['a', 'e', 'i', 'o', 'u', 'A', 'E', 'I', 'O', 'U'];
+    let plural =
+        match noun.strip_suffix('y').filter(|stem| !stem.ends_with(VOWELS) && !noun.ends_with("standby")) {
+            Some(stem) => format!("{stem}ies"),
+            None if !noun.is_ascii() => noun.to_owned(),
+            None if ["s", "x", "ch", "sh"].iter().any(|end| noun.ends_with(end)) => format!("{noun}es"),
+            None => format!("{noun}s"),
+        };
+    [noun.to_owned(), format!("{} {noun}", if noun.starts_with(VOWELS) { "an" } else { "a" }), plural]
+}
+
+fn capitalised(text: &str) -> String {
+    let mut text = text.to_owned();
+    if let Some(initial) = text.get_mut(..1) {
+        initial.make_ascii_uppercase();
+    }
+    text
+}

@@ -1,0 +1,160 @@
+//! Warnings about a scenario that is valid, but probably differs from what its author meant.
+
+use super::{Scenario, Task, Words, words};
+use crate::model::{Lang, NodeId, Value, listed_with_and};
+use crate::sim::{ClientPlan, Intervention};
+
+/// The most nodes that a warning lists.
+const LISTED_MAX: usize = 6;
+/// The first value with three letters. From here on, the value of a manual request is taken to be the author's word.
+const FIRST_WORD: Value = Value(26 + 26 * 26);
+
+impl Scenario {
+    /// The ways in which the run or its texts differ from what the document appears to say.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn warnings(&self) -> Vec<Words> {
+        // These are generated, and their readers have no document to correct.
+        if self.recording.is_some() || self.handout.is_some() {
+            return Vec::new();
+        }
+        let checks: [fn(&Self) -> Option<Words>; 6] = [
+            Self::unnamed_nodes,
+            Self::nodes_without_site,
+            Self::unused_role_word,
+            Self::unnamed_values,
+            Self::default_client_writes,
+            Self::unused_client_name,
+        ];
+        let mut warnings: Vec<Words> = checks.iter().filter_map(|check| check(self)).collect();
+        self.rewritten_sentences(&mut warnings);
+        warnings
+    }
+
+    fn listed(&self, is_listed: &dyn Fn(NodeId) -> bool) -> Option<Words> {
+        self.nodes().any(is_listed).then(|| {
+            Words::each(|lang| {
+                let names = self.names(lang);
+                let all: Vec<String> =
+                    self.nodes().filter(|node| is_listed(*node)).map(|node| names.of(node)).collect();
+                if all.len() > LISTED_MAX {
+                    all[..LISTED_MAX].join(lang.marks().list) + "…"
+                } else {
+                    listed_with_and(&all, lang)
+                }
+            })
+        })
+    }
+
+    fn unnamed_nodes(&self) -> Option<Words> {
+        let (named, count) = (self.names.len(), self.weights.len());
+        let rest = self.listed(&|node| named > 0 && node.index() >= named && self.cluster.is_none())?;
+        Some(words!(
+            "`names` covers {named} of the {count} nodes, so the run also includes {rest}. Set the \
+             cluster size with `nodes` or `weights`, or give every node a name (an empty string keeps \
+             the default).",
+            named,
+            count,
+            rest
+        ))
+    }
+
+    fn nodes_without_site(&self) -> Option<Words> {
+        let is_placed = self.cluster.is_none() && self.sites.iter().any(|site| !site.nodes.is_empty());
+        let rest =
+            self.listed(&|node| is_placed && !self.sites.iter().any(|site| site.nodes.contains(node)))?;
+        Some(words!(
+            "The run has {count} nodes, but `sites` leaves out {rest}. Set the cluster size with \
+             `nodes` or `weights`, or put every node in a site.",
+            count = self.weights.len(),
+            rest
+        ))
+    }
+
+    fn unused_role_word(&self) -> Option<Words> {
+        let terms = &self.vocabulary.terms;
+        let mut all = [("leader", &terms.leader), ("follower", &terms.follower)]
+            .into_iter()
+            .zip(self.renamable_roles());
+        let ((field, _), _) =
+            all.find(|((_, word), role)| role.is_none() && !word.get(Lang::En).is_empty())?;
+        Some(words!("`words.{field}` has no effect because this protocol has no such role.", field))
+    }
+
+    fn unnamed_values(&self) -> Option<Words> {
+        self.clients.iter().zip(&self.vocabulary.clients).enumerate().find_map(|(index, (plan, names))| {
+            let count = names.values.len();
+            (count > 0 && plan.limit.is_none_or(|limit| limit as usize > count)).then(|| {
+                words!(
+            "`clients[{index}]` can send more requests than it has `values`, and the other values are \
+             shown as letters. Set its `limit` to {count}.", index, count)
+            })
+        })
+    }
+
+    fn default_client_writes(&self) -> Option<Words> {
+        let writes_word = |action: &Intervention| matches!(action, Intervention::Propose { op, .. } if op.value() >= Some(FIRST_WORD));
+        let is_default = self.clients == [ClientPlan::default()] && self.vocabulary.clients.is_empty();
+        (is_default && self.interventions.iter().any(writes_word)).then(|| {
+            words!(
+                "The default client writes its own values in addition to those in `by_hand`. To remove it, \
+             set `clients` to []."
+            )
+        })
+    }
+
+    fn unused_client_name(&self) -> Option<Words> {
+        let index = self.vocabulary.clients.iter().position(|client| !client.name.is_empty())?;
+        self.layout().groups.iter().any(|group| group.body == crate::model::picture::Body::Client).then(|| {
+            words!(
+            "`clients[{index}].name` is not shown in the diagram because this protocol draws nodes as \
+             its clients. Name them in `names`.", index)
+        })
+    }
+
+    /// The author's texts, grouped by the field that contains them. The first text of a step is its sentence.
+    pub(super) fn authored_texts(&self) -> Vec<(String, Vec<&Words>)> {
+        let mut all = vec![("title".to_owned(), vec![&self.title]), ("text".to_owned(), vec![&self.text])];
+        for (index, beat) in self.story.iter().enumerate() {
+            let mut texts = vec![&beat.say, &beat.more];
+            match &beat.task {
+                Task::Listen => {}
+                Task::Answer(question) => {
+                    texts.extend(question.answers.iter().map(|(say, _)| say).chain([&question.then]))
+                }
+                Task::Reach(goal) => texts.push(&goal.hint),
+            }
+            texts.extend(self.staging(index).map(|staging| &staging.why));
+            all.push((format!("story[{index}]"), texts));
+        }
+        all
+    }
+
+    /// Adds a warning for each id that is replaced in the author's texts. The gallery's texts use ids on purpose.
+    fn rewritten_sentences(&self, warnings: &mut Vec<Words>) {
+        let is_built_in = |text: &str| {
+            let literal = serde_json::Value::from(text).to_string();
+            self.entry.scenarios.iter().any(|(_, document)| document.contains(&literal))
+        };
+        let (fields, mut reported) = (self.authored_texts(), Vec::new());
+        for &lang in Lang::ALL {
+            let names = self.names(lang);
+            for (field, texts) in &fields {
+                for text in texts.iter().map(|text| text.own(lang)) {
+                    let mut done = 0;
+                    while let Some((range, name)) = names.next_replacement(text, done, true) {
+                        done = range.end;
+                        let id = &text[range];
+                        if reported.contains(&id) || is_built_in(text) && is_built_in(texts[0].get(lang)) {
+                            continue;
+                        }
+                        reported.push(id);
+                        warnings.push(words!(
+            "“{id}” in `{field}` is shown as “{name}”. Write “{name}” if you mean that node, or add \
+             “{id}” to the list `words.keep` to keep it as written.", id, field, name));
+                    }
+                }
+            }
+        }
+    }
+}
