@@ -1,6 +1,7 @@
 //! Documents, links, claims, stories and recordings.
 
 mod acts;
+mod anchors;
 mod answers;
 mod badge;
 mod claims;
@@ -22,6 +23,7 @@ mod schema;
 mod second_opinions;
 mod session;
 mod sites;
+mod small_diagrams;
 mod stories;
 mod summaries;
 mod summary_properties;

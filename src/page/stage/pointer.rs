@@ -112,12 +112,8 @@ impl Press {
     /// onto another node; any other drag is a swipe.
     fn dropped(&self, from: Point, to: Point) -> Option<Parting> {
         let Hands { host, live, .. } = &self.hands;
-        let (may, has_sites) = host.read(|session| {
-            (
-                session.may_rename() && !session.focused().layout().promotes,
-                !session.scenario().sites.is_empty(),
-            )
-        });
+        let (may, has_sites) =
+            host.read(|session| (session.may_rename(), !session.scenario().sites.is_empty()));
         let stage = &live.borrow().stage;
         let (Target::Node(node), onto) = (stage.under(from).filter(|_| may)?, stage.under(to)) else {
             return None;

@@ -52,14 +52,9 @@ pub(super) fn bar(host: &Host, live: &Rc<RefCell<Live>>, lang: Lang, is_hidden: 
             (Some([words::HOW_QUORUMS, words::HOW_QUORUMS_SHORT]), needs.unwrap_or_default())
         }
         View::Scene | _ => (
-            host.read(|session| {
-                match session.scenario().sites.is_empty()
-                    || !session.may_rename()
-                    || session.focused().layout().promotes
-                {
-                    true => session.may_edit("faults").then_some([words::HOW, words::HOW_SHORT]),
-                    false => Some([words::HOW_SITES, words::HOW_SITES_SHORT]),
-                }
+            host.read(|session| match session.scenario().sites.is_empty() || !session.may_rename() {
+                true => session.may_edit("faults").then_some([words::HOW, words::HOW_SHORT]),
+                false => Some([words::HOW_SITES, words::HOW_SITES_SHORT]),
             }),
             Html::default(),
         ),

@@ -176,6 +176,7 @@ impl Arrows {
         for flight in noted().filter(is_drawn).chain(chosen) {
             let seen = (flight.sent, flight.arrives + Span(1));
             let mut arrow = message(flight.from, flight.to, &flight.brief, seen, Motion::Flies(*flight));
+            arrow.is_named |= sight.message == Some(flight.name());
             if trace.is_lie(flight.name(), spec) {
                 arrow.text = crate::model::said!(words.lang, "lie: {message}", message = arrow.text);
             }
@@ -234,7 +235,9 @@ impl Arrows {
     }
 
     pub(super) fn paint(&self, pen: &mut impl Pen, sight: &Sight, places: &Places, is_still: bool) {
-        timers(pen, sight, places);
+        if !sight.is_figure {
+            timers(pen, sight, places);
+        }
         let dots: Vec<_> = self.dots(sight, places, is_still).collect();
         for index in 0..Ink::COUNT {
             let mut own = dots.iter().filter(|(_, ink, _)| ink.index() == index).peekable();
@@ -347,7 +350,7 @@ impl Arrow {
         all.iter().position(|other| other.curve == self.curve)
     }
 
-    fn is_seen(&self, now: Time) -> bool {
+    pub(in crate::draw) fn is_seen(&self, now: Time) -> bool {
         (self.seen.0..self.seen.1).contains(&now)
     }
 

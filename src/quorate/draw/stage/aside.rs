@@ -11,11 +11,14 @@ use crate::model::{NodeId, said};
 use crate::view::HUES;
 use crate::view::scene::aside::{Aside, LogRow, Slot, Table};
 use crate::view::scene::geometry::{LEGIBLE, Rect, shortened, width};
+use crate::view::scene::places::NAME_MAX;
 use crate::view::scene::wording::{CHANGES, Fill, Tag};
 
 impl Sheet<'_> {
     pub(super) fn aside(&mut self) -> Shape {
-        let Some(area) = self.places.aside else { return Shape::group("", Vec::new()) };
+        let Some(area) = self.places.aside else {
+            return Shape::group("", PAINTERS.get().map(|late| (late.tails)(self)).unwrap_or_default());
+        };
         self.room.take_label(Rect { w: area.w + 6.0, ..area });
         Shape::group(
             "sc-aside",
@@ -34,26 +37,48 @@ impl Sheet<'_> {
         )
     }
 
+    /// Reads out the logs that are drawn as chips. In a figure, returns a legend for these if there is room.
+    pub(super) fn tails(&mut self) -> Vec<Shape> {
+        let (scene, (wide, high)) = (self.scene, self.places.size);
+        let has_chips = !self.places.is_plain && scene.tails.iter().any(|(_, tail)| !tail.is_empty());
+        let (Aside::Logs(table), true) = (&scene.aside, has_chips) else { return Vec::new() };
+        table.rows.iter().for_each(|row| self.speak_of(row, 0));
+        if !scene.is_figure || scene.sites.is_empty() || table.keys.is_empty() {
+            return Vec::new();
+        }
+        let mut table = table.clone();
+        table.keys.retain(|(_, sample)| sample.is_some());
+        let needed: f64 = table.keys.iter().map(|(words, _)| width(words, LEGIBLE) + 22.0).sum();
+        let area = Rect::at((wide / 2.0, high - 9.0), (needed, 14.0));
+        self.room.take_label(area);
+        self.legend(&table, &area)
+    }
+
     /// The logs, with a column for each of the last indices.
     fn logs(&mut self, table: &Table, area: &Rect) -> Vec<Shape> {
         let (sizes, lang) = (self.places.sizes, self.words.lang);
         let font = sizes.font;
-        let names = table
-            .rows
-            .iter()
-            .map(|row| width(self.name(row.node), font + 1.0))
-            .fold(font * 2.1, f64::max)
-            .min(96.0);
+        let longest = table.rows.iter().map(|row| width(self.name(row.node), 1.0)).fold(0.0, f64::max);
+        let names =
+            (longest * (font + 1.0)).max(font * 2.1).min(96.0).max(longest.min(NAME_MAX) * LEGIBLE * 0.95);
         let left = area.left() + names + font * 0.9;
         let slots = || table.rows.iter().flat_map(|row| row.slots.iter().zip(table.first..));
         let has_changes =
             slots().any(|(slot, _)| matches!(slot, Slot::Entry(tag, _) if tag.text.contains(CHANGES)));
         let wide = sizes.slot.0 * if has_changes { 1.45 } else { 1.0 };
+        // Columns grow to keep values whole. An entry with a value is tied to that and to its epoch.
+        let wide = slots().fold(wide, |wide, (slot, _)| match slot {
+            Slot::Entry(tag, _) if tag.ties.contains(' ') => {
+                wide.max(width(&tag.text, 1.0).min(NAME_MAX) * LEGIBLE + 8.0)
+            }
+            Slot::Empty | Slot::Hole | Slot::Missing | Slot::Compacted | Slot::Entry(..) => wide,
+        });
         let columns = (((area.right() - left) / wide) as u32).clamp(1, table.last + 6 - table.first);
         let columns = if table.is_given { columns.max(table.last) } else { columns };
         let columns = columns.min(crate::view::scene::aside::COLUMNS_MAX);
         // Once the first entry has no room, the last column is kept for the next one.
-        let first = if table.last <= columns { 1 } else { table.last + 2 - columns }.max(table.first);
+        let end = table.last + u32::from(columns > 2 && !self.scene.is_figure);
+        let first = if table.last <= columns { 1 } else { end + 1 - columns }.max(table.first);
         let pitch = ((area.right() - left) / f64::from(columns)).min(wide * 1.25);
         let x = |index: u32| left + (f64::from(index - first) + 0.5) * pitch;
         let [head, foot] = [font * if self.places.is_tight { 1.6 } else { 1.85 }; 2];
@@ -232,7 +257,10 @@ impl Sheet<'_> {
         let size = if value.is_some() && !is_low { 32.0 } else { font };
         let size = size * (area.w / chip_size(&tag.text, size).0).min(1.0);
         let [one, other] = match is_low {
-            true => [(area.x - 66.0, area.y), (area.x + 40.0, area.y)],
+            true => [
+                (area.x - 66.0, area.y),
+                (area.x + (chip_size(&tag.text, size).0 / 2.0 - 30.0).max(40.0), area.y),
+            ],
             false => [(area.x, area.top() + 8.0), (area.x, area.y + 10.0)],
         };
         vec![text("dim bold", one, font, title), chip(tag, other, size)]

@@ -1,6 +1,6 @@
 //! Draws the groups, nodes and clients of a scene.
 
-use super::parts::{chips, chips_width, fitted, has_room, rect, squeezed, text, tie, way};
+use super::parts::{abridged, chips, chips_width, fitted, has_room, rect, squeezed, text, tie, way};
 use super::{PAINTERS, Sheet, Target, Thing, moved};
 use crate::draw::{Shape, round};
 use crate::model::picture::{Body, Frame, Places as Pattern};
@@ -297,6 +297,8 @@ impl Sheet<'_> {
     /// cut.
     pub(super) fn line(&self, line: &Line, row: &Rect) -> Vec<Shape> {
         let font = self.places.sizes.font - 0.5;
+        let mut line = line.clone();
+        line.tags.iter_mut().for_each(|tag| tag.text = abridged(&tag.text, LEGIBLE, row.w - 1.5));
         let room = row.w - chips_width(&line.tags, LEGIBLE).max(10.0);
         let first = line.label.split(' ').next().unwrap_or_default();
         let cut =
@@ -330,13 +332,18 @@ impl Sheet<'_> {
             // A longer text may reach further still, and moves away from the edge of the picture.
             let line = |class: &str, words: &str, y: f64, size: f64| {
                 let whole = Rect::at((area.x, area.y + y), (width(words, LEGIBLE), font * 1.15));
-                let moved = whole.within(&self.places.whole());
+                let moved = whole.within(&self.places.whole().grown(-2.0));
                 if !has_room(words, room) && self.room.is_clear(&moved) {
                     return (text(class, (moved.x - area.x, y), LEGIBLE, words), moved);
                 }
-                let outcome = words.rsplit([':', '：', ',', '，']).next().unwrap_or(words).trim();
+                // Before a state is cut, it loses its request or its verb.
+                let mut marks = [": ", "：", ", ", "，", " "].into_iter().filter(|_| words == client.state);
+                let outcome = marks.find_map(|mark| words.split_once(mark)).map_or(words, |(_, rest)| rest);
                 let words = if has_room(words, room) { words } else { outcome };
-                (squeezed(class, (0.0, y), size, room, words), Rect { w: width(words, font).min(room), ..whole })
+                (
+                    squeezed(class, (0.0, y), size, room, words),
+                    Rect { w: width(words, font).min(room), ..whole },
+                )
             };
             let (name, of_name) = line("dim rimmed", &client.name, lines - font * 1.15, font - 1.5);
             let (state, of_state) = line("hued bold rimmed", &client.state, lines, font);

@@ -87,7 +87,7 @@ impl Sheet<'_> {
         middle(nodes.iter().map(|node| self.places.body(node).centre()))
     }
 
-    fn listed(&self, nodes: NodeSet) -> String {
+    pub(super) fn listed(&self, nodes: NodeSet) -> String {
         self.words.names.apply(&names::nodes(nodes.iter(), self.words.lang))
     }
 
@@ -159,7 +159,9 @@ impl Sheet<'_> {
         }
         for (note, node) in &quorums.notes {
             // A remark on the whole cluster stands by the logs, or else among the nodes.
-            let middle = Rect::at(self.middle(NodeSet::full(self.scene.actors.len())), (0.0, 0.0));
+            let all = NodeSet::full(self.scene.actors.len());
+            let foot = self.boxes(all).into_iter().reduce(Rect::with).filter(|_| self.scene.is_figure);
+            let middle = Rect::at(foot.map_or(self.middle(all), |area| (area.x, area.bottom())), (0.0, 0.0));
             let (class, anchor, shrinking) = match node {
                 Some(node) => ("of-node failed", self.places.body(*node), LINE),
                 None => ("of-cluster failed", self.places.aside.unwrap_or(middle), BORDER),
@@ -191,7 +193,37 @@ impl Sheet<'_> {
             let mut sign = |nodes| self.sign(&class, &quorum.title, &quorum.detail, nodes);
             words.extend(sign(own).or_else(|| sign(quorum.members)));
         }
+        if let Some(remark) = &quorums.remark {
+            let anchors = [(Rect::at((self.places.size.0 / 2.0, self.places.size.1), (0.0, 0.0)), false)];
+            let request = Request { has_callout: false, ..Request::near(&anchors) };
+            words.extend(self.caption("of-cluster hue-0", remark, "", &request));
+            self.drawing.spoken.push(remark.clone());
+        }
         (Shape::group("sc-quorums", shapes), Shape::group("sc-captions", words))
+    }
+
+    /// The boxes of the sites that some nodes make up; none unless they are exactly the nodes of these sites.
+    fn boxes(&self, nodes: NodeSet) -> Vec<Rect> {
+        let (mut rest, mut boxes) = (nodes, Vec::new());
+        for (site, area) in &self.places.sites {
+            let own = self.scene.sites[*site].site.nodes;
+            if !own.is_empty() && own.minus(nodes).is_empty() {
+                rest = rest.minus(own);
+                boxes.push(*area);
+            }
+        }
+        if rest.is_empty() { boxes } else { Vec::new() }
+    }
+
+    /// A caption at some boxes, preferably below them and no wider than they are.
+    fn sign_at_boxes(&mut self, class: &str, title: &str, boxes: &[Rect]) -> Option<Shape> {
+        let all = boxes.iter().copied().reduce(Rect::with)?;
+        let anchors: Vec<_> = boxes.iter().map(|area| (area.grown(2.0), false)).collect();
+        let cost = |area: &Rect| {
+            let surplus = (area.w - all.w - 6.0).max(0.0);
+            distance((area.x, area.top()), (all.x, all.bottom())) / 2.0 + 20.0 * surplus
+        };
+        self.caption(class, title, "", &Request { cost: &cost, ..Request::near(&anchors) })
     }
 
     pub(super) fn sides(&mut self) -> (Shape, Shape) {
@@ -210,7 +242,17 @@ impl Sheet<'_> {
                     "hue-0"
                 }
             );
-            shapes.push(if self.places.is_wall_straight {
+            let boxes = self.boxes(side.nodes);
+            shapes.push(if !boxes.is_empty() {
+                Shape::group(
+                    class,
+                    boxes
+                        .iter()
+                        .filter(|_| side.verdict.is_some())
+                        .map(|area| rect("", area, 16.0))
+                        .collect(),
+                )
+            } else if self.places.is_wall_straight {
                 let clients = self.scene.clients.iter().zip(&self.places.clients);
                 let clients =
                     clients.filter(|(client, _)| client.side == side.nodes).map(|(_, area)| area.centre());
@@ -225,7 +267,8 @@ impl Sheet<'_> {
             let mut said = self.listed(side.nodes);
             if let Some((verdict, _)) = side.verdict.as_ref().filter(|_| self.scene.sides.len() <= 6) {
                 let class = if has_quorum { "of-side served" } else { "of-side failed" };
-                words.extend(self.sign(class, verdict, "", side.nodes));
+                let at_boxes = self.sign_at_boxes(class, verdict, &boxes);
+                words.extend(at_boxes.or_else(|| self.sign(class, verdict, "", side.nodes)));
                 said = format!("{said} ({verdict})");
             }
             spoken.push(said);

@@ -8,6 +8,7 @@ use crate::sim::Health;
 use crate::view::scene::actors::Actor;
 use crate::view::scene::geometry::{LEGIBLE, Point, Rect, width};
 use crate::view::scene::places::NARROW;
+use crate::view::scene::plots::SEAT;
 
 /// The height of a line of text, and of a row of chips, in font sizes.
 const LEADING: f64 = 1.15;
@@ -28,7 +29,18 @@ impl Sheet<'_> {
     /// The chips, role and epoch of a server, relative to its centre. They stand below it unless something is in the way.
     fn note(&mut self, actor: &Actor, has_steppers: bool) -> Option<Vec<Shape>> {
         let (body, font) = (self.places.body(actor.id), (self.places.sizes.font - 1.0).max(LEGIBLE));
-        let tags: Vec<_> = actor.lines.iter().flat_map(|line| line.tags.clone()).take(3).collect();
+        let mut tags: Vec<_> = actor.lines.iter().flat_map(|line| line.tags.clone()).take(3).collect();
+        let tail = self.scene.tails.iter().find(|(node, _)| *node == actor.id && self.places.aside.is_none());
+        if let Some((_, tail)) = tail.filter(|(_, tail)| !tail.is_empty()) {
+            tags.clone_from(tail);
+        }
+        let is_narrow = tail.is_some() || !self.places.sites.is_empty();
+        while is_narrow
+            && tags.len() > 1
+            && chips_width(&tags, font) > body.w.max(SEAT * self.places.sizes.font)
+        {
+            tags.remove(0);
+        }
         let class = match actor.health {
             Health::Up if actor.rank > 0 => "rimmed hued bold",
             Health::Up => "rimmed dim",

@@ -8,6 +8,7 @@ mod ground;
 mod labels;
 mod parts;
 mod room;
+mod row;
 mod sequence;
 mod sites;
 mod stakes;
@@ -28,7 +29,7 @@ use crate::view::scene::geometry::{Point, Rect, along, beside};
 use crate::view::scene::places::{Needs, Places};
 use crate::view::scene::stakes::Stakes;
 use crate::view::scene::wording::Wording;
-use crate::view::scene::{DETAILED_MAX, Scene};
+use crate::view::scene::{DETAILED_MAX, Scene, Subject};
 use arrows::Arrows;
 use room::{BORDER, Room};
 
@@ -38,23 +39,30 @@ const REACH: f64 = 14.0;
 /// The numbers that each node has held.
 type Levels = [(NodeId, Vec<f64>)];
 
+/// A drawing with its positions.
+type Placed = (Places, Drawing);
+
 /// The drawings that the first picture of the page does without.
 struct Painters {
     sequence: fn(&Wording, &Sight) -> Drawing,
+    row: fn(&Wording, &Scene, Point) -> Option<Placed>,
     sites: fn(&mut Sheet) -> (Vec<Shape>, Vec<Thing>),
     sides: fn(&mut Sheet) -> (Shape, Shape),
     stakes: fn(&mut Sheet, &Stakes, &Rect) -> Vec<Shape>,
     levels: fn(&mut Sheet, &Levels, usize, &Rect) -> Vec<Shape>,
+    tails: fn(&mut Sheet) -> Vec<Shape>,
     versions: fn(&mut Sheet) -> Vec<Shape>,
 }
 
 impl Functions for Painters {
     const TABLE: &'static Self = &Self {
         sequence: sequence::draw,
+        row: row::draw,
         sites: |sheet| sheet.sites(),
         sides: |sheet| sheet.sides(),
         stakes: |sheet, stakes, area| sheet.stakes(stakes, area),
         levels: |sheet, lines, changes, area| sheet.levels(lines, changes, area),
+        tails: |sheet| sheet.tails(),
         versions: |sheet| sheet.versions(),
     };
 }
@@ -106,6 +114,9 @@ pub struct Sight<'a> {
     /// Whether the picture is a small figure in another page, which must explain itself and cannot be tapped.
     #[doc(hidden)]
     pub is_figure: bool,
+    /// Whether a figure of [`View::Quorums`] always shows two quorums, and never one with the nodes that may crash.
+    #[doc(hidden)]
+    pub shows_overlap: bool,
     /// The clocks in [`View::Sequence`].
     pub clocks: Clocks,
     /// The step of that view whose past is pointed out.
@@ -157,6 +168,7 @@ impl<'a> Sight<'a> {
             has_votes_beside: false,
             has_logs_beside: false,
             is_figure: false,
+            shows_overlap: false,
             clocks,
             step,
         }
@@ -236,20 +248,30 @@ impl Stage {
         let words = Wording::new(sight.run, sight.layout, sight.lang);
         if sight.view == View::Sequence {
             let drawing = PAINTERS.get().map(|late| (late.sequence)(&words, sight)).unwrap_or_default();
-            let is_new = drawing != self.drawing;
-            *self = Self { drawing, ..Self::default() };
-            return is_new;
+            return self.replace(Places::default(), drawing);
         }
         let is_trial = sight.view == View::Quorums;
+        let subject = match (sight.is_figure, sight.shows_overlap) {
+            (false, _) => Subject::Trial,
+            (true, true) => Subject::Overlap,
+            (true, false) => Subject::Tolerance,
+        };
         let mut scene = match is_trial {
-            true => Scene::of_quorums(&words, sight.frame, sight.down),
+            true => Scene::of_quorums(&words, sight.frame, sight.down, subject),
             false => Scene::of(&words, sight.frame, sight.is_told, sight.violation),
         };
+        let late = PAINTERS.get().filter(|_| sight.is_figure && is_trial);
+        if let Some((places, drawing)) = late.and_then(|late| (late.row)(&words, &scene, sight.size)) {
+            return self.replace(places, drawing);
+        }
+        if sight.is_figure && !is_trial {
+            scene.simplify(&words, sight.frame);
+        }
         if sight.has_votes_beside {
             scene.drop_bars();
         }
         if sight.has_logs_beside && matches!(scene.aside, Aside::Logs(_)) {
-            scene.aside = Aside::Nothing;
+            (scene.aside, scene.tails) = (Aside::Nothing, Vec::new());
         }
         let has_steppers = is_trial && sight.has_steppers;
         let needs = Needs::of(&scene, sight.size, sight.zoom, has_steppers);
@@ -274,6 +296,13 @@ impl Stage {
         self.drawing.things.truncate(self.still);
         self.drawing.things.extend(messages);
         is_new || have_moved
+    }
+
+    /// Shows a drawing that needs no memory of the one before. Returns whether it differs from that.
+    fn replace(&mut self, places: Places, drawing: Drawing) -> bool {
+        let is_new = drawing != self.drawing;
+        *self = Self { places, drawing, ..Self::default() };
+        is_new
     }
 
     fn draw(&mut self, words: &Wording, has_steppers: bool, now: Time) {
@@ -457,6 +486,6 @@ struct Sheet<'a> {
 }
 
 /// The attribute that moves a group to a point.
-fn moved(shape: Shape, (x, y): Point) -> Shape {
+pub(super) fn moved(shape: Shape, (x, y): Point) -> Shape {
     shape.with("transform", format!("translate({} {})", round(x), round(y)))
 }

@@ -78,7 +78,7 @@ pub(super) fn chips(tags: &[Tag], area: &Rect, share: f64, font: f64) -> Vec<Sha
     while tags.len() > 1 && chips_width(&tags, font) > room {
         tags.pop();
     }
-    tags.iter_mut().for_each(|tag| tag.text = shortened(&tag.text, font, room - font * 0.5));
+    tags.iter_mut().for_each(|tag| tag.text = abridged(&tag.text, font, room - font * 0.5));
     let tags = &tags[..];
     let mut x = area.left() + (area.w - chips_width(tags, font)) * share;
     let one = |tag: &Tag| {
@@ -87,6 +87,18 @@ pub(super) fn chips(tags: &[Tag], area: &Rect, share: f64, font: f64) -> Vec<Sha
         chip(tag, (x - font * 0.3 - wide / 2.0, area.y), font)
     };
     tags.iter().map(one).collect()
+}
+
+/// The text of a chip that must fit a width. Before it is cut, a ballot loses its node, and then a value its ballot.
+pub(super) fn abridged(text: &str, font: f64, room: f64) -> String {
+    let is_ballot =
+        |(round, node): &(&str, &str)| round.parse::<u32>().is_ok() && node.starts_with(char::is_alphabetic);
+    let ballot = text.split_once('.').filter(is_ballot).filter(|_| width(text, font) > room);
+    let Some((round, rest)) = ballot else { return shortened(text, font, room) };
+    let Some((_, value)) = rest.split_once('·') else { return round.to_owned() };
+    Some(format!("{round} ·{value}"))
+        .filter(|both| width(both, font) <= room)
+        .unwrap_or_else(|| shortened(value.trim(), font, room))
 }
 
 pub(super) fn chips_width(tags: &[Tag], font: f64) -> f64 {

@@ -102,7 +102,13 @@ pub(super) fn draw(words: &Wording, sight: &Sight) -> Drawing {
         (names + 28.0, size.0 - 30.0, size.1 - 2.0 * KEY)
     };
     let is_in_rounds = words.spec.byzantine.is_some() && sight.clocks == Clocks::None;
-    let columns = if is_in_rounds { sequence.rounds() } else if sight.is_figure { sequence.packed() } else { (0..sequence.steps.len()).collect() };
+    let columns = if is_in_rounds {
+        sequence.rounds()
+    } else if sight.is_figure {
+        sequence.packed()
+    } else {
+        (0..sequence.steps.len()).collect()
+    };
     let count = columns.iter().max().map_or(0, |last| last + 1);
     let least = match (is_upright, sight.clocks) {
         (true, _) if is_in_rounds => 44.0,
@@ -115,11 +121,14 @@ pub(super) fn draw(words: &Wording, sight: &Sight) -> Drawing {
     // The last columns are for the messages in flight.
     let spare = if is_in_rounds || sight.is_figure { 1 } else { 2 };
     // A figure begins with the first request.
-    let request = sequence.steps.iter().position(|step| step.lane < clients.len()).filter(|_| sight.is_figure);
+    let request =
+        sequence.steps.iter().position(|step| step.lane < clients.len()).filter(|_| sight.is_figure);
     let wanted = count - request.map_or(0, |step| columns[step]);
     let shown = (((end - start) / least) as usize).saturating_sub(spare).clamp(1, wanted.max(1));
-    let (first, pitch) =
-        (count.saturating_sub(shown), ((end - start) / (shown + spare) as f64).min(least * if sight.is_figure { 3.0 } else { 2.0 }));
+    let (first, pitch) = (
+        count.saturating_sub(shown),
+        ((end - start) / (shown + spare) as f64).min(least * if sight.is_figure { 3.0 } else { 2.0 }),
+    );
     let gap = (room / lanes).min(130.0);
     let lane = (if is_upright { size.0 } else { size.1 } - gap * (lanes - 1.0)) / 2.0;
     let grid = Grid {
@@ -174,17 +183,18 @@ impl Diagram<'_> {
             let is_staggered = grid.is_upright && sequence.lanes.iter().any(|name| !has_room(name, room));
             let (at, font, room) = match is_staggered {
                 true => {
-                    let (room, whole) = (1.5 * grid.gap, 2.0 * grid.lane + grid.gap * (sequence.lanes.len() - 1) as f64);
-                    let area = Rect::at(grid.point([7.0, 20.0][lane % 2], lane), (width(name, LEGIBLE).min(room), 0.0));
+                    let (room, whole) =
+                        (1.5 * grid.gap, 2.0 * grid.lane + grid.gap * (sequence.lanes.len() - 1) as f64);
+                    let area = Rect::at(
+                        grid.point([7.0, 20.0][lane % 2], lane),
+                        (width(name, LEGIBLE).min(room), 0.0),
+                    );
                     (area.within(&Rect::between((0.0, 0.0), (whole, end))).centre(), LEGIBLE, room)
                 }
                 false => (grid.point(time, lane), grid.gap.min(FONT + 2.0), room),
             };
             let key = lane.checked_sub(clients).map(|node| NodeId::at(node).to_string()).unwrap_or_default();
-            shapes.push(tie(
-                squeezed(class, at, font, room, name),
-                &key,
-            ));
+            shapes.push(tie(squeezed(class, at, font, room, name), &key));
         }
         if sight.is_figure {
             return Shape::group("", shapes);

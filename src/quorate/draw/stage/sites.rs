@@ -16,6 +16,10 @@ impl Sheet<'_> {
             let [Some((_, one)), Some((_, other))] = boxes else { continue };
             let (x, y) = direction(one.centre(), other.centre());
             let (from, to) = (one.edge((x, y), false), other.edge((-x, -y), false));
+            let mut others = self.places.sites.iter().filter(|(site, _)| !trunk.ends.contains(site));
+            if (!trunk.is_cut || trunk.is_walled) && others.any(|(_, area)| area.is_crossed([from, to])) {
+                continue;
+            }
             let [first, second] = trunk.ends.map(|end| &self.scene.sites[end].site.name);
             let (middle, mut name) =
                 (along(from, to, 0.5), said!(lang, "Link {ends}", ends = format!("{first} ↔ {second}")));
@@ -27,9 +31,14 @@ impl Sheet<'_> {
             } else if let Some(latency) = &trunk.latency {
                 let size = (width(latency, (font - 3.0).max(LEGIBLE)), font);
                 let away = 4.0 + (size.0 * y.abs() + size.1 * x.abs()) / 2.0;
-                let at = (middle.0 + y * away, middle.1 - x * away);
-                self.room.take_label(Rect::at(at, size));
-                shapes.push(text("dim rimmed", at, font - 3.0, latency));
+                let sideways = (middle.0 + size.0 / 2.0 + 9.0, middle.1);
+                let spots =
+                    [(middle.0 + y * away, middle.1 - x * away), sideways].map(|at| Rect::at(at, size));
+                let is_outside = |spot: &&Rect| self.places.sites.iter().all(|(_, area)| !area.meets(spot));
+                if let Some(spot) = spots.iter().find(is_outside) {
+                    self.room.take_label(*spot);
+                    shapes.push(text("dim rimmed", spot.centre(), font - 3.0, latency));
+                }
                 name = format!("{name}{}{latency}", lang.marks().comma);
             }
             let shape = Shape::group("", vec![Shape::path("sc-reach", way([from, to]))]);
@@ -41,7 +50,7 @@ impl Sheet<'_> {
             let y = area.top() + self.places.sizes.title * 0.55;
             let title = Rect::at(
                 (area.left() + self.places.sizes.inset + width(name, font) / 2.0, y),
-                (width(name, font) + 14.0, 26.0),
+                (width(name, font) + 14.0, self.places.sizes.title.min(26.0)),
             );
             shapes.push(rect(if own.is_down { "sc-site down" } else { "sc-site" }, area, 16.0));
             shapes.push(text(class, title.centre(), font, name));
@@ -55,8 +64,10 @@ impl Sheet<'_> {
                     (width(&down, font), 22.0),
                 );
                 spoken = format!("{spoken}{}{down}", lang.marks().comma);
-                shapes.push(text(class, note.centre(), font - 2.0, down));
-                self.room.take_label(note);
+                if self.room.is_free(&note) {
+                    shapes.push(text(class, note.centre(), font - 2.0, down));
+                    self.room.take_label(note);
+                }
             }
             let shape = Shape::group("", vec![rect("node-focus", &title, 8.0)]);
             things.push(Thing { target: Target::Site(*place), name: spoken, shape });

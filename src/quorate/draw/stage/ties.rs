@@ -43,7 +43,10 @@ pub fn tied(sentence: &str, sight: &Sight) -> Vec<Tie> {
     };
     for (start, quote) in sentence.match_indices('“') {
         let value = sentence[start + quote.len()..].split_once('”').map_or("", |(value, _)| value);
-        ties.extend(tie(start..start + 2 * quote.len() + value.len(), words.names.letters(value)).filter(|_| !value.is_empty()));
+        ties.extend(
+            tie(start..start + 2 * quote.len() + value.len(), words.names.letters(value))
+                .filter(|_| !value.is_empty()),
+        );
     }
     for word in words.spec.epoch.name.get(sight.lang).split([' ', '或']).filter(|word| word.len() > 2) {
         for (start, _) in sentence.match_indices(word) {

@@ -21,7 +21,8 @@ impl Sheet<'_> {
         // Where the line has left the shard before, and the right edge of that shard.
         let mut last: Option<(&Tag, Point, f64)> = None;
         let mut leftmost = f64::MAX;
-        for (crew, area) in self.scene.groups.iter().zip(&self.places.groups).filter(|(_, area)| area.w > 0.0) {
+        for (crew, area) in self.scene.groups.iter().zip(&self.places.groups).filter(|(_, area)| area.w > 0.0)
+        {
             let row = |place: usize| {
                 let y = area.bottom() - sizes.inset / 2.0 - high * (place as f64 + 0.5);
                 Rect::at((area.x, y), (area.w - 2.0 * sizes.inset, high))

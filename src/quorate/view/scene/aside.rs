@@ -9,6 +9,8 @@ use crate::sim::{Detail, Frame, Health, Kind, Sieve};
 
 /// The most columns of a table of logs.
 pub(crate) const COLUMNS_MAX: u32 = 14;
+/// The most entries that stand below a node in place of its log.
+const TAIL_MAX: usize = 3;
 /// The most changes of each node's level that are drawn: the first ones, in which the levels still differ.
 const LEVELS_MAX: usize = 24;
 
@@ -176,4 +178,23 @@ pub(super) fn levels(words: &Wording, frame: &Frame) -> Aside {
     let lines: Vec<(NodeId, Vec<f64>)> = frame.nodes.iter().map(|node| line(node.id)).collect();
     let longest = lines.iter().map(|(_, levels)| levels.len()).max().unwrap_or(0);
     Aside::Levels(lines, longest.saturating_sub(1).max(6))
+}
+
+/// Gives each node with a log the last values in it, for a picture that has no room for the table.
+pub(super) fn add_tails(words: &Wording, frame: &Frame, scene: &mut super::Scene) {
+    let Aside::Logs(table) = &scene.aside else { return };
+    let tail = |row: &LogRow| {
+        // A log may end before the columns of the table. Whether such entries were acknowledged is not known here.
+        let own = (row.last < table.first).then(|| logs(words, frame, NodeSet::only(row.node))).flatten();
+        let row = own.as_ref().and_then(|own| own.rows.first()).unwrap_or(row);
+        let tags =
+            row.slots.iter().filter_map(|slot| if let Slot::Entry(tag, _) = slot { Some(tag) } else { None });
+        let mut tags: Vec<Tag> = tags.filter(|tag| tag.text != NOTHING).cloned().collect();
+        tags.drain(..tags.len().saturating_sub(TAIL_MAX));
+        if own.is_some() && words.layout.promotes {
+            tags.iter_mut().for_each(|tag| tag.fill = Fill::Hollow);
+        }
+        (row.node, tags)
+    };
+    scene.tails = table.rows.iter().map(tail).collect();
 }

@@ -1,7 +1,7 @@
 //! The state of the votes at a moment, for a bar beside the picture.
 
 use super::wording::Wording;
-use super::{BUILDERS, Scene, network, quorums};
+use super::{BUILDERS, Scene, Subject, network, quorums};
 use crate::model::picture::Layout;
 use crate::model::{Lang, NodeSet};
 use crate::sim::{Cluster, Frame, Health};
@@ -28,7 +28,7 @@ impl Count {
         };
         if is_trial {
             return Self {
-                quorums: shown(Scene::of_quorums(&words, frame, NodeSet::EMPTY).quorums),
+                quorums: shown(Scene::of_quorums(&words, frame, NodeSet::EMPTY, Subject::Trial).quorums),
                 ..Self::default()
             };
         }

@@ -13,6 +13,7 @@
 //! | the weights behind signed votes, and evidence | `stakes` |
 //! | sides of a partition, cut and slow links | `network` |
 //! | sites and the links between them | `sites` |
+//! | what a small figure leaves out and adds | `figure` |
 //! | positions | `places`, `pattern`, `plots`, `walls` |
 //! | the sequence diagram | `sequence` |
 
@@ -21,11 +22,12 @@ pub(crate) mod aside;
 pub(crate) mod clients;
 pub(crate) mod count;
 mod divergence;
+mod figure;
 pub(crate) mod geometry;
 pub(crate) mod network;
 mod pattern;
 pub(crate) mod places;
-mod plots;
+pub(crate) mod plots;
 pub(crate) mod quorums;
 pub(crate) mod sequence;
 pub(crate) mod sites;
@@ -38,39 +40,39 @@ pub(crate) mod wording;
 
 use crate::model::late::{Functions, Late};
 use crate::model::picture::{Body, Frame as Framed, Group, Logs};
-use crate::model::{NodeSet, Rule};
+use crate::model::{NodeId, NodeSet, Rule};
 use crate::sim::{Frame, NodeFrame};
 use actors::{Actor, Line};
 use aside::{Aside, Table};
 use clients::Client;
 use network::{Link, Side};
 use quorums::Quorums;
-use wording::Wording;
+pub(crate) use trial::Subject;
+use wording::{Tag, Wording};
 
 /// The most nodes that are drawn with their state. More become plain circles.
 pub(crate) const DETAILED_MAX: usize = 15;
 
-type NodeSets = [NodeSet];
-
 /// The functions for sites, partitions, stakes and quorums alone, which the first picture of the page does without.
 struct Builders {
-    sites: fn(&Wording, &Frame, &mut Vec<Link>) -> sites::Sites,
-    arrange: fn(NodeSet, plots::Room<'_>) -> Option<plots::Arrangement>,
+    sites: fn(&Wording, &Frame, &[Side], &mut Vec<Link>) -> sites::Sites,
+    plots: fn(&places::Needs) -> Option<places::Places>,
     stakes: fn(&Wording, &Frame) -> stakes::Stakes,
     succession: fn(&Wording, &Frame, bool, &mut Scene),
     divergence: fn(&Wording, &Frame, &mut Scene),
     levels: fn(&Wording, &Frame) -> aside::Aside,
     locate_clients: fn(&Wording, &mut Scene),
-    partition: fn(&mut places::Places, &NodeSets, &NodeSets, &NodeSets, bool),
+    partition: fn(&mut places::Places, &places::Needs),
     snapshot: fn(&Wording, &Frame, &mut Scene),
-    trial: fn(&Wording, &Frame, NodeSet) -> Scene,
-    settle: fn(&plots::Plot, geometry::Point, f64, &mut places::Places),
+    trial: fn(&Wording, &Frame, NodeSet, Subject) -> Scene,
+    tails: fn(&Wording, &Frame, &mut Scene),
+    figure: fn(&Wording, &Frame, &mut Scene),
 }
 
 impl Functions for Builders {
     const TABLE: &'static Self = &Self {
         sites: sites::of,
-        arrange: plots::arrange,
+        plots: plots::place,
         stakes: stakes::of,
         succession: succession::add,
         divergence: divergence::add,
@@ -79,7 +81,8 @@ impl Functions for Builders {
         partition: walls::part,
         snapshot: snapshots::add,
         trial: trial::of,
-        settle: plots::settle,
+        tails: aside::add_tails,
+        figure: figure::simplify,
     };
 }
 
@@ -104,6 +107,10 @@ pub(crate) struct Scene {
     pub links: Vec<Link>,
     pub sites: Vec<sites::Ground>,
     pub trunks: Vec<sites::Trunk>,
+    /// The last values in each node's log, which stand below it if there is no table.
+    pub tails: Vec<(NodeId, Vec<Tag>)>,
+    /// Whether it is a small figure in another page.
+    pub is_figure: bool,
 }
 
 /// A group of the layout, with its texts.
@@ -136,9 +143,8 @@ impl Scene {
         let has_figures = groups.iter().all(|crew| crew.group.body != Body::Client);
         let sides = network::sides(words, frame);
         let mut links = network::links(words, frame, &sides);
-        // Servers and their controllers stand apart, so a site would be drawn twice, and leave no room for the logs.
-        let late = BUILDERS.get().filter(|_| !words.layout.promotes);
-        let (sites, trunks) = late.map(|late| (late.sites)(words, frame, &mut links)).unwrap_or_default();
+        let (sites, trunks) =
+            BUILDERS.get().map(|late| (late.sites)(words, frame, &sides, &mut links)).unwrap_or_default();
         let down = sites.iter().filter(|ground| ground.is_down);
         let lost = down.fold(NodeSet::EMPTY, |lost, ground| lost.or(ground.site.nodes));
         let mut scene = Self {
@@ -151,6 +157,8 @@ impl Scene {
             actors,
             groups,
             sides,
+            tails: Vec::new(),
+            is_figure: false,
         };
         if let Some(late) = BUILDERS.get().filter(|_| words.layout.promotes) {
             (late.succession)(words, frame, is_told, &mut scene);
@@ -164,7 +172,17 @@ impl Scene {
         if let Some(late) = BUILDERS.get().filter(|_| words.layout.snapshot_rule.is_some()) {
             (late.snapshot)(words, frame, &mut scene);
         }
+        if let Some(late) = BUILDERS.get().filter(|_| !scene.sites.is_empty()) {
+            (late.tails)(words, frame, &mut scene);
+        }
         scene
+    }
+
+    /// Reduces the scene of a moment to what a small figure can explain.
+    pub(crate) fn simplify(&mut self, words: &Wording, frame: &Frame) {
+        if let Some(late) = BUILDERS.get() {
+            (late.figure)(words, frame, self);
+        }
     }
 
     /// Shows signed votes as quorums instead of as bars, except for the evidence after a fork.

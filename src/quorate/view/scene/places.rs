@@ -7,10 +7,9 @@
 use super::aside::Aside;
 use super::geometry::{LEGIBLE, Point, Rect, width};
 use super::pattern::{self, Spot};
-use super::plots::{Plot, Room};
 use super::{BUILDERS, Crew, DETAILED_MAX, Scene};
-use crate::model::NodeSet;
 use crate::model::picture::{Body, Frame, Places as Pattern};
+use crate::model::{NodeId, NodeSet};
 use std::ops::RangeInclusive;
 
 /// Below this width in pixels, cards are narrow.
@@ -22,15 +21,15 @@ const SQUEEZED: (f64, f64) = (0.6, 150.0);
 /// The most plain circles that keep their whole names.
 const NAMED_MAX: usize = 9;
 /// The least scale at which nodes are drawn with their state.
-const READABLE: f64 = 0.56;
-/// The least scale at which sites share the picture with logs.
-const ROOMY: f64 = 0.85;
+pub(super) const READABLE: f64 = 0.56;
+/// The width of the longest name that is kept whole, in font sizes.
+pub(crate) const NAME_MAX: f64 = 12.5;
 /// The least scale at which clients stand beside plain circles.
 const WITH_CLIENTS: f64 = 0.3;
 /// The radius of a plain circle.
 const DOT: f64 = 14.0;
 /// The factor between two zooms that are tried.
-const STEP: f64 = 0.96;
+pub(super) const STEP: f64 = 0.96;
 /// The gain in zoom for which a row is turned into a column, or back.
 const TURN: f64 = 1.3;
 /// The room at each edge.
@@ -118,22 +117,31 @@ struct Detail {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Needs {
     /// The size of the picture in pixels, and the greatest zoom.
-    size: Point,
-    zoom: f64,
-    groups: Vec<Need>,
+    pub(super) size: Point,
+    pub(super) zoom: f64,
+    pub(super) groups: Vec<Need>,
     /// For each node, the width of its name at font size 1, and its weight if that is shown.
-    nodes: Vec<(f64, u8)>,
+    pub(super) nodes: Vec<(f64, u8)>,
     /// For each client, the nodes on its side of a partition.
-    clients: Vec<NodeSet>,
+    pub(super) clients: Vec<NodeSet>,
     /// The kind of picture beside the nodes, with the number of its rows.
-    aside: Option<(Beside, usize)>,
-    sides: Vec<NodeSet>,
+    pub(super) aside: Option<(Beside, usize)>,
+    pub(super) sides: Vec<NodeSet>,
     /// The nodes of each site, and the width of its name at font size 1.
-    sites: Vec<(NodeSet, f64)>,
+    pub(super) sites: Vec<(NodeSet, f64)>,
+    /// For each client, the node at whose site it stands.
+    pub(super) homes: Vec<Option<NodeId>>,
+    /// The nodes whose last entries become chips where there is no room for the logs.
+    pub(super) with_logs: NodeSet,
+    /// Whether links are drawn between the sites.
+    pub(super) has_trunks: bool,
+    /// Whether one of these is cut, and no wall shows that.
+    pub(super) has_cuts: bool,
+    pub(super) is_figure: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-enum Beside {
+pub(super) enum Beside {
     /// With the least number of slots that they are wide.
     Logs(u8),
     Chosen,
@@ -142,16 +150,16 @@ enum Beside {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-struct Need {
-    nodes: NodeSet,
-    body: Body,
-    pattern: Pattern,
-    is_boxed: bool,
-    has_title: bool,
+pub(super) struct Need {
+    pub(super) nodes: NodeSet,
+    pub(super) body: Body,
+    pub(super) pattern: Pattern,
+    pub(super) is_boxed: bool,
+    pub(super) has_title: bool,
     /// The most rows and bars that a member has, and the rows at the foot.
-    rows: usize,
-    bars: usize,
-    foot: usize,
+    pub(super) rows: usize,
+    pub(super) bars: usize,
+    pub(super) foot: usize,
 }
 
 /// The positions of everything.
@@ -180,12 +188,11 @@ pub(crate) struct Places {
 }
 
 /// A part of the row or column.
-struct Part {
-    /// The point of each member, or of each plot if there are any.
+pub(super) struct Part {
+    /// The point of each member.
     points: Vec<Spot>,
-    plots: Vec<Plot>,
     /// The room for a member, and its body's offset from the middle of that.
-    cell: Spot,
+    pub cell: Spot,
     drop: f64,
     /// The room before and after the members, on each axis.
     before: Spot,
@@ -202,7 +209,6 @@ impl Part {
     fn single(cell: Spot, want: f64, gap: (f64, f64)) -> Self {
         Self {
             points: vec![[0.5; 2]],
-            plots: Vec::new(),
             cell,
             drop: 0.0,
             before: [0.0; 2],
@@ -258,11 +264,25 @@ impl Needs {
             },
             sides: scene.sides.iter().map(|side| side.nodes).collect(),
             sites: scene.sites.iter().map(|own| (own.site.nodes, width(&own.site.name, 1.0))).collect(),
+            homes: scene.clients.iter().map(|client| client.home).collect(),
+            with_logs: scene.tails.iter().map(|(node, _)| *node).collect(),
+            has_trunks: !scene.trunks.is_empty(),
+            has_cuts: scene.trunks.iter().any(|trunk| trunk.is_cut && !trunk.is_walled),
+            is_figure: scene.is_figure,
         }
     }
 
     /// The positions, with as much detail as can be read.
     pub(crate) fn places(&self) -> Places {
+        let by_sites = BUILDERS.get().filter(|_| !self.sites.is_empty()).and_then(|late| (late.plots)(self));
+        let mut places = by_sites.or_else(|| self.by_groups()).unwrap_or_default();
+        if let Some(late) = BUILDERS.get().filter(|_| places.bodies.len() == self.nodes.len()) {
+            (late.partition)(&mut places, self);
+        }
+        places
+    }
+
+    fn by_groups(&self) -> Option<Places> {
         let fit = |has_aside: bool, rows: Option<usize>| {
             let (greatest, least) = match rows {
                 None => (
@@ -270,7 +290,7 @@ impl Needs {
                     if has_aside { WITH_CLIENTS } else { 0.01 },
                 ),
                 Some(_) if self.nodes.len() > DETAILED_MAX => return None,
-                Some(_) => (self.zoom, if has_aside && !self.sites.is_empty() { ROOMY } else { READABLE }),
+                Some(_) => (self.zoom, READABLE),
             };
             let is_low = self.size.0 < NARROW && self.size.1 < LOW;
             let greatest = if is_low { greatest.min(0.92) } else { greatest };
@@ -280,34 +300,18 @@ impl Needs {
         let detailed = |has_aside| (1..=rows).rev().find_map(|rows| fit(has_aside, Some(rows)));
         // The bars of stakes are as easy to read for any number of nodes.
         let has_bars = matches!(self.aside, Some((Beside::Stakes, _)));
-        let is_spare = self.aside.is_some() && !has_bars || !self.sites.is_empty();
-        let mut places = detailed(true)
+        let is_spare = self.aside.is_some() && !has_bars;
+        detailed(true)
             .or_else(|| self.squeezed())
             .or_else(|| is_spare.then(|| detailed(false))?)
             .or_else(|| has_bars.then(|| fit(true, None))?)
             .or_else(|| fit(false, None))
-            .unwrap_or_default();
-        if let Some(late) = BUILDERS.get().filter(|_| places.bodies.len() == self.nodes.len()) {
-            let is_free = |need: &&Need| matches!(need.pattern, Pattern::Ring | Pattern::Line);
-            let free = self.groups.iter().filter(is_free).filter(|_| self.sites.is_empty());
-            let is_ring = matches!(&self.groups[..], [only] if only.pattern == Pattern::Ring);
-            let free: Vec<NodeSet> = free.map(|need| need.nodes).collect();
-            (late.partition)(
-                &mut places,
-                &self.sides,
-                &self.clients,
-                &free,
-                is_ring && self.sites.is_empty(),
-            );
-        }
-        places
     }
 
     /// Whether the scene is one ring of a few nodes, with at most two clients.
     fn is_small_ring(&self) -> bool {
         matches!(&self.groups[..], [only] if only.pattern == Pattern::Ring && (3..=5).contains(&only.nodes.len()))
             && self.clients.len() <= 2
-            && self.sites.is_empty()
     }
 
     /// A small ring with its logs in a low picture: three nodes stand above their logs, and more beside them.
@@ -330,10 +334,10 @@ impl Needs {
         down_to(1 - main, least).or(usual)
     }
 
-    fn fit_along(&self, main: usize, zoom: f64, detail: Detail) -> Option<Places> {
-        let Detail { has_aside, is_squeezed, rows } = detail;
+    /// Places with their sizes at a zoom, and no positions yet. Cards have so many `rows`; `None`: plain circles.
+    pub(super) fn blank(&self, zoom: f64, rows: Option<usize>) -> Places {
         let (zoom, scale) = (zoom.max(1.0), zoom.min(1.0));
-        let (size, cross) = ([self.size.0 / zoom, self.size.1 / zoom], 1 - main);
+        let size = (self.size.0 / zoom, self.size.1 / zoom);
         let is_tight = self.size.0 < NARROW || self.size.1 < 330.0 * self.zoom;
         let mut sizes = if is_tight { TIGHT } else { WIDE }.shrunk(scale);
         let (is_plain, rows) = (rows.is_none(), rows.unwrap_or(0));
@@ -343,11 +347,21 @@ impl Needs {
         if is_tight && self.size.0 >= NARROW {
             sizes.card *= 1.08;
         }
-        let room = size[cross] - 2.0 * MARGIN;
-        let mut places =
-            Places { zoom, size: (size[0], size[1]), sizes, is_tight, is_plain, rows, ..Places::default() };
-        let clients =
-            if scale < WITH_CLIENTS { 0 } else { self.clients.len().min(if is_tight { 3 } else { 4 }) };
+        let bodies = vec![(Rect::default(), Body::Server); self.nodes.len()];
+        Places { zoom, size, sizes, is_tight, is_plain, rows, bodies, ..Places::default() }
+    }
+
+    /// The number of clients that have room.
+    pub(super) fn clients_shown(&self, places: &Places) -> usize {
+        let most = if places.is_tight { 3 } else { 4 };
+        if places.sizes.scale < WITH_CLIENTS { 0 } else { self.clients.len().min(most) }
+    }
+
+    fn fit_along(&self, main: usize, zoom: f64, detail: Detail) -> Option<Places> {
+        let Detail { has_aside, is_squeezed, rows } = detail;
+        let mut places = self.blank(zoom, rows);
+        let (sizes, size, cross) = (places.sizes, [places.size.0, places.size.1], 1 - main);
+        let (scale, room, clients) = (sizes.scale, size[cross] - 2.0 * MARGIN, self.clients_shown(&places));
         // On a phone, two clients have room in the corners above a ring.
         let in_corners = (main == 1 || is_squeezed) && self.is_small_ring();
         let mut parts = Vec::new();
@@ -360,16 +374,15 @@ impl Needs {
             parts.push(part);
         }
         let first = parts.len();
-        places.bodies = vec![(Rect::default(), Body::Server); self.nodes.len()];
         for need in &self.groups {
-            parts.push(self.group(need, &mut places, main, room, is_squeezed)?);
+            parts.push(self.group(need, &mut places, main, room, detail)?);
         }
         let aside = self.aside.filter(|_| has_aside);
         if let (Some((kind, rows)), Some(last)) = (aside, parts.last_mut()) {
             last.gap = if main == 0 { (30.0, 90.0) } else { (6.0, 24.0) };
             let is_short = kind == Beside::Logs(5) && (is_squeezed || self.groups.len() > 1);
             let kind = if is_short { Beside::Logs(4) } else { kind };
-            parts.push(beside(kind, rows, &sizes, main, room));
+            parts.push(beside(kind, rows, self, &sizes, main, room));
         }
         let areas = spread(&mut parts, main, size, scale)?;
         let centre = |part: &Part, area: &Rect, point: &Spot| {
@@ -390,12 +403,7 @@ impl Needs {
                 corners.into_iter().take(clients).map(|x| Rect::at((x, y), sizes.client)).collect();
         }
         for ((need, part), area) in self.groups.iter().zip(&parts[first..]).zip(&areas[first..]) {
-            for ((plot, point), late) in
-                part.plots.iter().zip(&part.points).filter_map(|own| Some((own, BUILDERS.get()?)))
-            {
-                (late.settle)(plot, centre(part, area, point), part.drop, &mut places);
-            }
-            for (node, point) in need.nodes.iter().zip(&part.points).filter(|_| part.plots.is_empty()) {
+            for (node, point) in need.nodes.iter().zip(&part.points) {
                 let (body, _) = &mut places.bodies[node.index()];
                 (body.x, body.y) = centre(part, area, point);
             }
@@ -415,26 +423,17 @@ impl Needs {
         Some(places)
     }
 
-    /// The part of a group, whose bodies get their sizes; `None` if it needs more `room` across the main axis.
-    fn group(
+    /// Gives the bodies of a group their sizes. Returns the room for a member, and its body's offset from the middle of that.
+    pub(super) fn cell(
         &self,
         need: &Need,
         places: &mut Places,
-        main: usize,
-        room: f64,
-        is_squeezed: bool,
-    ) -> Option<Part> {
-        let (sizes, cross, mut count) = (places.sizes, 1 - main, need.nodes.len());
+        is_roomy: bool,
+        has_chips: bool,
+    ) -> (Spot, f64) {
+        let sizes = places.sizes;
         let (scale, rows) = (sizes.scale, need.rows.min(places.rows));
         let body = if places.is_plain { Body::Server } else { need.body };
-        let mut pattern = need.pattern.clone();
-        // Above another group and their logs, a ring of three would leave no room for these.
-        let is_crowded =
-            count == 3 && self.groups.len() == 2 && matches!(self.aside, Some((Beside::Logs(_), _)));
-        if pattern == Pattern::Ring && (need.is_boxed || is_crowded) && main == 1 || count < 3 {
-            pattern = Pattern::Line;
-        }
-        let is_roomy = places.is_tight && main == 1 && pattern == Pattern::Line && count <= 2;
         let is_named = self.nodes.len() <= NAMED_MAX && scale >= READABLE;
         let mut cell: Spot = [0.0; 2];
         let weights = need.nodes.iter().map(|node| f64::from(self.nodes[node.index()].1.max(1)));
@@ -444,17 +443,22 @@ impl Needs {
             let (name, weight) = self.nodes[node.index()];
             // The area grows with the weight, as far as there is room.
             let weight = f64::from(weight.max(1));
+            let whole_name = name.min(NAME_MAX) * LEGIBLE;
             let size = if places.is_plain {
-                let wide = if is_named { name.min(7.0) * (LEGIBLE + 2.0) + 2.0 } else { 0.0 };
+                let wide =
+                    if is_named { (name.min(7.0) * (LEGIBLE + 2.0) + 2.0).max(whole_name) } else { 0.0 };
                 (wide.max(2.0 * sizes.radius), 2.0 * sizes.radius)
             } else if body == Body::Server {
                 let high = 2.0 * sizes.radius * (weight / lightest).sqrt().min(1.45);
-                (high.max((name * (sizes.font + 2.0) + 20.0 * scale).min(10.0 * sizes.font)), high)
+                let wide = (name * (sizes.font + 2.0) + 20.0 * scale).min(10.0 * sizes.font);
+                (high.max(wide).max(whole_name), high)
             } else {
                 let rim = if body == Body::Storage { 24.0 } else { 6.0 };
                 let high = sizes.head + rows as f64 * sizes.row + need.bars as f64 * sizes.bar + rim * scale;
                 let wide = if is_roomy { sizes.card * 1.41 } else { sizes.card };
-                ((wide * (weight / heaviest).max(0.76)).max(8.0 * LEGIBLE), high)
+                let figure = if body == Body::Client { 1.5 * sizes.font } else { 0.0 };
+                let head = whole_name + figure + if places.is_tight { 16.0 } else { 28.0 } * scale - 3.0;
+                ((wide * (weight / heaviest).max(0.76)).max(8.0 * LEGIBLE).max(head), high)
             };
             places.bodies[node.index()] = (Rect::at((0.0, 0.0), size), body);
             cell = [cell[0].max(size.0), cell[1].max(size.1)];
@@ -464,32 +468,55 @@ impl Needs {
             (true, _) if is_named => (9.0 * scale, 2.0 * scale, 4.0 * scale),
             (true, _) => (2.0 * scale, 2.0 * scale, 4.0 * scale),
             (false, true) => {
-                let lines = if places.is_tight { 1.45 } else { 2.4 } + rows.min(1) as f64 * 1.9;
+                let lines =
+                    if places.is_tight { 1.45 } else { 2.4 } + if rows > 0 || has_chips { 1.9 } else { 0.0 };
                 (20.0 * scale, lines * sizes.font, 30.0 * scale)
             }
+            (false, false) if self.is_figure => (4.0 * scale, 4.0 * scale, 14.0 * scale),
             (false, false) => (7.0 * scale, 7.0 * scale, 14.0 * scale),
         };
-        cell = [cell[0] + beside, cell[1] + above + below];
-        let (groups, is_first) = (self.groups.len(), self.groups.first() == Some(need));
-        let by_sites = Room { sites: &self.sites, places, cell, main, groups, is_first };
-        let mut plots = Vec::new();
-        if let Some(arranged) = BUILDERS.get().and_then(|late| (late.arrange)(need.nodes, by_sites)) {
-            (plots, cell, pattern) = arranged;
-            count = plots.len();
+        ([cell[0] + beside, cell[1] + above + below], (above - below) / 2.0)
+    }
+
+    /// The part of a group, whose bodies get their sizes; `None` if it needs more `room` across the main axis.
+    fn group(
+        &self,
+        need: &Need,
+        places: &mut Places,
+        main: usize,
+        room: f64,
+        Detail { has_aside, is_squeezed, .. }: Detail,
+    ) -> Option<Part> {
+        let (sizes, cross, count) = (places.sizes, 1 - main, need.nodes.len());
+        let scale = sizes.scale;
+        let mut pattern = need.pattern.clone();
+        // Above another group and their logs, a ring of three would leave no room for these.
+        let is_crowded =
+            count == 3 && self.groups.len() == 2 && matches!(self.aside, Some((Beside::Logs(_), _)));
+        if pattern == Pattern::Ring && (need.is_boxed || is_crowded) && main == 1 || count < 3 {
+            pattern = Pattern::Line;
         }
+        // In a figure, a few proposers or acceptors stand in one line, and have room for long values.
+        let is_short = self.is_figure && count <= 3 && matches!(self.aside, Some((Beside::Chosen, _)));
+        let is_roomy =
+            places.is_tight && pattern == Pattern::Line && if main == 1 { count <= 2 } else { is_short };
+        let has_chips = !has_aside && !need.nodes.and(self.with_logs).is_empty();
+        let (cell, drop) = self.cell(need, places, is_roomy, has_chips);
         let inset = if need.is_boxed { sizes.inset } else { 0.0 };
         let foot = need.foot.min(places.rows) as f64 * (sizes.row + 3.0);
         let before = [inset, if need.has_title { sizes.title } else { inset }];
         let after = [inset, inset / 2.0 + foot];
+        let room = if is_short && main == 0 { room + 1.5 * MARGIN } else { room };
         let across = room - before[cross] - after[cross] - cell[cross];
-        let points = pattern::points(&pattern, count, cross, (across / cell[cross]).max(0.0) as usize + 1);
+        let abreast = if is_short { count } else { (across / cell[cross]).max(0.0) as usize + 1 };
+        let points = pattern::points(&pattern, count, cross, abreast);
         let is_ring = matches!(pattern, Pattern::Ring | Pattern::Wheel);
         let wanted = |axis: usize| match (is_ring, need.is_boxed) {
             (true, false) if is_squeezed && main == 0 => SQUEEZED.1,
             (true, false) => count as f64 * 80.0,
             (true, true) => count as f64 * 42.0,
             // A caption may stand between two servers.
-            (false, false) if need.body == Body::Server && count <= 3 && plots.is_empty() => {
+            (false, false) if need.body == Body::Server && count <= 3 => {
                 pattern::spread(&points, axis, cell[axis] + 96.0)
             }
             (false, _) => pattern::spread(&points, axis, cell[axis] + 44.0),
@@ -505,14 +532,8 @@ impl Needs {
             (0, false) => (110.0, 250.0),
             (_, false) => (34.0, 90.0),
         };
-        if !plots.is_empty() {
-            // Rows of sites never interlock, so that no link runs through a third box.
-            let rows = pattern::spread(&points, 1, cell[1]);
-            span[1] = Some(span[1].max(rows)).filter(|span| main == 1 || *span <= across)?;
-        }
         let want = (roomy - span[main]).max(0.0);
-        let mut part =
-            Part { points, plots, cell, drop: (above - below) / 2.0, before, after, span, want, gap };
+        let mut part = Part { points, cell, drop, before, after, span, want, gap };
         if foot > 0.0 {
             // The foot needs a width of its own.
             let lacking = ([330.0 * scale, room][main] - part.extent(0)).max(0.0) / 2.0;
@@ -523,14 +544,24 @@ impl Needs {
 }
 
 /// The part for the picture beside the nodes.
-fn beside(kind: Beside, rows: usize, sizes: &Sizes, main: usize, room: f64) -> Part {
+pub(super) fn beside(
+    kind: Beside,
+    rows: usize,
+    needs: &Needs,
+    sizes: &Sizes,
+    main: usize,
+    room: f64,
+) -> Part {
     let (slot, rows, font) = (sizes.slot, rows as f64, sizes.font);
     // A row of a log is at least as high as a chip.
     let low = 1.85 * font;
     let (cell, want) = match (kind, main) {
         (Beside::Logs(slots), 0) => {
             let high = (3.7 * font + rows * slot.1).min(room).max(3.7 * font + rows * low);
-            ([3.7 * font + f64::from(slots) * slot.0, high], 4.0 * slot.0)
+            // A long name takes no room from the slots.
+            let surplus =
+                needs.nodes.iter().fold(0.0, |most, (name, _)| (name.min(NAME_MAX) - 7.0).max(most));
+            ([surplus * 2.0 * LEGIBLE + 3.7 * font + f64::from(slots) * slot.0, high], 4.0 * slot.0)
         }
         (Beside::Logs(_), _) => ([room.min(60.0 + 12.0 * slot.0), 3.2 * font + rows * low], rows * 8.0),
         (Beside::Chosen, 0) => ([8.5 * font, 96.0], 0.0),
@@ -573,12 +604,12 @@ impl Places {
     }
 
     /// The body of a node.
-    pub(crate) fn body(&self, node: crate::model::NodeId) -> Rect {
+    pub(crate) fn body(&self, node: NodeId) -> Rect {
         self.bodies.get(node.index()).map(|(body, _)| *body).unwrap_or_default()
     }
 
     /// Whether a node is a circle.
-    pub(crate) fn is_round(&self, node: crate::model::NodeId) -> bool {
+    pub(crate) fn is_round(&self, node: NodeId) -> bool {
         self.bodies.get(node.index()).is_some_and(|(_, body)| *body == Body::Server)
     }
 }

@@ -1,102 +1,300 @@
-//! The members of a group in the boxes of their sites. A site whose nodes have several jobs has a box in each group.
+//! The positions in a scene with sites. Each site is one box, which holds its nodes of all groups and its clients.
+//! Several grids are tried, and the one that allows the greatest zoom is taken.
 
+use super::DETAILED_MAX;
 use super::geometry::{Point, Rect};
 use super::pattern::Spot;
-use super::places::{Places, Sizes};
-use crate::model::NodeSet;
-use crate::model::picture::Places as Pattern;
+use super::places::{Beside, NARROW, Needs, Places, READABLE, STEP, beside};
+use crate::model::{NodeId, NodeSet};
 
-/// The members of a group that stand at one site.
-pub(super) struct Plot {
+/// The least scale at which sites share the picture with logs.
+const ROOMY: f64 = 0.72;
+/// The room at each edge.
+const MARGIN: f64 = 5.0;
+/// The gain in zoom for which a later grid is preferred to an earlier one.
+const GAIN: f64 = 1.22;
+/// The least width of the room for a server and its words, in font sizes.
+pub(crate) const SEAT: f64 = 6.2;
+
+/// A way to arrange the boxes.
+#[derive(Clone, Copy)]
+struct Grid {
+    /// The most boxes in a row, and the most members in a row of a box; `None`: each group has a row.
+    abreast: usize,
+    columns: Option<usize>,
+    /// The axis along which the other clients, the boxes and the logs stand.
+    main: usize,
+}
+
+#[derive(Clone, Copy)]
+enum Member {
+    Node(NodeId),
+    Client(usize),
+}
+
+/// A member, the room that it needs, and its offset from the middle of that.
+type Seat = (Member, Spot, f64);
+
+/// The members that stand at one site.
+struct Plot {
     /// The index of the site; `None` for the nodes that have none.
     site: Option<usize>,
     nodes: NodeSet,
-    size: Point,
-    columns: usize,
-    /// The room for a member.
-    cell: Spot,
+    rows: Vec<Vec<Seat>>,
+    size: Spot,
 }
 
-/// The room in which a group is arranged.
-#[derive(Clone, Copy)]
-pub(super) struct Room<'a> {
-    /// The nodes of each site, and the width of its name at font size 1.
-    pub sites: &'a [(NodeSet, f64)],
-    pub places: &'a Places,
-    /// The room for a member, and the axis along which the groups stand.
-    pub cell: Spot,
-    pub main: usize,
-    /// The number of groups, and whether this is the first, which has the sites without nodes.
-    pub groups: usize,
-    pub is_first: bool,
+/// The positions, with as much detail as can be read.
+pub(super) fn place(needs: &Needs) -> Option<Places> {
+    let rows = needs.groups.iter().map(|need| need.rows.max(need.foot)).fold(1, usize::max);
+    let rows = if needs.nodes.len() > DETAILED_MAX { 0 } else { rows };
+    let detailed =
+        |needs, has_aside, least| (1..=rows).rev().find_map(|rows| best(needs, has_aside, Some(rows), least));
+    // Chips can stand in for logs, but for nothing else.
+    let has_logs = matches!(needs.aside, Some((Beside::Logs(_), _)));
+    let unlinked = Needs { has_trunks: needs.has_cuts, ..needs.clone() };
+    let has_bars = matches!(needs.aside, Some((Beside::Stakes, _)));
+    detailed(
+        needs,
+        !(has_logs && needs.is_figure),
+        if has_logs && !needs.is_figure { ROOMY } else { READABLE },
+    )
+    .or_else(|| detailed(needs, false, READABLE))
+    .or_else(|| detailed(&unlinked, false, READABLE))
+    .or_else(|| has_bars.then(|| best(needs, true, None, READABLE))?)
+    .or_else(|| best(needs, false, None, 0.01))
 }
 
-/// The plots of a group, the room for each, and their pattern.
-pub(super) type Arrangement = (Vec<Plot>, Spot, Pattern);
-
-/// The arrangement of a group by sites; `None` if no member has one.
-pub(super) fn arrange(members: NodeSet, room: Room<'_>) -> Option<Arrangement> {
-    let plots = Some(of(members, room)).filter(|plots| !plots.is_empty())?;
-    // The room between two boxes is for their link and its latency.
-    let between = if room.places.is_tight { [44.0, 30.0] } else { [90.0, 40.0] };
-    let between = between.map(|length| length * room.places.sizes.scale);
-    let cell = plots.iter().fold([0.0; 2], |cell: Spot, plot| {
-        [cell[0].max(plot.size.0 + between[0]), cell[1].max(plot.size.1 + between[1])]
-    });
-    let pattern = match (plots.len(), room.main, room.groups) {
-        (_, _, 2..) => Pattern::Line,
-        (count @ ..=2, 0, _) => Pattern::Rows(vec![count]),
-        (..=2, ..) => Pattern::Rows(vec![1]),
-        (3, ..) => Pattern::Rows(vec![2]),
-        (4, ..) => Pattern::Rows(vec![2, 2]),
-        (count, main, _) => Pattern::Rows(vec![3 - main; count]),
-    };
-    Some((plots, cell, pattern))
-}
-
-fn of(members: NodeSet, room: Room<'_>) -> Vec<Plot> {
-    let Room { sites, places, mut cell, is_first, .. } = room;
-    let Sizes { font, inset, title: head, .. } = places.sizes;
-    // Neighbours have room for their roles.
-    cell[0] = cell[0].max(if places.is_plain { 0.0 } else { font * 7.0 });
-    // Two sites side by side stand upright, and so do those of several groups.
-    let is_tall = room.main == 0 && (sites.len() <= 2 || room.groups > 1);
-    let plot = |site, nodes: NodeSet, title: f64| {
-        let count = nodes.len().max(1);
-        let columns = if is_tall && count <= 3 {
-            1
-        } else if count <= 3 {
-            count
-        } else {
-            (count - 1).isqrt() + 1
-        };
-        let wide = (columns as f64 * cell[0]).max(title + inset) + inset;
-        let high = head + inset / 2.0 + count.div_ceil(columns) as f64 * cell[1];
-        Plot { site, nodes, size: (wide, high), columns, cell }
-    };
-    let (mut plots, mut rest) = (Vec::new(), members);
-    for (place, (nodes, name)) in sites.iter().enumerate() {
-        if !nodes.and(members).is_empty() || nodes.is_empty() && is_first {
-            // A title has room for a word after it.
-            plots.push(plot(Some(place), nodes.and(members), (name + 3.6) * (font + 1.0)));
+/// The best grid for a level of detail; `None` if all need a zoom below the `least`.
+fn best(needs: &Needs, has_aside: bool, rows: Option<usize>, mut least: f64) -> Option<Places> {
+    let count = needs.sites.len() + usize::from(!homeless(needs).is_empty());
+    let largest =
+        needs.sites.iter().map(|(nodes, _)| nodes.len()).fold(homeless(needs).len().max(1), usize::max);
+    let square = |count: usize| (count - 1).isqrt() + 1;
+    // In one row or column, the link between the outer boxes would run through the others.
+    let has_links = count > 2 && needs.has_trunks;
+    let abreast = if has_links { [square(count), 2, 2] } else { [count, square(count), 1] };
+    let usual = if largest <= 3 { 3 } else { square(largest) };
+    let first =
+        usize::from(needs.size.0 < NARROW || needs.is_figure && !(has_aside && needs.aside.is_some()));
+    let mut found = None;
+    for abreast in abreast {
+        for columns in [Some(usual).filter(|_| needs.groups.len() == 1), Some(2), Some(1), Some(largest + 1)]
+        {
+            for main in [first, 1 - first] {
+                let zooms = std::iter::successors(Some(needs.zoom), |zoom| Some(zoom * STEP));
+                let fit = |zoom| {
+                    arrange(needs, needs.blank(zoom, rows), has_aside, Grid { abreast, columns, main })
+                };
+                if let Some(places) = zooms.take_while(|zoom| *zoom >= least).find_map(fit) {
+                    // A row for each group keeps its quorums clear of other nodes.
+                    least =
+                        places.zoom * places.sizes.scale * GAIN * if columns.is_none() { GAIN } else { 1.0 };
+                    found = Some(places);
+                }
+            }
         }
-        rest = rest.minus(*nodes);
+        // A figure is clearest with its boxes side by side.
+        if needs.is_figure && rows.is_some() && found.is_some() {
+            break;
+        }
     }
-    if !plots.is_empty() && !rest.is_empty() {
-        plots.push(plot(None, rest, 0.0));
-    }
-    plots
+    found
 }
 
-/// Puts a plot around a point, and its members into it. `drop` is the offset of a body from the middle of its room.
-pub(super) fn settle(plot: &Plot, (x, y): Point, drop: f64, places: &mut Places) {
-    let area = Rect::at((x, y - drop), plot.size);
-    for (member, node) in plot.nodes.iter().enumerate() {
-        let (row, column) = (member / plot.columns, member % plot.columns);
-        let abreast = plot.columns.min(plot.nodes.len() - row * plot.columns);
-        let (body, _) = &mut places.bodies[node.index()];
-        body.x = area.x + (column as f64 - (abreast - 1) as f64 / 2.0) * plot.cell[0];
-        body.y = area.top() + places.sizes.title + (row as f64 + 0.5) * plot.cell[1] + drop;
+/// The nodes without a site.
+fn homeless(needs: &Needs) -> NodeSet {
+    needs.sites.iter().fold(NodeSet::full(needs.nodes.len()), |rest, (nodes, _)| rest.minus(*nodes))
+}
+
+/// The size of some things that stand along an axis.
+fn stacked(sizes: &mut dyn Iterator<Item = Spot>, axis: usize, gap: f64) -> Spot {
+    let joined = sizes.reduce(|mut all, size| {
+        (all[axis], all[1 - axis]) = (all[axis] + gap + size[axis], all[1 - axis].max(size[1 - axis]));
+        all
+    });
+    joined.unwrap_or_default()
+}
+
+fn row_size(seats: &[Seat]) -> Spot {
+    stacked(&mut seats.iter().map(|(_, cell, _)| *cell), 0, 0.0)
+}
+
+/// The plots with their least sizes. The bodies get their sizes too.
+fn plots(needs: &Needs, places: &mut Places, columns: Option<usize>, has_chips: bool) -> Vec<Plot> {
+    let (sizes, mut seats) = (places.sizes, Vec::new());
+    for need in &needs.groups {
+        let has_chips = has_chips && !need.nodes.and(needs.with_logs).is_empty();
+        let ([_, high], drop) = needs.cell(need, places, false, has_chips);
+        for node in need.nodes.iter() {
+            let words = if places.is_plain { 0.0 } else { (SEAT + need.rows.min(1) as f64) * sizes.font };
+            let wide = (places.body(node).w + 8.0 * sizes.scale).max(words);
+            seats.push((node, (Member::Node(node), [wide, high], drop)));
+        }
     }
+    for (client, home) in needs.homes.iter().enumerate().take(places.clients.len()) {
+        let cell = [sizes.client.0 + 22.0, sizes.client.1 + 6.0];
+        seats.extend(home.map(|home| (home, (Member::Client(client), cell, 0.0))));
+    }
+    let plot = |site, nodes: NodeSet, name: f64| {
+        let seats: Vec<Seat> =
+            seats.iter().filter(|(node, _)| nodes.contains(*node)).map(|(_, seat)| *seat).collect();
+        let count = seats.len().max(1);
+        let group = |(member, ..): &Seat| match member {
+            Member::Node(node) => needs.groups.iter().position(|need| need.nodes.contains(*node)),
+            Member::Client(_) => None,
+        };
+        let mut rows: Vec<Vec<Seat>> = Vec::new();
+        for (place, seat) in seats.iter().enumerate() {
+            let is_first = match columns {
+                Some(columns) => place.is_multiple_of(count.div_ceil(count.div_ceil(columns))),
+                None => place == 0 || group(seat).is_some() && group(seat) != group(&seats[place - 1]),
+            };
+            rows.extend(is_first.then(Vec::new));
+            match (columns.or(group(seat)), &mut rows[..]) {
+                // A client stands before the servers.
+                (None, [first, ..]) => first.insert(0, *seat),
+                (Some(_), [.., last]) => last.push(*seat),
+                (_, []) => {}
+            }
+        }
+        let [wide, high] = stacked(&mut rows.iter().map(|row| row_size(row)), 1, 0.0);
+        let title = name * (sizes.font + 1.0) + 2.0 * sizes.inset;
+        let size = [(wide + sizes.inset / 2.0).max(title), sizes.title + high + sizes.inset / 2.0];
+        Plot { site, nodes, rows, size }
+    };
+    let sites = needs.sites.iter().enumerate().map(|(site, (nodes, name))| plot(Some(site), *nodes, *name));
+    sites.chain(Some(plot(None, homeless(needs), 0.0)).filter(|plot| !plot.nodes.is_empty())).collect()
+}
+
+/// Fills blank places; `None` if the grid does not fit.
+fn arrange(needs: &Needs, mut places: Places, has_aside: bool, grid: Grid) -> Option<Places> {
+    let (sizes, Grid { abreast, columns, main }) = (places.sizes, grid);
+    // A figure has a legend for its chips at the lower edge.
+    let legend = if needs.is_figure && !needs.with_logs.is_empty() { 16.0 } else { 0.0 };
+    let whole = [places.size.0, places.size.1 - legend].map(|length| length - 2.0 * MARGIN);
+    let aside = needs.aside.filter(|_| has_aside);
+    places.clients = vec![Rect::at((0.0, 0.0), sizes.client); needs.clients_shown(&places)];
+    let mut plots = plots(needs, &mut places, columns, aside.is_none());
+    if abreast == 1 || abreast >= plots.len() {
+        // The boxes of one side are neighbours, so that one wall is enough.
+        let is_first = |plot: &Plot| needs.sides.first().is_some_and(|side| !side.and(plot.nodes).is_empty());
+        if let Some(apart) = plots.iter().position(|plot| is_first(plot) != is_first(&plots[0])) {
+            let side = is_first(&plots[0]);
+            let later: Vec<Plot> = plots.extract_if(apart.., |plot| is_first(plot) != side).collect();
+            plots.extend(later);
+        }
+    }
+    let free: Vec<usize> =
+        (0..places.clients.len()).filter(|client| needs.homes[*client].is_none()).collect();
+    let client = [sizes.client.0 + 22.0, sizes.client.1 + 8.0];
+    let before = stacked(&mut free.iter().map(|_| client), 1 - main, 0.0);
+    let logs = aside.map(|(kind, rows)| beside(kind, rows, needs, &sizes, main, whole[1 - main] - 10.0).cell);
+    let after = logs.map_or(0.0, |logs| logs[main] + [24.0, 8.0][main]);
+    if before[1 - main].max(logs.unwrap_or_default()[1 - main]) > whole[1 - main] {
+        return None;
+    }
+    let mut room = whole;
+    room[main] -= before[main] + after;
+    let feet = feet(needs, &mut places, room[0])?;
+    // Captions stand below the boxes.
+    let below = if needs.is_figure && !places.is_plain { 2.4 * sizes.font } else { 0.0 };
+    room[1] -= feet + below;
+    let (mut size, gap) = stretch(needs, &mut plots, abreast, room, sizes.scale)?;
+    size = [if feet > 0.0 { room[0] } else { size[0] }, size[1] + below + feet];
+    let mut corner = [0, 1].map(|axis| MARGIN + (whole[axis] - size[axis]) / 2.0);
+    corner[main] += (before[main] - after) / 2.0;
+    let apart = ((corner[main] - before[main] - MARGIN) / 2.0).min(40.0);
+    let point = |along: f64, across: f64| {
+        let across = across + MARGIN + whole[1 - main] / 2.0;
+        if main == 0 { (along, across) } else { (across, along) }
+    };
+    for (place, own) in free.iter().enumerate() {
+        let across = (place as f64 + 0.5) * client[1 - main] - before[1 - main] / 2.0;
+        places.clients[*own] =
+            Rect::at(point(corner[main] - apart - client[main] / 2.0, across), sizes.client);
+    }
+    let end = corner[main] + size[main] + after + apart;
+    places.aside = logs.map(|logs| Rect::at(point(end - logs[main] / 2.0, 0.0), logs.into()));
+    let mut top = corner[1];
+    for row in plots.chunks(abreast) {
+        let [wide, high] = stacked(&mut row.iter().map(|plot| plot.size), 0, gap[0]);
+        let mut left = corner[0] + (size[0] - wide) / 2.0;
+        for plot in row {
+            settle(plot, (left, top), high, &mut places);
+            left += plot.size[0] + gap[0];
+        }
+        top += high + gap[1];
+    }
+    for foot in &mut places.groups {
+        (foot.x, foot.y) = (foot.x + corner[0], foot.y + corner[1] + size[1] - feet);
+    }
+    Some(places)
+}
+
+/// Puts the feet of replicated groups side by side from the origin, and returns their height. Other groups get no area.
+fn feet(needs: &Needs, places: &mut Places, room: f64) -> Option<f64> {
+    let (sizes, mut left, mut highest) = (places.sizes, 0.0, 0.0);
+    let wide = room / needs.groups.iter().filter(|need| need.foot > 0).count() as f64;
+    for need in &needs.groups {
+        let (rows, mut area) = (need.foot.min(places.rows), Rect::default());
+        if rows > 0 {
+            if wide < 14.0 * sizes.font {
+                return None;
+            }
+            let high = rows as f64 * (sizes.row + 3.0)
+                + sizes.inset
+                + if need.has_title { sizes.title } else { 0.0 };
+            area = Rect::at((left + wide / 2.0, 10.0 + high / 2.0), ((wide - 8.0).min(360.0), high));
+            (left, highest) = (left + wide, f64::max(highest, high + 20.0));
+        }
+        places.groups.push(area);
+    }
+    Some(highest)
+}
+
+/// Shares spare room among the boxes and the gaps. Returns the size of all, and the gaps; `None` if they do not fit.
+fn stretch(
+    needs: &Needs,
+    plots: &mut [Plot],
+    abreast: usize,
+    room: Spot,
+    scale: f64,
+) -> Option<(Spot, Spot)> {
+    let measure = |plots: &[Plot], gap: Spot| {
+        let row = |row: &[Plot]| stacked(&mut row.iter().map(|plot| plot.size), 0, gap[0]);
+        stacked(&mut plots.chunks(abreast).map(row), 1, gap[1])
+    };
+    // The room between two boxes is for a wall, or for their link and its latency.
+    let least = if needs.has_trunks { [64.0, 32.0] } else { [22.0, 22.0] }.map(|length| length * scale);
+    let size = measure(plots, least);
+    let counts = [abreast.min(plots.len()), plots.len().div_ceil(abreast)];
+    let spare = [0, 1].map(|axis| (room[axis] - size[axis]) / counts[axis] as f64);
+    if spare[0].min(spare[1]) < 0.0 {
+        return None;
+    }
+    plots.iter_mut().for_each(|plot| plot.size[0] += (spare[0] * 0.65).min(70.0));
+    let gap = [least[0] + (spare[0] * 0.35).min(40.0), least[1] + spare[1].min(36.0)];
+    Some((measure(plots, gap), gap))
+}
+
+/// Puts a plot at a corner, and its members into it.
+fn settle(plot: &Plot, (left, top): Point, high: f64, places: &mut Places) {
+    let mut y = top + places.sizes.title;
+    for row in &plot.rows {
+        let [wide, high] = row_size(row);
+        let spare = (plot.size[0] - wide) / row.len() as f64;
+        let mut x = left;
+        for (member, [own, _], drop) in row {
+            let area = match member {
+                Member::Node(node) => &mut places.bodies[node.index()].0,
+                Member::Client(client) => &mut places.clients[*client],
+            };
+            (area.x, area.y) = (x + (own + spare) / 2.0, y + high / 2.0 + drop);
+            x += own + spare;
+        }
+        y += high;
+    }
+    let area = Rect::between((left, top), (left + plot.size[0], top + high));
     places.sites.extend(plot.site.map(|site| (site, area)));
 }

@@ -135,7 +135,8 @@ impl Sequence {
         let (mut columns, mut column) = (Vec::new(), 0);
         for (place, Step { at, after: [before, cause], .. }) in self.steps.iter().enumerate() {
             let before = before.filter(|before| self.steps[*before].at != *at);
-            let is_edge = |band: &Band| band.hue.is_none() && (band.from == place || band.until == Some(place));
+            let is_edge =
+                |band: &Band| band.hue.is_none() && (band.from == place || band.until == Some(place));
             let is_later = before.iter().chain(cause).any(|earlier| columns[*earlier] == column);
             column += usize::from(is_later || place > 0 && self.bands.iter().any(is_edge));
             columns.push(column);

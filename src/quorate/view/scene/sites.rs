@@ -1,6 +1,6 @@
 //! The sites of a scene, and the links between them.
 
-use super::network::{Link, LinkState};
+use super::network::{Link, LinkState, Side};
 use super::wording::Wording;
 use crate::model::{NodeSet, Site};
 use crate::sim::{Frame, Health};
@@ -22,6 +22,8 @@ pub(crate) struct Trunk {
     pub latency: Option<String>,
     /// Whether no message gets through, in either direction.
     pub is_cut: bool,
+    /// Whether the wall of a partition shows that too.
+    pub is_walled: bool,
 }
 
 pub(super) type Sites = (Vec<Ground>, Vec<Trunk>);
@@ -30,7 +32,7 @@ pub(super) type Sites = (Vec<Ground>, Vec<Trunk>);
 const LINKED_MAX: usize = 5;
 
 /// All sites, and the links between those that have nodes. The cut `links` of nodes that these show are removed.
-pub(super) fn of(words: &Wording, frame: &Frame, links: &mut Vec<Link>) -> Sites {
+pub(super) fn of(words: &Wording, frame: &Frame, sides: &[Side], links: &mut Vec<Link>) -> Sites {
     let topology = words.run.plan().rule.topology();
     let (mut grounds, mut trunks) = (Vec::new(), Vec::new());
     let is_deaf = |from: NodeSet, to: NodeSet| {
@@ -50,8 +52,14 @@ pub(super) fn of(words: &Wording, frame: &Frame, links: &mut Vec<Link>) -> Sites
                 true => format!("{} ms", range.most.as_ms()),
                 false => format!("{}–{} ms", range.least.as_ms(), range.most.as_ms()),
             });
-            if is_cut || topology.sites.len() <= LINKED_MAX {
-                trunks.push(Trunk { ends: [before, place], latency, is_cut });
+            // Sites with several kinds of nodes need the room, so they have only the links that say something.
+            let is_wanted = latency.is_some() || words.layout.groups.len() == 1;
+            let is_walled = !sides.is_empty()
+                && sides.iter().all(|side| {
+                    side.nodes.and(site.nodes).is_empty() || side.nodes.and(other.nodes).is_empty()
+                });
+            if is_cut && !is_walled || is_wanted && (is_cut || topology.sites.len() <= LINKED_MAX) {
+                trunks.push(Trunk { ends: [before, place], latency, is_cut, is_walled });
             }
         }
     }

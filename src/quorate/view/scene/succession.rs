@@ -97,9 +97,14 @@ fn sets(words: &Wording, frame: &Frame, ledger: &Ledger) -> Quorums {
         Quorum { members, hue, title, detail, is_complete: true, slot }
     };
     let (next, title) = match missed {
-        Some((write, primary)) => {
-            (NodeSet::only(primary.id), words.names.apply(&said!(lang, "leader without “{value}”", value = words.names.quoted(&name(write)))))
-        }
+        Some((write, primary)) => (
+            NodeSet::only(primary.id),
+            words.names.apply(&said!(
+                lang,
+                "leader without “{value}”",
+                value = words.names.quoted(&name(write))
+            )),
+        ),
         None => (promotable(words, frame, servers, primary), said!(lang, "may be promoted")),
     };
     let (mut quorums, mut hue) = (Quorums::default(), 2);

@@ -1,8 +1,8 @@
 //! Moves the sides of a partition apart, and finds the wall between them.
 
 use super::geometry::{Point, Rect, along, direction, distance, middle};
-use super::places::Places;
-use crate::model::picture::Body;
+use super::places::{Need, Needs, Places};
+use crate::model::picture::{Body, Places as Pattern};
 use crate::model::{NodeId, NodeSet};
 use std::f64::consts::TAU;
 
@@ -16,21 +16,15 @@ const CLEAR: f64 = 20.0;
 /// The number of directions in which a straight wall is tried.
 const DIRECTIONS: u32 = 72;
 
-/// Parts the sides. Within each of the `free` groups, the nodes of a side come to stand next to each other.
-/// `clients` has the side of each client.
-pub(super) fn part(
-    places: &mut Places,
-    sides: &[NodeSet],
-    clients: &[NodeSet],
-    free: &[NodeSet],
-    is_ring: bool,
-) {
+/// Parts the sides. Within each ring or line, the nodes of a side come to stand next to each other, unless they have sites.
+pub(super) fn part(places: &mut Places, needs: &Needs) {
+    let (sides, clients, has_sites) = (&needs.sides[..], &needs.clients[..], !places.sites.is_empty());
     if sides.is_empty() {
         return;
     }
     let count = places.bodies.len();
     let side = |node: usize| sides.iter().position(|side| side.contains(NodeId::at(node % count)));
-    if is_ring {
+    if !has_sites && matches!(&needs.groups[..], [only] if only.pattern == Pattern::Ring) {
         if (0..count).filter(|node| side(*node) != side(node + 1)).count() > sides.len() {
             let seats: Vec<Point> = places.bodies.iter().map(|(body, _)| body.centre()).collect();
             for (node, seat) in sides.iter().flat_map(|side| side.iter()).zip(seats) {
@@ -39,17 +33,31 @@ pub(super) fn part(
             }
         }
         huddle(places, sides);
-    } else if let [one, other] = sides {
-        reseat(places, [*one, *other], free);
+    } else if let ([one, other], false) = (sides, has_sites) {
+        let is_free = |need: &&Need| matches!(need.pattern, Pattern::Ring | Pattern::Line);
+        let free: Vec<NodeSet> = needs.groups.iter().filter(is_free).map(|need| need.nodes).collect();
+        reseat(places, [*one, *other], &free);
     }
-    let straight = if let [one, other] = sides { Some(straight(places, *one, *other)) } else { None };
-    let straight = straight.filter(|(gap, _)| *gap > GAP).map(|(_, line)| line);
+    // If it can, the wall passes between the boxes of sites.
+    let mut boxed = places.clone();
+    for (site, area) in &places.sites {
+        let (nodes, _) = needs.sites[*site];
+        if sides.iter().any(|side| nodes.minus(*side).is_empty()) {
+            nodes.iter().for_each(|node| boxed.bodies[node.index()] = (*area, Body::Card));
+        }
+    }
+    let between = |places: &Places| {
+        let [one, other] = sides else { return None };
+        Some(straight(places, *one, *other)).filter(|(gap, _)| *gap > GAP).map(|(_, line)| line)
+    };
+    let straight = between(&boxed).or_else(|| between(places));
     places.is_wall_straight = straight.is_some();
     seat_clients(places, clients, straight);
     let bodies = places.bodies.iter().map(|(body, _)| *body);
     let hull = bodies.reduce(Rect::with).unwrap_or_default();
     let seated = places.clients.iter().zip(clients).filter(|(_, side)| !side.is_empty());
-    let mut area = seated.fold(hull.grown(44.0), |area, (client, _)| area.with(*client));
+    let area = places.sites.iter().fold(hull.grown(44.0), |area, (_, site)| area.with(site.grown(8.0)));
+    let mut area = seated.fold(area, |area, (client, _)| area.with(*client));
     // The wall ends before the logs, which are on the right or below.
     if let Some(aside) = places.aside {
         let end = if aside.x > hull.right() {

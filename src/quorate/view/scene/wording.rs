@@ -229,7 +229,11 @@ impl<'a> Wording<'a> {
 
     /// A client's value, as a recording wrote it or as the scenario names it.
     pub(crate) fn value(&self, value: Value) -> String {
-        self.run.literals().values.get(value.0 as usize).map_or_else(|| self.names.value(value), String::clone)
+        self.run
+            .literals()
+            .values
+            .get(value.0 as usize)
+            .map_or_else(|| self.names.value(value), String::clone)
     }
 
     /// A client's request: `write a`.

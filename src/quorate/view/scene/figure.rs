@@ -1,0 +1,172 @@
+//! Reduces a scene to a small figure, whose reader knows nothing of Quorate: fewer symbols, and counts that say how many
+//! votes are needed.
+
+use super::aside::{Aside, Slot, Table, add_tails};
+use super::quorums::component_rule;
+use super::wording::{Fill, NOTHING, Wording};
+use super::{Scene, actors, rules};
+use crate::model::picture::{Body, Chip};
+use crate::model::{NodeId, NodeSet, Rule, said};
+use crate::sim::{Detail, Frame, Health, Kind, Sieve};
+use crate::view::names;
+
+pub(super) fn simplify(words: &Wording, frame: &Frame, scene: &mut Scene) {
+    scene.is_figure = true;
+    scene.drop_bars();
+    // A link between sites needs a grid with room for it, so its latency gives way to a partition.
+    let is_parted = !scene.sides.is_empty();
+    let has_room = scene.sites.len() == 2 || words.run.plan().faults.is_empty();
+    scene.trunks.retain(|trunk| {
+        trunk.is_cut && !trunk.is_walled || trunk.latency.is_some() && has_room && !is_parted
+    });
+    simplify_nodes(words, frame, scene);
+    count_votes(words, frame, scene);
+    if words.layout.chosen.is_some() && scene.groups.len() > 1 {
+        simplify_proposers(words, frame, scene);
+    }
+    if let Aside::Logs(table) = &mut scene.aside
+        && !table.is_given
+    {
+        simplify_logs(words, table);
+        if scene.clients.is_empty() {
+            (scene.aside, scene.tails) = (Aside::Nothing, Vec::new());
+        }
+    }
+    add_tails(words, frame, scene);
+}
+
+/// Proposers take the place of their clients. Each keeps the value that it was asked for, and its last row.
+fn simplify_proposers(words: &Wording, frame: &Frame, scene: &mut Scene) {
+    let trace = words.run.trace();
+    scene.clients.clear();
+    for node in scene.groups[0].group.nodes.iter() {
+        let lines = &mut scene.actors[node.index()].lines;
+        if lines.len() > 2 {
+            lines.drain(1..lines.len() - 1);
+        }
+        let call = trace.first(
+            0..trace.records_until(frame.event),
+            &Sieve::of(&[Kind::Call]).at(node),
+            &mut |_, _| true,
+        );
+        if let Some(Detail::Call { command, .. }) = call.map(|place| trace.records()[place].detail())
+            && let Some(line) = lines.first_mut().filter(|line| line.tags.is_empty())
+        {
+            line.tags.extend(command.op.value().map(|value| words.tag(&Chip::of(value).pending())));
+        }
+    }
+}
+
+/// Draws circles in place of cards that only count votes or watch servers.
+fn simplify_nodes(words: &Wording, frame: &Frame, scene: &mut Scene) {
+    let has_components = component_rule(words, frame, NodeId(0)).is_some();
+    if has_components || words.layout.promotes {
+        scene.groups.iter_mut().for_each(|crew| crew.group.body = Body::Server);
+        scene.actors.iter_mut().for_each(|actor| actor.lines.clear());
+    }
+    let is_weighted = has_components && scene.actors.iter().any(|actor| actor.weight != 1);
+    let arbiters = words.run.plan().rule.topology().arbiters;
+    for ((actor, full), node) in
+        scene.actors.iter_mut().zip(actors::of(words, frame, false)).zip(&frame.nodes)
+    {
+        // A role that the writer has named is worth showing.
+        let is_named =
+            |role: &String| role != names::role(words.spec, node, words.lang) && !arbiters.contains(node.id);
+        actor.role = actor.role.take().or(full.role.filter(is_named));
+        actor.has_pips = false;
+        if is_weighted && actor.votes.is_none() {
+            actor.votes = Some(said!(words.lang, "{votes} votes", votes = actor.weight));
+        }
+        // A name such as “arbiter” is not repeated.
+        actor.votes.take_if(|duty| duty.eq_ignore_ascii_case(&actor.name));
+    }
+}
+
+/// Says how many of the needed votes each side has, or the nodes that are up if these are too few. That replaces the
+/// quorums of single decisions, unless two of them fail to overlap.
+fn count_votes(words: &Wording, frame: &Frame, scene: &mut Scene) {
+    if is_rule_unused(words, frame) {
+        return scene.sides.iter_mut().for_each(|side| side.verdict = None);
+    }
+    let up: NodeSet =
+        frame.nodes.iter().filter(|node| node.health != Health::Crashed).map(|node| node.id).collect();
+    let latest = |nodes: NodeSet| nodes.iter().map(|node| (frame.nodes[node.index()].epoch, node)).max();
+    // A side that has formed a new primary component has done so with its votes in the one before the partition.
+    let oldest = scene.sides.iter().filter_map(|side| latest(side.nodes)).min();
+    let before = oldest.and_then(|(_, node)| component_rule(words, frame, node));
+    let count = |nodes: NodeSet| {
+        let rule = match rules(words, frame)[..] {
+            [] => {
+                let own = component_rule(words, frame, latest(nodes)?.1)?;
+                let is_enough = |rule: &Rule| rule.is_quorum(0, nodes.and(up));
+                before.clone().filter(|before| is_enough(before) && is_enough(&own)).unwrap_or(own)
+            }
+            [rule]
+                if has_one_threshold(rule) && !words.layout.is_unanimous && words.layout.copies.is_none() =>
+            {
+                rule.clone()
+            }
+            _ => return None,
+        };
+        let (lang, (votes, needed)) = (words.lang, rule.count(0, nodes.and(up)));
+        let text = match votes > needed || needed.0 == 1 {
+            true => said!(lang, "{votes} votes, {needed} needed", votes, needed),
+            false => said!(lang, "{votes} of the {needed} votes needed", votes, needed),
+        };
+        (!rule.voters().and(nodes).is_empty()).then_some((text, votes >= needed))
+    };
+    for side in &mut scene.sides {
+        side.verdict = count(side.nodes).or(side.verdict.take());
+    }
+    let all = NodeSet::full(frame.nodes.len());
+    let lack = count(all).filter(|(_, is_enough)| !is_enough && scene.sides.is_empty() && all.len() > 1);
+    let is_told = lack.is_some() || scene.sides.iter().any(|side| side.verdict.is_some());
+    // In boxes, the chips below the servers show who holds a write.
+    if scene.quorums.gap.is_none() && is_told || words.layout.promotes && !scene.sites.is_empty() {
+        (scene.quorums.shown, scene.quorums.both) = (Vec::new(), NodeSet::EMPTY);
+    }
+    if words.layout.promotes {
+        scene.quorums.gap = None;
+    }
+    scene.quorums.notes.extend(lack.map(|(text, _)| (said!(words.lang, "only {text}", text), None)));
+    for quorum in scene
+        .quorums
+        .shown
+        .iter_mut()
+        .filter(|quorum| quorum.slot.is_some() && quorum.title.ends_with(NOTHING))
+    {
+        quorum.title = said!(words.lang, "stored the entry");
+    }
+}
+
+/// Whether quorums are optional, as when a primary need not wait for its backups, and none has been asked for so far.
+pub(super) fn is_rule_unused(words: &Wording, frame: &Frame) -> bool {
+    let is_optional =
+        words.spec.phases.len() == 1 && words.spec.must_meet.is_empty() && !words.layout.is_unanimous;
+    is_optional && words.run.quorums().is_empty() && frame.nodes.iter().all(|node| node.gathering.is_none())
+}
+
+/// Whether one number of votes decides every phase.
+pub(super) fn has_one_threshold(rule: &Rule) -> bool {
+    let is_same = |phase| rule.other(phase).is_none() && rule.threshold(phase) == rule.threshold(0);
+    rule.next().is_none() && (0..rule.phases()).all(is_same)
+}
+
+/// Leaves out the epochs of entries and who knows of a commit, and explains only the symbols that are there.
+fn simplify_logs(words: &Wording, table: &mut Table) {
+    let (lang, mut has_dashed, mut has_nothing) = (words.lang, false, false);
+    for slot in table.rows.iter_mut().flat_map(|row| &mut row.slots) {
+        let Slot::Entry(tag, stamp) = slot else { continue };
+        stamp.clear();
+        if tag.fill == Fill::Pale {
+            tag.fill = Fill::Solid;
+        }
+        has_dashed |= tag.fill == Fill::Dashed;
+        has_nothing |= tag.text == NOTHING;
+    }
+    if table.keys.is_empty() {
+        table.keys.push((said!(lang, "committed"), Some("solid")));
+        table.keys.extend(has_dashed.then(|| (said!(lang, "uncommitted"), Some("dashed"))));
+        table.keys.extend(has_nothing.then(|| (said!(lang, "∅ empty entry"), None)));
+    }
+}

@@ -1,0 +1,139 @@
+//! The diagram at the sizes of a figure: its sites, its counts of votes, and long names.
+
+use quorate::ask::Run;
+use quorate::catalogue::PROTOCOLS;
+use quorate::draw::{Shape, Sight, Stage, Target};
+use quorate::model::{ClientId, Lang, Time};
+use quorate::scenario::{Scenario, View, from_json};
+use quorate::sim::{Frame, Moment};
+use serde_json::{Value, json};
+
+/// A column of text, and a phone.
+const SIZES: [(f64, f64); 2] = [(700.0, 280.0), (358.0, 290.0)];
+
+fn read(protocol: &str, mut document: Value) -> Scenario {
+    (document["version"], document["protocol"], document["duration"]) =
+        (json!(1), json!(protocol), json!(2_000));
+    from_json(&document.to_string()).expect("a scenario")
+}
+
+/// Draws a figure at each size, and passes the stage and its texts to a check.
+fn draw(scenario: &Scenario, look: impl Fn(&mut Sight), check: impl Fn(&Stage, &Sight, &[String])) {
+    fn texts(shape: &Shape) -> Vec<String> {
+        let own = Some(shape.text.clone()).filter(|text| !text.is_empty());
+        own.into_iter().chain(shape.inside.iter().flat_map(texts)).collect()
+    }
+    let (mut run, layout, mut frame) = (Run::of(scenario).cluster, scenario.layout(), Frame::default());
+    run.seek(Moment::Time(Time::ms(1_500)));
+    run.frame(&mut frame);
+    for size in SIZES {
+        let (mut sight, mut stage) = (Sight::new(&layout, &*run, &frame, Lang::En, size), Stage::default());
+        (sight.is_told, sight.is_figure) = (true, true);
+        look(&mut sight);
+        stage.set(&sight);
+        check(&stage, &sight, &texts(&stage.still(&sight)));
+    }
+}
+
+fn assert_says(scenario: &Scenario, look: impl Fn(&mut Sight), wanted: &[&str], unwanted: &[&str]) {
+    draw(scenario, look, |_, sight, texts| {
+        let all = texts.join(" ");
+        let has = |text: &&str| all.contains(text);
+        assert!(wanted.iter().all(has) && !unwanted.iter().any(has), "{wanted:?} at {:?}: {all}", sight.size);
+    });
+}
+
+fn is_in_site(stage: &Stage, sight: &Sight, target: Target, site: usize) -> bool {
+    let [[x, y, w, h], [left, top, wide, high]] =
+        [target, Target::Site(site)].map(|target| stage.area(sight, target).expect("an area"));
+    x >= left && y >= top && x + w <= left + wide && y + h <= top + high
+}
+
+#[test]
+fn every_protocol_has_one_named_box_for_each_site() {
+    for entry in PROTOCOLS.iter() {
+        let sites = json!({"East": ["S1", "S4"], "West": ["S2", "S5"], "North": ["S3", "S6"]});
+        let scenario = read(entry.id, json!({"nodes": 6, "sites": sites}));
+        for look in [(View::Scene, true), (View::Scene, false), (View::Quorums, true)] {
+            let check = |stage: &Stage, sight: &Sight, texts: &[String]| {
+                for (place, site) in scenario.sites.iter().enumerate() {
+                    assert_eq!(texts.iter().filter(|text| **text == site.name).count(), 1, "{}", entry.id);
+                    for node in scenario.nodes() {
+                        let is_inside = is_in_site(stage, sight, Target::Node(node), place);
+                        assert_eq!(is_inside, site.nodes.contains(node), "{} {node}", entry.id);
+                    }
+                }
+            };
+            draw(&scenario, |sight| (sight.view, sight.is_figure) = look, check);
+        }
+    }
+}
+
+#[test]
+fn a_client_is_cut_off_in_the_box_of_the_old_primary() {
+    let document = json!({"nodes": 6, "sites": {"Box 1": ["S1", "S4"], "Box 2": ["S2", "S5"], "Box 3": ["S3", "S6"]},
+        "settings": {"down-after-milliseconds": 300, "failover-timeout": 600},
+        "clients": [{"target": "Box 1", "reads": 0, "think": 400}], "faults": [{"partition": [["Box 1"]], "from": 500}]});
+    let scenario = read("redis-sentinel", document);
+    assert_says(&scenario, |_| (), &["will be lost", "sentinel"], &[]);
+    assert_says(&scenario, |sight| sight.is_figure = false, &["holds “g”"], &[]);
+    draw(
+        &scenario,
+        |_| (),
+        |stage, sight, _| assert!(is_in_site(stage, sight, Target::Client(ClientId(0)), 0)),
+    );
+}
+
+#[test]
+fn each_side_counts_its_votes_only_if_votes_decide() {
+    let document = json!({"weights": [2, 1, 1, 1], "sites": {"East": ["S1", "S2"], "West": ["S3", "S4"]},
+        "faults": [{"partition": [["West"]], "from": 500}]});
+    for protocol in ["raft", "dynamic-voting"] {
+        let wanted = ["2 votes", "3 of the 3 votes needed", "2 of the 3 votes needed"];
+        assert_says(&read(protocol, document.clone()), |_| (), &wanted, &[]);
+    }
+    assert_says(&read("primary-backup", document), |_| (), &[], &["needed", "quorum"]);
+}
+
+#[test]
+fn a_figure_of_quorums_shows_who_may_crash_or_the_overlap() {
+    let quorums = |sight: &mut Sight| sight.view = View::Quorums;
+    for nodes in 3..=9 {
+        let (scenario, size) =
+            (read("raft", json!({"nodes": nodes})), format!("{} of {nodes} nodes", nodes / 2 + 1));
+        assert_says(&scenario, quorums, &[&size, "may crash"], &["in both", "must stay up"]);
+        let overlap = |sight: &mut Sight| (sight.view, sight.shows_overlap) = (View::Quorums, true);
+        assert_says(&scenario, overlap, &[&size, "in both"], &["may crash"]);
+    }
+    assert_says(&read("raft", json!({"nodes": 2})), quorums, &["must stay up"], &["may crash"]);
+    let low = read("raft", json!({"thresholds": {"elect": 2, "commit": 2}}));
+    assert_says(&low, quorums, &["no overlap"], &["may crash"]);
+}
+
+#[test]
+fn protocols_without_phases_do_not_deny_their_quorums() {
+    let look = |sight: &mut Sight| {
+        (sight.view, sight.is_figure, sight.size) = (View::Quorums, false, (900.0, 500.0))
+    };
+    let weighted = read("dynamic-voting", json!({"weights": [3, 1, 1]}));
+    assert_says(&weighted, look, &["last primary component", "3 of 5 votes"], &["no quorums"]);
+    assert_says(
+        &read("redis-sentinel", json!({"nodes": 6})),
+        look,
+        &["failover", "2 of 3 votes"],
+        &["no quorums"],
+    );
+}
+
+#[test]
+fn long_names_and_values_stay_whole() {
+    let names = ["frankfurt-node-1", "amsterdam-node-2", "paris-node-3"];
+    let clients = json!([{"name": "Checkout service", "values": ["margherita"], "limit": 1, "reads": 0}]);
+    let raft = read("raft", json!({"nodes": 3, "names": names, "clients": clients}));
+    assert_says(&raft, |_| (), &[names[1], "Checkout service", "margherita"], &["…"]);
+    let write = |node, value, at| json!({"propose": node, "write": {"value": value}, "at": at});
+    let document = json!({"weights": [0, 0, 1, 1, 1], "settings": {"proposers": 2}, "clients": [],
+        "names": ["Frontend Alpha", "Frontend Beta", "Register X", "Register Y", "Register Z"],
+        "by_hand": [write("S1", "pizza", 10), write("S2", "sushi", 15)]});
+    assert_says(&read("paxos", document), |_| (), &["Frontend Alpha", "pizza", "sushi"], &["…"]);
+}
