@@ -10,6 +10,7 @@
 import { parseArgs } from "node:util";
 import { article } from "./article.mjs";
 import { clusters } from "./clusters.mjs";
+import { downloads } from "./downloads.mjs";
 import { dragging, playing } from "./frames.mjs";
 import { opening, sizes } from "./loading.mjs";
 import { hour, memory } from "./memory.mjs";
@@ -33,6 +34,7 @@ const atEachSpeed = (measure) => async (options) => {
 
 const PARTS = {
   sizes,
+  downloads,
   opening: atEachSpeed(opening),
   playing: atEachSpeed(playing),
   dragging: atEachSpeed(dragging),

@@ -5,8 +5,10 @@ use std::fs;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 /// The tools that process the compiled wasm.
-const TOOLS: [&str; 3] = [
+const TOOLS: [&str; 5] = [
     "../../xtask/wasm-bindgen/main.rs",
+    "../../xtask/wasm-bindgen/merge.rs",
+    "../../xtask/wasm-bindgen/pack.rs",
     "../../xtask/wasm-bindgen/Cargo.lock",
     "../../xtask/src/optimise.rs",
 ];

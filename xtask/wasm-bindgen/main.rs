@@ -2,6 +2,10 @@
 //! splitting, it is first split at its `#[wasm_split]` functions: the main part is written where Trunk
 //! expects the whole wasm, the others into a folder that Trunk copies unchanged.
 
+mod merge;
+mod pack;
+
+use std::collections::BTreeSet;
 use std::fs;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::{Path, PathBuf};
@@ -19,6 +23,7 @@ const NEEDED: &str = "needed.txt";
 /// The code with which the splitter's loader imports `initSync` from the script of the main part. Trunk renames that
 /// script, so the script passes the function to the loader instead.
 const IMPORT: &str = "import { initSync } from \"./main.js\";";
+/// `instantiate` also works with servers that do not know the MIME type of wasm.
 const CONNECT: &str = "let initSync;
 export function connect(main) { initSync = main; }
 async function instantiate(asked, imports) {
@@ -29,9 +34,12 @@ async function instantiate(asked, imports) {
     }
     return WebAssembly.instantiate(await answer.arrayBuffer(), imports);
 }";
-/// The call with which the splitter's loader compiles a part; this fails on servers that do not know the MIME type of
-/// wasm.
-const STREAMING: &str = "WebAssembly.instantiateStreaming(src, imports)";
+/// The start of the splitter's list of files, which is replaced: a comment before a chunk, or else the first part.
+const LIST: [&str; 2] = ["\n/* ", "\nexport const __wasm_split_load_"];
+/// The functions that the new list uses. Files can be instantiated in any order, as none runs before all are there.
+const LOAD: &str = "
+const file = (ask) => makeLoad(() => (imports) => instantiate(ask(), imports), []);
+const part = (...needed) => wrapAsyncCb(() => Promise.all(needed.map((index) => files[index]())));";
 
 fn main() -> Result<()> {
     let Some(order) = Order::read(std::env::args().skip(1))? else {
@@ -68,10 +76,9 @@ fn split(order: &Order, wasm: &[u8], snippets: &Path) -> Result<()> {
     for part in &split.split_modules {
         fs::rename(part, parts.join(part.file_name().context("a part without a name")?))?;
     }
-    let mut needed: Vec<_> =
-        split.prefetch_map.iter().map(|(point, files)| format!("{point}: {}\n", files.join(" "))).collect();
-    needed.sort();
-    fs::write(parts.join(NEEDED), needed.concat())?;
+    let needed = pack::pack(&parts, split.prefetch_map)?;
+    let lines = needed.iter().map(|(point, files)| format!("{point}: {}\n", files.join(" ")));
+    fs::write(parts.join(NEEDED), lines.collect::<String>())?;
 
     bind(order, &main)?;
     fs::remove_file(&main)?;
@@ -81,15 +88,31 @@ fn split(order: &Order, wasm: &[u8], snippets: &Path) -> Result<()> {
 
     let path = parts.join(LOADER);
     let script = fs::read_to_string(&path)?;
-    ensure!(
-        script.contains(IMPORT) && script.contains(STREAMING),
-        "the splitter's loader is another one now"
-    );
-    fs::write(&path, script.replace(STREAMING, "instantiate(src, imports)").replace(IMPORT, CONNECT))?;
+    fs::write(&path, rewritten(&script, &needed)?)?;
     let path = order.folder.join(format!("{}.js", order.name));
     let script = fs::read_to_string(&path)?;
     fs::write(&path, format!("{script}\nimport {{ connect }} from \"{loader}\";\nconnect(initSync);\n"))?;
     Ok(())
+}
+
+/// The splitter's loader, with the files that are left after packing.
+fn rewritten(loader: &str, needed: &pack::Needed) -> Result<String> {
+    let functions = &loader[..LIST.iter().find_map(|start| loader.find(start)).unwrap_or_default()];
+    let expected = [IMPORT, "function makeLoad(fetcher, deps)", "function wrapAsyncCb(callee)"];
+    ensure!(expected.iter().all(|code| functions.contains(code)), "the splitter's loader is another one now");
+    let files: BTreeSet<_> = needed.values().flatten().collect();
+    let mut script = functions.replace(IMPORT, CONNECT) + LOAD + "\nconst files = [\n";
+    for name in &files {
+        // Bundlers and quorate.html find the files by this pattern.
+        script += &format!("file(() => fetch(new URL(\"./{name}.wasm\", import.meta.url))),\n");
+    }
+    script += "];\n";
+    for (part, own) in needed {
+        let own = files.iter().enumerate().filter(|(_, name)| own.contains(name));
+        let indices: Vec<_> = own.map(|(index, _)| index.to_string()).collect();
+        script += &format!("export const __wasm_split_load_{part} = part({});\n", indices.join(","));
+    }
+    Ok(script)
 }
 
 fn bind(order: &Order, wasm: &Path) -> Result<()> {

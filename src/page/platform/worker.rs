@@ -198,6 +198,7 @@ later! {
     work: fn work() -> () {
         quorate::catalogue::fill();
         quorate::scenario::fill();
+        quorate::session::fill();
         spawn_local(begin());
     }
 }

@@ -1,5 +1,6 @@
 //! The root component. It owns the session, and knows which mode, dialog and tab are open.
 
+mod editing;
 mod listeners;
 pub(super) mod loading;
 mod player;
@@ -307,7 +308,7 @@ impl Component for App {
             host,
         };
         if let Some(player) = player() {
-            app.host.take_rest(&player.host);
+            app.host.take_rest((player.host)());
         }
         app.see(mode);
         if app.host.read(|session| session.recorded().is_some()) {
@@ -367,7 +368,7 @@ impl Component for App {
                     if !self.host.has_rest() {
                         self.host.act(Action::Check);
                     }
-                    self.host.take_rest(&player.host);
+                    self.host.take_rest((player.host)());
                     // From now on the address is updated.
                     self.host.refresh();
                     waiting.into_iter().for_each(|msg| ctx.link().send_message(msg));

@@ -1,7 +1,33 @@
 //! Makes a change in one side of a scenario, and fits the rest of the scenario to it.
 
 use super::Side;
+use crate::model::late::{Functions, Late};
 use crate::scenario::{DOCUMENT_MAX, Scenario, Words, to_json};
+use crate::survive::Cluster;
+
+/// The code for real clusters, which an embedded story does without.
+struct Clusters {
+    is_answered_in: fn(&serde_json::Value, &Scenario) -> bool,
+}
+
+impl Functions for Clusters {
+    const TABLE: &'static Self = &Self {
+        is_answered_in: |cluster, run| {
+            Cluster::from_value(cluster).is_ok_and(|cluster| cluster.is_answered_in(run))
+        },
+    };
+}
+
+static CLUSTERS: Late<Clusters> = Late::empty();
+
+fn clusters() -> Option<&'static Clusters> {
+    if cfg!(feature = "story") { CLUSTERS.get() } else { Some(Clusters::TABLE) }
+}
+
+/// Lets the runs of real clusters be edited in a page that is split into parts.
+pub fn fill() {
+    CLUSTERS.fill();
+}
 
 /// The scenario after `apply` has changed the protocol on a side, or the whole. `None` if `apply` returns that nothing
 /// has changed, or if the document would become too large.
@@ -24,7 +50,7 @@ pub(super) fn changed(
     // The answer for a row of a cluster's table is not true of another run.
     if let Some(cluster) = before.cluster.as_deref().filter(|_| !is_second && !scenario.text.en.is_empty())
         && (scenario.cluster.is_none() || scenario.fault_entries() != before.fault_entries())
-        && crate::survive::Cluster::from_value(cluster).is_ok_and(|cluster| cluster.is_answered_in(before))
+        && clusters().is_some_and(|late| (late.is_answered_in)(cluster, before))
     {
         scenario.text = Words::default();
     }

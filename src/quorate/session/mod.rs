@@ -41,6 +41,8 @@ pub use arrange::Arrange;
 pub use author::{Step, Troubles};
 pub use compute::{Clock, Starting};
 pub use edit::{Edit, Touch};
+#[doc(hidden)]
+pub use fitting::fill;
 pub use intent::Intent;
 pub use lab::{Lab, Side};
 pub use narrator::{Answer, Telling, Trial};

@@ -1,5 +1,6 @@
 //! Fetches the parts that an embed needs besides the player: its own protocols, or else the whole rest of the page.
 
+use super::editing;
 use super::rest::{self, rest};
 use crate::host::asked::Asked;
 use crate::host::mode::Mode;
@@ -11,6 +12,7 @@ use quorate::catalogue::{PROTOCOLS, separate, with_protocol_names};
 use quorate::model::Lang;
 use quorate::scenario::{Scenario, from_link, protocols_in};
 use std::pin::Pin;
+use wasm_bindgen_futures::spawn_local;
 
 /// A part that is being fetched.
 type Fetching = Pin<Box<dyn Future<Output = Result<(), Missing>>>>;
@@ -20,7 +22,13 @@ macro_rules! protocol_parts {
     ($($name:ident)*) => {
         /// The functions that fetch the protocols, in the order of the catalogue.
         const PARTS: &[fn() -> Fetching] = &[$(|| {
-            later! { $name: fn open() -> () { separate::$name.fill() } }
+            later! {
+                $name: fn open() -> () {
+                    // Tells the splitter that the player is always there, so that it needs no files for what the two share.
+                    super::player::fill();
+                    separate::$name.fill();
+                }
+            }
             Box::pin(open())
         }),*];
     };
@@ -31,9 +39,7 @@ with_protocol_names!(protocol_parts);
 pub(crate) async fn open(asked: Asked, lang: Lang) -> Result<Opened, String> {
     let not_fetched = || NOT_FETCHED.get(lang).to_owned();
     if rest().is_none() {
-        if is_for_player(asked)
-            && let Some(found) = read(&dom::fragment()).await.map_err(|_| not_fetched())?
-        {
+        if let Some(found) = read_address(asked).await.map_err(|_| not_fetched())? {
             return Ok(opening::without_original(found));
         }
         rest::fetch().await.map_err(|_| not_fetched())?;
@@ -41,9 +47,20 @@ pub(crate) async fn open(asked: Asked, lang: Lang) -> Result<Opened, String> {
     (rest().ok_or_else(not_fetched)?.named)(lang).await
 }
 
-/// Whether the player has the view that the address asks for, and the address names no original.
-fn is_for_player(asked: Asked) -> bool {
-    asked.mode != Mode::Workbench && !opening::has_original()
+/// Fetches the parts for the scenario in the address, and reads it. `None` if it needs the rest of the page, as the views of
+/// the workbench and links with an original do.
+async fn read_address(asked: Asked) -> Result<Option<Found>, Missing> {
+    if opening::has_original() || (asked.mode == Mode::Workbench && !asked.is_figure) {
+        return Ok(None);
+    }
+    if asked.is_figure {
+        return read(&dom::fragment()).await;
+    }
+    // Starts at once, so that it is fetched together with the protocol.
+    spawn_local(async { _ = editing::fetch().await });
+    let found = read(&dom::fragment()).await?;
+    editing::fetch().await?;
+    Ok(found)
 }
 
 /// Fetches what the scenario needs in which a lesson continues.
@@ -71,5 +88,7 @@ async fn read(fragment: &str) -> Result<Option<Found>, Missing> {
 fn missing_part(fragment: &str) -> Option<fn() -> Fetching> {
     let ids = protocols_in(fragment);
     let mut parts = PROTOCOLS.iter().zip(PARTS);
-    parts.find(|(entry, _)| !entry.is_complete() && ids.iter().any(|id| id == entry.id)).map(|(_, part)| *part)
+    parts
+        .find(|(entry, _)| !entry.is_complete() && ids.iter().any(|id| id == entry.id))
+        .map(|(_, part)| *part)
 }

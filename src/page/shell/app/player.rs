@@ -1,24 +1,21 @@
-//! The part of the page that plays and edits a story of any built-in protocol, and talks to a surrounding page. An embed
+//! The part of the page that plays a story or a figure of any built-in protocol, and talks to a surrounding page. An embed
 //! fetches it with [its own protocol](super::loading). The full page gets it with the [rest](super::rest).
 
+use super::editing::EDITING;
 use super::rest::rest;
 use super::{App, Msg, loading};
-use crate::canvas::words::NAME_UNFIT;
 use crate::controls::terms::Meaning;
 use crate::figure::Figure;
 use crate::host::mode::Mode;
-use crate::host::{Host, Page, Rest as Hosted, Shown, Wish, links};
+use crate::host::{Page, Rest as Hosted, Shown, Wish, links};
 use crate::platform::dom;
 use crate::platform::parts::{self, Missing, later};
-use crate::setup::deciding;
 use crate::shell::embed::{self, Around};
 use crate::shell::review;
-use crate::stage::popover::answer;
-use crate::watch::{fields_words, goal, tools};
-use crate::words::{self, say};
+use crate::words;
 use quorate::model::late::{Functions, Late};
-use quorate::scenario::{Parameter, Scenario};
-use quorate::session::{Action, Intent, Session};
+use quorate::scenario::Scenario;
+use quorate::session::{Intent, Session};
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 use wasm_bindgen_futures::spawn_local;
@@ -28,7 +25,7 @@ use yew::prelude::*;
 /// The functions through which the player is called.
 pub(super) struct Player {
     /// The functions for panels, which need a session.
-    pub(super) host: Hosted,
+    pub(super) host: fn() -> &'static Hosted,
     /// Handles a message, and returns whether it could do so without the rest of the page.
     pub(super) update: fn(&App, &Msg) -> bool,
     /// Draws an embed that does without the rest of the page.
@@ -43,22 +40,7 @@ pub(super) struct Player {
 
 impl Functions for Player {
     const TABLE: &'static Self = &Self {
-        host: Hosted {
-            change,
-            part: crate::stage::choices::part,
-            answer,
-            pins: crate::timeline::pins::pins,
-            outcomes: crate::timeline::outcomes::outcomes,
-            changes: crate::changes::table,
-            reason: crate::changes::reason,
-            strip: crate::timeline::strip::strip,
-            lone_forker: Scenario::lone_forker,
-            caption: quorate::view::caption,
-            deciding,
-            goal,
-            tools,
-            fields: fields_words,
-        },
+        host: || EDITING.filled().unwrap_or(&READ_ONLY),
         update,
         view,
         over: |app| html! { <Meaning key={app.host.read(Session::stop)} /> },
@@ -93,34 +75,27 @@ pub(super) fn fill() {
     PLAYER.fill();
 }
 
-/// Carries out an intent, or says why it is refused.
-fn change(host: &Host, session: &mut Session, mut intent: Intent) {
-    if let Intent::Set { parameter: Parameter::Weight(node), value, .. } = &mut intent {
-        let asked = std::mem::replace(value, session.keeping_roles(Parameter::Weight(*node), *value));
-        if asked != *value {
-            let text = if asked == 0 { words::KEEPS_A_VOTE } else { words::GETS_NO_VOTE };
-            host.notify(say(text, host.lang(), &[("node", &host.name(*node))]));
+/// The functions for the panels of a figure, which cannot be edited.
+const READ_ONLY: Hosted = Hosted {
+    change: |_, session, intent| {
+        if let Intent::Act(action) = intent {
+            session.apply(action);
         }
-    }
-    let is_naming = matches!(intent, Intent::Rename(..) | Intent::Arrange(_));
-    // The strip would be computed anew after every other change.
-    if !matches!(
-        intent,
-        Intent::Set { .. } | Intent::Unpin | Intent::Act(Action::Undo | Action::Redo | Action::Ask(_))
-    ) {
-        host.handled().parameter.take();
-    }
-    let performed = match rest() {
-        Some(rest) => (rest.perform)(host, session, intent),
-        None => session.perform_built_in(intent),
-    };
-    let Err(refusal) = performed else { return };
-    let lang = host.lang();
-    host.complain(match is_naming {
-        true => say(NAME_UNFIT, lang, &[("what", refusal.expected.get(lang))]),
-        false => refusal.sentence(lang),
-    });
-}
+    },
+    pins: crate::timeline::pins::pins,
+    outcomes: crate::timeline::outcomes::outcomes,
+    caption: quorate::view::caption,
+    part: |_, _| {},
+    answer: |_, _| Html::default(),
+    changes: |_| Html::default(),
+    reason: |_, _| String::new(),
+    strip: |_| None,
+    lone_forker: |_| None,
+    deciding: |_| None,
+    goal: |_, _| Html::default(),
+    tools: |_, _| Html::default(),
+    fields: |_, _| String::new(),
+};
 
 fn update(app: &App, msg: &Msg) -> bool {
     match (msg, app.asked.embed) {

@@ -99,9 +99,10 @@ later! {
     rest: fn open() -> fn() {
         // `fetch` is in the first file, so it must not name the tables itself.
         || {
-            player::fill();
+            super::editing::fill();
             quorate::catalogue::fill();
             quorate::scenario::fill();
+            quorate::session::fill();
             REST.fill();
         }
     }

@@ -150,7 +150,7 @@ test("what is asked of a run is answered, also when it opens anew or leaves the 
 });
 
 test("a run that cannot be fetched whole says so, and refuses what is asked of it", { tag: "@full" }, async ({ page, article, complaints }) => {
-  await page.route("**/split_rest.wasm", (route) => route.abort("internetdisconnected"));
+  await page.route("**/split_player.wasm", (route) => route.abort("internetdisconnected"));
   await page.route("**/chunk_*.wasm", (route) => route.abort("internetdisconnected"));
   await article(`<quorate-run scenario="raft/leader-crash"></quorate-run>`);
   const [said, asked, later] = await run(page).evaluate(async (run) => {

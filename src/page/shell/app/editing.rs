@@ -1,0 +1,81 @@
+//! The part of the page with which a reader changes a story's run: menus, goals, the strip and the table of changes. A
+//! figure does without it.
+
+use super::rest::rest;
+use crate::canvas::words::NAME_UNFIT;
+use crate::host::{Host, Rest as Hosted};
+use crate::platform::parts::{self, Missing, later};
+use crate::setup::deciding;
+use crate::stage::popover::answer;
+use crate::watch::{fields_words, goal, tools};
+use crate::words::{self, say};
+use quorate::model::late::{Functions, Late};
+use quorate::scenario::{Parameter, Scenario};
+use quorate::session::{Action, Intent, Session};
+
+impl Functions for Hosted {
+    const TABLE: &'static Self = &Self {
+        change,
+        part: crate::stage::choices::part,
+        answer,
+        pins: crate::timeline::pins::pins,
+        outcomes: crate::timeline::outcomes::outcomes,
+        changes: crate::changes::table,
+        reason: crate::changes::reason,
+        strip: crate::timeline::strip::strip,
+        lone_forker: Scenario::lone_forker,
+        caption: quorate::view::caption,
+        deciding,
+        goal,
+        tools,
+        fields: fields_words,
+    };
+}
+
+pub(super) static EDITING: Late<Hosted> = Late::empty();
+
+/// Fetches this part, unless it is there.
+pub(super) async fn fetch() -> Result<(), Missing> {
+    parts::fetch(open).await
+}
+
+later! {
+    editing: fn open() -> () {
+        fill();
+    }
+}
+
+/// Fills the tables of this part and of the player. Only a later part may call this.
+pub(super) fn fill() {
+    super::player::fill();
+    EDITING.fill();
+}
+
+/// Carries out an intent, or says why it is refused.
+fn change(host: &Host, session: &mut Session, mut intent: Intent) {
+    if let Intent::Set { parameter: Parameter::Weight(node), value, .. } = &mut intent {
+        let asked = std::mem::replace(value, session.keeping_roles(Parameter::Weight(*node), *value));
+        if asked != *value {
+            let text = if asked == 0 { words::KEEPS_A_VOTE } else { words::GETS_NO_VOTE };
+            host.notify(say(text, host.lang(), &[("node", &host.name(*node))]));
+        }
+    }
+    let is_naming = matches!(intent, Intent::Rename(..) | Intent::Arrange(_));
+    // The strip would be computed anew after every other change.
+    if !matches!(
+        intent,
+        Intent::Set { .. } | Intent::Unpin | Intent::Act(Action::Undo | Action::Redo | Action::Ask(_))
+    ) {
+        host.handled().parameter.take();
+    }
+    let performed = match rest() {
+        Some(rest) => (rest.perform)(host, session, intent),
+        None => session.perform_built_in(intent),
+    };
+    let Err(refusal) = performed else { return };
+    let lang = host.lang();
+    host.complain(match is_naming {
+        true => say(NAME_UNFIT, lang, &[("what", refusal.expected.get(lang))]),
+        false => refusal.sentence(lang),
+    });
+}

@@ -1,0 +1,63 @@
+// An embed fetches the player and its own protocol, and the rest of the page only if it needs that.
+
+import { readFileSync } from "node:fs";
+import { frameOf, run, test } from "../../support/article.mjs";
+import { expect } from "../../support/page.mjs";
+import { linkTo, node, traceAfter, traceOf } from "../../support/steps.mjs";
+
+/** Returns a function that lists the parts requested from now on, besides the player. */
+function watchParts(page) {
+  const names = [];
+  page.on("request", (request) => names.push(request.url().match(/split_(\w+)\.wasm$/)?.[1]));
+  return () => names.filter((name) => name && name !== "player").sort();
+}
+
+test("a story fetches only its protocol, also when it is edited or left alone", async ({ page, visitor }) => {
+  const parts = watchParts(page);
+  await page.clock.install();
+  await page.goto("./?embed#scenario=zab/primary-order&open=watch");
+  const trace = await traceOf(page);
+  await page.getByRole("button", { name: "Remove a vote from S1" }).click();
+  await traceAfter(page, trace);
+  await expect(page.locator(".strip svg")).toBeVisible();
+  await node(page, "S2").press("Enter");
+  await expect(page.getByRole("button", { name: /^Crash/ }).first()).toBeVisible();
+  await page.clock.fastForward(60_000);
+  const whole = await visitor();
+  await whole.goto("./#scenario=zab/primary-order");
+  expect(await traceOf(whole)).toBe(trace);
+  expect(parts()).toEqual(["Zab", "editing"]);
+});
+
+test("a figure fetches only its protocol", async ({ page }) => {
+  const parts = watchParts(page);
+  await page.goto(`./?embed&vary=weights[0]=1..3${linkTo({ version: 1, protocol: "abd" })}`);
+  await page.locator("input[type=range]").press("ArrowRight");
+  await expect(page.locator("main.figure:not([aria-busy=true])")).toBeVisible();
+  expect(parts()).toEqual(["Abd"]);
+});
+
+test("further protocols are fetched when they are opened, and all of them to suggest a name", async ({ page, article }) => {
+  const parts = watchParts(page);
+  await article(`<quorate-run load="now" scenario="zab/primary-order"></quorate-run>`);
+  await traceOf(frameOf(page));
+  await run(page).evaluate((run) => run.open({ version: 1, protocol: "abd", beside: { protocol: "pbft" } }));
+  expect(parts()).toEqual(["Abd", "Pbft", "Zab", "editing"]);
+  const refusal = await run(page).evaluate((run) => run.open("kafak/last-replica").catch(String));
+  expect(refusal).toContain("kafka/last-replica");
+  expect(parts()).toContain("rest");
+});
+
+test("a lesson leads on to one of another protocol", async ({ page }) => {
+  const parts = watchParts(page);
+  const lesson = JSON.parse(readFileSync(new URL("../../../../src/protocols/raft/scenarios/in-both.json", import.meta.url), "utf8"));
+  await page.goto(`./?embed#scenario=raft/in-both&open=present&goal=${lesson.story.length - 1}`);
+  await traceOf(page);
+  const title = await page.title();
+  await expect(async () => {
+    await page.keyboard.press("PageDown");
+    expect(await page.title()).not.toBe(title);
+  }).toPass();
+  expect(parts()).toContain("PrimaryBackup");
+  expect(parts()).not.toContain("rest");
+});
