@@ -57,6 +57,11 @@ function page() {
   if (existsSync(join(built, "quick.txt"))) console.error(`Warning: the page in ${built} is not optimised: \`cargo xtask build\` makes that one.`);
   const folder = fresh("page");
   copyPage(built, folder);
+  // The command takes the wasm files from quorate.html. With a second copy, the crate would be too large.
+  if (existsSync(join(folder, "quorate.html"))) {
+    const names = readdirSync(folder, { recursive: true, encoding: "utf8" });
+    for (const name of names.filter((name) => name.endsWith(".wasm"))) rmSync(join(folder, name));
+  }
   // Without the variable, the tar of macOS adds a file of attributes for each file.
   const env = { ...process.env, COPYFILE_DISABLE: "1" };
   execFileSync("tar", ["--format=ustar", "-czf", PAGE, "-C", folder, ...readdirSync(folder).sort()], { env });
@@ -119,7 +124,7 @@ function command(program) {
   if (runtime) fail(`${program} needs ${runtime}: unset RUSTFLAGS, which replaces the flags of .cargo/config.toml.`);
   const written = fresh("written");
   execFileSync(resolve(program), ["site", written], { env: { ...process.env, QUORATE_PAGE: undefined } });
-  for (const file of ["embed.js", "offline.js"]) {
+  for (const file of ["embed.js", "offline.js", ...readdirSync("dist").filter((name) => name.endsWith(".wasm"))]) {
     if (read(join(written, file)) !== read(join("dist", file))) fail(`${program} carries another ${file} than dist/.`);
   }
   for (const { name: scenario, digest } of GALLERY) {

@@ -5,6 +5,7 @@ mod cache;
 
 use super::Failure;
 use crate::model::{Lang, said};
+use base64ct::{Base64, Encoding as _};
 use flate2::read::GzDecoder;
 use std::collections::BTreeMap;
 use std::io::{self, Read};
@@ -16,6 +17,8 @@ const VARIABLE: &str = "QUORATE_PAGE";
 /// The source from which this command was built. It may be gone, or on another machine.
 pub(super) const SOURCE: &str = env!("CARGO_MANIFEST_DIR");
 pub(super) const INDEX: &str = "index.html";
+/// The whole page in one file.
+const ONE_FILE: &str = "quorate.html";
 /// The files by which a folder is known to have the page.
 const SIGNS: [&str; 3] = [INDEX, "embed.js", "licences.txt"];
 
@@ -111,6 +114,21 @@ impl Page {
                 );
             }
         }
+        self.add_wasm()
+    }
+
+    /// Unpacks the wasm files from [`ONE_FILE`], as an archive does not have them twice. `xtask/publish.mjs` packs them.
+    fn add_wasm(&mut self) -> io::Result<()> {
+        let Some(page) = self.0.get(ONE_FILE) else { return Ok(()) };
+        let page = String::from_utf8_lossy(page);
+        let list = page.lines().find_map(|line| line.split_once("const files = ")?.1.strip_suffix(';'));
+        let files: BTreeMap<String, String> = serde_json::from_str(list.unwrap_or_default())?;
+        for (name, text) in files.into_iter().filter(|(name, _)| name.ends_with(".wasm")) {
+            let packed = Base64::decode_vec(&text).map_err(|_| io::ErrorKind::InvalidData)?;
+            let mut bytes = Vec::new();
+            GzDecoder::new(packed.as_slice()).read_to_end(&mut bytes)?;
+            self.0.insert(name, bytes);
+        }
         Ok(())
     }
 }
@@ -138,6 +156,15 @@ mod tests {
         let archive = archive.into_inner().and_then(GzEncoder::finish).expect("an archive");
         let files = Vec::from_iter(Page::find(Some(&archive), Effort::Quick, Lang::En).expect("a page").0);
         assert_eq!(files, [(INDEX.into(), b"<body>".into()), ("snippets/a.wasm".into(), b"a".into())]);
+    }
+
+    #[test]
+    fn the_wasm_is_taken_from_the_page_in_one_file() {
+        let html = "<script>const files = {\"a/b.wasm\":\"H4sIAAAAAAACAytPLM4FAP7RqKkEAAAA\",\"c.js\":\"\"};\n</script>";
+        let mut page = Page(BTreeMap::from([(ONE_FILE.into(), html.into())]));
+        page.add_wasm().expect("a list of files");
+        assert_eq!(Vec::from_iter(page.0.keys()), ["a/b.wasm", ONE_FILE]);
+        assert_eq!(page.0["a/b.wasm"], b"wasm");
     }
 
     #[test]
