@@ -48,7 +48,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("view", &["model", "quorum", "sim", "check", "script", "verdict", "explain"]),
     ("figure", &["model", "sim", "verdict", "explain", "scenario", "sweep", "view"]),
     ("tell", &["model", "sim", "check", "verdict", "explain", "scenario", "view"]),
-    ("draw", &["model", "sim", "scenario", "view", "tell"]),
+    ("draw", &["model", "sim", "scenario", "view", "figure", "tell"]),
     (
         "ask",
         &[

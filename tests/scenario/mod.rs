@@ -7,6 +7,7 @@ mod badge;
 mod claims;
 mod documents;
 mod fields;
+mod figures;
 mod fuzz;
 mod gallery;
 mod labels;

@@ -9,7 +9,7 @@ use crate::host::{ByAddress, Host, PanelProps};
 use crate::platform::dom;
 use crate::timeline::strip::shapes::{BAND, frame_shape, paint_order, range_shape};
 use crate::timeline::strip;
-use quorate::figure::{BarRange, BarSearch, Control};
+use quorate::figure::{BarRange, BarSearch, Control, Field};
 use quorate::model::{Lang, said};
 use quorate::scenario::Scenario;
 use std::rc::Rc;
@@ -23,9 +23,10 @@ const SCALE: f64 = 1.1;
 /// The writer's label for the control, or else the name of its field.
 pub(super) fn label(host: &Host, control: &Control, scenario: &Scenario, lang: Lang) -> String {
     let own = query().and_then(|query| query.get("label")).filter(|label| !label.trim().is_empty());
-    own.unwrap_or_else(|| match control.parameter {
-        Some(parameter) => strip::name(host, parameter, scenario, lang).trim_end_matches(" =").to_owned(),
-        None => said!(lang, "Nodes"),
+    own.unwrap_or_else(|| match control.field {
+        Field::Parameter(parameter) => strip::name(host, parameter, scenario, lang).trim_end_matches(" =").to_owned(),
+        Field::Nodes => said!(lang, "Nodes"),
+ Field::ActionTime => said!(lang, "Time"),
     })
 }
 
@@ -62,15 +63,16 @@ pub(super) fn Slider(SliderProps { panel, state: ByAddress(state), ranges }: &Sl
     let cell = use_size(&field).width / count as f64;
     use_effect_with(field.clone(), move |field| dom::set_property(field, "--count", &count.to_string()));
     let extent = |range: &BarRange| (cell * range.indices.start as f64, cell * range.indices.end as f64);
-    let described = |range: &BarRange| {
+    let values = |range: &BarRange| {
         let (first, last) = (range.indices.start, range.indices.end - 1);
         let from = if first < last { control.text(first, lang).trim_end_matches(" ms").to_owned() + "–" } else { String::new() };
-        [&from, &control.text(last, lang), lang.marks().colon, range.label.get(lang)].concat()
+        from + &control.text(last, lang)
     };
+    let described = |range: &BarRange| [&values(range), lang.marks().colon, range.label.get(lang)].concat();
     let all = ranges.as_deref().unwrap_or_default();
     let mut order = Vec::from_iter(0..all.len());
     order.sort_by_cached_key(|index| paint_order(all[*index].tone));
-    let shape = |range: &BarRange| range_shape(extent(range), range.tone, vec![described(range), range.label.get(lang).to_owned()], "", SCALE);
+    let shape = |range: &BarRange| range_shape(extent(range), range.tone, vec![described(range), range.label.get(lang).to_owned(), values(range)], "", SCALE);
     let mut shapes: Vec<_> = order.into_iter().map(|index| shape(&all[index])).collect();
     shapes.push(match ranges {
         Some(_) => frame_shape(all.iter().find(|range| range.indices.contains(&index)).map(extent), SCALE),

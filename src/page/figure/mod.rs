@@ -71,7 +71,7 @@ pub(crate) fn Figure(FigureProps { panel, trace, children }: &FigureProps) -> Ht
     html! {
         <main class="figure" aria-busy={(statement.is_none() || ranges.is_none()).to_string()} data-trace={trace.clone()}>
             <div class="figure-picture">
-                if state.view != View::Lanes { <Stage host={host.clone()} {version} {lang} told=true is_figure=true /> }
+                if state.view != View::Lanes { <Stage host={host.clone()} {version} {lang} told=true is_figure=true shows_overlap={state.figure.shows_overlap()} /> }
                 if matches!(state.view, View::Lanes | View::Split) { <Glance panel={panel.clone()} movable=false has_strip=false /> }
             </div>
             <div class="figure-row">

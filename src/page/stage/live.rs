@@ -1,5 +1,6 @@
 //! The state of a stage between two renders. It paints each frame, and notices when Yew has to render again.
 
+use super::StageProps;
 use super::sentence::Sentence;
 use crate::canvas::brush::Brush;
 use crate::canvas::palette::Palette;
@@ -38,6 +39,7 @@ pub(super) struct Live {
     pub(super) has_votes: bool,
     pub(super) has_logs_beside: bool,
     is_figure: bool,
+    shows_overlap: bool,
     pub(super) canvas: NodeRef,
     pub(super) probe: NodeRef,
     pub(super) stage: Stage,
@@ -71,8 +73,8 @@ pub(super) fn lab(session: &Session, side: Side) -> &Lab {
 }
 
 impl Live {
-    pub(super) fn new(side: Side, told: bool, is_figure: bool) -> Self {
-        Self { side, told, is_figure, ..Self::default() }
+    pub(super) fn new(&StageProps { side, told, is_figure, shows_overlap, .. }: &StageProps) -> Self {
+        Self { side, told, is_figure, shows_overlap, ..Self::default() }
     }
 
     /// The selection as far as it concerns this stage. Messages and violations belong to the lab with the
@@ -146,7 +148,7 @@ impl Live {
         let mut sight = Sight::new(lab.layout(), lab.run(), lab.frame(), self.lang, self.size);
         (sight.zoom, sight.view, sight.is_told) = (self.letters, self.view, self.told);
         (sight.down, sight.clocks, sight.step) = (self.down, self.clocks, self.step);
-        sight.is_figure = self.is_figure;
+        (sight.is_figure, sight.shows_overlap) = (self.is_figure, self.shows_overlap);
         sight.has_steppers = !self.is_figure && !self.has_votes && session.may_edit("weights");
         (sight.has_votes_beside, sight.has_logs_beside) = (self.has_votes, self.has_logs_beside);
         if self.story.event == lab.frame().event {

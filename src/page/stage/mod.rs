@@ -49,6 +49,9 @@ pub(crate) struct StageProps {
     /// Whether it is the diagram of a figure, which has no controls of its own.
     #[prop_or_default]
     pub(crate) is_figure: bool,
+    /// Whether that figure is about the overlap of two quorums.
+    #[prop_or_default]
+    pub(crate) shows_overlap: bool,
 }
 
 /// An open menu.
@@ -138,7 +141,7 @@ impl Hands {
 pub(crate) fn Stage(props: &StageProps) -> Html {
     let StageProps { host, lang, side, told, .. } = props;
     let (lang, side, told) = (*lang, *side, *told);
-    let live = use_mut_ref(|| Live::new(side, told, props.is_figure));
+    let live = use_mut_ref(|| Live::new(props));
     let field = use_node_ref();
     let Size { width, height, letters } = use_size(&field);
     let open = use_state_eq(|| None::<Open>);

@@ -55,7 +55,7 @@ impl Shot {
         let mut run = Run::of(&scenario).cluster;
         let statement = figure.statement(&scenario, &*run);
         let at = self.at.or(self.linked).unwrap_or(statement.at);
-        Ok(picture.figure(&scenario, &mut *run, at, view, statement.sentence.get(picture.lang)))
+        Ok(picture.figure(&scenario, &mut *run, at, &figure, statement.sentence.get(picture.lang)))
     }
 }
 

@@ -4,7 +4,7 @@
 //! borders between different statements are then bisected.
 
 use super::Figure;
-use super::control::LISTED_MAX;
+use super::control::{Field, LISTED_MAX};
 use crate::scenario::{Scenario, Words, words};
 use crate::sim::{Cluster, Progress};
 use crate::sweep::RangeSearch;
@@ -43,8 +43,9 @@ impl<'a> BarSearch<'a> {
     #[must_use]
     pub fn new(figure: &'a Figure) -> Self {
         let coarse = figure.control().filter(|control| control.count() > LISTED_MAX).and_then(|control| {
+            let Field::Parameter(parameter) = control.field else { return None };
             let value = |index| Some(control.number(index)? as u64 * control.unit);
-            RangeSearch::new(&figure.written, control.parameter?, value(0)?..=value(control.count() - 1)?, TRIES)
+            RangeSearch::new(&figure.written, parameter, value(0)?..=value(control.count() - 1)?, TRIES)
         });
         let count = figure.control().filter(|_| coarse.is_none()).map_or(0, |control| control.count());
         Self { figure, coarse, planned: (0..count).collect(), running: None, found: Vec::new() }

@@ -10,12 +10,23 @@ pub(super) const LISTED_MAX: usize = 250;
 /// The most steps of a range that [`vary_of`] suggests.
 const SUGGESTED_STEPS: u64 = 10_000;
 
+/// The kinds of field that a figure can vary.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Field {
+    /// The number of nodes.
+    Nodes,
+    /// The time of a manual action, or of a client's first request.
+    ActionTime,
+    /// A weight, a threshold, the time of a fault or a setting.
+    Parameter(Parameter),
+}
+
 /// A field with its values.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Control {
-    /// The field; `None` for the number of nodes.
-    pub parameter: Option<Parameter>,
+    /// The field.
+    pub field: Field,
     /// The parameter's units in one unit of the document: 1,000 for times, and otherwise 1.
     pub(super) unit: u64,
     pub(super) initial: usize,
@@ -31,13 +42,17 @@ impl Control {
                 vary = clipped(vary)
             ));
         };
-        let (parameter, axis) = (field(path.trim(), scenario)?, Axis::parse(vary)?);
+        let ((field, own), axis) = (field(path.trim(), scenario)?, Axis::parse(vary)?);
         axis.check_distinct().map_err(|refusal| sentence(&refusal))?;
         let document = serde_json::from_str(&to_json(&scenario.unsaid())).unwrap_or_default();
-        let unit = parameter.map_or(1, |parameter| unit(parameter, scenario));
-        let mut control = Self { parameter, unit, initial: 0, axis, document };
+        let unit = match field {
+            Field::Nodes => 1,
+            Field::ActionTime => 1_000,
+            Field::Parameter(parameter) => unit(parameter, scenario),
+        };
+        let mut control = Self { field, unit, initial: 0, axis, document };
         control.check(scenario)?;
-        control.initial = control.nearest(scenario);
+        control.initial = control.nearest(own, scenario);
         Ok(control)
     }
 
@@ -55,7 +70,7 @@ impl Control {
         // The valid numbers of a field have no gaps, so the ends of a long range decide.
         for index in (0..count).filter(|index| count <= LISTED_MAX || [0, count - 1].contains(index)) {
             let end = scenario.duration.as_ms();
-            let is_start = matches!(self.parameter, Some(Parameter::Fault(_) | Parameter::Start(_)));
+            let is_start = matches!(self.field, Field::ActionTime | Field::Parameter(Parameter::Fault(_) | Parameter::Start(_)));
             let why = match self.scenario(index) {
                 Err(refusal) => sentence(&refusal),
                 Ok(_) if is_start && self.number(index) > Some(end) => words!("The run ends at {end} ms.", end),
@@ -67,11 +82,9 @@ impl Control {
         Ok(())
     }
 
-    /// The index of the value that is nearest to that of a scenario.
-    fn nearest(&self, scenario: &Scenario) -> usize {
-        let own = self.parameter.map_or(Some(scenario.weights.len() as u64), |parameter| parameter.value(scenario));
-        let is_choice = matches!(self.parameter.and_then(|parameter| kind(parameter, scenario)), Some(SettingKind::Choice { .. }));
-        let distance = |index: &usize| match self.number(*index).zip(own).filter(|_| !is_choice) {
+    /// The index of the value that is nearest to a scenario's `own` number, or else of the one that gives its settings.
+    fn nearest(&self, own: Option<u64>, scenario: &Scenario) -> usize {
+        let distance = |index: &usize| match self.number(*index).zip(own) {
             Some((number, own)) => own.abs_diff((number * self.unit as f64) as u64),
             None => u64::from(!self.scenario(*index).is_ok_and(|other| other.settings.has_values_of(&scenario.settings))),
         };
@@ -118,16 +131,23 @@ fn sentence(refusal: &Refusal) -> Words {
     Words::each(|lang| refusal.sentence(lang))
 }
 
-/// Looks up a path. An unknown one is refused with the paths of its kind.
-fn field(path: &str, scenario: &Scenario) -> Result<Option<Parameter>, Words> {
-    let parameter = Parameter::at_path(path, scenario);
-    if parameter.is_some() || path == "nodes" {
-        return Ok(parameter);
+/// Looks up the field at a path, and its value if that is a number. An unknown path is refused with the paths of its kind.
+fn field(path: &str, scenario: &Scenario) -> Result<(Field, Option<u64>), Words> {
+    let item = |list: &str, field: &str| path.strip_prefix(list)?.strip_suffix(field)?.parse::<usize>().ok();
+    let start = item("clients[", "].start").and_then(|index| Some(scenario.clients.get(index)?.start));
+    let action = item("by_hand[", "].at").and_then(|index| scenario.interventions.get(index)?.at());
+    if path == "nodes" {
+        return Ok((Field::Nodes, Some(scenario.weights.len() as u64)));
+    } else if let Some(time) = start.or(action) {
+        return Ok((Field::ActionTime, Some(time.0)));
+    } else if let Some(parameter) = Parameter::at_path(path, scenario) {
+        let is_choice = matches!(kind(parameter, scenario), Some(SettingKind::Choice { .. }));
+        return Ok((Field::Parameter(parameter), parameter.value(scenario).filter(|_| !is_choice)));
     }
     let similar = Parameter::all(scenario).into_iter().filter(|(_, other)| path.starts_with(other.field()));
     let (known, path) = (similar.map(|(own, _)| own).collect::<Vec<_>>().join(", "), clipped(path));
     Err(match known.is_empty() {
-        true => words!("`vary` must name `nodes`, or a weight, threshold, fault time or setting that this scenario has, but got `{path}`.", path),
+        true => words!("`vary` must name `nodes`, or a weight, threshold, setting, fault time or request time that this scenario has, but got `{path}`.", path),
         false => words!("`vary` must name a field of this scenario ({known}), but got `{path}`.", known, path),
     })
 }

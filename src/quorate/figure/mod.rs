@@ -10,7 +10,7 @@ mod control;
 mod statement;
 
 pub use bar::{BarRange, BarSearch};
-pub use control::{Control, vary_of};
+pub use control::{Control, Field, vary_of};
 pub use statement::Statement;
 
 use crate::scenario::{Parameter, Scenario, View, Words, words};
@@ -44,6 +44,18 @@ impl Figure {
         self.control.as_ref()
     }
 
+    /// The view of its diagram.
+    #[must_use]
+    pub const fn view(&self) -> View {
+        self.view
+    }
+
+    /// Whether it is about the overlap of two quorums, and not about the nodes that may crash.
+    #[must_use]
+    pub fn shows_overlap(&self) -> bool {
+        self.control().is_some_and(|control| matches!(control.field, Field::Parameter(Parameter::Threshold(_))))
+    }
+
     /// The index of the value that is nearest to the scenario's own.
     #[must_use]
     pub fn initial(&self) -> usize {
@@ -61,12 +73,12 @@ impl Figure {
     #[must_use]
     pub fn statement(&self, scenario: &Scenario, run: &dyn Cluster) -> Statement {
         let varies_votes = self.control().is_some_and(|control| {
-            matches!(control.parameter, None | Some(Parameter::Weight(_) | Parameter::Threshold(_)))
+            matches!(control.field, Field::Nodes | Field::Parameter(Parameter::Weight(_) | Parameter::Threshold(_)))
         });
         let is_about_quorums = match run.plan().faults.is_empty() {
             true => self.view == View::Quorums || varies_votes && scenario.interventions.is_empty(),
             false => self.view == View::Quorums && scenario.sites.is_empty(),
         };
-        Statement::of(scenario, run, is_about_quorums)
+        Statement::of(scenario, run, is_about_quorums, self.shows_overlap())
     }
 }

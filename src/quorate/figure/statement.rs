@@ -1,9 +1,9 @@
 //! Sums up one run in one sentence, from its [`RunSummary`]. The worst fact comes first.
 
 use crate::explain::{self, Fact, configuration_facts, facts, ms};
-use crate::model::{Lang, Span, Time};
+use crate::model::{Lang, OutageCause, Span, Time};
 use crate::scenario::{Scenario, Words, words};
-use crate::sim::Cluster;
+use crate::sim::{Cluster, Kind, Trace};
 use crate::verdict::{Outcome, Peak, RequestOutcome, RunResult, RunSummary};
 use crate::view::names;
 
@@ -13,6 +13,7 @@ const WITNESS_MAX: usize = 130;
 const GOOD: &str = "tone-good";
 const PLAIN: &str = "tone-plain";
 const MILD: &str = "tone-mild";
+const WARN: &str = "tone-warn";
 const BAD: &str = "tone-bad";
 
 /// What a figure says about a run.
@@ -31,11 +32,11 @@ pub struct Statement {
 
 impl Statement {
     /// Sums up a finished run. If it `is_about_quorums`, a run without a failure is described by what its quorums tolerate.
-    pub(super) fn of(scenario: &Scenario, run: &dyn Cluster, is_about_quorums: bool) -> Self {
+    pub(super) fn of(scenario: &Scenario, run: &dyn Cluster, is_about_quorums: bool, shows_overlap: bool) -> Self {
         let summary = &*RunSummary::of(run);
-        let run = Run { scenario, summary, facts: facts(summary, Time(0)), peak: Peak::of(run, summary) };
+        let run = Run { scenario, trace: run.trace(), summary, facts: facts(summary, Time(0)), peak: Peak::of(run, summary) };
         let is_fine = summary.verdict.outcome() == Outcome::Fine;
-        let of_quorums = is_about_quorums.then(|| run.hazard().or_else(|| run.tolerance().filter(|_| is_fine)));
+        let of_quorums = is_about_quorums.then(|| run.hazard().or_else(|| run.tolerance(shows_overlap).filter(|_| is_fine)));
         let found = of_quorums.flatten().or_else(|| run.failure()).or_else(|| run.stoppage());
         let found = found.unwrap_or_else(|| run.with_hazard(run.result().or_else(|| run.sites()).or_else(|| run.only_write()).unwrap_or_else(|| run.service())));
         let layout = scenario.layout();
@@ -55,6 +56,7 @@ impl Statement {
 /// The facts about a run. Each method describes one kind of outcome as a clause, or returns `None` if the run has another.
 struct Run<'a> {
     scenario: &'a Scenario,
+    trace: &'a Trace,
     summary: &'a RunSummary,
     facts: Vec<(Fact, Option<Time>)>,
     peak: Option<Peak>,
@@ -91,7 +93,7 @@ impl Run<'_> {
     }
 
     /// The size of a quorum, and the failures that it leaves room for.
-    fn tolerance(&self) -> Option<Statement> {
+    fn tolerance(&self, shows_overlap: bool) -> Option<Statement> {
         let configuration = &self.summary.configuration;
         let (crashes, _) = configuration.crashes_and_smallest_quorum()?;
         let is_equal = self.scenario.weights.iter().all(|weight| *weight == 1);
@@ -108,6 +110,7 @@ impl Run<'_> {
         };
         let sentence = match configuration.threshold() {
             Some((1, 1)) => effect,
+            Some(_) if shows_overlap => words!("any two quorums overlap, and {effect}", effect),
             Some((needed, total)) if is_equal => words!("a quorum is {needed} of {total} nodes, so {effect}", needed, total, effect),
             Some((needed, total)) => words!("a quorum is {needed} of {total} votes, so {effect}", needed, total, effect),
             None => words!("the quorums overlap, and {effect}", effect),
@@ -128,9 +131,9 @@ impl Run<'_> {
             let witness = witness.filter(|text| rivals.is_none() && text.get(Lang::En).chars().count() <= WITNESS_MAX);
             (words!("violation"), (witness.unwrap_or(violated), at))
         } else if let Some((sentence, at)) = stale.filter(|_| !self.summary.is_stuck()) {
-            return Some(Statement { sentence, label: words!("stale read"), at, tone: "tone-warn" });
+            return Some(Statement { sentence, label: words!("stale read"), at, tone: WARN });
         } else {
-            return rivals.map(|rivals| self.say("tone-warn", words!("split brain"), rivals));
+            return rivals.map(|rivals| self.say(WARN, words!("split brain"), rivals));
         };
         Some(match rivals {
             Some(first) => self.say(BAD, label, words!("{first}, and {second}", first, second = sentence)),
@@ -141,16 +144,42 @@ impl Run<'_> {
     /// An outage that the cluster does not get over while its faults last, or a run without a verdict.
     fn stoppage(&self) -> Option<Statement> {
         let summary = self.summary;
+        let tone = if summary.is_stuck() { WARN } else { MILD };
         if summary.verdict.outcome() == Outcome::Undecided {
             let sentence = words!("this run is inconclusive, because a check did not finish");
             return Some(self.say("tone-unknown", words!("inconclusive"), sentence));
         }
+        if let Some(peak) = self.peak.as_ref().filter(|peak| peak.are_clients_cut_off)
+            && (peak.at == summary.end || !summary.is_stuck())
+        {
+            let available = match peak.sites(&self.scenario.sites, self.scenario.arbiters) {
+                sites if sites.is_empty() => words!("part of the cluster stays available"),
+                sites => clause(&Fact::AvailableSites(sites)),
+            };
+            let clients = match self.scenario.clients.len() {
+                1 => words!("the client is cut off and cannot write"),
+                _ => words!("the clients are cut off and cannot write"),
+            };
+            let sentence = words!("{available}, but {clients}", available, clients);
+            return Some(self.say(tone, words!("client cut off"), sentence));
+        }
         let mut moments = [summary.end].into_iter().chain(self.peak.as_ref().map(|peak| peak.at));
         let Some((outage, at)) = moments.find_map(|at| Some((summary.outages.iter().find(|outage| outage.covers(at))?, at))) else {
             let (sentence, at) = self.occurred(|fact| matches!(fact, Fact::Stuck(_)))?;
-            return Some(Statement { sentence, label: words!("stuck"), at, tone: "tone-warn" });
+            let is_served = self.peak.as_ref().is_some_and(|peak| peak.at == summary.end && !peak.served.is_empty());
+            let sentence = match is_served && summary.requests.iter().any(|request| request.ended().is_none()) {
+                true => words!("a client is stuck waiting for a reply"),
+                false => sentence,
+            };
+            return Some(Statement { sentence, label: words!("stuck"), at, tone: WARN });
         };
         let (.., cause) = outage.joined_periods().into_iter().rfind(|(from, ..)| *from <= at)?;
+        // An arbiter votes in elections, but cannot store a write.
+        let lacks_copies = cause == OutageCause::NoQuorum(None) && !self.scenario.arbiters.is_empty() && self.scenario.quorums.is_none();
+        if let Some(leader) = summary.leaders.iter().rfind(|leader| lacks_copies && leader.from.0 <= at && leader.until.is_none()) {
+            let sentence = words!("{node} is the leader, but it cannot commit writes, because it reaches too few nodes that store data", node = leader.node);
+            return Some(Statement { sentence, label: words!("leader cannot commit"), at, tone });
+        }
         let cause = Words::each(|lang| explain::cause(cause, lang));
         let what = match (summary.shards.len(), self.scenario.sites.len()) {
             (2.., _) => words!("writes to one shard stop"),
@@ -162,7 +191,7 @@ impl Run<'_> {
             Some(_) if summary.is_stuck() => (words!("stuck"), clause(&Fact::Stuck(Some(true)))),
             Some(_) => (words!("outage"), words!("{what} for {ms} ms because {cause}", what, ms = ms(outage.length()), cause)),
         };
-        Some(Statement { sentence, label, at, tone: if summary.is_stuck() { "tone-warn" } else { MILD } })
+        Some(Statement { sentence, label, at, tone })
     }
 
     /// What a protocol without a log has decided.
@@ -170,7 +199,8 @@ impl Run<'_> {
         let (result, at) = self.summary.result.as_ref()?;
         let sentence = clause(&Fact::Result(Some(result.clone())));
         let (tone, at) = match result {
-            RunResult::Chosen(_) | RunResult::Committed | RunResult::Holders(_) => (GOOD, *at),
+            RunResult::Chosen(_) => (GOOD, self.trace.of_kind(Kind::Decide).last().map_or(*at, |(_, last)| last.at())),
+            RunResult::Committed | RunResult::Holders(_) => (GOOD, *at),
             RunResult::Aborted | RunResult::CommittedAndAborted => (PLAIN, *at),
             RunResult::Mean(..) => (PLAIN, self.summary.end),
             RunResult::Unanswered => (MILD, *at),
@@ -201,11 +231,14 @@ impl Run<'_> {
         let mut writes = self.summary.requests.iter().filter(|request| request.is_write());
         let only = writes.next().filter(|_| writes.next().is_none())?;
         let write = Words::each(|lang| explain::request(only, lang));
+        let mut decided = self.trace.of_kind(Kind::Decide).filter_map(|(_, record)| record.decides());
+        let is_applied = decided.any(|(_, command)| command == only.operation.command);
         let (tone, label, sentence) = match only.outcome {
             RequestOutcome::Succeeded if self.summary.detects_loss => (GOOD, words!("write kept"), words!("{write} is acknowledged, and it is not lost", write)),
             RequestOutcome::Succeeded => (GOOD, words!("acknowledged"), words!("{write} is acknowledged", write)),
             RequestOutcome::SucceededAfterRetry => (PLAIN, words!("retried"), words!("{write} times out, and succeeds when the client retries it", write)),
             RequestOutcome::Refused => (MILD, words!("rejected"), words!("{write} is rejected", write)),
+            RequestOutcome::TimedOut | RequestOutcome::Open if is_applied => (MILD, words!("applied, no reply"), words!("{write} is applied, but the client gets no acknowledgement", write)),
             RequestOutcome::TimedOut | RequestOutcome::Open => (MILD, words!("no reply"), words!("{write} is not acknowledged, so the client cannot tell whether it took effect", write)),
         };
         Some(Statement { sentence, label, at: self.summary.end, tone })
@@ -220,7 +253,7 @@ impl Run<'_> {
             && summary.downtime() > Span(0)
         {
             let sentence = words!("{node} takes over as leader, and writes are unavailable for {ms} ms in total", node = last.node, ms = ms(summary.downtime()).max(1));
-            let statement = self.say(PLAIN, words!("new leader"), sentence);
+            let statement = self.say(PLAIN, words!("failover"), sentence);
             return Statement { at: statement.at.max(last.from.0), ..statement };
         }
         if let Some((sentence, at)) = self.occurred(|fact| matches!(fact, Fact::Outage(_))) {

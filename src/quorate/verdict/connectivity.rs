@@ -128,6 +128,11 @@ impl<'a> Connectivity<'a> {
         up.filter(|(_, node)| can_write(node)).map(|(id, node)| (id, node.reach.and(servers))).collect()
     }
 
+    /// Whether the links between a node and all of the `others` are cut.
+    pub(super) fn is_cut_off(&self, node: NodeId, others: NodeSet) -> bool {
+        others.iter().all(|other| other != node && (self.faults.cuts(node, other) || self.faults.cuts(other, node)))
+    }
+
     /// What a leader lacks. It only needs the last phase, in which nodes of later epochs take no part.
     fn leader_lack(&self, leader: &Node<'_>) -> Option<OutageCause> {
         let followers = leader.reach.iter().filter(|id| self.nodes[id.index()].epoch <= leader.epoch);

@@ -3,7 +3,7 @@
 use super::RunSummary;
 use super::connectivity::Connectivity;
 use crate::model::{NodeSet, Site, Time};
-use crate::sim::{Cluster, Kind};
+use crate::sim::{ClientPlan, Cluster, Kind};
 
 /// The last moment at which the most faults are in effect, by when the cluster has had the most time to react to them.
 pub(crate) struct Peak {
@@ -12,6 +12,8 @@ pub(crate) struct Peak {
     pub served: NodeSet,
     /// The leaders of one shard that could all acknowledge a write; empty unless there are several.
     pub rivals: NodeSet,
+    /// Whether some servers are served, but every client is located at a node that reaches none of them.
+    pub are_clients_cut_off: bool,
 }
 
 impl Peak {
@@ -27,15 +29,21 @@ impl Peak {
         }
         run.write_paths().iter().take_while(|change| change.at <= at).for_each(|change| state.set_path(change));
         let writers = state.writers();
-        let is_out = summary.outages.iter().any(|outage| outage.covers(at));
-        let served = if is_out { NodeSet::EMPTY } else { NodeSet::full(run.rule().nodes()) };
-        let mut peak = Self { at, served, rivals: NodeSet::EMPTY };
+        let served = NodeSet::full(run.rule().nodes());
+        let mut peak = Self { at, served, rivals: NodeSet::EMPTY, are_clients_cut_off: false };
         for shard in &summary.shards {
             let own = writers.iter().filter(|(node, _)| shard.contains(*node));
             peak.served = peak.served.and(own.clone().fold(NodeSet::EMPTY, |all, (_, reach)| all.or(*reach)));
             if has_leader && own.clone().count() > 1 {
                 peak.rivals = own.map(|(node, _)| *node).collect();
             }
+        }
+        let clients = &run.plan().clients;
+        let is_cut_off = |client: &ClientPlan| client.local && client.target.is_some_and(|home| state.is_cut_off(home, peak.served));
+        peak.are_clients_cut_off = !peak.served.is_empty() && !clients.is_empty() && clients.iter().all(is_cut_off);
+        // Requests that keep failing show an outage, unless they cannot reach the servers that work.
+        if !peak.are_clients_cut_off && summary.outages.iter().any(|outage| outage.covers(at)) {
+            peak.served = NodeSet::EMPTY;
         }
         Some(peak)
     }

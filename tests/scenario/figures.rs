@@ -1,0 +1,125 @@
+//! Figures: their controls, sentences and outcome bars.
+
+use quorate::ask::Run;
+use quorate::catalogue::PROTOCOLS;
+use quorate::figure::{BarRange, BarSearch, Figure, Statement, vary_of};
+use quorate::model::{Lang, NodeId};
+use quorate::scenario::{Parameter, Scenario, View, find, from_json, gallery};
+use quorate::sweep::{Axis, RangeSearch, Sweep};
+use quorate::verdict::Outcome;
+
+fn of_book(name: &str) -> Scenario {
+    let path = format!("{}/docs/book/runs/{name}.json", env!("CARGO_MANIFEST_DIR"));
+    from_json(&std::fs::read_to_string(path).expect("a file")).expect("a scenario")
+}
+
+fn statement(figure: &Figure, index: usize) -> Statement {
+    let scenario = figure.scenario(index);
+    figure.statement(&scenario, &*Run::of(&scenario).cluster)
+}
+
+fn bar(figure: &Figure) -> Vec<BarRange> {
+    let mut search = BarSearch::new(figure);
+    std::iter::repeat_with(|| search.advance()).flatten().next().expect("it ends")
+}
+
+/// The book's text also describes the values that its figures do not start with, which no claim can check.
+#[test]
+fn the_figures_of_the_book_have_the_outcomes_that_it_describes() {
+    for (name, vary, expected) in [
+        ("quorums/late-copy", "faults[0].from=60..110", "60 no reply; 76 write lost; 96 write kept"),
+        ("quorums/wait-for-all", "thresholds=2..3", "2 available; 3 writes stop"),
+        ("quorums/two-histories", "thresholds=1..5", "1 write lost; 3 failover; 4 writes stop"),
+        ("quorums/overlap", "thresholds=1..5", "1 no overlap; 3 tolerates 2; 4 tolerates 1; 5 tolerates 0"),
+        ("quorums/cluster-size", "nodes=1..7", "1 tolerates 0; 3 tolerates 1; 5 tolerates 2; 7 tolerates 3"),
+        ("quorums/election", "thresholds.elect=2..3", "2 write lost; 3 write kept"),
+        ("quorums/timeout", "faults[0].from=85..135", "85 no reply; 102 applied, no reply; 122 write kept"),
+        ("quorums/two-sites", "weights[0]=0..3", "0 Paris; 1 writes stop; 2 Frankfurt"),
+        ("quorums/heavy-node", "weights[0]=1..6", "1 tolerates 2; 2 tolerates 1; 4 tolerates 0"),
+        ("quorums/read-write", "thresholds.read=1..5", "1 no overlap; 2 tolerates 1; 5 tolerates 0"),
+        ("quorums/byzantine", "nodes=3..7", "3 tolerates 0; 4 tolerates 1; 7 tolerates 2"),
+        ("quorums/duel", "settings.backoff=false,true", "false writes stop; true “b” is chosen"),
+        ("figures/sentinel", "settings.min-replicas-to-write=0..2", "0 write lost; 1 client cut off; 2 writes stop"),
+        ("figures/galera", "weights[0]=0..3", "0 Paris; 1 writes stop; 2 Frankfurt"),
+        ("figures/psa", "weights[2]=0,1", "0 writes stop; 1 primary cannot commit"),
+        ("figures/paxos", "by_hand[1].at=15,35", "15 “sushi” is chosen; 35 “pizza” is chosen"),
+    ] {
+        let figure = Figure::new(&of_book(name), vary, View::Scene).expect(name);
+        let control = figure.control().expect("a control");
+        let ranges = bar(&figure).into_iter().map(|range| format!("{} {}", control.value(range.indices.start), range.label.get(Lang::En)));
+        assert_eq!(ranges.collect::<Vec<_>>().join("; "), expected, "{name}");
+    }
+}
+
+#[test]
+fn the_bar_of_a_long_range_agrees_with_running_every_value() {
+    for name in ["quorums/late-copy", "quorums/timeout"] {
+        let figure = Figure::new(&of_book(name), "faults[0].from=30..300", View::Scene).expect(name);
+        let found = bar(&figure).into_iter().flat_map(|range| vec![range.label; range.indices.len()]);
+        assert!(found.eq((0..=270).map(|index| statement(&figure, index).label)), "{name}");
+    }
+}
+
+#[test]
+fn no_run_of_the_gallery_looks_better_than_its_verdict() {
+    for (id, scenario) in gallery() {
+        let scenario = scenario.alone();
+        let run = Run::of(&scenario).cluster;
+        let tones: &[&str] = match Outcome::of(&*run) {
+            Outcome::Lost | Outcome::Unsafe => &["tone-bad"],
+            Outcome::Stuck | Outcome::Undecided => &["tone-bad", "tone-warn", "tone-unknown"],
+            Outcome::Fine => continue,
+        };
+        for view in [View::Scene, View::Quorums] {
+            let statement = Figure::new(&scenario, "none", view).expect(id).statement(&scenario, &*run);
+            assert!(tones.contains(&statement.tone), "{id}: {statement:?}");
+        }
+    }
+}
+
+#[test]
+fn a_suggested_control_starts_with_the_scenario_and_its_story() {
+    for entry in PROTOCOLS {
+        let scenario = find(entry.scenarios[0].0).expect("a story").alone();
+        let vary = vary_of(&scenario, Parameter::Weight(NodeId(0))).expect(entry.id);
+        let figure = Figure::new(&scenario, &vary, View::Scene).expect(entry.id);
+        assert!(figure.scenario(figure.initial()) == scenario, "{}", entry.id);
+        assert!(figure.scenario(usize::from(figure.initial() == 0)).story.is_empty(), "{}", entry.id);
+    }
+}
+
+#[test]
+fn a_field_or_range_that_makes_no_sense_is_refused_with_the_reason() {
+    for (vary, reason) in [
+        ("", "`none` or a field"),
+        ("colour=1,2", "but got `colour`"),
+        ("weights[3]=0..4", "weights[2]), but got `weights[3]`"),
+        ("nodes=7..3", "must go up"),
+        ("nodes=3", "2 to 250 values"),
+        ("nodes=3,3", "duplicate"),
+        ("nodes=1..5", "cannot set `nodes` to 1. `faults[0].crash`"),
+        ("faults[0].from=0..9000", "The run ends at 450 ms"),
+        ("settings.prevote=1,2", "cannot set `settings.prevote` to 1"),
+    ] {
+        let why = Figure::new(&of_book("quorums/wait-for-all"), vary, View::Scene).expect_err(vary);
+        assert!(why.get(Lang::En).contains(reason), "{vary}: {why:?}");
+    }
+}
+
+#[test]
+fn a_sweep_takes_whole_ranges_nodes_and_dotted_settings() {
+    let sweep = |scenario: &Scenario, vary| Sweep::new(scenario, vec![Axis::parse(vary).expect(vary)], 1, None).expect(vary);
+    let sizes = sweep(&of_book("quorums/heavy-node"), "nodes=2..7");
+    assert_eq!((sizes.points(), sizes.scenario(1).expect("a scenario").1.weights), (6, vec![4, 1, 1]));
+    let kafka = sweep(find("kafka/last-replica").expect("a story"), "settings.min.insync.replicas=1..3");
+    let settings = |point| kafka.scenario(point).expect("a scenario").1.settings;
+    assert_ne!(settings(0).get("min.insync.replicas"), settings(2).get("min.insync.replicas"));
+}
+
+#[test]
+fn the_outcome_bar_of_the_playground_names_the_site_that_stays_available() {
+    let mut search = RangeSearch::new(&of_book("figures/galera"), Parameter::Weight(NodeId(0)), 0..=2, 10).expect("a range");
+    while search.advance() {}
+    let labels: Vec<_> = search.ranges().iter().map(|range| range.label.get(Lang::En).to_owned()).collect();
+    assert_eq!(labels, ["Paris stays available", "the cluster is stuck", "Frankfurt stays available"]);
+}
